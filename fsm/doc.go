@@ -30,7 +30,7 @@
 // known to have started, which costs them one round through the log.
 //
 // A task's shards are put up as earlier ones end, so that no entry costs much more
-// for ten thousand than for a few. A run that failed may be taken up again
+// for ten thousand than for a few. A run that failed may be retried
 // ([RetryRun]): its shards stay, and their attempts count on.
 //
 // # What happens when things fail

@@ -57,3 +57,22 @@ func TestKeyOfARefusedRun(t *testing.T) {
 		}
 	})
 }
+
+// TestHistoryGoesByTheLog: a run whose ID is no time, as an idempotency key makes
+// it, does not drive out the run that has just ended.
+func TestHistoryGoesByTheLog(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	s := spec("j", 0, task("a"))
+	s.History.Runs = 2
+	l.put(s)
+	for _, id := range []string{"ZAAAAAAAAAAAAAAAAAAAAAAAAA", "ZBBBBBBBBBBBBBBBBBBBBBBBBB", "01KAAAAAAAAAAAAAAAAAAAAAAA"} {
+		if err := l.start("j", id); err != nil {
+			t.Fatal(err)
+		}
+		work(l, id, nil)
+		if l.view().Run(id) == nil {
+			t.Errorf("run %s vanished at its own end", id)
+		}
+	}
+}

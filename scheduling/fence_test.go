@@ -58,7 +58,7 @@ func TestFence(t *testing.T) {
 				if tc.change != nil {
 					tc.change(w, l)
 				}
-				defer w.lead(l.displace, l.fence, w.beating("n2"), w.beating("n3"))()
+				defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
 				w.after(quiet - time.Millisecond)
 				if calls.Load() != 0 {
 					t.Fatal("fenced before its lease has lapsed")
@@ -89,7 +89,7 @@ func TestAProofIsOfOneLife(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
 		w.apply(fsm.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 6, By: "ann"})
-		defer w.lead(w.leader().displace, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Second)
 		if e.lost(e.running) {
 			t.Error("the proof of a former life condemns this one's work")
@@ -122,13 +122,13 @@ func TestFenceIsTriedOn(t *testing.T) {
 		l, began := w.leader(), time.Now()
 		l.Heard = func(context.Context, string) string { return "" }
 		l.Fence = func(context.Context, *fsm.Node) error {
-			if time.Since(began) < 2*downAfter*l.Timing.Heartbeat {
+			if time.Since(began) < 2*l.Timing.goneAfter() {
 				return errNoQuorum
 			}
 			return nil
 		}
-		defer w.lead(l.displace, l.fence, w.beating("n2"), w.beating("n3"))()
-		w.after(3 * downAfter * l.Timing.Heartbeat)
+		defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
+		w.after(3 * l.Timing.goneAfter())
 		if s := w.store.Read().Shard("r", "main", 0); s.State != fsm.ShardPending {
 			t.Errorf("the run is %s on a node that is %s", s.State, w.store.Read().Node("n1").Status)
 		}

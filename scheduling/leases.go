@@ -37,9 +37,9 @@ type lease struct {
 	// said is when its latest heartbeat came, of the incarnation saidLife, whatever was answered.
 	said     int64
 	saidLife uint64
-	// barred: the fate of a decision about the node is unknown. It gets no
+	// quarantined: the fate of a decision about the node is unknown. It gets no
 	// lease in this term.
-	barred bool
+	quarantined bool
 	// offset of its wall clock from cluster time, once observed.
 	offset   time.Duration
 	observed bool
@@ -115,7 +115,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 		n.incarnation = incarnation
 		n.floor = max(n.floor, registered)
 	}
-	if n.holds > 0 || n.barred {
+	if n.holds > 0 || n.quarantined {
 		return model.Grant{}
 	}
 	if l.freezer.frozen {
@@ -137,7 +137,7 @@ func (l *Leases) Ready(node string) (incarnation uint64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
-	if !l.open || l.freezer.frozen || n == nil || n.incarnation <= n.retired || n.holds > 0 || n.barred || l.lapsed(n, l.mono()) || l.clockIsOff(n) {
+	if !l.open || l.freezer.frozen || n == nil || n.incarnation <= n.retired || n.holds > 0 || n.quarantined || l.lapsed(n, l.mono()) || l.clockIsOff(n) {
 		return 0, false
 	}
 	return n.incarnation, true
@@ -214,7 +214,7 @@ func (l *Leases) Settle(node string, index uint64, known bool) {
 	}
 	n.holds--
 	n.floor = max(n.floor, index)
-	n.barred = n.barred || !known
+	n.quarantined = n.quarantined || !known
 }
 
 // freezer keeps all leases back while cluster time is set.

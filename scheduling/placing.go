@@ -42,6 +42,14 @@ func (l *Leader) planner() *placement.Planner {
 	return &placement.Planner{Rules: l.rules, Horizon: fsm.Duration(l.Timing.Horizon)}
 }
 
+// facts are what this leader knows of the nodes beyond the log.
+func (l *Leader) facts() placement.Facts {
+	return placement.Facts{
+		NodeLoads: l.loads, Ready: l.ready, Load: l.Load, Latency: placement.LatencyOf(l.Regions),
+		Suspect: func(node string) bool { return l.Health(node) != model.HealthOK },
+	}
+}
+
 // planGap is the least time between two plans, after one that took so long. A plan
 // reads all that the nodes hold which have changed: when they hold thousands of
 // attempts and runs come by the hundred, it would be most of what a leader does.

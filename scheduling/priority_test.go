@@ -256,14 +256,14 @@ func TestIdempotentWorkInAPoolIsFenced(t *testing.T) {
 			w.startJob("a", "r")
 			w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("r").Ref(), Node: "n1", Incarnation: 1}}})
 			w.report("n1", fsm.Report{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted})
-			w.after(w.timing.suspectAfter() + time.Second)
+			w.after(w.timing.idempotentAfter() + time.Second)
 			l := w.leader()
 			v := w.store.Read()
-			if early := len(l.judge(v, v.Node("n1")).lose); early != map[bool]int{false: 1}[pooled] {
+			if early := len(l.classify(v, v.Node("n1")).lose); early != map[bool]int{false: 1}[pooled] {
 				t.Errorf("in a pool %v: %d given up before they are fenced", pooled, early)
 			}
 			w.after(w.timing.fenceAfter(&s.Tasks[0]))
-			if late := len(l.judge(v, v.Node("n1")).lose); late != 1 {
+			if late := len(l.classify(v, v.Node("n1")).lose); late != 1 {
 				t.Errorf("in a pool %v: %d given up in the end", pooled, late)
 			}
 		})

@@ -42,12 +42,16 @@ func DefaultTiming() Timing {
 	}
 }
 
+// suspectAfter is how long after the last answer a node is shown as suspect, and avoided by placement:
+// at least one heartbeat before its lease ends.
+func (t Timing) suspectAfter() time.Duration { return 3 * t.Heartbeat }
+
 // leaseExpiry is how long after the last answer a node surely has no lease any more.
 func (t Timing) leaseExpiry() time.Duration { return t.Lease + t.Margin }
 
-// suspectAfter is how long after the last answer work that may run twice is started
+// idempotentAfter is how long after the last answer work that may run twice is started
 // elsewhere: long enough for an agent that crashed to be back.
-func (t Timing) suspectAfter() time.Duration { return t.Lease * 2 / 3 }
+func (t Timing) idempotentAfter() time.Duration { return t.Lease * 2 / 3 }
 
 // fenceAfter is how long after the last answer the processes of a task are surely
 // dead: its node's own supervisor has killed them. By default 40.5 s: StopAfter, ten
@@ -59,6 +63,11 @@ func (t Timing) fenceAfter(task *fsm.Task) time.Duration {
 	}
 	return stopAfter + time.Duration(task.KillGrace()) + t.Margin
 }
+
+// goneAfter is how long after the last answer the log records a node as down, by default five minutes.
+// It gets no shards of per_node tasks any more, and those that it has fail. It is ready again with its
+// next heartbeat.
+func (t Timing) goneAfter() time.Duration { return 600 * t.Heartbeat }
 
 // Fence returns how long after its last contact a node has surely ended whatever it may run of
 // the cluster's jobs, and the job that takes longest, if one takes longer than others.

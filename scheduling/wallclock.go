@@ -16,9 +16,9 @@ const (
 	clockLimit = time.Duration(fsm.ClocksAgree)
 	// clockQuorum: among fewer clocks nobody can say which one is wrong.
 	clockQuorum = 3
-	// clockPatience is for how many heartbeats the leader's own clock may be the
+	// clockOffHeartbeats is for how many heartbeats the leader's own clock may be the
 	// odd one out before the leadership moves.
-	clockPatience = 20
+	clockOffHeartbeats = 20
 )
 
 // ObserveClock records how far a node's wall clock is from cluster time without its
@@ -113,7 +113,7 @@ func (l *Leader) watchClock(ctx context.Context) error {
 			since = 0
 		case since == 0:
 			since = now
-		case now-since >= clockPatience*int64(l.Timing.Heartbeat):
+		case now-since >= clockOffHeartbeats*int64(l.Timing.Heartbeat):
 			l.Logger.Warn("this node's wall clock is far from the others'; handing the leadership on", "offset", l.Clock.WallOffset())
 			if err := l.StepDown(ctx); err != nil {
 				l.Logger.Warn("the leadership was not handed on; trying again", "error", err)

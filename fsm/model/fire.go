@@ -17,7 +17,7 @@ const (
 	// ReasonLost belongs to "ran": the fire may have started on a node that was
 	// lost, nobody knows.
 	ReasonLost = "lost"
-	// ReasonRestored: the cluster was restored from a backup that does not say what became of
+	// ReasonRestored: the cluster was restored from a backup that does not have the outcome of
 	// the fire. It belongs to "skipped", and to "ran" where the fire may have started by then.
 	ReasonRestored = "restored"
 )

@@ -40,7 +40,7 @@ type Notification struct {
 // that makes what it tells of, and is complete: what it speaks of may be forgotten
 // before it is delivered.
 type Event struct {
-	// ID is a function of what happened to what: whoever receives it twice, over
+	// ID is a function of what happened to what: a receiver that gets it twice, over
 	// a change of leaders too, sees the same.
 	ID         string `codec:"id" json:"id"`
 	Name       string `codec:"e" json:"event"`

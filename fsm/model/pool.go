@@ -41,13 +41,13 @@ type PutPool struct {
 	Limit int    `codec:"l" json:"limit"`
 }
 
-// ApplyResult says what became of an ApplyFile.
+// ApplyResult is the outcome of an ApplyFile.
 type ApplyResult struct {
 	Pools []PoolResult
 	Jobs  []PutResult
 }
 
-// PoolResult says what became of one pool of an ApplyFile.
+// PoolResult is the outcome of one pool of an ApplyFile.
 type PoolResult struct {
 	Name    string `json:"name"`
 	Limit   int    `json:"limit"`

@@ -15,7 +15,7 @@ type PutJob struct {
 	Version uint64 `codec:"v,omitempty"`
 }
 
-// PutResult says what became of one job of a PutJobs.
+// PutResult is the outcome of one job of a PutJobs.
 type PutResult struct {
 	Job     JobKey `json:"job"`
 	Version uint64 `json:"version"`

@@ -9,7 +9,7 @@ import (
 )
 
 // Warnings returns what of a valid job is legal and hardly ever meant, in the order of the
-// file. Whoever applies it is told; nothing is refused.
+// file. An apply reports it; nothing is refused.
 func (s *JobSpec) Warnings() []string {
 	var found []string
 	for i := range s.Schedules {

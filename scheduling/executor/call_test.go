@@ -1,7 +1,9 @@
 package executor
 
 import (
+	"context"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 )
@@ -24,4 +26,21 @@ func TestACallThatMayHaveBeenMadeIsNotRepeated(t *testing.T) {
 	if !task.RestartOnLoss() {
 		t.Error("a call that may be made twice is not repeated")
 	}
+}
+
+func TestACallPastItsExpiryGivesItsRoomBack(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := fsm.AttemptRef{RunID: "x", Task: "a", Attempt: 1}
+		a := &attempt{state: starting, weight: 7}
+		r.Executor.mu.Lock()
+		r.attempts[ref] = a
+		r.busy += 7
+		r.Executor.mu.Unlock()
+		task := &fsm.Task{Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{URL: "http://127.0.0.1:1/"}}
+		r.startCall(context.Background(), ref, a, task, "", false, r.clock.Mono()-1)
+		r.after(5 * time.Second)
+		if r.Load() != 0 {
+			t.Errorf("load %d after the attempt was retracted", r.Load())
+		}
+	})
 }

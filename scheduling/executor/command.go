@@ -67,7 +67,7 @@ func (e *Executor) RunCommand(ctx context.Context, c model.Program) error {
 func (e *Executor) findCommand(ctx context.Context, id string, ended chan<- proc.Result) error {
 	list, err := e.cfg.Processes.List(ctx)
 	if err != nil {
-		return fmt.Errorf("listing what the process half knows: %w", err)
+		return fmt.Errorf("listing what the process manager knows: %w", err)
 	}
 	for i := range list {
 		if list[i].ID == id && list[i].Result != nil {

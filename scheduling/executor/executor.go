@@ -149,7 +149,7 @@ func (e *Executor) Run(ctx context.Context) error {
 func (e *Executor) adopt(ctx context.Context) error {
 	list, err := e.cfg.Processes.List(ctx)
 	if err != nil {
-		return fmt.Errorf("listing the attempts that the process half knows: %w", err)
+		return fmt.Errorf("listing the attempts that the process manager knows: %w", err)
 	}
 	defer e.wakeReconciler()
 	for _, st := range list {

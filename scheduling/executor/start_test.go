@@ -297,3 +297,13 @@ func TestADeadlineIsKeptByTheLatestThatItCanBe(t *testing.T) {
 		}
 	})
 }
+
+func TestAProgramThatCouldNotBeStartedEndedWhenItFailed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		rep := r.endReport(fsm.AttemptRef{RunID: "x", Task: "a", Attempt: 1}, &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, EndedMono: r.clock.Mono()})
+		if rep.StartedAt != r.clock.Now() || rep.EndedAt != r.clock.Now() {
+			t.Errorf("from %s to %s, now is %s", rep.StartedAt, rep.EndedAt, r.clock.Now())
+		}
+	})
+}

@@ -12,7 +12,7 @@ var leaderMutants = []mutant{
 	{
 		name: "hold", breaks: "a node gets a lease while a decision to take work from it is under way.",
 		promise: "one attempt at a time (rule 5).",
-		edits: []edit{{"scheduling/leases.go", `	if n.holds > 0 || n.barred {
+		edits: []edit{{"scheduling/leases.go", `	if n.holds > 0 || n.quarantined {
 		return model.Grant{}
 	}
 `, ``}},
@@ -27,25 +27,25 @@ var leaderMutants = []mutant{
 	{
 		name: "moved-unproven", breaks: "what was due before a silent node's lease has lapsed is moved as if it had not started.",
 		promise: "one attempt at a time (rule 16).",
-		edits:   []edit{{"scheduling/displace.go", ` && early >= instant(lapse)`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && early >= instant(lapse)`, ``}},
 		test:    "^TestASilentNode$", in: "./scheduling",
 	},
 	{
 		name: "skew", breaks: "clocks of two nodes are taken for equal when work is moved.",
 		promise: "one attempt at a time (rules 16, 17).",
-		edits:   []edit{{"scheduling/displace.go", `.Add(-fsm.Duration(l.Timing.Skew))`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", `.Add(-fsm.Duration(l.Timing.Skew))`, ``}},
 		test:    "^(TestASilentNode|TestANodeThatIsKnownDead)$", in: "./scheduling",
 	},
 	{
 		name: "refused-at", breaks: "the note of a refused connection covers what was due before the refusal.",
 		promise: "one attempt at a time (rule 17).",
-		edits:   []edit{{"scheduling/displace.go", ` && early > instant(note.At)`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && early > instant(note.At)`, ``}},
 		test:    "^TestANodeThatIsKnownDead$", in: "./scheduling",
 	},
 	{
 		name: "note-incarnation", breaks: "the note of a refused connection covers attempts of a newer life of the agent.",
 		promise: "one attempt at a time (rule 17).",
-		edits:   []edit{{"scheduling/displace.go", ` && s.Current.Incarnation <= note.Incarnation`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && s.Current.Incarnation <= note.Incarnation`, ``}},
 		test:    "^TestANodeThatIsKnownDead$", in: "./scheduling",
 	},
 	{
@@ -57,13 +57,13 @@ var leaderMutants = []mutant{
 	{
 		name: "proven-life", breaks: "the proof that a machine was ended covers what it has started since.",
 		promise: "one attempt at a time (rule 31).",
-		edits:   []edit{{"scheduling/displace.go", `s.Current.Incarnation <= n.DeadLife`, `n.DeadLife != 0`}},
+		edits:   []edit{{"scheduling/reassign.go", `s.Current.Incarnation <= n.DeadLife`, `n.DeadLife != 0`}},
 		test:    "^TestAProofIsOfOneLife$", in: "./scheduling",
 	},
 	{
 		name: "fence-wait", breaks: "what ran on a lost node is started elsewhere at once.",
 		promise: "one attempt at a time (rule 19).",
-		edits:   []edit{{"scheduling/timing.go", `stopAfter + time.Duration(task.KillGrace()) + t.Margin`, `min(stopAfter, t.suspectAfter())`}},
+		edits:   []edit{{"scheduling/timing.go", `stopAfter + time.Duration(task.KillGrace()) + t.Margin`, `min(stopAfter, t.idempotentAfter())`}},
 		test:    "^TestASilentNode$", in: "./scheduling",
 	},
 	{

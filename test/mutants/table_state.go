@@ -84,7 +84,7 @@ var stateMutants = []mutant{
 	{
 		name: "merged", breaks: "members of another cluster are taken.",
 		promise: "nothing acknowledged is lost.",
-		edits:   []edit{{"membership/strangers.go", `!areStrangers(own.Cluster, said.Cluster)`, `true`}},
+		edits:   []edit{{"membership/otherclusters.go", `!areStrangers(own.Cluster, said.Cluster)`, `true`}},
 		test:    "^TestClustersKeepApart$", in: "./membership",
 	},
 }

@@ -287,7 +287,7 @@ func (s *Supervisor) endAll(reason string) {
 	}
 }
 
-// Decline implements proc.Processes.
+// Tombstone implements proc.Processes.
 func (s *Session) Tombstone(ctx context.Context, id string, note []byte) error {
 	if err := s.enter(ctx); err != nil {
 		return err

@@ -111,7 +111,7 @@ func (c *Client) RunJobWith(ctx context.Context, key model.JobKey, params map[st
 	return write[Run](ctx, c, r)
 }
 
-// Fires lists what became of a job's due instants, newest first.
+// Fires lists the outcomes of a job's fire times, newest first.
 func (c *Client) Fires(ctx context.Context, key model.JobKey, page Page, opt Read) (List[model.Fire], error) {
 	return readList[model.Fire](ctx, c, jobPath(key)+"/fires", jobQuery(key), page, opt)
 }

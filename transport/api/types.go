@@ -111,7 +111,7 @@ type PutJobs struct {
 	Pools []model.PutPool `json:"pools,omitempty"`
 }
 
-// PutAnswer is the answer of PUT /v1/jobs: what became of each job and pool.
+// PutAnswer is the answer of PUT /v1/jobs: the outcome for each job and pool.
 type PutAnswer struct {
 	List[model.PutResult]
 	Pools []model.PoolResult `json:"pools,omitempty"`

@@ -41,7 +41,7 @@ type Seams struct {
 	// Wall and Mono are the machine's clocks; Mono counts nanoseconds.
 	Wall func() time.Time
 	Mono func() int64
-	// Synchronised reports whether the wall clock is; nil: no founder waits for that. Machine
+	// Synchronised reports whether the wall clock is; nil: a bootstrap does not wait for that. Machine
 	// names the machine whose clock it is.
 	Synchronised func() bool
 	Machine      string
@@ -106,22 +106,22 @@ type Agent struct {
 	seams Seams
 	log   *agentLog
 
-	security   *security
-	formats    *formats
-	founder    *founder
-	heartbeats *heartbeats
-	nodes      *nodeService
-	comparer   *comparer
-	backups    *backups
-	autoBackup *autoBackup
-	reconciler *membership.Reconciler
-	registrar  *registrar
-	peers      *peers
-	disk       *disk
-	executor   *executor.Executor
-	processes  Processes
-	stream     *transport.StreamLayer
-	web        web
+	security     *security
+	formats      *formats
+	bootstrapper *bootstrapper
+	heartbeats   *heartbeats
+	nodes        *nodeService
+	comparer     *comparer
+	backups      *backups
+	autoBackup   *autoBackup
+	reconciler   *membership.Reconciler
+	registrar    *registrar
+	peers        *peers
+	disk         *disk
+	executor     *executor.Executor
+	processes    Processes
+	stream       *transport.StreamLayer
+	web          web
 
 	// keep: a stop leaves the processes alone.
 	keep     atomic.Bool
@@ -189,7 +189,7 @@ func (a *Agent) startLoops() {
 	run("leadership", a.lead)
 	run("heartbeat", a.heartbeats.run)
 	run("peers", a.peers.run)
-	run("founding a cluster", a.founder.run)
+	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.run)

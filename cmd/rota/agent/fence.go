@@ -76,7 +76,7 @@ func (c *cluster) heardBy(ctx context.Context, node string) []string {
 	ctx, cancel := context.WithTimeout(ctx, hearsTimeout)
 	defer cancel()
 	var names []string
-	if c.identity.lives.connected(node) {
+	if c.identity.incarnations.connected(node) {
 		names = append(names, c.self.Name)
 	}
 	others := slices.DeleteFunc(c.others(), func(m membership.Member) bool { return m.ID == node })

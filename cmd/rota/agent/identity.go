@@ -19,14 +19,14 @@ import (
 // belong to another machine by now, and a data dir may be a copy. Its methods may be called
 // concurrently.
 type identity struct {
-	node        string
-	incarnation uint64
-	process     string
-	raftAddr    string
-	dataDir     string
-	fail        func(error)
-	store       *fsm.Store
-	lives       lives
+	node         string
+	incarnation  uint64
+	process      string
+	raftAddr     string
+	dataDir      string
+	fail         func(error)
+	store        *fsm.Store
+	incarnations incarnations
 
 	joining sync.Mutex
 	mu      sync.Mutex
@@ -71,7 +71,7 @@ func (i *identity) join(cluster string) error {
 	return nil
 }
 
-// open lets callers in. A node that is a cluster by itself, founded by a release that gave none a
+// open lets callers in. A node that is a cluster by itself, bootstrapped by a release that gave none a
 // name, takes its name now: before it meets another cluster.
 func (i *identity) open(r *raftnode.Node) error {
 	// A recovery that was cut short has put the new name into the state alone.
@@ -145,7 +145,7 @@ func identifiedServer(node, addr string) raft.ServerAddress {
 
 // greet returns what to say to a node on a raft connection.
 func (i *identity) greet(node string) transport.Greeting {
-	to, _ := i.lives.of(node)
+	to, _ := i.incarnations.of(node)
 	to.Node = node
 	return transport.Greeting{Cluster: i.clusterID(), From: i.life(), To: to}
 }
@@ -202,10 +202,10 @@ func (i *identity) checkCaller(from transport.Life) error {
 	if from.Node == i.node {
 		return fmt.Errorf("%w: the caller says that it is this very node, %s: empty the copy before it starts", transport.ErrCopied, i.node)
 	}
-	if i.lives.elsewhere(from.Node, from.Process) {
+	if i.incarnations.elsewhere(from.Node, from.Process) {
 		return fmt.Errorf("%w: node %s runs already, in another place than the caller: empty the copy before it starts", transport.ErrCopied, from.Node)
 	}
-	known, _ := i.lives.of(from.Node)
+	known, _ := i.incarnations.of(from.Node)
 	if from.Behind(known) {
 		return fmt.Errorf("%w: node %s was at start %d and log index %d before, the caller is at %d and %d: empty the data dir, and it joins as a new node", ErrOldCopy,
 			from.Node, known.Incarnation, known.Applied, from.Incarnation, from.Applied)

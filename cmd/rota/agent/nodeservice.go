@@ -18,11 +18,11 @@ import (
 // knows and how far it is.
 type nodeService struct {
 	*cluster
-	registrar *registrar
-	comparer  *comparer
-	founder   *founder
-	security  *security
-	dial      transport.DialFunc
+	registrar    *registrar
+	comparer     *comparer
+	bootstrapper *bootstrapper
+	security     *security
+	dial         transport.DialFunc
 }
 
 // Paths of calls between nodes.
@@ -44,12 +44,12 @@ func (s *nodeService) handler() http.Handler {
 	post(mux, pathDigest, func(ctx context.Context, r digestRequest) (any, error) { return s.comparer.digestAt(ctx, r.Index) })
 	post(mux, pathCompared, func(_ context.Context, v verdict) (any, error) { s.comparer.takeVerdict(v); return done, nil })
 	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
-	get(mux, pathClock, func(*http.Request) (any, error) { return s.founder.wallClock(), nil })
+	get(mux, pathClock, func(*http.Request) (any, error) { return s.bootstrapper.wallClock(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
 	get(mux, pathSurvivor, func(*http.Request) (any, error) { return s.survivor(), nil })
 	get(mux, pathCallers, func(*http.Request) (any, error) { return s.security.anonymous(), nil })
 	get(mux, pathIndex, func(r *http.Request) (any, error) { return s.ReadIndex(r.Context()) })
-	get(mux, pathHears, func(r *http.Request) (any, error) { return s.identity.lives.connected(r.FormValue("node")), nil })
+	get(mux, pathHears, func(r *http.Request) (any, error) { return s.identity.incarnations.connected(r.FormValue("node")), nil })
 	get(mux, pathState, func(*http.Request) (any, error) {
 		index, hash := s.store.Hash()
 		return replica{index, hash}, nil
@@ -104,7 +104,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	if !s.IsLeader() {
 		return heartbeatAnswer{}, transport.ErrNoLeader
 	}
-	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.knowsLog(hb.Node)); err != nil {
+	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node)); err != nil {
 		return heartbeatAnswer{}, err
 	}
 	s.registrar.see(hb.Node)
@@ -145,14 +145,14 @@ func (s *nodeService) nameIsFree(n fsm.Node) error {
 
 // notCopied refuses the heartbeats of a copied data dir, whose original runs.
 func (s *nodeService) notCopied(n fsm.Node, process string) error {
-	if s.identity.lives.elsewhere(n.ID, process) {
+	if s.identity.incarnations.elsewhere(n.ID, process) {
 		return fmt.Errorf("%w: %w: node %s runs already, in another place: empty this one's data dir before it starts", fsm.ErrConflict, transport.ErrCopied, n.Name)
 	}
 	return nil
 }
 
-// knowsLog refuses a node that could not apply what the log may hold.
-func (s *nodeService) knowsLog(n fsm.Node) error {
+// checkFormat refuses a node that could not apply what the log may hold.
+func (s *nodeService) checkFormat(n fsm.Node) error {
 	if written := s.store.Read().Settings().Format; n.Format < written {
 		return fmt.Errorf("%w: node %s (version %s) knows log format %d, the cluster writes %d: install the version of the other nodes there",
 			fsm.ErrConflict, n.Name, n.Version, n.Format, written)

@@ -67,7 +67,7 @@ func (a *Agent) open(ctx context.Context) error {
 	}
 	a.identity = &identity{
 		node: kept.ID, incarnation: kept.Incarnation, process: rand.Text(), raftAddr: a.cfg.raftAddr(), cluster: kept.Cluster, dataDir: a.cfg.DataDir,
-		fail: a.fail, store: a.store, lives: lives{pace: a.pace}, opened: make(chan struct{}),
+		fail: a.fail, store: a.store, incarnations: incarnations{pace: a.pace}, opened: make(chan struct{}),
 	}
 	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.clusterID})
 	http, err := a.listen("--http-port", a.cfg.address(a.cfg.Bind, a.cfg.HTTPPort))
@@ -97,7 +97,7 @@ func (a *Agent) makeParts() {
 	a.formats = &formats{a.cluster}
 	a.proposer = newProposer(a.store, a.IsLeader, a.formats.mayWrite, a.apply)
 	a.registrar = newRegistrar(a.store, a.clock.Now, a.logger, a.proposer)
-	a.founder = &founder{
+	a.bootstrapper = &bootstrapper{
 		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,
 		loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(),
 	}
@@ -111,7 +111,7 @@ func (a *Agent) makeParts() {
 		dir: a.cfg.DataDir, outputDir: a.cfg.outputDir(), logger: a.logger,
 		makeRoom: func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) },
 	}
-	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, founder: a.founder, security: a.security, dial: a.seams.Dial}
+	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
 }
 
 // dropIdentityWithoutState has a node whose raft state is gone join as a new one.
@@ -259,8 +259,8 @@ func (a *Agent) openGossip() error {
 		AdvertiseAddr: a.cfg.Advertise, AdvertisePort: a.cfg.GossipPort,
 		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
 		Keys: a.security.gossipKeys(), Prober: transport.Prober{Link: a.security.link, Dial: a.seams.Dial},
-		Attributes: said, Alone: a.identity.alone(), OnMisplaced: a.founder.misplaced,
-		Runs: func(id string) bool { return id == a.self.ID || a.identity.lives.connected(id) },
+		Attributes: said, Alone: a.identity.alone(), OnMisplaced: a.bootstrapper.misplaced,
+		Runs: func(id string) bool { return id == a.self.ID || a.identity.incarnations.connected(id) },
 	})
 	if errors.Is(err, membership.ErrInvalidConfig) || errors.Is(err, membership.ErrMetaTooLarge) {
 		err = fmt.Errorf("%w: %w", ErrBadConfig, err) // another try would meet it again

@@ -22,11 +22,11 @@ const (
 // one is gone although its host answers (rule 17). Every node does so, so that
 // whichever leads next has the notes already.
 type peers struct {
-	self    string
-	members membership.MemberSource
-	watch   func(ctx context.Context, id, addr string) <-chan transport.PeerEvent
-	lives   *lives
-	logger  *slog.Logger
+	self         string
+	members      membership.MemberSource
+	watch        func(ctx context.Context, id, addr string) <-chan transport.PeerEvent
+	incarnations *incarnations
+	logger       *slog.Logger
 
 	mu    sync.Mutex
 	notes map[string]scheduling.Refusal
@@ -39,7 +39,7 @@ func newPeers(a *Agent) *peers {
 		Silence: 3 * peerInterval * a.pace, MaxBackoff: peerBackoff * a.pace,
 	}
 	return &peers{
-		self: a.self.ID, members: a.gossip, lives: &a.identity.lives, logger: a.logger, notes: map[string]scheduling.Refusal{},
+		self: a.self.ID, members: a.gossip, incarnations: &a.identity.incarnations, logger: a.logger, notes: map[string]scheduling.Refusal{},
 		watch: func(ctx context.Context, id, addr string) <-chan transport.PeerEvent {
 			watch := cfg
 			watch.Peer = id
@@ -113,7 +113,7 @@ func (p *peers) run(ctx context.Context) error {
 // follow turns one peer's events into its note.
 func (p *peers) follow(ctx context.Context, id, addr string) {
 	for ev := range p.watch(ctx, id, addr) {
-		p.lives.note(id, ev)
+		p.incarnations.note(id, ev)
 		if ev.Kind == transport.PeerHeard {
 			continue
 		}
@@ -129,7 +129,7 @@ func (p *peers) follow(ctx context.Context, id, addr string) {
 		p.mu.Unlock()
 		p.logger.Debug("peer", "id", id, "addr", addr, "event", ev.Kind, "incarnation", ev.Incarnation)
 	}
-	p.lives.note(id, transport.PeerEvent{Kind: transport.PeerClosed}) // no watcher is left
+	p.incarnations.note(id, transport.PeerEvent{Kind: transport.PeerClosed}) // no watcher is left
 }
 
 // forget drops the note on a node that is a member no longer.

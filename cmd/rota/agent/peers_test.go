@@ -47,7 +47,7 @@ func TestPeersKeepNotes(t *testing.T) {
 			made <- addr
 			return out
 		}
-		p := &peers{self: "self", members: src, watch: watch, lives: &lives{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]scheduling.Refusal{}}
+		p := &peers{self: "self", members: src, watch: watch, incarnations: &incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]scheduling.Refusal{}}
 		for _, addr := range []string{"a:1", "a:2", "a:3"} {
 			events[addr] = make(chan transport.PeerEvent)
 		}
@@ -86,7 +86,7 @@ func TestPeersKeepNotes(t *testing.T) {
 		want(0)
 		a.HTTPAddr = "a:3"
 		src.set(me, a)
-		if p.lives.connected("a") {
+		if p.incarnations.connected("a") {
 			t.Error("a node counts as connected at an address that nobody watches any more")
 		}
 		src.set(me)

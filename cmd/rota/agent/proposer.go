@@ -20,11 +20,11 @@ const (
 	// one entry of the log.
 	maxBatch      = 512
 	maxBatchBytes = 1 << 20
-	// crowd is how many commands an entry must have had for the next to wait linger
+	// crowd is how many commands an entry must have had for the next to wait batchDelay
 	// for more: they come faster than entries, each of which costs every node a write,
 	// two syncs and several wakes.
-	crowd  = 5
-	linger = 3 * time.Millisecond
+	crowd      = 5
+	batchDelay = 3 * time.Millisecond
 )
 
 // proposer turns the commands that are in flight into few entries of the log, so
@@ -178,7 +178,7 @@ func (p *proposer) gather(ctx context.Context, crowded bool) []*proposal {
 	if crowded {
 		select {
 		case <-ctx.Done():
-		case <-time.After(linger):
+		case <-time.After(batchDelay):
 		}
 	}
 	for len(batch) < maxBatch && size < maxBatchBytes {

@@ -171,7 +171,7 @@ func TestACrowdSharesEntries(t *testing.T) {
 			synctest.Wait()
 		}
 		b.register(ctx, "a")
-		time.Sleep(linger - 1)
+		time.Sleep(batchDelay - 1)
 		b.register(ctx, "b")
 		if n := b.written(); n != 2 {
 			t.Fatalf("%d entries, want the two before the crowd lingers", n)

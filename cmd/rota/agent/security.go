@@ -207,7 +207,7 @@ func (s *security) tend(ctx context.Context) error {
 		if settings.CheckFormat(fsm.OpSecureCluster) == nil {
 			err := s.tendPublicKey(ctx, &settings.Security)
 			if err == nil && s.link.RefusesPlain() && !settings.Secured {
-				// It was founded with the key. The others could not have joined without.
+				// It was bootstrapped with the key. The others could not have joined without.
 				_, _, err = s.proposer.Propose(ctx, fsm.OpSecureCluster, fsm.SecureCluster{At: s.clock.Now(), By: s.self.Name, Key: s.self.Key})
 			}
 			var sealing error

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Bounds of the steps of a stop, and of the founding of a cluster.
+// Bounds of the steps of a stop, and of the bootstrap of a cluster.
 const (
 	bootstrapTimeout = 10 * time.Second
 	killTimeout      = 15 * time.Second

@@ -60,7 +60,7 @@ func (a *Agent) handler() http.Handler {
 		},
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
 			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process, Interval: peerInterval * a.pace, Applied: a.raft.AppliedIndex,
-			Copied: func(h transport.Hello) bool { return a.identity.lives.elsewhere(h.Node, h.Process) },
+			Copied: func(h transport.Hello) bool { return a.identity.incarnations.elsewhere(h.Node, h.Process) },
 		}),
 		Internal: a.nodes.handler(), Logger: a.logger,
 	})

@@ -18,8 +18,8 @@ const (
 	blockFor = 30 * time.Second
 	// retryTimeout is for how long the agent may be out of reach.
 	retryTimeout = time.Minute
-	// breath is the pause between reads that brought nothing.
-	breath = 250 * time.Millisecond
+	// pollInterval is the pause between reads that brought nothing.
+	pollInterval = 250 * time.Millisecond
 )
 
 // readRun reads a run once there is something newer than the index. While the
@@ -29,12 +29,12 @@ func readRun(ctx context.Context, client *api.Client, id string, after uint64, b
 	for {
 		run, index, err := client.Run(ctx, id, api.Read{After: after, Wait: blockFor, Brief: brief})
 		if err == nil && index <= after && !run.State.Ended() {
-			err = pause(ctx, breath)
+			err = pause(ctx, pollInterval)
 		}
 		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
 			return run, index, err
 		}
-		if err := pause(ctx, breath); err != nil {
+		if err := pause(ctx, pollInterval); err != nil {
 			return run, index, err
 		}
 	}
@@ -233,7 +233,7 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.Read
 		if err == nil || !api.Temporary(err) || (answered && a.ended) || time.Now().After(deadline) {
 			return body, err
 		}
-		if err := pause(ctx, breath); err != nil {
+		if err := pause(ctx, pollInterval); err != nil {
 			return nil, err
 		}
 	}

@@ -109,7 +109,7 @@ func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node
 	for node.Running+node.Armed > 0 {
 		list, err := client.Nodes(ctx, api.Page{PerPage: pageSize}, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
-			_ = pause(ctx, breath) // the next try says how ctx ended
+			_ = pause(ctx, pollInterval) // the next try says how ctx ended
 			continue
 		}
 		if err != nil {

@@ -119,7 +119,7 @@ func TestJournalFailureRefuses(t *testing.T) {
 			t.Errorf("Start: %v, want journal", err)
 		}
 		if err := h.Tombstone(ctx, "b", nil); !errors.Is(err, ErrJournal) {
-			t.Errorf("Decline: %v, want journal", err)
+			t.Errorf("Tombstone: %v, want journal", err)
 		}
 	}
 	h.journal.f, h.journal.broken = good, nil

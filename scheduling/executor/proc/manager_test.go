@@ -213,7 +213,7 @@ func TestForget(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := h.Tombstone(ctx, "a", nil); !errors.Is(err, ErrRepeated) {
-		t.Errorf("Decline of what has run: %v, want repeated", err)
+		t.Errorf("Tombstone of what has run: %v, want repeated", err)
 	}
 	if err := h.Forget(ctx, "a", "live", "b", "never-heard-of"); !errors.Is(err, ErrAlive) {
 		t.Errorf("Forget: %v, want alive", err)
@@ -255,7 +255,7 @@ func TestClosed(t *testing.T) {
 		t.Errorf("Start: %v, want closed", err)
 	}
 	if err := h.Tombstone(ctx, "late", nil); !errors.Is(err, ErrClosed) {
-		t.Errorf("Decline: %v, want closed", err)
+		t.Errorf("Tombstone: %v, want closed", err)
 	}
 }
 

@@ -121,7 +121,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	var started atomic.Pointer[raft.Raft]
 	serves := func(peer raft.ServerID) bool { return serves(started.Load(), peer) }
 	network := counted(cfg.Transport, &n.sent)
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), cfg.FSM, cache, stable, snaps, patient(network, serves))
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), cfg.FSM, cache, stable, snaps, withoutBackoff(network, serves))
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}

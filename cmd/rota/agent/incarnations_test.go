@@ -14,17 +14,17 @@ func TestCopiesAreToldFromRestarts(t *testing.T) {
 		return transport.PeerEvent{Kind: transport.PeerHeard, Process: process, Incarnation: 1}
 	}
 	for name, tc := range map[string]struct {
-		meanwhile func(l *lives) // while the other process asks to be let in
+		meanwhile func(l *incarnations) // while the other process asks to be let in
 		want      bool
 	}{
-		"goes on":             {func(l *lives) { l.note("n", heard("first")) }, true},
-		"has just ended":      {func(l *lives) { l.note("n", transport.PeerEvent{Kind: transport.PeerClosed}) }, false},
-		"is the same":         {func(l *lives) { l.note("n", heard("second")) }, false},
-		"says nothing at all": {func(*lives) { <-time.After(aliveFor) }, false},
+		"goes on":             {func(l *incarnations) { l.note("n", heard("first")) }, true},
+		"has just ended":      {func(l *incarnations) { l.note("n", transport.PeerEvent{Kind: transport.PeerClosed}) }, false},
+		"is the same":         {func(l *incarnations) { l.note("n", heard("second")) }, false},
+		"says nothing at all": {func(*incarnations) { <-time.After(aliveFor) }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := &lives{pace: 1}
+				l := &incarnations{pace: 1}
 				l.note("n", heard("first"))
 				if name == "says nothing at all" {
 					tc.meanwhile(l)

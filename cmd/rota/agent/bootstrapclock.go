@@ -14,12 +14,12 @@ import (
 )
 
 const (
-	// syncWait is how long a founder waits for its clock to be synchronised.
+	// syncWait is how long a node that bootstraps waits for its clock to be synchronised.
 	syncWait = 10 * time.Second
 	syncPoll = 500 * time.Millisecond
 	// pathClock answers with the wall clock of a node.
 	pathClock = "/v1/internal/clock"
-	// clockTimeout bounds asking the other founders for theirs.
+	// clockTimeout bounds asking the other voters for theirs.
 	clockTimeout = time.Second
 	// maxClockError is where the kernel's estimate of a clock's error ends: nothing
 	// disciplines a clock that has got there.
@@ -36,7 +36,7 @@ func KernelSynchronised() bool {
 	return err == nil && ((state != unix.TIME_ERROR && t.Status&unix.STA_UNSYNC == 0) || t.Maxerror < maxClockError)
 }
 
-// wallClock is a founder's clock as the others see it.
+// wallClock is a node's clock as the others see it.
 type wallClock struct {
 	Now          fsm.Time `json:"now"`
 	Synchronised bool     `json:"synchronised"`
@@ -44,50 +44,50 @@ type wallClock struct {
 	Machine string `json:"machine"`
 }
 
-func (f *founder) wallClock() wallClock {
-	c := wallClock{Now: model.At(f.wall()), Machine: f.machine}
-	c.Synchronised = f.synchronised != nil && f.synchronised()
+func (b *bootstrapper) wallClock() wallClock {
+	c := wallClock{Now: model.At(b.wall()), Machine: b.machine}
+	c.Synchronised = b.synchronised != nil && b.synchronised()
 	return c
 }
 
-// awaitClock has a founder begin with the right time: that of its wall clock once it is
-// synchronised, or of most founders' clocks where its own differs. The cluster goes on from
+// awaitClock has a new cluster begin with the right time: that of this wall clock once it is
+// synchronised, or of most voters' clocks where this one differs. The cluster goes on from
 // it for good. Nodes of one machine share its clock.
-func (f *founder) awaitClock(ctx context.Context, founders []raft.Server) {
-	if f.synchronised == nil || f.loopback {
+func (b *bootstrapper) awaitClock(ctx context.Context, voters []raft.Server) {
+	if b.synchronised == nil || b.loopback {
 		return
 	}
-	own := f.wallClock()
-	others := f.askClocks(ctx, founders)
+	own := b.wallClock()
+	others := b.askClocks(ctx, voters)
 	if len(others) > 0 && sameMachine(own, others) {
 		return
 	}
 	if !own.Synchronised {
-		f.awaitSync(ctx)
-		own, others = f.wallClock(), f.askClocks(ctx, founders)
+		b.awaitSync(ctx)
+		own, others = b.wallClock(), b.askClocks(ctx, voters)
 	}
 	ahead := aheadOf(own.Synchronised, others)
 	if ahead != 0 {
-		f.logger.Warn("this machine's wall clock is far from those of the other founders: the cluster begins with their time; see to the time synchronisation of this machine",
+		b.logger.Warn("this machine's wall clock is far from those of the other founders: the cluster begins with their time; see to the time synchronisation of this machine",
 			"others_ahead_by", ahead, "synchronised", own.Synchronised)
 	}
-	f.clock.Begin(ahead)
+	b.clock.Begin(ahead)
 }
 
 // awaitSync returns once this machine's clock is synchronised, this node is in a cluster after
 // all, or enough time has passed.
-func (f *founder) awaitSync(ctx context.Context) {
-	f.logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
+func (b *bootstrapper) awaitSync(ctx context.Context) {
+	b.logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
 	limited, cancel := context.WithTimeout(ctx, syncWait)
 	defer cancel()
 	tick := time.NewTicker(syncPoll)
 	defer tick.Stop()
-	for !f.synchronised() && !f.hasState() {
+	for !b.synchronised() && !b.hasState() {
 		select {
 		case <-tick.C:
 		case <-limited.Done():
 			if ctx.Err() == nil {
-				f.logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
+				b.logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
 					"if its time is right (a virtual machine may get it from its host), there is nothing to do; if not, correct it, then see rota clock")
 			}
 			return
@@ -95,28 +95,28 @@ func (f *founder) awaitSync(ctx context.Context) {
 	}
 }
 
-// founderClock is how far the clock of another founder is ahead of this machine's.
-type founderClock struct {
+// peerClock is how far the clock of another voter is ahead of this machine's.
+type peerClock struct {
 	ahead fsm.Duration
 	wallClock
 }
 
-// askClocks asks the other founders for their clocks. Those that do not answer are left out.
-func (f *founder) askClocks(ctx context.Context, founders []raft.Server) []founderClock {
+// askClocks asks the other voters for their clocks. Those that do not answer are left out.
+func (b *bootstrapper) askClocks(ctx context.Context, voters []raft.Server) []peerClock {
 	ctx, cancel := context.WithTimeout(ctx, clockTimeout)
 	defer cancel()
 	var others []membership.Member
-	for _, server := range founders {
-		if m, known := f.gossip.Member(string(server.ID)); known && m.ID != f.self.ID {
+	for _, server := range voters {
+		if m, known := b.gossip.Member(string(server.ID)); known && m.ID != b.self.ID {
 			others = append(others, m)
 		}
 	}
-	var clocks []founderClock
-	for _, a := range askAll(others, func(m membership.Member) (founderClock, error) {
-		sent := f.wall()
-		c, err := fetch[wallClock](ctx, f.cluster, m, pathClock)
-		middle := model.At(sent.Add(f.wall().Sub(sent) / 2))
-		return founderClock{fsm.Duration(c.Now - middle), c}, err
+	var clocks []peerClock
+	for _, a := range askAll(others, func(m membership.Member) (peerClock, error) {
+		sent := b.wall()
+		c, err := fetch[wallClock](ctx, b.cluster, m, pathClock)
+		middle := model.At(sent.Add(b.wall().Sub(sent) / 2))
+		return peerClock{fsm.Duration(c.Now - middle), c}, err
 	}) {
 		if a.err == nil {
 			clocks = append(clocks, a.value)
@@ -125,7 +125,7 @@ func (f *founder) askClocks(ctx context.Context, founders []raft.Server) []found
 	return clocks
 }
 
-func sameMachine(own wallClock, others []founderClock) bool {
+func sameMachine(own wallClock, others []peerClock) bool {
 	for _, c := range others {
 		if c.Machine == "" || c.Machine != own.Machine {
 			return false
@@ -137,8 +137,8 @@ func sameMachine(own wallClock, others []founderClock) bool {
 // aheadOf returns how far the time to begin with is ahead of this machine's clock; 0 where that
 // is as good as any. Where some clocks are synchronised only those count. With two that differ
 // and are worth the same it is uncertain which one is wrong.
-func aheadOf(synchronised bool, others []founderClock) fsm.Duration {
-	best := synchronised || slices.ContainsFunc(others, func(c founderClock) bool { return c.Synchronised })
+func aheadOf(synchronised bool, others []peerClock) fsm.Duration {
+	best := synchronised || slices.ContainsFunc(others, func(c peerClock) bool { return c.Synchronised })
 	var count []fsm.Duration
 	for _, c := range others {
 		if c.Synchronised == best {

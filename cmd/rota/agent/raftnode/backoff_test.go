@@ -17,7 +17,7 @@ func always(raft.ServerID) bool { return true }
 // long that takes; so raft counts one failure, and comes back at once.
 func TestPatience(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := newPatience(always)
+		p := newReachability(always)
 		go func() {
 			_ = p.call("other", true, func() error { return nil })
 			for range 600 {
@@ -38,7 +38,7 @@ func TestPatience(t *testing.T) {
 func TestPatienceEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
-		p := newPatience(func(raft.ServerID) bool { return time.Since(began) < 2*time.Second })
+		p := newReachability(func(raft.ServerID) bool { return time.Since(began) < 2*time.Second })
 		_ = p.call("peer", false, func() error { return errAway })
 		if took := time.Since(began); took < 2*time.Second || took > 2*time.Second+2*waitPoll {
 			t.Errorf("returned after %s, want soon after the end of the term", took)
@@ -48,7 +48,7 @@ func TestPatienceEnds(t *testing.T) {
 
 // TestPatienceLeavesSuccess: what succeeds is not held up.
 func TestPatienceLeavesSuccess(t *testing.T) {
-	p := newPatience(always)
+	p := newReachability(always)
 	if err := p.call("peer", false, func() error { return nil }); err != nil {
 		t.Error(err)
 	}

@@ -7,10 +7,10 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// lives is what this node has seen of the others, over the connection that it keeps to each: how
+// incarnations is what this node has seen of the others, over the connection that it keeps to each: how
 // often they had started, and how far their logs were. A node that says less later on has lost a
 // part of its disk, and one that is in two places at once has been copied. Safe for concurrent use.
-type lives struct {
+type incarnations struct {
 	// pace multiplies the times that are waited.
 	pace time.Duration
 
@@ -25,18 +25,18 @@ type seenLife struct {
 	heard     time.Time // when it said something last
 }
 
-// maxLives bounds what is remembered: the nodes of a cluster, and those that left it.
-const maxLives = 4096
+// maxIncarnations bounds what is remembered: the nodes of a cluster, and those that left it.
+const maxIncarnations = 4096
 
 // aliveFor is how long after its last word a connected node surely runs: it says something every
 // two seconds.
 const aliveFor = peerInterval * 5 / 4
 
 // note takes in what has been seen of a node.
-func (l *lives) note(node string, ev transport.PeerEvent) {
+func (l *incarnations) note(node string, ev transport.PeerEvent) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.seen == nil || len(l.seen) >= maxLives {
+	if l.seen == nil || len(l.seen) >= maxIncarnations {
 		l.seen = map[string]seenLife{}
 	}
 	s := l.seen[node]
@@ -55,7 +55,7 @@ func (l *lives) note(node string, ev transport.PeerEvent) {
 }
 
 // news returns a channel that closes when something is noted.
-func (l *lives) news() <-chan struct{} {
+func (l *incarnations) news() <-chan struct{} {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.changed == nil {
@@ -65,7 +65,7 @@ func (l *lives) news() <-chan struct{} {
 }
 
 // of returns the latest life of a node that was seen, and whether it surely runs now.
-func (l *lives) of(node string) (life transport.Life, runs bool) {
+func (l *incarnations) of(node string) (life transport.Life, runs bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.seen[node]
@@ -73,7 +73,7 @@ func (l *lives) of(node string) (life transport.Life, runs bool) {
 }
 
 // connected reports whether the connection to a node stands: one that fell silent counts for a while.
-func (l *lives) connected(node string) bool {
+func (l *incarnations) connected(node string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.seen[node].connected
@@ -82,7 +82,7 @@ func (l *lives) connected(node string) bool {
 // elsewhere reports whether a node runs as another process than the given one. A node that has just
 // been started again may be faster than the news of its end: that is waited for. Nodes of older
 // programs, which name no process, are all alike.
-func (l *lives) elsewhere(node, process string) bool {
+func (l *incarnations) elsewhere(node, process string) bool {
 	timer := time.NewTimer(startWait)
 	defer timer.Stop()
 	for waited := false; ; {

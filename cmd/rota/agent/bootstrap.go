@@ -15,8 +15,8 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 )
 
-// founder joins this node to a cluster or bootstraps one, and sees to the cluster's name.
-type founder struct {
+// bootstrapper joins this node to a cluster or bootstraps one, and sees to the cluster's name.
+type bootstrapper struct {
 	*cluster
 	fail func(error)
 	wall func() time.Time
@@ -28,13 +28,13 @@ type founder struct {
 
 // run joins or bootstraps a cluster, by the members that gossip finds and by --bootstrap-expect, and
 // learns its name.
-func (f *founder) run(ctx context.Context) error {
-	err := f.gossip.RunBootstrap(ctx, f.hasState, func(c raft.Configuration) error {
-		f.awaitClock(ctx, c.Servers)
-		return f.bootstrap(c)
+func (b *bootstrapper) run(ctx context.Context) error {
+	err := b.gossip.RunBootstrap(ctx, b.hasState, func(c raft.Configuration) error {
+		b.awaitClock(ctx, c.Servers)
+		return b.bootstrap(c)
 	})
 	if err == nil {
-		err = f.followCluster(ctx)
+		err = b.followCluster(ctx)
 	}
 	if ctx.Err() != nil {
 		return nil
@@ -42,57 +42,57 @@ func (f *founder) run(ctx context.Context) error {
 	return err
 }
 
-func (f *founder) bootstrap(c raft.Configuration) error {
+func (b *bootstrapper) bootstrap(c raft.Configuration) error {
 	ctx, cancel := context.WithTimeout(context.Background(), bootstrapTimeout)
 	defer cancel()
-	f.logger.Info("founding a cluster", "voters", len(c.Servers))
-	err := f.raft.Bootstrap(ctx, c.Servers)
-	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // another founder was first, and has given this one the log
+	b.logger.Info("founding a cluster", "voters", len(c.Servers))
+	err := b.raft.Bootstrap(ctx, c.Servers)
+	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // another voter was first, and has given this one the log
 		return err
 	}
-	return f.identity.join(clusterOf(c.Servers))
+	return b.identity.join(clusterOf(c.Servers))
 }
 
 // nameCluster, on the leader, puts the cluster's name into the log once every member knows that
 // command.
-func (f *founder) nameCluster(ctx context.Context) error {
+func (b *bootstrapper) nameCluster(ctx context.Context) error {
 	for ctx.Err() == nil {
-		v := f.store.Watch()
+		v := b.store.Watch()
 		settings := v.Settings()
 		if settings.Cluster != "" {
 			return nil
 		}
 		if settings.CheckFormat(fsm.OpNameCluster) == nil {
-			if err := f.proposeName(ctx); err != nil && ctx.Err() == nil {
-				f.logger.Warn("the cluster has no name yet; trying again", "error", err)
+			if err := b.proposeName(ctx); err != nil && ctx.Err() == nil {
+				b.logger.Warn("the cluster has no name yet; trying again", "error", err)
 			}
 		}
-		wait, cancel := context.WithTimeout(ctx, formatEvery*f.pace)
+		wait, cancel := context.WithTimeout(ctx, formatEvery*b.pace)
 		_ = v.Changed().WatchCtx(wait) // the loop looks itself
 		cancel()
 	}
 	return nil
 }
 
-func (f *founder) proposeName(ctx context.Context) error {
-	name := f.identity.clusterID()
+func (b *bootstrapper) proposeName(ctx context.Context) error {
+	name := b.identity.clusterID()
 	if name == "" {
-		name = clusterOf(f.raft.Servers())
+		name = clusterOf(b.raft.Servers())
 	}
-	_, _, err := f.proposer.Propose(ctx, fsm.OpNameCluster, fsm.NameCluster{Cluster: name})
+	_, _, err := b.proposer.Propose(ctx, fsm.OpNameCluster, fsm.NameCluster{Cluster: name})
 	return err
 }
 
 // followCluster keeps the cluster's name as soon as the log has one, and announces it.
-func (f *founder) followCluster(ctx context.Context) error {
+func (b *bootstrapper) followCluster(ctx context.Context) error {
 	for {
-		v := f.store.Watch()
+		v := b.store.Watch()
 		if name := v.Settings().Cluster; name != "" {
-			if err := f.identity.join(name); err != nil {
+			if err := b.identity.join(name); err != nil {
 				return err
 			}
-			f.logger.Info("this node belongs to a cluster", "cluster", name)
-			return f.gossip.UpdateMeta(ctx, func(said *membership.Attributes) { said.Cluster = name })
+			b.logger.Info("this node belongs to a cluster", "cluster", name)
+			return b.gossip.UpdateMeta(ctx, func(said *membership.Attributes) { said.Cluster = name })
 		}
 		if v.Changed().WatchCtx(ctx) != nil {
 			return nil
@@ -102,15 +102,15 @@ func (f *founder) followCluster(ctx context.Context) error {
 
 // misplaced hears that this node's --join leads to another cluster. After a recovery that is no
 // mistake: what is left of the old cluster may still be there.
-func (f *founder) misplaced(err error) {
-	if f.store.Read().Settings().RecoveredFrom == "" {
-		f.fail(err)
+func (b *bootstrapper) misplaced(err error) {
+	if b.store.Read().Settings().RecoveredFrom == "" {
+		b.fail(err)
 		return
 	}
-	f.logger.Warn("nodes of the cluster from before the recovery still run: stop them and have them join as new ones", "error", err)
+	b.logger.Warn("nodes of the cluster from before the recovery still run: stop them and have them join as new ones", "error", err)
 }
 
-// clusterOf returns the name of a cluster that is founded by these servers: each founder finds
+// clusterOf returns the name of a cluster that these servers bootstrap: each of them finds
 // the same, and no other cluster will ever have it.
 func clusterOf(servers []raft.Server) string {
 	var ids []string

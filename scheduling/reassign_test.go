@@ -77,7 +77,7 @@ func (e *ensemble) lost(ref fsm.AttemptRef) bool {
 func TestASilentNode(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
-		defer w.lead(w.leader().displace, w.beating("n2"))()
+		defer w.lead(w.leader().reassign, w.beating("n2"))()
 		w.after(quiet - time.Millisecond)
 		if n := e.moved(); n != ahead+1 {
 			t.Fatalf("second %d was taken before the lease has surely lapsed", n)
@@ -106,7 +106,7 @@ func TestASilentNode(t *testing.T) {
 func TestANodeThatAnswersLosesNothing(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
-		defer w.lead(w.leader().displace, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
 		w.after(2 * loss)
 		if e.moved() != ahead+1 || e.lost(e.running) {
 			t.Error("work was taken from a node that is well")
@@ -135,7 +135,7 @@ func TestANodeThatIsKnownDead(t *testing.T) {
 				w.beat("n1")
 				w.clock.doubt = int64(tt.doubt)
 				w.refusals["n1"] = Refusal{Incarnation: tt.incarnation, At: w.mono()}
-				defer w.lead(w.leader().displace, w.beating("n2"))()
+				defer w.lead(w.leader().reassign, w.beating("n2"))()
 				w.after(looks + time.Millisecond)
 				if got := e.moved(); got != tt.want {
 					t.Errorf("moved from second %d on, want %d", got, tt.want)
@@ -165,7 +165,7 @@ func TestADecisionHoldsTheLease(t *testing.T) {
 				w.fault = func(fsm.Opcode) fault { return tt.fate }
 				l := w.leader()
 				l.Proposer = p
-				l.displaceNode(context.Background(), w.store.Read(), w.store.Read().Node("n1"))
+				l.reassignFrom(context.Background(), w.store.Read(), w.store.Read().Node("n1"))
 				if during.OK {
 					t.Error("a lease was granted while the decision was in flight")
 				}
@@ -199,7 +199,7 @@ func TestJudgesAfterTheHold(t *testing.T) {
 		w.after(quiet)
 		v := w.store.Read()
 		w.beat("n1")
-		w.leader().displaceNode(context.Background(), v, v.Node("n1"))
+		w.leader().reassignFrom(context.Background(), v, v.Node("n1"))
 		if e.moved() != ahead+1 {
 			t.Error("work was taken from a node that has just been answered")
 		}
@@ -227,9 +227,9 @@ func TestMarkGone(t *testing.T) {
 					w.apply(fsm.OpDrainNode, *tc.drain)
 				}
 				before := w.status("n2")
-				stop := w.lead(w.leader().displace, w.beating("n1"))
+				stop := w.lead(w.leader().reassign, w.beating("n1"))
 				defer stop()
-				w.after(downAfter*w.timing.Heartbeat - time.Second)
+				w.after(w.timing.goneAfter() - time.Second)
 				if got := w.status("n2"); got != before {
 					t.Errorf("too early it is %s", got)
 				}

@@ -1,0 +1,156 @@
+package scheduling
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// reassignLooks is how often, in each heartbeat interval, the leader looks for
+// nodes that fell silent. Looking costs as much as there are nodes.
+const reassignLooks = 2
+
+// reassign is the loop that takes work from nodes: from those that are lost, and from those whose drain
+// has reached its deadline.
+func (l *Leader) reassign(ctx context.Context) error {
+	tick := time.NewTicker(l.Timing.Heartbeat / reassignLooks)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-tick.C:
+		}
+		v := l.Store.Read()
+		for n := range v.Nodes() {
+			l.reassignFrom(ctx, v, n)
+			l.markGone(ctx, n)
+			l.evict(ctx, v, n)
+		}
+	}
+}
+
+// reassignFrom decides, with the node held without a lease, what has surely not
+// started there and what has surely ended there (rules 5, 16, 17, 19).
+func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *fsm.Node) {
+	if l.classify(v, n).empty() {
+		return
+	}
+	l.Leases.Hold(n.ID)
+	// Classify again: an answer that went out before the hold counts.
+	out := l.classify(l.Store.Read(), n)
+	index, known := uint64(0), true
+	for _, d := range []struct {
+		kind  fsm.DisplaceKind
+		items []fsm.AttemptRef
+	}{{fsm.DisplaceMove, out.move}, {fsm.DisplaceLose, out.lose}} {
+		if len(d.items) == 0 {
+			continue
+		}
+		l.Logger.Warn("taking work from a node", "node", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
+		_, at, err := l.Proposer.Propose(ctx, fsm.OpDisplaceShards, fsm.DisplaceShards{
+			At: l.Clock.Now(), Kind: d.kind, Items: d.items, Reason: out.reason,
+		})
+		index = max(index, at)
+		known = known && !errors.Is(err, model.ErrUnknownFate)
+	}
+	l.Leases.Settle(n.ID, index, known)
+}
+
+// nodeVerdict is what the leader may conclude about a node's attempts.
+type nodeVerdict struct {
+	move, lose []fsm.AttemptRef
+	reason     string
+}
+
+func (v nodeVerdict) empty() bool { return len(v.move)+len(v.lose) == 0 }
+
+// classify sorts what a node holds: attempts that never started there, attempts
+// that surely run no more or may run twice, and the rest, which must wait.
+func (l *Leader) classify(v *fsm.View, n *fsm.Node) nodeVerdict {
+	answered, ok := l.Leases.Contact(n.ID)
+	if !ok {
+		return nodeVerdict{}
+	}
+	if fresh := v.Node(n.ID); fresh != nil {
+		n = fresh // its times are of the clock that v shows
+	}
+	mono := l.Clock.Mono()                                       // first: what comes between can only let less be moved
+	latest := l.Clock.Uncorrected().Latest().Add(v.Correction()) // the node's clock may be ahead of this one
+	quiet := time.Duration(mono - answered)
+	note, refused := l.refusal(n.ID)
+	if quiet < l.Timing.idempotentAfter() && !refused && n.DeadLife == 0 {
+		return nodeVerdict{}
+	}
+	out := nodeVerdict{reason: fmt.Sprintf("node %s is silent", n.Name)}
+	if refused {
+		out.reason = fmt.Sprintf("the agent on node %s is gone", n.Name)
+	}
+	if n.DeadLife >= n.Incarnation {
+		out.reason = fmt.Sprintf("the machine of node %s was ended, says %s", n.Name, n.DeadBy)
+	}
+	instant := func(at int64) fsm.Time { return latest - fsm.Time(mono-at) }
+	lapse := answered + int64(l.Timing.leaseExpiry())
+	for s := range v.HeldBy(n.ID) {
+		run := v.Run(s.RunID)
+		if run == nil || v.Spec(run) == nil {
+			continue // its run is gone, and it with it by the next look
+		}
+		task := v.Spec(run).Task(s.Task)
+		early := max(s.Current.ArmedAt, run.StartFrom(s)).Add(-fsm.Duration(l.Timing.Skew))
+		dead := s.Current.Incarnation <= n.DeadLife // rule 31
+		switch {
+		case dead && s.State != fsm.ShardRunning && early > n.DeadAt:
+			out.move = append(out.move, s.Ref())
+		case dead:
+			out.lose = append(out.lose, s.Ref())
+		case quiet >= l.Timing.fenceAfter(task), mayDouble(task) && quiet >= l.restartAfter(s):
+			out.lose = append(out.lose, s.Ref())
+		case s.State == fsm.ShardRunning:
+		case mono >= lapse && early >= instant(lapse),
+			refused && s.Current.Incarnation <= note.Incarnation && early > instant(note.At):
+			out.move = append(out.move, s.Ref())
+		}
+	}
+	return out
+}
+
+// mayDouble reports whether a second attempt may run beside one that may be alive. One
+// that takes of a pool must not: both would be at work in it.
+func mayDouble(task *fsm.Task) bool { return task.Idempotent && len(task.Pools) == 0 }
+
+// restartAfter is how long work that may run twice is waited for. What is known to
+// run cannot start once more; what is only armed can, for as long as its node may
+// believe in its lease.
+func (l *Leader) restartAfter(s *fsm.Shard) time.Duration {
+	if s.State == fsm.ShardRunning {
+		return l.Timing.idempotentAfter()
+	}
+	return l.Timing.leaseExpiry()
+}
+
+// maxEvictions bounds one entry of the log; what is left follows at the next look.
+const maxEvictions = 1000
+
+// evict ends what still runs on a node whose time to become empty is over. The
+// node itself kills it and reports that; a node that cannot is a lost one.
+func (l *Leader) evict(ctx context.Context, v *fsm.View, n *fsm.Node) {
+	if n.EvictAt == 0 || n.Status == fsm.NodeReady || l.Clock.NowIn(v) < n.EvictAt {
+		return
+	}
+	var items []fsm.AttemptRef
+	for s := range v.HeldBy(n.ID) {
+		if s.State == fsm.ShardRunning && s.Why == "" && len(items) < maxEvictions {
+			items = append(items, s.Ref())
+		}
+	}
+	if len(items) == 0 {
+		return
+	}
+	l.Logger.Info("ending what still runs on a node", "node", n.Name, "status", n.Status, "attempts", len(items))
+	l.commit(ctx, fsm.OpEvictShards, fsm.EvictShards{At: l.Clock.Now(), Items: items}, "work was not ended; trying again", "node", n.Name)
+}
