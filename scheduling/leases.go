@@ -30,8 +30,10 @@ type lease struct {
 	// answered is the mono instant of the last answer, or of the election. heard is that
 	// of the last heartbeat that was answered without a lease while none were granted.
 	answered, heard int64
-	floor           uint64
-	holds           int
+	// floor is the index of a command, never Raft's commit index: the store sees neither barriers nor
+	// changes of the configuration, so on an idle cluster it would never reach that.
+	floor uint64
+	holds int
 	// retired is the newest incarnation that gave its right to start work up.
 	retired uint64
 	// said is when its latest heartbeat came, of the incarnation saidLife, whatever was answered.

@@ -48,7 +48,7 @@ type Notify struct {
 	Command string            `codec:"c,omitempty" json:"command,omitempty"`
 	Args    []string          `codec:"a,omitempty" json:"args,omitempty"`
 	Env     map[string]string `codec:"e,omitempty" json:"env,omitempty"`
-	// User is as whom the command runs; empty means the agent's own.
+	// User is as whom the command runs; empty means the node's job_user, else the agent's user.
 	User string `codec:"us,omitempty" json:"user,omitempty"`
 	// Timeout bounds one try; 0 means DefaultNotifyTimeout.
 	Timeout Duration `codec:"t,omitempty" json:"timeout,omitempty"`

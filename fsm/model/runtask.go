@@ -47,8 +47,8 @@ type RunTask struct {
 	Live int `codec:"l,omitempty" json:"-"`
 	// Nodes are those of a per_node task, one for each shard.
 	Nodes []string `codec:"no,omitempty" json:"-"`
-	// Output is the last line of the standard output of the last shard that
-	// succeeded, kept where another task reads it.
+	// Output is the last line of the standard output of the task's last attempt,
+	// kept where another task reads it.
 	Output string `codec:"o,omitempty" json:"output,omitempty"`
 	// Unread says why that cannot be had. A task that reads it cannot start.
 	Unread string `codec:"ur,omitempty" json:"unread,omitempty"`

@@ -206,7 +206,7 @@ them; take its nodes out of use first, so that nothing runs there.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&opt.NoHistory, "no-history", false, "leave out runs, notifications and the outcomes of past fires")
+	flags.BoolVar(&opt.NoHistory, "no-history", false, "leave out runs with their idempotency keys, notifications and the outcomes of past fires")
 	flags.BoolVar(&opt.CatchUp, "catch-up", false, "make up for what was due since the backup, as each job's misfire policy says")
 	flags.BoolVar(&opt.Force, "force", false, "replace the jobs that the cluster has, and all that is known of them")
 	return cmd

@@ -28,9 +28,9 @@ func (a *app) createTokenCommand() *cobra.Command {
 		Long: `Make a token and print it, this once, alone on standard output: the cluster keeps only a hash.
 Its user sets ROTA_TOKEN to it, and ROTA_ADDR to the address of an agent.
 
-A viewer sees everything but the values of secrets. An operator also runs, pauses, cancels and
-retries jobs in the namespaces that it is given; with --as it applies and deletes jobs there, whose
-tasks must then name one of these users. An admin may do everything.`,
+A viewer sees everything but tokens, values of secrets, backups and the logs of agents. An operator
+also runs, pauses, cancels and retries jobs in the namespaces that it is given; with --as it applies
+and deletes jobs there, whose tasks must then name one of these users. An admin may do everything.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d`,
 		Args: cobra.ExactArgs(1),
