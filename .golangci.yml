@@ -66,14 +66,9 @@ linters:
       no-global: all     # a logger is passed in
       kv-only: true
     depguard:
-      # test/arch holds the directions between our own packages; these are about
-      # where a library may be seen.
+      # test/arch holds the directions between our own packages, and which of them
+      # may use raft, hcl and go-memdb.
       rules:
-        hcl:
-          files: ["!**/scheduling/jobspec/**", "!**/cmd/rota/agent/configfile.go"]
-          deny:
-            - pkg: github.com/hashicorp/hcl
-              desc: HCL is read by scheduling/jobspec and the agent's configuration only
         gronx:
           files: ["!**/scheduling/cron/*_test.go"]
           deny:
@@ -122,18 +117,26 @@ linters:
       # A table of cases is long and flat; its lines are read one by one.
       - path: _test\.go$
         linters: [funlen, gocyclo, lll, bodyclose]
+      # So are the jobs of the simulator, attribute by attribute.
+      - path: test/sim/(generate|jobs)\.go$
+        linters: [funlen]
+      # Lists of cases whose order matters, and which are read as a whole.
+      - text: (decideFire|loseAttempt|sendToOne)
+        linters: [gocyclo]
       # A test says with t.Fatal what went wrong; a close that fails is not it.
       - path: _test\.go$
         linters: [errcheck, errorlint, sloglint, usestdlibvars]
       # Inside a testing/synctest bubble a sleep is virtual time, and exact.
       - path: (membership|cmd/rota/agent/raftnode|test/sim)/.*\.go$
         linters: [forbidigo]
-      # raft and memberlist log through log.Logger; these files translate.
-      - path: (raftnode/hclog|membership/logging|membership/nettransport|transport/server)\.go$
+      - path: (agent/proposer|executor/sweep|proc/processscan)_test\.go$
+        linters: [forbidigo]
+      # memberlist logs through log.Logger.
+      - path: membership/(logging|nettransport)\.go$
         linters: [depguard]
         text: "'log'"
       # Retries of a system call that has no wakeup, milliseconds long and bounded.
-      - path: (scheduling/executor/proc/(attempt|journal|orphans|cgroup/kill)|cmd/rota/cli/dev/cluster)\.go
+      - path: (scheduling/executor/proc/(exit|journal|orphans|processscan|cgroup/kill)|cmd/rota/cli/dev/cluster)\.go
         linters: [forbidigo]
 
 issues:

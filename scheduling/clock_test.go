@@ -177,7 +177,7 @@ func TestLatest(t *testing.T) {
 	c := m.clock()
 	expect := func(when string, doubt time.Duration) {
 		t.Helper()
-		if got := c.Latest().Sub(c.Now()); time.Duration(got) != doubt {
+		if got := c.Latest().Sub(c.Now()); got != doubt {
 			t.Errorf("%s: it may be %s later, want %s", when, got, doubt)
 		}
 		if _, kept := c.Offset(); kept != int64(doubt) {

@@ -92,7 +92,7 @@ func answer(c net.Conn) {
 		return
 	}
 	if t, ok := c.(*net.TCPConn); ok {
-		t.CloseWrite()
+		_ = t.CloseWrite() // the connection is closed anyway
 	}
 	_, _ = io.CopyN(io.Discard, c, maxRefusalRead)
 }

@@ -97,7 +97,7 @@ job "a" {
 		t.Run(name, func(t *testing.T) {
 			content, diags := Decode([]Source{{Name: "file.hcl", Bytes: []byte(file)}}, Options{Inputs: c.inputs})
 			specs := content.Jobs
-			got := ""
+			var got string
 			if diags.HasErrors() {
 				p := Problems(diags)[0]
 				got = fmt.Sprintf("%s:%d,%d %s", p.File, p.Line, p.Column, p.Summary)

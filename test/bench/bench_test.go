@@ -150,7 +150,7 @@ func startedLate(ctx context.Context, client *api.Client, want int) (late []time
 		return nil, err
 	}
 	for _, r := range list.Items {
-		late = append(late, time.Duration(r.StartedAt.Sub(r.ScheduledAt)))
+		late = append(late, r.StartedAt.Sub(r.ScheduledAt))
 	}
 	if len(late) < want {
 		return nil, fmt.Errorf("%d of %d so far", len(late), want)

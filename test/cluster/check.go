@@ -15,7 +15,7 @@ import (
 // earlier than its instant by more breaks a promise.
 const Skew = 50 * time.Millisecond
 
-// The checker is package check's; these are its words.
+// Due and the other types of package check that tests name.
 type (
 	Due       = check.Due
 	Terms     = check.Terms

@@ -94,7 +94,7 @@ func (r *Recorder) Starts() []Start {
 func (s Start) String() string {
 	end := "still alive"
 	if !s.End.IsZero() {
-		end = string(s.Outcome) + " at " + s.End.UTC().Format(time.RFC3339Nano)
+		end = s.Outcome + " at " + s.End.UTC().Format(time.RFC3339Nano)
 	}
 	return fmt.Sprintf("%s on %s at %s, %s", s.Ref, s.Node, s.Begin.UTC().Format(time.RFC3339Nano), end)
 }

@@ -208,7 +208,7 @@ fence {
 
 func TestConfigFileErrors(t *testing.T) {
 	for name, tt := range map[string]struct{ file, says string }{
-		"unknown attribute": {"name = \"n1\"\nnmae = \"n1\"\n", "agent.conf:2"},
+		"unknown attribute": {"name = \"n1\"\nnmae = \"n1\"\n", "agent.conf:2"}, //nolint:misspell // that is the fault
 		"wrong type":        {"\n\nhttp_port = \"many\"\n", "agent.conf:3"},
 		"no span":           {"output_max_age = \"7D\"\n", `output_max_age: "7D" is not a duration: write "7d"`},
 		"no size":           {"output_max_size = \"10 GB\"\n", "output_max_size: \"10 GB\" is not a size"},

@@ -46,33 +46,33 @@ type configFile struct {
 }
 
 // addFlags adds the flags that set the fields of a Config, with their defaults.
-func (cfg *Config) addFlags(f *pflag.FlagSet) {
-	f.StringVar(&cfg.Name, "name", "", "the node's name, unique in the cluster (default: the host name)")
-	f.StringVar(&cfg.DataDir, "data-dir", "", "folder for this node's state")
-	f.StringVar(&cfg.Bind, "bind", "127.0.0.1", "`IP` to listen on")
-	f.StringVar(&cfg.Advertise, "advertise", "", "`IP` that the other nodes reach (default: --bind)")
-	f.IntVar(&cfg.HTTPPort, "http-port", DefaultHTTPPort, "port of the API and of calls between nodes")
-	f.IntVar(&cfg.RPCPort, "rpc-port", DefaultRPCPort, "port of raft")
-	f.IntVar(&cfg.GossipPort, "gossip-port", DefaultGossipPort, "port of gossip, TCP and UDP")
-	f.StringArrayVar(&cfg.Join, "join", nil, "`ADDR` of a member's gossip: an IP or a DNS name, with or without :PORT, or an SRV name; repeatable, or several separated by commas; itself is fine")
-	f.IntVar(&cfg.BootstrapExpect, "bootstrap-expect", 0, "number of nodes that bootstrap a new cluster together; nodes that join later leave it out")
-	f.StringVar(&cfg.Region, "region", "", "region of this node")
-	f.StringVar(&cfg.Zone, "zone", "", "zone of this node within its region")
-	f.StringToStringVar(&cfg.Labels, "label", nil, "label of this node as `k=v`; repeatable")
-	f.Var(capacityFlag{&cfg.Capacity}, "capacity", "weight of the work that may run here at once, or auto: 25 for each core or 12.5 for each GiB of memory, whichever is less (default 100)")
-	f.StringVar(&cfg.LogLevel, "log-level", "info", "debug, info, warn or error")
-	cfg.OutputMaxAge = defaultOutputAge
-	f.Var((*input.DurationFlag)(&cfg.OutputMaxAge), "output-max-age", "how long output of jobs is kept on this node")
-	cfg.OutputMaxSize = defaultOutputSize
-	f.Var((*sizeFlag)(&cfg.OutputMaxSize), "output-max-size", "how much output of jobs is kept on this node; the oldest goes first")
-	f.BoolVar(&cfg.LeaveOnStop, "leave-on-stop", false, "leave the cluster for good when stopped")
-	f.Var((*input.DurationFlag)(&cfg.Drain), "drain", "when stopped, take no more work and let what runs go on for up to this `SPAN`")
-	f.StringVar(&cfg.KeyFile, "key-file", "", keyFileUsage)
-	f.StringVar(&cfg.HTTPCert, "http-cert", "", "PEM `FILE` with the certificate that browsers are shown")
-	f.StringVar(&cfg.HTTPKey, "http-key", "", "PEM `FILE` with the key of --http-cert")
-	f.StringArrayVar(&cfg.Origins, "origin", nil, "`NAME` by which browsers reach an open cluster, besides addresses and localhost; repeatable")
-	f.StringVar(&cfg.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
-	f.BoolVar(&cfg.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary folder")
+func (c *Config) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&c.Name, "name", "", "the node's name, unique in the cluster (default: the host name)")
+	f.StringVar(&c.DataDir, "data-dir", "", "folder for this node's state")
+	f.StringVar(&c.Bind, "bind", "127.0.0.1", "`IP` to listen on")
+	f.StringVar(&c.Advertise, "advertise", "", "`IP` that the other nodes reach (default: --bind)")
+	f.IntVar(&c.HTTPPort, "http-port", DefaultHTTPPort, "port of the API and of calls between nodes")
+	f.IntVar(&c.RPCPort, "rpc-port", DefaultRPCPort, "port of raft")
+	f.IntVar(&c.GossipPort, "gossip-port", DefaultGossipPort, "port of gossip, TCP and UDP")
+	f.StringArrayVar(&c.Join, "join", nil, "`ADDR` of a member's gossip: an IP or a DNS name, with or without :PORT, or an SRV name; repeatable, or several separated by commas; itself is fine")
+	f.IntVar(&c.BootstrapExpect, "bootstrap-expect", 0, "number of nodes that bootstrap a new cluster together; nodes that join later leave it out")
+	f.StringVar(&c.Region, "region", "", "region of this node")
+	f.StringVar(&c.Zone, "zone", "", "zone of this node within its region")
+	f.StringToStringVar(&c.Labels, "label", nil, "label of this node as `k=v`; repeatable")
+	f.Var(capacityFlag{&c.Capacity}, "capacity", "weight of the work that may run here at once, or auto: 25 for each core or 12.5 for each GiB of memory, whichever is less (default 100)")
+	f.StringVar(&c.LogLevel, "log-level", "info", "debug, info, warn or error")
+	c.OutputMaxAge = defaultOutputAge
+	f.Var((*input.DurationFlag)(&c.OutputMaxAge), "output-max-age", "how long output of jobs is kept on this node")
+	c.OutputMaxSize = defaultOutputSize
+	f.Var((*sizeFlag)(&c.OutputMaxSize), "output-max-size", "how much output of jobs is kept on this node; the oldest goes first")
+	f.BoolVar(&c.LeaveOnStop, "leave-on-stop", false, "leave the cluster for good when stopped")
+	f.Var((*input.DurationFlag)(&c.Drain), "drain", "when stopped, take no more work and let what runs go on for up to this `SPAN`")
+	f.StringVar(&c.KeyFile, "key-file", "", keyFileUsage)
+	f.StringVar(&c.HTTPCert, "http-cert", "", "PEM `FILE` with the certificate that browsers are shown")
+	f.StringVar(&c.HTTPKey, "http-key", "", "PEM `FILE` with the key of --http-cert")
+	f.StringArrayVar(&c.Origins, "origin", nil, "`NAME` by which browsers reach an open cluster, besides addresses and localhost; repeatable")
+	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
+	f.BoolVar(&c.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary folder")
 }
 
 // loadFile reads an HCL file into the configuration. What was given as a flag

@@ -43,13 +43,7 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *app) autoscaleSetCommand() *cobra.Command {
-	var given model.Autoscale
-	var dryRun bool
-	cmd := &cobra.Command{
-		Use:   "set [-- COMMAND [ARG…]]",
-		Short: "Have the cluster scale itself; what is not given stays as it is",
-		Long: `Have the cluster grow and shrink between --min and --max nodes in use. What is not given stays
+const autoscaleSetHelp = `Have the cluster grow and shrink between --min and --max nodes in use. What is not given stays
 as it is.
 
 The load is the weight that runs or waits for room, as a share of the capacity of the ready nodes,
@@ -75,7 +69,15 @@ webhook posts {"action", "request", "node": {"id", "name", "http"}} to --url, wi
 Idempotency-Key. Any 2xx is success.
 
 A request may come more than once, also from another leader, always with the same name: do not act
-twice on a name. After ten failures a step is given up.`,
+twice on a name. After ten failures a step is given up.`
+
+func (a *app) autoscaleSetCommand() *cobra.Command {
+	var given model.Autoscale
+	var dryRun bool
+	cmd := &cobra.Command{
+		Use:   "set [-- COMMAND [ARG…]]",
+		Short: "Have the cluster scale itself; what is not given stays as it is",
+		Long:  autoscaleSetHelp,
 		Example: `  rota autoscale set --provider standby --min 3 --max 9 --dry-run
   rota autoscale set --provider exec --min 3 --max 9 -- /usr/local/bin/machines --zone a`,
 		Args: cobra.ArbitraryArgs,

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -213,7 +213,7 @@ func TestNoAnswer(t *testing.T) {
 		_, _ = io.WriteString(w, "short")
 	})
 	self := httptest.NewUnstartedServer(http.NotFoundHandler())
-	self.Config.ErrorLog = log.New(io.Discard, "", 0) // it complains about our refusal
+	self.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelError) // it complains about our refusal
 	self.StartTLS()
 	defer self.Close()
 	for url, want := range map[string]string{

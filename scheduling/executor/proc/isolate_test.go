@@ -104,7 +104,7 @@ func TestNothingSurvivesIsolated(t *testing.T) {
 	}
 	for name, script := range scripts {
 		for last, want := range map[string]string{"read go < $F.go; exit 0": model.AttemptSucceeded, "while :; do sleep 300; done": model.AttemptCancelled} {
-			t.Run(name+", "+string(want), func(t *testing.T) {
+			t.Run(name+", "+want, func(t *testing.T) {
 				h := isolatedHarness(t, IsolationPidns)
 				file := filepath.Join(t.TempDir(), "pid")
 				if err := unix.Mkfifo(file+".go", 0o600); err != nil {

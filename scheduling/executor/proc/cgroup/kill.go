@@ -27,7 +27,7 @@ func write(path, value string) error {
 	defer unix.Close(fd)
 	for {
 		_, err = unix.Write(fd, []byte(value))
-		if err != unix.EINTR {
+		if !errors.Is(err, unix.EINTR) {
 			break
 		}
 	}

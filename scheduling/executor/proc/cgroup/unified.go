@@ -163,9 +163,9 @@ func probe(dir string) error {
 		&syscall.ProcAttr{Sys: &syscall.SysProcAttr{UseCgroupFD: true, CgroupFD: fd}})
 	if err == nil { // no exec, and no error: it was killed
 		_, err = syscall.Wait4(pid, nil, 0, nil)
-		return fmt.Errorf("start a process in control group %s: it dies at once (%v)", dir, err)
+		return errors.Join(fmt.Errorf("start a process in control group %s: it dies at once", dir), err)
 	}
-	if err != syscall.ENOENT {
+	if !errors.Is(err, syscall.ENOENT) {
 		return fmt.Errorf("start a process in control group %s: %w", dir, err)
 	}
 	return nil
