@@ -42,7 +42,7 @@ func openBody(e *env, s *scope, src []byte, kind string, schema *hcl.BodySchema,
 	for _, d := range diags {
 		better, meant := explainName(d, src, kind, schema)
 		f.report.add(better)
-		if meant != "" {
+		if meant != "" && content.Attributes[meant] == nil {
 			f.fail(meant) // so that it is not reported as missing, too
 		}
 	}

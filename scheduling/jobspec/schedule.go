@@ -96,10 +96,9 @@ func (s *scheduleBlock) ok() bool {
 // only what the attributes say that were: what is missing was reported.
 func (s *scheduleBlock) compile(job model.JobKey, schedule *model.Schedule) {
 	whole, tried := s.ok(), *schedule
-	// Without the time zone it is unknown which instants are within the bounds.
-	dropZone := func() { tried.Timezone, tried.NotBefore, tried.NotAfter = "", 0, 0 }
-	if s.failed["timezone"] {
-		dropZone()
+	// Where the time zone or anything else is missing, it is unknown which times are within the bounds.
+	if !whole {
+		tried.NotBefore, tried.NotAfter = 0, 0
 	}
 	for {
 		_, err := cronspec.Compile(job, &tried)
@@ -116,7 +115,7 @@ func (s *scheduleBlock) compile(job model.JobKey, schedule *model.Schedule) {
 		if spec == nil || spec.Attribute != "timezone" || tried.Timezone == "" {
 			break
 		}
-		dropZone() // the rest may be wrong, too
+		tried.Timezone, tried.NotBefore, tried.NotAfter = "", 0, 0 // the rest may be wrong, too
 	}
 	if !whole {
 		s.fail("")
