@@ -129,7 +129,8 @@ func jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
 		if run.State == fsm.RunRunning {
 			row.Running++
 		}
-		if run.Trigger == fsm.TriggerSchedule && !run.State.Ended() && run.ScheduledAt > now {
+		wanted := !run.State.Ended() && !run.Cancelling && run.Version == job.Version
+		if run.Trigger == fsm.TriggerSchedule && wanted && run.ScheduledAt > now {
 			row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
 		}
 		if run.State.Ended() && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {

@@ -193,6 +193,27 @@ func TestGetJob(t *testing.T) {
 	wantError(t, w.call("GET", "/v1/jobs/a?namespace=team", nil), 404, api.CodeNotFound, "team/a")
 }
 
+// TestNextIsNotWhatIsRetracted: a run that was decided ahead stays until its node has answered, but is not
+// the next time of its job any more.
+func TestNextIsNotWhatIsRetracted(t *testing.T) {
+	for name, retract := range map[string]func(w *world, run string){
+		"cancelled": func(w *world, run string) { w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: run}) },
+		"changed":   func(w *world, _ string) { w.putJob(spec("a"), time.Hour) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.putJob(spec("a"), time.Minute)
+			w.node(1)
+			run := w.fire("a", 1)
+			decided := get[api.Job](w, "/v1/jobs/a").Next
+			retract(w, run)
+			if got := get[api.Job](w, "/v1/jobs/a").Next; got <= decided {
+				t.Errorf("next is %s, want one after %s", got, decided)
+			}
+		})
+	}
+}
+
 // A job that is due all the time always has a run that waits for its instant: what came
 // of it stands beside that.
 func TestLastEnded(t *testing.T) {
