@@ -21,7 +21,7 @@ type listing[T any] struct {
 	limit int
 	fetch func(api.Page) (api.List[T], error)
 	table func(items []T, now time.Time) *render.Table
-	// empty is printed apart from the listing if there is nothing to list.
+	// empty is printed apart from the table if there is nothing to list.
 	empty string
 }
 
@@ -30,7 +30,7 @@ func (l listing[T]) show(a *app, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if len(list.Items) == 0 {
+	if len(list.Items) == 0 && a.output != outputJSON {
 		fmt.Fprintln(cmd.ErrOrStderr(), l.empty)
 	}
 	defer noteRest(cmd, list)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"net/http"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -43,5 +44,15 @@ func TestCollectEnds(t *testing.T) {
 	_, err := collect(0, func(api.Page) (api.List[int], error) { return api.List[int]{NextPageToken: "x"}, nil })
 	if err == nil {
 		t.Error("no error")
+	}
+}
+
+// TestEmptyListing: a person gets a note beside the empty table, a script nothing but its JSON.
+func TestEmptyListing(t *testing.T) {
+	server := serve(t, map[string]http.HandlerFunc{"GET /v1/runs": answer(http.StatusOK, api.List[int]{})})
+	for output, want := range map[string]string{"table": "There are no such runs.\n", "json": ""} {
+		if got := execute(t.Context(), "", "--addr", server.URL, "runs", "-o", output); got.stderr != want {
+			t.Errorf("-o %s: %s", output, got)
+		}
 	}
 }
