@@ -119,6 +119,7 @@ func TestHogsAreContained(t *testing.T) {
 	limits := nodes.Items[0].Limits
 	t.Logf("limits: %s", limits)
 	l := startLoad(t, c, 5)
+	l.undisturbed = true
 	began := time.Now()
 	ids := map[string]string{}
 	for _, task := range hogs() {

@@ -12,6 +12,7 @@ import (
 func TestEverySecond(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, 20)
+	l.undisturbed = true
 	runFor := time.Minute
 	if testing.Short() {
 		runFor = 15 * time.Second

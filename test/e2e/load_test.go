@@ -35,6 +35,8 @@ type load struct {
 	phase map[fsm.JobKey]fsm.Time
 	// spread is the part of each second over which the jobs are due.
 	spread time.Duration
+	// undisturbed: the test breaks nothing, so no lease may end under a start.
+	undisturbed bool
 }
 
 // startLoad applies n jobs, which are all due at whole seconds.
@@ -95,7 +97,9 @@ func (l *load) verify() *cluster.Verdict {
 		l.t.Log(unsettled) // the checker then finds what is missing
 	}
 	verdict := cluster.Check(evidence)
-	l.allowExpired(verdict, evidence.Records)
+	if !l.undisturbed {
+		l.allowExpired(verdict, evidence.Records)
+	}
 	l.t.Logf("%s: %s", l.t.Name(), verdict)
 	verdict.Judge(l.t)
 	return verdict

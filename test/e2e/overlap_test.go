@@ -20,7 +20,7 @@ func (e errCount) Error() string { return fmt.Sprintf("%d so far, want %d", e.go
 // startExclusive applies a job that runs every second, one at a time.
 func startExclusive(t *testing.T, c *cluster.Cluster, stay time.Duration) *load {
 	t.Helper()
-	l := &load{t: t, c: c, records: cluster.NewRecords(t), since: map[fsm.JobKey]fsm.Time{}}
+	l := &load{t: t, c: c, records: cluster.NewRecords(t), since: map[fsm.JobKey]fsm.Time{}, undisturbed: true}
 	spec := fsm.JobSpec{
 		Namespace: fsm.DefaultNamespace, Name: "alone",
 		Schedules: []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: fsm.OverlapForbid}},

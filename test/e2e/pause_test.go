@@ -19,6 +19,7 @@ func TestPauseResumeDelete(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, 2)
+	l.undisturbed = true
 	paused, deleted := "tick-00", "tick-01"
 	follower := c.Followers()[0]
 	begun(t, l, paused, 2)
