@@ -13,7 +13,7 @@ import (
 
 // What waits for its time is skipped, yet what has happened to it is seen at
 // once, and it starts when it is due.
-func TestAheadIsSkipped(t *testing.T) {
+func TestAheadIsPassedOver(t *testing.T) {
 	bubble(t, func(r *rig) {
 		stays, goes := job{name: "stays"}, job{name: "goes"}
 		r.put(stays)
@@ -71,8 +71,8 @@ func TestAheadIsBounded(t *testing.T) {
 	})
 }
 
-// BenchmarkReconcile reconciles a thousand attempts that are armed ahead.
-func BenchmarkReconcile(b *testing.B) {
+// BenchmarkPass reconciles a thousand attempts that are armed ahead.
+func BenchmarkPass(b *testing.B) {
 	r := newRig(b)
 	r.grant()
 	for i := range 1000 {

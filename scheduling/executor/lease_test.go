@@ -66,7 +66,7 @@ func TestADroppedLeaseIsGoneForGood(t *testing.T) {
 	}
 }
 
-func TestRenewedReportsEachRenewal(t *testing.T) {
+func TestRenewedTellsOfEachRenewal(t *testing.T) {
 	l := NewLease(time.Second)
 	for i := int64(1); i < 4; i++ {
 		ch := l.Renewed()

@@ -146,7 +146,7 @@ func TestARetractionThatComesTooLate(t *testing.T) {
 }
 
 // A decision that cannot be written is not reported: a crash would forget it.
-func TestADecisionIsRecordedBeforeItIsReported(t *testing.T) {
+func TestADecisionIsKeptBeforeItIsTold(t *testing.T) {
 	bubble(t, func(r *rig) {
 		j := job{name: "a"}
 		ref := r.fire(j)
@@ -264,7 +264,7 @@ func TestAdoption(t *testing.T) {
 	}
 }
 
-func TestARunningAttemptWithoutAProcess(t *testing.T) {
+func TestARunningAttemptThatNobodyKnowsOf(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		j := job{name: "a"}

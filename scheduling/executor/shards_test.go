@@ -83,9 +83,9 @@ func TestItemsThatFitNoEnvironment(t *testing.T) {
 	})
 }
 
-// TestCollectOutput: what later tasks read goes with the report, and an output that is
+// TestHarvest: what later tasks read goes with the report, and an output that is
 // no list fails its attempt.
-func TestCollectOutput(t *testing.T) {
+func TestHarvest(t *testing.T) {
 	for name, c := range map[string]struct {
 		output, state, reason, last string
 		items                       int

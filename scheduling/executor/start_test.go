@@ -25,7 +25,7 @@ func (r *rig) wantIdle(ref fsm.AttemptRef) {
 	}
 }
 
-func TestStartsAtItsTimeAndNotBefore(t *testing.T) {
+func TestStartsAtItsInstantAndNotBefore(t *testing.T) {
 	bubble(t, func(r *rig) {
 		due := time.Now().Add(time.Second)
 		ref := r.fire(job{name: "a"})
@@ -56,7 +56,7 @@ func TestNoLeaseNoStart(t *testing.T) {
 	})
 }
 
-func TestLeaseThatLapsesBeforeTheStart(t *testing.T) {
+func TestLeaseThatLapsesBeforeTheInstant(t *testing.T) {
 	bubble(t, func(r *rig) {
 		granted := r.clock.Mono()
 		r.put(job{name: "a"})
@@ -96,7 +96,7 @@ func TestLeaseCountsFromItsFloor(t *testing.T) {
 
 // A lease that counts for the newest state must not start what only an older
 // one shows.
-func TestDecidesByTheStateThatTheLeaseCountsFor(t *testing.T) {
+func TestJudgesTheStateThatTheLeaseCountsFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		ref := r.fire(job{name: "a"})
@@ -147,7 +147,7 @@ func TestExpiryIsTheEarlierOfLeaseAndDeadline(t *testing.T) {
 	})
 }
 
-func TestADroppedLeaseStartsNothingAndRetracts(t *testing.T) {
+func TestADroppedLeaseStartsNothingAndGivesBack(t *testing.T) {
 	bubble(t, func(r *rig) {
 		ref := r.fire(job{name: "a"})
 		other := r.fire(job{name: "b"})

@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-// TestMutantsApply: a change of a text that a mutant replaces must change the mutant as
+// TestPatchesApply: a change of a text that a mutant replaces must change the mutant as
 // well. Whether each is caught takes long: make mutants finds that out.
-func TestMutantsApply(t *testing.T) {
+func TestPatchesApply(t *testing.T) {
 	root := filepath.Join("..", "..")
 	seen := map[string]bool{}
 	for _, m := range mutants() {

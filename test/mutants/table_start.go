@@ -22,7 +22,7 @@ var startMutants = []mutant{
 			{"scheduling/executor/lease.go", `end = l.base + int64(l.length)`, `end = now + int64(l.length)`},
 			{"scheduling/executor/lease.go", ` && now < end`, ``},
 		},
-		test: "^(TestLease|TestNoLeaseNoStart|TestLeaseThatLapsesBeforeTheStart)$", in: "./scheduling/executor",
+		test: "^(TestLease|TestNoLeaseNoStart|TestLeaseThatLapsesBeforeTheInstant)$", in: "./scheduling/executor",
 	},
 	{
 		name: "drop-first", breaks: "an agent that stops keeps its lease until it is gone.",
@@ -35,7 +35,7 @@ var startMutants = []mutant{
 		name: "not-before", breaks: "a start does not wait for its time.",
 		promise: "never early (P4).",
 		edits:   []edit{{"scheduling/executor/reconcile.go", `due := run.StartFrom(s)`, `due := run.StartFrom(s) - 1e9`}},
-		test:    "^TestStartsAtItsTimeAndNotBefore$", in: "./scheduling/executor",
+		test:    "^TestStartsAtItsInstantAndNotBefore$", in: "./scheduling/executor",
 	},
 	{
 		name: "deadline", breaks: "a start deadline is not looked at.",
@@ -85,7 +85,7 @@ var startMutants = []mutant{
 		promise: "skipped means not started (rule 24).",
 		edits: []edit{{"scheduling/executor/reconcile.go", `	err := e.cfg.Processes.Tombstone(`, `	e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: kind})
 	err := e.cfg.Processes.Tombstone(`}},
-		test: "^TestADecisionIsRecordedBeforeItIsReported$", in: "./scheduling/executor",
+		test: "^TestADecisionIsKeptBeforeItIsTold$", in: "./scheduling/executor",
 	},
 	{
 		name: "superseded-lives", breaks: "a process of an attempt that the log has given up goes on.",

@@ -62,24 +62,37 @@ func TestLinesOfLibraries(t *testing.T) {
 	to, lines := text(slog.LevelDebug)
 	log := newLog(to.WithAttrs([]slog.Attr{slog.String("node", "n1")}))
 	std := log.StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
-	gossip := log.Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
 	for want, write := range map[string]func(){
-		"level=DEBUG msg=x node=n1 a=1\n":                               func() { log.Trace("x", "a", 1) },
-		"level=INFO msg=x node=n1 term=7 votes=\"2 of 3\" took=1s\n":    func() { log.With("term", 7).Info("x", "votes", hclog.Fmt("%d of %d", 2, 3), "took", time.Second) },
-		"level=INFO msg=x node=n1 addr=<nil>\n":                         func() { log.Info("x", "addr", (*peerName)(nil)) },
-		"level=ERROR msg=broken node=n1\n":                              func() { std.Print("[ERR] broken") },
-		"level=WARN msg=x node=n1 a=1 component=autopilot\n":            func() { log.Named("autopilot").Warn("x", "a", 1) },
-		"level=DEBUG msg=probing node=n1 component=memberlist\n":        func() { gossip.Print("[DEBUG] memberlist: probing") },
-		"level=ERROR msg=lost node=n1 component=memberlist\n":           func() { gossip.Print("[ERR] memberlist: lost") },
-		"level=INFO msg=\"no level\" node=n1 component=memberlist\n":    func() { gossip.Print("no level") },
-		"level=DEBUG msg=\"Refuting x\" node=n1 component=memberlist\n": func() { gossip.Print("[WARN] memberlist: Refuting x") },
-		"level=DEBUG msg=\"failed to get previous log\" node=n1\n":      func() { log.Warn("failed to get previous log") },
-		"level=WARN msg=\"failed to heartbeat to\" node=n1 peer=a\n":    func() { log.Error("failed to heartbeat to", "peer", raft.ServerAddress("a")) },
+		"level=DEBUG msg=x node=n1 a=1\n":                            func() { log.Trace("x", "a", 1) },
+		"level=INFO msg=x node=n1 term=7 votes=\"2 of 3\" took=1s\n": func() { log.With("term", 7).Info("x", "votes", hclog.Fmt("%d of %d", 2, 3), "took", time.Second) },
+		"level=INFO msg=x node=n1 addr=<nil>\n":                      func() { log.Info("x", "addr", (*peerName)(nil)) },
+		"level=ERROR msg=broken node=n1\n":                           func() { std.Print("[ERR] broken") },
+		"level=WARN msg=x node=n1 a=1 component=autopilot\n":         func() { log.Named("autopilot").Warn("x", "a", 1) },
+		"level=DEBUG msg=\"failed to get previous log\" node=n1\n":   func() { log.Warn("failed to get previous log") },
+		"level=WARN msg=\"failed to heartbeat to\" node=n1 peer=a\n": func() { log.Error("failed to heartbeat to", "peer", raft.ServerAddress("a")) },
 		"": func() { log.Log(hclog.Off, "x") },
 	} {
 		write()
 		if got := lines(); got != want {
 			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
+func TestMemberlistLinesKeepTheirLevel(t *testing.T) {
+	to, lines := text(slog.LevelDebug)
+	gossip := newLog(to).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
+	for line, want := range map[string]string{
+		"[DEBUG] memberlist: probing":   "level=DEBUG msg=probing",
+		"[INFO] memberlist: joined":     "level=INFO msg=joined",
+		"[WARN] memberlist: slow":       "level=WARN msg=slow",
+		"[ERR] memberlist: broken":      "level=ERROR msg=broken",
+		"no prefix at all":              `level=INFO msg="no prefix at all"`,
+		"[WARN] memberlist: Refuting x": `level=DEBUG msg="Refuting x"`, // but for those that come all the time
+	} {
+		gossip.Print(line)
+		if got := lines(); got != want+" component=memberlist\n" {
+			t.Errorf("%q became %q, want %q", line, got, want)
 		}
 	}
 }

@@ -154,7 +154,7 @@ func TestIsolatedExecHangs(t *testing.T) {
 }
 
 // The init itself looks at the expiry, right before it forks the program.
-func TestInitChecksExpiry(t *testing.T) {
+func TestInitLooksAtExpiry(t *testing.T) {
 	h := isolatedHarness(t, IsolationPidns)
 	control, err := pidns.Prepare(pidns.Order{Path: "/bin/true", Argv: []string{"true"}, Umask: -1, Expiry: 1})
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 )
 
 // Whoever asks while a look is under way gets the next one, and shares it.
-func TestScanIsShared(t *testing.T) {
+func TestLookIsShared(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const askers = 100
 		s := newSharedScan()
@@ -43,7 +43,7 @@ func TestScanIsShared(t *testing.T) {
 }
 
 // One look does not follow another at once, however many ask.
-func TestScansPause(t *testing.T) {
+func TestLooksRest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newSharedScan()
 		const took = 10 * time.Millisecond

@@ -112,9 +112,9 @@ func TestEveryCodeComesBack(t *testing.T) {
 	}
 }
 
-// TestStartCancelled: a start whose caller gives up has one fate, and the
+// TestStartCalledBack: a start whose caller gives up has one fate, and the
 // caller gets it.
-func TestStartCancelled(t *testing.T) {
+func TestStartCalledBack(t *testing.T) {
 	p := newPair(t, time.Hour)
 	for i := range 50 {
 		ctx, cancel := context.WithCancel(t.Context())
@@ -138,8 +138,8 @@ func TestStartCancelled(t *testing.T) {
 	}
 }
 
-// TestStartCancelledInTime: a start that waits for a fork ends with its ctx.
-func TestStartCancelledInTime(t *testing.T) {
+// TestStartCalledBackInTime: a start that waits for a fork ends with its ctx.
+func TestStartCalledBackInTime(t *testing.T) {
 	ours, agents := sockets(t)
 	g := &gatedJobs{gate: make(chan struct{})}
 	s := &session{conn: ours, jobs: g, log: testLog(t), host: Host{Version: Version}, onReady: func() {}, onEnding: func() {}}

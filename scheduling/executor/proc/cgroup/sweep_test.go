@@ -13,7 +13,7 @@ import (
 )
 
 // A free group that another process has removed or frozen is not handed out.
-func TestFreeGroupsAreInspected(t *testing.T) {
+func TestKeptGroupsAreLookedAtAgain(t *testing.T) {
 	tree := openTree(t, t.TempDir(), flavours(t)["as it is"])
 	if tree.v2 == nil {
 		t.Skipf("this host has no version 2 tree to test: %s", tree.Capabilities().Reason)

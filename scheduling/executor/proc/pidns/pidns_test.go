@@ -42,7 +42,7 @@ func TestOrder(t *testing.T) {
 	}
 }
 
-func TestMessages(t *testing.T) {
+func TestWords(t *testing.T) {
 	p, err := Prepare(Order{})
 	if err != nil {
 		t.Fatal(err)
