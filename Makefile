@@ -174,8 +174,9 @@ microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million a
 .PHONY: deps
 deps: ## fetch the modules that go.mod pins, so that a test never waits for it
 	@$(GO) mod download
-	# Some tests make network namespaces, install packages, and play an Ansible role: a bare machine may lack the tools.
-	if ! { command -v ip && command -v rpm && command -v ansible-playbook; } >/dev/null && [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
-	  tools="iproute2 rpm ansible-core python3-apt"
+	# Some tests make network namespaces, install packages, play an Ansible role, and run the manual's
+	# scripts: a bare machine may lack the tools.
+	if ! type ip rpm ansible-playbook jq curl openssl python3 >/dev/null 2>&1 && [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
+	  tools="iproute2 rpm ansible-core python3-apt jq curl openssl"
 	  apt-get update -qq && apt-get install -y -qq --no-install-recommends $$tools || echo "these could not all be installed: $$tools"
 	fi

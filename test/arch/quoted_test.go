@@ -1,0 +1,35 @@
+package arch
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// TestQuotedMessages: the messages and metrics that the manual has operators look up or alert on are the
+// program's. An alert on a line that was reworded would never fire.
+func TestQuotedMessages(t *testing.T) {
+	var source strings.Builder
+	for _, file := range filesOf(t, ".go") {
+		if !strings.HasSuffix(file, "_test.go") && !strings.HasPrefix(file, filepath.Join(root, "test")) {
+			source.WriteString(read(t, file))
+		}
+	}
+	// They stand in the first column of a table, or alone in a list.
+	place := regexp.MustCompile("(?m)^\\|[^|]*|^- `[^`]*`$")
+	quote := regexp.MustCompile("`([^`{]*)[^`]*`")
+	for _, page := range []string{"docs/troubleshooting.md", "docs/metrics.md"} {
+		quotes := quote.FindAllStringSubmatch(strings.Join(place.FindAllString(read(t, filepath.Join(root, page)), -1), "\n"), -1)
+		if len(quotes) < 30 {
+			t.Errorf("found only %d quotations in %s", len(quotes), page)
+		}
+		for _, q := range quotes {
+			for part := range strings.SplitSeq(q[1], "…") {
+				if !strings.Contains(source.String(), strings.TrimSpace(part)) {
+					t.Errorf("%s quotes %s, but %q is nowhere in the program", page, q[0], part)
+				}
+			}
+		}
+	}
+}
