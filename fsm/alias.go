@@ -7,7 +7,7 @@ import (
 )
 
 // The replicated types are in package model, so that clients need not link this one. They
-// have their names here too.
+// have their names here too. New ones need no alias.
 
 //nolint:revive // package model describes them
 type (

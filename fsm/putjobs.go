@@ -21,12 +21,6 @@ type SetPaused struct {
 	Paused bool   `codec:"p"`
 }
 
-// PruneHistory drops what is older than each job's history says, seen from At.
-type PruneHistory struct {
-	At   Time     `codec:"at"`
-	Jobs []JobKey `codec:"j"`
-}
-
 func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	seen := make(map[JobKey]*JobSpec, len(cmd.Jobs))
 	for i := range cmd.Jobs {
@@ -318,42 +312,4 @@ func removeJob(c *change, job *Job) {
 	}
 	c.deleteStats(key)
 	c.deleteJob(job)
-}
-
-func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
-	for _, key := range cmd.Jobs {
-		if c.Job(key) == nil {
-			continue
-		}
-		pruneJob(c, key, cmd.At)
-	}
-	return nil, nil
-}
-
-func pruneJob(c *change, key JobKey, now Time) {
-	keep := c.historyOf(key).KeepFor()
-	stats := c.statsFor(key)
-	runs, fires := stats.Runs, stats.Fires
-	for r := range c.Runs(key) {
-		if r.State.Ended() && c.Outlived(r.EndedAt, now, keep) {
-			c.deleteRun(r.ID)
-			dropRunOf(stats, r)
-		}
-	}
-	ahead := c.AheadOf(key, now) != nil // then those in between are the newest
-	for f := range c.Fires(key) {
-		if !c.Outlived(f.ScheduledAt, now, keep) {
-			if ahead {
-				continue
-			}
-			break
-		}
-		if f.Outcome != "" && !c.RunActive(f.RunID) {
-			c.deleteFire(f)
-			stats.Fires--
-		}
-	}
-	if stats.Runs != runs || stats.Fires != fires {
-		c.putStats(stats)
-	}
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
-	"os"
 	"strconv"
 	"time"
 
@@ -145,67 +143,4 @@ func argv(t *fsm.Task) []string {
 		return []string{"/bin/sh", "-c", t.Command}
 	}
 	return append([]string{t.Command}, t.Args...)
-}
-
-// inherited are the variables of the agent that a job sees. The rest of the
-// agent's environment may hold its secrets.
-var inherited = []string{"PATH", "HOME", "USER", "LOGNAME", "SHELL", "LANG", "LC_ALL", "TZ", "TMPDIR"}
-
-// inheritedEnvironment is what every process begins with. systemd starts a service of root
-// without HOME, USER, LOGNAME and SHELL, which many programs need.
-func inheritedEnvironment() map[string]string {
-	env := map[string]string{"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
-	maps.Copy(env, proc.OwnEnvironment())
-	for _, name := range inherited {
-		if value, ok := os.LookupEnv(name); ok {
-			env[name] = value
-		}
-	}
-	return env
-}
-
-// environment returns an attempt's complete environment, sorted. The task's own
-// variables win over the agent's, and ours over both.
-func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
-	env := maps.Clone(e.inherited)
-	if task.PrivateTmp {
-		delete(env, "TMPDIR") // it would lead past the task's own
-	}
-	maps.Copy(env, task.Env)
-	run, s := sc.run, sc.shard
-	env["ROTA_NAMESPACE"] = run.Namespace
-	env["ROTA_JOB"] = run.Job
-	env["ROTA_RUN_ID"] = run.ID
-	env["ROTA_TASK"] = s.Task
-	env["ROTA_ATTEMPT"] = strconv.Itoa(s.Current.Number)
-	env["ROTA_SCHEDULED_AT"] = run.ScheduledAt.String()
-	env["ROTA_NODE"] = e.cfg.NodeName
-	env["ROTA_FENCE"] = strconv.FormatUint(s.Current.Fence, 10)
-	if run.UpstreamRunID != "" {
-		env["ROTA_UPSTREAM_RUN_ID"] = run.UpstreamRunID
-	}
-	for name, value := range run.Params {
-		env[model.ParamVariable(name)] = value
-	}
-	if err := sc.shardEnvironment(env, task); err != nil {
-		return nil, err
-	}
-	return environ(env), nil
-}
-
-// shardEnvironment says which slice of its task an attempt has to do.
-func (sc *scope) shardEnvironment(env map[string]string, task *fsm.Task) error {
-	env["ROTA_SHARD_INDEX"] = strconv.Itoa(sc.slice.Index)
-	env["ROTA_SHARD_COUNT"] = strconv.Itoa(sc.slice.Count)
-	if task.Shards == nil {
-		return nil
-	}
-	env["ROTA_SHARD_START"] = strconv.FormatInt(sc.slice.Start, 10)
-	env["ROTA_SHARD_END"] = strconv.FormatInt(sc.slice.End, 10)
-	if sc.slice.Items == nil {
-		return nil
-	}
-	items, err := sc.items()
-	env["ROTA_SHARD_ITEMS"] = items
-	return err
 }

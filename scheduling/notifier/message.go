@@ -1,9 +1,6 @@
 package notifier
 
 import (
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -39,14 +36,4 @@ func linkOf(e *fsm.Event) string {
 		return "/v1/runs/" + url.PathEscape(e.RunID)
 	}
 	return "/v1/jobs/" + url.PathEscape(e.Job) + "/fires?namespace=" + url.QueryEscape(e.Namespace)
-}
-
-// Sign returns the value of the signature header: HMAC-SHA256 of the timestamp, a
-// dot and the body. The timestamp keeps an old request from being replayed.
-func Sign(secret, timestamp string, body []byte) string {
-	mac := hmac.New(sha256.New, []byte(secret))
-	mac.Write([]byte(timestamp))
-	mac.Write([]byte("."))
-	mac.Write(body)
-	return "v1=" + hex.EncodeToString(mac.Sum(nil))
 }

@@ -4,6 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -177,6 +180,16 @@ func sign(req *http.Request, n *fsm.Notification, body []byte, secret string, no
 	if secret != "" {
 		req.Header.Set(HeaderSignature, Sign(secret, timestamp, body))
 	}
+}
+
+// Sign returns the value of the signature header: HMAC-SHA256 of the timestamp, a
+// dot and the body. The timestamp keeps an old request from being replayed.
+func Sign(secret, timestamp string, body []byte) string {
+	mac := hmac.New(sha256.New, []byte(secret))
+	mac.Write([]byte(timestamp))
+	mac.Write([]byte("."))
+	mac.Write(body)
+	return "v1=" + hex.EncodeToString(mac.Sum(nil))
 }
 
 // shown makes the beginning of an answer fit for a line of text.

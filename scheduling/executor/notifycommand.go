@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -152,14 +151,4 @@ func endOf(tail []byte) string {
 		text = strings.ToValidUTF8(text[:maxTailShown], "") + "…"
 	}
 	return text
-}
-
-// environ writes an environment as the kernel takes it, sorted.
-func environ(env map[string]string) []string {
-	list := make([]string, 0, len(env))
-	for name, value := range env {
-		list = append(list, name+"="+value)
-	}
-	slices.Sort(list)
-	return list
 }
