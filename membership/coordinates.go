@@ -99,7 +99,7 @@ func (c *coordinates) NotifyPingComplete(other *memberlist.Node, rtt time.Durati
 		_, err = c.client.Update(other.Name, said.Coordinate, rtt)
 	}
 	if err != nil {
-		c.log.Debug("coordinate refused", "node", other.Name, "rtt", rtt, "error", err)
+		c.log.Debug("coordinate refused", "peer", other.Name, "rtt", rtt, "error", err)
 		return
 	}
 	c.mu.Lock()

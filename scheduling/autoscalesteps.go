@@ -63,7 +63,7 @@ func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i 
 		to = from
 		to.Tries++
 		to.Error = err.Error()
-		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "node", from.Name, "tries", to.Tries, "error", err)
+		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
 		if to.Tries >= maxScaleTries || errors.Is(err, errTakenBack) || errors.Is(err, errNoStandby) || errors.Is(err, errStillHere) {
 			to.State = fsm.ScaleFailed
 			l.giveBack(ctx, v, e, &from)
@@ -169,7 +169,7 @@ func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 		return
 	}
 	if err := l.setStatus(ctx, n.ID, fsm.NodeReady); err != nil && ctx.Err() == nil {
-		l.Logger.Warn("a node that could not be given up still drains", "node", n.Name, "error", err)
+		l.Logger.Warn("a node that could not be given up still drains", "peer", n.Name, "error", err)
 	}
 }
 

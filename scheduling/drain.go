@@ -24,6 +24,6 @@ func (l *Leader) evict(ctx context.Context, v *fsm.View, n *fsm.Node) {
 	if len(items) == 0 {
 		return
 	}
-	l.Logger.Info("ending what still runs on a node", "node", n.Name, "status", n.Status, "attempts", len(items))
-	l.commit(ctx, fsm.OpEvictShards, fsm.EvictShards{At: l.Clock.Now(), Items: items}, "work was not ended; trying again", "node", n.Name)
+	l.Logger.Info("ending what still runs on a node", "peer", n.Name, "status", n.Status, "attempts", len(items))
+	l.commit(ctx, fsm.OpEvictShards, fsm.EvictShards{At: l.Clock.Now(), Items: items}, "work was not ended; trying again", "peer", n.Name)
 }

@@ -49,7 +49,7 @@ func (l *Leader) fence(ctx context.Context) error {
 			next[n.ID] = l.Clock.Mono() + int64(pause)*int64(l.Timing.Heartbeat)
 			if err != nil && ctx.Err() == nil && said[n.ID] != err.Error() {
 				said[n.ID] = err.Error()
-				l.Logger.Log(ctx, level, "a lost node was not fenced, so its work waits until it has surely ended by itself; trying again", "node", n.Name, "error", err)
+				l.Logger.Log(ctx, level, "a lost node was not fenced, so its work waits until it has surely ended by itself; trying again", "peer", n.Name, "error", err)
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func (l *Leader) fenceNode(ctx context.Context, n *fsm.Node, life uint64) error 
 	if err := l.Verify(ctx); err != nil { // a leader that was deposed must not end what works
 		return fmt.Errorf("this node may lead no more: %w", err)
 	}
-	l.Logger.Warn("fencing a lost node", "node", n.Name)
+	l.Logger.Warn("fencing a lost node", "peer", n.Name)
 	began := l.Clock.Mono()
 	if err := l.Fence(ctx, n); err != nil {
 		return err
@@ -129,6 +129,6 @@ func (l *Leader) fenceNode(ctx context.Context, n *fsm.Node, life uint64) error 
 	if _, _, err := l.Proposer.Propose(ctx, fsm.OpConfirmDead, fsm.ConfirmDead{At: at, ID: n.ID, Life: life, By: "its fence"}); err != nil {
 		return err
 	}
-	l.Logger.Warn("a lost node was fenced; its work goes elsewhere", "node", n.Name)
+	l.Logger.Warn("a lost node was fenced; its work goes elsewhere", "peer", n.Name)
 	return nil
 }

@@ -70,7 +70,7 @@ func (l *Leader) markGone(ctx context.Context, n *fsm.Node) {
 	case n.Status != fsm.NodeReady && n.StatusLife == 0, quiet < l.Timing.goneAfter():
 		return
 	}
-	l.Logger.Warn("node is gone", "node", n.Name, "status", status, "silent", quiet)
+	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", quiet)
 	l.commit(ctx, fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: n.ID, Status: status, By: "cluster", Seen: n.ModifyIndex},
-		"a node's status was not changed; trying again", "node", n.Name)
+		"a node's status was not changed; trying again", "peer", n.Name)
 }

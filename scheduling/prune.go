@@ -95,7 +95,7 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 	for _, n := range gone {
 		if !named[n.ID] && len(forget.IDs) < pruneBatch {
 			forget.IDs = append(forget.IDs, n.ID)
-			l.Logger.Info("forgetting a node that has been gone for long", "node", n.Name, "id", n.ID, "status", n.Status, "since", n.StatusSetAt)
+			l.Logger.Info("forgetting a node that has been gone for long", "peer", n.Name, "id", n.ID, "status", n.Status, "since", n.StatusSetAt)
 		}
 	}
 	if len(forget.IDs) == 0 {

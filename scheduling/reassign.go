@@ -51,7 +51,7 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *fsm.Node) {
 		if len(d.items) == 0 {
 			continue
 		}
-		l.Logger.Warn("taking work from a node", "node", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
+		l.Logger.Warn("taking work from a node", "peer", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
 		_, at, err := l.Proposer.Propose(ctx, fsm.OpDisplaceShards, fsm.DisplaceShards{
 			At: l.Clock.Now(), Kind: d.kind, Items: d.items, Reason: out.reason,
 		})

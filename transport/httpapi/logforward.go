@@ -74,7 +74,7 @@ func (a *API) passTo(w http.ResponseWriter, r *http.Request, limit slots, node *
 		return ended(ctx, r, to.err)
 	}
 	if to.err != nil {
-		a.cfg.Logger.Debug("the node that holds a log cannot be asked", "node", node.Name, "path", held.Path, "error", to.err)
+		a.cfg.Logger.Debug("the node that holds a log cannot be asked", "peer", node.Name, "path", held.Path, "error", to.err)
 		return errNodeGone
 	}
 	if answer.missed {

@@ -155,12 +155,16 @@ func (r *logReader) take(name string, level slog.Level, msg string, args []any) 
 	_ = r.Handle(context.Background(), line)
 }
 
-// formatted returns arguments of hclog with what it formats late as text.
+// formatted returns arguments of hclog with what it formats late as text. Raft's key "node" becomes
+// "server": every line has a node already, the one that wrote it.
 func formatted(args []any) []any {
 	args = slices.Clone(args)
 	for i, a := range args {
 		if f, ok := a.(hclog.Format); ok && len(f) > 0 {
 			args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
+		}
+		if i%2 == 0 && a == "node" {
+			args[i] = "server"
 		}
 	}
 	return args

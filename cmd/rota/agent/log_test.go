@@ -66,6 +66,7 @@ func TestLinesOfLibraries(t *testing.T) {
 		"level=DEBUG msg=x node=n1 a=1\n":                            func() { log.Trace("x", "a", 1) },
 		"level=INFO msg=x node=n1 term=7 votes=\"2 of 3\" took=1s\n": func() { log.With("term", 7).Info("x", "votes", hclog.Fmt("%d of %d", 2, 3), "took", time.Second) },
 		"level=INFO msg=x node=n1 addr=<nil>\n":                      func() { log.Info("x", "addr", (*peerName)(nil)) },
+		"level=INFO msg=x node=n1 server=node\n":                     func() { log.Info("x", "node", "node") },
 		"level=ERROR msg=broken node=n1\n":                           func() { std.Print("[ERR] broken") },
 		"level=WARN msg=x node=n1 a=1 component=autopilot\n":         func() { log.Named("autopilot").Warn("x", "a", 1) },
 		"level=DEBUG msg=\"failed to get previous log\" node=n1\n":   func() { log.Warn("failed to get previous log") },

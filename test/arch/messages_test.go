@@ -3,6 +3,7 @@ package arch
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -11,10 +12,8 @@ import (
 // program's. An alert on a line that was reworded would never fire.
 func TestQuotedMessages(t *testing.T) {
 	var source strings.Builder
-	for _, file := range filesOf(t, ".go") {
-		if !strings.HasSuffix(file, "_test.go") && !strings.HasPrefix(file, filepath.Join(root, "test")) {
-			source.WriteString(read(t, file))
-		}
+	for _, file := range programFiles(t) {
+		source.WriteString(read(t, file))
 	}
 	// They stand in the first column of a table, or alone in a list.
 	place := regexp.MustCompile("(?m)^\\|[^|]*|^- `[^`]*`$")
@@ -32,4 +31,23 @@ func TestQuotedMessages(t *testing.T) {
 			}
 		}
 	}
+}
+
+// TestLogLinesHaveOneNode: the key "node" names the agent that wrote a line. A reader of JSON would lose that to a
+// second one.
+func TestLogLinesHaveOneNode(t *testing.T) {
+	call := regexp.MustCompile(`\.(Debug|Info|Warn|Error|Log|commit)\((.*,\n)*.*"node", `)
+	for _, file := range programFiles(t) {
+		if found := call.FindString(read(t, file)); found != "" {
+			t.Errorf("%s: %s…: another node is a \"peer\"", file, found)
+		}
+	}
+}
+
+// programFiles are the Go files without those of tests.
+func programFiles(t *testing.T) []string {
+	t.Helper()
+	return slices.DeleteFunc(filesOf(t, ".go"), func(file string) bool {
+		return strings.HasSuffix(file, "_test.go") || strings.HasPrefix(file, filepath.Join(root, "test"))
+	})
 }
