@@ -231,7 +231,7 @@ func checkCoverage(t *testing.T, cover *coverage) {
 	t.Helper()
 	for op := range dispatch {
 		if cover.ops[op] == 0 {
-			t.Errorf("no command of opcode %d was drawn", op)
+			t.Errorf("no command of opcode %d was drawn: see random_test.go", op)
 		}
 	}
 	if testing.Short() || slow {

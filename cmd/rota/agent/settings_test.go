@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,6 +47,32 @@ func TestEverySettingIsExplained(t *testing.T) {
 				t.Errorf("fence %v, backup %v", cfg.Fence, cfg.Backup)
 			}
 		})
+	}
+}
+
+// TestEveryAttributeTakesEffect: none is read from the file and then forgotten.
+func TestEveryAttributeTakesEffect(t *testing.T) {
+	load := func(text string) (cfg Config, err error) {
+		path := filepath.Join(t.TempDir(), "agent.hcl")
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		err = cfg.loadFile(path, pflag.NewFlagSet("", pflag.ContinueOnError))
+		return cfg, err
+	}
+	unset, err := load("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for field := range reflect.TypeFor[configFile]().Fields() {
+		name, kind, _ := strings.Cut(field.Tag.Get("hcl"), ",")
+		changes := func(value string) bool {
+			cfg, err := load(name + " = " + value)
+			return err == nil && !reflect.DeepEqual(cfg, unset)
+		}
+		if kind != "block" && !slices.ContainsFunc([]string{`7`, `true`, `"7m"`, `"7GiB"`, `["a"]`, `{ a = "b" }`}, changes) {
+			t.Errorf("%s changes nothing: loadFile has to take it", name)
+		}
 	}
 }
 

@@ -38,7 +38,7 @@ func (a *app) backupSaveCommand() *cobra.Command {
 		Short: "Write the state of the cluster to a file, or to standard output (-)",
 		Long: `Write the state of the cluster, with every change that was acknowledged before, to a
 file, or to standard output (-). The cluster goes on meanwhile. The file takes its name
-once it is whole and on the disk.
+once it is whole and on the disk, and replaces any file of that name.
 
 --stale takes what the agent at --addr has. That works without a leader: when most
 nodes are lost for good, it saves what the others know.`,
@@ -157,7 +157,7 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	add("pools", "%d", info.Pools)
 	add("notifications", "%d", info.Notifications)
 	add("log", "index %d, format %d", info.Index, info.Format)
-	add("size", "%s, %s in memory's form", sizeOf(info.Size), sizeOf(info.StateSize))
+	add("size", "%s, %s uncompressed", sizeOf(info.Size), sizeOf(info.StateSize))
 	add("sha256", "%s", info.Checksum)
 	return t
 }

@@ -55,7 +55,7 @@ func (a *app) nodeOutCommand(verb, short string, status model.NodeStatus) *cobra
 Work that has not started there is retracted at once and placed elsewhere. What runs
 goes on to its end. With --deadline, what still runs after that time is ended and
 started elsewhere, as after the loss of a node: a task with on_node_loss = "fail" fails.
---force ends it at once.
+--force ends it at once. Requests of the http driver are not cut off.
 
 drain, maintenance and standby have the same effect; the word shows others the reason.
 The autoscaler uses nodes on standby.`,
@@ -65,7 +65,7 @@ The autoscaler uses nodes on standby.`,
 				return usagef(cmd, "--deadline and --force: want one of them; --force ends work at once")
 			}
 			if deadline < 0 || (cmd.Flags().Changed("deadline") && deadline == 0) {
-				return usagef(cmd, "--deadline %s: want a positive span such as 10m; --force ends work at once", deadline)
+				return usagef(cmd, "--deadline %s: want a positive duration such as 10m; --force ends work at once", deadline)
 			}
 			return nil
 		},
@@ -95,7 +95,11 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 	if held := node.Running + node.Armed; held > 0 && node.SetStatus != model.NodeReady {
 		return a.say(cmd, node, "Node %s is %s; %d attempts are still there.", node.Name, node.SetStatus, held)
 	}
-	return a.say(cmd, node, "Node %s is %s.", node.Name, cmp.Or(node.SetStatus, node.Status))
+	line := fmt.Sprintf("Node %s is %s.", node.Name, cmp.Or(node.SetStatus, node.Status))
+	if wait {
+		line += " It is empty."
+	}
+	return a.say(cmd, node, "%s", line)
 }
 
 // emptyWait is how long one look for an empty node blocks.

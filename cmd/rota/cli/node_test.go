@@ -34,7 +34,7 @@ func TestDrainOutlastsAReload(t *testing.T) {
 		},
 	})
 	got := execute(t.Context(), "", "node", "drain", "n2", "--wait")
-	if got.code != 0 || !strings.Contains(got.stdout, "Node n2 is draining.") {
+	if got.code != 0 || !strings.Contains(got.stdout, "Node n2 is draining. It is empty.") {
 		t.Errorf("after %d reads: %v", reads.Load(), got)
 	}
 }

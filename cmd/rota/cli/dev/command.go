@@ -36,9 +36,9 @@ func Command(namespace *string) *cobra.Command {
 		Use:   "dev [FILE...]",
 		Short: "Run a whole cluster on this machine and watch it work",
 		Long: `Starts a cluster of agents on the loopback interface, applies the job files and
-shows what runs where. Kill an agent, the leader say, with the pid that is shown:
-the runs go on, and the agent is started again. Ctrl-C stops everything and
-leaves nothing behind.`,
+shows what runs where. Kill a node, the leader say, with the pid that is shown:
+what ran there dies with it and is run again, other runs go on, and the node is
+started again. Ctrl-C stops everything and leaves nothing behind.`,
 		Example: `  rota dev docs/examples/hello.hcl
   rota dev --nodes 5 --for 30s jobs/ | tee runs.txt`,
 		Args: cobra.ArbitraryArgs,
