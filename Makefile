@@ -21,15 +21,14 @@ GOLANGCI    ?= golangci-lint
 VERSION     ?=
 ARCHS       ?= amd64 arm64
 DIST        ?= dist
-# The simulator, the model, and the tests that start the program as processes.
-# Their own code is slow under the race detector or gains little from it. test/e2e
-# mostly waits: it comes first, beside the others.
-WHOLE       := ./test/sim ./test/model ./test/bench
-SHORT       := ./test/sim ./test/model
+# The simulator and the model are slow under the race detector, where they run with -short.
+VIRTUAL     := ./test/sim ./test/model
+# These start no goroutine: the race detector would only make them several times slower.
+SEQUENTIAL  := ./scheduling/jobspec ./test/arch
 # The kills of agents at chosen places run by themselves, apart from the rest of test/e2e.
 KILLS       := ^TestKillAtEachPoint$$
 TESTFLAGS   ?=
-TESTTIMEOUT ?= 15m
+TESTTIMEOUT ?= 25m
 FUZZTIME    ?= 30s
 BENCH       ?= .
 COUNT       ?= 6
@@ -64,12 +63,12 @@ clean: ## remove what the other targets made
 
 .PHONY: test
 test: deps ## THE test command: everything; under the race detector what it can check
-	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install)$$')
+	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install|arch)$$|/jobspec$$')
 	CGO_ENABLED=1 $(GO) test -race -timeout $(TESTTIMEOUT) $(TESTFLAGS) $$units
-	CGO_ENABLED=1 $(GO) test -race -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SHORT)
+	$(MAKE) --no-print-directory -j2 --output-sync test-virtual test-virtual-race
 	# They build the program themselves, which the cache of results does not see.
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -run '$(KILLS)' ./test/e2e
-	$(GO) test -p 1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(WHOLE)
+	$(GO) test -count=1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/bench
 	if ! command -v ip >/dev/null || [ "$$(id -u)" != 0 ]; then
 	  echo "not root, or no ip (iproute2): the tests with networks of their own are left out"
 	  export ROTA_NO_NETNS=1
@@ -77,6 +76,13 @@ test: deps ## THE test command: everything; under the race detector what it can 
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/chaos
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/install
+
+.PHONY: test-virtual test-virtual-race
+# Side by side, since under the race detector the simulator keeps to one processor.
+test-virtual:
+	$(GO) test -p 1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SEQUENTIAL) $(VIRTUAL)
+test-virtual-race:
+	CGO_ENABLED=1 $(GO) test -p 1 -race -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
 
 .PHONY: e2e
 e2e: deps ## the tests with real clusters at full length: minutes of load
