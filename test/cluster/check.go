@@ -15,7 +15,9 @@ import (
 // earlier than its instant by more breaks a promise.
 const Skew = 50 * time.Millisecond
 
-// Due and the other types of package check that tests name.
+// The types of package check that tests name.
+//
+//nolint:revive // that package describes them
 type (
 	Due       = check.Due
 	Terms     = check.Terms

@@ -78,23 +78,9 @@ func (c *Config) addFlags(f *pflag.FlagSet) {
 // loadFile reads an HCL file into the configuration. What was given as a flag
 // wins over the file.
 func (c *Config) loadFile(path string, flags *pflag.FlagSet) error {
-	info, err := os.Stat(path)
+	f, err := readConfigFile(path)
 	if err != nil {
-		return fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
-	}
-	if info.Mode()&(os.ModeNamedPipe|os.ModeSocket) != 0 {
-		return fmt.Errorf("%w: --config %s is a pipe: want a file, which each reload reads again", ErrBadConfig, path)
-	}
-	if info.Size() > maxConfigFile {
-		return fmt.Errorf("%w: --config %s has %d bytes, at most %d are read", ErrBadConfig, path, info.Size(), maxConfigFile)
-	}
-	src, err := os.ReadFile(path)
-	if err != nil {
-		return fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
-	}
-	var f configFile
-	if err := decodeHCL(path, src, &f); err != nil {
-		return fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
+		return err
 	}
 	given := flags.Changed
 	take(&c.Name, f.Name, given("name"))
@@ -142,6 +128,29 @@ func (c *Config) loadFile(path string, flags *pflag.FlagSet) error {
 		c.Labels = f.Labels
 	}
 	return nil
+}
+
+// readConfigFile decodes a file. Its errors wrap ErrBadConfig.
+func readConfigFile(path string) (*configFile, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
+	}
+	if info.Mode()&(os.ModeNamedPipe|os.ModeSocket) != 0 {
+		return nil, fmt.Errorf("%w: --config %s is a pipe: want a file, which each reload reads again", ErrBadConfig, path)
+	}
+	if info.Size() > maxConfigFile {
+		return nil, fmt.Errorf("%w: --config %s has %d bytes, at most %d are read", ErrBadConfig, path, info.Size(), maxConfigFile)
+	}
+	src, err := os.ReadFile(path)
+	if err != nil {
+		return nil, fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
+	}
+	var f configFile
+	if err := decodeHCL(path, src, &f); err != nil {
+		return nil, fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
+	}
+	return &f, nil
 }
 
 // decodeHCL reads src whatever the file is called; diagnostics name it as it is.
