@@ -65,24 +65,26 @@ clean: ## remove what the other targets made
 test: deps ## THE test command: everything; under the race detector what it can check
 	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install|arch)$$|/jobspec$$')
 	CGO_ENABLED=1 $(GO) test -race -timeout $(TESTTIMEOUT) $(TESTFLAGS) $$units
-	$(MAKE) --no-print-directory -j2 --output-sync test-virtual test-virtual-race
-	# They build the program themselves, which the cache of results does not see.
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -run '$(KILLS)' ./test/e2e
+	$(GO) test -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SEQUENTIAL)
 	$(GO) test -count=1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/bench
+	$(MAKE) --no-print-directory -j2 test-clusters test-virtual
+
+# Real clusters mostly wait. Virtual time never does and cannot be late, so it gets the processor
+# time that they leave.
+.PHONY: test-clusters test-virtual
+test-clusters:
 	if ! command -v ip >/dev/null || [ "$$(id -u)" != 0 ]; then
 	  echo "not root, or no ip (iproute2): the tests with networks of their own are left out"
 	  export ROTA_NO_NETNS=1
 	fi
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/chaos
+	# They build the program themselves, which the cache of results does not see.
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/install
-
-.PHONY: test-virtual test-virtual-race
-# Side by side, since under the race detector the simulator keeps to one processor.
+	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/chaos
+	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -run '$(KILLS)' ./test/e2e
+	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e
 test-virtual:
-	$(GO) test -p 1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SEQUENTIAL) $(VIRTUAL)
-test-virtual-race:
-	CGO_ENABLED=1 $(GO) test -p 1 -race -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
+	nice -n 19 $(GO) test -p 1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
+	CGO_ENABLED=1 nice -n 19 $(GO) test -p 1 -race -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
 
 .PHONY: e2e
 e2e: deps ## the tests with real clusters at full length: minutes of load
