@@ -17,6 +17,9 @@ const (
 	// drainTimeout is how long Shutdown lets raft answer the calls in flight. A
 	// leader without a quorum needs its lease to lapse before it does.
 	drainTimeout = 1500 * time.Millisecond
+	// minDrain is granted even by a Shutdown that must hurry, for the calls that wait for
+	// neither disk nor network: raft drops its queues unanswered when it stops.
+	minDrain = 5 * time.Millisecond
 )
 
 // Node is a running raft node. All methods may be called concurrently.
@@ -216,6 +219,11 @@ func (n *Node) stop(ctx context.Context) error {
 // drain refuses new calls and gives those in flight a moment.
 func (n *Node) drain(ctx context.Context) {
 	idle := n.calls.close()
+	select {
+	case <-idle:
+		return
+	case <-time.After(minDrain):
+	}
 	if n.guard.failure() != nil {
 		return
 	}
