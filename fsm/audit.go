@@ -147,16 +147,26 @@ func subjectOf(v *View, command any) string {
 	case *DeleteJob:
 		return "job " + cmd.Job.String()
 	case *SetPaused:
-		if cmd.Paused {
-			return "job " + cmd.Job.String() + ": pause"
-		}
-		return "job " + cmd.Job.String() + ": resume"
+		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused)
 	case *StartRun:
 		return "job " + cmd.Job.String() + ": run " + cmd.ID
 	case *CancelRun:
 		return v.nameRun(cmd.ID)
 	case *RetryRun:
 		return v.nameRun(cmd.ID)
+	case *QueueBackfills:
+		names := make([]string, len(cmd.Jobs))
+		for i, j := range cmd.Jobs {
+			names[i] = "job " + j.Job.String()
+		}
+		return few(names) + ": " + cmd.Trigger
+	case *PauseMany:
+		if cmd.After != (JobKey{}) {
+			return "" // the first command stands for all
+		}
+		return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
+	case *CancelBackfills:
+		return "job " + cmd.Job.String()
 	case *DeletePool:
 		return "pool " + cmd.Name
 	}
@@ -167,11 +177,11 @@ func subjectOf(v *View, command any) string {
 func subjectOfOperator(v *View, command any) string {
 	switch cmd := command.(type) {
 	case *SetNodeStatus:
-		return v.nameNode(cmd.ID) + ": " + string(cmd.Status)
+		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
 	case *DrainNode:
-		return v.nameNode(cmd.ID) + ": " + string(cmd.Status)
+		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
 	case *ConfirmDead:
-		return v.nameNode(cmd.ID)
+		return "node " + v.NodeName(cmd.ID)
 	case *PutSettings:
 		return "settings"
 	case *SecureCluster:
@@ -205,9 +215,9 @@ func (v *View) nameRun(id string) string {
 	return "run " + id
 }
 
-func (v *View) nameNode(id string) string {
-	if n := v.Node(id); n != nil {
-		return "node " + n.Name
+func pauseOrResume(paused bool) string {
+	if paused {
+		return ": pause"
 	}
-	return "node " + id
+	return ": resume"
 }

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -68,6 +70,7 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 		}
 	}
 	s.Clock = &next
+	s.Outages = slices.DeleteFunc(slices.Clone(s.Outages), func(o model.Outage) bool { return o.Until > to }) // those times come again
 	c.putSettings(&s)
 	shiftTimes(c, cmd.At, by)
 	if by < 0 {

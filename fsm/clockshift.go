@@ -128,14 +128,14 @@ func findAgain(c *change, cur *Cursor, d *FireDecision) error {
 // dropOldFires forgets a job's oldest outcomes until no more than limit are kept. After
 // cluster time was set back, those from before stand behind the newest.
 func dropOldFires(c *change, key JobKey, stats *JobStats, limit int, now Time) {
+	limit = max(limit, c.leastFires(stats))
 	drop := func(fires func(func(*Fire) bool), from, until Time) {
 		for old := range fires {
 			if stats.Fires <= limit || old.JobKey() != key || (until != 0 && old.ScheduledAt >= until) {
 				return
 			}
 			if old.ScheduledAt >= from && old.Outcome != "" && !c.RunActive(old.RunID) {
-				c.deleteFire(old)
-				stats.Fires--
+				dropFire(c, old, stats)
 			}
 		}
 	}

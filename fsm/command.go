@@ -98,6 +98,11 @@ var dispatch = makeDispatch(
 	def(model.OpDeleteToken, "delete_token", applyDeleteToken),
 	def(model.OpPutSecret, "put_secret", applyPutSecret),
 	def(model.OpDeleteSecret, "delete_secret", applyDeleteSecret),
+	def(model.OpNoteOutage, "note_outage", applyNoteOutage),
+	def(model.OpNoteWaits, "note_waits", applyNoteWaits),
+	def(model.OpQueueBackfills, "queue_backfills", applyQueueBackfills),
+	def(model.OpCancelBackfills, "cancel_backfills", applyCancelBackfills),
+	def(model.OpPauseMany, "pause_many", applyPauseMany),
 )
 
 func makeDispatch(defs ...opDef) map[Opcode]opDef {

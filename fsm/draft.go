@@ -121,19 +121,21 @@ func (d *draft) drop() {
 func (d *draft) begin(base *memdb.Txn) { d.base = base }
 
 // commit puts what was written into the database, in one transaction, and empties
-// the draft.
-func (d *draft) commit(db *memdb.MemDB) {
+// the draft. It reports each row that has changed; nil stands for none.
+func (d *draft) commit(db *memdb.MemDB, changed func(before, after any)) {
 	txn := db.Txn(true)
 	for _, l := range layouts {
 		t := d.tables[l.Name]
 		for _, r := range t.written {
 			switch {
 			case r.obj == r.stored:
+				continue
 			case r.obj == nil:
 				must(txn.Delete(l.Name, r.stored))
 			default:
 				must(txn.Insert(l.Name, r.obj))
 			}
+			changed(r.stored, r.obj)
 		}
 		t.empty()
 	}

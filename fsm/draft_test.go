@@ -10,6 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // draftModel holds what the runs of a state should be.
@@ -70,7 +72,7 @@ func TestDraft(t *testing.T) {
 			"commit": func(t *rapid.T) {
 				m.st.draft.drop()
 				m.now = maps.Clone(m.settled)
-				m.st.draft.commit(m.st.db)
+				m.st.draft.commit(m.st.db, func(_, _ any) {})
 				m.check(t, &View{txn: m.st.db.Txn(false)})
 				m.begin()
 			},
@@ -139,7 +141,7 @@ func TestScanSeesItsBeginning(t *testing.T) {
 		m.c.put(tableRuns, run(n, RunRunning))
 	}
 	m.st.draft.keep()
-	m.st.draft.commit(m.st.db)
+	m.st.draft.commit(m.st.db, func(_, _ any) {})
 	m.begin()
 	m.c.put(tableRuns, run(1, RunPending))
 	var seen []string
@@ -162,13 +164,14 @@ func TestScanSeesItsBeginning(t *testing.T) {
 // if the keys of its indexes begin with the family.
 func TestFamiliesLeadTheirIndexes(t *testing.T) {
 	objects := map[string]any{
-		tableVersions: &JobVersion{Namespace: "ns", Name: "j", Version: 3},
-		tableCursors:  &Cursor{Namespace: "ns", Job: "j", Schedule: 2},
-		tableFires:    &Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
-		tableRuns:     &Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: RunPending, Overlap: OverlapAllow},
-		tableTasks:    &RunTask{RunID: "r", Name: "t"},
-		tableShards:   &Shard{RunID: "r", Task: "t", Index: 1},
-		tableFollows:  &Follow{Namespace: "ns", Upstream: "u", Job: "j"},
+		tableVersions:  &JobVersion{Namespace: "ns", Name: "j", Version: 3},
+		tableCursors:   &Cursor{Namespace: "ns", Job: "j", Schedule: 2},
+		tableFires:     &Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
+		tableRuns:      &Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: RunPending, Overlap: OverlapAllow},
+		tableTasks:     &RunTask{RunID: "r", Name: "t"},
+		tableShards:    &Shard{RunID: "r", Task: "t", Index: 1},
+		tableBackfills: &model.Backfill{Namespace: "ns", Job: "j", Time: 5, Queued: true},
+		tableFollows:   &Follow{Namespace: "ns", Upstream: "u", Job: "j"},
 		tableNotifications: &Notification{
 			Event: Event{Namespace: "ns", Job: "j"}, Seq: 7, Status: NotificationPending,
 		},

@@ -14,7 +14,7 @@ import (
 func describeRun(e *Event, r *Run) {
 	e.Namespace, e.Job, e.Version = r.Namespace, r.Job, r.Version
 	e.RunID, e.Trigger, e.State, e.Reason = r.ID, r.Trigger, r.State, r.Reason
-	e.ScheduledAt, e.StartedAt, e.EndedAt = r.ScheduledAt, r.StartedAt, r.EndedAt
+	e.ScheduledAt, e.StartedAt, e.EndedAt = r.FireTime(), r.StartedAt, r.EndedAt
 	// A manual run's ID may come again once the run is forgotten, and a run that
 	// is retried may fail again.
 	identifyEvent(e, r.ID, number(r.CreateIndex), number(uint64(r.Retries)))
@@ -60,8 +60,8 @@ func tellRun(c *change, r *Run, at Time) {
 		return
 	}
 	describeRun(e, r)
-	if s := c.culprit(r); r.State == RunFailed && s != nil {
-		c.describeAttempt(e, s, lastOf(s))
+	if s := c.Culprit(r); r.State == RunFailed && s != nil {
+		c.describeAttempt(e, s, s.LastAttempt())
 		if e.Reason == "" {
 			e.Reason = s.Reason
 		}
@@ -69,9 +69,9 @@ func tellRun(c *change, r *Run, at Time) {
 	enqueue(c, spec, e)
 }
 
-// culprit returns the shard by which a run failed: the first that failed of the
+// Culprit returns the shard by which a run failed: the first that failed of the
 // task that failed first. It is nil if none did.
-func (v *View) culprit(r *Run) *Shard {
+func (v *View) Culprit(r *Run) *Shard {
 	var first *RunTask
 	for t := range v.Tasks(r.ID) {
 		if t.State == TaskFailed && (first == nil || t.EndedAt < first.EndedAt) {
@@ -87,14 +87,6 @@ func (v *View) culprit(r *Run) *Shard {
 		}
 	}
 	return nil
-}
-
-// lastOf returns the shard's last attempt that was on a node.
-func lastOf(s *Shard) *Attempt {
-	if n := len(s.Past); s.Current.Node == "" && n > 0 {
-		return &s.Past[n-1]
-	}
-	return &s.Current
 }
 
 // tellAttempt tells of an attempt that failed and is tried again, or was lost.

@@ -42,7 +42,7 @@ func TestResultsAreCarriedWhole(t *testing.T) {
 			}}}))
 			shard := l.view().Shard("r1", "main", 0)
 			c.want.Outcome = c.outcome
-			if diff := cmp.Diff(c.want, lastOf(shard).ExitResult); diff != "" {
+			if diff := cmp.Diff(c.want, shard.LastAttempt().ExitResult); diff != "" {
 				t.Errorf("the attempt (-want +got):\n%s", diff)
 			}
 			for n := range l.view().Notifications(0) {

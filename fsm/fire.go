@@ -38,6 +38,8 @@ type FireDecision struct {
 	// Arm places the gate at once, so that a fire costs one log entry. Its run
 	// and attempt are implied.
 	Arm *Placement `codec:"a,omitempty"`
+	// Cause is that of Skip, where Apply cannot know it.
+	Cause *model.Cause `codec:"ca,omitempty"`
 }
 
 // FireRunID returns the identity of the run that a fire makes: a function of the
@@ -99,27 +101,33 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 	if old != nil && (old.Until >= f.Until || !c.standsForRest(f)) {
 		return nil
 	}
-	skip := d.Skip
-	if skip == "" && job.SkippedByPause(d.Instant) {
-		skip = ReasonPaused
-	}
-	if skip == "" && c.cameBefore(job, d.Instant) {
-		skip = ReasonSuperseded
-	}
-	if skip == "" && job.SkippedByRestore(d.Instant) {
-		skip = ReasonRestored
-	}
 	spec := c.Version(d.Job, d.Version).Spec()
-	if skip == "" && queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
-		skip = ReasonOverlap
-	}
-	if skip != "" {
+	if skip := reasonToSkip(c, job, spec, d, at); skip != "" {
 		f.Outcome, f.Reason = OutcomeSkipped, skip
-		c.putFire(f)
+		if c.keepsCauses() {
+			f.Cause = c.bound(d.Cause)
+		}
 		settleFire(c, f, nil, at)
 		return nil
 	}
 	return fireRun(c, f, spec, d, at)
+}
+
+// reasonToSkip returns why nothing is to run for a decision; "" if something is.
+func reasonToSkip(c *change, job *Job, spec *JobSpec, d *FireDecision, at Time) string {
+	switch {
+	case d.Skip != "":
+		return d.Skip
+	case job.SkippedByPause(d.Instant):
+		return ReasonPaused
+	case c.cameBefore(job, d.Instant):
+		return ReasonSuperseded
+	case job.SkippedByRestore(d.Instant):
+		return ReasonRestored
+	case queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at):
+		return ReasonOverlap
+	}
+	return ""
 }
 
 // standsForRest has a row that stands for many instants, the first of which another
@@ -158,6 +166,9 @@ func fireRun(c *change, f *Fire, spec *JobSpec, d *FireDecision, at Time) error 
 	if sched.StartDeadline > 0 {
 		run.StartDeadline = d.Instant.Add(sched.StartDeadline)
 	}
+	if at > d.Instant.Add(model.LateAfter) && c.keepsCauses() {
+		run.Cause = c.causeOfMisfire(d.Instant, at)
+	}
 	run.Condition = condition(c, run)
 	f.RunID = run.ID
 	c.putFire(f)
@@ -187,13 +198,18 @@ func decideOutcome(c *change, run *Run, outcome, reason string, at Time) {
 	if outcome == OutcomeSkipped {
 		f.RunID = ""
 	}
-	c.putFire(&f)
 	settleFire(c, &f, run, at)
 }
 
-// settleFire counts an outcome, drops the oldest ones past the limit, and notifies of a
+// settleFire puts and counts an outcome, drops the oldest ones past the limit, and notifies of a
 // fire that came to nothing. run is the one that it had; nil if it had none.
 func settleFire(c *change, f *Fire, run *Run, at Time) {
+	job := f.JobKey()
+	stats := c.statsFor(job)
+	if c.keepsCauses() {
+		describeFire(c, f, run, stats, at)
+	}
+	c.putFire(f)
 	switch f.Reason {
 	case ReasonMissed:
 		notifyMissed(c, f, nil, at)
@@ -204,8 +220,6 @@ func settleFire(c *change, f *Fire, run *Run, at Time) {
 			notifyMissed(c, f, nil, at)
 		}
 	}
-	job := f.JobKey()
-	stats := c.statsFor(job)
 	if f.Outcome == OutcomeRan {
 		stats.Ran++
 	} else {
@@ -217,4 +231,36 @@ func settleFire(c *change, f *Fire, run *Run, at Time) {
 	stats.Fires++
 	dropOldFires(c, job, stats, c.historyOf(job).KeepFires(), at)
 	c.putStats(stats)
+}
+
+// describeFire adds the cause to an outcome that is being decided, and notes it in the job's counts.
+func describeFire(c *change, f *Fire, run *Run, stats *JobStats, at Time) {
+	switch {
+	case f.Outcome == OutcomeRan:
+		f.StartedAt, f.Cause = run.StartedAt, run.Cause
+		stats.Late = f.Late()
+	case f.Cause == nil:
+		f.Cause = causeOfSkip(c, f, run, at)
+	}
+	if f.Reason == ReasonMissed {
+		stats.MissedAt = f.Last()
+	}
+}
+
+// keepResult copies into the ledger how a run has ended, or that it goes on again.
+func keepResult(c *change, r *Run) {
+	if r.FireTime() == 0 || !c.keepsCauses() {
+		return
+	}
+	result := r.State
+	if !result.Ended() {
+		result = ""
+	}
+	if r.For != 0 {
+		keepBackfillResult(c, r, result)
+	} else if old := c.Fire(r.JobKey(), r.ScheduledAt); old != nil && old.RunID == r.ID {
+		f := *old
+		f.StartedAt, f.EndedAt, f.Result, f.Failure = r.StartedAt, r.EndedAt, result, r.Failure
+		c.putFire(&f)
+	}
 }

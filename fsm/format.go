@@ -19,6 +19,9 @@ import (
 //   - all that a node reports of an attempt is kept;
 //   - names may have letters of every script. Which characters are letters is asked where a
 //     name enters the cluster, as Unicode's tables change with the version of Go.
+//
+// With format 4 outcomes keep their causes and results, rows that are dropped are summed, and deleted jobs
+// keep their history.
 func (v *View) supportsFormat(format int) bool {
 	if v.format == 0 { // one command asks often, and only the last of its writes raises it
 		v.format = v.Settings().Format

@@ -61,6 +61,12 @@ var commandTypes = map[Opcode]func() any{
 	OpDeleteToken:   func() any { return new(DeleteToken) },
 	OpPutSecret:     func() any { return new(PutSecret) },
 	OpDeleteSecret:  func() any { return new(DeleteSecret) },
+
+	model.OpNoteOutage:      func() any { return new(NoteOutage) },
+	model.OpNoteWaits:       func() any { return new(NoteWaits) },
+	model.OpQueueBackfills:  func() any { return new(QueueBackfills) },
+	model.OpCancelBackfills: func() any { return new(CancelBackfills) },
+	model.OpPauseMany:       func() any { return new(PauseMany) },
 }
 
 // TestCommandEncodings pins the bytes of every command, each field filled: a
@@ -162,7 +168,7 @@ func TestEncodingOmitsNothingThatIsSet(t *testing.T) {
 
 // samePacked compares specs by what they say.
 var samePacked = cmp.Transformer("spec", func(v *JobVersion) any {
-	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History()}
+	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt}
 })
 
 // filled sets every field of *v, deep, each to another value.
@@ -177,6 +183,16 @@ func filled(v any) any {
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
+	reflect.TypeFor[Fire]():          {"Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
+	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes"},
+	reflect.TypeFor[Job]():           {"PausedBy", "PauseID", "DeletedAt", "DeletedBy"},
+	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums"},
+	reflect.TypeFor[History]():       {"Outcomes"},
+	reflect.TypeFor[Settings]():      {"Outages", "Pauses"},
+	reflect.TypeFor[FireDecision]():  {"Cause"},
+	reflect.TypeFor[Report]():        {"NoRoom"},
+	reflect.TypeFor[PruneHistory]():  {"Forget"},
+	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.
@@ -204,6 +220,8 @@ func specWith(part any) *JobSpec {
 		return part
 	case *Schedule:
 		return &JobSpec{Schedules: []Schedule{*part}}
+	case *History:
+		return &JobSpec{History: *part}
 	case *Task:
 		return &JobSpec{Tasks: []Task{*part}}
 	}
@@ -221,7 +239,7 @@ func fill(v reflect.Value, n *int) {
 	switch v.Kind() {
 	case reflect.Bool:
 		v.SetBool(true)
-	case reflect.Int, reflect.Int64:
+	case reflect.Int, reflect.Int32, reflect.Int64:
 		v.SetInt(int64(*n) * 1_000_003)
 	case reflect.Uint8:
 		v.SetUint(uint64(*n % 256))

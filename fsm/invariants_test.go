@@ -43,6 +43,8 @@ func invariants(v *View) []string {
 	a.follows()
 	a.notifications()
 	a.pools()
+	a.catalog()
+	a.ledger()
 	fires := map[string]string{}
 	for _, r := range a.runs {
 		a.run(r)
@@ -61,7 +63,9 @@ func invariants(v *View) []string {
 // orphans: no row of any table belongs to a job or run that is not there.
 func (a *audit) orphans() {
 	owned := func(table, namespace, name string) {
-		a.require(a.jobs[JobKey{Namespace: namespace, Name: name}] != nil, "%s of job %s/%s, which is gone", table, namespace, name)
+		k := JobKey{Namespace: namespace, Name: name}
+		kept := a.v.DeletedJob(k) != nil && table != tableCursors && table != tableRuns
+		a.require((a.jobs[k] != nil) != kept, "%s of job %s/%s, which is gone", table, namespace, name)
 	}
 	for x := range scan[JobVersion](a.v, tableVersions, indexID, nil) {
 		owned(tableVersions, x.Namespace, x.Name)

@@ -60,7 +60,7 @@ func (a *author) nonsense() (Opcode, any) {
 	case 7:
 		return OpSetPaused, SetPaused{at, k, true}
 	case 8:
-		return OpPruneHistory, PruneHistory{at, []JobKey{k, {}}}
+		return OpPruneHistory, PruneHistory{At: at, Jobs: []JobKey{k, {}}}
 	case 9:
 		return OpReplaceRuns, ReplaceRuns{at, text()}
 	case 10:

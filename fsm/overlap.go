@@ -3,6 +3,8 @@ package fsm
 import (
 	"iter"
 	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // MaxQueuedRuns bounds the runs of one job that wait: for each other under the policies
@@ -160,13 +162,16 @@ func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 
 func replaceRun(c *change, run, by *Run, at Time) {
 	gate := c.Shard(run.ID, run.Gate, 0)
+	replaced := &model.Cause{Kind: model.CauseReplaced, Runs: []string{by.ID}, Text: "run " + by.ID + " took its place before it had started"}
 	switch {
 	case !run.Replaceable(gate):
 	case run.ScheduledAt == 0 || run.Opened || gate.Maybe:
 		cancelRun(c, run, "replaced by run "+by.ID, at)
 	case gate.State == ShardArmed:
+		noteWait(c, run.ID, replaced)
 		retract(c, gate, WhyReplace)
 	default:
-		skipRun(c, run, ReasonOverlap, at)
+		noteWait(c, run.ID, replaced)
+		skipRun(c, c.Run(run.ID), ReasonOverlap, at)
 	}
 }

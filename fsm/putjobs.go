@@ -6,21 +6,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// DeleteJob stops a job's fires, cancels its runs, and removes it with the last, with its
-// history. Until then its name is not free ([ErrDeleting]): removed at once, a node could still
-// start or report what no row accounts for.
-type DeleteJob struct {
-	At  Time   `codec:"at"`
-	Job JobKey `codec:"j"`
-}
-
-// SetPaused pauses or resumes a job.
-type SetPaused struct {
-	At     Time   `codec:"at"`
-	Job    JobKey `codec:"j"`
-	Paused bool   `codec:"p"`
-}
-
 func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	seen := make(map[JobKey]*JobSpec, len(cmd.Jobs))
 	for i := range cmd.Jobs {
@@ -81,9 +66,10 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	version.SetSpec(&p.Spec)
 	var after []string
 	var replaced *JobSpec
+	var before *JobVersion
 	if old := c.Job(key); old != nil {
 		result.Created = false
-		before := c.Version(key, old.Version)
+		before = c.Version(key, old.Version)
 		if before.SameSpec(version) {
 			result.Changed, result.Version = false, old.Version
 			return result
@@ -92,6 +78,11 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 		after = replaced.After
 		copied := *old
 		job = &copied
+	} else {
+		job.Version = reviveJob(c, key, at)
+	}
+	if c.keepsCauses() {
+		version.By = c.actor
 	}
 	job.Version++
 	job.UpdatedAt = at
@@ -103,17 +94,24 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	recountPools(c, replaced, &p.Spec)
 	dropOldVersions(c, job)
 	withdrawFires(c, key, at)
+	resetCursors(c, job, p.Next, at)
+	joinPause(c, version, before, at)
+	return result
+}
+
+// resetCursors has the schedules of a job's new version begin at their first times.
+func resetCursors(c *change, job *Job, first []Time, at Time) {
+	key := job.Key()
 	for cur := range c.Cursors(key) {
 		supersede(c, cur, at)
 		c.deleteCursor(cur)
 	}
-	for i, next := range p.Next {
+	for i, next := range first {
 		c.putCursor(&Cursor{
 			Namespace: key.Namespace, Job: key.Name, Schedule: i,
 			Version: job.Version, Next: next, Decided: at,
 		})
 	}
-	return result
 }
 
 // dropOldVersions keeps the newest versions and those that active runs need.
@@ -160,7 +158,6 @@ func supersede(c *change, cur *Cursor, at Time) {
 	if c.Job(key).SkippedByPause(from) {
 		f.Reason = ReasonPaused
 	}
-	c.putFire(f)
 	settleFire(c, f, nil, at)
 }
 
@@ -216,100 +213,4 @@ func failGate(c *change, run *Run, gate *Shard, reason string, at Time) {
 	cancelWaiting(c, &r, at)
 	c.putRun(&r)
 	finishShard(c, gate, ShardFailed, reason, at)
-}
-
-func applySetPaused(c *change, cmd *SetPaused) (any, error) {
-	old := c.Job(cmd.Job)
-	if old == nil {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrNotFound)
-	}
-	if old.Deleting {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrDeleting)
-	}
-	if old.Paused == cmd.Paused {
-		return nil, nil
-	}
-	job := *old
-	job.Paused = cmd.Paused
-	if cmd.Paused {
-		job.PausedAt, job.ResumedAt = cmd.At, 0
-	} else {
-		job.ResumedAt = cmd.At
-	}
-	c.putJob(&job)
-	switch {
-	case cmd.Paused:
-		pauseRuns(c, cmd.Job, cmd.At)
-	case c.supportsFormat(3):
-		startIfDue(c, cmd.Job, "", cmd.At)
-	}
-	return nil, nil
-}
-
-// pauseRuns takes back every run that has not started and that nobody asked for by
-// hand. Runs that have started go on, their retries and later tasks included.
-func pauseRuns(c *change, key JobKey, at Time) {
-	for run := range c.ActiveRuns(key) {
-		if c.supportsFormat(3) && run.ByHand() {
-			continue
-		}
-		if len(run.WaitsFor) > 0 { // a manual run, or one that is retried
-			cancelUnstarted(c, run, ReasonPaused, at)
-			continue
-		}
-		if run.Opened {
-			continue
-		}
-		gate := c.Shard(run.ID, run.Gate, 0)
-		switch gate.State {
-		case ShardArmed, ShardRetracting:
-			retract(c, gate, WhyPause)
-		case ShardPending:
-			dropUnstarted(c, run, gate, ReasonPaused, at)
-		}
-	}
-}
-
-func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
-	old := c.Job(cmd.Job)
-	if old == nil {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrNotFound)
-	}
-	if old.Deleting {
-		return nil, nil
-	}
-	job := *old
-	job.Deleting = true
-	c.putJob(&job)
-	for run := range c.ActiveRuns(cmd.Job) {
-		if now := c.Run(run.ID); now != nil && !now.State.Ended() {
-			cancelRun(c, now, "job deleted", cmd.At)
-		}
-	}
-	if c.Job(cmd.Job) != nil && !c.hasActiveRuns(cmd.Job) {
-		removeJob(c, &job)
-	}
-	return nil, nil
-}
-
-// removeJob forgets a job and everything that belonged to it.
-func removeJob(c *change, job *Job) {
-	key := job.Key()
-	spec := c.Version(key, job.Version).Spec()
-	putFollows(c, key, spec.After, nil)
-	recountPools(c, spec, nil)
-	for r := range c.Runs(key) {
-		c.deleteRun(r.ID)
-	}
-	for f := range c.Fires(key) {
-		c.deleteFire(f)
-	}
-	for cur := range c.Cursors(key) {
-		c.deleteCursor(cur)
-	}
-	for v := range c.Versions(key) {
-		c.deleteVersion(v)
-	}
-	c.deleteStats(key)
-	c.deleteJob(job)
 }

@@ -144,7 +144,7 @@ func (a *author) step() (Opcode, any) {
 	case n == 45 && a.rng.IntN(3) == 0:
 		return OpDeletePool, DeletePool{a.now, []string{"p1", "p2", "p3"}[a.rng.IntN(3)]}
 	case n < 46:
-		return OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(4)}
+		return OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(Format + 1)}
 	case n < 48:
 		return a.deliver(v)
 	case n < 50:
@@ -158,6 +158,8 @@ func (a *author) step() (Opcode, any) {
 		for r := range v.Replacing() {
 			return OpReplaceRuns, ReplaceRuns{a.now, r.ID}
 		}
+	case n == 56 || n == 57:
+		return a.explainOrBackfill(v)
 	case n < 56:
 		a.rare++
 		switch a.rare % 8 {
@@ -463,7 +465,7 @@ func (a *author) command(v *View, s *Shard, event string) (Opcode, any) {
 		}
 		return OpNoteSlowRuns, slow
 	case "prune":
-		return OpPruneHistory, PruneHistory{a.now, []JobKey{job}}
+		return OpPruneHistory, PruneHistory{At: a.now, Jobs: []JobKey{job}}
 	case "replace":
 		for r := range v.Replacing() {
 			if r.JobKey() == job || a.rng.IntN(4) > 0 {
@@ -497,4 +499,34 @@ func (a *author) reportOf(s *Shard, event string) ReportAttempts {
 		c.Reports = append(c.Reports, r) // sent twice
 	}
 	return c
+}
+
+// explainOrBackfill notes a cause, pauses many jobs, or asks for past times of a job.
+func (a *author) explainOrBackfill(v *View) (Opcode, any) {
+	job := a.anyJob()
+	switch a.rng.IntN(7) {
+	case 3:
+		for _, p := range v.Settings().Pauses {
+			return model.OpPauseMany, PauseMany{At: a.now, Scope: p.PauseScope}
+		}
+		return model.OpPauseMany, PauseMany{At: a.now, Scope: model.PauseScope{Labels: []string{"change=1"}}, Paused: true}
+	case 0:
+		return model.OpNoteOutage, NoteOutage{model.Outage{From: a.now - 3*second, Until: a.now}}
+	case 1:
+		var waits []Wait
+		for r := range v.Runs(job) {
+			waits = append(waits, Wait{r.ID, model.Cause{Kind: model.CausePool, Text: "pool"}})
+		}
+		return model.OpNoteWaits, NoteWaits{waits}
+	case 2:
+		return model.OpCancelBackfills, CancelBackfills{a.now, job}
+	}
+	times := []BackfillTime{{Time: Time(a.rng.IntN(4)) * second}}
+	for f := range v.Fires(job) {
+		if a.rng.IntN(4) == 0 {
+			times = append(times, BackfillTime{f.Last(), f.ScheduledAt})
+		}
+	}
+	trigger := []string{model.TriggerHeal, model.TriggerBackfill}[a.rng.IntN(2)]
+	return model.OpQueueBackfills, QueueBackfills{a.now, trigger, a.rng.IntN(3), a.rng.IntN(4) == 0, []BackfillJob{{job, times}}}
 }

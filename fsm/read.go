@@ -1,13 +1,27 @@
 package fsm
 
 import (
+	"fmt"
 	"iter"
+	"math"
 
 	"github.com/hashicorp/go-memdb"
 )
 
 // Job returns the job, or nil.
 func (v *View) Job(k JobKey) *Job { return get[Job](v, tableJobs, jobKey(k)) }
+
+// liveJob returns a job that takes commands, or why it does not.
+func (v *View) liveJob(k JobKey) (*Job, error) {
+	switch job := v.Job(k); {
+	case job == nil:
+		return nil, fmt.Errorf("job %s: %w", k, ErrNotFound)
+	case job.Deleting:
+		return nil, fmt.Errorf("job %s: %w", k, ErrDeleting)
+	default:
+		return job, nil
+	}
+}
 
 // Jobs yields all jobs in the order of namespace and name, beginning after the
 // given key.
@@ -44,6 +58,9 @@ func (v *View) historyOf(k JobKey) History {
 	if job := v.Job(k); job != nil {
 		return v.Version(k, job.Version).History()
 	}
+	if deleted := v.DeletedJob(k); deleted != nil {
+		return deleted.History
+	}
 	return History{}
 }
 
@@ -64,6 +81,21 @@ func (v *View) Fire(k JobKey, t Time) *Fire { return get[Fire](v, tableFires, fi
 
 // Fires yields the kept fires of a job, oldest first.
 func (v *View) Fires(k JobKey) iter.Seq[*Fire] { return scan[Fire](v, tableFires, indexID, jobKey(k)) }
+
+// FiresFrom yields the kept fires of a job from t on, oldest first.
+func (v *View) FiresFrom(k JobKey, t Time) iter.Seq[*Fire] {
+	return whileOf(k, from[Fire](v, tableFires, indexID, fireKey(k, t)))
+}
+
+// FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
+func (v *View) FiresBack(k JobKey, t Time) iter.Seq[*Fire] {
+	return whileOf(k, backFrom[Fire](v, tableFires, indexID, fireKey(k, t)))
+}
+
+// RunsBack yields the kept runs of a job, newest first. They are not watched.
+func (v *View) RunsBack(k JobKey) iter.Seq[*Run] {
+	return whileOf(k, backFrom[Run](v, tableRuns, byJob, entered(k, math.MaxUint64, "")))
+}
 
 // Run returns the run, or nil.
 func (v *View) Run(id string) *Run { return get[Run](v, tableRuns, text(id)) }
@@ -151,6 +183,14 @@ func (v *View) Pending() iter.Seq[*Shard] { return scan[Shard](v, tableShards, b
 
 // Node returns the node of that ID, or nil.
 func (v *View) Node(id string) *Node { return get[Node](v, tableNodes, text(id)) }
+
+// NodeName returns the name of a node; its ID if it is forgotten.
+func (v *View) NodeName(id string) string {
+	if n := v.Node(id); n != nil {
+		return n.Name
+	}
+	return id
+}
 
 // NodeByName returns the node of that name, or nil.
 func (v *View) NodeByName(name string) *Node {

@@ -48,6 +48,8 @@ type Report struct {
 	Items  []string `codec:"it,omitempty" json:"items,omitempty"`
 	Listed bool     `codec:"li,omitempty" json:"listed,omitempty"`
 	Unread string   `codec:"ur,omitempty" json:"unread,omitempty"`
+	// NoRoom: the deadline was missed while other work took the node's capacity.
+	NoRoom bool `codec:"nr,omitempty" json:"no_room,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -137,6 +139,7 @@ func markStarted(c *change, old *Shard, at Time) *Shard {
 		rt.State, rt.StartedAt = TaskRunning, at
 		c.putTask(&rt)
 	}
+	addNode(c, c.Run(s.RunID), s.Current.Node)
 	openRun(c, c.Run(s.RunID), at)
 	return c.Shard(s.RunID, s.Task, s.Index)
 }
@@ -201,7 +204,10 @@ func reportUnstarted(c *change, s *Shard, r *Report, at Time) error {
 	if r.Kind == ReportMissed {
 		reason = ReasonMissed
 	}
-	skipRun(c, run, reason, at)
+	if node := c.NodeName(s.Current.Node); r.NoRoom && !run.Cause.Is(model.CauseCapacity) {
+		noteWait(c, run.ID, &model.Cause{Kind: model.CauseCapacity, Node: node, Text: fmt.Sprintf("node %s had no room for weight %d", node, s.Weight)})
+	}
+	skipRun(c, c.Run(run.ID), reason, at)
 	return nil
 }
 

@@ -95,6 +95,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", ErrFormat, b.Format, own)
 	}
 	s.txn.Commit()
+	s.next.fillCatalog()
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
 	next := max(index, b.Index) + restoreGap
 	s.next.draft.begin(s.next.db.Txn(false))

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/go-memdb"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // restoration turns the state of a backup into one that its new cluster can go on from:
@@ -62,7 +64,11 @@ func (s *restoration) take(table string, obj any) error {
 		s.note(row)
 	case *JobStats:
 		if s.cmd.NoHistory {
-			row.Runs, row.Fires, row.Bytes = 0, 0, 0
+			row.Runs, row.Fires, row.Bytes, row.Backfills, row.Sums = 0, 0, 0, 0, nil
+		}
+	case *model.Backfill:
+		if row.Queued { // it may have run since
+			row.Queued, row.Result = false, RunCancelled
 		}
 	case *Pool:
 		if s.cmd.NoHistory {
@@ -77,7 +83,7 @@ func (s *restoration) take(table string, obj any) error {
 
 func isHistory(table string) bool {
 	switch table {
-	case tableFires, tableRuns, tableTasks, tableShards, tableNotifications, tableNotifyStats:
+	case tableFires, tableRuns, tableTasks, tableShards, tableNotifications, tableNotifyStats, tableBackfills:
 		return true
 	}
 	return false
@@ -135,6 +141,7 @@ func restoredSettings(own, backup *Settings, at Time, index uint64) *Settings {
 	s := *own
 	if backup != nil {
 		s.ClusterSettings, s.SetBy, s.SetAt = backup.ClusterSettings, backup.SetBy, backup.SetAt
+		s.Pauses = backup.Pauses // its jobs name them
 	}
 	if own.Clock != nil || backup != nil && backup.Clock != nil {
 		s.Clock = restoredClock(own.ClockOrZero(), backup.ClockOrZero(), at, index)
@@ -319,6 +326,10 @@ func (s *restoration) endRun(old *Run, why string) {
 		r.TasksFailed++
 	}
 	r.Bytes = s.bytesOf(&r)
+	if s.keepsCauses() {
+		r.Failure = &model.Cause{Kind: model.CauseRestored, Until: s.cmd.At, Text: why}
+	}
 	s.putRun(&r)
+	keepResult(s.change, &r)
 	boundRuns(s.change, r.JobKey(), &r)
 }

@@ -23,7 +23,7 @@ func retry(c *change, old *Shard, task *Task, at Time) bool {
 	endAttempt(&s)
 	s.State, s.Why = ShardPending, ""
 	c.putShard(&s)
-	tellAttempt(c, EventRetry, &s, lastOf(&s), s.Reason, at)
+	tellAttempt(c, EventRetry, &s, s.LastAttempt(), s.Reason, at)
 	return true
 }
 
@@ -180,7 +180,8 @@ func reopen(c *change, r *Run, at Time) {
 	stats := c.statsFor(r.JobKey())
 	dropRunOf(stats, r)
 	c.putStats(stats)
-	r.Bytes = 0
+	r.Bytes, r.Failure, r.CancelledBy = 0, nil, ""
+	keepResult(c, r)
 }
 
 // skipTask skips a task because one that it depends on stays skipped.

@@ -1,5 +1,12 @@
 package fsm
 
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
 // createRun puts a new run, its tasks, and the shards that may be placed now. last is the
 // attempt that a run of the same ID had before, if there was one: numbers count on from it.
 func createRun(c *change, run *Run, spec *JobSpec, last AttemptRef) {
@@ -34,6 +41,9 @@ func admitRun(c *change, run *Run, at Time) {
 
 // openRun notes that the gate has started, and frees the other roots.
 func openRun(c *change, run *Run, at Time) {
+	if run.State == RunPending && c.keepsCauses() {
+		run = startedRun(c, run, at)
+	}
 	decideOutcome(c, run, OutcomeRan, "", at)
 	if run.Opened && run.State == RunRunning {
 		return
@@ -58,6 +68,34 @@ func openRun(c *change, run *Run, at Time) {
 		c.putTask(&rt)
 	}
 	releaseReady(c, &r, at)
+}
+
+// startedRun returns a run with the time of its start, and the cause if that is late. Its job is no longer
+// one that has missed its time.
+func startedRun(c *change, run *Run, at Time) *Run {
+	r := *run
+	r.StartedAt, r.Cause = at, nil
+	if at > r.DueAt().Add(model.LateAfter) {
+		r.Cause = c.causeOfDelay(run, at)
+	}
+	if old := c.Stats(r.JobKey()); old != nil && old.MissedAt != 0 {
+		stats := c.statsFor(r.JobKey())
+		stats.MissedAt = 0
+		c.putStats(stats)
+	}
+	return &r
+}
+
+// addNode notes in a run that something of it has started on a node.
+func addNode(c *change, run *Run, id string) {
+	if !c.keepsCauses() || len(run.Nodes) >= model.MaxRunNodes {
+		return
+	}
+	if name := c.NodeName(id); !slices.Contains(run.Nodes, name) {
+		r := *run
+		r.Nodes = append(slices.Clip(r.Nodes), name)
+		c.putRun(&r)
+	}
 }
 
 // setDeadline bounds the run from the given instant, and says from when on it is
@@ -92,10 +130,14 @@ func endRun(c *change, run *Run, at Time) {
 	default:
 		r.State = RunSucceeded
 	}
+	if c.keepsCauses() {
+		r.Failure = causeOfFailure(c, &r)
+	}
 	c.putRun(&r)
 	if r.State == RunSucceeded {
 		dropItems(c, &r)
 	}
+	keepResult(c, &r)
 	decideOutcome(c, &r, OutcomeRan, "", at)
 	tellRun(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
@@ -152,6 +194,18 @@ func afterRun(c *change, key JobKey, ended *Run, at Time) {
 	if follows && c.supportsFormat(3) {
 		startIfDue(c, key, "", at)
 	}
+	startBackfills(c, key, at)
+}
+
+// noteEnd keeps in a job's counts when its runs have ended.
+func noteEnd(stats *JobStats, r *Run) {
+	stats.LastEndedAt = r.EndedAt
+	switch r.State {
+	case RunSucceeded:
+		stats.LastSuccessAt, stats.FailingSince = r.EndedAt, 0
+	case RunFailed:
+		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
+	}
 }
 
 // boundRuns counts a run that has ended, and forgets the oldest ones that are too many
@@ -166,6 +220,9 @@ func boundRuns(c *change, key JobKey, ended *Run) {
 		stats.FailedInRow = 0
 	case ended.State == RunFailed && (!ended.FailedBefore || stats.FailedInRow == 0): // a retry is no other run
 		stats.FailedInRow++
+	}
+	if c.keepsCauses() {
+		noteEnd(stats, ended)
 	}
 	limit := c.historyOf(key).KeepRuns()
 	if stats.Runs > limit || stats.Bytes > MaxHistoryBytes {

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/hashicorp/go-memdb"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Tables of the store, with their keys.
@@ -30,6 +32,8 @@ const (
 	tableTokens        = "tokens"        // ID: who may use the API for what, with the SHA-256 of the secret
 	tableAudit         = "audit"         // number: the last changes that people have made
 	tableSecrets       = "secrets"       // namespace, name: values for jobs, sealed with the key file
+	tableDeleted       = "deleted"       // namespace, name: a job that is gone, and whose history is kept
+	tableBackfills     = "backfills"     // job, time: a past time that the job was asked to run for
 )
 
 // Secondary indexes.
@@ -50,10 +54,10 @@ const (
 	byDeadline = "deadline"
 	// byNode lists the shards that a node holds.
 	byNode = "node"
-	// byPending lists the shards that wait for a place, in the order of the line.
+	// byPending lists the shards that wait for a place, in the order of the queue, and queued backfills.
 	byPending = "pending"
-	// byDue orders the cursors by their next instant, and the pending
-	// notifications by that of their next try.
+	// byDue orders the cursors by their next time, the pending notifications by that of their next
+	// try, and deleted jobs by when they were.
 	byDue = "due"
 	// bySlow orders the runs that are to be noted as slow.
 	bySlow = "slow"
@@ -174,8 +178,12 @@ func schema() *memdb.DBSchema {
 	return s
 }
 
+// layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts = []*layout{
 	tableOf(tableJobs, index(indexID, func(j *Job) []byte { return jobKey(j.Key()) })),
+	tableOf(tableDeleted,
+		index(indexID, func(j *model.DeletedJob) []byte { return jobKey(j.Key()) }),
+		index(byDue, func(j *model.DeletedJob) []byte { return timed(j.DeletedAt, jobKey(j.Key())) })),
 	ofJob(tableOf(tableVersions, index(indexID, func(v *JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
 		(*JobVersion).JobKey, indexID),
 	ofJob(tableOf(tableCursors,
@@ -194,7 +202,7 @@ var layouts = []*layout{
 		func(t *RunTask) string { return t.RunID }, indexID),
 	ofRun(tableOf(tableShards, shardIndexes()...), func(s *Shard) string { return s.RunID }, indexID),
 	tableOf(tableNodes, index(indexID, func(n *Node) []byte { return text(n.ID) })),
-	tableOf(tableStats, index(indexID, func(s *JobStats) []byte { return jobKey(JobKey{Namespace: s.Namespace, Name: s.Job}) })),
+	tableOf(tableStats, index(indexID, func(s *JobStats) []byte { return jobKey(s.JobKey()) })),
 	tableOf(tableSettings, index(indexID, func(*Settings) []byte { return text("settings") })),
 	tableOf(tablePools, index(indexID, func(p *Pool) []byte { return text(p.Name) })),
 	tableOf(tableScaling, index(indexID, func(e *ScaleEvent) []byte { return number(e.Index) })),
@@ -208,6 +216,15 @@ var layouts = []*layout{
 		index(byName, func(t *Token) []byte { return textsKey(t.Name, t.ID, 0) })),
 	tableOf(tableAudit, index(indexID, func(p *auditPage) []byte { return number(p.Last) })),
 	tableOf(tableSecrets, index(indexID, func(s *StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
+	ofJob(tableOf(tableBackfills,
+		index(indexID, func(b *model.Backfill) []byte { return fireKey(b.JobKey(), b.Time) }),
+		index(byPending, func(b *model.Backfill) []byte {
+			if !b.Queued {
+				return nil
+			}
+			return fireKey(b.JobKey(), b.Time)
+		})),
+		(*model.Backfill).JobKey, indexID, byPending),
 }
 
 func runIndexes() []*memdb.IndexSchema {

@@ -61,6 +61,8 @@ var rowTypes = []rowType{
 	{41, tableTokens, func() any { return new(Token) }},
 	{42, tableAudit, func() any { return new(auditPage) }},
 	{43, tableSecrets, func() any { return new(StoredSecret) }},
+	{50, tableDeleted, func() any { return new(model.DeletedJob) }},
+	{51, tableBackfills, func() any { return new(model.Backfill) }},
 }
 
 type snapshot struct {
@@ -166,6 +168,7 @@ func readSnapshot(r io.Reader, st *state) error {
 		return err
 	}
 	txn.Commit()
+	st.fillCatalog()
 	st.base = h.Base
 	st.index.Store(h.Index)
 	return nil

@@ -51,6 +51,11 @@ func (l *lab) armed(run, task, node string) *Shard {
 
 func TestSnapshotRoundTrip(t *testing.T) {
 	l := busy(t)
+	l.must(OpDeleteJob, DeleteJob{l.now, key("follower")})
+	l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: model.TriggerBackfill, Jobs: []BackfillJob{{key("job-1"), []BackfillTime{{Time: second}}}}})
+	follower := spec("another", 0)
+	follower.After = []string{"job-1"}
+	l.put(follower)
 	snap, err := l.store.Snapshot()
 	if err != nil {
 		t.Fatal(err)

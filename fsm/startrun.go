@@ -34,12 +34,9 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if old != nil && !(c.supportsFormat(3) && old.Refused()) {
 		return old, nil
 	}
-	job := c.Job(cmd.Job)
-	if job == nil {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrNotFound)
-	}
-	if job.Deleting {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrDeleting)
+	job, err := c.liveJob(cmd.Job)
+	if err != nil {
+		return nil, err
 	}
 	if cmd.Version != 0 && cmd.Version != job.Version {
 		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", ErrConflict, cmd.Job, cmd.Version)
@@ -273,6 +270,9 @@ func cancelRun(c *change, run *Run, reason string, at Time) {
 	}
 	r := *run
 	r.Cancelling, r.Reason, r.WaitsFor = true, reason, nil
+	if c.keepsCauses() {
+		r.CancelledBy = c.actor.String()
+	}
 	if !(r.TimedOut && c.supportsFormat(3) && c.anyBegun(r.ID)) { // else the ends of those decide
 		cancelWaiting(c, &r, at)
 	}

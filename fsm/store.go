@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/go-memdb"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -23,6 +24,8 @@ type Store struct {
 	fault error
 	// checked is the state at the last entry that had it compared.
 	checked atomic.Pointer[View]
+	// appended is when a leader took the last entry into its log, by its wall clock.
+	appended atomic.Int64
 }
 
 // state is one life of the database: a restore replaces it whole.
@@ -38,9 +41,12 @@ type state struct {
 	// base is how far index is ahead of raft's own: a restored backup takes its indexes
 	// with it, and what comes after it must have greater ones. It never changes.
 	base uint64
-	// graphs and draft belong to Apply.
-	graphs graphs
-	draft  *draft
+	// catalog is that of the last entry; whole guards it.
+	catalog *catalog.Catalog
+	// cataloger, graphs and draft belong to Apply.
+	cataloger *catalog.Writer
+	graphs    graphs
+	draft     *draft
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
 }
@@ -59,7 +65,8 @@ func newState() *state {
 	if err != nil {
 		panic("fsm: " + err.Error()) // the schema is a constant of this package
 	}
-	st := &state{db: db, draft: newDraft(), abandoned: make(chan struct{})}
+	st := &state{db: db, draft: newDraft(), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
+	st.catalog = st.cataloger.Publish()
 	st.settings.Store(&Settings{Format: BaseFormat})
 	return st
 }
@@ -72,6 +79,10 @@ func (s *Store) Index() uint64 { return s.state.Load().index.Load() }
 func (s *Store) Clock() Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
+
+// Appended returns when a leader took the last entry that this process has applied, by that leader's wall
+// clock; unset if there was none. Any goroutine may call it.
+func (s *Store) Appended() Time { return Time(s.appended.Load()) }
 
 // IndexOf returns the index under which the store shows an entry that has this index in
 // raft. Both are the same until a backup has been restored.
@@ -97,16 +108,30 @@ func (s *Store) Watch() *View {
 func (st *state) view(ws memdb.WatchSet) *View {
 	st.whole.RLock()
 	defer st.whole.RUnlock()
-	return &View{txn: st.db.Txn(false), watch: ws, index: st.index.Load(), known: st.settings.Load()}
+	return &View{txn: st.db.Txn(false), watch: ws, index: st.index.Load(), known: st.settings.Load(), catalog: st.catalog}
 }
 
 // commit puts the draft into the database.
 func (st *state) commit() {
 	set := len(st.draft.tables[tableSettings].written) > 0
-	st.draft.commit(st.db)
+	st.draft.commit(st.db, st.cataloger.Update)
+	st.catalog = st.cataloger.Publish()
 	if set {
 		st.readSettings()
 	}
+}
+
+// fillCatalog indexes a database that was filled without a draft.
+func (st *state) fillCatalog() {
+	txn := st.db.Txn(false)
+	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
+		rows, err := txn.Get(table, indexID)
+		must(err)
+		for row := rows.Next(); row != nil; row = rows.Next() {
+			st.cataloger.Update(nil, row)
+		}
+	}
+	st.catalog = st.cataloger.Publish()
 }
 
 // readSettings has a state know the settings that its database holds by now.
@@ -133,6 +158,7 @@ func (s *Store) Apply(entry *raft.Log) any {
 		return Result{Err: s.fault}
 	}
 	st := s.state.Load()
+	s.appended.Store(int64(model.At(entry.AppendedAt)))
 	var answer any
 	if e, ok := restoreIn(entry.Data); ok {
 		answer = s.restoreBackup(st, entry.Index, e)

@@ -4,6 +4,8 @@ import (
 	"iter"
 
 	"github.com/hashicorp/go-memdb"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
 )
 
 // View is one consistent state of the store. What it returns is shared and must
@@ -17,8 +19,12 @@ type View struct {
 	// known are the settings of txn; nil: they are looked up.
 	known *Settings
 	// format is that of the log, once somebody has asked.
-	format int
+	format  int
+	catalog *catalog.Catalog
 }
+
+// Catalog returns the indexes across jobs of a view from Read or Watch. What is read there is not watched.
+func (v *View) Catalog() *catalog.Catalog { return v.catalog }
 
 // Index is the log index up to which the view has applied.
 func (v *View) Index() uint64 { return v.index }
@@ -84,4 +90,34 @@ func from[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
 			}
 		}
 	}
+}
+
+// backFrom yields the objects of a table against the order of their keys, beginning at key start. It is not
+// watched, and not for Apply.
+func backFrom[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
+	return func(yield func(*T) bool) {
+		it, err := v.txn.ReverseLowerBound(table, index, start)
+		must(err)
+		for obj := it.Next(); obj != nil && yield(obj.(*T)); obj = it.Next() {
+		}
+	}
+}
+
+// whileOf yields rows as long as they are of one job.
+func whileOf[T interface{ JobKey() JobKey }](k JobKey, rows iter.Seq[T]) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		for row := range rows {
+			if row.JobKey() != k || !yield(row) {
+				return
+			}
+		}
+	}
+}
+
+// firstOf returns the first of some rows, or nil.
+func firstOf[T any](rows iter.Seq[*T]) *T {
+	for row := range rows {
+		return row
+	}
+	return nil
 }

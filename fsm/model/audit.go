@@ -1,5 +1,7 @@
 package model
 
+import "cmp"
+
 // AuditRow is a change that somebody has made.
 type AuditRow struct {
 	// Seq counts the rows.
@@ -30,3 +32,24 @@ const (
 	ActorKeyFile   = "key_file"
 	ActorAnonymous = "anonymous"
 )
+
+// String names the actor in a sentence; "" of nil.
+func (a *Actor) String() string {
+	switch {
+	case a == nil:
+		return ""
+	case a.Claimed && a.Name != "":
+		return a.Name + " (unverified)"
+	case a.Name == "" && a.Kind == ActorKeyFile:
+		return "a holder of the key file"
+	}
+	return cmp.Or(a.Name, a.Kind)
+}
+
+// By returns " by who" for a sentence; "" if that is not known.
+func By(who string) string {
+	if who == "" {
+		return ""
+	}
+	return " by " + who
+}

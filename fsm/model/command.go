@@ -56,6 +56,12 @@ const (
 	OpDeleteToken   Opcode = 46 // DELETE /v1/tokens/{name}
 	OpPutSecret     Opcode = 47 // PUT /v1/secrets/{name}
 	OpDeleteSecret  Opcode = 48 // DELETE /v1/secrets/{name}
+
+	OpNoteOutage      Opcode = 50 // a new leader, after a time without one
+	OpNoteWaits       Opcode = 51 // the loop for late runs
+	OpQueueBackfills  Opcode = 52 // POST /v1/heal, POST /v1/jobs/{name}/backfill
+	OpCancelBackfills Opcode = 53 // DELETE /v1/jobs/{name}/backfill
+	OpPauseMany       Opcode = 54 // POST /v1/pause, POST /v1/resume
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -38,7 +38,34 @@ type Fire struct {
 	// Count of them, from ScheduledAt to Until.
 	Until Time `codec:"u,omitempty" json:"until,omitempty"`
 	Count int  `codec:"c,omitempty" json:"count,omitempty"`
+	// Cause is why it was skipped, or started late.
+	Cause *Cause `codec:"ca,omitempty" json:"cause,omitempty"`
+	// StartedAt, EndedAt, Result and Failure are those of its run, and stay when that is forgotten.
+	StartedAt Time     `codec:"st,omitempty" json:"started_at,omitzero"`
+	EndedAt   Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
+	Result    RunState `codec:"re,omitempty" json:"result,omitempty"`
+	Failure   *Cause   `codec:"fa,omitempty" json:"failure,omitempty"`
+	// Healed counts the times of a skipped row that have had a run since. HealedBy is the latest of those
+	// runs, HealResult how it ended.
+	Healed     int      `codec:"h,omitempty" json:"healed,omitempty"`
+	HealedBy   string   `codec:"hb,omitempty" json:"healed_by,omitempty"`
+	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
 }
+
+// Last returns the last time that the row stands for.
+func (f *Fire) Last() Time { return max(f.ScheduledAt, f.Until) }
+
+// Times returns for how many times the row stands; 1 if that is not known.
+func (f *Fire) Times() int { return max(f.Count, 1) }
+
+// Covers reports whether t is the row's time, or lies between its first and its last.
+func (f *Fire) Covers(t Time) bool { return f.ScheduledAt <= t && t <= f.Last() }
+
+// Late reports whether its run started late.
+func (f *Fire) Late() bool { return f.StartedAt > f.ScheduledAt.Add(LateAfter) }
+
+// Healable reports whether the schedule has run nothing for the row. A time that came twice was decided before.
+func (f *Fire) Healable() bool { return f.Outcome == OutcomeSkipped && !f.Cause.Is(CauseRepeated) }
 
 // Cursor is how far the leader has decided one schedule of a job.
 type Cursor struct {

@@ -13,11 +13,13 @@ const (
 	// every member.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 3
+	Format = 4
+	// LedgerFormat brings causes, results and sums of outcomes, and the history of deleted jobs.
+	LedgerFormat = 4
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.
@@ -33,6 +35,9 @@ func FormatOf(op Opcode) int {
 // Format returns the log format that the spec belongs to: a program that knows only
 // older ones would leave out a part of it, and so differ from the others.
 func (s *JobSpec) Format() int {
+	if s.History.Outcomes != 0 {
+		return LedgerFormat
+	}
 	if s.RunOverlap != "" || s.hasWideNames() || slices.ContainsFunc(s.Tasks, Task.isConfined) || len(s.Secrets()) > 0 {
 		return FormatOf(OpCutTasks)
 	}

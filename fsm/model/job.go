@@ -1,7 +1,5 @@
 package model
 
-import "bytes"
-
 // Job is what a person applied, less its content: that is in [JobVersion].
 type Job struct {
 	Namespace string `codec:"ns" json:"namespace"`
@@ -23,6 +21,12 @@ type Job struct {
 	// RestoredAt is when the job came back from a backup. What was due until then, and is not
 	// decided in the backup, is skipped; unset if the job is to catch up.
 	RestoredAt Time `codec:"rs,omitempty" json:"restored_at,omitzero"`
+	// PausedBy is who began the last pause.
+	PausedBy string `codec:"pb,omitempty" json:"paused_by,omitempty"`
+	// PauseID names the pause of many jobs that it is resumed with; 0 if it was paused by its name.
+	PauseID   int    `codec:"pi,omitempty" json:"pause_id,omitempty"`
+	DeletedAt Time   `codec:"da,omitempty" json:"deleted_at,omitzero"`
+	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
 }
 
 // SkippedByRestore reports whether an instant was due between the backup that the job comes
@@ -48,48 +52,6 @@ func (k JobKey) String() string {
 
 // DefaultNamespace is where jobs live that name no other.
 const DefaultNamespace = "default"
-
-// JobVersion is the content of one version of a job. It never changes.
-type JobVersion struct {
-	Namespace string     `codec:"ns" json:"namespace"`
-	Name      string     `codec:"n" json:"name"`
-	Version   uint64     `codec:"v" json:"version"`
-	CreatedAt Time       `codec:"ca" json:"created_at"`
-	Content   PackedSpec `codec:"s" json:"-"`
-	Reads     Reads      `codec:"r" json:"-"`
-}
-
-// Spec returns the content, which must not be changed. It is decoded on demand: to
-// look at all jobs costs some microseconds for each. Any goroutine may call it.
-func (v *JobVersion) Spec() *JobSpec { return v.Content.spec() }
-
-// SetSpec gives a version its content; what it keeps shares nothing with s.
-func (v *JobVersion) SetSpec(s *JobSpec) { v.Content.Pack(s) }
-
-// SameSpec reports whether two versions have the same content.
-func (v *JobVersion) SameSpec(other *JobVersion) bool {
-	return bytes.Equal(v.Content.bytes, other.Content.bytes)
-}
-
-// Mentions reports whether a text stands in the content. That costs far less than to decode it.
-func (v *JobVersion) Mentions(text string) bool {
-	return bytes.Contains(v.Content.encoded(), []byte(text))
-}
-
-// History returns the spec's bounds of what is kept of the job's past.
-func (v *JobVersion) History() History { return v.Content.history }
-
-// JobKey returns the name of the version's job.
-func (v *JobVersion) JobKey() JobKey { return JobKey{v.Namespace, v.Name} }
-
-// Reads says of which tasks other tasks read the output: what a node must send
-// along when an attempt of them has ended. Both lists are sorted.
-type Reads struct {
-	// Lines are the tasks whose last line is read, Lists those whose output is a
-	// list of items.
-	Lines []string `codec:"o,omitempty"`
-	Lists []string `codec:"l,omitempty"`
-}
 
 // JobSpec is a job as its file describes it.
 type JobSpec struct {
@@ -130,44 +92,6 @@ type JobSpec struct {
 
 // Key returns the name of the job that the spec describes.
 func (s *JobSpec) Key() JobKey { return JobKey{s.Namespace, s.Name} }
-
-// History bounds what is kept of a job's past. Zero fields mean the defaults.
-type History struct {
-	Runs int      `codec:"r,omitempty" json:"runs,omitempty"`
-	Age  Duration `codec:"a,omitempty" json:"age,omitempty"`
-}
-
-// Limits of what is kept of a job.
-const (
-	DefaultHistoryRuns = 100
-	DefaultHistoryAge  = Duration(7 * 24 * 3600 * 1e9)
-	// firesPerRun: the ledger reaches further back than the runs, since an
-	// outcome costs a tenth of a run.
-	firesPerRun  = 10
-	KeptVersions = 10
-	// MaxHistoryBytes bounds the memory that the ended runs of a job take in each
-	// replica, apart from its last one: those of thousands of shards take megabytes.
-	MaxHistoryBytes = 64 << 20
-)
-
-// KeepRuns returns how many ended runs are kept.
-func (h History) KeepRuns() int {
-	if h.Runs == 0 {
-		return DefaultHistoryRuns
-	}
-	return h.Runs
-}
-
-// KeepFires returns how many outcomes of fires are kept.
-func (h History) KeepFires() int { return h.KeepRuns() * firesPerRun }
-
-// KeepFor returns for how long ended runs and outcomes are kept.
-func (h History) KeepFor() Duration {
-	if h.Age == 0 {
-		return DefaultHistoryAge
-	}
-	return h.Age
-}
 
 // Misfire policies.
 const (

@@ -14,13 +14,16 @@ import (
 // bytes never change; any goroutine may ask.
 type PackedSpec struct {
 	bytes []byte
-	// history is asked for of all jobs at once, every minute.
+	// history and labels are asked for of all jobs at once.
 	history History
+	labels  LabelSet
 	open    atomic.Pointer[JobSpec]
 }
 
 // Pack encodes a spec; what it keeps shares nothing with it.
-func (p *PackedSpec) Pack(s *JobSpec) { p.bytes, p.history = bytes.Clone(Marshal(s)), s.History }
+func (p *PackedSpec) Pack(s *JobSpec) {
+	p.bytes, p.history, p.labels = bytes.Clone(Marshal(s)), s.History, labelSetOf(s.Labels)
+}
 
 // Decoded reports whether the spec is decoded at the moment.
 func (p *PackedSpec) Decoded() bool { return p.open.Load() != nil }

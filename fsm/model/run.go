@@ -1,5 +1,7 @@
 package model
 
+import "cmp"
+
 // RunState is where a run stands.
 type RunState string
 
@@ -22,7 +24,19 @@ const (
 	TriggerSchedule = "schedule"
 	TriggerManual   = "manual"
 	TriggerAfter    = "after"
+	TriggerHeal     = "heal"
+	TriggerBackfill = "backfill"
 )
+
+// Triggers returns all that makes a run.
+func Triggers() []string {
+	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerHeal, TriggerBackfill}
+}
+
+// RunStates returns all states of a run.
+func RunStates() []RunState {
+	return []RunState{RunPending, RunRunning, RunSucceeded, RunFailed, RunCancelled}
+}
 
 // Run is one execution of a job's graph.
 type Run struct {
@@ -32,7 +46,7 @@ type Run struct {
 	Version   uint64   `codec:"v" json:"version"`
 	State     RunState `codec:"s" json:"state"`
 	Reason    string   `codec:"r,omitempty" json:"reason,omitempty"`
-	// Trigger is schedule, manual or after.
+	// Trigger is schedule, manual, after, heal or backfill.
 	Trigger string `codec:"t" json:"trigger"`
 	// ScheduledAt is the fire time; unset for a manual run.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
@@ -87,10 +101,27 @@ type Run struct {
 	Bytes       int    `codec:"b,omitempty" json:"-"`
 	CreateIndex uint64 `codec:"ci" json:"create_index"`
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
+	// For is the past time that a run of heal or backfill stands in for.
+	For Time `codec:"fo,omitempty" json:"for,omitzero"`
+	// Cause is why it has not started, or started late. Failure is why it did not succeed.
+	Cause       *Cause `codec:"cs,omitempty" json:"cause,omitempty"`
+	Failure     *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
+	CancelledBy string `codec:"cb,omitempty" json:"cancelled_by,omitempty"`
+	// Nodes names those on which something of it has started.
+	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
 }
 
+// MaxRunNodes bounds the nodes that a run names.
+const MaxRunNodes = 256
+
+// DueAt returns when the run was to start: at its fire time, or when it was made.
+func (r *Run) DueAt() Time { return cmp.Or(r.ScheduledAt, r.CreatedAt) }
+
+// FireTime returns the time of the schedule that the run does the work of; unset if there is none.
+func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
+
 // ByHand reports whether a person asked for the run, or for its latest retry.
-func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.Retries > 0 }
+func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.Retries > 0 }
 
 // JobKey returns the name of the run's job.
 func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }

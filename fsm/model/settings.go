@@ -22,6 +22,10 @@ type Settings struct {
 	// RecoveredFrom is the cluster that this one was made of after most of its nodes were lost.
 	RecoveredFrom string `codec:"rf,omitempty" json:"recovered_from,omitempty"`
 	Security
+	// Pauses are those of many jobs that stand.
+	Pauses []Pause `codec:"pa,omitempty" json:"-"`
+	// Outages are the latest times without a leader, the oldest first.
+	Outages []Outage `codec:"ou,omitempty" json:"-"`
 }
 
 // ClusterSettings is what an operator may set for the whole cluster.
@@ -102,23 +106,6 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 		return invalid("remove_dead_after: %s: want %s to %s, or 0 for %s", d, minRemoveDeadAfter, maxRemoveDeadAfter, DefaultRemoveDeadAfter)
 	}
 	return s.Autoscale.validate()
-}
-
-// JobStats counts what has become of a job's fires, and how much of its past is
-// kept.
-type JobStats struct {
-	Namespace string `codec:"ns" json:"namespace"`
-	Job       string `codec:"j" json:"job"`
-	// Ran and Skipped count the fires, Skipped by reason.
-	Ran     uint64            `codec:"r" json:"ran"`
-	Skipped map[string]uint64 `codec:"s,omitempty" json:"skipped,omitempty"`
-	// Runs and Fires are how many ended runs and decided fires are kept now.
-	Runs  int `codec:"kr" json:"kept_runs"`
-	Fires int `codec:"kf" json:"kept_fires"`
-	// Bytes is what those runs take, see Run.
-	Bytes int `codec:"kb,omitempty" json:"kept_bytes,omitempty"`
-	// FailedInRow is how many runs have failed since the last one that succeeded.
-	FailedInRow int `codec:"fr,omitempty" json:"failed_in_row,omitempty"`
 }
 
 // Security is how the cluster's connections are secured. All of it is the cluster's own, whatever

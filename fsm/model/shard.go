@@ -143,3 +143,19 @@ func (r *Run) StartFrom(s *Shard) Time {
 func (s *Shard) MayGoTo(node string) bool {
 	return (s.NodeID == "" || s.NodeID == node) && (len(s.Among) == 0 || slices.Contains(s.Among, node))
 }
+
+// LastAttempt returns the last attempt that was on a node.
+func (s *Shard) LastAttempt() *Attempt {
+	if n := len(s.Past); s.Current.Node == "" && n > 0 {
+		return &s.Past[n-1]
+	}
+	return &s.Current
+}
+
+// Name returns "task NAME", with the number of the shard if there are several.
+func (s *Shard) Name() string {
+	if s.Count > 1 {
+		return fmt.Sprintf("task %s, shard %d", s.Task, s.Index)
+	}
+	return "task " + s.Task
+}

@@ -1,9 +1,11 @@
 package model
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"strconv"
 	"time"
 
@@ -122,3 +124,18 @@ func Earliest(a, b Time) Time {
 	}
 	return a
 }
+
+// Seconds formats t as RFC 3339 without parts of a second, for sentences.
+func (t Time) Seconds() string { return t.Time().Format(time.RFC3339) }
+
+// Range is the times from From on and before To. What is unset does not bound it.
+type Range struct {
+	From Time `json:"from"`
+	To   Time `json:"to"`
+}
+
+// End returns To, or the end of all times.
+func (r Range) End() Time { return cmp.Or(r.To, math.MaxInt64) }
+
+// Has reports whether t lies in the range.
+func (r Range) Has(t Time) bool { return r.From <= t && t < r.End() }

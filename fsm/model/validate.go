@@ -64,6 +64,7 @@ func (s *JobSpec) validate(v *validator) []*FieldError {
 	v.name("name", s.Name)
 	v.between("history runs", int64(s.History.Runs), 0, MaxHistoryRuns)
 	v.duration("history age", s.History.Age)
+	v.duration("history outcomes", s.History.Outcomes)
 	if len(s.Schedules) > MaxSchedules {
 		v.add("schedule", "at most %d schedule blocks, found %d", MaxSchedules, len(s.Schedules))
 	}

@@ -18,7 +18,7 @@ var jobSchema = &hcl.BodySchema{
 }
 
 var historySchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "runs"}, {Name: "age"}},
+	Attributes: []hcl.AttributeSchema{{Name: "runs"}, {Name: "age"}, {Name: "outcomes"}},
 }
 
 // jobBlock is a job while it is read: the spec, and where its parts stand.
@@ -86,7 +86,8 @@ func (j *jobBlock) decodeHistory(block *hcl.Block) {
 	}
 	j.history = j.child(block, historySchema)
 	j.spec.History = model.History{
-		Runs: int(j.history.count("runs", model.MaxHistoryRuns)),
-		Age:  j.history.duration("age"),
+		Runs:     int(j.history.count("runs", model.MaxHistoryRuns)),
+		Age:      j.history.duration("age"),
+		Outcomes: j.history.duration("outcomes"),
 	}
 }

@@ -38,7 +38,7 @@ var allowed = map[string][]string{
 	},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"transport/httpapi":    {"transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
+	"transport/httpapi":    {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport":            {"transport/api", "transport/clusterkey", "fsm/model"},
 	"transport/api":        {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
 	"transport/clusterkey": {"fsm/input"},
@@ -65,7 +65,8 @@ var allowed = map[string][]string{
 
 	"membership":        {"transport/dnsname"},
 	"membership/memnet": {},
-	"fsm":               {"fsm/model", "fsm/input"},
+	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog"},
+	"fsm/catalog":       {"fsm/model"},
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm"}, // for tests of several packages
 	"fsm/input":         {},

@@ -17,7 +17,7 @@ type parameter struct {
 }
 
 // parameters describes those of the query and, with a capital, the headers of requests. Which
-// requests have them stands with the routes.
+// requests have them stands with the routes. A name with several meanings has a suffix behind a colon.
 var parameters = map[string]parameter{
 	"attempt":       {0, "the number of the attempt; the newest, if it is missing"},
 	"brief":         {false, "leave out the shards"},
@@ -26,8 +26,10 @@ var parameters = map[string]parameter{
 	dryRun:          {false, "change nothing, and answer what would be"},
 	"follow":        {false, "go on until the attempt has ended"},
 	"force":         {false, "do it although something is lost by it"},
+	"from":          {"", "from this time on: RFC 3339, now, or a duration from now such as -2h"},
 	"index":         {uint64(0), "a log index: a read waits until there is something newer, and events begin there"},
 	"job":           {"", "the name of a job"},
+	"label":         {"", "only jobs with this label: key=value, or key; may be repeated"},
 	"log_level":     {"", "the lowest level that is wanted: debug, info, warn or error; info, if it is missing"},
 	"namespace":     {"", "the namespace; default, if it is missing. Lists take * for all"},
 	"no_history":    {false, "leave out runs, notifications and the outcomes of past fires"},
@@ -35,6 +37,7 @@ var parameters = map[string]parameter{
 	"page_token":    {"", "the next_page_token of the page before"},
 	"per_page":      {0, "how many rows to answer: 100 if it is missing, at most 10,000"},
 	"principal":     {"", "who has made the change: a name, or a kind such as anonymous"},
+	"q":             {"", "a part of the name of the jobs, in any letter case"},
 	"shard":         {0, "the number of the shard, from 0"},
 	"since":         {"", "a time in RFC 3339, or a duration: how long ago"},
 	"stale":         {false, "what the answering node knows, without a leader too"},
@@ -46,6 +49,7 @@ var parameters = map[string]parameter{
 	"subject":       {"", "a part of what was changed, such as the name of a job"},
 	"tail":          {int64(0), "how many bytes before the end to begin"},
 	"task":          {"", "the name of the task; needed if the run has several"},
+	"to":            {"", "before this time, which is written as from"},
 	"version":       {uint64(0), "an older version of the job"},
 	"wait":          {fsm.Duration(0), "how long to wait at most: 30s if it is missing, 10m at most"},
 
@@ -56,7 +60,11 @@ var parameters = map[string]parameter{
 
 // queryOf returns the names that are parameters of the query.
 func queryOf(names string) []string {
-	return slices.DeleteFunc(strings.Fields(names), func(name string) bool { return name[0] < 'a' })
+	all := strings.Fields(names)
+	for i := range all {
+		all[i], _, _ = strings.Cut(all[i], ":")
+	}
+	return slices.DeleteFunc(all, func(name string) bool { return name[0] < 'a' })
 }
 
 // dryRun would be missed more than any other parameter where it is not known.
@@ -149,4 +157,13 @@ func typingErrors(a, b string) int {
 		}
 	}
 	return row[len(b)]
+}
+
+func parameterOf(name string) (parameter, bool) {
+	for _, table := range []map[string]parameter{parameters, watchParameters, planParameters} {
+		if p, ok := table[name]; ok {
+			return p, true
+		}
+	}
+	return parameter{}, false
 }

@@ -30,7 +30,7 @@ type about struct {
 
 // table lists every route. Handlers of writes run on the leader only.
 func (a *API) table() []route { //nolint:funlen // two lines a route
-	return []route{
+	return slices.Concat(a.watchRoutes(), a.planRoutes(), []route{
 		{"GET", "/healthz", anybody, a.health,
 			about{"Whether the process serves", "", none(), jsonBody[api.Health]()}},
 		{"GET", "/readyz", anybody, a.ready,
@@ -44,8 +44,6 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"This description", "", none(), jsonBody[map[string]any]()}},
 		{"GET", "/v1/version", viewers, a.version,
 			about{"What the node runs", "", none(), jsonBody[api.Version]()}},
-		{"GET", "/v1/events", viewers, a.events,
-			about{"What changes, as server-sent events", "index " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/audit", viewers, a.read(a.listAudit),
 			about{"List what people have changed, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[fsm.AuditRow]]()}},
 
@@ -70,9 +68,6 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List runs, newest first", listParameters + "namespace job state", none(), jsonBody[api.List[fsm.Run]]()}},
 		{"GET", "/v1/runs/{id}", viewers, a.read(a.getRun),
 			about{"A run with its tasks and attempts", readParameters + "brief", none(), jsonBody[api.Run]()}},
-		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
-			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset", none(),
-				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing)}},
 		{"POST", "/v1/runs/{id}/cancel", operators, a.write(a.ofRun(a.cancelRun)),
 			about{"Cancel a run", "", none(), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", operators, a.write(a.ofRun(a.retryRun)),
@@ -139,13 +134,14 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", heldMonitorPath, nodes, a.heldMonitor, about{}},
 		{"GET", transport.WatchPath, nodes, mounted(a.cfg.Peers), about{}},
 		{anyMethod, "/v1/internal/", nodes, mounted(a.cfg.Internal), about{}},
-	}
+	})
 }
 
 // Query parameters that many routes share.
 const (
-	readParameters = "consistent index wait "
-	listParameters = readParameters + "per_page page_token "
+	readParameters   = "consistent index wait "
+	listParameters   = readParameters + "per_page page_token "
+	selectParameters = "namespace job label q "
 )
 
 // anyMethod stands for every method, in a route that leaves them to its handler.

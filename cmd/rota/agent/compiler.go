@@ -38,3 +38,5 @@ func (compiler) Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult)
 func (compiler) FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
 	return scheduling.FirstInstants(spec, after)
 }
+
+func (*Agent) newCompiler() compiler { return compiler{} }

@@ -103,6 +103,8 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.notificationsCommand(), a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.leaderCommand(), a.backupCommand(), a.versionCommand(),
 		a.keygenCommand(), a.keyCommand(), a.contextCommand(), a.secureCommand(), a.secretCommand(),
 	)
+	root.AddCommand(a.watchCommands()...)
+	root.AddCommand(a.planCommands()...)
 	for _, cmd := range root.Commands() {
 		interruptible(cmd)
 	}

@@ -1,0 +1,216 @@
+package fsm
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// QueueBackfills has jobs run for past times, the oldest first. Its answer is, for each job, how many times
+// it has queued: none that was asked for before, so that it is safe to repeat.
+type QueueBackfills struct {
+	At Time `codec:"at"`
+	// Trigger is model.TriggerHeal, for times that were skipped alone, or model.TriggerBackfill.
+	Trigger  string `codec:"tr"`
+	Parallel int    `codec:"p,omitempty"`
+	// Again takes times too that have run, by their schedule or by an earlier request.
+	Again bool          `codec:"ag,omitempty"`
+	Jobs  []BackfillJob `codec:"j"`
+}
+
+// BackfillJob is the times of one job.
+type BackfillJob struct {
+	Job   JobKey         `codec:"j"`
+	Times []BackfillTime `codec:"t"`
+}
+
+// BackfillTime is a time, and the key of the row of the ledger that stands for it; unset if there is none.
+type BackfillTime struct {
+	Time Time `codec:"t"`
+	Row  Time `codec:"r,omitempty"`
+}
+
+// CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
+type CancelBackfills struct {
+	At  Time   `codec:"at"`
+	Job JobKey `codec:"j"`
+}
+
+// Backfill returns the request for a time of a job, or nil.
+func (v *View) Backfill(k JobKey, t Time) *model.Backfill {
+	return get[model.Backfill](v, tableBackfills, fireKey(k, t))
+}
+
+// Backfills yields the requests of a job for the times from t on.
+func (v *View) Backfills(k JobKey, t Time) iter.Seq[*model.Backfill] {
+	return whileOf(k, from[model.Backfill](v, tableBackfills, indexID, fireKey(k, t)))
+}
+
+// QueuedBackfills yields the requests of a job that wait for their run, the oldest time first.
+func (v *View) QueuedBackfills(k JobKey) iter.Seq[*model.Backfill] {
+	return scan[model.Backfill](v, tableBackfills, byPending, jobKey(k))
+}
+
+func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
+	if cmd.Trigger != model.TriggerHeal && cmd.Trigger != model.TriggerBackfill || cmd.Parallel < 0 || cmd.Parallel > model.MaxParallel {
+		return nil, fmt.Errorf("%w: %.20s with parallel %d: want 1 to %d", ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
+	}
+	if err := c.Settings().CheckFormat(model.OpQueueBackfills); err != nil {
+		return nil, err
+	}
+	queued := make([]int, len(cmd.Jobs))
+	for i, j := range cmd.Jobs {
+		if err := c.CheckBackfill(j.Job); err != nil {
+			return nil, err
+		}
+		stats := c.statsFor(j.Job)
+		for _, t := range j.Times {
+			if queueBackfill(c, cmd, stats, t) {
+				queued[i]++
+			}
+		}
+		if stats.Backfills > model.MaxBackfills {
+			return nil, fmt.Errorf("%w: job %s remembers at most %d times that were asked for, as long as it keeps outcomes", ErrConflict, j.Job, model.MaxBackfills)
+		}
+		if queued[i] > 0 {
+			c.putStats(stats)
+			startBackfills(c, j.Job, cmd.At)
+		}
+	}
+	return queued, nil
+}
+
+// CheckBackfill refuses a job that cannot run for a past time: it is gone, or a param has no default.
+func (v *View) CheckBackfill(key JobKey) error {
+	job, err := v.liveJob(key)
+	if err != nil {
+		return err
+	}
+	if _, err := v.Version(key, job.Version).Spec().ResolveLoggedParams(nil); err != nil {
+		return fmt.Errorf("job %s: %w", key, err)
+	}
+	return nil
+}
+
+// queueBackfill queues a time unless it has had its run, and reports whether it did.
+func queueBackfill(c *change, cmd *QueueBackfills, stats *JobStats, t BackfillTime) bool {
+	key := stats.JobKey()
+	b := &model.Backfill{
+		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
+		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At,
+	}
+	f := c.Fire(key, t.Time)
+	if f == nil {
+		f = c.Fire(key, t.Row)
+	}
+	switch {
+	case t.Time <= 0 || t.Time > cmd.At, f != nil && c.RunActive(f.RunID):
+		return false
+	case f != nil && f.Healable() && f.Covers(t.Time):
+		b.Row = f.ScheduledAt
+	case cmd.Trigger == model.TriggerHeal, !cmd.Again && (f != nil || stats.Sums.Covers(t.Time)):
+		return false
+	}
+	switch old := c.Backfill(key, t.Time); {
+	case old == nil:
+		stats.Backfills++
+	case !cmd.Again || old.Queued || old.RequestedAt >= cmd.At || c.RunActive(old.RunID):
+		return false
+	default:
+		b.RunID, b.Result = old.RunID, old.Result
+	}
+	c.put(tableBackfills, b)
+	return true
+}
+
+// startBackfills makes runs for the queue of a job, as many as may be active. A pause holds the queue.
+func startBackfills(c *change, key JobKey, at Time) {
+	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 || c.CheckBackfill(key) != nil || c.Job(key).Paused {
+		return
+	}
+	version := c.Version(key, c.Job(key).Version)
+	exclusive := model.OverlapPolicyOf(version.Spec().Overlap()).Exclusive
+	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
+		var active []string
+		others := 0
+		for r := range c.ActiveRuns(key) {
+			active = append(active, r.ID)
+			if r.For != 0 {
+				others++
+			}
+		}
+		if others >= b.Parallel || exclusive && others > 0 {
+			return
+		}
+		run := &Run{
+			ID: followRunID(key, c.index, b.RunID+b.Time.String(), at), Namespace: key.Namespace, Job: key.Name, Version: version.Version,
+			Trigger: b.Trigger, For: b.Time, CreatedAt: at, Overlap: OverlapAllow, Opened: !exclusive,
+		}
+		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
+			run.Overlap, run.Condition = OverlapQueue, active
+		}
+		run.Params, _ = version.Spec().ResolveLoggedParams(nil) // CheckBackfill has
+		linkBackfill(c, b, run.ID)
+		createRun(c, run, version.Spec(), AttemptRef{})
+	}
+}
+
+// linkBackfill notes a run in its request, and in the row of the ledger that it heals.
+func linkBackfill(c *change, old *model.Backfill, run string) {
+	if row := c.Fire(old.JobKey(), old.Row); row != nil {
+		f := *row
+		f.HealedBy, f.HealResult = run, ""
+		if old.RunID == "" {
+			f.Healed++
+		}
+		c.putFire(&f)
+	}
+	b := *old
+	b.Queued, b.RunID, b.Result = false, run, ""
+	c.put(tableBackfills, &b)
+}
+
+// keepBackfillResult notes how a run for a past time has ended; "" if it goes on again.
+func keepBackfillResult(c *change, r *Run, result RunState) {
+	old := c.Backfill(r.JobKey(), r.For)
+	if old == nil || old.RunID != r.ID {
+		return
+	}
+	b := *old
+	b.Result = result
+	c.put(tableBackfills, &b)
+	if row := c.Fire(r.JobKey(), b.Row); row != nil && row.HealedBy == r.ID {
+		f := *row
+		f.HealResult = result
+		c.putFire(&f)
+	}
+}
+
+func applyCancelBackfills(c *change, cmd *CancelBackfills) (any, error) {
+	if _, err := c.liveJob(cmd.Job); err != nil {
+		return nil, err
+	}
+	return cancelBackfills(c, cmd.Job), nil
+}
+
+func cancelBackfills(c *change, key JobKey) int {
+	queued := slices.Collect(c.QueuedBackfills(key))
+	if len(queued) == 0 {
+		return 0
+	}
+	stats := c.statsFor(key)
+	for _, old := range queued {
+		if old.RunID == "" {
+			c.remove(tableBackfills, old)
+			stats.Backfills--
+			continue
+		}
+		b := *old // it has run before
+		b.Queued = false
+		c.put(tableBackfills, &b)
+	}
+	c.putStats(stats)
+	return len(queued)
+}

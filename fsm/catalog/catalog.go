@@ -1,0 +1,77 @@
+package catalog
+
+import (
+	"github.com/google/btree"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// degree is half the entries of a node, which a write copies.
+const degree = 12
+
+// Catalog is the indexes of one state.
+type Catalog struct {
+	jobs  *btree.BTreeG[*Job]
+	fires *btree.BTreeG[Fire]
+	runs  *btree.BTreeG[Run]
+}
+
+// Writer keeps a catalog up to date.
+type Writer struct {
+	draft Catalog
+	// published is nil once the draft has changed.
+	published *Catalog
+}
+
+// NewWriter returns the writer of an empty catalog.
+func NewWriter() *Writer {
+	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessFire), btree.NewG(degree, lessRun)}}
+}
+
+// Publish returns the catalog as it is now, in constant time.
+func (w *Writer) Publish() *Catalog {
+	if w.published == nil {
+		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.fires.Clone(), w.draft.runs.Clone()}
+	}
+	return w.published
+}
+
+// Update takes the change of a row of any table. before is nil if it is new, after if it is removed.
+func (w *Writer) Update(before, after any) {
+	row := after
+	if row == nil {
+		row = before
+	}
+	switch row := row.(type) {
+	case *model.Fire:
+		replace(w.draft.fires, before, after, fireOf, lessFire)
+	case *model.Run:
+		replace(w.draft.runs, before, after, runOf, lessRun)
+	case *model.Job:
+		w.updateJob(row.Key(), func(j *Job) { j.Row, _ = after.(*model.Job) })
+	case *model.DeletedJob:
+		w.updateJob(row.Key(), func(j *Job) { j.Deleted, _ = after.(*model.DeletedJob) })
+	case *model.JobStats:
+		w.updateJob(row.JobKey(), func(j *Job) { j.Stats, _ = after.(*model.JobStats) })
+	case *model.JobVersion:
+		w.updateJob(row.JobKey(), func(j *Job) { j.updateVersion(row, after == nil) })
+	default:
+		return
+	}
+	w.published = nil
+}
+
+// replace puts the entry of one row in the place of another's.
+func replace[R, E any](tree *btree.BTreeG[E], before, after any, entry func(*R) E, less func(a, b E) bool) {
+	if after == nil {
+		tree.Delete(entry(before.(*R)))
+		return
+	}
+	next := entry(after.(*R))
+	if before != nil {
+		if old := entry(before.(*R)); less(old, next) || less(next, old) {
+			tree.Delete(old)
+		}
+	}
+	tree.ReplaceOrInsert(next)
+}

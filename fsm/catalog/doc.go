@@ -1,0 +1,12 @@
+// Package catalog indexes the replicated state for questions across jobs: which jobs have a label, what
+// was missed last night, what ran on a node.
+//
+// It is derived, not replicated: each node builds it from a snapshot, and updates it with each entry of
+// the log. Nothing that decides reads it within Apply.
+//
+// Fires and runs are ordered by class or state, then by time, so that a rare outcome is found without a
+// look at the others. Entries hold what filters and sums ask for, so that counting a range touches no
+// row. They are B-trees, since an index of the store would take about ten times the memory.
+//
+// A [Catalog] never changes, and any goroutine may read it. A [Writer] belongs to one.
+package catalog

@@ -1,0 +1,136 @@
+package catalog
+
+import (
+	"cmp"
+	"hash/maphash"
+	"iter"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Job is the rows of a job, or of one that was deleted and still has a history.
+type Job struct {
+	Key model.JobKey
+	ID  ID
+	// Either Row or Deleted is set.
+	Row     *model.Job
+	Deleted *model.DeletedJob
+	// Version is the newest; of a deleted job it may be gone. Stats is nil until there is something to count.
+	Version *model.JobVersion
+	Stats   *model.JobStats
+}
+
+// ID stands for a name within this process. It is a hash with a secret seed: two of a million jobs share one
+// with a chance of 1 in 36 million.
+type ID uint64
+
+var seed = maphash.MakeSeed()
+
+func idOf[T comparable](name T) ID { return ID(maphash.Comparable(seed, name)) }
+
+// Labels returns those of the newest version.
+func (j *Job) Labels() model.LabelSet {
+	if j.Version == nil {
+		return j.Deleted.Labels
+	}
+	return j.Version.Labels()
+}
+
+// Sums returns the counts of the outcomes that have no row any more; nil if there are none.
+func (j *Job) Sums() *model.Sums {
+	if j.Stats == nil {
+		return nil
+	}
+	return j.Stats.Sums
+}
+
+// CompareKeys orders jobs by namespace and name.
+func CompareKeys(a, b model.JobKey) int {
+	if a.Namespace != b.Namespace {
+		return strings.Compare(a.Namespace, b.Namespace)
+	}
+	return strings.Compare(a.Name, b.Name)
+}
+
+func lessJob(a, b *Job) bool { return CompareKeys(a.Key, b.Key) < 0 }
+
+func (w *Writer) updateJob(key model.JobKey, change func(*Job)) {
+	j := &Job{Key: key, ID: idOf(key)}
+	if old, ok := w.draft.jobs.Get(j); ok {
+		*j = *old
+	}
+	if change(j); j.Row == nil && j.Deleted == nil && j.Version == nil && j.Stats == nil {
+		w.draft.jobs.Delete(j)
+		return
+	}
+	w.draft.jobs.ReplaceOrInsert(j)
+}
+
+// updateVersion follows the version that the job's row names, which is updated before its versions.
+func (j *Job) updateVersion(v *model.JobVersion, removed bool) {
+	switch {
+	case removed:
+		if j.Version == v {
+			j.Version = nil
+		}
+	case j.Row != nil && j.Row.Version == v.Version, j.Deleted != nil && j.Deleted.Version == v.Version:
+		j.Version = v
+	}
+}
+
+// Job returns the job of that key, deleted or not; nil if nothing is known of one.
+func (c *Catalog) Job(key model.JobKey) *Job {
+	j, _ := c.jobs.Get(&Job{Key: key})
+	return j
+}
+
+// Jobs yields the jobs that are chosen, deleted ones too, in the order of their keys behind after.
+func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
+	start := model.JobKey{Namespace: s.Namespace, Name: s.Name}
+	if CompareKeys(start, after) < 0 {
+		start = after
+	}
+	s.Text = strings.ToLower(s.Text)
+	return func(yield func(*Job) bool) {
+		c.jobs.AscendGreaterOrEqual(&Job{Key: start}, func(j *Job) bool {
+			if s.Namespace != "" && (j.Key.Namespace != s.Namespace || j.Key.Name != cmp.Or(s.Name, j.Key.Name)) {
+				return false
+			}
+			return !j.matches(&s) || j.Key == after || yield(j)
+		})
+	}
+}
+
+func (j *Job) matches(s *model.Selector) bool {
+	if s.Name != "" && j.Key.Name != s.Name || len(s.Labels) > 0 && !j.Labels().Has(s.Labels) {
+		return false
+	}
+	name := j.Key.Name
+	if strings.Contains(s.Text, "/") {
+		name = j.Key.Namespace + "/" + name
+	}
+	return s.Text == "" || strings.Contains(strings.ToLower(name), s.Text)
+}
+
+// owner names the job of an entry.
+type owner struct {
+	// Job is the ID of the job.
+	Job       ID
+	namespace ID
+}
+
+func ownerOf(key model.JobKey) owner { return owner{idOf(key), idOf(key.Namespace)} }
+
+// chooser returns the test of whether a selector chooses the job of an entry.
+func (c *Catalog) chooser(s model.Selector) func(owner) bool {
+	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 {
+		all, namespace := s.Namespace == "", idOf(s.Namespace)
+		return func(o owner) bool { return all || o.namespace == namespace }
+	}
+	chosen := map[ID]bool{}
+	for j := range c.Jobs(s, model.JobKey{}) {
+		chosen[j.ID] = true
+	}
+	return func(o owner) bool { return chosen[o.Job] }
+}

@@ -1,0 +1,162 @@
+package catalog
+
+import (
+	"cmp"
+	"iter"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// RunTime names one of the times of a run.
+type RunTime int
+
+// The times of a run. Scheduled is that of its creation, if no schedule made it.
+const (
+	Scheduled RunTime = iota
+	Started
+	Ended
+)
+
+// Run is the entry of a run.
+type Run struct {
+	state, trigger int8
+	// explained: it has a reason or a cause.
+	explained bool
+	created   uint64
+	// Times are 0 where they have not come.
+	Times [Ended + 1]model.Time
+	// nodes has a bit for each node that it ran on, which other nodes may share.
+	nodes uint64
+	owner
+	Row *model.Run
+}
+
+var (
+	states   = model.RunStates()
+	triggers = model.Triggers()
+)
+
+func runOf(r *model.Run) Run {
+	e := Run{
+		state: int8(slices.Index(states, r.State)), trigger: int8(max(slices.Index(triggers, r.Trigger), 0)),
+		explained: r.Reason != "" || r.Cause != nil || r.Failure != nil, created: r.CreateIndex,
+		Times: [...]model.Time{r.DueAt(), r.StartedAt, r.EndedAt}, owner: ownerOf(r.JobKey()), Row: r,
+	}
+	for _, name := range r.Nodes {
+		e.nodes |= nodeBit(name)
+	}
+	return e
+}
+
+func nodeBit(name string) uint64 { return 1 << (idOf(name) % 64) }
+
+// State returns that of the run.
+func (r Run) State() model.RunState { return states[r.state] }
+
+// Trigger returns that of the run.
+func (r Run) Trigger() string { return triggers[r.trigger] }
+
+// lessRun orders by state, and within it as CompareRuns does.
+func lessRun(a, b Run) bool {
+	switch {
+	case a.state != b.state:
+		return a.state < b.state
+	case a.created != b.created:
+		return a.created > b.created
+	}
+	return a.Row.ID > b.Row.ID
+}
+
+// CompareRuns orders runs by their entry into the log, the newest first. Their IDs do not: that of
+// a run which makes up for a missed time is old.
+func CompareRuns(a, b *model.Run) int {
+	return cmp.Or(cmp.Compare(b.CreateIndex, a.CreateIndex), strings.Compare(b.ID, a.ID))
+}
+
+// RunQuery chooses runs. Zero fields do not restrict.
+type RunQuery struct {
+	Jobs model.Selector
+	// Range must have the time that By names.
+	model.Range
+	By       RunTime
+	States   []model.RunState
+	Triggers []string
+	// Node is the name of a node on which something of the run has started.
+	Node string
+	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
+	Reason string
+	// After is the last run of the page before. Only CreateIndex and ID count.
+	After *model.Run
+}
+
+// Matches reports whether a run is chosen, if its job is.
+func (q *RunQuery) Matches(r *model.Run) bool {
+	return q.hasState(r.State) && q.matches(runOf(r), nodeBit(q.Node))
+}
+
+func (q *RunQuery) hasState(s model.RunState) bool {
+	return len(q.States) == 0 || slices.Contains(q.States, s)
+}
+
+// matches reads the row only if the entry leaves a doubt.
+func (q *RunQuery) matches(r Run, node uint64) bool {
+	return (q.Range == model.Range{} || r.Times[q.By] != 0 && q.Has(r.Times[q.By])) &&
+		(len(q.Triggers) == 0 || slices.Contains(q.Triggers, r.Trigger())) &&
+		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
+		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
+		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
+}
+
+func (q *RunQuery) explains(r *model.Run) bool {
+	has := func(c *model.Cause) bool { return c.Is(q.Reason) || strings.Contains(c.String(), q.Reason) }
+	return has(r.Cause) || has(r.Failure) || strings.Contains(r.Reason, q.Reason)
+}
+
+// Runs yields the chosen entries state by state, of each the newest first.
+func (c *Catalog) Runs(q RunQuery) iter.Seq[Run] {
+	return func(yield func(Run) bool) {
+		chosen := c.chooser(q.Jobs)
+		for state := range states {
+			if !c.walkRuns(state, &q, chosen, yield) {
+				return
+			}
+		}
+	}
+}
+
+// NewestRuns returns the first n of the chosen runs, in the order of CompareRuns.
+func (c *Catalog) NewestRuns(q RunQuery, n int) []*model.Run {
+	var rows []*model.Run
+	chosen := c.chooser(q.Jobs)
+	for state := range states {
+		full := len(rows) + n
+		c.walkRuns(state, &q, chosen, func(r Run) bool {
+			rows = append(rows, r.Row)
+			return len(rows) < full
+		})
+	}
+	slices.SortFunc(rows, CompareRuns)
+	return rows[:min(n, len(rows))]
+}
+
+// walkRuns yields the chosen entries of a state, and reports whether more are wanted.
+func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yield func(Run) bool) bool {
+	if !q.hasState(states[state]) {
+		return true
+	}
+	after := cmp.Or(q.After, &model.Run{CreateIndex: math.MaxUint64})
+	node, more := nodeBit(q.Node), true
+	c.runs.AscendGreaterOrEqual(Run{state: int8(state), created: after.CreateIndex, Row: after}, func(r Run) bool {
+		if int(r.state) != state {
+			return false
+		}
+		if q.matches(r, node) && chosen(r.owner) {
+			more = yield(r)
+		}
+		return more
+	})
+	return more
+}

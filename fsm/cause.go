@@ -1,0 +1,245 @@
+package fsm
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// The texts of this file are stored by Apply: to change one takes a new format of the log.
+
+// keepsCauses reports whether the log has the format from which on causes, results and sums are kept.
+func (v *View) keepsCauses() bool { return v.supportsFormat(model.LedgerFormat) }
+
+// maxOutages is how many are remembered.
+const maxOutages = 32
+
+// NoteOutage is the first command of a leader that finds that there was none for a while.
+type NoteOutage struct {
+	model.Outage
+}
+
+func applyNoteOutage(c *change, cmd *NoteOutage) (any, error) {
+	s := *c.Settings()
+	if cmd.From >= cmd.Until || slices.Contains(s.Outages, cmd.Outage) {
+		return nil, nil
+	}
+	s.Outages = append(slices.Clone(s.Outages[max(len(s.Outages)+1-maxOutages, 0):]), cmd.Outage)
+	c.putSettings(&s)
+	return nil, nil
+}
+
+// NoteWaits keeps what runs wait for that are late and have not started. Only the leader knows it, and only now.
+type NoteWaits struct {
+	Waits []Wait `codec:"w"`
+}
+
+// Wait is what a run waits for.
+type Wait struct {
+	RunID string      `codec:"r"`
+	Cause model.Cause `codec:"c"`
+}
+
+func applyNoteWaits(c *change, cmd *NoteWaits) (any, error) {
+	for _, w := range cmd.Waits {
+		noteWait(c, w.RunID, &w.Cause)
+	}
+	return nil, nil
+}
+
+// noteWait gives a run that has not started the cause of its delay, if one is known.
+func noteWait(c *change, id string, cause *model.Cause) {
+	if old := c.Run(id); cause != nil && old != nil && old.State == RunPending && !old.Cause.Is(model.CauseReplaced) && c.keepsCauses() {
+		r := *old
+		r.Cause = c.bound(cause)
+		c.putRun(&r)
+	}
+}
+
+// bound returns what is kept of a cause.
+func (c *change) bound(cause *model.Cause) *model.Cause {
+	if cause == nil {
+		return nil
+	}
+	kept := *cause
+	kept.Text = c.clip(kept.Text, MaxErrorText)
+	kept.Runs = kept.Runs[:min(len(kept.Runs), model.MaxCauseItems)]
+	kept.Nodes = kept.Nodes[:min(len(kept.Nodes), model.MaxCauseItems)]
+	return &kept
+}
+
+// causeOfSkip returns why a fire is skipped at that time. run is the one that it had; nil if it had none.
+func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
+	job := c.Job(f.JobKey())
+	switch f.Reason {
+	case ReasonPaused:
+		return c.PauseCause(job)
+	case ReasonRestored:
+		until := cmp.Or(job.RestoredAt, at)
+		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"}
+	case ReasonOverlap:
+		return causeOfOverlap(c, f, run)
+	case ReasonBlackout:
+		return &model.Cause{Kind: model.CauseBlackout, Text: "the time lies in a blackout"}
+	case ReasonSuperseded:
+		if f.Version != job.Version {
+			who := c.Version(job.Key(), job.Version).By.String()
+			return &model.Cause{Kind: model.CauseChanged, By: who, From: job.UpdatedAt,
+				Text: fmt.Sprintf("version %d was applied%s at %s, before it had started", job.Version, model.By(who), job.UpdatedAt.Seconds())}
+		}
+		if c.cameBefore(job, f.ScheduledAt) {
+			who := c.Settings().Clock.SetBy
+			return &model.Cause{Kind: model.CauseRepeated, By: who, Text: "cluster time was set back" + model.By(who) + ", and this time was decided before"}
+		}
+	}
+	if run == nil {
+		return c.causeOfMisfire(f.ScheduledAt, at)
+	}
+	return cmp.Or(c.causeOfDelay(run, cmp.Or(run.StartDeadline, at)), c.causeOfSilence(run))
+}
+
+func causeOfOverlap(c *change, f *Fire, run *Run) *model.Cause {
+	if run != nil && run.Cause.Is(model.CauseReplaced) {
+		return run.Cause
+	}
+	var blocker *Run
+	if run != nil {
+		blocker = c.activeAt(run.Condition, f.ScheduledAt)
+	} else {
+		blocker = blockerOf(c, f, nil)
+	}
+	if blocker == nil {
+		unknown := &model.Cause{Kind: model.CauseOverlap, Text: "its node had not heard yet that the run before had ended"}
+		return cmp.Or(c.outageIn(f.ScheduledAt, f.ScheduledAt), unknown)
+	}
+	cause := InTheWay(blocker)
+	if run == nil {
+		cause.Kind, cause.Text = model.CauseQueueFull, fmt.Sprintf("%d runs of the job waited already; %s", MaxQueuedRuns, cause.Text)
+	}
+	return c.bound(cause)
+}
+
+// activeAt returns the first of some runs that had not ended at a time, or nil.
+func (v *View) activeAt(ids []string, t Time) *Run {
+	for _, id := range ids {
+		if r := v.Run(id); r != nil && (!r.State.Ended() || r.EndedAt >= t) {
+			return r
+		}
+	}
+	return nil
+}
+
+// InTheWay returns a run as the cause for which another of its job waits or is skipped.
+func InTheWay(r *Run) *model.Cause {
+	cause := &model.Cause{Kind: model.CauseOverlap, Runs: []string{r.ID}, From: cmp.Or(r.StartedAt, r.DueAt())}
+	switch {
+	case r.StartedAt != 0:
+		cause.Text = fmt.Sprintf("run %s was in the way, running since %s", r.ID, cause.From.Seconds())
+	case r.Cause != nil && !r.Cause.Is(model.CauseOverlap):
+		cause.Text = fmt.Sprintf("run %s was in the way, and could not start itself: %s", r.ID, r.Cause)
+	default:
+		cause.Text = fmt.Sprintf("run %s was in the way, waiting since %s", r.ID, cause.From.Seconds())
+	}
+	return cause
+}
+
+// causeOfMisfire returns why a fire time was decided only at a later time.
+func (v *View) causeOfMisfire(t, at Time) *model.Cause {
+	if cause := cmp.Or(v.passedOver(t), v.outageIn(t, at)); cause != nil {
+		return cause
+	}
+	return &model.Cause{Kind: model.CauseBehind, Until: at, Text: fmt.Sprintf("the leader decided it %s after its time", at.Sub(t).Round(time.Second))}
+}
+
+// passedOver returns the last change of cluster time if that has passed over t.
+func (v *View) passedOver(t Time) *model.Cause {
+	clock := v.Settings().Clock
+	if clock == nil || t <= clock.From || t > clock.To {
+		return nil
+	}
+	return &model.Cause{Kind: model.CauseClockSet, By: clock.SetBy, From: clock.From, Until: clock.To,
+		Text: fmt.Sprintf("cluster time was set from %s to %s%s", clock.From.Seconds(), clock.To.Seconds(), model.By(clock.SetBy))}
+}
+
+// outageIn returns the first outage that takes half of [from, until] or has its beginning, or nil.
+func (v *View) outageIn(from, until Time) *model.Cause {
+	for _, o := range v.Settings().Outages {
+		if shared := min(o.Until, until) - max(o.From, from); shared >= 0 && (o.From <= from || 2*shared >= until-from) {
+			return o.Cause()
+		}
+	}
+	return nil
+}
+
+// causeOfDelay returns what kept a run from starting until a time; nil if nothing is known to have. Of an
+// outage and what it waited for after that, the longer counts.
+func (v *View) causeOfDelay(run *Run, until Time) *model.Cause {
+	due := run.DueAt()
+	stop := cmp.Or(v.passedOver(run.ScheduledAt), v.outageIn(due, until))
+	if stop != nil && (run.Cause == nil || stop.Until-due >= until-stop.Until) {
+		return stop
+	}
+	if blocker := v.activeAt(run.Condition, until.Add(-model.LateAfter)); blocker != nil {
+		return InTheWay(blocker)
+	}
+	return run.Cause
+}
+
+// causeOfSilence is the cause of a missed deadline for which no other is known.
+func (v *View) causeOfSilence(run *Run) *model.Cause {
+	if gate := v.Shard(run.ID, run.Gate, 0); gate != nil && gate.State.Held() && gate.Current.ArmedAt <= run.DueAt() {
+		node := v.NodeName(gate.Current.Node)
+		return &model.Cause{Kind: model.CauseNodeLate, Node: node, Text: "node " + node + " had it in time, and did not start it before its deadline"}
+	}
+	return &model.Cause{Kind: model.CauseBehind, Text: "it was not given to a node in time for its deadline"}
+}
+
+// causeOfFailure returns why a run that has ended did not succeed; nil if it did.
+func causeOfFailure(c *change, r *Run) *model.Cause {
+	switch {
+	case r.State == RunSucceeded:
+		return nil
+	case r.TimedOut:
+		return &model.Cause{Kind: model.CauseTimeout, Until: r.Deadline, Text: "the run reached the job's timeout of " + c.Spec(r).Timeout.String()}
+	case r.State == RunCancelled:
+		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy)}
+	}
+	if s := c.Culprit(r); s != nil {
+		return c.bound(c.causeOfShard(s))
+	}
+	for t := range c.Tasks(r.ID) {
+		if t.State == TaskFailed || t.State == TaskCancelled {
+			return c.bound(&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))})
+		}
+	}
+	return nil
+}
+
+// causeOfShard returns why a shard has failed.
+func (v *View) causeOfShard(s *Shard) *model.Cause {
+	a := s.LastAttempt()
+	cause := &model.Cause{Kind: model.CauseNodeLost, Task: s.Task, Node: v.NodeName(a.Node), Text: s.Name()}
+	if cause.Node != "" {
+		cause.Text += " on " + cause.Node
+	}
+	cause.Text += ": " + s.Reason
+	switch {
+	case a.OOM:
+		cause.Kind = model.CauseMemory
+	case a.Outcome == AttemptTimeout:
+		cause.Kind = model.CauseTimeout
+	case a.Outcome == AttemptStartFailed:
+		cause.Kind = model.CauseStartFailed
+	case a.Outcome == AttemptFailed:
+		cause.Kind, cause.ExitCode = model.CauseExit, a.ExitCode
+	case a.Error != "":
+		cause.Text += " (" + a.Error + ")"
+	}
+	if s.Tries > 0 {
+		cause.Text += fmt.Sprintf(", after %d tries", s.Tries+1)
+	}
+	return cause
+}

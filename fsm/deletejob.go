@@ -1,0 +1,116 @@
+package fsm
+
+import (
+	"fmt"
+	"iter"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// DeleteJob stops a job's fires, cancels its runs, and removes it with the last.
+// Until then its name is not free ([ErrDeleting]): removed at once, a node could still
+// start or report what no row accounts for.
+type DeleteJob struct {
+	At  Time   `codec:"at"`
+	Job JobKey `codec:"j"`
+}
+
+func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
+	old := c.Job(cmd.Job)
+	if old == nil {
+		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrNotFound)
+	}
+	if old.Deleting {
+		return nil, nil
+	}
+	job := *old
+	job.Deleting = true
+	if c.keepsCauses() {
+		job.DeletedAt, job.DeletedBy = cmd.At, c.actor.String()
+	}
+	c.putJob(&job)
+	for run := range c.ActiveRuns(cmd.Job) {
+		if now := c.Run(run.ID); now != nil && !now.State.Ended() {
+			cancelRun(c, now, "job deleted", cmd.At)
+		}
+	}
+	if c.Job(cmd.Job) != nil && !c.hasActiveRuns(cmd.Job) {
+		removeJob(c, &job)
+	}
+	return nil, nil
+}
+
+// DeletedJob returns what is left of a job that was deleted and not applied again, or nil.
+func (v *View) DeletedJob(k JobKey) *model.DeletedJob {
+	return get[model.DeletedJob](v, tableDeleted, jobKey(k))
+}
+
+// DeletedJobs yields them all, the one that was deleted first first.
+func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
+	return scan[model.DeletedJob](v, tableDeleted, byDue, nil)
+}
+
+// removeJob removes a job that is being deleted and has no active run. Its outcomes and versions stay.
+func removeJob(c *change, job *Job) {
+	key := job.Key()
+	version := c.Version(key, job.Version)
+	putFollows(c, key, version.Spec().After, nil)
+	recountPools(c, version.Spec(), nil)
+	for r := range c.Runs(key) {
+		c.deleteRun(r.ID)
+	}
+	for cur := range c.Cursors(key) {
+		c.deleteCursor(cur)
+	}
+	c.deleteJob(job)
+	if job.DeletedAt == 0 { // before the format that keeps them
+		forgetJob(c, key)
+		return
+	}
+	cancelBackfills(c, key)
+	old := c.statsFor(key)
+	stats := &JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
+	for f := range c.FiresFrom(key, job.DeletedAt+1) {
+		if f.StartedAt == 0 && f.Reason != ReasonLost && f.ScheduledAt < job.DeletedAt.Add(committedAhead) {
+			c.deleteFire(f) // committed ahead, and never due
+			stats.Fires--
+		}
+	}
+	c.putStats(stats)
+	c.put(tableDeleted, &model.DeletedJob{Job: *job, History: version.History(), Labels: version.Labels()})
+	last := version.Copy()
+	last.DeletedAt = job.DeletedAt
+	c.putVersion(last)
+}
+
+// reviveJob gives a new job the history of a deleted one of its name, and returns the last version of that.
+func reviveJob(c *change, key JobKey, at Time) uint64 {
+	deleted := c.DeletedJob(key)
+	if deleted == nil {
+		return 0
+	}
+	c.remove(tableDeleted, deleted)
+	stats := c.statsFor(key)
+	for f := range c.FiresFrom(key, at+1) { // from before cluster time was set back: they would stop the new job's
+		dropFire(c, f, stats)
+	}
+	c.putStats(stats)
+	return deleted.Version
+}
+
+// forgetJob removes the history of a job that is gone.
+func forgetJob(c *change, key JobKey) {
+	for f := range c.Fires(key) {
+		c.deleteFire(f)
+	}
+	for v := range c.Versions(key) {
+		c.deleteVersion(v)
+	}
+	for b := range c.Backfills(key, 0) {
+		c.remove(tableBackfills, b)
+	}
+	if deleted := c.DeletedJob(key); deleted != nil {
+		c.remove(tableDeleted, deleted)
+	}
+	c.deleteStats(key)
+}

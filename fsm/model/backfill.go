@@ -1,0 +1,32 @@
+package model
+
+// Bounds of backfills.
+const (
+	// MaxBackfillTimes bounds one command, MaxBackfills the times that are remembered of a job.
+	MaxBackfillTimes = 10_000
+	MaxBackfills     = 100_000
+	MaxParallel      = 100
+)
+
+// Backfill is a past time that a person has asked a job to run for. As long as it is kept, to ask again
+// starts nothing.
+type Backfill struct {
+	Namespace string `codec:"ns" json:"namespace"`
+	Job       string `codec:"j" json:"job"`
+	Time      Time   `codec:"t" json:"time"`
+	// Row is the key of the row of the ledger by which the time was skipped; unset if it was not.
+	Row Time `codec:"ro,omitempty" json:"-"`
+	// Trigger is heal or backfill.
+	Trigger string `codec:"tr" json:"trigger"`
+	// Queued: its run is made once fewer than Parallel such runs of the job are active.
+	Queued   bool `codec:"q,omitempty" json:"queued"`
+	Parallel int  `codec:"p,omitempty" json:"parallel"`
+	// RunID is its latest run, Result how that ended.
+	RunID       string   `codec:"r,omitempty" json:"run_id,omitempty"`
+	Result      RunState `codec:"re,omitempty" json:"result,omitempty"`
+	By          string   `codec:"b,omitempty" json:"by,omitempty"`
+	RequestedAt Time     `codec:"a" json:"requested_at"`
+}
+
+// JobKey returns the name of its job.
+func (b *Backfill) JobKey() JobKey { return JobKey{b.Namespace, b.Job} }

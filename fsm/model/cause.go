@@ -1,0 +1,110 @@
+package model
+
+import (
+	"fmt"
+	"time"
+)
+
+// Kinds of causes for which a time was skipped, or a run waited.
+const (
+	CauseOverlap    = "overlap"    // another run of the job was active
+	CauseQueueFull  = "queue_full" // too many runs of the job waited
+	CauseReplaced   = "replaced"   // a later run took its place
+	CausePaused     = "paused"
+	CauseBlackout   = "blackout"
+	CauseChanged    = "changed" // a new version of the job was applied
+	CauseRestored   = "restored"
+	CauseNoLeader   = "no_leader"
+	CauseBehind     = "behind"    // there was a leader, and it decided too late
+	CauseClockSet   = "clock_set" // cluster time was set past it
+	CauseRepeated   = "repeated"  // cluster time was set back, and it came a second time
+	CauseConstraint = "constraint"
+	CauseCapacity   = "capacity"
+	CausePool       = "pool"
+	CauseNoNode     = "no_node"
+	CauseDrained    = "drained"
+	CauseClockOff   = "clock_off" // the wall clock of a node
+	CauseDiskFull   = "disk_full"
+	CauseNodeLost   = "node_lost"
+	CauseNodeLate   = "node_late" // a node had it, and did not get to start it
+)
+
+// Kinds of causes for which a run did not succeed, besides CauseNodeLost and CauseRestored.
+const (
+	CauseExit        = "exit"
+	CauseMemory      = "memory"
+	CauseTimeout     = "timeout"
+	CauseStartFailed = "start_failed"
+	CauseCancelled   = "cancelled"
+)
+
+// LateAfter is from how long after its time a start counts as late.
+const LateAfter = Duration(1e9)
+
+// MaxCauseItems bounds each list of a cause.
+const MaxCauseItems = 5
+
+// Cause is why something happened, as it was known then. It never changes, so rows share it.
+// Which fields are set depends on the kind.
+type Cause struct {
+	// Kind is for programs, such as pool or no_leader. Text has the whole cause in words.
+	Kind string `codec:"k" json:"kind"`
+	Text string `codec:"t" json:"text"`
+	// Runs are the first of those that were in the way.
+	Runs []string `codec:"r,omitempty" json:"runs,omitempty"`
+	Pool string   `codec:"p,omitempty" json:"pool,omitempty"`
+	// Nodes has the nodes that could not take the work, by what kept them from it.
+	Nodes []NodeGroup `codec:"ns,omitempty" json:"nodes,omitempty"`
+	// Node is the name of the one node that it is about.
+	Node     string `codec:"n,omitempty" json:"node,omitempty"`
+	Task     string `codec:"ta,omitempty" json:"task,omitempty"`
+	ExitCode int    `codec:"x,omitempty" json:"exit_code,omitempty"`
+	// By is who brought it about.
+	By string `codec:"b,omitempty" json:"by,omitempty"`
+	// From and Until are when it began and ended, as far as that was known.
+	From  Time `codec:"f,omitempty" json:"from,omitzero"`
+	Until Time `codec:"u,omitempty" json:"until,omitzero"`
+	// Offset is how far a clock was ahead.
+	Offset Duration `codec:"o,omitempty" json:"offset,omitempty"`
+}
+
+// NodeGroup is some nodes that could not take work for one reason.
+type NodeGroup struct {
+	Kind   string `codec:"k" json:"kind"`
+	Reason string `codec:"r" json:"reason"`
+	Count  int    `codec:"c" json:"count"`
+	// Names are those of the first few.
+	Names []string `codec:"n,omitempty" json:"names,omitempty"`
+}
+
+// String returns the text; "" of nil.
+func (c *Cause) String() string {
+	if c == nil {
+		return ""
+	}
+	return c.Text
+}
+
+// Is reports whether there is a cause, and of that kind.
+func (c *Cause) Is(kind string) bool { return c != nil && c.Kind == kind }
+
+// Outage is a time for which the cluster had no leader.
+type Outage struct {
+	From  Time `codec:"f" json:"from"`
+	Until Time `codec:"u" json:"until"`
+	// Restarted: the new leader had been down itself. From is the last sign of a leader that it found, and
+	// up to five minutes too early.
+	Restarted bool `codec:"r,omitempty" json:"restarted,omitempty"`
+}
+
+// Cause returns the outage as the cause of what it held up.
+func (o Outage) Cause() *Cause {
+	lasted := o.Until.Sub(o.From).Round(time.Second).String()
+	if o.Restarted {
+		lasted = "at most " + lasted + "; nodes were down"
+	}
+	return &Cause{
+		Kind: CauseNoLeader, From: o.From, Until: o.Until,
+		Text: fmt.Sprintf("the cluster had no leader from %s to %s (%s)", o.From.Seconds(), o.Until.Seconds(), lasted),
+	}
+}

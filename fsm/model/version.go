@@ -1,0 +1,61 @@
+package model
+
+import "bytes"
+
+// JobVersion is the content of one version of a job. It never changes.
+type JobVersion struct {
+	Namespace string     `codec:"ns" json:"namespace"`
+	Name      string     `codec:"n" json:"name"`
+	Version   uint64     `codec:"v" json:"version"`
+	CreatedAt Time       `codec:"ca" json:"created_at"`
+	Content   PackedSpec `codec:"s" json:"-"`
+	Reads     Reads      `codec:"r" json:"-"`
+	// By is who applied it, and from where; nil if that is not known.
+	By *Actor `codec:"b,omitempty" json:"by,omitempty"`
+	// DeletedAt is when the job was deleted, if that ended this version.
+	DeletedAt Time `codec:"da,omitempty" json:"deleted_at,omitzero"`
+}
+
+// Copy returns a version with the same content, whose other fields may be set.
+func (v *JobVersion) Copy() *JobVersion {
+	next := new(JobVersion)
+	if err := Unmarshal(Marshal(v), next); err != nil {
+		panic("fsm: a version that this process encoded: " + err.Error())
+	}
+	return next
+}
+
+// Labels returns those of the spec, without decoding it.
+func (v *JobVersion) Labels() LabelSet { return v.Content.labels }
+
+// Spec returns the content, which must not be changed. It is decoded on demand: to
+// look at all jobs costs some microseconds for each. Any goroutine may call it.
+func (v *JobVersion) Spec() *JobSpec { return v.Content.spec() }
+
+// SetSpec gives a version its content; what it keeps shares nothing with s.
+func (v *JobVersion) SetSpec(s *JobSpec) { v.Content.Pack(s) }
+
+// SameSpec reports whether two versions have the same content.
+func (v *JobVersion) SameSpec(other *JobVersion) bool {
+	return bytes.Equal(v.Content.bytes, other.Content.bytes)
+}
+
+// Mentions reports whether a text stands in the content. That costs far less than to decode it.
+func (v *JobVersion) Mentions(text string) bool {
+	return bytes.Contains(v.Content.encoded(), []byte(text))
+}
+
+// History returns the spec's bounds of what is kept of the job's past.
+func (v *JobVersion) History() History { return v.Content.history }
+
+// JobKey returns the name of the version's job.
+func (v *JobVersion) JobKey() JobKey { return JobKey{v.Namespace, v.Name} }
+
+// Reads says of which tasks other tasks read the output: what a node must send
+// along when an attempt of them has ended. Both lists are sorted.
+type Reads struct {
+	// Lines are the tasks whose last line is read, Lists those whose output is a
+	// list of items.
+	Lines []string `codec:"o,omitempty"`
+	Lists []string `codec:"l,omitempty"`
+}

@@ -1,0 +1,85 @@
+package fsm
+
+import "github.com/rota-scheduler/rota/fsm/model"
+
+// SetPaused pauses or resumes a job.
+type SetPaused struct {
+	At     Time   `codec:"at"`
+	Job    JobKey `codec:"j"`
+	Paused bool   `codec:"p"`
+}
+
+func applySetPaused(c *change, cmd *SetPaused) (any, error) {
+	old, err := c.liveJob(cmd.Job)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case cmd.Paused && old.PauseID != 0: // from now on it is paused by its name
+		job := *old
+		job.PauseID = 0
+		c.putJob(&job)
+	case old.Paused == cmd.Paused:
+	case cmd.Paused:
+		pauseJob(c, old, &model.Pause{By: c.actor.String()}, cmd.At)
+	default:
+		resumeJob(c, old, cmd.At)
+	}
+	return nil, nil
+}
+
+// pauseJob pauses a job that is not paused. The pause of that job alone has no ID.
+func pauseJob(c *change, old *Job, pause *model.Pause, at Time) {
+	job := *old
+	job.Paused, job.PausedAt, job.ResumedAt = true, at, 0
+	if c.keepsCauses() {
+		job.PausedBy, job.PauseID = pause.By, pause.ID
+	}
+	c.putJob(&job)
+	pauseRuns(c, job.Key(), at)
+}
+
+func resumeJob(c *change, old *Job, at Time) {
+	job := *old
+	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
+	c.putJob(&job)
+	if c.supportsFormat(3) {
+		startIfDue(c, job.Key(), "", at)
+		startBackfills(c, job.Key(), at)
+	}
+}
+
+// PauseCause returns the last pause of a job as the cause of what it skips.
+func (v *View) PauseCause(j *Job) *model.Cause {
+	text := "the job was paused" + model.By(j.PausedBy) + " at " + j.PausedAt.Seconds()
+	for _, p := range v.Settings().Pauses {
+		if p.ID == j.PauseID {
+			text += ", with " + p.String()
+		}
+	}
+	return &model.Cause{Kind: model.CausePaused, Text: text, By: j.PausedBy, From: j.PausedAt, Until: j.ResumedAt}
+}
+
+// pauseRuns takes back every run that has not started and that nobody asked for by
+// hand. Runs that have started go on, their retries and later tasks included.
+func pauseRuns(c *change, key JobKey, at Time) {
+	for run := range c.ActiveRuns(key) {
+		if c.supportsFormat(3) && run.ByHand() {
+			continue
+		}
+		if len(run.WaitsFor) > 0 { // a manual run, or one that is retried
+			cancelUnstarted(c, run, ReasonPaused, at)
+			continue
+		}
+		if run.Opened {
+			continue
+		}
+		gate := c.Shard(run.ID, run.Gate, 0)
+		switch gate.State {
+		case ShardArmed, ShardRetracting:
+			retract(c, gate, WhyPause)
+		case ShardPending:
+			dropUnstarted(c, run, gate, ReasonPaused, at)
+		}
+	}
+}

@@ -1,0 +1,135 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// pauseBatch bounds the jobs that one command looks at.
+const pauseBatch = 2000
+
+// PauseMany begins or ends the pause of a scope, for the next jobs behind After. It answers with a
+// PauseProgress, and is proposed until that is done. What was paused before stays so at the end.
+type PauseMany struct {
+	At     Time             `codec:"at"`
+	Scope  model.PauseScope `codec:"s"`
+	Paused bool             `codec:"p,omitempty"`
+	After  JobKey           `codec:"af"`
+}
+
+// PauseProgress is what a PauseMany has done.
+type PauseProgress struct {
+	// Changed counts the jobs that it has paused or resumed, Held those that something else keeps paused.
+	Changed, Held int
+	// Next is After of the next command; empty if none is needed.
+	Next JobKey
+}
+
+func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
+	pause, err := notePause(c, cmd)
+	if err != nil {
+		return nil, err
+	}
+	progress, seen := PauseProgress{Next: cmd.After}, 0
+	if progress.Next == (JobKey{}) {
+		progress.Next.Namespace = cmd.Scope.Namespace
+	}
+	for job := range c.Jobs(progress.Next) {
+		if cmd.Scope.Namespace != "" && job.Namespace != cmd.Scope.Namespace {
+			break
+		}
+		if seen++; seen > pauseBatch {
+			return progress, nil
+		}
+		progress.Next = job.Key()
+		pauseOneOfMany(c, job, pause, cmd.At, &progress)
+	}
+	if pause.Ending {
+		s := *c.Settings()
+		s.Pauses = slices.DeleteFunc(slices.Clone(s.Pauses), func(p model.Pause) bool { return p.ID == pause.ID })
+		c.putSettings(&s)
+	}
+	progress.Next = JobKey{}
+	return progress, nil
+}
+
+// notePause returns the pause of a command's scope. The first command makes it, or has it end.
+func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
+	s := *c.Settings()
+	s.Pauses = slices.Clone(s.Pauses)
+	i := slices.IndexFunc(s.Pauses, func(p model.Pause) bool {
+		return p.Namespace == cmd.Scope.Namespace && slices.Equal(p.Labels, cmd.Scope.Labels)
+	})
+	switch {
+	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
+		return &s.Pauses[i], nil
+	case cmd.After != JobKey{}:
+		return nil, fmt.Errorf("%w: somebody else has changed the pause %s meanwhile: look again, and repeat the request", ErrConflict, cmd.Scope)
+	case i >= 0:
+		s.Pauses[i].Ending = !cmd.Paused
+	case !cmd.Paused:
+		return nil, fmt.Errorf("%w: there is no pause %s; %s", ErrConflict, cmd.Scope, listPauses(s.Pauses))
+	case len(s.Pauses) >= model.MaxPauses:
+		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", ErrConflict, model.MaxPauses, listPauses(s.Pauses))
+	default:
+		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At}
+		if i = len(s.Pauses); i > 0 {
+			pause.ID += s.Pauses[i-1].ID
+		}
+		s.Pauses = append(s.Pauses, pause)
+	}
+	c.putSettings(&s)
+	return &s.Pauses[i], nil
+}
+
+func listPauses(pauses []model.Pause) string {
+	if len(pauses) == 0 {
+		return "a job that was paused by its name is resumed by its name"
+	}
+	scopes := make([]string, len(pauses))
+	for i := range pauses {
+		scopes[i] = pauses[i].String()
+	}
+	return "these stand: " + strings.Join(scopes, "; ")
+}
+
+func pauseOneOfMany(c *change, job *Job, pause *model.Pause, at Time, progress *PauseProgress) {
+	version := c.Version(job.Key(), job.Version)
+	switch own := job.PauseID == pause.ID; {
+	case job.Deleting, own && !pause.Ending, !own && !pause.Has(version):
+	case own && c.pauseOf(version, nil) != nil:
+		next := *job
+		next.PauseID = c.pauseOf(version, nil).ID
+		c.putJob(&next)
+		progress.Held++
+	case own:
+		resumeJob(c, job, at)
+		progress.Changed++
+	case job.Paused:
+		progress.Held++
+	case !pause.Ending:
+		pauseJob(c, job, pause, at)
+		progress.Changed++
+	}
+}
+
+// pauseOf returns a pause that stands and has a version of a job, but not the one before it, which may be nil.
+func (v *View) pauseOf(version, before *JobVersion) *model.Pause {
+	pauses := v.Settings().Pauses
+	for i := range pauses {
+		if p := &pauses[i]; !p.Ending && p.Has(version) && (before == nil || !p.Has(before)) {
+			return p
+		}
+	}
+	return nil
+}
+
+// joinPause pauses a job whose new version has brought it into the scope of a pause.
+func joinPause(c *change, version, before *JobVersion, at Time) {
+	if pause := c.pauseOf(version, before); pause != nil && !c.Job(version.JobKey()).Paused {
+		pauseJob(c, c.Job(version.JobKey()), pause, at)
+	}
+}

@@ -1,0 +1,24 @@
+package httpapi
+
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// JobCompiler knows the job file and the time rules. It may be called
+// concurrently.
+type JobCompiler interface {
+	// Parse reads a job file of that name. Jobs that name no namespace belong to
+	// the given one, pools that are not in the file to the cluster that v shows.
+	// Diagnostics mean that the file is refused.
+	Parse(v *fsm.View, name string, body []byte, namespace string) (api.PutJobs, []api.Diagnostic)
+	// Check finds in a valid job what validation leaves out: what takes a compiler.
+	Check(spec *fsm.JobSpec) []*fsm.FieldError
+	// Warnings says what of the jobs is hardly meant or could not run in the cluster
+	// that v shows, and what there could not because of what became of pools.
+	Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string
+	// FirstInstants returns the first instant after the given one of each
+	// schedule, unset where there is none. The error says which schedule is wrong
+	// and what is accepted.
+	FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error)
+}

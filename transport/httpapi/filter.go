@@ -1,0 +1,91 @@
+package httpapi
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxLabels bounds the labels of a selector.
+const maxLabels = 32
+
+// selectorOf reads the selectParameters.
+func selectorOf(q url.Values) (model.Selector, error) {
+	namespace, err := namespaceFilter(q)
+	if namespace == everyNamespace {
+		namespace = ""
+	}
+	s := model.Selector{Namespace: namespace, Name: q.Get("job"), Text: q.Get("q"), Labels: q["label"]}
+	if len(s.Labels) > maxLabels {
+		return s, badRequest("label: %d of them, at most %d are taken", len(s.Labels), maxLabels)
+	}
+	for _, label := range s.Labels {
+		if label == "" || label[0] == '=' {
+			return s, badRequest("label %.64q: want KEY=VALUE, or KEY for any value", label)
+		}
+	}
+	return s, err
+}
+
+// timeOf reads a parameter that is a time; unset if it is missing.
+func timeOf(q url.Values, name string, now fsm.Time, dir input.Direction) (fsm.Time, error) {
+	text := q.Get(name)
+	if text == "" {
+		return 0, nil
+	}
+	if text[0] == ' ' { // a plus that was not escaped
+		text = "+" + text[1:]
+	}
+	t, err := input.Time(text, now.Time(), dir)
+	if err != nil {
+		return 0, badRequest("%s: %s; in a URL a plus is %%2B", name, err)
+	}
+	return max(model.At(t), 1), nil
+}
+
+// rangeOf reads ?from= and ?to=.
+func rangeOf(q url.Values, now fsm.Time, dir input.Direction) (r model.Range, err error) {
+	if r.From, err = timeOf(q, "from", now, dir); err != nil {
+		return r, err
+	}
+	if r.To, err = timeOf(q, "to", now, dir); err == nil && r.From >= r.End() {
+		err = badRequest("from %s is not before to %s", r.From.Seconds(), r.To.Seconds())
+	}
+	return r, err
+}
+
+// choicesOf reads a parameter that has some of the known values, separated by commas.
+func choicesOf[T ~string](q url.Values, name string, known ...T) ([]T, error) {
+	var chosen []T
+	for value := range strings.SplitSeq(strings.Join(q[name], ","), ",") {
+		switch {
+		case value == "" || slices.Contains(chosen, T(value)):
+		case slices.Contains(known, T(value)):
+			chosen = append(chosen, T(value))
+		default:
+			return nil, badChoice(name, value, known)
+		}
+	}
+	return chosen, nil
+}
+
+// choiceOf reads a parameter that has one of the known values, and returns its place; 0 if it is missing.
+func choiceOf(q url.Values, name string, known ...string) (int, error) {
+	i := slices.Index(known, q.Get(name))
+	if i < 0 && q.Get(name) != "" {
+		return 0, badChoice(name, q.Get(name), known)
+	}
+	return max(i, 0), nil
+}
+
+func badChoice[T ~string](name, value string, known []T) error {
+	names := make([]string, len(known))
+	for i := range known {
+		names[i] = string(known[i])
+	}
+	return badRequest("%s=%.64s: want one of %s", name, value, strings.Join(names, ", "))
+}
