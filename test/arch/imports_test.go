@@ -38,11 +38,12 @@ var allowed = map[string][]string{
 	},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"transport/httpapi":    {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport":            {"transport/api", "transport/clusterkey", "fsm/model"},
-	"transport/api":        {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
-	"transport/clusterkey": {"fsm/input"},
-	"transport/dnsname":    {},
+	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport":               {"transport/api", "transport/clusterkey", "fsm/model"},
+	"transport/api":           {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
+	"transport/clusterkey":    {"fsm/input"},
+	"transport/dnsname":       {},
+	"transport/httpapi/query": {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	// For tests of several packages.
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},

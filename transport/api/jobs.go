@@ -10,6 +10,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+// PutJobs is the JSON body of PUT /v1/jobs.
+type PutJobs struct {
+	Jobs []model.JobSpec `json:"jobs"`
+	// Pools are put with the jobs.
+	Pools []model.PutPool `json:"pools,omitempty"`
+}
+
 func jobQuery(key model.JobKey) url.Values {
 	return queryOf("namespace", key.Namespace)
 }

@@ -104,13 +104,6 @@ type Leader struct {
 	HTTP string `json:"http"`
 }
 
-// PutJobs is the JSON body of PUT /v1/jobs.
-type PutJobs struct {
-	Jobs []model.JobSpec `json:"jobs"`
-	// Pools are put with the jobs.
-	Pools []model.PutPool `json:"pools,omitempty"`
-}
-
 // PutAnswer is the answer of PUT /v1/jobs: the outcome for each job and pool.
 type PutAnswer struct {
 	List[model.PutResult]

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Config is what the API needs from the node. Every field is required but
@@ -19,6 +20,7 @@ type Config struct {
 	Cluster  Cluster
 	Proposer Proposer
 	Jobs     JobCompiler
+	Schedule query.Compiler
 	Logs     LogSource
 	Log      AgentLog
 	// Forward passes a request to the leader. Where it is a

@@ -107,7 +107,7 @@ func (c fakeCluster) RTT() api.RTT {
 }
 
 // fakeCompiler reads a file of one job name a line.
-type fakeCompiler struct{}
+type fakeCompiler struct{ JobCompiler }
 
 func (fakeCompiler) Parse(_ *fsm.View, name string, body []byte, ns string) (api.PutJobs, []api.Diagnostic) {
 	var specs []fsm.JobSpec

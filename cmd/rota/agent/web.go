@@ -52,7 +52,7 @@ func (a *Agent) handler() http.Handler {
 	a.web.api = httpapi.New(httpapi.Config{
 		Access: link, Security: a.security, Origins: a.cfg.Origins, Advice: a.security.Advice,
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Jobs: a.newCompiler(), Logs: logs{a.executor}, Log: a.log, Backups: a.backups,
-		Forward: toLeader, ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting,
+		Forward: toLeader, ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build,
 		Metrics: &nodeMetrics{
 			cluster: a.cluster, secured: link.Secured, executor: a.executor, processes: a.processes, comparer: a.comparer,
