@@ -45,6 +45,8 @@ type lease struct {
 	// offset of its wall clock from cluster time, once observed.
 	offset   time.Duration
 	observed bool
+	// applied is the log index of its latest heartbeat.
+	applied uint64
 }
 
 // NewLeases returns a closed table. mono is the monotonic clock in nanoseconds.

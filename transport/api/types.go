@@ -92,6 +92,20 @@ type Node struct {
 	// Measured is what the node last reported of its machine to the leader; nil if that
 	// is long ago, or the leader is out of reach.
 	Measured *NodeLoad `json:"measured,omitempty"`
+	// ClockOffset is how far its wall clock is ahead of cluster time. It is missing where measured is.
+	ClockOffset *model.Duration `json:"clock_offset,omitempty"`
+	NodeContact
+}
+
+// NodeContact is the leader's record of a node's heartbeats. It is empty if this leader has had none,
+// or is out of reach.
+type NodeContact struct {
+	// LastContact is when the leader had the node's latest heartbeat.
+	LastContact model.Time `json:"last_contact,omitzero"`
+	// LeaseUntil is when the node's right to start work ends at the latest, unless it is renewed.
+	LeaseUntil model.Time `json:"lease_until,omitzero"`
+	// AppliedIndex is how far the node had applied the log at its latest heartbeat.
+	AppliedIndex uint64 `json:"applied_index,omitempty"`
 }
 
 // NodeLoad is what a node says of its machine.

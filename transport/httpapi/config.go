@@ -107,6 +107,10 @@ type Cluster interface {
 	// Loads holds, by node ID, what the nodes last told the leader of their
 	// machines. It takes half a second at most, and is empty without a leader.
 	Loads(ctx context.Context) map[string]api.NodeLoad
+	// Contacts holds, by node ID, the leader's record of heartbeats. It is bounded as Loads is.
+	Contacts(ctx context.Context) map[string]api.NodeContact
+	// Survey asks the members of Raft's configuration. It takes half a second at most, and needs no leader.
+	Survey(ctx context.Context) []query.Peer
 	// RTT is what this node knows of the round trips in the cluster.
 	RTT() api.RTT
 	// PlanScale is called on the leader: what the settings would do right now. An

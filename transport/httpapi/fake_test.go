@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // testTimeout bounds what a test waits for.
@@ -89,6 +90,17 @@ func (c fakeCluster) Health() map[string]model.Health {
 
 func (c fakeCluster) Loads(context.Context) map[string]api.NodeLoad {
 	return map[string]api.NodeLoad{"id-1": {Average: 0.5, Cores: 4, Weight: 7}}
+}
+
+func (c fakeCluster) Contacts(context.Context) map[string]api.NodeContact {
+	return map[string]api.NodeContact{"id-3": {LastContact: start - 60e9, LeaseUntil: start - 57e9, AppliedIndex: 2}}
+}
+
+func (c fakeCluster) Survey(context.Context) (peers []query.Peer) {
+	for id := range c.Voters() {
+		peers = append(peers, query.Peer{ID: id, Name: strings.Replace(id, "id-", "n", 1), Voter: true, Reachable: id == "id-1"})
+	}
+	return peers
 }
 
 func (c fakeCluster) PlanScale(s fsm.Autoscale) (api.ScalePlan, error) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -18,18 +19,36 @@ const operator = "operator"
 
 // cluster is what every row of a listing of nodes needs to know of the group.
 type cluster struct {
-	leader string
-	voters map[string]bool
-	gossip map[string]model.Gossip
-	same   map[string][]string
-	health map[string]model.Health
-	loads  map[string]api.NodeLoad
+	leader   string
+	voters   map[string]bool
+	gossip   map[string]model.Gossip
+	same     map[string][]string
+	health   map[string]model.Health
+	loads    map[string]api.NodeLoad
+	contacts map[string]api.NodeContact
 }
 
 func (a *API) cluster(ctx context.Context) cluster {
 	leader, _ := a.cfg.Cluster.Leader()
 	c := a.cfg.Cluster
-	return cluster{leader.ID, c.Voters(), c.Gossip(), c.Namesakes(), c.Health(), c.Loads(ctx)}
+	known := cluster{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health()}
+	var asking sync.WaitGroup
+	asking.Go(func() { known.contacts = c.Contacts(ctx) })
+	known.loads = c.Loads(ctx)
+	asking.Wait()
+	return known
+}
+
+// members returns the nodes that have not left, in the order of their names.
+func (c *cluster) members(v *fsm.View) []api.Node {
+	rows := []api.Node{}
+	for node := range v.Nodes() {
+		if node.Status != fsm.NodeLeft {
+			rows = append(rows, c.nodeOf(v, node))
+		}
+	}
+	slices.SortFunc(rows, func(a, b api.Node) int { return cmp.Compare(a.Name, b.Name) })
+	return rows
 }
 
 // listNodes serves GET /v1/nodes, in the order of their names.
@@ -58,10 +77,10 @@ func (a *API) listNodes(r *http.Request) (reader, error) {
 func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
 	row := api.Node{
 		Node: *node, Leader: node.ID == c.leader, Voter: c.voters[node.ID], Gossip: string(c.gossip[node.ID]), Namesakes: c.same[node.ID],
-		SetStatus: node.Status, Health: string(cmp.Or(c.health[node.ID], model.HealthOK)),
+		SetStatus: node.Status, Health: string(cmp.Or(c.health[node.ID], model.HealthOK)), NodeContact: c.contacts[node.ID],
 	}
 	if load, known := c.loads[node.ID]; known {
-		row.Measured = &load
+		row.Measured, row.ClockOffset = &load, &load.ClockOffset
 	}
 	row.Status = statusNow(node.Status, model.Health(row.Health))
 	for s := range v.HeldBy(node.ID) {

@@ -45,6 +45,16 @@ func namespaceFilter(q url.Values) (string, error) {
 	return namespaceOf(q)
 }
 
+// clusterSelectorOf is selectorOf for routes about the whole cluster: without a namespace or a job they are
+// about all namespaces.
+func clusterSelectorOf(q url.Values) (model.Selector, error) {
+	s, err := selectorOf(q)
+	if q.Get("namespace") == "" && s.Name == "" {
+		s.Namespace = ""
+	}
+	return s, err
+}
+
 // jobKeyOf names the job of a path.
 func jobKeyOf(r *http.Request) (fsm.JobKey, error) {
 	ns, err := namespaceOf(r.URL.Query())

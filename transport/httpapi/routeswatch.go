@@ -5,6 +5,10 @@ import "github.com/rota-scheduler/rota/transport/api"
 // watchRoutes are those by which the cluster is watched.
 func (a *API) watchRoutes() []route {
 	return []route{
+		{"GET", "/v1/health", viewers, a.clusterHealth,
+			about{"Check the cluster and its jobs, without a leader too", "namespace:all job label q skip overdue", none(), jsonBody[api.ClusterHealth]()}},
+		{"GET", "/v1/top", viewers, a.read(a.top),
+			about{"What runs where now, and what waits", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
 		{"GET", "/v1/events", viewers, a.events,
 			about{"What changes, as server-sent events", "index " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
@@ -13,4 +17,10 @@ func (a *API) watchRoutes() []route {
 	}
 }
 
-var watchParameters = map[string]parameter{}
+var watchParameters = map[string]parameter{
+	"limit:top":     {0, "how many that run to answer, and how many that wait: 100 if it is missing, at most 1,000"},
+	"namespace:all": {"", "the namespace; if it is missing, default with a job and all without one"},
+	"node:top":      {"", "only what this node holds: its name or ID"},
+	"overdue":       {"", "how long a run may wait before that is a problem: 5m if it is missing"},
+	"skip":          {"", "checks to leave out, separated by commas; any but leader"},
+}

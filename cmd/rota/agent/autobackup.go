@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Bounds of a backup that the node writes by itself.
@@ -119,11 +121,12 @@ func (b *autoBackup) awaitReady(ctx context.Context) {
 
 // once writes a backup and removes the oldest ones that are too many.
 func (b *autoBackup) once(ctx context.Context) error {
+	at := b.now()
 	err := os.MkdirAll(b.cfg.Dir, 0o700)
 	if err != nil {
 		err = fmt.Errorf("making the folder for backups: %w", err)
 	} else {
-		_, err = backupfile.Write(b.series.Path(b.now()), func(w io.Writer) error { return b.write(ctx, w) })
+		_, err = backupfile.Write(b.series.Path(at), func(w io.Writer) error { return b.write(ctx, w) })
 	}
 	if err == nil {
 		err = b.series.Prune(b.cfg.Keep, b.now())
@@ -137,6 +140,8 @@ func (b *autoBackup) once(ctx context.Context) error {
 	if err != nil {
 		b.failures++
 		b.problem = strings.ReplaceAll(err.Error(), "\n", "; ")
+	} else {
+		b.last = at
 	}
 	return err
 }
@@ -146,6 +151,13 @@ func (b *autoBackup) why() string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.problem
+}
+
+// report returns what a check of health wants to know.
+func (b *autoBackup) report() query.PeerBackups {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return query.PeerBackups{Configured: b.cfg.Every != 0, Last: model.At(b.last)}
 }
 
 // expose adds the figures of this node's own backups, if it is to write any.

@@ -1,10 +1,12 @@
 package agent
 
 import (
+	"context"
 	"maps"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // unhealthy is what the leader said of the nodes' health, and when (mono).
@@ -60,4 +62,21 @@ func (c *cluster) gossipOf(id string) model.Gossip {
 		return model.GossipFailed
 	}
 	return model.Gossip(m.Status)
+}
+
+// pathContacts is where the leader reports its record of heartbeats.
+const pathContacts = "/v1/internal/contacts"
+
+// Contacts holds, by node ID, the leader's record of heartbeats. It is empty when there is no leader to ask.
+func (c *cluster) Contacts(ctx context.Context) map[string]api.NodeContact {
+	return fromLeader(ctx, c, pathContacts, c.heardContacts)
+}
+
+// heardContacts is, on the leader, that record in cluster time.
+func (c *cluster) heardContacts() map[string]api.NodeContact {
+	found, origin := map[string]api.NodeContact{}, c.clock.Now()-model.Time(c.clock.Mono())
+	for id, n := range c.leases.Contacts() {
+		found[id] = api.NodeContact{LastContact: origin + model.Time(n.Heartbeat), LeaseUntil: origin + model.Time(n.LeaseUntil), AppliedIndex: n.Applied}
+	}
+	return found
 }

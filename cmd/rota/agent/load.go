@@ -137,14 +137,18 @@ func (c *cluster) heardLoads() map[string]fsm.NodeLoad {
 // Loads holds, by node ID, the loads that the leader has heard of. It is empty when
 // there is no leader to ask.
 func (c *cluster) Loads(ctx context.Context) map[string]fsm.NodeLoad {
+	return fromLeader(ctx, c, pathLoads, c.heardLoads)
+}
+
+// fromLeader returns a table of the leader's, which is local if this node leads; nil if there is no leader to ask.
+func fromLeader[T any](ctx context.Context, c *cluster, path string, local func() map[string]T) (found map[string]T) {
+	if c.IsLeader() {
+		return local()
+	}
 	ctx, cancel := context.WithTimeout(ctx, loadsTimeout)
 	defer cancel()
-	var found map[string]fsm.NodeLoad
-	if c.IsLeader() {
-		return c.heardLoads()
-	}
 	leader, ok := c.Leader()
-	if !ok || leader.ID == c.self.ID || c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, pathLoads, nil, &found) != nil {
+	if !ok || leader.ID == c.self.ID || c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {
 		return nil
 	}
 	return found

@@ -34,7 +34,7 @@ const (
 )
 
 // handler serves the calls between nodes.
-func (s *nodeService) handler() http.Handler {
+func (s *nodeService) handler(backups *autoBackup) http.Handler {
 	mux := http.NewServeMux()
 	post(mux, pathHeartbeat, func(_ context.Context, hb heartbeat) (any, error) { return s.answerHeartbeat(hb) })
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
@@ -44,6 +44,8 @@ func (s *nodeService) handler() http.Handler {
 	post(mux, pathDigest, func(ctx context.Context, r digestRequest) (any, error) { return s.comparer.digestAt(ctx, r.Index) })
 	post(mux, pathCompared, func(_ context.Context, v verdict) (any, error) { s.comparer.takeVerdict(v); return done, nil })
 	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
+	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
+	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.report(), nil })
 	get(mux, pathClock, func(*http.Request) (any, error) { return s.bootstrapper.wallClock(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
 	get(mux, pathSurvivor, func(*http.Request) (any, error) { return s.survivor(), nil })
@@ -117,6 +119,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 		registered = n.ModifyIndex
 	}
 	s.leases.ObserveClock(hb.Node.ID, hb.Offset)
+	s.leases.ObserveApplied(hb.Node.ID, hb.Applied)
 	if hb.Stopping {
 		s.leases.Retire(hb.Node.ID, hb.Node.Incarnation)
 		return heartbeatAnswer{Now: s.clock.Uncorrected().Now()}, nil

@@ -62,7 +62,7 @@ func (a *Agent) handler() http.Handler {
 			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process, Interval: peerInterval * a.pace, Applied: a.raft.AppliedIndex,
 			Copied: func(h transport.Hello) bool { return a.identity.incarnations.elsewhere(h.Node, h.Process) },
 		}),
-		Internal: a.nodes.handler(), Logger: a.logger,
+		Internal: a.nodes.handler(a.autoBackup), Logger: a.logger,
 	})
 	return link.OnlyTLS(httpapi.WriteError, transport.OnlyFor(link, a.self.ID, a.identity.clusterID, misdirected(a.logger), a.web.api))
 }

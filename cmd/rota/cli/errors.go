@@ -81,8 +81,8 @@ func exitCode(err error, usageErrors []error) int {
 
 // report prints an error: what happened, then what to do.
 func report(w io.Writer, err error) {
-	if errors.As(err, new(errWouldApply)) {
-		return // the plan says it
+	if errors.As(err, new(errWouldApply)) || errors.As(err, new(unhealthyError)) {
+		return // the output says it
 	}
 	if errors.Is(err, context.Canceled) {
 		fmt.Fprintln(w, "Interrupted.")

@@ -25,8 +25,8 @@ func newDisplay(out io.Writer) (display, error) {
 	if !screen.Terminal() {
 		return &plain{out: out}, nil
 	}
-	l := &live{out: out, painter: painter{out: out}}
-	return l, l.painter.open()
+	l := &live{out: out, painter: render.NewPainter(out)}
+	return l, l.painter.Open()
 }
 
 // plain prints a line for each change.
@@ -75,7 +75,7 @@ func (p *plain) close() error { return nil }
 // live repaints the whole picture.
 type live struct {
 	out     io.Writer
-	painter painter
+	painter *render.Painter
 }
 
 func (l *live) run(time.Time, *runRow) error { return nil }
@@ -89,7 +89,7 @@ func (l *live) frame(m *overview, now time.Time) error {
 	if !screen.Terminal() {
 		return nil // it is being closed
 	}
-	return l.painter.draw(m.view(now, screen), screen)
+	return l.painter.Draw(m.view(now, screen), screen)
 }
 
-func (l *live) close() error { return l.painter.close() }
+func (l *live) close() error { return l.painter.Close() }

@@ -1,11 +1,9 @@
-package dev
+package render
 
 import (
 	"fmt"
 	"io"
 	"strings"
-
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 )
 
 // Sequences of the terminal.
@@ -18,25 +16,28 @@ const (
 	eraseBelow  = "\x1b[J"
 )
 
-// painter draws frames on a terminal: only the lines that changed, each frame in
+// Painter draws frames on a terminal: only the lines that changed, each frame in
 // one write, so that nothing flickers.
-type painter struct {
+type Painter struct {
 	out   io.Writer
 	shown []string
-	size  render.Screen
+	size  Screen
 	// away: the terminal shows its other screen.
 	away bool
 }
 
-// open moves to the terminal's other screen.
-func (p *painter) open() error {
+// NewPainter returns a painter of a terminal, for one goroutine.
+func NewPainter(out io.Writer) *Painter { return &Painter{out: out} }
+
+// Open moves to the terminal's other screen.
+func (p *Painter) Open() error {
 	p.away = true
 	_, err := io.WriteString(p.out, enterScreen)
 	return err
 }
 
-// close gives back the first screen. It may be called more than once.
-func (p *painter) close() error {
+// Close gives back the first screen. It may be called more than once.
+func (p *Painter) Close() error {
 	if !p.away {
 		return nil
 	}
@@ -45,8 +46,8 @@ func (p *painter) close() error {
 	return err
 }
 
-// draw shows the lines. A screen of another size is drawn anew.
-func (p *painter) draw(lines []string, size render.Screen) error {
+// Draw shows the lines. A screen of another size is drawn anew.
+func (p *Painter) Draw(lines []string, size Screen) error {
 	if size != p.size {
 		p.shown, p.size = nil, size
 	}
@@ -60,7 +61,7 @@ func (p *painter) draw(lines []string, size render.Screen) error {
 }
 
 // frame returns what turns the shown lines into the new ones; "" if nothing.
-func (p *painter) frame(lines []string) string {
+func (p *Painter) frame(lines []string) string {
 	var b strings.Builder
 	for i, line := range lines {
 		if p.shown == nil || i >= len(p.shown) || p.shown[i] != line {

@@ -1,0 +1,58 @@
+package agent
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// pathBackups is where a node reports on the backups that it writes by itself.
+const pathBackups = "/v1/internal/backups"
+
+// Survey asks each member of Raft's configuration for its backups, and so finds out which are in reach. It does
+// not wait for those that the leader has lost.
+func (c *cluster) Survey(ctx context.Context) []query.Peer {
+	ctx, cancel := context.WithTimeout(ctx, loadsTimeout)
+	defer cancel()
+	var lost map[string]model.Health
+	if _, known := c.Leader(); known {
+		lost = c.Health()
+	}
+	servers := c.raft.Servers()
+	members, peers := make([]membership.Member, len(servers)), make([]query.Peer, len(servers))
+	for i, s := range servers {
+		members[i] = c.memberOf(s)
+	}
+	for i, a := range askAll(members, func(m membership.Member) (*query.PeerBackups, error) {
+		if m.HTTPAddr == "" || lost[m.ID] != "" {
+			return nil, nil
+		}
+		return fetch[*query.PeerBackups](ctx, c, m, pathBackups)
+	}) {
+		refusal, refused := errors.AsType[*transport.APIError](a.err)
+		older := refused && refusal.Status == http.StatusNotFound
+		peers[i] = query.Peer{
+			ID: a.node.ID, Name: a.node.Name, Voter: servers[i].Suffrage == raft.Voter,
+			Reachable: a.value != nil || older || a.node.ID == c.self.ID, Backups: a.value,
+		}
+	}
+	return peers
+}
+
+// memberOf returns what is known of a server. A node that has restarted alone may know only its Raft address.
+func (c *cluster) memberOf(s raft.Server) membership.Member {
+	m, known := c.gossip.Member(string(s.ID))
+	if n := c.store.Read().Node(string(s.ID)); n != nil && !known {
+		m.Name, m.HTTPAddr = n.Name, n.HTTPAddr
+	}
+	m.ID, m.Name = string(s.ID), cmp.Or(m.Name, string(s.Address))
+	return m
+}

@@ -1,0 +1,107 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	topEvery = time.Second
+	// topTimeout is how long a picture stands before it is marked as old.
+	topTimeout = 3 * time.Second
+)
+
+func (a *app) topCommand() *cobra.Command {
+	var q api.TopQuery
+	var once bool
+	cmd := &cobra.Command{
+		Use:   "top [JOB]",
+		Short: "Show what runs where now, and what waits",
+		Long: `Show each node's load against its capacity, the attempts that run, the oldest first, and
+what is due and waits, with the reason. Jobs of all namespaces are shown unless
+--namespace names one.
+
+A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it once.`,
+		Args: cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if q.Limit < 1 || q.Limit > api.MaxTopRows {
+				return usagef(cmd, "--limit %d: want 1 to %d", q.Limit, api.MaxTopRows)
+			}
+			return nil
+		},
+	}
+	jobs := a.clusterSelectFlags(cmd)
+	cmd.Flags().StringVar(&q.Node, "node", "", "only what the node of this `NAME` holds")
+	cmd.Flags().IntVar(&q.Limit, "limit", api.DefaultTopRows, "at most this many that run, and as many that wait")
+	cmd.Flags().BoolVar(&once, "once", false, "print once, on a terminal too")
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		q.Jobs = jobs(args)
+		if out := cmd.OutOrStdout(); !once && a.output != outputJSON && render.ScreenOf(out).Terminal() {
+			return watchTop(cmd.Context(), out, client, q)
+		}
+		top, err := client.Top(cmd.Context(), q)
+		if err != nil {
+			return err
+		}
+		return a.show(cmd, top, func(w io.Writer, screen render.Screen) error {
+			screen.Height = 0
+			_, err := fmt.Fprintln(w, strings.Join(topLines(&top, "", screen), "\n"))
+			return err
+		})
+	})
+	return cmd
+}
+
+// watchTop redraws a terminal until ctx ends. Once there is a picture, a failure is shown above it.
+func watchTop(ctx context.Context, out io.Writer, client *api.Client, q api.TopQuery) (err error) {
+	var leaderless atomic.Bool
+	client.OnNoLeader(func(time.Time) { leaderless.Store(true) })
+	top, failure := client.Top(ctx, q)
+	if failure != nil {
+		return failure
+	}
+	painter := render.NewPainter(out)
+	defer func() { err = errors.Join(err, painter.Close()) }()
+	for err = painter.Open(); err == nil; {
+		screen := render.ScreenOf(out)
+		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen), screen)
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(topEvery):
+		}
+		failure = refreshTop(ctx, client, q, &top)
+	}
+	return err
+}
+
+// refreshTop leaves top as it is if it fails.
+func refreshTop(ctx context.Context, client *api.Client, q api.TopQuery, top *api.Top) error {
+	ctx, cancel := context.WithTimeout(ctx, topTimeout)
+	defer cancel()
+	next, err := client.Top(ctx, q)
+	if err == nil {
+		*top = next
+	}
+	return err
+}
+
+func topWarning(failure error, leaderless bool) string {
+	switch {
+	case failure != nil:
+		return "Out of date: " + failure.Error()
+	case leaderless:
+		return "Out of date: the cluster has no leader; see rota health"
+	}
+	return ""
+}

@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// topSection is a table of rota top: its header and the first of total rows.
+type topSection struct {
+	lines []string
+	total int
+}
+
+// topLines returns the picture of rota top. It fits a screen that has a height.
+func topLines(top *api.Top, warning string, screen render.Screen) []string {
+	line := func(text string, style render.Style) string {
+		if text = render.Clean(text); screen.Terminal() {
+			text = render.Cut(text, screen.Width)
+		}
+		return render.Paint(text, style, screen.Color)
+	}
+	lines := []string{line(topTitle(top), render.Bold)}
+	if warning != "" {
+		lines = append(lines, line(warning, render.Bad))
+	}
+	sections := []topSection{{topNodes(top).Lines(screen), len(top.Nodes)}}
+	if top.RunningTotal > 0 {
+		sections = append(sections, topSection{topRunning(top).Lines(screen), top.RunningTotal})
+	}
+	if top.WaitingTotal > 0 {
+		sections = append(sections, topSection{topWaiting(top).Lines(screen), top.WaitingTotal})
+	}
+	heights := shareRows(sections, screen.Height-len(lines)-2*len(sections)) // each has a blank line and a header
+	for i, s := range sections {
+		rows := len(s.lines) - 1
+		if screen.Height > 0 && heights[i] < s.total {
+			rows = min(rows, max(heights[i]-1, 0))
+		}
+		lines = append(append(lines, ""), s.lines[:1+rows]...)
+		if rows < s.total {
+			lines = append(lines, line(fmt.Sprintf("and %d more", s.total-rows), render.Dim))
+		}
+	}
+	if screen.Height > 0 {
+		return lines[:min(len(lines), screen.Height)]
+	}
+	return lines
+}
+
+// shareRows deals rows out to the sections in turn, as long as they have a use for them.
+func shareRows(sections []topSection, rows int) []int {
+	heights := make([]int, len(sections))
+	for round := range max(rows, 0) {
+		for i, s := range sections {
+			if rows > 0 && round < min(s.total, len(s.lines)) {
+				heights[i]++
+				rows--
+			}
+		}
+	}
+	return heights
+}
+
+func topTitle(top *api.Top) string {
+	atLeast := ""
+	if top.Truncated {
+		atLeast = "at least "
+	}
+	return fmt.Sprintf("%s  %d running, %s%d waiting", top.Time.Time().Local().Format("15:04:05 MST"), top.RunningTotal, atLeast, top.WaitingTotal)
+}
+
+func topNodes(top *api.Top) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "NODE"}, {Title: "STATUS"}, {Title: "ROLE"}, {Title: "LOAD", Right: true, Min: 7}, {Title: "USED"},
+		{Title: "RUNNING", Right: true}, {Title: "CPU", Right: true}, {Title: "MEMORY", Right: true},
+	}}
+	for i := range top.Nodes {
+		n := &top.Nodes[i]
+		t.Add(render.Text(n.Name), render.Cell{Text: string(n.Status), Style: render.NodeStyle(n.Status)}, render.Text(nodeRole(n)),
+			render.Text(fmt.Sprintf("%d/%d", n.Load, n.Capacity)), loadBar(n.Load, max(n.Capacity, 1)),
+			render.Text(fmt.Sprint(n.Running)), render.Text(cpuOf(n.Measured)), render.Text(memoryOf(n.Measured)))
+	}
+	return t
+}
+
+// loadBar rounds up, so that any load shows.
+func loadBar(load, capacity int) render.Cell {
+	const width = 10
+	filled := min(max((load*width+capacity-1)/capacity, 0), width)
+	return render.Cell{Text: "[" + strings.Repeat("#", filled) + strings.Repeat(".", width-filled) + "]", Style: render.Busy}
+}
+
+func topRunning(top *api.Top) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "RUNNING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "NODE"},
+		{Title: "ATTEMPT", Right: true}, {Title: "WEIGHT", Right: true}, {Title: "RUN"},
+	}}
+	for i := range top.Running {
+		s := &top.Running[i]
+		node := render.Text(s.Node)
+		if s.Waiting != "" { // its node is out of reach
+			node = render.Cell{Text: s.Node + "?", Style: render.Bad}
+		}
+		t.Add(append(topCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.Text(s.RunID))...)
+	}
+	return t
+}
+
+func topWaiting(top *api.Top) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "WAITING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "REASON", Flexible: true}}}
+	for i := range top.Waiting {
+		s := &top.Waiting[i]
+		t.Add(append(topCells(s, top.Time.Time()), render.Cell{Text: s.Waiting, Style: render.Warn})...)
+	}
+	return t
+}
+
+// topCells begins the row of a shard: for how long, job and task.
+func topCells(s *api.TopShard, now time.Time) []render.Cell {
+	task := s.Task
+	if s.Shards > 1 {
+		task += fmt.Sprintf("/%d", s.Shard)
+	}
+	return []render.Cell{render.Text(render.Took(s.Since, 0, now)), render.Text(model.JobKey{Namespace: s.Namespace, Name: s.Job}.String()), render.Text(task)}
+}

@@ -1,0 +1,33 @@
+package scheduling
+
+// NodeContact is the leader's record of a node's heartbeats. Times are of the monotonic clock, in nanoseconds.
+type NodeContact struct {
+	// Heartbeat is when the latest came.
+	Heartbeat int64
+	// LeaseUntil is when the node's lease ends at the latest.
+	LeaseUntil int64
+	// Applied is the log index that the node had applied.
+	Applied uint64
+}
+
+// ObserveApplied records how far a node has applied the log.
+func (l *Leases) ObserveApplied(node string, index uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if n := l.nodes[node]; n != nil {
+		n.applied = index
+	}
+}
+
+// Contacts holds, by ID, the nodes that have sent a heartbeat in this term. It is empty outside a term.
+func (l *Leases) Contacts() map[string]NodeContact {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	found := map[string]NodeContact{}
+	for id, n := range l.nodes {
+		if l.open && n.said != 0 {
+			found[id] = NodeContact{Heartbeat: n.said, LeaseUntil: n.answered + int64(l.timing.Lease), Applied: n.applied}
+		}
+	}
+	return found
+}

@@ -1,0 +1,55 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// healthReplayWait is how long a check waits for a node that has just started.
+const healthReplayWait = 200 * time.Millisecond
+
+// clusterHealth serves GET /v1/health. Unlike other reads it needs neither a leader nor a replica that has
+// caught up: their absence is its answer.
+func (a *API) clusterHealth(w http.ResponseWriter, r *http.Request) error {
+	h, err := healthQueryOf(r.URL.Query())
+	if err != nil {
+		return err
+	}
+	short, cancel := context.WithTimeout(r.Context(), healthReplayWait)
+	defer cancel()
+	h.Behind = a.cfg.Cluster.Replayed(short) != nil
+	var asking sync.WaitGroup
+	asking.Go(func() { h.Peers = a.cfg.Cluster.Survey(r.Context()) })
+	c := a.cluster(r.Context())
+	asking.Wait()
+	h.View, h.Now, h.Self = a.cfg.Store.Read(), a.cfg.Clock(), a.cfg.NodeName
+	h.Nodes, h.Waiting = c.members(h.View), a.waitingIn(h.View)
+	if leader, known := a.cfg.Cluster.Leader(); known {
+		h.Leader = leader.Name
+	} else if lost := a.cfg.Cluster.NoLeader(); !lost.Since.IsZero() {
+		h.Leaderless, h.Outside = time.Since(lost.Since), lost.Outside
+	}
+	setIndex(w, h.View.Index())
+	return writeJSON(w, http.StatusOK, h.Check())
+}
+
+func healthQueryOf(q url.Values) (h query.Health, err error) {
+	h.Overdue = api.DefaultOverdue
+	if text := q.Get("overdue"); text != "" {
+		if h.Overdue, err = input.Duration(text); err != nil || h.Overdue <= 0 {
+			return h, badRequest("overdue=%.64s: want a positive duration such as 5m", text)
+		}
+	}
+	if h.Skip, err = choicesOf(q, "skip", api.OptionalChecks()...); err != nil {
+		return h, err
+	}
+	h.Jobs, err = clusterSelectorOf(q)
+	return h, err
+}

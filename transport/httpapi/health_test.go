@@ -1,0 +1,76 @@
+package httpapi
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// healthyWorld has one node, and a log that keeps causes.
+func healthyWorld(t testing.TB) *world {
+	w := newWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.node(1)
+	return w
+}
+
+func (w *world) wantHealth(query, status, summary string) api.ClusterHealth {
+	w.t.Helper()
+	h := get[api.ClusterHealth](w, "/v1/health?"+query)
+	if h.Status != status || !strings.Contains(h.Summary, summary) {
+		w.t.Fatalf("?%s is %s: %s; want %s: %s", query, h.Status, h.Summary, status, summary)
+	}
+	return h
+}
+
+func TestHealthPutsCausesFirst(t *testing.T) {
+	w := healthyWorld(t)
+	w.wantHealth("", api.HealthOK, "n1 leads")
+	for i := range 12 {
+		name := fmt.Sprint("j", i)
+		w.putJob(spec(name), time.Minute)
+		w.failed(w.fire(name, 1))
+	}
+	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("j0"), Paused: true})
+	if f := w.wantHealth("", api.HealthDegraded, "11 jobs are failing; job j1 failed").Findings[0]; len(f.Problems) != 5 || f.Problems[4].Cause.ExitCode != 1 {
+		t.Errorf("%+v", f)
+	}
+	w.wantHealth("skip=failing", api.HealthOK, "")
+	w.wantHealth("job=j0", api.HealthOK, "")
+	w.node(3)
+	w.wantHealth("", api.HealthDegraded, "node n3 is down, last heartbeat 1m0s ago; also: failing")
+	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-3", Status: fsm.NodeMaintenance})
+	w.wantHealth("skip=failing", api.HealthOK, "")
+	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-1", Status: fsm.NodeDraining})
+	w.wantHealth("", api.HealthDegraded, "no node is ready for work; n1: draining; n3: maintenance")
+	w.replaying.Store(true)
+	w.wantHealth("", api.HealthDegraded, "has not caught up")
+	w.leaderless.Store(true)
+	w.wantHealth("", api.HealthDown, "although node n1 reaches 1 of 1")
+	w.voters.Store(2)
+	w.wantHealth("", api.HealthDown, "out of reach: n9")
+	w.outside.Store("it waits for 2 more")
+	w.wantHealth("", api.HealthDown, "in no cluster yet: it waits for 2 more")
+	for _, bad := range []string{"skip=leader", "overdue=0s", "overdue=x"} {
+		wantError(t, w.call("GET", "/v1/health?"+bad, nil), 400, api.CodeBadRequest, bad)
+	}
+}
+
+// TestHealthFindsAStalledRun: its first task has ended, and the second finds no node.
+func TestHealthFindsAStalledRun(t *testing.T) {
+	w := healthyWorld(t)
+	s := spec("a", "first", "second")
+	s.Tasks[1].DependsOn = []string{"first"}
+	w.putJob(s, 0)
+	run := w.manual("a", 1)
+	w.arm(run, 1)
+	w.ended(run)
+	w.api.cfg.Clock = func() fsm.Time { return start.Add(fsm.Duration(6 * time.Minute)) }
+	w.api.cfg.Waiting = func(*fsm.View) func(*fsm.Shard) string { return (*fsm.Shard).Name }
+	w.wantHealth("", api.HealthDegraded, "job a has waited for 6m0s: task second")
+	w.wantHealth("overdue=7m", api.HealthOK, "")
+}

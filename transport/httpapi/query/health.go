@@ -1,0 +1,130 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// maxProblems is how many a finding lists.
+const maxProblems = 5
+
+// Health is what the health of a cluster is judged by.
+type Health struct {
+	View *fsm.View
+	Now  fsm.Time
+	// Self and Leader are names of nodes. Leader is empty if none is known.
+	Self, Leader string
+	// Leaderless is for how long none has been known. Outside is why this node is in no cluster, if so.
+	Leaderless time.Duration
+	Outside    string
+	// Behind: the view may be of long ago, since this node has just started.
+	Behind bool
+	Nodes  []api.Node
+	Peers  []Peer
+	// Waiting returns what a shard waits for.
+	Waiting func(*fsm.Shard) string
+
+	// Jobs, Skip and Overdue are those of api.HealthQuery.
+	Jobs    model.Selector
+	Skip    []string
+	Overdue time.Duration
+}
+
+// Peer is a member of Raft's configuration, which a node knows before it has any state.
+type Peer struct {
+	// Name is its address if no name is known.
+	ID, Name string
+	Voter    bool
+	// Reachable: it has answered this node just now.
+	Reachable bool
+	// Backups is nil if it has not reported them.
+	Backups *PeerBackups
+}
+
+// PeerBackups is what a node reports of the backups that it writes by itself.
+type PeerBackups struct {
+	Configured bool `json:"configured"`
+	// Last is the time of its newest good one.
+	Last fsm.Time `json:"last,omitzero"`
+}
+
+// Check makes the checks for which there are facts.
+func (h *Health) Check() api.ClusterHealth {
+	answer := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
+	current := !h.Behind
+	measured := current && len(h.measured()) > 0
+	for _, c := range []struct {
+		name     string
+		possible bool
+		check    func() api.Finding
+	}{
+		{api.CheckLeader, true, h.checkLeader},
+		{api.CheckNodes, measured, h.checkNodes},
+		{api.CheckQuorum, measured, h.checkQuorum},
+		{api.CheckState, measured, h.checkState},
+		{api.CheckClocks, measured, h.checkClocks},
+		{api.CheckDisks, measured, h.checkDisks},
+		{api.CheckBackups, measured, h.checkBackups},
+		{api.CheckPauses, current, h.checkPauses},
+		{api.CheckFailing, current, h.checkFailing},
+		{api.CheckMissed, current, h.checkMissed},
+		{api.CheckWaiting, current, h.checkWaiting},
+		{api.CheckReceivers, current, h.checkReceivers},
+		{api.CheckOutage, measured, h.checkOutage},
+	} {
+		if c.possible && !slices.Contains(h.Skip, c.name) {
+			f := c.check()
+			f.Check = c.name
+			answer.Findings = append(answer.Findings, f)
+		}
+	}
+	summariseHealth(&answer)
+	return answer
+}
+
+// summariseHealth puts the worst finding first, and makes the verdict of it.
+func summariseHealth(h *api.ClusterHealth) {
+	order := []string{api.HealthDown, api.HealthDegraded, api.HealthInfo, api.HealthOK}
+	slices.SortStableFunc(h.Findings, func(a, b api.Finding) int {
+		return cmp.Compare(slices.Index(order, a.Status), slices.Index(order, b.Status))
+	})
+	worst := h.Findings[0]
+	if worst.Count == 0 {
+		h.Summary = h.Leader + " leads; " + describeQuorum(h.Quorum)
+		return
+	}
+	h.Status, h.Summary = worst.Status, worst.Text
+	joint := "; also: "
+	for _, f := range h.Findings[1:] {
+		if f.Count > 0 {
+			h.Summary, joint = h.Summary+joint+f.Check, ", "
+		}
+	}
+}
+
+// wording is how a check puts its result.
+type wording struct {
+	// ok is the text without problems. many follows their number if there are several.
+	ok, many, advice string
+}
+
+// finding returns the result of a check that has found count problems, of which the first are given.
+func (w wording) finding(problems []api.Problem, count int) api.Finding {
+	if count == 0 {
+		return api.Finding{Status: api.HealthOK, Text: w.ok}
+	}
+	f := api.Finding{Status: api.HealthDegraded, Text: problems[0].Text, Advice: w.advice, Count: count, Problems: problems[:min(len(problems), maxProblems)]}
+	if count > 1 {
+		f.Text = fmt.Sprintf("%d %s; %s", count, w.many, f.Text)
+	}
+	return f
+}
+
+// age returns how long ago a time was, in whole seconds.
+func (h *Health) age(t fsm.Time) time.Duration { return max(h.Now.Sub(t), 0).Round(time.Second) }

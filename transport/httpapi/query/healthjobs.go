@@ -1,0 +1,158 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// maxStalledShards and maxStalledRuns bound the search of the queue for runs that wait after their start.
+	// Each such run costs the decoding of a spec.
+	maxStalledShards = 50_000
+	maxStalledRuns   = 1000
+	// undeliveredFor is how long after its event a notification that was given up is mentioned.
+	undeliveredFor = 48 * time.Hour
+)
+
+func (h *Health) checkPauses() api.Finding {
+	var found []api.Problem
+	for _, p := range h.View.Settings().Pauses {
+		if p.Ending || p.Namespace != "" && p.Namespace != cmp.Or(h.Jobs.Namespace, p.Namespace) {
+			continue
+		}
+		text := fmt.Sprintf("jobs are paused: %s ran rota pause %s, %s ago", cmp.Or(p.By, "an operator"), p.PauseScope, h.age(p.At))
+		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
+	}
+	return wording{ok: "no pause of many jobs stands", many: "pauses stand", advice: "rota resume with the same flags ends it"}.finding(found, len(found))
+}
+
+// troubledJobs counts the jobs that are in trouble, and describes those whose trouble is newest. A job that is
+// paused has been seen to.
+func (h *Health) troubledJobs(trouble func(*fsm.JobStats) (fsm.Time, bool), describe func(*catalog.Job) api.Problem) (found []api.Problem, count int) {
+	newest := shortlist[*catalog.Job]{size: maxProblems}
+	for j := range h.View.Catalog().Jobs(h.Jobs, fsm.JobKey{}) {
+		if j.Row == nil || j.Stats == nil {
+			continue
+		}
+		if since, is := trouble(j.Stats); is && !j.Row.Paused && !j.Row.Deleting {
+			newest.add(-since, j)
+		}
+	}
+	for since, j := range newest.all() {
+		p := describe(j)
+		p.Namespace, p.Job, p.Since = j.Key.Namespace, j.Key.Name, -since
+		if p.Cause != nil {
+			p.Text += ": " + p.Cause.Text
+		}
+		found = append(found, p)
+	}
+	return found, newest.total
+}
+
+func (h *Health) checkFailing() api.Finding {
+	failing := func(s *fsm.JobStats) (fsm.Time, bool) { return s.FailingSince, s.FailedInRow > 0 }
+	return wording{ok: "no job is failing", many: "jobs are failing", advice: "see rota why JOB and rota logs JOB"}.
+		finding(h.troubledJobs(failing, h.describeFailing))
+}
+
+func (h *Health) describeFailing(j *catalog.Job) api.Problem {
+	p := api.Problem{Text: "job " + j.Key.String() + " failed"}
+	if n := j.Stats.FailedInRow; n > 1 {
+		p.Text += fmt.Sprintf(" %d times in a row", n)
+	}
+	for r := range h.View.RunsBack(j.Key) {
+		if r.State == fsm.RunFailed {
+			p.Text += fmt.Sprintf(", %s ago", h.age(r.EndedAt))
+			p.RunID, p.Cause = r.ID, r.Failure
+			break
+		}
+	}
+	return p
+}
+
+func (h *Health) checkMissed() api.Finding {
+	missed := func(s *fsm.JobStats) (fsm.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
+	return wording{ok: "no job has missed its latest time", many: "jobs have missed a time", advice: "see rota why JOB; rota heal runs what was missed"}.
+		finding(h.troubledJobs(missed, h.describeMissed))
+}
+
+func (h *Health) describeMissed(j *catalog.Job) api.Problem {
+	p := api.Problem{Text: fmt.Sprintf("job %s missed %s", j.Key, j.Stats.MissedAt.Seconds())}
+	for f := range h.View.FiresBack(j.Key, j.Stats.MissedAt) {
+		if f.Covers(j.Stats.MissedAt) {
+			p.Cause = f.Cause
+		}
+		break
+	}
+	return p
+}
+
+func (h *Health) checkWaiting() api.Finding {
+	before := h.Now.Add(-fsm.Duration(h.Overdue))
+	longest := shortlist[*fsm.Run]{size: maxProblems}
+	for r := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []fsm.RunState{fsm.RunPending}}) {
+		if since := max(r.Row.CreatedAt, r.Row.NotBefore); since < before && r.Row.Retries == 0 {
+			longest.add(since, r.Row)
+		}
+	}
+	stalled := h.addStalled(&longest, before)
+	var found []api.Problem
+	for since, r := range longest.all() {
+		p := api.Problem{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since, Text: fmt.Sprintf("a run of job %s has waited for %s", r.JobKey(), h.age(since))}
+		if why := shardWaitsFor(h.View, r, cmp.Or(stalled[r.ID], h.View.Shard(r.ID, r.Gate, 0)), h.Waiting); why != "" {
+			p.Text += ": " + why
+		}
+		found = append(found, p)
+	}
+	return wording{ok: "no run has waited for " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}.finding(found, longest.total)
+}
+
+// addStalled adds the runs that have started or were retried, and have had a shard in the queue since before
+// a time. It returns those shards by the ID of their run.
+func (h *Health) addStalled(runs *shortlist[*fsm.Run], before fsm.Time) map[string]*fsm.Shard {
+	first, chosen, seen := map[string]*fsm.Shard{}, jobChooser(h.View, h.Jobs), 0
+	for s := range h.View.Pending() {
+		if seen++; s.Line >= before || seen > maxStalledShards || len(first) == maxStalledRuns {
+			break
+		}
+		if first[s.RunID] != nil || !chosen(s.JobKey()) {
+			continue
+		}
+		if r := h.View.Run(s.RunID); r.State == fsm.RunRunning || r.Retries > 0 {
+			first[r.ID] = s
+			if since := queuedSince(h.View, r, s); since < before {
+				runs.add(since, r)
+			}
+		}
+	}
+	return first
+}
+
+// checkReceivers finds those for which a notification is being retried. One that was given up is no problem
+// any more: deliveries leave no row, so nothing would show that its receiver has recovered.
+func (h *Health) checkReceivers() api.Finding {
+	var found []api.Problem
+	var lost *fsm.Notification
+	chosen, named := jobChooser(h.View, h.Jobs), map[[2]string]bool{}
+	for n := range h.View.Notifications(0) {
+		switch receiver := [2]string{n.Kind, n.To}; {
+		case n.LastError == "" || !chosen(n.JobKey()):
+		case n.Status != fsm.NotificationPending:
+			lost = n
+		case !named[receiver]:
+			named[receiver] = true
+			found = append(found, api.Problem{Namespace: n.Namespace, Job: n.Job, RunID: n.RunID, Since: n.FirstTryAt,
+				Text: fmt.Sprintf("notifications of job %s to %s %s fail: %s", n.JobKey(), n.Kind, n.To, n.LastError)})
+		}
+	}
+	f := wording{ok: "none is failing", many: "receivers are failing", advice: "see rota notifications"}.finding(found, len(found))
+	if f.Count == 0 && lost != nil && h.age(lost.OccurredAt) < undeliveredFor {
+		f.Status, f.Text = api.HealthInfo, fmt.Sprintf("a notification of job %s to %s %s was given up: %s", lost.JobKey(), lost.Kind, lost.To, lost.LastError)
+	}
+	return f
+}

@@ -1,0 +1,116 @@
+package query
+
+import (
+	"cmp"
+	"iter"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// maxTopWaiting bounds the shards that have not started and are looked at: each costs a lookup of its run.
+const maxTopWaiting = 20_000
+
+// Top asks what runs where now, and what waits.
+type Top struct {
+	View *fsm.View
+	Now  fsm.Time
+	// Waiting returns what a shard waits for.
+	Waiting func(*fsm.Shard) string
+	Jobs    model.Selector
+	// NodeID is empty for all nodes.
+	NodeID string
+	// Limit bounds each list.
+	Limit int
+}
+
+// Shards returns the answer without its nodes.
+func (t *Top) Shards() api.Top {
+	top := api.Top{Time: t.Now, Running: []api.TopShard{}, Waiting: []api.TopShard{}}
+	sources := []iter.Seq[*fsm.Shard]{t.View.Pending(), t.View.Held()}
+	if t.NodeID != "" {
+		sources = []iter.Seq[*fsm.Shard]{t.View.HeldBy(t.NodeID)}
+	}
+	chosen, running, unstarted := jobChooser(t.View, t.Jobs), shortlist[*fsm.Shard]{size: t.Limit}, 0
+	for _, shards := range sources {
+		for s := range shards {
+			switch {
+			case !chosen(s.JobKey()):
+			case s.State == fsm.ShardRunning:
+				running.add(s.Current.StartedAt, s)
+			case unstarted == maxTopWaiting:
+				top.Truncated = true
+			default:
+				unstarted++
+				t.addWaiting(&top, s)
+			}
+			if top.Truncated && s.State == fsm.ShardPending {
+				break
+			}
+		}
+	}
+	for since, s := range running.all() {
+		top.Running = append(top.Running, t.row(s, since, t.Waiting(s)))
+	}
+	top.RunningTotal = running.total
+	return top
+}
+
+// addWaiting adds a shard that has not started, if its run is due.
+func (t *Top) addWaiting(top *api.Top, s *fsm.Shard) {
+	r := t.View.Run(s.RunID)
+	if r.DueAt().Add(model.LateAfter) > t.Now {
+		return
+	}
+	if top.WaitingTotal++; len(top.Waiting) == t.Limit {
+		return
+	}
+	since := queuedSince(t.View, r, s)
+	if s.NotBefore > t.Now { // the backoff of a retry
+		since = cmp.Or(s.LastAttempt().EndedAt, t.Now)
+	}
+	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting)))
+}
+
+func (t *Top) row(s *fsm.Shard, since fsm.Time, waiting string) api.TopShard {
+	row := api.TopShard{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Shards: max(s.Count, 1), Weight: s.Weight, Since: since, Waiting: waiting}
+	if s.State.Held() {
+		row.Node = t.View.NodeName(s.Current.Node)
+	}
+	return row
+}
+
+// queuedSince returns from when a shard could have started. It decodes the spec.
+func queuedSince(v *fsm.View, r *fsm.Run, s *fsm.Shard) fsm.Time {
+	return s.Line.Add(model.HeadStart * fsm.Duration(v.Spec(r).Rank()))
+}
+
+// shardWaitsFor returns what keeps a shard of a run from starting; "" if that is not known. The shard may be nil.
+func shardWaitsFor(v *fsm.View, r *fsm.Run, s *fsm.Shard, waiting func(*fsm.Shard) string) string {
+	why := ""
+	if s != nil {
+		why = waiting(s)
+	}
+	if r.Opened {
+		return why
+	}
+	for _, id := range r.Condition {
+		if v.RunActive(id) {
+			return "waits for run " + id + " of its job to end"
+		}
+	}
+	return cmp.Or(why, r.Cause.String())
+}
+
+// jobChooser returns the test of whether a selector chooses a job.
+func jobChooser(v *fsm.View, s model.Selector) func(fsm.JobKey) bool {
+	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 {
+		return func(k fsm.JobKey) bool { return s.Namespace == "" || k.Namespace == s.Namespace }
+	}
+	chosen := map[fsm.JobKey]bool{}
+	for j := range v.Catalog().Jobs(s, fsm.JobKey{}) {
+		chosen[j.Key] = true
+	}
+	return func(k fsm.JobKey) bool { return chosen[k] }
+}
