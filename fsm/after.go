@@ -24,6 +24,11 @@ type Follow struct {
 	At Time `codec:"at,omitempty" json:"at,omitzero"`
 }
 
+// Follow returns the entry of a job's after list that has that name, or nil.
+func (v *View) Follow(job JobKey, upstream string) *Follow {
+	return get[Follow](v, tableFollows, followKey(job.Namespace, upstream, job.Name))
+}
+
 // Followers yields the entries that name a job, in the order of the jobs' names.
 func (v *View) Followers(upstream JobKey) iter.Seq[*Follow] {
 	return scan[Follow](v, tableFollows, indexID, jobKey(upstream))
@@ -105,7 +110,7 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 func successesFor(c *change, spec *JobSpec) []*Follow {
 	var successes []*Follow
 	for _, name := range spec.After {
-		f := get[Follow](&c.View, tableFollows, followKey(spec.Namespace, name, spec.Name))
+		f := c.Follow(spec.Key(), name)
 		if f.RunID == "" {
 			return nil
 		}
@@ -149,7 +154,7 @@ func noteAgain(c *change, run *Run, at Time) {
 	}
 	had := c.Spec(run).After
 	for _, name := range c.Version(job.Key(), job.Version).Spec().After {
-		f := get[Follow](&c.View, tableFollows, followKey(run.Namespace, name, run.Job))
+		f := c.Follow(run.JobKey(), name)
 		if f.RunID == "" && slices.Contains(had, name) {
 			noted := *f
 			noted.RunID, noted.At = run.UpstreamRunID, at

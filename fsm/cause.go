@@ -54,21 +54,9 @@ func applyNoteWaits(c *change, cmd *NoteWaits) (any, error) {
 func noteWait(c *change, id string, cause *model.Cause) {
 	if old := c.Run(id); cause != nil && old != nil && old.State == RunPending && !old.Cause.Is(model.CauseReplaced) && c.keepsCauses() {
 		r := *old
-		r.Cause = c.bound(cause)
+		r.Cause = cause.Bounded()
 		c.putRun(&r)
 	}
-}
-
-// bound returns what is kept of a cause.
-func (c *change) bound(cause *model.Cause) *model.Cause {
-	if cause == nil {
-		return nil
-	}
-	kept := *cause
-	kept.Text = c.clip(kept.Text, MaxErrorText)
-	kept.Runs = kept.Runs[:min(len(kept.Runs), model.MaxCauseItems)]
-	kept.Nodes = kept.Nodes[:min(len(kept.Nodes), model.MaxCauseItems)]
-	return &kept
 }
 
 // causeOfSkip returns why a fire is skipped at that time. run is the one that it had; nil if it had none.
@@ -119,7 +107,7 @@ func causeOfOverlap(c *change, f *Fire, run *Run) *model.Cause {
 	if run == nil {
 		cause.Kind, cause.Text = model.CauseQueueFull, fmt.Sprintf("%d runs of the job waited already; %s", MaxQueuedRuns, cause.Text)
 	}
-	return c.bound(cause)
+	return cause.Bounded()
 }
 
 // activeAt returns the first of some runs that had not ended at a time, or nil.
@@ -208,11 +196,11 @@ func causeOfFailure(c *change, r *Run) *model.Cause {
 		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy)}
 	}
 	if s := c.Culprit(r); s != nil {
-		return c.bound(c.causeOfShard(s))
+		return c.causeOfShard(s).Bounded()
 	}
 	for t := range c.Tasks(r.ID) {
 		if t.State == TaskFailed || t.State == TaskCancelled {
-			return c.bound(&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))})
+			return (&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))}).Bounded()
 		}
 	}
 	return nil

@@ -105,7 +105,7 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 	if skip := reasonToSkip(c, job, spec, d, at); skip != "" {
 		f.Outcome, f.Reason = OutcomeSkipped, skip
 		if c.keepsCauses() {
-			f.Cause = c.bound(d.Cause)
+			f.Cause = d.Cause.Bounded()
 		}
 		settleFire(c, f, nil, at)
 		return nil

@@ -350,7 +350,7 @@ func (a *author) changeSecret(v *View, name string) (Opcode, any) {
 	put := PutSecret{At: a.now, By: "author", Namespace: DefaultNamespace, Name: name, Sealed: fmt.Append(nil, "sealed", v.index)}
 	old := v.Secret(DefaultNamespace, name)
 	switch {
-	case old != nil && v.index%2 == 0:
+	case old != nil && v.index%2 == 0, v.index%5 == 0:
 		return OpDeleteSecret, DeleteSecret{a.now, DefaultNamespace, name}
 	case old != nil:
 		put.Was = old.Sealed

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -225,10 +224,8 @@ func skipRun(c *change, run *Run, reason string, at Time) {
 
 // clip bounds a text. From format 3 on it cuts no character in two.
 func (c *change) clip(s string, n int) string {
-	if len(s) > n && c.supportsFormat(3) {
-		for back := 0; back < utf8.UTFMax-1 && n > 0 && !utf8.RuneStart(s[n]); back++ {
-			n--
-		}
+	if c.supportsFormat(3) {
+		return model.ClipWhole(s, n)
 	}
 	return model.Clip(s, n)
 }

@@ -188,7 +188,7 @@ func (f *firer) decide(p *firePlan, key fsm.JobKey) []fsm.FireDecision {
 	for i, d := range shared {
 		decisions[i] = fsm.FireDecision{
 			Job: key, Version: d.cur.Version, Schedule: d.cur.Schedule, Instant: d.instant, Next: d.next,
-			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore,
+			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.cause,
 		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant
@@ -214,6 +214,11 @@ func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error)
 		return nil, err
 	}
 	instants, err := s.decideInstant(cur, p.now, f.Timing)
+	for i := range instants {
+		if instants[i].skip == fsm.ReasonBlackout {
+			instants[i].cause = s.causeOfBlackout(instants[i].instant)
+		}
+	}
 	return &decidedSchedule{cur: cur, version: version, sched: s.Schedule, instants: instants}, err
 }
 

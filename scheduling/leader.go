@@ -3,6 +3,7 @@ package scheduling
 import (
 	"context"
 	"log/slog"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -68,6 +69,8 @@ type Leader struct {
 	schedules *schedules
 	rules     *placement.RuleBook
 	loads     *placement.NodeLoads
+	// fullDisks has the IDs of the nodes whose disk was full when they last reported.
+	fullDisks sync.Map
 }
 
 // NewLeader returns the loops of a term that has not begun.
@@ -88,7 +91,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	l.Leases.Open(barrier, nodes)
 	defer l.Leases.Close()
 	g, ctx := errgroup.WithContext(ctx)
-	for _, loop := range []func(context.Context) error{l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.prune, l.watchClock, l.autoscale, l.fence} {
+	for _, loop := range []func(context.Context) error{l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits, l.prune, l.watchClock, l.autoscale, l.fence} {
 		g.Go(func() error { return loop(ctx) })
 	}
 	return g.Wait()

@@ -29,6 +29,7 @@ type due struct {
 	until         fsm.Time
 	count         int
 	notBefore     fsm.Time
+	cause         *model.Cause
 }
 
 // timetable is one schedule of a job, ready to be decided.
@@ -106,6 +107,18 @@ func (s *timetable) dark(t fsm.Time) string {
 		return fsm.ReasonBlackout
 	}
 	return ""
+}
+
+// causeOfBlackout names the blackout that holds a time.
+func (s *timetable) causeOfBlackout(t fsm.Time) *model.Cause {
+	w, _ := s.compiled.Blackout(t.Time())
+	cause := &model.Cause{Kind: model.CauseBlackout, From: model.At(w.From), Until: model.At(w.To)}
+	if w.Cron != "" {
+		cause.Text = fmt.Sprintf("the time lies in the blackout of %s from each %q", w.Duration, w.Cron)
+	} else {
+		cause.Text = fmt.Sprintf("the time lies in the blackout from %s to %s", cause.From.Seconds(), cause.Until.Seconds())
+	}
+	return cause
 }
 
 // decideMissed accounts for every instant in [first, now]. The oldest that do

@@ -45,7 +45,7 @@ func (l *Leader) planner() *placement.Planner {
 // facts are what this leader knows of the nodes beyond the log.
 func (l *Leader) facts() placement.Facts {
 	return placement.Facts{
-		NodeLoads: l.loads, Ready: l.ready, Load: l.Load, Latency: placement.LatencyOf(l.Regions),
+		NodeLoads: l.loads, Ready: l.ready, Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
 		Suspect: func(node string) bool { return l.Health(node) != model.HealthOK },
 	}
 }
@@ -95,6 +95,7 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 		}
 	}
 	displace(fsm.DisplaceSkip, p.Skip, "")
+	l.explainMisses(ctx, p.Miss)
 	displace(fsm.DisplaceMiss, p.Miss, "")
 	for why, items := range p.Orphaned {
 		displace(fsm.DisplaceStrand, items, why)

@@ -192,7 +192,7 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 			}
 			for s := range w.store.Read().Pending() {
 				why := placement.NewExplainer(w.store.Read(), placement.Facts{Ready: w.leases.Ready}, w.now()).WhyPending(s)
-				if why != "waits for pool db: it takes 1, and 3 of 3 are in use" {
+				if !strings.HasPrefix(why, "waits for pool db: it takes 1, and 3 of 3 are in use; held by ") {
 					t.Fatalf("%s waits because %q", s.Ref(), why)
 				}
 			}
@@ -215,10 +215,10 @@ func TestExplainer(t *testing.T) {
 			change func(*fsm.Task)
 			want   string
 		}{
-			"room":       {6, func(*fsm.Task) {}, "needs weight 6; the freest of 2 nodes has 5"},
+			"room":       {6, func(*fsm.Task) {}, "needs weight 6; the freest of 2 nodes has 5; held by on-n1 (run run-n1)"},
 			"too large":  {21, func(*fsm.Task) {}, "needs weight 21, and the largest node that may take it has a capacity of 20: it will never fit"},
 			"constraint": {1, ssd, "2 nodes: not label.disk = ssd"},
-			"both":       {3, named, "1 node: not name = n1; needs weight 3; the freest of 1 node has 2"},
+			"both":       {3, named, "1 node: not name = n1; needs weight 3; the freest of 1 node has 2; held by on-n1 (run run-n1)"},
 			"soon":       {1, func(*fsm.Task) {}, "waits for the leader to place it"},
 		} {
 			w.job(strings.ReplaceAll(name, " ", "-"), 50, tt.weight, tt.change)

@@ -2,9 +2,11 @@ package scheduling
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -33,6 +35,7 @@ func (l *Leader) prune(ctx context.Context) error {
 			}
 			jobs = jobs[n:]
 		}
+		l.forgetDeleted(ctx, model.MaxDeletedJobs)
 		l.forgetNodes(ctx, &nodes)
 	}
 }
@@ -44,29 +47,25 @@ func (l *Leader) overdue() []fsm.JobKey {
 	now := l.Clock.NowIn(v)
 	var jobs []fsm.JobKey
 	for stats := range v.AllStats() {
-		key := fsm.JobKey{Namespace: stats.Namespace, Name: stats.Job}
-		job := v.Job(key)
-		if job == nil || stats.Fires+stats.Runs == 0 {
-			continue
-		}
-		keep := v.Version(key, job.Version).History().KeepFor()
-		old := false
-		for f := range v.Fires(key) {
-			old = v.Outlived(f.ScheduledAt, now, keep) && f.Outcome != ""
-			break
-		}
-		if f := v.AheadOf(key, now); f != nil {
-			old = old || v.Outlived(f.ScheduledAt, now, keep)
-		}
-		for r := range v.Runs(key) {
-			old = old || (r.State.Ended() && v.Outlived(r.EndedAt, now, keep))
-			break
-		}
-		if old {
-			jobs = append(jobs, key)
+		if v.Prunable(stats, now) {
+			jobs = append(jobs, stats.JobKey())
 		}
 	}
 	return jobs
+}
+
+// forgetDeleted drops the history of the jobs that were deleted first, if too many have one.
+func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
+	var jobs []fsm.JobKey
+	for job := range l.Store.Read().DeletedJobs() {
+		jobs = append(jobs, job.Key())
+	}
+	for some := range slices.Chunk(jobs[:max(len(jobs)-keep, 0)], pruneBatch) {
+		l.Logger.Warn("too many deleted jobs have a history; that of the oldest is dropped", "jobs", len(some), "kept", keep)
+		if _, ok := l.commit(ctx, fsm.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Forget: some}, "history was not pruned; trying again in a minute"); !ok {
+			return
+		}
+	}
 }
 
 const (

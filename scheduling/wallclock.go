@@ -35,23 +35,27 @@ func (l *Leases) ObserveClock(node string, offset time.Duration) {
 // that are in touch. It compares wall clocks, not with cluster time: a cluster
 // whose time is wrong, because its first leader's was, has nothing against its
 // nodes.
-func (l *Leases) ClockIsOff(node string) bool {
+func (l *Leases) ClockIsOff(node string) bool { return l.ClockOffBy(node) != 0 }
+
+// ClockOffBy returns how far such a clock is ahead of most others; 0 if it is not off.
+func (l *Leases) ClockOffBy(node string) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	n := l.nodes[node]
-	return n != nil && l.clockIsOff(n)
+	return l.clockOffBy(l.nodes[node])
 }
 
-func (l *Leases) clockIsOff(n *lease) bool {
-	if !n.observed {
-		return false
+func (l *Leases) clockIsOff(n *lease) bool { return l.clockOffBy(n) != 0 }
+
+func (l *Leases) clockOffBy(n *lease) time.Duration {
+	if n == nil || !n.observed {
+		return 0
 	}
 	offsets, _ := l.offsets()
-	if len(offsets) < clockQuorum {
-		return false
-	}
 	median, _ := model.MostClocks(offsets, 0)
-	return (n.offset - time.Duration(median)).Abs() > clockLimit
+	if off := n.offset - time.Duration(median); len(offsets) >= clockQuorum && off.Abs() > clockLimit {
+		return off
+	}
+	return 0
 }
 
 // offsets returns how far the wall clocks of the nodes in touch are from uncorrected cluster

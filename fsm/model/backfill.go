@@ -2,10 +2,9 @@ package model
 
 // Bounds of backfills.
 const (
-	// MaxBackfillTimes bounds one command, MaxBackfills the times that are remembered of a job.
-	MaxBackfillTimes = 10_000
-	MaxBackfills     = 100_000
-	MaxParallel      = 100
+	// MaxBackfills bounds the times of one request, and those that are remembered of a job.
+	MaxBackfills = 100_000
+	MaxParallel  = 100
 )
 
 // Backfill is a past time that a person has asked a job to run for. As long as it is kept, to ask again

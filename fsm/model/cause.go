@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -83,6 +84,21 @@ func (c *Cause) String() string {
 		return ""
 	}
 	return c.Text
+}
+
+// Bounded returns what the log keeps of a cause; nil of nil.
+func (c *Cause) Bounded() *Cause {
+	if c == nil {
+		return nil
+	}
+	kept := *c
+	kept.Text = ClipWhole(c.Text, MaxErrorText)
+	kept.Runs = slices.Clone(c.Runs[:min(len(c.Runs), MaxCauseItems)])
+	kept.Nodes = slices.Clone(c.Nodes[:min(len(c.Nodes), MaxCauseItems)])
+	for i := range kept.Nodes {
+		kept.Nodes[i].Reason = ClipWhole(kept.Nodes[i].Reason, MaxErrorText)
+	}
+	return &kept
 }
 
 // Is reports whether there is a cause, and of that kind.

@@ -1,5 +1,7 @@
 package model
 
+import "strconv"
+
 // Job is what a person applied, less its content: that is in [JobVersion].
 type Job struct {
 	Namespace string `codec:"ns" json:"namespace"`
@@ -255,4 +257,23 @@ func (s *JobSpec) Task(name string) *Task {
 		}
 	}
 	return nil
+}
+
+// Describe puts a schedule into a few words: its expression and its zone.
+func (s *Schedule) Describe() string {
+	var text string
+	switch {
+	case s.Cron != "":
+		text = s.Cron
+	case s.Every != 0:
+		text = "every " + s.Every.String()
+	case len(s.At) == 1:
+		text = "at " + s.At[0].String()
+	default:
+		text = "at " + strconv.Itoa(len(s.At)) + " instants"
+	}
+	if s.Timezone != "" {
+		text += " " + s.Timezone
+	}
+	return text
 }

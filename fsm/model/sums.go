@@ -18,6 +18,11 @@ var (
 // Reasons returns every reason of an outcome.
 func Reasons() []string { return slices.Clone(classReasons[1:]) }
 
+// SkipReasons returns those for which a fire is skipped.
+func SkipReasons() []string {
+	return slices.DeleteFunc(Reasons(), func(reason string) bool { return reason == ReasonLost })
+}
+
 // Class returns the class of the fire.
 func (f *Fire) Class() Class {
 	return placeOf(classOutcomes[:], f.Outcome)<<8 | placeOf(classReasons[:], f.Reason)<<4 | placeOf(classResults[:], f.Result)

@@ -35,3 +35,11 @@ func WholeRunes(end []byte) []byte {
 	}
 	return end // it is no text
 }
+
+// ClipWhole is Clip that cuts no character in two.
+func ClipWhole(s string, n int) string {
+	for back := 0; back < utf8.UTFMax-1 && 0 < n && n < len(s) && !utf8.RuneStart(s[n]); back++ {
+		n--
+	}
+	return Clip(s, n)
+}

@@ -42,7 +42,7 @@ func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
 	env["ROTA_RUN_ID"] = run.ID
 	env["ROTA_TASK"] = s.Task
 	env["ROTA_ATTEMPT"] = strconv.Itoa(s.Current.Number)
-	env["ROTA_SCHEDULED_AT"] = run.ScheduledAt.String()
+	env["ROTA_SCHEDULED_AT"] = run.FireTime().String()
 	env["ROTA_NODE"] = e.cfg.NodeName
 	env["ROTA_FENCE"] = strconv.FormatUint(s.Current.Fence, 10)
 	if run.UpstreamRunID != "" {

@@ -51,7 +51,7 @@ func (sc *scope) value(name string) (string, error) {
 	case "run.version":
 		return strconv.FormatUint(sc.run.Version, 10), nil
 	case "run.scheduled_at":
-		return sc.run.ScheduledAt.String(), nil
+		return sc.run.FireTime().String(), nil
 	case "run.trigger":
 		return sc.run.Trigger, nil
 	case "run.upstream_id":

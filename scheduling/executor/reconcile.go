@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -89,7 +90,7 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, 
 	case e.beforeBoot(run, s, rc):
 		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its machine was restarted; it may have started before"})
 	case s.State == fsm.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
-		e.tombstone(ctx, ref, fsm.ReportNever, rc)
+		e.tombstone(ctx, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
 	case s.Current.Incarnation > e.cfg.Incarnation:
 		return // armed for a life of this agent that has not begun: impossible here
 	case !run.Opened:
@@ -122,11 +123,12 @@ func (e *Executor) beforeBoot(run *fsm.Run, s *fsm.Shard, rc *reconciliation) bo
 func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View, run *fsm.Run, s *fsm.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
-		e.tombstone(ctx, s.Ref(), fsm.ReportMissed, rc)
+		noRoom := !e.hasRoom(s) && snapshot.Settings().Format >= model.LedgerFormat
+		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: noRoom}, rc)
 	case e.conditionMet(snapshot, run):
 		e.tryStart(ctx, snapshot, run, s, rc)
 	case run.OverlapPolicy().Skips && !s.Maybe:
-		e.tombstone(ctx, s.Ref(), fsm.ReportSkipped, rc)
+		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportSkipped}, rc)
 	default:
 		watchCondition(watch, run)
 		if run.StartDeadline != 0 && !s.Maybe {
@@ -193,10 +195,7 @@ func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *fsm.Run, s *f
 		}
 		return
 	}
-	e.mu.Lock()
-	room := e.busy+s.Weight <= e.cfg.Capacity || e.busy == 0
-	e.mu.Unlock()
-	if !room {
+	if !e.hasRoom(s) {
 		return // an end wakes the reconciler
 	}
 	expiry := end
@@ -208,9 +207,16 @@ func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *fsm.Run, s *f
 	e.start(ctx, v, run, s, base, expiry)
 }
 
+func (e *Executor) hasRoom(s *fsm.Shard) bool {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return e.busy+s.Weight <= e.cfg.Capacity || e.busy == 0
+}
+
 // tombstone decides not to start an attempt, and has the process manager record that
 // before the leader hears of it.
-func (e *Executor) tombstone(ctx context.Context, ref fsm.AttemptRef, kind fsm.ReportKind, rc *reconciliation) {
+func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconciliation) {
+	ref, kind := report.AttemptRef, report.Kind
 	err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(kind))
 	if errors.Is(err, proc.ErrRepeated) { // it knows better how it ended
 		err = e.adopt(ctx)
@@ -225,7 +231,7 @@ func (e *Executor) tombstone(ctx context.Context, ref fsm.AttemptRef, kind fsm.R
 		}
 		return
 	}
-	e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: kind})
+	e.queueReport(ref, tombstoned, report)
 }
 
 // queueReport notes what the leader must hear of an attempt.

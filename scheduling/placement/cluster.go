@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Cluster is a snapshot of the nodes that can take work, with what they hold.
@@ -56,6 +57,8 @@ type Facts struct {
 	Load func(node string) (fsm.NodeLoad, bool)
 	// Suspect reports that a node is to get work only where no other can take it.
 	Suspect func(node string) bool
+	// Fault returns what is wrong with a node that is not Ready, if more is known than that.
+	Fault func(node string) *model.Cause
 	// NodeLoads, if not nil, spares reading all that the nodes hold for each snapshot.
 	NodeLoads *NodeLoads
 }

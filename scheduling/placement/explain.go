@@ -1,7 +1,9 @@
 package placement
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,11 +20,12 @@ type Explainer struct {
 	now     fsm.Time
 	rules   *RuleBook
 	cluster *Cluster // made for the first that needs it
+	usages  map[string]*usage
 }
 
 // NewExplainer returns an explainer of the state that v shows.
 func NewExplainer(v *fsm.View, facts Facts, now fsm.Time) *Explainer {
-	return &Explainer{view: v, facts: facts, now: now, rules: NewRuleBook()}
+	return &Explainer{view: v, facts: facts, now: now, rules: NewRuleBook(), usages: map[string]*usage{}}
 }
 
 // WhyPending returns what a pending shard waits for; "" if it does not wait.
@@ -41,19 +44,7 @@ func (e *Explainer) WhyPending(s *fsm.Shard) string {
 	case waits == runsBefore:
 		return "waits for an earlier run of its job to end; until then it takes nothing of its pools"
 	}
-	return e.whyNoPlace(run, s, start)
-}
-
-func (e *Explainer) whyNoPlace(run *fsm.Run, s *fsm.Shard, start fsm.Time) string {
-	if e.cluster == nil {
-		e.cluster = NewCluster(e.view, e.facts, e.now)
-		e.reserveRoom()
-	}
-	r := e.request(run, s, start)
-	if why := e.cluster.WhyNot(r); why != "" {
-		return why
-	}
-	return "waits for the leader to place it"
+	return cmp.Or(e.causeNoPlace(run, s).String(), "waits for the leader to place it")
 }
 
 // maxReserving bounds the work that has waited for long and is looked at.
@@ -83,44 +74,56 @@ func (e *Explainer) request(run *fsm.Run, s *fsm.Shard, start fsm.Time) *Request
 
 // WhyNot explains why Place found no node; it is "" if there is one.
 func (c *Cluster) WhyNot(r *Request) string {
-	if why := c.whyNoPool(r); why != "" {
-		return why
+	cause, _ := c.refusal(r)
+	return cause.String()
+}
+
+// refusal returns why Place found no node, or nil, and a node that could take the work if it held no other.
+func (c *Cluster) refusal(r *Request) (*model.Cause, *candidate) {
+	switch pool, why := c.whyNoPool(r); {
+	case why != "":
+		return &model.Cause{Kind: model.CausePool, Pool: pool, Text: why}, nil
+	case len(c.nodes) == 0:
+		return &model.Cause{Kind: model.CauseNoNode, Text: "no node is ready for work"}, nil
+	case r.Only != "" && c.byID[r.Only] == nil:
+		return &model.Cause{Kind: model.CauseNoNode, Text: "the node that the shard is for is not ready"}, nil
 	}
-	if len(c.nodes) == 0 {
-		return "no node is ready for work"
-	}
-	if r.Only != "" && c.byID[r.Only] == nil {
-		return "the node that the shard is for is not ready"
-	}
-	var reasons []string
-	counts := map[string]int{}
+	return c.refusalOfNodes(r)
+}
+
+func (c *Cluster) refusalOfNodes(r *Request) (cause *model.Cause, busy *candidate) {
+	cause = &model.Cause{Kind: model.CauseConstraint}
+	var others, noRoom nodeGroups
 	var full []*candidate // those that lack nothing but room
 	for _, n := range c.nodes {
 		f := firstRefusal(workFilters, c, n, r)
 		if r.Rules != nil {
-			if first := firstRefusal(nodeFilters, c, n, r); first != nil {
-				f = first
-			}
+			f = cmp.Or(firstRefusal(nodeFilters, c, n, r), f)
 		}
-		switch {
-		case f == nil:
-			return ""
-		case f == &workFilters[len(workFilters)-1]:
+		switch f {
+		case nil:
+			return nil, nil
+		case &workFilters[len(workFilters)-1]:
 			full = append(full, n)
+			noRoom.add(f.kind, f.why(c, n, r), n.node)
 		default:
-			why := f.why(c, n, r)
-			if counts[why]++; counts[why] == 1 {
-				reasons = append(reasons, why)
+			others.add(f.kind, f.why(c, n, r), n.node)
+		}
+		if f.kind == model.CauseCapacity {
+			if cause.Kind = f.kind; r.Weight <= n.node.Capacity {
+				busy = cmp.Or(busy, n)
 			}
 		}
 	}
-	for i, why := range reasons {
-		reasons[i] = fmt.Sprintf("%s: %s", nodes(counts[why]), why)
+	var reasons []string
+	for _, g := range others {
+		reasons = append(reasons, nodes(g.Count)+": "+g.Reason)
 	}
 	if len(full) > 0 {
 		reasons = append(reasons, whyNoRoom(full, r))
 	}
-	return strings.Join(reasons, "; ")
+	cause.Text, cause.Nodes = strings.Join(reasons, "; "), slices.Concat(others, noRoom)
+	return cause, busy
 }
 
 func whyNoRoom(full []*candidate, r *Request) string {

@@ -3,11 +3,15 @@ package placement
 import (
 	"fmt"
 	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // filter is a rule that a node must pass to take the work. Filters are pure
 // functions of the snapshot.
 type filter struct {
+	// kind is that of the cause, for work that no node passes it for.
+	kind string
 	pass func(c *Cluster, n *candidate, r *Request) bool
 	// why says, for people and in few words, what is in the way on a node that did
 	// not pass. Nodes with the same words are counted together.
@@ -25,6 +29,7 @@ var workFilters = []filter{bound, perNode, unreserved, capacity}
 
 // constraints: a node must meet all that the job and the task demand.
 var constraints = filter{
+	kind: model.CauseConstraint,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return r.Rules.unmet(n) == "" },
 	why:  func(_ *Cluster, n *candidate, r *Request) string { return "not " + r.Rules.unmet(n) },
 }
@@ -44,6 +49,7 @@ func (r *Rules) unmet(n *candidate) string {
 
 // bound: a shard that is for one node goes nowhere else.
 var bound = filter{
+	kind: model.CauseConstraint,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool {
 		return (r.Only == "" || r.Only == n.node.ID) && (len(r.Among) == 0 || slices.Contains(r.Among, n.node.ID))
 	},
@@ -52,6 +58,7 @@ var bound = filter{
 
 // perNode: at most max_per_node attempts of a task are on one node.
 var perNode = filter{
+	kind: model.CauseCapacity,
 	pass: func(c *Cluster, n *candidate, r *Request) bool {
 		return r.Rules == nil || r.Rules.maxPerNode == 0 || c.taskLoad(r).onNode[n.place] < r.Rules.maxPerNode
 	},
@@ -62,6 +69,7 @@ var perNode = filter{
 
 // unreserved: the room of some nodes is for work that has waited for long.
 var unreserved = filter{
+	kind: model.CauseCapacity,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return n.reserved == nil || r.Line <= *n.reserved },
 	why: func(*Cluster, *candidate, *Request) string {
 		return "reserved for work that has waited for long"
@@ -70,6 +78,7 @@ var unreserved = filter{
 
 // capacity: a node never takes more than it has room for at the instant.
 var capacity = filter{
+	kind: model.CauseCapacity,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return n.free(r.Start) >= r.Weight },
 	why:  func(_ *Cluster, _ *candidate, r *Request) string { return fmt.Sprintf("no room for %d", r.Weight) },
 }

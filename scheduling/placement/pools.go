@@ -51,17 +51,17 @@ func (c *Cluster) usePools(r *Request) {
 }
 
 // whyNoPool explains which pool is in the way, if one is.
-func (c *Cluster) whyNoPool(r *Request) string {
+func (c *Cluster) whyNoPool(r *Request) (pool, why string) {
 	for _, use := range r.Pools {
 		switch p := c.pool(use.Name); {
 		case p.fits(use, r.Line):
 		case use.Weight > p.limit:
-			return fmt.Sprintf("takes %d of pool %s, which has %d: it will never fit", use.Weight, use.Name, p.limit)
+			return use.Name, fmt.Sprintf("takes %d of pool %s, which has %d: it will never fit", use.Weight, use.Name, p.limit)
 		case use.Weight <= p.free:
-			return fmt.Sprintf("pool %s is reserved for work that has waited for long", use.Name)
+			return use.Name, fmt.Sprintf("pool %s is reserved for work that has waited for long", use.Name)
 		default:
-			return fmt.Sprintf("waits for pool %s: it takes %d, and %d of %d are in use", use.Name, use.Weight, p.limit-p.free, p.limit)
+			return use.Name, fmt.Sprintf("waits for pool %s: it takes %d, and %d of %d are in use", use.Name, use.Weight, p.limit-p.free, p.limit)
 		}
 	}
-	return ""
+	return "", ""
 }

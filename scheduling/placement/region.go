@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // region is where a job is to run; without a name, anywhere.
@@ -20,6 +21,7 @@ func regionOf(spec *fsm.JobSpec) region {
 
 // inRegion: work whose region is required goes nowhere else.
 var inRegion = filter{
+	kind: model.CauseConstraint,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool {
 		return !r.Rules.region.required || n.node.Region == r.Rules.region.name
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 )
 
-// A job that is deleted and applied again counts its versions anew: its rules are
+// A job that is deleted, forgotten and applied again counts its versions anew: its rules are
 // not those of the one before.
 func TestRulesOfAJobThatIsAppliedAnew(t *testing.T) {
 	state := fsmtest.New(t)
@@ -23,6 +23,7 @@ func TestRulesOfAJobThatIsAppliedAnew(t *testing.T) {
 			}
 		}
 		state.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: noon, Job: s.Key()})
+		state.Do(fsm.OpPruneHistory, fsm.PruneHistory{At: noon, Forget: []fsm.JobKey{s.Key()}})
 	}
 }
 

@@ -61,6 +61,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		}
 		return
 	}
+	a.noteOutage(ctx, log)
 	// The barrier itself is no command: what the nodes must have applied is the
 	// last command before it. Raft's own index also counts entries that no store
 	// sees: by that, an idle cluster would grant no lease.

@@ -1,0 +1,171 @@
+package placement
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxHolders is how many of the runs that take a pool or a node's room are named.
+const maxHolders = 3
+
+// Cause returns what keeps a shard from starting that is due and pending or armed; nil if nothing is seen to.
+func (e *Explainer) Cause(run *fsm.Run, s *fsm.Shard) *model.Cause {
+	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
+		cause := e.absence(n)
+		cause.Text = "it was given to node " + n.Name + ": " + cause.Text
+		return &cause
+	}
+	for blocker := range e.view.Blockers(run) {
+		return fsm.InTheWay(blocker)
+	}
+	if s.State.Held() {
+		return e.causeOnNode(s)
+	}
+	if start, waits := readiness(e.view, run, s, e.now); waits != noObstacle || start > e.now {
+		return nil
+	}
+	return e.causeNoPlace(run, s)
+}
+
+func (e *Explainer) inTouch(n *fsm.Node) bool {
+	_, ok := e.facts.Ready(n.ID)
+	return ok && (e.facts.Suspect == nil || !e.facts.Suspect(n.ID))
+}
+
+// causeNoPlace is WhyNot with who takes the room, and with the nodes that would do if they were in use.
+func (e *Explainer) causeNoPlace(run *fsm.Run, s *fsm.Shard) *model.Cause {
+	if e.cluster == nil {
+		e.cluster = NewCluster(e.view, e.facts, e.now)
+		e.reserveRoom()
+	}
+	r := e.request(run, s, e.now)
+	cause, full := e.cluster.refusal(r)
+	switch {
+	case cause == nil:
+		return nil
+	case cause.Kind == model.CausePool:
+		return e.usageOf("pool "+cause.Pool, e.view.Held(), func(s *fsm.Shard) bool {
+			return slices.ContainsFunc(s.Pools, func(use fsm.PoolUse) bool { return use.Name == cause.Pool })
+		}).addTo(cause)
+	case full != nil:
+		e.usageOfNode(full.node.ID).addTo(cause)
+	}
+	e.addAbsent(cause, r, full == nil)
+	return cause
+}
+
+// addAbsent adds the nodes that may take the work and are not in use. If no other may, they are the cause.
+func (e *Explainer) addAbsent(cause *model.Cause, r *Request, first bool) {
+	var groups nodeGroups
+	for n := range e.view.Nodes() {
+		if e.cluster.byID[n.ID] != nil || n.Status == fsm.NodeLeft || !mayEverTake(n, r.Rules, r.Weight) || !bound.pass(nil, &candidate{node: n}, r) {
+			continue
+		}
+		why := e.absence(n)
+		if first && len(groups) == 0 {
+			cause.Kind, cause.Node, cause.By, cause.Offset = why.Kind, why.Node, why.By, why.Offset
+		}
+		groups.add(why.Kind, why.Text, n)
+	}
+	for _, g := range groups[:min(len(groups), model.MaxCauseItems)] {
+		who := "node " + g.Names[0]
+		if g.Count > 1 {
+			who = nodes(g.Count)
+		}
+		cause.Text += "; " + who + " could take it, but: " + g.Reason
+	}
+	cause.Nodes = append(cause.Nodes, groups...)
+}
+
+// absence returns why a node gets no work.
+func (e *Explainer) absence(n *fsm.Node) model.Cause {
+	cause := model.Cause{Kind: model.CauseNodeLost, Text: "out of reach"}
+	if n.Status.Drains() {
+		cause = model.Cause{Kind: model.CauseDrained, By: n.StatusSetBy, Text: "set to " + string(n.Status) + model.By(n.StatusSetBy)}
+	} else if e.facts.Fault != nil {
+		if fault := e.facts.Fault(n.ID); fault != nil {
+			cause = *fault
+		}
+	}
+	cause.Node = n.Name
+	return cause
+}
+
+// causeOnNode returns that the node of an armed shard has no room for it, or nil.
+func (e *Explainer) causeOnNode(s *fsm.Shard) *model.Cause {
+	n, used := e.view.Node(s.Current.Node), e.usageOfNode(s.Current.Node)
+	if n == nil || used.weight+s.Weight <= n.Capacity {
+		return nil
+	}
+	return used.addTo(&model.Cause{Kind: model.CauseCapacity, Node: n.Name,
+		Text: fmt.Sprintf("needs weight %d; its node %s has %d of %d in use", s.Weight, n.Name, used.weight, n.Capacity)})
+}
+
+// usage is what takes a pool, or the room of a node.
+type usage struct {
+	weight int
+	// first has a shard of each of the first runs.
+	first []*fsm.Shard
+	more  bool
+}
+
+func (e *Explainer) usageOfNode(id string) *usage {
+	return e.usageOf("node "+id, e.view.HeldBy(id), func(s *fsm.Shard) bool { return s.State == fsm.ShardRunning })
+}
+
+// usageOf looks at the shards once for each name.
+func (e *Explainer) usageOf(name string, shards iter.Seq[*fsm.Shard], takes func(*fsm.Shard) bool) *usage {
+	if u := e.usages[name]; u != nil {
+		return u
+	}
+	u := &usage{}
+	for s := range shards {
+		if !takes(s) {
+			continue
+		}
+		u.weight += s.Weight
+		switch {
+		case slices.ContainsFunc(u.first, func(other *fsm.Shard) bool { return other.RunID == s.RunID }):
+		case len(u.first) < maxHolders:
+			u.first = append(u.first, s)
+		default:
+			u.more = true
+		}
+	}
+	e.usages[name] = u
+	return u
+}
+
+func (u *usage) addTo(cause *model.Cause) *model.Cause {
+	var names []string
+	for _, s := range u.first {
+		cause.Runs = append(cause.Runs, s.RunID)
+		names = append(names, fmt.Sprintf("%s (run %s)", s.JobKey(), s.RunID))
+	}
+	if u.more {
+		names = append(names, "and others")
+	}
+	if len(names) > 0 {
+		cause.Text += "; held by " + strings.Join(names, ", ")
+	}
+	return cause
+}
+
+// nodeGroups counts nodes by what keeps them from some work.
+type nodeGroups []model.NodeGroup
+
+func (groups *nodeGroups) add(kind, reason string, n *fsm.Node) {
+	i := slices.IndexFunc(*groups, func(g model.NodeGroup) bool { return g.Reason == reason })
+	if i < 0 {
+		i, *groups = len(*groups), append(*groups, model.NodeGroup{Kind: kind, Reason: reason})
+	}
+	g := &(*groups)[i]
+	if g.Count++; g.Count <= model.MaxCauseItems {
+		g.Names = append(g.Names, n.Name)
+	}
+}

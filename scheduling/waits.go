@@ -1,0 +1,110 @@
+package scheduling
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/placement"
+)
+
+const (
+	// waitLook is how often runs are looked at, and how long they must have waited: each is seen before it is late.
+	waitLook = model.LateAfter / 2
+	// maxWaits bounds one look, and one entry of the log.
+	maxWaits = 256
+)
+
+// explainWaits is the loop that puts into the log what late runs wait for, once for each kind of cause. If there
+// are too many for one look, the next goes on behind them.
+func (l *Leader) explainWaits(ctx context.Context) error {
+	tick := time.NewTicker(time.Duration(waitLook))
+	defer tick.Stop()
+	late := catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}}
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-tick.C:
+		}
+		v := l.Store.Read()
+		l.noteDisks(v)
+		late.To = l.Clock.NowIn(v).Add(-waitLook)
+		runs := v.Catalog().NewestRuns(late, maxWaits)
+		if late.After = nil; len(runs) == maxWaits {
+			late.After = runs[maxWaits-1]
+		}
+		l.noteWaits(ctx, v, runs, func(was, is *model.Cause) bool { return !was.Is(is.Kind) })
+	}
+}
+
+// explainMisses notes what gates wait for that are about to be given up.
+func (l *Leader) explainMisses(ctx context.Context, gates []fsm.AttemptRef) {
+	for some := range slices.Chunk(gates, maxWaits) {
+		v := l.Store.Read()
+		var runs []*fsm.Run
+		for _, gate := range some {
+			if r := v.Run(gate.RunID); r != nil {
+				runs = append(runs, r)
+			}
+		}
+		l.noteWaits(ctx, v, runs, func(was, is *model.Cause) bool { return was.String() != is.Text })
+	}
+}
+
+// noteWaits commits the causes of runs that differ from those that the log has.
+func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*fsm.Run, differs func(was, is *model.Cause) bool) {
+	if len(runs) == 0 || v.Settings().CheckFormat(model.OpNoteWaits) != nil {
+		return
+	}
+	now := l.Clock.NowIn(v)
+	explainer := placement.NewExplainer(v, l.facts(), now)
+	var note fsm.NoteWaits
+	for _, r := range runs {
+		gate := v.Shard(r.ID, r.Gate, 0)
+		if gate == nil || gate.State != fsm.ShardPending && gate.State != fsm.ShardArmed || r.NotBefore > now {
+			continue
+		}
+		if cause := explainer.Cause(r, gate); cause != nil && differs(r.Cause, cause) {
+			note.Waits = append(note.Waits, fsm.Wait{RunID: r.ID, Cause: *cause.Bounded()})
+		}
+	}
+	if len(note.Waits) > 0 {
+		l.commit(ctx, model.OpNoteWaits, note, "what runs wait for was not noted", "runs", len(note.Waits))
+	}
+}
+
+// noteDisks remembers which nodes reported a full disk last: that ends an agent, which then cannot say so.
+func (l *Leader) noteDisks(v *fsm.View) {
+	if l.Load == nil {
+		return
+	}
+	for n := range v.Nodes() {
+		if load, heard := l.Load(n.ID); heard && load.OutputCut {
+			l.fullDisks.Store(n.ID, true)
+		} else if heard {
+			l.fullDisks.Delete(n.ID)
+		}
+	}
+}
+
+// fault returns what is known to be wrong with a node that gets no work, or nil.
+func (l *Leader) fault(node string) *model.Cause {
+	if _, full := l.fullDisks.Load(node); full && l.Health(node) != model.HealthOK {
+		return &model.Cause{Kind: model.CauseDiskFull, Text: "out of reach, after it had reported that its disk is full"}
+	}
+	off := l.Leases.ClockOffBy(node)
+	if off == 0 || l.Health(node) != model.HealthOK {
+		return nil
+	}
+	where := "ahead of"
+	if off < 0 {
+		where = "behind"
+	}
+	return &model.Cause{Kind: model.CauseClockOff, Offset: fsm.Duration(off),
+		Text: fmt.Sprintf("its clock is %s %s the others", off.Abs().Round(100*time.Millisecond), where)}
+}
