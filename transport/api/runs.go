@@ -35,6 +35,25 @@ func (c *Client) Runs(ctx context.Context, filter RunFilter, page Page, opt Read
 	return readList[model.Run](ctx, c, "/v1/runs", q, page, opt)
 }
 
+// RunQuery says which runs to find. Zero fields do not restrict.
+type RunQuery struct {
+	Selection
+	// Period is about the time that By names: scheduled, if it is empty, started or ended.
+	Period
+	By               string
+	States, Triggers []string
+	// Node is one on which something of the run has started.
+	Node string
+	// Reason is the kind of the cause of a wait or a failure, or a part of its text.
+	Reason string
+}
+
+// FindRuns is Runs with more to choose by.
+func (c *Client) FindRuns(ctx context.Context, f RunQuery, page Page, opt Read) (List[model.Run], error) {
+	q := f.query("from", f.From, "to", f.To, "by", f.By, "state", strings.Join(f.States, ","), "trigger", strings.Join(f.Triggers, ","), "node", f.Node, "reason", f.Reason)
+	return readList[model.Run](ctx, c, "/v1/runs", q, page, opt)
+}
+
 // Run returns a run with its tasks, by its id or a unique beginning of it of at
 // least six characters. The index is how new the answer is: give it as
 // Read.After to wait for the next change.

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 
@@ -37,7 +38,7 @@ func (a *API) listNotifications(r *http.Request) (reader, error) {
 	}
 	return func(v views) (reply, error) {
 		v.watch.NotifyStats() // every change of the queue changes them
-		newest := first[fsm.Notification]{n: p.size + 1, compare: func(a, b fsm.Notification) int { return compareDown(a.Seq, b.Seq) }}
+		newest := first[fsm.Notification]{n: p.size + 1, compare: func(a, b fsm.Notification) int { return cmp.Compare(b.Seq, a.Seq) }}
 		var changed uint64
 		for n := range v.now.Notifications(0) {
 			if matches(n) {

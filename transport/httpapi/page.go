@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -41,6 +42,23 @@ func pageOf(q url.Values, n int) (page, error) {
 		return page{}, badToken(token)
 	}
 	return p, nil
+}
+
+// afterJob returns the key of a listing of jobs; the empty one for its first page.
+func (p page) afterJob() fsm.JobKey {
+	if p.after == nil {
+		return fsm.JobKey{}
+	}
+	return fsm.JobKey{Namespace: p.after[0], Name: p.after[1]}
+}
+
+// values copies rows of the store for an answer.
+func values[T any](rows []*T) []T {
+	copies := make([]T, len(rows))
+	for i, row := range rows {
+		copies[i] = *row
+	}
+	return copies
 }
 
 func badToken(token string) error {

@@ -41,7 +41,26 @@ var parameters = map[string]parameter{
 	"shard":         {0, "the number of the shard, from 0"},
 	"since":         {"", "a time in RFC 3339, or a duration: how long ago"},
 	"stale":         {false, "what the answering node knows, without a leader too"},
-	"state":         {fsm.RunState(""), "the state of the runs"},
+	"state":         {"", "pending, running, succeeded, failed or cancelled; several with commas"},
+	"state:job":     {"", "active, paused, failing, late or missed; several with commas"},
+	"again":         {false, "also run for times that have had a run, or may have"},
+	"at":            {"", "a time; without an offset it is in the zone that the job names, or else in tz"},
+	"brief:job":     {false, "leave out last_run and last_ended"},
+	"by":            {"", "the time that from and to are about: scheduled (if it is missing), started or ended"},
+	"group:row":     {"", "what a row is: job (if it is missing), ns, label:KEY, node or all"},
+	"limit:row":     {0, "how many rows to answer: 100 if it is missing, at most 1,000"},
+	"node:run":      {"", "the name or the ID of a node on which something of the runs has started"},
+	"offset:row":    {0, "how many rows to pass over"},
+	"outcome":       {"", "ran, skipped or undecided, or succeeded, failed or cancelled; several with commas"},
+	"parallel":      {0, "how many such runs of a job may be active, if it allows overlap: 1 if it is missing, at most 100"},
+	"px":            {0, "how many bins a row has at most: 500 if it is missing, at most 4,000"},
+	"reason":        {"", "overlap, missed, paused, blackout, superseded, lost or restored; several with commas"},
+	"reason:run":    {"", "the kind of the cause of a wait or a failure, or a part of its text"},
+	"runs":          {0, "how many columns to answer: 50 if it is missing, at most 1,000"},
+	"sort":          {"", "name (if it is missing), next or -last_end"},
+	"trigger":       {"", "schedule, manual, after, heal or backfill; several with commas"},
+	"tz:asker":      {"", "the zone of the caller, or its offset such as -05:00; UTC, if it is missing"},
+	"window":        {fsm.Duration(0), "how far to look back: 1h if it is missing"},
 	"status":        {fsm.NotificationStatus(""), "the status of the notifications"},
 	"stderr_offset": {int64(0), "where to go on in stderr, in bytes"},
 	"stdout_offset": {int64(0), "where to go on in stdout, in bytes"},
@@ -126,6 +145,9 @@ func meantBy(name string, known []string) (meant string) {
 // three letters.
 func resembles(name, known string) bool {
 	name, known = plain(name), plain(known)
+	if len(known) < 3 { // any short name would
+		return name == known
+	}
 	return len(name) <= 2*len(known) && typingErrors(name, known) <= max(1, len(known)/3)
 }
 

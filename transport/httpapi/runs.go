@@ -1,119 +1,13 @@
 package httpapi
 
 import (
-	"cmp"
 	"fmt"
-	"iter"
 	"net/http"
-	"net/url"
-	"strconv"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// compareDown orders the greater first.
-func compareDown[T cmp.Ordered](a, b T) int { return cmp.Compare(b, a) }
-
-// compareRuns orders runs by their entry into the log, the newest first. Their
-// IDs do not: that of a run which makes up for a missed instant is old.
-func compareRuns(a, b *fsm.Run) int {
-	return cmp.Or(compareDown(a.CreateIndex, b.CreateIndex), compareDown(a.ID, b.ID))
-}
-
-// runFilter says which runs a listing wants.
-type runFilter struct {
-	namespace, job string
-	state          fsm.RunState
-	// before is the last run of the page before, of which only the key is set.
-	before *fsm.Run
-}
-
-func runFilterOf(q url.Values, p page) (f runFilter, err error) {
-	if f.namespace, err = namespaceFilter(q); err != nil {
-		return f, err
-	}
-	f.job, f.state = q.Get("job"), fsm.RunState(q.Get("state"))
-	switch f.state {
-	case "", fsm.RunPending, fsm.RunRunning, fsm.RunSucceeded, fsm.RunFailed, fsm.RunCancelled:
-	default:
-		return f, badRequest("state=%s: want one of pending, running, succeeded, failed, cancelled", f.state)
-	}
-	if p.after != nil {
-		index, err := strconv.ParseUint(p.after[0], 10, 64)
-		if err != nil {
-			return f, badToken(q.Get("page_token"))
-		}
-		f.before = &fsm.Run{CreateIndex: index, ID: p.after[1]}
-	}
-	return f, nil
-}
-
-// one is the job that the listing is of, or the empty key if of several.
-func (f *runFilter) one() fsm.JobKey {
-	if f.job == "" || f.namespace == everyNamespace {
-		return fsm.JobKey{}
-	}
-	return fsm.JobKey{Namespace: f.namespace, Name: f.job}
-}
-
-// candidates yields the runs among which those that match are.
-func (f *runFilter) candidates(v *fsm.View) iter.Seq[*fsm.Run] {
-	active := f.state != "" && !f.state.Ended()
-	switch key := f.one(); {
-	case key != (fsm.JobKey{}) && active:
-		return v.ActiveRuns(key)
-	case key != (fsm.JobKey{}):
-		return v.Runs(key)
-	case active:
-		return v.AllActiveRuns()
-	}
-	return v.AllRuns("")
-}
-
-func (f *runFilter) matches(run *fsm.Run) bool {
-	return (f.namespace == everyNamespace || run.Namespace == f.namespace) &&
-		(f.job == "" || run.Job == f.job) &&
-		(f.state == "" || run.State == f.state) &&
-		(f.before == nil || compareRuns(run, f.before) > 0)
-}
-
-// listRuns serves GET /v1/runs, the newest first.
-func (a *API) listRuns(r *http.Request) (reader, error) {
-	q := r.URL.Query()
-	p, err := pageOf(q, 2)
-	if err != nil {
-		return nil, err
-	}
-	f, err := runFilterOf(q, p)
-	if err != nil {
-		return nil, err
-	}
-	return func(v views) (reply, error) {
-		key := f.one()
-		watchRuns(v.watch, key)
-		if key != (fsm.JobKey{}) && v.watch.Job(key) == nil {
-			return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
-		}
-		kept := first[*fsm.Run]{n: p.size + 1, compare: compareRuns}
-		for run := range f.candidates(v.now) {
-			if f.matches(run) {
-				kept.add(run)
-			}
-		}
-		var newest uint64
-		rows := make([]fsm.Run, 0, len(kept.rows))
-		for _, run := range kept.sorted() {
-			newest = max(newest, run.ModifyIndex)
-			rows = append(rows, *run)
-		}
-		list := listOf(rows, p, v.index(), func(run *fsm.Run) []string {
-			return []string{strconv.FormatUint(run.CreateIndex, 10), run.ID}
-		})
-		return reply{body: list, newest: newest}, nil
-	}, nil
-}
 
 // getRun serves GET /v1/runs/{id}. Everything in a run is dated. With brief its
 // tasks come without their shards, which may be thousands.

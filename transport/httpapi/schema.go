@@ -184,7 +184,7 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 func knownValues(t reflect.Type) any {
 	switch t {
 	case reflect.TypeFor[fsm.RunState]():
-		return []fsm.RunState{fsm.RunPending, fsm.RunRunning, fsm.RunSucceeded, fsm.RunFailed, fsm.RunCancelled}
+		return model.RunStates()
 	case reflect.TypeFor[fsm.TaskState]():
 		return []fsm.TaskState{
 			fsm.TaskWaiting, fsm.TaskPending, fsm.TaskRunning, fsm.TaskSucceeded, fsm.TaskFailed, fsm.TaskCancelled, fsm.TaskUpstreamFailed, fsm.TaskSkipped,

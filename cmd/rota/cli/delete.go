@@ -24,7 +24,8 @@ func (a *app) deleteCommand() *cobra.Command {
 		Use:   "delete JOB",
 		Short: "Delete a job and cancel its runs",
 		Long: `Delete a job and cancel its runs. The command ends when nothing more of it will start. Its
-runs and the outcomes of its fires go with it when the last run has ended.`,
+runs go with it when the last has ended. Its versions and the outcomes of its fires stay for as
+long as its history says.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])

@@ -1,11 +1,16 @@
 package cli
 
 import (
+	"context"
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -58,4 +63,27 @@ func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction
 		cmd.Flags().Var(timeFlag{&p.From, a.now, dir}, "since", "the same as --from")
 	}
 	cmd.Long += timeHelp
+}
+
+// needsLedger refuses an agent that is too old for a question: it would ignore the filters that it does not know.
+func needsLedger(ctx context.Context, client *api.Client) error {
+	version, err := client.Version(ctx)
+	if err == nil && version.LogFormat < model.LedgerFormat {
+		return fmt.Errorf("the agent runs version %s, which cannot answer this: upgrade it, or ask another", version.Version)
+	}
+	return err
+}
+
+// hasFlagBesides reports whether one of the command's own flags is given, other than these.
+func hasFlagBesides(cmd *cobra.Command, names ...string) (has bool) {
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !slices.Contains(names, f.Name) })
+	return has
+}
+
+// checkFilters is needsLedger for a listing that is given other flags than those that every agent knows.
+func checkFilters(cmd *cobra.Command, client *api.Client, known ...string) error {
+	if !hasFlagBesides(cmd, known...) {
+		return nil
+	}
+	return needsLedger(cmd.Context(), client)
 }

@@ -1,52 +1,97 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func (a *app) firesCommand() *cobra.Command {
 	var limit int
+	var filter api.FireFilter
 	cmd := &cobra.Command{
-		Use:   "fires JOB",
-		Short: "List the outcome of each time at which a job was due, newest first",
-		Long: `List the outcome of each time at which a job was due, newest first: "ran" with its run,
-or "skipped" with the reason. The seconds that are committed ahead are "undecided".`,
-		Args:    cobra.ExactArgs(1),
+		Use:   "fires [JOB]",
+		Short: "List the outcome of each time at which jobs were due, newest first",
+		Long: `List the outcome of each time at which a job was due, newest first: "ran" with its run and how
+that ended, or "skipped" with the reason and its cause. The seconds that are committed ahead are
+"undecided". Without JOB these are all jobs of the namespace, or of --namespace '*', deleted ones too.`,
+		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
-		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			return listing[model.Fire]{limit: limit, table: firesTable, empty: "The job has not been due yet.", fetch: func(page api.Page) (api.List[model.Fire], error) {
-				return client.Fires(cmd.Context(), a.key(args[0]), page, api.Read{})
-			}}.show(a, cmd)
-		}),
 	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		filter.Selection = selection(args)
+		one := len(args) == 1 && a.namespace != api.AllNamespaces
+		l := listing[model.Fire]{
+			limit: limit, empty: "There are no such fires.",
+			table: func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
+			fetch: func(page api.Page) (api.List[model.Fire], error) {
+				return client.FindFires(cmd.Context(), filter, page, api.Read{})
+			},
+		}
+		if one && !hasFlagBesides(cmd, "limit") { // which every agent answers
+			l.empty = "The job has not been due yet."
+			l.fetch = func(page api.Page) (api.List[model.Fire], error) {
+				return client.Fires(cmd.Context(), a.key(args[0]), page, api.Read{})
+			}
+		}
+		return l.show(a, cmd)
+	})
 	limitFlag(cmd, &limit, defaultHistory)
+	a.periodFlags(cmd, &filter.Period, input.Past)
+	cmd.Flags().StringSliceVar(&filter.Outcomes, "outcome", nil, "only these: "+strings.Join(api.FireOutcomes(), ", "))
+	cmd.Flags().StringSliceVar(&filter.Reasons, "reason", nil, "only for these reasons: "+strings.Join(model.Reasons(), ", "))
 	return cmd
 }
 
-func firesTable(fires []model.Fire, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{
-		{Title: "DUE"}, {Title: "WHEN"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true},
-		{Title: "RUN"}, {Title: "REASON", Flexible: true},
-	}}
+// firesTable lists the fires of one job with version and run, and those of several with their jobs.
+func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "DUE"}, {Title: "JOB"}, {Title: "OUTCOME"}}}
+	if one {
+		t.Columns = []render.Column{{Title: "DUE"}, {Title: "WHEN"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true}, {Title: "RUN"}}
+	}
+	t.Columns = append(t.Columns, render.Column{Title: "REASON", Flexible: true}, render.Column{Title: "RESULT"}, render.Column{Title: "CAUSE", Flexible: true})
 	for i := range fires {
 		f := &fires[i]
-		outcome := f.Outcome
-		if outcome == "" {
-			outcome = "undecided"
+		row := []render.Cell{render.Text(f.ScheduledAt.String()), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided))}
+		if one {
+			row[1] = render.Text(render.When(f.ScheduledAt, now))
+			row = append(row, render.Text(fmt.Sprint(f.Version)), render.Text(cmp.Or(f.RunID, f.HealedBy)))
 		}
 		reason := f.Reason
 		if f.Count > 1 {
 			reason += fmt.Sprintf(", %d instants up to %s", f.Count, f.Until)
 		}
-		t.Add(render.Text(f.ScheduledAt.String()), render.Text(render.When(f.ScheduledAt, now)), render.State(outcome),
-			render.Text(fmt.Sprint(f.Version)), render.Text(f.RunID), render.Text(reason))
+		t.Add(append(row, render.Text(reason), fireResult(f), render.Text(causeText(f.Failure, f.Cause, f.StartedAt)))...)
 	}
 	return t
+}
+
+// fireResult shows how the run of a fire ended, or the one that has healed it.
+func fireResult(f *model.Fire) render.Cell {
+	switch {
+	case f.Healed == 0:
+		return render.State(f.Result)
+	case f.Until > f.ScheduledAt:
+		return render.Text(fmt.Sprintf("%d healed", f.Healed))
+	case f.HealResult == "":
+		return render.Cell{Text: "healing", Style: render.Busy}
+	}
+	return render.Cell{Text: "heal " + string(f.HealResult), Style: render.StateStyle(f.HealResult)}
+}
+
+// causeText returns why a run failed, or else why it did not start in time.
+func causeText(failure, wait *model.Cause, started model.Time) string {
+	if failure == nil && wait != nil && started != 0 {
+		return "late: " + wait.Text
+	}
+	return cmp.Or(failure, wait).String()
 }

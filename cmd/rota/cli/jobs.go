@@ -15,6 +15,7 @@ import (
 
 func (a *app) jobsCommand() *cobra.Command {
 	var limit int
+	var filter api.JobFilter
 	cmd := &cobra.Command{
 		Use:   "jobs",
 		Short: "List the jobs, when they are due next and how they last ended",
@@ -22,15 +23,24 @@ func (a *app) jobsCommand() *cobra.Command {
 --namespace '*' lists those of all namespaces.`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
-		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return listing[api.Job]{
-				limit: limit, table: jobsTable, empty: `There are no jobs in this namespace. "rota apply FILE" adds some.`,
-				fetch: func(page api.Page) (api.List[api.Job], error) {
-					return client.Jobs(cmd.Context(), a.namespace, page, api.Read{})
-				},
-			}.show(a, cmd)
-		}),
 	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		if err := checkFilters(cmd, client, "limit"); err != nil {
+			return err
+		}
+		filter.Selection = selection(nil)
+		empty := `There are no jobs in this namespace. "rota apply FILE" adds some.`
+		if hasFlagBesides(cmd, "limit", "sort") {
+			empty = "There are no such jobs."
+		}
+		return listing[api.Job]{limit: limit, table: jobsTable, empty: empty, fetch: func(page api.Page) (api.List[api.Job], error) {
+			list, err := client.FindJobs(cmd.Context(), filter, page, api.Read{})
+			return list.List, err
+		}}.show(a, cmd)
+	})
+	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs that are: "+strings.Join(api.JobStates(), ", "))
+	cmd.Flags().StringVar(&filter.Sort, "sort", "", "order by: "+strings.Join(api.JobOrders(), ", "))
 	limitFlag(cmd, &limit, 0)
 	return cmd
 }

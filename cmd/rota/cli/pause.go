@@ -6,14 +6,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func (a *app) pauseCommand() *cobra.Command {
 	var wait time.Duration
+	var scope func() model.PauseScope
 	cmd := &cobra.Command{
-		Use:   "pause JOB",
-		Short: "Start nothing more of a job until it is resumed",
+		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
+		Short: "Start nothing more of a job, or of many, until resumed",
 		Long: `Pause a job: its schedules start nothing more. Runs that have started go on, and so do
 runs that were started by hand, also those that still wait. "rota run" still works.
 
@@ -22,9 +24,14 @@ of each node that already holds a fire of the job.
 
 Due times of a paused job are recorded as skipped. So are those of the next 5.5 seconds,
 at once: they were committed ahead. An outcome is final, so a resume right after does
-not bring them back.`,
-		Args: cobra.ExactArgs(1),
+not bring them back.
+
+--all pauses the jobs of every namespace, --namespace those of one. --label narrows either
+down, and alone it is about the current namespace. Jobs that are applied meanwhile are paused too.`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) == 0 {
+				return a.pauseMany(cmd, client, scope(), wait)
+			}
 			job, err := client.PauseJob(cmd.Context(), a.key(args[0]), wait)
 			if err != nil {
 				return err
@@ -33,6 +40,7 @@ not bring them back.`,
 		}),
 	}
 	waitFlag(cmd, &wait)
+	scope = a.scopeFlags(cmd)
 	return cmd
 }
 
@@ -41,12 +49,18 @@ func waitFlag(cmd *cobra.Command, wait *time.Duration) {
 }
 
 func (a *app) resumeCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "resume JOB",
+	var scope func() model.PauseScope
+	cmd := &cobra.Command{
+		Use:   "resume JOB|--all|--namespace NAME|--label KEY=VALUE",
 		Short: "Let a paused job start again",
-		Long:  `Let a paused job start again, and print when it is due next.`,
-		Args:  cobra.ExactArgs(1),
+		Long: `Let a paused job start again, and print when it is due next.
+
+With the flags that "rota pause" was given, resume exactly the jobs that it paused: those that
+were paused before, or by their name since, stay so.`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) == 0 {
+				return a.resumeMany(cmd, client, scope())
+			}
 			job, err := client.ResumeJob(cmd.Context(), a.key(args[0]))
 			if err != nil {
 				return err
@@ -54,6 +68,8 @@ func (a *app) resumeCommand() *cobra.Command {
 			return a.say(cmd, job, "Resumed %s.%s", job.Key(), nextSentence(&job))
 		}),
 	}
+	scope = a.scopeFlags(cmd)
+	return cmd
 }
 
 func nextSentence(job *api.Job) string {

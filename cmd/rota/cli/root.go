@@ -100,6 +100,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),
 		a.runsCommand(), a.firesCommand(), a.statusCommand(), a.logsCommand(), a.monitorCommand(), a.cancelCommand(), a.retryCommand(),
+		a.whyCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
 		a.notificationsCommand(), a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.leaderCommand(), a.backupCommand(), a.versionCommand(),
 		a.keygenCommand(), a.keyCommand(), a.contextCommand(), a.secureCommand(), a.secretCommand(),
 	)
@@ -212,5 +213,17 @@ func (a *app) say(cmd *cobra.Command, v any, format string, args ...any) error {
 	return a.show(cmd, v, func(w io.Writer, _ render.Screen) error {
 		_, err := fmt.Fprintf(w, format+"\n", args...)
 		return err
+	})
+}
+
+// sayLines prints some lines, or v as JSON.
+func (a *app) sayLines(cmd *cobra.Command, v any, lines []string) error {
+	return a.show(cmd, v, func(w io.Writer, _ render.Screen) error {
+		for _, line := range lines {
+			if _, err := fmt.Fprintln(w, render.Clean(line)); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -24,24 +25,36 @@ var runStates = []string{
 func (a *app) runsCommand() *cobra.Command {
 	var limit int
 	var state string
+	var failed bool
+	var query api.RunQuery
 	cmd := &cobra.Command{
 		Use:   "runs [JOB]",
 		Short: "List runs, newest first",
-		Long:  `List runs, newest first. --namespace '*' lists those of all namespaces.`,
-		Args:  cobra.MaximumNArgs(1),
+		Long: `List runs, newest first, with why they failed, wait or were late.
+--namespace '*' lists those of all namespaces.`,
+		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			return cmp.Or(checkLimit(cmd, limit), checkChoice(cmd, "state", runStates))
 		},
-		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			filter := api.RunFilter{Namespace: a.namespace, State: model.RunState(state)}
-			if len(args) == 1 {
-				filter.Job = args[0]
-			}
-			return listing[model.Run]{limit: limit, table: runsTable, empty: "There are no such runs.", fetch: func(page api.Page) (api.List[model.Run], error) {
-				return client.Runs(cmd.Context(), filter, page, api.Read{})
-			}}.show(a, cmd)
-		}),
 	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		if query.Selection, query.States = selection(args), strings.Fields(state); failed {
+			query.States = append(query.States, string(model.RunFailed))
+		}
+		if err := checkFilters(cmd, client, "limit", "state", "failed"); err != nil {
+			return err
+		}
+		return listing[model.Run]{limit: limit, table: runsTable, empty: "There are no such runs.", fetch: func(page api.Page) (api.List[model.Run], error) {
+			return client.FindRuns(cmd.Context(), query, page, api.Read{})
+		}}.show(a, cmd)
+	})
+	a.periodFlags(cmd, &query.Period, input.Past)
+	cmd.Flags().StringVar(&query.By, "by", "", "the time that --from and --to are about: scheduled (default), started or ended")
+	cmd.Flags().BoolVar(&failed, "failed", false, "the same as --state failed")
+	cmd.Flags().StringVar(&query.Node, "node", "", "only runs of which something has started on this `NODE`")
+	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs with this `TEXT` in their reason, or this kind of cause")
+	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs made by: "+strings.Join(model.Triggers(), ", "))
 	limitFlag(cmd, &limit, defaultHistory)
 	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(runStates, ", "))
 	return cmd
@@ -56,17 +69,11 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 	for i := range runs {
 		r := &runs[i]
 		t.Add(render.Text(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
-			render.Text(render.When(runInstant(r), now)), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
+			render.Text(render.When(r.DueAt(), now)), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
-			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(r.Reason))
+			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(cmp.Or(causeText(r.Failure, r.Cause, r.StartedAt), r.Reason)))
 	}
 	return t
 }
 
-// runInstant is the instant that a person would name the run by.
-func runInstant(r *model.Run) model.Time {
-	if r.ScheduledAt != 0 {
-		return r.ScheduledAt
-	}
-	return r.CreatedAt
-}
+func runInstant(r *model.Run) model.Time { return r.DueAt() }

@@ -89,6 +89,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	}
 	line("Trigger", trigger)
 	line("Params", paramsText(r.Params))
+	line("For", s.instant(r.For))
 	line("Due", s.instant(r.ScheduledAt))
 	if r.NotBefore != 0 && r.NotBefore != r.ScheduledAt {
 		line("Held to", s.instant(r.NotBefore))

@@ -1,17 +1,71 @@
 package query
 
 import (
-	"time"
+	"fmt"
+	"iter"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Schedule is the times of a schedule block. The methods are those of cron.Schedule.
-type Schedule interface {
-	Between(after, until time.Time, limit int) (times []time.Time, more int, err error)
-	Next(after time.Time) (t time.Time, ok bool, err error)
-	Latest(after, until time.Time) (last time.Time, ok bool, err error)
+// State is what a question is answered from. It is for one goroutine.
+type State struct {
+	// View is from Store.Read.
+	*fsm.View
+	Now     fsm.Time
+	Compile Compiler
+	// Waiting returns what a shard that does not get on waits for, or "". It may be nil.
+	Waiting func(*fsm.Shard) string
+	// NoLeaderSince is unset while the answering node knows a leader.
+	NoLeaderSince fsm.Time
 }
 
-// Compiler makes a schedule block of a job ready to be asked.
-type Compiler func(fsm.JobKey, *fsm.Schedule) (Schedule, error)
+// Known returns a job, which may be deleted. The error wraps fsm.ErrNotFound.
+func (s *State) Known(key fsm.JobKey) (*catalog.Job, error) {
+	if j := s.Catalog().Job(key); j != nil {
+		return j, nil
+	}
+	return nil, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+}
+
+// maxNested is how many rows of a job's other schedules may lie within one that stands for many times.
+const maxNested = 2000
+
+// rows yields the rows of a job's ledger that have a time in a range, oldest first.
+func (s *State) rows(key fsm.JobKey, r model.Range) iter.Seq[*fsm.Fire] {
+	start, seen := r.From, 0
+	for f := range s.FiresBack(key, r.From) {
+		if f.Last() >= r.From {
+			start = f.ScheduledAt
+		}
+		if seen++; seen > maxNested {
+			break
+		}
+	}
+	return func(yield func(*fsm.Fire) bool) {
+		for f := range s.FiresFrom(key, start) {
+			if f.ScheduledAt >= r.End() || f.Last() >= r.From && !yield(f) {
+				return
+			}
+		}
+	}
+}
+
+// stateOf returns the state of a fire's run, or the outcome if there is none that is known.
+func (s *State) stateOf(f *fsm.Fire) string {
+	if f.Result != "" {
+		return string(f.Result)
+	}
+	if r := s.Run(f.RunID); r != nil {
+		return string(r.State)
+	}
+	return f.Outcome
+}
+
+func first[T any](rows iter.Seq[*T]) *T {
+	for row := range rows {
+		return row
+	}
+	return nil
+}

@@ -1,0 +1,172 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/csv"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) accountCommand() *cobra.Command {
+	var period api.Period
+	var byJob, asCSV bool
+	cmd := &cobra.Command{
+		Use:   "account [JOB]",
+		Short: "Count the due times: how many ran, how many were skipped and why",
+		Long: `Count the due times of the namespace's jobs, or of --namespace '*', deleted ones too: how many
+ran, and how many were skipped for each reason. Without --since that is all that is kept.
+
+The ledger is compared with the schedules: a time that they have and it lacks is unaccounted for,
+and the exit code is 1. In a large cluster only --by-job and --csv compare every job.`,
+		Args: cobra.MaximumNArgs(1),
+	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		if asCSV && a.output == outputJSON {
+			return usagef(cmd, "--csv and --output json: choose one")
+		}
+		total, err := client.Account(cmd.Context(), selection(args), period)
+		switch {
+		case err != nil:
+			return err
+		case byJob || asCSV:
+			return a.showAccounts(cmd, client, selection(args), &total, asCSV)
+		}
+		return cmp.Or(a.sayLines(cmd, total, accountLines(&total)), unbalanced(total.Unaccounted))
+	})
+	a.periodFlags(cmd, &period, input.Past)
+	cmd.Flags().BoolVar(&byJob, "by-job", false, "a row for each job")
+	cmd.Flags().BoolVar(&asCSV, "csv", false, "a row for each job, as CSV")
+	return cmd
+}
+
+func unbalanced(n int) error {
+	if n == 0 {
+		return nil
+	}
+	return fmt.Errorf(`the account lacks %s: --by-job has the first of each job, and "rota why JOB --at TIME" explains it`, counted(n, "due time"))
+}
+
+// counted returns "1 job" or "2 jobs".
+func counted(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}
+
+func accountLines(t *api.Account) []string {
+	skipped, reasons := skippedOf(&t.Tally)
+	sum := fmt.Sprintf("%d due = %d ran + %d skipped", t.Due, t.Ran, skipped)
+	if t.Undecided > 0 {
+		sum += fmt.Sprintf(" + %d waiting", t.Undecided)
+	}
+	ran := fmt.Sprintf("Ran:      %d succeeded, %d failed, %d cancelled", t.Succeeded, t.Failed, t.Cancelled)
+	if rest := t.Ran - t.Succeeded - t.Failed - t.Cancelled; rest > 0 {
+		ran += fmt.Sprintf(", %d without a result", rest)
+	}
+	if t.Healed > 0 {
+		reasons += fmt.Sprintf("; %d of them healed", t.Healed)
+	}
+	from := "the beginning"
+	if t.From != 0 {
+		from = t.From.Seconds()
+	}
+	lines := []string{
+		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
+		fmt.Sprintf("Of %s, from %s to %s.", counted(t.Jobs, "job"), from, t.To.Seconds()),
+	}
+	if t.WholeDays {
+		lines = append(lines, "That is widened to whole days of UTC: some outcomes are kept only as daily sums.")
+	}
+	if t.Checked < t.Jobs {
+		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all.", counted(t.Checked, "job")))
+	}
+	return lines
+}
+
+func skippedOf(t *api.Tally) (sum int, reasons string) {
+	var parts []string
+	for _, reason := range slices.Sorted(maps.Keys(t.Skipped)) {
+		sum, parts = sum+t.Skipped[reason], append(parts, fmt.Sprint(t.Skipped[reason], " ", reason))
+	}
+	return sum, strings.Join(parts, ", ")
+}
+
+// showAccounts prints the account of each job, all for the range of the total.
+func (a *app) showAccounts(cmd *cobra.Command, client *api.Client, jobs api.Selection, total *api.Account, asCSV bool) error {
+	list, err := collect(0, func(page api.Page) (api.List[api.JobAccount], error) {
+		return client.JobAccounts(cmd.Context(), jobs, api.Period{From: total.From.String(), To: total.To.String()}, page)
+	})
+	switch {
+	case err != nil:
+		return err
+	case asCSV:
+		err = writeAccounts(cmd.OutOrStdout(), list.Items)
+	default:
+		err = a.showTable(cmd, list, func() *render.Table { return accountsTable(list.Items) })
+	}
+	unaccounted := 0
+	for i := range list.Items {
+		unaccounted += list.Items[i].Unaccounted
+	}
+	return cmp.Or(err, unbalanced(unaccounted))
+}
+
+func accountsTable(accounts []api.JobAccount) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "JOB"}}}
+	for _, title := range []string{"DUE", "RAN", "FAILED", "SKIPPED", "HEALED", "WAITING", "UNACCOUNTED"} {
+		t.Columns = append(t.Columns, render.Column{Title: title, Right: true})
+	}
+	t.Columns = append(t.Columns, render.Column{Title: "NOTE", Flexible: true})
+	for i := range accounts {
+		j := &accounts[i]
+		skipped, note := skippedOf(&j.Tally)
+		row := []render.Cell{render.Text(j.String())}
+		for _, n := range []int{j.Due, j.Ran, j.Failed, skipped, j.Healed, j.Undecided, j.Unaccounted} {
+			row = append(row, render.Text(strconv.Itoa(n)))
+		}
+		if j.Deleted {
+			note = "deleted; " + note
+		}
+		if j.Unaccounted > 0 {
+			note = "lacks " + j.FirstUnaccounted.String() + "; " + note
+		}
+		t.Add(append(row, render.Text(strings.TrimSuffix(note, "; ")))...)
+	}
+	return t
+}
+
+// writeAccounts writes CSV. Its only texts are names, which begin with a letter or a digit: no spreadsheet takes
+// one for a formula.
+func writeAccounts(w io.Writer, accounts []api.JobAccount) error {
+	header := []string{"namespace", "job", "deleted", "from", "to", "due", "ran", "skipped", "waiting", "unaccounted", "succeeded", "failed", "cancelled", "healed"}
+	for _, reason := range model.SkipReasons() {
+		header = append(header, "skipped_"+reason)
+	}
+	rows := [][]string{header}
+	for i := range accounts {
+		j := &accounts[i]
+		skipped, _ := skippedOf(&j.Tally)
+		row := []string{j.Namespace, j.Name, strconv.FormatBool(j.Deleted), j.From.String(), j.To.String()}
+		for _, n := range []int{j.Due, j.Ran, skipped, j.Undecided, j.Unaccounted, j.Succeeded, j.Failed, j.Cancelled, j.Healed} {
+			row = append(row, strconv.Itoa(n))
+		}
+		for _, reason := range model.SkipReasons() {
+			row = append(row, strconv.Itoa(j.Skipped[reason]))
+		}
+		rows = append(rows, row)
+	}
+	return csv.NewWriter(w).WriteAll(rows)
+}

@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const queueHelp = `
+
+The times are queued in the cluster, the oldest first. Each run is of the job's current version, and
+has its time as ROTA_SCHEDULED_AT. Unless the job allows overlap, it waits for the job's active runs,
+and counts as one for the fires that come meanwhile. A pause holds the queue.`
+
+func (a *app) healCommand() *cobra.Command {
+	var options api.BackfillOptions
+	var reasons []string
+	cmd := &cobra.Command{
+		Use:   "heal [JOB] --from TIME",
+		Short: "Run each time that was skipped, exactly once",
+		Long: `Run the jobs of the namespace, or of --namespace '*', once for each time that was skipped. Without
+--reason that is for every reason, pauses and blackouts too, but not "restored": those may have run.
+The ledger links each time to its run, so that to repeat the command starts nothing twice.` + queueHelp,
+		Args: cobra.MaximumNArgs(1),
+	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		if options.From == "" || slices.Contains(args, "") || cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "" {
+			return usagef(cmd, "--from is needed, and neither JOB nor --reason may be empty")
+		}
+		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
+		if err != nil {
+			return err
+		}
+		return a.showBackfilled(cmd, &done, "asked for before, or as noted")
+	})
+	a.backfillFlags(cmd, &options)
+	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
+	return cmd
+}
+
+func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
+	a.periodFlags(cmd, &options.Period, input.Past)
+	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, `how many of a job's times run at once; more than 1 needs overlap = "allow"`)
+	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "only show what would run")
+	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
+		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
+			return usagef(cmd, "--parallel %d: want 1 to %d", options.Parallel, model.MaxParallel)
+		}
+		return nil
+	}
+}
+
+func (a *app) backfillCommand() *cobra.Command {
+	var options api.BackfillOptions
+	var again, cancel bool
+	cmd := &cobra.Command{
+		Use:   "backfill JOB [--from TIME]",
+		Short: "Run a job for past times of its schedules, also those before it existed",
+		Long: `Run a job once for each past time of its schedules that has had no run: skipped ones, and those that
+never were due, since the job or its schedule came later. Without flags, list the times that heal and
+backfill were asked for, and how far they are.` + queueHelp,
+		Args: cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			key := a.key(args[0])
+			switch {
+			case !hasFlagBesides(cmd):
+				return listing[model.Backfill]{table: backfillsTable, empty: "No past time was asked for; --from does that.",
+					fetch: func(page api.Page) (api.List[model.Backfill], error) {
+						return client.Backfills(cmd.Context(), key, page)
+					},
+				}.show(a, cmd)
+			case cancel && !hasFlagBesides(cmd, "cancel"):
+				return a.cancelBackfills(cmd, client, key)
+			case cancel || options.From == "":
+				return usagef(cmd, "give --from, or --cancel alone")
+			}
+			done, err := client.Backfill(cmd.Context(), key, again, options)
+			if err != nil {
+				return err
+			}
+			return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --again repeats those that have ended")
+		}),
+	}
+	a.backfillFlags(cmd, &options)
+	cmd.Flags().BoolVar(&again, "again", false, "also run for times that have had a run")
+	cmd.Flags().BoolVar(&cancel, "cancel", false, "drop the queued times of the job, those of heal too")
+	return cmd
+}
+
+func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.JobKey) error {
+	done, err := client.CancelBackfills(cmd.Context(), key)
+	if err != nil {
+		return err
+	}
+	return a.say(cmd, done, `Dropped %s from the queue of %s. Runs that were made go on; "rota cancel" ends them.`, counted(done.Times, "time"), key)
+}
+
+func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut string) error {
+	return a.show(cmd, done, func(w io.Writer, screen render.Screen) error {
+		verb := "Queued"
+		if done.DryRun {
+			verb = "Would queue"
+		}
+		fmt.Fprintf(w, "%s %s from %s to %s.\n", verb, counted(done.Queued, "time"), done.From.Seconds(), done.To.Seconds())
+		if done.LeftOut > 0 {
+			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
+		}
+		if len(done.Jobs) == 0 {
+			return nil
+		}
+		t := &render.Table{Columns: []render.Column{
+			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Flexible: true},
+		}}
+		for _, j := range done.Jobs {
+			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),
+				render.Text(j.First.String()), render.Text(j.Last.String()), render.Text(j.Note))
+		}
+		return t.Write(w, screen)
+	})
+}
+
+func backfillsTable(times []model.Backfill, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "FOR"}, {Title: "STATE"}, {Title: "RUN"}, {Title: "TRIGGER"}, {Title: "ASKED"}, {Title: "BY", Flexible: true}}}
+	for i := range times {
+		b := &times[i]
+		state := cmp.Or(string(b.Result), "active")
+		if b.Queued {
+			state = "queued"
+		}
+		t.Add(render.Text(b.Time.String()), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), render.Text(render.When(b.RequestedAt, now)), render.Text(b.By))
+	}
+	return t
+}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// scopeFlags adds the flags by which pause and resume name many jobs, and has the command want those or a job.
+func (a *app) scopeFlags(cmd *cobra.Command) func() model.PauseScope {
+	all := cmd.Flags().Bool("all", false, "all jobs, of every namespace unless --namespace is given")
+	labels := cmd.Flags().StringArrayP("label", "l", nil, "the jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
+	named := func() bool { return cmd.Root().PersistentFlags().Changed("namespace") }
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		many := *all || len(*labels) > 0
+		if len(args) == 1 && !many || len(args) == 0 && (many || named()) {
+			return nil
+		}
+		return errors.New("name one JOB, or many with --all, --namespace or --label")
+	}
+	return func() model.PauseScope {
+		if *all && !named() || a.namespace == api.AllNamespaces {
+			return model.PauseScope{Labels: *labels}
+		}
+		return model.PauseScope{Namespace: a.namespace, Labels: *labels}
+	}
+}
+
+func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.PauseScope, wait time.Duration) error {
+	change, err := client.PauseMany(cmd.Context(), scope, wait)
+	if err != nil {
+		return err
+	}
+	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", counted(change.Changed, "job"), scope)}
+	if change.Held > 0 {
+		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", counted(change.Held, "job")))
+	}
+	if change.Running > 0 {
+		lines = append(lines, fmt.Sprintf(`Still running: %s, see "rota top".`, counted(change.Running, "run")))
+	}
+	return a.sayLines(cmd, change, append(lines, "To go on: rota resume "+scope.String()))
+}
+
+func (a *app) resumeMany(cmd *cobra.Command, client *api.Client, scope model.PauseScope) error {
+	change, err := client.ResumeMany(cmd.Context(), scope)
+	if err != nil {
+		return err
+	}
+	lines := []string{fmt.Sprintf("Resumed %s.", counted(change.Changed, "job"))}
+	if change.Held > 0 {
+		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --state paused".`, counted(change.Held, "job")))
+	}
+	for _, p := range change.Pauses {
+		lines = append(lines, fmt.Sprintf("The pause %s stands, made%s at %s.", p.PauseScope, model.By(p.By), p.At.Seconds()))
+	}
+	return a.sayLines(cmd, change, lines)
+}

@@ -1,0 +1,37 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// PauseChange is the answer of POST /v1/pause and POST /v1/resume.
+type PauseChange struct {
+	// Changed counts the jobs that were paused or resumed, Held those in the scope that something else has paused.
+	Changed int `json:"changed"`
+	Held    int `json:"held"`
+	// Running counts the runs in the scope that have started: they go on.
+	Running int `json:"running"`
+	// Pauses are those of many jobs that stand now.
+	Pauses []model.Pause `json:"pauses"`
+}
+
+func scopeQuery(s model.PauseScope) url.Values {
+	return Selection{Namespace: cmp.Or(s.Namespace, AllNamespaces), Labels: s.Labels}.query()
+}
+
+// PauseMany pauses the jobs of a scope, and those that enter it later. It waits as PauseJob does. After an error
+// some may be paused: it is safe to repeat.
+func (c *Client) PauseMany(ctx context.Context, s model.PauseScope, wait time.Duration) (PauseChange, error) {
+	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", scopeQuery(s), wait))
+}
+
+// ResumeMany resumes exactly the jobs that the pause of this scope has paused, unless another pause has them.
+func (c *Client) ResumeMany(ctx context.Context, s model.PauseScope) (PauseChange, error) {
+	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/resume", scopeQuery(s), 0))
+}

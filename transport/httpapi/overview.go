@@ -1,0 +1,70 @@
+package httpapi
+
+import (
+	"cmp"
+	"math"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// Bounds of the answers that are drawn.
+const (
+	maxTimelineRows = 1000
+	maxTimelineBins = 4000
+	maxGridColumns  = 1000
+)
+
+// getSummary serves GET /v1/summary.
+func (a *API) getSummary(r *http.Request, s *query.State) (any, error) {
+	q := r.URL.Query()
+	jobs, err := selectorOf(q)
+	if err != nil {
+		return nil, err
+	}
+	window, err := input.Duration(cmp.Or(q.Get("window"), "1h"))
+	if err != nil || window <= 0 || fsm.Duration(window) > model.MaxDuration {
+		return nil, badRequest("window=%.64s: want a duration of up to ten years, such as 1h", q.Get("window"))
+	}
+	sum, unhealthy := s.Summary(jobs, fsm.Duration(window)), a.cfg.Cluster.Health()
+	for n := range s.Nodes() {
+		if n.Status != fsm.NodeLeft {
+			sum.Nodes++
+		}
+		if n.Status == fsm.NodeReady && unhealthy[n.ID] == "" {
+			sum.NodesReady++
+		}
+	}
+	return sum, nil
+}
+
+// getTimeline serves GET /v1/timeline.
+func getTimeline(r *http.Request, s *query.State) (any, error) {
+	q := r.URL.Query()
+	jobs, badJobs := selectorOf(q)
+	times, badRange := rangeOf(q, s.Now, input.Past)
+	offset, badOffset := numberOf(q, "offset", 0, math.MaxInt32)
+	limit, badLimit := numberOf(q, "limit", defaultPerPage, maxTimelineRows)
+	bins, badBins := numberOf(q, "px", 500, maxTimelineBins)
+	if err := cmp.Or(badJobs, badRange, badOffset, badLimit, badBins); err != nil {
+		return nil, err
+	}
+	times.To = cmp.Or(times.To, max(s.Now, times.From+1))
+	times.From = cmp.Or(times.From, times.To.Add(-model.Day))
+	return s.Timeline(query.TimelineQuery{
+		Jobs: jobs, Range: times, Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit), Bins: int(max(bins, 1)),
+	})
+}
+
+// getGrid serves GET /v1/jobs/{name}/grid.
+func getGrid(r *http.Request, s *query.State) (any, error) {
+	job, notFound := knownJob(r, s)
+	columns, err := numberOf(r.URL.Query(), "runs", 50, maxGridColumns)
+	if err := cmp.Or(notFound, err); err != nil {
+		return nil, err
+	}
+	return s.Grid(job, int(columns)), nil
+}

@@ -1,0 +1,90 @@
+package httpapi
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// maxScopeBytes bounds the labels of a pause, which are stored.
+const maxScopeBytes = 1024
+
+// scopeOf reads the jobs of a pause, if the caller may change them.
+func scopeOf(r *http.Request) (model.PauseScope, error) {
+	jobs, err := selectorOf(r.URL.Query())
+	scope := model.PauseScope{Namespace: jobs.Namespace, Labels: slices.Compact(slices.Sorted(slices.Values(jobs.Labels)))}
+	switch {
+	case err != nil:
+		return scope, err
+	case jobs.Name != "" || jobs.Text != "" || r.URL.Query().Get("namespace") == "":
+		return scope, badRequest("many jobs are chosen by namespace, which is needed and may be *, and by label; one by POST /v1/jobs/{name}/pause")
+	case model.TotalBytes(scope.Labels) > maxScopeBytes:
+		return scope, badRequest("label: at most %d bytes are taken", maxScopeBytes)
+	}
+	return scope, cmp.Or(callerOf(r).mayChange(cmp.Or(scope.Namespace, everyNamespace)), noBody(r))
+}
+
+// pauseMany returns the handler of POST /v1/pause, or of POST /v1/resume. A pause is answered when nothing more of
+// its jobs will start.
+func (a *API) pauseMany(paused bool) handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		scope, badScope := scopeOf(r)
+		wait, err := waitOf(r.URL.Query())
+		if err := cmp.Or(badScope, err); err != nil {
+			return err
+		}
+		change, err := a.proposePause(r, fsm.PauseMany{Scope: scope, Paused: paused})
+		jobs := model.Selector{Namespace: scope.Namespace, Labels: scope.Labels}
+		if err == nil && paused {
+			err = a.awaitStill(r, jobs, wait)
+		}
+		if err != nil {
+			return err
+		}
+		s := a.state(a.cfg.Store.Read())
+		change.Running, change.Pauses = s.Running(jobs), append([]model.Pause{}, s.Settings().Pauses...)
+		setIndex(w, s.Index())
+		return writeJSON(w, http.StatusOK, change)
+	}
+}
+
+// proposePause proposes a command until it has come to the last job.
+func (a *API) proposePause(r *http.Request, cmd fsm.PauseMany) (change api.PauseChange, err error) {
+	for {
+		cmd.At = a.cfg.Clock()
+		value, _, err := a.propose(r, model.OpPauseMany, &cmd)
+		if err != nil && change.Changed > 0 {
+			return change, fmt.Errorf("%d jobs were changed, repeat the request for the others: %w", change.Changed, err)
+		}
+		progress, _ := value.(fsm.PauseProgress)
+		change.Changed, change.Held = change.Changed+progress.Changed, change.Held+progress.Held
+		if cmd.After = progress.Next; cmd.After == (fsm.JobKey{}) {
+			return change, err
+		}
+	}
+}
+
+// awaitStill returns once no node may start a fire of the jobs.
+func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duration) error {
+	var left []fsm.JobKey
+	for run := range a.cfg.Store.Read().Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []fsm.RunState{fsm.RunPending}}) {
+		left = append(left, run.Row.JobKey())
+	}
+	still, err := a.holds(r, wait, func(v *fsm.View) bool {
+		for len(left) > 0 && len(outstanding(v, left[0])) == 0 {
+			left = left[1:]
+		}
+		return len(left) == 0
+	})
+	if err != nil || still {
+		return err
+	}
+	return unsettled("paused with the others", left[0], outstanding(a.cfg.Store.Read(), left[0]))
+}

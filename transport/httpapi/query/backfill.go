@@ -1,0 +1,141 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// PastTimes is what one job is asked to run for. Apply leaves out those that have had their run.
+type PastTimes struct {
+	api.BackfilledJob
+	// Times are in their order.
+	Times []fsm.BackfillTime
+}
+
+var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, model.MaxBackfills)
+
+// ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
+// takes all but restored: such a time may have run before the restore.
+func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
+	skipped := func(c model.Class) bool {
+		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && c.Reason() != fsm.ReasonRestored)
+	}
+	byJob, room := map[fsm.JobKey]*PastTimes{}, model.MaxBackfills
+	of := func(key fsm.JobKey) *PastTimes {
+		if byJob[key] == nil {
+			byJob[key] = &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+		}
+		return byJob[key]
+	}
+	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: skipped}) {
+		times, count := s.timesOf(f.Row, r, room+1)
+		if room -= count; room < 0 {
+			return nil, errTooMany
+		}
+		p := of(f.Row.JobKey())
+		for _, t := range times {
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At})
+		}
+		if unknown := count - len(times); unknown > 0 {
+			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
+		}
+	}
+	for j := range s.Catalog().Jobs(jobs, fsm.JobKey{}) {
+		j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
+			if j.Row != nil && skipped(c) {
+				of(j.Key).Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so what was skipped then is not healed"
+			}
+		})
+	}
+	all := slices.SortedFunc(maps.Values(byJob), func(a, b *PastTimes) int { return catalog.CompareKeys(a.JobKey, b.JobKey) })
+	for _, p := range all {
+		s.finish(p)
+	}
+	return all, nil
+}
+
+// finish orders the times of a job, and notes what keeps them from running.
+func (s *State) finish(p *PastTimes) {
+	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Compare(a.Time, b.Time) })
+	p.Times = slices.CompactFunc(p.Times, func(a, b fsm.BackfillTime) bool { return a.Time == b.Time })
+	if len(p.Times) > 0 {
+		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
+	}
+	switch err := s.CheckBackfill(p.JobKey); {
+	case s.Job(p.JobKey) == nil:
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
+	case err != nil:
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, err.Error()
+	case s.Job(p.JobKey).Paused:
+		p.Note = cmp.Or(p.Note, "the job is paused: they run once it is resumed")
+	}
+}
+
+// ToBackfill returns the times that a job's schedules, as they are now and without their bounds, have in a past
+// range. Without again it leaves out those of which it is not known whether they ran.
+func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
+	if err := s.CheckBackfill(key); err != nil {
+		return nil, err
+	}
+	j := s.Catalog().Job(key)
+	switch spec := j.Version.Spec(); {
+	case len(spec.Schedules) == 0:
+		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, fsm.ErrInvalid, key)
+	case parallel > 1 && model.OverlapPolicyOf(spec.Overlap()).Exclusive:
+		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time (overlap = %q); leave it out, or set overlap = "allow"`, fsm.ErrInvalid, parallel, key, spec.Overlap())
+	}
+	for cur := range s.Cursors(key) {
+		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
+	}
+	times, count := s.timetable(j.Version, unbounded).times(r, model.MaxBackfills)
+	if count > len(times) {
+		return nil, errTooMany
+	}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	rows, wasDue := s.rowsFor(key, r, times), s.wasDue(j)
+	for i, t := range times {
+		switch f := rows[i]; {
+		case !again && (f == nil && wasDue(t) || f != nil && f.Reason == fsm.ReasonRestored):
+			p.LeftOut++
+		case f != nil:
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt})
+		default:
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t})
+		}
+	}
+	s.finish(p)
+	return p, nil
+}
+
+// rowsFor returns the row for each of some sorted times of a range; nil where there is none.
+func (s *State) rowsFor(key fsm.JobKey, r model.Range, times []fsm.Time) []*fsm.Fire {
+	rows := make([]*fsm.Fire, len(times))
+	for f := range s.rows(key, r) {
+		for i, _ := slices.BinarySearch(times, f.ScheduledAt); i < len(times) && f.Covers(times[i]); i++ {
+			rows[i] = f
+		}
+	}
+	return rows
+}
+
+// wasDue returns the test of whether a job had a time due, or may have by a version that is forgotten.
+func (s *State) wasDue(j *catalog.Job) func(fsm.Time) bool {
+	tenures := s.tenures(j)
+	tables := make([]timetable, len(tenures))
+	for i, t := range tenures {
+		tables[i] = s.timetable(t.version)
+	}
+	return func(at fsm.Time) bool {
+		if i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(at) }); i >= 0 {
+			return tables[i].has(at)
+		}
+		return at > j.Row.CreatedAt
+	}
+}

@@ -1,0 +1,90 @@
+package query
+
+import (
+	"cmp"
+	"iter"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// item is what stands on an axis of time: a fire or a run. To count it, its row need not be read.
+type item struct {
+	job                   catalog.ID
+	due                   fsm.Time
+	failed, skipped, many bool
+	fire                  *fsm.Fire
+	run                   *fsm.Run
+}
+
+// items yields the runs that were active in a range. With fires, those stand for the runs that were due in it.
+func (s *State) items(jobs model.Selector, r model.Range, fires bool) iter.Seq[item] {
+	return func(yield func(item) bool) {
+		for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: func(model.Class) bool { return fires }}) {
+			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, f.Row, nil}) {
+				return
+			}
+		}
+		for e := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs}) {
+			due := e.Times[catalog.Scheduled]
+			if due >= r.To || max(due, cmp.Or(e.Times[catalog.Ended], s.Now)) < r.From || fires && due >= r.From && e.Trigger() == fsm.TriggerSchedule {
+				continue
+			}
+			if !yield(item{job: e.Job, due: due, failed: e.State() == fsm.RunFailed, run: e.Row}) {
+				return
+			}
+		}
+	}
+}
+
+func (it item) jobKey() fsm.JobKey {
+	if it.fire != nil {
+		return it.fire.JobKey()
+	}
+	return it.run.JobKey()
+}
+
+// describe returns what is shown of an item.
+func (s *State) describe(it item) api.GridColumn {
+	if r := it.run; r != nil {
+		return api.GridColumn{Due: it.due, StartedAt: r.StartedAt, EndedAt: r.EndedAt, State: string(r.State), Cause: cmp.Or(r.Failure, r.Cause), Count: 1, RunID: r.ID}
+	}
+	f := it.fire
+	return api.GridColumn{
+		Due: it.due, StartedAt: f.StartedAt, EndedAt: cmp.Or(f.EndedAt, f.Until), State: s.stateOf(f), Reason: f.Reason,
+		Cause: cmp.Or(f.Failure, f.Cause), Count: f.Times(), RunID: f.RunID,
+	}
+}
+
+func newBins(n int) api.Bins {
+	return api.Bins{All: make([]int, n), Failed: make([]int, n), Skipped: make([]int, n)}
+}
+
+// countIn adds the item to the bins of a range. Many times are spread evenly.
+func (it item) countIn(bins *api.Bins, r model.Range) {
+	width := (r.To-r.From-1)/fsm.Time(len(bins.All)) + 1
+	first := max(it.due-r.From, 0) / width
+	if !it.many {
+		it.add(bins, int(first), 1)
+		return
+	}
+	f := it.fire
+	step := max((f.Last()-f.ScheduledAt)/fsm.Time(max(f.Times()-1, 1)), 1)
+	before := func(t fsm.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
+	for i := first; i <= (min(f.Last(), r.To-1)-r.From)/width; i++ {
+		from := r.From + i*width
+		it.add(bins, int(i), before(from+min(width, r.To-from))-before(from))
+	}
+}
+
+func (it item) add(bins *api.Bins, i, n int) {
+	bins.All[i] += n
+	if it.failed {
+		bins.Failed[i] += n
+	}
+	if it.skipped {
+		bins.Skipped[i] += n
+	}
+}

@@ -1,0 +1,114 @@
+package query
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// hasState reports whether a job that is not deleted has one of api.JobStates.
+func hasState(j *catalog.Job, state string, waiting map[catalog.ID]int) bool {
+	switch state {
+	case "active":
+		return !j.Row.Paused
+	case "paused":
+		return j.Row.Paused
+	case "failing":
+		return j.Stats != nil && j.Stats.FailedInRow > 0
+	case "missed":
+		return j.Stats != nil && j.Stats.MissedAt != 0
+	}
+	return waiting[j.ID] > 0 || j.Stats != nil && j.Stats.Late
+}
+
+// waiting counts, by job, the runs that are late and have not started.
+func (s *State) waiting() map[catalog.ID]int {
+	jobs := map[catalog.ID]int{}
+	for r := range s.Catalog().Runs(catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}, Range: model.Range{To: s.Now.Add(-model.LateAfter)}}) {
+		jobs[r.Job]++
+	}
+	return jobs
+}
+
+// JobsIn yields the chosen jobs behind after that are not deleted and have one of the states, if any are given.
+func (s *State) JobsIn(jobs model.Selector, states []string, after fsm.JobKey) iter.Seq[*catalog.Job] {
+	return func(yield func(*catalog.Job) bool) {
+		var waiting map[catalog.ID]int
+		if len(states) > 0 {
+			waiting = s.waiting()
+		}
+		for j := range s.Catalog().Jobs(jobs, after) {
+			has := func(state string) bool { return hasState(j, state, waiting) }
+			if j.Row != nil && (len(states) == 0 || slices.ContainsFunc(states, has)) && !yield(j) {
+				return
+			}
+		}
+	}
+}
+
+// ByLastEnd orders jobs by the end of their latest run, the newest first.
+func ByLastEnd(jobs []*catalog.Job) []*catalog.Job {
+	return newestBy(jobs, func(stats *fsm.JobStats) fsm.Time { return stats.LastEndedAt })
+}
+
+// newestBy orders jobs by a time of their counts. Equal ones keep their order.
+func newestBy(jobs []*catalog.Job, timeOf func(*fsm.JobStats) fsm.Time) []*catalog.Job {
+	type keyed struct {
+		at    fsm.Time
+		place int
+	}
+	keys := make([]keyed, len(jobs))
+	for i, j := range jobs {
+		if keys[i].place = i; j.Stats != nil {
+			keys[i].at = timeOf(j.Stats)
+		}
+	}
+	slices.SortFunc(keys, func(a, b keyed) int { return cmp.Or(cmp.Compare(b.at, a.at), a.place-b.place) })
+	sorted := make([]*catalog.Job, len(jobs))
+	for i, k := range keys {
+		sorted[i] = jobs[k.place]
+	}
+	return sorted
+}
+
+// ByNext returns the first n of some jobs by when they are due next. Those that are paused, or never due, come last.
+func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
+	left := make(map[fsm.JobKey]*catalog.Job, len(jobs))
+	for _, j := range jobs {
+		left[j.Key] = j
+	}
+	for key := range s.dueNext {
+		if len(sorted) == n || len(left) == 0 {
+			return sorted
+		}
+		if j := left[key]; j != nil && !j.Row.Paused {
+			sorted = append(sorted, j)
+			delete(left, key)
+		}
+	}
+	for _, j := range jobs {
+		if len(sorted) < n && left[j.Key] != nil {
+			sorted = append(sorted, j)
+		}
+	}
+	return sorted
+}
+
+// dueNext yields a job for each fire that is committed ahead, and then for each schedule, the earliest first.
+func (s *State) dueNext(yield func(fsm.JobKey) bool) {
+	ahead := s.Catalog().Runs(catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}, Range: model.Range{From: s.Now + 1}})
+	for _, r := range slices.SortedStableFunc(ahead, func(a, b catalog.Run) int { return cmp.Compare(a.Times[catalog.Scheduled], b.Times[catalog.Scheduled]) }) {
+		if !yield(r.Row.JobKey()) {
+			return
+		}
+	}
+	for cur := range s.Due() {
+		if !yield(cur.JobKey()) {
+			return
+		}
+	}
+}

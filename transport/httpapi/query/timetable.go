@@ -1,0 +1,134 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Schedule is the times of a schedule block. The methods are those of cron.Schedule.
+type Schedule interface {
+	Between(after, until time.Time, limit int) (times []time.Time, more int, err error)
+	Latest(after, until time.Time) (last time.Time, ok bool, err error)
+}
+
+// Compiler makes a schedule block of a job ready to be asked.
+type Compiler func(fsm.JobKey, *fsm.Schedule) (Schedule, error)
+
+// timetable is the times of some schedules. One that cannot be evaluated has none, as it does not fire.
+type timetable []Schedule
+
+func (s *State) timetableOf(key fsm.JobKey, blocks []fsm.Schedule) (t timetable) {
+	for i := range blocks {
+		if compiled, err := s.Compile(key, &blocks[i]); err == nil {
+			t = append(t, compiled)
+		}
+	}
+	return t
+}
+
+// timetable returns the times of a version, as they would be after the changes to each schedule.
+func (s *State) timetable(v *fsm.JobVersion, changes ...func(*fsm.Schedule)) timetable {
+	blocks := slices.Clone(v.Spec().Schedules)
+	for i := range blocks {
+		for _, change := range changes {
+			change(&blocks[i])
+		}
+	}
+	return s.timetableOf(v.JobKey(), blocks)
+}
+
+func unbounded(s *fsm.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
+
+func runInGap(s *fsm.Schedule) { s.DSTGap = "" }
+
+// times returns the first times of a range, and how many it has. Beyond the limit, a time that several
+// schedules share counts for each.
+func (t timetable) times(r model.Range, limit int) (times []fsm.Time, count int) {
+	if r.From >= r.To {
+		return nil, 0
+	}
+	for _, s := range t {
+		some, more, _ := s.Between((r.From - 1).Time(), (r.To - 1).Time(), limit)
+		for _, at := range some {
+			times = append(times, model.At(at))
+		}
+		count += more
+	}
+	slices.Sort(times)
+	times = slices.Compact(times)
+	return times[:min(limit, len(times))], count + len(times)
+}
+
+// first returns the first time of a range; unset if it has none.
+func (t timetable) first(r model.Range) fsm.Time {
+	if times, _ := t.times(r, 1); len(times) > 0 {
+		return times[0]
+	}
+	return 0
+}
+
+// last returns the last time of a range; unset if it has none.
+func (t timetable) last(r model.Range) (last fsm.Time) {
+	for _, s := range t {
+		if at, ok, _ := s.Latest((r.From - 1).Time(), (r.To - 1).Time()); ok {
+			last = max(last, model.At(at))
+		}
+	}
+	return last
+}
+
+func (t timetable) has(at fsm.Time) bool { return t.first(model.Range{From: at, To: at + 1}) != 0 }
+
+// within returns what two ranges share. It may be empty.
+func within(a, b model.Range) model.Range {
+	return model.Range{From: max(a.From, b.From), To: min(a.End(), b.End())}
+}
+
+// tenure is the times that a version of a job has decided, or will.
+type tenure struct {
+	model.Range
+	version *fsm.JobVersion
+}
+
+// tenures returns those of the versions that are kept with the one after them, oldest first.
+func (s *State) tenures(j *catalog.Job) (all []tenure) {
+	for v := range s.Versions(j.Key) {
+		end := v.DeletedAt
+		switch next := s.Version(j.Key, v.Version+1); {
+		case next != nil:
+			end = cmp.Or(end, next.CreatedAt)
+		case v != j.Version:
+			continue
+		case j.Row != nil:
+			end = j.Row.DeletedAt
+		}
+		if end != 0 {
+			end++
+		}
+		all = append(all, tenure{model.Range{From: v.CreatedAt + 1, To: end}, v})
+	}
+	return all
+}
+
+// timesOf returns the first of the times in a range that a row stands for, and how many there are. Without its
+// version the times are not known, and their number is estimated.
+func (s *State) timesOf(f *fsm.Fire, r model.Range, limit int) (times []fsm.Time, count int) {
+	all := model.Range{From: f.ScheduledAt, To: f.Last() + 1}
+	r = within(r, all)
+	switch {
+	case f.Last() == f.ScheduledAt:
+		return []fsm.Time{f.ScheduledAt}, f.Times()
+	case limit == 0 && r == all && f.Count > 0:
+		return nil, f.Count
+	}
+	v := s.Version(f.JobKey(), f.Version)
+	if v == nil || f.Schedule >= len(v.Spec().Schedules) {
+		return nil, int(float64(f.Times()) * float64(r.To-r.From) / float64(all.To-all.From))
+	}
+	return s.timetableOf(f.JobKey(), v.Spec().Schedules[f.Schedule:f.Schedule+1]).times(r, limit)
+}

@@ -1,0 +1,188 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// Kinds of causes that are found when somebody asks, and are not in the log.
+const (
+	causeUpstream = "upstream"
+	causeDSTGap   = "dst_gap"
+	causeZone     = "zone"
+	causeSchedule = "schedule"
+	causeSlow     = "slow"
+	causeRetry    = "retry"
+	causeWaiting  = "waiting"
+	causeReceiver = "receiver"
+	causeDeleted  = "deleted"
+)
+
+// States of an explanation, besides those of runs and the outcomes of fires.
+const (
+	stateDue     = "due"
+	stateNotDue  = "not_due"
+	stateUnknown = "unknown"
+	stateWaiting = "waiting"
+	statePaused  = "paused"
+	stateDeleted = "deleted"
+)
+
+const (
+	maxLines = 10
+	// maxChain bounds how far causes are followed to other jobs and runs.
+	maxChain = 3
+	// lookBack is how many outcomes are searched for what went wrong before, and for what is usual.
+	lookBack = 200
+)
+
+// explanation is an answer that is being written. Its lines are what happened and why; details and the cure
+// come behind all of them.
+type explanation struct {
+	*State
+	answer api.Why
+	job    *catalog.Job
+	// zone is the one that the job names, or nil; asker is that of who asks.
+	zone, asker *time.Location
+	details     []string
+	cure        string
+	depth       int
+}
+
+func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
+	e := &explanation{State: s, answer: api.Why{Job: j.Key}, job: j, asker: asker}
+	if j.Version == nil {
+		return e
+	}
+	for _, block := range j.Version.Spec().Schedules {
+		if e.zone == nil && block.Timezone != "" {
+			e.zone, _ = time.LoadLocation(block.Timezone) // nil if this machine lacks it
+		}
+	}
+	return e
+}
+
+// about returns an explanation of another link of the chain.
+func (e *explanation) about(j *catalog.Job) *explanation {
+	next := e.explanationOf(j, e.asker)
+	next.depth = e.depth + 1
+	return next
+}
+
+func (e *explanation) line(format string, args ...any) {
+	e.answer.Lines = append(e.answer.Lines, fmt.Sprintf(format, args...)+".")
+}
+
+func (e *explanation) detail(format string, args ...any) {
+	e.details = append(e.details, fmt.Sprintf(format, args...))
+}
+
+// verdict adds what happened. The first gives the answer its state.
+func (e *explanation) verdict(state, format string, args ...any) {
+	e.answer.State = cmp.Or(e.answer.State, state)
+	e.line("%s %s", e.job.Key, fmt.Sprintf(format, args...))
+}
+
+// because adds a cause, if there is one. The first is that of the answer.
+func (e *explanation) because(cause *model.Cause) { e.causeLine("Cause", cause) }
+
+func (e *explanation) causeLine(label string, cause *model.Cause) {
+	if cause != nil {
+		e.answer.Cause = cmp.Or(e.answer.Cause, cause)
+		e.line("%s: %s", label, cause.Text)
+	}
+}
+
+func causef(kind, format string, args ...any) *model.Cause {
+	return &model.Cause{Kind: kind, Text: fmt.Sprintf(format, args...)}
+}
+
+// suggest sets what to do, unless an earlier cause has.
+func (e *explanation) suggest(format string, args ...any) {
+	e.cure = cmp.Or(e.cure, fmt.Sprintf(format, args...))
+}
+
+// argument returns how commands name the job.
+func (e *explanation) argument() string {
+	if e.job.Key.Namespace == fsm.DefaultNamespace {
+		return e.job.Key.Name
+	}
+	return e.job.Key.Name + " --namespace " + e.job.Key.Namespace
+}
+
+// when writes a time in UTC, as causes have it, and what other clocks showed.
+func (e *explanation) when(t fsm.Time) string {
+	const form = "15:04"
+	var others []string
+	shown := t.Time().Format(form)
+	if e.zone != nil && t.Time().In(e.zone).Format(form) != shown {
+		shown = t.Time().In(e.zone).Format(form)
+		others = append(others, shown+" "+e.zone.String())
+	}
+	if own := t.Time().In(e.asker).Format(form); own != shown && own != t.Time().Format(form) {
+		others = append(others, own+" your time")
+	}
+	if len(others) == 0 {
+		return t.Seconds()
+	}
+	return t.Seconds() + " (" + strings.Join(others, ", ") + ")"
+}
+
+// lasted returns the time from one to the other, as exact as people care for.
+func lasted(from, until fsm.Time) time.Duration {
+	d := max(until.Sub(from), 0)
+	switch {
+	case d < time.Second:
+		return d.Round(time.Millisecond)
+	case d < 10*time.Second:
+		return d.Round(100 * time.Millisecond)
+	}
+	return d.Round(time.Second)
+}
+
+// finish puts the lines together.
+func (e *explanation) finish() api.Why {
+	lines := slices.Concat(e.answer.Lines, e.details)
+	if e.cure != "" {
+		lines = append(lines[:min(len(lines), maxLines-1)], e.cure)
+	}
+	e.answer.Lines = lines[:min(len(lines), maxLines)]
+	return e.answer
+}
+
+// leaderless begins with that there is no leader, if so.
+func (e *explanation) leaderless() {
+	if since := e.NoLeaderSince; since != 0 {
+		e.causeLine("Nothing starts", &model.Cause{Kind: model.CauseNoLeader, From: since,
+			Text: fmt.Sprintf("this node has known no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
+		e.suggest("Which nodes are missing: rota health")
+	}
+}
+
+// receivers adds the job's latest notification that could not be delivered, if it is of that time or later.
+func (e *explanation) receivers(since fsm.Time) {
+	var last *fsm.Notification
+	for n := range e.Notifications(0) {
+		if n.JobKey() == e.job.Key && n.LastError != "" && (n.Status == fsm.NotificationPending || n.OccurredAt >= since) {
+			last = n
+		}
+	}
+	if last != nil {
+		e.causeLine("Not notified", causef(causeReceiver, "%s %s did not get the event %q (%s): %s", last.Kind, last.To, last.Name, last.Status, last.LastError))
+		e.suggest("All of them: rota notifications %s", e.argument())
+	}
+}
+
+// applied returns a version as the cause of what is different since.
+func applied(v *fsm.JobVersion, rest string) *model.Cause {
+	return &model.Cause{Kind: model.CauseChanged, By: v.By.String(), From: v.CreatedAt,
+		Text: fmt.Sprintf("version %d was applied%s at %s%s", v.Version, model.By(v.By.String()), v.CreatedAt.Seconds(), rest)}
+}

@@ -1,0 +1,200 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// WhyJob explains how a job stands: what keeps it from running, or else its latest time or run.
+func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
+	e := s.explanationOf(j, asker)
+	e.leaderless()
+	e.explainJob()
+	e.receivers(s.Now.Add(-model.Day))
+	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
+		e.troubleBefore()
+		e.next()
+	}
+	return e.finish()
+}
+
+func (e *explanation) explainJob() {
+	switch job := e.job.Row; {
+	case job == nil:
+		e.deleted(&e.job.Deleted.Job)
+	case job.Deleting:
+		e.deleted(job)
+	case job.Paused:
+		e.paused(job)
+	default:
+		e.explainLive()
+	}
+}
+
+func (e *explanation) deleted(job *fsm.Job) {
+	e.verdict(stateDeleted, "does not run any more")
+	e.because(&model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt, Text: "it was deleted" + model.By(job.DeletedBy) + " at " + job.DeletedAt.Seconds()})
+	if e.job.Version != nil {
+		e.suggest("To bring it back: rota rollback %s", e.argument())
+	}
+}
+
+func (e *explanation) paused(job *fsm.Job) {
+	e.verdict(statePaused, "is paused: its times are skipped")
+	e.because(e.PauseCause(job))
+	for _, p := range e.Settings().Pauses {
+		if p.ID == job.PauseID {
+			e.suggest("To go on: rota resume %s, or for this job alone rota resume %s", p.PauseScope, e.argument())
+		}
+	}
+	e.suggest("To go on: rota resume %s", e.argument())
+}
+
+// explainLive explains a job that is neither paused nor deleted.
+func (e *explanation) explainLive() {
+	for r := range e.ActiveRuns(e.job.Key) {
+		if r.State == fsm.RunPending && r.DueAt().Add(model.LateAfter) < e.Now {
+			e.explainRun(r)
+			return
+		}
+	}
+	latest, since := e.latest(e.job, 1), fsm.Time(0)
+	if len(latest) > 0 {
+		since = latest[0].due
+	}
+	e.passedBy(since)
+	e.upstream(since)
+	switch {
+	case len(latest) > 0 && latest[0].run != nil:
+		e.explainRun(latest[0].run)
+	case len(latest) > 0:
+		e.explainFire(latest[0].fire, latest[0].fire.Last())
+	case e.answer.State == "":
+		e.verdict(stateNotDue, "has not run, as far as its history goes back")
+		e.because(e.causeOfRest())
+	}
+}
+
+// passedBy explains a time since the latest outcome at which a person would have expected another.
+func (e *explanation) passedBy(since fsm.Time) {
+	v := e.job.Version
+	r := model.Range{From: max(since, v.CreatedAt, e.Now.Add(-v.History().KeepOutcomesFor())) + 1, To: e.Now.Add(-decidedWithin)}
+	expected := e.timetable(v, runInGap, unbounded).last(r)
+	if before := e.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
+		expected = cmp.Or(expected, e.timetable(before).last(r))
+	}
+	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && first(e.rows(e.job.Key, at)) == nil {
+		e.explainNoRow(at, time.UTC)
+	}
+}
+
+// causeOfRest returns why nothing has started the job.
+func (e *explanation) causeOfRest() *model.Cause {
+	spec := e.job.Version.Spec()
+	if len(spec.Schedules) == 0 {
+		e.suggest("To start it: rota run %s", e.argument())
+		return causef(causeSchedule, "it has no schedule")
+	}
+	since := e.job.Row.UpdatedAt
+	if sums := e.job.Sums(); sums != nil {
+		since = max(since, sums.Until)
+	}
+	return causef(causeSchedule, "its schedule (%s) has had no time since %s", schedulesOf(spec), since.Seconds())
+}
+
+// upstream explains which jobs of the after list have not succeeded since the job's latest run. It is a detail
+// unless it has never run, or one of them is in trouble.
+func (e *explanation) upstream(since fsm.Time) {
+	var unmet []string
+	var chain *explanation
+	for _, name := range e.job.Version.Spec().After {
+		if e.Follow(e.job.Key, name).RunID != "" {
+			continue
+		}
+		unmet = append(unmet, name)
+		j := e.Catalog().Job(fsm.JobKey{Namespace: e.job.Key.Namespace, Name: name})
+		if j != nil && e.depth < maxChain && len(unmet) <= maxChain && (chain == nil || !chain.troubled()) {
+			chain = e.about(j)
+			chain.explainJob()
+		}
+	}
+	names := strings.Join(unmet, ", ")
+	switch {
+	case len(unmet) == 0:
+	case since != 0 && chain != nil && !chain.troubled():
+		e.detail("It runs again after the next success of %s.", names)
+	default:
+		e.answer.Cause = cmp.Or(e.answer.Cause, causef(causeUpstream, "it runs after a success of %s", names))
+		e.verdict(stateWaiting, "waits for a success of %s", names)
+		if chain != nil {
+			e.answer.Lines, e.cure = append(e.answer.Lines, chain.answer.Lines...), cmp.Or(e.cure, chain.cure)
+		} else if e.depth < maxChain {
+			e.line("There is no job %s", unmet[0])
+		}
+	}
+}
+
+func (e *explanation) troubled() bool {
+	return e.answer.State != string(fsm.RunSucceeded) && e.answer.Cause != nil
+}
+
+// troubleBefore adds the latest thing that went wrong before what is explained, if that is well itself.
+func (e *explanation) troubleBefore() {
+	if e.troubled() {
+		return
+	}
+	for _, it := range e.latest(e.job, lookBack) {
+		c := e.describe(it)
+		if c.State != fsm.OutcomeSkipped && c.State != string(fsm.RunFailed) || c.Cause == nil {
+			continue
+		}
+		if it.fire == nil || it.fire.Healed < it.fire.Times() {
+			e.line("Before that, %s for %s: %s", c.State, c.Due.Seconds(), c.Cause)
+			return
+		}
+	}
+}
+
+// next adds when the job is due next.
+func (e *explanation) next() {
+	var times []fsm.Time
+	if f := first(e.FiresFrom(e.job.Key, e.Now+1)); f != nil {
+		times = append(times, f.ScheduledAt)
+	}
+	for cur := range e.Cursors(e.job.Key) {
+		if cur.Next != 0 {
+			times = append(times, cur.Next)
+		}
+	}
+	switch spec := e.job.Version.Spec(); {
+	case len(times) > 0 && slices.Min(times) > e.Now:
+		e.detail("Next due at %s, in %s.", e.when(slices.Min(times)), lasted(e.Now, slices.Min(times)))
+	case len(times) == 0 && len(spec.Schedules) > 0:
+		e.line("Its schedule (%s) has no further time", schedulesOf(spec))
+	}
+}
+
+// schedulesOf puts the schedules of a job into a few words.
+func schedulesOf(spec *fsm.JobSpec) string {
+	texts := make([]string, min(len(spec.Schedules), model.MaxCauseItems))
+	for i := range texts {
+		s := &spec.Schedules[i]
+		if texts[i] = s.Describe(); s.Cron != "" && s.Timezone == "" {
+			texts[i] += " UTC"
+		}
+		if s.NotBefore != 0 {
+			texts[i] += ", not_before " + s.NotBefore.Seconds()
+		}
+		if s.NotAfter != 0 {
+			texts[i] += ", not_after " + s.NotAfter.Seconds()
+		}
+	}
+	return cmp.Or(strings.Join(texts, "; "), "none")
+}

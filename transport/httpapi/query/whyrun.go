@@ -1,0 +1,238 @@
+package query
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// maxShards bounds the shards of a run that are asked what they wait for, maxPlaces those whose node is explained.
+	maxShards = 100
+	maxPlaces = 3
+	// maxOutput bounds the line of output that is shown, in bytes.
+	maxOutput = 200
+	// A run is slow that takes slowFactor times the median of at least usualRuns, and a second more.
+	slowFactor = 2
+	usualRuns  = 3
+)
+
+// WhyRun explains a run that is kept.
+func (s *State) WhyRun(r *fsm.Run, asker *time.Location) api.Why {
+	e := s.explanationOf(s.Catalog().Job(r.JobKey()), asker)
+	if !r.State.Ended() {
+		e.leaderless()
+	}
+	e.explainRun(r)
+	e.receivers(r.CreatedAt)
+	return e.finish()
+}
+
+func (e *explanation) explainRun(r *fsm.Run) {
+	if e.answer.State == "" {
+		e.answer.RunID, e.answer.ScheduledAt = r.ID, r.FireTime()
+	}
+	state, name := string(r.State), e.nameRun(r)
+	switch {
+	case r.State == fsm.RunPending && r.DueAt() > e.Now:
+		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
+	case r.State == fsm.RunPending:
+		e.verdict(state, "has waited for %s: %s", lasted(r.DueAt(), e.Now), name)
+		cause := e.causeOfWait(r)
+		e.because(cause)
+		e.blocker(cause)
+	case r.State == fsm.RunRunning:
+		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
+		e.causeLine("Held up", e.heldUp(r))
+	case r.StartedAt == 0:
+		e.verdict(state, "%s before it was known to have started: %s", pastOf(state), name)
+		e.failure(r)
+		e.causeLine("It had waited", r.Cause)
+	default:
+		e.verdict(state, "%s after %s: %s", pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
+		e.failure(r)
+	}
+	e.causeLine("Slow", e.slow(r))
+	e.lateStart(r.DueAt(), r.StartedAt, r.Cause)
+	e.places(r)
+}
+
+func pastOf(state string) string {
+	if state == string(fsm.RunCancelled) {
+		return "was " + state
+	}
+	return state
+}
+
+func (e *explanation) nameRun(r *fsm.Run) string {
+	switch {
+	case r.ScheduledAt != 0:
+		return fmt.Sprintf("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
+	case r.For != 0:
+		return fmt.Sprintf("run %s, a %s for %s", r.ID, r.Trigger, e.when(r.For))
+	case r.UpstreamRunID != "":
+		return fmt.Sprintf("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
+	}
+	return fmt.Sprintf("run %s, asked for at %s", r.ID, e.when(r.CreatedAt))
+}
+
+// causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
+// have changed since.
+func (e *explanation) causeOfWait(r *fsm.Run) *model.Cause {
+	if r.NotBefore > e.Now {
+		return causef(causeWaiting, "it makes up for a missed time, and is held until %s; %s", r.NotBefore.Seconds(), r.Cause)
+	}
+	if other := first(e.Blockers(r)); other != nil {
+		return fsm.InTheWay(other)
+	}
+	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {
+		return cmp.Or(e.heldUp(r), noted)
+	}
+	return r.Cause
+}
+
+// heldUp returns what the first shard of a run that does not get on waits for, or nil.
+func (e *explanation) heldUp(r *fsm.Run) *model.Cause {
+	if r.Cancelling {
+		return causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
+	}
+	asked := 0
+	for s := range e.Shards(r.ID) {
+		if s.State.Ended() {
+			continue
+		}
+		if s.NotBefore > e.Now && len(s.Past) > 0 {
+			return causef(causeRetry, "%s failed (%s), and is tried again at %s", s.Name(), s.Past[len(s.Past)-1].WhyEnded(), s.NotBefore.Seconds())
+		}
+		if asked++; asked > maxShards || e.Waiting == nil {
+			break
+		}
+		if why := e.Waiting(s); why != "" {
+			return causef(causeWaiting, "%s: %s", s.Name(), why)
+		}
+	}
+	return nil
+}
+
+// blocker follows a cause to the run that was in the way.
+func (e *explanation) blocker(cause *model.Cause) {
+	if cause == nil || len(cause.Runs) == 0 || e.depth > 0 || e.Run(cause.Runs[0]) == nil {
+		return
+	}
+	r := e.Run(cause.Runs[0])
+	chain := e.about(e.Catalog().Job(r.JobKey()))
+	chain.explainRun(r)
+	for _, line := range chain.answer.Lines {
+		e.answer.Lines = append(e.answer.Lines, "  "+line)
+	}
+	if !r.State.Ended() && !cause.Is(model.CauseReplaced) {
+		e.suggest("To end that run: rota cancel %s", r.ID)
+	}
+}
+
+// failure explains a run that has ended without success.
+func (e *explanation) failure(r *fsm.Run) {
+	s := e.Culprit(r)
+	switch {
+	case r.State == fsm.RunSucceeded:
+	case r.Failure != nil:
+		e.because(r.Failure)
+	case s != nil: // from before causes were kept
+		e.line("Cause: %s: %s", s.Name(), s.Reason)
+	case r.Reason != "":
+		e.line("Cause: %s", r.Reason)
+	}
+	if r.State != fsm.RunFailed {
+		return
+	}
+	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
+	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
+		e.causeLine("Changed", applied(v, ", after the last success"))
+		e.suggest("What was changed: rota diff %s", e.argument())
+	}
+	if s != nil {
+		e.lastOutput(s.LastAttempt())
+	}
+	if stats != nil && stats.FailedInRow > 1 && stats.FailingSince != 0 && r.EndedAt >= stats.FailingSince {
+		e.detail("%d runs in a row have failed since %s.", stats.FailedInRow, stats.FailingSince.Seconds())
+	}
+	e.suggest("Its output: rota logs %s. To try again: rota retry %s", r.ID, r.ID)
+}
+
+func (e *explanation) lastOutput(a *fsm.Attempt) {
+	if tail := bytes.TrimSpace(a.Tail); len(tail) > 0 {
+		line := tail[bytes.LastIndexAny(tail, "\r\n")+1:]
+		e.detail("Last output: %s", model.ClipWhole(strings.ToValidUTF8(string(line), "?"), maxOutput))
+	}
+}
+
+// slow returns by what a run takes too long, or nil.
+func (e *explanation) slow(r *fsm.Run) *model.Cause {
+	if r.StartedAt == 0 || r.Retries > 0 {
+		return nil
+	}
+	var usual []fsm.Time
+	for _, it := range e.latest(e.job, lookBack) {
+		if c := e.describe(it); c.State == string(fsm.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
+			usual = append(usual, c.EndedAt-c.StartedAt)
+		}
+	}
+	slices.Sort(usual)
+	switch end := cmp.Or(r.EndedAt, e.Now); {
+	case r.SlowAt != 0 && end > r.SlowAt:
+		return causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
+	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
+		return causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
+	}
+	return nil
+}
+
+func (e *explanation) longestTask(r *fsm.Run) (text string) {
+	var longest time.Duration
+	for t := range e.Tasks(r.ID) {
+		if took := lasted(t.StartedAt, cmp.Or(t.EndedAt, e.Now)); t.StartedAt != 0 && took > longest {
+			longest, text = took, fmt.Sprintf("; task %s has taken %s", t.Name, took)
+		}
+	}
+	return text
+}
+
+func (e *explanation) lateStart(due, started fsm.Time, cause *model.Cause) {
+	if started > due.Add(model.LateAfter) {
+		unknown := causef(model.CauseNodeLate, "no cause was noted; its node may have been busy")
+		e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
+	}
+}
+
+// places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
+func (e *explanation) places(r *fsm.Run) {
+	var open, done []*fsm.Shard
+	for s := range e.Shards(r.ID) {
+		plain := s.State == fsm.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
+		switch {
+		case s.LastAttempt().Node == "":
+		case plain && len(done) < maxPlaces:
+			done = append(done, s)
+		case !plain && len(open) < maxPlaces:
+			open = append(open, s)
+		}
+	}
+	for _, s := range append(open, done...)[:min(len(open)+len(done), maxPlaces)] {
+		a := s.LastAttempt()
+		if n := len(s.Past); n > 0 && a.Number != s.Past[n-1].Number && model.IsFailure(s.Past[n-1].Outcome) {
+			before := &s.Past[n-1]
+			e.detail("Attempt %d of %s on %s: %s, %s.", before.Number, s.Name(), e.NodeName(before.Node), before.Outcome, before.WhyEnded())
+		}
+		if a.OutputError != "" {
+			e.detail("The output of %s was not stored on %s: %s.", s.Name(), e.NodeName(a.Node), a.OutputError)
+		}
+		e.detail("Node %s was chosen for %s: %s.", e.NodeName(a.Node), s.Name(), a.Placed)
+	}
+}

@@ -1,0 +1,201 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// WhyAt explains what a job did at a time, which is written as for input.Time: in the zone that the job names, or
+// else in the asker's. The error wraps fsm.ErrInvalid.
+func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Why, error) {
+	e := s.explanationOf(j, asker)
+	now := s.Now.Time().In(cmp.Or(e.zone, asker))
+	at, err := input.Time(text, now, input.Past)
+	if err != nil {
+		return api.Why{}, fmt.Errorf("%w: at: %w", fsm.ErrInvalid, err)
+	}
+	e.leaderless()
+	if wall, ok := input.WallTime(text, now, input.Past); ok && !input.SameClock(at, time.UTC).Equal(wall) {
+		start, end := at.ZoneBounds() // it lies on either side of the gap
+		if input.SameClock(at, time.UTC).Before(wall) {
+			start = end
+		}
+		at = start
+		e.line("There was no %s in %s: daylight saving time set the clocks on to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
+	}
+	e.explainTime(e.around(at), at.Location())
+	return e.finish(), nil
+}
+
+// around returns the times that a person means by one: its minute or second, and what jitter makes of it.
+func (e *explanation) around(at time.Time) model.Range {
+	exact := time.Second
+	if at.Second() == 0 && at.Nanosecond() == 0 {
+		exact = time.Minute
+	}
+	r := model.Range{From: max(model.At(at), 1), To: model.At(at.Add(exact))}
+	if e.job.Version != nil {
+		for _, block := range e.job.Version.Spec().Schedules {
+			r.To = max(r.To, r.From.Add(block.Jitter+1))
+		}
+	}
+	return r
+}
+
+func (e *explanation) explainTime(r model.Range, zone *time.Location) {
+	if f := cmp.Or(e.Fire(e.job.Key, r.From), first(e.rows(e.job.Key, r))); f != nil {
+		e.explainFire(f, max(f.ScheduledAt, r.From))
+		return
+	}
+	for run := range e.RunsBack(e.job.Key) {
+		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
+			e.explainRun(run)
+			return
+		}
+	}
+	e.explainNoRow(r, zone)
+	if b := first(e.Backfills(e.job.Key, r.From)); b != nil && r.Has(b.Time) {
+		e.madeUp(b)
+	}
+	for _, f := range []*fsm.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
+		if f != nil {
+			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.stateOf(f))
+		}
+	}
+}
+
+// explainFire explains one of the times of a row.
+func (e *explanation) explainFire(f *fsm.Fire, at fsm.Time) {
+	if run := e.Run(f.RunID); run != nil {
+		e.explainRun(run)
+		return
+	}
+	e.answer.ScheduledAt = cmp.Or(e.answer.ScheduledAt, at)
+	if f.Outcome == fsm.OutcomeRan {
+		e.answer.RunID = f.RunID
+		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", pastOf(e.stateOf(f)), e.when(at), f.RunID)
+		e.because(f.Failure)
+		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause)
+		return
+	}
+	e.verdict(f.Outcome, "did not run for %s: skipped, %s", e.when(at), f.Reason)
+	e.because(f.Cause)
+	e.blocker(f.Cause)
+	e.ruleOfSkip(f)
+	if f.Count > 1 {
+		e.detail("So were all %d times from %s to %s.", f.Count, f.ScheduledAt.Seconds(), f.Until.Seconds())
+	}
+	if b := e.Backfill(e.job.Key, at); b != nil {
+		e.madeUp(b)
+	} else if f.Healable() && e.job.Row != nil && at <= e.Now {
+		e.suggest("To run it now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(fsm.Duration(time.Second)).Seconds())
+	}
+}
+
+// ruleOfSkip adds what in the job file has turned the cause into a skip.
+func (e *explanation) ruleOfSkip(f *fsm.Fire) {
+	v := e.Version(e.job.Key, f.Version)
+	if v == nil || f.Schedule >= len(v.Spec().Schedules) {
+		return
+	}
+	switch s := &v.Spec().Schedules[f.Schedule]; {
+	case f.Cause == nil:
+		e.detail("Its cause was not kept: the cluster had nodes of an older version then.")
+	case f.Reason == fsm.ReasonOverlap:
+		e.detail("The schedule has overlap = %q.", v.Spec().OverlapOf(s))
+	case f.Reason == fsm.ReasonMissed && s.StartDeadline > 0:
+		e.detail("The schedule has start_deadline = %q.", s.StartDeadline)
+	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
+		e.detail("The schedule has misfire = %q.", cmp.Or(s.Misfire, fsm.MisfireLast))
+	}
+}
+
+func (e *explanation) madeUp(b *model.Backfill) {
+	how := "run " + b.RunID + ", " + cmp.Or(string(b.Result), "which has not ended")
+	switch {
+	case b.Queued:
+		how = "it is queued"
+	case b.RunID == "":
+		how = "it was queued when a backup was made, from which the cluster was restored"
+	}
+	e.line("A %s was asked for%s at %s: %s", b.Trigger, model.By(b.By), b.RequestedAt.Seconds(), how)
+}
+
+// explainNoRow explains times that have no row in the ledger. zone is the one in which they were asked for.
+func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
+	tenures := e.tenures(e.job)
+	i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(r.From) })
+	if i < 0 {
+		e.explainNoVersion(r.From, tenures)
+		return
+	}
+	due := e.timetable(tenures[i].version).first(within(r, tenures[i].Range))
+	e.answer.ScheduledAt = due
+	switch cur := first(e.Cursors(e.job.Key)); {
+	case due == 0:
+		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
+		e.because(e.causeNotDue(tenures[:i+1], r, zone))
+	case due > e.Now:
+		e.verdict(stateDue, "is due at %s, in %s", e.when(due), lasted(e.Now, due))
+		e.suggest("Whether it would run: rota next %s --from %s", e.argument(), due.Seconds())
+	case cur != nil && cur.Next != 0 && cur.Next <= due:
+		e.verdict(stateDue, "was due at %s, and no leader has decided it yet", e.when(due))
+	default:
+		e.notKept(due)
+	}
+}
+
+func (e *explanation) notKept(at fsm.Time) {
+	e.verdict(stateUnknown, "keeps no outcome for %s", e.when(at))
+	if sums := e.job.Sums(); sums.Covers(at) {
+		e.line("Up to %s only daily sums are kept: rota account %s", sums.Until.Seconds(), e.argument())
+	}
+	e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
+}
+
+// explainNoVersion explains a time for which no version of the job is known.
+func (e *explanation) explainNoVersion(at fsm.Time, tenures []tenure) {
+	next := slices.IndexFunc(tenures, func(t tenure) bool { return t.From > at })
+	switch {
+	case e.job.Deleted != nil && at > e.job.Deleted.DeletedAt:
+		e.deleted(&e.job.Deleted.Job)
+	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
+		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
+		e.because(applied(tenures[next].version, ""))
+		e.suggest("To run it for earlier times: rota backfill %s --from %s", e.argument(), at.Seconds())
+	default:
+		e.notKept(at)
+	}
+}
+
+// causeNotDue returns why the last of some versions has no time in a range where a person expects one.
+func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Location) *model.Cause {
+	v := tenures[len(tenures)-1].version
+	schedules := schedulesOf(v.Spec())
+	if e.timetable(v, runInGap).first(r) != 0 {
+		return causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
+	}
+	for i := len(tenures) - 2; i >= 0; i-- {
+		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
+			e.suggest("What was changed: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)
+			return applied(tenures[i+1].version, fmt.Sprintf("; the schedule was %s, and became %s", schedulesOf(old.Spec()), schedules))
+		}
+	}
+	own := cmp.Or(e.zone, time.UTC)
+	for _, meant := range []*time.Location{zone, e.asker} {
+		there := input.SameClock(r.From.Time().In(meant), own)
+		if e.timetable(v).first(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}) != 0 {
+			e.suggest("If another zone is meant, set timezone in the schedule.")
+			return causef(causeZone, "its schedule (%s) is read in the zone %s, whose %s is %s", schedules, own, there.Format("15:04"), there.In(meant).Format("15:04 at -07:00"))
+		}
+	}
+	return causef(causeSchedule, "its schedule (%s) does not have that time", schedules)
+}
