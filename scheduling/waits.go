@@ -84,7 +84,7 @@ func (l *Leader) noteDisks(v *fsm.View) {
 		return
 	}
 	for n := range v.Nodes() {
-		if load, heard := l.Load(n.ID); heard && load.OutputCut {
+		if load, heard := l.Load(n.ID); heard && load.OutputCut && load.DiskNearlyFull {
 			l.fullDisks.Store(n.ID, true)
 		} else if heard {
 			l.fullDisks.Delete(n.ID)
@@ -106,5 +106,5 @@ func (l *Leader) fault(node string) *model.Cause {
 		where = "behind"
 	}
 	return &model.Cause{Kind: model.CauseClockOff, Offset: fsm.Duration(off),
-		Text: fmt.Sprintf("its clock is %s %s the others", off.Abs().Round(100*time.Millisecond), where)}
+		Text: fmt.Sprintf("out of use, as its clock is %s %s the others", off.Abs().Round(100*time.Millisecond), where)}
 }

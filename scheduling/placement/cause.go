@@ -17,7 +17,7 @@ const maxHolders = 3
 func (e *Explainer) Cause(run *fsm.Run, s *fsm.Shard) *model.Cause {
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
 		cause := e.absence(n)
-		cause.Text = "it was given to node " + n.Name + ": " + cause.Text
+		cause.Text = "it was given to node " + n.Name + ", which is " + cause.Text
 		return &cause
 	}
 	for blocker := range e.view.Blockers(run) {
@@ -72,17 +72,26 @@ func (e *Explainer) addAbsent(cause *model.Cause, r *Request, first bool) {
 		}
 		groups.add(why.Kind, why.Text, n)
 	}
-	for _, g := range groups[:min(len(groups), model.MaxCauseItems)] {
-		who := "node " + g.Names[0]
-		if g.Count > 1 {
-			who = nodes(g.Count)
-		}
-		cause.Text += "; " + who + " could take it, but: " + g.Reason
+	var texts []string
+	for _, g := range groups {
+		texts = append(texts, absentText(&g))
 	}
-	cause.Nodes = append(cause.Nodes, groups...)
+	if first {
+		texts, cause.Nodes = append(texts, cause.Text), append(groups, cause.Nodes...)
+	} else {
+		texts, cause.Nodes = append([]string{cause.Text}, texts...), append(cause.Nodes, groups...)
+	}
+	cause.Text = strings.Join(texts, "; ")
 }
 
-// absence returns why a node gets no work.
+func absentText(g *model.NodeGroup) string {
+	if g.Count == 1 {
+		return "node " + g.Names[0] + " could take it, but is " + g.Reason
+	}
+	return nodes(g.Count) + " could take it, but each is " + g.Reason
+}
+
+// absence returns why a node gets no work, in words that follow "the node is".
 func (e *Explainer) absence(n *fsm.Node) model.Cause {
 	cause := model.Cause{Kind: model.CauseNodeLost, Text: "out of reach"}
 	if n.Status.Drains() {

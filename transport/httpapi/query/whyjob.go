@@ -177,7 +177,7 @@ func (e *explanation) next() {
 	case len(times) > 0 && slices.Min(times) > e.Now:
 		e.detail("Next due at %s, in %s.", e.when(slices.Min(times)), lasted(e.Now, slices.Min(times)))
 	case len(times) == 0 && len(spec.Schedules) > 0:
-		e.line("Its schedule (%s) has no further time", schedulesOf(spec))
+		e.detail("Its schedule (%s) has no further time.", schedulesOf(spec))
 	}
 }
 

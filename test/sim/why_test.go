@@ -1,0 +1,77 @@
+package sim
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// TestWhyOfAClock: the one node that may take a job has a wrong clock. The cause outlasts the fault and the leader.
+func TestWhyOfAClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{})
+		clients := newClients(c)
+		defer clients.close()
+		odd := c.Nodes()[slices.IndexFunc(c.Nodes(), func(n *Node) bool { return n != c.Leader() })]
+		odd.StepClock(-time.Minute)
+		c.Run(3 * time.Second)
+		spec, err := jobOf([]string{"there", "every=1s", "deadline=1s", "overlap=allow", "only=" + odd.Name})
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.Apply(spec)
+		at := time.Now().Add(2 * time.Second).Format(time.RFC3339)
+		c.Run(5 * time.Second)
+		odd.StepClock(time.Minute)
+		c.Leader().Crash()
+		c.Run(5 * time.Second)
+		why, err := clients.apis[odd.Name].WhyJob(t.Context(), spec.Key(), at, "")
+		if err != nil || !why.Cause.Is(model.CauseClockOff) || why.Cause.Node != odd.Name || !strings.Contains(why.Lines[1], "its clock is 1m0s behind the others") {
+			t.Errorf("%+v, %v", why, err)
+		}
+	})
+}
+
+// TestBackfillOverFailovers: each time runs once and in its order, though leaders die and the request is repeated.
+func TestBackfillOverFailovers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Second} }})
+		clients := newClients(c)
+		defer clients.close()
+		spec, err := jobOf([]string{"daily", "every=24h"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.Apply(spec)
+		c.Run(3 * time.Second)
+		const days = 20
+		queued := 0
+		for range 4 {
+			leader := c.Leader()
+			done, err := clients.apis[leader.Name].Backfill(t.Context(), spec.Key(), false, api.BackfillOptions{Period: api.Period{From: "1999-12-01", To: "1999-12-21"}})
+			if queued += done.Queued; err != nil || queued != days {
+				t.Fatalf("%+v, %v", done, err)
+			}
+			c.Run(1500 * time.Millisecond)
+			leader.Crash()
+			c.Run(time.Second)
+			leader.Start()
+			c.Wait("the node is back", time.Minute, c.settled)
+		}
+		c.Run(30 * time.Second)
+		var times []string
+		for _, s := range c.Record.Starts() {
+			times = append(times, s.ScheduledAt)
+		}
+		if len(times) != days || !slices.IsSorted(times) || len(slices.Compact(slices.Clone(times))) != days {
+			t.Errorf("processes ran for %v", times)
+		}
+		c.CheckHashes()
+	})
+}
