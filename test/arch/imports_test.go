@@ -48,7 +48,7 @@ var allowed = map[string][]string{
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},
 
-	"scheduling":                      {"fsm", "fsm/model", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
+	"scheduling":                      {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/placement":            {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":             {"fsm", "fsm/model", "fsm/input", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":    {},
@@ -69,7 +69,7 @@ var allowed = map[string][]string{
 	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog"},
 	"fsm/catalog":       {"fsm/model"},
 	"fsm/model":         {"fsm/input"},
-	"fsm/fsmtest":       {"fsm"}, // for tests of several packages
+	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
 }
 

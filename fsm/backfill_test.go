@@ -1,0 +1,93 @@
+package fsm
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func (l *lab) backfill(cmd QueueBackfills, times ...Time) int {
+	l.t.Helper()
+	cmd.At, cmd.Jobs = l.now, []BackfillJob{{Job: key("a")}}
+	for _, t := range times {
+		cmd.Jobs[0].Times = append(cmd.Jobs[0].Times, BackfillTime{Time: t})
+	}
+	return l.must(model.OpQueueBackfills, cmd).([]int)[0]
+}
+
+// endOldest ends the oldest active run of job a.
+func (l *lab) endOldest(outcome string) *Run {
+	l.t.Helper()
+	run := firstOf(l.view().ActiveRuns(key("a")))
+	l.took(l.report(l.armed(run.ID, run.Gate, "n1"), ReportEnded, outcome))
+	checkInvariants(l.t, l.view())
+	return run
+}
+
+func TestHealRunsOnce(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("a", 1))
+	missed, next := l.fired("a", nil), l.fired("a", nil)
+	l.now = next.ScheduledAt
+	l.took(l.displace(l.gate(missed), DisplaceMiss))
+	heal := func(want int) {
+		t.Helper()
+		l.now++
+		if got := l.backfill(QueueBackfills{Trigger: model.TriggerHeal}, second, missed.ScheduledAt, next.ScheduledAt); got != want {
+			t.Fatalf("%d times were queued, want %d", got, want)
+		}
+	}
+	heal(1)
+	heal(0)
+	l.endOldest(AttemptSucceeded)
+	run := l.endOldest(AttemptFailed)
+	heal(0)
+	f := l.view().Fire(key("a"), missed.ScheduledAt)
+	if f.Outcome != OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != RunFailed || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
+		t.Errorf("fire %+v\nrun %+v", f, run)
+	}
+	l.must(OpRetryRun, RetryRun{l.now, run.ID, 1})
+	l.endOldest(AttemptSucceeded)
+	if f := l.view().Fire(key("a"), missed.ScheduledAt); f.HealResult != RunSucceeded || f.Healed != 1 {
+		t.Errorf("after a retry: %+v", f)
+	}
+	l.now = l.now.Add(8 * model.Day)
+	l.must(OpPruneHistory, PruneHistory{At: l.now, Jobs: []JobKey{key("a")}})
+	if n := l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, missed.ScheduledAt); n != 0 || l.view().Stats(key("a")).Backfills != 0 {
+		t.Errorf("once only sums are left, %d times were queued", n)
+	}
+}
+
+func TestQueueOfBackfills(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	s := spec("a", 1)
+	s.RunOverlap = OverlapAllow
+	l.put(s)
+	want := func(active, queued int) {
+		t.Helper()
+		if a, q := count(l.view().ActiveRuns(key("a"))), count(l.view().QueuedBackfills(key("a"))); a != active || q != queued {
+			t.Fatalf("%d are active and %d queued, want %d and %d", a, q, active, queued)
+		}
+	}
+	cmd := QueueBackfills{Trigger: model.TriggerBackfill, Parallel: 2}
+	l.backfill(cmd, 1, 2, 3, 4, 5, l.now+1)
+	want(2, 3)
+	l.endOldest(AttemptFailed)
+	want(2, 2)
+	l.pause("a", true)
+	l.endOldest(AttemptSucceeded)
+	want(1, 2)
+	l.pause("a", false)
+	want(2, 1)
+	l.now, cmd.Again = l.now+1, true
+	l.backfill(cmd, 1, 2, 3, 4, 5)
+	want(2, 3)
+	l.must(model.OpCancelBackfills, CancelBackfills{l.now, key("a")})
+	want(2, 0)
+	cmd.Again = false
+	l.backfill(cmd, 1, 2, 3, 4, 5)
+	want(2, 1)
+}

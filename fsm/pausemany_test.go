@@ -1,0 +1,74 @@
+package fsm
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func (l *lab) pauseMany(paused bool, labels ...string) (changed, commands int) {
+	l.t.Helper()
+	cmd := PauseMany{At: l.now, Scope: model.PauseScope{Namespace: DefaultNamespace, Labels: labels}, Paused: paused}
+	for ; commands == 0 || cmd.After != (JobKey{}) && commands < 10; commands++ {
+		progress := l.must(model.OpPauseMany, cmd).(PauseProgress)
+		changed, cmd.After = changed+progress.Changed, progress.Next
+	}
+	return changed, commands
+}
+
+func TestResumeRestoresWhatWasPaused(t *testing.T) {
+	l := newLab(t)
+	put := func(name, team string) {
+		s := spec(name, 1)
+		s.Labels = map[string]string{"team": team}
+		l.put(s)
+	}
+	want := func(names string) {
+		t.Helper()
+		got := ""
+		for j := range l.view().Jobs(JobKey{}) {
+			if j.Paused {
+				got += j.Name
+			}
+		}
+		if got != names {
+			t.Errorf("paused are %q, want %q", got, names)
+		}
+	}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		put(name, name)
+	}
+	l.put(JobSpec{Namespace: "other", Name: "x", Tasks: []Task{task("main")}})
+	l.pause("a", true) // before
+	l.pauseMany(true)
+	l.pause("b", true) // by its name since
+	l.pauseMany(true, "team=c")
+	put("e", "e")
+	l.pause("d", false) // an exception, which a change does not end
+	put("d", "changed")
+	want("abce")
+	l.pauseMany(false)
+	want("abc")
+	put("c", "left")
+	l.pauseMany(false, "team=c")
+	want("ab")
+	if err := l.apply(model.OpPauseMany, PauseMany{At: l.now}).Err; !errors.Is(err, ErrConflict) {
+		t.Errorf("to resume what is not paused: %v", err)
+	}
+}
+
+func TestPauseOfMoreThanABatch(t *testing.T) {
+	l := newLab(t)
+	put := PutJobs{At: l.now}
+	for i := range pauseBatch + 1 {
+		put.Jobs = append(put.Jobs, PutJob{Spec: spec(fmt.Sprint("j", i), 0)})
+	}
+	l.must(OpPutJobs, put)
+	for _, paused := range []bool{true, false} {
+		if changed, commands := l.pauseMany(paused); changed != pauseBatch+1 || commands != 2 {
+			t.Errorf("paused %v: %d jobs by %d commands", paused, changed, commands)
+		}
+	}
+}

@@ -1,0 +1,30 @@
+package main
+
+// answerMutants break what operators rely on when they ask, heal and pause.
+var answerMutants = []mutant{
+	{
+		name: "cause-forgotten", promise: "P2", breaks: "a skipped time keeps no cause",
+		edits: []edit{{"fsm/fire.go", "f.Cause = causeOfSkip(", "_ = causeOfSkip("}},
+		test:  "TestCauses", in: "./fsm",
+	},
+	{
+		name: "dropped-uncounted", promise: "P2", breaks: "a row that leaves the ledger is in no sum",
+		edits: []edit{{"fsm/prune.go", "stats.Sums = stats", "_ = stats"}},
+		test:  "TestAccountBalances", in: "./transport/httpapi/query",
+	},
+	{
+		name: "healed-twice", promise: "P2", breaks: "a second heal runs a time again",
+		edits: []edit{{"fsm/backfill.go", "case !cmd.Again || old", "case old"}},
+		test:  "TestHealRunsOnce", in: "./fsm",
+	},
+	{
+		name: "resumes-too-much", promise: "P1", breaks: "the end of a pause of many resumes a job that was paused by its name",
+		edits: []edit{{"fsm/pausemany.go", "case own:", "case pause.Ending:"}},
+		test:  "TestResumeRestoresWhatWasPaused", in: "./fsm",
+	},
+	{
+		name: "wait-unexplained", promise: "P10", breaks: "the leader keeps to itself what a run waits for",
+		edits: []edit{{"scheduling/waits.go", "len(note.Waits) > 0", "false"}},
+		test:  "TestWhyOfAClock", in: "./test/sim",
+	},
+}

@@ -1,0 +1,78 @@
+package query
+
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// tally returns the total, which must be that of the one job too.
+func (w *world) tally(r model.Range) api.Tally {
+	w.t.Helper()
+	total := w.state().Account(model.Selector{}, r)
+	jobs, _ := w.state().JobAccounts(model.Selector{}, r, fsm.JobKey{}, 10)
+	same(w.t, "the job beside the total", jobs[0].Tally, total.Tally)
+	return total.Tally
+}
+
+// TestAccountBalances: the account is the same while rows become sums, and after the job is deleted.
+func TestAccountBalances(t *testing.T) {
+	spec := hourly("a")
+	spec.History.Runs = 2
+	w := newWorld(t, spec)
+	for range 24 {
+		w.run("a", fsm.AttemptSucceeded, 1)
+		w.run("a", fsm.AttemptFailed, 1)
+		w.skip("a", fsm.ReasonBlackout, 1)
+	}
+	w.skip("a", fsm.ReasonMissed, 60)
+	check := func(when string) {
+		t.Helper()
+		same(t, when, w.tally(model.Range{}), api.Tally{Due: 132, Ran: 48, Succeeded: 24, Failed: 24, Skipped: map[string]int{"blackout": 24, "missed": 60}})
+		for from := midnight + day; from < midnight+5*day; from += day {
+			same(t, when+", a day", w.tally(model.Range{From: from, To: from + day}).Due, 24)
+		}
+	}
+	check("with 20 rows")
+	same(t, "a part of a row", w.tally(model.Range{From: w.now - 4*hour}).Due, 5)
+	cut := w.state().Account(model.Selector{}, model.Range{From: midnight + 30*hour, To: midnight + 31*hour})
+	if !cut.WholeDays || cut.From != midnight+day || cut.Due != 24 {
+		t.Errorf("an hour of a day that is a sum: %+v", cut)
+	}
+	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: spec.Key()})
+	check("deleted")
+	w.now += 30 * day
+	w.prune("a")
+	check("with sums alone")
+	w.Put(w.now, spec)
+	check("applied again")
+}
+
+func TestAccountFindsWhatIsLacking(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.Do(fsm.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{ // a leader that passes over two times
+		{Job: fsmtest.Key("a"), Version: 1, Instant: midnight + hour, Next: midnight + 4*hour, Skip: fsm.ReasonMissed},
+	}})
+	w.run("a", fsm.AttemptSucceeded, 1)
+	same(t, "a hole", w.tally(model.Range{}), api.Tally{Due: 4, Ran: 1, Succeeded: 1, Unaccounted: 2, Skipped: map[string]int{"missed": 1}})
+	w.now += 3 * hour
+	same(t, "and no leader since", w.tally(model.Range{}).Unaccounted, 5)
+	w.Put(w.now, fsmtest.Spec("a"))
+	same(t, "which a new version accounts for", w.tally(model.Range{}).Skipped["superseded"], 3)
+}
+
+func TestAccountOfManyJobs(t *testing.T) {
+	s := &State{View: fsmtest.Large(t, 1400, 2, midnight).Read(), Now: midnight, Compile: compile}
+	total := s.Account(model.Selector{}, model.Range{})
+	if total.Due != 2800 || total.Failed != 56 || total.Unaccounted != 0 || total.Checked == 0 || total.Checked >= total.Jobs {
+		t.Errorf("%+v", total)
+	}
+	some, more := s.JobAccounts(model.Selector{}, model.Range{}, fsm.JobKey{}, 10_000)
+	rest, beyond := s.JobAccounts(model.Selector{}, model.Range{}, some[len(some)-1].JobKey, 10_000)
+	if !more || beyond || len(some)+len(rest) != total.Jobs {
+		t.Errorf("pages of %d and %d jobs", len(some), len(rest))
+	}
+}

@@ -1,0 +1,72 @@
+package query
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// queue applies a plan, and returns the hours that have been asked for so far.
+func (w *world) queue(trigger string, p *PastTimes) (hours []int) {
+	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: trigger, Jobs: []fsm.BackfillJob{{Job: p.JobKey, Times: p.Times}}})
+	for b := range w.Store.Read().Backfills(p.JobKey, 0) {
+		hours = append(hours, int((b.Time-midnight)/hour))
+	}
+	return hours
+}
+
+func TestWhichTimesAreMadeUpFor(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", fsm.AttemptFailed, 1)
+	w.skip("a", fsm.ReasonMissed, 4)
+	w.skip("a", fsm.ReasonPaused, 1)
+	w.skip("a", fsm.ReasonRestored, 1)
+	w.now += hour // not decided yet
+	heal := func(from fsm.Time, reasons ...string) []int {
+		jobs, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight + from*hour, To: w.now + 1}, reasons)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return w.queue(model.TriggerHeal, jobs[0])
+	}
+	same(t, "a part of a row", heal(4, fsm.ReasonMissed), []int{4, 5})
+	same(t, "any reason", heal(3), []int{3, 4, 5, 6})
+	p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	same(t, "backfill", w.queue(model.TriggerBackfill, p), []int{-1, 0, 2, 3, 4, 5, 6})
+}
+
+func TestBackfillOfForgottenTimes(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", fsm.AttemptSucceeded, 1)
+	w.skip("a", fsm.ReasonMissed, 1)
+	r := model.Range{From: midnight + 1, To: w.now + 1}
+	w.now += 8 * day
+	w.prune("a")
+	for again, want := range map[bool]int{false: 0, true: 2} {
+		if p, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, again); err != nil || len(p.Times) != want || p.LeftOut != 2-want {
+			t.Errorf("again %v: %+v, %v", again, p, err)
+		}
+	}
+	if jobs, _ := w.state().ToHeal(model.Selector{}, r, nil); len(jobs) != 1 || !strings.Contains(jobs[0].Note, "only daily sums") {
+		t.Errorf("heal does not say what it cannot know: %+v", jobs)
+	}
+}
+
+func TestBackfillIsRefused(t *testing.T) {
+	w := newWorld(t, hourly("a"), fsmtest.Spec("manual"))
+	for want, c := range map[string]struct {
+		job      string
+		parallel int
+	}{"no schedule": {"manual", 1}, "one at a time": {"a", 2}, "more than 100000": {"a", 1}, "not found": {"b", 1}} {
+		if _, err := w.state().ToBackfill(fsmtest.Key(c.job), model.Range{From: 1, To: midnight}, c.parallel, false); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%v, want %s", err, want)
+		}
+	}
+}
