@@ -35,6 +35,6 @@ func (s *Store) BeginCluster(cluster, node string, at Time) {
 		}
 	}
 	st.draft.keep()
-	st.commit()
+	st.commit(index)
 	st.index.Store(index)
 }

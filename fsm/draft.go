@@ -140,6 +140,9 @@ func (d *draft) commit(db *memdb.MemDB, changed func(before, after any)) {
 		t.empty()
 	}
 	commitAudit(txn, d.audit)
+	for _, row := range d.audit {
+		changed(nil, row)
+	}
 	txn.Commit()
 	d.base, d.writes, d.audit = nil, 0, nil
 }

@@ -101,7 +101,8 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 	s.next.draft.begin(s.next.db.Txn(false))
 	s.change = &change{View: View{txn: s.next.draft.base, index: next, draft: s.next.draft}, graphs: &s.next.graphs, actor: actor}
 	s.finish()
-	s.next.commit()
+	s.next.commit(next)
+	s.next.ring.restartAfter(next)
 	s.next.index.Store(next)
 	return s.next, &s.result, nil
 }

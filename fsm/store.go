@@ -43,6 +43,8 @@ type state struct {
 	base uint64
 	// catalog is that of the last entry; whole guards it.
 	catalog *catalog.Catalog
+	// ring has the latest changes; whole guards it.
+	ring changeRing
 	// cataloger, graphs and draft belong to Apply.
 	cataloger *catalog.Writer
 	graphs    graphs
@@ -66,7 +68,7 @@ func newState() *state {
 		panic("fsm: " + err.Error()) // the schema is a constant of this package
 	}
 	st := &state{db: db, draft: newDraft(), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
-	st.catalog = st.cataloger.Publish()
+	st.catalog, st.ring.more = st.cataloger.Publish(), make(chan struct{})
 	st.settings.Store(&Settings{Format: BaseFormat})
 	return st
 }
@@ -108,13 +110,21 @@ func (s *Store) Watch() *View {
 func (st *state) view(ws memdb.WatchSet) *View {
 	st.whole.RLock()
 	defer st.whole.RUnlock()
+	return st.viewLocked(ws)
+}
+
+func (st *state) viewLocked(ws memdb.WatchSet) *View {
 	return &View{txn: st.db.Txn(false), watch: ws, index: st.index.Load(), known: st.settings.Load(), catalog: st.catalog}
 }
 
-// commit puts the draft into the database.
-func (st *state) commit() {
+// commit puts the draft of the entry with that index into the database.
+func (st *state) commit(index uint64) {
 	set := len(st.draft.tables[tableSettings].written) > 0
-	st.draft.commit(st.db, st.cataloger.Update)
+	st.draft.commit(st.db, func(before, after any) {
+		st.cataloger.Update(before, after)
+		st.ring.record(index, before, after)
+	})
+	st.ring.announce()
 	st.catalog = st.cataloger.Publish()
 	if set {
 		st.readSettings()
@@ -176,7 +186,7 @@ func (s *Store) applyEntry(st *state, entry *raft.Log) any {
 	defer st.whole.Unlock()
 	st.draft.begin(st.db.Txn(false))
 	answer := s.applyData(st, st.base+entry.Index, entry.Data)
-	st.commit()
+	st.commit(st.base + entry.Index)
 	if s.fault == nil {
 		st.index.Store(st.base + entry.Index)
 		s.keepMarked(st)
@@ -274,6 +284,7 @@ func (s *Store) Restore(r io.ReadCloser) error {
 		return fmt.Errorf("restoring a snapshot: %w", err)
 	}
 	st.readSettings()
+	st.ring.restartAfter(st.index.Load())
 	old := s.state.Swap(st)
 	close(old.abandoned)
 	return nil

@@ -10,8 +10,8 @@ import (
 	"io"
 	"iter"
 	"net/http"
-	"net/url"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -25,6 +25,34 @@ const (
 	lastBackoff  = 2 * time.Second
 )
 
+// Kinds of events.
+const (
+	EventRun  = "run"
+	EventFire = "fire"
+	EventJob  = "job"
+	EventNode = "node"
+	// EventLeader comes at the beginning of a stream, and with each change.
+	EventLeader       = "leader"
+	EventPool         = "pool"
+	EventNotification = "notification"
+	EventAudit        = "audit"
+	// EventReset takes the place of events that the agent no longer has.
+	EventReset = "reset"
+)
+
+// EventKinds returns those that a filter may name.
+func EventKinds() []string {
+	return []string{EventRun, EventFire, EventJob, EventNode, EventLeader, EventPool, EventNotification, EventAudit}
+}
+
+// EventFilter chooses events.
+type EventFilter struct {
+	// Kinds defaults to runs, fires and jobs, and to nodes too if no other field is set.
+	Kinds []string
+	// These restrict runs, fires, jobs and notifications. Without Namespace and Job it is all namespaces.
+	Namespace, Job, RunID string
+}
+
 // errSilent ends a stream on which not even heartbeats arrive.
 var errSilent = errors.New("the event stream fell silent")
 
@@ -33,12 +61,18 @@ var errSilent = errors.New("the event stream fell silent")
 // the error, once, and connects again from where it was if the caller goes on.
 //
 // An event may come twice, and a state that was overtaken by the next may be
-// left out. Outcomes of fires that were decided during a break are not told.
+// left out. Outcomes of fires that were decided during a long break are left out.
 func (c *Client) Events(ctx context.Context, from uint64) iter.Seq2[Event, error] {
+	return c.FilteredEvents(ctx, from, EventFilter{})
+}
+
+// FilteredEvents is Events for some of them. Unless the filter is empty, an EventReset
+// marks where events were lost.
+func (c *Client) FilteredEvents(ctx context.Context, from uint64, f EventFilter) iter.Seq2[Event, error] {
 	return func(yield func(Event, error) bool) {
 		backoff := firstBackoff
 		for ctx.Err() == nil {
-			last, goOn, err := c.streamEvents(ctx, from, yield)
+			last, goOn, err := c.streamEvents(ctx, from, f, yield)
 			if !goOn || ctx.Err() != nil {
 				return
 			}
@@ -60,13 +94,13 @@ func (c *Client) Events(ctx context.Context, from uint64) iter.Seq2[Event, error
 
 // streamEvents yields the events of one connection. It returns the last index
 // that it saw, 0 if none, and whether the caller wants more.
-func (c *Client) streamEvents(ctx context.Context, from uint64, yield func(Event, error) bool) (last uint64, goOn bool, err error) {
+func (c *Client) streamEvents(ctx context.Context, from uint64, f EventFilter, yield func(Event, error) bool) (last uint64, goOn bool, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	watchdog := time.AfterFunc(silence, func() { cancel(errSilent) })
 	defer watchdog.Stop()
 
-	r := request{method: http.MethodGet, path: "/v1/events", query: url.Values{}}
+	r := request{method: http.MethodGet, path: "/v1/events", query: queryOf("kinds", strings.Join(f.Kinds, ","), "namespace", f.Namespace, "job", f.Job, "run", f.RunID)}
 	if from > 0 {
 		n := strconv.FormatUint(from, 10)
 		r.query.Set("index", n)
@@ -87,12 +121,12 @@ func (c *Client) streamEvents(ctx context.Context, from uint64, yield func(Event
 			data = append(data, bytes.TrimPrefix(part, []byte(" "))...)
 			continue
 		}
-		if id, ok := bytes.CutPrefix(line, []byte("id:")); ok && last == 0 {
-			last, _ = strconv.ParseUint(string(bytes.TrimSpace(id)), 10, 64) // where the stream begins
+		if id, ok := bytes.CutPrefix(line, []byte("id:")); ok {
+			last, _ = strconv.ParseUint(string(bytes.TrimSpace(id)), 10, 64) // which comes without an event too
 			continue
 		}
 		if len(line) > 0 || len(data) == 0 {
-			continue // a comment, an event's id, which its data holds too, or a heartbeat's end
+			continue // a comment, an event's name, which its data holds too, or a heartbeat's end
 		}
 		var e Event
 		if err := json.Unmarshal(data, &e); err != nil {

@@ -231,15 +231,22 @@ type RegionRTT struct {
 // Event is one server-sent event of GET /v1/events.
 type Event struct {
 	Index uint64 `json:"index"`
-	// Kind is "run", "fire", "job" or "node".
+	// Kind is run, fire, job or node; if asked for, leader, pool, notification or audit. A stream with a filter
+	// may have reset: events were lost, and what the client shows must be read again.
 	Kind string `json:"kind"`
-	// Deleted: the job is gone, and this is what it was.
+	// Deleted: it is gone, and this is what it was. A run goes if its fire is skipped, a notification once it is
+	// delivered. A stream without a filter has this of jobs alone.
 	Deleted bool `json:"deleted,omitempty"`
 
 	Run  *model.Run  `json:"run,omitempty"`
 	Fire *model.Fire `json:"fire,omitempty"`
 	Job  *model.Job  `json:"job,omitempty"`
 	Node *model.Node `json:"node,omitempty"`
+	// Leader is missing from an event of its kind while the answering node knows none.
+	Leader       *Leader             `json:"leader,omitempty"`
+	Pool         *model.Pool         `json:"pool,omitempty"`
+	Notification *model.Notification `json:"notification,omitempty"`
+	Audit        *model.AuditRow     `json:"audit,omitempty"`
 }
 
 // Error is the body of every answer that is not 2xx.

@@ -14,30 +14,26 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// Kinds of events.
-const (
-	eventRun  = "run"
-	eventFire = "fire"
-	eventJob  = "job"
-	eventNode = "node"
-)
-
 // lastEventHeader is sent by clients of event streams whose connection broke.
 const lastEventHeader = "Last-Event-ID"
 
-// eventShare bounds what a stream may cost: between looks it rests this many
-// times longer than the last look took.
-const eventShare = 10
+// leaderPoll is how often a stream looks who leads: a leader's loss is in no log.
+const leaderPoll = 250 * time.Millisecond
 
 // events serves GET /v1/events: what changes from now on, or, with ?index= or
-// Last-Event-ID, also the present state of what has changed since. An event may
-// come twice, and one that is overtaken by the next change may be left out.
+// Last-Event-ID, also what has changed since. An event may come twice, and one
+// that is overtaken by the next change may be left out.
 func (a *API) events(w http.ResponseWriter, r *http.Request) error {
 	since, resumed, err := resumeAt(r)
 	if err != nil {
 		return err
 	}
 	if err := a.replayed(r.Context()); err != nil {
+		return err
+	}
+	v := a.cfg.Store.Read()
+	filter, err := eventFilterOf(r.URL.Query(), v)
+	if err != nil {
 		return err
 	}
 	release, err := a.limits.events.take()
@@ -49,22 +45,21 @@ func (a *API) events(w http.ResponseWriter, r *http.Request) error {
 	defer cancel()
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("Cache-Control", "no-store")
-	watch := watchAll(a.cfg.Store)
-	before := a.cfg.Store.Read()
-	setIndex(w, watch.Index())
+	setIndex(w, v.Index())
 	w.WriteHeader(http.StatusOK)
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	s := &eventStream{w: w, ctl: http.NewResponseController(w)}
+	s := &eventStream{w: w, ctl: http.NewResponseController(w), filter: filter, next: v.Index() + 1}
 	if resumed {
-		s.send(changedSince(before, since))
+		s.next = min(s.next, since)
 	} else {
 		// With an id from the beginning, a client whose connection breaks before the
 		// first event misses none.
-		s.write(fmt.Appendf(nil, ": watching\nid: %d\n\n", before.Index()))
+		s.write(fmt.Appendf(nil, ": watching\nid: %d\n\n", v.Index()))
+		s.shown = v
 	}
-	a.stream(ctx, s, before, watch)
+	a.stream(ctx, s)
 	return ended(ctx, r, nil)
 }
 
@@ -81,143 +76,101 @@ func resumeAt(r *http.Request) (since uint64, resumed bool, err error) {
 	return since, true, nil
 }
 
-// stream sends what changes between one view and the next, until ctx ends or the
-// client does not read. It waits on views of their own, that have read only
-// whole tables: the ones it compares would gather a channel for every row.
-func (a *API) stream(ctx context.Context, s *eventStream, before, watch *fsm.View) {
-	pause := time.NewTimer(0)
-	defer pause.Stop()
-	for s.err == nil {
-		changed := awaitChange(ctx, watch, a.limits.beat)
+// stream sends what changes, until ctx ends or the client does not read.
+func (a *API) stream(ctx context.Context, s *eventStream) {
+	heartbeat := time.NewTicker(a.limits.beat)
+	defer heartbeat.Stop()
+	var poll <-chan time.Time
+	if slices.Contains(s.filter.kinds, api.EventLeader) {
+		poll = time.Tick(leaderPoll)
+	}
+	for {
+		c := a.cfg.Store.ChangesFrom(s.next)
+		s.advance(c)
+		if poll != nil {
+			s.sendLeader(a.cfg.Cluster.Leader())
+		}
+		if s.err != nil || flush(s.ctl) != nil {
+			return
+		}
+		throttle := time.After(a.limits.eventPause) // a busy log is sent in batches
+		select {
+		case <-c.More:
+		case <-c.Replaced:
+		case <-poll:
+		case <-heartbeat.C:
+			s.sendHeartbeat()
+		case <-ctx.Done():
+		}
+		select {
+		case <-throttle:
+		case <-ctx.Done():
+		}
 		if ctx.Err() != nil {
 			return
 		}
-		if !changed {
-			s.comment("beat")
-			continue
-		}
-		start := time.Now()
-		watch = watchAll(a.cfg.Store)
-		now := a.cfg.Store.Read()
-		s.send(changes(before, now))
-		before = now
-		pause.Reset(max(a.limits.eventPause, eventShare*time.Since(start)))
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-		}
 	}
-}
-
-func watchAll(store *fsm.Store) *fsm.View {
-	v := store.Watch()
-	watchJobs(v)
-	watchRuns(v, fsm.JobKey{})
-	watchSchedules(v)
-	for range v.Nodes() {
-		break
-	}
-	return v
 }
 
 // eventStream writes server-sent events.
 type eventStream struct {
-	w   http.ResponseWriter
-	ctl *http.ResponseController
-	err error // the first; the client is gone
+	w      http.ResponseWriter
+	ctl    *http.ResponseController
+	filter eventFilter
+	// next is the first index that the client has not heard of. shown is the state before it, if that is known.
+	next  uint64
+	shown *fsm.View
+	// leader is the one that was sent last; nil before the first.
+	leader *api.Leader
+	err    error // the first; the client is gone
 }
 
-func (s *eventStream) comment(text string) { s.write([]byte(": " + text + "\n\n")) }
+// advance brings the client up to the state that the changes lead to.
+func (s *eventStream) advance(c fsm.Changes) {
+	switch {
+	case !c.Lost:
+		s.send(s.filter.events(c.Rows)...)
+	case !s.filter.plain:
+		s.write([]byte("event: " + api.EventReset + "\n"))
+		s.send(api.Event{Index: c.View.Index(), Kind: api.EventReset})
+	case s.shown == nil:
+		s.send(changedSince(c.View, s.next)...)
+	default:
+		s.send(changes(s.shown, c.View)...)
+	}
+	s.next, s.shown = c.View.Index()+1, c.View
+}
 
-func (s *eventStream) send(events []api.Event) {
-	for i := range events {
-		data, err := json.Marshal(&events[i])
-		if err != nil {
-			s.err = err
-			return
-		}
+// sendLeader sends who leads, if that is news.
+func (s *eventStream) sendLeader(leader api.Leader, known bool) {
+	e := api.Event{Index: s.shown.Index(), Kind: api.EventLeader, Leader: &leader}
+	if !known {
+		e.Leader, leader = nil, api.Leader{}
+	}
+	if s.leader == nil || *s.leader != leader {
+		s.leader = &leader
+		s.send(e)
+	}
+}
+
+// sendHeartbeat gives a client with a filter a new id too: that of its last event may be past the ring.
+func (s *eventStream) sendHeartbeat() {
+	if !s.filter.plain {
+		s.write(fmt.Appendf(nil, "id: %d\n", s.shown.Index()))
+	}
+	s.write([]byte(": beat\n\n"))
+}
+
+func (s *eventStream) send(events ...api.Event) {
+	for i := 0; i < len(events) && s.err == nil; i++ {
+		var data []byte
+		data, s.err = json.Marshal(&events[i])
 		s.write(fmt.Appendf(nil, "id: %d\ndata: %s\n\n", events[i].Index, data))
 	}
 }
 
 func (s *eventStream) write(b []byte) {
-	if s.err != nil {
-		return
+	if s.err == nil {
+		_, s.err = s.w.Write(b)
 	}
-	if _, s.err = s.w.Write(b); s.err == nil {
-		s.err = flush(s.ctl)
-	}
-}
-
-// changedSince lists what is dated at the index or behind it.
-func changedSince(v *fsm.View, since uint64) []api.Event {
-	var events []api.Event
-	add := func(index uint64, e api.Event) {
-		if e.Index = index; index >= since {
-			events = append(events, e)
-		}
-	}
-	for n := range v.Nodes() {
-		add(n.ModifyIndex, api.Event{Kind: eventNode, Node: n})
-	}
-	for j := range v.Jobs(fsm.JobKey{}) {
-		add(j.ModifyIndex, api.Event{Kind: eventJob, Job: j})
-	}
-	for r := range v.AllRuns("") {
-		add(r.ModifyIndex, api.Event{Kind: eventRun, Run: r})
-	}
-	return inOrder(events)
-}
-
-// changes compares two views by the identity of their rows: a row that changes
-// is a new one. Runs that ended and fires are looked for only in jobs whose
-// counts have changed, which every such change does.
-func changes(before, now *fsm.View) []api.Event {
-	var events []api.Event
-	for n := range now.Nodes() {
-		if before.Node(n.ID) != n {
-			events = append(events, api.Event{Index: n.ModifyIndex, Kind: eventNode, Node: n})
-		}
-	}
-	for r := range now.AllActiveRuns() {
-		if before.Run(r.ID) != r {
-			events = append(events, api.Event{Index: r.ModifyIndex, Kind: eventRun, Run: r})
-		}
-	}
-	for j := range now.Jobs(fsm.JobKey{}) {
-		key := j.Key()
-		if before.Job(key) != j {
-			events = append(events, api.Event{Index: j.ModifyIndex, Kind: eventJob, Job: j})
-		}
-		if before.Stats(key) != now.Stats(key) {
-			events = append(events, settled(before, now, key)...)
-		}
-	}
-	for j := range before.Jobs(fsm.JobKey{}) {
-		if now.Job(j.Key()) == nil {
-			events = append(events, api.Event{Index: now.Index(), Kind: eventJob, Job: j, Deleted: true})
-		}
-	}
-	return inOrder(events)
-}
-
-// settled lists the runs of a job that ended and its fires that got an outcome.
-func settled(before, now *fsm.View, key fsm.JobKey) []api.Event {
-	var events []api.Event
-	for r := range now.Runs(key) {
-		if r.State.Ended() && before.Run(r.ID) != r {
-			events = append(events, api.Event{Index: r.ModifyIndex, Kind: eventRun, Run: r})
-		}
-	}
-	for f := range now.Fires(key) {
-		if old := before.Fire(key, f.ScheduledAt); f.Outcome != "" && (old == nil || old.Outcome == "") {
-			events = append(events, api.Event{Index: now.Index(), Kind: eventFire, Fire: f})
-		}
-	}
-	return events
-}
-
-func inOrder(events []api.Event) []api.Event {
-	slices.SortStableFunc(events, func(a, b api.Event) int { return cmp.Compare(a.Index, b.Index) })
-	return events
 }

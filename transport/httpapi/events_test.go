@@ -62,8 +62,10 @@ func say(line string) string {
 		return fmt.Sprintf("%s %s paused=%t", e.Kind, e.Job.Name, e.Job.Paused)
 	case e.Node != nil:
 		return fmt.Sprintf("%s %s %s", e.Kind, e.Node.Name, e.Node.Status)
+	case e.Leader != nil:
+		return e.Kind + " " + e.Leader.Name
 	}
-	return "nothing"
+	return e.Kind
 }
 
 func TestEvents(t *testing.T) {

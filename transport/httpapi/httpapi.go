@@ -49,6 +49,7 @@ type API struct {
 	anonymous anonymous
 	limits    limits
 	unsent    *unsent
+	encoder   readEncoder
 	handler   http.Handler
 	// openAPI returns the document that describes the API.
 	openAPI func() ([]byte, error)
@@ -62,6 +63,7 @@ func New(cfg Config) *API {
 		beat: 10 * time.Second, eventPause: 50 * time.Millisecond,
 		propose: 10 * time.Second, release: 30 * time.Second, stall: readStall,
 	}}
+	a.encoder.busy = newSlots(8)
 	if a.access == nil {
 		a.access = openCluster{}
 	}
@@ -74,7 +76,7 @@ func New(cfg Config) *API {
 func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	patient := newStallWriter(w, a.limits.stall, a.unsent)
 	defer patient.extend() // for what net/http sends behind the handler, before it clears the deadline
-	tracked := &trackedWriter{ResponseWriter: patient}
+	tracked := &trackedWriter{ResponseWriter: patient, request: r, encoder: &a.encoder}
 	w.Header().Set(transport.NodeHeader, url.PathEscape(a.cfg.NodeName))
 	if a.cfg.Advice != nil && r.Header.Get(transport.ForwardedHeader) == "" {
 		if advice := a.cfg.Advice(); advice != "" {
@@ -134,6 +136,9 @@ func (a *API) fail(w http.ResponseWriter, r *http.Request, err error) {
 type trackedWriter struct {
 	http.ResponseWriter
 	written bool
+	// request and encoder are for sendJSON.
+	request *http.Request
+	encoder *readEncoder
 }
 
 func (w *trackedWriter) WriteHeader(status int) {

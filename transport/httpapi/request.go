@@ -144,16 +144,20 @@ func encodeJSON(v any) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encoding the answer: %w", err)
 	}
-	return body, nil
+	return append(body, '\n'), nil
 }
 
+// sendJSON answers with what encodeJSON has returned.
 func sendJSON(w http.ResponseWriter, status int, body []byte) {
 	h := w.Header()
-	h.Set("Content-Type", "application/json")
 	h.Set("Cache-Control", "no-store")
-	h.Set("Content-Length", strconv.Itoa(len(body)+1))
+	if t, ok := w.(*trackedWriter); ok && status == http.StatusOK && (t.request.Method == http.MethodGet || t.request.Method == http.MethodHead) {
+		status, body = t.encoder.encode(h, t.request, body)
+	}
+	if status != http.StatusNotModified {
+		h.Set("Content-Type", "application/json")
+		h.Set("Content-Length", strconv.Itoa(len(body)))
+	}
 	w.WriteHeader(status)
-	// The client is gone if this fails, and nobody else wants to know.
-	_, _ = w.Write(body)
-	_, _ = w.Write([]byte{'\n'})
+	_, _ = w.Write(body) // the client is gone if this fails
 }

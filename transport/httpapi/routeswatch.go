@@ -10,7 +10,7 @@ func (a *API) watchRoutes() []route {
 		{"GET", "/v1/top", viewers, a.read(a.top),
 			about{"What runs where now, and what waits", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
 		{"GET", "/v1/events", viewers, a.events,
-			about{"What changes, as server-sent events", "index " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
+			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
 			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset", none(),
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing)}},
@@ -18,6 +18,8 @@ func (a *API) watchRoutes() []route {
 }
 
 var watchParameters = map[string]parameter{
+	"kinds":         {"", "some of run, fire, job, node, leader, pool, notification and audit, separated by commas. Without it the first four; with a namespace, job or run the first three"},
+	"run:events":    {"", "the ID of a run, or a beginning of it"},
 	"limit:top":     {0, "how many that run to answer, and how many that wait: 100 if it is missing, at most 1,000"},
 	"namespace:all": {"", "the namespace; if it is missing, default with a job and all without one"},
 	"node:top":      {"", "only what this node holds: its name or ID"},

@@ -1,0 +1,41 @@
+package fsm
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestChangeRingIsBounded(t *testing.T) {
+	for name, tt := range map[string]struct {
+		row  any
+		kept int
+	}{
+		"by rows":  {&Job{}, maxRingRows},
+		"by bytes": {&Run{Params: map[string]string{"p": strings.Repeat("x", 1<<20)}}, 15},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const entries, each = maxRingRows, 7
+			s := NewStore(nil)
+			for i := range uint64(entries * each) {
+				s.state.Load().ring.record(1+i/each, nil, tt.row)
+			}
+			whole := tt.kept / each
+			first := uint64(entries - whole + 1)
+			if c := s.ChangesFrom(first); c.Lost || len(c.Rows) != whole*each || c.Rows[0].Index != first || c.Rows[len(c.Rows)-1].Index != entries {
+				t.Errorf("from %d on: lost %t, %d rows, want %d", first, c.Lost, len(c.Rows), whole*each)
+			}
+			if !s.ChangesFrom(first - 1).Lost {
+				t.Error("a part of an entry passes for all of it")
+			}
+		})
+	}
+}
+
+// BenchmarkChangeRing is what Apply pays for an entry that changes one run.
+func BenchmarkChangeRing(b *testing.B) {
+	ring, run := &newState().ring, &Run{}
+	for b.Loop() {
+		ring.record(1, run, run)
+		ring.announce()
+	}
+}
