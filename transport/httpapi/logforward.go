@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // heldLogPath is where a node serves the logs that it holds itself. It asks
@@ -46,6 +47,11 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref fsm.Attempt
 	node := a.cfg.Store.Read().Node(nodeID)
 	if node == nil || node.Status == fsm.NodeDown || node.Status == fsm.NodeLeft {
 		return errNodeGone
+	}
+	if l.part && node.Format < model.LedgerFormat { // the same version brought both
+		return &answerError{http.StatusConflict, api.ErrorBody{
+			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version knows no offset, limit or format: leave them out, or upgrade it",
+		}}
 	}
 	return a.passTo(w, r, a.limits.logs, node, &url.URL{
 		Path: fmt.Sprintf("/v1/internal/logs/%s/%s/%d/%d", ref.RunID, ref.Task, ref.Shard, ref.Attempt),

@@ -6,9 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,79 +22,6 @@ const (
 	// logChunk is how much of a log is written at once, in bytes.
 	logChunk = 32 << 10
 )
-
-// logQuery is what a client wants of a log.
-type logQuery struct {
-	task    string
-	shard   int
-	attempt int // 0: the latest
-	stream  string
-	follow  bool
-	tail    int64 // -1: all
-	// offsets say where to go on in stdout and stderr; -1: by tail.
-	offsets [2]int64
-	// chunks: the client takes pieces that say where they belong.
-	chunks bool
-}
-
-// logStreams are the streams of an attempt, in the order in which they are shown.
-var logStreams = [2]string{StreamStdout, StreamStderr}
-
-func logQueryOf(r *http.Request) (l logQuery, err error) {
-	q := r.URL.Query()
-	l.task, l.stream = q.Get("task"), q.Get("stream")
-	l.chunks = strings.Contains(r.Header.Get("Accept"), api.ChunkType)
-	switch l.stream {
-	case "":
-		l.stream = StreamBoth
-	case StreamStdout, StreamStderr, StreamBoth:
-	default:
-		return l, badRequest("stream=%s: want stdout, stderr or both", l.stream)
-	}
-	if l.follow, err = flagOf(q, "follow"); err != nil {
-		return l, err
-	}
-	if l.tail, err = numberOf(q, "tail", -1, math.MaxInt64); err != nil {
-		return l, err
-	}
-	for i, stream := range logStreams {
-		if l.offsets[i], err = numberOf(q, stream+"_offset", -1, math.MaxInt64); err != nil {
-			return l, err
-		}
-	}
-	shard, err := numberOf(q, "shard", 0, math.MaxInt32)
-	if err != nil {
-		return l, err
-	}
-	attempt, err := numberOf(q, "attempt", 0, math.MaxInt32)
-	l.shard, l.attempt = int(shard), int(attempt)
-	return l, err
-}
-
-// values are the parameters that the node which holds the log is sent.
-func (l *logQuery) values() url.Values {
-	q := url.Values{"stream": {l.stream}, "follow": {strconv.FormatBool(l.follow)}}
-	if l.tail >= 0 {
-		q.Set("tail", strconv.FormatInt(l.tail, 10))
-	}
-	for i, offset := range l.offsets {
-		if offset >= 0 {
-			q.Set(logStreams[i]+"_offset", strconv.FormatInt(offset, 10))
-		}
-	}
-	return q
-}
-
-// starts returns where to begin in each stream that is wanted.
-func (l *logQuery) starts() []StreamStart {
-	var all []StreamStart
-	for i, stream := range logStreams {
-		if l.stream == StreamBoth || l.stream == stream {
-			all = append(all, StreamStart{Stream: stream, Offset: l.offsets[i], Tail: l.tail})
-		}
-	}
-	return all
-}
 
 // runLogs serves GET /v1/runs/{id}/logs: from this node, from the node that
 // holds the log, or what the log of the cluster has of it.
@@ -235,6 +160,12 @@ func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref fsm.AttemptRe
 		return err
 	}
 	defer release()
+	if l.part {
+		return a.servePart(w, r, ref, &l)
+	}
+	if parts, err := a.readParts(ref, &l, 0); err == nil {
+		setLogSize(w, parts...)
+	}
 	ctx, cancel := a.lasting(r)
 	defer cancel()
 	if source, ok := a.cfg.Logs.(ChunkSource); ok && l.chunks {

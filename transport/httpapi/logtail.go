@@ -45,18 +45,30 @@ func serveTail(w http.ResponseWriter, attempt *fsm.Attempt, l logQuery, cause er
 	if lost && len(attempt.Tail) == 0 {
 		return fmt.Errorf("node %s holds the log and cannot be asked: %w", attempt.Node, errNoLog)
 	}
-	tail := attempt.Tail
-	if len(tail) > fsm.MaxTail-utf8.UTFMax { // it begins with a whole character
+	if len(attempt.Tail) > fsm.MaxTail-utf8.UTFMax { // it begins with a whole character
 		why := "the node that holds the rest cannot be asked"
 		if errors.Is(cause, fsm.ErrNotFound) {
 			why = "its node no longer has the rest"
 		}
 		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), why))
 	}
-	if l.tail >= 0 {
-		tail = tail[max(0, int64(len(tail))-l.tail):]
+	part := tailPart(attempt, &l)
+	if l.part {
+		return sendParts(w, &l, logSourceTail, part)
 	}
+	setLogSize(w, part)
 	startLog(w, "text/plain; charset=utf-8", logSourceTail)
-	_, _ = w.Write(tail) // the client is gone if this fails
+	_, _ = w.Write(part.Data) // the client is gone if this fails
 	return nil
+}
+
+// tailPart returns what is wanted of the end of the output. That is one stream, with offsets of its own.
+func tailPart(attempt *fsm.Attempt, l *logQuery) LogPart {
+	r := api.LogRange{Stream: StreamBoth, Size: int64(len(attempt.Tail))}
+	if offset := l.starts()[0].Offset; l.part && offset >= 0 {
+		r.Offset = min(offset, r.Size)
+	} else if l.tail >= 0 {
+		r.Offset = max(0, r.Size-l.tail)
+	}
+	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) fsm.Time { return attempt.EndedAt }}
 }

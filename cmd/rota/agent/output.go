@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sort"
 	"sync"
 	"syscall"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -23,6 +25,7 @@ type logs struct{ executor *executor.Executor }
 
 var (
 	_ httpapi.ChunkSource    = logs{}
+	_ httpapi.PartSource     = logs{}
 	_ httpapi.UnstoredSource = logs{}
 )
 
@@ -88,4 +91,38 @@ func startOf(files proc.Logs, start httpapi.StreamStart) (int64, error) {
 		return first, err
 	}
 	return max(first, end-start.Tail), err
+}
+
+// Part implements httpapi.PartSource.
+func (l logs) Part(ref fsm.AttemptRef, from httpapi.StreamStart, limit int64) (p httpapi.LogPart, err error) {
+	files, err := l.executor.Stored(ref)
+	p.Stream = from.Stream
+	if err == nil && limit > 0 {
+		err = readPart(files, from, int(limit), &p)
+	}
+	if err == nil { // last, so that the size has all that was read
+		p.First, p.Size, err = files.Size(proc.Stream(from.Stream))
+	}
+	return p, noLog(err)
+}
+
+// readPart fills in the bytes of a part, and their times.
+func readPart(files proc.Logs, from httpapi.StreamStart, limit int, p *httpapi.LogPart) error {
+	offset, err := startOf(files, from)
+	if err != nil {
+		return err
+	}
+	c, err := files.Range(proc.Stream(from.Stream), offset, limit)
+	if err != nil {
+		return err
+	}
+	marks, err := files.Marks(proc.Stream(from.Stream), c.Offset, c.Offset+int64(len(c.Data)))
+	p.Offset, p.Data = c.Offset, c.Data
+	p.TimeOf = func(offset int64) fsm.Time {
+		if i := sort.Search(len(marks), func(i int) bool { return marks[i].End > offset }); i < len(marks) {
+			return model.At(marks[i].Time)
+		}
+		return 0 // rotated away meanwhile
+	}
+	return err
 }

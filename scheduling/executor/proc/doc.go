@@ -109,6 +109,8 @@
 // an attempt's segments reach its limit, the oldest segment of the stream that
 // holds more goes before a new one is made: the last bytes are kept, a chatty
 // stdout does not push out the stderr, and the total never passes the limit.
+// Files of marks, which date the bytes, come on top: 24 KiB and a tenth for each
+// segment at most.
 // No line of ours is put between the program's bytes: a reader sees from the
 // offsets what is missing. Past the limit a stream is copied at no more than
 // 64 MiB/s, and all such streams together at no more than 128 MiB/s, after which

@@ -198,7 +198,7 @@ func dirBytes(t testing.TB, dir string) (n int64) {
 		t.Fatal(err)
 	}
 	for _, e := range entries {
-		if info, err := e.Info(); err == nil {
+		if info, err := e.Info(); err == nil && !strings.HasSuffix(e.Name(), marksSuffix) {
 			n += info.Size()
 		}
 	}

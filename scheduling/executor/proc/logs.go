@@ -41,6 +41,7 @@ func OpenLogs(dir string) Logs { return Logs{Dir: dir} }
 
 type segment struct {
 	start, size int64
+	modified    time.Time
 }
 
 // segments lists a stream's files in the order of the stream.
@@ -59,7 +60,7 @@ func (l Logs) segments(s Stream) ([]segment, error) {
 			continue
 		}
 		if info, err := e.Info(); err == nil { // else: rotated away just now
-			out = append(out, segment{start, info.Size()})
+			out = append(out, segment{start, info.Size(), info.ModTime()})
 		}
 	}
 	slices.SortFunc(out, func(a, b segment) int { return int(min(max(a.start-b.start, -1), 1)) })
@@ -127,6 +128,27 @@ func (l Logs) readSegment(s Stream, seg segment, offset int64, limit int) (Chunk
 		return Chunk{}, fmt.Errorf("read output: %w", err)
 	}
 	return Chunk{Offset: offset, Data: buf[:n]}, nil
+}
+
+// Range is Read across segments, up to a gap. At the end of the stream the chunk is empty.
+func (l Logs) Range(s Stream, offset int64, limit int) (Chunk, error) {
+	out := Chunk{Offset: offset}
+	for len(out.Data) < limit {
+		next := out.Offset + int64(len(out.Data))
+		switch c, err := l.Read(s, next, limit-len(out.Data)); {
+		case errors.Is(err, io.EOF):
+			return out, nil
+		case err != nil:
+			return Chunk{}, err
+		case len(out.Data) == 0:
+			out = c
+		case c.Offset != next:
+			return out, nil
+		default:
+			out.Data = append(out.Data, c.Data...)
+		}
+	}
+	return out, nil
 }
 
 // Tail returns the last n bytes of a stream, fewer where fewer are stored, and

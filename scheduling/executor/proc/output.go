@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // Stream names one of the two outputs of a program.
@@ -54,6 +55,7 @@ type streamFiles struct {
 	f      *os.File
 	room   int64 // what fits into f
 	end    int64 // bytes of the stream so far
+	marker marker
 }
 
 func newOutput(dir string, limit int64, room *room) *output {
@@ -140,6 +142,7 @@ func (o *output) append(s *streamFiles, p []byte) (int, error) {
 		return 0, err
 	}
 	defer o.room.done(int64(len(p)), 0)
+	o.mark(s, time.Now())
 	return s.f.Write(p)
 }
 
@@ -195,7 +198,9 @@ func (o *output) dropOldest() error {
 		s = &o.errs
 	}
 	o.truncated = true
-	err := os.Remove(filepath.Join(o.dir, segmentName(s.name, s.starts[0])))
+	path := filepath.Join(o.dir, segmentName(s.name, s.starts[0]))
+	_ = os.Remove(path + marksSuffix) // most have none
+	err := os.Remove(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}

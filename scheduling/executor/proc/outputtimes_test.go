@@ -1,0 +1,53 @@
+package proc
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestOutputMarks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		root := t.TempDir()
+		o, began := newOutput(filepath.Join(root, "a"), 8*4096, &room{}), time.Now()
+		write := func(after time.Duration, n int) {
+			time.Sleep(after)
+			o.write(&o.out, make([]byte, n))
+		}
+		wantFiles := func(dir string, want int) {
+			t.Helper()
+			if all, _ := os.ReadDir(dir); len(all) != want {
+				t.Errorf("files %v, want %d", all, want)
+			}
+		}
+		write(0, 3)
+		write(time.Millisecond, 3)
+		wantFiles(o.dir, 1)
+		for range 2000 {
+			write(time.Second, 1)
+		}
+		marks, err := OpenLogs(o.dir).Marks(Stdout, 0, 10)
+		if err != nil || len(marks) != freeMarks+2005/bytesPerMark+1 || marks[len(marks)-1].End != 2006 {
+			t.Fatalf("%d marks, %v", len(marks), err)
+		}
+		if diff := cmp.Diff([]Mark{{6, began.Add(time.Millisecond)}, {7, began.Add(1001 * time.Millisecond)}}, marks[:2]); diff != "" {
+			t.Error(diff)
+		}
+		for range 100 {
+			write(time.Second, 1024)
+		}
+		o.finish(&Result{})
+		wantFiles(o.dir, 2*segmentsPerAttempt)
+		if c, err := OpenLogs(o.dir).Range(Stdout, 0, 10_000); err != nil || c.Offset != o.out.starts[0] || len(c.Data) != 10_000 {
+			t.Errorf("%d bytes at %d, %v", len(c.Data), c.Offset, err)
+		}
+		if _, err := Sweep(t.Context(), SweepOptions{Root: root, MaxBytes: 1}); err != nil {
+			t.Fatal(err)
+		}
+		wantFiles(root, 0)
+	})
+}

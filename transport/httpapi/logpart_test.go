@@ -1,0 +1,64 @@
+package httpapi
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// partLogs has the same text in each stream.
+type partLogs struct{ fakeLogs }
+
+func (l *partLogs) Part(_ fsm.AttemptRef, from StreamStart, limit int64) (LogPart, error) {
+	size, offset := int64(len(l.text)), max(from.Offset, 0)
+	return LogPart{
+		LogRange: api.LogRange{Stream: from.Stream, Offset: offset, Size: size},
+		Data:     []byte(l.text[offset:min(offset+limit, size)]), TimeOf: func(offset int64) fsm.Time { return start - fsm.Time(offset) },
+	}, nil
+}
+
+// TestLogLinesAdjoin: however the output is cut, and although the clock runs backwards, the parts make the whole.
+func TestLogLinesAdjoin(t *testing.T) {
+	w, run := withRun(t, 1)
+	logs := &partLogs{fakeLogs{text: "größer\n\n备份 🙂\nno end"}}
+	w.api.cfg.Logs = logs
+	path := "/v1/runs/" + run + "/logs?format=lines&stream=stdout"
+	for limit := 1; limit < 9; limit++ {
+		whole := ""
+		for offset := 0; offset < len(logs.text); offset += limit {
+			for _, line := range get[api.LogLines](w, fmt.Sprintf("%s&offset=%d&limit=%d", path, offset, limit)).Lines {
+				whole += line.Text
+			}
+		}
+		if whole != logs.text {
+			t.Errorf("in parts of %d: %q", limit, whole)
+		}
+	}
+	logs.text = strings.Repeat("\n", 2*maxLogLines)
+	if got := get[api.LogLines](w, path); len(got.Lines) != maxLogLines || got.Streams[0].Next != maxLogLines {
+		t.Errorf("%d lines of %+v", len(got.Lines), got.Streams)
+	}
+}
+
+func TestLogPartOfTheTail(t *testing.T) {
+	w, run := withRun(t, 1)
+	w.ended(run)
+	path := "/v1/runs/" + run + "/logs?"
+	wantLog(t, w.call("GET", path+"stream=stderr&offset=4&limit=3", nil), "tail", "end")
+	wantLog(t, w.call("GET", path+"stream=stdout&offset=400", nil), "tail", "")
+	if got := get[api.LogLines](w, path+"format=lines").Lines; len(got) != 1 || got[0] != (api.LogLine{Stream: "both", Time: start + 1, Text: "the end\n"}) {
+		t.Errorf("%+v", got)
+	}
+	for query, want := range map[string]string{"offset=1": "one stream", "limit=1&follow": "follow", "limit=9999999": "1048576", "format=xml": "lines"} {
+		wantError(t, w.call("GET", path+query, nil), 400, api.CodeBadRequest, want)
+	}
+}
+
+// TestLogPartOfAnOlderNode: it would send the whole.
+func TestLogPartOfAnOlderNode(t *testing.T) {
+	w, run := withRun(t, 2)
+	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs?limit=1", nil), 409, api.CodeUpgrading, "n2")
+}
