@@ -105,7 +105,7 @@ func TestHealthOfJobs(t *testing.T) {
 
 	heavy.Name, heavy.Schedules = "nightly", []fsm.Schedule{{Every: fsm.Duration(3 * time.Second), StartDeadline: fsm.Duration(2 * time.Second)}}
 	put(t, n.Client(), heavy)
-	awaitHealth(t, c, n, "--skip failing,receivers", 1, "job nightly missed")
+	awaitHealth(t, c, n, "--skip failing,receivers", 1, "job nightly missed", "weight 80")
 }
 
 // TestHealthOfDisks: a file is in the way of the backups, and then the disk fills up.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -41,6 +42,9 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 	}
 	w.wantHealth("skip=failing", api.HealthOK, "")
 	w.wantHealth("job=j0", api.HealthOK, "")
+	w.must(model.OpPauseMany, &fsm.PauseMany{At: start, Paused: true})
+	w.wantHealth("", api.HealthDegraded, "ran rota pause --all")
+	w.must(model.OpPauseMany, &fsm.PauseMany{At: start})
 	w.node(3)
 	w.wantHealth("", api.HealthDegraded, "node n3 is down, last heartbeat 1m0s ago; also: failing")
 	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-3", Status: fsm.NodeMaintenance})

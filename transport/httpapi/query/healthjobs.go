@@ -13,7 +13,7 @@ import (
 const (
 	// maxStalledShards and maxStalledRuns bound the search of the queue for runs that wait after their start.
 	// Each such run costs the decoding of a spec.
-	maxStalledShards = 50_000
+	maxStalledShards = 20_000
 	maxStalledRuns   = 1000
 	// undeliveredFor is how long after its event a notification that was given up is mentioned.
 	undeliveredFor = 48 * time.Hour

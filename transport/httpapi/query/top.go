@@ -105,12 +105,15 @@ func shardWaitsFor(v *fsm.View, r *fsm.Run, s *fsm.Shard, waiting func(*fsm.Shar
 
 // jobChooser returns the test of whether a selector chooses a job.
 func jobChooser(v *fsm.View, s model.Selector) func(fsm.JobKey) bool {
-	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 {
-		return func(k fsm.JobKey) bool { return s.Namespace == "" || k.Namespace == s.Namespace }
+	return func(k fsm.JobKey) bool {
+		one := s
+		one.Namespace, one.Name = cmp.Or(s.Namespace, k.Namespace), cmp.Or(s.Name, k.Name)
+		if named := one.Namespace == k.Namespace && one.Name == k.Name; !named || s.Text == "" && len(s.Labels) == 0 {
+			return named
+		}
+		for range v.Catalog().Jobs(one, fsm.JobKey{}) {
+			return true
+		}
+		return false
 	}
-	chosen := map[fsm.JobKey]bool{}
-	for j := range v.Catalog().Jobs(s, fsm.JobKey{}) {
-		chosen[j.Key] = true
-	}
-	return func(k fsm.JobKey) bool { return chosen[k] }
 }
