@@ -168,7 +168,7 @@ func TestEncodingOmitsNothingThatIsSet(t *testing.T) {
 
 // samePacked compares specs by what they say.
 var samePacked = cmp.Transformer("spec", func(v *JobVersion) any {
-	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt}
+	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt, v.DeletedBy, v.Source}
 })
 
 // filled sets every field of *v, deep, each to another value.
@@ -192,7 +192,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[FireDecision]():  {"Cause"},
 	reflect.TypeFor[Report]():        {"NoRoom"},
 	reflect.TypeFor[PruneHistory]():  {"Forget"},
-	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt"},
+	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
+	reflect.TypeFor[PutJob]():        {"Source"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

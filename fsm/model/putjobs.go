@@ -13,6 +13,8 @@ type PutJob struct {
 	Next []Time `codec:"n,omitempty"`
 	// Version, if not zero, is the version that the job must have now.
 	Version uint64 `codec:"v,omitempty"`
+	// Source is kept if the spec makes a new version, from LedgerFormat on.
+	Source *JobSource `codec:"so,omitempty"`
 }
 
 // PutResult is the outcome of one job of a PutJobs.
@@ -21,6 +23,8 @@ type PutResult struct {
 	Version uint64 `json:"version"`
 	Created bool   `json:"created"`
 	Changed bool   `json:"changed"`
+	// Paused: the job is paused, which applying it does not change.
+	Paused bool `json:"paused,omitempty"`
 }
 
 // SkippedByPause reports whether an instant fell into the job's last pause.

@@ -14,6 +14,50 @@ type JobVersion struct {
 	By *Actor `codec:"b,omitempty" json:"by,omitempty"`
 	// DeletedAt is when the job was deleted, if that ended this version.
 	DeletedAt Time `codec:"da,omitempty" json:"deleted_at,omitzero"`
+	// DeletedBy is who did that. It is set once the job is applied again; until then the deleted job has it.
+	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
+	// Source is nil if nothing is known of it.
+	Source *JobSource `codec:"so,omitempty" json:"-"`
+}
+
+// Bounds of sources, in bytes. A text beyond them is left out, and the job is applied without it.
+const (
+	MaxSourceFile = 256
+	MaxSourceText = 64 << 10
+	// MaxSourceTotal is for all that are applied at once.
+	MaxSourceTotal = 4 << 20
+)
+
+// JobSource is what a version was made of. It never changes, and nothing is decided by it.
+type JobSource struct {
+	// File is the name of the job file, as the client gave it.
+	File string `codec:"f,omitempty" json:"file,omitempty"`
+	// Text is the job's own block, with the comments above it. It is stored with its secrets masked.
+	Text string `codec:"t,omitempty" json:"text,omitempty"`
+	// RollbackOf is the version that a rollback has copied.
+	RollbackOf uint64 `codec:"r,omitempty" json:"-"`
+}
+
+// FitSources returns the sources cut down to their bounds, and to so many bytes of an entry of the log.
+// Names of files have precedence over texts. A source that does not fit at all is empty.
+func FitSources(sources []JobSource, room int) []JobSource {
+	const framing = 32 // of a source in an entry, at most
+	room = min(room, MaxSourceTotal)
+	fitted := make([]JobSource, len(sources))
+	for i, s := range sources {
+		file := string(WholeRunes([]byte(s.File[max(0, len(s.File)-MaxSourceFile):])))
+		if room -= framing + len(file); room < 0 {
+			return fitted
+		}
+		fitted[i] = JobSource{File: file, RollbackOf: s.RollbackOf}
+	}
+	for i, s := range sources {
+		if len(s.Text) <= min(room, MaxSourceText) {
+			fitted[i].Text = s.Text
+			room -= len(s.Text)
+		}
+	}
+	return fitted
 }
 
 // Copy returns a version with the same content, whose other fields may be set.

@@ -267,6 +267,7 @@ func (d *decoder) job(file *fields, block *hcl.Block) {
 		return
 	}
 	d.content.Jobs = append(d.content.Jobs, j.spec)
+	d.content.Sources = append(d.content.Sources, sourceOf(file.src, block))
 	d.notePools(j)
 }
 

@@ -122,6 +122,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 		return
 	}
 	d.content.Jobs = append(d.content.Jobs, *spec)
+	d.content.Sources = append(d.content.Sources, model.JobSource{File: at.Filename})
 	for i := range spec.Tasks {
 		for _, use := range spec.Tasks[i].Pools {
 			d.content.uses = append(d.content.uses, poolUse{use, at})

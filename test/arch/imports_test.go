@@ -38,9 +38,10 @@ var allowed = map[string][]string{
 	},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport":               {"transport/api", "transport/clusterkey", "fsm/model"},
 	"transport/api":           {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
+	"transport/api/jobdiff":   {"transport/api", "fsm/model"},
 	"transport/clusterkey":    {"fsm/input"},
 	"transport/dnsname":       {},
 	"transport/httpapi/query": {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
@@ -75,7 +76,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/jobspec", "scheduling/cron", "transport/api", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/jobspec", "scheduling/cron", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
 
 // kept maps a library to the only packages that may import it.
 var kept = map[string][]string{

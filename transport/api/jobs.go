@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,6 +16,8 @@ type PutJobs struct {
 	Jobs []model.JobSpec `json:"jobs"`
 	// Pools are put with the jobs.
 	Pools []model.PutPool `json:"pools,omitempty"`
+	// Sources are for the history of the jobs: one for each, in their order, or none.
+	Sources []model.JobSource `json:"sources,omitempty"`
 }
 
 func jobQuery(key model.JobKey) url.Values {
@@ -28,10 +31,19 @@ func (c *Client) PutJobs(ctx context.Context, jobs []model.JobSpec, dryRun bool)
 	return c.Put(ctx, PutJobs{Jobs: jobs}, dryRun)
 }
 
-// Put applies jobs and pools, all or none. With dryRun nothing is changed.
+// Put applies jobs and pools, all or none. With dryRun nothing is changed. Sources are left
+// out where they are too large, or the leader is too old for them.
 func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, error) {
 	if put.Jobs == nil {
 		put.Jobs = []model.JobSpec{}
+	}
+	if put.fitSources(); len(put.Sources) > 0 {
+		answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+		unknown := ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"sources"`)
+		if !unknown && ErrorCode(err) != CodeTooLarge {
+			return answer, err
+		}
+		put.Sources = nil // both are refusals: nothing was applied
 	}
 	return writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"encoding/json"
 	"fmt"
 	"math"
 
@@ -30,4 +31,18 @@ func (p *PutJobs) CheckSize() error {
 		return fmt.Errorf("these jobs take %d bytes, at most %d can be applied at once: apply them in several parts", n, model.MaxCommandBytes)
 	}
 	return nil
+}
+
+// maxPutBytes is the largest body that an agent takes.
+const maxPutBytes = 16 << 20
+
+// fitSources leaves out the sources that would not be kept, and all of them if they make the body too large.
+func (p *PutJobs) fitSources() {
+	if len(p.Sources) == 0 {
+		return
+	}
+	p.Sources = model.FitSources(p.Sources, model.MaxSourceTotal)
+	if body, err := json.Marshal(p); err != nil || len(body) > maxPutBytes {
+		p.Sources = nil
+	}
 }

@@ -1,6 +1,8 @@
 package httpapi
 
 import (
+	"time"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -21,4 +23,14 @@ type JobCompiler interface {
 	// schedule, unset where there is none. The error says which schedule is wrong
 	// and what is accepted.
 	FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error)
+	// ParseFiles is Parse for several files, with values for their variables.
+	ParseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (api.PutJobs, []api.Diagnostic)
+	// NextTimes returns the next n times at which a job will run, each in the zone of its schedule.
+	NextTimes(spec *fsm.JobSpec, after time.Time, n int) ([]time.Time, error)
+	// MaskSource returns a job's block without its secrets; "" if they cannot be taken out.
+	MaskSource(text string, spec *fsm.JobSpec) string
+	// CheckSource reports whether a masked block may be that of the spec, and whether it surely is.
+	CheckSource(text string, spec *fsm.JobSpec) (plausible, verified bool)
+	// Cron explains an expression. The error says what is wrong with the query.
+	Cron(q api.CronQuery) (api.CronTimes, error)
 }

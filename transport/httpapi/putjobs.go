@@ -17,6 +17,9 @@ import (
 // FilenameHeader names the file of PUT /v1/jobs in diagnostics.
 const FilenameHeader = api.HeaderFilename
 
+// defaultFilename stands in diagnostics for a file without a name.
+const defaultFilename = "jobs.hcl"
+
 // putJobs serves PUT /v1/jobs: all of the jobs and pools, or none.
 func (a *API) putJobs(w http.ResponseWriter, r *http.Request) error {
 	dry, err := flagOf(r.URL.Query(), "dry_run")
@@ -27,21 +30,52 @@ func (a *API) putJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := callerOf(r).mayApply(&put); err != nil {
-		return err
-	}
-	command, err := a.compile(r, put.Jobs)
+	command, err := a.preparePut(r, &put)
 	if err != nil {
 		return err
-	}
-	if err := put.CheckSize(); err != nil {
-		return fmt.Errorf("%w: %w", model.ErrTooLarge, err)
 	}
 	results, index, err := a.commitPut(r, command, put.Pools, dry)
 	if err != nil {
 		return err
 	}
 	return a.answerPut(w, command.Jobs, results, index)
+}
+
+// preparePut checks the jobs, and that the caller may apply them, and returns the command.
+func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*fsm.PutJobs, error) {
+	if err := callerOf(r).mayApply(put); err != nil {
+		return nil, err
+	}
+	command, err := a.compile(r, put.Jobs)
+	if err != nil {
+		return nil, err
+	}
+	room := model.MaxCommandBytes - put.LogBytes()
+	if room < 0 {
+		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
+	}
+	if a.cfg.Store.Read().Settings().Format >= model.LedgerFormat {
+		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
+	}
+	return command, nil
+}
+
+// actorRoom is more than the bytes that the caller's name and address add to an entry.
+const actorRoom = 4 * fsm.MaxActorText
+
+// attachSources gives the jobs their sources, masked, within so many bytes.
+func (a *API) attachSources(jobs []fsm.PutJob, sources []model.JobSource, room int) {
+	sources = model.FitSources(sources, room)
+	for i := range sources {
+		if s := &sources[i]; s.Text != "" {
+			s.Text = a.cfg.Jobs.MaskSource(s.Text, &jobs[i].Spec)
+		}
+	}
+	for i, s := range model.FitSources(sources, room) { // a mask may be longer than its secret
+		if s != (model.JobSource{}) {
+			jobs[i].Source = &s
+		}
+	}
 }
 
 // commitPut writes the jobs and, if there are any, the pools; a dry run only tries to.
@@ -97,6 +131,11 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		if len(diagnostics) > 0 {
 			return put, refused(diagnostics)
 		}
+		if r.Header.Get(FilenameHeader) == "" {
+			for i := range put.Sources {
+				put.Sources[i].File = "" // the name is made up
+			}
+		}
 	}
 	if len(put.Jobs)+len(put.Pools) == 0 {
 		return put, badRequest("the body has no job; send at least one")
@@ -110,6 +149,9 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 	}
 	if err := decodeJSON(body, &put); err != nil {
 		return put, err
+	}
+	if n := len(put.Sources); n != 0 && n != len(put.Jobs) {
+		return put, badRequest("%d sources for %d jobs: send one for each job, or none", n, len(put.Jobs))
 	}
 	for i := range put.Jobs {
 		if put.Jobs[i].Namespace == "" {
@@ -127,7 +169,7 @@ func filenameOf(r *http.Request) string {
 		name = plain
 	}
 	if name == "" {
-		return "jobs.hcl"
+		return defaultFilename
 	}
 	return name
 }

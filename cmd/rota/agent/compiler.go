@@ -1,8 +1,14 @@
 package agent
 
 import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -12,12 +18,29 @@ import (
 type compiler struct{}
 
 func (compiler) Parse(v *fsm.View, name string, body []byte, namespace string) (api.PutJobs, []api.Diagnostic) {
-	content, diags := jobspec.Decode([]jobspec.Source{{Name: name, Bytes: body}}, jobspec.Options{Namespace: namespace, NoInputs: true})
+	return parseJobs(v, []jobspec.Source{{Name: name, Bytes: body}}, jobspec.Options{Namespace: namespace, NoInputs: true})
+}
+
+func (compiler) ParseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (api.PutJobs, []api.Diagnostic) {
+	var sources []jobspec.Source
+	for _, f := range files.Files {
+		sources = append(sources, jobspec.Source{Name: f.Name, Bytes: []byte(f.Text)})
+	}
+	opt := jobspec.Options{Namespace: namespace}
+	for _, name := range slices.Sorted(maps.Keys(files.Variables)) {
+		value := jobspec.Source{Name: "variable " + name, Bytes: []byte(files.Variables[name])}
+		opt.Inputs = append(opt.Inputs, jobspec.Input{Source: value, Variable: name})
+	}
+	return parseJobs(v, sources, opt)
+}
+
+func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.PutJobs, []api.Diagnostic) {
+	content, diags := jobspec.Decode(sources, opt)
 	if !diags.HasErrors() {
 		diags = content.CheckPools(v.PoolLimit)
 	}
 	if !diags.HasErrors() {
-		return api.PutJobs{Jobs: content.Jobs, Pools: content.Pools}, nil
+		return api.PutJobs{Jobs: content.Jobs, Pools: content.Pools, Sources: content.Sources}, nil
 	}
 	var problems []api.Diagnostic
 	for _, p := range jobspec.Problems(diags) {
@@ -37,6 +60,34 @@ func (compiler) Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult)
 
 func (compiler) FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
 	return scheduling.FirstInstants(spec, after)
+}
+
+func (compiler) NextTimes(spec *fsm.JobSpec, after time.Time, n int) ([]time.Time, error) {
+	return jobspec.Upcoming(spec, after, n)
+}
+
+func (compiler) MaskSource(text string, spec *fsm.JobSpec) string {
+	return jobspec.MaskSource(text, spec)
+}
+
+func (compiler) CheckSource(text string, spec *fsm.JobSpec) (plausible, verified bool) {
+	return jobspec.CheckSource(text, spec)
+}
+
+func (compiler) Cron(q api.CronQuery) (api.CronTimes, error) {
+	expr, err := cron.Parse(q.Expr)
+	if err != nil {
+		return api.CronTimes{}, err
+	}
+	zone, err := cron.LoadZone(q.Timezone)
+	if err != nil {
+		return api.CronTimes{}, fmt.Errorf("tz: %w", err)
+	}
+	answer := api.CronTimes{Words: expr.Words(q.Language), Timezone: zone.String(), Times: []api.CronTime{}}
+	for _, t := range expr.Occurrences(zone, q.After, q.Count) {
+		answer.Times = append(answer.Times, api.CronTime{Time: t.Time, Offset: t.Time.Format("-07:00"), DST: t.DST})
+	}
+	return answer, nil
 }
 
 func (*Agent) newCompiler() compiler { return compiler{} }

@@ -103,7 +103,7 @@ func (a *app) checkPruned(cmd *cobra.Command, jobs []model.JobSpec) error {
 }
 
 func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun, prune bool) error {
-	list, err := client.Put(cmd.Context(), file.Body(), dryRun)
+	list, err := client.Put(cmd.Context(), file.BodyWithSources(), dryRun)
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func (a *app) cronCommand() *cobra.Command {
 		Use:   "cron EXPR",
 		Short: "Print the next times of a cron expression",
 		Long: `Print when a cron expression is due, one time a line, in the local time of the zone. The
-scheduler uses the same code.`,
+scheduler uses the same code. On a terminal the expression is also put into words.`,
 		Example: `  rota cron '*/15 9-17 * * MON-FRI' --tz Europe/Berlin -n 5
   rota cron '30 2 * * *' --tz America/New_York --after 2026-03-06T00:00:00Z`,
 		Args: cobra.ExactArgs(1),
@@ -41,6 +41,9 @@ scheduler uses the same code.`,
 			instants, err := nextInstants(schedule, location, from, count)
 			if err != nil {
 				return err
+			}
+			if expr, err := cron.Parse(args[0]); err == nil && a.output != outputJSON && render.IsTerminal(cmd.OutOrStdout()) {
+				fmt.Fprintln(cmd.ErrOrStderr(), expr.Words(cron.English))
 			}
 			return a.show(cmd, instants, func(w io.Writer, _ render.Screen) error {
 				for _, t := range instants {

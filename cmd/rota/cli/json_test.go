@@ -43,6 +43,7 @@ func TestValidatePrintsAJobFile(t *testing.T) {
 		if got := execute(t.Context(), printed.stdout, "apply", "-"); got.code != 0 {
 			t.Errorf("%s: %v", path, got)
 		}
+		want.Sources, sent.Sources = nil, nil
 		if diff := cmp.Diff(want, sent); diff != "" {
 			t.Errorf("%s:\n%s", path, diff)
 		}

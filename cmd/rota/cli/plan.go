@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -16,17 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
-)
-
-// planInstants is how many instants a plan shows of each job.
-const planInstants = 5
-
-// What a plan does with a job.
-const (
-	planCreate = "create"
-	planUpdate = "update"
-	planDelete = "delete"
-	planNone   = "none"
+	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 )
 
 // errWouldApply: the plan has changes. It is an answer and no failure, and has an
@@ -38,20 +27,7 @@ func (errWouldApply) Error() string { return "there are changes" }
 // ExitStatus is the exit code of a plan with changes.
 func (errWouldApply) ExitStatus() int { return exitChanges }
 
-// plannedJob is what an apply would do with one job.
-type plannedJob struct {
-	Job     model.JobKey `json:"job"`
-	Action  string       `json:"action"`
-	Changes []specChange `json:"changes,omitempty"`
-	// Next are the first instants of the job as the files have it.
-	Next []time.Time `json:"next,omitempty"`
-}
-
-type plan struct {
-	Jobs     []plannedJob       `json:"jobs"`
-	Pools    []model.PoolResult `json:"pools,omitempty"`
-	Warnings []string           `json:"warnings,omitempty"`
-}
+type plan api.Plan
 
 func (a *app) planCommand() *cobra.Command {
 	var prune bool
@@ -93,65 +69,39 @@ func (a *app) plan(ctx context.Context, client *api.Client, file *jobfile.File, 
 	if err != nil {
 		return plan{}, err
 	}
-	byKey := make(map[model.JobKey]model.PutResult, len(results.Items))
-	for _, r := range results.Items {
-		byKey[r.Job] = r
+	planner := jobdiff.Planner{Now: a.now(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
+		return currentSpec(ctx, client, key)
+	}}
+	made, err := planner.Plan(jobs, results)
+	if err != nil {
+		return plan{}, err
 	}
-	p := plan{Jobs: []plannedJob{}, Pools: results.Pools, Warnings: results.Warnings}
-	for i := range jobs {
-		planned, err := a.planJob(ctx, client, &jobs[i], byKey[jobs[i].Key()])
-		if err != nil {
-			return plan{}, err
-		}
-		p.Jobs = append(p.Jobs, planned)
-	}
+	p := plan(made)
 	if !prune {
 		return p, nil
 	}
 	unwanted, err := a.unwanted(ctx, client, jobs)
 	for _, key := range unwanted {
-		p.Jobs = append(p.Jobs, plannedJob{Job: key, Action: planDelete})
+		p.Jobs = append(p.Jobs, api.PlannedJob{Job: key, Action: api.PlanDelete})
 	}
 	return p, err
 }
 
-func (a *app) planJob(ctx context.Context, client *api.Client, spec *model.JobSpec, result model.PutResult) (plannedJob, error) {
-	planned := plannedJob{Job: spec.Key(), Action: planNone}
-	var err error
-	if planned.Next, err = jobspec.Upcoming(spec, a.now(), planInstants); err != nil {
-		return planned, err
-	}
-	switch {
-	case result.Created:
-		planned.Action = planCreate
-	case result.Changed:
-		planned.Action = planUpdate
-		planned.Changes, err = changesOf(ctx, client, spec)
-	}
-	return planned, err
-}
-
-func changesOf(ctx context.Context, client *api.Client, spec *model.JobSpec) ([]specChange, error) {
-	old, err := client.Job(ctx, spec.Key(), 0)
+// currentSpec returns the content of a job; nil if it was deleted a moment ago.
+func currentSpec(ctx context.Context, client *api.Client, key model.JobKey) (*model.JobSpec, error) {
+	job, err := client.Job(ctx, key, 0)
 	switch {
 	case api.ErrorCode(err) == api.CodeNotFound:
-		return nil, nil // deleted a moment ago
-	case err != nil:
-		return nil, err
-	case old.Spec == nil:
-		return nil, errors.New("the agent did not send the content of job " + spec.Key().String())
+		return nil, nil
+	case err == nil && job.Spec == nil:
+		return nil, errors.New("the agent did not send the content of job " + key.String())
 	}
-	changes, err := compareSpecs(old.Spec, spec.Redacted())
-	if err == nil && len(changes) == 0 { // the agent does not send secrets
-		hidden := json.RawMessage(`"` + model.RedactedSecret + `"`)
-		changes = []specChange{{"notify secret, which is not shown", hidden, hidden}}
-	}
-	return changes, err
+	return job.Spec, err
 }
 
 func (p plan) changes() bool {
 	for _, j := range p.Jobs {
-		if j.Action != planNone {
+		if j.Action != api.PlanNone {
 			return true
 		}
 	}
@@ -163,17 +113,17 @@ var signs = map[string]struct {
 	sign  string
 	style render.Style
 }{
-	planCreate: {"+", render.Good}, planUpdate: {"~", render.Busy}, planDelete: {"-", render.Bad}, planNone: {"=", render.Dim},
+	api.PlanCreate: {"+", render.Good}, api.PlanUpdate: {"~", render.Busy}, api.PlanDelete: {"-", render.Bad}, api.PlanNone: {"=", render.Dim},
 }
 
 func poolAction(p model.PoolResult) string {
 	switch {
 	case p.Created:
-		return planCreate
+		return api.PlanCreate
 	case p.Changed:
-		return planUpdate
+		return api.PlanUpdate
 	}
-	return planNone
+	return api.PlanNone
 }
 
 // write prints the plan for a person.
@@ -190,11 +140,14 @@ func (p plan) write(w io.Writer, screen render.Screen) error {
 		counts[j.Action]++
 		s := signs[j.Action]
 		line := s.sign + " " + render.Clean(j.Job.String())
+		if j.Paused {
+			line += " (paused: its times are skipped until it is resumed)"
+		}
 		if _, err := fmt.Fprintln(w, render.Paint(line, s.style, screen.Color)); err != nil {
 			return err
 		}
 		for _, c := range j.Changes {
-			if _, err := fmt.Fprintf(w, "    %s: %s -> %s\n", render.Clean(c.Path), render.Clean(c.old()), render.Clean(c.new())); err != nil {
+			if _, err := fmt.Fprintf(w, "    %s\n", render.Clean(jobdiff.Line(c))); err != nil {
 				return err
 			}
 		}
@@ -209,24 +162,6 @@ func (p plan) write(w io.Writer, screen render.Screen) error {
 		}
 	}
 	_, err := fmt.Fprintf(w, "%d to create, %d to change, %d to delete, %d unchanged.\n",
-		counts[planCreate], counts[planUpdate], counts[planDelete], counts[planNone])
+		counts[api.PlanCreate], counts[api.PlanUpdate], counts[api.PlanDelete], counts[api.PlanNone])
 	return err
-}
-
-// specChange is a difference in one attribute. Old and New are JSON, empty where
-// the attribute is not set.
-type specChange struct {
-	Path string          `json:"path"`
-	Old  json.RawMessage `json:"old,omitempty"`
-	New  json.RawMessage `json:"new,omitempty"`
-}
-
-func (c specChange) old() string { return orNone(c.Old) }
-func (c specChange) new() string { return orNone(c.New) }
-
-func orNone(v json.RawMessage) string {
-	if len(v) == 0 {
-		return "(none)"
-	}
-	return string(v)
 }

@@ -70,6 +70,11 @@ type File struct {
 // Body is the file as the API takes it.
 func (f *File) Body() api.PutJobs { return api.PutJobs{Jobs: f.Jobs, Pools: f.Pools} }
 
+// BodyWithSources is Body with what the history of the jobs keeps.
+func (f *File) BodyWithSources() api.PutJobs {
+	return api.PutJobs{Jobs: f.Jobs, Pools: f.Pools, Sources: f.content.Sources}
+}
+
 // UnknownPools returns the pools that tasks name and that stand in none of the
 // files.
 func (f *File) UnknownPools() []string { return f.content.UnknownPools() }

@@ -1,39 +1,12 @@
-package cli
+package jobdiff
 
 import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
-
-// compareSpecs returns what differs between two versions of a job, one attribute
-// each, in the order of their paths.
-func compareSpecs(before, after *model.JobSpec) ([]specChange, error) {
-	old, err := attributesOf(before)
-	if err != nil {
-		return nil, err
-	}
-	now, err := attributesOf(after)
-	if err != nil {
-		return nil, err
-	}
-	var changes []specChange
-	for path, v := range old {
-		if !bytes.Equal(v, now[path]) {
-			changes = append(changes, specChange{path, v, now[path]})
-		}
-	}
-	for path, v := range now {
-		if _, both := old[path]; !both {
-			changes = append(changes, specChange{path, nil, v})
-		}
-	}
-	slices.SortFunc(changes, func(a, b specChange) int { return bytes.Compare([]byte(a.Path), []byte(b.Path)) })
-	return changes, nil
-}
 
 // attributesOf spreads a spec out: each attribute that is no block, by a path as
 // in the job file.

@@ -1,0 +1,55 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) rollbackCommand() *cobra.Command {
+	var dryRun bool
+	var to api.Rollback
+	cmd := &cobra.Command{
+		Use:   "rollback JOB [VERSION]",
+		Short: "Apply an older version of a job again, or bring back a deleted job",
+		Long: `Apply an older version of a job again, as a new version, with the checks and rights of
+"rota apply". Without a VERSION it is the one before the current, so that a second rollback
+undoes the first; of a deleted job it is the last one.
+
+The job's file is not changed: applying it again undoes the rollback.`,
+		Args: jobAndVersions(&to.Version),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			done, err := client.RollbackJob(cmd.Context(), a.key(args[0]), to, dryRun)
+			if err != nil {
+				return err
+			}
+			warn(cmd.ErrOrStderr(), done.Warnings)
+			return a.show(cmd, done, func(w io.Writer, _ render.Screen) error {
+				return writeChanges(w, rollbackTitle(&done, dryRun), done.Changes)
+			})
+		}),
+	}
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what would change, and change nothing")
+	return cmd
+}
+
+func rollbackTitle(done *api.RolledBack, dryRun bool) string {
+	if !done.Changed {
+		return fmt.Sprintf("Job %s has the content of version %d already; nothing was changed.", done.Job, done.RollbackOf)
+	}
+	is, what, paused := "is", "rolled back to", ""
+	if dryRun {
+		is = "would be"
+	}
+	if done.Created {
+		what = "brought back from"
+	}
+	if done.Paused {
+		paused = " It is paused."
+	}
+	return fmt.Sprintf("Job %s %s %s version %d, as version %d.%s", done.Job, is, what, done.RollbackOf, done.Version, paused)
+}

@@ -1,0 +1,45 @@
+package cron
+
+import "time"
+
+// What a change of a zone's offset has to do with a time.
+const (
+	// Gap: the time stands in for matches that the clock skips.
+	Gap = "gap"
+	// Fold: the clock shows the time twice.
+	Fold = "fold"
+)
+
+// Occurrence is a time at which an expression is due.
+type Occurrence struct {
+	Time time.Time
+	// DST is Gap, Fold or empty.
+	DST string
+}
+
+// Occurrences returns the next n times in a zone, fewer if there are no more, by the default rules for
+// daylight saving.
+func (e Expr) Occurrences(zone *time.Location, after time.Time, n int) []Occurrence {
+	z := &zonedCron{expr: e, zone: zone}
+	s := Schedule{source: z}
+	var found []Occurrence
+	for len(found) < n {
+		t, ok, _ := s.Next(after) // with an error there is none
+		if !ok {
+			break
+		}
+		found, after = append(found, Occurrence{t.In(zone), z.transitionAt(t.Unix())}), t
+	}
+	return found
+}
+
+func (z *zonedCron) transitionAt(t int64) string {
+	s := z.spanAt(t)
+	switch shown := t + s.offset; {
+	case t == s.start && s.wall < shown && z.expr.count(s.wall, shown) > 0:
+		return Gap
+	case shown < s.start+z.spanAt(s.start-1).offset, shown >= s.end+z.spanAt(s.end).offset:
+		return Fold
+	}
+	return ""
+}

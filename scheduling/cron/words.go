@@ -1,0 +1,167 @@
+package cron
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Languages of [Expr.Words].
+const (
+	English = "en"
+	Chinese = "zh"
+)
+
+// Words returns what the expression means, in Chinese or else in English. It is made of the values that
+// match, not of the text: "*/45" is minutes 0 and 45, not every 45 minutes.
+func (e Expr) Words(language string) string {
+	p := &english
+	if language == Chinese {
+		p = &chinese
+	}
+	times, fixed := p.times(&e)
+	days, months := p.days(&e), ""
+	if days == "" && fixed {
+		days = p.daily
+	}
+	if values := valuesOf(e.months, 1, 12); len(values) < 12 {
+		months = fmt.Sprintf(p.inMonths, p.list(values, p.month))
+	}
+	parts := slices.DeleteFunc(append(times, days, months), func(s string) bool { return s == "" })
+	if p.largestFirst {
+		slices.Reverse(parts)
+	}
+	return strings.Join(parts, p.clause)
+}
+
+// phrases is a language. Most are formats.
+type phrases struct {
+	largestFirst                bool
+	clause, comma, and, through string
+	// each, step and some are for seconds, minutes and hours: all values, every n-th, a list.
+	each, step, some                 [3]string
+	at, between, daily               string
+	onDays, onWeekdays, either, both string
+	inMonths                         string
+	weekday, month                   func(int) string
+}
+
+var english = phrases{
+	clause: ", ", comma: ", ", and: " and ", through: " to ",
+	each: [3]string{"every second", "every minute", "every hour"},
+	step: [3]string{"every %d seconds", "every %d minutes", "every %d hours"},
+	some: [3]string{"at second %s", "at minute %s", "in hour %s"},
+	at:   "at %s", between: "from %02d:00 to %02d:59", daily: "every day",
+	onDays: "on day %s of the month", onWeekdays: "on %s", either: "%s and also %s", both: "%s if that falls %s", inMonths: "in %s",
+	weekday: func(d int) string { return time.Weekday(d % 7).String() },
+	month:   func(m int) string { return time.Month(m).String() },
+}
+
+var chinese = phrases{
+	largestFirst: true, clause: "，", comma: "、", and: "和", through: "至",
+	each: [3]string{"每秒", "每分钟", "每小时"},
+	step: [3]string{"每%d秒", "每%d分钟", "每%d小时"},
+	some: [3]string{"第%s秒", "第%s分", "%s点"},
+	at:   "%s", between: "%02d:00至%02d:59", daily: "每天",
+	onDays: "每月%s日", onWeekdays: "每%s", either: "%s以及%s", both: "%s（仅限%s）", inMonths: "仅在%s",
+	weekday: func(d int) string { return "周" + string([]rune("日一二三四五六")[d%7]) },
+	month:   func(m int) string { return strconv.Itoa(m) + "月" },
+}
+
+// maxClockTimes is how many times of a day are listed one by one.
+const maxClockTimes = 6
+
+// times returns the clauses about the time of day, smallest unit first, and whether they list clock times.
+func (p *phrases) times(e *Expr) (clauses []string, fixed bool) {
+	seconds, minutes, hours := valuesOf(e.seconds, 0, 59), valuesOf(e.minutes, 0, 59), valuesOf(e.hours, 0, 23)
+	if len(seconds) == 1 && len(minutes)*len(hours) <= maxClockTimes {
+		var clock []string
+		for _, h := range hours {
+			for _, m := range minutes {
+				clock = append(clock, strings.TrimSuffix(fmt.Sprintf("%02d:%02d:%02d", h, m, seconds[0]), ":00"))
+			}
+		}
+		return []string{fmt.Sprintf(p.at, p.join(clock))}, true
+	}
+	repeats := false // the clause before begins with "every"
+	for unit, values := range [][]int{seconds, minutes, hours} {
+		step := stepOf(values, [...]int{60, 60, 24}[unit])
+		switch {
+		case len(values) == 0, unit == 0 && e.seconds == 1, step == 1 && repeats:
+		case step == 1:
+			clauses = append(clauses, p.each[unit])
+		case step > 1 && !repeats:
+			clauses = append(clauses, fmt.Sprintf(p.step[unit], step))
+		case unit == 2 && values[len(values)-1]-values[0] == len(values)-1:
+			clauses = append(clauses, fmt.Sprintf(p.between, values[0], values[len(values)-1]))
+		default:
+			clauses = append(clauses, fmt.Sprintf(p.some[unit], p.list(values, strconv.Itoa)))
+		}
+		repeats = step > 0
+	}
+	return clauses, false
+}
+
+// days returns the clause about days; "" if all match.
+func (p *phrases) days(e *Expr) string {
+	dates, weekdays := valuesOf(e.daysOfMonth, 1, 31), valuesOf(e.daysOfWeek|e.daysOfWeek<<7, 1, 7) // Sunday last
+	onDates, onWeekdays := fmt.Sprintf(p.onDays, p.list(dates, strconv.Itoa)), fmt.Sprintf(p.onWeekdays, p.list(weekdays, p.weekday))
+	switch anyDate, anyWeekday := len(dates) == 31, len(weekdays) == 7; {
+	case anyDate && anyWeekday, e.eitherDay && (anyDate || anyWeekday):
+		return ""
+	case anyDate:
+		return onWeekdays
+	case anyWeekday:
+		return onDates
+	case e.eitherDay:
+		return fmt.Sprintf(p.either, onDates, onWeekdays)
+	}
+	return fmt.Sprintf(p.both, onDates, onWeekdays)
+}
+
+// list names values, three or more in a row as a range.
+func (p *phrases) list(values []int, name func(int) string) string {
+	var items []string
+	for i := 0; i < len(values); i++ {
+		item, last := name(values[i]), i
+		for last+1 < len(values) && values[last+1] == values[last]+1 {
+			last++
+		}
+		if last-i >= 2 {
+			item, i = item+p.through+name(values[last]), last
+		}
+		items = append(items, item)
+	}
+	return p.join(items)
+}
+
+func (p *phrases) join(items []string) string {
+	if last := len(items) - 1; last > 0 {
+		return strings.Join(items[:last], p.comma) + p.and + items[last]
+	}
+	return strings.Join(items, "")
+}
+
+func valuesOf(set uint64, first, last int) (values []int) {
+	for v := first; v <= last; v++ {
+		if set>>v&1 == 1 {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+// stepOf returns the distance of values that divide a cycle evenly, from 0 on; 0 for others.
+func stepOf(values []int, cycle int) int {
+	if len(values) < 2 {
+		return 0
+	}
+	for i, v := range values {
+		if v*len(values) != i*cycle {
+			return 0
+		}
+	}
+	return values[1]
+}

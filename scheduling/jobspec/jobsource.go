@@ -1,0 +1,178 @@
+package jobspec
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// sourceOf cuts a job's block out of its file, with the lines of comments directly above it.
+func sourceOf(src []byte, block *hcl.Block) model.JobSource {
+	source := model.JobSource{File: block.DefRange.Filename}
+	body, native := block.Body.(*hclsyntax.Body)
+	if !native {
+		return source
+	}
+	start, end := block.DefRange.Start.Byte, body.SrcRange.End.Byte
+	if end-start > model.MaxSourceText || !bytes.HasPrefix(src[start:], []byte(block.Type)) {
+		return source // too large, or made by a dynamic block
+	}
+	for {
+		above, found := bytes.CutSuffix(bytes.TrimRight(src[:start], " \t"), []byte("\n"))
+		line := bytes.TrimLeft(above[bytes.LastIndexByte(above, '\n')+1:], " \t\uFEFF")
+		if !found || !bytes.HasPrefix(line, []byte("#")) && !bytes.HasPrefix(line, []byte("//")) {
+			break
+		}
+		start = len(above) - len(line)
+	}
+	source.Text = strings.ReplaceAll(string(src[start:end]), "\r\n", "\n") + "\n"
+	return source
+}
+
+// MaskSource returns the block of a job without what [model.JobSpec.Redacted] hides: the expressions that
+// secrets are made of, and the comments that repeat or assign one. It returns "" if it cannot be sure of
+// that. The text may be anything.
+func MaskSource(text string, spec *model.JobSpec) string {
+	secrets := secretLines(spec)
+	if len(secrets) == 0 && !strings.Contains(text, "secret") {
+		return text
+	}
+	block := parseJobBlock(text, spec.Name)
+	if block == nil {
+		return ""
+	}
+	values, lists := secretRanges(block.Body)
+	text = maskComments(replaceRanges(text, append(values, lists...), ` "`+model.RedactedSecret+`"`), secrets)
+	shown := string(model.Marshal(spec.Redacted()))
+	if slices.ContainsFunc(secrets, func(s string) bool { return strings.Contains(text, s) && !strings.Contains(shown, s) }) {
+		return ""
+	}
+	return text
+}
+
+// secretLines returns the lines of the secrets that a spec has in plain text.
+func secretLines(spec *model.JobSpec) (lines []string) {
+	for i := range spec.Notify {
+		if secret := spec.Notify[i].Secret; secret.String() == model.RedactedSecret {
+			for line := range strings.Lines(secret.Reveal()) {
+				if line = strings.TrimSpace(line); line != "" {
+					lines = append(lines, line)
+				}
+			}
+		}
+	}
+	return lines
+}
+
+// parseJobBlock returns nil unless the text is one block, of a job of that name.
+func parseJobBlock(text, name string) *hclsyntax.Block {
+	defer func() { _ = recover() }() // a fault in the HCL library
+	file, diags := Parse(Source{Bytes: []byte(text)})
+	if diags.HasErrors() {
+		return nil
+	}
+	body := file.Body.(*hclsyntax.Body)
+	if len(body.Attributes) > 0 || len(body.Blocks) != 1 || body.Blocks[0].Type != "job" || !slices.Equal(body.Blocks[0].Labels, []string{name}) {
+		return nil
+	}
+	return body.Blocks[0]
+}
+
+// secretRanges finds the values of the attributes named secret, and the lists of the dynamic blocks around
+// them, from which they may be computed.
+func secretRanges(body *hclsyntax.Body) (values, lists []hcl.Range) {
+	valueOf := func(a *hclsyntax.Attribute) hcl.Range {
+		return hcl.Range{Start: a.EqualsRange.End, End: a.SrcRange.End}
+	}
+	if a := body.Attributes["secret"]; a != nil {
+		if call, ok := a.Expr.(*hclsyntax.FunctionCallExpr); !ok || call.Name != secretFunction {
+			values = append(values, valueOf(a))
+		}
+	}
+	for _, block := range body.Blocks {
+		v, l := secretRanges(block.Body)
+		values, lists = append(values, v...), append(lists, l...)
+	}
+	if a := body.Attributes["for_each"]; a != nil && len(values) > 0 {
+		lists = append(lists, valueOf(a))
+	}
+	return values, lists
+}
+
+// secretAssignment finds a secret that is commented out: it may be that of an older version.
+var secretAssignment = regexp.MustCompile(`secret"?\s*=\s*(<<)?`)
+
+func maskComments(text string, secrets []string) string {
+	tokens, _ := hclsyntax.LexConfig([]byte(text), "", hcl.InitialPos) // it has been parsed
+	var masked []hcl.Range
+	heredoc := false // one is commented out, and may go on in the comments that follow
+	for _, token := range tokens {
+		if token.Type != hclsyntax.TokenComment {
+			heredoc = heredoc && token.Type == hclsyntax.TokenNewline
+			continue
+		}
+		comment := strings.TrimSuffix(string(token.Bytes), "\n")
+		assigned := secretAssignment.FindString(comment)
+		heredoc = heredoc || strings.HasSuffix(assigned, "<<")
+		if heredoc || assigned != "" || slices.ContainsFunc(secrets, func(s string) bool { return strings.Contains(comment, s) }) {
+			token.Range.End.Byte = token.Range.Start.Byte + len(comment)
+			masked = append(masked, token.Range)
+		}
+	}
+	return replaceRanges(text, masked, "/* "+model.RedactedSecret+" */")
+}
+
+// replaceRanges replaces parts of a text that do not overlap.
+func replaceRanges(text string, ranges []hcl.Range, with string) string {
+	slices.SortFunc(ranges, func(a, b hcl.Range) int { return a.Start.Byte - b.Start.Byte })
+	var b strings.Builder
+	done := 0
+	for _, r := range ranges {
+		b.WriteString(text[done:r.Start.Byte] + with)
+		done = r.End.Byte
+	}
+	return b.String() + text[done:]
+}
+
+// CheckSource holds a block that MaskSource has returned against the spec that it came with. It is
+// verified if it evaluates to that spec, secrets aside. A block of that job which cannot be evaluated by
+// itself, since it uses variables or local values, is only plausible.
+func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
+	block := parseJobBlock(text, spec.Name)
+	if block == nil {
+		return false, false
+	}
+	values, lists := secretRanges(block.Body)
+	if len(lists) > 0 || usesDeclarations(block.Body) {
+		return true, false
+	}
+	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
+	content, diags := Decode([]Source{{Bytes: []byte(text)}}, Options{Namespace: spec.Namespace, NoInputs: true})
+	if diags.HasErrors() || len(content.Jobs) != 1 {
+		return false, false
+	}
+	got := content.Jobs[0].Redacted()
+	for i := range min(len(got.Notify), len(spec.Notify)) {
+		if got.Notify[i].Secret == model.RedactedSecret {
+			got.Notify[i].Secret = spec.Notify[i].Secret
+		}
+	}
+	same := bytes.Equal(model.Marshal(got), model.Marshal(spec))
+	return same, same
+}
+
+// usesDeclarations reports whether a body refers to variables or local values.
+func usesDeclarations(body *hclsyntax.Body) bool {
+	for _, a := range body.Attributes {
+		if slices.ContainsFunc(a.Expr.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" || t.RootName() == "local" }) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return usesDeclarations(b.Body) })
+}

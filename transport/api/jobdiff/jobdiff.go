@@ -1,0 +1,105 @@
+// Package jobdiff compares versions of a job, attribute by attribute. The command line and the server both
+// use it, so that their plans are equal. Nothing that it returns has a secret. It keeps no state.
+package jobdiff
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// Compare returns what differs between two versions of a job, in the order of the paths. Of a secret it
+// says only that it has changed.
+func Compare(before, after *model.JobSpec) ([]api.SpecChange, error) {
+	old, err := attributesOf(before.Redacted())
+	if err != nil {
+		return nil, err
+	}
+	now, err := attributesOf(after.Redacted())
+	if err != nil {
+		return nil, err
+	}
+	changes := hiddenChanges(before, after)
+	for path, v := range old {
+		if next, both := now[path]; !both {
+			changes = append(changes, api.SpecChange{Path: path, Old: v})
+		} else if !bytes.Equal(v, next) {
+			changes = append(changes, api.SpecChange{Path: path, Old: v, New: next})
+		}
+	}
+	for path, v := range now {
+		if _, both := old[path]; !both {
+			changes = append(changes, api.SpecChange{Path: path, New: v})
+		}
+	}
+	slices.SortFunc(changes, func(a, b api.SpecChange) int { return strings.Compare(a.Path, b.Path) })
+	return changes, nil
+}
+
+// hiddenChanges finds what the attributes do not show: secrets, and the order of blocks that have names.
+func hiddenChanges(before, after *model.JobSpec) []api.SpecChange {
+	changes := []api.SpecChange{}
+	for i := range min(len(before.Notify), len(after.Notify)) {
+		if a, b := before.Notify[i].Secret, after.Notify[i].Secret; a != b && a.String() == b.String() {
+			changes = append(changes, secretChange(fmt.Sprintf("notify[%d] secret", i)))
+		}
+	}
+	now := blockOrder(after)
+	for path, a := range blockOrder(before) {
+		if b := now[path]; !slices.Equal(a, b) && slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))) {
+			changes = append(changes, api.SpecChange{Path: "order of " + path, Old: a, New: b})
+		}
+	}
+	return changes
+}
+
+func blockOrder(spec *model.JobSpec) map[string][]string {
+	names := map[string][]string{}
+	for i := range spec.Tasks {
+		names["tasks"] = append(names["tasks"], spec.Tasks[i].Name)
+	}
+	for i := range spec.Params {
+		names["params"] = append(names["params"], spec.Params[i].Name)
+	}
+	return names
+}
+
+func secretChange(path string) api.SpecChange {
+	return api.SpecChange{Path: path, Old: model.RedactedSecret, New: model.RedactedSecret}
+}
+
+// Line returns a change as "path: old -> new".
+func Line(c api.SpecChange) string {
+	return c.Path + ": " + valueText(c.Old) + " -> " + valueText(c.New)
+}
+
+func valueText(v any) string {
+	text, err := encodeValue(v)
+	if v == nil || err != nil {
+		return "(none)"
+	}
+	return string(text)
+}
+
+// Summary returns changes in a few words: a short one whole, else the first paths.
+func Summary(changes []api.SpecChange) string {
+	const short, named = 100, 3
+	switch {
+	case len(changes) == 0:
+		return "no change"
+	case len(changes) == 1 && len(Line(changes[0])) <= short:
+		return Line(changes[0])
+	}
+	var paths []string
+	for _, c := range changes[:min(len(changes), named)] {
+		paths = append(paths, c.Path)
+	}
+	if len(changes) > named {
+		return fmt.Sprintf("%s and %d more", strings.Join(paths, ", "), len(changes)-named)
+	}
+	return strings.Join(paths, ", ")
+}
