@@ -14,15 +14,17 @@ import (
 // bytes never change; any goroutine may ask.
 type PackedSpec struct {
 	bytes []byte
-	// history and labels are asked for of all jobs at once.
+	// history, labels and outline are asked for of all jobs at once.
 	history History
 	labels  LabelSet
+	outline Outline
 	open    atomic.Pointer[JobSpec]
 }
 
 // Pack encodes a spec; what it keeps shares nothing with it.
 func (p *PackedSpec) Pack(s *JobSpec) {
 	p.bytes, p.history, p.labels = bytes.Clone(Marshal(s)), s.History, labelSetOf(s.Labels)
+	p.outline = outlineOf(s)
 }
 
 // Decoded reports whether the spec is decoded at the moment.

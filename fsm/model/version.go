@@ -72,6 +72,9 @@ func (v *JobVersion) Copy() *JobVersion {
 // Labels returns those of the spec, without decoding it.
 func (v *JobVersion) Labels() LabelSet { return v.Content.labels }
 
+// Outline returns when the job is due and what it needs, without decoding the spec.
+func (v *JobVersion) Outline() Outline { return v.Content.outline }
+
 // Spec returns the content, which must not be changed. It is decoded on demand: to
 // look at all jobs costs some microseconds for each. Any goroutine may call it.
 func (v *JobVersion) Spec() *JobSpec { return v.Content.spec() }

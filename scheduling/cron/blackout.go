@@ -75,3 +75,24 @@ func (w window) holds(t time.Time) bool {
 	start, ok := w.starts.next(t.Add(-w.Duration))
 	return ok && !start.After(t)
 }
+
+// NextBlackout returns the earliest stretch [start, end) from t on that one window holds, or false.
+func (s *Schedule) NextBlackout(t time.Time) (start, end time.Time, ok bool) {
+	if !inRange(t) {
+		return start, end, false
+	}
+	for _, w := range s.blackout {
+		from, to, found := w.From, w.To, w.To.After(t)
+		if w.starts != nil {
+			from, found = w.starts.next(t.Add(-w.Duration))
+			to = from.Add(w.Duration)
+		}
+		if found && (!ok || from.Before(start)) {
+			start, end, ok = from, to, true
+		}
+	}
+	if ok && start.Before(t) {
+		start = t
+	}
+	return start, end, ok
+}

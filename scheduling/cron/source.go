@@ -113,3 +113,20 @@ func compileJitter(spec Spec) (time.Duration, error) {
 	sum := sha256.Sum256([]byte(spec.JitterSeed))
 	return time.Duration(binary.BigEndian.Uint64(sum[:])%steps) * unit, nil
 }
+
+// JitterOffset returns by how much a Spec with that jitter and seed is moved; 0 if it would be refused.
+func JitterOffset(jitter time.Duration, seed string) time.Duration {
+	offset, _ := compileJitter(Spec{Jitter: jitter, JitterSeed: seed})
+	return offset
+}
+
+// WithOffset returns the schedule with another [JitterOffset] in place of its own, so that specs which
+// differ only in their seed are compiled once.
+func (s *Schedule) WithOffset(offset time.Duration) *Schedule {
+	if offset == s.jitter {
+		return s
+	}
+	moved := *s
+	moved.jitter = offset
+	return &moved
+}

@@ -15,7 +15,7 @@ import (
 func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 	spec := cron.Spec{
 		Cron: s.Cron, Every: time.Duration(s.Every), Timezone: s.Timezone,
-		Jitter: time.Duration(s.Jitter), JitterSeed: job.Namespace + "/" + job.Name,
+		Jitter: time.Duration(s.Jitter), JitterSeed: seedOf(job),
 		NotBefore: s.NotBefore.Time(), NotAfter: s.NotAfter.Time(),
 		DSTGap: cron.GapRule(s.DSTGap), DSTRepeat: cron.RepeatRule(s.DSTRepeat),
 	}
@@ -29,3 +29,13 @@ func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 	}
 	return cron.Compile(spec)
 }
+
+// Offset returns by how much a jitter moves the times of a job.
+func Offset(job model.JobKey, jitter model.Duration) time.Duration {
+	if jitter == 0 {
+		return 0
+	}
+	return cron.JitterOffset(time.Duration(jitter), seedOf(job))
+}
+
+func seedOf(job model.JobKey) string { return job.Namespace + "/" + job.Name }

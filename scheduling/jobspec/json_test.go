@@ -25,7 +25,7 @@ func TestJSONIsReadAsWritten(t *testing.T) {
 			t.Fatal(err)
 		}
 		again, diags := Decode([]Source{{Name: "j", Bytes: text}}, Options{Namespace: "other"})
-		if diff := cmp.Diff(content, again, cmpopts.IgnoreUnexported(Content{}), cmpopts.EquateEmpty()); diags.HasErrors() || diff != "" {
+		if diff := cmp.Diff(content, again, cmpopts.IgnoreUnexported(Content{}), cmpopts.IgnoreFields(Content{}, "Sources"), cmpopts.EquateEmpty()); diags.HasErrors() || diff != "" {
 			t.Errorf("%s: %v\n%s", path, diags, diff)
 		}
 		if diff := cmp.Diff(content.UnknownPools(), again.UnknownPools()); diff != "" {

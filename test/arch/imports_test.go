@@ -58,6 +58,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/proc/cgroup": {},
 	"scheduling/executor/supervisor":  {"scheduling/executor/proc", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":   {},
+	"scheduling/forecast":             {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/provider":             {"fsm"},
 	"scheduling/jobspec":              {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/match"},
 	"scheduling/cronspec":             {"fsm/model", "scheduling/cron"},

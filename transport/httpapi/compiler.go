@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -31,6 +32,8 @@ type JobCompiler interface {
 	MaskSource(text string, spec *fsm.JobSpec) string
 	// CheckSource reports whether a masked block may be that of the spec, and whether it surely is.
 	CheckSource(text string, spec *fsm.JobSpec) (plausible, verified bool)
+	// Forecast returns what is due. An error wraps fsm.ErrInvalid.
+	Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error)
 	// Cron explains an expression. The error says what is wrong with the query.
 	Cron(q api.CronQuery) (api.CronTimes, error)
 }

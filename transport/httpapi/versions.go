@@ -33,13 +33,13 @@ func jobHistoryOf(v *fsm.View, key fsm.JobKey) (*jobHistory, error) {
 	case h.job == nil:
 		return nil, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
 	case len(h.versions) == 0:
-		return nil, noVersion("job %s was deleted%s at %s, and its versions are no longer kept; apply its file",
+		return nil, notKept("job %s was deleted%s at %s, and its versions are no longer kept; apply its file",
 			key, model.By(h.job.DeletedBy), h.job.DeletedAt.Seconds())
 	}
 	return h, nil
 }
 
-func noVersion(format string, args ...any) error {
+func notKept(format string, args ...any) error {
 	return &answerError{http.StatusNotFound, api.ErrorBody{Code: api.CodeNotFound, Message: fmt.Sprintf(format, args...)}}
 }
 
@@ -50,14 +50,14 @@ func (h *jobHistory) version(n uint64) (*fsm.JobVersion, error) {
 			return v, nil
 		}
 	}
-	return nil, noVersion("job %s has no version %d; \"rota history\" lists those that are kept, from %d to %d",
+	return nil, notKept("job %s has no version %d; \"rota history\" lists those that are kept, from %d to %d",
 		h.job.Key(), n, h.versions[0].Version, h.job.Version)
 }
 
 // versionOrBefore returns the one of that number; for 0, the one before another.
 func (h *jobHistory) versionOrBefore(n uint64, other *fsm.JobVersion) (*fsm.JobVersion, error) {
 	if n == 0 && other.Version == 1 {
-		return nil, noVersion("job %s has no version before 1; \"rota history --source\" shows that one", h.job.Key())
+		return nil, notKept("job %s has no version before 1; \"rota history --source\" shows that one", h.job.Key())
 	}
 	return h.version(cmp.Or(n, other.Version-1))
 }

@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/forecast"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -88,6 +90,10 @@ func (compiler) Cron(q api.CronQuery) (api.CronTimes, error) {
 		answer.Times = append(answer.Times, api.CronTime{Time: t.Time, Offset: t.Time.Format("-07:00"), DST: t.DST})
 	}
 	return answer, nil
+}
+
+func (compiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
+	return forecast.Make(v, q)
 }
 
 func (*Agent) newCompiler() compiler { return compiler{} }

@@ -3,5 +3,5 @@ package cli
 import "github.com/spf13/cobra"
 
 func (a *app) planCommands() []*cobra.Command {
-	return []*cobra.Command{a.historyCommand(), a.diffCommand(), a.rollbackCommand()}
+	return []*cobra.Command{a.historyCommand(), a.diffCommand(), a.rollbackCommand(), a.nextCommand()}
 }

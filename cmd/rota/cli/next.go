@@ -1,0 +1,149 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// defaultDueJobs is how many jobs "rota next" lists.
+const defaultDueJobs = 30
+
+func (a *app) nextCommand() *cobra.Command {
+	var q api.UpcomingQuery
+	cmd := &cobra.Command{
+		Use:   "next [JOB]",
+		Short: "Show what is due, what would wait or be skipped, and why",
+		Long: `Show what is due in the next hour, and what would wait or be skipped if nothing changes:
+one row for each job, problems first, frequent jobs last. A verdict with "?" rests on how
+long runs usually take. For a range in the past, show what happened.`,
+		Example: `  rota next --within 8h
+  rota next --namespace '*' --without n2 --from 02:00 --to 04:00
+  rota next --since 02:00 --within 2h`,
+		Args:    cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkNext(cmd, &q) },
+	}
+	selection := a.selectFlags(cmd)
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		q.Selection = selection(args)
+		f, err := client.Upcoming(cmd.Context(), q)
+		if err != nil {
+			return err
+		}
+		return a.show(cmd, f, func(w io.Writer, screen render.Screen) error {
+			_, err := fmt.Fprintln(w, strings.Join(forecastLines(&f, q.Selection, screen), "\n"))
+			return err
+		})
+	})
+	a.periodFlags(cmd, &q.Period, input.Future)
+	cmd.Flags().Var(timeFlag{&q.From, a.now, input.Past}, "since", "from this past time on, up to now or for --within")
+	cmd.Flags().StringVar(&q.Within, "within", "", "length of the range, a `DURATION` (default 1h; for one JOB a day, or up to its next time)")
+	cmd.Flags().StringSliceVar(&q.Without, "without", nil, "as if this `NODE` were down; may be repeated")
+	cmd.Flags().IntVarP(&q.Limit, "limit", "n", defaultDueJobs, "show at most this many jobs; 0 shows up to 10,000")
+	return cmd
+}
+
+// checkNext checks the flags, and completes the query.
+func checkNext(cmd *cobra.Command, q *api.UpcomingQuery) error {
+	since := cmd.Flags().Changed("since")
+	switch d, err := input.Duration(cmp.Or(q.Within, "1h")); {
+	case err != nil || d <= 0:
+		return usagef(cmd, "--within %q: want a duration such as 90m or 2d", q.Within)
+	case q.Within != "" && q.To != "":
+		return usagef(cmd, "--within and --to both end the range: give one of them")
+	case since && (cmd.Flags().Changed("from") || q.To != ""):
+		return usagef(cmd, "--since goes with --within; or give past times as --from and --to, with their date or as -2h")
+	}
+	if d, err := input.Duration(q.From); since && err == nil && d > 0 {
+		q.From = "-" + d.String()
+	}
+	if since && q.Within == "" {
+		q.To = "now"
+	}
+	q.Limit = min(cmp.Or(q.Limit, api.MaxUpcoming), api.MaxUpcoming)
+	return checkLimit(cmd, q.Limit)
+}
+
+func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (lines []string) {
+	scope := ""
+	if of.Namespace != api.AllNamespaces && of.Job == "" {
+		scope = ", namespace " + of.Namespace
+	}
+	if f.NoQuorum != nil {
+		lines = append(lines, render.Paint(render.Clean(f.NoQuorum.Text), render.Bad, screen.Color))
+	}
+	if f.Past != nil {
+		lines = append(lines, dueLines(f.Past, scope, screen)...)
+	}
+	if f.Future != nil {
+		if len(f.Without) > 0 {
+			scope += ", without " + strings.Join(f.Without, ", ")
+		}
+		if f.Past != nil {
+			lines = append(lines, "")
+		}
+		lines = append(lines, dueLines(f.Future, scope, screen)...)
+		if items := f.Future.Items; of.Job != "" && len(items) == 1 && items[0].Count > 1 {
+			for _, t := range items[0].Times {
+				lines = append(lines, "  due "+t.Seconds())
+			}
+		}
+	}
+	for _, note := range f.Notes {
+		lines = append(lines, "note: "+render.Clean(note))
+	}
+	return lines
+}
+
+// dueLines returns a line that sums up a list, and its table.
+func dueLines(l *model.DueList, scope string, screen render.Screen) []string {
+	period := render.Clean(fmt.Sprintf("%s to %s%s", l.From.Seconds(), l.To.Seconds(), scope))
+	if l.Jobs == 0 {
+		return []string{"Nothing due from " + period + "."}
+	}
+	var verdicts []string
+	for _, v := range slices.Sorted(maps.Keys(l.Verdicts)) {
+		verdicts = append(verdicts, fmt.Sprintf("%s: %d", render.Clean(v), l.Verdicts[v]))
+	}
+	t := &render.Table{Columns: []render.Column{{Title: "AT"}, {Title: "JOB"}, {Title: "VERDICT"}, {Title: "TIMES", Right: true}, {Title: "WHY"}}}
+	for i := range l.Items {
+		j := &l.Items[i]
+		times, verdict := fmt.Sprint(j.Count), render.State(j.Verdict)
+		if j.Affected != j.Count {
+			times = fmt.Sprintf("%d of %d", j.Affected, j.Count)
+		}
+		if j.Estimated {
+			verdict.Text += "?"
+		}
+		t.Add(render.Text(j.At.Seconds()), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
+	}
+	title := fmt.Sprintf("%s (%s) due %s from %s", jobfile.Count(l.Jobs, "job"), strings.Join(verdicts, ", "), jobfile.Count(l.Times, "time"), period)
+	lines := append([]string{title}, t.Lines(screen)...)
+	if more := l.Jobs - len(l.Items); more > 0 {
+		lines = append(lines, fmt.Sprintf("and %d more; see --limit, --label and --match", more))
+	}
+	return lines
+}
+
+func dueReason(j *model.DueJob) string {
+	switch {
+	case j.Verdict == model.VerdictUnrecorded:
+		return "not in the ledger: older than the job's history, or not decided yet"
+	case j.Fire == nil:
+		return j.Cause.String()
+	case j.Fire.Healed > 0:
+		return cmp.Or(j.Cause.String(), j.Fire.Reason) + "; healed by run " + j.Fire.HealedBy
+	}
+	return cmp.Or(j.Cause.String(), j.Fire.Reason)
+}

@@ -1,0 +1,116 @@
+package model
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"unique"
+)
+
+// Outline is what a forecast asks of all jobs at once. It is derived from the spec, and not replicated.
+// Its parts are interned: equal ones share their memory, and are cheap keys of maps.
+type Outline struct {
+	Schedules Timetable
+	Needs     Needs
+	// Expected is the job's expected duration.
+	Expected Duration
+}
+
+func outlineOf(s *JobSpec) Outline {
+	if len(s.Schedules) == 0 {
+		return Outline{Expected: s.ExpectedDuration}
+	}
+	return Outline{timetableOf(s), needsOf(s), s.ExpectedDuration}
+}
+
+// Timetable is the schedules of a job. The zero value has none.
+type Timetable struct{ text unique.Handle[string] }
+
+// fieldEnd is a byte that no text of a schedule has, and that no encoding of a list begins with.
+const fieldEnd = "\xff"
+
+func timetableOf(s *JobSpec) Timetable {
+	list := slices.Clone(s.Schedules)
+	for i := range list {
+		list[i].Overlap, list[i].Misfire, list[i].MisfireLimit = s.OverlapOf(&list[i]), "", 0
+	}
+	// The usual schedule has a form that is ten times as fast to read: there may be as many as there are jobs.
+	one := &list[0]
+	if len(list) == 1 && reflect.DeepEqual(one, &Schedule{Cron: one.Cron, Timezone: one.Timezone, Overlap: one.Overlap}) {
+		return Timetable{unique.Make(fieldEnd + one.Cron + fieldEnd + one.Timezone + fieldEnd + one.Overlap)}
+	}
+	return Timetable{unique.Make(string(Marshal(list)))}
+}
+
+// Decode returns the schedules, each with the overlap policy that holds for it, and without misfire policy.
+func (t Timetable) Decode() []Schedule {
+	if t == (Timetable{}) {
+		return nil
+	}
+	if rest, plain := strings.CutPrefix(t.text.Value(), fieldEnd); plain {
+		expr, rest, _ := strings.Cut(rest, fieldEnd)
+		zone, overlap, _ := strings.Cut(rest, fieldEnd)
+		return []Schedule{{Cron: expr, Timezone: zone, Overlap: overlap}}
+	}
+	return decodeInterned[[]Schedule](t.text)
+}
+
+// Needs is what the tasks of a job need in order to start. The zero value is one task that needs nothing.
+type Needs struct{ text unique.Handle[string] }
+
+// JobNeeds is the content of Needs.
+type JobNeeds struct {
+	// Region is set if it is required.
+	Region      string       `codec:"r,omitempty"`
+	Constraints []Constraint `codec:"c,omitempty"`
+	// Tasks has the gate's task first, then those that need more than their job does.
+	Tasks []TaskNeeds `codec:"t"`
+	// Graph: the job has more than one task.
+	Graph bool `codec:"g,omitempty"`
+}
+
+// TaskNeeds is what an attempt of a task needs.
+type TaskNeeds struct {
+	// Index is the task's place in the spec.
+	Index       int          `codec:"i,omitempty"`
+	Weight      int          `codec:"w"`
+	Constraints []Constraint `codec:"c,omitempty"`
+	Pools       []PoolUse    `codec:"p,omitempty"`
+}
+
+func needsOf(s *JobSpec) Needs {
+	n := JobNeeds{Constraints: s.Constraints, Graph: len(s.Tasks) > 1, Tasks: make([]TaskNeeds, 1)}
+	if s.RegionPolicy == RegionRequire {
+		n.Region = s.Region
+	}
+	plain := !n.Graph && n.Region == "" && len(n.Constraints) == 0
+	for i := range s.Tasks {
+		t := &s.Tasks[i]
+		asks := t.Load() > DefaultWeight || len(t.Constraints)+len(t.Pools) > 0
+		plain = plain && !asks
+		if task := (TaskNeeds{i, t.Load(), t.Constraints, t.Pools}); n.Tasks[0].Weight == 0 && len(t.DependsOn) == 0 {
+			n.Tasks[0] = task
+		} else if asks {
+			n.Tasks = append(n.Tasks, task)
+		}
+	}
+	if plain {
+		return Needs{}
+	}
+	return Needs{unique.Make(string(Marshal(n)))}
+}
+
+// Decode returns the needs. They have at least one task.
+func (n Needs) Decode() JobNeeds {
+	if n == (Needs{}) {
+		return JobNeeds{Tasks: []TaskNeeds{{Weight: DefaultWeight}}}
+	}
+	return decodeInterned[JobNeeds](n.text)
+}
+
+func decodeInterned[T any](text unique.Handle[string]) (v T) {
+	if err := Unmarshal([]byte(text.Value()), &v); err != nil {
+		panic("fsm: an outline that this process encoded: " + err.Error())
+	}
+	return v
+}

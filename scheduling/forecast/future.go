@@ -1,0 +1,109 @@
+package forecast
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// future forecasts a range that begins now or later.
+func (f *forecaster) future(r model.Range) {
+	f.answer.NoQuorum = f.noQuorum()
+	f.readRuns()
+	room := f.newRoom()
+	var entries []*entry
+	for j := range f.view.Catalog().Jobs(f.query.Jobs, model.JobKey{}) {
+		if s := f.seriesOf(j, r); s != nil {
+			e := &entry{job: j, count: s.count, series: s}
+			e.finding = f.classify(e, room)
+			entries = append(entries, e)
+		}
+	}
+	if f.answer.NoQuorum == nil && len(entries) > 0 {
+		f.findWaits(room, r, entries)
+	}
+	var page []*entry
+	if f.answer.Future, page = f.list(r, entries); f.query.Step > 0 {
+		f.answer.Bins = f.bins(entries, page)
+	}
+}
+
+// classify returns the gravest finding about a job by itself.
+func (f *forecaster) classify(e *entry, room *room) finding {
+	s := e.series
+	found := finding{model.VerdictRuns, rankFine, s.first, s.count, nil}
+	switch {
+	case e.job.Row.Paused:
+		return finding{model.VerdictSkipped, rankIntended, s.first, s.count, f.pauseCause}
+	case s.blackout > 0:
+		if found = (finding{model.VerdictSkipped, rankIntended, s.firstBlackout, s.blackout, blackoutCause}); s.blackout == s.count {
+			return found
+		}
+	}
+	if f.answer.NoQuorum != nil {
+		return f.blocked(s, true, func(*entry) *model.Cause { return f.answer.NoQuorum })
+	}
+	if d := room.demandOf(e.job); d.unmet != nil {
+		return f.blocked(s, !d.opens, d.cause)
+	}
+	if overlap := f.overlap(e); overlap.affected > 0 {
+		return overlap
+	}
+	return found
+}
+
+// blocked is the finding about a job that cannot get on within the range. If it cannot even start, a start
+// deadline within the range has it skipped.
+func (f *forecaster) blocked(s *series, atGate bool, cause func(*entry) *model.Cause) finding {
+	found := finding{model.VerdictWaits, rankProblem, s.first, s.count - s.blackout, cause}
+	for t, p := range s.times() {
+		if s.inBlackout(t, p) && f.calendar.spend(2) {
+			continue
+		}
+		if found.at = t; atGate && p.deadline > 0 && t.Add(p.deadline) < s.to {
+			found.verdict = model.VerdictSkipped
+		}
+		break
+	}
+	return found
+}
+
+func (f *forecaster) pauseCause(e *entry) *model.Cause { return f.view.PauseCause(e.job.Row) }
+
+func blackoutCause(e *entry) *model.Cause {
+	c := &model.Cause{Kind: model.CauseBlackout}
+	for _, p := range e.series.parts {
+		if w, held := p.Blackout(e.at.Time()); held {
+			_, end, _ := p.NextBlackout(e.at.Time())
+			c.Until = model.At(end)
+			if c.Text = "in a blackout until " + c.Until.Seconds(); w.Cron != "" {
+				c.Text += fmt.Sprintf(" (%q for %s)", w.Cron, w.Duration)
+			}
+			break
+		}
+	}
+	return c
+}
+
+// noQuorum returns nil if a majority of the voters is left.
+func (f *forecaster) noQuorum() *model.Cause {
+	q := &f.query
+	var gone []string
+	for id := range q.Voters {
+		if q.Without[id] {
+			gone = append(gone, f.view.NodeName(id))
+		} else if q.Down[id] {
+			gone = append(gone, f.view.NodeName(id)+" (down)")
+		}
+	}
+	left, needed := len(q.Voters)-len(gone), len(q.Voters)/2+1
+	if len(gone) == 0 || left >= needed {
+		return nil
+	}
+	slices.Sort(gone)
+	return &model.Cause{Kind: model.CauseNoLeader, Text: fmt.Sprintf(
+		"no quorum without %s: %d of %d voters left, %d needed; nothing starts, and afterwards the misfire policies decide",
+		strings.Join(gone, ", "), left, len(q.Voters), needed)}
+}

@@ -1,0 +1,128 @@
+package forecast
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// never is the end of what has none that can be foreseen.
+const never = model.Time(math.MaxInt64)
+
+// maxSampled bounds the runs that durations are taken from.
+const maxSampled = 500_000
+
+// samples are the durations of a job's last successes in milliseconds, newest first; 0 where there is none.
+type samples [3]uint32
+
+// readRuns finds how long the runs of each job have taken, and the oldest that is active.
+func (f *forecaster) readRuns() {
+	f.durations, f.active = map[catalog.ID]samples{}, map[model.JobKey]*model.Run{}
+	left := budget(maxSampled)
+	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunSucceeded}}) {
+		if !left.spend(1) {
+			f.note("usual durations are taken from the newest 500,000 runs")
+			break
+		}
+		s := f.durations[r.Job]
+		if i := slices.Index(s[:], 0); i >= 0 && r.Times[catalog.Started] != 0 {
+			s[i] = uint32(min(max(r.Times[catalog.Ended].Sub(r.Times[catalog.Started]).Milliseconds(), 1), math.MaxUint32))
+			f.durations[r.Job] = s
+		}
+	}
+	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunRunning}}) {
+		f.active[r.Row.JobKey()] = r.Row
+	}
+}
+
+// usual returns how long a run of the job is taken to last; 0 if that is not known.
+func (f *forecaster) usual(j *catalog.Job) model.Duration {
+	s := f.durations[j.ID]
+	if s[0] == 0 {
+		return j.Version.Outline().Expected
+	}
+	slices.Sort(s[:])
+	return model.Duration(cmp.Or(s[1], s[2])) * model.Duration(time.Millisecond)
+}
+
+// endOf returns when an active run is taken to end. One that has lasted far longer than usual, or over a
+// second where nothing is usual, lasts until its timeout.
+func (f *forecaster) endOf(r *model.Run, usual model.Duration) model.Time {
+	limit := cmp.Or(r.Deadline, never)
+	if f.query.Now > r.StartedAt.Add(2*usual+second) {
+		return limit
+	}
+	return min(r.StartedAt.Add(usual), limit)
+}
+
+// overlap plays the runs of one job, and finds the times at which an earlier one would be active.
+func (f *forecaster) overlap(e *entry) finding {
+	s, usual, run := e.series, f.usual(e.job), f.active[e.job.Key]
+	var runEnds model.Time
+	if run != nil {
+		runEnds = f.endOf(run, usual)
+	}
+	exclusive := slices.ContainsFunc(s.parts, func(p part) bool { return p.overlap.Exclusive })
+	if !exclusive || runEnds <= s.first && (usual < second || usual <= s.shortestGap(&f.overlaps)) {
+		return finding{}
+	}
+	found := f.playRuns(s, runEnds, usual)
+	if found.at >= runEnds {
+		run = nil
+	}
+	found.cause = overlapCause(run, usual)
+	return found
+}
+
+// playRuns counts the times that find the job busy. Where it cannot visit all, it extrapolates.
+func (f *forecaster) playRuns(s *series, busy model.Time, usual model.Duration) finding {
+	found, visited := finding{rank: rankEstimated}, 0
+	for t, p := range s.times() {
+		if visited >= 2 && (visited == maxVisited || !f.overlaps.spend(len(s.parts))) {
+			if busy >= t || usual > s.shortestGap(&f.overlaps) {
+				found.affected = found.affected * s.count / visited
+			}
+			break
+		}
+		if visited++; s.inBlackout(t, p) {
+			continue
+		}
+		if busy <= t || !p.overlap.Exclusive {
+			busy = max(busy, t.Add(usual))
+			continue
+		}
+		verdict := model.VerdictWaits
+		switch {
+		case p.overlap.Replaces:
+			verdict, busy = model.VerdictReplaces, t.Add(usual)
+		case p.overlap.Skips, p.deadline > 0 && busy > t.Add(p.deadline):
+			verdict = model.VerdictSkipped
+		case busy < s.to:
+			busy = busy.Add(usual)
+		}
+		if found.affected++; found.affected == 1 {
+			found.verdict, found.at = verdict, t
+		}
+	}
+	return found
+}
+
+// overlapCause explains an overlap with an active run; if that is nil, with one to come.
+func overlapCause(run *model.Run, usual model.Duration) func(*entry) *model.Cause {
+	return func(*entry) *model.Cause {
+		c := &model.Cause{Kind: model.CauseOverlap, Text: "overlap with the run before"}
+		if run != nil {
+			c.Runs, c.From = []string{run.ID}, run.StartedAt
+			c.Text = fmt.Sprintf("overlap if run %s, started at %s, is still active", run.ID, run.StartedAt.Seconds())
+		}
+		if usual > 0 {
+			c.Text += fmt.Sprintf("; a run usually takes %s", time.Duration(usual))
+		}
+		return c
+	}
+}

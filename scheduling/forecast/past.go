@@ -1,0 +1,132 @@
+package forecast
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+)
+
+// pastVerdicts are in the order in which one hides another.
+var pastVerdicts = [...]struct {
+	verdict string
+	rank    rank
+	holds   func(catalog.Fire) bool
+}{
+	{model.VerdictFailed, rankProblem, func(f catalog.Fire) bool { return f.Class.Result() == model.RunFailed }},
+	{model.VerdictSkipped, rankProblem, func(f catalog.Fire) bool {
+		return f.Class.Outcome() == model.OutcomeSkipped && f.Class.Reason() != model.ReasonPaused && f.Class.Reason() != model.ReasonBlackout
+	}},
+	{model.VerdictUndecided, rankProblem, func(f catalog.Fire) bool { return f.Class.Outcome() == "" && f.Late }},
+	{model.VerdictCancelled, rankMinor, func(f catalog.Fire) bool { return f.Class.Result() == model.RunCancelled }},
+	{model.VerdictLate, rankMinor, func(f catalog.Fire) bool { return f.Late }},
+	{model.VerdictSkipped, rankIntended, func(f catalog.Fire) bool { return f.Class.Outcome() == model.OutcomeSkipped }},
+	{model.VerdictRan, rankOpen, func(f catalog.Fire) bool { return f.Class.Outcome() != "" && f.Class.Result() == "" }},
+	{model.VerdictSucceeded, rankFine, func(f catalog.Fire) bool { return f.Class.Outcome() != "" }},
+	{model.VerdictUndecided, rankFine, func(catalog.Fire) bool { return true }}, // due a moment ago
+}
+
+// tally sums up the rows of one job.
+type tally struct {
+	job   catalog.ID
+	count int
+	// gravest is a place in pastVerdicts. affected counts its times, of which fire has the first, at.
+	gravest, affected int
+	at                model.Time
+	fire              *model.Fire
+}
+
+// past lists what happened in a range that ends now or earlier.
+func (f *forecaster) past(r model.Range) {
+	jobs := slices.Collect(f.view.Catalog().Jobs(f.query.Jobs, model.JobKey{}))
+	var entries []*entry
+	explain := f.ledgerCause
+	for i, t := range f.tallies(jobs, r) {
+		j, v := jobs[i], pastVerdicts[t.gravest]
+		var s *series
+		if j.Row != nil {
+			s = f.seriesOf(j, model.Range{From: max(r.From, j.Row.UpdatedAt+1), To: r.To})
+		}
+		if s == nil && t.count == 0 {
+			continue
+		}
+		e := &entry{job: j, count: t.count, fire: t.fire, finding: finding{v.verdict, v.rank, t.at, t.affected, explain}}
+		if s != nil && s.count > t.count && (!s.inexact || t.count == 0) {
+			if e.count = s.count; t.count == 0 || e.rank > rankMinor {
+				e.fire, e.finding = nil, finding{model.VerdictUnrecorded, rankMinor, s.first, s.count - t.count, nil}
+			}
+		}
+		entries = append(entries, e)
+	}
+	f.answer.Past, _ = f.list(r, entries)
+}
+
+// tallies reads the ledger, and returns a tally for each job.
+func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
+	tallies, places := make([]tally, len(jobs)), make(map[catalog.ID]int, len(jobs))
+	for i, j := range jobs {
+		places[j.ID], tallies[i].job = i, j.ID
+	}
+	last, verdict, i := catalog.Fire{Class: -1}, 0, 0
+	for fire := range f.view.Catalog().Fires(catalog.FireQuery{Jobs: f.query.Jobs, Range: r}) {
+		fire.Late = fire.Late || fire.Class.Outcome() == "" && fire.At.Add(model.LateAfter) < f.query.Now
+		if fire.Class != last.Class || fire.Late != last.Late { // seldom: the index is by class
+			for last, verdict = fire, 0; !pastVerdicts[verdict].holds(fire); {
+				verdict++
+			}
+		}
+		known := true
+		if i++; i >= len(tallies) || tallies[i].job != fire.Job { // rows of one time are in the order of the jobs
+			i, known = places[fire.Job]
+		}
+		if known {
+			at, times := fire.At, 1
+			if fire.Many {
+				at, times = f.timesWithin(jobs[i], fire.Row, r)
+			}
+			tallies[i].add(fire.Row, verdict, at, times)
+		}
+	}
+	return tallies
+}
+
+func (t *tally) add(fire *model.Fire, verdict int, at model.Time, times int) {
+	if times == 0 {
+		return
+	}
+	if t.count == 0 || verdict < t.gravest {
+		t.gravest, t.affected, t.at = verdict, 0, never
+	}
+	if t.count += times; verdict == t.gravest {
+		if t.affected += times; at < t.at {
+			t.at, t.fire = at, fire
+		}
+	}
+}
+
+// timesWithin returns the first of a row's times that lies in a range, and how many do. Where the schedule
+// is no longer kept, all of them count.
+func (f *forecaster) timesWithin(j *catalog.Job, fire *model.Fire, r model.Range) (model.Time, int) {
+	from, to := max(r.From, fire.ScheduledAt), min(r.To, fire.Last()+1)
+	if fire.Count > 0 && from == fire.ScheduledAt && to > fire.Last() {
+		return from, fire.Count
+	}
+	if version := f.view.Version(j.Key, fire.Version); version != nil {
+		if parts := f.timetableOf(j.Key, version.Outline().Schedules).parts; fire.Schedule < len(parts) {
+			p := parts[fire.Schedule]
+			p.Schedule = p.WithOffset(cronspec.Offset(j.Key, p.jitter))
+			return p.next(from, to), p.count(from, to)
+		}
+	}
+	return from, fire.Times()
+}
+
+// ledgerCause returns the cause of a past verdict; for a fire that still waits, that of its run.
+func (f *forecaster) ledgerCause(e *entry) *model.Cause {
+	if run := f.view.Run(e.fire.RunID); run != nil && e.fire.Outcome == "" {
+		return run.Cause
+	}
+	return cmp.Or(e.fire.Failure, e.fire.Cause)
+}

@@ -1,0 +1,173 @@
+package forecast
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxArrivals bounds the fire times that are played against pools and capacity.
+const maxArrivals = 30_000
+
+// contender is a job that would ask for room.
+type contender struct {
+	job    *catalog.Job
+	series *series
+	demand *demand
+	// lasts is for how long it holds what it gets; 0 if that is not known, or too short to matter.
+	lasts model.Duration
+	// busy is when its latest run ends.
+	busy model.Time
+	// entry is nil if the job is not asked about, or has a graver finding.
+	entry *entry
+}
+
+// arrival is a fire time of a contender.
+type arrival struct {
+	at   model.Time
+	part *part
+	*contender
+	order int
+}
+
+// findWaits plays the fire times of all jobs against pools and capacity, and notes the waits of the entries,
+// which are in the order of their keys.
+func (f *forecaster) findWaits(room *room, r model.Range, entries []*entry) {
+	contenders := f.contenders(room, r, entries)
+	f.holdRunning(room)
+	contenders = slices.DeleteFunc(contenders, func(c contender) bool {
+		return !slices.ContainsFunc(c.demand.claims, func(c claim) bool { return c.used+c.peak+c.weight > c.limit })
+	})
+	for _, a := range f.arrivals(contenders, r) {
+		if a.busy <= a.at || !a.part.overlap.Exclusive {
+			a.play()
+		}
+	}
+}
+
+// contenders returns the entries, and the other jobs that would take room from them.
+func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []contender {
+	found := make([]contender, 0, len(entries))
+	for j := range f.view.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
+		c := contender{job: j}
+		if len(entries) > 0 && entries[0].job == j {
+			if c.series = entries[0].series; entries[0].rank > rankEstimated {
+				c.entry = entries[0]
+			}
+			entries = entries[1:]
+		}
+		if j.Row != nil && !j.Row.Paused && f.complete(&c, room, r) {
+			found = append(found, c)
+		}
+	}
+	return found
+}
+
+// complete fills in a contender, adds it to the peaks, and reports whether it takes part.
+func (f *forecaster) complete(c *contender, room *room, r model.Range) bool {
+	usual := f.usual(c.job)
+	if usual >= second {
+		// A run that starts before the range may reach into it.
+		if from := max(f.query.Now, r.From.Add(-usual)); c.series == nil || from < r.From {
+			c.series = f.seriesOf(c.job, model.Range{From: from, To: r.To})
+		}
+	}
+	if c.series == nil {
+		return false
+	}
+	if c.demand = room.demandOf(c.job); usual >= second && !c.demand.graph {
+		c.lasts = usual
+		runs := 1
+		if slices.ContainsFunc(c.series.parts, func(p part) bool { return !p.overlap.Exclusive }) {
+			runs = c.series.count
+		}
+		for _, claim := range c.demand.claims {
+			claim.peak += runs * claim.weight
+		}
+	}
+	if run := f.active[c.job.Key]; run != nil {
+		c.busy = f.endOf(run, usual)
+	}
+	return c.entry != nil || c.lasts > 0
+}
+
+// holdRunning takes from the resources what runs now.
+func (f *forecaster) holdRunning(room *room) {
+	byNode := map[string][]*resource{}
+	for _, r := range room.capacities {
+		for _, id := range r.nodes {
+			byNode[id] = append(byNode[id], r)
+		}
+	}
+	for s := range f.view.Held() {
+		if s.State != model.ShardRunning {
+			continue
+		}
+		j := f.view.Catalog().Job(s.JobKey())
+		until := f.endOf(f.view.Run(s.RunID), f.usual(j))
+		for _, r := range byNode[s.Current.Node] {
+			r.take(hold{j, s.Weight, until})
+		}
+		for _, use := range s.Pools {
+			if p := room.pools[use.Name]; p != nil {
+				p.take(hold{j, use.Weight, until})
+			}
+		}
+	}
+}
+
+// arrivals returns the times of the contenders in order. If they are too many, it covers less of the range.
+func (f *forecaster) arrivals(contenders []contender, r model.Range) []arrival {
+	total, first, until := 0, r.To, r.To
+	for _, c := range contenders {
+		total, first = total+c.series.count, min(first, c.series.first)
+	}
+	if total > maxArrivals {
+		until = first + (r.To-first)/model.Time(total)*maxArrivals + 1
+		f.note("waits for pools and capacity are foreseen only up to " + until.Seconds())
+	}
+	all, left := make([]arrival, 0, min(total, maxArrivals)), budget(2*maxArrivals)
+	for i := range contenders {
+		c := &contenders[i]
+		for t, p := range c.series.times() {
+			if t >= until || !left.spend(1) {
+				break
+			}
+			if !c.series.inBlackout(t, p) {
+				all = append(all, arrival{t, p, c, i})
+			}
+		}
+	}
+	if left < 0 {
+		f.note("too many jobs are due at once: waits for pools and capacity are not foreseen for all")
+	}
+	slices.SortFunc(all, func(a, b arrival) int { return cmp.Or(cmp.Compare(a.at, b.at), a.order-b.order) })
+	return all
+}
+
+// play has a run take what it needs. Once it has to wait for one resource, it is not held against the rest.
+func (a arrival) play() {
+	for _, c := range a.demand.claims {
+		start, holder := c.earliest(a.at, c.weight)
+		missed := a.part.deadline > 0 && start > a.at.Add(a.part.deadline)
+		if !missed && start < a.series.to && a.lasts > 0 {
+			a.busy = start.Add(a.lasts)
+			c.take(hold{a.job, c.weight, a.busy})
+		}
+		if start <= a.at.Add(model.LateAfter) {
+			continue
+		}
+		if e := a.entry; e != nil && a.at >= e.series.first {
+			if e.rank != rankEstimated {
+				e.finding = finding{model.VerdictWaits, rankEstimated, a.at, 0, c.cause(holder, start)}
+				if missed {
+					e.verdict = model.VerdictSkipped
+				}
+			}
+			e.affected++
+		}
+		return
+	}
+}

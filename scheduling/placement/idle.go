@@ -1,0 +1,33 @@
+package placement
+
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// NewIdleCluster returns a snapshot of these nodes as if they held nothing.
+func NewIdleCluster(v *fsm.View, nodes []*fsm.Node) *Cluster {
+	c := emptyCluster(v, 0)
+	for _, n := range nodes {
+		c.add(n)
+	}
+	return c
+}
+
+// Feasible returns the nodes that meet what a task needs, pools aside; if there are none, the reason.
+func (c *Cluster) Feasible(job *model.JobNeeds, task *model.TaskNeeds) (found []*fsm.Node, whyNot string) {
+	spec := fsm.JobSpec{Region: job.Region, Placing: fsm.Placing{Constraints: job.Constraints}}
+	if job.Region != "" {
+		spec.RegionPolicy = fsm.RegionRequire
+	}
+	rules := compileRules(&spec, &fsm.Task{Placing: fsm.Placing{Constraints: task.Constraints}})
+	for _, n := range c.nodes {
+		if mayEverTake(n.node, rules, task.Weight) {
+			found = append(found, n.node)
+		}
+	}
+	if len(found) == 0 {
+		whyNot = c.WhyNot(&Request{Rules: rules, Weight: task.Weight})
+	}
+	return found, whyNot
+}

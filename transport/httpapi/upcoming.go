@@ -1,0 +1,104 @@
+package httpapi
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// How many jobs a forecast lists unless it is asked for more, and passes over at most.
+const defaultUpcoming, maxUpcomingOffset = 100, 100_000
+
+// getUpcoming serves GET /v1/upcoming.
+func (a *API) getUpcoming(r *http.Request) (reader, error) {
+	q, err := forecastQueryOf(r.URL.Query(), a.cfg.Clock())
+	return func(v views) (reply, error) {
+		watchJobs(v.watch)
+		key := fsm.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}
+		if key.Namespace != "" && key.Name != "" && v.now.Job(key) == nil {
+			deleted := v.now.DeletedJob(key)
+			if deleted == nil {
+				return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+			}
+			if q.From >= q.Now {
+				return reply{}, notKept("job %s was deleted%s at %s; see \"rota history\"", key, model.By(deleted.DeletedBy), deleted.DeletedAt.Seconds())
+			}
+		}
+		if err := a.forecastNodes(&q, v.now, r.URL.Query()["without"]); err != nil {
+			return reply{}, err
+		}
+		select { // each forecast takes memory for every job
+		case a.limits.large <- struct{}{}:
+			defer func() { <-a.limits.large }()
+		case <-r.Context().Done():
+			return reply{}, r.Context().Err()
+		}
+		answer, err := a.cfg.Jobs.Forecast(v.now, q)
+		return reply{body: answer}, err
+	}, err
+}
+
+func forecastQueryOf(q url.Values, now fsm.Time) (model.ForecastQuery, error) {
+	jobs, badJobs := selectorOf(q)
+	r, badRange := rangeOf(q, now, input.Future)
+	within, badWithin := lengthOf(q, "within")
+	step, badStep := lengthOf(q, "step")
+	offset, badOffset := numberOf(q, "offset", 0, maxUpcomingOffset)
+	limit, badLimit := numberOf(q, "limit", defaultUpcoming, api.MaxUpcoming)
+	err, group := cmp.Or(badJobs, badRange, badWithin, badStep, badOffset, badLimit), q.Get("group")
+	switch label, byLabel := strings.CutPrefix(group, "label:"); {
+	case err != nil:
+	case q.Has("per_page"): // it would take the turn of a large page, and then wait for one
+		err = badRequest("per_page: use limit and offset here")
+	case within != 0 && r.To != 0:
+		err = badRequest("within and to both end the range: give one of them")
+	case group != "" && group != "job" && group != "ns" && (!byLabel || label == ""):
+		err = badRequest("group=%.64s: want job, ns or label:KEY; nodes are chosen only seconds ahead", group)
+	case group != "" && step == 0:
+		err = badRequest("group splits the bins: give their width too, such as step=60s")
+	}
+	if r.From = cmp.Or(r.From, now); within != 0 {
+		r.To = r.From.Add(within)
+	}
+	return model.ForecastQuery{Jobs: jobs, Range: r, Now: now, Offset: int(offset), Limit: int(limit), Step: step, Group: group}, err
+}
+
+// lengthOf reads a parameter that is a positive duration; 0 if it is missing.
+func lengthOf(q url.Values, name string) (fsm.Duration, error) {
+	if q.Get(name) == "" {
+		return 0, nil
+	}
+	d, err := input.Duration(q.Get(name))
+	if err != nil || d <= 0 {
+		return 0, badRequest("%s=%.64s: want a duration above 0, such as 90s or 2h", name, q.Get(name))
+	}
+	return fsm.Duration(d), nil
+}
+
+// forecastNodes tells a query which nodes vote, are down, and are taken to be.
+func (a *API) forecastNodes(q *model.ForecastQuery, v *fsm.View, without []string) error {
+	q.Voters, q.Without, q.Down = a.cfg.Cluster.Voters(), map[string]bool{}, map[string]bool{}
+	gossip, health := a.cfg.Cluster.Gossip(), a.cfg.Cluster.Health()
+	known := map[string]bool{}
+	for n := range v.Nodes() {
+		q.Down[n.ID] = gossip[n.ID] != model.GossipAlive || health[n.ID] == model.HealthDown
+		if !n.Gone() && (slices.Contains(without, n.Name) || slices.Contains(without, n.ID)) {
+			q.Without[n.ID] = true
+		}
+		known[n.Name], known[n.ID] = true, true
+	}
+	for _, name := range without {
+		if !known[name] {
+			return fmt.Errorf("node %.64q: %w", name, errNoNode)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,94 @@
+package httpapi
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/forecast"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (c fakeCompiler) ParseFiles(*fsm.View, *api.PlanRequest, string) (api.PutJobs, []api.Diagnostic) {
+	return api.PutJobs{Jobs: []fsm.JobSpec{spec("told", "other")}}, nil
+}
+
+func (fakeCompiler) NextTimes(s *fsm.JobSpec, after time.Time, n int) ([]time.Time, error) {
+	return jobspec.Upcoming(s, after, n)
+}
+
+func (fakeCompiler) MaskSource(text string, s *fsm.JobSpec) string {
+	return jobspec.MaskSource(text, s)
+}
+
+func (fakeCompiler) CheckSource(text string, s *fsm.JobSpec) (plausible, verified bool) {
+	return jobspec.CheckSource(text, s)
+}
+
+func (fakeCompiler) Cron(q api.CronQuery) (api.CronTimes, error) {
+	return api.CronTimes{Times: []api.CronTime{{Time: q.After}}}, nil
+}
+
+func (fakeCompiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
+	return forecast.Make(v, q)
+}
+
+// changeAndRollBack gives the job "told" more versions, and adds one that is due.
+func changeAndRollBack(succeed func(method, path string, body any) *httptest.ResponseRecorder) {
+	due := spec("due")
+	due.Schedules = []fsm.Schedule{{Every: fsm.Duration(time.Minute)}}
+	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{}}})
+	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{spec("told", "other"), due}})
+	succeed("POST", "/v1/jobs/told/rollback", nil)
+	succeed("GET", "/v1/upcoming?step=10m&group=job", nil)
+}
+
+func TestSourcesAreMaskedBeforeTheyAreStored(t *testing.T) {
+	w := newWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	job := spec("a")
+	job.Notify = []fsm.Notify{{Kind: model.NotifyWebhook, On: []string{"failure"}, URL: "http://127.0.0.1/", Secret: "hunter2"}}
+	put := api.PutJobs{Jobs: []fsm.JobSpec{job}, Sources: []model.JobSource{{Text: "job \"a\" {\n notify \"webhook\" { secret = \"hunter2\" }\n}\n"}}}
+	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), http.StatusOK)
+	if text := w.store.Read().Version(key("a"), 1).Source.Text; !strings.Contains(text, `secret = "(redacted)" }`) {
+		t.Errorf("stored: %s", text)
+	}
+	if got := get[api.VersionSource](w, "/v1/jobs/a/source"); got.Form != api.FormSpec || strings.Contains(got.Text, "hunter") {
+		t.Errorf("of a block that does not match its spec: %+v", got)
+	}
+	put.Sources = append(put.Sources, put.Sources...)
+	wantError(t, w.call("PUT", "/v1/jobs", put), http.StatusBadRequest, api.CodeBadRequest, "2 sources for 1 jobs")
+}
+
+func TestVersionsFromBeforeTheirFormat(t *testing.T) {
+	w := newWorld(t)
+	for i := range fsm.KeptVersions + 2 {
+		w.putJob(spec("a", fmt.Sprint("t", i)), time.Minute)
+	}
+	if list := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items; len(list) != fsm.KeptVersions || list[0].Version != 12 {
+		t.Errorf("%+v", list)
+	}
+	if diff := get[api.JobDiff](w, "/v1/jobs/a/diff?to=5"); diff.From.Version != 4 || !strings.Contains(diff.Unified, `"t3"`) {
+		t.Errorf("%+v", diff)
+	}
+	wantError(t, w.call("GET", "/v1/jobs/a/diff?from=1", nil), http.StatusNotFound, api.CodeNotFound, "from 3 to 12")
+	if done := answer[api.RolledBack](t, w.call("POST", "/v1/jobs/a/rollback", nil), http.StatusOK); done.RollbackOf != 11 || done.Version != 13 {
+		t.Errorf("%+v", done)
+	}
+}
+
+func TestUpcomingRefuses(t *testing.T) {
+	w := newWorld(t)
+	for query, text := range map[string]string{
+		"step=0s": "above 0", "group=ns": "step=60s", "step=1m&group=node": "label:KEY", "within=1h&to=2h": "one of them", "per_page=10000": "limit",
+	} {
+		wantError(t, w.call("GET", "/v1/upcoming?"+query, nil), http.StatusBadRequest, api.CodeBadRequest, text)
+	}
+	wantError(t, w.call("GET", "/v1/upcoming?within=401d", nil), http.StatusUnprocessableEntity, api.CodeInvalid, "400 days")
+}
