@@ -27,6 +27,9 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 	job.Deleting = true
 	if c.keepsCauses() {
 		job.DeletedAt, job.DeletedBy = cmd.At, c.actor.String()
+		for cur := range c.Cursors(cmd.Job) {
+			supersede(c, cur, cmd.At)
+		}
 	}
 	c.putJob(&job)
 	for run := range c.ActiveRuns(cmd.Job) {

@@ -49,7 +49,7 @@ type schedules struct {
 }
 
 // compiledSchedule is a schedule with what it was compiled from: a job that was
-// deleted and applied again counts its versions anew.
+// deleted, forgotten and applied again counts its versions anew.
 type compiledSchedule struct {
 	from *fsm.JobSpec
 	s    *cron.Schedule

@@ -72,7 +72,7 @@ type RuleBook struct {
 }
 
 // compiledRules are rules with what they were compiled from: a job that was
-// deleted and applied again counts its versions anew.
+// deleted, forgotten and applied again counts its versions anew.
 type compiledRules struct {
 	from  *fsm.JobVersion
 	rules *Rules

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,7 +11,9 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/test/check"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // probe is a job that every schedule has from its beginning to its end, and that
@@ -59,7 +62,25 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 		}
 		p.sample()
 	}
-	return check.Check(p.finish())
+	verdict := check.Check(p.finish())
+	p.checkLedger()
+	return verdict
+}
+
+// checkLedger: each skip has its cause, and the account balances.
+func (p *player) checkLedger() {
+	v := p.c.freshest().Read()
+	for f := range v.Catalog().Fires(catalog.FireQuery{}) {
+		if f.Row.Outcome == fsm.OutcomeSkipped && f.Row.Cause.String() == "" {
+			p.c.t.Errorf("a skip without a cause: %+v", f.Row)
+		}
+	}
+	if leader := p.c.Leader(); leader != nil {
+		account, err := p.clients.apis[leader.Name].Account(context.Background(), api.Selection{}, api.Period{})
+		if err != nil || account.Due == 0 || account.Unaccounted != 0 {
+			p.c.t.Errorf("the account: %+v, %v", account, err)
+		}
+	}
 }
 
 func nodesOf(s Schedule) int {

@@ -76,3 +76,10 @@ func TestAccountOfManyJobs(t *testing.T) {
 		t.Errorf("pages of %d and %d jobs", len(some), len(rest))
 	}
 }
+
+func TestAccountOfAJobDeletedRightAfterAnOutage(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.now += 3 * hour
+	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("a")})
+	same(t, "the account", w.tally(model.Range{}), api.Tally{Due: 3, Skipped: map[string]int{"superseded": 3}})
+}

@@ -178,7 +178,7 @@ func (n *Node) Stats() Stats {
 }
 
 // Shutdown stops the node and closes its transport and its stores. It takes at
-// most five seconds, or until ctx ends; then it returns ErrShutdownTimeout and
+// most five seconds, or until 5 ms after ctx ends; then it returns ErrShutdownTimeout and
 // the stores stay open, since a write hangs in them. Later calls return what
 // the first did.
 func (n *Node) Shutdown(ctx context.Context) error {
