@@ -24,6 +24,7 @@ func TestTop(t *testing.T) {
 	w.fire("not-due", 1)
 	for query, want := range map[string]string{
 		"limit=2":         "2 nodes, 7 run, 3 wait: j4@n1+1s j6@n1+2s j7@+0s j8@+0s",
+		"limit=1":         "2 nodes, 7 run, 3 wait: j4@n1+1s j7@+0s",
 		"limit=0":         "2 nodes, 7 run, 3 wait:",
 		"node=n2":         "1 nodes, 3 run, 0 wait: j1@n2+3s j3@n2+4s j5@n2+8s",
 		"q=3":             "2 nodes, 1 run, 0 wait: j3@n2+4s",

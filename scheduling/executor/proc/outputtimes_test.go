@@ -15,7 +15,7 @@ func TestOutputMarks(t *testing.T) {
 		root := t.TempDir()
 		o, began := newOutput(filepath.Join(root, "a"), 8*4096, &room{}), time.Now()
 		write := func(after time.Duration, n int) {
-			time.Sleep(after)
+			time.Sleep(after) //nolint:forbidigo // virtual time
 			o.write(&o.out, make([]byte, n))
 		}
 		wantFiles := func(dir string, want int) {
