@@ -97,6 +97,11 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/settings", `{"remove_dead_after": "1h", "region_latency": [{"regions": ["a", "b"], "rtt": "20ms"}]}`, asJSON)
 	d.call("PUT", "/v1/nodes/"+node.Name+"/status", `{"status": "ready"}`, asJSON)
 	d.call("PUT", "/v1/clock", `{"dry_run": true}`, asJSON)
+	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
+	d.call("POST", "/v1/jobs/greet/rollback", "{}", asJSON)
+	d.call("POST", "/v1/plan?with_body", `{"files": [{"text": "job \"greet\" {\n task \"main\" { driver = \"noop\" }\n}"}]}`, asJSON)
+	d.call("GET", "/v1/cron?expr=@daily&tz=Europe/Berlin", "", "")
+	d.call("GET", "/v1/upcoming?from=-1h&to=2h&step=10m&group=ns", "", "")
 	for _, operation := range checker.Unchecked() {
 		if path, get := strings.CutPrefix(operation, "GET "); get {
 			d.call("GET", strings.NewReplacer("{name}", "greet", "{id}", run, "events", "events?index=0", "monitor", "monitor?log_level=debug").Replace(path), "", "")

@@ -13,7 +13,7 @@ func (a *API) watchRoutes() []route {
 			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
 			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log", none(),
-				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing)}},
+				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset)}},
 	}
 }
 
