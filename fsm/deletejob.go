@@ -82,7 +82,7 @@ func removeJob(c *change, job *Job) {
 	c.putStats(stats)
 	c.put(tableDeleted, &model.DeletedJob{Job: *job, History: version.History(), Labels: version.Labels()})
 	last := version.Copy()
-	last.DeletedAt = job.DeletedAt
+	last.DeletedAt, last.DeletedBy = job.DeletedAt, job.DeletedBy
 	c.putVersion(last)
 }
 

@@ -80,7 +80,6 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 		copied := *old
 		job = &copied
 	} else {
-		keepDeletedBy(c, key)
 		job.Version = reviveJob(c, key, at)
 	}
 	if c.keepsCauses() {
@@ -99,19 +98,6 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	resetCursors(c, job, p.Next, at)
 	joinPause(c, version, before, at)
 	return result
-}
-
-// keepDeletedBy notes at the last version of a deleted job who deleted it: the job's row is about to go.
-func keepDeletedBy(c *change, key JobKey) {
-	deleted := c.DeletedJob(key)
-	if deleted == nil {
-		return
-	}
-	if last := c.Version(key, deleted.Version); last != nil {
-		last = last.Copy()
-		last.DeletedBy = deleted.DeletedBy
-		c.putVersion(last)
-	}
 }
 
 // resetCursors has the schedules of a job's new version begin at their first times.

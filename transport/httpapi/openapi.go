@@ -146,7 +146,7 @@ func (s *schemas) parametersOf(r *route) []object {
 		})
 	}
 	for _, name := range strings.Fields(r.about.parameters) {
-		p, known := parameterOf(name)
+		p, known := parameters[name]
 		name, _, _ = strings.Cut(name, ":")
 		if !known || p.text == "" {
 			s.fail("%s %s: the table of parameters does not describe %q", r.method, r.path, name)

@@ -31,7 +31,7 @@ type about struct {
 
 // table lists every route. Handlers of writes run on the leader only.
 func (a *API) table() []route { //nolint:funlen // two lines a route
-	return slices.Concat(a.watchRoutes(), a.planRoutes(), []route{
+	return []route{
 		{"GET", "/healthz", anybody, a.health,
 			about{"Whether the process serves", "", none(), jsonBody[api.Health]()}},
 		{"GET", "/readyz", anybody, a.ready,
@@ -45,6 +45,12 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"This description", "", none(), jsonBody[map[string]any]()}},
 		{"GET", "/v1/version", viewers, a.version,
 			about{"What the node runs", "", none(), jsonBody[api.Version]()}},
+		{"GET", "/v1/health", viewers, a.clusterHealth,
+			about{"Check the cluster and its jobs, without a leader too", "namespace:all job label q skip overdue", none(), jsonBody[api.ClusterHealth]()}},
+		{"GET", "/v1/top", viewers, a.read(a.top),
+			about{"What runs where now, and what waits", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
+		{"GET", "/v1/events", viewers, a.events,
+			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/audit", viewers, a.read(a.listAudit),
 			about{"List what people have changed, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[fsm.AuditRow]]()}},
 
@@ -68,6 +74,21 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Pause many jobs", "namespace label wait", none(), jsonBody[api.PauseChange]()}},
 		{"POST", "/v1/resume", operators, a.write(a.pauseMany(false)),
 			about{"Resume the jobs that such a pause has paused", "namespace label", none(), jsonBody[api.PauseChange]()}},
+
+		{"GET", "/v1/jobs/{name}/versions", viewers, a.read(a.listVersions),
+			about{"List the versions of a job, deleted or not, newest first", readParameters + "namespace", none(), jsonBody[api.List[api.JobVersion]]()}},
+		{"GET", "/v1/jobs/{name}/source", viewers, a.read(a.getSource),
+			about{"A job's own block as applied, secrets masked", readParameters + "namespace version form", none(), jsonBody[api.VersionSource]()}},
+		{"GET", "/v1/jobs/{name}/diff", viewers, a.read(a.getDiff),
+			about{"What differs between two versions of a job", readParameters + "namespace from:version to:version", none(), jsonBody[api.JobDiff]()}},
+		{"POST", "/v1/jobs/{name}/rollback", appliers, a.write(ofJob(a.rollbackJob)),
+			about{"Apply an older version of a job again", "namespace " + dryRun, optional[api.Rollback](), jsonBody[api.RolledBack]()}},
+		{"POST", "/v1/plan", appliers, a.write(a.planJobs),
+			about{"What applying job files would change", "namespace with_body", jsonBody[api.PlanRequest](), jsonBody[api.Plan]()}},
+		{"GET", "/v1/upcoming", viewers, a.read(a.getUpcoming),
+			about{"What is due, and what would wait or be skipped; of the past, what happened", selectParameters + "consistent from to within without step group:due offset:due limit:due", none(), jsonBody[model.Forecast]()}},
+		{"GET", "/v1/cron", viewers, a.getCron,
+			about{"A cron expression in words, and its next times", "expr tz after n lang", none(), jsonBody[api.CronTimes]()}},
 
 		{"GET", "/v1/fires", viewers, a.read(a.listFires),
 			about{"List the outcomes of due times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[fsm.Fire]]()}},
@@ -98,6 +119,9 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run", none(), jsonBody[api.List[fsm.Run]]()}},
 		{"GET", "/v1/runs/{id}", viewers, a.read(a.getRun),
 			about{"A run with its tasks and attempts", readParameters + "brief", none(), jsonBody[api.Run]()}},
+		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
+			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log", none(),
+				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset)}},
 		{"POST", "/v1/runs/{id}/cancel", operators, a.write(a.ofRun(a.cancelRun)),
 			about{"Cancel a run", "", none(), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", operators, a.write(a.ofRun(a.retryRun)),
@@ -164,7 +188,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", heldMonitorPath, nodes, a.heldMonitor, about{}},
 		{"GET", transport.WatchPath, nodes, mounted(a.cfg.Peers), about{}},
 		{anyMethod, "/v1/internal/", nodes, mounted(a.cfg.Internal), about{}},
-	})
+	}
 }
 
 // Query parameters that many routes share.

@@ -61,7 +61,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 		line("Next", fmt.Sprintf("%s (%s)", job.Next, render.When(job.Next, now)))
 	}
 	if run := job.LastRun; run != nil {
-		line("Last run", fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(runInstant(run), now)))
+		line("Last run", fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(run.DueAt(), now)))
 	}
 	if run := lastEnded(job); run != nil {
 		text := fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(run.EndedAt, now))

@@ -100,12 +100,11 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),
 		a.runsCommand(), a.firesCommand(), a.statusCommand(), a.logsCommand(), a.monitorCommand(), a.cancelCommand(), a.retryCommand(),
-		a.whyCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
+		a.historyCommand(), a.diffCommand(), a.rollbackCommand(),
+		a.whyCommand(), a.healthCommand(), a.topCommand(), a.nextCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
 		a.notificationsCommand(), a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.leaderCommand(), a.backupCommand(), a.versionCommand(),
 		a.keygenCommand(), a.keyCommand(), a.contextCommand(), a.secureCommand(), a.secretCommand(),
 	)
-	root.AddCommand(a.watchCommands()...)
-	root.AddCommand(a.planCommands()...)
 	for _, cmd := range root.Commands() {
 		interruptible(cmd)
 	}

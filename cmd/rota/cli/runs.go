@@ -75,5 +75,3 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 	}
 	return t
 }
-
-func runInstant(r *model.Run) model.Time { return r.DueAt() }

@@ -52,7 +52,7 @@ started again. Ctrl-C stops everything and leaves nothing behind.`,
 				if err := file.CheckPools(nil); err != nil { // the cluster will have no others
 					return err
 				}
-				o.jobs = file.Body()
+				o.jobs = file.BodyWithSources()
 			}
 			if o.program, err = os.Executable(); err != nil {
 				return fmt.Errorf("finding this program, to start agents with: %w", err)
