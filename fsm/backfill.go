@@ -131,7 +131,7 @@ func startBackfills(c *change, key JobKey, at Time) {
 		return
 	}
 	version := c.Version(key, c.Job(key).Version)
-	exclusive := model.OverlapPolicyOf(version.Spec().Overlap()).Exclusive
+	exclusive := version.Spec().Exclusive()
 	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
 		var active []string
 		others := 0
@@ -141,7 +141,7 @@ func startBackfills(c *change, key JobKey, at Time) {
 				others++
 			}
 		}
-		if others >= b.Parallel || exclusive && others > 0 {
+		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) {
 			return
 		}
 		run := &Run{
@@ -166,6 +166,9 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 			f.Healed++
 		}
 		c.putFire(&f)
+	} else if stats := c.statsFor(old.JobKey()); old.Row != 0 && old.RunID == "" && stats.Sums.Covers(old.Time) {
+		stats.Sums = stats.Sums.With(&Fire{ScheduledAt: old.Time, Own: new(0), Healed: 1}) // the row was dropped meanwhile
+		c.putStats(stats)
 	}
 	b := *old
 	b.Queued, b.RunID, b.Result = false, run, ""
@@ -179,7 +182,7 @@ func keepBackfillResult(c *change, r *Run, result RunState) {
 		return
 	}
 	b := *old
-	b.Result = result
+	b.Result, b.EndedAt = result, r.EndedAt
 	c.put(tableBackfills, &b)
 	if row := c.Fire(r.JobKey(), b.Row); row != nil && row.HealedBy == r.ID {
 		f := *row

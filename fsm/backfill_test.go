@@ -91,3 +91,16 @@ func TestQueueOfBackfills(t *testing.T) {
 	l.backfill(cmd, 1, 2, 3, 4, 5)
 	want(2, 1)
 }
+
+// TestBackfillTakesTurns: by the policy of a schedule too, and it is not replaced.
+func TestBackfillTakesTurns(t *testing.T) {
+	l, s := newLab(t), spec("a", 1)
+	s.RunOverlap, s.Schedules[0].Overlap = OverlapAllow, OverlapReplace
+	l.put(s)
+	before := l.fired("a", nil)
+	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, second)
+	l.must(OpReplaceRuns, ReplaceRuns{l.now, l.fired("a", nil).ID})
+	if run := l.view().Run(l.view().Backfill(key("a"), second).RunID); run.State != RunPending || !slices.Contains(run.Condition, before.ID) {
+		t.Errorf("%+v", run)
+	}
+}

@@ -12,6 +12,12 @@ type change struct {
 	actor *Actor
 }
 
+// maxWrites is after how many rows a command leaves to later ones what can wait: readers wait for Apply.
+const maxWrites = 5000
+
+// exhausted reports whether the command has written that many.
+func (c *change) exhausted() bool { return len(c.draft.undo) >= maxWrites && c.keepsCauses() }
+
 func (c *change) put(table string, obj any) { c.draft.put(table, obj) }
 
 // remove takes the object of the same key out, if there is one.

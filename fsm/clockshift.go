@@ -85,6 +85,13 @@ func rewindJobs(c *change, to Time) {
 			c.putJob(&j)
 		}
 	}
+	for _, old := range slices.Collect(c.AllStats()) {
+		if old.Sums != nil && old.Sums.Until >= to { // those times will have new outcomes
+			stats := c.statsFor(old.JobKey())
+			stats.Sums = old.Sums.Before(to)
+			c.putStats(stats)
+		}
+	}
 	for _, old := range slices.Collect(scan[Cursor](&c.View, tableCursors, indexID, nil)) {
 		if old.Next != 0 && old.Next <= to {
 			continue // it is behind as it is
@@ -106,7 +113,7 @@ func forgetFires(c *change, key JobKey, after, until Time) {
 		}
 		c.deleteFire(f)
 		if rest := *f; f.Until > until && c.Fire(key, until+1) == nil {
-			rest.ScheduledAt, rest.Count = until+1, 0 // how many those are is not known here
+			rest.ScheduledAt, rest.Count, rest.Own = until+1, 0, nil // how many those are is not known here
 			c.putFire(&rest)
 			continue
 		}
@@ -128,14 +135,14 @@ func findAgain(c *change, cur *Cursor, d *FireDecision) error {
 // dropOldFires forgets a job's oldest outcomes until no more than limit are kept. After
 // cluster time was set back, those from before stand behind the newest.
 func dropOldFires(c *change, key JobKey, stats *JobStats, limit int, now Time) {
-	limit = max(limit, c.leastFires(stats))
+	before := stats.Fires
 	drop := func(fires func(func(*Fire) bool), from, until Time) {
 		for old := range fires {
-			if stats.Fires <= limit || old.JobKey() != key || (until != 0 && old.ScheduledAt >= until) {
+			if stats.Fires <= limit || c.exhausted() && stats.Fires < before || old.JobKey() != key || (until != 0 && old.ScheduledAt >= until) {
 				return
 			}
 			if old.ScheduledAt >= from && old.Outcome != "" && !c.RunActive(old.RunID) {
-				dropFire(c, old, stats)
+				dropFire(c, old, stats, now)
 			}
 		}
 	}

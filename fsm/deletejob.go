@@ -95,7 +95,7 @@ func reviveJob(c *change, key JobKey, at Time) uint64 {
 	c.remove(tableDeleted, deleted)
 	stats := c.statsFor(key)
 	for f := range c.FiresFrom(key, at+1) { // from before cluster time was set back: they would stop the new job's
-		dropFire(c, f, stats)
+		dropFire(c, f, stats, at)
 	}
 	c.putStats(stats)
 	return deleted.Version

@@ -183,7 +183,7 @@ func filled(v any) any {
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
-	reflect.TypeFor[Fire]():          {"Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
+	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes"},
 	reflect.TypeFor[Job]():           {"PausedBy", "PauseID", "DeletedAt", "DeletedBy"},
 	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums"},
@@ -191,7 +191,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Settings]():      {"Outages", "Pauses"},
 	reflect.TypeFor[FireDecision]():  {"Cause"},
 	reflect.TypeFor[Report]():        {"NoRoom"},
-	reflect.TypeFor[PruneHistory]():  {"Forget"},
+	reflect.TypeFor[PruneHistory]():  {"Forget", "Counts"},
 	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
 	reflect.TypeFor[PutJob]():        {"Source"},
 }

@@ -1,42 +1,39 @@
 package fsm
 
 import (
-	"math"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// PruneHistory drops what is older than each job's history says, seen from At.
+// PruneHistory drops what is older than each job's history says, seen from At. It answers with how many of
+// Jobs, and then of Forget, it has done: the rest is for another command.
 type PruneHistory struct {
 	At   Time     `codec:"at"`
 	Jobs []JobKey `codec:"j"`
 	// Forget are deleted jobs of which nothing is to stay, since there are too many.
-	Forget []JobKey `codec:"f,omitempty"`
+	Forget []JobKey   `codec:"f,omitempty"`
+	Counts []RowCount `codec:"c,omitempty"`
 }
-
-// maxDroppedFires bounds the rows of a job that one command drops: a history may be cut from years to days.
-const maxDroppedFires = 10_000
 
 func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
-	for _, key := range cmd.Jobs {
+	keepCounts(c, cmd.Counts)
+	for i, key := range slices.Concat(cmd.Jobs, cmd.Forget) {
 		deleted := c.DeletedJob(key)
-		if deleted != nil || c.Job(key) != nil {
-			pruneJob(c, key, cmd.At)
+		switch forget := i >= len(cmd.Jobs); {
+		case deleted != nil:
+			pruneDeleted(c, deleted, cmd.At, forget)
+		case !forget && c.Job(key) != nil:
+			pruneJob(c, key, cmd.At, c.historyOf(key))
 		}
-		if deleted != nil {
-			pruneDeleted(c, deleted, cmd.At)
-		}
-	}
-	for _, key := range cmd.Forget {
-		if c.DeletedJob(key) != nil {
-			forgetJob(c, key)
+		if c.exhausted() {
+			return i, nil
 		}
 	}
-	return nil, nil
+	return len(cmd.Jobs) + len(cmd.Forget), nil
 }
 
-func pruneJob(c *change, key JobKey, now Time) {
-	history := c.historyOf(key)
+func pruneJob(c *change, key JobKey, now Time, history History) {
 	stats := c.statsFor(key)
 	before := stats.Runs + stats.Fires + stats.Backfills
 	for r := range c.Runs(key) {
@@ -47,6 +44,9 @@ func pruneJob(c *change, key JobKey, now Time) {
 	}
 	pruneFires(c, key, stats, now, history.KeepOutcomesFor())
 	for b := range c.Backfills(key, 0) {
+		if c.exhausted() {
+			break
+		}
 		if c.backfillExpired(b, now, history) {
 			c.remove(tableBackfills, b)
 			stats.Backfills--
@@ -57,33 +57,30 @@ func pruneJob(c *change, key JobKey, now Time) {
 	}
 }
 
+// pruneFires drops the oldest rows. Those within one that stands for many times stay with it: it would be taken to
+// stand for theirs.
 func pruneFires(c *change, key JobKey, stats *JobStats, now Time, keep Duration) {
 	ahead := c.AheadOf(key, now) != nil // then those in between are the newest
-	least := c.leastFires(stats)
+	var covered Time
 	for f := range c.Fires(key) {
 		old := c.Outlived(f.ScheduledAt, now, keep)
-		if !old && !ahead || stats.Fires <= least {
+		switch {
+		case !old && !ahead, c.exhausted():
 			return
-		}
-		if old && c.fireExpired(f, now, keep) && !c.RunActive(f.RunID) {
-			dropFire(c, f, stats)
+		case old && (covered == 0 || f.ScheduledAt > covered) && c.fireExpired(f, now, keep) && !c.RunActive(f.RunID):
+			dropFire(c, f, stats, now)
+		case c.keepsCauses():
+			covered = max(covered, f.Until)
 		}
 	}
 }
 
-// leastFires returns how many rows of a job's ledger a command leaves in any case.
-func (v *View) leastFires(stats *JobStats) int {
-	if !v.keepsCauses() {
-		return math.MinInt
-	}
-	return stats.Fires - maxDroppedFires
-}
-
-// dropFire removes a decided row of the ledger, and counts it in the sums of stats, which the caller puts.
-func dropFire(c *change, f *Fire, stats *JobStats) {
+// dropFire removes a decided row of the ledger, and counts it in the sums of stats, which the caller puts. One from
+// before cluster time was set back is not counted: its time is still to come.
+func dropFire(c *change, f *Fire, stats *JobStats, now Time) {
 	c.deleteFire(f)
 	stats.Fires--
-	if c.keepsCauses() {
+	if c.keepsCauses() && f.Last() <= now.Add(committedAhead) {
 		stats.Sums = stats.Sums.With(f)
 	}
 }
@@ -99,13 +96,19 @@ func (v *View) fireExpired(f *Fire, now Time, keep Duration) bool {
 
 // backfillExpired reports whether a request may be forgotten: not before the row that it has healed.
 func (v *View) backfillExpired(b *model.Backfill, now Time, h History) bool {
-	return !b.Queued && v.Outlived(b.RequestedAt, now, h.KeepOutcomesFor()) && !v.RunActive(b.RunID) && v.Fire(b.JobKey(), b.Row) == nil
+	return !b.Queued && v.Outlived(max(b.RequestedAt, b.EndedAt), now, h.KeepOutcomesFor()) && !v.RunActive(b.RunID) && v.Fire(b.JobKey(), b.Row) == nil
 }
 
 // pruneDeleted drops the versions of a deleted job with its last outcomes, and the rest with its sums.
-func pruneDeleted(c *change, job *model.DeletedJob, now Time) {
+func pruneDeleted(c *change, job *model.DeletedJob, now Time, forget bool) {
+	history := job.History
+	if forget {
+		history.Outcomes = 1
+	}
+	pruneJob(c, job.Key(), now, history)
 	switch versions, all := c.deletedExpired(job, now); {
-	case all:
+	case c.exhausted():
+	case all || forget:
 		forgetJob(c, job.Key())
 	case versions:
 		for v := range c.Versions(job.Key()) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -27,14 +28,8 @@ func (l *Leader) prune(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
-		jobs := l.overdue()
-		for len(jobs) > 0 && ctx.Err() == nil {
-			n := min(len(jobs), pruneBatch)
-			if _, ok := l.commit(ctx, fsm.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Jobs: jobs[:n]}, "history was not pruned; trying again in a minute"); !ok {
-				break
-			}
-			jobs = jobs[n:]
-		}
+		l.countRows(ctx)
+		l.pruneJobs(ctx, l.overdue(), false)
 		l.forgetDeleted(ctx, model.MaxDeletedJobs)
 		l.forgetNodes(ctx, &nodes)
 	}
@@ -60,12 +55,61 @@ func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
 	for job := range l.Store.Read().DeletedJobs() {
 		jobs = append(jobs, job.Key())
 	}
-	for some := range slices.Chunk(jobs[:max(len(jobs)-keep, 0)], pruneBatch) {
-		l.Logger.Warn("too many deleted jobs have a history; that of the oldest is dropped", "jobs", len(some), "kept", keep)
-		if _, ok := l.commit(ctx, fsm.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Forget: some}, "history was not pruned; trying again in a minute"); !ok {
+	if excess := len(jobs) - keep; excess > 0 {
+		l.Logger.Warn("too many deleted jobs have a history; that of the oldest is dropped", "jobs", excess, "kept", keep)
+		l.pruneJobs(ctx, jobs[:excess], true)
+	}
+}
+
+// pruneJobs proposes until the last job is done. Each command finishes a job, or drops thousands of rows.
+func (l *Leader) pruneJobs(ctx context.Context, jobs []fsm.JobKey, forget bool) {
+	for len(jobs) > 0 && ctx.Err() == nil {
+		cmd := fsm.PruneHistory{At: l.Clock.Now(), Jobs: jobs[:min(len(jobs), pruneBatch)]}
+		if forget {
+			cmd.Jobs, cmd.Forget = nil, cmd.Jobs
+		}
+		value, _ := l.commit(ctx, fsm.OpPruneHistory, cmd, "history was not pruned; trying again in a minute")
+		done, ok := value.(int)
+		if !ok {
 			return
 		}
+		jobs = jobs[done:]
 	}
+}
+
+// countRows gives the rows that stand for many times their own number, where Apply could not.
+func (l *Leader) countRows(ctx context.Context) {
+	v := l.Store.Read()
+	if v.Settings().Format < model.LedgerFormat {
+		return
+	}
+	timesOf := func(f *fsm.Fire) fsm.Times {
+		if block := v.ScheduleOf(f); block != nil {
+			if s, err := CompileSchedule(f.JobKey(), block); err == nil {
+				return s
+			}
+		}
+		return nil
+	}
+	var counts []fsm.RowCount
+	for f := range v.Catalog().Fires(catalog.FireQuery{Many: true}) {
+		if ctx.Err() == nil && v.Uncounted(f.Row) && decidedPast(v, f.Row) {
+			counts = append(counts, fsm.RowCount{Job: f.Row.JobKey(), Row: f.At, Times: v.OwnTimes(f.Row, model.Range{}, timesOf)})
+		}
+	}
+	for some := range slices.Chunk(counts, pruneBatch) {
+		l.commit(ctx, fsm.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "rows of the ledger were not counted; trying again in a minute")
+	}
+}
+
+// decidedPast reports whether each schedule of a row's job is past its last time.
+func decidedPast(v *fsm.View, f *fsm.Fire) bool {
+	for cur := range v.Cursors(f.JobKey()) {
+		if cur.Next != 0 && cur.Next <= f.Until {
+			return false
+		}
+	}
+	return true
 }
 
 const (

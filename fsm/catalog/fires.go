@@ -57,6 +57,8 @@ type FireQuery struct {
 	// Range must have one of the row's times.
 	model.Range
 	Class func(model.Class) bool
+	// Many chooses the rows that stand for several times.
+	Many bool
 	// After is the last row of the page before. Only its key counts.
 	After *model.Fire
 }
@@ -99,7 +101,7 @@ func (c *Catalog) sections(q *FireQuery) iter.Seq[Fire] {
 	return func(yield func(Fire) bool) {
 		first, more := c.fires.Min()
 		for more {
-			if (q.Class == nil || q.Class(first.Class)) && !yield(first) {
+			if (q.Class == nil || q.Class(first.Class)) && (first.Many || !q.Many) && !yield(first) {
 				return
 			}
 			next := first.section() + 1

@@ -2,8 +2,8 @@ package model
 
 // Bounds of backfills.
 const (
-	// MaxBackfills bounds the times of one request, and those that are remembered of a job.
-	MaxBackfills = 100_000
+	// MaxBackfills bounds the times that are remembered of a job.
+	MaxBackfills = 50_000
 	MaxParallel  = 100
 )
 
@@ -25,6 +25,7 @@ type Backfill struct {
 	Result      RunState `codec:"re,omitempty" json:"result,omitempty"`
 	By          string   `codec:"b,omitempty" json:"by,omitempty"`
 	RequestedAt Time     `codec:"a" json:"requested_at"`
+	EndedAt     Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
 }
 
 // JobKey returns the name of its job.

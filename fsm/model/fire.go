@@ -38,6 +38,8 @@ type Fire struct {
 	// Count of them, from ScheduledAt to Until.
 	Until Time `codec:"u,omitempty" json:"until,omitempty"`
 	Count int  `codec:"c,omitempty" json:"count,omitempty"`
+	// Own is how many of those no other row stands for, where the leader had to count them.
+	Own *int `codec:"ow,omitempty" json:"-"`
 	// Cause is why it was skipped, or started late.
 	Cause *Cause `codec:"ca,omitempty" json:"cause,omitempty"`
 	// StartedAt, EndedAt, Result and Failure are those of its run, and stay when that is forgotten.
@@ -56,7 +58,12 @@ type Fire struct {
 func (f *Fire) Last() Time { return max(f.ScheduledAt, f.Until) }
 
 // Times returns for how many times the row stands; 1 if that is not known.
-func (f *Fire) Times() int { return max(f.Count, 1) }
+func (f *Fire) Times() int {
+	if f.Own != nil {
+		return *f.Own
+	}
+	return max(f.Count, 1)
+}
 
 // Covers reports whether t is the row's time, or lies between its first and its last.
 func (f *Fire) Covers(t Time) bool { return f.ScheduledAt <= t && t <= f.Last() }

@@ -1,6 +1,9 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Names of the overlap policies.
 const (
@@ -77,4 +80,10 @@ func (s *JobSpec) Overlap() string {
 		}
 	}
 	return policy
+}
+
+// Exclusive reports whether the job, or one of its schedules, wants one run at a time.
+func (s *JobSpec) Exclusive() bool {
+	return OverlapPolicyOf(s.Overlap()).Exclusive ||
+		slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return OverlapPolicyOf(s.OverlapOf(&sched)).Exclusive })
 }

@@ -135,9 +135,10 @@ func (r *Run) Refused() bool {
 }
 
 // Replaceable reports whether a run, with its gate, is active and nothing is on its
-// way yet to end it: then a ReplaceRuns has something to do.
+// way yet to end it: then a ReplaceRuns has something to do. No later run does the
+// work of one for a past time, so that is waited for.
 func (r *Run) Replaceable(gate *Shard) bool {
-	if r.State.Ended() || r.Cancelling {
+	if r.State.Ended() || r.Cancelling || r.For != 0 {
 		return false
 	}
 	return r.Opened || gate == nil || gate.State != ShardRetracting

@@ -141,6 +141,20 @@ func (s *Sums) dropBefore(day int32) {
 	s.Closed = slices.DeleteFunc(s.Closed, func(d DaySum) bool { return d.Days <= 0 })
 }
 
+// Before returns the sums without the days after that of t; nil if nothing before t is counted.
+func (s *Sums) Before(t Time) *Sums {
+	if t <= s.From {
+		return nil
+	}
+	next := &Sums{From: s.From, Until: min(s.Until, t-1)}
+	for _, d := range slices.Concat(s.Closed, s.Open) {
+		if d.Days = min(d.Days, dayOf(t-1)+1-d.Day); d.Days > 0 {
+			next.Closed = append(next.Closed, d)
+		}
+	}
+	return next
+}
+
 // Covers reports whether t lies between the first and the last time that is counted.
 func (s *Sums) Covers(t Time) bool { return s != nil && s.From <= t && t <= s.Until }
 

@@ -14,7 +14,7 @@ type JobVersion struct {
 	By *Actor `codec:"b,omitempty" json:"by,omitempty"`
 	// DeletedAt is when the job was deleted, if that ended this version.
 	DeletedAt Time `codec:"da,omitempty" json:"deleted_at,omitzero"`
-	// DeletedBy is who did that. It is set once the job is applied again; until then the deleted job has it.
+	// DeletedBy is who did that.
 	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
 	// Source is nil if nothing is known of it.
 	Source *JobSource `codec:"so,omitempty" json:"-"`

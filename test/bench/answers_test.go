@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -34,9 +32,10 @@ func TestAnswers(t *testing.T) {
 	jobs, rounds := size(100_000, 200), size(7, 1)
 	backup := largeBackup(t, jobs)
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
-	if r := c.CLI(c.Nodes[0], "backup", "restore", backup); r.Code != 0 {
-		t.Fatal(r.Stderr)
-	}
+	cluster.Eventually(t, time.Minute, "the restore", func() error {
+		_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
+		return err
+	})
 	c.WaitReady()
 	for _, question := range questions {
 		before, took := cpuOf(t, c.Nodes[0]), make([]time.Duration, rounds)
@@ -54,18 +53,15 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
-func largeBackup(t *testing.T, jobs int) string {
+func largeBackup(t *testing.T, jobs int) []byte {
 	t.Helper()
 	var data bytes.Buffer
-	now, file := model.At(time.Now()), filepath.Join(t.TempDir(), "backup")
+	now := model.At(time.Now())
 	if err := fsmtest.Large(t, jobs, 10, now).Read().WriteBackup(&data, fsm.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(file, data.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
 	debug.FreeOSMemory()
-	return file
+	return data.Bytes()
 }
 
 func askOnce(t *testing.T, c *cluster.Cluster, question string) {

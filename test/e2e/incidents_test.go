@@ -67,7 +67,7 @@ func TestIncidentsOfJobs(t *testing.T) {
 	hog := runJob(t, n.node.Client(), "hog")
 	n.answers("on that node", "why "+hog, "Node n1 was chosen for task main: the only node that may take it")
 	n.do("resume --all")
-	at := soon(4 * time.Second).String()
+	at := soon(7 * time.Second).String()
 	n.do(apply + at)
 	for _, incident := range incidentsOfJobs(at, hog) {
 		n.answers(incident[0], incident[1], incident[2])

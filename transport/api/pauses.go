@@ -15,8 +15,8 @@ type PauseChange struct {
 	// Changed counts the jobs that were paused or resumed, Held those in the scope that something else has paused.
 	Changed int `json:"changed"`
 	Held    int `json:"held"`
-	// Running counts the runs in the scope that have started: they go on.
-	Running int `json:"running"`
+	// Active counts the runs in the scope that go on: those that have started, or that a person has asked for.
+	Active int `json:"active"`
 	// Pauses are those of many jobs that stand now.
 	Pauses []model.Pause `json:"pauses"`
 }

@@ -49,7 +49,7 @@ func (a *API) pauseMany(paused bool) handler {
 			return err
 		}
 		s := a.state(a.cfg.Store.Read())
-		change.Running, change.Pauses = s.Running(jobs), append([]model.Pause{}, s.Settings().Pauses...)
+		change.Active, change.Pauses = s.CountRuns(jobs, fsm.RunPending, fsm.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
 		setIndex(w, s.Index())
 		return writeJSON(w, http.StatusOK, change)
 	}

@@ -35,33 +35,57 @@ func (a *app) selectFlags(cmd *cobra.Command) func(args []string) api.Selection 
 	}
 }
 
-// timeFlag is the value of a flag that is a time, as the API takes it. A duration is passed on: it counts
-// from cluster time.
-type timeFlag struct {
-	value *string
-	now   func() time.Time
-	dir   input.Direction
+// periodFlag is the value of --from or --to. Together they fill a period, as the API takes it.
+type periodFlag struct {
+	*periodTexts
+	text *string
+	dir  input.Direction
 }
 
-func (f timeFlag) Set(s string) error {
-	t, err := input.Time(s, f.now(), f.dir)
-	if _, wall := input.WallTime(s, f.now(), f.dir); wall {
-		s = t.Format(time.RFC3339Nano)
+// periodTexts is what the flags were given.
+type periodTexts struct {
+	period   *api.Period
+	now      func() time.Time
+	from, to string
+	dir      input.Direction
+}
+
+func (f periodFlag) Set(s string) error {
+	if _, err := input.Time(s, f.now(), f.dir); err != nil {
+		return err
 	}
-	*f.value = s
-	return err
+	if *f.text = s; f.text == &f.from {
+		f.periodTexts.dir = f.dir
+	}
+	f.resolve()
+	return nil
 }
 
-func (f timeFlag) String() string { return *f.value }
-func (timeFlag) Type() string     { return "TIME" }
+// resolve gives times of this machine's zone their offset. Durations are passed on: they count from cluster time. A
+// time of day in --to is the first one after such a --from.
+func (p *periodTexts) resolve() {
+	base, dir := p.now(), p.dir
+	withOffset := func(text string) string {
+		wall, ok := input.WallTime(text, base, dir)
+		if !ok {
+			return text
+		}
+		base, dir = input.SameClock(wall, base.Location()), input.Future
+		return base.Format(time.RFC3339Nano)
+	}
+	p.period.From = withOffset(p.from)
+	p.period.To = withOffset(p.to)
+}
 
-// periodFlags adds --from and --to, and for the past --since.
+func (f periodFlag) String() string { return *f.text }
+func (periodFlag) Type() string     { return "TIME" }
+
+// periodFlags adds --from and --to, whose times lie in a direction, and --since, whose time is past.
 func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction) {
-	cmd.Flags().Var(timeFlag{&p.From, a.now, dir}, "from", "from this time on")
-	cmd.Flags().Var(timeFlag{&p.To, a.now, dir}, "to", "before this time")
-	if dir == input.Past {
-		cmd.Flags().Var(timeFlag{&p.From, a.now, dir}, "since", "the same as --from")
-	}
+	texts := &periodTexts{period: p, now: a.now, dir: dir}
+	cmd.Flags().Var(periodFlag{texts, &texts.from, dir}, "from", "from this time on")
+	cmd.Flags().Var(periodFlag{texts, &texts.to, dir}, "to", "before this time")
+	cmd.Flags().Var(periodFlag{texts, &texts.from, input.Past}, "since", "from this past time on")
 	cmd.Long += timeHelp
 }
 

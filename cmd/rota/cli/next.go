@@ -47,7 +47,6 @@ long runs usually take. For a range in the past, show what happened.`,
 		})
 	})
 	a.periodFlags(cmd, &q.Period, input.Future)
-	cmd.Flags().Var(timeFlag{&q.From, a.now, input.Past}, "since", "from this past time on, up to now or for --within")
 	cmd.Flags().StringVar(&q.Within, "within", "", "length of the range, a `DURATION` (default 1h; for one JOB a day, or up to its next time)")
 	cmd.Flags().StringSliceVar(&q.Without, "without", nil, "as if this `NODE` were down; may be repeated")
 	cmd.Flags().IntVarP(&q.Limit, "limit", "n", defaultDueJobs, "show at most this many jobs; 0 shows up to 10,000")

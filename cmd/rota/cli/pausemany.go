@@ -40,8 +40,8 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if change.Held > 0 {
 		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", counted(change.Held, "job")))
 	}
-	if change.Running > 0 {
-		lines = append(lines, fmt.Sprintf(`Still running: %s, see "rota top".`, counted(change.Running, "run")))
+	if change.Active > 0 {
+		lines = append(lines, fmt.Sprintf(`Started or asked for before, and going on: %s, see "rota top".`, counted(change.Active, "run")))
 	}
 	return a.sayLines(cmd, change, append(lines, "To go on: rota resume "+scope.String()))
 }

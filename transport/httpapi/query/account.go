@@ -46,7 +46,7 @@ func (c counts) tally(unaccounted int) api.Tally {
 }
 
 func (s *State) countRow(c counts, f *fsm.Fire, r model.Range) {
-	_, n := s.timesOf(f, r, 0)
+	n := s.ownTimes(f, r)
 	c.add(f.Class(), n)
 	c.add(model.ClassHealed, min(f.Healed, n))
 }

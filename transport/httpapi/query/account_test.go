@@ -83,3 +83,25 @@ func TestAccountOfAJobDeletedRightAfterAnOutage(t *testing.T) {
 	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("a")})
 	same(t, "the account", w.tally(model.Range{}), api.Tally{Due: 3, Skipped: map[string]int{"superseded": 3}})
 }
+
+func TestAccountOfSchedulesThatShareTimes(t *testing.T) {
+	w := newWorld(t, fsmtest.Spec("a", fsm.Schedule{Every: fsm.Duration(hour)}, fsm.Schedule{Every: fsm.Duration(2 * hour)}))
+	w.now += 10*hour + hour/3
+	w.Put(w.now, fsmtest.Spec("a"))
+	same(t, "all", w.tally(model.Range{}).Due, 10)
+	same(t, "a part", w.tally(model.Range{From: midnight + 5*hour}).Due, 6)
+	w.why("a", "02:30", "is not due")
+	w.why("a", "", "did not run for .*T10:00:00Z")
+}
+
+// TestSumsOutlastAWrongClock: rows of a time that is years ahead are dropped after the clock is put right.
+func TestSumsOutlastAWrongClock(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", fsm.AttemptSucceeded, 1)
+	w.now += 800 * day
+	w.Put(w.now, fsmtest.Spec("a"))
+	w.Do(fsm.OpSetClock, fsm.SetClock{At: w.now, Correction: -800 * model.Day})
+	w.now -= 790 * day
+	w.prune("a")
+	same(t, "what ran before", w.tally(model.Range{}).Ran, 1)
+}

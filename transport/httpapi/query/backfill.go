@@ -19,7 +19,10 @@ type PastTimes struct {
 	Times []fsm.BackfillTime
 }
 
-var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, model.MaxBackfills)
+// maxTimes bounds one request.
+const maxTimes = 100_000
+
+var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, maxTimes)
 
 // ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
 // takes all but restored: such a time may have run before the restore.
@@ -27,7 +30,7 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 	skipped := func(c model.Class) bool {
 		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && c.Reason() != fsm.ReasonRestored)
 	}
-	byJob, room := map[fsm.JobKey]*PastTimes{}, model.MaxBackfills
+	byJob, room := map[fsm.JobKey]*PastTimes{}, maxTimes
 	of := func(key fsm.JobKey) *PastTimes {
 		if byJob[key] == nil {
 			byJob[key] = &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
@@ -73,6 +76,8 @@ func (s *State) finish(p *PastTimes) {
 		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
 	case err != nil:
 		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, err.Error()
+	case len(p.Times) > model.MaxBackfills:
+		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, fmt.Sprintf("a job takes at most %d times: ask for a part", model.MaxBackfills)
 	case s.Job(p.JobKey).Paused:
 		p.Note = cmp.Or(p.Note, "the job is paused: they run once it is resumed")
 	}
@@ -88,13 +93,13 @@ func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bo
 	switch spec := j.Version.Spec(); {
 	case len(spec.Schedules) == 0:
 		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, fsm.ErrInvalid, key)
-	case parallel > 1 && model.OverlapPolicyOf(spec.Overlap()).Exclusive:
-		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time (overlap = %q); leave it out, or set overlap = "allow"`, fsm.ErrInvalid, parallel, key, spec.Overlap())
+	case parallel > 1 && spec.Exclusive():
+		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, fsm.ErrInvalid, parallel, key)
 	}
 	for cur := range s.Cursors(key) {
 		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
 	}
-	times, count := s.timetable(j.Version, unbounded).times(r, model.MaxBackfills)
+	times, count := s.timetable(j.Version, unbounded).times(r, maxTimes)
 	if count > len(times) {
 		return nil, errTooMany
 	}
@@ -134,7 +139,11 @@ func (s *State) wasDue(j *catalog.Job) func(fsm.Time) bool {
 	}
 	return func(at fsm.Time) bool {
 		if i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(at) }); i >= 0 {
-			return tables[i].has(at)
+			slack := fsm.Duration(0)
+			if then, now := jitterOf(tenures[i].version), jitterOf(j.Version); then != now {
+				slack = max(then, now) // it is the same time, moved
+			}
+			return tables[i].first(model.Range{From: at.Add(-slack), To: at.Add(slack + 1)}) != 0
 		}
 		return at > j.Row.CreatedAt
 	}

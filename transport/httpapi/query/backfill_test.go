@@ -70,3 +70,28 @@ func TestBackfillIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestBackfillAfterAChangeOfJitter(t *testing.T) {
+	spec := hourly("a")
+	w := newWorld(t, spec)
+	w.run("a", fsm.AttemptSucceeded, 1)
+	w.now += hour / 2
+	spec.Schedules[0].Jitter = fsm.Duration(hour / 12)
+	w.Put(w.now, spec)
+	if p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
+		t.Errorf("%+v, %v", p, err)
+	}
+}
+
+// TestRowWithinAnotherStays: without it, heal would take its time for one that was missed.
+func TestRowWithinAnotherStays(t *testing.T) {
+	spec := fsmtest.Spec("a", fsm.Schedule{Every: fsm.Duration(hour)}, fsm.Schedule{Every: model.Day})
+	w := newWorld(t, spec)
+	w.skip("a", fsm.ReasonMissed, 40)
+	w.Do(fsm.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{Job: spec.Key(), Version: 1, Schedule: 1, Instant: midnight + day, Skip: fsm.ReasonBlackout}}})
+	same(t, "due", w.tally(model.Range{}).Due, 40)
+	w.now = midnight + 8*day + hour
+	if w.prune("a"); w.Store.Read().Fire(spec.Key(), midnight+day) == nil {
+		t.Error("it was dropped first")
+	}
+}

@@ -22,10 +22,13 @@ const (
 func (h *Health) checkPauses() api.Finding {
 	var found []api.Problem
 	for _, p := range h.View.Settings().Pauses {
-		if p.Ending || p.Namespace != "" && p.Namespace != cmp.Or(h.Jobs.Namespace, p.Namespace) {
+		if p.Namespace != "" && p.Namespace != cmp.Or(h.Jobs.Namespace, p.Namespace) {
 			continue
 		}
 		text := fmt.Sprintf("jobs are paused: %s ran rota pause %s, %s ago", cmp.Or(p.By, "an operator"), p.PauseScope, h.age(p.At))
+		if p.Ending {
+			text += ", and its resume has not finished"
+		}
 		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
 	}
 	return wording{ok: "no pause of many jobs stands", many: "pauses stand", advice: "rota resume with the same flags ends it"}.finding(found, len(found))

@@ -18,7 +18,7 @@ const (
 func (s *State) Summary(jobs model.Selector, window fsm.Duration) api.Summary {
 	sum := api.Summary{
 		Range: model.Range{From: s.Now.Add(-window), To: s.Now}, Jobs: map[string]int{}, Attention: []api.Why{},
-		Pauses: append([]model.Pause{}, s.Settings().Pauses...), Running: s.Running(jobs),
+		Pauses: append([]model.Pause{}, s.Settings().Pauses...), Running: s.CountRuns(jobs, fsm.RunRunning),
 	}
 	states, waiting := api.JobStates(), s.waiting()
 	counts := make([]int, len(states))
@@ -48,9 +48,9 @@ func (s *State) Summary(jobs model.Selector, window fsm.Duration) api.Summary {
 	return sum
 }
 
-// Running counts the runs of some jobs that have started and not ended.
-func (s *State) Running(jobs model.Selector) (n int) {
-	for range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []fsm.RunState{fsm.RunRunning}}) {
+// CountRuns counts the runs of some jobs that are in one of the states.
+func (s *State) CountRuns(jobs model.Selector, states ...fsm.RunState) (n int) {
+	for range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: states}) {
 		n++
 	}
 	return n

@@ -12,7 +12,7 @@ import (
 
 // Schedule is the times of a schedule block. The methods are those of cron.Schedule.
 type Schedule interface {
-	Between(after, until time.Time, limit int) (times []time.Time, more int, err error)
+	fsm.Times
 	Latest(after, until time.Time) (last time.Time, ok bool, err error)
 }
 
@@ -82,8 +82,6 @@ func (t timetable) last(r model.Range) (last fsm.Time) {
 	return last
 }
 
-func (t timetable) has(at fsm.Time) bool { return t.first(model.Range{From: at, To: at + 1}) != 0 }
-
 // within returns what two ranges share. It may be empty.
 func within(a, b model.Range) model.Range {
 	return model.Range{From: max(a.From, b.From), To: min(a.End(), b.End())}
@@ -115,20 +113,42 @@ func (s *State) tenures(j *catalog.Job) (all []tenure) {
 	return all
 }
 
-// timesOf returns the first of the times in a range that a row stands for, and how many there are. Without its
+// timetableOfRow returns the schedule that made a row due; none if that is not known.
+func (s *State) timetableOfRow(f *fsm.Fire) timetable {
+	if block := s.ScheduleOf(f); block != nil {
+		return s.timetableOf(f.JobKey(), []fsm.Schedule{*block})
+	}
+	return nil
+}
+
+// ownTimes counts the times in a range that a row stands for, and no other.
+func (s *State) ownTimes(f *fsm.Fire, r model.Range) int {
+	return s.OwnTimes(f, r, func(f *fsm.Fire) fsm.Times {
+		if table := s.timetableOfRow(f); table != nil {
+			return table[0]
+		}
+		return nil
+	})
+}
+
+// timesOf returns the first of the times in a range that a row covers, and how many there are. Without its
 // version the times are not known, and their number is estimated.
 func (s *State) timesOf(f *fsm.Fire, r model.Range, limit int) (times []fsm.Time, count int) {
-	all := model.Range{From: f.ScheduledAt, To: f.Last() + 1}
-	r = within(r, all)
-	switch {
-	case f.Last() == f.ScheduledAt:
-		return []fsm.Time{f.ScheduledAt}, f.Times()
-	case limit == 0 && r == all && f.Count > 0:
-		return nil, f.Count
+	if f.Last() == f.ScheduledAt {
+		return []fsm.Time{f.ScheduledAt}, 1
 	}
-	v := s.Version(f.JobKey(), f.Version)
-	if v == nil || f.Schedule >= len(v.Spec().Schedules) {
-		return nil, int(float64(f.Times()) * float64(r.To-r.From) / float64(all.To-all.From))
+	if table := s.timetableOfRow(f); table != nil {
+		return table.times(within(r, model.Range{From: f.ScheduledAt, To: f.Last() + 1}), limit)
 	}
-	return s.timetableOf(f.JobKey(), v.Spec().Schedules[f.Schedule:f.Schedule+1]).times(r, limit)
+	return nil, s.ownTimes(f, r)
+}
+
+// jitterOf returns the largest jitter of a version, which may be nil.
+func jitterOf(v *fsm.JobVersion) (jitter fsm.Duration) {
+	if v != nil {
+		for _, block := range v.Spec().Schedules {
+			jitter = max(jitter, block.Jitter)
+		}
+	}
+	return jitter
 }

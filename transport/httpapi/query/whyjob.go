@@ -75,7 +75,8 @@ func (e *explanation) explainLive() {
 	case len(latest) > 0 && latest[0].run != nil:
 		e.explainRun(latest[0].run)
 	case len(latest) > 0:
-		e.explainFire(latest[0].fire, latest[0].fire.Last())
+		f := latest[0].fire
+		e.explainFire(f, max(f.ScheduledAt, e.timetableOfRow(f).last(model.Range{From: f.ScheduledAt, To: f.Last() + 1})))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has not run, as far as its history goes back")
 		e.because(e.causeOfRest())

@@ -41,19 +41,17 @@ func (e *explanation) around(at time.Time) model.Range {
 	if at.Second() == 0 && at.Nanosecond() == 0 {
 		exact = time.Minute
 	}
-	r := model.Range{From: max(model.At(at), 1), To: model.At(at.Add(exact))}
-	if e.job.Version != nil {
-		for _, block := range e.job.Version.Spec().Schedules {
-			r.To = max(r.To, r.From.Add(block.Jitter+1))
-		}
-	}
-	return r
+	from := max(model.At(at), 1)
+	return model.Range{From: from, To: from.Add(max(fsm.Duration(exact), jitterOf(e.job.Version)+1))}
 }
 
 func (e *explanation) explainTime(r model.Range, zone *time.Location) {
-	if f := cmp.Or(e.Fire(e.job.Key, r.From), first(e.rows(e.job.Key, r))); f != nil {
-		e.explainFire(f, max(f.ScheduledAt, r.From))
-		return
+	for f := range e.rows(e.job.Key, r) {
+		if times, _ := e.timesOf(f, r, 1); len(times) > 0 || e.ScheduleOf(f) == nil {
+			at := append(times, r.From)[0]
+			e.explainFire(cmp.Or(e.Fire(e.job.Key, at), f), at)
+			return
+		}
 	}
 	for run := range e.RunsBack(e.job.Key) {
 		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
@@ -102,15 +100,12 @@ func (e *explanation) explainFire(f *fsm.Fire, at fsm.Time) {
 
 // ruleOfSkip adds what in the job file has turned the cause into a skip.
 func (e *explanation) ruleOfSkip(f *fsm.Fire) {
-	v := e.Version(e.job.Key, f.Version)
-	if v == nil || f.Schedule >= len(v.Spec().Schedules) {
-		return
-	}
-	switch s := &v.Spec().Schedules[f.Schedule]; {
+	switch s := e.ScheduleOf(f); {
+	case s == nil:
 	case f.Cause == nil:
 		e.detail("Its cause was not kept: the cluster had nodes of an older version then.")
 	case f.Reason == fsm.ReasonOverlap:
-		e.detail("The schedule has overlap = %q.", v.Spec().OverlapOf(s))
+		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
 	case f.Reason == fsm.ReasonMissed && s.StartDeadline > 0:
 		e.detail("The schedule has start_deadline = %q.", s.StartDeadline)
 	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
