@@ -119,7 +119,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *JobStats, t BackfillTi
 	case !cmd.Again || old.Queued || old.RequestedAt >= cmd.At || c.RunActive(old.RunID):
 		return false
 	default:
-		b.RunID, b.Result = old.RunID, old.Result
+		b.RunID, b.Result, b.Healed = old.RunID, old.Result, old.Healed
 	}
 	c.put(tableBackfills, b)
 	return true
@@ -162,13 +162,7 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 	if row := c.Fire(old.JobKey(), old.Row); row != nil {
 		f := *row
 		f.HealedBy, f.HealResult = run, ""
-		if old.RunID == "" {
-			f.Healed++
-		}
 		c.putFire(&f)
-	} else if stats := c.statsFor(old.JobKey()); old.Row != 0 && old.RunID == "" && stats.Sums.Covers(old.Time) {
-		stats.Sums = stats.Sums.With(&Fire{ScheduledAt: old.Time, Own: new(0), Healed: 1}) // the row was dropped meanwhile
-		c.putStats(stats)
 	}
 	b := *old
 	b.Queued, b.RunID, b.Result = false, run, ""
@@ -183,11 +177,27 @@ func keepBackfillResult(c *change, r *Run, result RunState) {
 	}
 	b := *old
 	b.Result, b.EndedAt = result, r.EndedAt
+	if result == RunSucceeded && b.Row != 0 && !b.Healed {
+		b.Healed = true
+		countHealed(c, &b)
+	}
 	c.put(tableBackfills, &b)
 	if row := c.Fire(r.JobKey(), b.Row); row != nil && row.HealedBy == r.ID {
 		f := *row
 		f.HealResult = result
 		c.putFire(&f)
+	}
+}
+
+// countHealed counts a skipped time as made up for: in its row, or in the sums if that was dropped meanwhile.
+func countHealed(c *change, b *model.Backfill) {
+	if row := c.Fire(b.JobKey(), b.Row); row != nil && row.Healable() {
+		f := *row
+		f.Healed++
+		c.putFire(&f)
+	} else if stats := c.statsFor(b.JobKey()); stats.Sums.Covers(b.Time) {
+		stats.Sums = stats.Sums.With(&Fire{ScheduledAt: b.Time, Own: new(0), Healed: 1})
+		c.putStats(stats)
 	}
 }
 

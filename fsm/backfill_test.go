@@ -45,7 +45,7 @@ func TestHealRunsOnce(t *testing.T) {
 	run := l.endOldest(AttemptFailed)
 	heal(0)
 	f := l.view().Fire(key("a"), missed.ScheduledAt)
-	if f.Outcome != OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != RunFailed || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
+	if f.Outcome != OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != RunFailed || f.Healed != 0 || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
 		t.Errorf("fire %+v\nrun %+v", f, run)
 	}
 	l.must(OpRetryRun, RetryRun{l.now, run.ID, 1})

@@ -64,7 +64,11 @@ func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
 	job := c.Job(f.JobKey())
 	switch f.Reason {
 	case ReasonPaused:
-		return c.PauseCause(job)
+		cause := c.PauseCause(job)
+		if run != nil && run.Cause != nil {
+			cause.Text += "; until then it had waited: " + run.Cause.Text
+		}
+		return cause.Bounded()
 	case ReasonRestored:
 		until := cmp.Or(job.RestoredAt, at)
 		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"}
@@ -219,6 +223,7 @@ func (v *View) causeOfShard(s *Shard) *model.Cause {
 		cause.Kind = model.CauseMemory
 	case a.Outcome == AttemptTimeout:
 		cause.Kind = model.CauseTimeout
+		cause.Text += " after " + a.EndedAt.Sub(a.StartedAt).Round(time.Second).String()
 	case a.Outcome == AttemptStartFailed:
 		cause.Kind = model.CauseStartFailed
 	case a.Outcome == AttemptFailed:

@@ -72,3 +72,9 @@ func TestPauseOfMoreThanABatch(t *testing.T) {
 		}
 	}
 }
+
+func TestScopeIsQuoted(t *testing.T) {
+	if got := (model.PauseScope{Labels: []string{"a=b", "c=it's $HOME"}}).String(); got != `--all --label a=b --label 'c=it'\''s $HOME'` {
+		t.Error(got)
+	}
+}

@@ -15,6 +15,8 @@ type Backfill struct {
 	Time      Time   `codec:"t" json:"time"`
 	// Row is the key of the row of the ledger by which the time was skipped; unset if it was not.
 	Row Time `codec:"ro,omitempty" json:"-"`
+	// Healed: a run has succeeded, and was counted for that row.
+	Healed bool `codec:"h,omitempty" json:"-"`
 	// Trigger is heal or backfill.
 	Trigger string `codec:"tr" json:"trigger"`
 	// Queued: its run is made once fewer than Parallel such runs of the job are active.

@@ -47,8 +47,8 @@ type Fire struct {
 	EndedAt   Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
 	Result    RunState `codec:"re,omitempty" json:"result,omitempty"`
 	Failure   *Cause   `codec:"fa,omitempty" json:"failure,omitempty"`
-	// Healed counts the times of a skipped row that have had a run since. HealedBy is the latest of those
-	// runs, HealResult how it ended.
+	// Healed counts the times of a skipped row for which a run has succeeded since. HealedBy is the latest
+	// run for one of them, HealResult how it ended.
 	Healed     int      `codec:"h,omitempty" json:"healed,omitempty"`
 	HealedBy   string   `codec:"hb,omitempty" json:"healed_by,omitempty"`
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`

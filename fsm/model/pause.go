@@ -18,13 +18,19 @@ func (s PauseScope) Has(v *JobVersion) bool {
 	return (s.Namespace == "" || s.Namespace == v.Namespace) && v.Labels().Has(s.Labels)
 }
 
-// String returns the flags of "rota pause" that name the scope.
+// String returns the flags of "rota pause" that name the scope, quoted for a shell.
 func (s PauseScope) String() string {
 	flags := "--all"
 	if s.Namespace != "" {
 		flags = "--namespace " + s.Namespace
 	}
-	return strings.Join(append([]string{flags}, s.Labels...), " --label ")
+	for _, label := range s.Labels {
+		if strings.ContainsAny(label, " \t\n!\"#$&'()*;<>?[\\]^`{|}~") {
+			label = "'" + strings.ReplaceAll(label, "'", `'\''`) + "'"
+		}
+		flags += " --label " + label
+	}
+	return flags
 }
 
 // Pause is one of many jobs. While it stands, a job that enters its scope is paused too.

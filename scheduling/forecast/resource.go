@@ -13,10 +13,10 @@ type resource struct {
 	pool  string
 	nodes []string // IDs
 	limit int
-	// used is what holds has. stuck is the part of it that never ends, stuckBy a job that has some of that.
-	used, stuck int
-	stuckBy     *catalog.Job
-	holds       holds
+	// used is what holds has. stuck is the part of it that never ends, stuckBy the job with the heaviest such hold.
+	used, stuck, heaviest int
+	stuckBy               *catalog.Job
+	holds                 holds
 	// free is when the last in the queue gets its turn, and freedBy the job that it waits for.
 	free    model.Time
 	freedBy *catalog.Job
@@ -46,7 +46,9 @@ func (h *holds) Pop() any {
 
 func (r *resource) take(h hold) {
 	if r.used += h.weight; h.until == never {
-		r.stuck, r.stuckBy = r.stuck+h.weight, h.job
+		if r.stuck += h.weight; h.weight > r.heaviest {
+			r.heaviest, r.stuckBy = h.weight, h.job
+		}
 	}
 	heap.Push(&r.holds, h)
 }

@@ -88,6 +88,8 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.answers("deleted", "why no-gpu", "it was deleted by ")
 	n.answers("outcome of a deleted job", "why no-gpu --at "+at, "not label.gpu = yes")
 	n.answers("the account", "account --since 1h", "0 unaccounted for.*1 blackout, 3 missed")
+	n.answers("a pause of what waits", "pause --all", "Skipped, as they still waited: 3 runs")
+	n.answers("paused while it waited", "why too-heavy --at "+at, "paused by .*until then it had waited: .*will never fit")
 }
 
 func incidentsOfJobs(at, hog string) [][3]string {
@@ -104,7 +106,7 @@ func incidentsOfJobs(at, hog string) [][3]string {
 		{"pause", "why paused --at " + at, "skipped, paused.*paused by "},
 		{"pause of many", "why frozen", "is paused.*--label team=web"},
 		{"overlap", "why overlaps", `skipped, overlap.*run \w+ was in the way, running since`},
-		{"exit code", "why fails", "task main on n2: exit code 3"},
+		{"exit code", "why default/fails", "task main on n2: exit code 3"},
 		{"after never met", "why follows", "waits for a success of fails.*exit code 3"},
 		{"no program", "why no-program", "/no/such/program.*no such file"},
 		{"timeout", "why times-out", "task main on n2: timed out"},

@@ -32,18 +32,18 @@ func (c *Client) FindFires(ctx context.Context, f FireFilter, page Page, opt Rea
 
 // Tally counts due times by their outcomes.
 type Tally struct {
-	// Due is the sum of Ran, Skipped, Undecided and Unaccounted.
+	// Due is the sum of Ran, Skipped, Waiting and Unaccounted.
 	Due int `json:"due"`
 	// Ran has Succeeded, Failed and Cancelled, and runs that have not ended or whose result was not kept.
 	Ran       int `json:"ran"`
 	Succeeded int `json:"succeeded"`
 	Failed    int `json:"failed"`
 	Cancelled int `json:"cancelled"`
-	// Skipped counts by reason. Healed is how many of them have had a run since.
+	// Skipped counts by reason. Healed is for how many of them a run has succeeded since.
 	Skipped map[string]int `json:"skipped"`
 	Healed  int            `json:"healed"`
-	// Undecided have a run that waits for its start.
-	Undecided int `json:"undecided"`
+	// Waiting have a run that waits for its start.
+	Waiting int `json:"waiting"`
 	// Unaccounted are times of the schedules that neither a row of the ledger nor a daily sum stands for.
 	Unaccounted int `json:"unaccounted"`
 }
@@ -51,8 +51,8 @@ type Tally struct {
 // Account is the answer of GET /v1/account.
 type Account struct {
 	model.Range
-	// WholeDays: the range was widened to whole days of UTC, since some outcomes are kept only as daily sums.
-	WholeDays bool `json:"whole_days"`
+	// WidenedBy is set if the range was widened to whole days of UTC: a job that has only daily sums at its ends.
+	WidenedBy *model.JobKey `json:"widened_by,omitempty"`
 	Tally
 	// Jobs counts those that were chosen, deleted ones too. Checked is of how many the ledger was compared with
 	// the schedules, which GET /v1/account/jobs does for all.

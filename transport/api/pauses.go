@@ -17,6 +17,9 @@ type PauseChange struct {
 	Held    int `json:"held"`
 	// Active counts the runs in the scope that go on: those that have started, or that a person has asked for.
 	Active int `json:"active"`
+	// Skipped counts the fires that were due and had not started when the pause came, the first at SkippedFrom.
+	Skipped     int        `json:"skipped"`
+	SkippedFrom model.Time `json:"skipped_from,omitzero"`
 	// Pauses are those of many jobs that stand now.
 	Pauses []model.Pause `json:"pauses"`
 }

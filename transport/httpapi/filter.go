@@ -49,6 +49,10 @@ func timeOf(q url.Values, name string, now fsm.Time, dir input.Direction) (fsm.T
 
 // rangeOf reads ?from= and ?to=.
 func rangeOf(q url.Values, now fsm.Time, dir input.Direction) (r model.Range, err error) {
+	if q.Has("since") && q.Get("from") == "" { // as the commands and the audit call it
+		q = url.Values{"from": q["since"], "to": q["to"]}
+		dir = input.Past
+	}
 	if r.From, err = timeOf(q, "from", now, dir); err != nil {
 		return r, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // maxScopeBytes bounds the labels of a pause, which are stored.
@@ -40,6 +41,7 @@ func (a *API) pauseMany(paused bool) handler {
 		if err := cmp.Or(badScope, err); err != nil {
 			return err
 		}
+		before := a.state(a.cfg.Store.Read())
 		change, err := a.proposePause(r, fsm.PauseMany{Scope: scope, Paused: paused})
 		jobs := model.Selector{Namespace: scope.Namespace, Labels: scope.Labels}
 		if err == nil && paused {
@@ -50,6 +52,7 @@ func (a *API) pauseMany(paused bool) handler {
 		}
 		s := a.state(a.cfg.Store.Read())
 		change.Active, change.Pauses = s.CountRuns(jobs, fsm.RunPending, fsm.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
+		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
 		setIndex(w, s.Index())
 		return writeJSON(w, http.StatusOK, change)
 	}
@@ -87,4 +90,14 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 		return err
 	}
 	return unsettled("paused with the others", left[0], outstanding(a.cfg.Store.Read(), left[0]))
+}
+
+// skippedByPause counts the fires that waited in one state and are skipped for a pause in the other.
+func skippedByPause(before, after *query.State, jobs model.Selector) (n int, first fsm.Time) {
+	for run := range before.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []fsm.RunState{fsm.RunPending}, Range: model.Range{To: before.Now}}) {
+		if f := after.Fire(run.Row.JobKey(), run.Row.ScheduledAt); f != nil && f.Reason == fsm.ReasonPaused {
+			n, first = n+1, model.Earliest(first, f.ScheduledAt)
+		}
+	}
+	return n, first
 }

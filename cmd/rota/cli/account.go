@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -55,22 +56,14 @@ func unbalanced(n int) error {
 	if n == 0 {
 		return nil
 	}
-	return fmt.Errorf(`the account lacks %s: --by-job has the first of each job, and "rota why JOB --at TIME" explains it`, counted(n, "due time"))
-}
-
-// counted returns "1 job" or "2 jobs".
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
+	return fmt.Errorf(`the account lacks %s: --by-job has the first of each job, and "rota why JOB --at TIME" explains it`, jobfile.Count(n, "due time"))
 }
 
 func accountLines(t *api.Account) []string {
 	skipped, reasons := skippedOf(&t.Tally)
 	sum := fmt.Sprintf("%d due = %d ran + %d skipped", t.Due, t.Ran, skipped)
-	if t.Undecided > 0 {
-		sum += fmt.Sprintf(" + %d waiting", t.Undecided)
+	if t.Waiting > 0 {
+		sum += fmt.Sprintf(" + %d waiting", t.Waiting)
 	}
 	ran := fmt.Sprintf("Ran:      %d succeeded, %d failed, %d cancelled", t.Succeeded, t.Failed, t.Cancelled)
 	if rest := t.Ran - t.Succeeded - t.Failed - t.Cancelled; rest > 0 {
@@ -85,13 +78,13 @@ func accountLines(t *api.Account) []string {
 	}
 	lines := []string{
 		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
-		fmt.Sprintf("Of %s, from %s to %s.", counted(t.Jobs, "job"), from, t.To.Seconds()),
+		fmt.Sprintf("Of %s, from %s to %s.", jobfile.Count(t.Jobs, "job"), from, t.To.Seconds()),
 	}
-	if t.WholeDays {
-		lines = append(lines, "That is widened to whole days of UTC: some outcomes are kept only as daily sums.")
+	if t.WidenedBy != nil {
+		lines = append(lines, fmt.Sprintf("That is widened to whole days of UTC: job %s has only daily sums there.", t.WidenedBy))
 	}
 	if t.Checked < t.Jobs {
-		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all.", counted(t.Checked, "job")))
+		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all.", jobfile.Count(t.Checked, "job")))
 	}
 	return lines
 }
@@ -129,12 +122,12 @@ func accountsTable(accounts []api.JobAccount) *render.Table {
 	for _, title := range []string{"DUE", "RAN", "FAILED", "SKIPPED", "HEALED", "WAITING", "UNACCOUNTED"} {
 		t.Columns = append(t.Columns, render.Column{Title: title, Right: true})
 	}
-	t.Columns = append(t.Columns, render.Column{Title: "NOTE", Flexible: true})
+	t.Columns = append(t.Columns, render.Column{Title: "NOTE", Whole: true})
 	for i := range accounts {
 		j := &accounts[i]
 		skipped, note := skippedOf(&j.Tally)
 		row := []render.Cell{render.Text(j.String())}
-		for _, n := range []int{j.Due, j.Ran, j.Failed, skipped, j.Healed, j.Undecided, j.Unaccounted} {
+		for _, n := range []int{j.Due, j.Ran, j.Failed, skipped, j.Healed, j.Waiting, j.Unaccounted} {
 			row = append(row, render.Text(strconv.Itoa(n)))
 		}
 		if j.Deleted {
@@ -160,7 +153,7 @@ func writeAccounts(w io.Writer, accounts []api.JobAccount) error {
 		j := &accounts[i]
 		skipped, _ := skippedOf(&j.Tally)
 		row := []string{j.Namespace, j.Name, strconv.FormatBool(j.Deleted), j.From.String(), j.To.String()}
-		for _, n := range []int{j.Due, j.Ran, skipped, j.Undecided, j.Unaccounted, j.Succeeded, j.Failed, j.Cancelled, j.Healed} {
+		for _, n := range []int{j.Due, j.Ran, skipped, j.Waiting, j.Unaccounted, j.Succeeded, j.Failed, j.Cancelled, j.Healed} {
 			row = append(row, strconv.Itoa(n))
 		}
 		for _, reason := range model.SkipReasons() {

@@ -12,7 +12,7 @@ func TestAccountAsCSV(t *testing.T) {
 	var out strings.Builder
 	err := writeAccounts(&out, []api.JobAccount{{
 		JobKey: model.JobKey{Namespace: "default", Name: "备份"}, Deleted: true, Range: model.Range{To: 1e9},
-		Tally: api.Tally{Due: 28, Ran: 6, Succeeded: 1, Failed: 2, Cancelled: 3, Skipped: map[string]int{"missed": 4, "paused": 5}, Healed: 7, Undecided: 13},
+		Tally: api.Tally{Due: 28, Ran: 6, Succeeded: 1, Failed: 2, Cancelled: 3, Skipped: map[string]int{"missed": 4, "paused": 5}, Healed: 7, Waiting: 13},
 	}})
 	want := "namespace,job,deleted,from,to,due,ran,skipped,waiting,unaccounted,succeeded,failed,cancelled,healed," +
 		"skipped_overlap,skipped_missed,skipped_paused,skipped_blackout,skipped_superseded,skipped_restored\n" +

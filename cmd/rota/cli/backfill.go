@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -103,7 +104,7 @@ func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.
 	if err != nil {
 		return err
 	}
-	return a.say(cmd, done, `Dropped %s from the queue of %s. Runs that were made go on; "rota cancel" ends them.`, counted(done.Times, "time"), key)
+	return a.say(cmd, done, `Dropped %s from the queue of %s. Runs that were made go on; "rota cancel" ends them.`, jobfile.Count(done.Times, "time"), key)
 }
 
 func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut string) error {
@@ -112,7 +113,7 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 		if done.DryRun {
 			verb = "Would queue"
 		}
-		fmt.Fprintf(w, "%s %s from %s to %s.\n", verb, counted(done.Queued, "time"), done.From.Seconds(), done.To.Seconds())
+		fmt.Fprintf(w, "%s %s from %s to %s.\n", verb, jobfile.Count(done.Queued, "time"), done.From.Seconds(), done.To.Seconds())
 		if done.LeftOut > 0 {
 			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
 		}
@@ -120,7 +121,7 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 			return nil
 		}
 		t := &render.Table{Columns: []render.Column{
-			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Flexible: true},
+			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Whole: true},
 		}}
 		for _, j := range done.Jobs {
 			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -110,4 +111,21 @@ func checkFilters(cmd *cobra.Command, client *api.Client, known ...string) error
 		return nil
 	}
 	return needsLedger(cmd.Context(), client)
+}
+
+// splitJobName lets the argument JOB be "namespace/name", as jobs are printed. It leaves the name in args.
+func (a *app) splitJobName(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 || !strings.Contains(cmd.Use, "JOB") {
+		return nil
+	}
+	namespace, name, _ := strings.Cut(input.Name(args[0]), "/")
+	flags := cmd.Root().PersistentFlags()
+	switch valid := model.CheckName(namespace) == nil && model.CheckName(name) == nil; {
+	case !valid:
+		return nil
+	case flags.Changed("namespace") && a.namespace != namespace && a.namespace != api.AllNamespaces:
+		return usagef(cmd, "job %s is not in --namespace %s", args[0], a.namespace)
+	}
+	args[0] = name
+	return flags.Set("namespace", namespace)
 }

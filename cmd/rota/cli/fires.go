@@ -58,7 +58,7 @@ func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 	if one {
 		t.Columns = []render.Column{{Title: "DUE"}, {Title: "WHEN"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true}, {Title: "RUN"}}
 	}
-	t.Columns = append(t.Columns, render.Column{Title: "REASON", Flexible: true}, render.Column{Title: "RESULT"}, render.Column{Title: "CAUSE", Flexible: true})
+	t.Columns = append(t.Columns, render.Column{Title: "REASON", Flexible: true}, render.Column{Title: "RESULT"}, render.Column{Title: "CAUSE", Whole: true})
 	for i := range fires {
 		f := &fires[i]
 		row := []render.Cell{render.Text(f.ScheduledAt.String()), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided))}
@@ -78,7 +78,7 @@ func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 // fireResult shows how the run of a fire ended, or the one that has healed it.
 func fireResult(f *model.Fire) render.Cell {
 	switch {
-	case f.Healed == 0:
+	case f.HealedBy == "":
 		return render.State(f.Result)
 	case f.Until > f.ScheduledAt:
 		return render.Text(fmt.Sprintf("%d healed", f.Healed))

@@ -18,6 +18,8 @@ const (
 	blockFor = 30 * time.Second
 	// retryTimeout is for how long the agent may be out of reach.
 	retryTimeout = time.Minute
+	// noteAfter is from when on a person is told what the command waits for.
+	noteAfter = 2 * time.Second
 	// pollInterval is the pause between reads that brought nothing.
 	pollInterval = 250 * time.Millisecond
 )
@@ -227,11 +229,16 @@ func (f *follower) copy(out io.Writer, body io.Reader) error {
 // starting: it cannot be reached, or the node of an attempt that still runs cannot.
 func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.ReadCloser, error) {
 	deadline := time.Now().Add(retryTimeout)
+	noteAt := time.Now().Add(noteAfter)
 	for {
 		body, err := f.client.Logs(ctx, a.ref.RunID, q)
 		answered := errors.As(err, new(*api.StatusError))
 		if err == nil || !api.Temporary(err) || (answered && a.ended) || time.Now().After(deadline) {
 			return body, err
+		}
+		if answered && !q.Follow && time.Now().After(noteAt) {
+			fmt.Fprintf(f.notes, "The node of %s is out of reach, and alone has its output. Waiting for it, up to %s.\n", a.title(), render.Span(retryTimeout))
+			noteAt = deadline
 		}
 		if err := pause(ctx, pollInterval); err != nil {
 			return nil, err

@@ -58,7 +58,7 @@ func jobAndVersions(into ...*uint64) cobra.PositionalArgs {
 
 func historyTable(versions []api.JobVersion) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "VERSION", Right: true}, {Title: "TIME"}, {Title: "BY"}, {Title: "FROM", Flexible: true}, {Title: "CHANGE", Flexible: true},
+		{Title: "VERSION", Right: true}, {Title: "TIME"}, {Title: "BY"}, {Title: "FROM", Flexible: true}, {Title: "CHANGE", Whole: true},
 	}}
 	for _, v := range versions {
 		if v.DeletedAt != 0 {

@@ -39,7 +39,7 @@ or of each in turn. Of a shard with several attempts it prints the newest one, u
 --attempt names another. -f follows them all.
 
 The output comes from the node that holds it. If that is gone, the last 4 KiB of each
-attempt are left, which are replicated. The command goes on where it was when a
+attempt that ended before are left. The command goes on where it was when a
 connection breaks or an agent is replaced.
 
 The exit code is 1 if some of the output is missing. Standard error has the reason, such

@@ -115,7 +115,7 @@ func dueLines(l *model.DueList, scope string, screen render.Screen) []string {
 	for _, v := range slices.Sorted(maps.Keys(l.Verdicts)) {
 		verdicts = append(verdicts, fmt.Sprintf("%s: %d", render.Clean(v), l.Verdicts[v]))
 	}
-	t := &render.Table{Columns: []render.Column{{Title: "AT"}, {Title: "JOB"}, {Title: "VERDICT"}, {Title: "TIMES", Right: true}, {Title: "WHY"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "AT"}, {Title: "JOB"}, {Title: "VERDICT"}, {Title: "TIMES", Right: true}, {Title: "WHY", Whole: true}}}
 	for i := range l.Items {
 		j := &l.Items[i]
 		times, verdict := fmt.Sprint(j.Count), render.State(j.Verdict)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -36,12 +37,18 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", counted(change.Changed, "job"), scope)}
+	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", jobfile.Count(change.Changed, "job"), scope)}
+	if change.Changed+change.Held == 0 {
+		lines[0] = fmt.Sprintf("No job was paused now (%s): check the flags. The pause stands, for jobs that are applied later too.", scope)
+	}
+	if change.Skipped > 0 {
+		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), change.SkippedFrom.Seconds()))
+	}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", counted(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", jobfile.Count(change.Held, "job")))
 	}
 	if change.Active > 0 {
-		lines = append(lines, fmt.Sprintf(`Started or asked for before, and going on: %s, see "rota top".`, counted(change.Active, "run")))
+		lines = append(lines, fmt.Sprintf(`Started or asked for before, and going on: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
 	}
 	return a.sayLines(cmd, change, append(lines, "To go on: rota resume "+scope.String()))
 }
@@ -51,9 +58,9 @@ func (a *app) resumeMany(cmd *cobra.Command, client *api.Client, scope model.Pau
 	if err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("Resumed %s.", counted(change.Changed, "job"))}
+	lines := []string{fmt.Sprintf("Resumed %s.", jobfile.Count(change.Changed, "job"))}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --state paused".`, counted(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
 		lines = append(lines, fmt.Sprintf("The pause %s stands, made%s at %s.", p.PauseScope, model.By(p.By), p.At.Seconds()))

@@ -154,6 +154,9 @@ func (a *app) client(cmd *cobra.Command) (*api.Client, error) {
 // checked without one belongs in PreRunE.
 func (a *app) withClient(run func(cmd *cobra.Command, client *api.Client, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
+		if err := a.splitJobName(cmd, args); err != nil {
+			return err
+		}
 		client, err := a.client(cmd)
 		if err != nil {
 			return err

@@ -64,7 +64,7 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "RUN"}, {Title: "JOB", Flexible: true}, {Title: "STATE"}, {Title: "TRIGGER"}, {Title: "WHEN"},
 		{Title: "LATE", Right: true}, {Title: "TOOK", Right: true}, {Title: "TASKS", Right: true},
-		{Title: "REASON", Flexible: true},
+		{Title: "REASON", Whole: true},
 	}}
 	for i := range runs {
 		r := &runs[i]

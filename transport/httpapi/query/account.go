@@ -37,7 +37,7 @@ func (c counts) tally(unaccounted int) api.Tally {
 		case class.Outcome() == fsm.OutcomeSkipped:
 			t.Skipped[class.Reason()] += n
 		default:
-			t.Undecided += n
+			t.Waiting += n
 		}
 		t.Due += n
 	}
@@ -55,7 +55,7 @@ func (s *State) countRow(c counts, f *fsm.Fire, r model.Range) {
 // for as many jobs as it can afford, first for those whose schedules are behind.
 func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	var a api.Account
-	a.Range, a.WholeDays = s.countable(jobs, r)
+	a.Range, a.WidenedBy = s.countable(jobs, r)
 	c := counts{}
 	class, plain := model.Class(0), 0 // entries come class by class
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: a.Range}) {
@@ -124,7 +124,7 @@ func (s *State) behind() map[catalog.ID]bool {
 }
 
 // countable ends a range now, and widens it where it would cut a day of which some job has only the sum.
-func (s *State) countable(jobs model.Selector, asked model.Range) (r model.Range, widened bool) {
+func (s *State) countable(jobs model.Selector, asked model.Range) (r model.Range, widenedBy *fsm.JobKey) {
 	const day = fsm.Time(model.Day)
 	asked.To = min(asked.End(), s.Now)
 	r = asked
@@ -136,8 +136,11 @@ func (s *State) countable(jobs model.Selector, asked model.Range) (r model.Range
 		if sums.Covers(r.To) && r.To != sums.From {
 			r.To = min((r.To+day-1)/day*day, s.Now)
 		}
+		if r != asked && widenedBy == nil {
+			widenedBy = &j.Key
+		}
 	}
-	return r, r != asked
+	return r, widenedBy
 }
 
 // unaccounted counts the times in a range that the kept versions of a job had due and that nothing stands for,

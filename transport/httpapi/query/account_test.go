@@ -39,7 +39,7 @@ func TestAccountBalances(t *testing.T) {
 	check("with 20 rows")
 	same(t, "a part of a row", w.tally(model.Range{From: w.now - 4*hour}).Due, 5)
 	cut := w.state().Account(model.Selector{}, model.Range{From: midnight + 30*hour, To: midnight + 31*hour})
-	if !cut.WholeDays || cut.From != midnight+day || cut.Due != 24 {
+	if cut.WidenedBy == nil || cut.From != midnight+day || cut.Due != 24 {
 		t.Errorf("an hour of a day that is a sum: %+v", cut)
 	}
 	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: spec.Key()})

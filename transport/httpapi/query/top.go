@@ -83,7 +83,7 @@ func (t *Top) row(s *fsm.Shard, since fsm.Time, waiting string) api.TopShard {
 
 // queuedSince returns from when a shard could have started. It decodes the spec.
 func queuedSince(v *fsm.View, r *fsm.Run, s *fsm.Shard) fsm.Time {
-	return s.Line.Add(model.HeadStart * fsm.Duration(v.Spec(r).Rank()))
+	return max(s.Line.Add(model.HeadStart*fsm.Duration(v.Spec(r).Rank())), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
 }
 
 // shardWaitsFor returns what keeps a shard of a run from starting; "" if that is not known. The shard may be nil.

@@ -137,15 +137,17 @@ func (e *explanation) when(t fsm.Time) string {
 }
 
 // lasted returns the time from one to the other, as exact as people care for.
-func lasted(from, until fsm.Time) time.Duration {
+func lasted(from, until fsm.Time) string {
 	d := max(until.Sub(from), 0)
 	switch {
 	case d < time.Second:
-		return d.Round(time.Millisecond)
+		return d.Round(time.Millisecond).String()
 	case d < 10*time.Second:
-		return d.Round(100 * time.Millisecond)
+		return d.Round(100 * time.Millisecond).String()
+	case d > 48*time.Hour:
+		return fmt.Sprintf("%dd%dh", d/(24*time.Hour), d/time.Hour%24)
 	}
-	return d.Round(time.Second)
+	return d.Round(time.Second).String()
 }
 
 // finish puts the lines together.
@@ -161,7 +163,7 @@ func (e *explanation) finish() api.Why {
 // leaderless begins with that there is no leader, if so.
 func (e *explanation) leaderless() {
 	if since := e.NoLeaderSince; since != 0 {
-		e.causeLine("Nothing starts", &model.Cause{Kind: model.CauseNoLeader, From: since,
+		e.causeLine("Nothing starts, and what runs is killed after its stop_after", &model.Cause{Kind: model.CauseNoLeader, From: since,
 			Text: fmt.Sprintf("this node has known no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
 		e.suggest("Which nodes are missing: rota health")
 	}

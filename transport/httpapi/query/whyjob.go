@@ -153,7 +153,7 @@ func (e *explanation) troubleBefore() {
 	}
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
-		if c.State != fsm.OutcomeSkipped && c.State != string(fsm.RunFailed) || c.Cause == nil {
+		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {

@@ -195,10 +195,10 @@ func (e *explanation) slow(r *fsm.Run) *model.Cause {
 }
 
 func (e *explanation) longestTask(r *fsm.Run) (text string) {
-	var longest time.Duration
+	var longest fsm.Time
 	for t := range e.Tasks(r.ID) {
-		if took := lasted(t.StartedAt, cmp.Or(t.EndedAt, e.Now)); t.StartedAt != 0 && took > longest {
-			longest, text = took, fmt.Sprintf("; task %s has taken %s", t.Name, took)
+		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
+			longest, text = took, fmt.Sprintf("; task %s has taken %s", t.Name, lasted(0, took))
 		}
 	}
 	return text
@@ -226,9 +226,9 @@ func (e *explanation) places(r *fsm.Run) {
 	}
 	for _, s := range append(open, done...)[:min(len(open)+len(done), maxPlaces)] {
 		a := s.LastAttempt()
-		if n := len(s.Past); n > 0 && a.Number != s.Past[n-1].Number && model.IsFailure(s.Past[n-1].Outcome) {
+		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.Now {
 			before := &s.Past[n-1]
-			e.detail("Attempt %d of %s on %s: %s, %s.", before.Number, s.Name(), e.NodeName(before.Node), before.Outcome, before.WhyEnded())
+			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, s.Name(), e.NodeName(before.Node), before.EndedAt.Seconds(), before.Outcome, before.WhyEnded())
 		}
 		if a.OutputError != "" {
 			e.detail("The output of %s was not stored on %s: %s.", s.Name(), e.NodeName(a.Node), a.OutputError)

@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"io"
 	"strings"
+
+	"github.com/mitchellh/go-wordwrap"
 )
 
 // Column is a column of a table.
@@ -13,6 +15,8 @@ type Column struct {
 	Right bool
 	// Flexible columns are cut first where a terminal is too narrow.
 	Flexible bool
+	// Whole is for the last column: where a terminal is too narrow, its text stands below the row, and is not cut.
+	Whole bool
 	// Min keeps a column from being narrower than this, so that a table which is
 	// drawn again and again stands still.
 	Min int
@@ -76,6 +80,9 @@ func (t *Table) Lines(screen Screen) []string {
 	}
 	widths := t.widths(header)
 	if screen.Terminal() {
+		if t.Columns[len(widths)-1].Whole && excess(widths, screen.Width) > 0 {
+			return t.linesWithLastBelow(screen)
+		}
 		t.shrink(widths, screen.Width)
 	}
 	lines := make([]string, 0, len(t.rows)+1)
@@ -84,6 +91,32 @@ func (t *Table) Lines(screen Screen) []string {
 		lines = append(lines, t.line(row, widths, screen))
 	}
 	return lines
+}
+
+func (t *Table) linesWithLastBelow(screen Screen) []string {
+	last := len(t.Columns) - 1
+	rest := Table{Columns: t.Columns[:last]}
+	for _, row := range t.rows {
+		rest.rows = append(rest.rows, row[:last])
+	}
+	var lines []string
+	for i, line := range rest.Lines(screen) {
+		if lines = append(lines, line); i > 0 && t.rows[i-1][last].Text != "-" {
+			for part := range strings.SplitSeq(wordwrap.WrapString(t.rows[i-1][last].Text, uint(max(screen.Width-len(gap), narrowest))), "\n") {
+				lines = append(lines, gap+part)
+			}
+		}
+	}
+	return lines
+}
+
+// excess returns by how much columns are wider than a limit.
+func excess(widths []int, limit int) int {
+	over := len(gap)*(len(widths)-1) - limit
+	for _, w := range widths {
+		over += w
+	}
+	return over
 }
 
 func (t *Table) widths(header []Cell) []int {
@@ -101,11 +134,7 @@ func (t *Table) widths(header []Cell) []int {
 // made wider than a third of the screen, so that it does not hide the others; then the
 // flexible ones; then the names again.
 func (t *Table) shrink(widths []int, limit int) {
-	over := len(gap)*(len(widths)-1) - limit
-	for _, w := range widths {
-		over += w
-	}
-	over = t.narrow(widths, over, false, max(wideEnough, limit/3))
+	over := t.narrow(widths, excess(widths, limit), false, max(wideEnough, limit/3))
 	over = t.narrow(widths, over, true, narrowest)
 	t.narrow(widths, over, false, wideEnough)
 }
