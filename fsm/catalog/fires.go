@@ -116,6 +116,9 @@ func (c *Catalog) sections(q *FireQuery) iter.Seq[Fire] {
 
 // walkFires yields the chosen entries of a section, and reports whether more are wanted.
 func (c *Catalog) walkFires(of Fire, q *FireQuery, chosen func(owner) bool, yield func(Fire) bool) bool {
+	if chosen == nil {
+		return false
+	}
 	start, more := Fire{Class: of.Class, Many: of.Many, At: q.End() - 1}, true
 	if q.After != nil && q.After.ScheduledAt <= start.At {
 		start.At, start.Row = q.After.ScheduledAt, q.After

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"hash/maphash"
 	"iter"
+	"math/bits"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -79,6 +80,9 @@ func (j *Job) updateVersion(v *model.JobVersion, removed bool) {
 	}
 }
 
+// Len returns how many jobs there are, deleted ones too.
+func (c *Catalog) Len() int { return c.jobs.Len() }
+
 // Job returns the job of that key, deleted or not; nil if nothing is known of one.
 func (c *Catalog) Job(key model.JobKey) *Job {
 	j, _ := c.jobs.Get(&Job{Key: key})
@@ -122,15 +126,35 @@ type owner struct {
 
 func ownerOf(key model.JobKey) owner { return owner{idOf(key), idOf(key.Namespace)} }
 
-// chooser returns the test of whether a selector chooses the job of an entry.
+// chooser returns the test of whether a selector chooses the job of an entry; nil if it chooses none.
 func (c *Catalog) chooser(s model.Selector) func(owner) bool {
 	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 {
 		all, namespace := s.Namespace == "", idOf(s.Namespace)
 		return func(o owner) bool { return all || o.namespace == namespace }
 	}
-	chosen := map[ID]bool{}
+	var ids []ID
 	for j := range c.Jobs(s, model.JobKey{}) {
-		chosen[j.ID] = true
+		ids = append(ids, j.ID)
 	}
-	return func(o owner) bool { return chosen[o.Job] }
+	if len(ids) == 0 {
+		return nil
+	}
+	set := make(idSet, 2<<bits.Len(uint(len(ids))))
+	for _, id := range ids {
+		*set.slot(id) = id
+	}
+	return func(o owner) bool { return *set.slot(o.Job) != 0 }
+}
+
+// idSet is a hash table that is less than half full, and whose size is a power of two. It is asked for each
+// entry of a range, and IDs are hashes already, which a map would hash again.
+type idSet []ID
+
+// slot returns the place that has an ID, or the free one for it.
+func (s idSet) slot(id ID) *ID {
+	for i := id; ; i++ {
+		if at := &s[i&ID(len(s)-1)]; *at == id || *at == 0 {
+			return at
+		}
+	}
 }

@@ -144,7 +144,7 @@ func (c *Catalog) NewestRuns(q RunQuery, n int) []*model.Run {
 
 // walkRuns yields the chosen entries of a state, and reports whether more are wanted.
 func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yield func(Run) bool) bool {
-	if !q.hasState(states[state]) {
+	if chosen == nil || !q.hasState(states[state]) {
 		return true
 	}
 	after := cmp.Or(q.After, &model.Run{CreateIndex: math.MaxUint64})

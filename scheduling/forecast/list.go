@@ -35,8 +35,9 @@ type entry struct {
 	job   *catalog.Job
 	count int
 	finding
-	// series is set for times to come, fire for past ones.
+	// series and usual are set for times to come, fire for past ones.
 	series *series
+	usual  model.Duration
 	fire   *model.Fire
 }
 

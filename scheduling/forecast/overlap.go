@@ -22,7 +22,7 @@ type samples [3]uint32
 
 // readRuns finds how long the runs of each job have taken, and the oldest that is active.
 func (f *forecaster) readRuns() {
-	f.durations, f.active = map[catalog.ID]samples{}, map[model.JobKey]*model.Run{}
+	f.durations, f.active = make(map[catalog.ID]samples, min(f.view.Catalog().Len(), maxSampled)), map[model.JobKey]*model.Run{}
 	left := budget(maxSampled)
 	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunSucceeded}}) {
 		if !left.spend(1) {
@@ -62,7 +62,7 @@ func (f *forecaster) endOf(r *model.Run, usual model.Duration) model.Time {
 
 // overlap plays the runs of one job, and finds the times at which an earlier one would be active.
 func (f *forecaster) overlap(e *entry) finding {
-	s, usual, run := e.series, f.usual(e.job), f.active[e.job.Key]
+	s, usual, run := e.series, e.usual, f.active[e.job.Key]
 	var runEnds model.Time
 	if run != nil {
 		runEnds = f.endOf(run, usual)

@@ -51,14 +51,16 @@ func (f *forecaster) findWaits(room *room, r model.Range, entries []*entry) {
 func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []contender {
 	found := make([]contender, 0, len(entries))
 	for j := range f.view.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
-		c := contender{job: j}
+		c, usual := contender{job: j}, model.Duration(0)
 		if len(entries) > 0 && entries[0].job == j {
 			if c.series = entries[0].series; entries[0].rank > rankEstimated {
 				c.entry = entries[0]
 			}
-			entries = entries[1:]
+			usual, entries = entries[0].usual, entries[1:]
+		} else if j.Row != nil {
+			usual = f.usual(j)
 		}
-		if j.Row != nil && !j.Row.Paused && f.complete(&c, room, r) {
+		if j.Row != nil && !j.Row.Paused && f.complete(&c, usual, room, r) {
 			found = append(found, c)
 		}
 	}
@@ -66,8 +68,7 @@ func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []c
 }
 
 // complete fills in a contender, adds it to the peaks, and reports whether it takes part.
-func (f *forecaster) complete(c *contender, room *room, r model.Range) bool {
-	usual := f.usual(c.job)
+func (f *forecaster) complete(c *contender, usual model.Duration, room *room, r model.Range) bool {
 	if usual >= second {
 		// A run that starts before the range may reach into it.
 		if from := max(f.query.Now, r.From.Add(-usual)); c.series == nil || from < r.From {

@@ -72,7 +72,7 @@ func askOnce(t *testing.T, c *cluster.Cluster, question string) {
 		}
 		return
 	}
-	req, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+c.Nodes[0].Addr(c)+question, nil)
+	req, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, c.Nodes[0].Addr(c)+question, nil)
 	answer, err := http.DefaultClient.Do(req)
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -70,6 +71,11 @@ func opOf(percent int) Op {
 func (c Callers) call(ctx context.Context, h *CallHistory, caller int, node *api.Client, asked jobRequest) {
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
+	if asked.Op == Delete { // an older format of the log would begin its versions anew
+		if settings, err := node.Settings(ctx, api.Read{}); err != nil || settings.Format < model.LedgerFormat {
+			return
+		}
+	}
 	began := h.begin()
 	answer, err := ask(ctx, node, asked)
 	switch {

@@ -120,7 +120,7 @@ func (s jobState) take(asked jobRequest) (jobState, jobAnswer) {
 	case !s.exists:
 		return s, jobAnswer{}
 	case asked.Op == Delete:
-		return jobState{}, jobAnswer{Found: true}
+		return jobState{version: s.version}, jobAnswer{Found: true}
 	}
 	s.paused = asked.Op == Pause
 	return s, jobAnswer{Found: true}

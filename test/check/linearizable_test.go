@@ -30,8 +30,8 @@ func TestModel(t *testing.T) {
 		"a pause outlives a version, not a deletion": {[]porcupine.Operation{
 			first, call(3, 4, Pause, "", jobAnswer{Found: true}), call(5, 6, Apply, "b", jobAnswer{Found: true, Version: 2}),
 			call(7, 8, read, "", jobAnswer{Found: true, Version: 2, Mark: "b", Paused: true}), call(9, 10, Delete, "", jobAnswer{Found: true}),
-			call(11, 12, Resume, "", jobAnswer{}), call(13, 14, Apply, "c", jobAnswer{Found: true, Version: 1}),
-			call(15, 16, read, "", jobAnswer{Found: true, Version: 1, Mark: "c"}),
+			call(11, 12, Resume, "", jobAnswer{}), call(13, 14, Apply, "c", jobAnswer{Found: true, Version: 3}),
+			call(15, 16, read, "", jobAnswer{Found: true, Version: 3, Mark: "c"}),
 		}, true},
 		"a forgotten pause": {[]porcupine.Operation{
 			first, call(3, 4, Pause, "", jobAnswer{Found: true}), call(5, 6, read, "", jobAnswer{Found: true, Version: 1, Mark: "a"}),

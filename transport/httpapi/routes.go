@@ -86,7 +86,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/plan", appliers, a.write(a.planJobs),
 			about{"What applying job files would change", "namespace with_body", jsonBody[api.PlanRequest](), jsonBody[api.Plan]()}},
 		{"GET", "/v1/upcoming", viewers, a.read(a.getUpcoming),
-			about{"What is due, and what would wait or be skipped; of the past, what happened", selectParameters + "consistent from to within without step group:due offset:due limit:due", none(), jsonBody[model.Forecast]()}},
+			about{"What is due, and what would wait or be skipped; of the past, what happened", selectParameters + "consistent from to within without step group:due offset:due limit:due",
+				none(), jsonBody[model.Forecast]()}},
 		{"GET", "/v1/cron", viewers, a.getCron,
 			about{"A cron expression in words, and its next times", "expr tz after n lang", none(), jsonBody[api.CronTimes]()}},
 

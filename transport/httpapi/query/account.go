@@ -2,6 +2,8 @@ package query
 
 import (
 	"cmp"
+	"iter"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -11,7 +13,7 @@ import (
 
 const (
 	// checkBudget bounds what one answer compares with the schedules, in rows. A job counts as jobCost more.
-	checkBudget = 40_000
+	checkBudget = 20_000
 	jobCost     = 30
 	// decidedWithin is how long after its time a fire has its row, while there is a leader.
 	decidedWithin = fsm.Duration(2e9)
@@ -55,7 +57,8 @@ func (s *State) countRow(c counts, f *fsm.Fire, r model.Range) {
 // for as many jobs as it can afford, first for those whose schedules are behind.
 func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	var a api.Account
-	a.Range, a.WidenedBy = s.countable(jobs, r)
+	chosen := slices.Collect(s.Catalog().Jobs(jobs, fsm.JobKey{}))
+	a.Range, a.WidenedBy = s.countable(slices.Values(chosen), r)
 	c := counts{}
 	class, plain := model.Class(0), 0 // entries come class by class
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: a.Range}) {
@@ -71,7 +74,7 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	}
 	c.add(class, plain)
 	behind, budget, unaccounted := s.behind(), checkBudget, 0
-	for j := range s.Catalog().Jobs(jobs, fsm.JobKey{}) {
+	for _, j := range chosen {
 		a.Jobs++
 		j.Sums().Count(a.From, a.To, c.add)
 		if cost := costOf(j); cost <= budget || behind[j.ID] {
@@ -85,7 +88,7 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 
 // JobAccounts returns the account of each of the jobs behind after: at most n, fewer if they have many rows.
 func (s *State) JobAccounts(jobs model.Selector, r model.Range, after fsm.JobKey, n int) (all []api.JobAccount, more bool) {
-	r, _ = s.countable(jobs, r)
+	r, _ = s.countable(s.Catalog().Jobs(jobs, fsm.JobKey{}), r)
 	budget := checkBudget
 	for j := range s.Catalog().Jobs(jobs, after) {
 		if len(all) == n || budget < 0 {
@@ -124,11 +127,11 @@ func (s *State) behind() map[catalog.ID]bool {
 }
 
 // countable ends a range now, and widens it where it would cut a day of which some job has only the sum.
-func (s *State) countable(jobs model.Selector, asked model.Range) (r model.Range, widenedBy *fsm.JobKey) {
+func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r model.Range, widenedBy *fsm.JobKey) {
 	const day = fsm.Time(model.Day)
 	asked.To = min(asked.End(), s.Now)
 	r = asked
-	for j := range s.Catalog().Jobs(jobs, fsm.JobKey{}) {
+	for j := range jobs {
 		sums := j.Sums()
 		if sums.Covers(r.From) && r.From != sums.From {
 			r.From -= r.From % day

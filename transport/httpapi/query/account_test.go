@@ -65,9 +65,9 @@ func TestAccountFindsWhatIsLacking(t *testing.T) {
 }
 
 func TestAccountOfManyJobs(t *testing.T) {
-	s := &State{View: fsmtest.Large(t, 1400, 2, midnight).Read(), Now: midnight, Compile: compile}
+	s := &State{View: fsmtest.Large(t, 700, 2, midnight).Read(), Now: midnight, Compile: compile}
 	total := s.Account(model.Selector{}, model.Range{})
-	if total.Due != 2800 || total.Failed != 56 || total.Unaccounted != 0 || total.Checked == 0 || total.Checked >= total.Jobs {
+	if total.Due != 1400 || total.Failed != 28 || total.Unaccounted != 0 || total.Checked == 0 || total.Checked >= total.Jobs {
 		t.Errorf("%+v", total)
 	}
 	some, more := s.JobAccounts(model.Selector{}, model.Range{}, fsm.JobKey{}, 10_000)
