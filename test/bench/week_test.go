@@ -34,6 +34,9 @@ func TestWeek(t *testing.T) {
 	every := min(length/24, 30*time.Minute)
 	var samples []sample
 	begun, cpu := time.Now(), cpuTime(t)
+	for first := w.store.Index(); !w.store.ChangesFrom(first).Lost && w.elapsed() < 10*time.Minute; {
+		w.pass(time.Minute) // the ring of changes grows until it is full
+	}
 	for len(samples) < int(length/every) && !soon(t, time.Minute+2*time.Since(begun)/time.Duration(len(samples)+1)) {
 		w.pass(every)
 		samples = append(samples, w.sample())
