@@ -76,11 +76,13 @@ func (p *player) checkLedger() {
 		}
 	}
 	if leader := p.c.Leader(); leader != nil {
-		account, err := p.clients.apis[leader.Name].Account(context.Background(), api.Selection{}, api.Period{})
+		now := newClients(p.c) // nodes may have moved
+		defer now.close()
+		account, err := now.apis[leader.Name].Account(context.Background(), api.Selection{}, api.Period{})
 		if err != nil || account.Due == 0 || account.Unaccounted != 0 {
 			p.c.t.Errorf("the account: %+v, %v", account, err)
 		}
-		account, err = p.clients.apis[leader.Name].Account(context.Background(), api.Selection{Job: probe}, api.Period{})
+		account, err = now.apis[leader.Name].Account(context.Background(), api.Selection{Job: probe}, api.Period{})
 		created := v.Job(fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: probe}).CreatedAt
 		if seconds := int((account.To-1)/1e9 - created/1e9); err != nil || account.Due != seconds {
 			p.c.t.Errorf("the account of the probe's %d seconds: %+v, %v", seconds, account, err)
