@@ -13,6 +13,9 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
+// OpenAPI returns the document that a node of that version serves at /v1/openapi.json. It needs no node.
+func OpenAPI(version string) ([]byte, error) { return newDocument(version, new(API).table()) }
+
 // getOpenAPI serves GET /v1/openapi.json, which is made when the first client asks for it.
 func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 	document, err := a.openAPI()

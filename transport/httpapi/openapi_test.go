@@ -171,3 +171,11 @@ func TestRoutesWithoutDescription(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenAPINeedsNoNode(t *testing.T) {
+	w := newWorld(t)
+	document, err := OpenAPI(w.api.cfg.Version.Version)
+	if err != nil || !bytes.Equal(document, w.call("GET", "/v1/openapi.json", nil).Body.Bytes()) {
+		t.Errorf("it is not the document that a node serves: %v", err)
+	}
+}
