@@ -68,3 +68,5 @@ require (
 	golang.org/x/net v0.59.0 // indirect
 	golang.org/x/tools v0.49.0 // indirect
 )
+
+ignore ./transport/httpapi/ui/node_modules

@@ -38,13 +38,14 @@ var allowed = map[string][]string{
 	},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport":               {"transport/api", "transport/clusterkey", "fsm/model"},
 	"transport/api":           {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
 	"transport/api/jobdiff":   {"transport/api", "fsm/model"},
 	"transport/clusterkey":    {"fsm/input"},
 	"transport/dnsname":       {},
 	"transport/httpapi/query": {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/ui":    {},
 	// For tests of several packages.
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},

@@ -120,7 +120,7 @@ func filesOf(t *testing.T, ends ...string) []string {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && slices.Contains([]string{".git", "bin", "dist", "testdata"}, d.Name()) && path != filepath.Join(root, "cmd/rota/dist") {
+		if d.IsDir() && slices.Contains([]string{".git", "bin", "dist", "node_modules", "testdata"}, d.Name()) && path != filepath.Join(root, "cmd/rota/dist") {
 			return filepath.SkipDir
 		}
 		if d.Type().IsRegular() && slices.ContainsFunc(ends, func(end string) bool { return strings.HasSuffix(path, end) }) {
