@@ -5,6 +5,7 @@ import (
 	"hash/maphash"
 	"iter"
 	"math/bits"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -92,13 +93,14 @@ func (c *Catalog) Job(key model.JobKey) *Job {
 // Jobs yields the jobs that are chosen, deleted ones too, in the order of their keys behind after.
 func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 	start := model.JobKey{Namespace: s.Namespace, Name: s.Name}
-	if CompareKeys(start, after) < 0 {
-		start = after
-	}
+	start = slices.MaxFunc([]model.JobKey{start, s.First, after}, CompareKeys)
 	s.Text = strings.ToLower(s.Text)
 	return func(yield func(*Job) bool) {
 		c.jobs.AscendGreaterOrEqual(&Job{Key: start}, func(j *Job) bool {
 			if s.Namespace != "" && (j.Key.Namespace != s.Namespace || j.Key.Name != cmp.Or(s.Name, j.Key.Name)) {
+				return false
+			}
+			if s.Last.Namespace != "" && CompareKeys(j.Key, s.Last) > 0 {
 				return false
 			}
 			return !j.matches(&s) || j.Key == after || yield(j)
@@ -128,7 +130,7 @@ func ownerOf(key model.JobKey) owner { return owner{idOf(key), idOf(key.Namespac
 
 // chooser returns the test of whether a selector chooses the job of an entry; nil if it chooses none.
 func (c *Catalog) chooser(s model.Selector) func(owner) bool {
-	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 {
+	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 && !s.Bounded() {
 		all, namespace := s.Namespace == "", idOf(s.Namespace)
 		return func(o owner) bool { return all || o.namespace == namespace }
 	}
@@ -136,6 +138,11 @@ func (c *Catalog) chooser(s model.Selector) func(owner) bool {
 	for j := range c.Jobs(s, model.JobKey{}) {
 		ids = append(ids, j.ID)
 	}
+	return chooserOf(ids)
+}
+
+// chooserOf returns the test of whether an entry is of one of some jobs; nil if there are none.
+func chooserOf(ids []ID) func(owner) bool {
 	if len(ids) == 0 {
 		return nil
 	}

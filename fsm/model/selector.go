@@ -14,7 +14,12 @@ type Selector struct {
 	Text string
 	// Labels are "key=value", or "key" for any value.
 	Labels []string
+	// First and Last are inclusive bounds, by namespace and then name. They need not be jobs.
+	First, Last JobKey
 }
+
+// Bounded reports whether it has a first or a last job.
+func (s *Selector) Bounded() bool { return s.First != JobKey{} || s.Last != JobKey{} }
 
 // LabelSet is the labels of a job as one text, which can be searched without decoding the job. Keys and
 // values end with a byte that UTF-8 does not have.

@@ -334,6 +334,21 @@ func BenchmarkWithHistory(b *testing.B) {
 	}
 }
 
+// BenchmarkRows asks for the hundred jobs that a timeline shows, of 100,000 with a million outcomes.
+func BenchmarkRows(b *testing.B) {
+	v := fsmtest.Large(b, 100_000, 10, noon).Read()
+	rows := model.Selector{First: fsmtest.Key("job-0050000"), Last: fsmtest.Key("job-0050099")}
+	for name, r := range map[string]model.Range{"future": {From: noon, To: noon.Add(model.Day)}, "past": {From: noon.Add(-model.Day), To: noon}} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				if _, err := Make(v, model.ForecastQuery{Jobs: rows, Range: r, Now: noon, Limit: 100, Step: 5 * minute, Group: "job"}); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
 // measure also reports processor time, which a busy machine distorts less.
 func (l *lab) measure(b *testing.B) {
 	used := func() float64 {

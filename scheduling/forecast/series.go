@@ -17,6 +17,8 @@ type part struct {
 	*cron.Schedule
 	jitter, deadline model.Duration
 	overlap          *model.OverlapPolicy
+	// windows is how many blackouts it has.
+	windows int
 }
 
 // next returns the first time in [from, to); 0 if there is none.
@@ -74,7 +76,7 @@ func (f *forecaster) timetableOf(job model.JobKey, of model.Timetable) *timetabl
 			f.note(fmt.Sprintf("a schedule of job %s is left out, and all that are equal: %s", job, err))
 			continue
 		}
-		t.parts = append(t.parts, part{compiled, s.Jitter, s.StartDeadline, model.OverlapPolicyOf(s.Overlap)})
+		t.parts = append(t.parts, part{compiled, s.Jitter, s.StartDeadline, model.OverlapPolicyOf(s.Overlap), len(s.Blackout)})
 	}
 	f.timetables[of] = t
 	return t
@@ -114,7 +116,7 @@ func (f *forecaster) newSeries(parts []part, offsets []time.Duration, r model.Ra
 			}
 			s.parts, s.first = append(s.parts, p), min(s.first, first)
 			s.count += p.count(first, r.To)
-			s.countBlackouts(&p, first, &f.calendar)
+			s.countBlackouts(&p, first, &f.calendar, 4)
 		}
 	}
 	if s != nil && len(s.parts) > 1 {
@@ -130,21 +132,23 @@ func (f *forecaster) newSeries(parts []part, offsets []time.Duration, r model.Ra
 // maxVisited bounds the times of one job that are visited one by one, so that it leaves budget to others.
 const maxVisited = 10_000
 
-// countBlackouts counts window by window, from a time of the part on. The first window costs no budget.
-func (s *series) countBlackouts(p *part, from model.Time, b *budget) {
+// countBlackouts counts window by window, from a time of the part on. Each window but the first costs so many
+// steps. If the budget runs out, it returns the first time that it has not looked at.
+func (s *series) countBlackouts(p *part, from model.Time, b *budget, steps int) (reached model.Time) {
 	for from != 0 {
 		start, end, ok := p.NextBlackout(from.Time())
 		if !ok || !start.Before(s.to.Time()) {
-			return
+			return 0
 		}
 		until := min(model.At(end), s.to)
 		if first := p.next(model.At(start), until); first != 0 {
 			s.blackout, s.firstBlackout = s.blackout+p.count(first, until), model.Earliest(s.firstBlackout, first)
 		}
-		if from = p.next(until, s.to); from != 0 && !b.spend(4) {
-			return
+		if from = p.next(until, s.to); from != 0 && !b.spend(steps) {
+			break
 		}
 	}
+	return from
 }
 
 // recount counts time by time: a time of several schedules is one fire.
@@ -163,8 +167,13 @@ func (s *series) next(from model.Time) (first model.Time, of *part) {
 	if from <= s.first && len(s.parts) == 1 {
 		return s.first, &s.parts[0]
 	}
+	return s.after(from - 1)
+}
+
+// after is next for the times after the given one. It does not rely on the first time of the series.
+func (s *series) after(last model.Time) (first model.Time, of *part) {
 	for i := range s.parts {
-		if t := s.parts[i].next(from, s.to); t != 0 && (of == nil || t < first) {
+		if t := s.parts[i].next(last+1, s.to); t != 0 && (of == nil || t < first) {
 			first, of = t, &s.parts[i]
 		}
 	}

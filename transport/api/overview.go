@@ -67,7 +67,7 @@ type Timeline struct {
 	// Total is how many rows there are, on all pages.
 	Total int           `json:"total"`
 	Rows  []TimelineRow `json:"rows"`
-	// Items is missing if there are more than 10,000. Then the rows have bins.
+	// Items is missing if there are more than 10,000, or bins were asked for. Then the rows have bins.
 	Items *TimelineItems `json:"items,omitempty"`
 }
 
@@ -96,6 +96,13 @@ type TimelineItems struct {
 	Run    []string `json:"run"`
 	// Count is for how many times the item stands.
 	Count []int `json:"count"`
+}
+
+// Timezones is the answer of GET /v1/timezones.
+type Timezones struct {
+	// Zones has, by "namespace/name", the first zone that a job's schedules name; UTC if they name none, or
+	// the job is not known.
+	Zones map[string]string `json:"zones"`
 }
 
 // Grid is the answer of GET /v1/jobs/{name}/grid.

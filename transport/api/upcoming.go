@@ -10,6 +10,8 @@ import (
 type UpcomingQuery struct {
 	Selection
 	Period
+	// First and Last choose the jobs from the one to the other, inclusive. Each is "namespace/name".
+	First, Last string
 	// Within is the length of the period, such as "1h", in place of its end.
 	Within string
 	// Without names nodes that are taken to be down.
@@ -26,7 +28,7 @@ const MaxUpcoming = 10_000
 // Upcoming returns what is due, and what would wait or be skipped; of past times, what happened.
 func (c *Client) Upcoming(ctx context.Context, of UpcomingQuery) (model.Forecast, error) {
 	q := of.query("from", of.From, "to", of.To, "within", of.Within, "step", of.Step, "group", of.Group,
-		"offset", unless0(int64(of.Offset)), "limit", unless0(int64(of.Limit)))
+		"first", of.First, "last", of.Last, "offset", unless0(int64(of.Offset)), "limit", unless0(int64(of.Limit)))
 	q["without"] = of.Without
 	return readOne[model.Forecast](ctx, c, "/v1/upcoming", q, Read{})
 }

@@ -34,6 +34,8 @@ type JobCompiler interface {
 	CheckSource(text string, spec *fsm.JobSpec) (plausible, verified bool)
 	// Forecast returns what is due. An error wraps fsm.ErrInvalid.
 	Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error)
+	// Calendar returns the times of a job's schedules in a year, by the days of a zone. An error wraps fsm.ErrInvalid.
+	Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error)
 	// Cron explains an expression. The error says what is wrong with the query.
 	Cron(q api.CronQuery) (api.CronTimes, error)
 }

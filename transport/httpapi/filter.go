@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -29,6 +30,30 @@ func selectorOf(q url.Values) (model.Selector, error) {
 		}
 	}
 	return s, err
+}
+
+// fullKeyOf reads the value of a parameter that names a job as namespace/name.
+func fullKeyOf(parameter, text string) (fsm.JobKey, error) {
+	namespace, name, _ := strings.Cut(text, "/")
+	if namespace == "" || name == "" {
+		return fsm.JobKey{}, badRequest("%s=%.64s: want namespace/name, such as default/backup", parameter, text)
+	}
+	return fsm.JobKey{Namespace: namespace, Name: name}, nil
+}
+
+// boundsOf reads ?first= and ?last=; the empty key for one that is missing.
+func boundsOf(q url.Values) (first, last fsm.JobKey, err error) {
+	if text := q.Get("first"); text != "" {
+		if first, err = fullKeyOf("first", text); err != nil {
+			return first, last, err
+		}
+	}
+	if text := q.Get("last"); text != "" {
+		if last, err = fullKeyOf("last", text); err == nil && catalog.CompareKeys(first, last) > 0 {
+			err = badRequest("first=%.64s comes after last=%.64s: jobs are ordered by namespace, then by name", q.Get("first"), text)
+		}
+	}
+	return first, last, err
 }
 
 // timeOf reads a parameter that is a time; unset if it is missing.

@@ -65,6 +65,7 @@ func exchange(t testing.TB, checker *openapitest.Checker, h http.Handler, r *htt
 func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: model.Outage{From: start - 60e9, Until: start}})
 	w.failed(run)
 	w.tell("told", 2)
 	w.node(3) // the fake cluster says that it is down

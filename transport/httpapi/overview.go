@@ -49,13 +49,15 @@ func getTimeline(r *http.Request, s *query.State) (any, error) {
 	offset, badOffset := numberOf(q, "offset", 0, math.MaxInt32)
 	limit, badLimit := numberOf(q, "limit", defaultPerPage, maxTimelineRows)
 	bins, badBins := numberOf(q, "px", 500, maxTimelineBins)
-	if err := cmp.Or(badJobs, badRange, badOffset, badLimit, badBins); err != nil {
+	onlyBins, badFlag := flagOf(q, "bins")
+	if err := cmp.Or(badJobs, badRange, badOffset, badLimit, badBins, badFlag); err != nil {
 		return nil, err
 	}
 	times.To = cmp.Or(times.To, max(s.Now, times.From+1))
 	times.From = cmp.Or(times.From, times.To.Add(-model.Day))
 	return s.Timeline(query.TimelineQuery{
-		Jobs: jobs, Range: times, Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit), Bins: int(max(bins, 1)),
+		Jobs: jobs, Range: times, Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit),
+		Bins: int(max(bins, 1)), OnlyBins: onlyBins,
 	})
 }
 

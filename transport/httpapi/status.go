@@ -5,7 +5,9 @@ import (
 	_ "embed" // the page
 	"fmt"
 	"net/http"
+	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -53,6 +55,15 @@ func (a *API) leader(w http.ResponseWriter, _ *http.Request) error {
 		return transport.ErrNoLeader
 	}
 	return writeJSON(w, http.StatusOK, leader)
+}
+
+// listOutages serves GET /v1/outages. The settings keep too few for pages.
+func (a *API) listOutages(*http.Request) (reader, error) {
+	return func(v views) (reply, error) {
+		outages := append([]model.Outage{}, v.watch.Settings().Outages...)
+		slices.Reverse(outages)
+		return reply{body: api.List[model.Outage]{Items: outages, Index: v.index()}}, nil
+	}, nil
 }
 
 // transferLeader serves POST /v1/leader/transfer.

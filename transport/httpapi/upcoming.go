@@ -48,12 +48,14 @@ func (a *API) getUpcoming(r *http.Request) (reader, error) {
 
 func forecastQueryOf(q url.Values, now fsm.Time) (model.ForecastQuery, error) {
 	jobs, badJobs := selectorOf(q)
+	first, last, badBounds := boundsOf(q)
+	jobs.First, jobs.Last = first, last
 	r, badRange := rangeOf(q, now, input.Future)
 	within, badWithin := lengthOf(q, "within")
 	step, badStep := lengthOf(q, "step")
 	offset, badOffset := numberOf(q, "offset", 0, maxUpcomingOffset)
 	limit, badLimit := numberOf(q, "limit", defaultUpcoming, api.MaxUpcoming)
-	err, group := cmp.Or(badJobs, badRange, badWithin, badStep, badOffset, badLimit), q.Get("group")
+	err, group := cmp.Or(badJobs, badBounds, badRange, badWithin, badStep, badOffset, badLimit), q.Get("group")
 	switch label, byLabel := strings.CutPrefix(group, "label:"); {
 	case err != nil:
 	case q.Has("per_page"): // it would take the turn of a large page, and then wait for one

@@ -39,6 +39,10 @@ func (fakeCompiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecas
 	return forecast.Make(v, q)
 }
 
+func (fakeCompiler) Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
+	return forecast.Calendar(job, schedules, year, zone)
+}
+
 // changeAndRollBack gives the job "told" more versions, and adds one that is due.
 func changeAndRollBack(succeed func(method, path string, body any) *httptest.ResponseRecorder) {
 	due := spec("due")

@@ -96,4 +96,8 @@ func (compiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, e
 	return forecast.Make(v, q)
 }
 
+func (compiler) Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
+	return forecast.Calendar(job, schedules, year, zone)
+}
+
 func (*Agent) newCompiler() compiler { return compiler{} }

@@ -58,6 +58,12 @@ func questions(s *State) map[string]func() {
 		"timeline": func() {
 			_, _ = s.Timeline(TimelineQuery{Jobs: all, Range: day, Group: "label:team", Limit: 100, Bins: 500})
 		},
+		"timeline-jobs": func() {
+			_, _ = s.Timeline(TimelineQuery{Jobs: all, Range: day, Group: "job", Offset: s.Catalog().Len() / 2, Limit: 100, Bins: 500})
+		},
+		"timeline-all": func() {
+			_, _ = s.Timeline(TimelineQuery{Jobs: all, Range: day, Group: "all", Limit: 1, Bins: 500, OnlyBins: true})
+		},
 	}
 }
 

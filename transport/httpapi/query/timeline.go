@@ -30,6 +30,8 @@ type TimelineQuery struct {
 	Offset, Limit int
 	// Bins is how many a row has at most, at least 1.
 	Bins int
+	// OnlyBins asks for bins where the items are few, too.
+	OnlyBins bool
 }
 
 // timeline is an answer that is being made.
@@ -62,7 +64,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 	} else {
 		t.addByNode()
 	}
-	if len(t.kept) <= maxItems {
+	if t.hasItems() {
 		t.listItems()
 	}
 	return t.answer, nil
@@ -182,10 +184,13 @@ func (t *timeline) addByNode() {
 
 func (t *timeline) add(row int, it item) {
 	it.countIn(t.answer.Rows[row].Bins, t.Range)
-	if len(t.kept) <= maxItems {
+	if t.hasItems() {
 		t.kept = append(t.kept, placed{row, it})
 	}
 }
+
+// hasItems reports whether the answer will list its items, if no more come.
+func (t *timeline) hasItems() bool { return !t.OnlyBins && len(t.kept) <= maxItems }
 
 // listItems puts the items in the place of the bins.
 func (t *timeline) listItems() {

@@ -58,16 +58,21 @@ type explanation struct {
 }
 
 func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
-	e := &explanation{State: s, answer: api.Why{Job: j.Key}, job: j, asker: asker}
-	if j.Version == nil {
-		return e
+	return &explanation{State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker}
+}
+
+// ZoneOf returns the zone that a job names: the first of its schedules that this machine knows. It is nil if
+// there is none, or the job is nil.
+func ZoneOf(j *catalog.Job) *time.Location {
+	if j == nil || j.Version == nil {
+		return nil
 	}
-	for _, block := range j.Version.Spec().Schedules {
-		if e.zone == nil && block.Timezone != "" {
-			e.zone, _ = time.LoadLocation(block.Timezone) // nil if this machine lacks it
+	for _, block := range j.Version.Outline().Schedules.Decode() {
+		if zone, err := time.LoadLocation(block.Timezone); err == nil && block.Timezone != "" {
+			return zone
 		}
 	}
-	return e
+	return nil
 }
 
 // about returns an explanation of another link of the chain.
