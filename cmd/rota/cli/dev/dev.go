@@ -138,6 +138,7 @@ func (s *session) work(ctx context.Context, stop context.CancelCauseFunc) error 
 	for _, m := range s.cluster.members {
 		s.send(ctx, update{notice: fmt.Sprintf("%s serves %s", m.name, m.addr())})
 	}
+	s.send(ctx, update{notice: "Page  " + s.cluster.members[0].addr() + pagePath})
 	if err := waitLeader(ctx, s.clients); err != nil {
 		if errors.Is(err, errNoLeader) {
 			return s.cluster.failure(s.cluster.members[0], err.Error())

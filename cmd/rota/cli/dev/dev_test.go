@@ -62,6 +62,7 @@ func TestDev(t *testing.T) {
 	go func() { ended <- run(ctx, o) }()
 	for _, pattern := range []string{
 		`# n1 serves http://127\.0\.0\.1:\d+0\n`,
+		`# Page  http://127\.0\.0\.1:\d+0/ui/\n`,
 		`# export ROTA_ADDR=http://127\.0\.0\.1:\d+0 makes`,
 		`# 2 jobs applied\.`,
 		`# n1 leads\. To kill it: kill -9 \d+\n`,

@@ -14,6 +14,9 @@ import (
 
 const clock = "15:04:05"
 
+// pagePath is where every node serves the web page.
+const pagePath = "/ui/"
+
 // view lays the overview out for a screen: at most its height of lines, none wider
 // than it.
 func (m *overview) view(now time.Time, screen render.Screen) []string {
@@ -82,22 +85,17 @@ func (m *overview) node(name string) api.Node {
 	return api.Node{}
 }
 
-// hints are the two lines that say what to do in another terminal.
+// hints are the lines that say what to do in a browser, and in another terminal.
 func (m *overview) hints(screen render.Screen) []string {
+	page, export := "(no node is up)", "(no node is up)"
+	if i := slices.IndexFunc(m.members, func(member memberInfo) bool { return member.pid != 0 }); i >= 0 {
+		page, export = m.members[i].addr+pagePath, "export ROTA_ADDR="+m.members[i].addr
+	}
 	return []string{
-		render.Cut("Look closer from another terminal:  "+m.exportLine(), screen.Width),
+		render.Cut("Page  "+page, screen.Width),
+		render.Cut("Look closer from another terminal:  "+export, screen.Width),
 		render.Cut("Kill the leader and watch the runs go on:  "+m.killLine(), screen.Width),
 	}
-}
-
-// exportLine makes the other commands talk to this cluster.
-func (m *overview) exportLine() string {
-	for _, member := range m.members {
-		if member.pid != 0 {
-			return "export ROTA_ADDR=" + member.addr
-		}
-	}
-	return "(no node is up)"
 }
 
 // killLine kills the node that leads.
