@@ -38,14 +38,15 @@ var allowed = map[string][]string{
 	},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"transport/httpapi":       {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport":               {"transport/api", "transport/clusterkey", "fsm/model"},
-	"transport/api":           {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
-	"transport/api/jobdiff":   {"transport/api", "fsm/model"},
-	"transport/clusterkey":    {"fsm/input"},
-	"transport/dnsname":       {},
-	"transport/httpapi/query": {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport/httpapi/ui":    {},
+	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport":                  {"transport/api", "transport/clusterkey", "fsm/model"},
+	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
+	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
+	"transport/clusterkey":       {"fsm/input"},
+	"transport/dnsname":          {},
+	"transport/httpapi/query":    {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/ui":       {},
+	"transport/httpapi/ui/build": {"transport/httpapi"},
 	// For tests of several packages.
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},
@@ -87,6 +88,8 @@ var kept = map[string][]string{
 	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "cmd/rota/agent", "cmd/rota/cli/..."},
 	"github.com/hashicorp/go-memdb": {"fsm"},
 	"github.com/getkin/kin-openapi": {"transport/openapitest"},
+	"github.com/evanw/esbuild":      {"transport/httpapi/ui/build"},
+	"github.com/chromedp":           {"test/browser"},
 }
 
 // goPackage is what `go list -json` says of a package.
