@@ -23,6 +23,7 @@ gzip -9n "$tree"/man/*.1
 gzip -9nc CHANGELOG.md >"$tree/changelog.gz"
 mkdir "$tree/doc"
 cp -r docs/{examples,*.md} "$tree/doc"
+cp transport/httpapi/ui/dist/licenses.txt "$tree/web-licenses.txt"
 cp cmd/rota/setup/agent.hcl cmd/rota/dist/{rota.service,*.conf,copyright} LICENSE CHANGELOG.md "$tree"
 build "$("$GO" env GOHOSTARCH)" "$tree/host"
 VERSION=${VERSION:-$("$tree/host" version -o json | sed -n 's/^ *"version": "\(.*\)",*$/\1/p')}
@@ -44,7 +45,7 @@ for ARCH in $ARCHS; do
   done
   name=rota-${VERSION#v}-linux-$ARCH
   mkdir "$tree/$name"
-  cp -rp "$tree"/{rota,man,completions,doc,agent.hcl,rota.service,sysusers.conf,LICENSE,CHANGELOG.md} "$tree/$name"
+  cp -rp "$tree"/{rota,man,completions,doc,agent.hcl,rota.service,sysusers.conf,LICENSE,web-licenses.txt,CHANGELOG.md} "$tree/$name"
   tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX \
     -C "$tree" -c "$name" | gzip -9n >"$out/$name.tar.gz"
 done
