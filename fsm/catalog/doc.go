@@ -7,6 +7,7 @@
 // Fires and runs are ordered by class or state, then by time, so that a rare outcome is found without a
 // look at the others. Entries hold what filters and sums ask for, so that counting a range touches no
 // row. They are B-trees, since an index of the store would take about ten times the memory.
+// What a few jobs have is read sooner from the store's indexes by job: see [Catalog.Few].
 //
 // A [Catalog] never changes, and any goroutine may read it. A [Writer] belongs to one.
 package catalog

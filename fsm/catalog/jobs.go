@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"cmp"
 	"hash/maphash"
 	"iter"
 	"math/bits"
@@ -15,6 +14,8 @@ import (
 type Job struct {
 	Key model.JobKey
 	ID  ID
+	// namespace spares a pass over all jobs the reading of their names.
+	namespace ID
 	// Either Row or Deleted is set.
 	Row     *model.Job
 	Deleted *model.DeletedJob
@@ -58,7 +59,7 @@ func CompareKeys(a, b model.JobKey) int {
 func lessJob(a, b *Job) bool { return CompareKeys(a.Key, b.Key) < 0 }
 
 func (w *Writer) updateJob(key model.JobKey, change func(*Job)) {
-	j := &Job{Key: key, ID: idOf(key)}
+	j := &Job{Key: key, ID: idOf(key), namespace: idOf(key.Namespace)}
 	if old, ok := w.draft.jobs.Get(j); ok {
 		*j = *old
 	}
@@ -95,9 +96,10 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 	start := model.JobKey{Namespace: s.Namespace, Name: s.Name}
 	start = slices.MaxFunc([]model.JobKey{start, s.First, after}, CompareKeys)
 	s.Text = strings.ToLower(s.Text)
+	namespace := idOf(s.Namespace)
 	return func(yield func(*Job) bool) {
 		c.jobs.AscendGreaterOrEqual(&Job{Key: start}, func(j *Job) bool {
-			if s.Namespace != "" && (j.Key.Namespace != s.Namespace || j.Key.Name != cmp.Or(s.Name, j.Key.Name)) {
+			if s.Namespace != "" && (j.namespace != namespace || s.Name != "" && j.Key.Name != s.Name) {
 				return false
 			}
 			if s.Last.Namespace != "" && CompareKeys(j.Key, s.Last) > 0 {

@@ -11,5 +11,10 @@
 // in a call, and times are counted by arithmetic. What has to visit times one by one has a budget; the
 // answer's notes say when one has run out.
 //
+// A question with a first or a last job makes no pass over the other jobs of a large cluster. Of those, only
+// the runs that have started take room then.
+//
+// [Calendar] counts a year of one job day by day, from its schedules alone.
+//
 // The package keeps no state, changes nothing, and may be called concurrently.
 package forecast

@@ -24,8 +24,10 @@ type forecaster struct {
 	variants   map[variant]*series
 	// calendar is spent on blackouts and coinciding schedules, overlaps on the runs of one job.
 	calendar, overlaps budget
-	durations          map[catalog.ID]samples
-	active             map[model.JobKey]*model.Run
+	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
+	alone     bool
+	durations map[catalog.ID]samples
+	active    map[model.JobKey]*model.Run
 }
 
 // budget is how many steps of work are left. A step is one question to a schedule.
@@ -45,6 +47,7 @@ func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 		view: v, query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
 		timetables: map[model.Timetable]*timetable{}, variants: map[variant]*series{},
 	}
+	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {
 		return nil, err
 	}

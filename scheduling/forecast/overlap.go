@@ -20,29 +20,56 @@ const maxSampled = 500_000
 // samples are the durations of a job's last successes in milliseconds, newest first; 0 where there is none.
 type samples [3]uint32
 
-// readRuns finds how long the runs of each job have taken, and the oldest that is active.
+// add takes the duration of a run that is older than those it has, and reports whether there was room.
+func (s *samples) add(started, ended model.Time) bool {
+	i := slices.Index(s[:], 0)
+	if i < 0 || started == 0 {
+		return false
+	}
+	s[i] = uint32(min(max(ended.Sub(started).Milliseconds(), 1), math.MaxUint32))
+	return true
+}
+
+// readRuns finds the oldest active run of each job, and how long its runs have taken.
 func (f *forecaster) readRuns() {
-	f.durations, f.active = make(map[catalog.ID]samples, min(f.view.Catalog().Len(), maxSampled)), map[model.JobKey]*model.Run{}
+	f.active = map[model.JobKey]*model.Run{}
+	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunRunning}}) {
+		f.active[r.Row.JobKey()] = r.Row
+	}
+	if f.alone { // samplesOf reads them when they are asked for
+		f.durations = map[catalog.ID]samples{}
+		return
+	}
+	f.durations = make(map[catalog.ID]samples, min(f.view.Catalog().Len(), maxSampled))
 	left := budget(maxSampled)
 	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunSucceeded}}) {
 		if !left.spend(1) {
 			f.note("usual durations are taken from the newest 500,000 runs")
 			break
 		}
-		s := f.durations[r.Job]
-		if i := slices.Index(s[:], 0); i >= 0 && r.Times[catalog.Started] != 0 {
-			s[i] = uint32(min(max(r.Times[catalog.Ended].Sub(r.Times[catalog.Started]).Milliseconds(), 1), math.MaxUint32))
+		if s := f.durations[r.Job]; s.add(r.Times[catalog.Started], r.Times[catalog.Ended]) {
 			f.durations[r.Job] = s
 		}
 	}
-	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunRunning}}) {
-		f.active[r.Row.JobKey()] = r.Row
+}
+
+func (f *forecaster) samplesOf(j *catalog.Job) samples {
+	s, known := f.durations[j.ID]
+	if known || !f.alone {
+		return s
 	}
+	for r := range f.view.RunsBack(j.Key) {
+		if r.State == model.RunSucceeded && s.add(r.StartedAt, r.EndedAt) && s[len(s)-1] != 0 {
+			break
+		}
+	}
+	f.durations[j.ID] = s
+	return s
 }
 
 // usual returns how long a run of the job is taken to last; 0 if that is not known.
 func (f *forecaster) usual(j *catalog.Job) model.Duration {
-	s := f.durations[j.ID]
+	s := f.samplesOf(j)
 	if s[0] == 0 {
 		return j.Version.Outline().Expected
 	}

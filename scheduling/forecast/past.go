@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -70,7 +71,7 @@ func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
 		places[j.ID], tallies[i].job = i, j.ID
 	}
 	last, verdict, i := catalog.Fire{Class: -1}, 0, 0
-	for fire := range f.view.Catalog().Fires(catalog.FireQuery{Jobs: f.query.Jobs, Range: r}) {
+	for fire := range f.fires(jobs, r) {
 		fire.Late = fire.Late || fire.Class.Outcome() == "" && fire.At.Add(model.LateAfter) < f.query.Now
 		if fire.Class != last.Class || fire.Late != last.Late { // seldom: the index is by class
 			for last, verdict = fire, 0; !pastVerdicts[verdict].holds(fire); {
@@ -90,6 +91,15 @@ func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
 		}
 	}
 	return tallies
+}
+
+// fires yields the ledger of the chosen jobs.
+func (f *forecaster) fires(jobs []*catalog.Job, r model.Range) iter.Seq[catalog.Fire] {
+	c := f.view.Catalog()
+	if c.Few(len(jobs)) {
+		return c.FiresOf(f.view, jobs, r)
+	}
+	return c.Fires(catalog.FireQuery{Jobs: f.query.Jobs, Range: r})
 }
 
 func (t *tally) add(fire *model.Fire, verdict int, at model.Time, times int) {

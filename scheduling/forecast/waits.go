@@ -11,6 +11,10 @@ import (
 // maxArrivals bounds the fire times that are played against pools and capacity.
 const maxArrivals = 30_000
 
+// maxRivals is up to how many jobs a cluster may have for all of them to be played against those from a first
+// to a last. Such questions come in quick succession, as a person scrolls.
+const maxRivals = 2000
+
 // contender is a job that would ask for room.
 type contender struct {
 	job    *catalog.Job
@@ -50,7 +54,7 @@ func (f *forecaster) findWaits(room *room, r model.Range, entries []*entry) {
 // contenders returns the entries, and the other jobs that would take room from them.
 func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []contender {
 	found := make([]contender, 0, len(entries))
-	for j := range f.view.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
+	for j := range f.view.Catalog().Jobs(f.rivals(), model.JobKey{}) {
 		c, usual := contender{job: j}, model.Duration(0)
 		if len(entries) > 0 && entries[0].job == j {
 			if c.series = entries[0].series; entries[0].rank > rankEstimated {
@@ -65,6 +69,15 @@ func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []c
 		}
 	}
 	return found
+}
+
+// rivals chooses the jobs whose times to come are played.
+func (f *forecaster) rivals() model.Selector {
+	if !f.alone {
+		return model.Selector{}
+	}
+	f.note("waits for pools and capacity are foreseen only from these jobs and from what runs now: leave out first and last")
+	return f.query.Jobs
 }
 
 // complete fills in a contender, adds it to the peaks, and reports whether it takes part.

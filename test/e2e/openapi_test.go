@@ -102,6 +102,13 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("POST", "/v1/plan?with_body", `{"files": [{"text": "job \"greet\" {\n task \"main\" { driver = \"noop\" }\n}"}]}`, asJSON)
 	d.call("GET", "/v1/cron?expr=@daily&tz=Europe/Berlin", "", "")
 	d.call("GET", "/v1/upcoming?from=-1h&to=2h&step=10m&group=ns", "", "")
+	d.call("GET", "/v1/upcoming?from=-1h&to=2h&first=default/greet&last=default/later", "", "")
+	d.call("GET", "/v1/timeline?group=all&bins", "", "")
+	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "night", "schedules": [{"cron": "30 2 * * *", "timezone": "Europe/Berlin"}], "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
+	d.call("GET", "/v1/timezones?jobs=default/night,default/greet", "", "")
+	if year := d.call("GET", "/v1/jobs/night/calendar?year=2026", "", ""); !bytes.Contains(year, []byte(`"times":["2026-03-29T01:00:00Z"]`)) {
+		t.Errorf("the calendar has no time that stands in for the gap: %s", year)
+	}
 	for _, operation := range checker.Unchecked() {
 		if path, get := strings.CutPrefix(operation, "GET "); get {
 			d.call("GET", strings.NewReplacer("{name}", "greet", "{id}", run, "events", "events?index=0", "monitor", "monitor?log_level=debug").Replace(path), "", "")

@@ -3,11 +3,13 @@ package httpapi
 import (
 	"encoding/json"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -77,7 +79,12 @@ func TestQuestionsAreRefused(t *testing.T) {
 		"GET runs?node=n9": "node n9", "GET jobs?sort=size": "want one of name", "GET jobs?label==x": "KEY=VALUE",
 		"GET jobs/a/why?at=noon": "is not a time", "GET jobs/a/why?tz=Mars": "want a zone", "GET account?from=2199-01-01": "has not come yet",
 		"GET timeline?group=label:": "want job, ns", "GET summary?window=-1h": "want a duration",
-		"POST heal": "from is missing", "POST heal?from=1h&job=x": "not found", "POST heal?from=1h&dryrun": "did you mean",
+		"GET timeline?bins=7": "want true or false", "GET upcoming?first=a": "want namespace/name", "GET upcoming?last=a/": "want namespace/name",
+		"GET upcoming?first=b/a&last=a/b": "comes after", "GET timezones?jobs=default/a,b": "want namespace/name",
+		"GET timezones?jobs=" + strings.Repeat("a/b,", 201): "at most 200", "GET jobs/x/calendar": "not found",
+		"GET jobs/a/calendar?year=1970": "from 1971 to 2198", "GET jobs/a/calendar?year=2199": "from 1971", "GET jobs/a/calendar?year=x": "from 1971",
+		"GET jobs/a/calendar?tz=Mars": "want a zone",
+		"POST heal":                   "from is missing", "POST heal?from=1h&job=x": "not found", "POST heal?from=1h&dryrun": "did you mean",
 		"POST pause": "which is needed", "POST pause?namespace=*&job=a": "one by POST", "DELETE jobs/a/backfill?dry_run": "nothing was done",
 	} {
 		method, path, _ := strings.Cut(call, " ")
@@ -88,6 +95,52 @@ func TestQuestionsAreRefused(t *testing.T) {
 	wantError(t, w.call("POST", "/v1/heal?from=1h", json.RawMessage(`{"dry_run":true}`)), 400, api.CodeBadRequest, "takes no body")
 	if w.store.Index() != before {
 		t.Error("something was proposed")
+	}
+}
+
+func TestTimelineOfBins(t *testing.T) {
+	w := ledgerWorld(t)
+	if line := get[api.Timeline](w, "/v1/timeline?to=%2B2h"); line.Items == nil || line.Rows[0].Bins != nil {
+		t.Errorf("without bins: %+v", line)
+	}
+	if line := get[api.Timeline](w, "/v1/timeline?to=%2B2h&group=all&px=1&bins"); line.Items != nil || line.Rows[0].Bins.All[0] != 4 {
+		t.Errorf("with bins: %+v", line)
+	}
+}
+
+func TestUpcomingFromFirstToLast(t *testing.T) {
+	w := newWorld(t)
+	for _, name := range []string{"a/y", "a/z", "a-b/x", "b/x"} { // as texts, a-b/x would be the first
+		s := spec("")
+		s.Namespace, s.Name, _ = strings.Cut(name, "/")
+		w.putJob(s, time.Minute)
+	}
+	for bounds, want := range map[string]string{
+		"namespace=*&first=a/z&last=a-b/x": "a/z a-b/x", "namespace=*&first=a/zz": "a-b/x b/x", "namespace=*&last=a/y": "a/y",
+		"namespace=a&first=a/z&last=b/x": "a/z", "namespace=b&first=a/a&last=a/z": "", "namespace=a&first=b/a": "", "namespace=*&q=x&last=a-b/x": "a-b/x",
+	} {
+		var got []string
+		for _, j := range get[model.Forecast](w, "/v1/upcoming?"+bounds).Future.Items {
+			got = append(got, j.Job.String())
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: %q, want %q", bounds, got, want)
+		}
+	}
+}
+
+func TestOutages(t *testing.T) {
+	w := ledgerWorld(t)
+	if body := w.call("GET", "/v1/outages", nil).Body.String(); !strings.Contains(body, `"items":[]`) {
+		t.Errorf("without any: %s", body)
+	}
+	older, newer := model.Outage{From: start - 9e9, Until: start - 7e9}, model.Outage{From: start - 2e9, Until: start, Restarted: true}
+	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: older})
+	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: newer})
+	for range 2 { // the first answer must leave the settings as they are
+		if got := get[api.List[model.Outage]](w, "/v1/outages").Items; !slices.Equal(got, []model.Outage{newer, older}) {
+			t.Errorf("%+v", got)
+		}
 	}
 }
 

@@ -21,13 +21,24 @@ type item struct {
 
 // items yields the runs that were active in a range. With fires, those stand for the runs that were due in it.
 func (s *State) items(jobs model.Selector, r model.Range, fires bool) iter.Seq[item] {
+	ledger := s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: func(model.Class) bool { return fires }})
+	return s.itemsAmong(ledger, s.Catalog().Runs(catalog.RunQuery{Jobs: jobs}), r, fires)
+}
+
+// itemsOf is items, with fires, for a few jobs.
+func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
+	return s.itemsAmong(s.Catalog().FiresOf(s.View, jobs, r), catalog.RunsOf(s.View, jobs), r, true)
+}
+
+// itemsAmong takes the fires of the range, and the runs of any time.
+func (s *State) itemsAmong(ledger iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
-		for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: func(model.Class) bool { return fires }}) {
+		for f := range ledger {
 			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, f.Row, nil}) {
 				return
 			}
 		}
-		for e := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs}) {
+		for e := range runs {
 			due := e.Times[catalog.Scheduled]
 			if due >= r.To || max(due, cmp.Or(e.Times[catalog.Ended], s.Now)) < r.From || fires && due >= r.From && e.Trigger() == fsm.TriggerSchedule {
 				continue

@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -39,10 +40,12 @@ type timeline struct {
 	*State
 	TimelineQuery
 	answer api.Timeline
-	// byJob or byNode has the places of the rows.
+	// byJob or byNode has the places of the rows, unless there is one row for all.
 	byJob  map[catalog.ID]int
 	byNode map[string]int
-	kept   []placed
+	// jobs are the rows, if each is a job.
+	jobs []*catalog.Job
+	kept []placed
 }
 
 type placed struct {
@@ -59,11 +62,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].Bins = new(newBins(min(q.Bins, maxBins/len(t.answer.Rows))))
 	}
-	if t.byNode == nil {
-		t.addByJob()
-	} else {
-		t.addByNode()
-	}
+	t.addItems()
 	if t.hasItems() {
 		t.listItems()
 	}
@@ -71,21 +70,18 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 }
 
 func (t *timeline) makeRows() error {
-	jobs := slices.Collect(t.Catalog().Jobs(t.TimelineQuery.Jobs, fsm.JobKey{}))
+	jobs := t.Catalog().Jobs(t.TimelineQuery.Jobs, fsm.JobKey{})
 	switch label, labelled := strings.CutPrefix(t.Group, "label:"); {
 	case t.Group == "job":
-		for i, j := range pageOf(t, jobs) {
-			t.answer.Rows = append(t.answer.Rows, api.TimelineRow{Key: fullName(j.Key)})
-			t.assign(j, i)
-		}
+		t.rowsOfJobs(jobs)
 	case t.Group == "node":
 		t.rowsOfNodes(jobs)
 	case t.Group == "ns":
-		t.rowsOfGroups(jobs, func(j *catalog.Job) string { return j.Key.Namespace })
+		t.rowsOfGroups(slices.Collect(jobs), func(j *catalog.Job) string { return j.Key.Namespace })
 	case t.Group == "all":
-		t.rowsOfGroups(jobs, func(*catalog.Job) string { return "all" })
+		t.rowOfAll(jobs)
 	case labelled && label != "":
-		t.rowsOfGroups(jobs, func(j *catalog.Job) string {
+		t.rowsOfGroups(slices.Collect(jobs), func(j *catalog.Job) string {
 			value, _ := j.Labels().Get(label)
 			return value
 		})
@@ -97,17 +93,39 @@ func (t *timeline) makeRows() error {
 
 func fullName(k fsm.JobKey) string { return k.Namespace + "/" + k.Name }
 
-// pageOf counts the rows, and returns those that are asked for.
-func pageOf[T any](t *timeline, rows []T) []T {
-	t.answer.Total = len(rows)
-	return rows[min(t.Offset, len(rows)):min(t.Offset+t.Limit, len(rows))]
+// countRow counts one more row, and reports whether it is asked for.
+func (t *timeline) countRow() bool {
+	t.answer.Total++
+	return t.answer.Total > t.Offset && len(t.answer.Rows) < t.Limit
+}
+
+func (t *timeline) rowsOfJobs(jobs iter.Seq[*catalog.Job]) {
+	for j := range jobs {
+		if t.countRow() {
+			t.answer.Rows, t.jobs = append(t.answer.Rows, api.TimelineRow{Key: fullName(j.Key)}), append(t.jobs, j)
+			t.assign(j, len(t.jobs)-1)
+		}
+	}
+}
+
+func (t *timeline) rowOfAll(jobs iter.Seq[*catalog.Job]) {
+	row, found := api.TimelineRow{Key: "all"}, false
+	for j := range jobs {
+		row.KeptFrom, found = max(row.KeptFrom, firesKeptFrom(j)), true
+	}
+	if found && t.countRow() {
+		t.answer.Rows = append(t.answer.Rows, row)
+	}
 }
 
 // addRows makes the rows of those keys that are on the page, and returns their places.
 func (t *timeline) addRows(keys map[string]bool) map[string]int {
 	places := map[string]int{}
-	for i, key := range pageOf(t, slices.Sorted(maps.Keys(keys))) {
-		t.answer.Rows, places[key] = append(t.answer.Rows, api.TimelineRow{Key: key}), i
+	for _, key := range slices.Sorted(maps.Keys(keys)) {
+		if t.countRow() {
+			places[key] = len(t.answer.Rows)
+			t.answer.Rows = append(t.answer.Rows, api.TimelineRow{Key: key})
+		}
 	}
 	return places
 }
@@ -128,20 +146,26 @@ func (t *timeline) rowsOfGroups(jobs []*catalog.Job, keyOf func(*catalog.Job) st
 
 func (t *timeline) assign(j *catalog.Job, row int) {
 	t.byJob[j.ID] = row
+	t.answer.Rows[row].KeptFrom = max(t.answer.Rows[row].KeptFrom, firesKeptFrom(j))
+}
+
+// firesKeptFrom returns from when on a job has all its fires; unset if it has lost none.
+func firesKeptFrom(j *catalog.Job) fsm.Time {
 	if sums := j.Sums(); sums != nil {
-		t.answer.Rows[row].KeptFrom = max(t.answer.Rows[row].KeptFrom, sums.Until+1)
+		return sums.Until + 1
 	}
+	return 0
 }
 
 // rowsOfNodes makes a row for each node. Only runs know their nodes, and they are kept for less long than fires.
-func (t *timeline) rowsOfNodes(jobs []*catalog.Job) {
+func (t *timeline) rowsOfNodes(jobs iter.Seq[*catalog.Job]) {
 	names := map[string]bool{}
 	for n := range t.Nodes() {
 		names[n.Name] = true
 	}
 	t.byNode = t.addRows(names)
 	var keptFrom fsm.Time
-	for _, j := range jobs {
+	for j := range jobs {
 		keptFrom = max(keptFrom, t.runsKeptFrom(j))
 	}
 	for i := range t.answer.Rows {
@@ -164,8 +188,25 @@ func (s *State) runsKeptFrom(j *catalog.Job) fsm.Time {
 	return 0
 }
 
-func (t *timeline) addByJob() {
-	for it := range t.items(model.Selector{Namespace: t.TimelineQuery.Jobs.Namespace}, t.Range, true) {
+// addItems finds the items of the rows, in the cheapest way that their kind allows.
+func (t *timeline) addItems() {
+	switch {
+	case len(t.answer.Rows) == 0:
+	case t.Group == "node":
+		t.addByNode()
+	case t.Group == "all":
+		for it := range t.items(t.TimelineQuery.Jobs, t.Range, true) {
+			t.add(0, it)
+		}
+	case t.Group == "job" && t.Catalog().Few(len(t.jobs)):
+		t.addByJob(t.itemsOf(t.jobs, t.Range))
+	default:
+		t.addByJob(t.items(model.Selector{Namespace: t.TimelineQuery.Jobs.Namespace}, t.Range, true))
+	}
+}
+
+func (t *timeline) addByJob(items iter.Seq[item]) {
+	for it := range items {
 		if row, shown := t.byJob[it.job]; shown {
 			t.add(row, it)
 		}

@@ -55,6 +55,73 @@ func TestTimelineOfManyItems(t *testing.T) {
 	same(t, "bins", *line.Rows[0].Bins, api.Bins{All: []int{5050, 5050}, Failed: []int{101, 101}, Skipped: []int{101, 101}})
 }
 
+// TestTimelineReadsFewJobsAlike: a row alone is read from its job's own fires and runs, all rows by a pass.
+func TestTimelineReadsFewJobsAlike(t *testing.T) {
+	w := newWorld(t)
+	for i := range 20 {
+		spec := hourly(fmt.Sprintf("j%02d", i))
+		spec.RunOverlap = "allow"
+		w.Put(w.now, spec)
+	}
+	for i := range 20 {
+		name := fmt.Sprintf("j%02d", i)
+		w.run(name, fsm.AttemptFailed, 5000)
+		w.skip(name, fsm.ReasonMissed, 1+i%4)
+		w.run(name, fsm.AttemptSucceeded, fsm.Time(1+i*400))
+		for n := range i % 4 { // runs of one time, in several states
+			id := fmt.Sprint(name, "-", n)
+			w.Do(fsm.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key(name)})
+			if n != 1 {
+				w.Do(fsm.OpCancelRun, fsm.CancelRun{At: w.now + hour, ID: id})
+			}
+		}
+	}
+	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j04")})
+	s := w.state()
+	if c := s.Catalog(); !c.Few(1) || c.Few(20) {
+		t.Fatal("both are read in the same way")
+	}
+	for from := midnight; from < midnight+8*hour; from += hour / 2 {
+		q := TimelineQuery{Range: model.Range{From: from, To: from + 2*hour}, Group: "job", Limit: 20, Bins: 7}
+		for _, q.OnlyBins = range []bool{false, true} {
+			var alone []string
+			for one := q; one.Offset < 20; one.Offset++ {
+				one.Limit = 1
+				alone = append(alone, linesOf(t, s, one)...)
+			}
+			same(t, fmt.Sprint("from ", from), alone, linesOf(t, s, q))
+		}
+	}
+}
+
+// linesOf returns the rows of a timeline, each with its bins or its items.
+func linesOf(t *testing.T, s *State, q TimelineQuery) (lines []string) {
+	line, err := s.Timeline(q)
+	if err != nil || (line.Items == nil) != q.OnlyBins {
+		t.Fatalf("%+v: %+v, %v", q, line, err)
+	}
+	for _, row := range line.Rows {
+		lines = append(lines, fmt.Sprint(row.Key, line.Total, row.KeptFrom, row.Bins))
+	}
+	if c := line.Items; c != nil {
+		for i, row := range c.Row {
+			lines[row] += fmt.Sprintln(c.Job[i], c.Due[i], c.Start[i], c.End[i], c.State[i], c.Reason[i], c.Run[i], c.Count[i])
+		}
+	}
+	return lines
+}
+
+// TestTimelineOfAll: with one namespace, its row is that of all.
+func TestTimelineOfAll(t *testing.T) {
+	s := night(t)
+	for _, q := range []TimelineQuery{{}, {OnlyBins: true}, {Offset: 1}, {Jobs: model.Selector{Labels: []string{"team"}}}, {Jobs: model.Selector{Text: "none"}}} {
+		q.Range, q.Limit, q.Bins, q.Group = model.Range{From: midnight, To: s.Now}, 10, 10, "ns"
+		want := strings.Replace(strings.Join(linesOf(t, s, q), ""), "default", "all", 1)
+		q.Group = "all"
+		same(t, fmt.Sprint(q), strings.Join(linesOf(t, s, q), ""), want)
+	}
+}
+
 func TestSummary(t *testing.T) {
 	sum := night(t).Summary(model.Selector{}, fsm.Duration(60*hour))
 	same(t, "jobs", sum.Jobs, map[string]int{"active": 3, "paused": 0, "failing": 1, "missed": 1, "late": 1})
