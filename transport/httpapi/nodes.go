@@ -29,9 +29,7 @@ type cluster struct {
 }
 
 func (a *API) cluster(ctx context.Context) cluster {
-	leader, _ := a.cfg.Cluster.Leader()
-	c := a.cfg.Cluster
-	known := cluster{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health()}
+	c, known := a.cfg.Cluster, a.clusterFromHere()
 	var asking sync.WaitGroup
 	asking.Go(func() { known.contacts = c.Contacts(ctx) })
 	known.loads = c.Loads(ctx)
@@ -39,13 +37,23 @@ func (a *API) cluster(ctx context.Context) cluster {
 	return known
 }
 
+// clusterFromHere leaves out loads and contacts, for which the leader would be asked.
+func (a *API) clusterFromHere() cluster {
+	c := a.cfg.Cluster
+	leader, _ := c.Leader()
+	return cluster{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health()}
+}
+
 // members returns the nodes that have not left, in the order of their names.
 func (c *cluster) members(v *fsm.View) []api.Node {
+	return slices.DeleteFunc(c.nodesOf(v), func(n api.Node) bool { return n.SetStatus == fsm.NodeLeft })
+}
+
+// nodesOf returns all nodes, in the order of their names.
+func (c *cluster) nodesOf(v *fsm.View) []api.Node {
 	rows := []api.Node{}
 	for node := range v.Nodes() {
-		if node.Status != fsm.NodeLeft {
-			rows = append(rows, c.nodeOf(v, node))
-		}
+		rows = append(rows, c.nodeOf(v, node))
 	}
 	slices.SortFunc(rows, func(a, b api.Node) int { return cmp.Compare(a.Name, b.Name) })
 	return rows

@@ -71,6 +71,7 @@ var parameters = map[string]parameter{
 	"q":             {"", "a part of the name of the jobs, in any letter case"},
 	"reason":        {"", "overlap, missed, paused, blackout, superseded, lost or restored; several with commas"},
 	"reason:run":    {"", "the kind of the cause of a wait or a failure, or a part of its text"},
+	"refresh":       {false, "have the browser load it again every 10 s"},
 	"run:events":    {"", "the ID of a run, or a beginning of it"},
 	"runs":          {0, "how many columns to answer: 50 if it is missing, at most 1,000"},
 	"shard":         {0, "the number of the shard, from 0"},

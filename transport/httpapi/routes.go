@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/ui"
 )
 
 // route is one method of a path: who may use it, what serves it, and how the API's description
@@ -37,8 +38,12 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/readyz", anybody, a.ready,
 			about{"Whether the node knows a leader and has caught up", "", none(), jsonBody[api.Health]()}},
 
-		{"GET", "/{$}", viewers, a.page,
-			about{"The web page", "", none(), raw("text/html")}},
+		{"GET", "/{$}", viewers, a.root,
+			about{"The page without scripts. A request that accepts text/html is sent to /ui/ instead, with 302", "", none(), raw("text/html")}},
+		{"GET", "/ui/", viewers, mounted(ui.Handler()),
+			about{"The web page; its views and files are below this path", "", none(), raw("text/html")}},
+		{"GET", "/ui/tables", viewers, a.getTables,
+			about{"The page without scripts: nodes, jobs and runs", "refresh", none(), raw("text/html")}},
 		{"GET", "/metrics", viewers, mounted(a.cfg.Metrics),
 			about{"Metrics of the node, for Prometheus", "", none(), raw("text/plain")}},
 		{"GET", "/v1/openapi.json", viewers, a.getOpenAPI,

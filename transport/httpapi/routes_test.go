@@ -255,7 +255,7 @@ func TestStatus(t *testing.T) {
 		t.Error("the answer tells of the inside")
 	}
 	page := w.call("GET", "/", nil)
-	if page.Code != 200 || !strings.Contains(page.Body.String(), "/v1/runs") || !strings.HasPrefix(page.Header().Get("Content-Type"), "text/html") {
+	if page.Code != 200 || !strings.Contains(page.Body.String(), "Runs") || !strings.HasPrefix(page.Header().Get("Content-Type"), "text/html") {
 		t.Errorf("page: %d %v", page.Code, page.Header())
 	}
 }

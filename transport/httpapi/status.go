@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"context"
-	_ "embed" // the page
 	"fmt"
 	"net/http"
 	"slices"
@@ -11,19 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-//go:embed page.html
-var pageHTML []byte
-
-// page serves GET /: the cluster at a glance.
-func (a *API) page(w http.ResponseWriter, _ *http.Request) error {
-	h := w.Header()
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'")
-	h.Set("X-Content-Type-Options", "nosniff")
-	_, _ = w.Write(pageHTML) // the client is gone if this fails
-	return nil
-}
 
 // version serves GET /v1/version.
 func (a *API) version(w http.ResponseWriter, _ *http.Request) error {
