@@ -1,7 +1,7 @@
 # Everything that is done to this repository is a target here; .ci/run calls the
 # same ones. A machine needs Go, gcc (for the race detector), git and make. All
 # else is fetched by the go command, at versions that are pinned below or in
-# go.mod.
+# go.mod. Changing the web page takes npm, and testing it chromium.
 
 SHELL       := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -21,6 +21,9 @@ GOLANGCI    ?= golangci-lint
 VERSION     ?=
 ARCHS       ?= amd64 arm64
 DIST        ?= dist
+# The web page. npm writes NPM_STAMP last when it installs.
+UI          := transport/httpapi/ui
+NPM_STAMP   := $(UI)/node_modules/.package-lock.json
 # The simulator and the model are slow under the race detector, where they run with -short.
 VIRTUAL     := ./test/sim ./test/model
 # These start no goroutine: the race detector would only make them several times slower.
@@ -45,13 +48,21 @@ help: ## show this list
 build: ## build bin/rota, a static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=auto -ldflags '$(if $(VERSION),-X main.version=$(VERSION))' -o bin/rota ./cmd/rota
 
+.PHONY: ui
+ui: $(NPM_STAMP) ## bundle the web page into transport/httpapi/ui/dist, which is committed
+	cd $(UI) && $(GO) run ./build
+
+$(NPM_STAMP): $(UI)/package-lock.json
+	@command -v npm >/dev/null || { echo "the web page's packages need npm: install it, or run make deps as root" >&2; exit 1; }
+	cd $(UI) && npm ci --ignore-scripts --no-audit --no-fund
+
 .PHONY: dist
 dist: ## deb, rpm and tar.gz for each of ARCHS (amd64 arm64), with checksums, in dist/
 	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' DIST='$(DIST)' cmd/rota/dist/build.sh
 
 .PHONY: golden
 golden: ## write the golden files and docs/cli.md anew; look at the diff before committing it
-	@for pkg in $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do
+	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do
 	  $(GO) test "$$pkg" -update
 	done
 
@@ -63,7 +74,7 @@ clean: ## remove what the other targets made
 
 .PHONY: test
 test: deps ## THE test command: everything; under the race detector what it can check
-	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install|arch)$$|/jobspec$$')
+	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install|browser|arch)$$|/jobspec$$')
 	CGO_ENABLED=1 $(GO) test -race -timeout $(TESTTIMEOUT) $(TESTFLAGS) $$units
 	$(GO) test -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SEQUENTIAL)
 	$(GO) test -count=1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/bench
@@ -80,6 +91,7 @@ test-clusters:
 	# They build the program themselves, which the cache of results does not see.
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/install
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/chaos
+	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/browser
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -run '$(KILLS)' ./test/e2e
 	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e
 test-virtual:
@@ -89,6 +101,10 @@ test-virtual:
 .PHONY: e2e
 e2e: deps ## the tests with real clusters at full length: minutes of load
 	ROTA_LONG=1 $(GO) test -p 1 -count=1 -timeout 60m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
+
+.PHONY: browser
+browser: deps ## the tests of the web page in chromium, at full length
+	ROTA_LONG=1 $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: model
 model: ## search the model of the protocol, then leave out each of its rules in turn
@@ -124,13 +140,13 @@ chaos: deps ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n re
 
 .PHONY: cover
 cover: deps ## coverage of everything but the tests that start processes, in cover.out
-	$(GO) test -short -coverpkg=./... -coverprofile=cover.out $$($(GO) list ./... | grep -vE '/test/(e2e|chaos|bench|install)$$')
+	$(GO) test -short -coverpkg=./... -coverprofile=cover.out $$($(GO) list ./... | grep -vE '/test/(e2e|chaos|bench|install|browser)$$')
 	$(GO) tool cover -func=cover.out | tail -1
 
 .PHONY: lint
-lint: ## gofmt, go vet, staticcheck, go mod tidy, and golangci-lint if installed
+lint: ## gofmt, go vet, staticcheck, go mod tidy; golangci-lint and the web page's linters if installed
 	@echo "== gofmt"
-	unformatted=$$(gofmt -l .)
+	unformatted=$$(find . -name node_modules -prune -o -name '*.go' -type f -exec gofmt -l {} +)
 	if [ -n "$$unformatted" ]; then echo "not formatted, run gofmt -w:"; echo "$$unformatted"; exit 1; fi
 	echo "== go vet"
 	$(GO) vet ./...
@@ -143,6 +159,13 @@ lint: ## gofmt, go vet, staticcheck, go mod tidy, and golangci-lint if installed
 	  $(GOLANGCI) run
 	else
 	  echo "== golangci-lint is not installed: skipped"
+	fi
+	if command -v npm >/dev/null; then
+	  echo "== tsc, eslint, prettier"
+	  $(MAKE) --no-print-directory -s $(NPM_STAMP)
+	  (cd $(UI) && npm run --silent lint)
+	else
+	  echo "== npm is not installed: the web page's tsc, eslint and prettier are skipped"
 	fi
 
 # It exits with 3 for a finding, and with 1 for whatever else went wrong.
@@ -163,7 +186,7 @@ vuln: ## look for known vulnerabilities that the code reaches; VULNDB is where t
 
 .PHONY: fuzz
 fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
-	@for pkg in $$(grep -rl --include='*_test.go' '^func Fuzz' . | xargs -n1 dirname | sort -u); do
+	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' '^func Fuzz' . | xargs -n1 dirname | sort -u); do
 	  for target in $$($(GO) test -list '^Fuzz' "$$pkg" | grep '^Fuzz'); do
 	    echo "== $$pkg $$target"
 	    $(GO) test -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) "$$pkg"
@@ -180,11 +203,24 @@ microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million a
 	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec
 
 .PHONY: deps
-deps: ## fetch the modules that go.mod pins, so that a test never waits for it
+deps: ## fetch the modules, npm packages and tools of the tests, so that a test never waits for it
 	@$(GO) mod download
-	# Some tests make network namespaces, install packages, play an Ansible role, and run the manual's
-	# scripts: a bare machine may lack the tools.
-	if ! type ip rpm ansible-playbook jq curl openssl python3 >/dev/null 2>&1 && [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
-	  tools="iproute2 rpm ansible-core python3-apt jq curl openssl"
-	  apt-get update -qq && apt-get install -y -qq --no-install-recommends $$tools || echo "these could not all be installed: $$tools"
+	# Some tests make network namespaces, install packages, play an Ansible role, run the manual's
+	# scripts, and drive a browser: a bare machine may lack the tools.
+	chromium=$${ROTA_CHROMIUM:-chromium}
+	if [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
+	  tools=
+	  type ip rpm ansible-playbook jq curl openssl python3 >/dev/null 2>&1 || tools+=" iproute2 rpm ansible-core python3-apt jq curl openssl"
+	  type node npm >/dev/null 2>&1 || tools+=" nodejs npm"
+	  type "$$chromium" >/dev/null 2>&1 || tools+=" chromium"
+	  [ -n "$$(fc-list :lang=zh-cn 2>/dev/null)" ] || tools+=" fontconfig fonts-noto-cjk"
+	  if [ -n "$$tools" ]; then
+	    apt-get update -qq && apt-get install -y -qq --no-install-recommends $$tools || echo "these could not all be installed:$$tools"
+	  fi
+	fi
+	type "$$chromium" >/dev/null 2>&1 || echo "no chromium: the tests of the web page in a browser are left out"
+	if command -v npm >/dev/null; then
+	  $(MAKE) --no-print-directory -s $(NPM_STAMP)
+	else
+	  echo "no npm: the web page's unit tests, its budget, axe, and the comparison of its bundle with its sources are left out"
 	fi
