@@ -32,3 +32,11 @@ func (c *Client) Upcoming(ctx context.Context, of UpcomingQuery) (model.Forecast
 	q["without"] = of.Without
 	return readOne[model.Forecast](ctx, c, "/v1/upcoming", q, Read{})
 }
+
+// DueTimes is the answer of GET /v1/jobs/{name}/times.
+type DueTimes struct {
+	// Times are the first ones, those in blackouts too.
+	Times []model.Time `json:"times"`
+	// Count is how many there are. Beyond those that are listed, one that several schedules share counts for each.
+	Count int `json:"count"`
+}

@@ -3,12 +3,14 @@ package httpapi
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -32,6 +34,36 @@ func getTimezones(r *http.Request, s *query.State) (any, error) {
 		answer.Zones[name] = cmp.Or(query.ZoneOf(s.Catalog().Job(key)), time.UTC).String()
 	}
 	return answer, nil
+}
+
+// getDueTimes serves GET /v1/jobs/{name}/times.
+func getDueTimes(r *http.Request, s *query.State) (any, error) {
+	q := r.URL.Query()
+	key, badKey := jobKeyOf(r)
+	times, badRange := rangeOf(q, s.Now, input.Future)
+	number, badVersion := numberOf(q, "version", 0, math.MaxInt64)
+	block, badBlock := numberOf(q, "schedule", -1, math.MaxInt32)
+	n, badNumber := numberOf(q, "n", defaultCronTimes, maxCronTimes)
+	if err := cmp.Or(badKey, badRange, badVersion, badBlock, badNumber); err != nil {
+		return nil, err
+	}
+	history, err := jobHistoryOf(s.View, key)
+	if err != nil {
+		return nil, err
+	}
+	version, err := history.version(uint64(number))
+	if err != nil {
+		return nil, err
+	}
+	blocks := version.Spec().Schedules
+	if block >= int64(len(blocks)) {
+		return nil, badRequest("schedule=%d: version %d of job %s has %d, counted from 0", block, version.Version, key, len(blocks))
+	} else if block >= 0 {
+		blocks = blocks[block : block+1]
+	}
+	times.From = cmp.Or(times.From, s.Now)
+	times.To = cmp.Or(times.To, times.From.Add(model.Day))
+	return s.DueTimes(key, blocks, times, int(n)), nil
 }
 
 // getCalendar serves GET /v1/jobs/{name}/calendar.

@@ -54,3 +54,21 @@ func TestCalendar(t *testing.T) {
 	}
 	wantError(t, w.call("GET", "/v1/jobs/gone/calendar", nil), http.StatusNotFound, api.CodeNotFound)
 }
+
+func TestDueTimes(t *testing.T) {
+	w := zonedWorld(t)
+	const newYear = "&from=2026-12-30T00:00:00Z&to=2027-01-01T12:00:00Z"
+	for path, want := range map[string]string{
+		"night/times?n=3" + newYear:        "5 [2026-12-30T01:30:00Z 2026-12-31T01:30:00Z 2026-12-31T15:00:00Z]",
+		"night/times?schedule=0" + newYear: "1 [2027-01-01T00:00:00Z]",
+		"gone/times?version=1" + newYear:   "1 [2026-12-31T15:00:00Z]",
+		"plain/times":                      "0 []",
+	} {
+		got := get[api.DueTimes](w, "/v1/jobs/"+path)
+		if text := fmt.Sprint(got.Count, got.Times); text != want {
+			t.Errorf("%s: %s, want %s", path, text, want)
+		}
+	}
+	wantError(t, w.call("GET", "/v1/jobs/night/times?schedule=3", nil), http.StatusBadRequest, api.CodeBadRequest, "has 3")
+	wantError(t, w.call("GET", "/v1/jobs/night/times?version=2", nil), http.StatusNotFound, api.CodeNotFound, "no version 2")
+}

@@ -1,8 +1,10 @@
 package httpapi
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -10,10 +12,12 @@ import (
 )
 
 // getRun serves GET /v1/runs/{id}. Everything in a run is dated. With brief its
-// tasks come without their shards, which may be thousands.
+// tasks come without their shards, which may be thousands, and with no_output
+// without the 4 KiB that each of those may have printed.
 func (a *API) getRun(r *http.Request) (reader, error) {
-	brief, err := flagOf(r.URL.Query(), "brief")
-	if err != nil {
+	brief, badBrief := flagOf(r.URL.Query(), "brief")
+	noOutput, badOutput := flagOf(r.URL.Query(), "no_output")
+	if err := cmp.Or(badBrief, badOutput); err != nil {
 		return nil, err
 	}
 	id, err := findRun(a.cfg.Store.Read(), r.PathValue("id"))
@@ -27,8 +31,26 @@ func (a *API) getRun(r *http.Request) (reader, error) {
 		}
 		row, newest := runOf(v.watch, v.now, run, brief)
 		a.explain(v.now, &row)
+		if noOutput {
+			dropOutput(&row)
+		}
 		return reply{body: row, newest: newest, dated: true}, nil
 	}, nil
+}
+
+// dropOutput removes what was printed from an answer. The store shares the past attempts with it.
+func dropOutput(run *api.Run) {
+	for t := range run.Tasks {
+		task := &run.Tasks[t]
+		task.Output = ""
+		for i := range task.Items {
+			shard := &task.Items[i]
+			shard.Current.Tail, shard.Past = nil, slices.Clone(shard.Past)
+			for p := range shard.Past {
+				shard.Past[p].Tail = nil
+			}
+		}
+	}
 }
 
 // findRun returns the full ID of the one run whose ID begins so.

@@ -369,3 +369,19 @@ func TestBriefRun(t *testing.T) {
 		t.Errorf("tasks %+v", got.Tasks)
 	}
 }
+
+func TestRunWithoutOutput(t *testing.T) {
+	w, id := withRun(t, 1)
+	w.report(id, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptFailed, ExitCode: 1}, Tail: []byte("first\n")})
+	w.must(fsm.OpRetryRun, &fsm.RetryRun{At: start + 2, ID: id, Number: 1})
+	w.arm(id, 1)
+	w.started(id)
+	w.ended(id)
+	// In this order: leaving the output out must not take it from the store.
+	for _, c := range []struct{ query, want string }{{"?no_output", ""}, {"", "first\nthe end\n"}} {
+		shard := get[api.Run](w, "/v1/runs/"+id+c.query).Tasks[0].Items[0]
+		if got := string(shard.Past[0].Tail) + string(shard.Current.Tail); got != c.want {
+			t.Errorf("%q: output %q, want %q", c.query, got, c.want)
+		}
+	}
+}

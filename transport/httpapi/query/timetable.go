@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // Schedule is the times of a schedule block. The methods are those of cron.Schedule.
@@ -40,6 +41,12 @@ func (s *State) timetable(v *fsm.JobVersion, changes ...func(*fsm.Schedule)) tim
 		}
 	}
 	return s.timetableOf(v.JobKey(), blocks)
+}
+
+// DueTimes returns the first n times that some schedules of a job have in a range, and how many there are.
+func (s *State) DueTimes(key fsm.JobKey, blocks []fsm.Schedule, r model.Range, n int) api.DueTimes {
+	times, count := s.timetableOf(key, blocks).times(r, n)
+	return api.DueTimes{Times: append([]fsm.Time{}, times...), Count: count}
 }
 
 func unbounded(s *fsm.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }

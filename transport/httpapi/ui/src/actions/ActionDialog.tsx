@@ -1,0 +1,194 @@
+// Every change goes through one dialog: it names what will be done to what, and keeps what failed in sight.
+
+import { signal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { asApiError } from "../api/client";
+import { Dialog } from "../components/Dialog";
+import { Icon, type IconName } from "../components/Icon";
+import { Notice } from "../components/Page";
+import { toast } from "../components/Toasts";
+import { t } from "../i18n/i18n";
+import { refresh, writesBlocked } from "../live/live";
+
+export interface Target {
+  name: string;
+  /** Makes the change, with what was entered into the fields of the action. */
+  perform: (form: FormData) => Promise<unknown>;
+}
+
+export interface Action {
+  /** On the button, and the title of the dialog. */
+  verb: string;
+  icon?: IconName;
+  /** It ends work, or cannot be undone. */
+  dangerous?: boolean;
+  /** What will happen, and fields to fill in. */
+  body?: ComponentChildren;
+  targets: Target[];
+  onDone?: () => void;
+}
+
+const asked = signal<Action | null>(null);
+
+interface ButtonProps {
+  action: Action;
+  primary?: boolean;
+  shortcut?: string;
+  onDone?: () => void;
+}
+
+interface WriteProps {
+  onClick: () => void;
+  class?: string;
+  shortcut?: string;
+  /** There is nothing to do. */
+  off?: boolean;
+  children: ComponentChildren;
+}
+
+/** A button that is off, with the reason, while the cluster takes no changes. */
+export function WriteButton({ onClick, class: kind, shortcut, off = false, children }: WriteProps) {
+  const blocked = writesBlocked.value;
+  const press = () => {
+    if (blocked) toast(blocked);
+    else if (!off) onClick();
+  };
+  return (
+    <button
+      type="button"
+      class={kind}
+      data-key={shortcut}
+      aria-disabled={off || blocked !== ""}
+      title={blocked || undefined}
+      onClick={press}
+    >
+      {children}
+    </button>
+  );
+}
+
+/** Opens the dialog for an action. One without targets has no button. */
+export function ActionButton({ action, primary, shortcut, onDone = action.onDone }: ButtonProps) {
+  if (action.targets.length === 0) return null;
+  return (
+    <WriteButton
+      class={primary ? "primary" : undefined}
+      shortcut={shortcut}
+      onClick={() => (asked.value = { ...action, onDone })}
+    >
+      {action.icon && <Icon name={action.icon} />}
+      {action.verb}
+    </WriteButton>
+  );
+}
+
+/** A browser has six connections to the node, and the page must stay live meanwhile. */
+const atOnce = 3;
+const maxNamed = 8;
+
+type Failures = Map<Target, string>;
+
+/** Works through the targets for as long as the dialog is open. */
+async function performAll(
+  action: Action,
+  targets: Target[],
+  form: FormData,
+  onProgress: (left: number) => void,
+): Promise<Failures> {
+  const failures: Failures = new Map();
+  const queue = [...targets];
+  const work = async () => {
+    for (let target; asked.value === action && (target = queue.shift());) {
+      await target.perform(form).catch((error: unknown) => failures.set(target, asApiError(error).message));
+      onProgress(queue.length);
+    }
+  };
+  await Promise.all(Array.from({ length: atOnce }, work));
+  for (const target of queue) failures.set(target, t("Not tried: the dialog was closed."));
+  return failures;
+}
+
+function Form({ action }: { action: Action }) {
+  const [failures, setFailures] = useState<Failures>(new Map());
+  const [left, setLeft] = useState<number>();
+  const targets = failures.size > 0 ? [...failures.keys()] : action.targets;
+  const close = () => (asked.value = null);
+  const submit = async (form: FormData) => {
+    setLeft(targets.length);
+    const failed = await performAll(action, targets, form, setLeft);
+    const [firstFailure] = failed.values();
+    refresh();
+    setLeft(undefined);
+    setFailures(failed);
+    if (firstFailure === undefined) {
+      if (asked.value === action) close();
+      toast(t("{action}: done.", { action: action.verb }));
+      action.onDone?.();
+    } else if (asked.value !== action) {
+      toast(
+        `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure}`,
+      );
+    }
+  };
+  const off = left !== undefined || writesBlocked.value !== "";
+  return (
+    <Dialog title={action.verb} onClose={close}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!off) void submit(new FormData(event.currentTarget));
+        }}
+      >
+        <p class="targets">
+          {targets.slice(0, maxNamed).map(({ name }, i) => (
+            <span key={i} class="tag">
+              {name}
+            </span>
+          ))}
+          {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
+        </p>
+        {action.body}
+        {[...failures].slice(0, maxNamed).map(([{ name }, message], i) => (
+          <Notice key={i} tone="bad">
+            {action.targets.length > 1 && <strong>{name}: </strong>}
+            {message}
+          </Notice>
+        ))}
+        {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
+        <div class="actions">
+          {!!left && targets.length > 1 && <span class="muted">{t("{n} to go", { n: left })}</span>}
+          <button type="button" autofocus={action.dangerous} onClick={close}>
+            {t("Close")}
+          </button>
+          <button type="submit" autofocus class={action.dangerous ? "danger" : "primary"} aria-disabled={off}>
+            {failures.size > 0 ? t("Try again") : action.verb}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+export function ActionDialog() {
+  return asked.value && <Form action={asked.value} />;
+}
+
+/** What can be done with the rows that are selected. */
+export function BulkActions({ selection, actions }: { selection: { rows: unknown[]; clear: () => void }; actions: Action[] }) {
+  if (selection.rows.length === 0) return null;
+  return (
+    <>
+      <span class="muted">{t("{n} selected", { n: selection.rows.length })}</span>
+      {actions.map((action) => (
+        <ActionButton key={action.verb} action={action} onDone={selection.clear} />
+      ))}
+    </>
+  );
+}
+
+/** The text of a field. */
+export function field(form: FormData, name: string): string {
+  const value = form.get(name);
+  return typeof value === "string" ? value : "";
+}

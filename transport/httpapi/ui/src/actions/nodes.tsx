@@ -1,0 +1,53 @@
+import { send } from "../api/client";
+import type { Node, SetNodeStatus } from "../api/schema";
+import { t, word } from "../i18n/i18n";
+import { nodeApi } from "../urls";
+import { field, type Action, type Target } from "./ActionDialog";
+
+const outOfUse = ["draining", "maintenance", "standby"] as const;
+
+const each = (nodes: Node[], bodyOf: (form: FormData) => SetNodeStatus): Target[] =>
+  nodes.map(({ name }) => ({ name, perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)) }));
+
+export const drain = (nodes: Node[]): Action => ({
+  verb: t("Drain"),
+  icon: "pause",
+  dangerous: true,
+  body: (
+    <>
+      <p>{t("It takes no new work, and what has not started goes elsewhere.")}</p>
+      <label class="field">
+        {t("Deadline")}
+        <input name="deadline" placeholder="30m" autocomplete="off" />
+        <small>{t("What still runs then is ended, and started elsewhere. Without one it runs to its end.")}</small>
+      </label>
+      <label class="field">
+        {t("Show it as")}
+        <select name="status">
+          {outOfUse.map((status) => (
+            <option key={status} value={status}>
+              {word(status)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </>
+  ),
+  targets: each(
+    nodes.filter((node) => node.status !== "left"),
+    (form) => ({
+      status: outOfUse.find((status) => status === field(form, "status")),
+      deadline: field(form, "deadline").trim() || undefined,
+    }),
+  ),
+});
+
+export const putInUse = (nodes: Node[]): Action => ({
+  verb: t("Use again"),
+  icon: "play",
+  body: <p>{t("It takes work again.")}</p>,
+  targets: each(
+    nodes.filter((node) => outOfUse.some((status) => status === node.set_status)),
+    () => ({ status: "ready" }),
+  ),
+});

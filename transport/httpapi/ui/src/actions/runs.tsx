@@ -1,0 +1,32 @@
+import { send } from "../api/client";
+import type { RunRecord } from "../api/schema";
+import { shortRun } from "../components/Links";
+import { t } from "../i18n/i18n";
+import { jobId, jobLabel, runApi } from "../urls";
+import type { Action, Target } from "./ActionDialog";
+
+export const isActive = (run: RunRecord) => run.state === "pending" || run.state === "running";
+
+const each = (runs: RunRecord[], below: string): Target[] =>
+  runs.map((run) => ({
+    name: `${jobLabel(jobId(run))} ${shortRun(run.id)}`,
+    perform: () => send("POST", runApi(run.id, below)),
+  }));
+
+export const retry = (runs: RunRecord[]): Action => ({
+  verb: t("Retry"),
+  icon: "retry",
+  body: <p>{t("Tasks that did not succeed run again, and so do those that depend on them.")}</p>,
+  targets: each(
+    runs.filter((run) => run.state === "failed" || run.state === "cancelled"),
+    "/retry",
+  ),
+});
+
+export const cancel = (runs: RunRecord[]): Action => ({
+  verb: t("Cancel run"),
+  icon: "cross",
+  dangerous: true,
+  body: <p>{t("What runs is ended, and nothing more of it starts.")}</p>,
+  targets: each(runs.filter(isActive), "/cancel"),
+});

@@ -1,0 +1,53 @@
+import { t } from "../i18n/i18n";
+import type { Diagnostic, ErrorBody } from "./schema";
+
+/** A request that failed. Its message is for people. Status 0 means that no answer came. */
+export class ApiError extends Error {
+  constructor(
+    message: string,
+    readonly status = 0,
+    readonly diagnostics: Diagnostic[] = [],
+  ) {
+    super(message);
+  }
+}
+
+export const asApiError = (error: unknown) => (error instanceof ApiError ? error : new ApiError(String(error)));
+
+/** Longer than the 30 s for which the API waits for a pause or a manual run. */
+const timeout = 45_000;
+
+/** Fetches a path of this node, and throws an ApiError unless that succeeds. */
+export async function request(path: string, init: RequestInit = {}): Promise<Response> {
+  const limit = AbortSignal.timeout(timeout);
+  const signal = init.signal ? AbortSignal.any([init.signal, limit]) : limit;
+  // With the origin: a relative address would inherit a name and password from the address bar, which fetch refuses.
+  const answer = await fetch(location.origin + path, { cache: "no-store", ...init, signal }).catch(() => {
+    throw new ApiError(
+      init.method
+        ? t("The node did not answer. The change may have been made: look before you repeat it.")
+        : t("The node does not answer."),
+    );
+  });
+  if (answer.ok) return answer;
+  const body = (await answer.json().catch(() => null)) as { error?: ErrorBody } | null;
+  throw new ApiError(body?.error?.message ?? `HTTP ${answer.status}`, answer.status, body?.error?.diagnostics);
+}
+
+export async function get<T>(path: string, signal?: AbortSignal): Promise<T> {
+  return (await (await request(path, { signal })).json()) as T;
+}
+
+/** Keeps whole numbers beyond 2^53 as they are written: the range of a task's shards may have such, and a plan is sent back. */
+function exactly(_: string, value: unknown, context?: { source: string }): unknown {
+  if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
+  if (!context) throw new ApiError(t("This browser cannot keep a number of the file exact. Use rota apply."));
+  return (JSON as unknown as { rawJSON: (text: string) => unknown }).rawJSON(context.source);
+}
+
+/** Makes a change. A body is sent as JSON. */
+export async function send<T>(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<T> {
+  const init = { method, body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } };
+  const answer = await request(path, init);
+  return JSON.parse((await answer.text()) || "null", exactly) as T;
+}

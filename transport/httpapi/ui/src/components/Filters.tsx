@@ -1,0 +1,143 @@
+// Controls whose value is a parameter of the address.
+
+import type { ComponentChildren } from "preact";
+import { t, word } from "../i18n/i18n";
+import { navigate, param, params, replaceParams, withParams } from "../router";
+import { clusterTime } from "../time/clock";
+import { durationText } from "../time/format";
+import { fromWall, parseDuration, parseTime, utcText, wallText, zoneLabel } from "../time/wallclock";
+import { zoneFor } from "../time/zone";
+import type { Params } from "../urls";
+import { Icon } from "./Icon";
+
+/** Another filter makes another list, which is shown from its top. */
+const fromTheTop = { row: null, page: null, open: null, at: null };
+
+export const filtered = (changes: Params) => withParams({ ...fromTheTop, ...changes });
+
+export function Filters({ children }: { children: ComponentChildren }) {
+  return (
+    <div class="filters" role="search">
+      {children}
+    </div>
+  );
+}
+
+export function TextFilter({ name, label, main }: { name: string; label: string; main?: boolean }) {
+  return (
+    <input
+      type="search"
+      name={name}
+      class={main ? "main" : ""}
+      data-key={main ? "/" : undefined}
+      aria-label={label}
+      placeholder={label}
+      spellcheck={false}
+      autocomplete="off"
+      value={params(name).join(" ")}
+      onInput={(event) => replaceParams({ ...fromTheTop, [name]: event.currentTarget.value })}
+    />
+  );
+}
+
+/** Chooses among words of the API. `all` is the text of the choice that does not filter. */
+export function WordFilter({ name, label, all, words }: { name: string; label: string; all: string; words: readonly string[] }) {
+  const value = param(name);
+  const options = value && !words.includes(value) ? [...words, value] : words;
+  return (
+    <select
+      name={name}
+      aria-label={label}
+      value={value}
+      onChange={(event) => navigate(filtered({ [name]: event.currentTarget.value }))}
+    >
+      <option value="">{all}</option>
+      {options.map((option) => (
+        <option key={option} value={option}>
+          {option.split(",").map(word).join(", ")}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** A filter that a link has set, and that can only be taken away. */
+export function FixedFilter({ name, label }: { name: string; label: string }) {
+  if (!param(name)) return null;
+  return (
+    <a class="tag removable" href={filtered({ [name]: null })} title={t("Remove this filter")}>
+      {label}: {param(name)}
+      <Icon name="cross" />
+    </a>
+  );
+}
+
+export function JobFilters() {
+  return (
+    <>
+      <TextFilter name="q" label={t("Filter by name")} main />
+      <TextFilter name="ns" label={t("Namespace")} />
+      <TextFilter name="label" label={t("Label: key=value")} />
+      <FixedFilter name="job" label={t("Job")} />
+    </>
+  );
+}
+
+/** What JobFilters choose, as parameters of the API. Labels are separated by blanks in front of a key. */
+export function jobFilter() {
+  return {
+    namespace: param("ns").trim() || "*",
+    job: param("job"),
+    q: param("q").trim(),
+    label: params("label").flatMap((labels) => labels.trim().split(/\s+(?=[^\s=]+=)/)),
+  };
+}
+
+function TimeFilter({ name, label }: { name: string; label: string }) {
+  const zone = zoneFor();
+  const time = parseTime(param(name), clusterTime());
+  const onChange = ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) => {
+    const wall = parseTime(`${value}Z`, 0);
+    if (wall) replaceParams({ ...fromTheTop, [name]: utcText(fromWall(wall, zone)) });
+  };
+  // Not controlled: a field that is half typed has no value, and must not be reset.
+  const shown = time ? wallText(time, zone).slice(0, 16) : "";
+  return <input key={zone} type="datetime-local" name={name} aria-label={label} defaultValue={shown} onChange={onChange} />;
+}
+
+const periods = ["-1h", "-12h", "-24h", "-7d", "-30d"];
+
+/** Sets `from` and `to`: a time up to now, or any two in the chosen zone. */
+export function RangeFilter() {
+  const from = param("from");
+  const custom = param("to") !== "" || (from !== "" && !periods.includes(from));
+  const choose = (value: string) => {
+    const begin = parseTime(from, clusterTime()) || parseTime("-24h", clusterTime());
+    const whole = (time: number) => utcText(Math.ceil(time / 60_000) * 60_000);
+    navigate(filtered(value === "custom" ? { from: whole(begin), to: whole(clusterTime()) } : { from: value, to: null }));
+  };
+  return (
+    <>
+      <select
+        name="period"
+        aria-label={t("Period")}
+        value={custom ? "custom" : from}
+        onChange={(event) => choose(event.currentTarget.value)}
+      >
+        <option value="">{t("Any time")}</option>
+        {periods.map((period) => (
+          <option key={period} value={period}>
+            {t("Last {duration}", { duration: durationText(parseDuration(period)) })}
+          </option>
+        ))}
+        <option value="custom">{t("From … to …")}</option>
+      </select>
+      {custom && (
+        <span class="range">
+          <TimeFilter name="from" label={t("From")} />–<TimeFilter name="to" label={t("To")} />
+          <small>{zoneLabel(zoneFor())}</small>
+        </span>
+      )}
+    </>
+  );
+}

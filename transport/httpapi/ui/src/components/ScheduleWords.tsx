@@ -1,0 +1,24 @@
+import { useQuery } from "../api/query";
+import type { CronTimes, Job } from "../api/schema";
+import { language, t } from "../i18n/i18n";
+import { durationText } from "../time/format";
+import { hour, parseDuration, zoneLabel } from "../time/wallclock";
+import { jobId, url } from "../urls";
+import { Words } from "./Words";
+
+/** What starts a job, with cron expressions as they are written. */
+export function scheduleText({ schedules, after = [] }: Pick<Job, "schedules" | "after">): string {
+  const every = (_: string, period: string) => t("every {duration}", { duration: durationText(parseDuration(period)) });
+  // A period of more than two units stays as it is: durationText would round it.
+  const own = schedules.map((text) => text.replace(/^every (\d+[dhms])(?= |$)/, every));
+  return [...own, ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("by hand");
+}
+
+/** The same, with a single cron expression put into words by the node. */
+export function ScheduleWords({ job }: { job: Job }) {
+  const [only = "", second] = job.schedules;
+  const [, expr, zone = "UTC"] = /^(?!every |at )(.+?)(?: ([A-Z][A-Za-z]+\/[A-Z]\S+|UTC))?$/.exec(only) ?? [];
+  const address = expr && !second ? url("/v1/cron", { expr, n: 1, lang: language.value }) : null;
+  const words = useQuery<CronTimes>(address, { every: hour }).data?.words;
+  return <Words text={words ? `${words} (${zoneLabel(zone)})` : scheduleText({ schedules: job.schedules })} job={jobId(job)} />;
+}

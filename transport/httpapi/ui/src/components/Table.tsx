@@ -1,0 +1,156 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { t } from "../i18n/i18n";
+import { Empty, Loading } from "./Page";
+import type { Selection } from "./selection";
+import { maxRows, useRowInAddress, useRows } from "./viewport";
+
+export interface Column<T> {
+  title: string;
+  cell: (row: T) => ComponentChildren;
+  /** In pixels. Columns without one share what is left. */
+  width?: number;
+  /** In place of a width: this share of the table, in percent, so that the others without one get more. */
+  share?: number;
+  /** `minor` is left out on a telephone, `wide` on all but wide screens. */
+  show?: "minor" | "wide";
+  /** A heading other than the title: something to press, or an axis. */
+  head?: ComponentChildren;
+  sorted?: "ascending" | "descending";
+}
+
+interface Props<T> {
+  label: string;
+  columns: Column<T>[];
+  /** Missing until they are loaded. */
+  rows: readonly T[] | undefined;
+  keyOf: (row: T) => string;
+  /** Where `rows` are a window of a longer list: its length, and the place of the first. */
+  total?: number;
+  offset?: number;
+  /** Reports which rows are rendered, so that the window can follow. */
+  onRange?: (first: number, last: number) => void;
+  /** The table is what the page is about: it takes the height that is left, and its place is in the address. */
+  main?: boolean;
+  selection?: Selection<T>;
+  isCurrent?: (row: T) => boolean;
+  empty: ComponentChildren;
+}
+
+/** As in components.css. */
+const rowHeight = 36;
+const leastShared = 120;
+
+/** The width below which the table scrolls sideways: on a telephone, a usual screen and a wide one. */
+function leastWidths(columns: Pick<Column<never>, "width" | "show">[], more: number): Record<string, string> {
+  const sum = (...hidden: unknown[]) =>
+    `${columns.reduce((all, column) => all + (hidden.includes(column.show) ? 0 : (column.width ?? leastShared)), more)}px`;
+  return { "--narrow": sum("minor", "wide"), "--usual": sum("wide"), "--wide": sum() };
+}
+
+/** A table of any length, of which only the rows in sight are rendered. */
+export function Table<T>(props: Props<T>) {
+  const { label, columns, rows, keyOf, offset = 0, onRange, main = false, selection, isCurrent } = props;
+  const total = props.total ?? rows?.length ?? 0;
+  const count = Math.min(total, maxRows);
+  const scroller = useRef<HTMLDivElement>(null);
+  const { top, first, last } = useRows(scroller, count, rowHeight);
+  useRowInAddress(scroller, top, count, rowHeight, main);
+  useEffect(() => {
+    if (last > 0) onRange?.(first, last);
+  }, [onRange, first, last]);
+
+  // Rows that arrive above do not move what a person has scrolled to.
+  const anchor = useRef<{ key: string; at: number }>();
+  useLayoutEffect(() => {
+    const was = anchor.current;
+    const moved =
+      was && was.at === top && props.total === undefined ? (rows?.findIndex((row) => keyOf(row) === was.key) ?? -1) : -1;
+    if (moved >= 0 && moved !== top) scroller.current?.scrollBy(0, (moved - top) * rowHeight);
+    const row = rows?.[top];
+    anchor.current = top > 0 && row !== undefined ? { key: keyOf(row), at: top } : undefined;
+  });
+
+  const renderRow = (index: number) => {
+    const row = rows?.[index - offset];
+    if (row === undefined) {
+      return (
+        <tr key={index} aria-busy>
+          {selection && <td />}
+          {columns.map((column, i) => (
+            <td key={i} class={column.show} />
+          ))}
+        </tr>
+      );
+    }
+    return (
+      <tr
+        key={`row ${keyOf(row)}`}
+        data-row
+        tabIndex={-1}
+        aria-rowindex={index + 2}
+        class={isCurrent?.(row) ? "current" : undefined}
+      >
+        {selection && (
+          <td>
+            <input
+              type="checkbox"
+              data-key="x"
+              aria-label={t("Select {name}", { name: keyOf(row) })}
+              checked={selection.has(row)}
+              onChange={(event) => selection.set([row], event.currentTarget.checked)}
+            />
+          </td>
+        )}
+        {columns.map((column, i) => (
+          <td key={i} class={column.show}>
+            {column.cell(row)}
+          </td>
+        ))}
+      </tr>
+    );
+  };
+
+  const spacer = (n: number) => n > 0 && <tr class="spacer" aria-hidden style={{ height: `${n * rowHeight}px` }} />;
+  return (
+    <div class={main ? "table main" : "table"} ref={scroller} tabIndex={0} role="group" aria-label={label}>
+      <table aria-label={label} aria-rowcount={count + 1} style={leastWidths(columns, selection ? 36 : 0)} hidden={count === 0}>
+        <thead>
+          <tr aria-rowindex={1}>
+            {selection && (
+              <th class="select">
+                <input
+                  type="checkbox"
+                  aria-label={t("Select all rows that are loaded")}
+                  checked={!!rows?.length && rows.every(selection.has)}
+                  onChange={(event) => selection.set(rows ?? [], event.currentTarget.checked)}
+                />
+              </th>
+            )}
+            {columns.map(({ title, head, width, share, show, sorted }, i) => (
+              <th
+                key={i}
+                scope="col"
+                class={show}
+                style={{ "--width": width && `${width}px`, "--share": share && `${share}%` }}
+                aria-sort={sorted}
+              >
+                {head ?? title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {spacer(first)}
+          {Array.from({ length: last - first }, (_, i) => renderRow(first + i))}
+          {spacer(count - last)}
+        </tbody>
+      </table>
+      {total > count && <Empty>{t("These are the first {n} rows. Filter to see the others.", { n: count })}</Empty>}
+      {count === 0 && (rows ? <Empty>{props.empty}</Empty> : <Loading />)}
+    </div>
+  );
+}
+
+/** The heading of a column that shows none. */
+export const Unseen = ({ children }: { children: string }) => <span class="unseen">{children}</span>;

@@ -1,0 +1,48 @@
+// Sentences of the API. They are English, and have their times in UTC.
+
+import type { Cause, Why } from "../api/schema";
+import { language, word } from "../i18n/i18n";
+import { timeText } from "../time/format";
+import { zoneFor } from "../time/zone";
+import type { JobId } from "../urls";
+import { shortRun } from "./Links";
+import { None } from "./Time";
+
+/** A time with its repetition in another zone, unless it is the value of a command's flag. */
+const times = /(?<!--\w+ )(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)(?: \([\d: -]+ [A-Z][\w/+-]*\))?/g;
+
+/** Puts the times of a sentence into the chosen zone. */
+export function localised(text: string, job?: JobId): string {
+  return text.replace(times, (whole, time: string) => (Date.parse(time) > 0 ? timeText(Date.parse(time), zoneFor(job)) : whole));
+}
+
+/** The text of a cause. In Chinese its kind stands before it. */
+export function causeText(cause: Cause, job?: JobId): string {
+  return (
+    (language.value === "zh" ? `${word(cause.kind)}：` : "") + localised(cause.text, job).replace(/\b0[0-9A-Z]{25}\b/g, shortRun)
+  );
+}
+
+/** A sentence that may be cut off in its cell, and so is whole in its tooltip. */
+export function Words({ text, cause, job }: { text?: string; cause?: Cause; job?: JobId }) {
+  const shown = cause ? causeText(cause, job) : localised(text ?? "", job);
+  return shown ? <span title={shown}>{shown}</span> : <None />;
+}
+
+/** The answer to "why". Commands that it proposes are set as code. */
+export function Explanation({ why, job }: { why: Why; job: JobId }) {
+  return (
+    <div class="explanation">
+      {language.value === "zh" && why.cause && <p>{word(why.cause.kind)}</p>}
+      {why.lines.map((line, i) => {
+        const [, before = line, command] = /^(.*?: )(rota .*)$/s.exec(line) ?? [];
+        return (
+          <p key={i} lang="en">
+            {localised(before, job)}
+            {command && <code>{command}</code>}
+          </p>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+// Lists that the API gives newest first, with a token for the next page.
+
+import { useCallback, useState } from "preact/hooks";
+import { useQuery, type Answer, type Freshness } from "../api/query";
+import { t } from "../i18n/i18n";
+import { numberParam, param, withParams } from "../router";
+import { url, type Params } from "../urls";
+
+const step = 200;
+/** The list grows as it is scrolled, up to this. Then a link leads on. */
+const maxSize = 2000;
+
+export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string }> {
+  rows: T[] | undefined;
+  onRange: (first: number, last: number) => void;
+}
+
+export function usePagedList<T>(path: string, filter: Params, freshness: Freshness): PagedList<T> {
+  const [reached, setReached] = useState(numberParam("row"));
+  const size = Math.min((Math.floor((reached + step / 2) / step) + 1) * step, maxSize);
+  const answer = useQuery<NonNullable<PagedList<T>["data"]>>(
+    url(path, { ...filter, per_page: size, page_token: param("page") }),
+    freshness,
+  );
+  const onRange = useCallback((_: number, last: number) => setReached(last - (last % (step / 2))), []);
+  return { ...answer, rows: answer.data?.items ?? (answer.error && []), onRange };
+}
+
+export function Pager({ list: { data } }: { list: PagedList<unknown> }) {
+  if (!data) return null;
+  const next = data.next_page_token;
+  return (
+    <div class="pager">
+      <span>{next ? t("{n} rows, and more", { n: data.items.length }) : t("{n} row|{n} rows", { n: data.items.length })}</span>
+      {param("page") && <a href={withParams({ page: null, row: null })}>{t("Newest")}</a>}
+      {next && <a href={withParams({ page: next, row: null })}>{t("Older")}</a>}
+    </div>
+  );
+}

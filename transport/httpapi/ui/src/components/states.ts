@@ -1,0 +1,32 @@
+// How states look. Each has a shape as well as a colour.
+
+import type { IconName } from "./Icon";
+
+export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
+
+const looks: [Tone, IconName, string][] = [
+  ["good", "check", "succeeded ran ok ready done delivered elected healed create"],
+  ["good", "play", "active"],
+  ["bad", "cross", "failed failing timeout start_failed killed lost down dropped no_leader"],
+  ["bad", "dash", "upstream_failed"],
+  ["bad", "diamond", "missed"],
+  ["warn", "skip", "skipped overlap blackout superseded restored"],
+  ["warn", "diamond", "will_skip"],
+  ["warn", "alert", "degraded suspect deleting"],
+  ["warn", "clock", "late waits slow replaces"],
+  ["warn", "pause", "paused draining maintenance"],
+  ["warn", "edit", "update"],
+  ["busy", "play", "running"],
+  ["busy", "ring", "committed armed"],
+  ["busy", "info", "info"],
+  ["idle", "dash", "cancelled not_started left standby none deleted"],
+];
+
+const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));
+
+/** What is not listed has not happened yet. */
+export const lookOf = (state: string): { tone: Tone; icon: IconName } => byState.get(state) ?? { tone: "idle", icon: "ring" };
+
+/** The one word for a due time: a skip stands out as "missed" if nothing meant it to be skipped. */
+export const outcomeOf = (state: string, reason?: string) =>
+  state === "skipped" && reason === "missed" ? "missed" : state || "undecided";

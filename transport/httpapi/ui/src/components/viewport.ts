@@ -1,0 +1,83 @@
+// Rendering only what is in sight.
+
+import type { RefObject } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { numberParam, replaceParams, visit } from "../router";
+
+/** The inner size of an element, in CSS pixels. */
+export function useSize(ref: RefObject<HTMLElement>): { width: number; height: number } {
+  const [size, setSize] = useState({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element) return;
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = element;
+      setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
+    };
+    // In the next frame: to change the layout while it is being reported is an error of the page.
+    const observer = new ResizeObserver(() => requestAnimationFrame(measure));
+    observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, [ref]);
+  return size;
+}
+
+/** Browsers lay out nothing that is higher than some 17 million pixels. */
+export const maxRows = 400_000;
+
+export interface Rows {
+  /** The first row in sight, and the one after the last. */
+  top: number;
+  bottom: number;
+  /** The same with a margin: what to render. */
+  first: number;
+  last: number;
+}
+
+const margin = 6;
+
+/** Which of `count` rows of one height an element that scrolls has in sight. */
+export function useRows(ref: RefObject<HTMLElement>, count: number, rowHeight: number): Rows {
+  const [scrolled, setScrolled] = useState(0);
+  const { height } = useSize(ref);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    const measure = () => setScrolled(Math.max(0, Math.floor((element?.scrollTop ?? 0) / rowHeight)));
+    element?.addEventListener("scroll", measure, { passive: true });
+    return () => element?.removeEventListener("scroll", measure);
+  }, [ref, rowHeight]);
+  const inSight = Math.ceil(height / rowHeight) + 1;
+  const top = Math.max(0, Math.min(scrolled, count - inSight + 2, count - 1));
+  const bottom = Math.min(top + inSight, count);
+  return { top, bottom, first: Math.max(0, top - margin), last: Math.min(bottom + margin, count) };
+}
+
+const writeAfter = 200;
+
+/** Keeps the first row in sight as `row` in the address, and scrolls to the one that an address names. */
+export function useRowInAddress(
+  ref: RefObject<HTMLElement>,
+  top: number,
+  count: number,
+  rowHeight: number,
+  enabled = true,
+): void {
+  const row = enabled ? numberParam("row") : 0;
+  const wanted = `${visit.value} ${row}`;
+  /** The address that the element agrees with. */
+  const shown = useRef("");
+  useLayoutEffect(() => {
+    if (!enabled || count === 0 || shown.current === wanted) return;
+    shown.current = wanted;
+    ref.current?.scrollTo({ top: row * rowHeight });
+  }, [enabled, ref, wanted, row, count, rowHeight]);
+  useEffect(() => {
+    if (!enabled || count === 0 || top === row) return;
+    const timer = setTimeout(() => {
+      shown.current = `${visit.value} ${top}`;
+      replaceParams({ row: top || null });
+    }, writeAfter);
+    return () => clearTimeout(timer);
+  }, [enabled, top, row, count]);
+}

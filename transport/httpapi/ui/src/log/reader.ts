@@ -1,0 +1,71 @@
+import { request } from "../api/client";
+import type { LogLines } from "../api/schema";
+import { runApi, type Params } from "../urls";
+import { LogBuffer } from "./buffer";
+
+export interface AttemptRef {
+  run: string;
+  task: string;
+  shard: number;
+  attempt: number;
+}
+
+/** Bytes of each stream: of the first look, and of each further one. */
+const firstPart = 32 << 10;
+const part = 64 << 10;
+/** A reader that follows and is further behind leaps to the end. */
+const maxBehind = 4 * part;
+
+export const logAddress = ({ run, ...attempt }: AttemptRef, params: Params = {}) =>
+  runApi(run, "/logs", { ...attempt, ...params });
+
+/**
+ * Reads parts of a log into a buffer, one call at a time. It polls: a stream for each log would use up the browser's
+ * six connections.
+ */
+export class LogReader {
+  readonly buffer = new LogBuffer();
+  /** Why this is not all of the output, as the API says it. */
+  missing = "";
+  /** The node is gone, and only the replicated end of the output is left. Its offsets are not those of the streams. */
+  private tailOnly = false;
+
+  constructor(private readonly ref: AttemptRef) {}
+
+  private async read(params: Params): Promise<LogLines> {
+    const answer = await request(logAddress(this.ref, { format: "lines", limit: part, ...params }));
+    this.missing = answer.headers.get("X-Rota-Log-Missing") ?? "";
+    this.tailOnly = answer.headers.get("X-Rota-Log-Source") === "tail";
+    return (await answer.json()) as LogLines;
+  }
+
+  async toEnd(): Promise<void> {
+    this.buffer.reset(await this.read({ tail: firstPart }));
+  }
+
+  async toStart(): Promise<void> {
+    this.buffer.reset(await this.read({ offset: 0 }));
+  }
+
+  async newer(following: boolean): Promise<void> {
+    if (this.tailOnly || (following && this.buffer.extent.behind > maxBehind)) return this.toEnd();
+    const answer = await this.read(Object.fromEntries(this.buffer.ranges.map(({ stream, next }) => [`${stream}_offset`, next])));
+    if (answer.streams[0]?.stream === "both") return this.toEnd();
+    this.buffer.append(answer);
+  }
+
+  async older(): Promise<void> {
+    for (const { stream, offset: end, first } of this.buffer.ranges.filter((range) => range.offset > range.first)) {
+      const answers: LogLines[] = [];
+      // An answer has at most 10,000 lines, so a part of short ones takes several.
+      for (let offset = Math.max(first, end - part); offset < end;) {
+        const answer = await this.read({ stream, offset, limit: end - offset });
+        if (this.tailOnly) return this.toEnd();
+        answers.push(answer);
+        offset = Math.max(answer.streams[0]?.next ?? end, offset + 1);
+        if (answer.lines.length === 0) break;
+      }
+      this.buffer.prepend(stream, answers);
+    }
+  }
+}

@@ -1,0 +1,21 @@
+import { render } from "preact";
+import { loadLanguage } from "./i18n/i18n";
+import { connect } from "./live/live";
+import { startRouter } from "./router";
+import { App } from "./shell/App";
+import { startShortcuts } from "./shell/shortcuts";
+import { startTheme } from "./shell/theme";
+import { startClock } from "./time/clock";
+import "./styles/tokens.css";
+import "./styles/base.css";
+import "./styles/shell.css";
+import "./styles/components.css";
+import "./styles/pages.css";
+
+startTheme();
+startRouter();
+startShortcuts();
+startClock();
+connect();
+await loadLanguage();
+render(<App />, document.getElementById("app") ?? document.body);

@@ -1,0 +1,50 @@
+import type { Actor as ApiActor, AuditRow } from "../api/schema";
+import { Filters, TextFilter } from "../components/Filters";
+import { Failure, Page } from "../components/Page";
+import { Pager, usePagedList } from "../components/paging";
+import { Table, type Column } from "../components/Table";
+import { Time } from "../components/Time";
+import { t, word } from "../i18n/i18n";
+import { param } from "../router";
+
+/** Who made a change. A name that the caller gave itself is marked: nothing proves it. */
+export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiActor }) {
+  const notes = [principal && word(kind), claimed && t("name not proven"), address].filter(Boolean).join(" · ");
+  return (
+    <span title={`${principal ?? word(kind)} · ${notes}`}>
+      {principal ?? word(kind)} <small>{notes}</small>
+    </span>
+  );
+}
+
+const columns = (): Column<AuditRow>[] => [
+  { title: t("Time"), width: 190, cell: (row) => <Time at={row.time} /> },
+  { title: t("Change"), width: 160, cell: (row) => word(row.command) },
+  { title: t("Subject"), cell: ({ subject }) => <span title={subject}>{subject}</span> },
+  { title: t("By"), cell: (row) => <Actor of={row} /> },
+];
+
+/** What people have changed. */
+export function Audit() {
+  const filter = { subject: param("subject").trim(), principal: param("principal").trim() };
+  const rows = usePagedList<AuditRow>("/v1/audit", filter, { on: ["audit"] });
+  return (
+    <Page title={t("Audit")} fill>
+      <Filters>
+        <TextFilter name="subject" label={t("Filter by subject")} main />
+        <TextFilter name="principal" label={t("Who, exactly")} />
+      </Filters>
+      <Failure of={rows} />
+      <Table
+        main
+        label={t("Audit")}
+        columns={columns()}
+        rows={rows.rows}
+        keyOf={({ seq }) => String(seq)}
+        onRange={rows.onRange}
+        empty={!rows.error && t("No change matches the filter.")}
+      />
+      <Pager list={rows} />
+    </Page>
+  );
+}

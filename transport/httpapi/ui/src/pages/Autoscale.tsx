@@ -1,0 +1,93 @@
+import { useQuery } from "../api/query";
+import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent } from "../api/schema";
+import { Badge } from "../components/Badge";
+import { Meter } from "../components/Meter";
+import { Await, Card, Empty, Facts, Page } from "../components/Page";
+import { Table, type Column } from "../components/Table";
+import { Time } from "../components/Time";
+import { Words } from "../components/Words";
+import { t, word } from "../i18n/i18n";
+import { durationText } from "../time/format";
+import { parseDuration } from "../time/wallclock";
+
+const percent = (share = 0) => `${Math.round(share * 100)}%`;
+const duration = (text?: string) => text && durationText(parseDuration(text));
+
+function Steps({ steps }: ScaleEvent) {
+  return (
+    <span class="spaced">
+      {steps.map(({ request, state, name, error }) => (
+        <span key={request} title={error}>
+          <Badge state={state}>{[name, word(state), error].filter(Boolean).join(" · ")}</Badge>
+        </span>
+      ))}
+    </span>
+  );
+}
+
+const columns = (): Column<ScaleEvent>[] => [
+  { title: t("Time"), width: 190, cell: ({ at }) => <Time at={at} /> },
+  {
+    title: t("Decision"),
+    width: 150,
+    cell: ({ kind, nodes, want }) => `${kind === "up" ? t("Up") : t("Down")} ${nodes} → ${want}`,
+  },
+  { title: t("Load"), width: 80, show: "minor", cell: ({ load }) => percent(load) },
+  { title: t("Reason"), cell: ({ reason }) => <Words text={reason} /> },
+  { title: t("Steps"), cell: Steps },
+];
+
+function Settings({ settings: s }: { settings: AutoscaleSettings }) {
+  const ready = useQuery<NodeList>("/v1/nodes", { on: ["node", "run"], every: 5000 }).data?.items.filter(
+    (node) => node.status === "ready",
+  );
+  const sum = (of: "load" | "capacity") => ready?.reduce((all, node) => all + node[of], 0) ?? 0;
+  return (
+    <div class="card padded">
+      <Facts
+        rows={[
+          [t("Provider"), s.provider ? word(s.provider) : t("off")],
+          [t("Nodes ready"), ready && String(ready.length)],
+          [t("Load"), ready && <Meter used={sum("load")} limit={sum("capacity")} />],
+          [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
+          [t("Up above"), s.provider && percent(s.scale_up_at)],
+          [t("Down below"), s.provider && percent(s.scale_down_at)],
+          [t("Window"), s.provider && duration(s.window)],
+          [t("Rest after up"), s.provider && duration(s.up_cooldown)],
+          [t("Rest after down"), s.provider && duration(s.down_cooldown)],
+        ]}
+      />
+    </div>
+  );
+}
+
+export function Autoscale() {
+  const answer = useQuery<Answer>("/v1/autoscale", { on: ["node", "audit"], every: 5000 });
+  return (
+    <Page title={t("Autoscaling")}>
+      <Await of={answer}>
+        {({ settings, events }) => (
+          <>
+            <Settings settings={settings} />
+            <Card title={t("Decisions")}>
+              {settings.provider || events.length > 0 ? (
+                <Table
+                  label={t("Decisions")}
+                  columns={columns()}
+                  rows={events}
+                  keyOf={({ index }) => String(index)}
+                  empty={t("None so far.")}
+                />
+              ) : (
+                <Empty>
+                  <p>{t("Autoscaling is off. An admin turns it on with:")}</p>
+                  <code>rota autoscale set --help</code>
+                </Empty>
+              )}
+            </Card>
+          </>
+        )}
+      </Await>
+    </Page>
+  );
+}

@@ -1,0 +1,72 @@
+import { useQuery } from "../api/query";
+import type { NodeList, NotificationList, Outage, OutageList } from "../api/schema";
+import { Badge } from "../components/Badge";
+import { Filters, WordFilter } from "../components/Filters";
+import { JobLink, NodeLinks, RunLink } from "../components/Links";
+import { Failure, Page } from "../components/Page";
+import { Table, type Column } from "../components/Table";
+import { millis, None, Time } from "../components/Time";
+import { Words } from "../components/Words";
+import { t, word } from "../i18n/i18n";
+import { observed, ofNode, ofNotification, type Happening } from "../live/observed";
+import { param } from "../router";
+import { durationText } from "../time/format";
+
+function ofOutage({ from, until, restarted }: Outage): Happening {
+  const duration = durationText(millis(until) - millis(from));
+  const detail = restarted ? t("for at most {duration}; nodes were down", { duration }) : t("for {duration}", { duration });
+  return { id: `outage ${from ?? ""}`, at: millis(from), kind: "leader", state: "no_leader", subject: "", detail };
+}
+
+const columns = (): Column<Happening>[] => [
+  { title: t("Time"), width: 190, cell: ({ at, job }) => <Time at={at} job={job} /> },
+  { title: t("Kind"), width: 110, show: "minor", cell: ({ kind }) => word(kind) },
+  { title: t("Event"), width: 130, cell: ({ state }) => <Badge state={state} /> },
+  {
+    title: t("Subject"),
+    cell: ({ subject, job }) => (job ? <JobLink id={job} /> : subject ? <NodeLinks names={[subject]} /> : <None />),
+  },
+  {
+    title: t("Details"),
+    cell: ({ subject, job, detail }) => <Words text={[job && subject, detail].filter(Boolean).join(" · ")} job={job} />,
+  },
+  { title: t("Run"), width: 134, show: "minor", cell: ({ run }) => <RunLink id={run} /> },
+];
+
+/** Leaders, nodes and notifications: what the cluster remembers of them, and what this tab has seen. */
+export function Events() {
+  const outages = useQuery<OutageList>("/v1/outages", { on: ["leader"], every: 10_000 });
+  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"] });
+  const notifications = useQuery<NotificationList>("/v1/notifications?namespace=*&per_page=1000", { on: ["notification"] });
+  const answers = [outages, nodes, notifications];
+  const all = [
+    ...observed.value,
+    ...(outages.data?.items.map(ofOutage) ?? []),
+    ...(nodes.data?.items.map((node) => ofNode(node, node.set_status)) ?? []),
+    ...(notifications.data?.items.map((notification) => ofNotification(notification)) ?? []),
+  ];
+  const rows = [...new Map(all.map((happening) => [happening.id, happening])).values()]
+    .filter(({ kind }) => !param("kind") || kind === param("kind"))
+    .sort((a, b) => b.at - a.at);
+  return (
+    <Page title={t("Events")} fill>
+      <Filters>
+        <WordFilter name="kind" label={t("Kind")} all={t("Any kind")} words={["leader", "node", "notification"]} />
+        <span class="muted">
+          {t(
+            "The cluster keeps outages, each node's last change and notifications that were not delivered. The rest is what this tab has seen.",
+          )}
+        </span>
+      </Filters>
+      <Failure of={answers.find(({ error }) => error) ?? {}} />
+      <Table
+        main
+        label={t("Events")}
+        columns={columns()}
+        rows={answers.every(({ data, error }) => data ?? error) ? rows : undefined}
+        keyOf={({ id }) => id}
+        empty={t("Nothing has happened.")}
+      />
+    </Page>
+  );
+}

@@ -1,0 +1,126 @@
+import { useCallback, useState } from "preact/hooks";
+import { BulkActions } from "../actions/ActionDialog";
+import { pause, resume, start } from "../actions/jobs";
+import { paramOf, useQuery, windowOf } from "../api/query";
+import type { Job, JobList } from "../api/schema";
+import { Badge } from "../components/Badge";
+import { filtered, Filters, jobFilter, JobFilters, WordFilter } from "../components/Filters";
+import { Icon } from "../components/Icon";
+import { JobLink } from "../components/Links";
+import { Failure, Labels, Page } from "../components/Page";
+import { scheduleText } from "../components/ScheduleWords";
+import { useSelection } from "../components/selection";
+import { Table, type Column } from "../components/Table";
+import { Elapsed, None, Relative, Time } from "../components/Time";
+import { Words } from "../components/Words";
+import { count, t, word } from "../i18n/i18n";
+import { numberParam, param } from "../router";
+import { jobId, runPage, url } from "../urls";
+
+/** How a job stands: what a person must know first. */
+export function JobState({ job }: { job: Job }) {
+  const failed = job.stats?.failed_in_row ?? 0;
+  if (job.deleting) return <Badge state="deleting" />;
+  if (job.paused) return <Badge state="paused" />;
+  if (failed > 0) return <Badge state="failing">{word("failing") + (failed > 1 ? ` ×${count(failed)}` : "")}</Badge>;
+  if (job.stats?.missed_at) return <Badge state="missed" />;
+  if (job.stats?.late) return <Badge state="late" />;
+  return <Badge state={job.running > 0 ? "running" : "active"} />;
+}
+
+export function NoJobs() {
+  if (["q", "ns", "label", "job", "state"].some((name) => param(name))) return <>{t("No job matches the filter.")}</>;
+  return (
+    <>
+      <p>{t("There are no jobs yet.")}</p>
+      <a href="/ui/apply">{t("Write the first one")}</a>
+    </>
+  );
+}
+
+function LastRun({ job }: { job: Job }) {
+  const run = job.last_ended;
+  if (!run) return <None />;
+  return (
+    <a class="quiet spaced" href={runPage(run.id)}>
+      <Badge state={run.state} />
+      <Relative at={run.ended_at} job={jobId(job)} />
+    </a>
+  );
+}
+
+function sortable(title: string, order: string): Pick<Column<Job>, "title" | "head" | "sorted"> {
+  const chosen = (param("sort") || "name") === order;
+  const head = (
+    <a class="sort" href={filtered({ sort: order })}>
+      {title}
+      <Icon name="down" />
+    </a>
+  );
+  return { title, head, sorted: !chosen ? undefined : order.startsWith("-") ? "descending" : "ascending" };
+}
+
+const columns = (): Column<Job>[] => [
+  { ...sortable(t("Job"), "name"), cell: (job) => <JobLink id={jobId(job)} /> },
+  { title: t("State"), width: 124, cell: (job) => <JobState job={job} /> },
+  { title: t("Schedule"), show: "minor", cell: (job) => <Words text={scheduleText(job)} job={jobId(job)} /> },
+  { ...sortable(t("Next"), "next"), width: 190, cell: (job) => <Time at={job.paused ? null : job.next} job={jobId(job)} /> },
+  { ...sortable(t("Last run"), "-last_end"), width: 220, cell: (job) => <LastRun job={job} /> },
+  {
+    title: t("Took"),
+    width: 90,
+    show: "minor",
+    cell: ({ last_ended: run }) => <Elapsed from={run?.started_at} to={run?.ended_at} />,
+  },
+  { title: t("Labels"), show: "wide", cell: (job) => <Labels of={job.labels} to={(label) => filtered({ label })} /> },
+  { title: t("Description"), show: "wide", cell: (job) => <span title={job.description}>{job.description}</span> },
+];
+
+export function Jobs() {
+  const [range, setRange] = useState(windowOf(numberParam("row"), numberParam("row") + 30));
+  const onRange = useCallback((first: number, last: number) => setRange(windowOf(first, last)), []);
+  const filter = { ...jobFilter(), state: param("state") };
+  const address = url("/v1/jobs", { ...filter, sort: param("sort"), offset: range.offset, per_page: range.limit });
+  const jobs = useQuery<JobList>(address, { on: ["job", "run", "fire"] });
+  const selection = useSelection(jobs.data?.items, jobId, url("", filter));
+  const total = jobs.data?.total;
+  return (
+    <Page
+      title={t("Jobs")}
+      fill
+      aside={total !== undefined && <span class="total">{count(total)}</span>}
+      actions={
+        <>
+          <BulkActions selection={selection} actions={[start(selection.rows), pause(selection.rows), resume(selection.rows)]} />
+          <a class="button" href="/ui/apply">
+            <Icon name="plus" />
+            {t("New job")}
+          </a>
+        </>
+      }
+    >
+      <Filters>
+        <JobFilters />
+        <WordFilter
+          name="state"
+          label={t("State")}
+          all={t("Any state")}
+          words={["active", "paused", "failing", "late", "missed"]}
+        />
+      </Filters>
+      <Failure of={jobs} />
+      <Table
+        main
+        label={t("Jobs")}
+        columns={columns()}
+        rows={jobs.data?.items ?? (jobs.error && [])}
+        keyOf={jobId}
+        total={total ?? 0}
+        offset={Number(paramOf(jobs, "offset"))}
+        onRange={onRange}
+        selection={selection}
+        empty={!jobs.error && <NoJobs />}
+      />
+    </Page>
+  );
+}

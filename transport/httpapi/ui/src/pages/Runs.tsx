@@ -1,0 +1,82 @@
+import { BulkActions } from "../actions/ActionDialog";
+import { cancel, retry } from "../actions/runs";
+import type { RunRecord } from "../api/schema";
+import { Badge } from "../components/Badge";
+import { Filters, FixedFilter, jobFilter, JobFilters, RangeFilter, WordFilter } from "../components/Filters";
+import { JobLink, NodeLinks, RunLink } from "../components/Links";
+import { Failure, Page } from "../components/Page";
+import { Pager, usePagedList } from "../components/paging";
+import { useSelection } from "../components/selection";
+import { Table, type Column } from "../components/Table";
+import { Elapsed, millis, Time } from "../components/Time";
+import { Words } from "../components/Words";
+import { t, word } from "../i18n/i18n";
+import { param } from "../router";
+import { clusterTime } from "../time/clock";
+import { jobId, url } from "../urls";
+
+/** A run that is given to a node ahead of its time does not wait: it is committed. */
+export function RunState({ run }: { run: RunRecord }) {
+  return <Badge state={run.state === "pending" && millis(run.scheduled_at) > clusterTime() ? "committed" : run.state} />;
+}
+
+export const runColumns = (): Column<RunRecord>[] => [
+  { title: t("Run"), width: 134, cell: (run) => <RunLink id={run.id} /> },
+  { title: t("Job"), share: 17, cell: (run) => <JobLink id={jobId(run)} /> },
+  { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
+  { title: t("Due"), width: 190, cell: (run) => <Time at={run.scheduled_at ?? run.created_at} job={jobId(run)} /> },
+  { title: t("Took"), width: 90, cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
+  { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
+  { title: t("Nodes"), width: 140, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
+  {
+    title: t("Cause"),
+    show: "minor",
+    cell: (run) => <Words cause={run.failure ?? run.cause} text={run.reason} job={jobId(run)} />,
+  },
+];
+
+export function Runs() {
+  const filter = {
+    ...jobFilter(),
+    ...Object.fromEntries(["state", "trigger", "node", "from", "to"].map((name) => [name, param(name)])),
+  };
+  const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
+  const selection = useSelection(runs.rows, (run) => run.id, url("", filter));
+  return (
+    <Page
+      title={t("Runs")}
+      fill
+      actions={<BulkActions selection={selection} actions={[retry(selection.rows), cancel(selection.rows)]} />}
+    >
+      <Filters>
+        <JobFilters />
+        <FixedFilter name="node" label={t("Node")} />
+        <WordFilter
+          name="state"
+          label={t("State")}
+          all={t("Any state")}
+          words={["pending", "running", "succeeded", "failed", "cancelled"]}
+        />
+        <WordFilter
+          name="trigger"
+          label={t("Trigger")}
+          all={t("Any trigger")}
+          words={["schedule", "manual", "after", "heal", "backfill"]}
+        />
+        <RangeFilter />
+      </Filters>
+      <Failure of={runs} />
+      <Table
+        main
+        label={t("Runs")}
+        columns={runColumns()}
+        rows={runs.rows}
+        keyOf={(run) => run.id}
+        onRange={runs.onRange}
+        selection={selection}
+        empty={!runs.error && t("No run matches the filter.")}
+      />
+      <Pager list={runs} />
+    </Page>
+  );
+}

@@ -1,0 +1,116 @@
+import type { ApiError } from "../../api/client";
+import type { Diagnostic, Plan, PlannedJob, PoolResult, PutAnswer } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { Changes } from "../../components/Changes";
+import { JobLink, JobName } from "../../components/Links";
+import { Empty, Notice } from "../../components/Page";
+import { Time } from "../../components/Time";
+import { t } from "../../i18n/i18n";
+import { jobId } from "../../urls";
+
+const maxShown = 100;
+
+export const hasChanges = ({ jobs, pools = [] }: Plan) =>
+  jobs.some((job) => job.action !== "none") || pools.some((pool) => pool.changed);
+
+const actionOf = ({ created, changed }: Pick<PoolResult, "created" | "changed">) =>
+  created ? "create" : changed ? "update" : "none";
+
+const More = ({ of }: { of: unknown[] }) =>
+  of.length > maxShown ? <Empty>{t("and {n} more", { n: of.length - maxShown })}</Empty> : null;
+
+function Warnings({ of = [] }: { of?: string[] }) {
+  return (
+    <>
+      {of.slice(0, maxShown).map((warning) => (
+        <Notice key={warning} tone="warn">
+          {warning}
+        </Notice>
+      ))}
+    </>
+  );
+}
+
+export function Diagnostics({ error, onReveal }: { error: ApiError; onReveal: (place: Diagnostic) => void }) {
+  if (error.diagnostics.length === 0) return <Notice tone="bad">{error.message}</Notice>;
+  return (
+    <>
+      {error.diagnostics.slice(0, maxShown).map((diagnostic, i) => (
+        <Notice key={i} tone="bad">
+          {diagnostic.line > 0 && (
+            <button class="link place" onClick={() => onReveal(diagnostic)}>
+              {diagnostic.file}:{diagnostic.line}:{diagnostic.column}
+            </button>
+          )}{" "}
+          <strong lang="en">{diagnostic.summary}</strong>
+          <p lang="en">{diagnostic.detail}</p>
+        </Notice>
+      ))}
+      <More of={error.diagnostics} />
+    </>
+  );
+}
+
+function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
+  return (
+    <section class="planned">
+      <h3>
+        <Badge state={job.action} /> <JobName id={jobId(job.job)} />
+        {job.paused && <Badge state="paused" />}
+      </h3>
+      {!!job.changes?.length && <Changes changes={job.changes} />}
+      {!!job.next?.length && (
+        <ol aria-label={t("Due next")}>
+          {job.next.map((time) => (
+            <li key={time}>
+              <Time at={time} zone={zone} />
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}
+
+export function PlanView({ plan }: { plan: Plan }) {
+  const zoneOf = ({ job }: PlannedJob) =>
+    plan.apply?.jobs
+      ?.find(({ namespace, name }) => namespace === job.namespace && name === job.name)
+      ?.schedules?.find((block) => block.timezone)?.timezone;
+  const jobs = plan.jobs.toSorted((a, b) => Number(a.action === "none") - Number(b.action === "none"));
+  return (
+    <>
+      <Warnings of={plan.warnings} />
+      {plan.pools?.map((pool) => (
+        <section key={pool.name} class="planned">
+          <h3>
+            <Badge state={actionOf(pool)} /> {t("Pool {name}, limit {n}", { name: pool.name, n: pool.limit })}
+          </h3>
+        </section>
+      ))}
+      {jobs.slice(0, maxShown).map((job) => (
+        <Planned key={jobId(job.job)} job={job} zone={zoneOf(job)} />
+      ))}
+      <More of={jobs} />
+      {!hasChanges(plan) && <Empty>{t("Nothing would change.")}</Empty>}
+    </>
+  );
+}
+
+export function Saved({ answer }: { answer: PutAnswer }) {
+  return (
+    <div class="saved" role="status">
+      <Notice tone="info">{t("Saved.")}</Notice>
+      <Warnings of={answer.warnings} />
+      {answer.items.slice(0, maxShown).map((result) => (
+        <section key={jobId(result.job)} class="planned">
+          <h3>
+            <Badge state={actionOf(result)} /> <JobLink id={jobId(result.job)} />
+            <span class="muted">{t("Version {version}", { version: String(result.version) })}</span>
+          </h3>
+        </section>
+      ))}
+      <More of={answer.items} />
+    </div>
+  );
+}

@@ -1,0 +1,211 @@
+// Columns are due times, so that a skip is a cell with its reason.
+
+import { useRef } from "preact/hooks";
+import { useQuery } from "../../api/query";
+import type { Grid, GridColumn, Why } from "../../api/schema";
+import { Outcome } from "../../components/Badge";
+import { Choice } from "../../components/Choice";
+import { Icon } from "../../components/Icon";
+import { Await, Card, Empty } from "../../components/Page";
+import { lookOf, outcomeOf } from "../../components/states";
+import { Table, type Column } from "../../components/Table";
+import { Elapsed, millis, None, Time } from "../../components/Time";
+import { causeText, Explanation, Words } from "../../components/Words";
+import { useRows } from "../../components/viewport";
+import { count, t, word } from "../../i18n/i18n";
+import { navigate, numberParam, withParams } from "../../router";
+import { clusterTime } from "../../time/clock";
+import { durationText, timeText } from "../../time/format";
+import { wallText, zoneLabel } from "../../time/wallclock";
+import { zoneFor } from "../../time/zone";
+import { jobApi, runPage, type JobId } from "../../urls";
+import { FireDialog, fireKey } from "../ledger/FireDialog";
+import type { TabProps } from "./Job";
+
+/** As in pages.css. */
+const rowHeight = 26;
+const labelEvery = 4;
+const lengths = ["25", "50", "200"];
+
+const keyOf = (column: GridColumn) => `${column.due ?? ""} ${column.run_id ?? ""}`;
+
+/** A run whose tasks are known is still kept. Of any other time the ledger has the outcome. */
+const linkOf = (id: JobId, column: GridColumn, task?: string) =>
+  column.run_id && column.cells ? runPage(column.run_id, { task }) : withParams({ open: fireKey(id, column.due) });
+
+function durationOf({ started_at: start, ended_at: end, state }: GridColumn): number {
+  return start && (end ?? state === "running") ? (millis(end) || clusterTime()) - millis(start) : 0;
+}
+
+/** The median duration of the runs that succeeded. */
+function usualOf(columns: GridColumn[]): number {
+  const sorted = columns.flatMap((column) => (column.state === "succeeded" ? durationOf(column) : [])).sort((a, b) => a - b);
+  return sorted[sorted.length >> 1] ?? 0;
+}
+
+function summaryOf(id: JobId, column: GridColumn): string {
+  const { due, state, reason, cause, count: times } = column;
+  const parts = [
+    timeText(millis(due), zoneFor(id)),
+    word(state || "undecided"),
+    reason && word(reason),
+    times > 1 && `×${times}`,
+  ];
+  return [...parts, durationOf(column) > 0 && durationText(durationOf(column)), cause && causeText(cause, id)]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+function Cell({ state, to, label, stop }: { state: string; to: string; label: string; stop?: boolean }) {
+  const { tone, icon } = lookOf(state);
+  return (
+    <a class={`cell ${tone}`} href={to} title={label} aria-label={label} tabIndex={stop ? 0 : -1} data-state={state}>
+      <Icon name={icon} />
+    </a>
+  );
+}
+
+function Cells({ id, grid: { tasks, columns } }: { id: JobId; grid: Grid }) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const { first, last } = useRows(scroller, tasks.length, rowHeight);
+  const longest = Math.max(1, ...columns.map(durationOf));
+  const zone = zoneFor(id);
+  const spacer = (n: number) => n > 0 && <tr aria-hidden style={{ height: `${n * rowHeight}px` }} />;
+  const spread = millis(columns[0]?.due) - millis(columns.at(-1)?.due);
+  const step = spread / columns.length;
+  // Labels are as fine as the columns are apart: days, minutes or seconds.
+  const [begin, end] = step > 5 * 3600_000 ? [5, 10] : step > 15_000 ? [11, 16] : [11, 19];
+  const cellOf = (column: GridColumn, row: number, task: string) => {
+    const skipped = column.state === "skipped";
+    const state = skipped ? outcomeOf(column.state, column.reason) : column.cells?.[row];
+    const label = `${task}: ${skipped ? summaryOf(id, column) : `${timeText(millis(column.due), zone)} · ${word(state ?? "")}`}`;
+    return <td key={keyOf(column)}>{state && <Cell state={state} to={linkOf(id, column, task)} label={label} />}</td>;
+  };
+  return (
+    <div class="grid" ref={scroller} tabIndex={0} role="group" aria-label={t("History")}>
+      <table>
+        <thead>
+          <tr class="durations">
+            <th scope="row">{longest > 1 ? durationText(longest) : t("Took")}</th>
+            {columns.map((column) => (
+              <td key={keyOf(column)} title={summaryOf(id, column)}>
+                <span class={lookOf(column.state).tone} style={{ height: `${(durationOf(column) / longest) * 100}%` }} />
+              </td>
+            ))}
+          </tr>
+          <tr class="dues">
+            <th scope="row">{zoneLabel(zone)}</th>
+            {columns.map((column, i) => (
+              <td key={i}>{i % labelEvery === 0 && <span>{wallText(millis(column.due), zone).slice(begin, end)}</span>}</td>
+            ))}
+          </tr>
+          <tr class="outcomes">
+            <th scope="row">{t("Outcome")}</th>
+            {columns.map((column, i) => (
+              <th key={keyOf(column)} scope="col">
+                <Cell
+                  state={outcomeOf(column.state, column.reason)}
+                  to={linkOf(id, column)}
+                  label={summaryOf(id, column)}
+                  stop={i === 0}
+                />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {spacer(first)}
+          {tasks.slice(first, last).map((task, i) => (
+            <tr key={task}>
+              <th scope="row" title={task}>
+                {task}
+              </th>
+              {columns.map((column) => cellOf(column, first + i, task))}
+            </tr>
+          ))}
+          {spacer(tasks.length - last)}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** From how many times the usual duration on, and from how much more, a run is called slow. */
+const slow = { factor: 1.5, by: 1000 };
+
+function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
+  const took = (column: GridColumn) => {
+    const duration = durationOf(column);
+    if (!duration) return <None />;
+    return (
+      <span class="spaced">
+        <Elapsed from={column.started_at} to={column.ended_at} />
+        {usual > 0 && duration > usual * slow.factor && duration > usual + slow.by && (
+          <small class="warn-text">{t("{n}× usual", { n: Math.round((duration / usual) * 10) / 10 })}</small>
+        )}
+      </span>
+    );
+  };
+  return [
+    {
+      title: t("Due"),
+      width: 200,
+      cell: (column) => (
+        <a href={linkOf(id, column)}>
+          <Time at={column.due} job={id} />
+        </a>
+      ),
+    },
+    {
+      title: t("Outcome"),
+      width: 200,
+      cell: (column) => (
+        <span class="spaced">
+          <Outcome state={column.state} reason={column.reason} />
+          {column.count > 1 && `×${count(column.count)}`}
+        </span>
+      ),
+    },
+    { title: t("Took"), width: 170, cell: took },
+    { title: t("Cause"), cell: (column) => <Words cause={column.cause} job={id} /> },
+  ];
+}
+
+export function History({ id }: TabProps) {
+  const runs = Math.min(numberParam("runs") || 50, 1000);
+  const fresh = { on: ["run", "fire", "job"], job: id };
+  const answer = useQuery<Grid>(jobApi(id, "/grid", { runs }), fresh);
+  const why = useQuery<Why>(jobApi(id, "/why"), { ...fresh, every: 5000 }).data;
+  const usual = usualOf(answer.data?.columns ?? []);
+  const actions = (
+    <>
+      {usual > 0 && <span class="muted">{t("Usually takes {duration}", { duration: durationText(usual) })}</span>}
+      <Choice
+        label={t("Due times")}
+        value={String(runs)}
+        options={lengths.map((n) => [n, n])}
+        onChange={(n) => navigate(withParams({ runs: n }))}
+      />
+    </>
+  );
+  return (
+    <>
+      <Card title={t("Latest due times, newest first")} actions={actions}>
+        <Await of={answer}>
+          {(grid) =>
+            grid.columns.length === 0 ? <Empty>{t("It has not been due, or run, yet.")}</Empty> : <Cells id={id} grid={grid} />
+          }
+        </Await>
+      </Card>
+      {!!answer.data?.columns.length && (
+        <Table label={t("Due times")} columns={listColumns(id, usual)} rows={answer.data.columns} keyOf={keyOf} empty="" />
+      )}
+      {why && (
+        <Card title={t("How it stands")}>
+          <Explanation why={why} job={id} />
+        </Card>
+      )}
+      <FireDialog />
+    </>
+  );
+}

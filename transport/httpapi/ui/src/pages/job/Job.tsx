@@ -1,0 +1,121 @@
+import type { JSX } from "preact";
+import { ActionButton } from "../../actions/ActionDialog";
+import { pause, resume, start } from "../../actions/jobs";
+import { useQuery } from "../../api/query";
+import type { Job as ApiJob, JobVersionList } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { Icon } from "../../components/Icon";
+import { JobLink, JobName } from "../../components/Links";
+import { Facts, Failure, Labels, Loading, NotFound, Page } from "../../components/Page";
+import { ScheduleWords } from "../../components/ScheduleWords";
+import { Relative, Time } from "../../components/Time";
+import { t, type Text } from "../../i18n/i18n";
+import { jobApi, jobLabel, jobPage, ledgerPage, splitJob, url, type JobId } from "../../urls";
+import { JobState } from "../Jobs";
+import { History } from "./History";
+import { JobGraph } from "./JobGraph";
+import { Schedule } from "./Schedule";
+import { Source } from "./Source";
+import { Versions } from "./Versions";
+
+export interface TabProps {
+  id: JobId;
+  /** Missing if the job was deleted. */
+  job?: ApiJob;
+}
+
+interface Tab {
+  name: string;
+  title: Text;
+  View: (props: TabProps) => JSX.Element;
+}
+
+const jobTabs: readonly Tab[] = [
+  { name: "history", title: "History", View: History },
+  { name: "graph", title: "Graph", View: JobGraph },
+  { name: "schedule", title: "Schedule", View: Schedule },
+  { name: "versions", title: "Versions", View: Versions },
+  { name: "source", title: "Source", View: Source },
+];
+
+function JobFacts({ id, job }: Required<TabProps>) {
+  const links = (names?: string[]) =>
+    names && (
+      <span class="spaced">
+        {names.map((name) => (
+          <JobLink key={name} id={`${job.namespace}/${name}`} />
+        ))}
+      </span>
+    );
+  const next = !job.paused && job.next && (
+    <>
+      <Time at={job.next} job={id} /> · <Relative at={job.next} job={id} />
+    </>
+  );
+  const paused = job.paused && (
+    <>
+      <Time at={job.paused_at} job={id} /> {job.paused_by}
+    </>
+  );
+  return (
+    <Facts
+      rows={[
+        [t("Schedule"), (job.schedules.length > 0 || !job.after) && <ScheduleWords job={job} />],
+        [t("Next"), next],
+        [t("Paused"), paused],
+        [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
+        [t("Version"), job.version],
+        [t("Runs after"), links(job.after)],
+        [t("Followed by"), links(job.followed_by)],
+        [t("Labels"), job.labels && <Labels of={job.labels} to={(label) => url("/ui/jobs", { label })} />],
+      ]}
+    />
+  );
+}
+
+export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
+  const answer = useQuery<ApiJob>(jobApi(id), { on: ["job", "run", "fire"], job: id });
+  // A job that is gone may still have its versions and its ledger.
+  const deleted = useQuery<JobVersionList>(answer.error?.status === 404 ? jobApi(id, "/versions") : null).data;
+  const tab = jobTabs.find(({ name }) => name === tabName);
+  if (!tab) return <NotFound />;
+  const job = answer.data;
+  const jobs = job ? [job] : [];
+  const { namespace, name } = splitJob(id);
+  const actions = job && (
+    <>
+      <ActionButton primary action={start(jobs)} shortcut="r" />
+      <ActionButton action={job.paused ? resume(jobs) : pause(jobs)} />
+      <a class="button" href={url("/ui/apply", { job: id })}>
+        <Icon name="edit" />
+        {t("Edit")}
+      </a>
+    </>
+  );
+  const state = job ? <JobState job={job} /> : deleted && <Badge state="deleted" />;
+  return (
+    <Page title={`${jobLabel(id)} · ${t(tab.title)}`} heading={<JobName id={id} />} aside={state} actions={actions}>
+      {!deleted && <Failure of={answer} />}
+      {job?.description && <p class="description">{job.description}</p>}
+      {job && <JobFacts id={id} job={job} />}
+      {(job ?? deleted) ? (
+        <>
+          <nav class="tabs" aria-label={t("Views of the job")}>
+            {jobTabs.map((each) => (
+              <a key={each.name} href={jobPage(id, each.name)} aria-current={each === tab ? "page" : undefined}>
+                {t(each.title)}
+              </a>
+            ))}
+            <a class="away" href={url("/ui/timeline", { ns: namespace, job: name })}>
+              {t("Timeline")}
+            </a>
+            <a href={ledgerPage(id)}>{t("Ledger")}</a>
+          </nav>
+          <tab.View id={id} job={job} />
+        </>
+      ) : (
+        !answer.error && <Loading />
+      )}
+    </Page>
+  );
+}

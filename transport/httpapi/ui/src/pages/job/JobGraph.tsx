@@ -1,0 +1,62 @@
+import { useQuery } from "../../api/query";
+import type { Run, RunRecordList, Task } from "../../api/schema";
+import { RunLink } from "../../components/Links";
+import { Card, Empty, Failure } from "../../components/Page";
+import { millis } from "../../components/Time";
+import { Graph, type GraphTask } from "../../graph/Graph";
+import { count, t, word } from "../../i18n/i18n";
+import { navigate, param, withParams } from "../../router";
+import { durationText, timeText } from "../../time/format";
+import { zoneFor } from "../../time/zone";
+import { jobPage, runApi, runPage, splitJob, url } from "../../urls";
+import type { TabProps } from "./Job";
+
+export function graphTaskOf({ name, depends_on, state, shards, done, started_at: start, ended_at: end }: Task): GraphTask {
+  const took = start && end ? durationText(millis(end) - millis(start)) : undefined;
+  return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
+}
+
+/** The tasks of a job with their states in a run: that of the address, or else the latest of this version that has started. */
+export function JobGraph({ id, job }: TabProps) {
+  const { namespace, name } = splitJob(id);
+  const started = url("/v1/runs", { namespace, job: name, state: "running,succeeded,failed,cancelled", per_page: 20 });
+  const runs = useQuery<RunRecordList>(job ? started : null, { on: ["run"], job: id }).data?.items ?? [];
+  const chosen = param("run") || runs.find((run) => run.version === job?.version)?.id;
+  const answer = useQuery<Run>(chosen ? runApi(chosen, "", { brief: true }) : null, (run) => ({
+    on: ["run"],
+    run: chosen,
+    every: run?.state === "running" ? 700 : undefined,
+  }));
+  const run = answer.data;
+  const tasks =
+    run?.tasks?.map(graphTaskOf) ??
+    job?.spec?.tasks?.map(({ name = "", depends_on, driver }) => ({ name, depends_on, detail: driver }));
+  if (!tasks) return <Empty>{t("The job was deleted. A rollback brings it back.")}</Empty>;
+  const actions = runs.length > 0 && (
+    <>
+      <RunLink id={run?.id} />
+      <select
+        aria-label={t("Run")}
+        value={param("run")}
+        onChange={(event) => navigate(withParams({ run: event.currentTarget.value }))}
+      >
+        <option value="">{t("Latest run")}</option>
+        {runs.map((each) => (
+          <option key={each.id} value={each.id}>
+            {timeText(millis(each.scheduled_at ?? each.created_at), zoneFor(id))} · {word(each.state)}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+  return (
+    <Card title={t("Tasks")} actions={actions}>
+      <Failure of={answer} />
+      <Graph
+        tasks={tasks}
+        shape={`${run?.version ?? job?.version ?? 0} ${tasks.length}`}
+        linkOf={(task) => (run ? runPage(run.id, { task: task.name }) : jobPage(id, "source"))}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,80 @@
+import { ActionButton } from "../../actions/ActionDialog";
+import { heal } from "../../actions/jobs";
+import { useQuery } from "../../api/query";
+import type { DueTimes, Fire, FireList, Why } from "../../api/schema";
+import { Dialog } from "../../components/Dialog";
+import { JobLink, RunLink } from "../../components/Links";
+import { Await, Facts } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { millis, Time } from "../../components/Time";
+import { Explanation } from "../../components/Words";
+import { t } from "../../i18n/i18n";
+import { navigate, param, withParams } from "../../router";
+import { utcText } from "../../time/wallclock";
+import { jobApi, jobId, jobLabel, type JobId } from "../../urls";
+
+/** The value of `open` that shows a due time. */
+export const fireKey = (job: JobId, at: string | null) => `${job}@${at ?? ""}`;
+
+/** The times for which one row stands. */
+function Times({ fire }: { fire: Fire }) {
+  const job = jobId(fire);
+  const range = {
+    from: fire.scheduled_at,
+    to: utcText(millis(fire.until) + 1),
+    version: fire.version,
+    schedule: fire.schedule,
+    n: 1000,
+  };
+  const answer = useQuery<DueTimes>(jobApi(job, "/times", range));
+  return (
+    <Await of={answer}>
+      {({ times, count }) => (
+        <>
+          <Table
+            label={t("Due times")}
+            columns={[{ title: t("Due times"), cell: (time: string | null) => <Time at={time} job={job} /> }]}
+            rows={times}
+            keyOf={String}
+            empty={t("Nothing matches.")}
+          />
+          {count > times.length && <p class="muted">{t("and {n} more", { n: count - times.length })}</p>}
+        </>
+      )}
+    </Await>
+  );
+}
+
+function Details({ job, at }: { job: JobId; at: string }) {
+  const fresh = { on: ["fire", "run"], job };
+  const why = useQuery<Why>(jobApi(job, "/why", { at }), fresh);
+  const rows = useQuery<FireList>(jobApi(job, "/fires", { from: at, to: utcText(millis(at) + 1), per_page: 10 }), fresh);
+  const fire = rows.data?.items.find((row) => millis(row.scheduled_at) === millis(at));
+  return (
+    <>
+      <Facts
+        rows={[
+          [t("Job"), <JobLink id={job} />],
+          [t("Due"), <Time at={at} job={job} />],
+          [t("Until"), fire?.until && <Time at={fire.until} job={job} />],
+          [t("Run"), fire?.run_id && <RunLink id={fire.run_id} />],
+          [t("Made up for by"), fire?.healed_by && <RunLink id={fire.healed_by} />],
+        ]}
+      />
+      <Await of={why}>{(answer) => <Explanation why={answer} job={job} />}</Await>
+      {fire?.until && <Times fire={fire} />}
+      <div class="actions">{fire && <ActionButton primary action={heal([fire])} />}</div>
+    </>
+  );
+}
+
+/** Explains the due time that `open` in the address names. */
+export function FireDialog() {
+  const [job, at] = param("open").split("@");
+  if (!job || !at || !millis(at)) return null;
+  return (
+    <Dialog title={t("A due time of {job}", { job: jobLabel(job) })} wide onClose={() => navigate(withParams({ open: null }))}>
+      <Details key={param("open")} job={job} at={at} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,95 @@
+import { BulkActions } from "../../actions/ActionDialog";
+import { heal } from "../../actions/jobs";
+import type { Fire } from "../../api/schema";
+import { Badge, Outcome } from "../../components/Badge";
+import { Filters, jobFilter, JobFilters, RangeFilter, WordFilter } from "../../components/Filters";
+import { JobLink, RunLink } from "../../components/Links";
+import { Failure, Page } from "../../components/Page";
+import { Pager, usePagedList } from "../../components/paging";
+import { useSelection } from "../../components/selection";
+import { Table, type Column } from "../../components/Table";
+import { Elapsed, millis, None, Time } from "../../components/Time";
+import { Words } from "../../components/Words";
+import { count, t } from "../../i18n/i18n";
+import { param, withParams } from "../../router";
+import { clusterTime } from "../../time/clock";
+import { jobId, url } from "../../urls";
+import { Export } from "./Export";
+import { FireDialog, fireKey } from "./FireDialog";
+
+const keyOf = (fire: Fire) => fireKey(jobId(fire), fire.scheduled_at);
+
+function FireOutcome({ fire }: { fire: Fire }) {
+  const committed = !fire.outcome && millis(fire.scheduled_at) > clusterTime();
+  return (
+    <span class="spaced">
+      <Outcome state={committed ? "committed" : (fire.result ?? fire.outcome)} reason={fire.reason} />
+      {fire.count !== undefined && fire.count > 1 && <a href={withParams({ open: keyOf(fire) })}>×{count(fire.count)}</a>}
+      {!!fire.healed && <Badge state="healed" />}
+    </span>
+  );
+}
+
+const columns = (): Column<Fire>[] => [
+  {
+    title: t("Due"),
+    width: 190,
+    cell: (fire) => (
+      <a href={withParams({ open: keyOf(fire) })}>
+        <Time at={fire.scheduled_at} job={jobId(fire)} />
+      </a>
+    ),
+  },
+  { title: t("Job"), share: 17, cell: (fire) => <JobLink id={jobId(fire)} /> },
+  { title: t("Outcome"), width: 190, cell: (fire) => <FireOutcome fire={fire} /> },
+  { title: t("Cause"), show: "minor", cell: (fire) => <Words cause={fire.failure ?? fire.cause} job={jobId(fire)} /> },
+  {
+    title: t("Took"),
+    width: 90,
+    show: "wide",
+    cell: (fire) => (fire.ended_at ? <Elapsed from={fire.started_at} to={fire.ended_at} /> : <None />),
+  },
+  { title: t("Run"), width: 134, show: "minor", cell: (fire) => <RunLink id={fire.run_id ?? fire.healed_by} /> },
+];
+
+const outcomes = ["succeeded", "failed", "skipped", "cancelled", "ran", "undecided"];
+const reasons = ["missed", "overlap", "paused", "blackout", "superseded", "lost", "restored"];
+
+/** The outcome of every due time. */
+export function Ledger() {
+  const filter = {
+    ...jobFilter(),
+    ...Object.fromEntries(["outcome", "reason", "from", "to"].map((name) => [name, param(name)])),
+  };
+  const fires = usePagedList<Fire>("/v1/fires", filter, { on: ["fire"] });
+  const selection = useSelection(fires.rows, keyOf, url("", filter));
+  const actions = (
+    <>
+      <BulkActions selection={selection} actions={[heal(selection.rows)]} />
+      <Export filter={filter} />
+    </>
+  );
+  return (
+    <Page title={t("Ledger")} fill actions={actions}>
+      <Filters>
+        <JobFilters />
+        <WordFilter name="outcome" label={t("Outcome")} all={t("Any outcome")} words={outcomes} />
+        <WordFilter name="reason" label={t("Reason")} all={t("Any reason")} words={reasons} />
+        <RangeFilter />
+      </Filters>
+      <Failure of={fires} />
+      <Table
+        main
+        label={t("Ledger")}
+        columns={columns()}
+        rows={fires.rows}
+        keyOf={keyOf}
+        onRange={fires.onRange}
+        selection={selection}
+        empty={!fires.error && t("No due time matches the filter.")}
+      />
+      <Pager list={fires} />
+      <FireDialog />
+    </Page>
+  );
+}

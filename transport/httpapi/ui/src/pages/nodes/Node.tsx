@@ -1,0 +1,105 @@
+import { ActionButton } from "../../actions/ActionDialog";
+import { drain, putInUse } from "../../actions/nodes";
+import { useQuery } from "../../api/query";
+import type { Node as ApiNode, RunRecordList } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { bytesText, Meter } from "../../components/Meter";
+import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { Relative, Time } from "../../components/Time";
+import { count, t, word } from "../../i18n/i18n";
+import { url } from "../../urls";
+import { Work } from "../overview/Work";
+import { runColumns } from "../Runs";
+import { ClockOffset, Lease, placeOf, roleOf, useNodes } from "./Nodes";
+
+function Bytes({ total, available }: { total: number; available: number }) {
+  return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
+}
+
+function NodeFacts({ node }: { node: ApiNode }) {
+  const m = node.measured;
+  const set = node.status_set_at && (
+    <>
+      {word(node.set_status)} · <Time at={node.status_set_at} /> {node.status_set_by}
+    </>
+  );
+  return (
+    <>
+      <div class="card padded">
+        <Facts
+          rows={[
+            [t("Load"), <Meter used={node.load} limit={node.capacity} />],
+            [t("Processors"), m && <Meter used={m.average} limit={m.cores} text={`${m.average.toFixed(2)} / ${m.cores}`} />],
+            [t("Memory"), m && <Bytes total={m.memory_total} available={m.memory_available} />],
+            [t("Disk"), m && <Bytes total={m.disk_total} available={m.disk_available} />],
+          ]}
+        />
+      </div>
+      <Facts
+        rows={[
+          [t("Role"), roleOf(node)],
+          [t("Status"), set],
+          [t("Deadline"), node.evict_at && <Time at={node.evict_at} />],
+          [t("Last contact"), <Relative at={node.last_contact} />],
+          [t("Lease"), <Lease node={node} />],
+          [t("Clock"), <ClockOffset node={node} />],
+          [t("Log index"), node.applied_index && <span class="ticking">{count(node.applied_index)}</span>],
+          [t("Address"), node.http],
+          [t("Region"), placeOf(node)],
+          [t("Version"), [node.version, node.os, node.arch].filter(Boolean).join(" · ")],
+          [t("Joined"), <Time at={node.joined_at} />],
+          [t("Labels"), node.labels && <Labels of={node.labels} />],
+        ]}
+      />
+      {m?.disk_nearly_full && (
+        <Notice tone="warn">
+          {m.output_cut ? t("The disk is full: output of jobs is not stored.") : t("The disk is nearly full.")}
+        </Notice>
+      )}
+      {m?.backup_error && <Notice tone="warn">{t("Its last backup failed: {why}", { why: m.backup_error })}</Notice>}
+    </>
+  );
+}
+
+function LatestRuns({ node }: { node: string }) {
+  const runs = useQuery<RunRecordList>(url("/v1/runs", { namespace: "*", node, per_page: 50 }), { on: ["run"] });
+  return (
+    <Card title={t("Latest runs")} actions={<a href={url("/ui/runs", { node })}>{t("All")}</a>}>
+      <Await of={runs}>
+        {({ items }) => (
+          <Table label={t("Latest runs")} columns={runColumns()} rows={items} keyOf={({ id }) => id} empty={t("None so far.")} />
+        )}
+      </Await>
+    </Card>
+  );
+}
+
+export function Node({ name }: { name: string }) {
+  const answer = useNodes();
+  const node = answer.data?.items.find((each) => each.name === name || each.id === name);
+  const nodes = node ? [node] : [];
+  const actions = (
+    <>
+      <ActionButton primary action={putInUse(nodes)} />
+      <ActionButton action={drain(nodes)} />
+    </>
+  );
+  return (
+    <Page title={node?.name ?? name} aside={node && <Badge state={node.status} />} actions={actions}>
+      <Await of={answer}>
+        {() =>
+          node ? (
+            <>
+              <NodeFacts node={node} />
+              <Work node={node.name} />
+              <LatestRuns node={node.name} />
+            </>
+          ) : (
+            <Notice tone="bad">{t("There is no node {node}.", { node: name })}</Notice>
+          )
+        }
+      </Await>
+    </Page>
+  );
+}

@@ -1,0 +1,167 @@
+// One case for each job that fails or has missed a time: since when, how often, why, and what to do.
+
+import { signal } from "@preact/signals";
+import { useState } from "preact/hooks";
+import { ActionButton } from "../../actions/ActionDialog";
+import { pause } from "../../actions/jobs";
+import { retry } from "../../actions/runs";
+import { useQuery } from "../../api/query";
+import type { FireList, Job, JobList, LogLines, Run, RunRecord } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { JobLink } from "../../components/Links";
+import { Await, Card, Empty } from "../../components/Page";
+import { Time } from "../../components/Time";
+import { Words } from "../../components/Words";
+import { t } from "../../i18n/i18n";
+import { Ansi } from "../../log/Ansi";
+import { load, store } from "../../stored";
+import { jobApi, jobId, ledgerPage, runApi, runPage, url } from "../../urls";
+import { JobState } from "../Jobs";
+
+const maxCases = 8;
+const maxMuted = 200;
+
+const kept = load("localStorage", "muted");
+const muted = signal(Array.isArray(kept) ? kept.map(String) : []);
+
+function setMuted(cases: string[]): void {
+  muted.value = cases.slice(-maxMuted);
+  store("localStorage", "muted", muted.value);
+}
+
+/** A case is another one once the job has succeeded in between, or fails in another task or way. */
+function caseOf(job: Job): string {
+  const { task, kind, exit_code } = job.last_ended?.failure ?? {};
+  return [jobId(job), job.stats?.last_success_at, task, kind, exit_code, !!job.stats?.missed_at].join();
+}
+
+function LastLines({ run, task }: { run: string; task: string }) {
+  const shards = useQuery<Run>(runApi(run, "", { no_output: true })).data?.tasks?.find(({ name }) => name === task)?.items;
+  const shard = shards?.find(({ state }) => state === "failed")?.shard ?? 0;
+  const log = useQuery<LogLines>(shards ? runApi(run, "/logs", { task, shard, tail: 2048, format: "lines" }) : null);
+  return (
+    <Await of={log}>
+      {({ lines }) => (
+        <pre class="last-lines">
+          {lines.length === 0 && <span class="muted">{t("It printed nothing.")}</span>}
+          {lines.slice(-6).map(({ text }, i) => (
+            <div key={i}>
+              <Ansi text={text.trimEnd()} />
+            </div>
+          ))}
+        </pre>
+      )}
+    </Await>
+  );
+}
+
+function Failing({ job, run }: { job: Job; run: RunRecord }) {
+  const id = jobId(job);
+  const [open, setOpen] = useState(false);
+  const task = run.failure?.task;
+  return (
+    <>
+      <p class="cause">
+        <Words cause={run.failure} text={run.reason} job={id} />
+      </p>
+      <p class="muted spaced">
+        <span>
+          {t("Since")} <Time at={job.stats?.failing_since} job={id} />
+        </span>
+        <span>
+          {t("Last success")} {job.stats?.last_success_at ? <Time at={job.stats.last_success_at} job={id} /> : t("none yet")}
+        </span>
+        {task && (
+          <button class="link" aria-expanded={open} onClick={() => setOpen(!open)}>
+            {t("Last lines")}
+          </button>
+        )}
+      </p>
+      {open && task && <LastLines run={run.id} task={task} />}
+    </>
+  );
+}
+
+function Missed({ job }: { job: Job }) {
+  const id = jobId(job);
+  const fires = useQuery<FireList>(jobApi(id, "/fires", { reason: "missed", per_page: 1 }), { on: ["fire"], job: id });
+  return (
+    <p class="cause">
+      <Time at={job.stats?.missed_at} job={id} /> <Words cause={fires.data?.items[0]?.cause} job={id} />
+    </p>
+  );
+}
+
+function Case({ job }: { job: Job }) {
+  const id = jobId(job);
+  const run = job.stats?.failed_in_row ? job.last_ended : undefined;
+  return (
+    <li class="case" data-row>
+      <div class="case-head">
+        <JobLink id={id} />
+        <JobState job={job} />
+        {run && job.stats?.missed_at && <Badge state="missed" />}
+        <div class="actions">
+          {run && (
+            <a class="button" href={runPage(run.id)}>
+              {t("Log")}
+            </a>
+          )}
+          {job.stats?.missed_at && (
+            <a class="button" href={ledgerPage(id, { reason: "missed" })}>
+              {t("Ledger")}
+            </a>
+          )}
+          <ActionButton action={retry(run ? [run] : [])} shortcut="r" />
+          <ActionButton action={pause([job])} />
+          <button
+            title={t("Hide this case in this browser until it changes")}
+            onClick={() => setMuted([...muted.value, caseOf(job)])}
+          >
+            {t("Mute")}
+          </button>
+        </div>
+      </div>
+      {run && <Failing job={job} run={run} />}
+      {job.stats?.missed_at && <Missed job={job} />}
+    </li>
+  );
+}
+
+export function Attention() {
+  const state = "failing,missed";
+  const address = url("/v1/jobs", { namespace: "*", state, sort: "-last_end", per_page: 4 * maxCases + muted.value.length });
+  const answer = useQuery<JobList>(address, { on: ["run", "fire", "job"] });
+  const all = answer.data?.items.filter((job) => !job.paused) ?? [];
+  const loud = all.filter((job) => !muted.value.includes(caseOf(job)));
+  // The newest cases, in the order of their names: rows that changed places with each failure would be hit by mistake.
+  const cases = loud.slice(0, maxCases).sort((a, b) => jobId(a).localeCompare(jobId(b)));
+  const total = answer.data?.total ?? 0;
+  const actions = (
+    <>
+      {loud.length < all.length && (
+        <button class="link" onClick={() => setMuted([])}>
+          {t("Show {n} muted", { n: all.length - loud.length })}
+        </button>
+      )}
+      {total > 0 && <a href={url("/ui/jobs", { state })}>{t("All {n}", { n: total })}</a>}
+    </>
+  );
+  return (
+    <Card title={t("Needs attention")} actions={actions} class="attention">
+      <Await of={answer}>
+        {() =>
+          cases.length === 0 ? (
+            <Empty>{total > 0 ? t("Only jobs that are paused or muted.") : t("No job fails, and none has missed a time.")}</Empty>
+          ) : (
+            <ul class="list">
+              {cases.map((job) => (
+                <Case key={jobId(job)} job={job} />
+              ))}
+            </ul>
+          )
+        }
+      </Await>
+    </Card>
+  );
+}

@@ -1,0 +1,54 @@
+import { computed } from "@preact/signals";
+import { useQuery } from "../../api/query";
+import type { ClusterHealth } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { Await, Card } from "../../components/Page";
+import { localised } from "../../components/Words";
+import { t, word } from "../../i18n/i18n";
+import { status } from "../../live/live";
+
+const advice = computed(() => status.value.advice);
+
+/** What `rota health` says of the cluster. Jobs that fail have their own card. */
+export function Health() {
+  const answer = useQuery<ClusterHealth>("/v1/health?skip=failing,missed", {
+    on: ["node", "leader", "notification"],
+    every: 5000,
+  });
+  return (
+    <Card title={t("Cluster")} actions={answer.data && <Badge state={answer.data.status} />}>
+      <Await of={answer}>
+        {({ findings }) => (
+          <ul class="list health">
+            {findings
+              .filter((finding) => finding.status !== "ok")
+              .map((finding) => (
+                <li key={finding.check}>
+                  <Badge state={finding.status}>{word(finding.check)}</Badge>
+                  <div lang="en">
+                    {localised(finding.text)}
+                    {finding.advice && <p class="muted">{localised(finding.advice)}</p>}
+                  </div>
+                </li>
+              ))}
+            {advice.value && (
+              <li>
+                <Badge state="degraded">{t("access")}</Badge>
+                <div lang="en">{advice.value}</div>
+              </li>
+            )}
+            <li class="fine">
+              {findings
+                .filter((finding) => finding.status === "ok")
+                .map((finding) => (
+                  <span key={finding.check} title={localised(finding.text)}>
+                    <Badge state="ok">{word(finding.check)}</Badge>
+                  </span>
+                ))}
+            </li>
+          </ul>
+        )}
+      </Await>
+    </Card>
+  );
+}

@@ -1,0 +1,92 @@
+import { useQuery } from "../../api/query";
+import type { Summary } from "../../api/schema";
+import { Choice } from "../../components/Choice";
+import { Failure, Notice, Page } from "../../components/Page";
+import type { Tone } from "../../components/states";
+import { Time } from "../../components/Time";
+import { count, t } from "../../i18n/i18n";
+import { navigate, param, withParams } from "../../router";
+import { durationText } from "../../time/format";
+import { parseDuration } from "../../time/wallclock";
+import { url } from "../../urls";
+import { NoJobs } from "../Jobs";
+import { Activity } from "./Activity";
+import { Attention } from "./Attention";
+import { Health } from "./Health";
+import { Next } from "./Next";
+import { Work } from "./Work";
+
+const windows = ["1h", "12h", "24h"];
+
+function Tiles({ summary: s }: { summary?: Summary }) {
+  const jobs = (state: string, title: string, tone: Tone) => ({ title, to: url("/ui/jobs", { state }), n: s?.jobs[state], tone });
+  const tiles: { title: string; to: string; n?: number; tone: Tone; text?: string }[] = [
+    { title: t("Running"), to: "/ui/runs?state=running", n: s?.running, tone: "busy" },
+    jobs("failing", t("Failing"), "bad"),
+    jobs("missed", t("Missed"), "bad"),
+    jobs("late", t("Late"), "warn"),
+    { title: t("Waiting"), to: "/ui/runs?state=pending&to=-1s", n: s?.waiting, tone: "warn" },
+    {
+      title: t("Nodes ready"),
+      to: "/ui/nodes",
+      n: s && s.nodes - s.nodes_ready,
+      tone: "warn",
+      text: s && `${s.nodes_ready}/${s.nodes}`,
+    },
+  ];
+  return (
+    <div class="tiles">
+      {tiles.map(({ title, to, n, tone, text }) => (
+        <a key={to} href={to} class={n ? `tile ${tone}` : "tile"}>
+          {title}
+          <strong>{text ?? (n === undefined ? "–" : count(n))}</strong>
+        </a>
+      ))}
+    </div>
+  );
+}
+
+export function Overview() {
+  const window = windows.find((length) => length === param("window")) ?? "1h";
+  const summary = useQuery<Summary>(url("/v1/summary", { namespace: "*", window }), {
+    on: ["run", "fire", "job", "node"],
+    every: 5000,
+  });
+  const jobs = summary.data?.jobs;
+  const choice = (
+    <Choice
+      label={t("Period")}
+      value={window}
+      options={windows.map((length) => [length, durationText(parseDuration(length))])}
+      onChange={(length) => navigate(withParams({ window: length }))}
+    />
+  );
+  return (
+    <Page title={t("Overview")} actions={choice}>
+      <Failure of={summary} />
+      {jobs && !jobs.active && !jobs.paused && (
+        <Notice tone="info">
+          <NoJobs />
+        </Notice>
+      )}
+      {summary.data?.pauses.map((pause) => (
+        <Notice key={pause.id} tone="warn">
+          <a href="/ui/jobs?state=paused">{t("A pause of many jobs stands.")}</a>{" "}
+          {[pause.namespace, ...(pause.labels ?? []), pause.by].filter(Boolean).join(" · ")} <Time at={pause.paused_at} />
+        </Notice>
+      ))}
+      <Tiles summary={summary.data} />
+      <Activity summary={summary.data} window={window} />
+      <div class="columns uneven">
+        <div class="stack">
+          <Attention />
+          <Work />
+        </div>
+        <div class="stack">
+          <Next />
+          <Health />
+        </div>
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,103 @@
+import { useMemo } from "preact/hooks";
+import { useQuery } from "../../api/query";
+import type { NodeList, Run } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { Icon } from "../../components/Icon";
+import { NodeLinks } from "../../components/Links";
+import { lookOf } from "../../components/states";
+import { Table, Unseen, type Column } from "../../components/Table";
+import { Elapsed, millis, None } from "../../components/Time";
+import { Words } from "../../components/Words";
+import { t } from "../../i18n/i18n";
+import { now } from "../../time/clock";
+import { durationText } from "../../time/format";
+import { jobId } from "../../urls";
+import { shareOf, type Span } from "../timeline/span";
+import { hasLog, type Try } from "./attempts";
+import { maxLogs, showing } from "./Logs";
+
+function Bar({ one: { attempt, state }, span }: { one: Try; span: Span }) {
+  if (!attempt?.started_at) return null;
+  const percent = (time: number) => Math.min(Math.max(shareOf(time, span), 0), 1) * 100;
+  const [left, right] = [percent(millis(attempt.started_at)), percent(millis(attempt.ended_at) || span.to)];
+  return (
+    <div class="gantt">
+      <span class={lookOf(state).tone} style={{ left: `${left}%`, width: `${right - left}%` }} />
+    </div>
+  );
+}
+
+function whyOf({ task, why }: Try): string {
+  const unmet = task.state === "waiting" ? task.depends_on : undefined;
+  return why || (unmet?.length ? t("after {job}", { job: unmet.slice(0, 5).join(", ") + (unmet.length > 5 ? ", …" : "") }) : "");
+}
+
+/** Every attempt of a run on one axis, with its node and the reason for where it stands. */
+export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; shown: Try[] }) {
+  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"] }).data?.items;
+  const from = useMemo(
+    () => tries.reduce((least, one) => Math.min(least, millis(one.attempt?.started_at) || Infinity), Infinity),
+    [tries],
+  );
+  const span = { from, to: Math.max(millis(run.ended_at) || now.value, from + 1) };
+  const axis = from < Infinity && (
+    <span class="gantt-axis">
+      <span>0</span>
+      <span>{durationText(span.to - from)}</span>
+    </span>
+  );
+  const columns: Column<Try>[] = [
+    {
+      title: t("Task"),
+      share: 16,
+      cell: (one) => (
+        <a href={showing([one])} title={one.name} aria-current={shown.includes(one) || undefined}>
+          {one.name} {one.attempt && <span class="muted">#{one.attempt.number}</span>}
+        </a>
+      ),
+    },
+    { title: t("State"), width: 140, cell: ({ state }) => <Badge state={state} /> },
+    {
+      title: t("Node"),
+      width: 100,
+      show: "minor",
+      cell: (one) => <NodeLinks names={[nodes?.find(({ id }) => id === one.attempt?.node)?.name]} />,
+    },
+    { title: t("Course"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
+    {
+      title: t("Took"),
+      width: 84,
+      show: "minor",
+      cell: ({ attempt }) =>
+        attempt?.outcome && !attempt.ended_at ? <None /> : <Elapsed from={attempt?.started_at} to={attempt?.ended_at} />,
+    },
+    { title: t("Why"), cell: (one) => <Words text={whyOf(one)} job={jobId(run)} /> },
+    {
+      title: t("Show its log beside the others"),
+      head: <Unseen>{t("Show its log beside the others")}</Unseen>,
+      width: 48,
+      cell: (one) =>
+        hasLog(one) &&
+        !shown.includes(one) && (
+          <a
+            class="button icon-button plain pin"
+            href={showing([...shown.slice(1 - maxLogs), one])}
+            aria-label={t("Show its log beside the others")}
+            title={t("Show its log beside the others")}
+          >
+            <Icon name="split" />
+          </a>
+        ),
+    },
+  ];
+  return (
+    <Table
+      label={t("Attempts")}
+      columns={columns}
+      rows={tries}
+      keyOf={({ key }) => key}
+      isCurrent={(one) => shown.includes(one)}
+      empty=""
+    />
+  );
+}

@@ -1,0 +1,70 @@
+// The logs of a run that stand side by side. Each is a `task`, `shard` and `attempt` of the address.
+
+import type { Run } from "../../api/schema";
+import { Badge } from "../../components/Badge";
+import { Icon } from "../../components/Icon";
+import { Card, Empty } from "../../components/Page";
+import { Words } from "../../components/Words";
+import { t } from "../../i18n/i18n";
+import { Log } from "../../log/Log";
+import { params, withParams } from "../../router";
+import { jobId } from "../../urls";
+import { findTry, hasLog, mostTelling, type Try } from "./attempts";
+
+export const maxLogs = 4;
+
+export function shownTries(tries: Try[]): Try[] {
+  const named = params("task")
+    .slice(0, maxLogs)
+    .flatMap((task, i) => findTry(tries, task, params("shard")[i], params("attempt")[i]) ?? []);
+  return named.length > 0 ? [...new Set(named)] : [mostTelling(tries) ?? []].flat();
+}
+
+/** The address that shows these. One that has no attempt yet can only be shown alone. */
+export function showing(tries: Try[]): string {
+  const all = tries.length > 1 ? tries.filter((one) => one.attempt) : tries;
+  return withParams({
+    task: all.map(({ task }) => task.name),
+    shard: all.flatMap(({ shard }) => (shard ? String(shard.shard) : [])),
+    attempt: all.flatMap(({ attempt }) => (attempt ? String(attempt.number) : [])),
+  });
+}
+
+function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
+  const { task, shard, attempt, name, state } = one;
+  const title = (
+    <>
+      <span class="clip">
+        {name} {attempt && `#${attempt.number}`}
+      </span>
+      <Badge state={state} />
+    </>
+  );
+  const close = others.length > 0 && (
+    <a class="button icon-button" href={showing(others)} aria-label={t("Close")} title={t("Close")}>
+      <Icon name="cross" />
+    </a>
+  );
+  if (!shard || !attempt || !hasLog(one)) {
+    return (
+      <Card title={title} actions={close}>
+        <Empty>
+          <p>{t("It has not started, so there is no log.")}</p>
+          {one.why && <Words text={one.why} job={jobId(run)} />}
+        </Empty>
+      </Card>
+    );
+  }
+  const ref = { run: run.id, task: task.name, shard: shard.shard, attempt: attempt.number };
+  return <Log attempt={ref} job={jobId(run)} running={!attempt.outcome} title={title} actions={close} />;
+}
+
+export function Logs({ run, shown }: { run: Run; shown: Try[] }) {
+  return (
+    <div class="logs">
+      {shown.map((one) => (
+        <Pane key={one.key} run={run} one={one} others={shown.filter((other) => other !== one)} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+import { useMemo } from "preact/hooks";
+import { ActionButton } from "../../actions/ActionDialog";
+import { cancel, isActive, retry } from "../../actions/runs";
+import { useQuery } from "../../api/query";
+import type { Run as ApiRun, Why } from "../../api/schema";
+import { Choice } from "../../components/Choice";
+import { JobLink, RunLink } from "../../components/Links";
+import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
+import { lookOf } from "../../components/states";
+import { Elapsed, Time } from "../../components/Time";
+import { Explanation } from "../../components/Words";
+import { Graph } from "../../graph/Graph";
+import { count, t, word } from "../../i18n/i18n";
+import { navigate, param, withParams } from "../../router";
+import { jobId, jobLabel, jobPage, runApi } from "../../urls";
+import { graphTaskOf } from "../job/JobGraph";
+import { RunState } from "../Runs";
+import { triesOf } from "./attempts";
+import { AttemptTable } from "./AttemptTable";
+import { Logs, shownTries } from "./Logs";
+
+function RunFacts({ run }: { run: ApiRun }) {
+  const job = jobId(run);
+  const due = run.for ?? run.scheduled_at;
+  return (
+    <Facts
+      rows={[
+        [t("Run"), <span class="mono">{run.id}</span>],
+        [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
+        [t("Trigger"), word(run.trigger)],
+        [t("After run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
+        [t("Due"), due && <Time at={due} job={job} />],
+        [t("Started"), <Time at={run.started_at} job={job} />],
+        [t("Took"), <Elapsed from={run.started_at} to={run.ended_at} />],
+        [t("Tasks done"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
+        [t("Params"), run.params && <Labels of={run.params} />],
+      ]}
+    />
+  );
+}
+
+/** Why it waits, is slow or failed. Nothing where all is well. */
+function Trouble({ run }: { run: ApiRun }) {
+  const why = useQuery<Why>(runApi(run.id, "/why"), { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
+  if (!why?.cause) return null;
+  return (
+    <Notice tone={lookOf(run.state).tone === "good" ? "info" : "warn"}>
+      <Explanation why={why} job={jobId(run)} />
+    </Notice>
+  );
+}
+
+function Details({ run }: { run: ApiRun }) {
+  const tries = useMemo(() => triesOf(run), [run]);
+  const shown = shownTries(tries);
+  const view = param("view") === "graph" ? "graph" : "attempts";
+  const views = [
+    ["attempts", t("Attempts")],
+    ["graph", t("Graph")],
+  ] as const;
+  const choice = run.tasks_total > 1 && (
+    <Choice label={t("Tasks")} value={view} options={views} onChange={(chosen) => navigate(withParams({ view: chosen }))} />
+  );
+  return (
+    <>
+      <RunFacts run={run} />
+      <Trouble run={run} />
+      <Card title={t("Tasks")} actions={choice} class="attempts">
+        {view === "graph" ? (
+          <Graph
+            tasks={run.tasks?.map(graphTaskOf) ?? []}
+            shape={run.id}
+            linkOf={({ name }) => withParams({ task: name, shard: null, attempt: null })}
+          />
+        ) : (
+          <AttemptTable run={run} tries={tries} shown={shown} />
+        )}
+      </Card>
+      <Logs run={run} shown={shown} />
+    </>
+  );
+}
+
+export function Run({ id }: { id: string }) {
+  // Starts and ends of shards are no events, so a run that is active is polled.
+  const answer = useQuery<ApiRun>(runApi(id, "", { no_output: true }), (run) => ({
+    on: ["run"],
+    run: run?.id,
+    every: run && isActive(run) ? 700 : undefined,
+  }));
+  const run = answer.data;
+  const runs = run ? [run] : [];
+  return (
+    <Page
+      title={run ? t("Run of {job}", { job: jobLabel(jobId(run)) }) : t("Run {id}", { id })}
+      heading={
+        run && (
+          <>
+            <JobLink id={jobId(run)} /> <span class="muted">/</span> {t("Run")}
+          </>
+        )
+      }
+      aside={run && <RunState run={run} />}
+      actions={
+        <>
+          <ActionButton primary action={retry(runs)} shortcut="r" />
+          <ActionButton action={cancel(runs)} />
+        </>
+      }
+    >
+      <Await of={answer}>{(data) => <Details run={data} />}</Await>
+      {answer.error?.status === 404 && (
+        <p>
+          {t("A job keeps only its latest runs, and none for a time that was skipped. The outcome stays in the ledger.")}{" "}
+          <a href="/ui/ledger">{t("Ledger")}</a>
+        </p>
+      )}
+    </Page>
+  );
+}

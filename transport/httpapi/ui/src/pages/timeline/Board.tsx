@@ -1,0 +1,132 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { jobFilter } from "../../components/Filters";
+import { Icon } from "../../components/Icon";
+import { JobLink } from "../../components/Links";
+import { Empty, Failure, Loading } from "../../components/Page";
+import { maxRows, useRowInAddress, useRows } from "../../components/viewport";
+import { t } from "../../i18n/i18n";
+import { navigate, numberParam, param, withParams } from "../../router";
+import { zoneLabel } from "../../time/wallclock";
+import { zoneFor } from "../../time/zone";
+import { nodePage } from "../../urls";
+import { NoJobs } from "../Jobs";
+import { useLanes, type Lanes, type Period } from "./lanes";
+import type { Lane, Mark } from "./marks";
+import { MarkTable, markTarget } from "./MarkTable";
+import { Plot } from "./Plot";
+import type { Span } from "./span";
+
+/** As in pages.css. */
+const laneHeight = 32;
+const summaryHeight = 48;
+
+/** The lanes of the address: jobs, or groups of which one may be open, with its jobs below it. */
+function useTree(period: Period, first: number, last: number): Lanes & { groupAt: (index: number) => number } {
+  const [filter, group] = [jobFilter(), param("group") || "job"];
+  const [key, at] = [param("open"), group === "job" ? -1 : param("open") ? numberParam("at") : Infinity];
+  const within = group === "ns" ? { namespace: key } : { label: [...filter.label, `${group.slice("label:".length)}=${key}`] };
+  const jobsFilter = group === "job" ? filter : key ? { ...filter, ...within } : null;
+  const jobs = useLanes(jobsFilter, "job", period, Math.max(first - at - 1, 0), Math.max(last - at - 1, 0));
+  const inserted = jobs.total ?? 0;
+  const groupAt = (index: number) => (index <= at ? index : Math.max(index - inserted, at));
+  const groups = useLanes(group === "job" || group === "label:" ? null : filter, group, period, groupAt(first), groupAt(last));
+  if (group === "job") return { ...jobs, groupAt };
+  return {
+    groupAt,
+    total: group === "label:" ? 0 : groups.total && groups.total + inserted,
+    at: (index) => (index > at && index <= at + inserted ? jobs.at(index - at - 1) : groups.at(groupAt(index))),
+    answers: [...groups.answers, ...jobs.answers],
+  };
+}
+
+/** `place` is that of a group among the groups. */
+function LaneLabel({ lane, place }: { lane: Lane; place: number }) {
+  if (lane.kind === "job") return <JobLink id={lane.key} />;
+  if (param("group") === "node") return <a href={nodePage(lane.key)}>{lane.key}</a>;
+  if (lane.key === "") return <span class="muted">{t("(none)")}</span>;
+  const open = param("open") === lane.key;
+  return (
+    <button
+      class="plain"
+      title={lane.key}
+      aria-expanded={open}
+      onClick={() => navigate(withParams(open ? { open: null, at: null } : { open: lane.key, at: place }))}
+    >
+      <Icon name={open ? "down" : "right"} />
+      <span>{lane.key}</span>
+    </button>
+  );
+}
+
+interface Props {
+  /** What is fetched, and what is drawn. */
+  period: Period;
+  span: Span;
+  onSpan: (change: (span: Span) => Span) => void;
+  zoomTo: (span: Span) => string;
+}
+
+/** The axis with all jobs as heat, the lanes that scroll below it, and their table. */
+export function Board({ period, span, onSpan, zoomTo }: Props) {
+  const scroller = useRef<HTMLDivElement>(null);
+  const [wanted, setWanted] = useState({ first: numberParam("row"), last: numberParam("row") + 30 });
+  const tree = useTree(period, wanted.first, wanted.last);
+  const all = useLanes(jobFilter(), "all", period, 0, 1);
+  const count = Math.min(tree.total ?? 0, maxRows);
+  const { top, bottom, first, last } = useRows(scroller, count, laneHeight);
+  useRowInAddress(scroller, top, count, laneHeight);
+  useEffect(() => {
+    if (tree.total !== undefined) setWanted({ first, last });
+  }, [tree.total, first, last]);
+
+  const lanes = Array.from({ length: last - first }, (_, i) => tree.at(first + i));
+  const summary = all.at(0);
+  const zone = zoneFor(count === 1 && lanes[0]?.kind === "job" ? lanes[0].key : undefined);
+  const plot = { span, zone, onSpan, onOpen: (mark: Mark) => navigate(markTarget(mark, zoomTo)) };
+  const grouped = (param("group") || "job") !== "job";
+  return (
+    <>
+      <Failure of={[...tree.answers, ...all.answers].find((answer) => answer.error) ?? {}} />
+      <div class="board">
+        <div class="timeline">
+          <div class="axis">
+            <div class="labels">
+              <small>{zoneLabel(zone)}</small>
+              <strong>{t("All jobs")}</strong>
+            </div>
+            <Plot
+              {...plot}
+              label={t("All jobs over time. The table has the same.")}
+              lanes={[summary]}
+              laneHeight={summaryHeight}
+              axis
+            />
+          </div>
+          <div class="lanes" ref={scroller} tabIndex={0} role="group" aria-label={t("Rows")}>
+            <div style={{ height: `${count * laneHeight}px` }}>
+              <div class="window" style={{ top: `${first * laneHeight}px` }}>
+                <div class="labels">
+                  {lanes.map((lane, i) => (
+                    <div key={first + i} data-row aria-busy={!lane} class={grouped && lane?.kind === "job" ? "nested" : ""}>
+                      {lane && <LaneLabel lane={lane} place={tree.groupAt(first + i)} />}
+                    </div>
+                  ))}
+                </div>
+                <Plot {...plot} label={t("Each row over time. The table has the same.")} lanes={lanes} laneHeight={laneHeight} />
+              </div>
+            </div>
+            {tree.total === undefined && !tree.answers[0]?.error && <Loading />}
+            {tree.total === 0 && <Empty>{param("group") === "label:" ? t("Name the label to group by.") : <NoJobs />}</Empty>}
+          </div>
+        </div>
+        {param("table") && (
+          <MarkTable
+            lanes={[...lanes.slice(top - first, bottom - first), summary && { ...summary, key: t("All jobs") }]}
+            span={span}
+            zoomTo={zoomTo}
+          />
+        )}
+      </div>
+    </>
+  );
+}

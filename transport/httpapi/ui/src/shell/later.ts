@@ -1,0 +1,12 @@
+// Pages that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
+
+export { Apply } from "../pages/apply/Apply";
+export { Audit } from "../pages/Audit";
+export { Autoscale } from "../pages/Autoscale";
+export { Cron } from "../pages/Cron";
+export { Events } from "../pages/Events";
+export { Job } from "../pages/job/Job";
+export { Node } from "../pages/nodes/Node";
+export { Nodes } from "../pages/nodes/Nodes";
+export { Pools } from "../pages/Pools";
+export { Run } from "../pages/run/Run";

@@ -1,0 +1,28 @@
+import type { IconName } from "../components/Icon";
+import type { Text } from "../i18n/i18n";
+
+export interface Section {
+  path: string;
+  title: Text;
+  icon: IconName;
+  /** What to press after g. */
+  key: string;
+  /** The heading of the group that begins with it. */
+  group?: Text;
+}
+
+/** The entries of the navigation. */
+export const sections: readonly Section[] = [
+  { path: "/ui/", title: "Overview", icon: "overview", key: "o" },
+  { path: "/ui/timeline", title: "Timeline", icon: "timeline", key: "t" },
+  { path: "/ui/jobs", title: "Jobs", icon: "jobs", key: "j" },
+  { path: "/ui/runs", title: "Runs", icon: "play", key: "r" },
+  { path: "/ui/ledger", title: "Ledger", icon: "ledger", key: "l" },
+  { path: "/ui/nodes", title: "Nodes", icon: "nodes", key: "n", group: "Cluster" },
+  { path: "/ui/pools", title: "Pools", icon: "pools", key: "p" },
+  { path: "/ui/autoscale", title: "Autoscaling", icon: "scale", key: "s" },
+  { path: "/ui/events", title: "Events", icon: "events", key: "e" },
+  { path: "/ui/audit", title: "Audit", icon: "audit", key: "u" },
+  { path: "/ui/apply", title: "Apply", icon: "edit", key: "a", group: "Tools" },
+  { path: "/ui/cron", title: "Cron", icon: "clock", key: "c" },
+];
