@@ -1,6 +1,7 @@
 // Reads that keep themselves fresh.
 
-import { useEffect, useState } from "preact/hooks";
+import { computed, signal } from "@preact/signals";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { onChange, type Interest } from "../live/live";
 import { asApiError, get, type ApiError } from "./client";
 
@@ -100,13 +101,24 @@ class Query<T> {
   }
 }
 
+const unanswered = signal(0);
+
+/** Whether something that is shown still waits for its first answer. Refreshing does not count. */
+export const loading = computed(() => unanswered.value > 0);
+
 /** Reads an address of the API for as long as the component is shown. `null` reads nothing. */
 export function useQuery<T>(address: string | null, freshness: Freshness | ((data?: T) => Freshness) = {}): Answer<T> {
   const [, render] = useState(0);
   const [query] = useState(() => new Query<T>(address, () => render((n) => n + 1)));
   query.freshnessOf = typeof freshness === "function" ? freshness : () => freshness;
-  useEffect(() => query.ask(address), [query, address]);
-  useEffect(() => {
+  const waits = address !== null && query.answer.of !== address && !query.answer.error;
+  useLayoutEffect(() => {
+    if (!waits) return;
+    unanswered.value++;
+    return () => void unanswered.value--;
+  }, [waits]);
+  useLayoutEffect(() => query.ask(address), [query, address]);
+  useLayoutEffect(() => {
     const stop = onChange(
       () => query.freshnessOf(query.answer.data),
       (now) => query.invalidate(now),

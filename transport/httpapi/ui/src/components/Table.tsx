@@ -60,6 +60,18 @@ export function Table<T>(props: Props<T>) {
     if (last > 0) onRange?.(first, last);
   }, [onRange, first, last]);
 
+  // A row that has become the current one is brought into sight, once.
+  const current = isCurrent && rows ? rows.findIndex(isCurrent) : -1;
+  const currentKey = rows?.[current] && keyOf(rows[current]);
+  const revealed = useRef<string>();
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (!element || !currentKey || revealed.current === currentKey) return;
+    revealed.current = currentKey;
+    const lowest = (current + 2) * rowHeight - element.clientHeight;
+    element.scrollTop = Math.min(Math.max(element.scrollTop, lowest), current * rowHeight);
+  }, [current, currentKey]);
+
   // Rows that arrive above do not move what a person has scrolled to.
   const anchor = useRef<{ key: string; at: number }>();
   useLayoutEffect(() => {

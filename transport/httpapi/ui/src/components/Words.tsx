@@ -2,6 +2,7 @@
 
 import type { Cause, Why } from "../api/schema";
 import { language, word } from "../i18n/i18n";
+import { Ansi } from "../log/Ansi";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
 import type { JobId } from "../urls";
@@ -29,20 +30,23 @@ export function Words({ text, cause, job }: { text?: string; cause?: Cause; job?
   return shown ? <span title={shown}>{shown}</span> : <None />;
 }
 
-/** The answer to "why". Commands that it proposes are set as code. */
+/** A command that a sentence proposes, up to the next sentence. */
+const commands = /(?<=: )(rota .*?)(?=\. [A-Z]|\.?$)/s;
+
+/** The answer to "why". Commands are set as code, and quoted output keeps its colours. */
 export function Explanation({ why, job }: { why: Why; job: JobId }) {
   return (
     <div class="explanation">
       {language.value === "zh" && why.cause && <p>{word(why.cause.kind)}</p>}
-      {why.lines.map((line, i) => {
-        const [, before = line, command] = /^(.*?: )(rota .*)$/s.exec(line) ?? [];
-        return (
-          <p key={i} lang="en">
-            {localised(before, job)}
-            {command && <code>{command}</code>}
-          </p>
-        );
-      })}
+      {why.lines.map((line, i) => (
+        <p key={i} lang="en">
+          {line.startsWith("Last output: ") ? (
+            <Ansi text={line} />
+          ) : (
+            line.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : localised(part, job)))
+          )}
+        </p>
+      ))}
     </div>
   );
 }

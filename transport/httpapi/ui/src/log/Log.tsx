@@ -107,6 +107,8 @@ export function Log({ attempt, job, running, title, actions }: Props) {
   const nearTop = following ? rows.length < nearEdge : top < nearEdge;
   const reading = useReading(reader, { running, following, nearTop, nearBottom: bottom > rows.length - nearEdge, leap }, onLeapt);
 
+  // Now, while the rows of before are there: the last scroll may not have been reported yet.
+  if (!following && rows !== shown.current.rows) shown.current.scrolled = scroller.current?.scrollTop ?? 0;
   useLayoutEffect(() => {
     const [element, was] = [scroller.current, shown.current];
     if (!element || (was.rows === rows && !following)) return;

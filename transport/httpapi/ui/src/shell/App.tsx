@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { ActionDialog } from "../actions/ActionDialog";
+import { loading } from "../api/query";
 import { Empty, Loading, NotFound, Notice, Page } from "../components/Page";
 import { Toasts } from "../components/Toasts";
 import { t } from "../i18n/i18n";
@@ -88,7 +89,7 @@ export function App() {
       <Navigation />
       <Header />
       <Banner />
-      <main tabIndex={-1}>
+      <main tabIndex={-1} aria-busy={loading}>
         <View key={partsOf(path.value)[0]} />
       </main>
       {overlay.value === "palette" && <Palette />}

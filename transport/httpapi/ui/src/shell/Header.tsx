@@ -38,7 +38,7 @@ export function Header() {
   return (
     <header class="header">
       <Connection />
-      <button class="find" aria-label={t("Go to…")} onClick={() => (overlay.value = "palette")}>
+      <button class="find" title={t("Go to…")} onClick={() => (overlay.value = "palette")}>
         <Icon name="search" />
         <span>{t("Go to…")}</span>
         <kbd>Ctrl K</kbd>

@@ -59,6 +59,7 @@ function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
         {job.paused && <Badge state="paused" />}
       </h3>
       {!!job.changes?.length && <Changes changes={job.changes} />}
+      {!!job.next?.length && <small>{t("Due next")}</small>}
       {!!job.next?.length && (
         <ol aria-label={t("Due next")}>
           {job.next.map((time) => (

@@ -33,6 +33,15 @@ const looks = EditorView.theme({
   },
 });
 
+/** Types over a selection in place of the browser, which would keep its colour in a style attribute that the policy forbids. */
+const replaceSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== "insertText" || data === null || view.state.readOnly || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+    return true;
+  },
+});
+
 /** The place of a line and a column, both from 1. HCL counts columns in graphemes. */
 function positionOf(doc: Text, { line, column }: { line: number; column: number }): number {
   const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -49,6 +58,7 @@ export class CodeView {
     const extensions = [
       [hcl, syntaxHighlighting(colours), looks, lineNumbers(), highlightSpecialChars(), EditorView.lineWrapping],
       [history(), indentOnInput(), keymap.of([...defaultKeymap, ...historyKeymap]), EditorState.readOnly.of(!onChange)],
+      replaceSelection,
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
       EditorView.updateListener.of((update) => update.docChanged && onChange?.(update.state.doc.toString())),
     ];

@@ -56,7 +56,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
         </a>
       ),
     },
-    { title: t("State"), width: 140, cell: ({ state }) => <Badge state={state} /> },
+    { title: t("State"), width: 164, cell: ({ state }) => <Badge state={state} /> },
     {
       title: t("Node"),
       width: 100,

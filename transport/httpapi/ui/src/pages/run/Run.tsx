@@ -8,7 +8,7 @@ import { JobLink, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
-import { Explanation } from "../../components/Words";
+import { causeText, Explanation } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
@@ -45,7 +45,10 @@ function Trouble({ run }: { run: ApiRun }) {
   if (!why?.cause) return null;
   return (
     <Notice tone={lookOf(run.state).tone === "good" ? "info" : "warn"}>
-      <Explanation why={why} job={jobId(run)} />
+      <details>
+        <summary>{causeText(why.cause, jobId(run))}</summary>
+        <Explanation why={why} job={jobId(run)} />
+      </details>
     </Notice>
   );
 }
@@ -100,6 +103,7 @@ export function Run({ id }: { id: string }) {
           </>
         )
       }
+      fill
       aside={run && <RunState run={run} />}
       actions={
         <>

@@ -62,6 +62,7 @@ function Grouping() {
       {label !== undefined && (
         <input
           type="search"
+          class="main"
           aria-label={t("Key of the label")}
           placeholder={t("Key of the label")}
           value={label}

@@ -70,7 +70,8 @@ export function futureOfJob(job: JobId, due: DueJob, bins: DueBins | undefined, 
 /** The lanes of an answer, with what the log has: the past, and the fires that are given to nodes already. */
 export function lanesOf(answer: Timeline, kind: Lane["kind"], now: number): Lane[] {
   const lanes = answer.rows.map(({ key, kept_from, bins }): Lane => {
-    const marks = bins ? pastBins(bins, spanOf(answer), kind === "job" ? key : undefined) : [];
+    // Bins do not tell committed fires from those that ran, so the bins to come are left to the forecast.
+    const marks = bins ? pastBins(bins, spanOf(answer), kind === "job" ? key : undefined).filter(({ at }) => at <= now) : [];
     return { key, kind, keptFrom: kept_from ? Date.parse(kept_from) : 0, marks };
   });
   const items = answer.items;

@@ -1,0 +1,255 @@
+package browser
+
+import (
+	"encoding/csv"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// confirm presses a button, and the same in its dialog.
+func confirm(tab *Tab, button string) {
+	tab.ClickText("main button", button)
+	tab.Click("dialog button[type=submit]")
+	tab.WaitText(".toast", button+": done")
+}
+
+// TestActions makes each change that the page offers, and asks the commands whether it was made.
+func TestActions(t *testing.T) {
+	s := startSite(t, cluster.Options{})
+	for name, test := range map[string]func(*testing.T, *site){
+		"retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
+	} {
+		t.Run(name, func(t *testing.T) {
+			own := *s
+			own.t = t
+			test(t, &own)
+		})
+	}
+}
+
+func testRetry(t *testing.T, s *site) {
+	cure := t.TempDir() + "/cured"
+	s.apply(fmt.Sprintf(`job "flaky" {
+		param "who" { required = true }
+		task "main" {
+			driver  = "shell"
+			command = "test -e %[1]s && exit; touch %[1]s; echo no luck for $ROTA_PARAM_WHO; exit 7"
+		}
+	}`, cure))
+	tab := s.tab(t, "/ui/jobs/default/flaky")
+	tab.Press("r")
+	tab.Click(`dialog input`)
+	tab.Type("张三")
+	tab.Press("Enter")
+	tab.WaitText(".lines", "no luck for 张三")
+
+	// From the overview the output is one click away.
+	tab.ClickText("nav a", "Overview")
+	tab.WaitText(".case", "exit code 7")
+	tab.ClickText(".case button", "Last lines")
+	tab.WaitText(".last-lines", "no luck for 张三")
+	tab.ClickText(".case button", "Mute")
+	tab.ClickText("button", "Show 1 muted")
+	tab.ClickText(".case a", "Log")
+	tab.WaitText(".lines", "no luck for 张三")
+	confirm(tab, "Retry")
+	tab.WaitText(".heading .badge", "succeeded")
+	s.await("succeeded", "runs", "flaky")
+}
+
+func testBulk(t *testing.T, s *site) {
+	var file strings.Builder
+	for i := range 5 {
+		fmt.Fprintf(&file, "job \"bulk%d\" {\noverlap = \"forbid\"\ntask \"main\" {\ncommand = \"/bin/sleep\"\nargs = [\"600\"]\n}\n}\n", i)
+	}
+	s.apply(file.String())
+	s.start("bulk0")
+	tab := s.tab(t, "/ui/jobs?q=bulk")
+
+	// One of five is refused. The dialog names it, and the others are started once.
+	tab.Click("th.select input")
+	tab.ClickText("main button", "Run now")
+	tab.Click("dialog button[type=submit]")
+	tab.WaitText("dialog .notice", "bulk0: ")
+	tab.Press("Escape")
+	confirm(tab, "Pause")
+	s.await(`(?s)(bulk\d.*){5}`, "jobs", "--state", "paused")
+	tab.WaitFor("all are shown paused", `document.querySelectorAll("tbody [data-state=paused]").length == 5`)
+	tab.Click("th.select input")
+	confirm(tab, "Resume")
+	s.await(`(?s)(bulk\d.*){5}`, "jobs", "--state", "active")
+
+	s.show(tab, "/ui/runs?q=bulk")
+	tab.WaitFor("five run", `document.querySelectorAll("tbody tr").length == 5 && document.querySelectorAll("tbody [data-state=running]").length == 5`)
+	tab.Click("th.select input")
+	confirm(tab, "Cancel run")
+	s.await(`(?s)(bulk\d.*){5}`, "runs", "--state", "cancelled")
+}
+
+func testDrain(t *testing.T, s *site) {
+	tab := s.tab(t, "/ui/nodes/n2")
+	tab.ClickText("main button", "Drain")
+	tab.Click("dialog input")
+	tab.Type("soon")
+	tab.Press("Enter")
+	tab.WaitText("dialog .notice", "soon")
+	tab.Press("Ctrl+a")
+	tab.Type("45m")
+	tab.Press("Enter")
+	tab.WaitText(".heading .badge", "draining")
+	for _, n := range decoded[api.List[api.Node]](t, s.rota("nodes", "-o", "json")).Items {
+		if deadline := time.Duration(n.EvictAt - n.StatusSetAt); (n.Name == "n2") != (deadline == 45*time.Minute) {
+			t.Errorf("%s has the deadline %s", n.Name, deadline)
+		}
+	}
+	confirm(tab, "Use again")
+	s.await(`n2\s+ready`, "nodes")
+	tab.ClickText("nav a", "Events")
+	tab.WaitText("tbody", "draining")
+	tab.ClickText("nav a", "Audit")
+	tab.WaitText("tbody", "drain node")
+}
+
+const nightly = `job "%s" {
+  schedule {
+    cron     = "30 %d * * *"
+    timezone = "Europe/Berlin"
+  }
+  task "main" { command = "/bin/true" }
+}
+`
+
+func testRollback(t *testing.T, s *site) {
+	s.apply(fmt.Sprintf(nightly, "back", 2))
+	tab := s.tab(t, "/ui/jobs/default/back/versions")
+	s.apply(fmt.Sprintf(nightly, "back", 5))
+	tab.WaitText(".diff .removed", `"30 2 * * *"`)
+	tab.WaitText(".diff .added", `"30 5 * * *"`)
+	confirm(tab, "Roll back to version 1")
+	tab.WaitText("tbody", "rollback to version 1")
+	s.await(`"30 2 \* \* \*"`, "history", "back", "3")
+
+	s.rota("delete", "back")
+	tab.WaitText(".heading .badge", "deleted")
+	confirm(tab, "Roll back to version 3")
+	tab.WaitText(".heading .badge", "active")
+}
+
+func testApply(t *testing.T, s *site) {
+	s.apply(fmt.Sprintf(nightly, "edited", 2))
+	tab := s.tab(t, "/ui/jobs/default/edited")
+	tab.ClickText("a", "Edit")
+	tab.WaitText(".plan", "Nothing would change")
+	write := func(text string) {
+		tab.Click(".cm-content")
+		tab.Press("Ctrl+a")
+		tab.Type(text)
+	}
+
+	// The column counts characters as people see them, where the editor counts halves of them.
+	wrong := `job "edited" {` + "\n" + `  task "main" { /* 👨‍👩‍👧 */ comand = "x" }` + "\n}\n"
+	write(wrong)
+	place := tab.Text(".plan .place")
+	if r := s.CLI(s.node, "validate", s.file(wrong)); !strings.HasPrefix(place, "edited.hcl:2:") || !strings.Contains(r.Stderr, strings.TrimPrefix(place, "edited")) {
+		t.Errorf("the page has the error at %s, rota validate says %s", place, r.Stderr)
+	}
+	tab.WaitText(".cm-lintRange-error", "comand")
+	tab.WaitFor("Save is off", `document.querySelector(".save").ariaDisabled == "true"`)
+
+	// A range that a float cannot hold goes through the page unharmed.
+	changed := strings.Replace(fmt.Sprintf(nightly, "edited", 5), `{ command = "/bin/true" }`,
+		"{\ncommand = \"/bin/true\"\nshards {\ncount = 2\nrange = [0, 9007199254740993]\n}\n}", 1)
+	write(changed)
+	tab.WaitText(".plan .changes", "30 5")
+	tab.Reload()
+	tab.WaitText(".plan .changes", "30 5")
+	plan := decoded[api.Plan](t, s.CLI(s.node, "plan", s.file(changed), "-o", "json").Stdout).Jobs[0]
+	var want []string
+	for _, change := range plan.Changes {
+		want = append(want, change.Path)
+	}
+	for _, at := range plan.Next {
+		want = append(want, at.UTC().Format(time.RFC3339))
+	}
+	if got := Eval[[]string](tab, `[...document.querySelectorAll(".plan :is(tbody th, time)")].map(e => e.dateTime ?? e.textContent)`); len(plan.Next) != 5 || !slices.Equal(got, want) {
+		t.Errorf("the page plans %q, rota plan %q", got, want)
+	}
+	if versions := decoded[api.List[api.JobVersion]](t, s.rota("history", "edited", "-o", "json")).Items; len(versions) != 1 {
+		t.Errorf("%d versions before Save", len(versions))
+	}
+	tab.Click(".save")
+	tab.WaitText(".saved", "Version 2")
+	if r := s.CLI(s.node, "plan", s.file(changed)); r.Code != 0 {
+		t.Errorf("after Save the file still differs: %s", r.Stdout)
+	}
+}
+
+// markup would run, or at least make an element, wherever it were taken for HTML. Names of jobs cannot hold it.
+const markup = `=<script>alert(1)</script><img id=planted src=x onerror=alert(1)>`
+
+func testTextStaysText(t *testing.T, s *site) {
+	file := func(description string) string {
+		return fmt.Sprintf(`job "markup" {
+			description = %[2]q
+			labels      = { note = %[1]q }
+			schedule { at = %[3]q }
+			param "p" {
+				default     = %[1]q
+				description = %[1]q
+			}
+			task "prints" {
+				driver  = "shell"
+				command = "echo \"$ROTA_PARAM_P\"; printf '\\033[31m%%s\\033]8;;javascript:alert(1)\\033\\\\link\\n' \"$ROTA_PARAM_P\""
+			}
+			task "fails" {
+				depends_on = ["prints"]
+				command    = %[1]q
+			}
+		}`, markup, description, time.Now().Add(2*time.Second).UTC().Format(time.RFC3339))
+	}
+	s.apply(file("plain"))
+	s.await("failed", "fires", "markup")
+	s.apply(strings.Replace(file(markup), "schedule {", "# schedule {", 1))
+	run := decoded[api.List[fsm.Run]](t, s.rota("runs", "markup", "-o", "json")).Items[0].ID
+	s.rota("pause", "markup")
+	req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, s.base+"/v1/jobs/markup/resume", nil)
+	req.Header.Set(api.HeaderUser, url.PathEscape(markup[:26]))
+	answer, err := http.DefaultClient.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	answer.Body.Close()
+
+	tab := s.browser.NewTab(t)
+	tab.SetViewport(1920, 1080, false)
+	for _, path := range []string{
+		"/", "/jobs?q=markup", "/jobs?job=" + url.QueryEscape(markup), "/jobs/default/markup/history", "/jobs/default/markup/versions", "/runs?q=markup", "/runs/" + run + "?task=prints",
+		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/apply?job=markup", "/tables",
+	} {
+		tab.Open(s.base + "/ui" + path)
+		tab.WaitText("main :is(.cm-line, td, p, div, a)", "<script>alert(1)</script>")
+		if strings.HasPrefix(path, "/runs/") {
+			tab.WaitText(".lines [data-colour=red]", markup)
+		}
+		if Eval[bool](tab, `!!document.querySelector("#planted, body script, a[href^=javascript]")`) {
+			t.Errorf("%s has made an element of a user's text", path)
+		}
+	}
+
+	s.show(tab, "/ui/ledger?q=markup")
+	tab.ClickText("button", "CSV")
+	_, content := tab.WaitDownload()
+	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(content), "\ufeff"))).ReadAll()
+	if err != nil || len(rows) != 2 || !slices.Contains(rows[1], run) || !strings.Contains(rows[1][len(rows[1])-1], markup) {
+		t.Errorf("the CSV file: %v: %s", err, content)
+	}
+}
