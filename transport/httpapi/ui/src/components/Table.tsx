@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/i18n";
@@ -12,7 +13,7 @@ export interface Column<T> {
   width?: number;
   /** In place of a width: this share of the table, in percent, so that the others without one get more. */
   share?: number;
-  /** `minor` is left out on a telephone, `wide` on all but wide screens. */
+  /** `minor` is left out on a telephone, which has room for four columns; `wide` on all but wide screens. */
   show?: "minor" | "wide";
   /** A heading other than the title: something to press, or an axis. */
   head?: ComponentChildren;
@@ -37,15 +38,20 @@ interface Props<T> {
   empty: ComponentChildren;
 }
 
-/** As in components.css. */
-const rowHeight = 36;
+/** As in components.css: on a telephone a row is two lines of two cells. */
+const telephone = matchMedia("(width < 760px)");
+const tableRowHeight = signal(telephone.matches ? 56 : 36);
+telephone.addEventListener("change", () => (tableRowHeight.value = telephone.matches ? 56 : 36));
+
+/** The width of a column of times. */
+export const timeWidth = 208;
 const leastShared = 120;
 
-/** The width below which the table scrolls sideways: on a telephone, a usual screen and a wide one. */
+/** The width below which the table scrolls sideways: on a usual screen, and on a wide one. */
 function leastWidths(columns: Pick<Column<never>, "width" | "show">[], more: number): Record<string, string> {
   const sum = (...hidden: unknown[]) =>
     `${columns.reduce((all, column) => all + (hidden.includes(column.show) ? 0 : (column.width ?? leastShared)), more)}px`;
-  return { "--narrow": sum("minor", "wide"), "--usual": sum("wide"), "--wide": sum() };
+  return { "--usual": sum("wide"), "--wide": sum() };
 }
 
 /** A table of any length, of which only the rows in sight are rendered. */
@@ -53,6 +59,9 @@ export function Table<T>(props: Props<T>) {
   const { label, columns, rows, keyOf, offset = 0, onRange, main = false, selection, isCurrent } = props;
   const total = props.total ?? rows?.length ?? 0;
   const count = Math.min(total, maxRows);
+  const rowHeight = tableRowHeight.value;
+  const major = columns.filter(({ show }) => !show);
+  const classOf = (column: Column<T>) => column.show ?? (major.indexOf(column) % 2 ? "end" : undefined);
   const scroller = useRef<HTMLDivElement>(null);
   const { top, first, last } = useRows(scroller, count, rowHeight);
   useRowInAddress(scroller, top, count, rowHeight, main);
@@ -70,7 +79,7 @@ export function Table<T>(props: Props<T>) {
     revealed.current = currentKey;
     const lowest = (current + 2) * rowHeight - element.clientHeight;
     element.scrollTop = Math.min(Math.max(element.scrollTop, lowest), current * rowHeight);
-  }, [current, currentKey]);
+  }, [current, currentKey, rowHeight]);
 
   // Rows that arrive above do not move what a person has scrolled to.
   const anchor = useRef<{ key: string; at: number }>();
@@ -88,9 +97,9 @@ export function Table<T>(props: Props<T>) {
     if (row === undefined) {
       return (
         <tr key={index} aria-busy>
-          {selection && <td />}
+          {selection && <td class="select" />}
           {columns.map((column, i) => (
-            <td key={i} class={column.show} />
+            <td key={i} class={classOf(column)} />
           ))}
         </tr>
       );
@@ -104,7 +113,7 @@ export function Table<T>(props: Props<T>) {
         class={isCurrent?.(row) ? "current" : undefined}
       >
         {selection && (
-          <td>
+          <td class="select">
             <input
               type="checkbox"
               data-key="x"
@@ -115,7 +124,7 @@ export function Table<T>(props: Props<T>) {
           </td>
         )}
         {columns.map((column, i) => (
-          <td key={i} class={column.show}>
+          <td key={i} class={classOf(column)}>
             {column.cell(row)}
           </td>
         ))}
@@ -139,15 +148,15 @@ export function Table<T>(props: Props<T>) {
                 />
               </th>
             )}
-            {columns.map(({ title, head, width, share, show, sorted }, i) => (
+            {columns.map((column, i) => (
               <th
                 key={i}
                 scope="col"
-                class={show}
-                style={{ "--width": width && `${width}px`, "--share": share && `${share}%` }}
-                aria-sort={sorted}
+                class={classOf(column)}
+                style={{ "--width": column.width && `${column.width}px`, "--share": column.share && `${column.share}%` }}
+                aria-sort={column.sorted}
               >
-                {head ?? title}
+                {column.head ?? column.title}
               </th>
             ))}
           </tr>

@@ -2,8 +2,9 @@ import type { Actor as ApiActor, AuditRow } from "../api/schema";
 import { Filters, TextFilter } from "../components/Filters";
 import { Failure, Page } from "../components/Page";
 import { Pager, usePagedList } from "../components/paging";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
+import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
 import { param } from "../router";
 
@@ -18,9 +19,9 @@ export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiAc
 }
 
 const columns = (): Column<AuditRow>[] => [
-  { title: t("Time"), width: 190, cell: (row) => <Time at={row.time} /> },
+  { title: t("Time"), width: timeWidth, cell: (row) => <Time at={row.time} /> },
   { title: t("Change"), width: 160, cell: (row) => word(row.command) },
-  { title: t("Subject"), cell: ({ subject }) => <span title={subject}>{subject}</span> },
+  { title: t("Subject"), cell: ({ subject }) => <Words text={subject} /> },
   { title: t("By"), cell: (row) => <Actor of={row} /> },
 ];
 

@@ -3,7 +3,7 @@ import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent } fro
 import { Badge } from "../components/Badge";
 import { Meter } from "../components/Meter";
 import { Await, Card, Empty, Facts, Page } from "../components/Page";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
@@ -26,7 +26,7 @@ function Steps({ steps }: ScaleEvent) {
 }
 
 const columns = (): Column<ScaleEvent>[] => [
-  { title: t("Time"), width: 190, cell: ({ at }) => <Time at={at} /> },
+  { title: t("Time"), width: timeWidth, cell: ({ at }) => <Time at={at} /> },
   {
     title: t("Decision"),
     width: 150,

@@ -2,7 +2,7 @@ import { useQuery } from "../api/query";
 import type { CronTime, CronTimes } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Await, Card, Page } from "../components/Page";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { Relative, Time } from "../components/Time";
 import { language, t, word } from "../i18n/i18n";
 import { param, replaceParams, withParams } from "../router";
@@ -24,9 +24,9 @@ function ClockChange({ dst }: CronTime) {
 }
 
 const columns = (zone: string): Column<CronTime>[] => [
-  { title: t("Due"), width: 220, cell: ({ time }) => <Time at={time} zone={zone} /> },
-  { title: zone, width: 230, cell: ({ time }) => <span class="mono local">{time}</span> },
-  { title: t("From now"), width: 130, show: "minor", cell: ({ time }) => <Relative at={time} /> },
+  { title: t("Due"), width: timeWidth, cell: ({ time }) => <Time at={time} zone={zone} /> },
+  { title: zone, width: 230, show: "minor", cell: ({ time }) => <span class="mono local">{time}</span> },
+  { title: t("From now"), width: 130, cell: ({ time }) => <Relative at={time} /> },
   { title: t("Daylight saving"), cell: ClockChange },
 ];
 

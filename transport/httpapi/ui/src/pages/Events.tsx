@@ -4,7 +4,7 @@ import { Badge } from "../components/Badge";
 import { Filters, WordFilter } from "../components/Filters";
 import { JobLink, NodeLinks, RunLink } from "../components/Links";
 import { Failure, Page } from "../components/Page";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { millis, None, Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
@@ -19,7 +19,7 @@ function ofOutage({ from, until, restarted }: Outage): Happening {
 }
 
 const columns = (): Column<Happening>[] => [
-  { title: t("Time"), width: 190, cell: ({ at, job }) => <Time at={at} job={job} /> },
+  { title: t("Time"), width: timeWidth, cell: ({ at, job }) => <Time at={at} job={job} /> },
   { title: t("Kind"), width: 110, show: "minor", cell: ({ kind }) => word(kind) },
   { title: t("Event"), width: 130, cell: ({ state }) => <Badge state={state} /> },
   {

@@ -10,7 +10,7 @@ import { JobLink } from "../components/Links";
 import { Failure, Labels, Page } from "../components/Page";
 import { scheduleText } from "../components/ScheduleWords";
 import { useSelection } from "../components/selection";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { Elapsed, None, Relative, Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { count, t, word } from "../i18n/i18n";
@@ -64,8 +64,12 @@ const columns = (): Column<Job>[] => [
   { ...sortable(t("Job"), "name"), cell: (job) => <JobLink id={jobId(job)} /> },
   { title: t("State"), width: 124, cell: (job) => <JobState job={job} /> },
   { title: t("Schedule"), show: "minor", cell: (job) => <Words text={scheduleText(job)} job={jobId(job)} /> },
-  { ...sortable(t("Next"), "next"), width: 190, cell: (job) => <Time at={job.paused ? null : job.next} job={jobId(job)} /> },
-  { ...sortable(t("Last run"), "-last_end"), width: 220, cell: (job) => <LastRun job={job} /> },
+  {
+    ...sortable(t("Next"), "next"),
+    width: timeWidth,
+    cell: (job) => <Time at={job.paused ? null : job.next} job={jobId(job)} />,
+  },
+  { ...sortable(t("Last run"), "-last_end"), width: 226, cell: (job) => <LastRun job={job} /> },
   {
     title: t("Took"),
     width: 90,

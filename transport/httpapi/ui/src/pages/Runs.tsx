@@ -7,7 +7,7 @@ import { JobLink, NodeLinks, RunLink } from "../components/Links";
 import { Failure, Page } from "../components/Page";
 import { Pager, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
-import { Table, type Column } from "../components/Table";
+import { Table, timeWidth, type Column } from "../components/Table";
 import { Elapsed, millis, Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
@@ -24,8 +24,8 @@ export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Run"), width: 134, cell: (run) => <RunLink id={run.id} /> },
   { title: t("Job"), share: 17, cell: (run) => <JobLink id={jobId(run)} /> },
   { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
-  { title: t("Due"), width: 190, cell: (run) => <Time at={run.scheduled_at ?? run.created_at} job={jobId(run)} /> },
-  { title: t("Took"), width: 90, cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
+  { title: t("Due"), width: timeWidth, cell: (run) => <Time at={run.scheduled_at ?? run.created_at} job={jobId(run)} /> },
+  { title: t("Took"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
   { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
   { title: t("Nodes"), width: 140, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
   {

@@ -13,11 +13,11 @@ export function dateText(date: string, options: Intl.DateTimeFormatOptions): str
   return format.format(Date.parse(date));
 }
 
-/** "Mar 29", with the year if that is another one. */
+/** "Mar 29", or "2031-03-29" in another year. */
 export function dayText(time: number, zone: string): string {
   const date = wallText(time, zone).slice(0, 10);
   const thisYear = date.startsWith(String(new Date(clusterTime()).getUTCFullYear()));
-  return dateText(date, { year: thisYear ? undefined : "numeric", month: "short", day: "numeric" });
+  return thisYear ? dateText(date, { month: "short", day: "numeric" }) : date;
 }
 
 /** "Mar 29 02:30:00". */

@@ -8,7 +8,7 @@ import { Choice } from "../../components/Choice";
 import { Icon } from "../../components/Icon";
 import { Await, Card, Empty } from "../../components/Page";
 import { lookOf, outcomeOf } from "../../components/states";
-import { Table, type Column } from "../../components/Table";
+import { Table, timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, None, Time } from "../../components/Time";
 import { causeText, Explanation, Words } from "../../components/Words";
 import { useRows } from "../../components/viewport";
@@ -149,7 +149,7 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
   return [
     {
       title: t("Due"),
-      width: 200,
+      width: timeWidth,
       cell: (column) => (
         <a href={linkOf(id, column)}>
           <Time at={column.due} job={id} />

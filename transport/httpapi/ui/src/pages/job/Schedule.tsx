@@ -104,7 +104,11 @@ function Year({ calendar: { days, changes }, chosen, today }: { calendar: Calend
   };
   const dayButton = (day: CalendarDay, i: number) => {
     const shift = changes.find(({ date }) => date === day.date);
-    const looks = [day.count > most / 2 ? "due most" : day.count > 0 && "due", day.blackout > 0 && "hatched", shift && "shift"];
+    const looks = [
+      day.count - day.blackout > most / 2 ? "due most" : day.count > day.blackout && "due",
+      day.blackout > 0 && "hatched",
+      shift && "shift",
+    ];
     const label = dayLabel(day) + (shift ? ` · ${word(shift.kind)}` : "");
     return (
       <button

@@ -5,7 +5,7 @@ import type { JobDiff, JobVersion, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Changes } from "../../components/Changes";
 import { Await, Card, Empty, Notice } from "../../components/Page";
-import { Table, type Column } from "../../components/Table";
+import { Table, timeWidth, type Column } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
@@ -130,7 +130,7 @@ const columns = (id: JobId): Column<JobVersion>[] => [
       </span>
     ),
   },
-  { title: t("Applied"), width: 190, cell: (version) => <Time at={version.created_at} job={id} /> },
+  { title: t("Applied"), width: timeWidth, cell: (version) => <Time at={version.created_at} job={id} /> },
   { title: t("By"), cell: ({ by }) => by && <Actor of={by} /> },
   { title: t("What changed"), cell: (version) => <Words text={changeText(version)} job={id} /> },
   {

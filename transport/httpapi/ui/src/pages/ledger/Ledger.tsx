@@ -7,7 +7,7 @@ import { JobLink, RunLink } from "../../components/Links";
 import { Failure, Page } from "../../components/Page";
 import { Pager, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
-import { Table, type Column } from "../../components/Table";
+import { Table, timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, None, Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
@@ -33,7 +33,7 @@ function FireOutcome({ fire }: { fire: Fire }) {
 const columns = (): Column<Fire>[] => [
   {
     title: t("Due"),
-    width: 190,
+    width: timeWidth,
     cell: (fire) => (
       <a href={withParams({ open: keyOf(fire) })}>
         <Time at={fire.scheduled_at} job={jobId(fire)} />
@@ -42,7 +42,7 @@ const columns = (): Column<Fire>[] => [
   },
   { title: t("Job"), share: 17, cell: (fire) => <JobLink id={jobId(fire)} /> },
   { title: t("Outcome"), width: 190, cell: (fire) => <FireOutcome fire={fire} /> },
-  { title: t("Cause"), show: "minor", cell: (fire) => <Words cause={fire.failure ?? fire.cause} job={jobId(fire)} /> },
+  { title: t("Cause"), cell: (fire) => <Words cause={fire.failure ?? fire.cause} job={jobId(fire)} /> },
   {
     title: t("Took"),
     width: 90,

@@ -54,7 +54,7 @@ const columns = (): Column<Node>[] => [
   { title: t("Status"), width: 130, cell: (node) => <Badge state={node.status} /> },
   { title: t("Role"), width: 84, cell: (node) => (node.leader ? <strong>{roleOf(node)}</strong> : roleOf(node)) },
   { title: t("Load"), width: 180, cell: (node) => <Meter used={node.load} limit={node.capacity} /> },
-  { title: t("Running"), width: 80, cell: (node) => count(node.running) },
+  { title: t("Running"), width: 80, show: "minor", cell: (node) => count(node.running) },
   {
     title: t("Memory"),
     width: 150,

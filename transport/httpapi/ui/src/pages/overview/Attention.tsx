@@ -69,7 +69,7 @@ function Failing({ job, run }: { job: Job; run: RunRecord }) {
           {t("Since")} <Time at={job.stats?.failing_since} job={id} />
         </span>
         <span>
-          {t("Last success")} {job.stats?.last_success_at ? <Time at={job.stats.last_success_at} job={id} /> : t("none yet")}
+          {t("Last success")}: {job.stats?.last_success_at ? <Time at={job.stats.last_success_at} job={id} /> : t("none yet")}
         </span>
         {task && (
           <button class="link" aria-expanded={open} onClick={() => setOpen(!open)}>

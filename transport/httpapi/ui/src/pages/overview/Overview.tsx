@@ -83,8 +83,8 @@ export function Overview() {
           <Work />
         </div>
         <div class="stack">
-          <Next />
           <Health />
+          <Next />
         </div>
       </div>
     </Page>

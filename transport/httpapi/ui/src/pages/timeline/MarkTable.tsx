@@ -1,6 +1,6 @@
 import { Badge, Outcome } from "../../components/Badge";
 import { JobName } from "../../components/Links";
-import { Table, type Column } from "../../components/Table";
+import { Table, timeWidth, type Column } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { t, word } from "../../i18n/i18n";
 import { now } from "../../time/clock";
@@ -54,7 +54,7 @@ export function MarkTable({ lanes, span, zoomTo }: Props) {
     { title: t("Row"), cell: ({ lane }) => (lane.kind === "job" ? <JobName id={lane.key} /> : lane.key || t("(none)")) },
     {
       title: t("Due"),
-      width: 190,
+      width: timeWidth,
       cell: ({ mark }) => (
         <a href={markTarget(mark, zoomTo)}>
           <MarkTime mark={mark} />
