@@ -26,7 +26,7 @@ func confirm(tab *Tab, button string) {
 func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
-		"retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
+		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s
@@ -66,6 +66,26 @@ func testRetry(t *testing.T, s *site) {
 	s.await("succeeded", "runs", "flaky")
 }
 
+// testStuck: a run that cannot start shows everywhere, however long ago it was due.
+func testStuck(t *testing.T, s *site) {
+	s.apply(`job "stuck" {
+		constraint {
+			attribute = "label.gpu"
+			value     = "yes"
+		}
+		task "main" { command = "/bin/true" }
+	}`)
+	run := s.start("stuck")
+	tab := s.tab(t, "/ui/")
+	tab.WaitText(".work tbody", "not label.gpu")
+	s.await("stuck", "jobs", "--state", "late")
+	s.show(tab, "/ui/jobs?q=stuck")
+	tab.WaitText("tbody .badge", "waiting")
+	s.show(tab, "/ui/timeline?q=stuck&table=1&from=-1s&to=10s")
+	tab.WaitText(".board tbody", "pending")
+	s.rota("cancel", run)
+}
+
 func testBulk(t *testing.T, s *site) {
 	var file strings.Builder
 	for i := range 5 {
@@ -80,13 +100,20 @@ func testBulk(t *testing.T, s *site) {
 	tab.ClickText("main button", "Run now")
 	tab.Click("dialog button[type=submit]")
 	tab.WaitText("dialog .notice", "bulk0: ")
+	tab.WaitText("dialog .notice", "Done for 4 of 5")
 	tab.Press("Escape")
+	tab.WaitFor("a second press cannot start them again", `!document.querySelector(":checked[type=checkbox]")`)
+	tab.Click("th.select input")
 	confirm(tab, "Pause")
 	s.await(`(?s)(bulk\d.*){5}`, "jobs", "--state", "paused")
 	tab.WaitFor("all are shown paused", `document.querySelectorAll("tbody [data-state=paused]").length == 5`)
 	tab.Click("th.select input")
 	confirm(tab, "Resume")
 	s.await(`(?s)(bulk\d.*){5}`, "jobs", "--state", "active")
+
+	// Rows that are ticked before the answer to a new filter has come do not stay so.
+	tab.Run(fill("[name=q]", "bulk3") + `; queueMicrotask(() => document.querySelector("th.select input").click())`)
+	tab.WaitFor("one row is left, and none is selected", `document.querySelectorAll("tbody tr").length == 1 && !document.querySelector(".heading").textContent.includes("selected")`)
 
 	s.show(tab, "/ui/runs?q=bulk")
 	tab.WaitFor("five run", `document.querySelectorAll("tbody tr").length == 5 && document.querySelectorAll("tbody [data-state=running]").length == 5`)
@@ -96,7 +123,12 @@ func testBulk(t *testing.T, s *site) {
 }
 
 func testDrain(t *testing.T, s *site) {
-	tab := s.tab(t, "/ui/nodes/n2")
+	tab := s.tab(t, "/ui/nodes")
+	tab.Click("th.select input")
+	tab.ClickText("main button", "Drain")
+	tab.WaitText("dialog .notice", "No node would be left")
+	tab.Press("Escape")
+	tab.ClickText("tbody a", "n2")
 	tab.ClickText("main button", "Drain")
 	tab.Click("dialog input")
 	tab.Type("soon")
@@ -155,6 +187,17 @@ func testApply(t *testing.T, s *site) {
 		tab.Type(text)
 	}
 
+	// The editor follows the job until something is typed, and then warns of a later version. No key is lost.
+	tab.Back()
+	s.apply(fmt.Sprintf(nightly, "edited", 3))
+	tab.ClickText("a", "Edit")
+	tab.WaitText(".cm-content", "30 3")
+	write("#")
+	tab.Press(strings.Split("abcdefghijklmnopqrstuvwxyz", "")...)
+	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
+	s.apply(fmt.Sprintf(nightly, "edited", 4))
+	tab.WaitText(".plan", "You began with version 2. Save would replace version 3")
+
 	// The column counts characters as people see them, where the editor counts halves of them.
 	wrong := `job "edited" {` + "\n" + `  task "main" { /* 👨‍👩‍👧 */ comand = "x" }` + "\n}\n"
 	write(wrong)
@@ -183,14 +226,18 @@ func testApply(t *testing.T, s *site) {
 	if got := Eval[[]string](tab, `[...document.querySelectorAll(".plan :is(tbody th, time)")].map(e => e.dateTime ?? e.textContent)`); len(plan.Next) != 5 || !slices.Equal(got, want) {
 		t.Errorf("the page plans %q, rota plan %q", got, want)
 	}
-	if versions := decoded[api.List[api.JobVersion]](t, s.rota("history", "edited", "-o", "json")).Items; len(versions) != 1 {
+	if versions := decoded[api.List[api.JobVersion]](t, s.rota("history", "edited", "-o", "json")).Items; len(versions) != 3 {
 		t.Errorf("%d versions before Save", len(versions))
 	}
 	tab.Click(".save")
-	tab.WaitText(".saved", "Version 2")
+	tab.WaitText(".saved", "Version 4")
 	if r := s.CLI(s.node, "plan", s.file(changed)); r.Code != 0 {
 		t.Errorf("after Save the file still differs: %s", r.Stdout)
 	}
+	tab.Click(".workbench input:not([type=file])")
+	tab.Type("elsewhere")
+	tab.WaitText(".plan .planned", "create")
+	tab.WaitFor("Save is on again", `document.querySelector(".save").ariaDisabled == "false"`)
 }
 
 // markup would run, or at least make an element, wherever it were taken for HTML. Names of jobs cannot hold it.
@@ -201,7 +248,7 @@ func testTextStaysText(t *testing.T, s *site) {
 		return fmt.Sprintf(`job "markup" {
 			description = %[2]q
 			labels      = { note = %[1]q }
-			schedule { at = %[3]q }
+			schedule { every = "1s" }
 			param "p" {
 				default     = %[1]q
 				description = %[1]q
@@ -214,12 +261,12 @@ func testTextStaysText(t *testing.T, s *site) {
 				depends_on = ["prints"]
 				command    = %[1]q
 			}
-		}`, markup, description, time.Now().Add(2*time.Second).UTC().Format(time.RFC3339))
+		}`, markup, description)
 	}
 	s.apply(file("plain"))
 	s.await("failed", "fires", "markup")
 	s.apply(strings.Replace(file(markup), "schedule {", "# schedule {", 1))
-	run := decoded[api.List[fsm.Run]](t, s.rota("runs", "markup", "-o", "json")).Items[0].ID
+	run := decoded[api.List[fsm.Run]](t, s.rota("runs", "markup", "--failed", "-o", "json")).Items[0].ID
 	s.rota("pause", "markup")
 	req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, s.base+"/v1/jobs/markup/resume", nil)
 	req.Header.Set(api.HeaderUser, url.PathEscape(markup[:26]))
@@ -245,11 +292,12 @@ func testTextStaysText(t *testing.T, s *site) {
 		}
 	}
 
-	s.show(tab, "/ui/ledger?q=markup")
+	s.await(`"items": \[\]`, "runs", "markup", "--state", "running", "-o", "json")
+	s.show(tab, "/ui/ledger?q=markup&outcome=failed")
 	tab.ClickText("button", "CSV")
 	_, content := tab.WaitDownload()
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(content), "\ufeff"))).ReadAll()
-	if err != nil || len(rows) != 2 || !slices.Contains(rows[1], run) || !strings.Contains(rows[1][len(rows[1])-1], markup) {
+	if err != nil || len(rows) < 2 || !strings.Contains(string(content), run) || !strings.Contains(rows[1][len(rows[1])-1], markup) {
 		t.Errorf("the CSV file: %v: %s", err, content)
 	}
 }

@@ -94,6 +94,9 @@ func TestLostNodes(t *testing.T) {
 	}
 	tab.ClickText("nav a", "Events")
 	tab.WaitText("tbody", "elected")
+	other.Kill()
+	tab.WaitFor("a node that is out of touch is noted", fmt.Sprintf(
+		`[...document.querySelectorAll("tr:has([data-state=suspect], [data-state=down])")].some(row => row.cells[3].textContent == %q)`, other.Name))
 }
 
 // TestMissedTimes: a row that stands for many missed times opens, and they are made up for.

@@ -164,7 +164,9 @@ func testLargeLists(t *testing.T, s *site, tab *Tab, jobs int) {
 	s.show(tab, "/ui/ledger?q=job&from=-7d")
 	all := `[...document.querySelectorAll("tbody .badge")].every(badge => badge.dataset.state == "missed")`
 	atMost(t, "the ledger by reason and range", timed(tab, fill("[name=reason]", "missed"), all), 500*time.Millisecond)
-	s.show(tab, "/ui/ledger?q=job")
+	s.show(tab, "/ui/ledger?q=job&row=600")
+	cluster.Until(t, time.Now().Add(time.Second)) // the place was once lost a moment after it was reached
+	tab.WaitFor("it stays at its row", `location.search.endsWith("row=600") && document.querySelector(".table").scrollTop == 600 * 36`)
 	tab.WaitFor("the list has grown to its bound", `(document.querySelector(".table").scrollTop = 1e9) && document.querySelector(".pager").textContent.includes("2,000")`)
 	tab.ClickText("a", "Older")
 	tab.WaitText(".pager", "Newest")
@@ -245,7 +247,7 @@ func TestLargeLog(t *testing.T) {
 		task "main" {
 			driver       = "shell"
 			output_limit = "200MiB"
-			command      = "seq -f '%%099.0f' %d; for i in $(seq 600); do seq -f \"live $i %%.0f\" 100; sleep 0.2; done"
+			command      = "echo early >&2; sleep 0.3; seq -f '%%099.0f' %d; for i in $(seq 600); do seq -f \"live $i %%.0f\" 100; sleep 0.2; done"
 		}
 		task "silent" {
 			command = "/bin/sleep"
@@ -282,7 +284,7 @@ func TestLargeLog(t *testing.T) {
 	}
 	tab.WaitFor("it has stopped following", `!document.querySelectorAll(".log")[1].querySelector("[aria-pressed=true]")`)
 	tab.ClickText(".log + .log button", "Start")
-	tab.WaitFor("it shows the first lines", shown+`[0] == 1 && `+inOrder)
+	tab.WaitFor("it shows the first lines", shown+`.slice(0, 3).map(line => +line || line) == "early,1,2"`)
 	tab.ClickText(".log + .log button", "Follow")
 	tab.WaitFor("it follows again", shown+`.at(-1).startsWith("live")`)
 	atMost(t, "the heap in MB", float64(tab.HeapBytes())/1e6, 150)

@@ -32,6 +32,8 @@ type Job struct {
 	LastRun *model.Run `json:"last_run,omitempty"`
 	// Running counts the runs that have started and not ended.
 	Running int `json:"running"`
+	// Waiting counts the runs that are late and have not started.
+	Waiting int `json:"waiting,omitempty"`
 	// LastEnded is the run that ended last.
 	LastEnded *model.Run `json:"last_ended,omitempty"`
 	// Stats counts the outcomes of the job's fires.

@@ -26,6 +26,7 @@ export interface Action {
   /** What will happen, and fields to fill in. */
   body?: ComponentChildren;
   targets: Target[];
+  /** Called when it has been done to any of them: a second press must not do it to those again. */
   onDone?: () => void;
 }
 
@@ -85,7 +86,9 @@ export function ActionButton({ action, primary, shortcut, onDone = action.onDone
 
 /** A browser has six connections to the node, and the page must stay live meanwhile. */
 const atOnce = 3;
-const maxNamed = 8;
+/** How many targets, and how many failures, the dialog lists. */
+const maxNamed = 60;
+const maxFailures = 8;
 
 type Failures = Map<Target, string>;
 
@@ -121,10 +124,10 @@ function Form({ action }: { action: Action }) {
     refresh();
     setLeft(undefined);
     setFailures(failed);
+    if (failed.size < targets.length) action.onDone?.();
     if (firstFailure === undefined) {
       if (asked.value === action) close();
       toast(t("{action}: done.", { action: action.verb }));
-      action.onDone?.();
     } else if (asked.value !== action) {
       toast(
         `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure}`,
@@ -140,6 +143,14 @@ function Form({ action }: { action: Action }) {
           if (!off) void submit(new FormData(event.currentTarget));
         }}
       >
+        {targets.length < action.targets.length && (
+          <Notice tone="info">
+            {t("Done for {n} of {total}. These are left:", {
+              n: action.targets.length - targets.length,
+              total: action.targets.length,
+            })}
+          </Notice>
+        )}
         <p class="targets">
           {targets.slice(0, maxNamed).map(({ name }, i) => (
             <span key={i} class="tag">
@@ -149,7 +160,7 @@ function Form({ action }: { action: Action }) {
           {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
         </p>
         {action.body}
-        {[...failures].slice(0, maxNamed).map(([{ name }, message], i) => (
+        {[...failures].slice(0, maxFailures).map(([{ name }, message], i) => (
           <Notice key={i} tone="bad">
             {action.targets.length > 1 && <strong>{name}: </strong>}
             {message}

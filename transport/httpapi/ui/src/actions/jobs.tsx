@@ -116,7 +116,9 @@ export function heal(fires: Fire[]): Action {
     icon: "play",
     body: (
       <p>
-        {t("{n} run of the current version is queued.|{n} runs of the current version are queued, one after the other.", { n })}
+        {t("This queues {n} run of the current version.|This queues {n} runs of the current version, one after the other.", {
+          n,
+        })}
       </p>
     ),
     targets: skipped.map((fire) => ({

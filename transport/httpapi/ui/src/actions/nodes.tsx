@@ -1,5 +1,6 @@
 import { send } from "../api/client";
 import type { Node, SetNodeStatus } from "../api/schema";
+import { Notice } from "../components/Page";
 import { t, word } from "../i18n/i18n";
 import { nodeApi } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
@@ -9,13 +10,17 @@ const outOfUse = ["draining", "maintenance", "standby"] as const;
 const each = (nodes: Node[], bodyOf: (form: FormData) => SetNodeStatus): Target[] =>
   nodes.map(({ name }) => ({ name, perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)) }));
 
-export const drain = (nodes: Node[]): Action => ({
+/** `all` are the nodes of the cluster. */
+export const drain = (nodes: Node[], all: Node[] = []): Action => ({
   verb: t("Drain"),
   icon: "pause",
   dangerous: true,
   body: (
     <>
-      <p>{t("It takes no new work, and what has not started goes elsewhere.")}</p>
+      <p>{t("No new work is placed there, and what has not started goes elsewhere.")}</p>
+      {all.every((node) => node.status !== "ready" || nodes.some(({ id }) => id === node.id)) && (
+        <Notice tone="warn">{t("No node would be left that takes work: nothing could start.")}</Notice>
+      )}
       <label class="field">
         {t("Deadline")}
         <input name="deadline" placeholder="30m" autocomplete="off" />
@@ -45,7 +50,7 @@ export const drain = (nodes: Node[]): Action => ({
 export const putInUse = (nodes: Node[]): Action => ({
   verb: t("Use again"),
   icon: "play",
-  body: <p>{t("It takes work again.")}</p>,
+  body: <p>{t("Work is placed there again.")}</p>,
   targets: each(
     nodes.filter((node) => outOfUse.some((status) => status === node.set_status)),
     () => ({ status: "ready" }),

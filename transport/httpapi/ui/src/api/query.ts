@@ -115,7 +115,9 @@ export function useQuery<T>(address: string | null, freshness: Freshness | ((dat
   useLayoutEffect(() => {
     if (!waits) return;
     unanswered.value++;
-    return () => void unanswered.value--;
+    return () => {
+      unanswered.value--;
+    };
   }, [waits]);
   useLayoutEffect(() => query.ask(address), [query, address]);
   useLayoutEffect(() => {

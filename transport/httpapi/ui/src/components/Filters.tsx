@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { t, word } from "../i18n/i18n";
-import { navigate, param, params, replaceParams, withParams } from "../router";
+import { navigate, param, params, replaceParams, visit, withParams } from "../router";
 import { clusterTime } from "../time/clock";
 import { durationText } from "../time/format";
 import { fromWall, parseDuration, parseTime, utcText, wallText, zoneLabel } from "../time/wallclock";
@@ -102,7 +102,16 @@ function TimeFilter({ name, label }: { name: string; label: string }) {
   };
   // Not controlled: a field that is half typed has no value, and must not be reset.
   const shown = time ? wallText(time, zone).slice(0, 16) : "";
-  return <input key={zone} type="datetime-local" name={name} aria-label={label} defaultValue={shown} onChange={onChange} />;
+  return (
+    <input
+      key={`${zone} ${visit.value}`}
+      type="datetime-local"
+      name={name}
+      aria-label={label}
+      defaultValue={shown}
+      onChange={onChange}
+    />
+  );
 }
 
 const periods = ["-1h", "-12h", "-24h", "-7d", "-30d"];

@@ -5,8 +5,13 @@ export function JobName({ id }: { id: JobId }) {
   const { namespace, name } = splitJob(id);
   return (
     <>
-      {namespace !== "default" && <span class="namespace">{namespace}/</span>}
-      {name}
+      {namespace !== "default" && (
+        <>
+          <span class="namespace">{namespace}</span>
+          <span class="slash">/</span>
+        </>
+      )}
+      <span>{name}</span>
     </>
   );
 }

@@ -1,16 +1,15 @@
 import { useQuery } from "../api/query";
 import type { CronTimes, Job } from "../api/schema";
 import { language, t } from "../i18n/i18n";
-import { durationText } from "../time/format";
-import { hour, parseDuration, zoneLabel } from "../time/wallclock";
+import { settingText } from "../time/format";
+import { hour, zoneLabel } from "../time/wallclock";
 import { jobId, url } from "../urls";
 import { Words } from "./Words";
 
 /** What starts a job, with cron expressions as they are written. */
 export function scheduleText({ schedules, after = [] }: Pick<Job, "schedules" | "after">): string {
-  const every = (_: string, period: string) => t("every {duration}", { duration: durationText(parseDuration(period)) });
-  // A period of more than two units stays as it is: durationText would round it.
-  const own = schedules.map((text) => text.replace(/^every (\d+[dhms])(?= |$)/, every));
+  const every = (_: string, period: string) => t("every {duration}", { duration: settingText(period) });
+  const own = schedules.map((text) => text.replace(/^every (\S+)/, every));
   return [...own, ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("by hand");
 }
 

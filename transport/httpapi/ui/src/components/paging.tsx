@@ -16,13 +16,17 @@ export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: str
 }
 
 export function usePagedList<T>(path: string, filter: Params, freshness: Freshness): PagedList<T> {
-  const [reached, setReached] = useState(numberParam("row"));
-  const size = Math.min((Math.floor((reached + step / 2) / step) + 1) * step, maxSize);
-  const answer = useQuery<NonNullable<PagedList<T>["data"]>>(
-    url(path, { ...filter, per_page: size, page_token: param("page") }),
-    freshness,
+  const list = url(path, { ...filter, page_token: param("page") });
+  // It never shrinks: that would take rows away from under the place to which the address scrolls.
+  const [reached, setReached] = useState({ list, row: 0 });
+  const row = Math.max(reached.list === list ? reached.row : 0, numberParam("row"));
+  const size = Math.min((Math.floor((row + step / 2) / step) + 1) * step, maxSize);
+  const address = url(path, { ...filter, page_token: param("page"), per_page: size });
+  const answer = useQuery<NonNullable<PagedList<T>["data"]>>(address, freshness);
+  const onRange = useCallback(
+    (_: number, last: number) => setReached((old) => (old.list === list && last <= old.row ? old : { list, row: last })),
+    [list],
   );
-  const onRange = useCallback((_: number, last: number) => setReached(last - (last % (step / 2))), []);
   return { ...answer, rows: answer.data?.items ?? (answer.error && []), onRange };
 }
 

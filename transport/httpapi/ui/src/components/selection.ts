@@ -7,25 +7,34 @@ export interface Selection<T> {
   clear: () => void;
 }
 
+/** An address without what only moves its window: equal for all answers of one list. */
+const listOf = (address = "") => address.replace(/[?&](offset|per_page)=\d+/g, "");
+
 /**
- * The rows that are ticked, as `loaded` has them now. They stay when they are scrolled out of the window, and go when
- * `filter` changes: nothing is done to rows that the list no longer shows.
+ * The rows of an answer that are ticked, as it has them now. Nothing is done to rows that the list no longer has: ticks
+ * go with their row, and when the answer is to another filter. Only in a window of a longer list do they stay with rows
+ * that have been scrolled out.
  */
-export function useSelection<T>(loaded: readonly T[] | undefined, keyOf: (row: T) => string, filter = ""): Selection<T> {
-  const [state, setState] = useState({ filter, ticked: new Map<string, T>() });
-  if (state.filter !== filter) setState({ filter, ticked: new Map() });
-  const ticked = new Map(state.filter === filter ? state.ticked : []);
-  for (const row of ticked.size > 0 ? (loaded ?? []) : []) if (ticked.has(keyOf(row))) ticked.set(keyOf(row), row);
+export function useSelection<T>(
+  { data, of }: { data?: { items: T[]; total?: number }; of?: string },
+  keyOf: (row: T) => string,
+): Selection<T> {
+  const [state] = useState({ list: "", ticked: new Map<string, T>() });
+  const [, render] = useState(0);
+  const { items = [], total = 0 } = data ?? {};
+  const before = state.list === listOf(of) ? state.ticked : new Map<string, T>();
+  const ticked = new Map(total > items.length ? before : []);
+  for (const row of before.size > 0 ? items : []) if (before.has(keyOf(row))) ticked.set(keyOf(row), row);
+  Object.assign(state, { list: listOf(of), ticked });
+  const change = (how: (rows: Map<string, T>) => void) => {
+    how(state.ticked);
+    render((n) => n + 1);
+  };
   return {
     rows: [...ticked.values()],
     has: (row) => ticked.has(keyOf(row)),
-    set: (rows, selected) => {
-      for (const row of rows) {
-        if (selected) ticked.set(keyOf(row), row);
-        else ticked.delete(keyOf(row));
-      }
-      setState({ filter, ticked });
-    },
-    clear: () => setState({ filter, ticked: new Map() }),
+    set: (rows, selected) =>
+      change((all) => rows.forEach((row) => (selected ? all.set(keyOf(row), row) : all.delete(keyOf(row))))),
+    clear: () => change((all) => all.clear()),
   };
 }

@@ -78,6 +78,14 @@ export const texts = {
   Until: "至",
 
   // Lists
+  "This block uses variables or locals, which are not kept with it. Add them again.":
+    "此配置块使用的变量或局部值未被保存，请重新添加。",
+  "Done for {n} of {total}. These are left:": "{total} 项中已完成 {n} 项。剩余：",
+  "started late: {why}": "延迟启动：{why}",
+  "No node would be left that takes work: nothing could start.": "将没有节点可接收任务，任何作业都无法启动。",
+  "If this lasts, most voting nodes are down.": "若持续如此，说明多数投票节点已宕机。",
+  "You began with version {base}. Save would replace version {version}, which was applied since.":
+    "您的修改基于版本 {base}。保存将覆盖此后应用的版本 {version}。",
   "Loading…": "加载中…",
   Close: "关闭",
   "Try again": "再试一次",
@@ -136,16 +144,16 @@ export const texts = {
   "It is applied again, as a new version. Your job file is not changed.": "该版本将作为新版本再次应用。您的作业文件不会改变。",
   "Nothing was queued: these times have a run already.": "未加入队列：这些时间已有运行。",
   "Run what was skipped": "补跑已跳过的计划",
-  "{n} run of the current version is queued.|{n} runs of the current version are queued, one after the other.":
+  "This queues {n} run of the current version.|This queues {n} runs of the current version, one after the other.":
     "将按当前版本依次补跑 {n} 次。",
   Drain: "排空",
-  "It takes no new work, and what has not started goes elsewhere.": "节点不再接收新任务，尚未启动的任务将转移到其他节点。",
+  "No new work is placed there, and what has not started goes elsewhere.": "节点不再接收新任务，尚未启动的任务将转移到其他节点。",
   Deadline: "截止期限",
   "What still runs then is ended, and started elsewhere. Without one it runs to its end.":
     "届时仍在运行的任务将被终止并在其他节点启动。留空则等待其结束。",
   "Show it as": "显示状态",
   "Use again": "重新启用",
-  "It takes work again.": "节点将重新接收任务。",
+  "Work is placed there again.": "节点将重新接收任务。",
   Retry: "重试",
   "Tasks that did not succeed run again, and so do those that depend on them.": "未成功的任务及其下游任务将重新运行。",
   "Cancel run": "取消运行",
@@ -153,7 +161,7 @@ export const texts = {
 
   // Overview
   Running: "运行中",
-  Failing: "持续失败",
+  Failing: "最近失败",
   Missed: "已错过",
   Late: "延迟",
   Waiting: "等待中",
@@ -177,7 +185,7 @@ export const texts = {
   "Hide this case in this browser until it changes": "在本浏览器中隐藏此问题，直到情况改变",
   "Show {n} muted": "显示已静音的 {n} 项",
   "All {n}": "全部 {n} 项",
-  "Only jobs that are paused or muted.": "只有已暂停或已静音的作业。",
+  "The latest cases are of jobs that are paused, or are muted.": "最近的问题均已静音，或其作业已暂停。",
   "No job fails, and none has missed a time.": "没有失败或错过计划的作业。",
   access: "访问控制",
   "Due next": "即将触发",
@@ -314,7 +322,7 @@ export const texts = {
   "Run {id}": "运行 {id}",
   "After run": "上游运行",
   Started: "开始时间",
-  "Tasks done": "已完成任务",
+  "Tasks ended": "已结束任务",
   Params: "参数",
   Attempts: "尝试",
   Course: "过程",
@@ -390,8 +398,8 @@ export const texts = {
   Subject: "对象",
   "for at most {duration}; nodes were down": "最多持续{duration}，期间节点停机",
   "for {duration}": "持续{duration}",
-  "The cluster keeps outages, each node's last change and notifications that were not delivered. The rest is what this tab has seen.":
-    "集群保留无主时段、各节点最近一次变化和未送达的通知，其余为本标签页观察到的事件。",
+  "The cluster keeps times without a leader, the status last set for each node, and undelivered notifications. The rest is what this tab has seen.":
+    "集群保留无主时段、各节点最近设置的状态和未送达的通知，其余为本标签页观察到的事件。",
   "Nothing has happened.": "没有事件。",
   Change: "操作",
   "name not proven": "名称未经验证",
@@ -428,7 +436,7 @@ export const words: Record<string, string> = {
   healed: "已补跑",
   active: "正常",
   paused: "已暂停",
-  failing: "持续失败",
+  failing: "最近失败",
   late: "延迟",
   missed: "已错过",
   deleting: "删除中",

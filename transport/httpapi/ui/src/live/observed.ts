@@ -1,7 +1,7 @@
 // What this tab has seen happen to leaders, nodes and notifications. The cluster keeps their state, not their past.
 
 import { signal } from "@preact/signals";
-import type { Event as ApiEvent, NodeRecord, Notification } from "../api/schema";
+import type { Event as ApiEvent, Node, NodeRecord, Notification } from "../api/schema";
 import { load, store } from "../stored";
 import { clusterTime } from "../time/clock";
 import { jobId, type JobId } from "../urls";
@@ -58,6 +58,23 @@ export function observe({ node, notification, deleted }: ApiEvent): void {
   if (node) add(ofNode(node, node.status));
   // Only a delivery removes one that is pending; those that were given up are removed when they are old.
   if (notification?.status === "pending" && deleted) add(ofNotification(notification, "delivered"));
+}
+
+/** The health of each node as it was last noted. */
+const health = new Map(
+  observed.value
+    .filter(({ id }) => id.startsWith("health "))
+    .map(({ subject, state }) => [subject, state] as const)
+    .reverse(),
+);
+
+/** Whether a node is in touch is not in the log, and so in no event. It is seen in the list of nodes. */
+export function observeHealth(nodes: Node[]): void {
+  for (const { name, health: state } of nodes) {
+    const at = clusterTime();
+    if (state !== (health.get(name) ?? "ok")) add({ id: `health ${name} ${at}`, at, kind: "node", state, subject: name });
+    health.set(name, state);
+  }
 }
 
 export function observeLeader(name: string | null): void {

@@ -42,9 +42,9 @@ interface Wish {
 type Step = "start" | "end" | "older" | "newer";
 
 function nextStep({ buffer }: LogReader, { loaded, complete }: Reading, wish: Wish): Step | undefined {
-  const { before, behind } = buffer.extent;
+  const { behind } = buffer.extent;
   if (wish.leap ?? !loaded) return wish.leap ?? "end";
-  if (wish.nearTop && before > 0) return "older";
+  if (wish.nearTop && buffer.endsFirst.above) return "older";
   return (wish.following || wish.nearBottom) && (behind > 0 || !complete) ? "newer" : undefined;
 }
 

@@ -34,6 +34,19 @@ test("streams are merged by time", () => {
   assert.deepEqual(texts(buffer), ["a", "b", "c"]);
 });
 
+test("lines of one stream do not stand beside later ones of the other while those between are missing", () => {
+  const buffer = new LogBuffer();
+  buffer.append(part("a\nb\nc\n", 4, 6, "stdout", "2026-01-01T00:00:03Z"));
+  buffer.append(part("warning\n", 0, 8, "stderr", "2026-01-01T00:00:01Z"));
+  assert.deepEqual([texts(buffer), buffer.endsFirst.above], [["c"], "stdout"]);
+  buffer.prepend("stdout", [part("a\nb\nc\n", 0, 4, "stdout", "2026-01-01T00:00:02Z")]);
+  assert.deepEqual(texts(buffer), ["warning", "a", "b", "c"]);
+
+  buffer.reset(part("a\nb\nc\n", 0, 2, "stdout", "2026-01-01T00:00:01Z"));
+  buffer.append(part("error\n", 0, 6, "stderr", "2026-01-01T00:00:03Z"));
+  assert.deepEqual([texts(buffer), buffer.endsFirst.below], [["a"], "stdout"]);
+});
+
 test("what does not adjoin is not joined", () => {
   const buffer = new LogBuffer();
   buffer.append(part("aaaa\nbbbb\ncccc\n", 0, 2));

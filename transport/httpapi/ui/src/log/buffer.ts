@@ -52,6 +52,8 @@ export class LogBuffer {
   private readonly sizes = new Map<string, number>();
   /** Both streams, in the order of their times. */
   rows: Row[] = [];
+  /** The stream of which more has to be read for the rows to reach further up, and down. */
+  endsFirst: { above?: string; below?: string } = {};
 
   /** Replaces all that is held. */
   reset(answer: LogLines): void {
@@ -84,8 +86,21 @@ export class LogBuffer {
     this.merge();
   }
 
+  /** Shows only the time for which all streams are held: beyond it, lines would stand together that have others between them. */
   private merge(): void {
-    this.rows = [...this.streams.values()].flatMap(rowsOf).sort((a, b) => a.time - b.time);
+    const all = this.ranges.map((range) => ({ ...range, rows: rowsOf(this.streams.get(range.stream) ?? []) }));
+    const cutAbove = all
+      .filter(({ offset, first }) => offset > first)
+      .map(({ stream, rows }) => ({ stream, time: rows[0]?.time ?? 0 }));
+    const cutBelow = all
+      .filter(({ next, size }) => next < size)
+      .map(({ stream, rows }) => ({ stream, time: rows.at(-1)?.time ?? Infinity }));
+    const [top] = cutAbove.sort((a, b) => b.time - a.time);
+    const [bottom] = cutBelow.sort((a, b) => a.time - b.time);
+    this.endsFirst = { above: top?.stream, below: bottom?.stream };
+    const [from, to] = [top?.time ?? 0, bottom?.time ?? Infinity];
+    const shown = ({ time }: Row) => from > to || (time >= from && time <= to);
+    this.rows = all.flatMap(({ rows }) => rows.filter(shown)).sort((a, b) => a.time - b.time);
   }
 
   /** The bytes of each stream that are held, the first that the node has, and the end so far. */

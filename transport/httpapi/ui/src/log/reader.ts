@@ -49,23 +49,25 @@ export class LogReader {
 
   async newer(following: boolean): Promise<void> {
     if (this.tailOnly || (following && this.buffer.extent.behind > maxBehind)) return this.toEnd();
-    const answer = await this.read(Object.fromEntries(this.buffer.ranges.map(({ stream, next }) => [`${stream}_offset`, next])));
+    const offsets = Object.fromEntries(this.buffer.ranges.map(({ stream, next }) => [`${stream}_offset`, next]));
+    const answer = await this.read({ ...offsets, stream: following ? undefined : this.buffer.endsFirst.below });
     if (answer.streams[0]?.stream === "both") return this.toEnd();
     this.buffer.append(answer);
   }
 
   async older(): Promise<void> {
-    for (const { stream, offset: end, first } of this.buffer.ranges.filter((range) => range.offset > range.first)) {
-      const answers: LogLines[] = [];
-      // An answer has at most 10,000 lines, so a part of short ones takes several.
-      for (let offset = Math.max(first, end - part); offset < end;) {
-        const answer = await this.read({ stream, offset, limit: end - offset });
-        if (this.tailOnly) return this.toEnd();
-        answers.push(answer);
-        offset = Math.max(answer.streams[0]?.next ?? end, offset + 1);
-        if (answer.lines.length === 0) break;
-      }
-      this.buffer.prepend(stream, answers);
+    const range = this.buffer.ranges.find(({ stream }) => stream === this.buffer.endsFirst.above);
+    if (!range) return;
+    const { stream, offset: end, first } = range;
+    const answers: LogLines[] = [];
+    // An answer has at most 10,000 lines, so a part of short ones takes several.
+    for (let offset = Math.max(first, end - part); offset < end;) {
+      const answer = await this.read({ stream, offset, limit: end - offset });
+      if (this.tailOnly) return this.toEnd();
+      answers.push(answer);
+      offset = Math.max(answer.streams[0]?.next ?? end, offset + 1);
+      if (answer.lines.length === 0) break;
     }
+    this.buffer.prepend(stream, answers);
   }
 }

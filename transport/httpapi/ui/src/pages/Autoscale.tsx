@@ -7,11 +7,9 @@ import { Table, timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
-import { durationText } from "../time/format";
-import { parseDuration } from "../time/wallclock";
+import { settingText } from "../time/format";
 
 const percent = (share = 0) => `${Math.round(share * 100)}%`;
-const duration = (text?: string) => text && durationText(parseDuration(text));
 
 function Steps({ steps }: ScaleEvent) {
   return (
@@ -52,9 +50,9 @@ function Settings({ settings: s }: { settings: AutoscaleSettings }) {
           [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
           [t("Up above"), s.provider && percent(s.scale_up_at)],
           [t("Down below"), s.provider && percent(s.scale_down_at)],
-          [t("Window"), s.provider && duration(s.window)],
-          [t("Rest after up"), s.provider && duration(s.up_cooldown)],
-          [t("Rest after down"), s.provider && duration(s.down_cooldown)],
+          [t("Window"), s.provider && settingText(s.window)],
+          [t("Rest after up"), s.provider && settingText(s.up_cooldown)],
+          [t("Rest after down"), s.provider && settingText(s.down_cooldown)],
         ]}
       />
     </div>

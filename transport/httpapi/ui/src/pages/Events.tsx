@@ -24,6 +24,7 @@ const columns = (): Column<Happening>[] => [
   { title: t("Event"), width: 130, cell: ({ state }) => <Badge state={state} /> },
   {
     title: t("Subject"),
+    share: 16,
     cell: ({ subject, job }) => (job ? <JobLink id={job} /> : subject ? <NodeLinks names={[subject]} /> : <None />),
   },
   {
@@ -54,7 +55,7 @@ export function Events() {
         <WordFilter name="kind" label={t("Kind")} all={t("Any kind")} words={["leader", "node", "notification"]} />
         <span class="muted">
           {t(
-            "The cluster keeps outages, each node's last change and notifications that were not delivered. The rest is what this tab has seen.",
+            "The cluster keeps times without a leader, the status last set for each node, and undelivered notifications. The rest is what this tab has seen.",
           )}
         </span>
       </Filters>

@@ -24,6 +24,7 @@ export function JobState({ job }: { job: Job }) {
   if (job.paused) return <Badge state="paused" />;
   if (failed > 0) return <Badge state="failing">{word("failing") + (failed > 1 ? ` ×${count(failed)}` : "")}</Badge>;
   if (job.stats?.missed_at) return <Badge state="missed" />;
+  if (job.waiting) return <Badge state="late">{word("waiting")}</Badge>;
   if (job.stats?.late) return <Badge state="late" />;
   return <Badge state={job.running > 0 ? "running" : "active"} />;
 }
@@ -86,7 +87,7 @@ export function Jobs() {
   const filter = { ...jobFilter(), state: param("state") };
   const address = url("/v1/jobs", { ...filter, sort: param("sort"), offset: range.offset, per_page: range.limit });
   const jobs = useQuery<JobList>(address, { on: ["job", "run", "fire"] });
-  const selection = useSelection(jobs.data?.items, jobId, url("", filter));
+  const selection = useSelection(jobs, jobId);
   const total = jobs.data?.total;
   return (
     <Page

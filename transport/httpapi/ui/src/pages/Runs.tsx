@@ -9,11 +9,11 @@ import { Pager, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { Elapsed, millis, Time } from "../components/Time";
-import { Words } from "../components/Words";
+import { OutcomeCause } from "../components/Words";
 import { t, word } from "../i18n/i18n";
 import { param } from "../router";
 import { clusterTime } from "../time/clock";
-import { jobId, url } from "../urls";
+import { jobId } from "../urls";
 
 /** A run that is given to a node ahead of its time does not wait: it is committed. */
 export function RunState({ run }: { run: RunRecord }) {
@@ -22,16 +22,20 @@ export function RunState({ run }: { run: RunRecord }) {
 
 export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Run"), width: 134, cell: (run) => <RunLink id={run.id} /> },
-  { title: t("Job"), share: 17, cell: (run) => <JobLink id={jobId(run)} /> },
+  { title: t("Job"), share: 20, cell: (run) => <JobLink id={jobId(run)} /> },
   { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
-  { title: t("Due"), width: timeWidth, cell: (run) => <Time at={run.scheduled_at ?? run.created_at} job={jobId(run)} /> },
+  {
+    title: t("Due"),
+    width: timeWidth,
+    cell: (run) => <Time at={run.for ?? run.scheduled_at ?? run.created_at} job={jobId(run)} />,
+  },
   { title: t("Took"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
   { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
   { title: t("Nodes"), width: 140, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
   {
     title: t("Cause"),
     show: "minor",
-    cell: (run) => <Words cause={run.failure ?? run.cause} text={run.reason} job={jobId(run)} />,
+    cell: (run) => <OutcomeCause of={run} job={jobId(run)} />,
   },
 ];
 
@@ -41,7 +45,7 @@ export function Runs() {
     ...Object.fromEntries(["state", "trigger", "node", "from", "to"].map((name) => [name, param(name)])),
   };
   const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
-  const selection = useSelection(runs.rows, (run) => run.id, url("", filter));
+  const selection = useSelection(runs, (run) => run.id);
   return (
     <Page
       title={t("Runs")}

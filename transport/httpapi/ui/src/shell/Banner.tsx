@@ -1,8 +1,10 @@
+import { useEffect } from "preact/hooks";
 import { useQuery } from "../api/query";
 import type { Node, NodeList } from "../api/schema";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import { leader, newLeader, reachable, status } from "../live/live";
+import { observeHealth } from "../live/observed";
 import { address } from "../router";
 import { now } from "../time/clock";
 import { durationText } from "../time/format";
@@ -30,7 +32,8 @@ function NodeLost({ nodes }: { nodes: Node[] }) {
 /** Says across all views when the node or the leader is lost. */
 export function Banner() {
   // Read while the node answers: afterwards there is no way to learn where the others are.
-  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"], every: 60_000 });
+  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"], every: 3000 });
+  useEffect(() => observeHealth(nodes.data?.items ?? []), [nodes.data]);
   return (
     <div class="banners" role="alert">
       {!reachable.value ? (
@@ -40,6 +43,7 @@ export function Banner() {
           <Icon name="alert" />
           <strong>{t("The cluster has no leader.")}</strong>
           <span>{t("You see what this node knows. Changes are off until one is elected.")}</span>
+          <a href="/ui/nodes">{t("If this lasts, most voting nodes are down.")}</a>
         </div>
       ) : (
         newLeader.value && (

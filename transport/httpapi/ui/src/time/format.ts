@@ -1,6 +1,6 @@
 import { language, t } from "../i18n/i18n";
 import { clusterTime } from "./clock";
-import { day, hour, minute, second, wallText, zoneLabel } from "./wallclock";
+import { day, hour, minute, parseDuration, second, wallText, zoneLabel } from "./wallclock";
 
 const locale = () => (language.value === "zh" ? "zh-Hans" : "en");
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -40,6 +40,13 @@ export function durationText(duration: number): string {
   if (length >= minute) return pair(m(of(minute, hour)), of(second, minute), s);
   if (length >= 10 * second) return s(of(second, minute));
   return length >= second ? s(of(100, minute) / 10) : t("{n}ms", { n: Math.round(length) });
+}
+
+/** A duration of the API that is a setting, and so is not rounded. */
+export function settingText(text = ""): string {
+  const length = parseDuration(text);
+  const finest = length >= day ? hour : length >= hour ? minute : second;
+  return length % finest === 0 ? durationText(length) : text;
 }
 
 /** "in 4m 10s" or "3s ago", in whole seconds. */

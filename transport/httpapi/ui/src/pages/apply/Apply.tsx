@@ -1,18 +1,19 @@
 // Nothing is written before Save: until then the cluster is only asked for a plan, which is a dry run.
 
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { ApiError, asApiError, send } from "../../api/client";
 import { useQuery } from "../../api/query";
-import type { Plan, PutAnswer, VersionSource } from "../../api/schema";
+import type { PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Notice, Page } from "../../components/Page";
 import { t } from "../../i18n/i18n";
-import { onChange, refresh } from "../../live/live";
+import { refresh, writesBlocked } from "../../live/live";
 import { param, replaceParams } from "../../router";
 import { load, store } from "../../stored";
-import { jobApi, splitJob, url } from "../../urls";
+import { jobApi, jobId, jobPage, splitJob, url } from "../../urls";
 import { Editor } from "./Editor";
-import { decodeFile, maxFileBytes, parseVariables } from "./input";
+import { decodeFile, maxFileBytes } from "./input";
+import { usePlan, type Draft } from "./plan";
 import { Diagnostics, hasChanges, PlanView, Saved } from "./PlanView";
 
 const example = `job "hello" {
@@ -28,55 +29,15 @@ const example = `job "hello" {
 }
 `;
 
-interface Draft {
-  name: string;
-  text: string;
-  variables: string;
-}
+/** What was typed, and the version of the job that the text began as. */
+type Edits = Partial<Draft> & { base?: number };
 
-interface Planned {
-  /** The request that was answered. Only a plan of what is in the editor can be saved. */
+/** How a Save, or the opening of a file, went. It is shown for as long as the editor has that request. */
+interface Outcome {
   request: string;
-  plan?: Plan;
-  error?: ApiError;
-}
-
-const planAfter = 400;
-
-/** Plans a draft when typing rests, and again when jobs change or a failure may have passed. */
-function usePlan({ name, text, variables }: Draft, namespace: string): Planned & { current: boolean } {
-  const [planned, setPlanned] = useState<Planned>({ request: "" });
-  const [changes, setChanges] = useState(0);
-  useEffect(
-    () =>
-      onChange(
-        () => ({ on: ["job", "pool", "leader"] }),
-        () => setChanges((n) => n + 1),
-      ),
-    [],
-  );
-  const request = JSON.stringify([name, text, variables, namespace]);
-  const asking = useRef({ busy: false, missed: false });
-  useEffect(() => {
-    const state = asking.current;
-    const ask = async () => {
-      if ((state.missed = state.busy)) return;
-      state.busy = true;
-      try {
-        const { values, bad } = parseVariables(variables);
-        if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }));
-        const body = { files: [{ name, text }], variables: values };
-        setPlanned({ request, plan: await send<Plan>("POST", url("/v1/plan", { namespace, with_body: true }), body) });
-      } catch (error) {
-        setPlanned({ request, error: asApiError(error) });
-      }
-      state.busy = false;
-      if (state.missed as boolean) setChanges((n) => n + 1);
-    };
-    const timer = setTimeout(() => void ask(), planAfter);
-    return () => clearTimeout(timer);
-  }, [request, name, text, variables, namespace, changes]);
-  return { ...planned, current: planned.request === request };
+  busy?: boolean;
+  saved?: PutAnswer;
+  error?: string;
 }
 
 async function readFile(file: File): Promise<string> {
@@ -87,29 +48,31 @@ async function readFile(file: File): Promise<string> {
   return text;
 }
 
-function Workbench({ original, namespace }: { original: Draft; namespace: string }) {
+/** `version` is that of the job whose source `original` is. Until something is typed the editor follows it. */
+function Workbench({ original, version, namespace }: { original: Draft; version?: number; namespace: string }) {
   // What was typed outlives a reload of this tab, until it is saved or discarded.
   const draftName = `draft ${param("job")}`;
-  const [draft, setDraft] = useState<Draft>(() => ({
-    ...original,
-    ...(load("sessionStorage", draftName) as Partial<Draft> | undefined),
-  }));
-  const [outcome, setOutcome] = useState<{ saved?: PutAnswer; error?: string; busy?: boolean }>({});
+  const [edits, setEdits] = useState<Edits>(() => ({ ...(load("sessionStorage", draftName) as Edits | undefined) }));
+  const [lastOutcome, setOutcome] = useState<Outcome>();
   const [reveal, setReveal] = useState<{ line: number; column: number }>();
   const file = useRef<HTMLInputElement>(null);
-  const { plan, error, current } = usePlan(draft, namespace);
-  const edit = (change: Partial<Draft>) => {
-    const edited = { ...draft, ...change };
-    setDraft(edited);
-    setOutcome({});
-    store("sessionStorage", draftName, edited.text === original.text && !edited.variables ? undefined : edited);
+  const draft = { ...original, ...edits };
+  const { plan, error, request, answered } = usePlan(draft, namespace);
+  const current = answered === request;
+  const outcome: Partial<Outcome> = lastOutcome?.request === request ? lastOutcome : {};
+  const saved = outcome.saved !== undefined;
+  useLayoutEffect(() => store("sessionStorage", draftName, saved ? undefined : edits), [draftName, edits, saved]);
+  const edit = (change: Edits) => {
+    setEdits((old) => ({ ...old, ...change, base: old.base ?? (change.text === undefined ? undefined : version) }));
+    setOutcome(undefined);
   };
-  const fail = (failure: unknown) => setOutcome({ error: asApiError(failure).message });
-  const canSave = current && plan !== undefined && hasChanges(plan) && !outcome.busy && !outcome.saved;
+  const fail = (failure: unknown) => setOutcome({ request, error: asApiError(failure).message });
+  const canSave = current && plan !== undefined && hasChanges(plan) && !lastOutcome?.busy && !saved;
   const save = async () => {
-    setOutcome({ busy: true });
-    setOutcome({ saved: await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), plan?.apply) });
-    store("sessionStorage", draftName, undefined);
+    setOutcome({ request, busy: true });
+    const answer = await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), plan?.apply);
+    setOutcome({ request, saved: answer });
+    setEdits((old) => ({ ...old, base: answer.items.find(({ job }) => jobId(job) === param("job"))?.version ?? old.base }));
     refresh();
   };
   const open = (input: HTMLInputElement) => {
@@ -119,7 +82,7 @@ function Workbench({ original, namespace }: { original: Draft; namespace: string
   };
   const tools = (
     <>
-      {draft.text !== original.text && <button onClick={() => edit(original)}>{t("Discard changes")}</button>}
+      {draft.text !== original.text && !saved && <button onClick={() => setEdits({})}>{t("Discard changes")}</button>}
       <button onClick={() => file.current?.click()}>{t("Open a file")}</button>
       <input type="file" hidden ref={file} onChange={(event) => open(event.currentTarget)} />
     </>
@@ -135,7 +98,7 @@ function Workbench({ original, namespace }: { original: Draft; namespace: string
         <Editor
           label={t("Job file")}
           text={draft.text}
-          onChange={(text) => text !== draft.text && edit({ text })}
+          onChange={(text) => edit({ text })}
           diagnostics={current ? error?.diagnostics.filter(({ file }) => file === draft.name) : undefined}
           reveal={reveal}
         />
@@ -161,6 +124,15 @@ function Workbench({ original, namespace }: { original: Draft; namespace: string
       </Card>
       <Card title={t("What Save would do")} actions={saveButton}>
         <div class="plan" tabIndex={0} role="group" aria-label={t("What Save would do")} aria-busy={!current}>
+          {edits.base !== undefined && version !== undefined && version > edits.base && (
+            <Notice tone="warn">
+              {t("You began with version {base}. Save would replace version {version}, which was applied since.", {
+                base: String(edits.base),
+                version: String(version),
+              })}
+            </Notice>
+          )}
+          {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
           {outcome.error && <Notice tone="bad">{outcome.error}</Notice>}
           {outcome.saved && <Saved answer={outcome.saved} />}
           {error && <Diagnostics error={error} onReveal={(place) => setReveal({ ...place })} />}
@@ -180,10 +152,21 @@ export function Apply() {
   const chosen = param("ns").trim() || namespace;
   return (
     <Page title={t("Apply")} fill>
+      {source.data?.verified === false && (
+        <Notice tone="info">
+          {t("This block uses variables or locals, which are not kept with it. Add them again.")}{" "}
+          <a href={jobPage(job, "source", { form: "json" })}>{t("What runs")}</a>
+        </Notice>
+      )}
       {job ? (
         <Await of={source.error || source.of === address ? source : {}}>
-          {({ text, form }) => (
-            <Workbench key={job} original={{ name: `${name}.${form}`, text, variables: "" }} namespace={chosen} />
+          {({ text, form, version }) => (
+            <Workbench
+              key={job}
+              version={version}
+              original={{ name: `${name}.${form}`, text, variables: "" }}
+              namespace={chosen}
+            />
           )}
         </Await>
       ) : (

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Diagnostic } from "../../api/schema";
 import { Loading, Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
@@ -33,7 +33,8 @@ export function Editor({ label, text, onChange, diagnostics, reveal }: Props) {
     return () => made?.destroy();
   }, []);
   const ready = view === "failed" ? undefined : view;
-  useEffect(() => ready?.setText(text), [ready, text]);
+  // At once: a frame later the editor may have had another key.
+  useLayoutEffect(() => ready?.setText(text), [ready, text]);
   useEffect(() => ready?.mark(diagnostics ?? []), [ready, diagnostics]);
   useEffect(() => reveal && ready?.reveal(reveal), [ready, reveal]);
   return (

@@ -3,7 +3,7 @@
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { HighlightStyle, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
-import { EditorState, type Text } from "@codemirror/state";
+import { EditorState, Transaction, type Text } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import type { Diagnostic } from "../../api/schema";
@@ -42,6 +42,8 @@ const replaceSelection = EditorView.domEventHandlers({
   },
 });
 
+const isTyped = (change: Transaction) => change.docChanged && !change.annotation(Transaction.remote);
+
 /** The place of a line and a column, both from 1. HCL counts columns in graphemes. */
 function positionOf(doc: Text, { line, column }: { line: number; column: number }): number {
   const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -60,7 +62,7 @@ export class CodeView {
       [history(), indentOnInput(), keymap.of([...defaultKeymap, ...historyKeymap]), EditorState.readOnly.of(!onChange)],
       replaceSelection,
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
-      EditorView.updateListener.of((update) => update.docChanged && onChange?.(update.state.doc.toString())),
+      EditorView.updateListener.of((update) => update.transactions.some(isTyped) && onChange?.(update.state.doc.toString())),
     ];
     const root = host.attachShadow({ mode: "open" });
     this.view = new EditorView({ doc, extensions, root, parent: root });
@@ -69,7 +71,7 @@ export class CodeView {
   setText(text: string): void {
     const { doc } = this.view.state;
     if (text.replace(/\r\n?/g, "\n") !== doc.toString())
-      this.view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
+      this.view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations: Transaction.remote.of(true) });
   }
 
   /** Underlines the word or the string at which each diagnostic points. */

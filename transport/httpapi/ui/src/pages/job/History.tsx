@@ -10,7 +10,7 @@ import { Await, Card, Empty } from "../../components/Page";
 import { lookOf, outcomeOf } from "../../components/states";
 import { Table, timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, None, Time } from "../../components/Time";
-import { causeText, Explanation, Words } from "../../components/Words";
+import { causeText, Explanation, OutcomeCause } from "../../components/Words";
 import { useRows } from "../../components/viewport";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
@@ -167,7 +167,15 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
       ),
     },
     { title: t("Took"), width: 170, cell: took },
-    { title: t("Cause"), cell: (column) => <Words cause={column.cause} job={id} /> },
+    {
+      title: t("Cause"),
+      cell: (column) => (
+        <OutcomeCause
+          of={column.state === "failed" || column.state === "cancelled" ? { failure: column.cause } : column}
+          job={id}
+        />
+      ),
+    },
   ];
 }
 

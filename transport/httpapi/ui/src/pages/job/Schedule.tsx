@@ -7,13 +7,11 @@ import { Time } from "../../components/Time";
 import { language, t, word } from "../../i18n/i18n";
 import { numberParam, param, replaceParams, withParams } from "../../router";
 import { now } from "../../time/clock";
-import { dateText, durationText } from "../../time/format";
-import { parseDuration, wallText, zoneLabel } from "../../time/wallclock";
+import { dateText, settingText } from "../../time/format";
+import { wallText, zoneLabel } from "../../time/wallclock";
 import { zoneChoice, zoneFor } from "../../time/zone";
 import { jobApi, url, type JobId } from "../../urls";
 import type { TabProps } from "./Job";
-
-const spanText = (duration?: string) => duration && durationText(parseDuration(duration));
 
 function BlockFacts({ id, block }: { id: JobId; block: Block }) {
   const cron = { expr: block.cron, tz: block.timezone };
@@ -21,7 +19,7 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
   const time = (at?: string | null) => at && <Time at={at} job={id} />;
   const blackouts = block.blackout?.map(({ cron, duration, from, to }, i) => (
     <div key={i}>
-      {cron ? t("{cron} for {duration}", { cron, duration: spanText(duration) ?? "" }) : [time(from), " – ", time(to)]}
+      {cron ? t("{cron} for {duration}", { cron, duration: settingText(duration) }) : [time(from), " – ", time(to)]}
     </div>
   ));
   const expression = block.cron && (
@@ -36,12 +34,12 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
     <Facts
       rows={[
         [t("Cron"), expression],
-        [t("Every"), spanText(block.every)],
+        [t("Every"), settingText(block.every)],
         [t("Single times"), block.at?.length],
         [t("Time zone"), block.timezone ?? "UTC"],
-        [t("Jitter"), spanText(block.jitter)],
+        [t("Jitter"), settingText(block.jitter)],
         [t("Overlap"), block.overlap && word(block.overlap)],
-        [t("Start deadline"), spanText(block.start_deadline)],
+        [t("Start deadline"), settingText(block.start_deadline)],
         [t("From"), time(block.not_before)],
         [t("Until"), time(block.not_after)],
         [t("Blackouts"), blackouts],
@@ -173,11 +171,13 @@ function YearCard({ id }: { id: JobId }) {
     </a>
   );
   const days = answer.data?.days ?? [];
+  const blackouts = days.reduce((all, day) => all + day.blackout, 0);
   const chosen = days.find(({ date }) => date === param("day")) ?? days.find(({ date }) => date === today) ?? days[0];
   const actions = (
     <>
       <span class="muted">
         {t("due {n} time|due {n} times", { n: days.reduce((all, day) => all + day.count, 0) })} ·{" "}
+        {blackouts > 0 && `${t("{n} in a blackout", { n: blackouts })} · `}
         {t("days of {zone}", { zone: zoneLabel(answer.data?.timezone ?? "") })}
       </span>
       {step(-1, t("Year before"))}

@@ -10,7 +10,7 @@ import { millis, Time } from "../../components/Time";
 import { Explanation } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
-import { utcText } from "../../time/wallclock";
+import { parseTime, utcText } from "../../time/wallclock";
 import { jobApi, jobId, jobLabel, type JobId } from "../../urls";
 
 /** The value of `open` that shows a due time. */
@@ -71,7 +71,7 @@ function Details({ job, at }: { job: JobId; at: string }) {
 /** Explains the due time that `open` in the address names. */
 export function FireDialog() {
   const [job, at] = param("open").split("@");
-  if (!job || !at || !millis(at)) return null;
+  if (!job || !at || !/^\d{4}-/.test(at) || !parseTime(at, 0)) return null;
   return (
     <Dialog title={t("A due time of {job}", { job: jobLabel(job) })} wide onClose={() => navigate(withParams({ open: null }))}>
       <Details key={param("open")} job={job} at={at} />

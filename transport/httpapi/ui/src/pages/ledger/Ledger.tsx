@@ -9,11 +9,11 @@ import { Pager, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
 import { Table, timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, None, Time } from "../../components/Time";
-import { Words } from "../../components/Words";
+import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
-import { jobId, url } from "../../urls";
+import { jobId } from "../../urls";
 import { Export } from "./Export";
 import { FireDialog, fireKey } from "./FireDialog";
 
@@ -40,9 +40,9 @@ const columns = (): Column<Fire>[] => [
       </a>
     ),
   },
-  { title: t("Job"), share: 17, cell: (fire) => <JobLink id={jobId(fire)} /> },
+  { title: t("Job"), share: 20, cell: (fire) => <JobLink id={jobId(fire)} /> },
   { title: t("Outcome"), width: 190, cell: (fire) => <FireOutcome fire={fire} /> },
-  { title: t("Cause"), cell: (fire) => <Words cause={fire.failure ?? fire.cause} job={jobId(fire)} /> },
+  { title: t("Cause"), cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
     title: t("Took"),
     width: 90,
@@ -62,7 +62,7 @@ export function Ledger() {
     ...Object.fromEntries(["outcome", "reason", "from", "to"].map((name) => [name, param(name)])),
   };
   const fires = usePagedList<Fire>("/v1/fires", filter, { on: ["fire"] });
-  const selection = useSelection(fires.rows, keyOf, url("", filter));
+  const selection = useSelection(fires, keyOf);
   const actions = (
     <>
       <BulkActions selection={selection} actions={[heal(selection.rows)]} />

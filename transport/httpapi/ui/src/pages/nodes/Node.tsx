@@ -82,7 +82,7 @@ export function Node({ name }: { name: string }) {
   const actions = (
     <>
       <ActionButton primary action={putInUse(nodes)} />
-      <ActionButton action={drain(nodes)} />
+      <ActionButton action={drain(nodes, answer.data?.items)} />
     </>
   );
   return (

@@ -75,11 +75,13 @@ const columns = (): Column<Node>[] => [
 
 export function Nodes() {
   const nodes = useNodes();
-  const selection = useSelection(nodes.data?.items, ({ name }) => name);
+  const selection = useSelection(nodes, ({ name }) => name);
   return (
     <Page
       title={t("Nodes")}
-      actions={<BulkActions selection={selection} actions={[drain(selection.rows), putInUse(selection.rows)]} />}
+      actions={
+        <BulkActions selection={selection} actions={[drain(selection.rows, nodes.data?.items), putInUse(selection.rows)]} />
+      }
     >
       <Failure of={nodes} />
       <Table

@@ -152,7 +152,11 @@ export function Attention() {
       <Await of={answer}>
         {() =>
           cases.length === 0 ? (
-            <Empty>{total > 0 ? t("Only jobs that are paused or muted.") : t("No job fails, and none has missed a time.")}</Empty>
+            <Empty>
+              {total > 0
+                ? t("The latest cases are of jobs that are paused, or are muted.")
+                : t("No job fails, and none has missed a time.")}
+            </Empty>
           ) : (
             <ul class="list">
               {cases.map((job) => (

@@ -30,7 +30,7 @@ function Tiles({ summary: s }: { summary?: Summary }) {
       title: t("Nodes ready"),
       to: "/ui/nodes",
       n: s && s.nodes - s.nodes_ready,
-      tone: "warn",
+      tone: s?.nodes_ready ? "warn" : "bad",
       text: s && `${s.nodes_ready}/${s.nodes}`,
     },
   ];

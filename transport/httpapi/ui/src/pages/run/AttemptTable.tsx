@@ -81,7 +81,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
         !shown.includes(one) && (
           <a
             class="button icon-button plain pin"
-            href={showing([...shown.slice(1 - maxLogs), one])}
+            href={showing([...shown.slice(0, maxLogs - 1), one])}
             aria-label={t("Show its log beside the others")}
             title={t("Show its log beside the others")}
           >

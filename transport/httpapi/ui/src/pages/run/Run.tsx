@@ -8,7 +8,7 @@ import { JobLink, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
-import { causeText, Explanation } from "../../components/Words";
+import { Explanation, OutcomeCause } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
@@ -32,7 +32,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Due"), due && <Time at={due} job={job} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
         [t("Took"), <Elapsed from={run.started_at} to={run.ended_at} />],
-        [t("Tasks done"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
+        [t("Tasks ended"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
         [t("Params"), run.params && <Labels of={run.params} />],
       ]}
     />
@@ -46,7 +46,9 @@ function Trouble({ run }: { run: ApiRun }) {
   return (
     <Notice tone={lookOf(run.state).tone === "good" ? "info" : "warn"}>
       <details>
-        <summary>{causeText(why.cause, jobId(run))}</summary>
+        <summary>
+          <OutcomeCause of={run.state === "succeeded" ? { ...run, cause: why.cause } : { failure: why.cause }} job={jobId(run)} />
+        </summary>
         <Explanation why={why} job={jobId(run)} />
       </details>
     </Notice>

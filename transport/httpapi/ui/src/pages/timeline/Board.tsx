@@ -1,11 +1,12 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { loading } from "../../api/query";
 import { jobFilter } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
 import { JobLink } from "../../components/Links";
 import { Empty, Failure, Loading } from "../../components/Page";
 import { maxRows, useRowInAddress, useRows } from "../../components/viewport";
 import { t } from "../../i18n/i18n";
-import { navigate, numberParam, param, withParams } from "../../router";
+import { navigate, numberParam, param, replaceParams, withParams } from "../../router";
 import { zoneLabel } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { nodePage } from "../../urls";
@@ -21,7 +22,7 @@ const laneHeight = 32;
 const summaryHeight = 48;
 
 /** The lanes of the address: jobs, or groups of which one may be open, with its jobs below it. */
-function useTree(period: Period, first: number, last: number): Lanes & { groupAt: (index: number) => number } {
+function useTree(period: Period, first: number, last: number): Omit<Lanes, "find"> & { groupAt: (index: number) => number } {
   const [filter, group] = [jobFilter(), param("group") || "job"];
   const [key, at] = [param("open"), group === "job" ? -1 : param("open") ? numberParam("at") : Infinity];
   const within = group === "ns" ? { namespace: key } : { label: [...filter.label, `${group.slice("label:".length)}=${key}`] };
@@ -30,6 +31,17 @@ function useTree(period: Period, first: number, last: number): Lanes & { groupAt
   const inserted = jobs.total ?? 0;
   const groupAt = (index: number) => (index <= at ? index : Math.max(index - inserted, at));
   const groups = useLanes(group === "job" || group === "label:" ? null : filter, group, period, groupAt(first), groupAt(last));
+  // Groups come and go, so the place that the address has for the open one is only where to look first.
+  const found = groups.find(key);
+  const misplaced =
+    key !== "" &&
+    group !== "job" &&
+    !loading.value &&
+    found !== at &&
+    (groups.at(at) !== undefined || at >= (groups.total ?? Infinity));
+  useEffect(() => {
+    if (misplaced) replaceParams(found === undefined ? { open: null, at: null } : { at: found });
+  }, [misplaced, found]);
   if (group === "job") return { ...jobs, groupAt };
   return {
     groupAt,

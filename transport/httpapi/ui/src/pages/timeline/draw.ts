@@ -214,10 +214,10 @@ class Painter {
   }
 }
 
-/** The time at which the shape of a mark stands: the end of a run, the middle of a bin, or else its due time. */
+/** The time at which the shape of a mark stands: the end of a run or of its wait, the middle of a bin, or else its due time. */
 export function anchorOf(mark: Mark, now: number): number {
   if (mark.bin) return (mark.at + mark.end) / 2;
-  return mark.start ? endOf(mark, now) : mark.at;
+  return mark.start || mark.state === "pending" ? endOf(mark, now) : mark.at;
 }
 
 /** Sizes a canvas for the screen's pixels, and returns what draws on it. */

@@ -19,6 +19,8 @@ export interface Lanes {
   /** Undefined until the first answer. */
   total?: number;
   at: (index: number) => Lane | undefined;
+  /** The index of a lane that is loaded. */
+  find: (key: string) => number | undefined;
   answers: Answer<unknown>[];
 }
 
@@ -83,5 +85,9 @@ export function useLanes(jobs: Params | null, group: string, period: Period, fir
       : [];
   }, [data, future.data, group]);
   const offset = Number(paramOf(past, "offset"));
-  return { total: data?.total, at: (index) => lanes[index - offset], answers: [past, future] };
+  const find = (key: string) => {
+    const i = lanes.findIndex((lane) => lane.key === key);
+    return i < 0 ? undefined : offset + i;
+  };
+  return { find, total: data?.total, at: (index) => lanes[index - offset], answers: [past, future] };
 }

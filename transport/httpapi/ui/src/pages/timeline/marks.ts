@@ -100,7 +100,8 @@ export function withFuture(lane: Lane, future: Mark[] = []): Lane {
   return { ...lane, marks: [...lane.marks, ...future.filter((mark) => Math.max(mark.at, mark.end) > decided)] };
 }
 
-/** Where a mark ends. That of a run which goes on is now. */
-export const endOf = (mark: Mark, now: number) => Math.max(mark.at, mark.end || (mark.state === "running" ? now : mark.start));
+/** Where a mark ends. That of a run which goes on, or waits, is now. */
+export const endOf = (mark: Mark, now: number) =>
+  Math.max(mark.at, mark.end || (mark.state === "running" || mark.state === "pending" ? now : mark.start));
 
 export const isWithin = (mark: Mark, span: Span, now: number) => mark.at < span.to && endOf(mark, now) >= span.from;

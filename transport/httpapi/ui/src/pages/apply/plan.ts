@@ -1,0 +1,68 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { ApiError, asApiError, send } from "../../api/client";
+import type { Plan } from "../../api/schema";
+import { t } from "../../i18n/i18n";
+import { onChange } from "../../live/live";
+import { url } from "../../urls";
+import { parseVariables } from "./input";
+
+export interface Draft {
+  name: string;
+  text: string;
+  variables: string;
+}
+
+interface Planned {
+  plan?: Plan;
+  error?: ApiError;
+  /** The request that was answered. Only a plan of what is in the editor can be saved. */
+  answered: string;
+}
+
+/** Milliseconds: for which typing has to rest, and for which changes of the cluster are gathered. */
+const planAfter = 400;
+const gatherFor = 1000;
+
+async function planOf({ name, text, variables }: Draft, namespace: string): Promise<Plan> {
+  const { values, bad } = parseVariables(variables);
+  if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }));
+  return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values });
+}
+
+/** Plans a draft, one request at a time, and again when jobs, pools or the leader change. `request` identifies the draft. */
+export function usePlan({ name, text, variables }: Draft, namespace: string): Planned & { request: string } {
+  const [planned, setPlanned] = useState<Planned>({ answered: "" });
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    let timer = 0;
+    const again = () => {
+      timer = 0;
+      setRound((n) => n + 1);
+    };
+    return onChange(
+      () => ({ on: ["job", "pool", "leader"] }),
+      () => (timer ||= setTimeout(again, gatherFor)),
+    );
+  }, []);
+  const request = JSON.stringify([name, text, variables, namespace]);
+  const asking = useRef({ busy: false, missed: false });
+  useEffect(() => {
+    const state = asking.current;
+    const ask = () => {
+      if ((state.missed = state.busy)) return;
+      state.busy = true;
+      void planOf({ name, text, variables }, namespace)
+        .then(
+          (plan) => setPlanned({ answered: request, plan }),
+          (error: unknown) => setPlanned({ answered: request, error: asApiError(error) }),
+        )
+        .finally(() => {
+          state.busy = false;
+          if (state.missed) setRound((n) => n + 1);
+        });
+    };
+    const timer = setTimeout(ask, planAfter);
+    return () => clearTimeout(timer);
+  }, [request, name, text, variables, namespace, round]);
+  return { ...planned, request };
+}
