@@ -96,7 +96,7 @@ func TestBudget(t *testing.T) {
 		z.Write(b.files[name])
 		z.Close()
 		when := "on demand"
-		if total += packed.Len(); slices.Contains(b.firstLoad, name) {
+		if total += packed.Len(); slices.Contains(b.firstLoad, name) || strings.HasPrefix(name, "assets/zh-") { // as a Chinese browser has it
 			firstLoad, when = firstLoad+packed.Len(), "first load"
 		}
 		t.Logf("%7d  %-10s  %s", packed.Len(), when, name)

@@ -1,20 +1,17 @@
 // Sentences of the API. They are English, and have their times in UTC.
 
-import type { Cause, Why } from "../api/schema";
+import type { Cause } from "../api/schema";
 import { language, t, word } from "../i18n/i18n";
-import { Ansi } from "../log/Ansi";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
 import type { JobId } from "../urls";
-import { RunLink, shortRun } from "./Links";
+import { shortRun } from "./Links";
 import { None } from "./Time";
 
 /** A time with its repetition in another zone, unless it is the value of a command's flag. */
 const times = /(?<!--\w+ )(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)(?: \([\d: -]+ [A-Z][\w/+-]*\))?/g;
 
-const runIds = /\b(0[0-9A-Z]{25})\b/g;
-
-const withRunLinks = (text: string) => text.split(runIds).map((part, i) => (i % 2 ? <RunLink key={i} id={part} /> : part));
+export const runIds = /\b(0[0-9A-Z]{25})\b/g;
 
 /** Puts the times of a sentence into the chosen zone. */
 export function localised(text: string, job?: JobId): string {
@@ -43,25 +40,4 @@ interface Outcome {
 export function OutcomeCause({ of: { failure, cause, started_at: started, reason }, job }: { of: Outcome; job: JobId }) {
   if (!failure && cause && started) return <Words text={t("started late: {why}", { why: causeText(cause, job) })} job={job} />;
   return <Words cause={failure ?? cause} text={reason} job={job} />;
-}
-
-/** A command that a sentence proposes, up to the next sentence. */
-const commands = /(?<=: )(rota .*?)(?=\. [A-Z]|\.?$)/s;
-
-/** The answer to "why". Commands are set as code, and quoted output keeps its colours. */
-export function Explanation({ why, job }: { why: Why; job: JobId }) {
-  return (
-    <div class="explanation">
-      {language.value === "zh" && why.cause && <p>{word(why.cause.kind)}</p>}
-      {why.lines.map((line, i) => (
-        <p key={i} lang="en">
-          {line.startsWith("Last output: ") ? (
-            <Ansi text={line} />
-          ) : (
-            line.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : withRunLinks(localised(part, job))))
-          )}
-        </p>
-      ))}
-    </div>
-  );
 }

@@ -162,7 +162,13 @@ export function Graph({ tasks, shape, linkOf }: Props) {
         />
       </div>
       {form === "table" ? <TaskTable tasks={tasks} linkOf={linkOf} /> : <Drawing layout={layout} boxAt={boxAt} />}
-      {open && <TaskTable key={open.name} tasks={membersOf(open)} linkOf={linkOf} />}
+      {open && (
+        <TaskTable
+          key={open.name}
+          tasks={membersOf(open).sort((a, b) => gravest.indexOf(a.state ?? "") - gravest.indexOf(b.state ?? ""))}
+          linkOf={linkOf}
+        />
+      )}
     </div>
   );
 }

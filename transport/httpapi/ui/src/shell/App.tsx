@@ -7,9 +7,7 @@ import { Empty, Loading, NotFound, Notice, Page } from "../components/Page";
 import { Toasts } from "../components/Toasts";
 import { t } from "../i18n/i18n";
 import { Jobs } from "../pages/Jobs";
-import { Ledger } from "../pages/ledger/Ledger";
 import { Overview } from "../pages/overview/Overview";
-import { Runs } from "../pages/Runs";
 import { Timeline } from "../pages/timeline/Timeline";
 import { path } from "../router";
 import { Banner } from "./Banner";
@@ -25,8 +23,8 @@ const pages = new Map<string, () => JSX.Element>([
   ["", () => <Overview />],
   ["timeline", () => <Timeline />],
   ["jobs", () => <Jobs />],
-  ["runs", () => <Runs />],
-  ["ledger", () => <Ledger />],
+  ["runs", () => whenLoaded(({ Runs }) => <Runs />)],
+  ["ledger", () => whenLoaded(({ Ledger }) => <Ledger />)],
   ["nodes", () => whenLoaded(({ Nodes }) => <Nodes />)],
   ["pools", () => whenLoaded(({ Pools }) => <Pools />)],
   ["autoscale", () => whenLoaded(({ Autoscale }) => <Autoscale />)],

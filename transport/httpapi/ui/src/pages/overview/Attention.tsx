@@ -13,7 +13,6 @@ import { Await, Card, Empty } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
-import { Ansi } from "../../log/Ansi";
 import { load, store } from "../../stored";
 import { jobApi, jobId, ledgerPage, runApi, runPage, url } from "../../urls";
 import { JobState } from "../Jobs";
@@ -35,6 +34,9 @@ function caseOf(job: Job): string {
   return [jobId(job), job.stats?.last_success_at, task, kind, exit_code, !!job.stats?.missed_at].join();
 }
 
+// eslint-disable-next-line no-control-regex -- colours begin with an escape
+const withoutColours = (text: string) => text.replace(/\x1b\[[\d;]*[A-Za-z]/g, "");
+
 function LastLines({ run, task }: { run: string; task: string }) {
   const shards = useQuery<Run>(runApi(run, "", { no_output: true })).data?.tasks?.find(({ name }) => name === task)?.items;
   const shard = shards?.find(({ state }) => state === "failed")?.shard ?? 0;
@@ -45,9 +47,7 @@ function LastLines({ run, task }: { run: string; task: string }) {
         <pre class="last-lines">
           {lines.length === 0 && <span class="muted">{t("It printed nothing.")}</span>}
           {lines.slice(-6).map(({ text }, i) => (
-            <div key={i}>
-              <Ansi text={text.trimEnd()} />
-            </div>
+            <div key={i}>{withoutColours(text.trimEnd())}</div>
           ))}
         </pre>
       )}

@@ -173,10 +173,11 @@ class Painter {
       for (const i of layer) {
         const [mark, x = 0, before = -Infinity, after = Infinity] = [marks[i], places[i], places[i - 1], places[i + 1]];
         if (!mark || (!this.extent(mark, colour, y) && Math.abs(x - drawn) < 1)) continue;
+        // What is grave keeps its shape among others, and at the beginning of a stretch of its own kind.
         const room = grave ? Math.abs(x - drawn) : Math.min(Math.abs(x - before), Math.abs(after - x));
         if (room >= crowded) drawShape(this.c, this.colours, name, x, y);
         else this.box(colour, Math.round(x) - 1, y - 5, 2, 10, name === "due" ? 0.5 : 1);
-        if (!grave || room >= crowded) drawn = x;
+        drawn = x;
       }
     }
   }
