@@ -6,11 +6,7 @@ import { App } from "./shell/App";
 import { startShortcuts } from "./shell/shortcuts";
 import { startTheme } from "./shell/theme";
 import { startClock } from "./time/clock";
-import "./styles/tokens.css";
-import "./styles/base.css";
-import "./styles/shell.css";
-import "./styles/components.css";
-import "./styles/pages.css";
+import "./styles/index.css";
 
 startTheme();
 startRouter();

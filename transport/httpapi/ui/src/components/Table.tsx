@@ -38,7 +38,7 @@ interface Props<T> {
   empty: ComponentChildren;
 }
 
-/** As in components.css: on a telephone a row is two lines of two cells. */
+/** As in table.css: on a telephone a row is two lines of two cells. */
 const telephone = matchMedia("(width < 760px)");
 const tableRowHeight = signal(telephone.matches ? 56 : 36);
 telephone.addEventListener("change", () => (tableRowHeight.value = telephone.matches ? 56 : 36));

@@ -13,7 +13,7 @@ import { Ansi } from "./Ansi";
 import type { Row } from "./buffer";
 import { logAddress, LogReader, type AttemptRef } from "./reader";
 
-/** As in pages.css. */
+/** As in run.css. */
 const rowHeight = 18;
 /** More is read when so few rows are left to scroll through. */
 const nearEdge = 100;

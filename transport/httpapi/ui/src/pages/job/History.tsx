@@ -23,7 +23,7 @@ import { jobApi, runPage, type JobId } from "../../urls";
 import { FireDialog, fireKey } from "../ledger/FireDialog";
 import type { TabProps } from "./Job";
 
-/** As in pages.css. */
+/** As in job.css. */
 const rowHeight = 26;
 const labelEvery = 4;
 const lengths = ["25", "50", "200"];

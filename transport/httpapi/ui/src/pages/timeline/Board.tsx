@@ -17,7 +17,7 @@ import { MarkTable, markTarget } from "./MarkTable";
 import { Plot } from "./Plot";
 import type { Span } from "./span";
 
-/** As in pages.css. */
+/** As in timeline.css. */
 const laneHeight = 32;
 const summaryHeight = 48;
 
