@@ -201,7 +201,8 @@ func testApply(t *testing.T, s *site) {
 	// The column counts characters as people see them, where the editor counts halves of them.
 	wrong := `job "edited" {` + "\n" + `  task "main" { /* 👨‍👩‍👧 */ comand = "x" }` + "\n}\n"
 	write(wrong)
-	place := tab.Text(".plan .place")
+	tab.WaitText(".plan", "comand")
+	place := tab.Text(".plan[aria-busy=false] .place")
 	if r := s.CLI(s.node, "validate", s.file(wrong)); !strings.HasPrefix(place, "edited.hcl:2:") || !strings.Contains(r.Stderr, strings.TrimPrefix(place, "edited")) {
 		t.Errorf("the page has the error at %s, rota validate says %s", place, r.Stderr)
 	}
