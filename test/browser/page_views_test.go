@@ -58,10 +58,10 @@ func testAccessible(t *testing.T, s *scene, views []view) {
 	}
 }
 
-// snapshot is what a view shows, without what changes by itself.
+// snapshot is what a view shows, without what changes by itself or names the present time.
 const snapshot = `(() => {
 	const main = document.querySelector("main").cloneNode(true);
-	main.querySelectorAll(".ticking, .meter, .health").forEach(e => e.remove());
+	main.querySelectorAll(".ticking, .meter, .health, .card > .explanation").forEach(e => e.remove());
 	const fields = [...document.querySelectorAll("main :is(input, select, [aria-pressed=true], [aria-current])")];
 	return location.href + main.textContent + fields.map(e => e.value ?? e.href);
 })()`
