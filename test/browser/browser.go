@@ -151,7 +151,7 @@ func (b *Browser) watchWorker(id target.ID) {
 		}
 	}))
 	defer stop()
-	// A worker that starts again, as after a reload, keeps its target and waits for whoever is attached.
+	// A worker that starts again, as after a reload, keeps its target and waits for the attached debugger.
 	resume := chromedp.Func(func(ctx context.Context, worker *chromedp.Target) error {
 		_, err := cdp.Call(ctx, worker, runtime.RunIfWaitingForDebugger, cdp.Empty{})
 		return err
