@@ -268,8 +268,10 @@ func TestLargeLog(t *testing.T) {
 	inOrder := shown + `.every((line, i, all) => i == 0 || line - all[i - 1] == 1)`
 	tab.WaitFor("it reaches the numbered lines", `(`+log+`.scrollBy(0, -3000), `+shown+`.at(-1) > 0)`)
 	if fault := Eval[string](tab, `(async () => {
-		const top = () => +document.elementFromPoint(`+log+`.getBoundingClientRect().left + 150, `+log+`.getBoundingClientRect().top + 20).textContent;
+		const box = () => `+log+`.getBoundingClientRect();
+		const top = () => +document.elementFromPoint(box().left + 150, box().top + 20).closest(".stdout").querySelector("bdi").textContent;
 		const frame = () => new Promise(requestAnimationFrame);
+		`+log+`.scrollTop += 17 - `+log+`.scrollTop % 18; // the point is between the letters of two lines
 		await frame();
 		for (let left = 3000, before = top(); left > 0; before = top()) {
 			const by = Math.min(Math.floor(`+log+`.scrollTop / 18), 30);
