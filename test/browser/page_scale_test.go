@@ -277,7 +277,9 @@ func TestLargeLog(t *testing.T) {
 			const by = Math.min(Math.floor(`+log+`.scrollTop / 18), 30);
 			`+log+`.scrollBy(0, -18 * by);
 			await frame(); await frame();
-			if (top() != before - by || !`+inOrder+`) return "from line " + before + " up by " + by + " to " + top();
+			if (top() != before - by || !`+inOrder+`) {
+				return "from line " + before + " up by " + by + " to " + top() + ", among " + `+shown+`.map(line => line.slice(-7));
+			}
 			left -= by;
 		}
 		return "";

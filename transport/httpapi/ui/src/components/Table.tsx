@@ -1,10 +1,10 @@
 import { signal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/i18n";
 import { Empty, Loading } from "./Page";
 import type { Selection } from "./selection";
-import { maxRows, useRowInAddress, useRows } from "./viewport";
+import { maxRows, useRange, useRowInAddress, useRows } from "./viewport";
 
 export interface Column<T> {
   title: string;
@@ -29,7 +29,7 @@ interface Props<T> {
   /** Where `rows` are a window of a longer list: its length, and the place of the first. */
   total?: number;
   offset?: number;
-  /** Reports which rows are rendered, so that the window can follow. */
+  /** Reports a range around the rows that are rendered, so that the window can follow. */
   onRange?: (first: number, last: number) => void;
   /** The table is what the page is about: it takes the height that is left, and its place is in the address. */
   main?: boolean;
@@ -54,20 +54,70 @@ function leastWidths(columns: Pick<Column<never>, "width" | "show">[], more: num
   return { "--usual": sum("wide"), "--wide": sum() };
 }
 
+function classOf<T>(column: Column<T>, columns: Column<T>[]): string | undefined {
+  return column.show ?? (columns.filter(({ show }) => !show).indexOf(column) % 2 ? "end" : undefined);
+}
+
+/** A row that is not loaded is missing. */
+function Row<T>({ table, row, index }: { table: Props<T>; row?: T; index: number }) {
+  const { columns, keyOf, selection, isCurrent } = table;
+  const cells = columns.map((column, i) => (
+    <td key={i} class={classOf(column, columns)}>
+      {row !== undefined && column.cell(row)}
+    </td>
+  ));
+  if (row === undefined) {
+    return (
+      <tr aria-busy>
+        {selection && <td class="select" />}
+        {cells}
+      </tr>
+    );
+  }
+  return (
+    <tr data-row tabIndex={-1} aria-rowindex={index + 2} class={isCurrent?.(row) ? "current" : undefined}>
+      {selection && (
+        <td class="select">
+          <input
+            type="checkbox"
+            data-key="x"
+            aria-label={t("Select {name}", { name: keyOf(row) })}
+            checked={selection.has(row)}
+            onChange={(event) => selection.set([row], event.currentTarget.checked)}
+          />
+        </td>
+      )}
+      {cells}
+    </tr>
+  );
+}
+
+/** The rows from `first` to `last`. Those that scrolling leaves in sight stay the same elements, which Preact skips. */
+function useBody<T>(table: Props<T>, first: number, last: number): VNode[] {
+  const before = useRef<{ table: Props<T>; first: number; body: VNode[] }>();
+  const kept = before.current?.table === table ? before.current : undefined;
+  const body = Array.from({ length: last - first }, (_, i) => {
+    const index = first + i;
+    const row = table.rows?.[index - (table.offset ?? 0)];
+    const key = row === undefined ? index : `row ${table.keyOf(row)}`;
+    return kept?.body[index - kept.first] ?? <Row key={key} table={table} row={row} index={index} />;
+  });
+  before.current = { table, first, body };
+  return body;
+}
+
 /** A table of any length, of which only the rows in sight are rendered. */
 export function Table<T>(props: Props<T>) {
-  const { label, columns, rows, keyOf, offset = 0, onRange, main = false, selection, isCurrent } = props;
+  const { label, columns, rows, keyOf, onRange, main = false, selection, isCurrent } = props;
   const total = props.total ?? rows?.length ?? 0;
   const count = Math.min(total, maxRows);
   const rowHeight = tableRowHeight.value;
-  const major = columns.filter(({ show }) => !show);
-  const classOf = (column: Column<T>) => column.show ?? (major.indexOf(column) % 2 ? "end" : undefined);
   const scroller = useRef<HTMLDivElement>(null);
-  const { top, first, last } = useRows(scroller, count, rowHeight);
+  const inSight = useRows(scroller, count, rowHeight);
+  const { top, first, last } = inSight;
+  const body = useBody(props, first, last);
   useRowInAddress(scroller, top, count, rowHeight, main);
-  useEffect(() => {
-    if (last > 0) onRange?.(first, last);
-  }, [onRange, first, last]);
+  useRange(inSight, onRange);
 
   // A row that has become the current one is brought into sight, once.
   const current = isCurrent && rows ? rows.findIndex(isCurrent) : -1;
@@ -92,46 +142,6 @@ export function Table<T>(props: Props<T>) {
     anchor.current = top > 0 && row !== undefined ? { key: keyOf(row), at: top } : undefined;
   });
 
-  const renderRow = (index: number) => {
-    const row = rows?.[index - offset];
-    if (row === undefined) {
-      return (
-        <tr key={index} aria-busy>
-          {selection && <td class="select" />}
-          {columns.map((column, i) => (
-            <td key={i} class={classOf(column)} />
-          ))}
-        </tr>
-      );
-    }
-    return (
-      <tr
-        key={`row ${keyOf(row)}`}
-        data-row
-        tabIndex={-1}
-        aria-rowindex={index + 2}
-        class={isCurrent?.(row) ? "current" : undefined}
-      >
-        {selection && (
-          <td class="select">
-            <input
-              type="checkbox"
-              data-key="x"
-              aria-label={t("Select {name}", { name: keyOf(row) })}
-              checked={selection.has(row)}
-              onChange={(event) => selection.set([row], event.currentTarget.checked)}
-            />
-          </td>
-        )}
-        {columns.map((column, i) => (
-          <td key={i} class={classOf(column)}>
-            {column.cell(row)}
-          </td>
-        ))}
-      </tr>
-    );
-  };
-
   const spacer = (n: number) => n > 0 && <tr class="spacer" aria-hidden style={{ height: `${n * rowHeight}px` }} />;
   return (
     <div class={main ? "table main" : "table"} ref={scroller} tabIndex={0} role="group" aria-label={label}>
@@ -152,7 +162,7 @@ export function Table<T>(props: Props<T>) {
               <th
                 key={i}
                 scope="col"
-                class={classOf(column)}
+                class={classOf(column, columns)}
                 style={{ "--width": column.width && `${column.width}px`, "--share": column.share && `${column.share}%` }}
                 aria-sort={column.sorted}
               >
@@ -163,7 +173,7 @@ export function Table<T>(props: Props<T>) {
         </thead>
         <tbody>
           {spacer(first)}
-          {Array.from({ length: last - first }, (_, i) => renderRow(first + i))}
+          {body}
           {spacer(count - last)}
         </tbody>
       </table>

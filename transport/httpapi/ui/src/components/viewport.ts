@@ -53,6 +53,16 @@ export function useRows(ref: RefObject<HTMLElement>, count: number, rowHeight: n
   return { top, bottom, first: Math.max(0, top - margin), last: Math.min(bottom + margin, count) };
 }
 
+const rangeStep = 25;
+
+/** Reports a range around the rendered rows. It moves in steps, so that its owner is not rendered for each row scrolled. */
+export function useRange({ first, last }: Rows, report?: (first: number, last: number) => void): void {
+  const [from, to] = [Math.floor(first / rangeStep) * rangeStep, Math.ceil(last / rangeStep) * rangeStep];
+  useEffect(() => {
+    if (to > 0) report?.(from, to);
+  }, [report, from, to]);
+}
+
 const writeAfter = 200;
 
 /** Keeps the first row in sight as `row` in the address, and scrolls to the one that an address names. */

@@ -64,3 +64,17 @@ test("a long log is held in part, and a long line in pieces", () => {
     assert.ok(buffer.extent.before > text.length / 2 && buffer.extent.behind === 0);
   }
 });
+
+test("what a part has cut off a line is not shown as a line", () => {
+  const text = "1001\n1002\n1003\n1004\n";
+  const shown = (from, to, all = text) => {
+    const buffer = new LogBuffer();
+    buffer.reset(part(all, from, to));
+    return texts(buffer);
+  };
+  assert.deepEqual(shown(3, 17), ["1002", "1003"]);
+  assert.deepEqual(shown(0, 10), ["1001", "1002"]);
+  assert.deepEqual(shown(0, 7, "1001\n10"), ["1001", "10"], "the program has printed no more");
+  assert.deepEqual(shown(1, 3), ["00"], "there is nothing else to show");
+  assert.deepEqual(shown(1, 12, "10%\r20%\nend\n"), ["0%", "20%", "end"], "a line of many rows may be all of the log");
+});

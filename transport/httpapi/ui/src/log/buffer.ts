@@ -46,6 +46,17 @@ function rowsOf(chunks: Chunk[]): Row[] {
   return rows;
 }
 
+/**
+ * Leaves out the row at an edge beyond which there is more to read, since it may be a cut line: "49" of "10049". It shows
+ * once the next part is there. A line of several rows stays, for it may have no end within reach.
+ */
+function withoutCutLines(rows: Row[], { offset, first, next, size }: LogRange, chunks: Chunk[]): Row[] {
+  const endsInLine = !chunks.at(-1)?.lines.at(-1)?.text.endsWith("\n");
+  const from = offset > first && rows[1]?.piece === 0 ? 1 : 0;
+  const to = next < size && endsInLine && rows.at(-1)?.piece === 0 ? rows.length - 1 : rows.length;
+  return from < to ? rows.slice(from, to) : rows;
+}
+
 export class LogBuffer {
   private readonly streams = new Map<string, Chunk[]>();
   /** The end of each stream, as last heard. */
@@ -88,7 +99,10 @@ export class LogBuffer {
 
   /** Shows only the time for which all streams are held: beyond it, lines would stand together that have others between them. */
   private merge(): void {
-    const all = this.ranges.map((range) => ({ ...range, rows: rowsOf(this.streams.get(range.stream) ?? []) }));
+    const all = this.ranges.map((range) => {
+      const chunks = this.streams.get(range.stream) ?? [];
+      return { ...range, rows: withoutCutLines(rowsOf(chunks), range, chunks) };
+    });
     const cutAbove = all
       .filter(({ offset, first }) => offset > first)
       .map(({ stream, rows }) => ({ stream, time: rows[0]?.time ?? 0 }));

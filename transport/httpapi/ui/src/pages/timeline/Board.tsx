@@ -1,10 +1,10 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { loading } from "../../api/query";
 import { jobFilter } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
 import { JobLink } from "../../components/Links";
 import { Empty, Failure, Loading } from "../../components/Page";
-import { maxRows, useRowInAddress, useRows } from "../../components/viewport";
+import { maxRows, useRange, useRowInAddress, useRows } from "../../components/viewport";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, param, replaceParams, withParams } from "../../router";
 import { zoneLabel } from "../../time/wallclock";
@@ -85,14 +85,15 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
   const tree = useTree(period, wanted.first, wanted.last);
   const all = useLanes(jobFilter(), "all", period, 0, 1);
   const count = Math.min(tree.total ?? 0, maxRows);
-  const { top, bottom, first, last } = useRows(scroller, count, laneHeight);
+  const inSight = useRows(scroller, count, laneHeight);
+  const { top, bottom, first, last } = inSight;
   useRowInAddress(scroller, top, count, laneHeight);
-  useEffect(() => {
-    if (tree.total !== undefined) setWanted({ first, last });
-  }, [tree.total, first, last]);
+  const onRange = useCallback((first: number, last: number) => setWanted({ first, last }), []);
+  useRange(inSight, onRange);
 
   const lanes = Array.from({ length: last - first }, (_, i) => tree.at(first + i));
   const summary = all.at(0);
+  const summaryLanes = useMemo(() => [summary], [summary]); // scrolling does not draw the axis again
   const zone = zoneFor(count === 1 && lanes[0]?.kind === "job" ? lanes[0].key : undefined);
   const plot = { span, zone, onSpan, onOpen: (mark: Mark) => navigate(markTarget(mark, zoomTo)) };
   const grouped = (param("group") || "job") !== "job";
@@ -109,7 +110,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
             <Plot
               {...plot}
               label={t("All jobs over time. The table has the same.")}
-              lanes={[summary]}
+              lanes={summaryLanes}
               laneHeight={summaryHeight}
               axis
             />
