@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -27,6 +28,7 @@ func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
+		"last words": testLastWords, "slow": testSlow,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s
@@ -64,6 +66,42 @@ func testRetry(t *testing.T, s *site) {
 	confirm(tab, "Retry")
 	tab.WaitText(".heading .badge", "succeeded")
 	s.await("succeeded", "runs", "flaky")
+}
+
+// testLastWords: what a task writes to one stream is not lost while the other is read from its start.
+func testLastWords(t *testing.T, s *site) {
+	end := t.TempDir() + "/end"
+	s.apply(fmt.Sprintf(`job "talks" {
+		task "main" {
+			driver  = "shell"
+			command = "seq -f '%%099.0f' 3000; for i in $(seq 600); do test -e %s && break; sleep 0.1; done; echo last words >&2; exit 1"
+		}
+	}`, end))
+	tab := s.tab(t, "/ui/runs/"+s.start("talks"))
+	tab.WaitText(".lines", "003000")
+	tab.ClickText(".log button", "Start")
+	tab.WaitFor("it shows the first line", `document.querySelector(".lines bdi").textContent == 1`)
+	if err := os.WriteFile(end, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	tab.WaitText(".heading .badge", "failed")
+	tab.WaitFor("scrolling reaches the error", `(log => (log.scrollBy(0, 1e6), log.textContent.includes("last words")))(document.querySelector(".lines"))`)
+}
+
+// testSlow: a run that took too long is not said to have started late.
+func testSlow(t *testing.T, s *site) {
+	s.apply(`job "slow" {
+		expected_duration = "1s"
+		task "main" {
+			command = "/bin/sleep"
+			args    = ["1.5"]
+		}
+	}`)
+	run := s.start("slow")
+	s.awaitRun(run, fsm.RunSucceeded)
+	if said := s.tab(t, "/ui/runs/"+run).Text(".notice summary"); !strings.HasPrefix(said, "its expected_duration is 1s") {
+		t.Errorf("the page says %q", said)
+	}
 }
 
 // testStuck: a run that cannot start shows everywhere, however long ago it was due.
@@ -238,7 +276,24 @@ func testApply(t *testing.T, s *site) {
 	tab.Click(".workbench input:not([type=file])")
 	tab.Type("elsewhere")
 	tab.WaitText(".plan .planned", "create")
-	tab.WaitFor("Save is on again", `document.querySelector(".save").ariaDisabled == "false"`)
+	testFailedSave(tab)
+}
+
+// testFailedSave: the failure shows although the text has changed since Save was pressed.
+func testFailedSave(tab *Tab) {
+	const canSave = `document.querySelector(".save").ariaDisabled == "false"`
+	tab.WaitFor("Save is on", canSave)
+	tab.Run(`const real = fetch;
+		window.fetch = (path, init) => init?.method != "PUT" ? real(path, init) : new Promise(answer => {
+			window.refuse = () => answer(new Response(JSON.stringify({error: {message: "no room"}}), {status: 507}));
+		}); 0`)
+	tab.Click(".save")
+	tab.Click(".cm-content")
+	tab.Type(" ")
+	tab.WaitFor("the new text is planned, and Save waits for its answer", `document.querySelector(".plan[aria-busy=false]") && !(`+canSave+`)`)
+	tab.Run(`refuse()`)
+	tab.WaitText(".plan .notice", "no room")
+	tab.WaitFor("Save is on again", canSave)
 }
 
 // markup would run, or at least make an element, wherever it were taken for HTML. Names of jobs cannot hold it.

@@ -94,9 +94,10 @@ func TestLostNodes(t *testing.T) {
 	}
 	tab.ClickText("nav a", "Events")
 	tab.WaitText("tbody", "elected")
+	killed = time.Now()
 	other.Kill()
-	tab.WaitFor("a node that is out of touch is noted", fmt.Sprintf(
-		`[...document.querySelectorAll("tr:has([data-state=suspect], [data-state=down])")].some(row => row.cells[3].textContent == %q)`, other.Name))
+	tab.Within(time.Minute).WaitFor("a node that is out of touch is noted", fmt.Sprintf(`[...document.querySelectorAll("tr:has([data-state=suspect], [data-state=down])")]
+		.some(row => row.cells[3].textContent == %q && Date.parse(row.querySelector("time").dateTime) >= %d)`, other.Name, killed.UnixMilli()))
 }
 
 // TestMissedTimes: a row that stands for many missed times opens, and they are made up for.
@@ -105,7 +106,7 @@ func TestMissedTimes(t *testing.T) {
 	s.apply(strings.Replace(everySecond, `every   = "1s"`, `every = "1h"`+"\n"+`misfire = "skip"`, 1))
 	s.rota("clock", "set", time.Now().Add(30*24*time.Hour).UTC().Format(time.RFC3339), "--yes")
 	tab := s.tab(t, "/ui/ledger?reason=missed")
-	tab.Run(`document.querySelector(".table").scrollTop = 1e6`)
+	tab.WaitFor("the oldest row stands for many", `(document.querySelector(".table").scrollTop = 1e6, document.querySelector("tbody .badge + a"))`)
 	many := strings.TrimPrefix(tab.Text("tbody .badge + a"), "×")
 	tab.Click("tbody .badge + a")
 	tab.WaitFor("the dialog has each time", `document.querySelector("dialog table").ariaRowCount - 1 == `+many)

@@ -170,6 +170,24 @@ func testLargeLists(t *testing.T, s *site, tab *Tab, jobs int) {
 	tab.WaitFor("the list has grown to its bound", `(document.querySelector(".table").scrollTop = 1e9) && document.querySelector(".pager").textContent.includes("2,000")`)
 	tab.ClickText("a", "Older")
 	tab.WaitText(".pager", "Newest")
+
+	// Another filter begins with a short list again.
+	s.show(tab, "/ui/ledger?q=job&row=600")
+	tab.Run(fill("[name=q]", "job-"))
+	tab.WaitFor("the list is at its top", `document.querySelector(".table").scrollTop == 0 && `+settled)
+	tab.WaitText(".pager", "200 rows, and more")
+
+	// In a window of a longer list a tick stays with a row that is scrolled out, and goes with one that has left.
+	s.show(tab, "/ui/jobs?q=job&state=active")
+	tab.Click(`tr[aria-rowindex="2"] input`)
+	tab.Click(`tr[aria-rowindex="3"] input`)
+	leaves := tab.Text(`tr[aria-rowindex="3"] a.name`)
+	tab.WaitText(".heading", "2 selected")
+	s.rota("pause", leaves)
+	tab.WaitText(".heading", "1 selected")
+	tab.Run(`document.querySelector(".table").scrollTop = 500 * 36`)
+	tab.WaitText(`tr[aria-rowindex="502"]`, "job-")
+	tab.WaitText(".heading", "1 selected")
 }
 
 // testDelay: how long after its end the list of runs shows that a run has succeeded.
@@ -247,11 +265,11 @@ func TestLargeLog(t *testing.T) {
 		task "main" {
 			driver       = "shell"
 			output_limit = "200MiB"
-			command      = "echo early >&2; sleep 0.3; seq -f '%%099.0f' %d; for i in $(seq 600); do seq -f \"live $i %%.0f\" 100; sleep 0.2; done"
+			command      = "echo early >&2; sleep 0.3; seq -f '%%099.0f' %d; for i in $(seq 1500); do seq -f \"live $i %%.0f\" 100; sleep 0.2; done"
 		}
 		task "silent" {
 			command = "/bin/sleep"
-			args    = ["120"]
+			args    = ["300"]
 		}
 	}`, lines))
 	tab := s.tab(t, "/ui/runs/"+s.start("loud")+"?task=silent")
@@ -267,7 +285,7 @@ func TestLargeLog(t *testing.T) {
 	// Upwards, parts are fetched and no line is lost or doubled, or moves.
 	inOrder := shown + `.every((line, i, all) => i == 0 || line - all[i - 1] == 1)`
 	tab.WaitFor("it reaches the numbered lines", `(`+log+`.scrollBy(0, -3000), `+shown+`.at(-1) > 0)`)
-	if fault := Eval[string](tab, `(async () => {
+	if fault := Eval[string](tab.Within(time.Minute), `(async () => {
 		const box = () => `+log+`.getBoundingClientRect();
 		const top = () => +document.elementFromPoint(box().left + 150, box().top + 20).closest(".stdout").querySelector("bdi").textContent;
 		const frame = () => new Promise(requestAnimationFrame);

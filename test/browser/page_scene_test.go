@@ -151,6 +151,24 @@ func (s *scene) period() string {
 	return "from=" + s.from.UTC().Format(time.RFC3339) + "&to=" + s.to.Add(2*time.Second).UTC().Format(time.RFC3339)
 }
 
+// delays is JSON: by job and due time, the milliseconds that a run waited, or that a row of skipped times covers.
+func (s *scene) delays() string {
+	delays := map[string]int64{}
+	add := func(job string, due, until fsm.Time) {
+		if until > due {
+			delays[fmt.Sprint(job, " ", due.Time().UnixMilli())] = until.Sub(due).Milliseconds()
+		}
+	}
+	for _, run := range decoded[api.List[fsm.Run]](s.t, s.rota("runs", "-n", "1000", "-o", "json")).Items {
+		add(run.Job, run.FireTime(), run.StartedAt)
+	}
+	for _, fire := range decoded[api.List[fsm.Fire]](s.t, s.rota("fires", "-n", "1000", "-o", "json")).Items {
+		add(fire.Job, fire.ScheduledAt, fire.Until)
+	}
+	literal, _ := json.Marshal(delays)
+	return string(literal)
+}
+
 // view is an address of the page, and a text that only its content has.
 type view struct{ name, path, shows string }
 
@@ -167,7 +185,7 @@ func (s *scene) views() []view {
 		{"schedule", "/ui/jobs/default/backup/schedule?year=2027&day=2027-03-28", "0 0 * * SUN"},
 		{"versions", "/ui/jobs/default/backup/versions?from=1&to=2", `"0 4 * * *"`},
 		{"source", "/ui/jobs/default/backup/source?version=1", "jobs.hcl"},
-		{"runs", "/ui/runs?state=succeeded,failed", s.failed[:14]},
+		{"runs", "/ui/runs?ns=data&state=succeeded,failed", s.failed[:14]},
 		{"run", "/ui/runs/" + s.failed + "?task=crunch&shard=0&attempt=1&task=crunch&shard=1&attempt=2", `column "price" is missing`},
 		{"ledger", "/ui/ledger?" + s.period(), "not label.gpu"},
 		{"ledger-time", "/ui/ledger?reason=missed&open=default/train@" + fire.ScheduledAt.String(), "not label.gpu"},

@@ -68,8 +68,9 @@ const snapshot = `(() => {
 
 func testReload(t *testing.T, s *scene, views []view) {
 	tab := s.browser.NewTab(t)
-	same := func(name string, change func()) {
+	same := func(name string, show, change func()) {
 		cluster.Eventually(t, 30*time.Second, name+" is as before", func() error { // an hourly job may fire in between
+			show()
 			before := Eval[string](tab, snapshot)
 			change()
 			tab.WaitFor("it has loaded", settled)
@@ -82,23 +83,32 @@ func testReload(t *testing.T, s *scene, views []view) {
 		})
 	}
 	for _, v := range views {
-		s.showView(tab, v)
-		same(v.name, tab.Reload)
+		same(v.name, func() { s.showView(tab, v) }, tab.Reload)
 	}
 
 	// A link outlives a change of the groups before the one that it opens.
 	s.show(tab, "/ui/timeline?group=ns&open=web&at=0")
 	tab.WaitFor("the jobs stand below their group", `document.querySelector(".nested").previousSibling.textContent == "web"`)
 
+	// Back opens a group again, although the view that it leaves does not have it.
+	tab.ClickText(".labels button", "data")
+	tab.WaitText(".nested", "daily-report")
+	tab.Run(fill("[name=q]", "daily"))
+	tab.WaitFor("one group is left", `document.querySelectorAll(".window .labels button").length == 1 && `+settled)
+	tab.Back()
+	tab.WaitText(".nested", "newsletter")
+
 	// What was chosen by hand is in the address, and Back undoes a link.
-	s.show(tab, "/ui/jobs")
-	tab.Click(`input[name=label]`)
-	tab.Type("team=ops")
-	tab.ClickText("a.sort", "Last run")
-	tab.WaitFor("two jobs are left, by their last run", `[...document.querySelectorAll("tbody a.name")].map(a => a.text).sort() == "backup,heartbeat" &&
-		document.querySelector("[aria-sort=descending]") && `+settled)
-	same("the filtered list", tab.Reload)
-	same("the list after Back", func() { tab.ClickText("a", "backup"); tab.WaitText("h1", "backup"); tab.Back() })
+	filter := func() {
+		s.show(tab, "/ui/jobs")
+		tab.Click(`input[name=label]`)
+		tab.Type("team=ops")
+		tab.ClickText("a.sort", "Last run")
+		tab.WaitFor("two jobs are left, by their last run", `[...document.querySelectorAll("tbody a.name")].map(a => a.text).sort() == "backup,heartbeat" &&
+			document.querySelector("[aria-sort=descending]") && `+settled)
+	}
+	same("the filtered list", filter, tab.Reload)
+	same("the list after Back", filter, func() { tab.ClickText("a", "backup"); tab.WaitText("h1", "backup"); tab.Back() })
 }
 
 // wrongTimes lists the times that are not written as a zone has them, and those in UTC that a sentence still has.
@@ -182,14 +192,14 @@ func testTelephone(t *testing.T, s *scene, views []view) {
 }
 
 // twinFaults compares the lanes' canvas, pixel by pixel, with the table: each row has its colour at its time, and
-// no colour of a state is anywhere else. A mark stands at the end of its run.
-const twinFaults = `(() => {
+// no colour of a state is anywhere else. A mark stands at the end of its run. It is given [scene.delays].
+const twinFaults = `(delays => {
 	const canvas = document.querySelector(".lanes canvas"), {from, to} = canvas.dataset, style = getComputedStyle(document.documentElement);
 	const tones = {succeeded: "good", failed: "bad", missed: "bad", skipped: "warn", will_skip: "warn", cancelled: "idle", due: "idle"};
 	const x = time => (time - from) / (to - from) * canvas.width, faults = [];
 	const rows = [...document.querySelectorAll(".board > .table tr[data-row]")].map(row => {
 		const due = Date.parse(row.querySelector("time").dateTime), [, n = 0, unit] = /^([\d.]+)(ms|s)$/.exec(row.cells[3].textContent) ?? [];
-		const end = due + n * (unit == "s" ? 1000 : 1) + (unit ? 1500 : 0);
+		const end = due + n * (unit == "s" ? 1000 : 1) + (delays[row.cells[0].textContent + " " + due] ?? 0) + (unit ? 100 : 0);
 		return {lane: row.cells[0].textContent, tone: tones[row.querySelector(".badge").dataset.state], left: x(due) - 8, right: x(end) + 8};
 	});
 	[...document.querySelectorAll(".window .labels > div")].forEach((label, i) => {
@@ -206,7 +216,7 @@ const twinFaults = `(() => {
 		}
 	});
 	return faults;
-})()`
+})`
 
 func testTwin(t *testing.T, s *scene, _ []view) {
 	tab := s.browser.NewTab(t)
@@ -214,7 +224,7 @@ func testTwin(t *testing.T, s *scene, _ []view) {
 	tableOf := func(query, job string) []string {
 		s.show(tab, "/ui/timeline?table=1&"+query)
 		tab.WaitText(".board > .table td", job)
-		for _, fault := range Eval[[]string](tab, twinFaults) {
+		for _, fault := range Eval[[]string](tab, twinFaults+"("+s.delays()+")") {
 			t.Errorf("%s: %s", query, fault)
 		}
 		return Eval[[]string](tab, fmt.Sprintf(`[...document.querySelectorAll(".board > .table tr[data-row]")].filter(row => row.cells[0].textContent == %q)
@@ -311,11 +321,12 @@ func testKeyboard(t *testing.T, s *scene, views []view) {
 	tab.Press("Enter")
 	tab.WaitText("h1", "daily-report")
 
-	s.show(tab, "/ui/timeline?from=2027-01-01T00:00:00Z&to=2027-01-02T00:00:00Z")
-	tab.Press("+", "ArrowRight", "ArrowRight", "-", "ArrowLeft")
-	tab.WaitFor("the keys have moved the axis", `location.search == "?from=2027-01-01T00:00:00Z&to=2027-01-02T00:00:00Z"`)
-	tab.Press("+")
-	tab.WaitFor("it has zoomed", `location.search == "?from=2027-01-01T06:00:00Z&to=2027-01-01T18:00:00Z"`)
+	// A day that is over: zooming keeps the present in its place.
+	s.show(tab, "/ui/timeline?from=2025-01-01T00:00:00Z&to=2025-01-02T00:00:00Z")
+	tab.Press("+", "ArrowRight", "ArrowRight")
+	tab.WaitFor("it has zoomed in and moved on", `location.search == "?from=2025-01-01T12:00:00Z&to=2025-01-02T00:00:00Z"`)
+	tab.Press("-", "ArrowLeft")
+	tab.WaitFor("it has zoomed out and moved back", `location.search == "?from=2025-01-01T00:00:00Z&to=2025-01-02T00:00:00Z"`)
 
 	// Tab reaches no place without showing it, and leaves the editor again.
 	for _, v := range views {

@@ -17,7 +17,8 @@ export function store(area: Area, name: string, value: unknown): void {
     if (value === undefined) window[area].removeItem(`rota.${name}`);
     else window[area].setItem(`rota.${name}`, JSON.stringify(value));
   } catch {
-    // The value then lasts until the page is reloaded.
+    // The value then lasts until the page is reloaded, when the one before must not pass for it.
+    if (value !== undefined) store(area, name, undefined);
   }
 }
 

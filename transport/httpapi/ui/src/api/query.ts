@@ -25,6 +25,13 @@ const hiddenRest = 10_000;
 /** For how long a request that is no longer wanted may finish. The node would work on it anyway. */
 const abandonAfter = 1000;
 
+/** Milliseconds to wait before asking again what took so long. */
+export const restAfter = (took: number) => Math.max(document.hidden ? hiddenRest : minRest, restFactor * Math.min(took, 5000));
+
+/** A fault of the node, as against a refusal. It is asked again after `retryAfter` milliseconds. */
+export const isPassing = ({ status }: ApiError) => status === 0 || status >= 500;
+export const retryAfter = 3000;
+
 /** The last answers of views that were left, so that Back shows them at once. */
 const remembered = new Map<string, unknown>();
 const maxRemembered = 12;
@@ -69,8 +76,8 @@ class Query<T> {
   }
 
   private schedule(): void {
-    const rest = Math.max(document.hidden ? hiddenRest : minRest, restFactor * Math.min(this.took, 5000));
-    const every = Math.min(this.freshnessOf(this.answer.data).every ?? 30_000, this.answer.error ? 3000 : Infinity);
+    const rest = restAfter(this.took);
+    const every = Math.min(this.freshnessOf(this.answer.data).every ?? 30_000, this.answer.error ? retryAfter : Infinity);
     const wait = this.stale ? rest : Math.max(rest, every);
     clearTimeout(this.timer);
     this.timer = setTimeout(() => void this.fetch(), Math.max(0, this.endedAt + wait - performance.now()));
@@ -96,8 +103,7 @@ class Query<T> {
 
   /** Data outlives a fault of the node. It does not outlive a refusal, or stand in for another address. */
   private fail(error: ApiError, address: string): void {
-    const passing = error.status === 0 || error.status >= 500;
-    this.answer = passing && this.answer.of === address ? { ...this.answer, error } : { error };
+    this.answer = isPassing(error) && this.answer.of === address ? { ...this.answer, error } : { error };
   }
 }
 

@@ -1,6 +1,6 @@
 // Lists that the API gives newest first, with a token for the next page.
 
-import { useCallback, useState } from "preact/hooks";
+import { useCallback, useRef, useState } from "preact/hooks";
 import { useQuery, type Answer, type Freshness } from "../api/query";
 import { t } from "../i18n/i18n";
 import { numberParam, param, withParams } from "../router";
@@ -23,10 +23,13 @@ export function usePagedList<T>(path: string, filter: Params, freshness: Freshne
   const size = Math.min((Math.floor((row + step / 2) / step) + 1) * step, maxSize);
   const address = url(path, { ...filter, page_token: param("page"), per_page: size });
   const answer = useQuery<NonNullable<PagedList<T>["data"]>>(address, freshness);
-  const onRange = useCallback(
-    (_: number, last: number) => setReached((old) => (old.list === list && last <= old.row ? old : { list, row: last })),
-    [list],
-  );
+  // One function for all lists: a new one would be given the range that was reached in the list before.
+  const shown = useRef(list);
+  shown.current = list;
+  const onRange = useCallback((_: number, last: number) => {
+    const list = shown.current;
+    setReached((old) => (old.list === list && last <= old.row ? old : { list, row: last }));
+  }, []);
   return { ...answer, rows: answer.data?.items ?? (answer.error && []), onRange };
 }
 

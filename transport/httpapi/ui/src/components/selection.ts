@@ -7,6 +7,12 @@ export interface Selection<T> {
   clear: () => void;
 }
 
+interface Tick<T> {
+  row: T;
+  /** The address of the last answer that had the row. */
+  seenIn?: string;
+}
+
 /** An address without what only moves its window: equal for all answers of one list. */
 const listOf = (address = "") => address.replace(/[?&](offset|per_page)=\d+/g, "");
 
@@ -19,22 +25,22 @@ export function useSelection<T>(
   { data, of }: { data?: { items: T[]; total?: number }; of?: string },
   keyOf: (row: T) => string,
 ): Selection<T> {
-  const [state] = useState({ list: "", ticked: new Map<string, T>() });
+  const [state] = useState({ list: "", ticked: new Map<string, Tick<T>>() });
   const [, render] = useState(0);
   const { items = [], total = 0 } = data ?? {};
-  const before = state.list === listOf(of) ? state.ticked : new Map<string, T>();
-  const ticked = new Map(total > items.length ? before : []);
-  for (const row of before.size > 0 ? items : []) if (before.has(keyOf(row))) ticked.set(keyOf(row), row);
+  const before = state.list === listOf(of) ? state.ticked : new Map<string, Tick<T>>();
+  const ticked = new Map(total > items.length ? [...before].filter(([, { seenIn }]) => seenIn !== of) : []);
+  for (const row of before.size > 0 ? items : []) if (before.has(keyOf(row))) ticked.set(keyOf(row), { row, seenIn: of });
   Object.assign(state, { list: listOf(of), ticked });
-  const change = (how: (rows: Map<string, T>) => void) => {
+  const change = (how: (rows: Map<string, Tick<T>>) => void) => {
     how(state.ticked);
     render((n) => n + 1);
   };
   return {
-    rows: [...ticked.values()],
+    rows: [...ticked.values()].map(({ row }) => row),
     has: (row) => ticked.has(keyOf(row)),
     set: (rows, selected) =>
-      change((all) => rows.forEach((row) => (selected ? all.set(keyOf(row), row) : all.delete(keyOf(row))))),
+      change((all) => rows.forEach((row) => (selected ? all.set(keyOf(row), { row, seenIn: of }) : all.delete(keyOf(row))))),
     clear: () => change((all) => all.clear()),
   };
 }

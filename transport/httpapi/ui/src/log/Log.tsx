@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { asApiError } from "../api/client";
+import { retryAfter } from "../api/query";
 import { Icon } from "../components/Icon";
 import { bytesText } from "../components/Meter";
 import { Empty, Loading, Notice } from "../components/Page";
@@ -17,9 +18,8 @@ import { logAddress, LogReader, type AttemptRef } from "./reader";
 const rowHeight = 18;
 /** More is read when so few rows are left to scroll through. */
 const nearEdge = 100;
-/** Milliseconds between reads: of a log that grows, and after a failure. */
+/** Milliseconds between reads of a log that grows. */
 const pollEvery = 400;
-const retryAfter = 3000;
 
 interface Reading {
   /** Counts the reads that have ended. */

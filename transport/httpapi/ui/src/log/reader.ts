@@ -50,7 +50,9 @@ export class LogReader {
   async newer(following: boolean): Promise<void> {
     if (this.tailOnly || (following && this.buffer.extent.behind > maxBehind)) return this.toEnd();
     const offsets = Object.fromEntries(this.buffer.ranges.map(({ stream, next }) => [`${stream}_offset`, next]));
-    const answer = await this.read({ ...offsets, stream: following ? undefined : this.buffer.endsFirst.below });
+    // A stream that was read to its end may have grown since. Only one that is known to have more can wait its turn.
+    const bothHaveMore = this.buffer.ranges.every(({ next, size }) => next < size);
+    const answer = await this.read({ ...offsets, stream: bothHaveMore && !following ? this.buffer.endsFirst.below : undefined });
     if (answer.streams[0]?.stream === "both") return this.toEnd();
     this.buffer.append(answer);
   }

@@ -32,11 +32,10 @@ const example = `job "hello" {
 /** What was typed, and the version of the job that the text began as. */
 type Edits = Partial<Draft> & { base?: number };
 
-/** How a Save, or the opening of a file, went. It is shown for as long as the editor has that request. */
+/** How the last Save went. A failure shows until the next one, a success while the editor has what was saved. */
 interface Outcome {
-  request: string;
   busy?: boolean;
-  saved?: PutAnswer;
+  saved?: { request: string; answer: PutAnswer };
   error?: string;
 }
 
@@ -53,31 +52,36 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   // What was typed outlives a reload of this tab, until it is saved or discarded.
   const draftName = `draft ${param("job")}`;
   const [edits, setEdits] = useState<Edits>(() => ({ ...(load("sessionStorage", draftName) as Edits | undefined) }));
-  const [lastOutcome, setOutcome] = useState<Outcome>();
+  const [outcome, setOutcome] = useState<Outcome>({});
+  const [fileError, setFileError] = useState<string>();
   const [reveal, setReveal] = useState<{ line: number; column: number }>();
   const file = useRef<HTMLInputElement>(null);
   const draft = { ...original, ...edits };
   const { plan, error, request, answered } = usePlan(draft, namespace);
   const current = answered === request;
-  const outcome: Partial<Outcome> = lastOutcome?.request === request ? lastOutcome : {};
-  const saved = outcome.saved !== undefined;
+  const saved = outcome.saved?.request === request ? outcome.saved.answer : undefined;
   useLayoutEffect(() => store("sessionStorage", draftName, saved ? undefined : edits), [draftName, edits, saved]);
   const edit = (change: Edits) => {
     setEdits((old) => ({ ...old, ...change, base: old.base ?? (change.text === undefined ? undefined : version) }));
-    setOutcome(undefined);
+    setOutcome((old) => ({ ...old, saved: undefined }));
+    setFileError(undefined);
   };
-  const fail = (failure: unknown) => setOutcome({ request, error: asApiError(failure).message });
-  const canSave = current && plan !== undefined && hasChanges(plan) && !lastOutcome?.busy && !saved;
+  const fail = (failure: unknown) => setOutcome({ error: asApiError(failure).message });
+  const canSave = current && plan !== undefined && hasChanges(plan) && !outcome.busy && !saved;
   const save = async () => {
-    setOutcome({ request, busy: true });
+    setOutcome({ busy: true });
     const answer = await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), plan?.apply);
-    setOutcome({ request, saved: answer });
+    setOutcome({ saved: { request, answer } });
     setEdits((old) => ({ ...old, base: answer.items.find(({ job }) => jobId(job) === param("job"))?.version ?? old.base }));
     refresh();
   };
   const open = (input: HTMLInputElement) => {
     const chosen = input.files?.[0];
-    if (chosen) readFile(chosen).then((text) => edit({ name: chosen.name, text }), fail);
+    if (chosen)
+      readFile(chosen).then(
+        (text) => edit({ name: chosen.name, text }),
+        (failure) => setFileError(asApiError(failure).message),
+      );
     input.value = "";
   };
   const tools = (
@@ -134,9 +138,10 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
           )}
           {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
           {outcome.error && <Notice tone="bad">{outcome.error}</Notice>}
-          {outcome.saved && <Saved answer={outcome.saved} />}
+          {fileError && <Notice tone="bad">{fileError}</Notice>}
+          {saved && <Saved answer={saved} />}
           {error && <Diagnostics error={error} onReveal={(place) => setReveal({ ...place })} />}
-          {plan && !outcome.saved && <PlanView plan={plan} />}
+          {plan && !saved && <PlanView plan={plan} />}
         </div>
       </Card>
     </div>

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ApiError, asApiError, send } from "../../api/client";
+import { isPassing, restAfter, retryAfter } from "../../api/query";
 import type { Plan } from "../../api/schema";
 import { t } from "../../i18n/i18n";
 import { onChange } from "../../live/live";
@@ -25,7 +26,7 @@ const gatherFor = 1000;
 
 async function planOf({ name, text, variables }: Draft, namespace: string): Promise<Plan> {
   const { values, bad } = parseVariables(variables);
-  if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }));
+  if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }), 400);
   return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values });
 }
 
@@ -33,6 +34,7 @@ async function planOf({ name, text, variables }: Draft, namespace: string): Prom
 export function usePlan({ name, text, variables }: Draft, namespace: string): Planned & { request: string } {
   const [planned, setPlanned] = useState<Planned>({ answered: "" });
   const [round, setRound] = useState(0);
+  const asking = useRef({ busy: false, missed: false, took: 0 });
   useEffect(() => {
     let timer = 0;
     const again = () => {
@@ -41,16 +43,21 @@ export function usePlan({ name, text, variables }: Draft, namespace: string): Pl
     };
     return onChange(
       () => ({ on: ["job", "pool", "leader"] }),
-      () => (timer ||= setTimeout(again, gatherFor)),
+      () => (timer ||= setTimeout(again, Math.max(gatherFor, restAfter(asking.current.took)))),
     );
   }, []);
+  useEffect(() => {
+    if (!planned.error || !isPassing(planned.error)) return;
+    const timer = setTimeout(() => setRound((n) => n + 1), retryAfter);
+    return () => clearTimeout(timer);
+  }, [planned]);
   const request = JSON.stringify([name, text, variables, namespace]);
-  const asking = useRef({ busy: false, missed: false });
   useEffect(() => {
     const state = asking.current;
     const ask = () => {
       if ((state.missed = state.busy)) return;
       state.busy = true;
+      const since = performance.now();
       void planOf({ name, text, variables }, namespace)
         .then(
           (plan) => setPlanned({ answered: request, plan }),
@@ -58,6 +65,7 @@ export function usePlan({ name, text, variables }: Draft, namespace: string): Pl
         )
         .finally(() => {
           state.busy = false;
+          state.took = performance.now() - since;
           if (state.missed) setRound((n) => n + 1);
         });
     };

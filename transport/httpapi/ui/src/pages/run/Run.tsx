@@ -44,11 +44,12 @@ function RunFacts({ run }: { run: ApiRun }) {
 function Trouble({ run }: { run: ApiRun }) {
   const why = useQuery<Why>(runApi(run.id, "/why"), { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
   if (!why?.cause) return null;
+  const wasLate = run.state === "succeeded" && why.cause.kind !== "slow";
   return (
     <Notice tone={lookOf(run.state).tone === "good" ? "info" : "warn"}>
       <details>
         <summary>
-          <OutcomeCause of={run.state === "succeeded" ? { ...run, cause: why.cause } : { failure: why.cause }} job={jobId(run)} />
+          <OutcomeCause of={wasLate ? { ...run, cause: why.cause } : { failure: why.cause }} job={jobId(run)} />
         </summary>
         <Explanation why={why} job={jobId(run)} />
       </details>

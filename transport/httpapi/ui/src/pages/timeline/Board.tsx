@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { loading } from "../../api/query";
 import { jobFilter } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
 import { JobLink } from "../../components/Links";
@@ -22,7 +21,11 @@ const laneHeight = 32;
 const summaryHeight = 48;
 
 /** The lanes of the address: jobs, or groups of which one may be open, with its jobs below it. */
-function useTree(period: Period, first: number, last: number): Omit<Lanes, "find"> & { groupAt: (index: number) => number } {
+function useTree(
+  period: Period,
+  first: number,
+  last: number,
+): Omit<Lanes, "find" | "current"> & { groupAt: (index: number) => number } {
   const [filter, group] = [jobFilter(), param("group") || "job"];
   const [key, at] = [param("open"), group === "job" ? -1 : param("open") ? numberParam("at") : Infinity];
   const within = group === "ns" ? { namespace: key } : { label: [...filter.label, `${group.slice("label:".length)}=${key}`] };
@@ -36,7 +39,7 @@ function useTree(period: Period, first: number, last: number): Omit<Lanes, "find
   const misplaced =
     key !== "" &&
     group !== "job" &&
-    !loading.value &&
+    groups.current &&
     found !== at &&
     (groups.at(at) !== undefined || at >= (groups.total ?? Infinity));
   useEffect(() => {

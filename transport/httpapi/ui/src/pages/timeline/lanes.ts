@@ -21,6 +21,8 @@ export interface Lanes {
   at: (index: number) => Lane | undefined;
   /** The index of a lane that is loaded. */
   find: (key: string) => number | undefined;
+  /** The lanes are those that were asked for, and not of the request before. */
+  current: boolean;
   answers: Answer<unknown>[];
 }
 
@@ -89,5 +91,11 @@ export function useLanes(jobs: Params | null, group: string, period: Period, fir
     const i = lanes.findIndex((lane) => lane.key === key);
     return i < 0 ? undefined : offset + i;
   };
-  return { find, total: data?.total, at: (index) => lanes[index - offset], answers: [past, future] };
+  return {
+    find,
+    current: past.of === request,
+    total: data?.total,
+    at: (index) => lanes[index - offset],
+    answers: [past, future],
+  };
 }
