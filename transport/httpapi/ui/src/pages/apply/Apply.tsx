@@ -80,7 +80,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     if (chosen)
       readFile(chosen).then(
         (text) => edit({ name: chosen.name, text }),
-        (failure) => setFileError(asApiError(failure).message),
+        (failure: unknown) => setFileError(asApiError(failure).message),
       );
     input.value = "";
   };
