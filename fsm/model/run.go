@@ -117,6 +117,9 @@ const MaxRunNodes = 256
 // DueAt returns when the run was to start: at its fire time, or when it was made.
 func (r *Run) DueAt() Time { return cmp.Or(r.ScheduledAt, r.CreatedAt) }
 
+// Overdue reports whether the run has not started, and is late by now.
+func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt().Add(LateAfter) < now }
+
 // FireTime returns the time of the schedule that the run does the work of; unset if there is none.
 func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
 

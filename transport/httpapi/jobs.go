@@ -7,7 +7,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -79,7 +78,7 @@ func jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
 		if run.State == fsm.RunRunning {
 			row.Running++
 		}
-		if run.State == fsm.RunPending && run.DueAt() < now.Add(-model.LateAfter) {
+		if run.Overdue(now) {
 			row.Waiting++
 		}
 		wanted := !run.State.Ended() && !run.Cancelling && run.Version == job.Version

@@ -60,7 +60,7 @@ func (e *explanation) paused(job *fsm.Job) {
 // explainLive explains a job that is neither paused nor deleted.
 func (e *explanation) explainLive() {
 	for r := range e.ActiveRuns(e.job.Key) {
-		if r.State == fsm.RunPending && r.DueAt().Add(model.LateAfter) < e.Now {
+		if r.Overdue(e.Now) {
 			e.explainRun(r)
 			return
 		}
