@@ -13,6 +13,8 @@ const (
 	CauseReplaced   = "replaced"   // a later run took its place
 	CausePaused     = "paused"
 	CauseBlackout   = "blackout"
+	CauseCalendar   = "calendar"
+	CauseShadow     = "shadow"
 	CauseChanged    = "changed" // a new version of the job was applied
 	CauseRestored   = "restored"
 	CauseNoLeader   = "no_leader"

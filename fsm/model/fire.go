@@ -20,6 +20,10 @@ const (
 	// ReasonRestored: the cluster was restored from a backup that does not have the outcome of
 	// the fire. It belongs to "skipped", and to "ran" where the fire may have started by then.
 	ReasonRestored = "restored"
+	// ReasonCalendar: the schedule's only_on excludes the day.
+	ReasonCalendar = "calendar"
+	// ReasonShadow: the job is in shadow mode, in which it starts nothing.
+	ReasonShadow = "shadow"
 )
 
 // Fire is one due instant of a job. Its key is (job, ScheduledAt).

@@ -13,15 +13,17 @@ const (
 	// every member.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 5
+	Format = 6
 	// LedgerFormat brings causes, results and sums of outcomes, and the history of deleted jobs.
 	LedgerFormat = 4
 	// AlertFormat brings receivers with their alerts.
 	AlertFormat = 5
+	// ImportFormat brings what jobs of other schedulers need: more schedules, calendars, triggers, defaults, shadow mode.
+	ImportFormat = 6
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.
@@ -37,6 +39,9 @@ func FormatOf(op Opcode) int {
 // Format returns the log format that the spec belongs to: a program that knows only
 // older ones would leave out a part of it, and so differ from the others.
 func (s *JobSpec) Format() int {
+	if slices.ContainsFunc(s.Schedules, func(s Schedule) bool { return s.format() == ImportFormat }) {
+		return ImportFormat
+	}
 	if len(s.Receivers) > 0 || s.LateAfter != 0 {
 		return AlertFormat
 	}

@@ -124,6 +124,17 @@ type Schedule struct {
 	Misfire       string     `codec:"m,omitempty" json:"misfire,omitempty"`
 	MisfireLimit  int        `codec:"ml,omitempty" json:"misfire_limit,omitempty"`
 	StartDeadline Duration   `codec:"sd,omitempty" json:"start_deadline,omitempty"`
+	// From is the first time of Every, on the wall clock of Timezone: 2026-12-21T09:00.
+	From string `codec:"f,omitempty" json:"from,omitempty"`
+	// DayMatch is "both" if a day must match both day fields of Cron; empty or "either" means cron's own rule.
+	DayMatch string `codec:"dm,omitempty" json:"day_match,omitempty"`
+	// OnlyOn is NAME.workdays or NAME.holidays, of a calendar in the job's namespace. Otherwise is what becomes
+	// of the times of other days; empty means OtherwiseSkip.
+	OnlyOn    string `codec:"oo,omitempty" json:"only_on,omitempty"`
+	Otherwise string `codec:"ot,omitempty" json:"otherwise,omitempty"`
+	// Calendar is a copy of that calendar, which the leader keeps up to date. It is nil only in a job that is
+	// yet to be applied.
+	Calendar *WorkCalendar `codec:"ca,omitempty" json:"calendar,omitempty"`
 }
 
 // Blackout is a window in which due instants are skipped: either From and To,

@@ -11,7 +11,7 @@ const ClassHealed Class = -1
 // The parts of a class by their numbers, at most 16 of each. New ones go at the end.
 var (
 	classOutcomes = [...]string{"", OutcomeRan, OutcomeSkipped}
-	classReasons  = [...]string{"", ReasonOverlap, ReasonMissed, ReasonPaused, ReasonBlackout, ReasonSuperseded, ReasonLost, ReasonRestored}
+	classReasons  = [...]string{"", ReasonOverlap, ReasonMissed, ReasonPaused, ReasonBlackout, ReasonSuperseded, ReasonLost, ReasonRestored, ReasonCalendar, ReasonShadow}
 	classResults  = [...]RunState{"", RunSucceeded, RunFailed, RunCancelled}
 )
 
