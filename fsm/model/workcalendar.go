@@ -1,6 +1,9 @@
 package model
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // WorkCalendar divides days into working days and days off: it is a calendar block. A day of Workdays is a
 // working day. Any other is one unless it is of Weekend, of Holidays, or a public holiday of Country.
@@ -42,8 +45,27 @@ func (s *Schedule) CalendarName() string {
 
 // format returns the log format that the schedule belongs to.
 func (s *Schedule) format() int {
-	if s.From != "" || s.DayMatch != "" || s.OnlyOn != "" || s.Otherwise != "" || s.Calendar != nil {
+	if s.From != "" || s.DayMatch != "" || s.OnlyOn != "" || s.Otherwise != "" || s.Calendar != nil ||
+		isExtendedCron(s.Cron) || slices.ContainsFunc(s.Blackout, func(b Blackout) bool { return isExtendedCron(b.Cron) }) {
 		return ImportFormat
 	}
 	return BaseFormat
+}
+
+// isExtendedCron reports whether an expression has a year, ?, L, W, #, H or ~, which programs before
+// ImportFormat refuse. Logs are replayed with it: its answer for an expression that was ever taken is permanent.
+func isExtendedCron(expr string) bool {
+	if strings.Contains(expr, "@") {
+		return false
+	}
+	fields := 0
+	for field := range strings.FieldsSeq(strings.ToUpper(expr)) {
+		for _, name := range [...]string{"JUL", "WED", "THU"} {
+			field = strings.ReplaceAll(field, name, "")
+		}
+		if fields++; fields > 6 || strings.ContainsAny(field, "?LW#H~") {
+			return true
+		}
+	}
+	return false
 }

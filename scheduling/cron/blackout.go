@@ -12,7 +12,7 @@ type window struct {
 	starts *zonedCron
 }
 
-func compileWindows(windows []Window, zone *time.Location) ([]window, error) {
+func compileWindows(windows []Window, zone *time.Location, seed string) ([]window, error) {
 	if len(windows) > MaxWindows {
 		return nil, attributeErrorf("blackout", "%d windows are too many: use at most %d", len(windows), MaxWindows)
 	}
@@ -22,7 +22,7 @@ func compileWindows(windows []Window, zone *time.Location) ([]window, error) {
 		if err != nil {
 			return nil, &SpecError{Attribute: attribute, Window: i, Err: err}
 		}
-		starts, err := w.compile(zone)
+		starts, err := w.compile(zone, seed)
 		if err != nil {
 			return nil, &SpecError{Attribute: "cron", Window: i, Err: err}
 		}
@@ -55,11 +55,11 @@ func (w Window) check() (attribute string, err error) {
 }
 
 // compile returns nil for an absolute window.
-func (w Window) compile(zone *time.Location) (*zonedCron, error) {
+func (w Window) compile(zone *time.Location, seed string) (*zonedCron, error) {
 	if w.Cron == "" {
 		return nil, nil
 	}
-	expr, err := Parse(w.Cron)
+	expr, err := ParseFor(w.Cron, seed)
 	if err != nil {
 		return nil, err
 	}

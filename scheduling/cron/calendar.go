@@ -32,6 +32,22 @@ func (m month) next() month {
 	return following
 }
 
+// january returns the first month of a year.
+func january(year int) month {
+	return month{floorDiv(time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC).Unix(), daySeconds), year, time.January}
+}
+
+// day returns the number of a day of the month.
+func (m month) day(dayOfMonth int) int64 { return m.first + int64(dayOfMonth-1) }
+
+// edge returns the number of the month's last day, or for a negative direction of its first.
+func (m month) edge(direction int64) int64 {
+	if direction < 0 {
+		return m.first
+	}
+	return m.day(m.length())
+}
+
 func (m month) length() int { return daysIn(m.year, m.month) }
 
 // weekday returns the weekday of the month's first, 0 for Sunday.

@@ -12,6 +12,9 @@ type zonedCron struct {
 	repeat RepeatRule
 }
 
+// maxOffset is more than any zone's clock differs from UTC, in seconds.
+const maxOffset = daySeconds
+
 // span is a stretch [start, end) of constant offset, in Unix seconds. wall is
 // the wall-clock time at which matching begins for someone who enters the span
 // at its start: it differs from start + offset where the daylight-saving rules
@@ -77,7 +80,12 @@ func (z *zonedCron) next(after time.Time) (time.Time, bool) {
 			// A match inside the gap before the span falls on its start.
 			return time.Unix(max(from, wall-s.offset), 0).UTC(), true
 		}
-		from = s.end
+		// The spans before the next match need no look.
+		wall, ok := z.expr.next(s.end-maxOffset, endSecond+maxOffset)
+		if !ok {
+			break
+		}
+		from = max(s.end, wall-maxOffset)
 	}
 	return time.Time{}, false
 }

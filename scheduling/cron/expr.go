@@ -17,6 +17,12 @@ type Expr struct {
 	months                  uint64
 	daysOfWeek              uint64 // bit 0: Sunday
 
+	specialDates, specialWeekdays *specials
+	years                         *yearSet
+	stride                        stride
+	moves                         *allowedDays // nil: no day is moved
+
+	hashed    bool // a field has H or ~
 	eitherDay bool // both day fields are restricted: one match is enough
 	elapsed   bool // minute or hour begins with "*": follows elapsed time
 }
@@ -24,25 +30,33 @@ type Expr struct {
 // newExpr takes the six fields in their order, seconds first.
 func newExpr(source string, sets []fieldSet) Expr {
 	return Expr{
-		source:      source,
-		seconds:     sets[0].bits,
-		minutes:     sets[1].bits,
-		hours:       sets[2].bits,
-		daysOfMonth: sets[3].bits,
-		months:      sets[4].bits,
-		daysOfWeek:  sets[5].bits,
-		eitherDay:   !sets[3].star && !sets[5].star,
-		elapsed:     sets[1].star || sets[2].star,
+		source:       source,
+		seconds:      sets[0].bits,
+		minutes:      sets[1].bits,
+		hours:        sets[2].bits,
+		daysOfMonth:  sets[3].bits,
+		months:       sets[4].bits,
+		daysOfWeek:   sets[5].bits,
+		specialDates: newSpecials(sets[3].specials), specialWeekdays: newSpecials(sets[5].specials),
+		eitherDay: !sets[3].star && !sets[5].star,
+		elapsed:   sets[1].star || sets[2].star,
 	}
 }
 
 // String returns the expression as it was written.
 func (e Expr) String() string { return e.source }
 
+// Hashed reports whether the expression has H or ~, so that its times depend on the name it was parsed for.
+func (e Expr) Hashed() bool { return e.hashed }
+
 // possible reports whether any day can match. A restricted weekday comes every
 // week; a day of the month comes when some month is long enough, and then, over
 // the calendar's cycle of 400 years, on every day of the week.
 func (e *Expr) possible() bool {
+	if e.years != nil || e.specialDates != nil || e.specialWeekdays != nil {
+		_, ok := e.nextMatchedDay(0, endSecond/daySeconds-1)
+		return ok
+	}
 	if e.eitherDay {
 		return true
 	}
@@ -98,34 +112,56 @@ func (e *Expr) nextOfDay(from int64) (int64, bool) {
 	return 0, false
 }
 
-// nextDay returns the earliest matching day in [from, last], in days since
-// 1970-01-01.
+// nextDay returns the earliest day in [from, last] on which the expression is due, in days since 1970-01-01.
 func (e *Expr) nextDay(from, last int64) (int64, bool) {
+	if e.moves != nil {
+		return e.nextMovedDay(from, last)
+	}
+	return e.nextMatchedDay(from, last)
+}
+
+// dueDays returns the days of a month on which the expression is due: bit d stands for day d.
+func (e *Expr) dueDays(m month) uint64 {
+	if e.moves != nil {
+		return e.movedDays(m)
+	}
+	return e.matchedDays(m)
+}
+
+// nextMatchedDay is nextDay before moves.
+func (e *Expr) nextMatchedDay(from, last int64) (int64, bool) {
 	m, dayOfMonth := monthOf(from)
 	for ; m.first <= last; m = m.next() {
-		if d, ok := nextBit(e.monthDays(m), dayOfMonth); ok {
-			day := m.first + int64(d-1)
-			return day, day <= last
+		if !e.years.has(m.year) {
+			year, ok := e.years.from(m.year)
+			if !ok {
+				break
+			}
+			m, dayOfMonth = january(year), 1
+		}
+		if d, ok := nextBit(e.matchedDays(m), dayOfMonth); ok {
+			return m.day(d), m.day(d) <= last
 		}
 		dayOfMonth = 1
 	}
 	return 0, false
 }
 
-// monthDays returns the matching days of a month: bit d stands for day d.
-func (e *Expr) monthDays(m month) uint64 {
-	if e.months>>m.month&1 == 0 {
+// matchedDays is dueDays before moves.
+func (e *Expr) matchedDays(m month) uint64 {
+	if e.months>>m.month&1 == 0 || !e.years.has(m.year) {
 		return 0
 	}
 	weekday := m.weekday()
 	// One week from the first on, with bit 1 for the first, repeated five times.
 	week := (e.daysOfWeek>>weekday | e.daysOfWeek<<(7-weekday)) & 0x7f << 1
-	byWeekday := week | week<<7 | week<<14 | week<<21 | week<<28
-	days := e.daysOfMonth & byWeekday
+	byWeekday := week | week<<7 | week<<14 | week<<21 | week<<28 | e.specialWeekdays.in(m)
+	byDate := e.daysOfMonth | e.specialDates.in(m)
+	days := byDate & byWeekday
 	if e.eitherDay {
-		days = e.daysOfMonth | byWeekday
+		days = byDate | byWeekday
 	}
-	return days & daysUpTo(m.length())
+	return days & e.stride.in(m)
 }
 
 // count returns how many matches lie in [from, until).
@@ -160,7 +196,7 @@ func (e *Expr) countDays(from, until int64) int {
 	total := 0
 	m, dayOfMonth := monthOf(from)
 	for ; m.first < until; m = m.next() {
-		days := e.monthDays(m) &^ daysUpTo(dayOfMonth-1)
+		days := e.dueDays(m) &^ daysUpTo(dayOfMonth-1)
 		days &= daysUpTo(int(min(until-m.first, 31)))
 		total += bits.OnesCount64(days)
 		dayOfMonth = 1

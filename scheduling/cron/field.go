@@ -2,11 +2,12 @@ package cron
 
 import (
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 )
 
-// fieldSpec describes one of the six fields of an expression.
+// fieldSpec describes one of the fields of an expression.
 type fieldSpec struct {
 	name     string
 	min, max int      // what "*" spans
@@ -28,6 +29,7 @@ var (
 		name: "day of week", max: 6, limit: 7, accepts: "0-7 (0 and 7 are Sunday) or SUN-SAT",
 		names: []string{"SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT"},
 	}
+	yearField = fieldSpec{name: "year", min: firstYear, max: lastYear, limit: lastYear, accepts: "1970-2199"}
 )
 
 // token is a piece of an expression and where it stands.
@@ -41,16 +43,34 @@ func (t token) cut(sep string) (before, after token, found bool) {
 	return token{left, t.offset}, token{right, t.offset + len(left) + len(sep)}, found
 }
 
+// items yields what stands between commas.
+func (t token) items() iter.Seq[token] {
+	return func(yield func(token) bool) {
+		for rest, more := t, true; more; {
+			var item token
+			if item, rest, more = rest.cut(","); !yield(item) {
+				return
+			}
+		}
+	}
+}
+
 // fieldSet is a parsed field: bit v is set when value v matches.
 type fieldSet struct {
-	bits uint64
-	star bool // the field begins with "*"
+	bits     uint64
+	specials []special
+	star     bool // the field begins with "*", or is "?"
 }
+
+// values are low, low + step and so on, up to high.
+type values struct{ low, high, step int }
 
 // fieldParser reads one field. It holds what every error has to name.
 type fieldParser struct {
 	fieldSpec
-	expr string
+	expr   string
+	seed   string // of H and ~
+	hashed bool   // one of them was read
 }
 
 func (p *fieldParser) errorf(at token, format string, args ...any) error {
@@ -61,39 +81,53 @@ func (p *fieldParser) errorf(at token, format string, args ...any) error {
 }
 
 func (p *fieldParser) parse(field token) (fieldSet, error) {
+	if field.text == "?" && (p.name == dayOfMonthField.name || p.name == dayOfWeekField.name) {
+		field.text = "*"
+	}
 	set := fieldSet{star: strings.HasPrefix(field.text, "*")}
-	for rest, more := field, true; more; {
-		var item token
-		item, rest, more = rest.cut(",")
-		bits, err := p.parseItem(item)
+	for item := range field.items() {
+		s, isSpecial, err := p.parseSpecial(item)
 		if err != nil {
 			return fieldSet{}, err
 		}
-		set.bits |= bits
+		if isSpecial {
+			set.specials = append(set.specials, s)
+			continue
+		}
+		read, err := p.parseItem(item)
+		if err != nil {
+			return fieldSet{}, err
+		}
+		for v := read.low; v <= read.high; v += read.step {
+			set.bits |= 1 << p.normal(v)
+		}
 	}
 	return set, nil
 }
 
-func (p *fieldParser) parseItem(item token) (uint64, error) {
+func (p *fieldParser) parseSpecial(item token) (special, bool, error) {
+	switch p.name {
+	case dayOfMonthField.name:
+		return p.parseSpecialDate(item)
+	case dayOfWeekField.name:
+		return p.parseSpecialWeekday(item)
+	}
+	return special{}, false, nil
+}
+
+func (p *fieldParser) parseItem(item token) (v values, err error) {
 	if item.text == "" {
-		return 0, p.errorf(item, "the list has an empty item: write values with one comma between them, such as 1,2")
+		return v, p.errorf(item, "the list has an empty item: write values with one comma between them, such as 1,2")
 	}
 	base, stepText, stepped := item.cut("/")
-	low, high, err := p.parseBase(base, stepped)
-	if err != nil {
-		return 0, err
+	if isHashed(base.text) {
+		return p.parseHashed(base, stepText, stepped)
 	}
-	step := 1
-	if stepped {
-		if step, err = p.parseStep(stepText); err != nil {
-			return 0, err
-		}
+	v.step = 1
+	if v.low, v.high, err = p.parseBase(base, stepped); err == nil && stepped {
+		v.step, err = p.parseStep(stepText, p.max-p.min+1)
 	}
-	var bits uint64
-	for v := low; v <= high; v += step {
-		bits |= 1 << p.normal(v)
-	}
-	return bits, nil
+	return v, err
 }
 
 // normal folds the second name of Sunday onto the first.
@@ -140,8 +174,7 @@ func spell(low, high int) string {
 	return fmt.Sprintf("%d-%d", low, high)
 }
 
-func (p *fieldParser) parseStep(step token) (int, error) {
-	size := p.max - p.min + 1
+func (p *fieldParser) parseStep(step token, size int) (int, error) {
 	if step.text == "" {
 		return 0, p.errorf(step, "the step is missing: write a number from 1 to %d after the /", size)
 	}
@@ -172,33 +205,24 @@ func (p *fieldParser) parseValue(value token) (int, error) {
 			return p.min + i, nil
 		}
 	}
-	if hint := extensionHint(upper); hint != "" {
+	if hint := misplacedHint(upper); hint != "" {
 		return 0, p.errorf(value, "%s", hint)
 	}
 	return 0, p.errorf(value, "is not a value: use %s, a range a-b, a step */n, or a list of them", p.accepts)
 }
 
-// checkDate is the way round for what no list of days says: with both fields of days set,
-// either of them makes a job due.
-const checkDate = "write the days that it may be, such as 28-31, in one of the two fields of days, and let the command check the date"
-
-// extensionHint recognises what other dialects of cron accept, so that the
-// error can name it. It is empty for anything else.
-func extensionHint(upper string) string {
-	const unsupported = "uses the extension %s, which is not supported: %s"
+// misplacedHint explains what would be right in another field. It is empty for anything else.
+func misplacedHint(upper string) string {
+	const order = "; six fields begin with the second, and only seven end with the year"
 	switch suffix := strings.TrimLeft(upper, "0123456789"); {
 	case upper == "?":
-		return fmt.Sprintf(unsupported, "?", "write * instead")
+		return "stands alone, in day of month or day of week" + order
 	case suffix == "L":
-		return fmt.Sprintf(unsupported, "L (last)", checkDate)
+		return "belongs in day of month or day of week" + order
 	case suffix == "W" || suffix == "LW":
-		return fmt.Sprintf(unsupported, "W (nearest weekday)", checkDate)
+		return "belongs in day of month" + order
 	case strings.Contains(upper, "#"):
-		return fmt.Sprintf(unsupported, "# (n-th weekday of the month)", checkDate)
-	case strings.Contains(upper, "~"):
-		return fmt.Sprintf(unsupported, "~ (random)", "use jitter")
-	case upper == "H" || strings.HasPrefix(upper, "H("):
-		return fmt.Sprintf(unsupported, "H (hash)", "use jitter")
+		return "belongs in day of week" + order
 	}
 	return ""
 }

@@ -24,12 +24,15 @@ var macros = map[string]string{
 }
 
 const (
-	fieldsForm = "write five fields (minute hour day-of-month month day-of-week), or six with seconds first"
+	fieldsForm = "write five fields (minute hour day-of-month month day-of-week), six with seconds first, or seven with seconds first and the year last"
 	macrosForm = "use @hourly, @daily, @midnight, @weekly, @monthly, @yearly or @annually"
 )
 
-// Parse reads a cron expression. Its error is always a *SyntaxError.
-func Parse(expr string) (Expr, error) {
+// Parse reads a cron expression, with H and ~ as for the empty name. Its error is always a *SyntaxError.
+func Parse(expr string) (Expr, error) { return ParseFor(expr, "") }
+
+// ParseFor is Parse with the name that picks the values of H and ~: give the job's full name.
+func ParseFor(expr, name string) (Expr, error) {
 	if len(expr) > MaxExprLen {
 		return Expr{}, &SyntaxError{
 			Expr: expr[:32] + "…", Offset: MaxExprLen,
@@ -43,7 +46,7 @@ func Parse(expr string) (Expr, error) {
 	if len(fields) > 0 && strings.HasPrefix(fields[0].text, "@") {
 		return parseMacro(expr, fields)
 	}
-	return parseFields(expr, fields)
+	return parseFields(expr, fields, name)
 }
 
 // splitFields cuts an expression at its spaces and tabs. Other white space is
@@ -74,7 +77,7 @@ func parseMacro(source string, fields []token) (Expr, error) {
 	case len(fields) > 1:
 		return Expr{}, wholeError(source, fields[1], "follows "+fields[0].text+", which stands alone")
 	}
-	expr, err := parseFields(meaning, splitFields(meaning))
+	expr, err := parseFields(meaning, splitFields(meaning), "")
 	expr.source = source
 	return expr, err
 }
@@ -108,34 +111,46 @@ func checkShape(source string, fields []token) error {
 		end := token{offset: len(source)}
 		return wholeError(source, end, fmt.Sprintf("the expression has %d of 5 fields: %s", len(fields), fieldsForm))
 	}
-	if len(fields) > 6 {
+	if len(fields) > 7 {
 		if err := commandError(source, fields); err != nil {
 			return err
 		}
-		return wholeError(source, fields[6], "is a seventh field, and years are not supported: "+fieldsForm)
+		return wholeError(source, fields[7], "is an eighth field: "+fieldsForm)
 	}
 	return nil
 }
 
-func parseFields(source string, fields []token) (Expr, error) {
+func parseFields(source string, fields []token, seed string) (Expr, error) {
 	if err := checkShape(source, fields); err != nil {
 		return Expr{}, err
 	}
 	specs := []fieldSpec{secondField, minuteField, hourField, dayOfMonthField, monthField, dayOfWeekField}
 	sets := []fieldSet{{bits: 1}, {}, {}, {}, {}, {}} // second 0, unless the field is given
-	skip := len(specs) - len(fields)
+	skip := max(len(specs)-len(fields), 0)
+	parser := fieldParser{expr: source, seed: seed}
+	var years *yearSet
 	for i, field := range fields {
-		parser := fieldParser{fieldSpec: specs[skip+i], expr: source}
-		set, err := parser.parse(field)
+		var err error
+		if i == len(specs) {
+			parser.fieldSpec = yearField
+			years, err = parser.parseYears(field)
+		} else {
+			parser.fieldSpec = specs[skip+i]
+			sets[skip+i], err = parser.parse(field)
+		}
 		if err != nil {
 			return Expr{}, cmp.Or(commandError(source, fields), err)
 		}
-		sets[skip+i] = set
 	}
 	expr := newExpr(source, sets)
+	expr.years, expr.hashed = years, parser.hashed
 	if !expr.possible() {
-		parser := fieldParser{fieldSpec: dayOfMonthField, expr: source}
-		return Expr{}, parser.errorf(fields[3-skip], "never comes: no month of the expression has such a day")
+		day := 3
+		if sets[3].star && len(sets[5].specials) > 0 {
+			day = 5
+		}
+		parser.fieldSpec = specs[day]
+		return Expr{}, parser.errorf(fields[day-skip], "never comes: no month of the expression has such a day")
 	}
 	return expr, nil
 }

@@ -10,6 +10,8 @@ import (
 )
 
 func TestParseErrors(t *testing.T) {
+	const notSpecialDate = "is not a day: write L for the last day, L-1 to L-30 for days before it, " +
+		"LW for the last weekday, or 1W to 31W for the weekday nearest to a day"
 	cases := []struct {
 		expr string
 		want SyntaxError // without Expr
@@ -19,7 +21,7 @@ func TestParseErrors(t *testing.T) {
 		{"0 2 * *", SyntaxError{Offset: 7, Problem: "the expression has 4 of 5 fields: " + fieldsForm}},
 		{"0 0 * * 1 /bin/x", SyntaxError{Offset: 10, Text: "/bin/x", Problem: "begins a command, and an expression has times alone: write the command into a task block"}},
 		{"0 0 * * 1 sh /etc/cron.daily/x", SyntaxError{Offset: 10, Text: "sh", Problem: "begins a command, and an expression has times alone: write the command into a task block"}},
-		{"0 0 2 * * * 2027", SyntaxError{Offset: 12, Text: "2027", Problem: "is a seventh field, and years are not supported: " + fieldsForm}},
+		{"0 0 2 * * * 2027 1", SyntaxError{Offset: 17, Text: "1", Problem: "is an eighth field: " + fieldsForm}},
 		{"@reboot", SyntaxError{Text: "@reboot", Problem: "is not known: " + macrosForm}},
 		{"@5minutes", SyntaxError{Text: "@5minutes", Problem: "is not known: " + macrosForm}},
 		{" @every 5m", SyntaxError{Offset: 1, Text: "@every", Problem: `is not supported here: use the attribute every, such as every = "30s"`}},
@@ -58,15 +60,26 @@ func TestParseErrors(t *testing.T) {
 		{"1/2/3 * * * *", SyntaxError{"", "minute", 2, "2/3", "is not a step: write a number from 1 to 60 after the /"}},
 		{"*/-2 * * * *", SyntaxError{"", "minute", 2, "-2", "is not a step: write a number from 1 to 60 after the /"}},
 
-		{"0 0 L * *", SyntaxError{"", "day of month", 4, "L", "uses the extension L (last), which is not supported: " + checkDate}},
-		{"0 0 L-3 * *", SyntaxError{"", "day of month", 4, "L", "uses the extension L (last), which is not supported: " + checkDate}},
-		{"0 0 * * 5L", SyntaxError{"", "day of week", 8, "5L", "uses the extension L (last), which is not supported: " + checkDate}},
-		{"0 0 1,15w * *", SyntaxError{"", "day of month", 6, "15w", "uses the extension W (nearest weekday), which is not supported: " + checkDate}},
-		{"0 0 LW * *", SyntaxError{"", "day of month", 4, "LW", "uses the extension W (nearest weekday), which is not supported: " + checkDate}},
-		{"0 0 * * MON#2", SyntaxError{"", "day of week", 8, "MON#2", "uses the extension # (n-th weekday of the month), which is not supported: " + checkDate}},
-		{"0 0 ? * MON", SyntaxError{"", "day of month", 4, "?", "uses the extension ?, which is not supported: write * instead"}},
-		{"H * * * *", SyntaxError{"", "minute", 0, "H", "uses the extension H (hash), which is not supported: use jitter"}},
-		{"0~30 * * * *", SyntaxError{"", "minute", 0, "0~30", "uses the extension ~ (random), which is not supported: use jitter"}},
+		{"0 0 L-31 * *", SyntaxError{"", "day of month", 4, "L-31", notSpecialDate}},
+		{"0 0 1,32w * *", SyntaxError{"", "day of month", 6, "32w", notSpecialDate}},
+		{"0 0 1-5W * *", SyntaxError{"", "day of month", 4, "1-5W", notSpecialDate}},
+		{"0 0 W * *", SyntaxError{"", "day of month", 4, "W", notSpecialDate}},
+		{"0 0 5L * *", SyntaxError{"", "day of month", 4, "5L", notSpecialDate}},
+		{"0 0 L3 * *", SyntaxError{"", "day of month", 4, "L3", notSpecialDate}},
+		{"0 0 * * L", SyntaxError{"", "day of week", 8, "L", "needs a weekday: write FRIL for the last Friday of the month, or SAT for the last day of the week"}},
+		{"0 0 * * MON#6", SyntaxError{"", "day of week", 8, "MON#6", "is not a day: write 1 to 5 after the #, such as FRI#2 for the second Friday"}},
+		{"0 0 * * 1-5#2", SyntaxError{"", "day of week", 8, "1-5#2", "is not a day: L and # take one weekday each, such as MON#1,TUE#1"}},
+		{"0 0 * * 8L", SyntaxError{"", "day of week", 8, "8", "is out of range: use 0-7 (0 and 7 are Sunday) or SUN-SAT"}},
+		{"0 0 * * ? 2027", SyntaxError{"", "month", 8, "?", "stands alone, in day of month or day of week; six fields begin with the second, and only seven end with the year"}},
+		{"0 0 1#2 * *", SyntaxError{"", "day of month", 4, "1#2", "belongs in day of week; six fields begin with the second, and only seven end with the year"}},
+		{"H(5) * * * *", SyntaxError{"", "minute", 0, "H(5)", "is not a range to pick from: write H(a-b) with values 0-59"}},
+		{"H(0-9)/11 * * * *", SyntaxError{"", "minute", 7, "11", "is out of range for a step: use 1-10; for a period of any length use every"}},
+		{"30~5 * * * *", SyntaxError{"", "minute", 0, "30~5", "is a range that runs backwards: write the smaller value first"}},
+		{"0 0 0 * * ? H", SyntaxError{"", "year", 12, "H", "cannot pick a year: use 1970-2199"}},
+		{"0 0 0 * * ? 2200", SyntaxError{"", "year", 12, "2200", "is out of range: use 1970-2199"}},
+		{"0 0 0 29 2 ? 2027", SyntaxError{"", "day of month", 6, "29", "never comes: no month of the expression has such a day"}},
+		{"0 0 0 ? 2 1#5 2027", SyntaxError{"", "day of week", 10, "1#5", "never comes: no month of the expression has such a day"}},
+		{"0 0 31W 4 *", SyntaxError{"", "day of month", 4, "31W", "never comes: no month of the expression has such a day"}},
 
 		{"JAN * * * *", SyntaxError{"", "minute", 0, "JAN", "is not a value: use 0-59, a range a-b, a step */n, or a list of them"}},
 		{"0 0 * JANUARY *", SyntaxError{"", "month", 6, "JANUARY", "is not a value: use 1-12 or JAN-DEC, a range a-b, a step */n, or a list of them"}},

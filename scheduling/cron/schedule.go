@@ -12,6 +12,7 @@ type Schedule struct {
 	jitter              time.Duration
 	notBefore, notAfter time.Time // zero: no bound
 	blackout            []window
+	days                *allowedDays // nil: all
 }
 
 // Next returns the earliest instant after another, in UTC. It returns false

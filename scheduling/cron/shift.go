@@ -15,8 +15,8 @@ type Shift struct {
 	Due []time.Time
 }
 
-// Shifts returns the changes in [from, to), each with at most limit times. A schedule without a cron
-// expression has none.
+// Shifts returns the changes in [from, to), each with at most limit times. A schedule that has neither
+// a cron expression nor a period of calendar days has none.
 func (s *Schedule) Shifts(from, to time.Time, limit int) (shifts []Shift) {
 	z, zoned := s.source.(*zonedCron)
 	if !zoned {

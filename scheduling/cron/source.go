@@ -18,8 +18,11 @@ type source interface {
 	count(after, until time.Time) int
 }
 
-// periodic is due at whole multiples of a period since the Unix epoch.
-type periodic struct{ period time.Duration }
+// periodic is due at whole multiples of a period since a first time.
+type periodic struct {
+	period time.Duration
+	first  int64 // in nanoseconds since the Unix epoch
+}
 
 func compileEvery(period time.Duration) (source, error) {
 	switch {
@@ -28,16 +31,16 @@ func compileEvery(period time.Duration) (source, error) {
 	case period > MaxEvery:
 		return nil, attributeErrorf("every", "%v is too long: use at most %v, or cron", period, MaxEvery)
 	}
-	return &periodic{period}, nil
+	return &periodic{period: period}, nil
 }
 
 // index returns how many periods have passed at t.
 func (p *periodic) index(t time.Time) int64 {
-	return floorDiv(t.UnixNano(), int64(p.period))
+	return floorDiv(t.UnixNano()-p.first, int64(p.period))
 }
 
 func (p *periodic) next(after time.Time) (time.Time, bool) {
-	return time.Unix(0, (p.index(after)+1)*int64(p.period)).UTC(), true
+	return time.Unix(0, p.first+(p.index(after)+1)*int64(p.period)).UTC(), true
 }
 
 func (p *periodic) count(after, until time.Time) int {
@@ -58,8 +61,13 @@ func compileAt(instants []time.Time) (source, error) {
 		}
 		sorted[i] = t.Round(0).UTC() // without the monotonic clock
 	}
-	slices.SortFunc(sorted, time.Time.Compare)
-	return &listed{slices.CompactFunc(sorted, time.Time.Equal)}, nil
+	return newListed(sorted), nil
+}
+
+// newListed takes the list for its own.
+func newListed(instants []time.Time) *listed {
+	slices.SortFunc(instants, time.Time.Compare)
+	return &listed{slices.CompactFunc(instants, time.Time.Equal)}
 }
 
 // passed returns how many instants are not after t.
@@ -118,6 +126,13 @@ func compileJitter(spec Spec) (time.Duration, error) {
 func JitterOffset(jitter time.Duration, seed string) time.Duration {
 	offset, _ := compileJitter(Spec{Jitter: jitter, JitterSeed: seed})
 	return offset
+}
+
+// Hashed reports whether an expression of the schedule or of a blackout has H or ~. Such a schedule holds for
+// its own seed alone, whatever WithOffset is given.
+func (s *Schedule) Hashed() bool {
+	z, zoned := s.source.(*zonedCron)
+	return zoned && z.expr.hashed || slices.ContainsFunc(s.blackout, func(w window) bool { return w.starts != nil && w.starts.expr.hashed })
 }
 
 // WithOffset returns the schedule with another [JitterOffset] in place of its own, so that specs which

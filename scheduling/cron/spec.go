@@ -41,6 +41,14 @@ const (
 	RepeatBoth RepeatRule = "both" // both times
 )
 
+// DayMatch says how the two day fields of an expression combine when both are restricted.
+type DayMatch string
+
+const (
+	MatchEither DayMatch = "either" // a day that matches one of them is due; the default
+	MatchBoth   DayMatch = "both"   // a day must match both
+)
+
 // Spec is a schedule as a person writes it. Exactly one of Cron, Every and At
 // is set. The zero value of everything else is its default.
 type Spec struct {
@@ -48,13 +56,26 @@ type Spec struct {
 	Every time.Duration
 	At    []time.Time
 
-	// Timezone is the IANA name of the zone in which Cron, and the Cron of
-	// blackout windows, are read. Empty means UTC.
+	// DayMatch concerns Cron, not that of blackout windows.
+	DayMatch DayMatch
+
+	// From is the first time of Every, on the wall clock: "2026-12-21T09:00", also with seconds or as a date
+	// alone. A period of whole days then counts days of the calendar, any other elapsed time.
+	From string
+
+	// OnlyOn are the days on which work may start; nil means all. Otherwise, unless it is Skip, needs Cron, At,
+	// or whole days with From.
+	OnlyOn    Days
+	Otherwise Otherwise
+
+	// Timezone is the IANA name of the zone in which Cron, From, OnlyOn and the Cron of
+	// blackout windows are read. Empty means UTC.
 	Timezone string
 
 	// Jitter moves all instants by one amount in [0, Jitter), which is a hash
 	// of JitterSeed: give the job's full name. The amount is a whole number of
-	// seconds, or of milliseconds when Jitter is below a second.
+	// seconds, or of milliseconds when Jitter is below a second. The seed also picks
+	// the values of H and ~.
 	Jitter     time.Duration
 	JitterSeed string
 
@@ -90,10 +111,16 @@ func Compile(spec Spec) (*Schedule, error) {
 	if s.source, err = compileSource(spec, zone); err != nil {
 		return nil, err
 	}
+	if err := s.anchor(&spec, zone); err != nil {
+		return nil, err
+	}
+	if err := s.restrict(&spec, zone); err != nil {
+		return nil, err
+	}
 	if s.jitter, err = compileJitter(spec); err != nil {
 		return nil, err
 	}
-	if s.blackout, err = compileWindows(spec.Blackout, zone); err != nil {
+	if s.blackout, err = compileWindows(spec.Blackout, zone, spec.JitterSeed); err != nil {
 		return nil, err
 	}
 	if err := s.checkBounds(); err != nil {
@@ -126,6 +153,8 @@ func (s *Schedule) checkBounds() error {
 		return attributeError("not_after", errors.New("the schedule has no instant within its bounds"))
 	case !s.notBefore.IsZero():
 		return attributeError("not_before", errors.New("the schedule has no instant from there on"))
+	case s.jitter == 0:
+		return attributeError("cron", errors.New("the schedule is never due: its zone or its calendar leaves none of its times"))
 	}
 	return attributeError("jitter", errors.New("moves the schedule out of the years 1970 to 2199"))
 }
@@ -138,14 +167,23 @@ func compileSource(spec Spec, zone *time.Location) (source, error) {
 		return nil, err
 	}
 	switch {
+	case spec.DayMatch != "" && spec.DayMatch != MatchEither && spec.DayMatch != MatchBoth:
+		return nil, attributeErrorf("day_match", "%q is not a rule: use %q or %q", spec.DayMatch, MatchEither, MatchBoth)
+	case spec.DayMatch == MatchBoth && spec.Cron == "":
+		return nil, attributeError("day_match", errors.New("applies to cron only"))
 	case spec.Every != 0:
 		return compileEvery(spec.Every)
 	case len(spec.At) > 0:
 		return compileAt(spec.At)
 	}
-	expr, err := Parse(spec.Cron)
+	expr, err := ParseFor(spec.Cron, spec.JitterSeed)
 	if err != nil {
 		return nil, attributeError("cron", err)
+	}
+	if spec.DayMatch == MatchBoth {
+		if expr.eitherDay = false; !expr.possible() {
+			return nil, attributeError("day_match", errors.New("no day matches both day fields of the expression"))
+		}
 	}
 	return &zonedCron{expr: expr, zone: zone, gap: spec.DSTGap, repeat: spec.DSTRepeat}, nil
 }
@@ -184,14 +222,14 @@ func checkDaylightSaving(spec Spec) error {
 	default:
 		return attributeErrorf("dst_repeat", "%q is not a rule: use %q or %q", spec.DSTRepeat, RepeatOnce, RepeatBoth)
 	}
-	if spec.Cron != "" {
+	if spec.Cron != "" || spec.countsDays() {
 		return nil
 	}
 	if spec.DSTGap == GapSkip {
-		return attributeError("dst_gap", errors.New("applies to cron only"))
+		return attributeError("dst_gap", errors.New("applies only to cron, and to whole days with from"))
 	}
 	if spec.DSTRepeat == RepeatBoth {
-		return attributeError("dst_repeat", errors.New("applies to cron only"))
+		return attributeError("dst_repeat", errors.New("applies only to cron, and to whole days with from"))
 	}
 	return nil
 }

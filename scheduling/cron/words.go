@@ -29,7 +29,7 @@ func (e Expr) Words(language string) string {
 	if values := valuesOf(e.months, 1, 12); len(values) < 12 {
 		months = fmt.Sprintf(p.inMonths, p.list(values, p.month))
 	}
-	parts := slices.DeleteFunc(append(times, days, months), func(s string) bool { return s == "" })
+	parts := slices.DeleteFunc(append(times, days, months, p.years(e.years)), func(s string) bool { return s == "" })
 	if p.largestFirst {
 		slices.Reverse(parts)
 	}
@@ -44,8 +44,11 @@ type phrases struct {
 	each, step, some                 [3]string
 	at, between, daily               string
 	onDays, onWeekdays, either, both string
-	inMonths                         string
-	weekday, month                   func(int) string
+	inMonths, inYears                string
+	// last, beforeLast and nearest are for L, L-3 and W; lastWeekday for LW; lastOf and nthOf for 5L and 5#2.
+	last, beforeLast, nearest, lastWeekday string
+	date, lastOf, nthOf, onSpecial         string
+	weekday, month, ordinal                func(int) string
 }
 
 var english = phrases{
@@ -54,7 +57,10 @@ var english = phrases{
 	step: [3]string{"every %d seconds", "every %d minutes", "every %d hours"},
 	some: [3]string{"at second %s", "at minute %s", "in hour %s"},
 	at:   "at %s", between: "from %02d:00 to %02d:59", daily: "every day",
-	onDays: "on day %s of the month", onWeekdays: "on %s", either: "%s and also %s", both: "%s if that falls %s", inMonths: "in %s",
+	onDays: "on day %s of the month", onWeekdays: "on %s", either: "%s and also %s", both: "%s if that falls %s", inMonths: "in %s", inYears: "in %s",
+	last: "the last day", beforeLast: "the %s day from the end", nearest: "the weekday nearest to %s", lastWeekday: "the last weekday",
+	date: "day %d", lastOf: "the last %s", nthOf: "the %s %s", onSpecial: "on %s of the month",
+	ordinal: englishOrdinal,
 	weekday: func(d int) string { return time.Weekday(d % 7).String() },
 	month:   func(m int) string { return time.Month(m).String() },
 }
@@ -65,7 +71,10 @@ var chinese = phrases{
 	step: [3]string{"每%d秒", "每%d分钟", "每%d小时"},
 	some: [3]string{"第%s秒", "第%s分", "%s点"},
 	at:   "%s", between: "%02d:00至%02d:59", daily: "每天",
-	onDays: "每月%s日", onWeekdays: "每%s", either: "%s以及%s", both: "%s（仅限%s）", inMonths: "仅在%s",
+	onDays: "每月%s日", onWeekdays: "每%s", either: "%s以及%s", both: "%s（仅限%s）", inMonths: "仅在%s", inYears: "%s年",
+	last: "最后一天", beforeLast: "倒数%s天", nearest: "离%s最近的工作日（周一至周五）", lastWeekday: "最后一个工作日（周一至周五）",
+	date: "%d日", lastOf: "最后一个%s", nthOf: "%s个%s", onSpecial: "每月%s",
+	ordinal: func(n int) string { return "第" + strconv.Itoa(n) },
 	weekday: func(d int) string { return "周" + string([]rune("日一二三四五六")[d%7]) },
 	month:   func(m int) string { return strconv.Itoa(m) + "月" },
 }
@@ -107,7 +116,8 @@ func (p *phrases) times(e *Expr) (clauses []string, fixed bool) {
 // days returns the clause about days; "" if all match.
 func (p *phrases) days(e *Expr) string {
 	dates, weekdays := valuesOf(e.daysOfMonth, 1, 31), valuesOf(e.daysOfWeek|e.daysOfWeek<<7, 1, 7) // Sunday last
-	onDates, onWeekdays := fmt.Sprintf(p.onDays, p.list(dates, strconv.Itoa)), fmt.Sprintf(p.onWeekdays, p.list(weekdays, p.weekday))
+	onDates := p.field(p.onDays, p.list(dates, strconv.Itoa), e.specialDates)
+	onWeekdays := p.field(p.onWeekdays, p.list(weekdays, p.weekday), e.specialWeekdays)
 	switch anyDate, anyWeekday := len(dates) == 31, len(weekdays) == 7; {
 	case anyDate && anyWeekday, e.eitherDay && (anyDate || anyWeekday):
 		return ""
@@ -119,6 +129,58 @@ func (p *phrases) days(e *Expr) string {
 		return fmt.Sprintf(p.either, onDates, onWeekdays)
 	}
 	return fmt.Sprintf(p.both, onDates, onWeekdays)
+}
+
+// field returns the clause about one day field.
+func (p *phrases) field(format, plain string, s *specials) string {
+	var clauses, items []string
+	if plain != "" {
+		clauses = append(clauses, fmt.Sprintf(format, plain))
+	}
+	if s != nil {
+		for _, item := range s.items {
+			items = append(items, p.special(item))
+		}
+		clauses = append(clauses, fmt.Sprintf(p.onSpecial, p.join(items)))
+	}
+	return p.join(clauses)
+}
+
+func (p *phrases) special(s special) string {
+	switch {
+	case s.kind == numberedWeekday:
+		return fmt.Sprintf(p.nthOf, p.ordinal(s.nth), p.weekday(s.day))
+	case s.kind == lastWeekday:
+		return fmt.Sprintf(p.lastOf, p.weekday(s.day))
+	case s.kind == nearDay:
+		return fmt.Sprintf(p.nearest, fmt.Sprintf(p.date, s.day))
+	case s.kind == nearLastDay && s.day == 0:
+		return p.lastWeekday
+	case s.kind == nearLastDay:
+		return fmt.Sprintf(p.nearest, p.special(special{kind: lastDay, day: s.day}))
+	case s.day == 0:
+		return p.last
+	}
+	return fmt.Sprintf(p.beforeLast, p.ordinal(s.day+1))
+}
+
+func englishOrdinal(n int) string {
+	if last := n % 10; last >= 1 && last <= 3 && n/10 != 1 {
+		return strconv.Itoa(n) + [...]string{"st", "nd", "rd"}[last-1]
+	}
+	return strconv.Itoa(n) + "th"
+}
+
+// years returns the clause about years; "" if all match.
+func (p *phrases) years(set *yearSet) string {
+	if set == nil {
+		return ""
+	}
+	var years []int
+	for year, ok := set.from(firstYear); ok; year, ok = set.from(year + 1) {
+		years = append(years, year)
+	}
+	return fmt.Sprintf(p.inYears, p.list(years, strconv.Itoa))
 }
 
 // list names values, three or more in a row as a range.

@@ -11,12 +11,13 @@ import (
 )
 
 // Compile makes a schedule block of a job ready to be evaluated. The job's name
-// seeds the jitter. Errors are those of cron.Compile.
+// seeds the jitter, H and ~. Errors are those of cron.Compile.
 func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 	spec := cron.Spec{
 		Cron: s.Cron, Every: time.Duration(s.Every), Timezone: s.Timezone,
 		Jitter: time.Duration(s.Jitter), JitterSeed: seedOf(job),
 		NotBefore: s.NotBefore.Time(), NotAfter: s.NotAfter.Time(),
+		From: s.From, DayMatch: cron.DayMatch(s.DayMatch), Otherwise: cron.Otherwise(s.Otherwise),
 		DSTGap: cron.GapRule(s.DSTGap), DSTRepeat: cron.RepeatRule(s.DSTRepeat),
 	}
 	for _, t := range s.At {

@@ -17,6 +17,7 @@ var scheduleSchema = &hcl.BodySchema{
 		{Name: "overlap"}, {Name: "misfire"}, {Name: "misfire_limit"}, {Name: "start_deadline"},
 		{Name: "jitter"}, {Name: "not_before"}, {Name: "not_after"},
 		{Name: "dst_gap"}, {Name: "dst_repeat"},
+		{Name: "from"}, {Name: "day_match"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{{Type: "blackout"}},
 }
@@ -40,6 +41,8 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 		Cron:          s.expression(),
 		Every:         s.duration("every"),
 		At:            s.instants("at"),
+		From:          s.text("from"),
+		DayMatch:      s.word("day_match", string(cron.MatchEither), string(cron.MatchBoth)),
 		Timezone:      s.text("timezone"),
 		Jitter:        s.durationOrZero("jitter"),
 		NotBefore:     s.instant("not_before"),

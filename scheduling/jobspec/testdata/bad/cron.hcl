@@ -7,7 +7,7 @@ job "a" {
   schedule { cron = "" }
   schedule { cron = "0 ${2 * 20} * * *" }
   schedule { cron = "0 2 \u002a * 9" }
-  schedule { cron = "0 0 L * *" }
+  schedule { cron = "0 0 * * L" }
   schedule {
     cron = <<EOT
 99 2 * * *
