@@ -274,12 +274,20 @@ func (s *JobSpec) Task(name string) *Task {
 	return nil
 }
 
-// Describe puts a schedule into a few words: its expression and its zone.
+// Describe puts a schedule into a few words: its expression, its zone and its days.
 func (s *Schedule) Describe() string {
+	const day = Duration(24 * 3600 * 1e9)
 	var text string
 	switch {
 	case s.Cron != "":
 		text = s.Cron
+		if s.DayMatch == "both" {
+			text += " (both days)"
+		}
+	case s.From != "" && s.Every%day == 0:
+		text = "every " + strconv.Itoa(int(s.Every/day)) + "d from " + s.From
+	case s.From != "":
+		text = "every " + s.Every.String() + " from " + s.From
 	case s.Every != 0:
 		text = "every " + s.Every.String()
 	case len(s.At) == 1:
@@ -289,6 +297,12 @@ func (s *Schedule) Describe() string {
 	}
 	if s.Timezone != "" {
 		text += " " + s.Timezone
+	}
+	if s.OnlyOn != "" {
+		text += " on " + s.OnlyOn
+	}
+	if s.Otherwise != "" && s.Otherwise != OtherwiseSkip {
+		text += " or the " + s.Otherwise
 	}
 	return text
 }

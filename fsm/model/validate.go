@@ -171,6 +171,7 @@ func (v *validator) schedule(path string, s *Schedule) {
 	v.duration(path+" every", s.Every)
 	v.duration(path+" start_deadline", s.StartDeadline)
 	v.duration(path+" jitter", s.Jitter)
+	v.scheduleDays(path, s)
 }
 
 func (v *validator) tasks(tasks []Task) {

@@ -1,9 +1,29 @@
 package model
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
 )
+
+// Limits of calendars. Each job has a copy of those that it names.
+const (
+	// MaxCalendars bounds those of one apply.
+	MaxCalendars = 1000
+	// MaxDaySpans bounds each list of a calendar, MaxSpanDays each of its entries.
+	MaxDaySpans     = 1000
+	MaxSpanDays     = 366
+	MaxDayNameBytes = 96
+)
+
+// NoWeekend, alone in a calendar's Weekend, makes every day of the week a working day.
+const NoWeekend = "none"
+
+var weekdayNames = [...]string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
 
 // WorkCalendar divides days into working days and days off: it is a calendar block. A day of Workdays is a
 // working day. Any other is one unless it is of Weekend, of Holidays, or a public holiday of Country.
@@ -23,13 +43,78 @@ type DaySpan struct {
 	From string `codec:"f" json:"from"`
 	To   string `codec:"t,omitempty" json:"to,omitempty"`
 	Name string `codec:"n,omitempty" json:"name,omitempty"`
+	// Yearly: the days come again in every later year, at the same dates unless Nth is set.
+	Yearly bool `codec:"y,omitempty" json:"yearly,omitempty"`
+	// Nth makes them begin on the n-th such weekday of the month as From is: 1 to 5, or -1 to -5 from the end.
+	Nth int `codec:"i,omitempty" json:"nth,omitempty"`
+}
+
+// Days returns the first and the last day as midnights of UTC, or the rule that the span breaks.
+func (s DaySpan) Days() (from, to time.Time, err error) {
+	var days [2]time.Time
+	for i, text := range [...]string{s.From, cmp.Or(s.To, s.From)} {
+		if days[i], err = time.Parse(time.DateOnly, text); err != nil || days[i].Year() < 1970 || days[i].Year() > 2199 {
+			return from, to, fmt.Errorf("%.32q is not a day: want one of the years 1970 to 2199, such as 2026-10-01", text)
+		}
+	}
+	switch from, to = days[0], days[1]; {
+	case to.Before(from):
+		err = fmt.Errorf("the days from %s to %s run backwards: write the earlier one first", s.From, s.To)
+	case to.Sub(from) >= MaxSpanDays*24*time.Hour:
+		err = fmt.Errorf("the days from %s to %s are more than %d: split them", s.From, s.To, MaxSpanDays)
+	case s.Nth < -5 || s.Nth > 5 || s.Nth != 0 && !s.Yearly:
+		err = fmt.Errorf("nth of %s is %d: want -5 to 5, and only with yearly", s.From, s.Nth)
+	case len(s.Name) > MaxDayNameBytes || !utf8.ValidString(s.Name) || strings.ContainsFunc(s.Name, unicode.IsControl):
+		err = fmt.Errorf("the name of %s is not one line of at most %d bytes", s.From, MaxDayNameBytes)
+	}
+	return from, to, err
 }
 
 // Key returns the calendar's name within the cluster.
 func (c *WorkCalendar) Key() JobKey { return JobKey{c.Namespace, c.Name} }
 
 // Validate returns the first rule that the calendar breaks. It wraps ErrInvalid. Apply calls it.
-func (c *WorkCalendar) Validate() error { return CheckName(c.Name) }
+func (c *WorkCalendar) Validate() error {
+	if err := cmp.Or(CheckName(c.Name), CheckName(c.Namespace)); err != nil {
+		return err
+	}
+	if problem := c.problem(); problem != "" {
+		return fmt.Errorf("%w: calendar %s: %s", ErrInvalid, c.Name, problem)
+	}
+	return nil
+}
+
+// problem begins with the attribute that breaks a rule; it is empty if none does.
+func (c *WorkCalendar) problem() string {
+	if len(c.Country) > len("AU-NSW") {
+		return fmt.Sprintf(`country: %.32q is not a code: want one such as "DE" or "DE-BY"`, c.Country)
+	}
+	for i, day := range c.Weekend {
+		if !slices.Contains(weekdayNames[:], day) && (day != NoWeekend || len(c.Weekend) > 1) || slices.Contains(c.Weekend[:i], day) {
+			return fmt.Sprintf(`weekend: %.32q does not belong: want days from "mon" to "sun", each once, or "none" alone`, day)
+		}
+	}
+	for i, list := range [...][]DaySpan{c.Holidays, c.Workdays} {
+		attribute := [...]string{"holidays", "workdays"}[i]
+		if len(list) > MaxDaySpans {
+			return fmt.Sprintf("%s: %d entries, with those of files, are more than %d: leave out past years", attribute, len(list), MaxDaySpans)
+		}
+		for _, s := range list {
+			if _, _, err := s.Days(); err != nil {
+				return attribute + ": " + err.Error()
+			}
+		}
+	}
+	return ""
+}
+
+// IsWeekend reports whether a day of the week is of the calendar's weekend.
+func (c *WorkCalendar) IsWeekend(day time.Weekday) bool {
+	if len(c.Weekend) == 0 {
+		return day == time.Saturday || day == time.Sunday
+	}
+	return slices.Contains(c.Weekend, weekdayNames[day])
+}
 
 // What a schedule does with a time on a day that its OnlyOn excludes.
 const (
@@ -41,6 +126,29 @@ const (
 // CalendarName returns the calendar that OnlyOn names; "" without one.
 func (s *Schedule) CalendarName() string {
 	return s.OnlyOn[:max(strings.LastIndexByte(s.OnlyOn, '.'), 0)]
+}
+
+// OnlyOnDaysOff reports whether OnlyOn names the days off of its calendar, weekends included.
+func (s *Schedule) OnlyOnDaysOff() bool { return strings.HasSuffix(s.OnlyOn, ".holidays") }
+
+// scheduleDays checks what a schedule says about days. From is read where the schedule is compiled.
+func (v *validator) scheduleDays(path string, s *Schedule) {
+	v.oneOf(path+" day_match", s.DayMatch, "either", "both")
+	v.oneOf(path+" otherwise", s.Otherwise, OtherwiseSkip, OtherwiseNext, OtherwisePrevious)
+	switch name := s.CalendarName(); {
+	case s.OnlyOn == "" && s.Otherwise != "":
+		v.add(path+" otherwise", `otherwise needs only_on, such as only_on = "cn.workdays"`)
+	case s.OnlyOn == "" && s.Calendar == nil:
+	case !s.OnlyOnDaysOff() && s.OnlyOn != name+".workdays" || CheckName(name) != nil:
+		v.add(path+" only_on", `want the name of a calendar with .workdays or .holidays, such as "cn.workdays"; found %.64q`, s.OnlyOn)
+	case s.Calendar == nil:
+	case s.Calendar.Name != name:
+		v.add(path+" calendar", "want the calendar %q that only_on names; leave it out, and the cluster fills it in", name)
+	default:
+		if problem := s.Calendar.problem(); problem != "" {
+			v.add(path+" calendar", "%s", problem)
+		}
+	}
 }
 
 // format returns the log format that the schedule belongs to.

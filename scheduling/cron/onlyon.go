@@ -169,6 +169,14 @@ func (e *Expr) nextMovedDay(from, last int64) (int64, bool) {
 	return 0, false
 }
 
+// OnlyOn returns that of the Spec.
+func (s *Schedule) OnlyOn() Days {
+	if s.days == nil {
+		return nil
+	}
+	return s.days.Days
+}
+
 // Excluded reports whether Spec.OnlyOn excludes the day of a time of the schedule, and returns that day as
 // its midnight in UTC. The day is that of the time before jitter.
 func (s *Schedule) Excluded(t time.Time) (day time.Time, excluded bool) {

@@ -114,9 +114,6 @@ func Compile(spec Spec) (*Schedule, error) {
 	if err := s.anchor(&spec, zone); err != nil {
 		return nil, err
 	}
-	if err := s.restrict(&spec, zone); err != nil {
-		return nil, err
-	}
 	if s.jitter, err = compileJitter(spec); err != nil {
 		return nil, err
 	}
@@ -124,6 +121,10 @@ func Compile(spec Spec) (*Schedule, error) {
 		return nil, err
 	}
 	if err := s.checkBounds(); err != nil {
+		return nil, err
+	}
+	// After the bounds: a change of the days must not make a Spec invalid.
+	if err := s.restrict(&spec, zone); err != nil {
 		return nil, err
 	}
 	return s, nil
@@ -154,7 +155,7 @@ func (s *Schedule) checkBounds() error {
 	case !s.notBefore.IsZero():
 		return attributeError("not_before", errors.New("the schedule has no instant from there on"))
 	case s.jitter == 0:
-		return attributeError("cron", errors.New("the schedule is never due: its zone or its calendar leaves none of its times"))
+		return attributeError("cron", errors.New("the schedule is never due: its zone skips all of its times"))
 	}
 	return attributeError("jitter", errors.New("moves the schedule out of the years 1970 to 2199"))
 }

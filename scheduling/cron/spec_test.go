@@ -52,8 +52,8 @@ func TestCompileErrors(t *testing.T) {
 
 		{"gap rule", Spec{Cron: nightly, DSTGap: "never"}, "dst_gap", ScheduleWide, `schedule: dst_gap: "never" is not a rule: use "run" or "skip"`},
 		{"repeat rule", Spec{Cron: nightly, DSTRepeat: "twice"}, "dst_repeat", ScheduleWide, `schedule: dst_repeat: "twice" is not a rule: use "once" or "both"`},
-		{"gap rule, every", Spec{Every: time.Hour, DSTGap: GapSkip}, "dst_gap", ScheduleWide, "schedule: dst_gap: applies to cron only"},
-		{"repeat rule, at", Spec{At: []time.Time{day}, DSTRepeat: RepeatBoth}, "dst_repeat", ScheduleWide, "schedule: dst_repeat: applies to cron only"},
+		{"gap rule, every", Spec{Every: time.Hour, DSTGap: GapSkip}, "dst_gap", ScheduleWide, "schedule: dst_gap: applies only to cron, and to whole days with from"},
+		{"repeat rule, at", Spec{At: []time.Time{day}, DSTRepeat: RepeatBoth}, "dst_repeat", ScheduleWide, "schedule: dst_repeat: applies only to cron, and to whole days with from"},
 
 		{"windows, many", Spec{Cron: nightly, Blackout: make([]Window, MaxWindows+1)}, "blackout", ScheduleWide, "schedule: blackout: 65 windows are too many: use at most 64"},
 		badWindow("empty", Window{}, "cron", "the window is empty: give cron and duration, or from and to"),

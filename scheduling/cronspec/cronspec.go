@@ -11,13 +11,17 @@ import (
 )
 
 // Compile makes a schedule block of a job ready to be evaluated. The job's name
-// seeds the jitter, H and ~. Errors are those of cron.Compile.
+// seeds the jitter, H and ~. Without its Calendar, only_on allows every day. Errors are those of cron.Compile.
 func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
+	days, err := daysOf(s)
+	if err != nil {
+		return nil, err
+	}
 	spec := cron.Spec{
 		Cron: s.Cron, Every: time.Duration(s.Every), Timezone: s.Timezone,
 		Jitter: time.Duration(s.Jitter), JitterSeed: seedOf(job),
 		NotBefore: s.NotBefore.Time(), NotAfter: s.NotAfter.Time(),
-		From: s.From, DayMatch: cron.DayMatch(s.DayMatch), Otherwise: cron.Otherwise(s.Otherwise),
+		From: s.From, DayMatch: cron.DayMatch(s.DayMatch), OnlyOn: days, Otherwise: cron.Otherwise(s.Otherwise),
 		DSTGap: cron.GapRule(s.DSTGap), DSTRepeat: cron.RepeatRule(s.DSTRepeat),
 	}
 	for _, t := range s.At {

@@ -25,6 +25,9 @@ type Options struct {
 	Inputs []Input
 	// NoInputs: the variables can be given no values, as those of a file in a request. It changes what is reported of one that needs a value.
 	NoInputs bool
+	// ReadFile returns a file that a calendar in the source of that name lists: see ReadBeside. If it is nil, as
+	// in a server, such a calendar is refused.
+	ReadFile func(source, path string) ([]byte, error)
 }
 
 // Decode reads every job, pool and receiver of every source, in their order. The sources
@@ -43,6 +46,8 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 		seen:      make(map[model.JobKey]hcl.Range),
 		pools:     make(map[string]hcl.Range),
 		receivers: make(map[model.JobKey]hcl.Range),
+		calendars: make(map[model.JobKey]hcl.Range),
+		readFile:  opt.ReadFile,
 		report:    report,
 		env:       newEnv(report, work),
 	}
@@ -71,6 +76,8 @@ type decoder struct {
 	seen      map[model.JobKey]hcl.Range // headers of the jobs so far
 	pools     map[string]hcl.Range       // headers of the pools so far
 	receivers map[model.JobKey]hcl.Range // and of the receivers
+	calendars map[model.JobKey]hcl.Range
+	readFile  func(source, path string) ([]byte, error)
 }
 
 // file is a source and its syntax; the body of one in JSON is empty.
@@ -100,6 +107,7 @@ func (d *decoder) decode(sources []Source, inputs []Input) {
 	}
 	d.checkJobs(sources)
 	d.checkPools()
+	d.content.resolveCalendars()
 }
 
 // mayDeclare reports whether a source may hold a declaration.
@@ -148,6 +156,7 @@ var fileSchema = &hcl.BodySchema{
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "job", LabelNames: []string{"name"}},
 		{Type: "pool", LabelNames: []string{"name"}},
+		{Type: "calendar", LabelNames: []string{"name"}},
 		{Type: receiverBlock, LabelNames: []string{"kind", "name"}}, {Type: heartbeatBlock, LabelNames: []string{"kind"}},
 		{Type: "variable", LabelNames: []string{"name"}}, {Type: "locals"},
 	},
@@ -201,6 +210,8 @@ func (d *decoder) read(f file) {
 		switch block.Type {
 		case "pool":
 			d.pool(top, block)
+		case "calendar":
+			d.calendar(top, block)
 		case receiverBlock, heartbeatBlock:
 			d.receiver(top, block)
 		case "job":
@@ -223,7 +234,7 @@ func (d *decoder) countJob(at hcl.Range) bool {
 
 // checkJobs reports files that hold variables and the like, and no job.
 func (d *decoder) checkJobs(sources []Source) {
-	if d.jobs+len(d.pools)+len(d.receivers) == 0 && len(d.report.diags) == 0 {
+	if d.jobs+len(d.pools)+len(d.receivers)+len(d.calendars) == 0 && len(d.report.diags) == 0 {
 		d.reportNoJobs(fileStart(sources[0]), "in the files")
 	}
 }

@@ -163,6 +163,9 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 			got.Notify[i].Secret = spec.Notify[i].Secret
 		}
 	}
+	for i := range min(len(got.Schedules), len(spec.Schedules)) {
+		got.Schedules[i].Calendar = spec.Schedules[i].Calendar // it is no part of the block
+	}
 	same := bytes.Equal(model.Marshal(got), model.Marshal(spec))
 	return same, same
 }

@@ -22,6 +22,7 @@ type jsonFile struct {
 	Jobs      []model.JobSpec      `json:"jobs"`
 	Pools     []model.PutPool      `json:"pools"`
 	Receivers []model.ReceiverSpec `json:"receivers"`
+	Calendars []model.WorkCalendar `json:"calendars"`
 }
 
 const jsonForm = ` A job file in JSON has the form {"jobs": […], "pools": […]}, as "rota validate -o json" prints it.`
@@ -43,7 +44,7 @@ func (d *decoder) readJSON(src Source) {
 		d.reportInput(src, "Invalid JSON", err)
 		return
 	}
-	if len(file.Jobs)+len(file.Pools)+len(file.Receivers) == 0 {
+	if len(file.Jobs)+len(file.Pools)+len(file.Receivers)+len(file.Calendars) == 0 {
 		d.report.errorf(fileStart(src), "No jobs", "There is no job in this file, so there is nothing to apply.%s", jsonForm)
 	}
 	places := placesOf(src)
@@ -57,6 +58,10 @@ func (d *decoder) readJSON(src Source) {
 	}
 	for i := range file.Receivers {
 		d.jsonReceiver(&file.Receivers[i], places.of("receivers", i))
+	}
+	for i := range file.Calendars {
+		at := places.of("calendars", i)
+		d.addCalendar(&file.Calendars[i], at, func(string) hcl.Range { return at })
 	}
 	for i := range file.Jobs {
 		at := places.of("jobs", i)

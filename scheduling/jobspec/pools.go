@@ -17,6 +17,7 @@ type Content struct {
 	Pools []model.PutPool
 	// Receivers has the heartbeat too.
 	Receivers []model.ReceiverSpec
+	Calendars []model.WorkCalendar
 	// Sources has the file and the block of each job, as written: see MaskSource. A job in JSON has no block.
 	Sources []model.JobSource
 	// uses are where tasks name pools that stand in none of the files.

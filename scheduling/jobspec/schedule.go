@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
@@ -17,7 +18,7 @@ var scheduleSchema = &hcl.BodySchema{
 		{Name: "overlap"}, {Name: "misfire"}, {Name: "misfire_limit"}, {Name: "start_deadline"},
 		{Name: "jitter"}, {Name: "not_before"}, {Name: "not_after"},
 		{Name: "dst_gap"}, {Name: "dst_repeat"},
-		{Name: "from"}, {Name: "day_match"},
+		{Name: "from"}, {Name: "day_match"}, {Name: "only_on"}, {Name: "otherwise"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{{Type: "blackout"}},
 }
@@ -43,6 +44,8 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 		At:            s.instants("at"),
 		From:          s.text("from"),
 		DayMatch:      s.word("day_match", string(cron.MatchEither), string(cron.MatchBoth)),
+		OnlyOn:        input.Name(s.text("only_on")),
+		Otherwise:     s.word("otherwise", model.OtherwiseSkip, model.OtherwiseNext, model.OtherwisePrevious),
 		Timezone:      s.text("timezone"),
 		Jitter:        s.durationOrZero("jitter"),
 		NotBefore:     s.instant("not_before"),

@@ -63,8 +63,9 @@ var allowed = map[string][]string{
 	"scheduling/executor/failpoint":     {},
 	"scheduling/forecast":               {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/provider":               {"fsm"},
-	"scheduling/jobspec":                {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/match", "scheduling/notifier/send"},
-	"scheduling/cronspec":               {"fsm/model", "scheduling/cron"},
+	"scheduling/jobspec":                {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
+	"scheduling/cronspec":               {"fsm/model", "scheduling/cron", "scheduling/workdays"},
+	"scheduling/workdays":               {"fsm/model", "fsm/input"},
 	"scheduling/cron":                   {"fsm/input"},
 	"scheduling/match":                  {"fsm/model"},
 	"scheduling/notifier":               {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/notifier/send"},
@@ -82,7 +83,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/jobspec", "scheduling/cron", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
 
 // kept maps a library to the only packages that may import it.
 var kept = map[string][]string{

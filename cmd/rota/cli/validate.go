@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 func (a *app) validateCommand() *cobra.Command {
@@ -15,8 +16,8 @@ func (a *app) validateCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "validate FILE...",
 		Short: "Check job files without a cluster",
-		Long: `Check job files as "rota apply" does, without an agent. Whether the cluster has the pools and
-receivers that jobs name is not checked: "rota plan" asks it. With -o json it prints the
+		Long: `Check job files as "rota apply" does, without an agent. Whether the cluster has the pools, calendars
+and receivers that jobs name is not checked: "rota plan" asks it. With -o json it prints the
 files as the API and "rota apply" take them, secrets included.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -25,12 +26,23 @@ files as the API and "rota apply" take them, secrets included.`,
 				return err
 			}
 			if unknown := file.UnknownPools(); len(unknown) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. \"rota plan\" asks it.\n", poolList(unknown))
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. \"rota plan\" asks it.\n", nameList("pool", unknown))
+			}
+			if unknown := file.UnknownCalendars(); len(unknown) > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. \"rota plan\" asks it.\n", nameList("calendar", unknown))
+			}
+			for _, c := range file.Calendars() {
+				if warning := cronspec.CalendarWarning(&c, a.now()); warning != "" {
+					warn(cmd.ErrOrStderr(), []string{warning})
+				}
 			}
 			warn(cmd.ErrOrStderr(), warningsOf(file.Jobs))
 			checked := jobfile.Count(len(file.Jobs), "job")
 			if len(file.Receivers) > 0 {
 				checked += ", " + jobfile.Count(len(file.Receivers), "receiver")
+			}
+			if n := len(file.Calendars()); n > 0 {
+				checked += ", " + jobfile.Count(n, "calendar")
 			}
 			return a.say(cmd, file.Body(), "%s: no errors.", checked)
 		},
@@ -53,9 +65,9 @@ func warningsOf(jobs []model.JobSpec) []string {
 	return all
 }
 
-func poolList(names []string) string {
+func nameList(kind string, names []string) string {
 	if len(names) == 1 {
-		return "the pool " + names[0]
+		return "the " + kind + " " + names[0]
 	}
-	return "the pools " + strings.Join(names, ", ")
+	return "the " + kind + "s " + strings.Join(names, ", ")
 }

@@ -83,7 +83,13 @@ func (f *File) BodyWithSources() api.PutJobs {
 // files.
 func (f *File) UnknownPools() []string { return f.content.UnknownPools() }
 
-// CheckPools checks those against the pools of the cluster, as LoadWith does what
+// Calendars returns those of the files.
+func (f *File) Calendars() []model.WorkCalendar { return f.content.Calendars }
+
+// UnknownCalendars returns the calendars that schedules name and that stand in none of the files.
+func (f *File) UnknownCalendars() []string { return f.content.UnknownCalendars() }
+
+// CheckPools checks the unknown pools against the pools of the cluster, as LoadWith does what
 // it can check by itself.
 func (f *File) CheckPools(pools []fsm.Pool) error {
 	limits := make(map[string]int, len(pools))
@@ -128,7 +134,7 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 	if err != nil {
 		return nil, err
 	}
-	content, diags := jobspec.Decode(sources, jobspec.Options{Namespace: namespace, Inputs: inputs})
+	content, diags := jobspec.Decode(sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside})
 	for _, input := range inputs {
 		sources = append(sources, input.Source)
 	}

@@ -1,0 +1,147 @@
+package jobspec
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/workdays"
+)
+
+var calendarSchema = &hcl.BodySchema{
+	Attributes: []hcl.AttributeSchema{{Name: "namespace"}, {Name: "country"}, {Name: "weekend"}, {Name: "holidays"}, {Name: "workdays"}, {Name: "files"}},
+}
+
+// maxCalendarFiles bounds the files of one calendar.
+const maxCalendarFiles = 100
+
+// ReadBeside is an Options.ReadFile that reads from this machine: relative to the source, or for standard input
+// to the working directory. It takes regular files only, and no more of one than Decode needs to refuse it.
+func ReadBeside(source, path string) ([]byte, error) {
+	if !filepath.IsAbs(path) {
+		path = filepath.Join(filepath.Dir(source), path)
+	}
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return nil, fmt.Errorf("%q is not a regular file", path)
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close() //nolint:errcheck // only read from
+	return io.ReadAll(io.LimitReader(f, workdays.MaxFileBytes+1))
+}
+
+// calendar reads a calendar block of a file.
+func (d *decoder) calendar(file *fields, block *hcl.Block) {
+	f := file.child(block, calendarSchema)
+	c := model.WorkCalendar{
+		Namespace: f.text("namespace"), Name: block.Labels[0], Country: f.text("country"), Weekend: f.weekdays("weekend"),
+		Holidays: f.days("holidays"), Workdays: f.days("workdays"),
+	}
+	if _, given := f.value("weekend"); given && len(c.Weekend) == 0 {
+		c.Weekend = []string{model.NoWeekend}
+	}
+	paths := f.textOrTexts("files")
+	if len(paths) > maxCalendarFiles {
+		f.errorf("files", invalidValue, "A calendar has at most %d files.", maxCalendarFiles)
+		paths = nil
+	}
+	for i, path := range paths {
+		list, err := d.readDays(block.DefRange.Filename, path)
+		if err != nil {
+			f.errorAt("files", f.element("files", i), "Unreadable calendar", "%q: %s.", path, err)
+			continue
+		}
+		for _, note := range list.Notes {
+			f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Check this calendar", Detail: fmt.Sprintf("%q: %s.", path, note), Subject: f.element("files", i).Ptr()})
+		}
+		c.Holidays, c.Workdays = append(c.Holidays, list.Holidays...), append(c.Workdays, list.Workdays...)
+	}
+	c.Holidays, c.Workdays = workdays.Sorted(c.Holidays), workdays.Sorted(c.Workdays)
+	d.addCalendar(&c, block.DefRange, f.at)
+}
+
+// days reads a list of days.
+func (f *fields) days(name string) (spans []model.DaySpan) {
+	for i, text := range f.textOrTexts(name) {
+		span, err := workdays.ParseSpan(text)
+		if err != nil {
+			f.errorAt(name, f.element(name, i), "Invalid day", "%s", sentence(err.Error()))
+			continue
+		}
+		spans = append(spans, span)
+	}
+	return spans
+}
+
+func (d *decoder) readDays(source, path string) (*workdays.File, error) {
+	switch {
+	case strings.Contains(path, "://"):
+		return nil, errors.New("rota fetches nothing: download the file, and name it relative to the job file")
+	case d.readFile == nil:
+		return nil, errors.New(`a server reads no files: use "rota apply" where the file is, or write the days into holidays and workdays`)
+	}
+	content, err := d.readFile(source, path)
+	if err != nil {
+		return nil, err
+	}
+	return workdays.Read(content)
+}
+
+// addCalendar completes and checks a calendar. where returns the place of one of its attributes.
+func (d *decoder) addCalendar(c *model.WorkCalendar, at hcl.Range, where func(attribute string) hcl.Range) {
+	c.Namespace, c.Name, c.Country = input.Name(cmp.Or(c.Namespace, d.namespace)), input.Name(c.Name), strings.ToUpper(c.Country)
+	if err := cronspec.CheckCalendar(c); err != nil {
+		problem := strings.TrimPrefix(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": "), "calendar "+c.Name+": ")
+		attribute, _, _ := strings.Cut(problem, ":")
+		d.report.errorf(where(attribute), "Invalid calendar", "In calendar %q: %s.", c.Name, problem)
+	}
+	switch first, twice := d.calendars[c.Key()]; {
+	case twice:
+		d.report.errorf(at, "Duplicate calendar", "There is already a calendar %q, at %s.", c.Key().String(), place(first))
+	case len(d.calendars) >= model.MaxCalendars:
+		d.report.errorf(at, "Too many calendars", "Use at most %d calendars.", model.MaxCalendars)
+	default:
+		d.calendars[c.Key()] = at
+		d.content.Calendars = append(d.content.Calendars, *c)
+	}
+}
+
+// resolveCalendars gives each schedule the calendar of the files that it names, and none otherwise.
+func (c *Content) resolveCalendars() {
+	byKey := make(map[model.JobKey]*model.WorkCalendar, len(c.Calendars))
+	for _, calendar := range c.Calendars {
+		byKey[calendar.Key()] = &calendar
+	}
+	for i := range c.Jobs {
+		for j := range c.Jobs[i].Schedules {
+			s := &c.Jobs[i].Schedules[j]
+			s.Calendar = byKey[model.JobKey{Namespace: c.Jobs[i].Namespace, Name: s.CalendarName()}]
+		}
+	}
+}
+
+// UnknownCalendars returns the calendars that schedules name and that stand in none of the files, sorted.
+func (c *Content) UnknownCalendars() []string {
+	var names []string
+	for i := range c.Jobs {
+		for _, s := range c.Jobs[i].Schedules {
+			if s.OnlyOn != "" && s.Calendar == nil {
+				names = append(names, model.JobKey{Namespace: c.Jobs[i].Namespace, Name: s.CalendarName()}.String())
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
