@@ -97,7 +97,7 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 		fresh.RunID, fresh.At = "", 0
 		c.putFollow(&fresh)
 	}
-	if startFollower(c, job, spec, latest, at) {
+	if job.Shadow || startFollower(c, job, spec, latest, at) {
 		return
 	}
 	for _, f := range successes {
@@ -122,18 +122,9 @@ func successesFor(c *change, spec *JobSpec) []*Follow {
 // startFollower makes a run of a job whose turn has come, and reports whether it
 // did: the overlap policy may forbid it for now.
 func startFollower(c *change, job *Job, spec *JobSpec, upstream string, at Time) bool {
-	run := &Run{
-		ID: followRunID(job.Key(), c.index, upstream, at), Namespace: job.Namespace, Job: job.Name, Version: job.Version,
-		Trigger: TriggerAfter, UpstreamRunID: upstream, CreatedAt: at, Overlap: spec.Overlap(),
-	}
-	// A job that follows others has a default for each param.
-	run.Params, _ = spec.ResolveLoggedParams(nil)
-	if !run.OverlapPolicy().Exclusive {
-		if queueFull(c, job.Key(), run.OverlapPolicy(), at) {
-			return false
-		}
-		run.Opened = true
-	} else if err := makeWay(c, run); err != nil {
+	run := newEventRun(job, spec, TriggerAfter, followRunID(job.Key(), c.index, upstream, at), at)
+	run.UpstreamRunID = upstream
+	if admitEventRun(c, run) != nil {
 		if c.supportsFormat(3) {
 			return false
 		}

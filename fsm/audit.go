@@ -142,6 +142,12 @@ func subjectOf(v *View, command any) string {
 		return few(contentOf(cmd))
 	case *model.ApplyReceivers:
 		return few(append(receiverNames(cmd.Receivers), contentOf(&cmd.File)...))
+	case *model.ApplyDeclared:
+		return few(slices.Concat(declaredNames(cmd), receiverNames(cmd.Rest.Receivers), contentOf(&cmd.Rest.File)))
+	case *DeleteCalendar:
+		return "calendar " + cmd.Calendar.String()
+	case *ReleaseJob:
+		return "job " + cmd.Job.String()
 	case *DeleteReceiver:
 		return "receiver " + cmd.Receiver.String()
 	case *DeleteJob:
@@ -171,6 +177,13 @@ func subjectOf(v *View, command any) string {
 		return "pool " + cmd.Name
 	}
 	return subjectOfOperator(v, command)
+}
+
+func declaredNames(cmd *model.ApplyDeclared) (names []string) {
+	for _, r := range declaredIn(cmd) {
+		names = append(names, r.String())
+	}
+	return names
 }
 
 // contentOf names the pools and the jobs of a file.

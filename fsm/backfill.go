@@ -88,6 +88,9 @@ func (v *View) CheckBackfill(key JobKey) error {
 	if err != nil {
 		return err
 	}
+	if job.Shadow {
+		return inShadow(key)
+	}
 	if _, err := v.Version(key, job.Version).Spec().ResolveLoggedParams(nil); err != nil {
 		return fmt.Errorf("job %s: %w", key, err)
 	}

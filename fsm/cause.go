@@ -75,6 +75,8 @@ func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
 		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"}
 	case ReasonOverlap:
 		return causeOfOverlap(c, f, run)
+	case model.ReasonShadow:
+		return shadowCause
 	case ReasonBlackout:
 		return &model.Cause{Kind: model.CauseBlackout, Text: "the time lies in a blackout"}
 	case ReasonSuperseded:

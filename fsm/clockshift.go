@@ -27,6 +27,11 @@ func shiftTimes(c *change, now Time, by Duration) {
 		c.putNode(&n)
 	}
 	shiftDeliveries(c, by)
+	for _, old := range slices.Collect(c.Watches()) {
+		w := *old
+		shift(by, &w.Since)
+		c.put(tableWatches, &w)
+	}
 	for _, old := range slices.Collect(c.Tokens()) {
 		if old.ExpiresAt == 0 {
 			continue
@@ -98,9 +103,9 @@ func shiftAttempt(a *Attempt, by Duration) { shift(by, &a.ArmedAt, &a.StartedAt,
 // can tell what is due next: a cursor that is rewound stands on that time until it has.
 func rewindJobs(c *change, to Time) {
 	for _, old := range slices.Collect(c.Jobs(JobKey{})) {
-		if old.RestoredAt >= to { // what is due from now on is not from before the restore
+		if max(old.RestoredAt, old.ReleasedAt) >= to { // what is due from now on is not from before the restore, or the release
 			j := *old
-			j.RestoredAt = to - 1
+			j.RestoredAt, j.ReleasedAt = min(j.RestoredAt, to-1), min(j.ReleasedAt, to-1)
 			c.putJob(&j)
 		}
 	}

@@ -108,6 +108,10 @@ var dispatch = makeDispatch(
 	def(model.OpRecordMessages, "record_messages", applyRecordMessages),
 	def(model.OpNoteLateRuns, "note_late_runs", applyNoteLateRuns),
 	def(model.OpNoteConditions, "note_conditions", applyNoteConditions),
+	def(model.OpApplyDeclared, "apply_declared", applyApplyDeclared),
+	def(model.OpDeleteCalendar, "delete_calendar", applyDeleteCalendar),
+	def(model.OpReleaseJob, "release_job", applyReleaseJob),
+	def(model.OpNoteTrigger, "note_trigger", applyNoteTrigger),
 )
 
 func makeDispatch(defs ...opDef) map[Opcode]opDef {

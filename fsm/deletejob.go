@@ -58,6 +58,7 @@ func removeJob(c *change, job *Job) {
 	key := job.Key()
 	version := c.Version(key, job.Version)
 	putFollows(c, key, version.Spec().After, nil)
+	putWatch(c, key, nil, 0)
 	recountPools(c, version.Spec(), nil)
 	countReceivers(c, version.Spec(), -1)
 	for r := range c.Runs(key) {

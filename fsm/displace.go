@@ -95,6 +95,7 @@ func releaseAttempt(c *change, old *Shard, at Time) error {
 	default:
 		if c.supportsFormat(3) {
 			startIfDue(c, run.JobKey(), "", at)
+			startTriggered(c, c.Job(run.JobKey()), at)
 		}
 	}
 	return nil
@@ -126,6 +127,8 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	}
 	paused := job != nil && job.Paused && !(c.supportsFormat(3) && run.ByHand())
 	stop := job == nil || paused || why == WhyPause || why == WhyVersion || why == WhyReplace
+	// The next boot has a run of its own.
+	restarts := c.taskOf(run, s.Task).RestartOnLoss() && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
 	switch {
 	case run.Cancelling:
 		c.putShard(&s)
@@ -133,10 +136,10 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	case s.Losses > maxLosses && run.Opened:
 		c.putShard(&s)
 		finishShard(c, &s, ShardFailed, fmt.Sprintf("lost its process %d times", s.Losses), at)
-	case run.Opened && !c.taskOf(run, s.Task).RestartOnLoss():
+	case run.Opened && !restarts:
 		c.putShard(&s)
 		finishShard(c, &s, ShardFailed, gone, at)
-	case !run.Opened && (stop || s.Losses > maxLosses || !c.taskOf(run, s.Task).RestartOnLoss()):
+	case !run.Opened && (stop || s.Losses > maxLosses || !restarts):
 		c.putShard(&s)
 		dropUnstarted(c, run, &s, "", at)
 	default:
@@ -162,7 +165,11 @@ func strand(c *change, s *Shard, reason string, at Time) error {
 	if s.State != ShardPending || s.NodeID == "" {
 		return ErrStale
 	}
-	finishShard(c, s, ShardFailed, c.clip(reason, MaxErrorText), at)
+	if run := c.Run(s.RunID); run.Origin != "" && !run.Opened {
+		failGate(c, run, s, c.clip(reason, MaxErrorText), at)
+	} else {
+		finishShard(c, s, ShardFailed, c.clip(reason, MaxErrorText), at)
+	}
 	return nil
 }
 

@@ -119,6 +119,8 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 // reasonToSkip returns why nothing is to run for a decision; "" if something is.
 func reasonToSkip(c *change, job *Job, spec *JobSpec, d *FireDecision, at Time) string {
 	switch {
+	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && (d.Skip == "" || d.Skip == ReasonMissed || d.Skip == ReasonSuperseded):
+		return model.ReasonShadow // another scheduler did the work: nothing was missed
 	case d.Skip != "":
 		return d.Skip
 	case job.SkippedByPause(d.Instant):

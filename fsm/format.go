@@ -23,7 +23,8 @@ import (
 // With format 4 outcomes keep their causes and results, rows that are dropped are summed, and deleted jobs
 // keep their history.
 //
-// All that format 5 changes needs a receiver, which only its own commands make.
+// All that format 5 changes needs a receiver, which only its own commands make. All that format 6 changes needs a
+// command of its own, or a field that is refused before it.
 func (v *View) supportsFormat(format int) bool {
 	if v.format == 0 { // one command asks often, and only the last of its writes raises it
 		v.format = v.Settings().Format

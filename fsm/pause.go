@@ -28,6 +28,28 @@ func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 	return nil, nil
 }
 
+// pauseAsDeclared pauses a job whose new version brings paused = true, and resumes one whose version drops it,
+// unless a pause of many jobs holds it.
+func pauseAsDeclared(c *change, version *JobVersion, was, is bool, at Time) {
+	if was == is {
+		return
+	}
+	job := *c.Job(version.JobKey())
+	switch many := c.pauseOf(version, nil); {
+	case is && !job.Paused:
+		pauseJob(c, &job, &model.Pause{By: c.actor.String()}, at)
+	case is:
+		job.PauseID = 0
+		c.putJob(&job)
+	case !job.Paused:
+	case many != nil:
+		job.PauseID = many.ID
+		c.putJob(&job)
+	default:
+		resumeJob(c, &job, at)
+	}
+}
+
 // pauseJob pauses a job that is not paused. The pause of that job alone has no ID.
 func pauseJob(c *change, old *Job, pause *model.Pause, at Time) {
 	job := *old
@@ -45,6 +67,7 @@ func resumeJob(c *change, old *Job, at Time) {
 	c.putJob(&job)
 	if c.supportsFormat(3) {
 		startIfDue(c, job.Key(), "", at)
+		startTriggered(c, &job, at)
 		startBackfills(c, job.Key(), at)
 	}
 }

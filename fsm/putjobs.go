@@ -29,7 +29,11 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	results := make([]PutResult, len(cmd.Jobs))
 	for i := range cmd.Jobs {
 		results[i] = putJob(c, &cmd.Jobs[i], cmd.At)
-		results[i].Paused = c.Job(results[i].Job).Paused
+		job := c.Job(results[i].Job)
+		results[i].Paused, results[i].Shadow = job.Paused, job.Shadow
+	}
+	if err := checkWatches(c, cmd.Jobs); err != nil {
+		return nil, err
 	}
 	return results, nil
 }
@@ -47,7 +51,7 @@ func checkPut(c *change, p *PutJob, at Time) error {
 			return fmt.Errorf("%w: job %s: first instant %s of schedule %d is not after %s", ErrInvalid, key, next, i, at)
 		}
 	}
-	if err := cmp.Or(p.Spec.CheckPools(c.PoolLimit), c.checkReceivers(&p.Spec)); err != nil {
+	if err := cmp.Or(p.Spec.CheckPools(c.PoolLimit), c.checkReceivers(&p.Spec), c.checkCalendars(&p.Spec)); err != nil {
 		return fmt.Errorf("job %s: %w", key, err)
 	}
 	job := c.Job(key)
@@ -63,7 +67,7 @@ func checkPut(c *change, p *PutJob, at Time) error {
 func putJob(c *change, p *PutJob, at Time) PutResult {
 	key := p.Spec.Key()
 	result := PutResult{Job: key, Created: true, Changed: true}
-	job := &Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index}
+	job := &Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
 	version := &JobVersion{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, Reads: model.ReadsOf(&p.Spec)}
 	version.SetSpec(&p.Spec)
 	var after []string
@@ -93,12 +97,14 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	version.Version = job.Version
 	c.putVersion(version)
 	putFollows(c, key, after, p.Spec.After)
+	putWatch(c, key, p.Spec.WatchRules(), at)
 	recountPools(c, replaced, &p.Spec)
 	countReceivers(c, replaced, -1)
 	countReceivers(c, &p.Spec, +1)
 	dropOldVersions(c, job)
 	withdrawFires(c, key, at)
 	resetCursors(c, job, p.Next, at)
+	pauseAsDeclared(c, version, replaced != nil && replaced.Paused, p.Spec.Paused, at)
 	joinPause(c, version, before, at)
 	return result
 }
@@ -161,6 +167,8 @@ func supersede(c *change, cur *Cursor, at Time) {
 	}
 	if c.Job(key).SkippedByPause(from) {
 		f.Reason = ReasonPaused
+	} else if c.Job(key).SkippedByShadow(from) {
+		f.Reason = model.ReasonShadow
 	}
 	settleFire(c, f, nil, at)
 }

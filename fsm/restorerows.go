@@ -70,6 +70,8 @@ func (s *restoration) take(table string, obj any) error {
 		if row.Queued { // it may have run since
 			row.Queued, row.Result = false, RunCancelled
 		}
+	case *model.Watch: // events since the backup may have had their runs
+		row.Epoch, row.Since, row.Marks = row.Epoch+1, s.cmd.At, nil
 	case *Pool:
 		if s.cmd.NoHistory {
 			row.Used = 0

@@ -196,6 +196,7 @@ func afterRun(c *change, key JobKey, ended *Run, at Time) {
 	if follows && c.supportsFormat(3) {
 		startIfDue(c, key, "", at)
 	}
+	startTriggered(c, job, at)
 	startBackfills(c, key, at)
 }
 

@@ -328,6 +328,8 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 		s.State, s.Uncut = ShardPending, uncut
 		if run.Opened && i < len(rt.Nodes) {
 			s.NodeID = rt.Nodes[i]
+		} else if t.StaysAtOrigin(run) {
+			s.NodeID = run.Origin
 		}
 		c.putShard(s)
 		rt.Live++

@@ -36,6 +36,9 @@ const (
 	tableBackfills     = "backfills"     // job, time: a past time that the job was asked to run for
 	tableReceivers     = "receivers"     // namespace, name: where events go, and how the deliveries stand
 	tableAlerts        = "alerts"        // job, receiver, event, subject: a problem that is not over
+	tableCalendars     = "calendars"     // namespace, name: working days and days off
+	tableDefaults      = "defaults"      // namespace: what its jobs get when they are applied
+	tableWatches       = "watches"       // job: its boot and path triggers, and what each node has seen of them
 )
 
 // Secondary indexes.
@@ -238,6 +241,9 @@ var layouts = []*layout{
 	tableOf(tableAlerts,
 		index(indexID, alertKey),
 		index(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
+	tableOf(tableCalendars, index(indexID, func(c *model.WorkCalendar) []byte { return jobKey(c.Key()) })),
+	tableOf(tableDefaults, index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
+	tableOf(tableWatches, index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
 }
 
 func runIndexes() []*memdb.IndexSchema {

@@ -17,6 +17,8 @@ type StartRun struct {
 	// another version by now.
 	Params  map[string]string `codec:"p,omitempty"`
 	Version uint64            `codec:"v,omitempty"`
+	// Call: it is the job's call trigger that starts the run, not a person. It needs ImportFormat.
+	Call bool `codec:"c,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -50,15 +52,16 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		ID: cmd.ID, Namespace: cmd.Job.Namespace, Job: cmd.Job.Name, Version: job.Version,
 		Trigger: TriggerManual, CreatedAt: cmd.At, Overlap: spec.Overlap(), Params: params,
 	}
-	for i := range spec.Params {
-		name := spec.Params[i].Name
-		if _, given := cmd.Params[name]; !given && c.supportsFormat(3) {
-			run.Defaulted = append(run.Defaulted, name)
+	if c.supportsFormat(3) {
+		run.Defaulted = defaulted(spec, cmd.Params)
+	}
+	if cmd.Call {
+		run.Trigger = model.TriggerCall
+		if err := checkCall(job, spec); err != nil {
+			return nil, err
 		}
 	}
-	if !run.OverlapPolicy().Exclusive {
-		run.Opened = true
-	} else if err := makeWay(c, run); err != nil {
+	if err := admitEventRun(c, run); err != nil {
 		return nil, err
 	}
 	var last AttemptRef
@@ -67,6 +70,36 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	}
 	createRun(c, run, spec, last)
 	return run, nil
+}
+
+// defaulted names the params that were not given.
+func defaulted(spec *JobSpec, given map[string]string) (names []string) {
+	for i := range spec.Params {
+		if _, ok := given[spec.Params[i].Name]; !ok {
+			names = append(names, spec.Params[i].Name)
+		}
+	}
+	return names
+}
+
+// newEventRun returns a run that a job starts by itself, but not by a schedule. Such a job has a default for each param.
+func newEventRun(job *Job, spec *JobSpec, trigger, id string, at Time) *Run {
+	run := &Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, Trigger: trigger, CreatedAt: at, Overlap: spec.Overlap()}
+	run.Params, _ = spec.ResolveLoggedParams(nil)
+	return run
+}
+
+// admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps
+// ErrOverlap, nothing has changed.
+func admitEventRun(c *change, run *Run) error {
+	if run.OverlapPolicy().Exclusive {
+		return makeWay(c, run)
+	}
+	if !run.ByHand() && queueFull(c, run.JobKey(), run.OverlapPolicy(), run.CreatedAt) {
+		return fmt.Errorf("job %s has more than %d runs that wait for a node: %w", run.JobKey(), MaxQueuedRuns, ErrOverlap)
+	}
+	run.Opened = true
+	return nil
 }
 
 // forgetRefused removes a run that never started, and returns the last attempt of it: one
@@ -210,6 +243,7 @@ func cancelUnstarted(c *change, run *Run, reason string, at Time) {
 	}
 	if reason == ReasonPaused || run.OverlapPolicy().Skips {
 		noteAgain(c, run, at)
+		triggerAgain(c, run, reason)
 	}
 	endRun(c, &r, at)
 }

@@ -103,7 +103,7 @@ func keyOf(cur *fsm.Cursor) scheduleKey {
 }
 
 // postponed returns when to look at a cursor again, or 0 if it can be decided.
-// A paused job's instants are decided when they come, so that resuming it does
+// The times of a job that is paused or in shadow mode are decided when they come, so that its return does
 // not find the next seconds already skipped.
 func (f *firer) postponed(cur *fsm.Cursor, v *fsm.View, now fsm.Time) fsm.Time {
 	key := keyOf(cur)
@@ -119,7 +119,7 @@ func (f *firer) postponed(cur *fsm.Cursor, v *fsm.View, now fsm.Time) fsm.Time {
 	if job.Deleting {
 		return now.Add(fsm.Duration(time.Hour)) // it goes away with its last run
 	}
-	if job.Paused && cur.Next > now {
+	if job.Idle() && cur.Next > now {
 		return cur.Next
 	}
 	if f := v.Fire(cur.JobKey(), cur.Next); f != nil && f.Outcome == "" && f.Version != cur.Version {
@@ -228,7 +228,7 @@ func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error)
 // tries again.
 func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start fsm.Time) *fsm.Placement {
 	spec := version.Spec()
-	job, gate := spec.Key(), gateOf(spec)
+	job, gate := spec.Key(), spec.Gate()
 	if gate.Shards != nil && gate.Shards.PerNode {
 		return nil // the placing loop finds out first for which nodes it is cut
 	}
@@ -253,16 +253,6 @@ func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start
 		p.with[job] = found.Node
 	}
 	return found
-}
-
-// gateOf returns the first task that waits for no other; a valid job has one.
-func gateOf(spec *fsm.JobSpec) *fsm.Task {
-	for i := range spec.Tasks {
-		if len(spec.Tasks[i].DependsOn) == 0 {
-			return &spec.Tasks[i]
-		}
-	}
-	return &spec.Tasks[0]
 }
 
 // holderOf returns the node that holds the gate of the job's newest active run.

@@ -68,6 +68,11 @@ const (
 	OpRecordMessages Opcode = 82 // the notifier
 	OpNoteLateRuns   Opcode = 83 // the notifier's watch
 	OpNoteConditions Opcode = 84 // the same
+
+	OpApplyDeclared  Opcode = 100 // PUT /v1/jobs with calendars or defaults: all or nothing
+	OpDeleteCalendar Opcode = 101 // DELETE /v1/calendars/{name}
+	OpReleaseJob     Opcode = 102 // POST /v1/jobs/{name}/release
+	OpNoteTrigger    Opcode = 103 // nodes, through the leader
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -1,6 +1,9 @@
 package model
 
-import "strconv"
+import (
+	"strconv"
+	"strings"
+)
 
 // Job is what a person applied, less its content: that is in [JobVersion].
 type Job struct {
@@ -29,11 +32,20 @@ type Job struct {
 	PauseID   int    `codec:"pi,omitempty" json:"pause_id,omitempty"`
 	DeletedAt Time   `codec:"da,omitempty" json:"deleted_at,omitzero"`
 	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
+	// Shadow: nothing but a person starts the job; each due time is recorded as skipped. ReleasedAt is when that ended.
+	Shadow     bool `codec:"sh,omitempty" json:"shadow,omitempty"`
+	ReleasedAt Time `codec:"re,omitempty" json:"released_at,omitzero"`
 }
 
 // SkippedByRestore reports whether an instant was due between the backup that the job comes
 // from and its restore, and is not made up for.
 func (j *Job) SkippedByRestore(t Time) bool { return t <= j.RestoredAt }
+
+// SkippedByShadow reports whether a time was due in shadow mode.
+func (j *Job) SkippedByShadow(t Time) bool { return j.Shadow || t <= j.ReleasedAt }
+
+// Idle reports whether the job's due times are skipped, as its owner wants.
+func (j *Job) Idle() bool { return j.Paused || j.Shadow }
 
 // Key returns the job's name within the cluster.
 func (j *Job) Key() JobKey { return JobKey{j.Namespace, j.Name} }
@@ -92,6 +104,10 @@ type JobSpec struct {
 	Receivers []Subscription `codec:"rv,omitempty" json:"receivers,omitempty"`
 	// LateAfter is how long after its time a run that has not started is the event late; 0 means a minute.
 	LateAfter Duration `codec:"la,omitempty" json:"late_after,omitempty"`
+	// Triggers are the events that start a run.
+	Triggers []Trigger `codec:"tg,omitempty" json:"triggers,omitempty"`
+	// Paused: the version that brings this pauses the job, and the one that drops it resumes the job.
+	Paused bool `codec:"pau,omitempty" json:"paused,omitempty"`
 	// Placing holds for every task.
 	Placing
 }
@@ -246,6 +262,9 @@ const (
 
 // isConfined reports whether the task's process is to have less than others.
 func (t Task) isConfined() bool { return t.NoNewPrivs || t.PrivateTmp }
+
+// DirInHome reports whether Dir is "~", the home of the task's user, or a path below that.
+func (t Task) DirInHome() bool { return t.Dir == "~" || strings.HasPrefix(t.Dir, "~/") }
 
 // KillGrace is the time between TERM and KILL.
 func (t *Task) KillGrace() Duration {

@@ -47,6 +47,8 @@ type ApplyResult struct {
 	Jobs  []PutResult
 	// Receivers is set by an ApplyReceivers.
 	Receivers []ReceiverResult
+	// Declared is set by an ApplyDeclared.
+	Declared []DeclaredResult
 }
 
 // PoolResult is the outcome of one pool of an ApplyFile.

@@ -15,6 +15,8 @@ type PutJob struct {
 	Version uint64 `codec:"v,omitempty"`
 	// Source is kept if the spec makes a new version, from LedgerFormat on.
 	Source *JobSource `codec:"so,omitempty"`
+	// Shadow: a job that is new begins in shadow mode. It needs ImportFormat.
+	Shadow bool `codec:"sh,omitempty"`
 }
 
 // PutResult is the outcome of one job of a PutJobs.
@@ -23,8 +25,9 @@ type PutResult struct {
 	Version uint64 `json:"version"`
 	Created bool   `json:"created"`
 	Changed bool   `json:"changed"`
-	// Paused: the job is paused, which applying it does not change.
+	// Paused: the job is paused. Shadow: it is in shadow mode.
 	Paused bool `json:"paused,omitempty"`
+	Shadow bool `json:"shadow,omitempty"`
 }
 
 // SkippedByPause reports whether an instant fell into the job's last pause.

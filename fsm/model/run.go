@@ -26,11 +26,15 @@ const (
 	TriggerAfter    = "after"
 	TriggerHeal     = "heal"
 	TriggerBackfill = "backfill"
+	// These three are also the kinds of trigger blocks.
+	TriggerBoot = "boot"
+	TriggerPath = "path"
+	TriggerCall = "call"
 )
 
 // Triggers returns all that makes a run.
 func Triggers() []string {
-	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerHeal, TriggerBackfill}
+	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerHeal, TriggerBackfill, TriggerBoot, TriggerPath, TriggerCall}
 }
 
 // RunStates returns all states of a run.
@@ -46,7 +50,7 @@ type Run struct {
 	Version   uint64   `codec:"v" json:"version"`
 	State     RunState `codec:"s" json:"state"`
 	Reason    string   `codec:"r,omitempty" json:"reason,omitempty"`
-	// Trigger is schedule, manual, after, heal or backfill.
+	// Trigger is schedule, manual, after, heal, backfill, boot, path or call.
 	Trigger string `codec:"t" json:"trigger"`
 	// ScheduledAt is the fire time; unset for a manual run.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
@@ -111,6 +115,8 @@ type Run struct {
 	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
 	// LateAt is when receivers are notified if it has not started; unset if none would be, or they were.
 	LateAt Time `codec:"lt,omitempty" json:"-"`
+	// Origin is the ID of the node whose boot or path has started the run.
+	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
 }
 
 // MayBeLate reports whether the run is yet to start for the first time, and receivers wait for that.
@@ -136,11 +142,11 @@ func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 ||
 // JobKey returns the name of the run's job.
 func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 
-// Refused reports whether a person asked for the run and it could not start, for its
+// Refused reports whether a person or a call asked for the run and it could not start, for its
 // job was at work or paused. Nothing ran for its ID: the next request with that ID
 // makes a new run.
 func (r *Run) Refused() bool {
-	return r.Trigger == TriggerManual && r.State == RunCancelled && !r.Opened &&
+	return (r.Trigger == TriggerManual || r.Trigger == TriggerCall) && r.State == RunCancelled && !r.Opened &&
 		(r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
 }
 

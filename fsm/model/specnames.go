@@ -16,6 +16,9 @@ func (s *JobSpec) eachName(f func(name *string)) {
 	for i := range s.Receivers {
 		f(&s.Receivers[i].Name)
 	}
+	for i := range s.Triggers {
+		each(s.Triggers[i].Params, f)
+	}
 	for i := range s.Params {
 		f(&s.Params[i].Name)
 	}

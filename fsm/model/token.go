@@ -21,6 +21,8 @@ type Token struct {
 	Namespaces []string `codec:"ns,omitempty" json:"namespaces,omitempty"`
 	// Users are as whom the jobs run that an operator applies; none: it applies no jobs.
 	Users []string `codec:"u,omitempty" json:"as,omitempty"`
+	// Job is the one that a caller may start.
+	Job *JobKey `codec:"j,omitempty" json:"job,omitempty"`
 	// Digest is TokenDigest of the secret.
 	Digest    []byte `codec:"d" json:"-"`
 	CreatedAt Time   `codec:"ca" json:"created_at"`
@@ -37,9 +39,11 @@ const (
 	RoleViewer   = "viewer"
 	RoleOperator = "operator"
 	RoleAdmin    = "admin"
+	// RoleCaller may start one job by its call trigger, and read nothing. It needs ImportFormat.
+	RoleCaller = "caller"
 )
 
-// Roles lists them, each with all that the one before may do.
+// Roles lists those of people, each with all that the one before may do.
 var Roles = []string{RoleViewer, RoleOperator, RoleAdmin}
 
 // AllNamespaces, as one of a token's, stands for every one.
@@ -74,7 +78,11 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 		return fmt.Errorf("token: %w", err)
 	}
 	switch {
-	case !slices.Contains(Roles, t.Role):
+	case t.Job != nil && t.Role != RoleCaller:
+		return invalid("a token for one job has the role %s, not %s", RoleCaller, Clip(t.Role, 40))
+	case t.Job != nil && cmp.Or(checkName(t.Job.Namespace), checkName(t.Job.Name)) != nil:
+		return invalid("job %q is no name of a job", Clip(t.Job.String(), MaxNameLength))
+	case t.Job == nil && !slices.Contains(Roles, t.Role):
 		return invalid("role %q: want one of viewer, operator, admin", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
 		return invalid("the digest of its secret has %d bytes, want the %d of SHA-256", len(t.Digest), tokenDigestLength)

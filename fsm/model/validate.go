@@ -89,6 +89,7 @@ func (s *JobSpec) validate(v *validator) []*FieldError {
 	}
 	v.params(s)
 	v.after(s)
+	v.triggers(s)
 	v.notify(s)
 	v.subscriptions(s)
 	if n := len(Marshal(s)); n > MaxSpecBytes {

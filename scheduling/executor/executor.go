@@ -68,6 +68,7 @@ type Executor struct {
 
 	unforgotten unforgotten
 	inherited   map[string]string // environment that every process begins with
+	homes       proc.Homes
 
 	mu       sync.Mutex
 	wake     chan struct{} // closed, and replaced, when something other than the store changed
@@ -125,7 +126,7 @@ type attempt struct {
 func New(cfg Config) *Executor {
 	return &Executor{
 		cfg: cfg, attempts: map[fsm.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
-		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(),
+		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		ahead: map[*fsm.Shard]fsm.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
 	"time"
 
@@ -45,7 +46,17 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 		StopAfter: time.Duration(task.StopAfter), Expiry: expiry, ContactBase: base,
 		OutputDir: a.dir, OutputLimit: task.OutputLimit,
 	}
-	e.starts.Go(func() { e.started(ctx, ref, a, e.cfg.Processes.Start(ctx, req)) })
+	e.starts.Go(func() {
+		if written.DirInHome() {
+			home, err := e.homes.Of(req.User)
+			if err != nil {
+				e.failStart(ref, fmt.Errorf("dir %q: %w", req.Dir, err))
+				return
+			}
+			req.Dir = home + req.Dir[1:]
+		}
+		e.started(ctx, ref, a, e.cfg.Processes.Start(ctx, req))
+	})
 }
 
 // prepare replaces what the task's texts refer to, and gathers its environment.

@@ -62,6 +62,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/supervisor":    {"scheduling/executor/proc", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":     {},
 	"scheduling/forecast":               {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
+	"scheduling/trigger":                {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/provider":               {"fsm"},
 	"scheduling/jobspec":                {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
 	"scheduling/cronspec":               {"fsm/model", "scheduling/cron", "scheduling/workdays"},

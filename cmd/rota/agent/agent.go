@@ -45,6 +45,8 @@ type Seams struct {
 	// names the machine whose clock it is.
 	Synchronised func() bool
 	Machine      string
+	// Boot returns the ID of the machine's boot, and how long ago that was.
+	Boot func() (id string, uptime time.Duration, err error)
 	// Timing holds the protocol's durations; every node must have the same.
 	Timing *scheduling.Timing
 	// Listen and Dial replace TCP, Gossip replaces its TCP and UDP.
@@ -78,6 +80,9 @@ func (s *Seams) complete() {
 	}
 	if s.Mono == nil {
 		s.Mono = proc.Mono
+	}
+	if s.Boot == nil {
+		s.Boot = machineBoot
 	}
 	if s.Timing == nil {
 		timing := scheduling.DefaultTiming()
@@ -195,6 +200,7 @@ func (a *Agent) startLoops() {
 		run("disk", a.disk.run)
 	}
 	run("backups", a.autoBackup.run)
+	run("triggers", a.watchTriggers)
 	run("security", a.security.follow)
 	run("watch of the leader", func(ctx context.Context) error {
 		return a.newNotifier(a.logger).WatchLeader(ctx, leadership{a.cluster})

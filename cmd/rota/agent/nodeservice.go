@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/transport"
@@ -40,6 +41,7 @@ func (s *nodeService) handler(backups *autoBackup) http.Handler {
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
 		return done, s.takeReports(ctx, batch)
 	})
+	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) { return done, s.takeTrigger(ctx, n) })
 	post(mux, pathDrain, func(ctx context.Context, r drainRequest) (any, error) { return done, s.answerDrain(ctx, r) })
 	post(mux, pathDigest, func(ctx context.Context, r digestRequest) (any, error) { return s.comparer.digestAt(ctx, r.Index) })
 	post(mux, pathCompared, func(_ context.Context, v verdict) (any, error) { s.comparer.takeVerdict(v); return done, nil })

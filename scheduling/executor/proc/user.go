@@ -2,6 +2,7 @@ package proc
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -134,6 +135,22 @@ func CheckUser(spec string) error {
 		_, err = id.credential(os.Geteuid(), os.Getegid())
 	}
 	return err
+}
+
+// Homes finds the home directories of users. It is safe for concurrent use.
+type Homes struct{ nss *nss }
+
+// NewHomes returns one that asks the host's files, then its directory service.
+func NewHomes() Homes { return Homes{newNSS()} }
+
+// Of returns the home of a user (see StartRequest), or of this process's if that is empty. It takes up to three
+// seconds where a directory service does not answer.
+func (h Homes) Of(spec string) (string, error) {
+	id, err := findUser(cmp.Or(spec, strconv.Itoa(os.Geteuid())), h.nss.user)
+	if err != nil {
+		return "", err
+	}
+	return id.home, nil
 }
 
 // OwnEnvironment returns HOME, LOGNAME, SHELL and USER of the user that this process runs

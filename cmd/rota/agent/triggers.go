@@ -1,0 +1,39 @@
+package agent
+
+import (
+	"context"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/trigger"
+	"github.com/rota-scheduler/rota/transport"
+)
+
+const pathTrigger = "/v1/internal/trigger"
+
+// watchTriggers reports this machine's boot and the changes of its paths until ctx ends.
+func (a *Agent) watchTriggers(ctx context.Context) error {
+	w := trigger.Watcher{Store: a.store, NodeID: a.self.ID, Boot: a.seams.Boot, Report: a.nodes.sendTrigger, Logger: a.logger}
+	return w.Run(ctx)
+}
+
+// machineBoot is the real thing of Seams.Boot.
+func machineBoot() (string, time.Duration, error) {
+	id, err := proc.BootID()
+	return id, time.Duration(proc.Mono()), err
+}
+
+func (s *nodeService) sendTrigger(ctx context.Context, note model.NoteTrigger) error {
+	return s.callLeader(ctx, pathTrigger, note, nil, func() error { return s.takeTrigger(ctx, note) })
+}
+
+// takeTrigger is the leader's side of a report on a trigger.
+func (s *nodeService) takeTrigger(ctx context.Context, note model.NoteTrigger) error {
+	if !s.IsLeader() {
+		return transport.ErrNoLeader
+	}
+	note.At = s.clock.Now()
+	_, _, err := s.proposer.Propose(ctx, model.OpNoteTrigger, note)
+	return err
+}

@@ -1,0 +1,130 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Defaults is a defaults block: values for the jobs that give none. They are filled in when a job is applied.
+type Defaults struct {
+	Timezone string   `codec:"z,omitempty" json:"timezone,omitempty"`
+	User     string   `codec:"u,omitempty" json:"user,omitempty"`
+	Overlap  string   `codec:"o,omitempty" json:"overlap,omitempty"`
+	Retry    Retry    `codec:"r" json:"retry,omitzero"`
+	Notify   []Notify `codec:"n,omitempty" json:"notify,omitempty"`
+}
+
+// NamespaceDefaults are those of one namespace.
+type NamespaceDefaults struct {
+	Namespace string `codec:"ns" json:"namespace"`
+	Defaults
+}
+
+// Empty reports whether no value is given.
+func (d *Defaults) Empty() bool {
+	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && len(d.Notify) == 0
+}
+
+// Fill gives a job the values that it lacks. It changes no list that the job had: those may be shared.
+func (d *Defaults) Fill(s *JobSpec) {
+	s.RunOverlap = cmp.Or(s.RunOverlap, d.Overlap)
+	s.Schedules, s.Tasks = slices.Clone(s.Schedules), slices.Clone(s.Tasks)
+	for i := range s.Schedules {
+		s.Schedules[i].Timezone = cmp.Or(s.Schedules[i].Timezone, d.Timezone)
+	}
+	for i := range s.Tasks {
+		t := &s.Tasks[i]
+		if t.DriverKind().Process {
+			t.User = cmp.Or(t.User, d.User)
+		}
+		if t.DriverName() != DriverNoop {
+			t.Retry = cmp.Or(t.Retry, d.Retry)
+		}
+	}
+	if len(s.Notify) == 0 {
+		s.Notify = d.notifyFor(s)
+	}
+	s.Notify = slices.Clone(s.Notify)
+	for i := range s.Notify {
+		if n := &s.Notify[i]; n.Kind == NotifyExec {
+			n.User = cmp.Or(n.User, d.User)
+		}
+	}
+}
+
+// notifyFor returns the notify blocks without the event that the job cannot have.
+func (d *Defaults) notifyFor(s *JobSpec) (blocks []Notify) {
+	for _, n := range d.Notify {
+		n.On = slices.DeleteFunc(slices.Clone(n.On), func(event string) bool { return event == EventSlow && s.ExpectedDuration == 0 })
+		if len(n.On) > 0 {
+			blocks = append(blocks, n)
+		}
+	}
+	return blocks
+}
+
+// Redacted returns the defaults without secrets, for clients.
+func (d NamespaceDefaults) Redacted() NamespaceDefaults {
+	d.Notify = (&JobSpec{Notify: d.Notify}).Redacted().Notify
+	return d
+}
+
+// Sample returns a job that takes all of the defaults, and is valid if they are.
+func (d *Defaults) Sample() *JobSpec {
+	s := &JobSpec{
+		Namespace: DefaultNamespace, Name: "defaults", ExpectedDuration: Day,
+		Schedules: []Schedule{{Cron: "@daily"}}, Tasks: []Task{{Name: "t", Command: "t"}},
+	}
+	d.Fill(s)
+	s.Notify = d.Notify // also those without an event
+	return s
+}
+
+// Validate returns the rules that the defaults break, by the paths of their block. The zone is not checked.
+func (d *Defaults) Validate() []*FieldError {
+	errs := d.Sample().Validate()
+	for _, e := range errs {
+		e.Path = strings.TrimPrefix(e.Path, `task "t" `)
+	}
+	return errs
+}
+
+// ApplyDeclared applies calendars and the defaults of namespaces with the rest of their files, all or nothing.
+// Rest has a new version of each job that names a calendar which changes.
+type ApplyDeclared struct {
+	Calendars []WorkCalendar      `codec:"c,omitempty"`
+	Defaults  []NamespaceDefaults `codec:"d,omitempty"`
+	Rest      ApplyReceivers      `codec:"r"`
+}
+
+// Bounds of what an ApplyDeclared makes, in one cluster.
+const (
+	MaxCalendars         = 1000
+	MaxNamespaceDefaults = 1000
+)
+
+// Kinds of a DeclaredResult.
+const (
+	DeclaredCalendar = "calendar"
+	DeclaredDefaults = "defaults"
+)
+
+// DeclaredResult is the outcome of one calendar, or of the defaults of one namespace.
+type DeclaredResult struct {
+	// Kind is calendar or defaults.
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace"`
+	// Name is that of a calendar.
+	Name    string `json:"name,omitempty"`
+	Created bool   `json:"created"`
+	Changed bool   `json:"changed"`
+}
+
+// String names what it is about.
+func (r DeclaredResult) String() string {
+	if r.Kind == DeclaredDefaults {
+		return "defaults of namespace " + r.Namespace
+	}
+	return "calendar " + JobKey{r.Namespace, r.Name}.String()
+}

@@ -1,0 +1,196 @@
+package model
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+)
+
+// Bounds of triggers.
+const (
+	MaxTriggers     = 16
+	MaxTriggerPath  = 4096
+	MaxTriggerDelay = Day
+	// MaxWatchedJobs is how many jobs of a cluster may have a boot or path trigger.
+	MaxWatchedJobs = 10_000
+)
+
+// Trigger is a trigger block: an event that starts a run.
+type Trigger struct {
+	// Kind is TriggerBoot, TriggerPath or TriggerCall.
+	Kind string `codec:"k" json:"kind"`
+	// Path is a file, a folder, or a pattern of names in a folder.
+	Path string `codec:"p,omitempty" json:"path,omitempty"`
+	// Delay is how long after the boot, or after the last change of the path, the run starts.
+	Delay Duration `codec:"d,omitempty" json:"delay,omitempty"`
+	// Params names those that a call may give.
+	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
+}
+
+// String names the trigger, uniquely within its job.
+func (t Trigger) String() string { return strings.TrimSuffix(t.Kind+" "+t.Path, " ") }
+
+// Watched reports whether nodes watch for the event.
+func (t Trigger) Watched() bool { return t.Kind != TriggerCall }
+
+// CallTrigger returns the job's trigger for calls, or nil.
+func (s *JobSpec) CallTrigger() *Trigger {
+	if i := slices.IndexFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerCall }); i >= 0 {
+		return &s.Triggers[i]
+	}
+	return nil
+}
+
+// Gate returns the first task that waits for no other; a valid job has one.
+func (s *JobSpec) Gate() *Task {
+	for i := range s.Tasks {
+		if len(s.Tasks[i].DependsOn) == 0 {
+			return &s.Tasks[i]
+		}
+	}
+	return &s.Tasks[0]
+}
+
+// WatchRules is what the nodes watch for a job, and which nodes do.
+type WatchRules struct {
+	Triggers []Trigger `codec:"t"`
+	// Region is empty for all. Constraints are those of the job and of its gate.
+	Region      string       `codec:"r,omitempty"`
+	Constraints []Constraint `codec:"c,omitempty"`
+}
+
+// WatchRules returns nil for a job without a boot or path trigger.
+func (s *JobSpec) WatchRules() *WatchRules {
+	if !slices.ContainsFunc(s.Triggers, Trigger.Watched) {
+		return nil
+	}
+	watched := slices.DeleteFunc(slices.Clone(s.Triggers), func(t Trigger) bool { return !t.Watched() })
+	return &WatchRules{Triggers: watched, Region: s.Region, Constraints: slices.Concat(s.Constraints, s.Gate().Constraints)}
+}
+
+// StaysAtOrigin reports whether a task of a run that a node's event has started runs on that node.
+func (t *Task) StaysAtOrigin(run *Run) bool {
+	return run.Origin != "" && t.Shards == nil && (t.Name == run.Gate || len(t.Constraints) == 0)
+}
+
+// Watch is a job with boot or path triggers, and what each node has last seen of them.
+type Watch struct {
+	Namespace string     `codec:"ns"`
+	Job       string     `codec:"j"`
+	Rules     WatchRules `codec:"r"`
+	// Epoch is the index of the log at which the rules began to hold, Since the time. Earlier events start nothing.
+	Epoch uint64 `codec:"e"`
+	Since Time   `codec:"s"`
+	Marks []Mark `codec:"m,omitempty"`
+}
+
+// JobKey returns the name of the job.
+func (w *Watch) JobKey() JobKey { return JobKey{w.Namespace, w.Job} }
+
+// Mark is the state of one trigger on one node.
+type Mark struct {
+	Node    string `codec:"n"`
+	Trigger string `codec:"t"`
+	// Seen is the ID of the boot, or a digest of the files; empty until the node has reported in this epoch.
+	Seen string `codec:"s,omitempty"`
+	// Due: a run is to start once the job is free.
+	Due bool `codec:"d,omitempty"`
+	// RunID is the latest run that it has started.
+	RunID string `codec:"r,omitempty"`
+}
+
+// Kind returns that of the mark's trigger.
+func (m *Mark) Kind() string {
+	kind, _, _ := strings.Cut(m.Trigger, " ")
+	return kind
+}
+
+// Find returns the place of a mark, or -1.
+func (w *Watch) Find(node, trigger string) int {
+	return slices.IndexFunc(w.Marks, func(m Mark) bool { return m.Node == node && m.Trigger == trigger })
+}
+
+// Seen returns what a node has last reported of a trigger; "" if nothing.
+func (w *Watch) Seen(node, trigger string) string {
+	if i := w.Find(node, trigger); i >= 0 {
+		return w.Marks[i].Seen
+	}
+	return ""
+}
+
+// NoteTrigger is a node's report on one trigger. It takes effect only on the state that it was made on, so it is
+// safe to repeat and to arrive late.
+type NoteTrigger struct {
+	At      Time   `codec:"at" json:"-"`
+	Job     JobKey `codec:"j" json:"job"`
+	Epoch   uint64 `codec:"e" json:"epoch"`
+	Node    string `codec:"n" json:"node"`
+	Trigger string `codec:"t" json:"trigger"`
+	// Was is the mark's Seen as the node knows it, Seen what it is to be.
+	Was  string `codec:"w,omitempty" json:"was,omitempty"`
+	Seen string `codec:"s" json:"seen"`
+	// Event: the difference is one that starts a run. Age is how long ago it came about.
+	Event bool     `codec:"ev,omitempty" json:"event,omitempty"`
+	Age   Duration `codec:"a,omitempty" json:"age,omitempty"`
+}
+
+func (v *validator) triggers(s *JobSpec) {
+	if len(s.Triggers) > MaxTriggers {
+		v.add("trigger", "at most %d trigger blocks, found %d", MaxTriggers, len(s.Triggers))
+		return
+	}
+	for i, t := range s.Triggers {
+		at := indexed("trigger", i)
+		if slices.ContainsFunc(s.Triggers[:i], func(other Trigger) bool { return other.String() == t.String() }) {
+			v.add(at, "the job has this trigger already")
+		}
+		v.oneOf(at, cmp.Or(t.Kind, " "), TriggerBoot, TriggerPath, TriggerCall)
+		if t.Delay < 0 || t.Delay > MaxTriggerDelay {
+			v.add(at+" delay", "%s is outside 0s to %s", t.Delay, MaxTriggerDelay)
+		}
+		v.onlyFor(at+" delay", t.Delay != 0 && !t.Watched(), TriggerBoot+`" and "`+TriggerPath)
+		v.onlyFor(at+" path", t.Path != "" && t.Kind != TriggerPath, TriggerPath)
+		v.onlyFor(at+" params", len(t.Params) > 0 && t.Kind != TriggerCall, TriggerCall)
+		switch t.Kind {
+		case TriggerPath:
+			v.watchedPath(at+" path", t.Path)
+		case TriggerCall:
+			v.callParams(at+" params", s, t.Params)
+		}
+	}
+}
+
+func (v *validator) onlyFor(at string, misplaced bool, kind string) {
+	if misplaced {
+		v.add(at, `this is for trigger "%s"`, kind)
+	}
+}
+
+func (v *validator) watchedPath(at, p string) {
+	folder, name := path.Split(p)
+	switch {
+	case !path.IsAbs(p) || len(p) > MaxTriggerPath || strings.Contains(p, "\x00"):
+		v.add(at, "%.64q: want an absolute path, such as \"/srv/inbox\" or \"/srv/inbox/*.csv\"", p)
+	case strings.ContainsAny(folder, "*?[") || strings.Contains(name, "**"):
+		v.add(at, "%.64q: only the last part of the path may be a pattern, with *, ? and […]; write a trigger for each folder", p)
+	case v.enters:
+		if _, err := path.Match(name, ""); err != nil {
+			v.add(at, "%.64q is no pattern: close each [, or write \\\\[ for the character", name)
+		}
+	}
+}
+
+func (v *validator) callParams(at string, s *JobSpec, names []string) {
+	v.between(at, int64(len(names)), 0, MaxParams)
+	for _, name := range names[:min(len(names), MaxParams)] {
+		if s.Param(name) == nil {
+			v.add(at, "the job has no param %.64q", name)
+		}
+	}
+	for i := range s.Params {
+		if p := &s.Params[i]; p.Required && !slices.Contains(names, p.Name) {
+			v.add(at, "the param %q is required, so a call must be able to give it: add it here", p.Name)
+		}
+	}
+}

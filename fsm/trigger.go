@@ -1,0 +1,140 @@
+package fsm
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxSeen bounds what a node reports of a trigger, in bytes.
+const maxSeen = 128
+
+// Watch returns the row of a job with boot or path triggers, or nil.
+func (v *View) Watch(job JobKey) *model.Watch { return get[model.Watch](v, tableWatches, jobKey(job)) }
+
+// Watches yields them all.
+func (v *View) Watches() iter.Seq[*model.Watch] {
+	return scan[model.Watch](v, tableWatches, indexID, nil)
+}
+
+// putWatch brings the row of a job in line with its rules; nil means that it has none.
+func putWatch(c *change, job JobKey, rules *model.WatchRules, at Time) {
+	old := c.Watch(job)
+	switch {
+	case rules == nil && old != nil:
+		c.remove(tableWatches, old)
+	case rules == nil, old != nil && sameEncoding(&old.Rules, rules):
+	default:
+		w := &model.Watch{Namespace: job.Namespace, Job: job.Name, Rules: *rules, Epoch: c.index, Since: at}
+		if old != nil {
+			w.Marks = marksFor(rules, old.Marks)
+		}
+		c.put(tableWatches, w)
+	}
+}
+
+// marksFor returns the marks of the triggers that stay. What they have seen is forgotten: their node may not watch
+// in the new epoch, and when it does again, all that has happened meanwhile would look like an event.
+func marksFor(rules *model.WatchRules, old []model.Mark) (marks []model.Mark) {
+	for _, m := range old {
+		if m.Seen = ""; hasTrigger(rules, m.Trigger) && (m.Due || m.RunID != "") {
+			marks = append(marks, m)
+		}
+	}
+	return marks
+}
+
+func hasTrigger(rules *model.WatchRules, name string) bool {
+	return slices.ContainsFunc(rules.Triggers, func(t model.Trigger) bool { return t.String() == name })
+}
+
+// checkWatches refuses a command that has brought too many jobs with boot or path triggers.
+func checkWatches(c *change, jobs []PutJob) error {
+	if slices.ContainsFunc(jobs, func(p PutJob) bool { return len(p.Spec.Triggers) > 0 }) && count(c.Watches()) > model.MaxWatchedJobs {
+		return fmt.Errorf("%w: at most %d jobs of a cluster may have a boot or path trigger", ErrInvalid, model.MaxWatchedJobs)
+	}
+	return nil
+}
+
+func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
+	old := c.Watch(cmd.Job)
+	if old == nil || old.Epoch != cmd.Epoch || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was || c.Node(cmd.Node) == nil {
+		return nil, ErrStale
+	}
+	if cmd.Seen == "" || cmd.Seen == cmd.Was || len(cmd.Seen) > maxSeen || !hasTrigger(&old.Rules, cmd.Trigger) {
+		return nil, fmt.Errorf("%w: report on a trigger of job %s", ErrInvalid, cmd.Job)
+	}
+	w := *old
+	w.Marks = slices.DeleteFunc(slices.Clone(old.Marks), func(m model.Mark) bool { return c.Node(m.Node) == nil })
+	if w.Find(cmd.Node, cmd.Trigger) < 0 {
+		w.Marks = append(w.Marks, model.Mark{Node: cmd.Node, Trigger: cmd.Trigger})
+	}
+	m, job := &w.Marks[w.Find(cmd.Node, cmd.Trigger)], c.Job(cmd.Job)
+	m.Seen = cmd.Seen
+	happened := cmd.Event && (cmd.Was != "" || w.Since.Add(cmd.Age) < cmd.At)
+	unwanted := job.Shadow || job.Paused && m.Kind() == model.TriggerBoot
+	m.Due = m.Due || happened && !unwanted
+	c.put(tableWatches, &w)
+	startTriggered(c, job, cmd.At)
+	return nil, nil
+}
+
+// startTriggered starts a run for each mark that is due, unless its last one is active. What the job cannot take now
+// stays due: this is called again when it is resumed, and at the end of each of its runs.
+func startTriggered(c *change, job *Job, at Time) {
+	w := c.Watch(job.Key())
+	if w == nil || job.Deleting || job.Paused {
+		return
+	}
+	spec := c.Version(job.Key(), job.Version).Spec()
+	for i := range w.Marks {
+		m := c.Watch(job.Key()).Marks[i]
+		if !m.Due || c.RunActive(m.RunID) {
+			continue
+		}
+		run := newEventRun(job, spec, m.Kind(), followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at), at)
+		run.Origin = m.Node
+		if admitEventRun(c, run) != nil {
+			return
+		}
+		m.Due, m.RunID = false, run.ID
+		putMark(c, job.Key(), i, m)
+		createRun(c, run, spec, AttemptRef{})
+	}
+}
+
+func putMark(c *change, job JobKey, i int, m model.Mark) {
+	w := *c.Watch(job)
+	w.Marks = slices.Clone(w.Marks)
+	w.Marks[i] = m
+	c.put(tableWatches, &w)
+}
+
+// triggerAgain makes the mark of a run due again that could not start after all.
+func triggerAgain(c *change, run *Run, reason string) {
+	w := c.Watch(run.JobKey())
+	if w == nil || run.Retries > 0 || reason == ReasonPaused && run.Trigger == model.TriggerBoot {
+		return
+	}
+	for i, m := range w.Marks {
+		if m.RunID == run.ID {
+			m.Due = true
+			putMark(c, run.JobKey(), i, m)
+		}
+	}
+}
+
+// checkCall refuses a call of a job that is not to start.
+func checkCall(job *Job, spec *JobSpec) error {
+	switch {
+	case spec.CallTrigger() == nil:
+		return fmt.Errorf("%w: job %s takes no calls: give it a block trigger \"call\" {}", ErrConflict, job.Key())
+	case job.Shadow:
+		return inShadow(job.Key())
+	case job.Paused:
+		return fmt.Errorf("%w: job %s is paused", ErrConflict, job.Key())
+	}
+	return nil
+}

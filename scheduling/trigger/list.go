@@ -1,0 +1,113 @@
+package trigger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"strings"
+	"syscall"
+)
+
+// Bounds of a folder: the names that are read, and the files among them that are watched.
+const (
+	maxNames = 1_000_000
+	maxFiles = 100_000
+)
+
+// stamp is what differs when a file was written, replaced, or moved into its place. Times are nanoseconds. The number
+// of the inode is left out: on some file systems it changes with a mount.
+type stamp struct{ size, modified, changed int64 }
+
+// listWithin is list that returns when ctx ends. A call into a file system that hangs cannot be ended, so its
+// goroutine stays behind until the kernel lets go of it.
+func listWithin(ctx context.Context, watched string) (map[string]stamp, error) {
+	type answer struct {
+		files map[string]stamp
+		err   error
+	}
+	done := make(chan answer, 1)
+	go func() {
+		files, err := list(watched)
+		done <- answer{files, err}
+	}()
+	select {
+	case a := <-done:
+		return a.files, a.err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// list returns the files that a path stands for: one file, those of a folder, or those that a pattern matches. A
+// path that is not there stands for none.
+func list(watched string) (map[string]stamp, error) {
+	folder, pattern := path.Split(watched)
+	if strings.ContainsAny(pattern, `*?[\`) {
+		return listFolder(folder, pattern)
+	}
+	if info, err := os.Stat(watched); err == nil && info.IsDir() {
+		return listFolder(watched, "*")
+	}
+	files := map[string]stamp{}
+	return files, add(files, watched)
+}
+
+// listFolder leaves out hidden names as a shell does: programs write to those, and rename them when they are done.
+func listFolder(folder, pattern string) (map[string]stamp, error) {
+	files := map[string]stamp{}
+	dir, err := os.OpenFile(folder, os.O_RDONLY|syscall.O_DIRECTORY, 0)
+	if err != nil {
+		return files, unlessAbsent(err)
+	}
+	defer dir.Close()
+	const batch = 1024
+	for read := 0; read <= maxNames && len(files) <= maxFiles; read += batch {
+		names, err := dir.Readdirnames(batch)
+		if errors.Is(err, io.EOF) {
+			return files, nil
+		} else if err != nil {
+			return files, unlessAbsent(err)
+		}
+		for _, name := range names {
+			if matches, _ := path.Match(pattern, name); !matches || name[0] == '.' && pattern[0] != '.' { // the pattern was checked
+				continue
+			}
+			if err := add(files, path.Join(folder, name)); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return nil, fmt.Errorf("%s has more than %d names, or more than %d that match: move old files out of it", folder, maxNames, maxFiles)
+}
+
+// add puts in a file if it is there. A link changes when it is replaced, and with what it leads to.
+func add(files map[string]stamp, name string) error {
+	info, err := os.Lstat(name)
+	if err != nil {
+		return unlessAbsent(err)
+	}
+	s := stampOf(info)
+	if info.Mode()&fs.ModeSymlink != 0 {
+		if target, err := os.Stat(name); err == nil {
+			t := stampOf(target)
+			s = stamp{t.size, t.modified, max(s.changed, t.changed)}
+		}
+	}
+	files[name] = s
+	return nil
+}
+
+func stampOf(info fs.FileInfo) stamp {
+	return stamp{info.Size(), info.ModTime().UnixNano(), info.Sys().(*syscall.Stat_t).Ctim.Nano()}
+}
+
+func unlessAbsent(err error) error {
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
+		return nil
+	}
+	return err
+}

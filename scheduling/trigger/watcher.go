@@ -1,0 +1,170 @@
+package trigger
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/match"
+)
+
+const (
+	// lookEvery is the time between two looks at a path, and between two tries of a report.
+	lookEvery = 500 * time.Millisecond
+	// idleShare: a look that takes long is followed by a pause so many times as long.
+	idleShare = 20
+	// reportTimeout bounds one report.
+	reportTimeout = 5 * time.Second
+)
+
+// Watcher watches the triggers of one node. All fields are required.
+type Watcher struct {
+	Store  *fsm.Store
+	NodeID string
+	// Boot returns the ID of the machine's boot, and how long ago that was.
+	Boot func() (id string, uptime time.Duration, err error)
+	// Report has the leader commit a report. It is called concurrently.
+	Report func(context.Context, model.NoteTrigger) error
+	Logger *slog.Logger
+}
+
+// watchKey names a trigger under the rules of one epoch.
+type watchKey struct {
+	job     fsm.JobKey
+	epoch   uint64
+	trigger string
+}
+
+// Run watches until ctx ends. It returns nil.
+func (w *Watcher) Run(ctx context.Context) error {
+	var loops sync.WaitGroup
+	defer loops.Wait()
+	running := map[watchKey]context.CancelFunc{}
+	for ctx.Err() == nil {
+		v := w.Store.Watch()
+		wanted := w.wanted(v)
+		for key, stop := range running {
+			if _, still := wanted[key]; !still {
+				stop()
+				delete(running, key)
+			}
+		}
+		for key, t := range wanted {
+			if running[key] == nil {
+				one, stop := context.WithCancel(ctx)
+				running[key] = stop
+				loops.Go(func() { w.watch(one, key, t) })
+			}
+		}
+		pause(ctx, lookEvery/5) // each report changes the table
+		_ = v.Changed().WatchCtx(ctx)
+	}
+	return nil
+}
+
+// wanted returns the triggers that this node is to watch.
+func (w *Watcher) wanted(v *fsm.View) map[watchKey]model.Trigger {
+	wanted := map[watchKey]model.Trigger{}
+	node := v.Node(w.NodeID)
+	for row := range v.Watches() {
+		if node == nil || !Watches(node, &row.Rules) {
+			continue
+		}
+		for _, t := range row.Rules.Triggers {
+			wanted[watchKey{row.JobKey(), row.Epoch, t.String()}] = t
+		}
+	}
+	return wanted
+}
+
+// Watches reports whether a node watches the triggers of a job.
+func Watches(node *fsm.Node, rules *model.WatchRules) bool {
+	unmet := func(c model.Constraint) bool {
+		rule, err := match.Compile(&c)
+		return err != nil || !rule.Holds(node)
+	}
+	return (rules.Region == "" || rules.Region == node.Region) && !slices.ContainsFunc(rules.Constraints, unmet)
+}
+
+// sighting is a state of a trigger that the log should have.
+type sighting struct {
+	seen string
+	// event: it starts a run. at is when it came about.
+	event bool
+	at    time.Time
+}
+
+// source is the state of one kind of trigger.
+type source interface {
+	// look returns what to report, or nil, given what the log has. done: there will never be anything else.
+	look(ctx context.Context, logged string) (s *sighting, done bool, err error)
+}
+
+// watch keeps the log's mark of one trigger up to date.
+func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
+	var src source = &bootSource{w.Boot, time.Duration(t.Delay)}
+	if t.Kind == model.TriggerPath {
+		src = newPathSource(t.Path, time.Duration(t.Delay))
+	}
+	problem := ""
+	for ctx.Err() == nil {
+		row, began := w.Store.Read().Watch(key.job), time.Now()
+		if row == nil || row.Epoch != key.epoch {
+			pause(ctx, lookEvery) // Run is about to end this
+			continue
+		}
+		logged := row.Seen(w.NodeID, key.trigger)
+		s, done, err := src.look(ctx, logged)
+		took := time.Since(began)
+		switch {
+		case done || ctx.Err() != nil:
+			return
+		case err == nil:
+			problem = ""
+		case err.Error() != problem:
+			problem = err.Error()
+			w.Logger.Warn("trigger cannot be watched; it starts nothing on this node meanwhile", "job", key.job, "trigger", key.trigger, "error", err)
+		}
+		if s != nil {
+			w.report(ctx, key, logged, s)
+		}
+		pause(ctx, min(max(lookEvery, idleShare*took), time.Minute))
+	}
+}
+
+func (w *Watcher) report(ctx context.Context, key watchKey, logged string, s *sighting) {
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
+	defer cancel()
+	note := model.NoteTrigger{Job: key.job, Epoch: key.epoch, Node: w.NodeID, Trigger: key.trigger, Was: logged, Seen: s.seen, Event: s.event}
+	if s.event {
+		note.Age = model.Duration(time.Since(s.at))
+	}
+	if err := w.Report(ctx, note); err != nil {
+		w.Logger.Debug("trigger was not reported; trying again", "job", key.job, "trigger", key.trigger, "error", err)
+	}
+}
+
+func pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+}
+
+// bootSource reports the machine's boot, once it is so long ago.
+type bootSource struct {
+	boot  func() (string, time.Duration, error)
+	delay time.Duration
+}
+
+func (b *bootSource) look(_ context.Context, logged string) (*sighting, bool, error) {
+	id, uptime, err := b.boot()
+	if err != nil || id == logged || uptime < b.delay {
+		return nil, err == nil && id == logged, err
+	}
+	return &sighting{seen: id, event: true, at: time.Now().Add(-uptime)}, false, nil
+}
