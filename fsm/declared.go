@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -56,8 +55,8 @@ func putDeclared(c *change, cmd *model.ApplyDeclared) ([]model.DeclaredResult, e
 	}
 	for i := range cmd.Calendars {
 		row, r := &cmd.Calendars[i], &results[i]
-		if err := cmp.Or(c.checkName(row.Name), row.Validate()); err != nil {
-			return nil, fmt.Errorf("%s: %w", r, err)
+		if err := row.ValidateLogged(c.checkName); err != nil {
+			return nil, err
 		}
 		old := c.Calendar(row.Key())
 		r.Created, r.Changed = old == nil, !sameEncoding(old, row)

@@ -129,12 +129,10 @@ func triggerAgain(c *change, run *Run, reason string) {
 // checkCall refuses a call of a job that is not to start.
 func checkCall(job *Job, spec *JobSpec) error {
 	switch {
-	case spec.CallTrigger() == nil:
-		return fmt.Errorf("%w: job %s takes no calls: give it a block trigger \"call\" {}", ErrConflict, job.Key())
 	case job.Shadow:
 		return inShadow(job.Key())
 	case job.Paused:
 		return fmt.Errorf("%w: job %s is paused", ErrConflict, job.Key())
 	}
-	return nil
+	return spec.CheckCallable()
 }

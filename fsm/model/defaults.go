@@ -98,11 +98,8 @@ type ApplyDeclared struct {
 	Rest      ApplyReceivers      `codec:"r"`
 }
 
-// Bounds of what an ApplyDeclared makes, in one cluster.
-const (
-	MaxCalendars         = 1000
-	MaxNamespaceDefaults = 1000
-)
+// MaxNamespaceDefaults is how many namespaces of a cluster may have defaults.
+const MaxNamespaceDefaults = 1000
 
 // Kinds of a DeclaredResult.
 const (

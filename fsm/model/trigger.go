@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -34,10 +35,26 @@ func (t Trigger) String() string { return strings.TrimSuffix(t.Kind+" "+t.Path, 
 // Watched reports whether nodes watch for the event.
 func (t Trigger) Watched() bool { return t.Kind != TriggerCall }
 
+// TriggerNames returns the names of the job's triggers.
+func (s *JobSpec) TriggerNames() (names []string) {
+	for _, t := range s.Triggers {
+		names = append(names, t.String())
+	}
+	return names
+}
+
 // CallTrigger returns the job's trigger for calls, or nil.
 func (s *JobSpec) CallTrigger() *Trigger {
 	if i := slices.IndexFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerCall }); i >= 0 {
 		return &s.Triggers[i]
+	}
+	return nil
+}
+
+// CheckCallable refuses a job without a trigger for calls. The error wraps ErrConflict.
+func (s *JobSpec) CheckCallable() error {
+	if s.CallTrigger() == nil {
+		return fmt.Errorf("%w: job %s takes no calls: give it a block trigger \"call\" {}", ErrConflict, s.Key())
 	}
 	return nil
 }

@@ -12,7 +12,7 @@ import (
 
 // Limits of calendars. Each job has a copy of those that it names.
 const (
-	// MaxCalendars bounds those of one apply.
+	// MaxCalendars bounds those of a cluster.
 	MaxCalendars = 1000
 	// MaxDaySpans bounds each list of a calendar, MaxSpanDays each of its entries.
 	MaxDaySpans     = 1000
@@ -73,9 +73,12 @@ func (s DaySpan) Days() (from, to time.Time, err error) {
 // Key returns the calendar's name within the cluster.
 func (c *WorkCalendar) Key() JobKey { return JobKey{c.Namespace, c.Name} }
 
-// Validate returns the first rule that the calendar breaks. It wraps ErrInvalid. Apply calls it.
-func (c *WorkCalendar) Validate() error {
-	if err := cmp.Or(CheckName(c.Name), CheckName(c.Namespace)); err != nil {
+// Validate returns the first rule that the calendar breaks. It wraps ErrInvalid.
+func (c *WorkCalendar) Validate() error { return c.ValidateLogged(CheckName) }
+
+// ValidateLogged is Validate for what stands in the log, by the rule that names have there.
+func (c *WorkCalendar) ValidateLogged(checkName func(string) error) error {
+	if err := cmp.Or(checkName(c.Name), checkName(c.Namespace)); err != nil {
 		return err
 	}
 	if problem := c.problem(); problem != "" {
@@ -139,7 +142,7 @@ func (v *validator) scheduleDays(path string, s *Schedule) {
 	case s.OnlyOn == "" && s.Otherwise != "":
 		v.add(path+" otherwise", `otherwise needs only_on, such as only_on = "cn.workdays"`)
 	case s.OnlyOn == "" && s.Calendar == nil:
-	case !s.OnlyOnDaysOff() && s.OnlyOn != name+".workdays" || CheckName(name) != nil:
+	case !s.OnlyOnDaysOff() && s.OnlyOn != name+".workdays" || v.checkName(name) != nil:
 		v.add(path+" only_on", `want the name of a calendar with .workdays or .holidays, such as "cn.workdays"; found %.64q`, s.OnlyOn)
 	case s.Calendar == nil:
 	case s.Calendar.Name != name:

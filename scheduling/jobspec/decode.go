@@ -42,14 +42,15 @@ func Decode(sources []Source, opt Options) (Content, hcl.Diagnostics) {
 func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) {
 	report := &reporter{}
 	d := &decoder{
-		namespace: cmp.Or(opt.Namespace, model.DefaultNamespace),
-		seen:      make(map[model.JobKey]hcl.Range),
-		pools:     make(map[string]hcl.Range),
-		receivers: make(map[model.JobKey]hcl.Range),
-		calendars: make(map[model.JobKey]hcl.Range),
-		readFile:  opt.ReadFile,
-		report:    report,
-		env:       newEnv(report, work),
+		namespace:  cmp.Or(opt.Namespace, model.DefaultNamespace),
+		seen:       make(map[model.JobKey]hcl.Range),
+		pools:      make(map[string]hcl.Range),
+		receivers:  make(map[model.JobKey]hcl.Range),
+		calendars:  make(map[model.JobKey]hcl.Range),
+		readFile:   opt.ReadFile,
+		report:     report,
+		env:        newEnv(report, work),
+		namespaces: make(map[string]hcl.Range),
 	}
 	d.env.noInputs = opt.NoInputs
 	if d.checkTotal(sources, opt.Inputs) {
@@ -67,17 +68,18 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 
 // decoder is the state of one call.
 type decoder struct {
-	namespace string
-	report    *reporter
-	env       *env
-	files     []file // those whose syntax is right
-	content   Content
-	jobs      int                        // job blocks so far, the wrong ones too
-	seen      map[model.JobKey]hcl.Range // headers of the jobs so far
-	pools     map[string]hcl.Range       // headers of the pools so far
-	receivers map[model.JobKey]hcl.Range // and of the receivers
-	calendars map[model.JobKey]hcl.Range
-	readFile  func(source, path string) ([]byte, error)
+	namespace  string
+	report     *reporter
+	env        *env
+	files      []file // those whose syntax is right
+	content    Content
+	jobs       int                        // job blocks so far, the wrong ones too
+	seen       map[model.JobKey]hcl.Range // headers of the jobs so far
+	pools      map[string]hcl.Range       // headers of the pools so far
+	receivers  map[model.JobKey]hcl.Range // and of the receivers
+	calendars  map[model.JobKey]hcl.Range
+	readFile   func(source, path string) ([]byte, error)
+	namespaces map[string]hcl.Range
 }
 
 // file is a source and its syntax; the body of one in JSON is empty.
@@ -159,6 +161,7 @@ var fileSchema = &hcl.BodySchema{
 		{Type: "calendar", LabelNames: []string{"name"}},
 		{Type: receiverBlock, LabelNames: []string{"kind", "name"}}, {Type: heartbeatBlock, LabelNames: []string{"kind"}},
 		{Type: "variable", LabelNames: []string{"name"}}, {Type: "locals"},
+		{Type: defaultsBlock}, {Type: namespaceBlock, LabelNames: []string{"name"}},
 	},
 }
 
@@ -206,8 +209,15 @@ func (d *decoder) read(f file) {
 	if len(f.body.Blocks) == 0 && top.ok() {
 		d.reportNoJobs(start, "in this file")
 	}
+	defaults := defaultsIn(top)
+	if unused := top.blocks.OfType(defaultsBlock); len(unused) > 0 && len(top.blocks.OfType("job")) == 0 && top.ok() {
+		d.report.errorf(unused[0].DefRange, "Defaults without jobs", "Defaults hold for the jobs of their own file, and this one has none. "+
+			`For all jobs of a namespace, put them into a block: namespace %q { defaults { … } }.`, d.namespace)
+	}
 	for _, block := range top.blocks {
 		switch block.Type {
+		case namespaceBlock:
+			d.namespaceDefaults(top, block)
 		case "pool":
 			d.pool(top, block)
 		case "calendar":
@@ -218,7 +228,7 @@ func (d *decoder) read(f file) {
 			if !d.countJob(block.DefRange) {
 				return
 			}
-			d.job(top, block)
+			d.job(top, block, &defaults)
 		}
 	}
 }
@@ -234,7 +244,7 @@ func (d *decoder) countJob(at hcl.Range) bool {
 
 // checkJobs reports files that hold variables and the like, and no job.
 func (d *decoder) checkJobs(sources []Source) {
-	if d.jobs+len(d.pools)+len(d.receivers)+len(d.calendars) == 0 && len(d.report.diags) == 0 {
+	if d.jobs+len(d.pools)+len(d.receivers)+len(d.calendars)+len(d.namespaces) == 0 && len(d.report.diags) == 0 {
 		d.reportNoJobs(fileStart(sources[0]), "in the files")
 	}
 }
@@ -274,14 +284,21 @@ func Parse(src Source) (*hcl.File, hcl.Diagnostics) {
 }
 
 // job reads one job block and adds it to the specs.
-func (d *decoder) job(file *fields, block *hcl.Block) {
+func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	j := decodeJob(file, block, d.namespace)
+	if !defaults.Empty() {
+		defaults.Fill(&j.spec)
+	}
 	j.validate()
 	if !d.claim(j.spec.Key(), block.DefRange) {
 		return
 	}
 	d.content.Jobs = append(d.content.Jobs, j.spec)
-	d.content.Sources = append(d.content.Sources, sourceOf(file.src, block))
+	source := sourceOf(file.src, block)
+	if source.Text != "" && defaults.text != "" {
+		source.Text = defaults.text + "\n" + source.Text
+	}
+	d.content.Sources = append(d.content.Sources, source)
 	d.notePools(j)
 }
 

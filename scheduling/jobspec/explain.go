@@ -47,6 +47,9 @@ const (
 // ofOthers are names that people know from other places, by the block in which they stand, and how rota
 // writes them.
 var ofOthers = map[string]map[string]string{
+	"job": {
+		"disabled": "paused", "suspend": "paused",
+	},
 	"schedule": {
 		"deadline": "start_deadline", "tz": "timezone", "expression": "cron", "spec": "cron", "interval": "every",
 	},

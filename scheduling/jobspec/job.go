@@ -9,12 +9,12 @@ import (
 var jobSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
 		{Name: "description"}, {Name: "labels"}, {Name: "namespace"}, {Name: "timeout"}, {Name: "after"}, {Name: "expected_duration"},
-		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"},
+		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
 		{Type: "notify", LabelNames: []string{"kind"}}, {Type: "constraint"}, {Type: "affinity"}, {Type: "spread"},
-		{Type: receiverBlock, LabelNames: []string{"name"}},
+		{Type: receiverBlock, LabelNames: []string{"name"}}, {Type: "trigger", LabelNames: []string{"kind"}},
 	},
 }
 
@@ -32,6 +32,7 @@ type jobBlock struct {
 	params    []*fields    // as spec.Params
 	notify    []*fields    // as spec.Notify
 	receivers []*fields    // as spec.Receivers
+	triggers  []*fields    // as spec.Triggers
 	// endings is there while references are checked.
 	endings *model.Endings
 	placing placingBlocks
@@ -53,6 +54,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 
 		ExpectedDuration: j.duration("expected_duration"),
 		LateAfter:        j.duration("late_after"),
+		Paused:           j.flag("paused"),
 		Priority:         j.priority(),
 		RunOverlap:       j.word("overlap", model.OverlapPolicies()...),
 	}
@@ -80,6 +82,8 @@ func (j *jobBlock) decodeBlocks() {
 			j.decodeParam(inner)
 		case "notify":
 			j.decodeNotify(inner)
+		case "trigger":
+			j.decodeTrigger(inner)
 		case receiverBlock:
 			j.decodeSubscription(inner)
 		default:

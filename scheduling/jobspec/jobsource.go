@@ -43,11 +43,11 @@ func MaskSource(text string, spec *model.JobSpec) string {
 	if len(secrets) == 0 && !strings.Contains(text, "secret") {
 		return text
 	}
-	block := parseJobBlock(text, spec.Name)
-	if block == nil {
+	body := parseJobSource(text, spec.Name)
+	if body == nil {
 		return ""
 	}
-	values, lists := secretRanges(block.Body)
+	values, lists := secretRanges(body)
 	text = maskComments(replaceRanges(text, append(values, lists...), ` "`+model.RedactedSecret+`"`), secrets)
 	shown := string(model.Marshal(spec.Redacted()))
 	if slices.ContainsFunc(secrets, func(s string) bool { return strings.Contains(text, s) && !strings.Contains(shown, s) }) {
@@ -70,18 +70,22 @@ func secretLines(spec *model.JobSpec) (lines []string) {
 	return lines
 }
 
-// parseJobBlock returns nil unless the text is one block, of a job of that name.
-func parseJobBlock(text, name string) *hclsyntax.Block {
+// parseJobSource returns nil unless the text is the block of a job of that name, after the defaults of its file at most.
+func parseJobSource(text, name string) *hclsyntax.Body {
 	defer func() { _ = recover() }() // a fault in the HCL library
 	file, diags := Parse(Source{Bytes: []byte(text)})
 	if diags.HasErrors() {
 		return nil
 	}
 	body := file.Body.(*hclsyntax.Body)
-	if len(body.Attributes) > 0 || len(body.Blocks) != 1 || body.Blocks[0].Type != "job" || !slices.Equal(body.Blocks[0].Labels, []string{name}) {
+	blocks := body.Blocks
+	if len(blocks) == 2 && blocks[0].Type == defaultsBlock {
+		blocks = blocks[1:]
+	}
+	if len(body.Attributes) > 0 || len(blocks) != 1 || blocks[0].Type != "job" || !slices.Equal(blocks[0].Labels, []string{name}) {
 		return nil
 	}
-	return body.Blocks[0]
+	return body
 }
 
 // secretRanges finds the values of the attributes named secret, and the lists of the dynamic blocks around
@@ -142,14 +146,14 @@ func replaceRanges(text string, ranges []hcl.Range, with string) string {
 
 // CheckSource holds a block that MaskSource has returned against the spec that it came with. It is
 // verified if it evaluates to that spec, secrets aside. A block of that job which cannot be evaluated by
-// itself, since it uses variables or local values, is only plausible.
+// itself, since it uses variables or local values, or which needs the defaults of its namespace, is only plausible.
 func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
-	block := parseJobBlock(text, spec.Name)
-	if block == nil {
+	body := parseJobSource(text, spec.Name)
+	if body == nil {
 		return false, false
 	}
-	values, lists := secretRanges(block.Body)
-	if len(lists) > 0 || usesDeclarations(block.Body) {
+	values, lists := secretRanges(body)
+	if len(lists) > 0 || usesDeclarations(body) {
 		return true, false
 	}
 	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
@@ -164,10 +168,13 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		}
 	}
 	for i := range min(len(got.Schedules), len(spec.Schedules)) {
-		got.Schedules[i].Calendar = spec.Schedules[i].Calendar // it is no part of the block
+		got.Schedules[i].Calendar = spec.Schedules[i].Calendar // the cluster's
 	}
-	same := bytes.Equal(model.Marshal(got), model.Marshal(spec))
-	return same, same
+	if bytes.Equal(model.Marshal(got), model.Marshal(spec)) {
+		return true, true
+	}
+	inheritedBy(got, spec).Fill(got)
+	return bytes.Equal(model.Marshal(got), model.Marshal(spec)), false
 }
 
 // usesDeclarations reports whether a body refers to variables or local values.

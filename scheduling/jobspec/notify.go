@@ -25,8 +25,21 @@ var notifyAttributes = map[string][]string{
 }
 
 func (j *jobBlock) decodeNotify(block *hcl.Block) {
-	f := j.child(block, notifySchema)
-	f.refs = j.env.newSecretRefs(notifySecret)
+	n, f := decodeNotify(j.fields, block)
+	if i := slices.Index(n.On, model.EventSlow); i >= 0 && !j.has("expected_duration") {
+		f.errorAt("on", f.element("on", i), "Missing expectation", "Whether a run is slow can only be told if the job has an expected_duration.")
+	}
+	if j.failed["expected_duration"] {
+		f.fail("on") // there is one
+	}
+	j.spec.Notify = append(j.spec.Notify, n)
+	j.notify = append(j.notify, f)
+}
+
+// decodeNotify reads a notify block of a job or of defaults.
+func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
+	f := parent.child(block, notifySchema)
+	f.refs = f.env.newSecretRefs(notifySecret)
 	n := model.Notify{
 		Kind:       block.Labels[0],
 		On:         f.texts("on", false),
@@ -46,9 +59,8 @@ func (j *jobBlock) decodeNotify(block *hcl.Block) {
 	}
 	f.checkKind(n.Kind, block)
 	f.checkSecret(n.Secret)
-	f.checkEvents(n.On, j)
-	j.spec.Notify = append(j.spec.Notify, n)
-	j.notify = append(j.notify, f)
+	f.checkEvents(n.On)
+	return n, f
 }
 
 // checkKind reports an unknown kind, and attributes that belong to another one.
@@ -88,7 +100,7 @@ func (f *fields) checkSecret(secret model.Secret) {
 
 // checkEvents reports each event that is unknown or stands twice at its place in
 // the list.
-func (f *fields) checkEvents(on []string, j *jobBlock) {
+func (f *fields) checkEvents(on []string) {
 	seen := map[string]bool{}
 	for i, event := range on {
 		at := f.element("on", i)
@@ -99,13 +111,8 @@ func (f *fields) checkEvents(on []string, j *jobBlock) {
 			f.errorAt("on", at, "Unknown event", "There is no event %q.%s There are: %s.", event, suggest(event, model.EventNames), strings.Join(model.EventNames, ", "))
 		case seen[event]:
 			f.errorAt("on", at, "Duplicate event", "The list already names %q.", event)
-		case event == model.EventSlow && !j.has("expected_duration"):
-			f.errorAt("on", at, "Missing expectation", "Whether a run is slow can only be told if the job has an expected_duration.")
 		}
 		seen[event] = true
-	}
-	if j.failed["expected_duration"] {
-		f.fail("on") // there is one
 	}
 	if f.ok() && !f.has("on") {
 		f.errorAt("on", f.header, "Missing events", "A notify block says of what it tells: on = [%q], for example. There are: %s.", model.EventFailure, strings.Join(model.EventNames, ", "))

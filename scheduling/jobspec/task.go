@@ -156,15 +156,20 @@ func (f *taskBlock) decodeRetry(block *hcl.Block, task *model.Task) {
 	if r == nil {
 		return
 	}
-	f.retry = r
-	task.Retry = model.Retry{
-		Attempts:   int(r.count("attempts", model.MaxRetryAttempts)),
-		Backoff:    r.duration("backoff"),
-		MaxBackoff: r.duration("max_backoff"),
+	f.retry, task.Retry = r, r.retryPolicy()
+}
+
+// retryPolicy reads the content of a retry block.
+func (f *fields) retryPolicy() model.Retry {
+	retry := model.Retry{
+		Attempts:   int(f.count("attempts", model.MaxRetryAttempts)),
+		Backoff:    f.duration("backoff"),
+		MaxBackoff: f.duration("max_backoff"),
 	}
-	if r.ok() && task.Retry.Attempts == 0 {
-		r.errorAt("", r.header, "Missing attempts", "A retry block says how many attempts there are in all, the first included: attempts = 3.")
+	if f.ok() && retry.Attempts == 0 {
+		f.errorAt("", f.header, "Missing attempts", "A retry block says how many attempts there are in all, the first included: attempts = 3.")
 	}
+	return retry
 }
 
 func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {

@@ -104,29 +104,32 @@ func (j *jobBlock) owners() map[string]*fields {
 	for i, f := range j.receivers {
 		owners[fmt.Sprintf("receiver[%d]", i)] = f
 	}
+	for i, f := range j.triggers {
+		owners[fmt.Sprintf("trigger[%d]", i)] = f
+	}
 	return owners
 }
 
 // reportField reports a broken rule at the block and attribute of its path.
-func (j *jobBlock) reportField(owners map[string]*fields, e *model.FieldError) {
-	f, attribute := owners[e.Path], ""
-	if f == nil {
+func (f *fields) reportField(owners map[string]*fields, e *model.FieldError) {
+	at, attribute := owners[e.Path], ""
+	if at == nil {
 		owner, last := "", e.Path
 		if i := strings.LastIndexByte(e.Path, ' '); i >= 0 {
 			owner, last = e.Path[:i], e.Path[i+1:]
 		}
-		if f, attribute = owners[owner], last; f == nil {
-			f, attribute = j.fields, e.Path
+		if at, attribute = owners[owner], last; at == nil {
+			at, attribute = f, e.Path
 		}
 	}
-	if f.failed[attribute] || (f.failed[""] && f.kind == "shards") {
+	if at.failed[attribute] || (at.failed[""] && at.kind == "shards") {
 		return
 	}
-	summary := fieldSummary(f.kind, attribute)
-	if attribute == "command" && f.text(attribute) != "" {
+	summary := fieldSummary(at.kind, attribute)
+	if attribute == "command" && at.text(attribute) != "" {
 		summary = invalidValue
 	}
-	f.errorf(attribute, summary, "%s", sentence(e.Message))
+	at.errorf(attribute, summary, "%s", sentence(e.Message))
 }
 
 func fieldSummary(kind, attribute string) string {

@@ -32,6 +32,7 @@ const (
 	CheckMissed    = "missed"
 	CheckWaiting   = "waiting"
 	CheckReceivers = "receivers"
+	CheckCalendars = "calendars"
 	CheckOutage    = "outage"
 )
 
@@ -39,7 +40,7 @@ const (
 func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckQuorum, CheckState, CheckClocks, CheckDisks, CheckBackups,
-		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckOutage,
+		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckOutage,
 	}
 }
 

@@ -18,12 +18,20 @@ type PutJobs struct {
 	Pools []model.PutPool `json:"pools,omitempty"`
 	// Receivers too, the heartbeat among them.
 	Receivers []model.ReceiverSpec `json:"receivers,omitempty"`
+	// Calendars too. Each job that names one which changes gets a new version.
+	Calendars []model.WorkCalendar `json:"calendars,omitempty"`
+	// Defaults replace those of their namespaces, for the jobs that are applied from now on.
+	Defaults []model.NamespaceDefaults `json:"defaults,omitempty"`
+	// Shadow: the jobs that are new begin in shadow mode.
+	Shadow bool `json:"shadow,omitempty"`
 	// Sources are for the history of the jobs: one for each, in their order, or none.
 	Sources []model.JobSource `json:"sources,omitempty"`
 }
 
 // Empty reports whether there is nothing to apply.
-func (p *PutJobs) Empty() bool { return len(p.Jobs)+len(p.Pools)+len(p.Receivers) == 0 }
+func (p *PutJobs) Empty() bool {
+	return len(p.Jobs)+len(p.Pools)+len(p.Receivers)+len(p.Calendars)+len(p.Defaults) == 0
+}
 
 func jobQuery(key model.JobKey) url.Values {
 	return queryOf("namespace", key.Namespace)
@@ -115,6 +123,11 @@ func settle(method, path string, q url.Values, wait time.Duration) request {
 // ResumeJob ends a pause.
 func (c *Client) ResumeJob(ctx context.Context, key model.JobKey) (Job, error) {
 	return write[Job](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/resume", query: jobQuery(key)})
+}
+
+// ReleaseJob ends the shadow mode of a job. For one that is real it changes nothing.
+func (c *Client) ReleaseJob(ctx context.Context, key model.JobKey) (Job, error) {
+	return write[Job](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/release", query: jobQuery(key)})
 }
 
 // RunJob starts a run by hand. With an idempotency key, a repeat with the same

@@ -8,7 +8,7 @@ import (
 )
 
 // JobStates are those by which jobs can be listed.
-func JobStates() []string { return []string{"active", "paused", "failing", "late", "missed"} }
+func JobStates() []string { return []string{"active", "paused", "shadow", "failing", "late", "missed"} }
 
 // JobOrders are the orders in which jobs can be listed.
 func JobOrders() []string { return []string{"name", "next", "-last_end"} }

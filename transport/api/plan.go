@@ -14,6 +14,8 @@ type PlanRequest struct {
 	Files []JobFile `json:"files"`
 	// Variables are values by name: a string as it is, anything else as written in a job file.
 	Variables map[string]string `json:"variables,omitempty"`
+	// Shadow: the jobs that are new would begin in shadow mode.
+	Shadow bool `json:"shadow,omitempty"`
 }
 
 // JobFile is the text of a job file.
@@ -28,6 +30,7 @@ type Plan struct {
 	Jobs      []PlannedJob           `json:"jobs"`
 	Pools     []model.PoolResult     `json:"pools,omitempty"`
 	Receivers []model.ReceiverResult `json:"receivers,omitempty"`
+	Declared  []model.DeclaredResult `json:"declared,omitempty"`
 	Warnings  []string               `json:"warnings,omitempty"`
 	// Apply is the body with which to apply just that, variables filled in; only if it was asked for.
 	Apply *PutJobs `json:"apply,omitempty"`
@@ -51,6 +54,8 @@ type PlannedJob struct {
 	Next []time.Time `json:"next,omitempty"`
 	// Paused: those times are skipped until the job is resumed.
 	Paused bool `json:"paused,omitempty"`
+	// Shadow: they are skipped until it is released.
+	Shadow bool `json:"shadow,omitempty"`
 }
 
 // SpecChange is a difference in one attribute.

@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// LogBytes returns how much of an entry of the log the jobs, pools and receivers take. At most
+// LogBytes returns how much of an entry of the log the request takes. At most
 // model.MaxCommandBytes can be applied at once.
 func (p *PutJobs) LogBytes() int {
 	put := model.PutJobs{At: math.MaxInt64, Jobs: make([]model.PutJob, len(p.Jobs))}
@@ -17,19 +17,22 @@ func (p *PutJobs) LogBytes() int {
 		for j := range next {
 			next[j] = math.MaxInt64
 		}
-		put.Jobs[i] = model.PutJob{Spec: p.Jobs[i], Next: next}
+		put.Jobs[i] = model.PutJob{Spec: p.Jobs[i], Next: next, Shadow: p.Shadow}
 	}
 	_, command := p.Command(&put)
 	return model.EntryBytes(command)
 }
 
-// Command returns the command of the log that applies the jobs, with the pools and receivers of p. It is of the
+// Command returns the command of the log that applies the jobs, with all else that p has. It is of the
 // oldest format that has them.
 func (p *PutJobs) Command(jobs *model.PutJobs) (model.Opcode, any) {
 	file := model.ApplyFile{Pools: p.Pools, PutJobs: *jobs}
+	receivers := model.ApplyReceivers{Receivers: p.Receivers, File: file}
 	switch {
+	case len(p.Calendars)+len(p.Defaults) > 0 || p.Shadow:
+		return model.OpApplyDeclared, &model.ApplyDeclared{Calendars: p.Calendars, Defaults: p.Defaults, Rest: receivers}
 	case len(p.Receivers) > 0:
-		return model.OpApplyReceivers, &model.ApplyReceivers{Receivers: p.Receivers, File: file}
+		return model.OpApplyReceivers, &receivers
 	case len(p.Pools) > 0:
 		return model.OpApplyFile, &file
 	}

@@ -17,6 +17,8 @@ type CreateToken struct {
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Users are as whom the jobs run that an operator applies; without any it applies none.
 	Users []string `json:"as,omitempty"`
+	// Job is the one that a token of the role caller may start.
+	Job *model.JobKey `json:"job,omitempty"`
 	// ExpiresIn is for how long the token is good; 0: until it is revoked.
 	ExpiresIn model.Duration `json:"expires_in,omitempty"`
 	// Digest is the SHA-256 of a secret that the client makes, 52 characters of a to z and

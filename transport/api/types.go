@@ -23,6 +23,8 @@ type Job struct {
 	Schedules []string `json:"schedules"`
 	// After names the jobs whose successes start a run.
 	After []string `json:"after,omitempty"`
+	// Triggers describes each trigger block: its kind, and its path.
+	Triggers []string `json:"triggers,omitempty"`
 	// FollowedBy names the jobs that run after this one. It is only in the answer for a
 	// single job.
 	FollowedBy []string `json:"followed_by,omitempty"`
@@ -125,8 +127,19 @@ type PutAnswer struct {
 	List[model.PutResult]
 	Pools     []model.PoolResult     `json:"pools,omitempty"`
 	Receivers []model.ReceiverResult `json:"receivers,omitempty"`
+	// Declared has the calendars, and the defaults of namespaces.
+	Declared []model.DeclaredResult `json:"declared,omitempty"`
+	// Completed is set by a dry run. It has the jobs that the cluster adds to, with defaults or a calendar, and those
+	// that change with their calendar; without their secrets.
+	Completed []model.JobSpec `json:"completed,omitempty"`
 	// Warnings are for people: what was applied and cannot run as things are.
 	Warnings []string `json:"warnings,omitempty"`
+}
+
+// Called is the answer of POST /v1/jobs/{name}/call.
+type Called struct {
+	Job   model.JobKey `json:"job"`
+	RunID string       `json:"run_id"`
 }
 
 // StartRun is the body of POST /v1/jobs/{name}/run. A value is a JSON string,

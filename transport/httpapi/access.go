@@ -45,6 +45,8 @@ type role int
 
 const (
 	anybody role = iota + 1
+	// callers start one job by its call trigger.
+	callers
 	viewers
 	// operators change what runs, in the namespaces of their tokens.
 	operators
@@ -160,6 +162,8 @@ func (c *caller) present(t *fsm.Token, claimed bool) {
 	switch {
 	case t.Role == fsm.RoleAdmin:
 		c.role = admins
+	case t.Role == model.RoleCaller && t.Job != nil:
+		c.role = callers
 	case t.Role == fsm.RoleViewer:
 		c.role = viewers
 	case t.Role == fsm.RoleOperator && len(t.Users) > 0:
@@ -271,6 +275,8 @@ func (c *caller) lacks(r *http.Request, need role) error {
 		return forbidden("%s is between nodes, and takes the key file's certificate alone", what)
 	case c.role == anybody:
 		return forbidden("token %s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Name, c.token.Role)
+	case c.role == callers:
+		return forbidden("token %s may call the job %s, and nothing else: POST /v1/jobs/%s/call?namespace=%s", c.Name, c.token.Job, c.token.Job.Name, c.token.Job.Namespace)
 	case c.role == operators && need == appliers:
 		return forbidden("token %s is an operator that applies and deletes no jobs: %s takes one that was made with --as USER, or an admin", c.Name, what)
 	}
@@ -278,11 +284,14 @@ func (c *caller) lacks(r *http.Request, need role) error {
 	if need == operators || need == appliers {
 		wanted = "an operator or an admin"
 	}
-	article := "a"
-	if c.token.Role != fsm.RoleViewer {
-		article = "an"
+	return forbidden("token %s is %s: %s takes %s", c.Name, roleWithArticle(c.token.Role), what, wanted)
+}
+
+func roleWithArticle(role string) string {
+	if role == fsm.RoleOperator || role == fsm.RoleAdmin {
+		return "an " + role
 	}
-	return forbidden("token %s is %s %s: %s takes %s", c.Name, article, c.token.Role, what, wanted)
+	return "a " + role
 }
 
 // mayChange refuses a change in a namespace that the caller's token is not for.

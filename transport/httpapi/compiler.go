@@ -19,6 +19,11 @@ type JobCompiler interface {
 	Check(spec *fsm.JobSpec) []*fsm.FieldError
 	// CheckReceiver returns every rule that a completed receiver breaks.
 	CheckReceiver(spec *model.ReceiverSpec) []*fsm.FieldError
+	// CheckCalendar and CheckDefaults return a rule that is broken, of those that take the rules of time too.
+	CheckCalendar(c *model.WorkCalendar) error
+	CheckDefaults(d *model.Defaults) error
+	// CalendarWarning returns a sentence if a calendar lacks a year that is about to be needed, else "".
+	CalendarWarning(c *model.WorkCalendar, now time.Time) string
 	// Warnings says what of the jobs is hardly meant or could not run in the cluster
 	// that v shows, and what there could not because of what became of pools.
 	Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string

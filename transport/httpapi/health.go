@@ -48,6 +48,7 @@ func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]boo
 func (a *API) gatherHealth(ctx context.Context, h *query.Health) {
 	short, cancel := context.WithTimeout(ctx, healthReplayWait)
 	defer cancel()
+	h.CalendarWarning = a.cfg.Jobs.CalendarWarning
 	h.Behind = a.cfg.Cluster.Replayed(short) != nil
 	var asking sync.WaitGroup
 	asking.Go(func() { h.Peers = a.cfg.Cluster.Survey(ctx) })

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -52,6 +53,19 @@ func (a *API) resumeJob(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	_, index, err := a.propose(r, fsm.OpSetPaused, &fsm.SetPaused{At: a.cfg.Clock(), Job: key})
+	if err != nil {
+		return err
+	}
+	return a.answerJob(w, key, index)
+}
+
+// releaseJob serves POST /v1/jobs/{name}/release.
+func (a *API) releaseJob(w http.ResponseWriter, r *http.Request) error {
+	key, err := jobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.propose(r, model.OpReleaseJob, &fsm.ReleaseJob{At: a.cfg.Clock(), Job: key})
 	if err != nil {
 		return err
 	}

@@ -1,10 +1,12 @@
 package httpapi
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -54,7 +56,16 @@ func normaliseBody(body any) {
 		for i := range b.Pools {
 			b.Pools[i].Name = input.Name(b.Pools[i].Name)
 		}
+		for i := range b.Calendars {
+			b.Calendars[i].Namespace, b.Calendars[i].Name = input.Name(b.Calendars[i].Namespace), input.Name(b.Calendars[i].Name)
+		}
+		for i := range b.Defaults {
+			b.Defaults[i].Namespace = input.Name(b.Defaults[i].Namespace)
+		}
 	case *api.CreateToken:
+		if b.Job != nil {
+			b.Job.Namespace, b.Job.Name = cmp.Or(input.Name(b.Job.Namespace), model.DefaultNamespace), input.Name(b.Job.Name)
+		}
 		b.Name = input.Name(b.Name)
 		for i := range b.Namespaces {
 			b.Namespaces[i] = input.Name(b.Namespaces[i])

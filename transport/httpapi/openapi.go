@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -189,6 +190,8 @@ func securityFor(needs role) []map[string][]string {
 	switch needs {
 	case anybody:
 		return []map[string][]string{}
+	case callers:
+		name = model.RoleCaller
 	case viewers:
 		name = fsm.RoleViewer
 	case operators, appliers:

@@ -98,6 +98,7 @@ var parameters = map[string]parameter{
 	"tz:asker":      {"", "the zone of the caller, or its offset such as -05:00; UTC, if it is missing"},
 	"tz:days":       {"", "the zone whose days are counted, or an offset such as -05:00; if it is missing, the zone that the job names, or UTC"},
 	"version":       {uint64(0), "an older version of the job"},
+	"shadow":        {false, "the jobs that are new begin in shadow mode"},
 	"wait":          {fsm.Duration(0), "how long to wait at most: 30s if it is missing, 10m at most"},
 	"window":        {fsm.Duration(0), "how far to look back: 1h if it is missing"},
 	"with_body":     {false, "also answer the body with which PUT /v1/jobs applies the plan"},

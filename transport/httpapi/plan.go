@@ -20,7 +20,9 @@ func (a *API) planJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	command, err := a.preparePut(r, &api.PutJobs{Jobs: put.Jobs, Pools: put.Pools, Receivers: put.Receivers})
+	bare := put
+	bare.Sources = nil
+	command, err := a.preparePut(r, &bare)
 	if err != nil {
 		return err
 	}
@@ -28,7 +30,7 @@ func (a *API) planJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	v, tried := a.cfg.Store.Read(), a.answerPut(w, command, &put, results, index)
+	v, tried := a.cfg.Store.Read(), a.answerPut(w, command, &put, results, index, true)
 	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.cfg.Jobs.NextTimes, Current: func(key fsm.JobKey) (*fsm.JobSpec, error) {
 		if job := v.Job(key); job != nil {
 			return v.Version(key, job.Version).Spec(), nil
@@ -65,6 +67,7 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	if put.Jobs == nil {
 		put.Jobs = []fsm.JobSpec{}
 	}
+	put.Shadow = files.Shadow
 	return put, nil
 }
 

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -21,16 +22,18 @@ const FilenameHeader = api.HeaderFilename
 // defaultFilename stands in diagnostics for a file without a name.
 const defaultFilename = "jobs.hcl"
 
-// putJobs serves PUT /v1/jobs: all of the jobs, pools and receivers, or none.
+// putJobs serves PUT /v1/jobs: all that the body has, or nothing.
 func (a *API) putJobs(w http.ResponseWriter, r *http.Request) error {
 	dry, err := flagOf(r.URL.Query(), "dry_run")
 	if err != nil {
 		return err
 	}
+	shadow, badFlag := flagOf(r.URL.Query(), "shadow")
 	put, err := a.bodyOf(r)
-	if err != nil {
+	if err = cmp.Or(badFlag, err); err != nil {
 		return err
 	}
+	put.Shadow = put.Shadow || shadow
 	command, err := a.preparePut(r, &put)
 	if err != nil {
 		return err
@@ -39,26 +42,57 @@ func (a *API) putJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return writeJSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index))
+	return writeJSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index, dry))
 }
 
-// preparePut checks the jobs, and that the caller may apply them, and returns the command.
+// preparePut checks a request, and that the caller may apply it, and returns the command for its jobs.
 func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*fsm.PutJobs, error) {
-	if err := callerOf(r).mayApply(put); err != nil {
+	v := a.cfg.Store.Read()
+	if err := callerOf(r).mayDeclare(put); err != nil {
 		return nil, err
 	}
-	if err := a.checkReceivers(put.Receivers); err != nil {
+	if err := cmp.Or(a.checkReceivers(put.Receivers), a.checkDeclared(v, put)); err != nil {
+		return nil, err
+	}
+	jobs, err := withDefaults(callerOf(r), v, put)
+	if err != nil {
+		return nil, err
+	}
+	whole := *put
+	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
+	others := dependents(v, put)
+	for _, version := range others {
+		source := *cmp.Or(version.Source, &model.JobSource{})
+		source.RollbackOf = 0
+		whole.Jobs, whole.Sources = append(whole.Jobs, *version.Spec()), append(whole.Sources, source)
+	}
+	command, err := a.commandFor(r, v, &whole)
+	if err != nil {
+		return nil, err
+	}
+	for i, version := range others {
+		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
+	}
+	return command, nil
+}
+
+// commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.
+func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*fsm.PutJobs, error) {
+	if err := withCalendars(v, put.Jobs, put.Calendars); err != nil {
 		return nil, err
 	}
 	command, err := a.compile(r, put.Jobs)
 	if err != nil {
 		return nil, err
 	}
+	for i := range command.Jobs {
+		command.Jobs[i].Shadow = put.Shadow
+	}
 	room := model.MaxCommandBytes - put.LogBytes()
 	if room < 0 {
 		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
 	}
-	if a.cfg.Store.Read().Settings().Format >= model.LedgerFormat {
+	if v.Settings().Format >= model.LedgerFormat {
 		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
 	}
 	return command, nil
@@ -82,7 +116,7 @@ func (a *API) attachSources(jobs []fsm.PutJob, sources []model.JobSource, room i
 	}
 }
 
-// commitPut writes the jobs, with the pools and receivers of put; a dry run only tries to.
+// commitPut writes the jobs, with all else that put has; a dry run only tries to.
 func (a *API) commitPut(r *http.Request, jobs *fsm.PutJobs, put *api.PutJobs, dry bool) (fsm.ApplyResult, uint64, error) {
 	op, command := put.Command(jobs)
 	commit := a.propose
@@ -105,12 +139,16 @@ func (a *API) commitPut(r *http.Request, jobs *fsm.PutJobs, put *api.PutJobs, dr
 }
 
 // answerPut sets the index of the answer, and returns its body.
-func (a *API) answerPut(w http.ResponseWriter, jobs *fsm.PutJobs, put *api.PutJobs, results fsm.ApplyResult, index uint64) api.PutAnswer {
+func (a *API) answerPut(w http.ResponseWriter, jobs *fsm.PutJobs, put *api.PutJobs, results fsm.ApplyResult, index uint64, dry bool) api.PutAnswer {
 	setIndex(w, index)
 	v := a.cfg.Store.Read()
-	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers}
+	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
+	if dry {
+		answer.Completed = completedSpecs(put.Jobs, jobs)
+	}
 	answer.Items, answer.Index = results.Jobs, index
-	answer.Warnings = slices.Concat(a.cfg.Jobs.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs))
+	answer.Warnings = slices.Concat(a.cfg.Jobs.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
+		a.declaredWarnings(v, put, jobs, results))
 	return answer
 }
 
@@ -163,6 +201,12 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 	}
 	for i := range put.Receivers {
 		put.Receivers[i].Complete(ns)
+	}
+	for i := range put.Calendars {
+		put.Calendars[i].Namespace = cmp.Or(put.Calendars[i].Namespace, ns)
+	}
+	for i := range put.Defaults {
+		put.Defaults[i].Namespace = cmp.Or(put.Defaults[i].Namespace, ns)
 	}
 	return put, checkPools(put.Pools)
 }

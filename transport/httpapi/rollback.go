@@ -34,7 +34,10 @@ func (a *API) rollbackJob(w http.ResponseWriter, r *http.Request) error {
 	if answer.Changes, err = jobdiff.Compare(current.Spec(), target.Spec()); err != nil {
 		return err
 	}
-	command, err := a.preparePut(r, rollbackTo(target))
+	if err := callerOf(r).mayApplyJob(target.Spec()); err != nil {
+		return err
+	}
+	command, err := a.commandFor(r, a.cfg.Store.Read(), rollbackTo(target))
 	if err != nil {
 		return err
 	}

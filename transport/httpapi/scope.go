@@ -45,22 +45,35 @@ func (a *API) ofRun(h handler) handler {
 	}
 }
 
-// mayApply refuses jobs that an operator may not apply: of other namespaces, or such as would
+// mayApplyJob refuses a job that an operator may not apply: of another namespace, or one that would
 // run something as another user. The whole of each new version is looked at, so that nothing of
 // an older one stays.
-func (c *caller) mayApply(put *api.PutJobs) error {
+func (c *caller) mayApplyJob(spec *fsm.JobSpec) error {
 	if c.role >= admins {
 		return nil
 	}
-	if len(put.Pools) > 0 {
-		return forbidden("token %s is an operator, and pools are an admin's: leave the pool blocks out of the file; its tasks may name pools that there are", c.Name)
+	if err := c.mayChange(spec.Namespace); err != nil {
+		return err
 	}
-	for i := range put.Jobs {
-		if err := c.mayChange(put.Jobs[i].Namespace); err != nil {
+	if err := spec.CheckUsers(c.token.Users); err != nil {
+		return forbidden("token %s applies jobs that run as %s alone: %s", c.Name, few(c.token.Users), err)
+	}
+	return nil
+}
+
+// mayDeclare does the same for what a request has beside its jobs.
+func (c *caller) mayDeclare(put *api.PutJobs) error {
+	switch {
+	case c.role >= admins:
+		return nil
+	case len(put.Pools) > 0:
+		return forbidden("token %s is an operator, and pools are an admin's: leave the pool blocks out of the file; its tasks may name pools that there are", c.Name)
+	case len(put.Defaults) > 0: // they decide as whom the jobs of others run
+		return forbidden("token %s is an operator, and the defaults of a namespace are an admin's: leave the namespace blocks out; a file may have defaults for its own jobs", c.Name)
+	}
+	for i := range put.Calendars {
+		if err := c.mayChange(put.Calendars[i].Namespace); err != nil {
 			return err
-		}
-		if err := put.Jobs[i].CheckUsers(c.token.Users); err != nil {
-			return forbidden("token %s applies jobs that run as %s alone: %s", c.Name, few(c.token.Users), err)
 		}
 	}
 	for i := range put.Receivers {
@@ -82,13 +95,24 @@ func (c *caller) mayUse(r *model.ReceiverSpec) error {
 	return c.mayChange(r.Namespace)
 }
 
+// mayCall keeps a job's call trigger to the tokens of that job, and to those that could run it by hand.
+func (c *caller) mayCall(r *http.Request, job fsm.JobKey) error {
+	switch {
+	case c.role == callers && *c.token.Job == job:
+		return nil
+	case c.role < operators:
+		return c.lacks(r, operators)
+	}
+	return c.mayChange(job.Namespace)
+}
+
 // mayGive refuses values for a run's params that an operator could slip commands in with.
 func (c *caller) mayGive(spec *fsm.JobSpec, params map[string]string) error {
 	if c.role >= admins {
 		return nil
 	}
 	if err := spec.CheckCode(params); err != nil {
-		return forbidden("token %s is an operator: %s", c.Name, err)
+		return forbidden("token %s is %s: %s", c.Name, roleWithArticle(c.token.Role), err)
 	}
 	return nil
 }

@@ -38,22 +38,31 @@ func (a *API) startRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	id, index, err := a.proposeRun(r, key, given)
+	run, index, err := a.awaitRun(r, key, false, func(*fsm.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
+	return answerRun(w, a.cfg.Store.Read(), run, http.StatusCreated, index)
+}
+
+// paramSource returns the values that a request gives to a version of its job.
+type paramSource func(*fsm.JobSpec) (map[string]string, error)
+
+// awaitRun starts a run, by hand or by a call, and returns it once it is known not to be refused.
+func (a *API) awaitRun(r *http.Request, key fsm.JobKey, call bool, params paramSource) (*fsm.Run, uint64, error) {
+	id, index, err := a.proposeRun(r, key, call, params)
+	if err != nil {
+		return nil, 0, err
+	}
 	if err := a.awaitRelease(r, id); err != nil {
-		return err
+		return nil, 0, err
 	}
 	v := a.cfg.Store.Read()
 	run := v.Run(id)
 	if run == nil {
-		return fmt.Errorf("run %s: %w", id, fsm.ErrNotFound) // its job was deleted meanwhile
+		return nil, 0, fmt.Errorf("run %s: %w", id, fsm.ErrNotFound) // its job was deleted meanwhile
 	}
-	if err := refusal(v, run); err != nil {
-		return err
-	}
-	return answerRun(w, v, run, http.StatusCreated, index)
+	return run, index, refusal(v, run)
 }
 
 // paramsOf takes the values of a request as texts.
@@ -98,38 +107,47 @@ const (
 
 // proposeRun checks a run's params, patterns included, which Apply leaves out,
 // and proposes it for the version that they were checked against.
-func (a *API) proposeRun(r *http.Request, key fsm.JobKey, given map[string]string) (string, uint64, error) {
+func (a *API) proposeRun(r *http.Request, key fsm.JobKey, call bool, params paramSource) (string, uint64, error) {
 	at := a.cfg.Clock()
 	for range versionRaces {
 		v := a.cfg.Store.Read()
-		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), at)
+		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), call, at)
 		if err != nil {
 			return "", 0, err
 		}
-		version, err := checkRun(callerOf(r), v, key, id, given)
-		if err != nil {
+		cmd := &fsm.StartRun{At: at, ID: id, Job: key, Call: call}
+		if err := checkRun(callerOf(r), v, cmd, params); err != nil {
 			return "", 0, err
 		}
-		_, index, err := a.propose(r, fsm.OpStartRun, &fsm.StartRun{At: at, ID: id, Job: key, Params: given, Version: version})
-		if !errors.Is(err, fsm.ErrConflict) {
+		_, index, err := a.propose(r, fsm.OpStartRun, cmd)
+		if job := a.cfg.Store.Read().Job(key); !errors.Is(err, fsm.ErrConflict) || job != nil && job.Version == cmd.Version {
 			return id, index, err
 		}
 	}
 	return "", 0, fmt.Errorf("%w: job %s was changed again and again while its run was to begin: repeat the request", fsm.ErrConflict, key)
 }
 
-// checkRun checks the params of a run that is to begin, and returns the version of its job that
-// they were checked against.
-func checkRun(c *caller, v *fsm.View, key fsm.JobKey, id string, given map[string]string) (version uint64, err error) {
-	job, old := v.Job(key), v.Run(id)
+// checkRun gives a command its params, having checked them, and the version of its job that they were checked against.
+func checkRun(c *caller, v *fsm.View, cmd *fsm.StartRun, params paramSource) (err error) {
+	job, old := v.Job(cmd.Job), v.Run(cmd.ID)
 	if job == nil || old != nil && !old.Refused() { // a repeat: it is what it was
-		return uncheckedVersion, nil
+		cmd.Version = uncheckedVersion
+		return nil
 	}
-	spec := v.Version(key, job.Version).Spec()
-	if _, err := spec.ResolveParams(given); err != nil {
-		return 0, err
+	spec := v.Version(cmd.Job, job.Version).Spec()
+	if cmd.Call { // before the log: an older program would take it for a manual run
+		if err := spec.CheckCallable(); err != nil {
+			return err
+		}
 	}
-	return job.Version, c.mayGive(spec, given)
+	if cmd.Params, err = params(spec); err != nil {
+		return err
+	}
+	if _, err := spec.ResolveParams(cmd.Params); err != nil {
+		return err
+	}
+	cmd.Version = job.Version
+	return c.mayGive(spec, cmd.Params)
 }
 
 // awaitRelease waits for a run to wait for no other. One that still does when the
@@ -201,12 +219,15 @@ func refusal(v *fsm.View, run *fsm.Run) error {
 // refuses to make it twice, and of the job's making: a job that was deleted and
 // applied anew has forgotten its runs, and none of the new ones may be taken for
 // an old one, by a report that comes late or by an attempt's key.
-func manualRunID(job *fsm.Job, key string, at fsm.Time) (string, error) {
+func manualRunID(job *fsm.Job, key string, call bool, at fsm.Time) (string, error) {
 	if len(key) > maxIdempotencyKey {
 		return "", badRequest("%s has %d bytes; at most %d", IdempotencyHeader, len(key), maxIdempotencyKey)
 	}
 	var id ulid.ULID
 	if key != "" && job != nil {
+		if call {
+			key = "\x00" + key // no header has that: a caller cannot take the key of a person's run
+		}
 		sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%d\x00%s", job.Namespace, job.Name, job.CreateIndex, key))
 		copy(id[:], sum[:])
 		return id.String(), nil

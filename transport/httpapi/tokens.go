@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"crypto/rand"
+	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -25,7 +26,7 @@ func (a *API) createToken(w http.ResponseWriter, r *http.Request) error {
 	id := make([]byte, fsm.TokenIDBytes)
 	_, _ = rand.Read(id) // it never fails
 	token := fsm.Token{
-		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users,
+		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
 		Digest: body.Digest, CreatedBy: callerOf(r).name(),
 	}
 	if body.ExpiresIn < 0 {
@@ -34,7 +35,7 @@ func (a *API) createToken(w http.ResponseWriter, r *http.Request) error {
 	if body.ExpiresIn > 0 {
 		token.ExpiresAt = now.Add(body.ExpiresIn)
 	}
-	if err := token.Validate(); err != nil {
+	if err := cmp.Or(token.Validate(), checkCalled(a.cfg.Store.Read(), token.Job)); err != nil {
 		return err
 	}
 	pin := a.cfg.Store.Read().Settings().Pin
@@ -48,6 +49,19 @@ func (a *API) createToken(w http.ResponseWriter, r *http.Request) error {
 	made, _ := value.(*fsm.Token)
 	setIndex(w, index)
 	return writeJSON(w, http.StatusCreated, api.NewToken{Token: *made, Pin: pin})
+}
+
+// checkCalled refuses a token for a job that takes no calls; job may be nil. One that does is of the format that such
+// tokens need.
+func checkCalled(v *fsm.View, job *fsm.JobKey) error {
+	if job == nil {
+		return nil
+	}
+	row := v.Job(*job)
+	if row == nil {
+		return fmt.Errorf("job %s: %w: apply it first", job, fsm.ErrNotFound)
+	}
+	return v.Version(*job, row.Version).Spec().CheckCallable()
 }
 
 // name is what stands in the log for the caller.

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/forecast"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/match"
@@ -42,7 +43,9 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 		diags = content.CheckPools(v.PoolLimit)
 	}
 	if !diags.HasErrors() {
-		return api.PutJobs{Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, Sources: content.Sources}, nil
+		return api.PutJobs{
+			Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, Calendars: content.Calendars, Defaults: content.Defaults, Sources: content.Sources,
+		}, nil
 	}
 	var problems []api.Diagnostic
 	for _, p := range jobspec.Problems(diags) {
@@ -58,6 +61,14 @@ func (compiler) Check(spec *fsm.JobSpec) []*fsm.FieldError { return match.Check(
 
 func (compiler) CheckReceiver(spec *model.ReceiverSpec) []*fsm.FieldError {
 	return jobspec.CheckReceiver(spec)
+}
+
+func (compiler) CheckCalendar(c *model.WorkCalendar) error { return cronspec.CheckCalendar(c) }
+
+func (compiler) CheckDefaults(d *model.Defaults) error { return jobspec.CheckDefaults(d) }
+
+func (compiler) CalendarWarning(c *model.WorkCalendar, now time.Time) string {
+	return cronspec.CalendarWarning(c, now)
 }
 
 func (compiler) Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string {

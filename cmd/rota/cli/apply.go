@@ -23,7 +23,7 @@ type applied struct {
 }
 
 func (a *app) applyCommand() *cobra.Command {
-	var dryRun, prune bool
+	var dryRun, prune, shadow bool
 	var vars jobfile.Variables
 	cmd := &cobra.Command{
 		Use:   "apply FILE...",
@@ -32,7 +32,7 @@ func (a *app) applyCommand() *cobra.Command {
 files directly in it, - for standard input. A file may also be JSON, as "rota validate -o
 json" prints it; name such a file by itself. Variables are evaluated on this machine.
 
-Jobs, pools and receivers that are in no file stay as they are. --prune then deletes such jobs
+What is in no file stays as it is, but for jobs whose calendar changes. --prune then deletes such jobs
 of the namespace; it is refused if the files have no job in that namespace.`,
 		Example: `  rota apply backup.hcl jobs/
   rota apply --var bucket=reports --var-file prod.hcl jobs/
@@ -40,11 +40,13 @@ of the namespace; it is refused if the files have no job in that namespace.`,
 		Args:    cobra.MinimumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return a.checkPrune(cmd, prune) },
 		RunE: a.withFiles(&vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
+			file.Shadow = shadow
 			return a.apply(cmd, client, file, dryRun, prune)
 		}),
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "ask the cluster what would change, and change nothing")
 	cmd.Flags().BoolVar(&prune, "prune", false, "then delete the jobs of the namespace that are in no file")
+	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	vars.AddFlags(cmd)
 	return cmd
 }
@@ -175,11 +177,18 @@ func resultsTable(results api.PutAnswer, deleted []model.JobKey) *render.Table {
 	for _, p := range results.Pools {
 		t.Add(render.Text("pool "+p.Name), resultCell(p.Created, p.Changed), render.Text(""))
 	}
+	for _, r := range results.Declared {
+		t.Add(render.Text(r.String()), resultCell(r.Created, r.Changed), render.Text(""))
+	}
 	for _, r := range results.Receivers {
 		t.Add(render.Text(receiverTitle(&r)), resultCell(r.Created, r.Changed), render.Text(""))
 	}
 	for _, r := range results.Items {
-		t.Add(render.Text(r.Job.String()), resultCell(r.Created, r.Changed), render.Text(fmt.Sprint(r.Version)))
+		result := resultCell(r.Created, r.Changed)
+		if r.Shadow {
+			result.Text += ", in shadow mode"
+		}
+		t.Add(render.Text(r.Job.String()), result, render.Text(fmt.Sprint(r.Version)))
 	}
 	for _, key := range deleted {
 		t.Add(render.Text(key.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))

@@ -55,6 +55,9 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	for _, s := range job.Schedules {
 		line("Schedule", s)
 	}
+	for _, t := range job.Triggers {
+		line("Trigger", t)
+	}
 	line("After", strings.Join(job.After, ", "))
 	line("Followed by", strings.Join(job.FollowedBy, ", "))
 	if job.Next != 0 {
@@ -84,6 +87,10 @@ func jobState(job *model.Job) string {
 	switch {
 	case job.Deleting:
 		return "being deleted; it goes away with its last run"
+	case job.Shadow && job.Paused:
+		return "in shadow mode, and paused since " + job.PausedAt.String()
+	case job.Shadow:
+		return "in shadow mode: its times are recorded, and nothing starts"
 	case job.Paused:
 		return "paused since " + job.PausedAt.String()
 	default:

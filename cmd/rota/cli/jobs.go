@@ -59,13 +59,13 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 	return t
 }
 
-// startsBy says what starts a job: its schedules, or the jobs that it follows.
+// startsBy says what starts a job: its schedules, the jobs that it follows, and its triggers.
 func startsBy(job *api.Job) string {
 	all := slices.Clone(job.Schedules)
 	if len(job.After) > 0 {
 		all = append(all, "after "+strings.Join(job.After, ", "))
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(append(all, job.Triggers...), "; ")
 }
 
 // activeCell says what is going on: runs that have started, or one whose time has come and
@@ -128,6 +128,8 @@ func nextCell(job *api.Job, now time.Time) render.Cell {
 		return render.Cell{Text: "deleting", Style: render.Bad}
 	case job.Paused:
 		return render.Cell{Text: "paused", Style: render.Warn}
+	case job.Shadow:
+		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.When(job.Next, now), ", "), Style: render.Warn}
 	default:
 		return render.Text(render.When(job.Next, now))
 	}

@@ -31,7 +31,7 @@ func (errWouldApply) ExitStatus() int { return exitChanges }
 type plan api.Plan
 
 func (a *app) planCommand() *cobra.Command {
-	var prune bool
+	var prune, shadow bool
 	var vars jobfile.Variables
 	cmd := &cobra.Command{
 		Use:   "plan FILE...",
@@ -44,6 +44,7 @@ The exit code is 0 if apply would change nothing, and 3 if it would change somet
 		Args:    cobra.MinimumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return a.checkPrune(cmd, prune) },
 		RunE: a.withFiles(&vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
+			file.Shadow = shadow
 			p, err := a.plan(cmd.Context(), client, file, prune)
 			if err != nil {
 				return err
@@ -59,6 +60,7 @@ The exit code is 0 if apply would change nothing, and 3 if it would change somet
 		}),
 	}
 	cmd.Flags().BoolVar(&prune, "prune", false, "also show the jobs of the namespace that are in no file, which apply --prune deletes")
+	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	vars.AddFlags(cmd)
 	return cmd
 }
@@ -106,7 +108,8 @@ func (p plan) changes() bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(p.Pools, func(r model.PoolResult) bool { return r.Changed }) ||
+	return slices.ContainsFunc(p.Declared, func(r model.DeclaredResult) bool { return r.Changed }) ||
+		slices.ContainsFunc(p.Pools, func(r model.PoolResult) bool { return r.Changed }) ||
 		slices.ContainsFunc(p.Receivers, func(r model.ReceiverResult) bool { return r.Changed })
 }
 
@@ -128,7 +131,7 @@ func actionOf(created, changed bool) string {
 	return api.PlanNone
 }
 
-// declarations returns the lines of the pools and the receivers. Receivers are counted as jobs are.
+// declarations returns the lines of what is no job. All but pools are counted as jobs are.
 func (p plan) declarations(screen render.Screen, counts map[string]int) string {
 	var lines strings.Builder
 	add := func(action, text string) {
@@ -136,6 +139,10 @@ func (p plan) declarations(screen render.Screen, counts map[string]int) string {
 	}
 	for _, pool := range p.Pools {
 		add(actionOf(pool.Created, pool.Changed), fmt.Sprintf("pool %s: limit %d", pool.Name, pool.Limit))
+	}
+	for _, r := range p.Declared {
+		add(actionOf(r.Created, r.Changed), r.String())
+		counts[actionOf(r.Created, r.Changed)]++
 	}
 	for _, r := range p.Receivers {
 		text := receiverTitle(&r) + " (" + r.Kind + ")"
@@ -160,6 +167,8 @@ func (p plan) write(w io.Writer, screen render.Screen) error {
 		line := s.sign + " " + render.Clean(j.Job.String())
 		if j.Paused {
 			line += " (paused: its times are skipped until it is resumed)"
+		} else if j.Shadow {
+			line += " (shadow mode: its times are skipped until it is released)"
 		}
 		if _, err := fmt.Fprintln(w, render.Paint(line, s.style, screen.Color)); err != nil {
 			return err

@@ -97,6 +97,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 
 	root.AddCommand(
 		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.cronCommand(),
+		a.shadowCommand(), a.calendarsCommand(), a.defaultsCommand(),
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),
 		a.runsCommand(), a.firesCommand(), a.statusCommand(), a.logsCommand(), a.monitorCommand(), a.cancelCommand(), a.retryCommand(),

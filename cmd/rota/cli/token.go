@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"net/url"
 	"strings"
 	"time"
 
@@ -22,20 +23,27 @@ func (a *app) tokenCommand() *cobra.Command {
 
 func (a *app) createTokenCommand() *cobra.Command {
 	var t api.CreateToken
+	var job string
 	cmd := &cobra.Command{
-		Use:   "create NAME --role ROLE",
+		Use:   "create NAME --role ROLE|--job JOB",
 		Short: "Make a token, and print it once",
 		Long: `Make a token and print it, this once, alone on standard output: the cluster keeps only a hash.
 Its user sets ROTA_TOKEN to it, and ROTA_ADDR to the address of an agent.
 
 A viewer sees everything but tokens, values of secrets, backups and the logs of agents. An operator
 also runs, pauses, cancels and retries jobs in the namespaces that it is given; with --as it applies
-and deletes jobs there, whose tasks must then name one of these users. An admin may do everything.`,
+and deletes jobs there, whose tasks must then name one of these users. An admin may do everything.
+
+With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.`,
 		Example: `  rota token create grafana --role viewer
-  rota token create ci --role operator --namespace web --as deploy --expires 90d`,
+  rota token create ci --role operator --namespace web --as deploy --expires 90d
+  rota token create github --job web/deploy`,
 		Args: cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
-			if t.Role == "" {
+			if job != "" && (t.Role != "" || len(t.Namespaces)+len(t.Users) > 0) {
+				return usagef(cmd, "--job makes a token for that job alone: leave out --role, --as and --namespace; a job of another namespace is NAMESPACE/JOB")
+			}
+			if t.Role == "" && job == "" {
 				return usagef(cmd, "--role is missing: want one of %s", strings.Join(model.Roles, ", "))
 			}
 			if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
@@ -45,25 +53,40 @@ and deletes jobs there, whose tasks must then name one of these users. An admin 
 		},
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			t.Name = args[0]
+			use := "set ROTA_TOKEN to it"
+			if job != "" {
+				key := a.key(job)
+				t.Role, t.Job = model.RoleCaller, &key
+				use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
+			}
 			made, err := client.CreateToken(cmd.Context(), t)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; set ROTA_TOKEN to it.\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)))
+			fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s.\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)), use)
 			return a.say(cmd, made, "%s", made.Text)
 		}),
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(model.Roles, ", "))
+	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
 	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, * for all; may be repeated")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
 	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "for how long it is good, such as 90d; without it until it is revoked")
 	return cmd
 }
 
+// roleOf returns a token's role, with the job of a caller.
+func roleOf(t *model.Token) string {
+	if t.Job != nil {
+		return t.Role + " of " + t.Job.String()
+	}
+	return t.Role
+}
+
 // rightsOf says in a line what a token is good for.
 func rightsOf(t *model.Token) string {
-	rights := t.Role
+	rights := roleOf(t)
 	if len(t.Namespaces) > 0 {
 		rights += " in " + strings.Join(t.Namespaces, ", ")
 	}
@@ -106,7 +129,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 		if tok.RevokedAt != 0 {
 			status = "revoked"
 		}
-		t.Add(render.Text(tok.Name), render.Text(tok.Role), render.Text(strings.Join(tok.Namespaces, ", ")), render.Text(strings.Join(tok.Users, ", ")),
+		t.Add(render.Text(tok.Name), render.Text(roleOf(tok)), render.Text(strings.Join(tok.Namespaces, ", ")), render.Text(strings.Join(tok.Users, ", ")),
 			render.Text(render.When(tok.CreatedAt, now)), render.Text(tok.CreatedBy), render.Text(expires), render.Text(status))
 	}
 	return t

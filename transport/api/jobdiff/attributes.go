@@ -32,6 +32,7 @@ func attributesOf(spec *model.JobSpec) (map[string]json.RawMessage, error) {
 var blockNames = map[string]string{
 	"tasks": "task", "schedules": "schedule", "params": "param", "blackout": "blackout", "constraints": "constraint",
 	"affinities": "affinity", "spreads": "spread", "pools": "pool", "notify": "notify", "receivers": "receiver",
+	"triggers": "trigger",
 }
 
 func spread(prefix string, value any, into map[string]json.RawMessage) error {

@@ -1,6 +1,7 @@
 package jobdiff
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -25,7 +26,8 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 	for _, r := range dryRun.Items {
 		results[r.Job] = r
 	}
-	plan := api.Plan{Jobs: []api.PlannedJob{}, Pools: dryRun.Pools, Receivers: dryRun.Receivers, Warnings: dryRun.Warnings}
+	plan := api.Plan{Jobs: []api.PlannedJob{}, Pools: dryRun.Pools, Receivers: dryRun.Receivers, Declared: dryRun.Declared, Warnings: dryRun.Warnings}
+	jobs = completed(jobs, dryRun.Completed)
 	for i := range jobs {
 		planned, err := p.planJob(&jobs[i], results[jobs[i].Key()])
 		if err != nil {
@@ -36,8 +38,25 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 	return plan, nil
 }
 
+// completed returns the jobs as the cluster would apply them, followed by those that it would change with them.
+func completed(sent, byCluster []model.JobSpec) []model.JobSpec {
+	places := make(map[model.JobKey]int, len(sent))
+	for i := range sent {
+		places[sent[i].Key()] = i
+	}
+	jobs := slices.Clone(sent)
+	for i := range byCluster {
+		if at, ok := places[byCluster[i].Key()]; ok {
+			jobs[at] = byCluster[i]
+		} else {
+			jobs = append(jobs, byCluster[i])
+		}
+	}
+	return jobs
+}
+
 func (p Planner) planJob(spec *model.JobSpec, result model.PutResult) (planned api.PlannedJob, err error) {
-	planned = api.PlannedJob{Job: spec.Key(), Action: api.PlanNone, Paused: result.Paused}
+	planned = api.PlannedJob{Job: spec.Key(), Action: api.PlanNone, Paused: result.Paused, Shadow: result.Shadow}
 	if planned.Next, err = p.NextTimes(spec, p.Now, planTimes); err != nil {
 		return planned, err
 	}

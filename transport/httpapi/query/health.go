@@ -29,6 +29,8 @@ type Health struct {
 	Peers  []Peer
 	// Waiting returns what a shard waits for.
 	Waiting func(*fsm.Shard) string
+	// CalendarWarning returns what a calendar lacks; "" if nothing.
+	CalendarWarning func(*model.WorkCalendar, time.Time) string
 
 	// Jobs, Skip and Overdue are those of api.HealthQuery.
 	Jobs    model.Selector
@@ -76,6 +78,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckMissed, current, h.checkMissed},
 		{api.CheckWaiting, current, h.checkWaiting},
 		{api.CheckReceivers, current, h.checkReceivers},
+		{api.CheckCalendars, current && first(h.View.Calendars()) != nil, h.checkCalendars},
 		{api.CheckOutage, measured, h.checkOutage},
 	} {
 		if c.possible && !slices.Contains(h.Skip, c.name) {

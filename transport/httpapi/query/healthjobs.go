@@ -31,6 +31,21 @@ func (h *Health) checkPauses() api.Finding {
 	return wording{ok: "no pause of many jobs stands", many: "pauses stand", advice: "rota resume with the same flags ends it"}.finding(found, len(found))
 }
 
+// checkCalendars reports lists of days that end too soon. No work has gone wrong by that yet.
+func (h *Health) checkCalendars() api.Finding {
+	var found []api.Problem
+	for c := range h.View.Calendars() {
+		if text := h.CalendarWarning(c, h.Now.Time()); text != "" && c.Namespace == cmp.Or(h.Jobs.Namespace, c.Namespace) {
+			found = append(found, api.Problem{Text: text, Namespace: c.Namespace})
+		}
+	}
+	f := wording{ok: "the calendars reach far enough", many: "calendars lack a year", advice: "add its days to the calendar's file, and apply that"}.finding(found, len(found))
+	if f.Count > 0 {
+		f.Status = api.HealthInfo
+	}
+	return f
+}
+
 // troubledJobs counts the jobs that are in trouble, and describes those whose trouble is newest. A job that is
 // paused has been seen to.
 func (h *Health) troubledJobs(trouble func(*fsm.JobStats) (fsm.Time, bool), describe func(*catalog.Job) api.Problem) (found []api.Problem, count int) {

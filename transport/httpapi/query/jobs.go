@@ -14,7 +14,9 @@ import (
 func hasState(j *catalog.Job, state string, waiting map[catalog.ID]int) bool {
 	switch state {
 	case "active":
-		return !j.Row.Paused
+		return !j.Row.Idle()
+	case "shadow":
+		return j.Row.Shadow
 	case "paused":
 		return j.Row.Paused
 	case "failing":

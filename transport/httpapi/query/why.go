@@ -32,6 +32,7 @@ const (
 	stateNotDue  = "not_due"
 	stateUnknown = "unknown"
 	stateWaiting = "waiting"
+	stateShadow  = "shadow"
 	statePaused  = "paused"
 	stateDeleted = "deleted"
 )

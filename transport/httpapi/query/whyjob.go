@@ -33,6 +33,10 @@ func (e *explanation) explainJob() {
 		e.deleted(job)
 	case job.Paused:
 		e.paused(job)
+	case job.Shadow:
+		e.verdict(stateShadow, "is in shadow mode: its times are recorded, and nothing starts")
+		e.because(causef(model.CauseShadow, "it was applied with --shadow at %s", job.CreatedAt.Seconds()))
+		e.suggest("To make it real: rota shadow release %s", e.argument())
 	default:
 		e.explainLive()
 	}
@@ -101,6 +105,9 @@ func (e *explanation) causeOfRest() *model.Cause {
 	spec := e.job.Version.Spec()
 	if len(spec.Schedules) == 0 {
 		e.suggest("To start it: rota run %s", e.argument())
+		if names := spec.TriggerNames(); len(names) > 0 {
+			return causef(causeSchedule, "it has no schedule, and no trigger (%s) has started it", strings.Join(names, "; "))
+		}
 		return causef(causeSchedule, "it has no schedule")
 	}
 	since := e.job.Row.UpdatedAt

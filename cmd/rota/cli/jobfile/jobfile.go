@@ -64,19 +64,23 @@ type File struct {
 	Jobs      []fsm.JobSpec
 	Pools     []fsm.PutPool
 	Receivers []model.ReceiverSpec
-	content   jobspec.Content
-	sources   []jobspec.Source
-	stderr    io.Writer
+	// Shadow: the jobs that are new are to begin in shadow mode.
+	Shadow  bool
+	content jobspec.Content
+	sources []jobspec.Source
+	stderr  io.Writer
 }
 
 // Body is the file as the API takes it.
 func (f *File) Body() api.PutJobs {
-	return api.PutJobs{Jobs: f.Jobs, Pools: f.Pools, Receivers: f.Receivers}
+	return api.PutJobs{Jobs: f.Jobs, Pools: f.Pools, Receivers: f.Receivers, Calendars: f.content.Calendars, Defaults: f.content.Defaults, Shadow: f.Shadow}
 }
 
 // BodyWithSources is Body with what the history of the jobs keeps.
 func (f *File) BodyWithSources() api.PutJobs {
-	return api.PutJobs{Jobs: f.Jobs, Pools: f.Pools, Receivers: f.Receivers, Sources: f.content.Sources}
+	body := f.Body()
+	body.Sources = f.content.Sources
+	return body
 }
 
 // UnknownPools returns the pools that tasks name and that stand in none of the
@@ -138,7 +142,7 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 	for _, input := range inputs {
 		sources = append(sources, input.Source)
 	}
-	file := &File{content.Jobs, content.Pools, content.Receivers, content, sources, stderr}
+	file := &File{Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, content: content, sources: sources, stderr: stderr}
 	if err := file.report(diags); err != nil {
 		return nil, err
 	}

@@ -1,0 +1,79 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) calendarsCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "calendars",
+		Short: "List the calendars of working days, and how far their lists reach",
+		Args:  cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			return listing[api.Calendar]{table: calendarsTable, empty: "There are no calendars.", fetch: func(page api.Page) (api.List[api.Calendar], error) {
+				list, err := client.Calendars(cmd.Context(), a.namespace, page, api.Read{})
+				for i := range list.Items {
+					if text := list.Items[i].Warning; text != "" {
+						warn(cmd.ErrOrStderr(), []string{text})
+					}
+				}
+				return list, err
+			}}.show(a, cmd)
+		}),
+	}
+	cmd.AddCommand(&cobra.Command{
+		Use:   "delete CALENDAR",
+		Short: "Delete a calendar that no job names",
+		Args:  cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			key := a.key(args[0])
+			if err := client.DeleteCalendar(cmd.Context(), key); err != nil {
+				return err
+			}
+			return a.say(cmd, deletedCalendar{key, true}, "Deleted calendar %s.", key)
+		}),
+	})
+	return cmd
+}
+
+// deletedCalendar is the JSON of a calendar's deletion.
+type deletedCalendar struct {
+	Calendar model.JobKey `json:"calendar"`
+	Deleted  bool         `json:"deleted"`
+}
+
+func calendarsTable(calendars []api.Calendar, _ time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "CALENDAR"}, {Title: "COUNTRY"}, {Title: "WEEKEND"}, {Title: "HOLIDAYS"}, {Title: "WORKDAYS"}}}
+	for i := range calendars {
+		c := &calendars[i]
+		t.Add(render.Text(c.Key().String()), render.Text(c.Country), render.Text(cmp.Or(strings.Join(c.Weekend, ", "), "sat, sun")),
+			render.Text(listedDays(c.Holidays)), render.Text(listedDays(c.Workdays)))
+	}
+	return t
+}
+
+// listedDays counts the entries of a list, and names its last day.
+func listedDays(days []model.DaySpan) string {
+	last := ""
+	for _, d := range days {
+		if end := cmp.Or(d.To, d.From); len(end) == len(time.DateOnly) {
+			last = max(last, end)
+		}
+	}
+	switch {
+	case len(days) == 0:
+		return ""
+	case last == "":
+		return fmt.Sprint(len(days))
+	}
+	return fmt.Sprintf("%d, until %s", len(days), last)
+}

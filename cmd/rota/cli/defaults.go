@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) defaultsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "defaults",
+		Short: "List the defaults of the namespaces",
+		Long: `List what the jobs of each namespace get when they are applied without a value of their own.
+A job file sets them, with namespace "NAME" { defaults { … } }; namespace "NAME" {} removes them.`,
+		Args: cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			return listing[model.NamespaceDefaults]{
+				table: defaultsTable, empty: "No namespace has defaults.",
+				fetch: func(page api.Page) (api.List[model.NamespaceDefaults], error) {
+					return client.Defaults(cmd.Context(), page, api.Read{})
+				},
+			}.show(a, cmd)
+		}),
+	}
+}
+
+func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "NOTIFY", Flexible: true},
+	}}
+	for i := range all {
+		d, retry, notify := &all[i], "", []string(nil)
+		if d.Retry.Attempts > 0 {
+			retry = jobfile.Count(d.Retry.Attempts, "attempt")
+		}
+		for _, n := range d.Notify {
+			notify = append(notify, n.Kind+" on "+strings.Join(n.On, ", "))
+		}
+		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry), render.Text(strings.Join(notify, "; ")))
+	}
+	return t
+}

@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const shadowUsage = `jobs that are new record their times and start nothing, until "rota shadow release"`
+
+func (a *app) shadowCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "shadow",
+		Short: "Try jobs beside the scheduler that still runs them, then make them real",
+		Long: `Jobs that are new in "rota apply --shadow" record each due time as skipped, with the reason shadow,
+and start nothing by themselves. "rota jobs --state shadow" lists them.`,
+	}
+	cmd.AddCommand(a.releaseCommand())
+	return cmd
+}
+
+func (a *app) releaseCommand() *cobra.Command {
+	var all bool
+	cmd := &cobra.Command{
+		Use:   "release JOB...|--all",
+		Short: "End the shadow mode of jobs: their next times run",
+		Long: `End the shadow mode of jobs. Times that were due until then stay skipped; the next ones run.
+Take the jobs out of the other scheduler first, or both will start them.`,
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			if all == (len(args) > 0) {
+				return usagef(cmd, "name the jobs, or use --all for those of the namespace")
+			}
+			return nil
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			keys, err := a.toRelease(cmd.Context(), client, args)
+			if err != nil {
+				return err
+			}
+			done := released{Items: []api.Job{}}
+			for _, key := range keys {
+				job, err := client.ReleaseJob(cmd.Context(), key)
+				if err != nil {
+					return fmt.Errorf("%d of %d jobs are released; releasing %s: %w", len(done.Items), len(keys), key, err)
+				}
+				done.Items = append(done.Items, job)
+			}
+			return a.show(cmd, done, done.write)
+		}),
+	}
+	cmd.Flags().BoolVar(&all, "all", false, "release every job of the namespace that is in shadow mode")
+	return cmd
+}
+
+// toRelease returns the jobs that are named, having checked that there are such, or else all that are in shadow mode.
+func (a *app) toRelease(ctx context.Context, client *api.Client, names []string) (keys []model.JobKey, err error) {
+	for _, name := range names {
+		if _, err := client.Job(ctx, a.key(name), 0); err != nil {
+			return nil, fmt.Errorf("nothing was released: %w", err)
+		}
+		keys = append(keys, a.key(name))
+	}
+	if len(names) > 0 {
+		return keys, nil
+	}
+	list, err := collect(0, func(page api.Page) (api.List[api.Job], error) {
+		return client.Jobs(ctx, a.namespace, page, api.Read{Consistent: true})
+	})
+	for _, job := range slices.DeleteFunc(list.Items, func(j api.Job) bool { return !j.Shadow || j.Deleting }) {
+		keys = append(keys, job.Key())
+	}
+	return keys, err
+}
+
+// released is the JSON of a release.
+type released struct {
+	Items []api.Job `json:"items"`
+}
+
+func (r released) write(w io.Writer, _ render.Screen) (err error) {
+	if len(r.Items) == 0 {
+		_, err = fmt.Fprintln(w, "No job is in shadow mode.")
+	}
+	for i := 0; i < len(r.Items) && err == nil; i++ {
+		job, state := &r.Items[i], nextSentence(&r.Items[i])
+		if job.Paused {
+			state = ` It is paused until "rota resume".`
+		}
+		_, err = fmt.Fprintf(w, "Job %s is real.%s\n", render.Clean(job.Key().String()), state)
+	}
+	return err
+}

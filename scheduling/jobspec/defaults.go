@@ -1,0 +1,137 @@
+package jobspec
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
+)
+
+const (
+	defaultsBlock  = "defaults"
+	namespaceBlock = "namespace"
+)
+
+var defaultsSchema = &hcl.BodySchema{
+	Attributes: []hcl.AttributeSchema{{Name: "timezone"}, {Name: "user"}, {Name: "overlap"}},
+	Blocks:     []hcl.BlockHeaderSchema{{Type: "retry"}, {Type: "notify", LabelNames: []string{"kind"}}},
+}
+
+var namespaceSchema = &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: defaultsBlock}}}
+
+// fileDefaults is the defaults block of a file; the zero value stands for none.
+type fileDefaults struct {
+	model.Defaults
+	// text is the block as written, for the sources of the jobs.
+	text string
+}
+
+// CheckDefaults returns the first rule that defaults break, or nil.
+func CheckDefaults(d *model.Defaults) error {
+	if errs := d.Validate(); len(errs) > 0 {
+		return errs[0]
+	}
+	if _, err := cron.LoadZone(d.Timezone); err != nil {
+		return &model.FieldError{Path: "timezone", Message: err.Error()}
+	}
+	return nil
+}
+
+// defaultsIn reads the defaults block of a file or a namespace, wherever it stands there. One that is wrong is
+// reported, and gives no values.
+func defaultsIn(parent *fields) (found fileDefaults) {
+	var first *hcl.Block
+	for _, block := range parent.blocks.OfType(defaultsBlock) {
+		if first != nil {
+			parent.errorAt("", block.DefRange, "Duplicate defaults block", "There is a defaults block already, at %s. Put all values into one.", place(first.DefRange))
+			continue
+		}
+		first = block
+		if d, ok := decodeDefaults(parent, block); ok {
+			found = fileDefaults{d, sourceOf(parent.src, block).Text}
+		}
+	}
+	return found
+}
+
+func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
+	f := parent.child(block, defaultsSchema)
+	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap", model.OverlapPolicies()...)}
+	if _, err := cron.LoadZone(d.Timezone); err != nil {
+		f.reportAttribute("timezone", err)
+	}
+	owners := map[string]*fields{}
+	for _, inner := range f.blocks {
+		switch first := owners["retry"]; {
+		case inner.Type == "notify":
+			n, at := decodeNotify(f, inner)
+			owners[notifyPath(len(d.Notify))], d.Notify = at, append(d.Notify, n)
+		case first != nil:
+			f.errorAt("", inner.DefRange, "Duplicate retry block", "Defaults have at most one retry block. The first is at %s.", place(first.header))
+		default:
+			owners["retry"] = f.child(inner, retrySchema)
+			d.Retry = owners["retry"].retryPolicy()
+		}
+	}
+	for _, e := range d.Validate() {
+		f.reportField(owners, e)
+	}
+	ok = f.ok()
+	for _, inner := range owners {
+		ok = ok && inner.ok()
+	}
+	return d, ok
+}
+
+// namespaceDefaults reads a namespace block.
+func (d *decoder) namespaceDefaults(file *fields, block *hcl.Block) {
+	f, name := file.child(block, namespaceSchema), block.Labels[0]
+	if err := model.CheckName(name); err != nil {
+		f.errorAt("", block.DefRange, "Invalid name", "%s", sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+	}
+	d.addDefaults(model.NamespaceDefaults{Namespace: name, Defaults: defaultsIn(f).Defaults}, block.DefRange)
+}
+
+// jsonDefaults checks those of a file in JSON as the API does.
+func (d *decoder) jsonDefaults(row *model.NamespaceDefaults, at hcl.Range) {
+	row.Namespace = input.Name(cmp.Or(row.Namespace, d.namespace))
+	if err := cmp.Or(model.CheckName(row.Namespace), CheckDefaults(&row.Defaults)); err != nil {
+		d.report.errorf(at, invalidValue, "Defaults of namespace %.64q: %s.", row.Namespace, err)
+	}
+	d.addDefaults(*row, at)
+}
+
+func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
+	switch first, twice := d.namespaces[row.Namespace]; {
+	case twice:
+		d.report.errorf(at, "Duplicate namespace", "There is already a block for the namespace %q, at %s.", row.Namespace, place(first))
+	case len(d.namespaces) >= model.MaxNamespaceDefaults:
+		d.report.errorf(at, "Too many namespaces", "Use at most %d namespace blocks.", model.MaxNamespaceDefaults)
+	default:
+		d.namespaces[row.Namespace] = at
+		d.content.Defaults = append(d.content.Defaults, row)
+	}
+}
+
+// inheritedBy returns the defaults that would make of a job, as written, the one that is stored, if any can.
+func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
+	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.Notify}
+	for i := range min(len(written.Schedules), len(stored.Schedules)) {
+		if written.Schedules[i].Timezone == "" {
+			d.Timezone = stored.Schedules[i].Timezone
+		}
+	}
+	for i := range min(len(written.Tasks), len(stored.Tasks)) {
+		if written.Tasks[i].User == "" {
+			d.User = cmp.Or(d.User, stored.Tasks[i].User)
+		}
+		if written.Tasks[i].Retry == (model.Retry{}) {
+			d.Retry = cmp.Or(d.Retry, stored.Tasks[i].Retry)
+		}
+	}
+	return d
+}

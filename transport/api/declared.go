@@ -1,0 +1,32 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Calendar is a row of GET /v1/calendars.
+type Calendar struct {
+	model.WorkCalendar
+	// Warning is set if its lists lack a year that is about to be needed.
+	Warning string `json:"warning,omitempty"`
+}
+
+// Calendars lists those of a namespace, or of AllNamespaces.
+func (c *Client) Calendars(ctx context.Context, namespace string, page Page, opt Read) (List[Calendar], error) {
+	return readList[Calendar](ctx, c, "/v1/calendars", queryOf("namespace", namespace), page, opt)
+}
+
+// DeleteCalendar removes a calendar. CodeConflict means that jobs name it.
+func (c *Client) DeleteCalendar(ctx context.Context, key model.JobKey) error {
+	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/calendars/" + url.PathEscape(key.Name), query: jobQuery(key)}, nil)
+	return err
+}
+
+// Defaults lists those of the namespaces that have some, without their secrets.
+func (c *Client) Defaults(ctx context.Context, page Page, opt Read) (List[model.NamespaceDefaults], error) {
+	return readList[model.NamespaceDefaults](ctx, c, "/v1/defaults", url.Values{}, page, opt)
+}

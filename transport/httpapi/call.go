@@ -1,0 +1,79 @@
+package httpapi
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// callJob serves POST /v1/jobs/{name}/call. Its answer has nothing of the run but its ID: a caller may read nothing.
+func (a *API) callJob(w http.ResponseWriter, r *http.Request) error {
+	key, err := jobKeyOf(r)
+	if err = cmp.Or(err, callerOf(r).mayCall(r, key)); err != nil {
+		return err
+	}
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return bodyError(err)
+	}
+	run, index, err := a.awaitRun(r, key, true, func(spec *fsm.JobSpec) (map[string]string, error) {
+		return paramsOfCall(body, spec.CallTrigger().Params)
+	})
+	if err != nil {
+		return err
+	}
+	setIndex(w, index)
+	return writeJSON(w, http.StatusCreated, api.Called{Job: key, RunID: run.ID})
+}
+
+// paramsOfCall takes the values of the allowed params from a body. That is {"params": {…}} as for a run, in which
+// nothing else may stand, or what a service sends: an object or a form, of which other fields are passed over.
+func paramsOfCall(body []byte, allowed []string) (map[string]string, error) {
+	fields, err := fieldsOfCall(body, len(allowed) > 0)
+	if err != nil {
+		return nil, err
+	}
+	isOther := func(name string, _ json.RawMessage) bool { return !slices.Contains(allowed, input.Name(name)) }
+	var own api.StartRun
+	if len(fields) != 1 || json.Unmarshal(fields["params"], &own.Params) != nil {
+		maps.DeleteFunc(fields, func(name string, value json.RawMessage) bool { return isOther(name, nil) || string(value) == "null" })
+		return paramsOf(&api.StartRun{Params: fields})
+	}
+	for _, name := range slices.Sorted(maps.Keys(own.Params)) {
+		if isOther(name, nil) {
+			return nil, badRequest("params: a call may not give %.64q; the job's trigger \"call\" allows: %s", name, cmp.Or(strings.Join(allowed, ", "), "none"))
+		}
+	}
+	return paramsOf(&own)
+}
+
+// fieldsOfCall reads a body by what it is, since curl -d sends JSON as a form. One that is neither is refused only if
+// values are expected of it.
+func fieldsOfCall(body []byte, expected bool) (fields map[string]json.RawMessage, _ error) {
+	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\uFEFF")))
+	var err error
+	if bytes.HasPrefix(body, []byte("{")) || bytes.HasPrefix(body, []byte("[")) {
+		err = json.Unmarshal(body, &fields)
+	} else {
+		var form url.Values
+		form, err = url.ParseQuery(string(body))
+		fields = make(map[string]json.RawMessage, len(form))
+		for name, values := range form {
+			fields[name], _ = json.Marshal(values[len(values)-1]) // a string always can be
+		}
+	}
+	if err != nil && expected {
+		return nil, badRequest(`the body is neither an object of JSON, such as {"NAME": "VALUE"}, nor a form: %s`, err)
+	}
+	return fields, nil
+}
