@@ -38,10 +38,10 @@ func TestCopiesOfACalendarStayEqual(t *testing.T) {
 	l.must(model.OpApplyDeclared, l.declaring([]model.WorkCalendar{old}, onWorkdays("a", old), onWorkdays("b", old)))
 	before := l.hash()
 	for name, r := range map[string]Result{
-		"a job is left behind":   l.apply(model.OpApplyDeclared, l.declaring([]model.WorkCalendar{now}, onWorkdays("a", now))),
-		"a job is ahead":         l.apply(model.OpApplyDeclared, l.declaring(nil, onWorkdays("c", now))),
-		"its calendar is gone":   l.apply(model.OpApplyDeclared, l.declaring(nil, onWorkdays("c", calendar("de")))),
-		"one in use is to go": l.apply(model.OpDeleteCalendar, DeleteCalendar{l.now, key("cn")}),
+		"a job is left behind": l.apply(model.OpApplyDeclared, l.declaring([]model.WorkCalendar{now}, onWorkdays("a", now))),
+		"a job is ahead":       l.apply(model.OpApplyDeclared, l.declaring(nil, onWorkdays("c", now))),
+		"its calendar is gone": l.apply(model.OpApplyDeclared, l.declaring(nil, onWorkdays("c", calendar("de")))),
+		"one in use is to go":  l.apply(model.OpDeleteCalendar, DeleteCalendar{l.now, key("cn")}),
 	} {
 		if !errors.Is(r.Err, ErrConflict) {
 			t.Errorf("%s: %v", name, r.Err)

@@ -41,6 +41,7 @@ func invariants(v *View) []string {
 	a.deadlocks()
 	a.lines()
 	a.follows()
+	a.watches()
 	a.notifications()
 	a.receivers()
 	a.pools()

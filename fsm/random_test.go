@@ -151,6 +151,8 @@ func (a *author) step() (Opcode, any) {
 		return OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(Format + 1)}
 	case n < 48:
 		return a.deliver(v)
+	case n == 94:
+		return a.imported(v)
 	case n >= 95:
 		return a.alerting(v)
 	case n < 50:

@@ -13,7 +13,7 @@ func (l *lab) putShadow(s JobSpec) PutResult {
 }
 
 func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(spec("first", 1))
 	s := watching("j", "")
 	s.Schedules, s.After = spec("", 1).Schedules, []string{"first"}
@@ -54,7 +54,7 @@ func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
 }
 
 func TestPausedInTheFile(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	put := func(description string, paused, want bool) {
 		t.Helper()
 		s := spec("j", 1)

@@ -58,6 +58,10 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.put(follower)
 	l.putReceivers(receiver("ops", model.ReceiverPagerDuty))
 	l.runTo("failing", AttemptFailed)
+	declared := l.declaring([]model.WorkCalendar{calendar("cn")}, PutJob{Spec: watching("watcher", "")})
+	declared.Defaults = []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "deploy"}}}
+	l.must(model.OpApplyDeclared, declared)
+	l.happens("watcher", "n1", inbox)
 	snap, err := l.store.Snapshot()
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,13 @@ import (
 
 const inbox = "path /in"
 
+func labWithNodes(t *testing.T) *lab {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.node("n2", 1)
+	return l
+}
+
 func watching(name, overlap string, tasks ...Task) JobSpec {
 	s := spec(name, 0, tasks...)
 	s.RunOverlap, s.Triggers = overlap, []model.Trigger{{Kind: model.TriggerBoot}, {Kind: model.TriggerPath, Path: "/in"}, {Kind: model.TriggerCall}}
@@ -45,14 +52,14 @@ func (l *lab) wantActive(job string, want ...string) []*Run {
 	return runs
 }
 
-func (l *lab) succeed(run *Run) {
+func (l *lab) succeedAtOrigin(run *Run) {
 	l.t.Helper()
 	l.took(l.arm(l.gate(run), run.Origin))
 	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
 }
 
 func TestEventsFromBeforeTheJobStartNothing(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", ""))
 	l.must(model.OpNoteTrigger, l.event("j", "n1", "boot", 3600*second))
 	l.wantActive("j")
@@ -63,11 +70,11 @@ func TestEventsFromBeforeTheJobStartNothing(t *testing.T) {
 }
 
 func TestAReportCountsOnce(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", ""))
 	first := l.event("j", "n1", inbox, 0)
 	l.must(model.OpNoteTrigger, first)
-	l.succeed(l.wantActive("j", "path on n1")[0])
+	l.succeedAtOrigin(l.wantActive("j", "path on n1")[0])
 	if err := l.apply(model.OpNoteTrigger, first).Err; !errors.Is(err, ErrStale) {
 		t.Errorf("a repeated report: %v", err)
 	}
@@ -77,29 +84,29 @@ func TestAReportCountsOnce(t *testing.T) {
 func TestChangesDuringARunMakeOneMore(t *testing.T) {
 	for _, overlap := range model.OverlapPolicies() {
 		t.Run(overlap, func(t *testing.T) {
-			l := newLab(t)
+			l := labWithNodes(t)
 			l.put(watching("j", overlap))
 			for range 3 {
 				l.happens("j", "n1", inbox)
 			}
-			l.succeed(l.wantActive("j", "path on n1")[0])
-			l.succeed(l.wantActive("j", "path on n1")[0])
+			l.succeedAtOrigin(l.wantActive("j", "path on n1")[0])
+			l.succeedAtOrigin(l.wantActive("j", "path on n1")[0])
 			l.wantActive("j")
 		})
 	}
 }
 
 func TestForbidHoldsBackTheEventOfAnotherNode(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", OverlapForbid))
 	l.happens("j", "n1", "boot")
 	l.happens("j", "n2", "boot")
-	l.succeed(l.wantActive("j", "boot on n1")[0])
+	l.succeedAtOrigin(l.wantActive("j", "boot on n1")[0])
 	l.wantActive("j", "boot on n2")
 }
 
 func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", OverlapQueue))
 	l.happens("j", "n1", inbox)
 	l.happens("j", "n1", "boot")
@@ -112,10 +119,10 @@ func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
 }
 
 func TestWhichTasksStayAtTheOrigin(t *testing.T) {
-	l := newLab(t)
-	elsewhere := []Constraint{{Attribute: "node.name", Value: "n2"}}
+	l := labWithNodes(t)
+	elsewhere := []Constraint{{Attribute: "name", Value: "n2"}}
 	s := watching("j", "", task("gate"), task("plain"), task("own"), task("cut"))
-	s.Tasks[0].Constraints, s.Tasks[2].Constraints, s.Tasks[3].Shards = []Constraint{{Attribute: "node.name", Value: "n1"}}, elsewhere, &Shards{Count: 2}
+	s.Tasks[0].Constraints, s.Tasks[2].Constraints, s.Tasks[3].Shards = []Constraint{{Attribute: "name", Value: "n1"}}, elsewhere, &Shards{Count: 2}
 	l.put(s)
 	l.happens("j", "n1", inbox)
 	run := l.wantActive("j", "path on n1")[0]
@@ -127,7 +134,7 @@ func TestWhichTasksStayAtTheOrigin(t *testing.T) {
 }
 
 func TestARunOfABootIsNotRestarted(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", ""))
 	l.happens("j", "n1", "boot")
 	run := l.wantActive("j", "boot on n1")[0]
@@ -141,7 +148,7 @@ func TestARunOfABootIsNotRestarted(t *testing.T) {
 }
 
 func TestARunWhoseOriginHasLeftFails(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	l.put(watching("j", OverlapForbid, task("a"), task("b")))
 	l.happens("j", "n1", inbox)
 	run := l.wantActive("j", "path on n1")[0]
@@ -153,7 +160,7 @@ func TestARunWhoseOriginHasLeftFails(t *testing.T) {
 
 // TestNewRulesBeginAnew: a node that the job has left and come back to must not take an old boot for a new one.
 func TestNewRulesBeginAnew(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	s := watching("j", "")
 	l.put(s)
 	l.must(model.OpNoteTrigger, l.event("j", "n1", "boot", 3600*second))
@@ -172,7 +179,7 @@ func TestNewRulesBeginAnew(t *testing.T) {
 }
 
 func TestCalls(t *testing.T) {
-	l := newLab(t)
+	l := labWithNodes(t)
 	call := func(job string) error {
 		return l.apply(OpStartRun, StartRun{At: l.now, ID: fmt.Sprint("c", l.index), Job: key(job), Call: true}).Err
 	}

@@ -8,16 +8,16 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Calendar is a row of GET /v1/calendars.
-type Calendar struct {
+// ListedCalendar is a row of GET /v1/calendars.
+type ListedCalendar struct {
 	model.WorkCalendar
 	// Warning is set if its lists lack a year that is about to be needed.
 	Warning string `json:"warning,omitempty"`
 }
 
 // Calendars lists those of a namespace, or of AllNamespaces.
-func (c *Client) Calendars(ctx context.Context, namespace string, page Page, opt Read) (List[Calendar], error) {
-	return readList[Calendar](ctx, c, "/v1/calendars", queryOf("namespace", namespace), page, opt)
+func (c *Client) Calendars(ctx context.Context, namespace string, page Page, opt Read) (List[ListedCalendar], error) {
+	return readList[ListedCalendar](ctx, c, "/v1/calendars", queryOf("namespace", namespace), page, opt)
 }
 
 // DeleteCalendar removes a calendar. CodeConflict means that jobs name it.

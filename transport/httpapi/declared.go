@@ -181,16 +181,16 @@ func (a *API) listCalendars(r *http.Request) (reader, error) {
 	p, badPage := pageOf(r.URL.Query(), 2)
 	place := func(c *model.WorkCalendar) []string { return []string{c.Namespace, c.Name} }
 	return func(v views) (reply, error) {
-		rows := []api.Calendar{}
+		rows := []api.ListedCalendar{}
 		for c := range v.watch.Calendars() {
 			if ns != everyNamespace && c.Namespace != ns || slices.Compare(place(c), p.after) <= 0 {
 				continue
 			}
-			if rows = append(rows, api.Calendar{WorkCalendar: *c, Warning: a.cfg.Jobs.CalendarWarning(c, a.cfg.Clock().Time())}); len(rows) > p.size {
+			if rows = append(rows, api.ListedCalendar{WorkCalendar: *c, Warning: a.cfg.Jobs.CalendarWarning(c, a.cfg.Clock().Time())}); len(rows) > p.size {
 				break
 			}
 		}
-		return reply{body: listOf(rows, p, v.index(), func(c *api.Calendar) []string { return place(&c.WorkCalendar) })}, nil
+		return reply{body: listOf(rows, p, v.index(), func(c *api.ListedCalendar) []string { return place(&c.WorkCalendar) })}, nil
 	}, cmp.Or(badNamespace, badPage)
 }
 

@@ -170,7 +170,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/receivers/{name}/test", operators, a.write(a.testReceiver),
 			about{"Send a test message to a receiver", "namespace", none(), jsonBody[api.ReceiverTest]()}},
 		{"GET", "/v1/calendars", viewers, a.read(a.listCalendars),
-			about{"List calendars of working days", listParameters + "namespace", none(), jsonBody[api.List[api.Calendar]]()}},
+			about{"List calendars of working days", listParameters + "namespace", none(), jsonBody[api.List[api.ListedCalendar]]()}},
 		{"DELETE", "/v1/calendars/{name}", appliers, a.write(ofJob(a.deleteCalendar)),
 			about{"Delete a calendar that no job names", "namespace", none(), none()}},
 		{"GET", "/v1/defaults", viewers, a.read(a.listDefaults),

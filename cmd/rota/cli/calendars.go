@@ -19,7 +19,7 @@ func (a *app) calendarsCommand() *cobra.Command {
 		Short: "List the calendars of working days, and how far their lists reach",
 		Args:  cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return listing[api.Calendar]{table: calendarsTable, empty: "There are no calendars.", fetch: func(page api.Page) (api.List[api.Calendar], error) {
+			return listing[api.ListedCalendar]{table: calendarsTable, empty: "There are no calendars.", fetch: func(page api.Page) (api.List[api.ListedCalendar], error) {
 				list, err := client.Calendars(cmd.Context(), a.namespace, page, api.Read{})
 				for i := range list.Items {
 					if text := list.Items[i].Warning; text != "" {
@@ -51,7 +51,7 @@ type deletedCalendar struct {
 	Deleted  bool         `json:"deleted"`
 }
 
-func calendarsTable(calendars []api.Calendar, _ time.Time) *render.Table {
+func calendarsTable(calendars []api.ListedCalendar, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "CALENDAR"}, {Title: "COUNTRY"}, {Title: "WEEKEND"}, {Title: "HOLIDAYS"}, {Title: "WORKDAYS"}}}
 	for i := range calendars {
 		c := &calendars[i]
