@@ -79,6 +79,8 @@ func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
 		return shadowCause
 	case ReasonBlackout:
 		return &model.Cause{Kind: model.CauseBlackout, Text: "the time lies in a blackout"}
+	case model.ReasonCalendar:
+		return &model.Cause{Kind: model.CauseCalendar, Text: "the schedule's only_on excludes the day"}
 	case ReasonSuperseded:
 		if f.Version != job.Version {
 			who := c.Version(job.Key(), job.Version).By.String()

@@ -82,7 +82,7 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 		return findAgain(c, cur, d)
 	}
 	last := max(d.Instant, d.Until)
-	if d.Count < 0 || (d.Next != 0 && d.Next <= last) || !knownSkip(d.Skip) {
+	if d.Count < 0 || (d.Next != 0 && d.Next <= last) || !c.knownSkip(d.Skip) {
 		return fmt.Errorf("%w: decision on job %s at %s", ErrInvalid, d.Job, d.Instant)
 	}
 	moved := *cur
@@ -144,10 +144,12 @@ func (v *View) standsForRest(f *Fire) bool {
 }
 
 // knownSkip reports whether a decision may name this reason; none means to run.
-func knownSkip(reason string) bool {
+func (v *View) knownSkip(reason string) bool {
 	switch reason {
 	case "", ReasonOverlap, ReasonMissed, ReasonPaused, ReasonBlackout, ReasonSuperseded, ReasonRestored:
 		return true
+	case model.ReasonCalendar:
+		return v.supportsFormat(model.ImportFormat)
 	}
 	return false
 }

@@ -215,9 +215,7 @@ func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error)
 	}
 	instants, err := s.decideInstant(cur, p.now, f.Timing)
 	for i := range instants {
-		if instants[i].skip == fsm.ReasonBlackout {
-			instants[i].cause = s.causeOfBlackout(instants[i].instant)
-		}
+		instants[i].cause = s.causeOf(&instants[i])
 	}
 	return &decidedSchedule{cur: cur, version: version, sched: s.Schedule, instants: instants}, err
 }

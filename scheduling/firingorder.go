@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // maxJobInstants bounds what one entry decides of a job. The rest comes with the next.
@@ -54,5 +55,5 @@ func inOrder(schedules []decidedSchedule) []decidedInstant {
 
 // wish orders what schedules say of one instant, the one that counts first.
 func wish(skip string) int {
-	return slices.Index([]string{"", fsm.ReasonMissed, fsm.ReasonSuperseded, fsm.ReasonPaused, fsm.ReasonBlackout, fsm.ReasonRestored}, skip)
+	return slices.Index([]string{"", fsm.ReasonMissed, fsm.ReasonSuperseded, fsm.ReasonPaused, fsm.ReasonBlackout, model.ReasonCalendar, fsm.ReasonRestored}, skip)
 }

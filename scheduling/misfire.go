@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 const (
@@ -84,7 +85,7 @@ func (s *timetable) decideRestored(first, until fsm.Time) ([]due, error) {
 		}
 		row.until, row.count = last, more+1
 	}
-	if s.unwanted(first) == fsm.ReasonPaused && s.unwanted(last) == fsm.ReasonPaused {
+	if s.paused(first) && s.paused(last) {
 		row.skip = fsm.ReasonPaused
 	}
 	var err error
@@ -95,18 +96,47 @@ func (s *timetable) decideRestored(first, until fsm.Time) ([]due, error) {
 // unwanted returns why the owner of the job wants nothing to run for an instant; "" if
 // something is to run.
 func (s *timetable) unwanted(t fsm.Time) string {
-	if s.job != nil && s.job.SkippedByPause(t) {
+	reason := s.dark(t)
+	if reason != model.ReasonCalendar && s.paused(t) {
 		return fsm.ReasonPaused
 	}
-	return s.dark(t)
+	return reason
 }
 
-// dark returns the reason to skip an instant that a blackout holds.
+func (s *timetable) paused(t fsm.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
+
+// reasonOfSummary returns that of one row for the times from first to last.
+func (s *timetable) reasonOfSummary(first, last fsm.Time) string {
+	if _, end, ok := s.compiled.NextExcluded(first.Time(), (first + 1).Time()); ok && end.After(last.Time()) {
+		return model.ReasonCalendar
+	}
+	if s.paused(first) && s.paused(last) {
+		return fsm.ReasonPaused
+	}
+	return fsm.ReasonMissed
+}
+
+// dark returns the reason to skip an instant that its calendar excludes or a blackout holds. The calendar
+// comes first, since heal makes up for the other reasons.
 func (s *timetable) dark(t fsm.Time) string {
+	if _, excluded := s.compiled.Excluded(t.Time()); excluded {
+		return model.ReasonCalendar
+	}
 	if _, ok := s.compiled.Blackout(t.Time()); ok {
 		return fsm.ReasonBlackout
 	}
 	return ""
+}
+
+// causeOf returns that of a skip which the schedule asks for; nil for others, whose causes the log knows.
+func (s *timetable) causeOf(d *due) *model.Cause {
+	switch d.skip {
+	case fsm.ReasonBlackout:
+		return s.causeOfBlackout(d.instant)
+	case model.ReasonCalendar:
+		return cronspec.CalendarCause(s.compiled, s.CalendarName(), d.instant.Time())
+	}
+	return nil
 }
 
 // causeOfBlackout names the blackout that holds a time.
@@ -136,9 +166,7 @@ func (s *timetable) decideMissed(first, now fsm.Time, rows int) ([]due, error) {
 		if decided, missed, err = summarise(c, first, now, more, rows); err != nil {
 			return nil, err
 		}
-		if row := &decided[0]; s.unwanted(row.instant) == fsm.ReasonPaused && s.unwanted(row.until) == fsm.ReasonPaused {
-			row.skip = fsm.ReasonPaused
-		}
+		decided[0].skip = s.reasonOfSummary(decided[0].instant, decided[0].until)
 	} else if len(missed) == 0 || model.At(missed[0]) != first {
 		// The cursor stands on an instant that the schedule no longer has: the
 		// zone's rules were updated, say. It is due all the same, or the cursor
@@ -184,13 +212,13 @@ func summarise(c *cron.Schedule, first, now fsm.Time, more, rows int) ([]due, []
 	}
 	row := due{
 		instant: first, until: model.At(last), next: model.At(rest[0]),
-		skip: fsm.ReasonMissed, count: more + rows - len(rest),
+		count: more + rows - len(rest),
 	}
 	return []due{row}, rest, nil
 }
 
-// applyMisfire marks which missed instants run. Instants that a blackout or a pause
-// covers were not missed: they would not have run. What is made up for waits for the end
+// applyMisfire marks which missed instants run. Instants that a calendar, a blackout or a
+// pause covers were not missed: they would not have run. What is made up for waits for the end
 // of a blackout, as long as its deadline allows.
 func (s *timetable) applyMisfire(decided []due, now fsm.Time) {
 	policy, limit := s.Misfire, s.MisfireLimit

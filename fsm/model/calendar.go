@@ -25,7 +25,7 @@ type Calendar struct {
 type CalendarDay struct {
 	// Date is written as 2026-03-29.
 	Date string `json:"date"`
-	// Count is how many times are due, Blackout how many of those lie in a blackout.
+	// Count is how many times are due, Blackout how many of those lie in a blackout, or on a day that only_on excludes.
 	Count    int `json:"count"`
 	Blackout int `json:"blackout"`
 	// Times are the first twelve.
@@ -35,7 +35,7 @@ type CalendarDay struct {
 // CalendarTime is a time at which a job is due.
 type CalendarTime struct {
 	Time time.Time `json:"time"`
-	// Blackout: it lies in one, and is skipped.
+	// Blackout: it lies in one, or on a day that only_on excludes, and is skipped.
 	Blackout bool `json:"blackout,omitempty"`
 }
 

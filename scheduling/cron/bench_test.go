@@ -6,7 +6,7 @@ import (
 )
 
 func BenchmarkParse(b *testing.B) {
-	for _, expr := range []string{"0 2 * * *", "@daily", "*/5 9-17 * JAN-JUN,DEC MON-FRI", "15,45 0,30 1-5/2 1,15 * SUN"} {
+	for _, expr := range []string{"0 2 * * *", "@daily", "*/5 9-17 * JAN-JUN,DEC MON-FRI", "15,45 0,30 1-5/2 1,15 * SUN", "0 H 0 LW * 5#2 2027-2030"} {
 		b.Run(expr, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
@@ -27,6 +27,9 @@ func BenchmarkNext(b *testing.B) {
 		{"yearly Berlin", "@yearly", "Europe/Berlin"},
 		{"leap day Berlin", "0 0 29 2 *", "Europe/Berlin"},
 		{"leap Sunday Berlin", "0 0 29 2 */7", "Europe/Berlin"},
+		{"last weekday Berlin", "0 0 LW * ?", "Europe/Berlin"},
+		{"fifth Monday of February Berlin", "0 0 ? 2 1#5", "Europe/Berlin"},
+		{"year 2199 Berlin", "0 0 0 31 12 ? 2199", "Europe/Berlin"},
 	}
 	start := time.Date(2072, 3, 1, 0, 0, 0, 0, time.UTC)
 	for _, c := range cases {

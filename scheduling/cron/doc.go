@@ -4,14 +4,14 @@
 // shown is what fires.
 //
 // The package is pure: it reads no clock, starts no goroutine and keeps no
-// state but a cache of loaded time zones. Everything is safe for concurrent
+// state but caches of time zones and of the days of L, W and #. Everything is safe for concurrent
 // use. An Expr and a Schedule never change once made.
 //
 // # Expressions
 //
 // Parse takes five fields (minute, hour, day of month, month, day of week),
-// six with seconds first, or one of @hourly @daily @midnight @weekly @monthly
-// @yearly @annually. A field is a list, by commas, of
+// six with seconds first, seven with seconds first and the year last, or one of
+// @hourly @daily @midnight @weekly @monthly @yearly @annually. A field is a list, by commas, of
 //
 //	a       one value            a-b     a range
 //	*       every value          a-b/n   every n-th value of a range
@@ -22,6 +22,11 @@
 // day that matches either is due; when one of them begins with "*" (so also
 // "*/2"), a day must match both. An expression that can never be due, such as
 // "0 0 30 2 *", is refused.
+//
+// A day field may be "?", which is "*". The day of month takes L, L-3, LW, L-3W
+// and 15W, the day of week 5L and 5#2, as in Quartz but with cron's numbers for
+// weekdays. H, H(a-b), ~ and a~b are one value, or with a step the first of
+// several, that a hash of the name given to ParseFor picks.
 //
 // # Daylight saving
 //
@@ -38,9 +43,9 @@
 // # Schedules
 //
 // Compile makes a Schedule of an expression, of a period (`every`, whose
-// instants are whole multiples of the period since the Unix epoch, so that any
+// instants are whole multiples of the period since From or the Unix epoch, so that any
 // node at any time computes the same ones) or of a list of instants (`at`).
-// Next walks it. Three rules join the rest:
+// Next walks it. Four rules join the rest:
 //
 //   - Jitter moves every instant of the schedule by the same amount, a hash of
 //     the seed: the spacing stays, and so does the amount across restarts.
@@ -49,6 +54,8 @@
 //   - An instant inside a blackout window is still due, so Next returns it.
 //     Blackout tells; the caller records such a fire as skipped. Silence would
 //     leave nobody able to say what happened to it.
+//   - So is a time on a day that OnlyOn excludes, which Excluded reports, unless
+//     Otherwise moves it. Both go by the day before jitter.
 //
 // # Bounds, and what happens when things fail
 //

@@ -33,6 +33,8 @@ var seedExprs = []string{
 }
 
 func FuzzParse(f *testing.F) {
+	f.Add("~/5 H(0-9)/2 1~5 L-3,LW,15W * FRIL,5#2 2027-2030/2")
+	f.Add("0 0 0 * * ? *")
 	for _, expr := range seedExprs {
 		f.Add(expr)
 	}

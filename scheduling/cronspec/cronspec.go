@@ -19,7 +19,7 @@ func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 	}
 	spec := cron.Spec{
 		Cron: s.Cron, Every: time.Duration(s.Every), Timezone: s.Timezone,
-		Jitter: time.Duration(s.Jitter), JitterSeed: seedOf(job),
+		Jitter: time.Duration(s.Jitter), JitterSeed: Seed(job),
 		NotBefore: s.NotBefore.Time(), NotAfter: s.NotAfter.Time(),
 		From: s.From, DayMatch: cron.DayMatch(s.DayMatch), OnlyOn: days, Otherwise: cron.Otherwise(s.Otherwise),
 		DSTGap: cron.GapRule(s.DSTGap), DSTRepeat: cron.RepeatRule(s.DSTRepeat),
@@ -40,7 +40,8 @@ func Offset(job model.JobKey, jitter model.Duration) time.Duration {
 	if jitter == 0 {
 		return 0
 	}
-	return cron.JitterOffset(time.Duration(jitter), seedOf(job))
+	return cron.JitterOffset(time.Duration(jitter), Seed(job))
 }
 
-func seedOf(job model.JobKey) string { return job.Namespace + "/" + job.Name }
+// Seed returns the name that picks the jitter of a job, and the values of its H and ~.
+func Seed(job model.JobKey) string { return job.Namespace + "/" + job.Name }

@@ -84,8 +84,7 @@ func (c *calendar) day(date time.Time, r model.Range) model.CalendarDay {
 		c.countOnce(&day, s, counts)
 	}
 	for t, p := range s.times() {
-		_, held := p.Blackout(t.Time())
-		if day.Times = append(day.Times, model.CalendarTime{Time: t.Time(), Blackout: held}); len(day.Times) == calendarTimes {
+		if day.Times = append(day.Times, model.CalendarTime{Time: t.Time(), Blackout: p.Skipped(t.Time())}); len(day.Times) == calendarTimes {
 			break
 		}
 	}

@@ -1,7 +1,7 @@
 // Package forecast says what is due in a range of time, and what would wait or be skipped if nothing
 // changes. For the part of the range that is past, it holds the schedules against the ledger.
 //
-// Pauses, blackouts, quorum, and whether any node may take a task follow from the state. Overlaps and
+// Pauses, blackouts, calendars, quorum, and whether any node may take a task follow from the state. Overlaps and
 // waits for pools and capacity depend on how long runs take, and are marked as estimated. A run is taken to
 // last the median of its job's last three successes, or else its expected_duration. Not foreseen are runs
 // that no schedule starts, retries, priorities, max_per_node, and the room that graphs and further shards

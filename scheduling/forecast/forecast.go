@@ -20,7 +20,7 @@ type forecaster struct {
 	query  model.ForecastQuery
 	answer *model.Forecast
 
-	timetables map[model.Timetable]*timetable
+	timetables map[timetableKey]*timetable
 	variants   map[variant]*series
 	// calendar is spent on blackouts and coinciding schedules, overlaps on the runs of one job.
 	calendar, overlaps budget
@@ -45,7 +45,7 @@ const maxSteps = 300_000
 func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	f := &forecaster{
 		view: v, query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
-		timetables: map[model.Timetable]*timetable{}, variants: map[variant]*series{},
+		timetables: map[timetableKey]*timetable{}, variants: map[variant]*series{},
 	}
 	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {

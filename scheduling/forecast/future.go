@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // future forecasts a range that begins now or later.
@@ -75,6 +76,9 @@ func (f *forecaster) pauseCause(e *entry) *model.Cause { return f.view.PauseCaus
 func blackoutCause(e *entry) *model.Cause {
 	c := &model.Cause{Kind: model.CauseBlackout}
 	for _, p := range e.series.parts {
+		if cause := cronspec.CalendarCause(p.Schedule, p.calendar, e.at.Time()); cause != nil && p.next(e.at, e.at+1) != 0 {
+			return cause
+		}
 		if w, held := p.Blackout(e.at.Time()); held {
 			_, end, _ := p.NextBlackout(e.at.Time())
 			c.Until = model.At(end)

@@ -15,7 +15,7 @@ const (
 	rankProblem   rank = iota
 	rankEstimated      // to come: a problem if runs take their usual time
 	rankMinor          // past: late, or not known
-	rankIntended       // paused, or in a blackout
+	rankIntended       // paused, in a blackout, or on an excluded day
 	rankOpen           // past: no result yet
 	rankFine
 )

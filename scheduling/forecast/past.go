@@ -18,7 +18,8 @@ var pastVerdicts = [...]struct {
 }{
 	{model.VerdictFailed, rankProblem, func(f catalog.Fire) bool { return f.Class.Result() == model.RunFailed }},
 	{model.VerdictSkipped, rankProblem, func(f catalog.Fire) bool {
-		return f.Class.Outcome() == model.OutcomeSkipped && f.Class.Reason() != model.ReasonPaused && f.Class.Reason() != model.ReasonBlackout
+		return f.Class.Outcome() == model.OutcomeSkipped && f.Class.Reason() != model.ReasonPaused && f.Class.Reason() != model.ReasonBlackout &&
+			f.Class.Reason() != model.ReasonCalendar
 	}},
 	{model.VerdictUndecided, rankProblem, func(f catalog.Fire) bool { return f.Class.Outcome() == "" && f.Late }},
 	{model.VerdictCancelled, rankMinor, func(f catalog.Fire) bool { return f.Class.Result() == model.RunCancelled }},

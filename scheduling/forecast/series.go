@@ -19,6 +19,8 @@ type part struct {
 	overlap          *model.OverlapPolicy
 	// windows is how many blackouts it has.
 	windows int
+	// calendar is the one that its only_on names.
+	calendar string
 }
 
 // next returns the first time in [from, to); 0 if there is none.
@@ -43,6 +45,12 @@ type timetable struct {
 	series *series
 }
 
+// timetableKey has a job only for schedules with H or ~, which no other job shares.
+type timetableKey struct {
+	of  model.Timetable
+	job model.JobKey
+}
+
 // variant is a timetable as the jitter of a job moves it.
 type variant struct {
 	of      *timetable
@@ -58,7 +66,7 @@ type series struct {
 	count int
 	// inexact: a time of several schedules may be counted more than once.
 	inexact bool
-	// blackout counts the times in blackouts, firstBlackout is the first of them.
+	// blackout counts the times in blackouts and on excluded days, firstBlackout is the first of them.
 	blackout      int
 	firstBlackout model.Time
 	// gap is the shortest between two times; 0 until it is asked for.
@@ -66,7 +74,11 @@ type series struct {
 }
 
 func (f *forecaster) timetableOf(job model.JobKey, of model.Timetable) *timetable {
-	if t := f.timetables[of]; t != nil {
+	key, own := timetableKey{of: of}, timetableKey{of, job}
+	if t := f.timetables[key]; t != nil {
+		return t
+	}
+	if t := f.timetables[own]; t != nil {
 		return t
 	}
 	t := &timetable{}
@@ -76,9 +88,12 @@ func (f *forecaster) timetableOf(job model.JobKey, of model.Timetable) *timetabl
 			f.note(fmt.Sprintf("a schedule of job %s is left out, and all that are equal: %s", job, err))
 			continue
 		}
-		t.parts = append(t.parts, part{compiled, s.Jitter, s.StartDeadline, model.OverlapPolicyOf(s.Overlap), len(s.Blackout)})
+		t.parts = append(t.parts, part{compiled, s.Jitter, s.StartDeadline, model.OverlapPolicyOf(s.Overlap), len(s.Blackout), s.CalendarName()})
+		if compiled.Hashed() {
+			key = own
+		}
 	}
-	f.timetables[of] = t
+	f.timetables[key] = t
 	return t
 }
 
@@ -136,8 +151,8 @@ const maxVisited = 10_000
 // steps. If the budget runs out, it returns the first time that it has not looked at.
 func (s *series) countBlackouts(p *part, from model.Time, b *budget, steps int) (reached model.Time) {
 	for from != 0 {
-		start, end, ok := p.NextBlackout(from.Time())
-		if !ok || !start.Before(s.to.Time()) {
+		start, end, ok := p.NextSkipped(from.Time(), s.to.Time())
+		if !ok {
 			return 0
 		}
 		until := min(model.At(end), s.to)
@@ -156,7 +171,7 @@ func (s *series) recount() {
 	s.count, s.blackout, s.firstBlackout = 0, 0, 0
 	for t, p := range s.times() {
 		s.count++
-		if _, held := p.Blackout(t.Time()); held {
+		if p.Skipped(t.Time()) {
 			s.blackout, s.firstBlackout = s.blackout+1, cmp.Or(s.firstBlackout, t)
 		}
 	}
@@ -189,12 +204,9 @@ func (s *series) times() iter.Seq2[model.Time, *part] {
 	}
 }
 
-// inBlackout reports whether a blackout holds a time of one of its schedules.
-func (s *series) inBlackout(t model.Time, p *part) (held bool) {
-	if s.blackout > 0 {
-		_, held = p.Blackout(t.Time())
-	}
-	return held
+// inBlackout reports whether a blackout or a calendar skips a time of one of its schedules.
+func (s *series) inBlackout(t model.Time, p *part) bool {
+	return s.blackout > 0 && p.Skipped(t.Time())
 }
 
 // shortestGap returns the shortest distance between two of the first times; without budget, the mean one.

@@ -20,6 +20,7 @@ var misused = map[string]struct {
 	"variable":       {variableSchema, "", `variable "v"`, map[string]string{"default": `"x"`}},
 	"validation":     {validationSchema, "variable", `validation`, map[string]string{"condition": "true", "error_message": `"x"`}},
 	"pool":           {poolSchema, "", `pool "p"`, map[string]string{"limit": "1"}},
+	"calendar":       {calendarSchema, "", `calendar "c"`, nil},
 	"job":            {jobSchema, "", `job "j"`, nil},
 	"history":        {historySchema, "job", `history`, nil},
 	"schedule":       {scheduleSchema, "job", `schedule`, map[string]string{"cron": `"@daily"`}},

@@ -10,12 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
-// maxBlackedOut is how many instants within blackouts are passed over.
-const maxBlackedOut = 1000
-
 // Upcoming returns the next instants after a time at which a job will run, at
 // most n, soonest first, each in the zone of its schedule. Those within blackouts
-// are left out; where more than a thousand of a schedule are, there may be fewer.
+// and on excluded days are left out, as far as cron.Schedule.NextRun looks.
 // An instant of several schedules stands once.
 func Upcoming(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
 	var all []time.Time
@@ -41,8 +38,8 @@ func upcoming(job model.JobKey, s *model.Schedule, after time.Time, n int) ([]ti
 		return nil, err
 	}
 	var instants []time.Time
-	for skipped := 0; len(instants) < n && skipped < maxBlackedOut; {
-		next, ok, err := schedule.Next(after)
+	for len(instants) < n {
+		next, ok, err := schedule.NextRun(after)
 		if err != nil {
 			return nil, err
 		}
@@ -50,10 +47,6 @@ func upcoming(job model.JobKey, s *model.Schedule, after time.Time, n int) ([]ti
 			break
 		}
 		after = next
-		if _, dark := schedule.Blackout(next); dark {
-			skipped++
-			continue
-		}
 		instants = append(instants, next.In(zone))
 	}
 	return instants, nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // instant checks one that was due.
@@ -23,7 +24,7 @@ func (c *checker) instant(key fireKey) {
 			c.add(SkippedStarted, key, "")
 		}
 		// A version before may have decided it, some seconds ahead.
-		if version, wanted := c.wanted[key]; wanted && fires[0].Reason == fsm.ReasonBlackout && fires[0].Version == version {
+		if version, wanted := c.wanted[key]; wanted && (fires[0].Reason == fsm.ReasonBlackout || fires[0].Reason == model.ReasonCalendar) && fires[0].Version == version {
 			c.add(SkippedWanted, key, "")
 		}
 	default:

@@ -114,11 +114,10 @@ func (c *Cluster) instants(key fsm.JobKey, spec *fsm.JobSpec, after, until time.
 	return c.instantsThat(key, spec, after, until, func(*cron.Schedule, time.Time) bool { return true })
 }
 
-// wanted lists what is due by a schedule that is in no blackout then.
+// wanted lists what is due by a schedule that does not skip it.
 func (c *Cluster) wanted(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Time) []fsm.Time {
 	return c.instantsThat(key, spec, after, until, func(s *cron.Schedule, t time.Time) bool {
-		_, dark := s.Blackout(t)
-		return !dark
+		return !s.Skipped(t)
 	})
 }
 

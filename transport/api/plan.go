@@ -81,6 +81,8 @@ type CronQuery struct {
 	After    time.Time
 	// Count is at most 10,000.
 	Count int
+	// Job picks the values of H and ~. Without a name they are those of no job.
+	Job model.JobKey
 }
 
 // CronTimes is a cron expression in words, and its next times.
@@ -101,7 +103,7 @@ type CronTime struct {
 
 // Cron explains an expression, by the time zone rules of the node.
 func (c *Client) Cron(ctx context.Context, of CronQuery) (CronTimes, error) {
-	q := queryOf("expr", of.Expr, "tz", of.Timezone, "lang", of.Language, "n", unless0(int64(of.Count)))
+	q := queryOf("expr", of.Expr, "tz", of.Timezone, "lang", of.Language, "n", unless0(int64(of.Count)), "job", of.Job.Name, "namespace", of.Job.Namespace)
 	if !of.After.IsZero() {
 		q.Set("after", of.After.Format(time.RFC3339Nano))
 	}

@@ -85,6 +85,7 @@ func (a *API) getCron(w http.ResponseWriter, r *http.Request) error {
 	}
 	answer, err := a.cfg.Jobs.Cron(api.CronQuery{
 		Expr: q.Get("expr"), Timezone: q.Get("tz"), Language: q.Get("lang"), After: cmp.Or(after, now).Time(), Count: int(n),
+		Job: fsm.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), fsm.DefaultNamespace)), Name: input.Name(q.Get("job"))},
 	})
 	if err != nil {
 		return badRequest("%s", err)

@@ -104,7 +104,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/timezones", viewers, a.question(getTimezones),
 			about{"The zones that some jobs name", "consistent jobs", none(), jsonBody[api.Timezones]()}},
 		{"GET", "/v1/cron", viewers, a.getCron,
-			about{"A cron expression in words, and its next times", "expr tz after n lang", none(), jsonBody[api.CronTimes]()}},
+			about{"A cron expression in words, and its next times", "expr tz after n lang job:cron namespace", none(), jsonBody[api.CronTimes]()}},
 
 		{"GET", "/v1/fires", viewers, a.read(a.listFires),
 			about{"List the outcomes of due times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[fsm.Fire]]()}},

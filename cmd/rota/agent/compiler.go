@@ -92,7 +92,7 @@ func (compiler) CheckSource(text string, spec *fsm.JobSpec) (plausible, verified
 }
 
 func (compiler) Cron(q api.CronQuery) (api.CronTimes, error) {
-	expr, err := cron.Parse(q.Expr)
+	expr, err := cron.ParseFor(q.Expr, cronspec.Seed(q.Job))
 	if err != nil {
 		return api.CronTimes{}, err
 	}

@@ -30,8 +30,9 @@ func (a *app) healCommand() *cobra.Command {
 		Use:   "heal [JOB] --from TIME",
 		Short: "Run each time that was skipped, exactly once",
 		Long: `Run the jobs of the namespace, or of --namespace '*', once for each time that was skipped. Without
---reason that is for every reason, pauses and blackouts too, but not "restored": those may have run.
-The ledger links each time to its run, so that to repeat the command starts nothing twice.` + queueHelp,
+--reason that is for every reason, pauses and blackouts too, but not "calendar", and not "restored":
+those may have run. The ledger links each time to its run, so that to repeat the command starts
+nothing twice.` + queueHelp,
 		Args: cobra.MaximumNArgs(1),
 	}
 	selection := a.selectFlags(cmd)
@@ -69,8 +70,8 @@ func (a *app) backfillCommand() *cobra.Command {
 		Use:   "backfill JOB [--from TIME]",
 		Short: "Run a job for past times of its schedules, also those before it existed",
 		Long: `Run a job once for each past time of its schedules that has had no run: skipped ones, and those that
-never were due, since the job or its schedule came later. Without flags, list the times that heal and
-backfill were asked for, and how far they are.` + queueHelp,
+never were due, since the job or its schedule came later. Days that only_on excludes are left out.
+Without flags, list the times that heal and backfill were asked for, and how far they are.` + queueHelp,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])

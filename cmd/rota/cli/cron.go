@@ -10,13 +10,14 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // maxInstants bounds what one command prints.
 const maxInstants = 100_000
 
 func (a *app) cronCommand() *cobra.Command {
-	var zone, after string
+	var zone, after, job string
 	count := 10
 	cmd := &cobra.Command{
 		Use:   "cron EXPR",
@@ -24,7 +25,8 @@ func (a *app) cronCommand() *cobra.Command {
 		Long: `Print when a cron expression is due, one time a line, in the local time of the zone. The
 scheduler uses the same code. On a terminal the expression is also put into words.`,
 		Example: `  rota cron '*/15 9-17 * * MON-FRI' --tz Europe/Berlin -n 5
-  rota cron '30 2 * * *' --tz America/New_York --after 2026-03-06T00:00:00Z`,
+  rota cron '30 2 * * *' --tz America/New_York --after 2026-03-06T00:00:00Z
+  rota cron 'H 2 LW * ?' --job backup`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if count < 1 || count > maxInstants {
@@ -34,7 +36,8 @@ scheduler uses the same code. On a terminal the expression is also put into word
 			if err != nil {
 				return usage(cmd, err)
 			}
-			schedule, location, err := compileCron(args[0], zone)
+			seed := cronspec.Seed(a.key(job))
+			schedule, location, err := compileCron(args[0], zone, seed)
 			if err != nil {
 				return usage(cmd, err)
 			}
@@ -42,8 +45,11 @@ scheduler uses the same code. On a terminal the expression is also put into word
 			if err != nil {
 				return err
 			}
-			if expr, err := cron.Parse(args[0]); err == nil && a.output != outputJSON && render.IsTerminal(cmd.OutOrStdout()) {
+			if expr, err := cron.ParseFor(args[0], seed); err == nil && a.output != outputJSON && render.IsTerminal(cmd.OutOrStdout()) {
 				fmt.Fprintln(cmd.ErrOrStderr(), expr.Words(cron.English))
+			}
+			if schedule.Hashed() && job == "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "H and ~ depend on the job's name: give --job for the times of a job.")
 			}
 			return a.show(cmd, instants, func(w io.Writer, _ render.Screen) error {
 				for _, t := range instants {
@@ -57,6 +63,7 @@ scheduler uses the same code. On a terminal the expression is also put into word
 	}
 	cmd.Flags().StringVar(&zone, "tz", "", "time zone, as an IANA name such as Asia/Shanghai (default UTC)")
 	cmd.Flags().StringVar(&after, "after", "", "print times after this one, as RFC 3339 (default now)")
+	cmd.Flags().StringVar(&job, "job", "", "the job whose name, with its namespace, picks the values of H and ~")
 	cmd.Flags().IntVarP(&count, "count", "n", count, "how many")
 	return cmd
 }
@@ -72,12 +79,12 @@ func parseAfter(text string, now time.Time) (time.Time, error) {
 	return t, nil
 }
 
-func compileCron(expr, zone string) (*cron.Schedule, *time.Location, error) {
+func compileCron(expr, zone, seed string) (*cron.Schedule, *time.Location, error) {
 	location, err := cron.LoadZone(zone)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--tz: %w", err)
 	}
-	schedule, err := cron.Compile(cron.Spec{Cron: expr, Timezone: zone})
+	schedule, err := cron.Compile(cron.Spec{Cron: expr, Timezone: zone, JitterSeed: seed})
 	var syntax *cron.SyntaxError
 	if errors.As(err, &syntax) {
 		err = syntax // without the job file's words around it

@@ -69,6 +69,19 @@ func spreadList(path, prefix, name string, value any, into map[string]json.RawMe
 			}
 		}
 		return nil
+	case isList && (name == "holidays" || name == "workdays"): // of a calendar: a new day must not show all the others
+		for _, element := range list {
+			days, _ := element.(map[string]any)
+			at := fmt.Sprintf("%s %v", path, days["from"])
+			for into[at] != nil {
+				at += "+"
+			}
+			text, err := encodeValue(element)
+			if into[at] = text; err != nil {
+				return err
+			}
+		}
+		return nil
 	case isObject:
 		return spread(path+" ", object, into)
 	default:

@@ -25,10 +25,11 @@ const maxTimes = 100_000
 var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, maxTimes)
 
 // ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
-// takes all but restored: such a time may have run before the restore.
+// takes all but restored, since such a time may have run before the restore, and calendar.
 func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
 	skipped := func(c model.Class) bool {
-		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && c.Reason() != fsm.ReasonRestored)
+		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) ||
+			len(reasons) == 0 && c.Reason() != model.ReasonCalendar && c.Reason() != fsm.ReasonRestored)
 	}
 	byJob, room := map[fsm.JobKey]*PastTimes{}, maxTimes
 	of := func(key fsm.JobKey) *PastTimes {
@@ -43,10 +44,14 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 			return nil, errTooMany
 		}
 		p := of(f.Row.JobKey())
+		unknown := count - len(times)
+		if f.Row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
+			times = slices.DeleteFunc(times, s.timetableOfRow(f.Row).excludes)
+		}
 		for _, t := range times {
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At})
 		}
-		if unknown := count - len(times); unknown > 0 {
+		if unknown > 0 {
 			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
 		}
 	}
@@ -84,7 +89,7 @@ func (s *State) finish(p *PastTimes) {
 }
 
 // ToBackfill returns the times that a job's schedules, as they are now and without their bounds, have in a past
-// range. Without again it leaves out those of which it is not known whether they ran.
+// range, on days that only_on allows. Without again it leaves out those of which it is not known whether they ran.
 func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
 	if err := s.CheckBackfill(key); err != nil {
 		return nil, err
@@ -99,10 +104,12 @@ func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bo
 	for cur := range s.Cursors(key) {
 		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
 	}
-	times, count := s.timetable(j.Version, unbounded).times(r, maxTimes)
+	table := s.timetable(j.Version, unbounded)
+	times, count := table.times(r, maxTimes)
 	if count > len(times) {
 		return nil, errTooMany
 	}
+	times = slices.DeleteFunc(times, table.excludes)
 	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 	rows, wasDue := s.rowsFor(key, r, times), s.wasDue(j)
 	for i, t := range times {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
@@ -93,5 +94,24 @@ func TestRowWithinAnotherStays(t *testing.T) {
 	w.now = midnight + 8*day + hour
 	if w.prune("a"); w.Store.Read().Fire(spec.Key(), midnight+day) == nil {
 		t.Error("it was dropped first")
+	}
+}
+
+func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
+	spec := hourly("a")
+	spec.Schedules[0].OnlyOn, spec.Schedules[0].Calendar = "c.workdays", &model.WorkCalendar{
+		Namespace: "default", Name: "c", Weekend: []string{model.NoWeekend}, Holidays: []model.DaySpan{{From: (midnight + day).Time().Format(time.DateOnly)}},
+	}
+	w := newWorld(t, spec)
+	w.skip("a", fsm.ReasonMissed, 25) // the last two on the holiday
+	w.skip("a", model.ReasonCalendar, 1)
+	r := model.Range{From: midnight + 22*hour, To: w.now + 1}
+	for want, reasons := range map[int][]string{2: nil, 1: {model.ReasonCalendar}, 5: {fsm.ReasonMissed, model.ReasonCalendar}} {
+		if jobs, err := w.state().ToHeal(model.Selector{}, r, reasons); err != nil || len(jobs) != 1 || len(jobs[0].Times) != want {
+			t.Errorf("heal for %v: %+v, %v", reasons, jobs, err)
+		}
+	}
+	if p, err := w.state().ToBackfill(spec.Key(), r, 1, false); err != nil || len(p.Times) != 2 {
+		t.Errorf("backfill: %+v, %v", p, err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 type Schedule interface {
 	fsm.Times
 	Latest(after, until time.Time) (last time.Time, ok bool, err error)
+	Excluded(t time.Time) (day time.Time, excluded bool)
 }
 
 // Compiler makes a schedule block of a job ready to be asked.
@@ -52,6 +53,20 @@ func (s *State) DueTimes(key fsm.JobKey, blocks []fsm.Schedule, r model.Range, n
 func unbounded(s *fsm.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
 
 func runInGap(s *fsm.Schedule) { s.DSTGap = "" }
+
+func unmoved(s *fsm.Schedule) { s.Otherwise = "" }
+
+// excludes reports whether each of the schedules that has one of their times excludes its day.
+func (t timetable) excludes(at fsm.Time) (excluded bool) {
+	for i, s := range t {
+		if _, off := s.Excluded(at.Time()); off {
+			excluded = true
+		} else if len(t) == 1 || t[i:i+1].first(model.Range{From: at, To: at + 1}) != 0 {
+			return false
+		}
+	}
+	return excluded
+}
 
 // times returns the first times of a range, and how many it has. Beyond the limit, a time that several
 // schedules share counts for each.

@@ -160,7 +160,7 @@ func (e *explanation) troubleBefore() {
 	}
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
-		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil {
+		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
@@ -195,7 +195,7 @@ func schedulesOf(spec *fsm.JobSpec) string {
 	for i := range texts {
 		s := &spec.Schedules[i]
 		if texts[i] = s.Describe(); s.Cron != "" && s.Timezone == "" {
-			texts[i] += " UTC"
+			texts[i] = strings.Replace(texts[i], s.Cron, s.Cron+" UTC", 1)
 		}
 		if s.NotBefore != 0 {
 			texts[i] += ", not_before " + s.NotBefore.Seconds()

@@ -178,6 +178,9 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 	if e.timetable(v, runInGap).first(r) != 0 {
 		return causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
 	}
+	if e.timetable(v, unmoved).first(r) != 0 {
+		return causef(model.CauseCalendar, "its schedule (%s) moves the times of that day to another", schedules)
+	}
 	for i := len(tenures) - 2; i >= 0; i-- {
 		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
 			e.suggest("What was changed: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)

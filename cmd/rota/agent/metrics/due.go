@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -14,8 +15,6 @@ import (
 const (
 	// maxTimetables bounds those that a scrape holds compiled.
 	maxTimetables = 10_000
-	// maxBlackouts bounds the windows in a row that the search for a fire time passes over.
-	maxBlackouts = 10_000
 	// maxRunsBack bounds the search for a job's last success.
 	maxRunsBack = 100
 )
@@ -104,7 +103,7 @@ func (d *dueTimes) lastDuration(key fsm.JobKey) time.Duration {
 	return 0
 }
 
-// timetable is the compiled schedules of all jobs that have the same ones.
+// timetable is the compiled schedules of all jobs that have the same ones, or with H or ~ of one job.
 type timetable struct {
 	schedules []*cron.Schedule
 	jitters   []fsm.Duration
@@ -121,7 +120,7 @@ func (d *dueTimes) timetableOf(j *catalog.Job) *timetable {
 				t.schedules, t.jitters = append(t.schedules, compiled), append(t.jitters, s.Jitter)
 			}
 		}
-		if len(d.timetables) < maxTimetables {
+		if len(d.timetables) < maxTimetables && !slices.ContainsFunc(t.schedules, (*cron.Schedule).Hashed) {
 			d.timetables[key] = t
 		}
 	}
@@ -133,30 +132,15 @@ func (d *dueTimes) timetableOf(j *catalog.Job) *timetable {
 	return t
 }
 
-// next returns the first fire time after a time that is in no blackout; unset if there is none, or after is unset.
+// next returns the first fire time after a time that no blackout or calendar skips; unset if there is none, or after is unset.
 func (t *timetable) next(after fsm.Time) (first fsm.Time) {
 	if after == 0 {
 		return 0
 	}
 	for _, s := range t.schedules {
-		first = earliest(first, nextOutsideBlackouts(s, after.Time()))
+		if at, ok, _ := s.NextRun(after.Time()); ok { // with an error there is none
+			first = earliest(first, model.At(at))
+		}
 	}
 	return first
-}
-
-func nextOutsideBlackouts(s *cron.Schedule, after time.Time) fsm.Time {
-	for range maxBlackouts {
-		t, ok, err := s.Next(after)
-		if err != nil || !ok {
-			return 0
-		}
-		if _, held := s.Blackout(t); !held {
-			return model.At(t)
-		}
-		after = t
-		if _, end, ok := s.NextBlackout(t); ok && end.After(t) {
-			after = end.Add(-time.Nanosecond)
-		}
-	}
-	return 0
 }

@@ -56,6 +56,12 @@ func TestTwoPeriods(t *testing.T) {
 		"no run":          {everyHour, steps{succeed("03-02 01:00", 150*time.Minute)}, "03-02 05:00"},
 		"expected":        {everyHour, steps{apply("03-02 00:40", "0 * * * *", 3*time.Hour), hang}, "03-02 05:00"},
 		"blackout":        {schedules{{Cron: "0 2 * * *", Blackout: []fsm.Blackout{{From: at("03-03 00:00"), To: at("03-20 00:00")}}}}, nil, "03-20 02:00"},
+		"holidays": {
+			schedules{{Cron: "0 9 * * *", OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{
+				Namespace: "default", Name: "c", Holidays: []model.DaySpan{{From: "2026-03-09", To: "2026-03-10"}},
+			}}},
+			steps{succeed("03-06 09:00", time.Second)}, "03-12 09:00",
+		},
 		"weekends off": {
 			schedules{{Cron: "* * * * *", Blackout: []fsm.Blackout{{Cron: "0 0 * * 6", Duration: 2 * model.Day}}}},
 			steps{succeed("03-06 23:59", time.Second)}, "03-09 00:01",

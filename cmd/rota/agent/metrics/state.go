@@ -122,7 +122,7 @@ func exportStates(p Page, states map[series]*state) {
 	count("rota_job_runs_slow", "Active runs that are beyond the expected_duration of their job.", func(s *state) int { return s.slow })
 
 	lastSuccess := p.Gauges("rota_job_last_success_timestamp_seconds", "When a run last succeeded; of a group the earliest such time.", jobLabels()...)
-	nextDue := p.Gauges("rota_job_next_due_timestamp_seconds", "The next fire time outside blackouts; of a group the earliest.", jobLabels()...)
+	nextDue := p.Gauges("rota_job_next_due_timestamp_seconds", "The next fire time that no blackout or calendar skips; of a group the earliest.", jobLabels()...)
 	for key, s := range states {
 		if s.lastSuccess != 0 {
 			lastSuccess(timestamp(s.lastSuccess), key.labels()...)

@@ -1,0 +1,89 @@
+package cron
+
+import "time"
+
+// OnlyOn returns that of the Spec.
+func (s *Schedule) OnlyOn() Days {
+	if s.days == nil {
+		return nil
+	}
+	return s.days.Days
+}
+
+// Excluded reports whether Spec.OnlyOn excludes the day of a time of the schedule, and returns that day as
+// its midnight in UTC. The day is that of the time before jitter.
+func (s *Schedule) Excluded(t time.Time) (day time.Time, excluded bool) {
+	if s.days == nil || !inRange(t) {
+		return day, false
+	}
+	number := floorDiv(s.days.wall(t.Add(-s.jitter)), daySeconds)
+	m, dayOfMonth := monthOf(number)
+	return time.Unix(number*daySeconds, 0).UTC(), s.days.in(m)>>dayOfMonth&1 == 0
+}
+
+// NextExcluded returns the earliest period [start, end) from t on in which Excluded holds. Another may follow
+// without a gap. It returns false if none begins before until.
+func (s *Schedule) NextExcluded(t, until time.Time) (start, end time.Time, ok bool) {
+	if s.days == nil || !inRange(t) {
+		return start, end, false
+	}
+	// Within a span of one offset, days begin at regular times.
+	z := zonedCron{zone: s.days.zone}
+	for at := t.Add(-s.jitter).Unix(); at < endSecond && time.Unix(at, 0).Add(s.jitter).Before(until); {
+		span := z.spanAt(at)
+		first, found := s.days.nearest(floorDiv(at+span.offset, daySeconds), 1, false)
+		if at = min(max(at, first*daySeconds-span.offset), span.end); !found || at == span.end {
+			continue
+		}
+		after, _ := s.days.nearest(first, 1, true)
+		start, end = time.Unix(at, 0).Add(s.jitter), time.Unix(min(after*daySeconds-span.offset, span.end), 0).Add(s.jitter)
+		if start.Before(t) {
+			start = t
+		}
+		return start.UTC(), end.UTC(), start.Before(until)
+	}
+	return start, end, false
+}
+
+// Skipped reports whether a time of the schedule starts no work: a blackout holds it, or its day is excluded.
+func (s *Schedule) Skipped(t time.Time) bool {
+	_, held := s.Blackout(t)
+	if !held {
+		_, held = s.Excluded(t)
+	}
+	return held
+}
+
+// NextSkipped returns the earlier of NextBlackout and NextExcluded. It returns false if neither begins before until.
+func (s *Schedule) NextSkipped(t, until time.Time) (start, end time.Time, ok bool) {
+	if start, end, ok = s.NextBlackout(t); ok && start.Before(until) {
+		until = start
+	} else {
+		ok = false
+	}
+	if from, to, excluded := s.NextExcluded(t, until); excluded {
+		return from, to, true
+	}
+	return start, end, ok
+}
+
+// The budget of NextRun. A period of excluded days may be a year long, and costs more than a window.
+const maxPassed, excludedCost = 10_000, 50
+
+// NextRun is Next without the times that are Skipped. It also returns false where it has passed over 10,000
+// windows or 200 periods of excluded days in a row.
+func (s *Schedule) NextRun(after time.Time) (t time.Time, ok bool, err error) {
+	for passed := 0; passed < maxPassed; passed++ {
+		if t, ok, err = s.Next(after); !ok {
+			return t, false, err
+		}
+		_, end, skipped := s.NextExcluded(t, t.Add(1))
+		if skipped {
+			passed += excludedCost - 1
+		} else if end, skipped = s.endOfWindow(t); !skipped {
+			return t, true, nil
+		}
+		after = end.Add(-1)
+	}
+	return time.Time{}, false, nil
+}

@@ -1,0 +1,106 @@
+package workdays
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// ical makes a file of events whose lines are separated by "|".
+func ical(events ...string) string {
+	text := "BEGIN:VCALENDAR|VERSION:2.0|BEGIN:VTIMEZONE|BEGIN:STANDARD|DTSTART:19700101T000000|END:STANDARD|END:VTIMEZONE|"
+	for _, e := range events {
+		text += "BEGIN:VEVENT|" + e + "|END:VEVENT|"
+	}
+	return strings.ReplaceAll(text+"END:VCALENDAR|", "|", "\r\n")
+}
+
+func (f *File) String() string {
+	var items []string
+	for i, list := range [][]model.DaySpan{f.Holidays, f.Workdays} {
+		for _, s := range list {
+			item := "-+"[i:i+1] + strings.TrimSuffix(s.From+".."+s.To, "..") + " " + s.Name
+			if s.Yearly {
+				item += fmt.Sprint(" yearly ", s.Nth)
+			}
+			items = append(items, strings.TrimSpace(item))
+		}
+	}
+	return strings.Join(append(items, f.Notes...), "; ")
+}
+
+var files = map[string]struct{ text, want string }{
+	"ends": {ical("DTSTART;VALUE=DATE:20270101|DTEND;VALUE=DATE:20270104|SUMMARY:a\\, b", "DTSTART:20270201", "DTSTART:20270301|DTEND:20270301",
+		"DTSTART:20270401|DURATION:P1W", "DTSTART;TZID=\"A: B\":20270501T000000|DTEND:20270503T000000", "DTSTART:20270601T000000|DTEND:20270602T235959"),
+		"-2027-01-01..2027-01-03 a, b; -2027-02-01; -2027-03-01; -2027-04-01..2027-04-07; -2027-05-01..2027-05-02; -2027-06-01..2027-06-02"},
+	"left out": {ical("DTSTART:20270101|STATUS:CANCELLED", "DTSTART:20270214|DESCRIPTION:Observance", "DTSTART:20270301T090000Z|SUMMARY:Meeting",
+		`DTSTART:20270509|DESCRIPTION:Gedenktag\nAusblenden: Google Kalender > Feiertage`, "DTSTART:20271225|SUMMARY:Non-working day|BEGIN:VALARM|DESCRIPTION:Observance|END:VALARM"),
+		`-2027-12-25 Non-working day; events that are not whole days are left out: 1, such as "Meeting"`},
+	"regional": {ical("DTSTART:20270106|SUMMARY:Epiphany|DESCRIPTION:Public holiday in Bavaria"),
+		`-2027-01-06 Epiphany; holidays of single regions count as days off, unless workdays lists them: 1, such as "Epiphany"`},
+	"marked": {ical("DTSTART:20271001|DTEND:20271008|SUMMARY;LANGUAGE=zh_CN:国庆节（休）|X-APPLE-SPECIAL-DAY:WORK-HOLIDAY", "DTSTART:20270923|SUMMARY:秋分",
+		"DTSTART:20271009|SUMMARY:国庆节|X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY", "DTSTART:20270926|SUMMARY:国庆节（班）"),
+		"-2027-10-01..2027-10-07 国庆节（休）; +2027-09-26 国庆节（班）; +2027-10-09 国庆节"},
+	"day by day": {ical("DTSTART:20270102|SUMMARY:元旦 假期 第2天/共2天", "DTSTART:20270101|SUMMARY:元旦 假期 第1天/共2天",
+		"DTSTART:20270109T090000|DTEND:20270109T180000|SUMMARY:元旦 补班 第1天/共1天", "DTSTART:20270131|DTEND:20270201|SUMMARY:上班(补春节假期)"),
+		"-2027-01-01..2027-01-02 元旦 假期; +2027-01-09 元旦 补班; +2027-01-31 上班(补春节假期)"},
+	"folded in a character": {ical("dtstart:20270101|summary:\xe5\x85| \x83旦|X-BROKEN;;"), "-2027-01-01 元旦"},
+	"without end": {ical("DTSTART:19001225|RRULE:FREQ=YEARLY", "DTSTART:20271125|RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH",
+		"DTSTART:20270531|RRULE:FREQ=YEARLY;BYDAY=MO;BYMONTH=5;BYSETPOS=-1"), "-1970-12-25  yearly 0; -2027-05-31  yearly -1; -2027-11-25  yearly 4"},
+	"with an end": {ical("DTSTART:20280229|RRULE:FREQ=YEARLY;COUNT=2", "DTSTART:20270701|RRULE:FREQ=YEARLY;INTERVAL=2;UNTIL=20290701T000000Z|RDATE:20270801,20270901"),
+		"-2027-07-01; -2027-08-01; -2027-09-01; -2028-02-29; -2029-07-01; -2032-02-29"},
+	"exceptions": {ical("UID:1|DTSTART:20270501|RRULE:FREQ=YEARLY|EXDATE:20280501", "UID:1|RECURRENCE-ID:20290501|DTSTART:20290502"),
+		"-2027-05-01; -2029-05-02; -2030-05-01  yearly 0"},
+	"holiday-cn": {`{"year": 2027, "days": [{"name": "春节", "date": "2027-02-05", "isOffDay": true},` + "\r\n" +
+		`{"name": "春节", "date": "2027-02-06", "isOffDay": true}, {"name": "春节", "date": "2027-01-31", "isOffDay": false}]}`,
+		"-2027-02-05..2027-02-06 春节; +2027-01-31 春节"},
+	"not yet published": {`{"year": 2028, "papers": [], "days": []}`, "it lists no days"},
+}
+
+func TestRead(t *testing.T) {
+	for name, c := range files {
+		for _, text := range []string{c.text, "\uFEFF\n" + c.text, strings.TrimSpace(strings.ReplaceAll(c.text, "\r", ""))} {
+			if f, err := Read([]byte(text)); err != nil || f.String() != c.want {
+				t.Errorf("%s:\n got %v, %v\nwant %s", name, f, err, c.want)
+			}
+		}
+	}
+}
+
+func TestReadRefuses(t *testing.T) {
+	for want, text := range map[string]string{
+		`event "Rest" of "20270102": the rule "FREQ=WEEKLY" is not supported`: ical("SUMMARY:Rest|DTSTART:20270102|RRULE:FREQ=WEEKLY"),
+		`"FREQ=YEARLY;BYMONTH=1,7"`: ical("DTSTART:20270102|RRULE:FREQ=YEARLY;BYMONTH=1,7"),
+		`"FREQ=YEARLY;BYDAY=1SA"`:   ical("DTSTART:20270102|RRULE:FREQ=YEARLY;BYDAY=1SA"),
+		`DTSTART: "" is not a date`: ical("SUMMARY:x"),
+		"DTEND is before":           ical("DTSTART:20270102|DTEND:20270101"),
+		"ends before END:VCALENDAR": strings.TrimSuffix(ical("DTSTART:20270102"), "END:VCALENDAR\r\n"),
+		"has no BEGIN":              ical("END:VALARM"),
+		"UTF-16":                    "\xff\xfeB\x00E\x00",
+		"a web page":                "<!DOCTYPE html>",
+		"neither iCalendar":         "",
+		"line 2: ":                  "{\n,}",
+		"want the form":             `{"2027-01-01": true}`,
+		"days[0] has no isOffDay":   `{"days": [{"date": "2027-01-01"}]}`,
+		"too large":                 strings.Repeat(" ", MaxFileBytes+1),
+	} {
+		if _, err := Read([]byte(text)); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%v, want %s", err, want)
+		}
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	for _, c := range files {
+		f.Add(c.text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		file, err := Read([]byte(text))
+		if err != nil || max(len(file.Holidays), len(file.Workdays)) > model.MaxDaySpans {
+			return
+		}
+		compile(t, model.WorkCalendar{Holidays: file.Holidays, Workdays: file.Workdays}).Working(2028, 1)
+	})
+}
