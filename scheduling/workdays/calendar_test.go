@@ -80,7 +80,7 @@ func TestCalendarsAreRefused(t *testing.T) {
 	for want, spec := range map[string]model.WorkCalendar{
 		"published each year":  {Country: "CN"},
 		"use one of AU-ACT, ":  {Country: "AU"},
-		"use one of AR, AT, ":  {Country: "XX"},
+		"use one of AT, AU, ":  {Country: "XX"},
 		`weekend: "none"`:      {Weekend: []string{"sat", "none"}},
 		`weekend: "sat"`:       {Weekend: []string{"sat", "sat"}},
 		"holidays: 1001":       {Holidays: make([]model.DaySpan, model.MaxDaySpans+1)},

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/rickar/cal/v2"
-	"github.com/rickar/cal/v2/ar"
 	"github.com/rickar/cal/v2/at"
 	"github.com/rickar/cal/v2/au"
 	"github.com/rickar/cal/v2/be"
@@ -39,7 +38,6 @@ import (
 	"github.com/rickar/cal/v2/lu"
 	"github.com/rickar/cal/v2/lv"
 	"github.com/rickar/cal/v2/mt"
-	"github.com/rickar/cal/v2/mx"
 	"github.com/rickar/cal/v2/nc"
 	"github.com/rickar/cal/v2/nl"
 	"github.com/rickar/cal/v2/no"
@@ -55,65 +53,27 @@ import (
 	"github.com/rickar/cal/v2/za"
 )
 
-// countries has the lists of the library, but for those that lack many days: the library computes neither
-// lunar holidays nor those that a government moves each year.
+// countries has the lists of the library, but for those that are wrong on several days of each year: they
+// lack lunar or regional holidays, or the moves that the law prescribes.
 var countries = sync.OnceValue(func() map[string][]*cal.Holiday {
 	cal.DefaultLoc = time.UTC // not the machine's zone, which may skip a midnight
 	return map[string][]*cal.Holiday{
-		"AR":     ar.Holidays,
-		"AT":     at.Holidays,
-		"AU-ACT": au.HolidaysACT, "AU-NSW": au.HolidaysNSW, "AU-NT": au.HolidaysNT, "AU-QLD": au.HolidaysQLD,
-		"AU-SA": au.HolidaysSA, "AU-TAS": au.HolidaysTAS, "AU-VIC": au.HolidaysVIC, "AU-WA": au.HolidaysWA,
-		"BE": be.Holidays,
-		"BG": bg.Holidays,
-		"BR": br.Holidays,
-		"CA": ca.Holidays,
-		"CH": ch.Holidays, "CH-ZH": ch.HolidaysZH, "CH-BE": ch.HolidaysBE, "CH-LU": ch.HolidaysLU,
-		"CH-UR": ch.HolidaysUR, "CH-SZ": ch.HolidaysSZ, "CH-OW": ch.HolidaysOW, "CH-NW": ch.HolidaysNW,
-		"CH-GL": ch.HolidaysGL, "CH-ZG": ch.HolidaysZG, "CH-FR": ch.HolidaysFR, "CH-SO": ch.HolidaysSO,
-		"CH-BS": ch.HolidaysBS, "CH-BL": ch.HolidaysBL, "CH-SH": ch.HolidaysSH, "CH-AR": ch.HolidaysAR,
-		"CH-AI": ch.HolidaysAI, "CH-SG": ch.HolidaysSG, "CH-GR": ch.HolidaysGR, "CH-AG": ch.HolidaysAG,
-		"CH-TG": ch.HolidaysTG, "CH-VD": ch.HolidaysVD, "CH-TI": ch.HolidaysTI, "CH-VS": ch.HolidaysVS,
-		"CH-NE": ch.HolidaysNE, "CH-GE": ch.HolidaysGE, "CH-JU": ch.HolidaysJU,
-		"CY": cy.Holidays,
-		"CZ": cz.Holidays,
-		"DE": de.Holidays, "DE-BW": de.HolidaysBW, "DE-BY": de.HolidaysBY, "DE-BE": de.HolidaysBE,
-		"DE-BB": de.HolidaysBB, "DE-HB": de.HolidaysHB, "DE-HH": de.HolidaysHH, "DE-HE": de.HolidaysHE,
-		"DE-MV": de.HolidaysMV, "DE-NI": de.HolidaysNI, "DE-NW": de.HolidaysNW, "DE-RP": de.HolidaysRP,
-		"DE-SL": de.HolidaysSL, "DE-SN": de.HolidaysSN, "DE-ST": de.HolidaysST, "DE-SH": de.HolidaysSH,
-		"DE-TH": de.HolidaysTH,
-		"DK":    dk.Holidays,
-		"ECB":   ecb.Holidays,
-		"EE":    ee.Holidays,
-		"ES":    es.Holidays,
-		"FI":    fi.Holidays,
-		"FR":    fr.Holidays,
-		"GB":    gb.Holidays,
-		"GR":    gr.Holidays,
-		"HR":    hr.Holidays,
-		"HU":    hu.Holidays,
-		"IE":    ie.Holidays,
-		"IS":    is.Holidays,
-		"IT":    it.Holidays,
-		"JP":    jp.Holidays,
-		"LT":    lt.Holidays,
-		"LU":    lu.Holidays,
-		"LV":    lv.Holidays,
-		"MT":    mt.Holidays,
-		"MX":    mx.Holidays,
-		"NC":    nc.Holidays,
-		"NL":    nl.Holidays,
-		"NO":    no.Holidays,
-		"NZ":    nz.Holidays,
-		"PL":    pl.Holidays,
-		"PT":    pt.Holidays,
-		"RO":    ro.Holidays,
-		"RS":    rs.Holidays,
-		"SE":    se.Holidays,
-		"SI":    si.Holidays,
-		"SK":    sk.Holidays,
-		"US":    us.Holidays,
-		"ZA":    za.Holidays,
+		"AT": at.Holidays, "AU-ACT": au.HolidaysACT, "AU-NSW": au.HolidaysNSW, "AU-NT": au.HolidaysNT, "AU-QLD": au.HolidaysQLD,
+		"AU-SA": au.HolidaysSA, "AU-TAS": au.HolidaysTAS, "AU-VIC": au.HolidaysVIC, "AU-WA": au.HolidaysWA, "BE": be.Holidays,
+		"BG": bg.Holidays, "BR": br.Holidays, "CA": ca.Holidays, "CH-ZH": ch.HolidaysZH, "CH-BE": ch.HolidaysBE,
+		"CH-UR": ch.HolidaysUR, "CH-SZ": ch.HolidaysSZ, "CH-NW": ch.HolidaysNW, "CH-BS": ch.HolidaysBS, "CH-SH": ch.HolidaysSH,
+		"CH-AR": ch.HolidaysAR, "CH-AI": ch.HolidaysAI, "CH-SG": ch.HolidaysSG, "CH-AG": ch.HolidaysAG, "CH-TG": ch.HolidaysTG,
+		"CH-VS": ch.HolidaysVS, "CY": cy.Holidays, "CZ": cz.Holidays, "DE": de.Holidays, "DE-BW": de.HolidaysBW,
+		"DE-BY": de.HolidaysBY, "DE-BE": de.HolidaysBE, "DE-BB": de.HolidaysBB, "DE-HB": de.HolidaysHB, "DE-HH": de.HolidaysHH,
+		"DE-HE": de.HolidaysHE, "DE-MV": de.HolidaysMV, "DE-NI": de.HolidaysNI, "DE-NW": de.HolidaysNW, "DE-RP": de.HolidaysRP,
+		"DE-SL": de.HolidaysSL, "DE-SN": de.HolidaysSN, "DE-ST": de.HolidaysST, "DE-SH": de.HolidaysSH, "DE-TH": de.HolidaysTH,
+		"DK": dk.Holidays, "ECB": ecb.Holidays, "EE": ee.Holidays, "ES": es.Holidays, "FI": fi.Holidays,
+		"FR": fr.Holidays, "GB": gb.Holidays, "GR": gr.Holidays, "HR": hr.Holidays, "HU": hu.Holidays,
+		"IE": ie.Holidays, "IS": is.Holidays, "IT": it.Holidays, "JP": jp.Holidays, "LT": lt.Holidays,
+		"LU": lu.Holidays, "LV": lv.Holidays, "MT": mt.Holidays, "NC": nc.Holidays, "NL": nl.Holidays,
+		"NO": no.Holidays, "NZ": nz.Holidays, "PL": pl.Holidays, "PT": pt.Holidays, "RO": ro.Holidays,
+		"RS": rs.Holidays, "SE": se.Holidays, "SI": si.Holidays, "SK": sk.Holidays, "US": us.Holidays,
+		"ZA": za.Holidays,
 	}
 })
 
