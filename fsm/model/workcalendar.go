@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 )
 
@@ -64,11 +63,13 @@ func (s DaySpan) Days() (from, to time.Time, err error) {
 		err = fmt.Errorf("the days from %s to %s are more than %d: split them", s.From, s.To, MaxSpanDays)
 	case s.Nth < -5 || s.Nth > 5 || s.Nth != 0 && !s.Yearly:
 		err = fmt.Errorf("nth of %s is %d: want -5 to 5, and only with yearly", s.From, s.Nth)
-	case len(s.Name) > MaxDayNameBytes || !utf8.ValidString(s.Name) || strings.ContainsFunc(s.Name, unicode.IsControl):
+	case len(s.Name) > MaxDayNameBytes || !utf8.ValidString(s.Name) || strings.ContainsFunc(s.Name, isControl):
 		err = fmt.Errorf("the name of %s is not one line of at most %d bytes", s.From, MaxDayNameBytes)
 	}
 	return from, to, err
 }
+
+func isControl(r rune) bool { return r < ' ' || r >= 0x7f && r < 0xa0 }
 
 // Key returns the calendar's name within the cluster.
 func (c *WorkCalendar) Key() JobKey { return JobKey{c.Namespace, c.Name} }
@@ -170,7 +171,7 @@ func isExtendedCron(expr string) bool {
 		return false
 	}
 	fields := 0
-	for field := range strings.FieldsSeq(strings.ToUpper(expr)) {
+	for field := range strings.FieldsFuncSeq(strings.Map(upperASCII, expr), func(r rune) bool { return r == ' ' || r == '\t' }) {
 		for _, name := range [...]string{"JUL", "WED", "THU"} {
 			field = strings.ReplaceAll(field, name, "")
 		}
@@ -179,4 +180,11 @@ func isExtendedCron(expr string) bool {
 		}
 	}
 	return false
+}
+
+func upperASCII(r rune) rune {
+	if r >= 'a' && r <= 'z' {
+		return r - 'a' + 'A'
+	}
+	return r
 }
