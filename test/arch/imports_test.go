@@ -73,6 +73,19 @@ var allowed = map[string][]string{
 	"scheduling/notifier/send":          {"fsm/model"},
 	"scheduling/notifier/send/sendtest": {"fsm/model"},
 
+	"scheduling/importer":            importers,
+	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec"},
+	"scheduling/importer/dialect":    {"scheduling/importer/draft", "scheduling/cron"},
+	"scheduling/importer/tree":       {"scheduling/importer/draft"},
+	"scheduling/importer/machine":    importers,
+	"scheduling/importer/crontab":    importers,
+	"scheduling/importer/systemd":    importers,
+	"scheduling/importer/dkron":      importers,
+	"scheduling/importer/nomad":      importers,
+	"scheduling/importer/xxljob":     importers,
+	"scheduling/importer/cronicle":   importers,
+	"scheduling/importer/kubernetes": importers,
+
 	"membership":        {"transport/dnsname"},
 	"membership/memnet": {},
 	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog"},
@@ -84,13 +97,16 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+
+// importers is what the readers of other schedulers' files may use.
+var importers = []string{"scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "fsm/model", "fsm/input"}
 
 // kept maps a library to the only packages that may import it.
 var kept = map[string][]string{
 	"github.com/hashicorp/raft":     {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
 	"github.com/adhocore/gronx":     {"scheduling/..."},
-	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "cmd/rota/agent", "cmd/rota/cli/..."},
+	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "scheduling/importer/nomad", "cmd/rota/agent", "cmd/rota/cli/..."},
 	"github.com/hashicorp/go-memdb": {"fsm"},
 	"github.com/getkin/kin-openapi": {"transport/openapitest"},
 	"github.com/evanw/esbuild":      {"transport/httpapi/ui/build"},

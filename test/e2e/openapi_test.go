@@ -100,6 +100,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
 	d.call("POST", "/v1/jobs/greet/rollback", "{}", asJSON)
 	d.call("POST", "/v1/plan?with_body", `{"files": [{"text": "job \"greet\" {\n task \"main\" { driver = \"noop\" }\n}"}]}`, asJSON)
+	d.call("POST", "/v1/import", `{"format": "crontab", "node": "n1", "files": [{"name": "/etc/crontab", "text": "@daily root true\nnonsense"}]}`, asJSON)
 	d.call("GET", "/v1/cron?expr=@daily&tz=Europe/Berlin", "", "")
 	d.call("GET", "/v1/upcoming?from=-1h&to=2h&step=10m&group=ns", "", "")
 	d.call("GET", "/v1/upcoming?from=-1h&to=2h&first=default/greet&last=default/later", "", "")

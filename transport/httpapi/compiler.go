@@ -43,6 +43,8 @@ type JobCompiler interface {
 	Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error)
 	// Calendar returns the times of a job's schedules in a year, by the days of a zone. An error wraps fsm.ErrInvalid.
 	Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error)
+	// Import turns the files of another scheduler into a job file. The error says what is wrong with the request.
+	Import(of *api.ImportRequest) (*model.Imported, error)
 	// Cron explains an expression. The error says what is wrong with the query.
 	Cron(q api.CronQuery) (api.CronTimes, error)
 }

@@ -94,6 +94,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Apply an older version of a job again", "namespace " + dryRun, optional[api.Rollback](), jsonBody[api.RolledBack]()}},
 		{"POST", "/v1/plan", appliers, a.write(a.planJobs),
 			about{"What applying job files would change", "namespace with_body", jsonBody[api.PlanRequest](), jsonBody[api.Plan]()}},
+		{"POST", "/v1/import", appliers, a.importJobs,
+			about{"Turn the files of another scheduler into a job file; nothing is applied", "", jsonBody[api.ImportRequest](), jsonBody[model.Imported]()}},
 		{"GET", "/v1/upcoming", viewers, a.read(a.getUpcoming),
 			about{"What is due, and what would wait or be skipped; of the past, what happened", selectParameters + "consistent first last from to within without step group:due offset:due limit:due",
 				none(), jsonBody[model.Forecast]()}},

@@ -35,6 +35,10 @@ func (fakeCompiler) Cron(q api.CronQuery) (api.CronTimes, error) {
 	return api.CronTimes{Times: []api.CronTime{{Time: q.After}}}, nil
 }
 
+func (fakeCompiler) Import(*api.ImportRequest) (*model.Imported, error) {
+	return &model.Imported{Parts: []string{""}, Notes: []model.ImportNote{{File: "a", Level: "partial"}}}, nil
+}
+
 func (fakeCompiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	return forecast.Make(v, q)
 }

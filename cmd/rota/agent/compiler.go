@@ -12,6 +12,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/forecast"
+	"github.com/rota-scheduler/rota/scheduling/importer"
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -105,6 +107,17 @@ func (compiler) Cron(q api.CronQuery) (api.CronTimes, error) {
 		answer.Times = append(answer.Times, api.CronTime{Time: t.Time, Offset: t.Time.Format("-07:00"), DST: t.DST})
 	}
 	return answer, nil
+}
+
+func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
+	if importer.OfMachine(of.Format) && of.Anywhere == (of.Node != "") {
+		return nil, fmt.Errorf(`for the format %s give either "node", the machine of the files, or "anywhere": true`, of.Format)
+	}
+	in := importer.Input{Format: of.Format}
+	for _, f := range of.Files {
+		in.Files = append(in.Files, draft.File{Name: f.Name, Text: f.Text})
+	}
+	return importer.Convert(draft.Options{Node: of.Node, Timezone: of.Timezone, User: of.User, Kind: of.Kind, Cron: of.Cron, SMTP: of.SMTP}, in)
 }
 
 func (compiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {

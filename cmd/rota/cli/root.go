@@ -96,7 +96,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 	flags.StringVarP(&a.output, "output", "o", outputTable, "form of the output: table or json")
 
 	root.AddCommand(
-		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.cronCommand(),
+		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.importCommand(), a.cronCommand(),
 		a.shadowCommand(), a.calendarsCommand(), a.defaultsCommand(),
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),

@@ -34,13 +34,13 @@ func Bad(err error) error { return &badFile{err} }
 // Read reads the files, of which "-" is stdin and a folder its *.hcl files. Its
 // errors are ErrBad, or that of ctx.
 func Read(ctx context.Context, paths []string, stdin io.Reader) ([]jobspec.Source, error) {
-	return await(ctx, func() ([]jobspec.Source, error) { return jobspec.ReadFiles(paths, stdin) })
+	return Await(ctx, func() ([]jobspec.Source, error) { return jobspec.ReadFiles(paths, stdin) })
 }
 
-// await reads, or returns when ctx ends: nothing ends a read of a terminal or a pipe that
+// Await reads, or returns when ctx ends: nothing ends a read of a terminal or a pipe that
 // stays silent. Its goroutine is then left to the end of the process, which is next. An
 // error of read becomes an ErrBad.
-func await[T any](ctx context.Context, read func() (T, error)) (value T, err error) {
+func Await[T any](ctx context.Context, read func() (T, error)) (value T, err error) {
 	done := make(chan struct{})
 	var got T
 	var failed error
@@ -134,10 +134,15 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 	if err != nil {
 		return nil, err
 	}
-	inputs, err := await(ctx, func() ([]jobspec.Input, error) { return vars.inputs(os.Environ()) })
+	inputs, err := Await(ctx, func() ([]jobspec.Input, error) { return vars.inputs(os.Environ()) })
 	if err != nil {
 		return nil, err
 	}
+	return Decode(sources, inputs, namespace, stderr)
+}
+
+// Decode is LoadWith for texts that are at hand.
+func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
 	content, diags := jobspec.Decode(sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside})
 	for _, input := range inputs {
 		sources = append(sources, input.Source)

@@ -1,0 +1,212 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/user"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/importer"
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/importer/machine"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// importFlags are the flags of "rota import".
+type importFlags struct {
+	draft.Options
+	machine                 machine.Machine
+	host, systemd, anywhere bool
+	apply, partial, shadow  bool
+	out                     string
+}
+
+func (a *app) importCommand() *cobra.Command {
+	var f importFlags
+	cmd := &cobra.Command{
+		Use:   "import FORMAT [FILE...]",
+		Short: "Turn crontabs, systemd timers or the jobs of another scheduler into a job file",
+		Long: `Print a job file with one job for each entry of the files. FORMAT is crontab, systemd, dkron,
+nomad, xxl-job, cronicle or kubernetes. A folder stands for the files in it, - for standard input.
+
+What cannot be carried over is a comment at its job and a line on standard error, and the exit
+code is then 1. A job that could do something else than its entry did is paused. An entry that
+cannot become a job is a comment. The originals stay as they are, and go on running.
+
+Jobs of crontabs and timers are named after their machine and run on that node, in its zone.
+For files of another machine, give --node and --timezone.`,
+		Example: `  sudo rota import crontab --host --systemd > web1.hcl
+  crontab -l | rota import crontab - --apply --shadow
+  rota import xxl-job dump.sql --timezone Asia/Shanghai`,
+		Args:      cobra.MinimumNArgs(1),
+		ValidArgs: importer.Formats(),
+		PreRunE:   func(cmd *cobra.Command, args []string) error { return f.check(cmd, strings.ToLower(args[0]), args[1:]) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			result, err := jobfile.Await(cmd.Context(), func() (*model.Imported, error) { return f.convert(strings.ToLower(args[0]), args[1:], cmd.InOrStdin()) })
+			if err != nil {
+				return err
+			}
+			return a.imported(cmd, &f, result)
+		},
+	}
+	f.add(cmd)
+	return cmd
+}
+
+func (f *importFlags) add(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.BoolVar(&f.host, "host", false, "read all crontabs of this machine, or with the format systemd its enabled timers")
+	flags.BoolVar(&f.systemd, "systemd", false, "with crontab --host: read the enabled timers too")
+	flags.StringVar(&f.machine.Root, "root", "", "with --host: `FOLDER` that holds the file system of another machine")
+	flags.StringVar(&f.Node, "node", "", "`NAME` of the node that crontabs and timers run on (default the host name)")
+	flags.BoolVar(&f.anywhere, "anywhere", false, "let crontabs and timers run on any node")
+	flags.StringVar(&f.Timezone, "timezone", "", "`ZONE` of entries that name none (default for crontabs and timers the machine's)")
+	flags.StringVar(&f.User, "user", "", "`USER` of entries that name none (default for a user's crontab you)")
+	flags.StringVar(&f.Kind, "kind", "", "`KIND` of crontab: user, system or anacron (default by its path and lines)")
+	flags.StringVar(&f.Cron, "cron", "", "`PROGRAM` that read the crontabs: debian or cronie (default with --host the machine's)")
+	flags.StringVar(&f.SMTP, "smtp", "", "`HOST:PORT` of the server for jobs that send mail (default localhost:25)")
+	flags.StringVar(&f.out, "out", "", "write to `FOLDER`, which must be new or empty, in files of at most 1 MiB")
+	flags.BoolVar(&f.apply, "apply", false, "apply the jobs, if all entries were carried over whole")
+	flags.BoolVar(&f.partial, "partial", false, "with --apply: apply them even if not")
+	flags.BoolVar(&f.shadow, "shadow", false, "with --apply: "+shadowUsage)
+}
+
+func (f *importFlags) check(cmd *cobra.Command, format string, paths []string) error {
+	if err := importer.CheckFormat(format); err != nil {
+		return usage(cmd, err)
+	}
+	for _, rule := range []struct {
+		broken bool
+		text   string
+	}{
+		{(f.host || f.anywhere || f.Node != "") && !importer.OfMachine(format), "--host, --node and --anywhere are for the formats crontab and systemd"},
+		{(f.Kind != "" || f.Cron != "") && format != importer.Crontab, "--kind and --cron are for the format crontab"},
+		{f.host && (len(paths) > 0 || f.Kind != "" || f.User != ""), "--host finds the files, their kinds and their users: give no FILE, --kind or --user with it"},
+		{!f.host && (f.systemd || f.machine.Root != ""), "--systemd and --root need --host"},
+		{!f.host && len(paths) == 0, "name the files to import, or - for standard input"},
+		{f.anywhere && f.Node != "", "give --node or --anywhere, not both"},
+		{(f.partial || f.shadow) && !f.apply, "--partial and --shadow need --apply"},
+	} {
+		if rule.broken {
+			return usagef(cmd, "%s", rule.text)
+		}
+	}
+	return nil
+}
+
+// convert reads the files, and completes the options with what the machine knows.
+func (f *importFlags) convert(format string, paths []string, stdin io.Reader) (*model.Imported, error) {
+	opt, m := f.Options, &f.machine
+	if _, err := os.Stat(cmp.Or(m.Root, "/")); err != nil {
+		return nil, fmt.Errorf("--root: %w", err)
+	}
+	if importer.OfMachine(format) {
+		if opt.Timezone = cmp.Or(opt.Timezone, m.Timezone()); !f.anywhere {
+			if opt.Node = cmp.Or(opt.Node, m.Name()); opt.Node == "" {
+				return nil, errors.New("the machine's name is not known: give --node NAME or --anywhere")
+			}
+		}
+	}
+	if !f.host {
+		if me, err := user.Current(); err == nil && format == importer.Crontab {
+			opt.User = cmp.Or(opt.User, me.Username)
+		}
+		files, err := m.Files(format, paths, stdin)
+		if err != nil {
+			return nil, err
+		}
+		return importer.Convert(opt, importer.Input{Format: format, Files: files})
+	}
+	crontabs, timers := importer.Input{Format: importer.Crontab}, importer.Input{Format: importer.Systemd}
+	var errCrontabs, errTimers error
+	if format == importer.Crontab {
+		opt.Cron = cmp.Or(opt.Cron, m.Cron())
+		crontabs.Files, errCrontabs = m.Crontabs()
+	}
+	if format == importer.Systemd || f.systemd {
+		timers.Files, errTimers = m.Timers()
+	}
+	if err := cmp.Or(errCrontabs, errTimers); err != nil {
+		return nil, err
+	}
+	return importer.Convert(opt, crontabs, timers)
+}
+
+// imported lists the notes, and prints, writes or applies the job file.
+func (a *app) imported(cmd *cobra.Command, f *importFlags, result *model.Imported) error {
+	for _, note := range result.Notes {
+		fmt.Fprintln(cmd.ErrOrStderr(), render.Clean(note.Place()+": "+note.Text()))
+	}
+	if f.out != "" {
+		if err := writeParts(f.out, result.Parts); err != nil {
+			return err
+		}
+	}
+	var err error
+	switch {
+	case f.apply && (result.Jobs == 0 || !result.Complete && !f.partial):
+		return fmt.Errorf("nothing was applied, since not all was carried over: import to a file and edit it, or apply the %s as they are with --partial", jobfile.Count(result.Jobs, "job"))
+	case f.apply:
+		err = a.applyImported(cmd, result, f.shadow)
+	case f.out != "":
+		err = a.say(cmd, result, "Wrote %s to %s.", jobfile.Count(result.Jobs, "job"), render.Clean(f.out))
+	default:
+		err = a.printImported(cmd, result)
+	}
+	if err == nil && !result.Complete {
+		return fmt.Errorf("not all was carried over: see the %s above, and the comments at the jobs", jobfile.Count(len(result.Notes), "line"))
+	}
+	return err
+}
+
+func (a *app) printImported(cmd *cobra.Command, result *model.Imported) error {
+	if len(result.Parts) > 1 {
+		warn(cmd.ErrOrStderr(), []string{"this is more than the 1 MiB that a job file may have: --out FOLDER writes several, and --apply needs none"})
+	}
+	return a.show(cmd, result, func(w io.Writer, _ render.Screen) error {
+		_, err := io.WriteString(w, strings.Join(result.Parts, "\n"))
+		return err
+	})
+}
+
+func partName(i int) string { return fmt.Sprintf("imported-%02d.hcl", i+1) }
+
+// writeParts writes files that only their owner may read: commands and variables may hold credentials.
+func writeParts(dir string, parts []string) error {
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // any other trouble shows below
+		return jobfile.Bad(fmt.Errorf("--out: %s is not empty: name a new folder", dir))
+	}
+	err := os.MkdirAll(dir, 0o700)
+	for i := 0; err == nil && i < len(parts); i++ {
+		err = os.WriteFile(filepath.Join(dir, partName(i)), []byte(parts[i]), 0o600)
+	}
+	return err
+}
+
+func (a *app) applyImported(cmd *cobra.Command, result *model.Imported, shadow bool) error {
+	if err := a.useContext(cmd); err != nil { // for the namespace
+		return err
+	}
+	var sources []jobspec.Source
+	for i, part := range result.Parts {
+		sources = append(sources, jobspec.Source{Name: partName(i), Bytes: []byte(part)})
+	}
+	file, err := jobfile.Decode(sources, nil, a.namespace, cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	file.Shadow = shadow
+	return a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		return a.apply(cmd, client, file, false, false)
+	})(cmd, nil)
+}

@@ -1,0 +1,71 @@
+package draft
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// subscription is what a receiver gets of one job.
+type subscription struct {
+	name   string
+	events []string
+}
+
+// subscribe returns the receivers for the mail of a job, and the blocks of those that are new.
+func (o *output) subscribe(j *Job) (list []subscription, blocks string) {
+	for _, mail := range j.Mail {
+		to := addresses(mail.To)
+		if len(to) == 0 {
+			continue
+		}
+		key := j.Namespace + " " + strings.Join(to, " ")
+		name, known := o.receivers[key]
+		if !known {
+			name = Slug(o.opt.Node+" mail "+to[0], maxSlug) + "-" + Digest(to...)
+			text := o.receiver(name, j.Namespace, to)
+			if err := o.checker.decode(text); err != nil {
+				j.Notef(Partial, "no mail goes to %s: %v", mail.To, err)
+				continue
+			}
+			o.receivers[key], blocks = name, blocks+text+"\n"
+		}
+		if i := slices.IndexFunc(list, func(s subscription) bool { return s.name == name }); i >= 0 {
+			list[i].events = append(list[i].events, mail.Event)
+		} else {
+			list = append(list, subscription{name, []string{mail.Event}})
+		}
+		if o.opt.SMTP == "" {
+			j.NoteAt(j.File, 0, Partial, "mail goes to port 25 of whichever node leads: name a server with --smtp")
+		}
+	}
+	return list, blocks
+}
+
+// addresses splits a list of recipients, and gives a domain to users of the machine.
+func addresses(list string) []string {
+	to := strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(",; \t\n", r) })
+	for i := range to {
+		if !strings.Contains(to[i], "@") {
+			to[i] += "@localhost"
+		}
+	}
+	return to
+}
+
+func (o *output) receiver(name, namespace string, to []string) string {
+	server := cmp.Or(o.opt.SMTP, "localhost:25")
+	_, domain, _ := strings.Cut(to[0], "@")
+	var w writer
+	w.block(`receiver "email" `+quote(name), func() {
+		w.text("namespace", namespace)
+		w.text("server", server)
+		if strings.HasPrefix(server, "localhost:") || strings.HasPrefix(server, "127.0.0.1:") {
+			w.text("tls", "none")
+		}
+		w.text("from", "rota@"+domain)
+		w.list("to", to)
+		w.set("on", "[]")
+	})
+	return w.String()
+}

@@ -1,0 +1,84 @@
+package draft
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxSlug leaves room in a name for a digest and a number.
+const maxSlug = model.MaxNameLength - 16
+
+// Digest returns six hexadecimal digits that stand for some texts, in every version.
+func Digest(texts ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(texts, "\x00")))
+	return fmt.Sprintf("%x", sum[:3])
+}
+
+// name gives each job a name that no other in its namespace has. Later ones of the same name are numbered.
+func name(jobs []*Job) {
+	wanted, next := map[model.JobKey]bool{}, map[model.JobKey]int{}
+	for _, j := range jobs {
+		slug := Slug(j.Name, maxSlug)
+		if model.CheckName(j.Name) == nil && len(j.Name) <= maxSlug {
+			slug = j.Name
+		} else if len(j.Name) >= maxSlug {
+			slug += "-" + Digest(j.Name)
+		}
+		j.Name = cmp.Or(strings.TrimPrefix(slug, "-"), "job-"+Digest(j.Name, j.ID))
+		wanted[j.key()] = true
+	}
+	for _, j := range jobs {
+		first := j.key()
+		if next[first] == 0 {
+			next[first] = 2
+			continue
+		}
+		for ; wanted[j.key()]; next[first]++ {
+			j.Name = fmt.Sprintf("%s-%d", first.Name, next[first])
+		}
+		wanted[j.key()] = true
+	}
+}
+
+// key takes a job without a namespace to be in the default one, where it may meet others.
+func (j *Job) key() model.JobKey {
+	return model.JobKey{Namespace: cmp.Or(j.Namespace, model.DefaultNamespace), Name: j.Name}
+}
+
+// link puts names in place of the IDs in After. The schedulers that are read start a job after any of its
+// parents, and rota after all of them: so a job keeps one parent at most.
+func link(jobs []*Job, usable func(*Job) bool) {
+	byID, parents := map[string]*Job{}, map[*Job]*Job{}
+	for _, j := range slices.Backward(jobs) {
+		byID[j.ID] = j
+	}
+	for _, j := range jobs {
+		ids := slices.Compact(j.After)
+		j.After = nil
+		if len(ids) == 0 {
+			continue
+		}
+		switch parent := byID[ids[0]]; {
+		case len(ids) > 1:
+			j.Notef(Paused, "it ran after each of %s, and with after it would wait for all of them: make a copy of it for each", strings.Join(ids, ", "))
+		case parent == nil || !usable(parent):
+			j.Notef(Paused, "it ran after %s, which has not become a job in this import: add after once that exists", ids[0])
+		case descends(parent, j, parents):
+			j.Notef(Paused, "it ran after %s in a circle, which after does not allow", ids[0])
+		default:
+			j.After, parents[j] = []string{parent.Name}, parent
+		}
+	}
+}
+
+func descends(j, ancestor *Job, parents map[*Job]*Job) bool {
+	for j != nil && j != ancestor {
+		j = parents[j]
+	}
+	return j != nil
+}

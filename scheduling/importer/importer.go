@@ -1,0 +1,159 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/importer/cronicle"
+	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
+	"github.com/rota-scheduler/rota/scheduling/importer/dkron"
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/importer/kubernetes"
+	"github.com/rota-scheduler/rota/scheduling/importer/nomad"
+	"github.com/rota-scheduler/rota/scheduling/importer/systemd"
+	"github.com/rota-scheduler/rota/scheduling/importer/xxljob"
+)
+
+// The formats whose entries belong to one machine.
+const (
+	Crontab = "crontab"
+	Systemd = "systemd"
+)
+
+// ErrNoEntries: the files hold nothing of their format.
+var ErrNoEntries = errors.New("found nothing to import")
+
+type reader func([]draft.File, draft.Options) ([]*draft.Job, error)
+
+// formats has the reader of each format, and what it takes.
+var formats = map[string]struct {
+	read  reader
+	takes string
+}{
+	Crontab:      {crontab.Read, "lines of a crontab"},
+	Systemd:      {systemd.Read, `timer or path units with their services, or what "systemctl cat" prints of them`},
+	"dkron":      {eachFile(dkron.Read), "jobs in JSON, as GET /v1/jobs lists them"},
+	"nomad":      {eachFile(nomad.Read), `a job in HCL, or what "nomad job inspect" prints`},
+	"xxl-job":    {eachFile(xxljob.Read), "INSERT statements for xxl_job_info, or its rows in JSON"},
+	"cronicle":   {eachFile(cronicle.Read), `the file of "control.sh export", or events in JSON`},
+	"kubernetes": {eachFile(kubernetes.Read), "objects of the kind CronJob"},
+}
+
+// Formats returns the names of the formats, sorted.
+func Formats() []string { return slices.Sorted(maps.Keys(formats)) }
+
+// eachFile makes the reader of a format whose files stand alone and are in UTF-8 throughout.
+func eachFile(read func(draft.File, draft.Options) ([]*draft.Job, error)) reader {
+	return func(files []draft.File, opt draft.Options) (all []*draft.Job, err error) {
+		for _, file := range files {
+			var jobs []*draft.Job
+			if _, err = input.Text([]byte(file.Text)); err == nil {
+				jobs, err = read(file, opt)
+			}
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", file.Name, err)
+			}
+			all = append(all, jobs...)
+		}
+		return all, nil
+	}
+}
+
+// OfMachine reports whether the entries of a format belong to one machine.
+func OfMachine(format string) bool { return format == Crontab || format == Systemd }
+
+// Input is files of one format.
+type Input struct {
+	Format string
+	Files  []draft.File
+}
+
+// Convert makes one job file of the inputs. An error is about an option or a whole file, or it is
+// ErrNoEntries or draft.ErrTooLarge; what is wrong with an entry is a note.
+func Convert(opt draft.Options, inputs ...Input) (*model.Imported, error) {
+	if err := checkOptions(opt); err != nil {
+		return nil, err
+	}
+	var all []*draft.Job
+	var takes []string
+	for _, in := range inputs {
+		jobs, err := read(in, opt)
+		if err != nil {
+			return nil, err
+		}
+		all, takes = append(all, jobs...), append(takes, formats[in.Format].takes)
+	}
+	result, err := draft.Write(all, opt)
+	if err == nil && result.Jobs+len(result.Notes) == 0 {
+		return nil, fmt.Errorf("%w: want %s", ErrNoEntries, strings.Join(takes, ", or "))
+	}
+	return result, err
+}
+
+// CheckFormat refuses a name that is none of Formats.
+func CheckFormat(name string) error {
+	if _, known := formats[name]; !known {
+		return fmt.Errorf("there is no format %q: want one of %s", name, strings.Join(Formats(), ", "))
+	}
+	return nil
+}
+
+func read(in Input, opt draft.Options) (_ []*draft.Job, err error) {
+	if err := CheckFormat(in.Format); err != nil {
+		return nil, err
+	}
+	if opt.Node != "" && !OfMachine(in.Format) {
+		return nil, fmt.Errorf("jobs of %s say themselves where they run: name no node", in.Format)
+	}
+	files := slices.Clone(in.Files)
+	for i := range files {
+		if files[i].Text, err = decode(files[i].Text); err != nil {
+			return nil, fmt.Errorf("%s: %w", files[i].Name, err)
+		}
+	}
+	return formats[in.Format].read(files, opt)
+}
+
+// decode returns a text as editors save it with plain line ends, without a byte-order mark, and not in UTF-16.
+func decode(text string) (_ string, err error) {
+	if strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") {
+		if text, err = unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM).NewDecoder().String(text); err != nil {
+			return "", fmt.Errorf("it begins as UTF-16 does: %w", err)
+		}
+	}
+	if strings.Contains(text, "\x00") {
+		return "", errors.New("it has NUL bytes, and so is no text in UTF-8: unpack or convert it")
+	}
+	if !strings.Contains(text, "\n") {
+		text = strings.ReplaceAll(text, "\r", "\n")
+	}
+	return strings.ReplaceAll(strings.TrimPrefix(text, "\uFEFF"), "\r\n", "\n"), nil
+}
+
+func checkOptions(opt draft.Options) error {
+	if _, err := cron.LoadZone(opt.Timezone); err != nil {
+		return fmt.Errorf("timezone: %w", err)
+	}
+	if err := model.CheckName(opt.Node); err != nil && opt.Node != "" {
+		return fmt.Errorf("node: %w", err)
+	}
+	if _, _, err := net.SplitHostPort(opt.SMTP); err != nil && opt.SMTP != "" {
+		return fmt.Errorf("smtp %q: want HOST:PORT", opt.SMTP)
+	}
+	if !slices.Contains([]string{"", crontab.User, crontab.System, crontab.Anacron}, opt.Kind) {
+		return fmt.Errorf("kind %q: want user, system or anacron", opt.Kind)
+	}
+	if !slices.Contains([]string{"", crontab.Debian, crontab.Cronie}, opt.Cron) {
+		return fmt.Errorf("cron %q: want debian or cronie", opt.Cron)
+	}
+	return nil
+}

@@ -1,0 +1,147 @@
+package systemd
+
+import (
+	"cmp"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+)
+
+// Read returns a job for each timer and path unit of the files. A service or a template that none of
+// them uses is left out. The error is draft.ErrTooLarge.
+func Read(files []draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
+	l, used, size := newLibrary(files), map[string]bool{}, 0
+	for _, name := range l.order {
+		if kind := path.Ext(name); kind != ".timer" && kind != ".path" || strings.HasSuffix(name, "@"+kind) {
+			continue
+		}
+		r := &reader{opt: opt, trigger: l.load(name)}
+		r.read(l)
+		for _, name := range []string{name, r.serviceName} {
+			used[name], used[Template(name)] = true, true
+		}
+		if jobs, size = append(jobs, r.job), size+len(r.job.Source); size > jobspec.MaxTotalBytes {
+			return nil, draft.ErrTooLarge
+		}
+	}
+	for _, name := range l.order {
+		if f := l.units[name]; !used[name] {
+			job := &draft.Job{File: f.in, Line: f.offset + 1, Source: f.Text}
+			if strings.Contains(name, "@.") {
+				job.Notef(draft.LeftOut, "%s is a template without an instance: import one by its name, as in %s", name, strings.Replace(name, "@.", "@NAME.", 1))
+			} else {
+				job.Notef(draft.LeftOut, "no timer or path unit among the files starts %s", name)
+			}
+			jobs = append(jobs, job)
+		}
+	}
+	return jobs, nil
+}
+
+// ServiceOf returns the name of the unit that a timer or path unit starts. The files are that unit and its drop-ins.
+func ServiceOf(name string, files []draft.File) string {
+	r := &reader{job: &draft.Job{}, trigger: newLibrary(files).load(name)}
+	if r.trigger == nil {
+		return ""
+	}
+	return r.started()
+}
+
+// reader reads one timer or path unit, and its service.
+type reader struct {
+	opt              draft.Options
+	job              *draft.Job
+	trigger, service *unit
+	serviceName      string
+}
+
+func (r *reader) started() string {
+	s := r.trigger.last("Unit")
+	return cmp.Or(r.specify(r.trigger, s, s.value), strings.TrimSuffix(r.trigger.name, path.Ext(r.trigger.name))+".service")
+}
+
+func (r *reader) read(l *library) {
+	t := r.trigger
+	r.job = &draft.Job{
+		File: t.in, Line: t.offset + 1, Source: t.source, Name: strings.TrimSuffix(t.name, ".timer"),
+		Overlap: model.OverlapForbid, Labels: map[string]string{"imported": "systemd"},
+	}
+	r.serviceName = r.started()
+	if r.service = l.load(r.serviceName); r.service == nil || path.Ext(r.serviceName) != ".service" {
+		r.job.Notef(draft.LeftOut, "it starts %s, and no such service is among the files", r.serviceName)
+		return
+	}
+	r.job.Source += r.service.source
+	for _, u := range []*unit{t, r.service} {
+		if s := u.last("Description"); s.value != "" {
+			r.job.Description = (&reader{job: &draft.Job{}}).specify(u, s, s.value) // its notes do not matter
+		}
+	}
+	r.timer()
+	r.paths()
+	if len(r.job.Schedules)+len(r.job.Triggers) == 0 {
+		r.job.Notef(draft.Partial, "nothing starts it but \"rota run\"")
+	}
+	r.readService()
+	t.noteRest(r.job)
+	r.service.noteRest(r.job)
+	r.job.OnMachine(r.opt)
+}
+
+// maxJitter is the most that a schedule takes.
+const maxJitter = 24 * time.Hour
+
+func (r *reader) timer() {
+	t, misfire := r.trigger, model.MisfireSkip
+	if t.flag("Persistent") {
+		misfire = model.MisfireLast
+	}
+	jitter := r.duration(t.last("RandomizedDelaySec")) + r.duration(t.last("RandomizedOffsetSec"))
+	if jitter > maxJitter {
+		r.job.Notef(draft.Partial, "its random delay is cut to 24h")
+	}
+	for _, s := range t.list("OnCalendar", "OnBootSec", "OnStartupSec", "OnActiveSec", "OnUnitActiveSec", "OnUnitInactiveSec") {
+		schedule := draft.Schedule{Timezone: "UTC"}
+		switch s.key {
+		case "OnCalendar":
+			var err error
+			if schedule, err = dialect.OnCalendar(r.specify(t, s, s.value), func(own string) string { return r.job.Zone(own, r.opt) }); err != nil {
+				s.note(r.job, draft.LeftOut, "OnCalendar=%s cannot be read: %v", s.value, err)
+			}
+		case "OnUnitActiveSec", "OnUnitInactiveSec":
+			schedule.Every = max(r.duration(s), time.Second).Truncate(time.Second)
+			s.note(r.job, draft.Partial, "%s counted from the last run, and every has fixed times", s.key)
+		default:
+			r.job.Triggers = append(r.job.Triggers, draft.Trigger{Kind: "boot", Delay: r.duration(s).Truncate(time.Second)})
+			if s.key != "OnBootSec" {
+				s.note(r.job, draft.Partial, "%s counts from the boot of the machine now", s.key)
+			}
+			continue
+		}
+		schedule.Misfire, schedule.Jitter = misfire, min(jitter, maxJitter)
+		r.job.Schedules = append(r.job.Schedules, schedule)
+	}
+}
+
+var globEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`)
+
+func (r *reader) paths() {
+	for _, s := range r.trigger.list("PathChanged", "PathModified", "PathExists", "PathExistsGlob", "DirectoryNotEmpty") {
+		pattern := path.Clean(r.specify(r.trigger, s, s.value))
+		if s.key != "PathExistsGlob" {
+			pattern = globEscaper.Replace(pattern)
+		}
+		if s.key == "DirectoryNotEmpty" {
+			pattern = path.Join(pattern, "*")
+		}
+		if !strings.HasSuffix(s.key, "Changed") && !strings.HasSuffix(s.key, "Modified") {
+			s.note(r.job, draft.Partial, "%s started it as long as the path was there, and the trigger does when it changes", s.key)
+		}
+		r.job.Triggers, r.job.Overlap = append(r.job.Triggers, draft.Trigger{Kind: "path", Path: pattern}), model.OverlapQueue
+	}
+}

@@ -1,0 +1,160 @@
+package tree
+
+import (
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+)
+
+// Node is a scalar, a list or an object.
+type Node struct {
+	// Key is its name in its object.
+	Key  string
+	Line int
+	// Text is a scalar as a string; null is empty.
+	Text string
+	// Children are the elements of a list, or the members of an object.
+	Children []*Node
+	IsList   bool
+	// Source is how it was written, where that is known.
+	Source string
+	read   bool
+}
+
+func sameKey(a, b string) bool {
+	return strings.EqualFold(strings.ReplaceAll(a, "_", ""), strings.ReplaceAll(b, "_", ""))
+}
+
+// List returns the members with one of these keys; for one that is a list, its elements.
+func (n *Node) List(keys ...string) (list []*Node) {
+	if n == nil {
+		return nil
+	}
+	for _, child := range n.Children {
+		if !slices.ContainsFunc(keys, func(key string) bool { return sameKey(key, child.Key) }) {
+			continue
+		}
+		if child.read = true; child.IsList {
+			list = append(list, child.Children...)
+		} else if child.Text != "" || child.Children != nil {
+			list = append(list, child)
+		}
+	}
+	return list
+}
+
+// Get returns the last of List, or nil.
+func (n *Node) Get(keys ...string) *Node {
+	if list := n.List(keys...); len(list) > 0 {
+		return list[len(list)-1]
+	}
+	return nil
+}
+
+// String returns the text of a member.
+func (n *Node) String(keys ...string) string {
+	if child := n.Get(keys...); child != nil {
+		return child.Text
+	}
+	return ""
+}
+
+// Strings returns the texts of a list.
+func (n *Node) Strings(keys ...string) (texts []string) {
+	for _, child := range n.List(keys...) {
+		texts = append(texts, child.Text)
+	}
+	return texts
+}
+
+// Parse returns a member as parse reads it, or otherwise. One that parse refuses counts as not read.
+func Parse[T any](n *Node, parse func(string) (T, error), otherwise T, keys ...string) T {
+	child := n.Get(keys...)
+	if child == nil {
+		return otherwise
+	}
+	value, err := parse(child.Text)
+	if err != nil {
+		child.read = false
+		return otherwise
+	}
+	return value
+}
+
+// Int returns a member that is a whole number of at most 32 bits, or otherwise.
+func (n *Node) Int(otherwise int, keys ...string) int {
+	return int(Parse(n, func(s string) (int64, error) { return strconv.ParseInt(s, 10, 32) }, int64(otherwise), keys...))
+}
+
+// Seconds returns a member that is a number of seconds above 0, or 0.
+func (n *Node) Seconds(keys ...string) time.Duration {
+	return time.Duration(max(0, n.Int(0, keys...))) * time.Second
+}
+
+// Bool returns a member that is true, false, 1 or 0, or otherwise.
+func (n *Node) Bool(otherwise bool, keys ...string) bool {
+	return Parse(n, strconv.ParseBool, otherwise, keys...)
+}
+
+// Pairs returns the keys and texts of a member that is an object.
+func (n *Node) Pairs(keys ...string) iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		for _, object := range n.List(keys...) {
+			for _, child := range object.Children {
+				if child.read = true; !yield(child.Key, child.Text) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Skip takes members as read with all that is in them, and reports whether one of them holds something.
+func (n *Node) Skip(keys ...string) (found bool) {
+	for _, child := range n.List(keys...) {
+		found = found || !child.empty()
+		child.readAll()
+	}
+	return found
+}
+
+func (n *Node) readAll() {
+	n.read = true
+	for _, child := range n.Children {
+		child.readAll()
+	}
+}
+
+func (n *Node) empty() bool {
+	return (n.Text == "" || n.Text == "0" || n.Text == "false") && !slices.ContainsFunc(n.Children, func(c *Node) bool { return !c.empty() })
+}
+
+// NoteRest notes the members that were not read and hold something.
+func (n *Node) NoteRest(job *draft.Job) {
+	if rest := n.rest(); len(rest) > 0 {
+		job.Notef(draft.Partial, "not carried over: %s", strings.Join(slices.Compact(slices.Sorted(slices.Values(rest))), ", "))
+	}
+}
+
+func (n *Node) rest() (keys []string) {
+	if n == nil {
+		return nil
+	}
+	for _, child := range n.Children {
+		if child.read || n.IsList {
+			keys = append(keys, child.rest()...)
+		} else if !child.empty() {
+			keys = append(keys, child.Key)
+		}
+	}
+	return keys
+}
+
+// NewJob returns a job that stands where the node does, with the label of its format.
+func (n *Node) NewJob(file, format string) *draft.Job {
+	return &draft.Job{File: file, Line: n.Line, Source: n.Source, Labels: map[string]string{"imported": format}}
+}

@@ -1,0 +1,106 @@
+package tree
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// maxYAMLBytes bounds the texts of a file with its aliases resolved.
+const maxYAMLBytes = 32 << 20
+
+// YAML returns the documents of a text that are not empty. Aliases and merge keys are resolved.
+func YAML(text string) (documents []*Node, err error) {
+	decoder, r := yaml.NewDecoder(strings.NewReader(text)), &yamlReader{lines: strings.Split(text, "\n")}
+	for {
+		var document yaml.Node
+		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
+			return documents, nil
+		} else if err != nil {
+			return nil, err
+		}
+		for _, top := range document.Content {
+			n := r.convert(top, 0)
+			if r.tooComplex {
+				return nil, errTooComplex
+			}
+			if !n.empty() {
+				documents = append(documents, n)
+			}
+		}
+	}
+}
+
+type yamlReader struct {
+	lines        []string
+	nodes, bytes int
+	tooComplex   bool
+}
+
+func (r *yamlReader) convert(y *yaml.Node, depth int) *Node {
+	n := &Node{Line: y.Line, IsList: y.Kind == yaml.SequenceNode}
+	r.nodes, r.bytes = r.nodes+1, r.bytes+len(y.Value)
+	if r.tooComplex = r.tooComplex || depth > maxDepth || r.nodes > maxNodes || r.bytes > maxYAMLBytes; r.tooComplex {
+		return n
+	}
+	switch y.Kind {
+	case yaml.AliasNode:
+		return r.convert(y.Alias, depth+1)
+	case yaml.SequenceNode:
+		for _, item := range y.Content {
+			n.Children = append(n.Children, r.convert(item, depth+1))
+		}
+	case yaml.MappingNode:
+		r.members(n, y, depth)
+	default:
+		if y.Tag != "!!null" {
+			n.Text = y.Value
+		}
+	}
+	return n
+}
+
+func (r *yamlReader) members(n *Node, y *yaml.Node, depth int) {
+	var merged []*Node
+	own := map[string]bool{}
+	n.Children = []*Node{}
+	for pair := range slices.Chunk(y.Content, 2) {
+		child := r.convert(pair[len(pair)-1], depth+1)
+		switch child.Key = pair[0].Value; {
+		case pair[0].Tag != "!!merge":
+			n.Children, own[child.Key] = append(n.Children, child), true
+		case child.IsList:
+			merged = append(merged, child.Children...)
+		default:
+			merged = append(merged, child)
+		}
+	}
+	for _, object := range merged {
+		for _, child := range object.Children {
+			if !own[child.Key] {
+				n.Children, own[child.Key] = append(n.Children, child), true
+			}
+		}
+	}
+	if depth <= 2 && y.Style != yaml.FlowStyle { // a document, or an item of a list in it
+		n.Source = r.source(y)
+	}
+}
+
+// source returns the lines of a mapping: up to one that is indented less, or that ends the document.
+func (r *yamlReader) source(y *yaml.Node) string {
+	lines := r.lines[min(max(y.Line, 1), len(r.lines))-1:]
+	end := 1 + slices.IndexFunc(lines[1:], func(line string) bool {
+		rest := strings.TrimLeft(line, " ")
+		return strings.HasPrefix(line, "---") || rest != "" && rest[0] != '#' && len(line)-len(rest) < y.Column-1
+	})
+	if end > 0 {
+		lines = lines[:end]
+	}
+	text := strings.Join(lines, "\n")
+	r.bytes += len(text) / 4 // a line is in up to three sources
+	return text
+}
