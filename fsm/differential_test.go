@@ -125,6 +125,9 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 	frozen, digest := l.view(), l.hash()
 	for i := range steps {
 		op, command := a.step()
+		if i > steps/2 && len(cover.ops) <= len(dispatch) { // what is rare must not be left to the luck of a seed
+			op, command = a.undrawn(cover.ops, op, command)
+		}
 		cover.ops[op]++
 		l.actor = []*Actor{nil, {Kind: ActorAnonymous, Address: "127.0.0.1", At: l.now}, {Kind: ActorToken, Name: "ci", At: l.now}}[i%3]
 		if last := &entries[len(entries)-1]; a.rng.IntN(3) == 0 && len(last.commands) < 8 {

@@ -184,6 +184,18 @@ func (a *author) step() (Opcode, any) {
 	return a.putJob(v)
 }
 
+// undrawn returns a command of an opcode that has no count, if some draws bring one; otherwise the given one.
+func (a *author) undrawn(counts map[Opcode]int, op Opcode, command any) (Opcode, any) {
+	defer func(now Time) { a.now = now }(a.now)
+	for now, n := a.now, 0; n < 10; n++ {
+		a.now = now
+		if other, its := a.step(); counts[other] == 0 {
+			return other, its
+		}
+	}
+	return op, command
+}
+
 // crowd returns a held shard if there are so many live ones that the states would
 // only grow wide.
 func (a *author) crowd(v *View) *Shard {

@@ -190,7 +190,7 @@ func (v *validator) params(s *JobSpec) {
 		seen[variable] = true
 		v.param(path, p)
 		if p.Default == nil && (len(s.Schedules) > 0 || len(s.After) > 0 || slices.ContainsFunc(s.Triggers, Trigger.Watched)) {
-			v.add(path+" default", "a job that starts by itself (schedule, after) needs a default for each param")
+			v.add(path+" default", "a job that starts by itself (schedule, after, a boot or a path) needs a default for each param")
 		}
 	}
 }

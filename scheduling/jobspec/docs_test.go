@@ -74,7 +74,7 @@ func TestReferenceIsComplete(t *testing.T) {
 	if !found {
 		t.Fatal("the reference has no section on what is not built")
 	}
-	for _, page := range []string{"schedules", "placement", "notifications", "alerts"} { // they describe some of the blocks
+	for _, page := range []string{"schedules", "triggers", "placement", "notifications", "alerts"} { // they describe some of the blocks
 		built += readPage(t, "../../docs/"+page+".md")
 	}
 	kinds := built + readPage(t, "../../docs/receivers.md")
@@ -85,7 +85,7 @@ func TestReferenceIsComplete(t *testing.T) {
 	}
 	for _, schema := range []*hcl.BodySchema{fileSchema, jobSchema, scheduleSchema, blackoutSchema, historySchema, taskSchema, retrySchema,
 		paramSchema, shardsSchema, notifySchema, constraintSchema, affinitySchema, spreadSchema, poolSchema, variableSchema, validationSchema, dynamicSchema,
-		quietSchema, subscriptionSchema, calendarSchema} {
+		quietSchema, subscriptionSchema, triggerSchema, defaultsSchema, calendarSchema} {
 		for _, a := range schema.Attributes {
 			if !strings.Contains(built, "| `"+a.Name+"`") && !strings.Contains(built, ", `"+a.Name+"` |") {
 				t.Errorf("no row for the attribute %s", a.Name)

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -81,6 +82,9 @@ func (n *Node) Start() {
 		GossipTiming: membership.Timing{
 			ProbeInterval: time.Second * f, ProbeTimeout: 500 * time.Millisecond * f, GossipInterval: 200 * time.Millisecond * f,
 			PushPullInterval: 10 * time.Second * f, RejoinInterval: 5 * time.Second * f,
+		},
+		Boot: func() (string, time.Duration, error) {
+			return strconv.FormatInt(n.booted.Load(), 10), time.Duration(n.mono()), nil
 		},
 		Synchronised: synchronised, Machine: n.Name,
 		Pace: f, CompareEvery: c.opts.CompareEvery,

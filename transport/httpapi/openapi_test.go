@@ -98,6 +98,8 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		}
 		return rec
 	}
+	called := spec("called")
+	called.Triggers = []model.Trigger{{Kind: model.TriggerCall}}
 	backup := succeed("GET", api.BackupPath+"?stale", nil).Body.String()
 	for _, c := range []struct {
 		method, path string
@@ -108,6 +110,11 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"PUT", "/v1/jobs", api.PutJobs{
 			Jobs: []fsm.JobSpec{spec("b")}, Pools: []fsm.PutPool{{Name: "db", Limit: 3}}, Receivers: []model.ReceiverSpec{{Name: "ops", Kind: "slack", URL: "https://host/"}},
 		}},
+		{"PUT", "/v1/jobs", api.PutJobs{
+			Jobs: []fsm.JobSpec{called}, Shadow: true, Calendars: calendarWith("2026-10-01"), Defaults: []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "www"}}},
+		}},
+		{"POST", "/v1/jobs/called/release", nil},
+		{"POST", "/v1/jobs/called/call", map[string]any{"other": 1}},
 		{"POST", "/v1/receivers/ops/test", nil},
 		{"POST", "/v1/jobs/b/run", api.StartRun{}},
 		{"POST", "/v1/jobs/b/pause", nil},
@@ -137,6 +144,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		}
 	}
 	succeed("DELETE", "/v1/pools/db", nil)
+	succeed("DELETE", "/v1/calendars/cn", nil)
 	succeed("DELETE", "/v1/receivers/ops", nil)
 	succeed("DELETE", "/v1/secrets/key", nil)
 	succeed("DELETE", "/v1/tokens/ci", nil)

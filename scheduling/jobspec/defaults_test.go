@@ -1,0 +1,101 @@
+package jobspec
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+const jobsWithDefaults = `
+job "bare" {
+  schedule { cron = "@daily" }
+  task "run" { command = "x" }
+  task "join" { driver = "noop" }
+  task "call" {
+    driver = "http"
+    url    = "https://host/"
+  }
+}
+
+defaults {
+  timezone = "Asia/Shanghai"
+  user     = "deploy"
+  overlap  = "queue"
+  retry { attempts = 3 }
+  notify "webhook" {
+    on     = ["failure", "slow"]
+    url    = "https://host/"
+    secret = "hidden-value"
+  }
+}
+
+job "own" {
+  overlap = "allow"
+  schedule {
+    cron     = "@daily"
+    timezone = "UTC"
+  }
+  task "run" {
+    command = "x"
+    user    = "root"
+    retry { attempts = 1 }
+  }
+  notify "exec" {
+    on      = ["success"]
+    command = "/bin/x"
+  }
+}
+`
+
+func TestDefaultsOfAFile(t *testing.T) {
+	content, diags := Decode([]Source{
+		{Name: "a.hcl", Bytes: []byte(jobsWithDefaults)}, {Name: "b.hcl", Bytes: []byte("job \"other\" {\n task \"run\" { command = \"x\" }\n}")},
+	}, Options{})
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	var got []any
+	for i := range content.Jobs {
+		job := &content.Jobs[i]
+		got = append(got, job.Name, job.RunOverlap)
+		for _, s := range job.Schedules {
+			got = append(got, s.Timezone)
+		}
+		for _, task := range job.Tasks {
+			got = append(got, task.User, task.Retry.Attempts)
+		}
+		for _, n := range job.Notify {
+			got = append(got, n.Kind, n.On, n.User)
+		}
+		source := MaskSource(content.Sources[i].Text, job)
+		if _, verified := CheckSource(source, job); !verified || strings.Contains(source, "hidden-value") {
+			t.Errorf("the source of %s is not verified, or has the secret:\n%s", job.Name, source)
+		}
+	}
+	want := []any{
+		"bare", "queue", "Asia/Shanghai", "deploy", 3, "", 0, "", 3, "webhook", []string{"failure"}, "",
+		"own", "allow", "UTC", "root", 1, "exec", []string{"success"}, "deploy",
+		"other", "", "", 0,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// TestSourceUnderDefaultsOfANamespace: the block is still shown, though it does not make the job by itself.
+func TestSourceUnderDefaultsOfANamespace(t *testing.T) {
+	const text = "job \"j\" {\n schedule { cron = \"@daily\" }\n task \"run\" { command = \"x\" }\n}\n"
+	content, _ := Decode([]Source{{Bytes: []byte(text)}}, Options{})
+	job := &content.Jobs[0]
+	(&model.Defaults{Timezone: "Europe/Berlin", User: "deploy", Overlap: "queue", Retry: model.Retry{Attempts: 2}}).Fill(job)
+	if plausible, verified := CheckSource(text, job); !plausible || verified {
+		t.Errorf("plausible %v, verified %v", plausible, verified)
+	}
+	job.Tasks[0].Command = "another"
+	if plausible, _ := CheckSource(text, job); plausible {
+		t.Error("the block of another job is plausible")
+	}
+}

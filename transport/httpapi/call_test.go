@@ -1,0 +1,78 @@
+package httpapi
+
+import (
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// callable is a secured world with the job "deploy", and the token "hook" for it.
+func callable(t *testing.T) *world {
+	w, _ := secured(t)
+	for _, name := range []string{"deploy", "other"} {
+		s := spec(name)
+		s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "deploy ${params.code}"}
+		s.Params = []fsm.Param{{Name: "ref", Default: new("main")}, {Name: "force", Default: new("no")}, {Name: "code", Default: new("x")}}
+		s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"ref", "code"}}}
+		w.putJob(s, 0)
+	}
+	w.token(fsm.Token{Name: "hook", Role: model.RoleCaller, Job: new(key("deploy"))})
+	return w
+}
+
+func TestACallerCanDoNothingElse(t *testing.T) {
+	w := callable(t)
+	for _, r := range w.api.table() {
+		if r.needs == anybody || r.needs == callers {
+			continue
+		}
+		path := strings.NewReplacer("{name}", "deploy", "{id}", "x", "{$}", "").Replace(r.path)
+		wantError(t, w.as("hook", strings.Replace(r.method, anyMethod, "POST", 1), path, nil), 403, api.CodeForbidden)
+	}
+	for _, path := range []string{"/v1/jobs/other/call", "/v1/jobs/deploy/call?namespace=ops", "/v1/jobs/none/call"} {
+		wantError(t, w.as("hook", "POST", path, nil), 403, api.CodeForbidden, "may call the job deploy")
+	}
+	wantError(t, w.as("viewer", "POST", "/v1/jobs/deploy/call", nil), 403, api.CodeForbidden, "is a viewer")
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", "code=x%3B+id"), 403, api.CodeForbidden, "is a caller", `param "code"`)
+}
+
+func TestBodiesOfCalls(t *testing.T) {
+	w := callable(t)
+	for body, ref := range map[string]string{
+		``: "main", `{}`: "main", `plain text`: "main", `{"ref": null}`: "main",
+		`ref=v1&other=2`:               "v1",
+		`{"params": {"ref": "v2"}}`:    "v2",
+		"\uFEFF" + `{"ref": 3}` + "\n": "3",
+		`{"ref": "refs/heads/数据", "force": "yes", "params": {}, "commits": [{"id": 1}]}`: "refs/heads/数据",
+	} {
+		called := answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", body, "Content-Type", "text/plain"), 201)
+		run := w.store.Read().Run(called.RunID)
+		if want := map[string]string{"ref": ref, "force": "no", "code": "x"}; run.Trigger != model.TriggerCall || !maps.Equal(run.Params, want) {
+			t.Errorf("%s: %s with %v", body, run.Trigger, run.Params)
+		}
+	}
+	for body, says := range map[string]string{
+		`{"params": {"force": "yes"}}`: "allows: ref, code", `{"ref": `: "neither", `[1]`: "neither", `{"ref": {}}`: "want a string",
+	} {
+		wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", body), 400, api.CodeBadRequest, says)
+	}
+}
+
+func TestARepeatedCallIsOneRun(t *testing.T) {
+	w := callable(t)
+	call := func() string {
+		return answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil, IdempotencyHeader, "k"), 201).RunID
+	}
+	byHand := answer[api.Run](t, w.as("admin", "POST", "/v1/jobs/deploy/run", nil, IdempotencyHeader, "k"), 201).ID
+	if first, again := call(), call(); first != again || first == byHand {
+		t.Errorf("the runs are %s and %s, that of a person is %s", first, again, byHand)
+	}
+	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("deploy"), Paused: true})
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "is paused")
+	w.putJob(spec("deploy"), 0)
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "takes no calls")
+}

@@ -1,0 +1,141 @@
+package httpapi
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (fakeCompiler) CheckCalendar(c *model.WorkCalendar) error { return c.Validate() }
+
+func (fakeCompiler) CheckDefaults(*model.Defaults) error { return nil }
+
+func (fakeCompiler) CalendarWarning(c *model.WorkCalendar, _ time.Time) string {
+	if len(c.Workdays) > 0 {
+		return "calendar " + c.Name + " lacks a year"
+	}
+	return ""
+}
+
+func calendarWith(holiday string) []model.WorkCalendar {
+	return []model.WorkCalendar{{Name: "cn", Holidays: []model.DaySpan{{From: holiday}}}}
+}
+
+func onWorkdays(name string) fsm.JobSpec {
+	s := spec(name)
+	s.Schedules = []fsm.Schedule{{Every: model.Day, OnlyOn: "cn.workdays"}}
+	return s
+}
+
+func (w *world) put(who, query string, body api.PutJobs) api.PutAnswer {
+	w.t.Helper()
+	body.Jobs = append([]fsm.JobSpec{}, body.Jobs...)
+	return answer[api.PutAnswer](w.t, w.as(who, "PUT", "/v1/jobs"+query, body), 200)
+}
+
+func (w *world) current(job string) *fsm.JobVersion {
+	v := w.store.Read()
+	return v.Version(key(job), v.Job(key(job)).Version)
+}
+
+func TestJobsFollowTheirCalendar(t *testing.T) {
+	w, _ := secured(t)
+	want := func(job string, version uint64, holiday string) {
+		t.Helper()
+		if v := w.current(job); v.Version != version || v.Spec().Schedules[0].Calendar.Holidays[0].From != holiday {
+			t.Fatalf("job %s is at version %d with %+v", job, v.Version, v.Spec().Schedules[0].Calendar)
+		}
+	}
+	if rec := w.as("admin", "PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{onWorkdays("a")}}); rec.Code != 422 || !strings.Contains(rec.Body.String(), "there is no calendar") {
+		t.Errorf("without the calendar: %d %s", rec.Code, rec.Body)
+	}
+	w.put("admin", "", api.PutJobs{Calendars: calendarWith("2026-10-01")})
+	w.put("admin", "", api.PutJobs{Jobs: []fsm.JobSpec{onWorkdays("a"), spec("other")}})
+	want("a", 1, "2026-10-01")
+
+	next := api.PutJobs{Calendars: calendarWith("2027-10-01")}
+	if tried := w.put("applier", "?dry_run", next); len(tried.Completed) != 1 || tried.Completed[0].Name != "a" || !tried.Declared[0].Changed {
+		t.Errorf("the dry run answers %+v", tried)
+	}
+	want("a", 1, "2026-10-01")
+	w.put("applier", "", next)
+	w.put("applier", "", next)
+	want("a", 2, "2027-10-01")
+	answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/a/rollback", nil), 200) // the calendar is no part of it
+	want("a", 2, "2027-10-01")
+	wantError(t, w.as("applier", "DELETE", "/v1/calendars/cn", nil), 409, api.CodeConflict, "named by the jobs a")
+
+	next.Calendars[0].Workdays = []model.DaySpan{{From: "2027-10-09"}}
+	if got := w.put("admin", "", next).Warnings; !slices.Equal(got, []string{"calendar cn lacks a year"}) {
+		t.Errorf("warnings: %q", got)
+	}
+	if rec := w.as("viewer", "GET", "/v1/health", nil); !strings.Contains(rec.Body.String(), "calendar cn lacks a year") {
+		t.Errorf("health: %s", rec.Body)
+	}
+}
+
+func TestDefaultsOfANamespace(t *testing.T) {
+	w, _ := secured(t)
+	job := func(name string) []fsm.JobSpec {
+		s := spec(name)
+		s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true"}
+		return []fsm.JobSpec{s}
+	}
+	w.put("admin", "", api.PutJobs{Jobs: job("old")})
+	d := []model.NamespaceDefaults{{Defaults: model.Defaults{User: "www", Notify: []fsm.Notify{
+		{Kind: fsm.NotifyWebhook, On: []string{fsm.EventFailure}, URL: "https://host/", Secret: "hidden-value"},
+		{Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/page", User: "root"},
+	}}}}
+	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Defaults: d}), 403, api.CodeForbidden, "an admin's")
+	body := `{"jobs": [], "defaults": [{"user": "www", "notify": [{"kind": "webhook", "on": ["failure"], "url": "https://host/", "secret": "hidden-value"},
+		{"kind": "exec", "on": ["failure"], "command": "/bin/page", "user": "root"}]}]}`
+	if got := answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", body, "Content-Type", "application/json"), 200).Warnings; len(got) != 1 || !strings.Contains(got[0], "applied again") {
+		t.Errorf("warnings: %q", got)
+	}
+	for _, rec := range []string{w.as("viewer", "GET", "/v1/defaults", nil).Body.String(), w.as("applier", "PUT", "/v1/jobs?dry_run", api.PutJobs{Jobs: job("new")}).Body.String()} {
+		if strings.Contains(rec, "hidden-value") || !strings.Contains(rec, `"user":"www"`) {
+			t.Errorf("a client is sent %s", rec)
+		}
+	}
+	w.put("applier", "", api.PutJobs{Jobs: job("new")}) // the user is its own, the notify blocks are an admin's
+	if s := w.current("new").Spec(); s.Tasks[0].User != "www" || len(s.Notify) != 2 || s.Notify[0].Secret.Reveal() != "hidden-value" {
+		t.Errorf("the new job is %+v", s)
+	}
+	if user := w.current("old").Spec().Tasks[0].User; user != "" {
+		t.Errorf("the old job has got the user %q", user)
+	}
+	d[0].Defaults = model.Defaults{User: "root"}
+	w.put("admin", "", api.PutJobs{Defaults: d})
+	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Jobs: job("new")}), 403, api.CodeForbidden, "runs as root")
+}
+
+func TestShadowIsForNewJobs(t *testing.T) {
+	w, _ := secured(t)
+	w.put("admin", "", api.PutJobs{Jobs: []fsm.JobSpec{spec("real")}})
+	got := w.put("admin", "?shadow", api.PutJobs{Jobs: []fsm.JobSpec{spec("real"), spec("new")}})
+	if got.Items[0].Shadow || !got.Items[1].Shadow || len(got.Warnings) != 1 || !strings.HasSuffix(got.Warnings[0], "go on starting: real") {
+		t.Errorf("%+v", got)
+	}
+	if job := answer[api.Job](t, w.as("operator", "POST", "/v1/jobs/new/release", nil), 200); job.Shadow {
+		t.Errorf("released: %+v", job)
+	}
+}
+
+// TestWhatOlderNodesWouldLeaveOut: they would start a job that is meant to be in shadow mode.
+func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
+	w := newWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.ImportFormat - 1})
+	paused, called, home := spec("a"), spec("a"), spec("a")
+	paused.Paused, called.Triggers, home.Tasks[0].Dir = true, []model.Trigger{{Kind: model.TriggerCall}}, "~"
+	for _, body := range []api.PutJobs{
+		{Jobs: []fsm.JobSpec{spec("a")}, Shadow: true}, {Calendars: calendarWith("2026-10-01")}, {Defaults: []model.NamespaceDefaults{{}}},
+		{Jobs: []fsm.JobSpec{paused}}, {Jobs: []fsm.JobSpec{called}}, {Jobs: []fsm.JobSpec{home}},
+	} {
+		wantError(t, w.call("PUT", "/v1/jobs", body), 409, api.CodeUpgrading, "log format 6")
+	}
+}
