@@ -1,11 +1,13 @@
 package scheduling
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -41,6 +43,18 @@ func TestSummaryOfExcludedDays(t *testing.T) {
 		decided, err := onWorkdays(t, "* * * * *").decideMissed(first, epoch.Add(2*model.Day), 10)
 		if err != nil || decided[0].skip != want || decided[0].count < 1000 {
 			t.Errorf("from %s: %+v, %v", first, decided[0], err)
+		}
+	}
+}
+
+func TestReasonCalendarWaitsForItsFormat(t *testing.T) {
+	for format, want := range map[int]error{model.AlertFormat: fsm.ErrInvalid, model.ImportFormat: nil} {
+		s := fsmtest.NewOf(t, format)
+		s.Put(epoch, fsmtest.Spec("a", fsm.Schedule{Every: model.Day}))
+		due := epoch.Add(model.Day)
+		results := s.Do(fsm.OpDecideFires, fsm.DecideFires{At: due, Decisions: []fsm.FireDecision{{Job: fsmtest.Key("a"), Version: 1, Instant: due, Skip: model.ReasonCalendar}}})
+		if err := results.([]error)[0]; !errors.Is(err, want) {
+			t.Errorf("format %d: %v, want %v", format, err, want)
 		}
 	}
 }

@@ -81,8 +81,11 @@ func needsShell(path string) bool {
 // minutes.
 func secondsWarning(cron string) string {
 	fields := strings.Fields(cron)
-	if len(fields) != 6 || fields[0] != "*" || fields[1] == "*" {
+	if len(fields) < 6 || fields[0] != "*" || fields[1] == "*" {
 		return ""
+	}
+	if len(fields) > 6 {
+		return fmt.Sprintf("cron %q begins with the seconds: it is due 60 times in each of those minutes; for once begin with 0", cron)
 	}
 	return fmt.Sprintf("cron %q has six fields, the first of which are the seconds: it is due 60 times in each of those minutes; for once write %q",
 		cron, strings.Join(fields[1:], " "))

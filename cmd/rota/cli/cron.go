@@ -48,6 +48,9 @@ scheduler uses the same code. On a terminal the expression is also put into word
 			if expr, err := cron.ParseFor(args[0], seed); err == nil && a.output != outputJSON && render.IsTerminal(cmd.OutOrStdout()) {
 				fmt.Fprintln(cmd.ErrOrStderr(), expr.Words(cron.English))
 			}
+			if len(instants) == 0 {
+				fmt.Fprintln(cmd.ErrOrStderr(), "The expression has no further time.")
+			}
 			if schedule.Hashed() && job == "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "H and ~ depend on the job's name: give --job for the times of a job.")
 			}

@@ -14,6 +14,7 @@ func TestCron(t *testing.T) {
 		{"seconds", "cron,*/20 * * * * *,-n,2", "2026-03-01T12:00:20Z\n2026-03-01T12:00:40Z\n"},
 		{"the clock skips an hour", "cron,30 2 * * *,--tz,Europe/Berlin,--after,2026-03-28T00:00:00Z,-n,3",
 			"2026-03-28T02:30:00+01:00\n2026-03-29T03:00:00+02:00\n2026-03-30T02:30:00+02:00\n"},
+		{"the times of a job", "cron,H 2 LW * ?,--job,old,-n,1", "2026-03-31T02:59:00Z\n"},
 		{"json", "cron,@monthly,-n,1,-o,json", "[\n  \"2026-04-01T00:00:00Z\"\n]\n"},
 	}
 	for _, tt := range tests {

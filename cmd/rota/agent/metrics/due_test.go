@@ -110,6 +110,23 @@ func TestSuccessJustAheadOfNow(t *testing.T) {
 	n.scrape().want(t, 0, "rota_job_success_overdue")
 }
 
+func TestJobsKeepTheirOwnHashedTimes(t *testing.T) {
+	l := newLab(t)
+	schedule := fsm.Schedule{Cron: "H 2 * * *"}
+	l.put(fsmtest.Spec("a", schedule), fsmtest.Spec("b", schedule))
+	n := l.node(byJob)
+	n.leading.Store(true)
+	p := n.scrape()
+	for _, name := range []string{"a", "b"} {
+		own, err := cronspec.Compile(fsmtest.Key(name), &schedule)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want, _, _ := own.Next(l.now.Time())
+		p.want(t, timestamp(model.At(want)), "rota_job_next_due_timestamp_seconds", fmt.Sprintf("rota_job=%q", name))
+	}
+}
+
 // TestJitter: jobs with the same schedule keep their own times.
 func TestJitter(t *testing.T) {
 	l := newLab(t)

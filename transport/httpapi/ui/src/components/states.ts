@@ -10,7 +10,7 @@ const looks: [Tone, IconName, string][] = [
   ["bad", "cross", "failed failing timeout start_failed killed lost down dropped no_leader"],
   ["bad", "dash", "upstream_failed"],
   ["bad", "diamond", "missed"],
-  ["warn", "skip", "skipped overlap blackout superseded restored"],
+  ["warn", "skip", "skipped overlap blackout calendar superseded restored"],
   ["warn", "diamond", "will_skip"],
   ["warn", "alert", "degraded suspect deleting"],
   ["warn", "clock", "late waits slow replaces"],

@@ -254,6 +254,8 @@ export const texts = {
   // Schedules
   "{cron} for {duration}": "{cron}，持续{duration}",
   Every: "间隔",
+  "First time": "首次时间",
+  "Only on": "仅限日期",
   "Single times": "单次时间",
   Jitter: "随机延迟",
   Overlap: "重叠策略",
@@ -481,6 +483,7 @@ export const words: Record<string, string> = {
   // Reasons and causes
   overlap: "重叠",
   blackout: "禁止时段",
+  calendar: "日历排除",
   superseded: "被新版本取代",
   restored: "从备份恢复",
   queue_full: "队列已满",

@@ -15,7 +15,9 @@ import type { TabProps } from "./Job";
 
 function BlockFacts({ id, block }: { id: JobId; block: Block }) {
   const cron = { expr: block.cron, tz: block.timezone };
-  const words = useQuery<CronTimes>(block.cron ? url("/v1/cron", { ...cron, n: 1, lang: language.value }) : null).data?.words;
+  const [namespace, job] = id.split("/"); // they pick the values of H and ~
+  const asked = url("/v1/cron", { ...cron, namespace, job, n: 1, lang: language.value });
+  const words = useQuery<CronTimes>(block.cron ? asked : null).data?.words;
   const time = (at?: string | null) => at && <Time at={at} job={id} />;
   const blackouts = block.blackout?.map(({ cron, duration, from, to }, i) => (
     <div key={i}>
@@ -35,6 +37,8 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
       rows={[
         [t("Cron"), expression],
         [t("Every"), settingText(block.every)],
+        [t("First time"), block.from],
+        [t("Only on"), block.only_on && [block.only_on, block.otherwise && `otherwise = ${block.otherwise}`].filter(Boolean).join(", ")],
         [t("Single times"), block.at?.length],
         [t("Time zone"), block.timezone ?? "UTC"],
         [t("Jitter"), settingText(block.jitter)],
