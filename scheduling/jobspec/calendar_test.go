@@ -49,7 +49,7 @@ func TestCalendarOfFilesAndLists(t *testing.T) {
 
 func TestCalendarsAreRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		`calendar "c" { country = "cn" }`:                      `f.hcl:1,26-30: Invalid calendar; In calendar "c": country: China's days off`,
+		`calendar "c" { country = "cn" }`:                      `f.hcl:1,26-30: Invalid calendar; In calendar "c": country: the days off`,
 		`calendar "c" { holidays = ["12-25", "25.12."] }`:      `f.hcl:1,37-45: Invalid day`,
 		`calendar "c" { weekend = ["Caturday"] }`:              `f.hcl:1,26-38: Invalid calendar`,
 		`calendar "c" { files = "none.ics" }`:                  "no such file",

@@ -84,7 +84,7 @@ func holidaysOf(code string) ([]*cal.Holiday, error) {
 	}
 	country, _, _ := strings.Cut(code, "-")
 	if country == "CN" {
-		return nil, errors.New(`China's days off and make-up working days are published each year: give that list, as in files = ["2027.json"]`)
+		return nil, errors.New(`the days off and make-up working days of China are published each year: give that list, as in files = ["2027.json"]`)
 	}
 	var all, regions []string
 	for _, known := range slices.Sorted(maps.Keys(countries())) {
