@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // State is a store and the log that it is made of. Its methods may be called concurrently.
@@ -67,6 +68,19 @@ func (s *State) Put(at fsm.Time, specs ...fsm.JobSpec) {
 			next[i] = at.Add(spec.Schedules[i].Every)
 		}
 		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
+	}
+	s.PutJobs(put)
+}
+
+// PutJobs applies the command, and before it the calendars of which its jobs have copies.
+func (s *State) PutJobs(put fsm.PutJobs) {
+	s.tb.Helper()
+	for _, job := range put.Jobs {
+		for _, schedule := range job.Spec.Schedules {
+			if schedule.Calendar != nil {
+				s.Do(model.OpApplyDeclared, model.ApplyDeclared{Calendars: []model.WorkCalendar{*schedule.Calendar}})
+			}
+		}
 	}
 	s.Do(fsm.OpPutJobs, put)
 }

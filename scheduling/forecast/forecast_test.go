@@ -63,7 +63,7 @@ func (l *lab) put(specs []fsm.JobSpec) {
 		}
 		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
 	}
-	l.Do(fsm.OpPutJobs, put)
+	l.PutJobs(put)
 }
 
 // run starts jobs that are due every ten minutes, and ends their runs unless they last 0. Spaces separate names.

@@ -57,7 +57,7 @@ func (l *lab) put(specs ...fsm.JobSpec) {
 		}
 		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
 	}
-	l.Do(fsm.OpPutJobs, put)
+	l.PutJobs(put)
 }
 
 // fire decides the next time of a job that has "every", and goes there. It returns the run, unless it skips.
