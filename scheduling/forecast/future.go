@@ -38,6 +38,8 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 	switch {
 	case e.job.Row.Paused:
 		return finding{model.VerdictSkipped, rankIntended, s.first, s.count, f.pauseCause}
+	case e.job.Row.Shadow:
+		return finding{model.VerdictSkipped, rankIntended, s.first, s.count, shadowCause}
 	case s.blackout > 0:
 		if found = (finding{model.VerdictSkipped, rankIntended, s.firstBlackout, s.blackout, blackoutCause}); s.blackout == s.count {
 			return found
@@ -69,6 +71,10 @@ func (f *forecaster) blocked(s *series, atGate bool, cause func(*entry) *model.C
 		break
 	}
 	return found
+}
+
+func shadowCause(*entry) *model.Cause {
+	return &model.Cause{Kind: model.CauseShadow, Text: "the job is in shadow mode, which starts nothing"}
 }
 
 func (f *forecaster) pauseCause(e *entry) *model.Cause { return f.view.PauseCause(e.job.Row) }

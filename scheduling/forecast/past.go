@@ -18,8 +18,7 @@ var pastVerdicts = [...]struct {
 }{
 	{model.VerdictFailed, rankProblem, func(f catalog.Fire) bool { return f.Class.Result() == model.RunFailed }},
 	{model.VerdictSkipped, rankProblem, func(f catalog.Fire) bool {
-		return f.Class.Outcome() == model.OutcomeSkipped && f.Class.Reason() != model.ReasonPaused && f.Class.Reason() != model.ReasonBlackout &&
-			f.Class.Reason() != model.ReasonCalendar
+		return f.Class.Outcome() == model.OutcomeSkipped && !slices.Contains(intended, f.Class.Reason())
 	}},
 	{model.VerdictUndecided, rankProblem, func(f catalog.Fire) bool { return f.Class.Outcome() == "" && f.Late }},
 	{model.VerdictCancelled, rankMinor, func(f catalog.Fire) bool { return f.Class.Result() == model.RunCancelled }},
@@ -141,3 +140,6 @@ func (f *forecaster) ledgerCause(e *entry) *model.Cause {
 	}
 	return cmp.Or(e.fire.Failure, e.fire.Cause)
 }
+
+// intended are the reasons for which the owner of a job wants a time skipped.
+var intended = []string{model.ReasonPaused, model.ReasonBlackout, model.ReasonCalendar, model.ReasonShadow}

@@ -64,7 +64,7 @@ func (f *forecaster) contenders(room *room, r model.Range, entries []*entry) []c
 		} else if j.Row != nil {
 			usual = f.usual(j)
 		}
-		if j.Row != nil && !j.Row.Paused && f.complete(&c, usual, room, r) {
+		if j.Row != nil && !j.Row.Idle() && f.complete(&c, usual, room, r) {
 			found = append(found, c)
 		}
 	}

@@ -25,11 +25,11 @@ const maxTimes = 100_000
 var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, maxTimes)
 
 // ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
-// takes all but restored, since such a time may have run before the restore, and calendar.
+// takes all but restored and shadow, since such a time may have run elsewhere, and calendar.
 func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
 	skipped := func(c model.Class) bool {
 		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) ||
-			len(reasons) == 0 && c.Reason() != model.ReasonCalendar && c.Reason() != fsm.ReasonRestored)
+			len(reasons) == 0 && !slices.Contains([]string{fsm.ReasonRestored, model.ReasonShadow, model.ReasonCalendar}, c.Reason()))
 	}
 	byJob, room := map[fsm.JobKey]*PastTimes{}, maxTimes
 	of := func(key fsm.JobKey) *PastTimes {

@@ -160,7 +160,7 @@ func (e *explanation) troubleBefore() {
 	}
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
-		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) {
+		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {

@@ -63,7 +63,7 @@ func activeRunsByJob(c *catalog.Catalog, now fsm.Time) map[catalog.ID]activeRuns
 	return all
 }
 
-// add takes a job in. As in rota health, one that is paused or being deleted is in no trouble.
+// add takes a job in. One that is paused, in shadow mode or being deleted is in no trouble.
 func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 	s.jobs++
 	s.running += active.running
@@ -75,7 +75,7 @@ func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 	if j.Row.Paused {
 		s.paused++
 	}
-	if j.Row.Paused || j.Row.Deleting {
+	if j.Row.Idle() || j.Row.Deleting {
 		return
 	}
 	if j.Stats != nil && j.Stats.FailedInRow > 0 {

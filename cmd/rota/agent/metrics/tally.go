@@ -31,7 +31,7 @@ func newTally() *tally {
 			{model.OutcomeSkipped, model.ReasonOverlap}: 0, {model.OutcomeSkipped, model.ReasonMissed}: 0,
 			{model.OutcomeSkipped, model.ReasonPaused}: 0, {model.OutcomeSkipped, model.ReasonBlackout}: 0,
 			{model.OutcomeSkipped, model.ReasonSuperseded}: 0, {model.OutcomeSkipped, model.ReasonRestored}: 0,
-			{model.OutcomeSkipped, model.ReasonCalendar}: 0,
+			{model.OutcomeSkipped, model.ReasonCalendar}: 0, {model.OutcomeSkipped, model.ReasonShadow}: 0,
 		},
 		runs:     map[fsm.RunState]uint64{fsm.RunSucceeded: 0, fsm.RunFailed: 0, fsm.RunCancelled: 0},
 		duration: newHistogram(0.1, 1, 5, 15, 60, 300, 900, 3600, 4*3600),
