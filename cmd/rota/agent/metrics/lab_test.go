@@ -19,6 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -122,7 +123,7 @@ func newNode(tb testing.TB, store *fsm.Store, now func() fsm.Time, s Settings) *
 		Settings: s, Store: store, Now: now, Node: func(context.Context, Page) {},
 		Role: func() Role { return Role{Leader: n.leading.Load(), Voter: true, KnowsLeader: true} },
 		Health: func(context.Context) *query.Health {
-			return &query.Health{View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*fsm.Shard) string { return "" }}
+			return &query.Health{CalendarWarning: cronspec.CalendarWarning, View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*fsm.Shard) string { return "" }}
 		},
 		Logger: slog.New(slog.NewTextHandler(failer{tb}, nil)),
 	})
