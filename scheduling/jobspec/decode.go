@@ -185,6 +185,9 @@ func (d *decoder) open(src Source) {
 		return
 	}
 	parsed, diags := Parse(src)
+	if diags.HasErrors() {
+		hintAtImport(diags, src.Bytes)
+	}
 	d.report.add(diags...)
 	if diags.HasErrors() {
 		return

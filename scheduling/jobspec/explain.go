@@ -100,6 +100,9 @@ func explainName(d *hcl.Diagnostic, src []byte, kind string, schema *hcl.BodySch
 	detail, _, _ := strings.Cut(d.Detail, ` Did you mean "`)
 	if nomad := ofNomad[kind][name]; nomad != "" {
 		better.Detail = fmt.Sprintf("%s Jobs of Nomad have it; in rota it is %s.", detail, nomad)
+		if name == "periodic" || name == "group" {
+			better.Detail += importHint("nomad")
+		}
 		return better, ""
 	}
 	if own := ofOthers[kind][name]; own != "" {

@@ -84,33 +84,14 @@ func (d *decoder) reportInput(src Source, summary string, err error) {
 		return
 	}
 	detail := sentence(bad.Problem)
-	if bad.Field != "" {
+	if hint := foreign(src.Bytes); hint != "" && bad.Field == "" {
+		detail += hint
+	} else if bad.Field != "" {
 		detail = fmt.Sprintf("In %s: %s.", bad.Field, bad.Problem)
 	} else if strings.HasPrefix(bad.Problem, "unknown field") || strings.HasPrefix(bad.Problem, "want") {
-		detail += foreignJSON(src.Bytes) + jsonForm
+		detail += jsonForm
 	}
 	d.report.errorf(inputPlace(src, bad), summary, "%s", detail)
-}
-
-// foreignJSON says whose job a text in JSON is, if it is one of another scheduler.
-func foreignJSON(text []byte) string {
-	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
-	var jobs []map[string]json.RawMessage
-	if json.Unmarshal(text, &jobs) != nil { // one alone
-		jobs = make([]map[string]json.RawMessage, 1)
-		_ = json.Unmarshal(text, &jobs[0]) // without an object it has no key
-	}
-	if len(jobs) == 0 {
-		return ""
-	}
-	has := func(key string) bool { return jobs[0][key] != nil }
-	switch {
-	case has("Job"), has("TaskGroups"):
-		return " This is a job of Nomad, which rota does not read."
-	case has("executor"), has("executor_config"), has("name") && has("schedule"):
-		return " This is a job of Dkron, which rota does not read."
-	}
-	return ""
 }
 
 // jsonJob checks a job as the API does and adds it to the specs.

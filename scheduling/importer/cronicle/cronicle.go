@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -64,26 +63,27 @@ func Read(file draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
 	parents := map[string][]string{}
 	for _, event := range e.events {
 		job := event.NewJob(file.Name, "cronicle")
+		job.Source = creator.ReplaceAllString(job.Source, "${1}…")
 		if chain := event.String("chain"); chain != "" {
 			parents[chain] = append(parents[chain], event.String("id"))
 		}
 		e.readEvent(job, event, opt)
 		jobs = append(jobs, job)
 	}
+	known := map[string]bool{}
 	for _, job := range jobs {
-		job.After = parents[job.ID]
+		job.After, known[job.ID] = parents[job.ID], true
 	}
 	for i, event := range e.events {
-		if chain := event.String("chain"); chain != "" && !hasID(jobs, chain) {
+		if chain := event.String("chain"); chain != "" && !known[chain] {
 			jobs[i].Notef(draft.Partial, "it started the event %s, which is not in this file", chain)
 		}
 	}
 	return jobs, nil
 }
 
-func hasID(jobs []*draft.Job, id string) bool {
-	return slices.ContainsFunc(jobs, func(j *draft.Job) bool { return j.ID == id })
-}
+// creator matches the credentials with which an event was made: some versions keep them in it.
+var creator = regexp.MustCompile(`("(?:api_key|session_id)"\s*:\s*")[^"]*`)
 
 func (e *export) readEvent(job *draft.Job, event *tree.Node, opt draft.Options) {
 	job.ID, job.Name = event.String("id"), event.String("title")

@@ -105,7 +105,7 @@ func program(command string) string {
 	for _, part := range separators.Split(command, 20) {
 		for word := range strings.FieldsSeq(part) {
 			name := path.Base(strings.Trim(word, `"'`))
-			if slices.Contains(preludes, name) || word[0] == '>' || word[0] == '#' {
+			if slices.Contains(preludes, name) || word[0] == '>' || word[0] == '#' || word == "-e" {
 				break
 			}
 			first = cmp.Or(first, name)

@@ -10,16 +10,17 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
-// maxVariableUses bounds the variables of all jobs together: each job has its own copy.
-const maxVariableUses = 1_000_000
+// entryBytes is about what is written for an entry, without its variables.
+const entryBytes = 400
 
 // Read returns a job for each entry of the files. The error is draft.ErrTooLarge.
 func Read(files []draft.File, opt draft.Options) ([]*draft.Job, error) {
 	var jobs []*draft.Job
 	var scripts []draft.File
-	uses := 0
+	size := 0 // each job has its own copy of the variables
 	for _, file := range files {
 		if IsScript(file.Name) {
 			scripts = append(scripts, file)
@@ -30,9 +31,12 @@ func Read(files []draft.File, opt draft.Options) ([]*draft.Job, error) {
 		for i, line := range r.lines() {
 			if job := r.line(i+1, line); job != nil {
 				jobs = append(jobs, job)
-				uses += len(r.vars) + 1
+				size += entryBytes
+				for name, value := range r.vars {
+					size += len(name) + len(value) + len(` = ""`)
+				}
 			}
-			if uses > maxVariableUses {
+			if size > jobspec.MaxTotalBytes {
 				return nil, draft.ErrTooLarge
 			}
 		}

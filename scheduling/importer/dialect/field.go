@@ -82,7 +82,7 @@ type field struct {
 	values []int
 	// special are items that no list of values can say, in rota's spelling: L, 5#2, ~.
 	special []string
-	// any: an item is * or ?, without a step above 1.
+	// any: an item is * or ?, without a step. But for Cronexpr, a step of 1 is none.
 	any bool
 	// text is the field as it was written, if rota reads that alike.
 	text string
@@ -128,7 +128,9 @@ func (r *reader) item(f *field, item string) error {
 	isWeekday := f.unit.name == weekdays.name
 	switch {
 	case r.tilde && strings.Contains(item, "~"), r.extended && f.unit.name == days.name && specialDay.MatchString(item):
-		f.special = append(f.special, item)
+		if f.special = append(f.special, item); r.Dialect == Quartz && slices.Contains([]string{"29W", "30W", "31W"}, item) {
+			r.doubt = fmt.Sprintf("with %s Quartz also fires in some months that lack the day, and this schedule does not: LW may be what is meant", item)
+		}
 	case r.sunday == 1 && isWeekday && item == "L":
 		f.values = append(f.values, weekdays.max)
 	case r.extended && isWeekday && specialWeekday.MatchString(item):
@@ -172,7 +174,7 @@ func (r *reader) stepped(f *field, item string) (err error) {
 	if _, named := f.unit.named(base[:min(3, len(base))]); named && hasStep && r.sunday == 1 {
 		return fmt.Errorf("%q: versions of Quartz differ in what a step after a name means", item)
 	}
-	f.any = f.any || (base == "*" || base == "?") && step == 1
+	f.any = f.any || (base == "*" || base == "?") && (!hasStep || step == 1 && r.Dialect != Cronexpr)
 	if low > high {
 		if high += f.unit.size(); !r.wraps {
 			r.doubt = fmt.Sprintf("%s does not take the backward range %s as wrapping around, and this schedule does", r.name, base)

@@ -155,7 +155,7 @@ func (c *converter) unknown(expr hclsyntax.Expression, source string) string {
 		return source
 	}
 	if _, isName := expr.(*hclsyntax.ScopeTraversalExpr); !isName || strings.HasPrefix(source, "var.") || strings.HasPrefix(source, "local.") {
-		c.job.NoteAt(c.job.File, expr.Range().Start.Line, draft.Paused, "%.60q is not evaluated: import what \"nomad job run -output\" prints", source)
+		c.job.NoteAt(c.job.File, expr.Range().Start.Line, draft.Paused, "%.60s is not evaluated: import what \"nomad job run -output\" prints", source)
 	}
 	return "${" + source + "}"
 }

@@ -12,8 +12,11 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
 )
 
-// maxTasks bounds the tasks of a job: each reads all that its job and group say.
-const maxTasks = 200
+// Bounds of a job. Each task has its own copy of what its job and group say.
+const (
+	maxTasks = 200
+	maxMeta  = 1000
+)
 
 func (r *reader) groups() {
 	groups := r.entry.List("group", "TaskGroups")
@@ -179,8 +182,14 @@ func (r *reader) variables(task *draft.Task, group, node *tree.Node) map[string]
 	}
 	for _, owner := range []*tree.Node{r.entry, group, node} {
 		for key, value := range owner.Pairs("meta") {
-			set(key, draft.Plain(value))
+			if len(task.Env) < maxMeta {
+				set(key, draft.Plain(value))
+			}
 		}
+	}
+	if len(task.Env)+len(r.params) >= maxMeta {
+		r.job.Notef(draft.LeftOut, "it has %d keys of meta or more", maxMeta)
+		return values
 	}
 	for key, param := range r.params {
 		set(key, draft.Reference("params."+param))

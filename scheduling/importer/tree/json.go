@@ -11,7 +11,7 @@ import (
 // Bounds of a document.
 const (
 	maxDepth = 100
-	maxNodes = 2_000_000
+	maxNodes = 1_000_000
 )
 
 var errTooComplex = fmt.Errorf("it has more than %d levels or %d values", maxDepth, maxNodes)

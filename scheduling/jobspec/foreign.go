@@ -1,0 +1,51 @@
+package jobspec
+
+import (
+	"fmt"
+	"regexp"
+
+	"github.com/hashicorp/hcl/v2"
+)
+
+// foreignFiles are how the files of other schedulers show. The first that matches counts.
+var foreignFiles = []struct {
+	what, format string
+	sign         *regexp.Regexp
+}{
+	{"a job of Nomad", "nomad", regexp.MustCompile(`"TaskGroups"\s*:|"Job"\s*:\s*\{`)},
+	{"a job of Dkron", "dkron", regexp.MustCompile(`"executor(_config)?"\s*:`)},
+	{"a CronJob of Kubernetes", "kubernetes", regexp.MustCompile(`kind"?\s*:\s*"?CronJob`)},
+	{"a job of XXL-JOB", "xxl-job", regexp.MustCompile(`xxl_job_info|"(jobDesc|job_desc)"\s*:`)},
+	{"an event of Cronicle", "cronicle", regexp.MustCompile(`(?m)^global/schedule\S* - |"max_children"\s*:`)},
+	{"a job of Dkron", "dkron", regexp.MustCompile(`"schedule"\s*:\s*"`)},
+	{"a unit of systemd", "systemd", regexp.MustCompile(`(?m)^\[(Timer|Path|Service)\]`)},
+	{"a crontab", "crontab", regexp.MustCompile(`(?m)^([\d*][\d*,/-]*[ \t]+){3}(\S+[ \t]+){2}\S|^@(reboot|hourly|daily|weekly|monthly|yearly)[ \t]`)},
+}
+
+var jobHeader = regexp.MustCompile(`(?m)^\s*job\s+"`)
+
+// foreign returns a sentence on whose file a text is that cannot be read, if it is one of another scheduler.
+func foreign(text []byte) string {
+	text = text[:min(len(text), 64<<10)]
+	for _, f := range foreignFiles {
+		if f.sign.Match(text) && !jobHeader.Match(text) {
+			return " This is " + f.what + "." + importHint(f.format)
+		}
+	}
+	return ""
+}
+
+// hintAtImport adds that sentence to the problem that stands first in the text.
+func hintAtImport(diags hcl.Diagnostics, text []byte) {
+	first := diags[0]
+	for _, d := range diags {
+		if d.Subject != nil && first.Subject != nil && d.Subject.Start.Byte < first.Subject.Start.Byte {
+			first = d
+		}
+	}
+	first.Detail += foreign(text)
+}
+
+func importHint(format string) string {
+	return fmt.Sprintf(` "rota import %s FILE" makes a job file of it.`, format)
+}
