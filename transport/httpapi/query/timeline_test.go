@@ -124,7 +124,7 @@ func TestTimelineOfAll(t *testing.T) {
 
 func TestSummary(t *testing.T) {
 	sum := night(t).Summary(model.Selector{}, fsm.Duration(60*hour))
-	same(t, "jobs", sum.Jobs, map[string]int{"active": 3, "paused": 0, "failing": 1, "missed": 1, "late": 1})
+	same(t, "jobs", sum.Jobs, map[string]int{"active": 3, "paused": 0, "shadow": 0, "failing": 1, "missed": 1, "late": 1})
 	same(t, "the last hours", [][]int{sum.Bins.All[54:], sum.Bins.Skipped[54:]}, [][]int{{0, 2, 1, 1, 1, 2}, {0, 0, 1, 1, 1, 1}})
 	if sum.Waiting != 1 || len(sum.Attention) != 1 || sum.Attention[0].Job.Name != "a" {
 		t.Errorf("%+v", sum)

@@ -1,0 +1,35 @@
+package main
+
+// importMutants break triggers, calendars and shadow mode.
+var importMutants = []mutant{
+	{
+		name: "shadow-runs", promise: "P3", breaks: "a time that the other scheduler had is run after the release",
+		edits: []edit{{"fsm/model/job.go", "j.Shadow || t <= j.ReleasedAt", "j.Shadow"}},
+		test:  "TestShadowModeRecordsAndStartsNothing", in: "./fsm",
+	},
+	{
+		name: "trigger-twice", promise: "P3", breaks: "a report on a path that is repeated starts a second run",
+		edits: []edit{{"fsm/trigger.go", " || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was", ""}},
+		test:  "TestAReportCountsOnce", in: "./fsm",
+	},
+	{
+		name: "trigger-forgotten", promise: "P1", breaks: "a change during a run never gets its own",
+		edits: []edit{{"fsm/run.go", "	startTriggered(c, job, at)\n", ""}},
+		test:  "TestTriggersAtRandom", in: "./fsm",
+	},
+	{
+		name: "boot-at-apply", promise: "P4", breaks: "applying a job runs it for the boot before",
+		edits: []edit{{"fsm/trigger.go", "w.Since.Add(cmd.Age) < cmd.At", "true"}},
+		test:  "TestBootTrigger", in: "./test/sim",
+	},
+	{
+		name: "calendar-left-behind", promise: "P8", breaks: "jobs that are not applied with a calendar keep its old days",
+		edits: []edit{{"fsm/declared.go", "if !r.Changed || r.Created {", "if r.Changed {"}},
+		test:  "TestCopiesOfACalendarStayEqual", in: "./fsm",
+	},
+	{
+		name: "caller-calls-all", promise: "P9", breaks: "the token of one job starts any other that takes calls",
+		edits: []edit{{"transport/httpapi/scope.go", " && *c.token.Job == job:", ":"}},
+		test:  "TestACallerCanDoNothingElse", in: "./transport/httpapi",
+	},
+}
