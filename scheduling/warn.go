@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/scheduling/trigger"
 )
 
 // maxWarnings bounds the answer; the rest are counted.
@@ -42,6 +43,7 @@ func Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string {
 	w.ofJobs(jobs)
 	w.ofPools(v, jobs, pools)
 	w.ofSecrets(v, jobs)
+	w.ofTriggers(v, jobs)
 	for _, text := range placement.Warnings(v, jobs) {
 		w.addf("%s", text)
 	}
@@ -56,6 +58,16 @@ func (w *warnings) ofJobs(jobs []fsm.PutJob) {
 		}
 		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t fsm.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
+		}
+	}
+}
+
+// ofTriggers: a boot or a path that no node watches starts nothing, and nothing would show that.
+func (w *warnings) ofTriggers(v *fsm.View, jobs []fsm.PutJob) {
+	for i := range jobs {
+		rules := jobs[i].Spec.WatchRules()
+		if rules != nil && !slices.ContainsFunc(slices.Collect(v.Nodes()), func(n *fsm.Node) bool { return !n.Gone() && trigger.Watches(n, rules) }) {
+			w.addf("job %s: no node watches its triggers: none is in its region and meets its constraints", jobs[i].Spec.Key())
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestWarningsOfPools: a lower limit names what it holds up; what comes with it, or is
@@ -99,6 +100,19 @@ func TestWarningsOfSecrets(t *testing.T) {
 		}
 		if diff := cmp.Diff(want, Warnings(w.store.Read(), []fsm.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
+		}
+	})
+}
+
+func TestWarningsOfTriggers(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		here, nowhere := specOf("here"), specOf("nowhere")
+		here.Triggers = []model.Trigger{{Kind: model.TriggerBoot}}
+		nowhere.Triggers, nowhere.Region = here.Triggers, "mars"
+		got := strings.Join(Warnings(w.store.Read(), []fsm.PutJob{{Spec: here}, {Spec: nowhere}}, nil), "\n")
+		if !strings.Contains(got, "job nowhere: no node watches") || strings.Contains(got, "job here") {
+			t.Error(got)
 		}
 	})
 }

@@ -52,7 +52,7 @@ var allowed = map[string][]string{
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},
 
-	"scheduling":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
+	"scheduling":                        {"scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/placement":              {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":               {"fsm", "fsm/model", "fsm/input", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":      {},

@@ -55,7 +55,7 @@ var apiMutants = []mutant{
 	{
 		name: "access-param", breaks: "a caller who may run a job may have it run other commands.",
 		promise: "a caller can do only what its rights allow.",
-		edits:   []edit{{"transport/httpapi/startrun.go", `c.mayGive(spec, given)`, `nil`}},
+		edits:   []edit{{"transport/httpapi/startrun.go", `c.mayGive(spec, cmd.Params)`, `nil`}},
 		test:    "^TestParamsAreNoCommands$", in: "./transport/httpapi",
 	},
 	{

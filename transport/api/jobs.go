@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -54,11 +55,20 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 		answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
 		unknown := ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"sources"`)
 		if !unknown && ErrorCode(err) != CodeTooLarge {
-			return answer, err
+			return answer, ofOlderLeader(err)
 		}
 		put.Sources = nil // both are refusals: nothing was applied
 	}
-	return writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+	answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+	return answer, ofOlderLeader(err)
+}
+
+// ofOlderLeader explains the refusal of a field that this package has written.
+func ofOlderLeader(err error) error {
+	if ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), "unknown field") {
+		return fmt.Errorf("%w: the leader runs a version of rota that does not know it; upgrade every node, then repeat this", err)
+	}
+	return err
 }
 
 // PutFile applies a job file as it is written. Its diagnostics, in the

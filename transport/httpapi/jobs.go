@@ -30,7 +30,7 @@ func (a *API) getJob(r *http.Request) (reader, error) {
 		if job == nil {
 			return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
 		}
-		row := jobOf(v.watch, job, a.cfg.Clock())
+		row := a.jobOf(v.watch, job, a.cfg.Clock())
 		for f := range v.watch.Followers(key) {
 			row.FollowedBy = append(row.FollowedBy, f.Job)
 		}
@@ -68,7 +68,7 @@ func jobNewest(j *api.Job) uint64 {
 }
 
 // jobOf gathers what there is to see of a job.
-func jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
+func (a *API) jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
 	key := job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key)}
 	for run := range v.Runs(key) {
@@ -94,6 +94,9 @@ func jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
 	}
 	if version := v.Version(key, job.Version); version != nil {
 		showSpec(&row, version.Spec())
+		if next, ok := a.state(v).NextOnAllowedDay(version.Spec()); ok {
+			row.Next = next
+		}
 	}
 	return row
 }

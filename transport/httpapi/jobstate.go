@@ -79,7 +79,7 @@ func (a *API) answerJob(w http.ResponseWriter, key fsm.JobKey, index uint64) err
 		return fmt.Errorf("job %s: %w", key, fsm.ErrNotFound) // deleted meanwhile
 	}
 	setIndex(w, max(index, v.Index()))
-	return writeJSON(w, http.StatusOK, jobOf(v, job, a.cfg.Clock()))
+	return writeJSON(w, http.StatusOK, a.jobOf(v, job, a.cfg.Clock()))
 }
 
 // deleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the

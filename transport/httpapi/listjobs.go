@@ -89,7 +89,7 @@ func (a *API) listJobs(r *http.Request) (reader, error) {
 		rows := make([]api.Job, len(jobs))
 		var newest uint64
 		for i, job := range jobs {
-			rows[i] = jobOf(v.now, job.Row, s.Now)
+			rows[i] = a.jobOf(v.now, job.Row, s.Now)
 			if newest = max(newest, jobNewest(&rows[i])); l.brief {
 				rows[i].LastRun, rows[i].LastEnded = nil, nil
 			}

@@ -124,7 +124,7 @@ func (a *API) readTables(ctx context.Context) *tables {
 	t.Index, t.Now = v.Index(), s.Now
 	t.Nodes, t.Runs = group.nodesOf(v), newestRuns(v, catalog.RunQuery{}, tableRows)
 	for job := range s.JobsIn(model.Selector{}, nil, fsm.JobKey{}) {
-		if t.Jobs = append(t.Jobs, jobOf(v, job.Row, s.Now)); len(t.Jobs) == tableRows {
+		if t.Jobs = append(t.Jobs, a.jobOf(v, job.Row, s.Now)); len(t.Jobs) == tableRows {
 			break
 		}
 	}

@@ -33,6 +33,7 @@ func (a *app) releaseCommand() *cobra.Command {
 		Short: "End the shadow mode of jobs: their next times run",
 		Long: `End the shadow mode of jobs. Times that were due until then stay skipped; the next ones run.
 Take the jobs out of the other scheduler first, or both will start them.`,
+		Args: cobra.ArbitraryArgs,
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if all == (len(args) > 0) {
 				return usagef(cmd, "name the jobs, or use --all for those of the namespace")

@@ -15,6 +15,7 @@ import (
 type Schedule interface {
 	fsm.Times
 	Latest(after, until time.Time) (last time.Time, ok bool, err error)
+	NextRun(after time.Time) (next time.Time, ok bool, err error)
 	Excluded(t time.Time) (day time.Time, excluded bool)
 }
 
@@ -173,4 +174,18 @@ func jitterOf(v *fsm.JobVersion) (jitter fsm.Duration) {
 		}
 	}
 	return jitter
+}
+
+// NextOnAllowedDay returns the next time that the schedules of a job do not skip, unset if there is none, and reports
+// whether one of them has a calendar. For such a job the time that its cursors stand on may be a holiday.
+func (s *State) NextOnAllowedDay(spec *fsm.JobSpec) (next fsm.Time, hasCalendar bool) {
+	if !slices.ContainsFunc(spec.Schedules, func(s fsm.Schedule) bool { return s.OnlyOn != "" }) {
+		return 0, false
+	}
+	for _, schedule := range s.timetableOf(spec.Key(), spec.Schedules) {
+		if t, ok, _ := schedule.NextRun(s.Now.Time()); ok && (next == 0 || model.At(t) < next) { // with an error there is none
+			next = model.At(t)
+		}
+	}
+	return next, true
 }

@@ -21,6 +21,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		e.troubleBefore()
 		e.next()
+		e.watched()
 	}
 	return e.finish()
 }
@@ -181,11 +182,43 @@ func (e *explanation) next() {
 			times = append(times, cur.Next)
 		}
 	}
-	switch spec := e.job.Version.Spec(); {
+	spec := e.job.Version.Spec()
+	if next, hasCalendar := e.NextOnAllowedDay(spec); hasCalendar && next != 0 {
+		times = []fsm.Time{next}
+	}
+	switch {
 	case len(times) > 0 && slices.Min(times) > e.Now:
 		e.detail("Next due at %s, in %s.", e.when(slices.Min(times)), lasted(e.Now, slices.Min(times)))
 	case len(times) == 0 && len(spec.Schedules) > 0:
 		e.detail("Its schedule (%s) has no further time.", schedulesOf(spec))
+	}
+}
+
+// watched adds which nodes watch the job's boot and path triggers, and where an event waits.
+func (e *explanation) watched() {
+	w := e.Watch(e.job.Key)
+	if w == nil {
+		return
+	}
+	for _, t := range w.Rules.Triggers {
+		var nodes, due []string
+		for _, m := range w.Marks {
+			if m.Trigger == t.String() && m.Seen != "" {
+				nodes = append(nodes, e.NodeName(m.Node))
+			}
+			if m.Trigger == t.String() && m.Due {
+				due = append(due, e.NodeName(m.Node))
+			}
+		}
+		slices.Sort(nodes)
+		if len(nodes) > 0 {
+			e.detail("Trigger %s is watched on %s.", t, strings.Join(nodes, ", "))
+		} else {
+			e.line("No node has reported on trigger %s: its delay is not over, no node meets the region and the constraints, or the nodes' logs have a warning", t)
+		}
+		if len(due) > 0 {
+			e.line("An event of it on %s waits until the job is free", strings.Join(due, ", "))
+		}
 	}
 }
 

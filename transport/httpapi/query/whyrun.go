@@ -77,6 +77,8 @@ func (e *explanation) nameRun(r *fsm.Run) string {
 		return fmt.Sprintf("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
 	case r.For != 0:
 		return fmt.Sprintf("run %s, a %s for %s", r.ID, r.Trigger, e.when(r.For))
+	case r.Origin != "":
+		return fmt.Sprintf("run %s, for the %s trigger on %s at %s", r.ID, r.Trigger, e.NodeName(r.Origin), e.when(r.CreatedAt))
 	case r.UpstreamRunID != "":
 		return fmt.Sprintf("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
 	}
