@@ -43,7 +43,7 @@ func (t *Task) programWarnings() []string {
 			found = append(found, text)
 		}
 	}
-	if driver.Process && needsShell(t.Dir) {
+	if inHome := t.Dir == "~" || strings.HasPrefix(t.Dir, "~/"); driver.Process && !inHome && needsShell(t.Dir) {
 		found = append(found, fmt.Sprintf("no shell reads dir, and %q is no folder without one: write the whole path", t.Dir))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {

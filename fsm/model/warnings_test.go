@@ -47,7 +47,7 @@ func TestFolderAndNotifyWarnings(t *testing.T) {
 	s := JobSpec{
 		Namespace: DefaultNamespace, Name: "j",
 		Tasks: []Task{
-			{Name: "a", Command: "/x", Dir: "~/x"}, {Name: "b", Driver: DriverShell, Command: "x", Dir: "$HOME"}, {Name: "c", Command: "/x", Dir: "/srv/${run.id}"},
+			{Name: "a", Command: "/x", Dir: "~bob/x"}, {Name: "b", Driver: DriverShell, Command: "x", Dir: "$HOME"}, {Name: "c", Command: "/x", Dir: "/srv/${run.id}"},
 			{Name: "d", Command: "/x", Env: map[string]string{
 				"PATH": "/opt/bin:$PATH", "PASSWORD": "a$HOMER$b", "GIT_SSH_COMMAND": "ssh -i $HOME/.ssh/deploy",
 			}},
@@ -55,7 +55,7 @@ func TestFolderAndNotifyWarnings(t *testing.T) {
 		Notify: []Notify{{Kind: NotifyExec, Command: "page --x"}, {Kind: NotifyExec, Command: "~/page"}, {Kind: NotifyExec, Command: "/bin/page"}, {Kind: NotifyWebhook}},
 	}
 	want := []string{
-		`job j, task "a": no shell reads dir, and "~/x" is no folder without one: write the whole path`,
+		`job j, task "a": no shell reads dir, and "~bob/x" is no folder without one: write the whole path`,
 		`job j, task "b": no shell reads dir, and "$HOME" is no folder without one: write the whole path`,
 		`job j, task "d": no shell reads env, and in PATH = "/opt/bin:$PATH" the variable stays as it is: write the whole value, or set it in a script`,
 		`job j, notify "exec": command is the path of one program, and "page --x" looks like a command line: put its arguments into args, or give command = "/bin/sh" and args = ["-c", "…"]`,

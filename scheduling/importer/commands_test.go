@@ -56,7 +56,7 @@ func TestCommandsDoTheSame(t *testing.T) {
 		{Crontab, `@daily printf '\%s|' 'a\b' 'c\\d' 'e\\\%'`, `a\b|c\d|e\%|`},
 		{Crontab, `@daily cat%one%%two \% $HOME ${x} "q" \n \\ end`, "one\n\ntwo % $HOME ${x} \"q\" \\n \\\\ end\n"},
 		{Crontab, `@daily cat; echo x\\%in%`, "in\nx\\\n"},
-		{Crontab, "A = ' a ${b} '\nB=$A %\n@daily echo \"$A|$B|$PATH\"", " a ${b} |$A %|/usr/bin:/bin\n"},
+		{Crontab, "A = ' a ${b} '\nB=$A %\n@daily echo \"$A|$B|$PATH\"", " a ${b}|$A %|/usr/bin:/bin\n"},
 		{Crontab, "SHELL=/bin/bash\nHOME=/tmp\n@daily echo {a,b} $HOME $SHELL; cat%in", "a b /tmp /bin/bash\nin\n"},
 		{Systemd, service + "Environment=ONE='one' \"TWO='two two' too\" THREE=\nExecStart=printf %%s| $ONE $TWO $THREE ${TWO} $$X \"a\\x41\\s\" >x", "one|two two|too|'two two' too|$X|aA |>x|"},
 		{Systemd, service + `ExecStart=-/bin/sh -c 'echo "$${X:-y}"; false'`, "y\n"},

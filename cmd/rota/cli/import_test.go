@@ -20,10 +20,11 @@ func importing(t *testing.T, stdin, args string) result {
 }
 
 func TestImportPrints(t *testing.T) {
-	if r := importing(t, wholeCrontab, "-"); r.code != exitDone || r.stderr != "" || execute(t.Context(), r.stdout, "validate", "-").code != exitDone {
-		t.Error(r)
+	r := importing(t, wholeCrontab, "-")
+	if checked := execute(t.Context(), r.stdout, "validate", "-"); r.code != exitDone || r.stderr+checked.stderr != "" || checked.code != exitDone {
+		t.Error(r, checked)
 	}
-	r := importing(t, brokenCrontab, "-")
+	r = importing(t, brokenCrontab, "-")
 	if r.code != exitFailed || !strings.HasPrefix(r.stderr, "<stdin>:2: left out: ") || !strings.Contains(r.stdout, "/bin/false") || strings.Contains(r.String(), "\x1b") {
 		t.Error(r)
 	}

@@ -39,7 +39,8 @@ func Split(field, program string) (command, stdin string) {
 var inputReplacer = strings.NewReplacer(`\%`, "%", "%", "\n")
 
 func standardInput(text string) string {
-	if text = inputReplacer.Replace(text); text != "" && !strings.HasSuffix(text, "\n") {
+	text = inputReplacer.Replace(text)
+	if last := strings.TrimRight(text, `\`); last != "" && !strings.HasSuffix(last, "\n") {
 		text += "\n"
 	}
 	return text

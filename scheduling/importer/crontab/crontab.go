@@ -81,6 +81,9 @@ func (r *reader) line(number int, source string) *draft.Job {
 	description := strings.Join(r.comments, " ")
 	r.comments = nil
 	if name, value, ok := variable(line); ok {
+		if r.opt.Cron != Cronie { // Debian's cron does so even within quotes
+			value = strings.TrimRight(value, " \t")
+		}
 		r.vars[name], r.setAt[name] = value, number
 		return nil
 	} else if strings.TrimSpace(line) == "" {
