@@ -119,7 +119,8 @@ func readShell(job *draft.Job, task *draft.Task, config *tree.Node, opt draft.Op
 			job.Notef(draft.LeftOut, "its command is missing, or cannot be split into words")
 			return
 		} else if parser.Position >= 0 {
-			job.Notef(draft.Warning, "without a shell, Dkron cut the command at its first ; & | < or >, and so it is here: %s", command)
+			job.Notef(draft.Warning, "without a shell, Dkron cut the command at its first ; & | < or >, and so it is here")
+			job.Notef(draft.Remark, "it was written: %s", command) // not for the terminal: it may hold a password
 		}
 	}
 	switch payload := tree.Parse(config, base64.StdEncoding.DecodeString, nil, "payload"); {
