@@ -30,6 +30,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli":          cli,
 	"cmd/rota/cli/dev":      cli,
 	"cmd/rota/cli/jobfile":  cli,
+	"cmd/rota/cli/shadow":   {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
 	"cmd/rota/cli/contexts": {"fsm/input"},
 	"cmd/rota/cli/render":   {"fsm/model"},
 	"cmd/rota/backupfile":   {"fsm"},

@@ -81,7 +81,7 @@ func exitCode(err error, usageErrors []error) int {
 
 // report prints an error: what happened, then what to do.
 func report(w io.Writer, err error) {
-	if errors.As(err, new(errWouldApply)) || errors.As(err, new(unhealthyError)) {
+	if errors.As(err, new(errWouldApply)) || errors.As(err, new(unhealthyError)) || errors.Is(err, errDisagree) {
 		return // the output says it
 	}
 	if errors.Is(err, context.Canceled) {

@@ -22,7 +22,7 @@ func (a *app) shadowCommand() *cobra.Command {
 		Long: `Jobs that are new in "rota apply --shadow" record each due time as skipped, with the reason shadow,
 and start nothing by themselves. "rota jobs --state shadow" lists them.`,
 	}
-	cmd.AddCommand(a.releaseCommand())
+	cmd.AddCommand(a.compareCommand(), a.releaseCommand())
 	return cmd
 }
 

@@ -1,0 +1,139 @@
+package shadow
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/importer"
+	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
+)
+
+const (
+	// maxTimes bounds the due times of one job. The newest are compared.
+	maxTimes = 1_000_000
+	// cronDelay is how many seconds after its time a start still belongs to it. A timer may take a minute by default.
+	cronDelay, timerDelay = 59, 65
+	// importedLabel names the format that a job was imported from.
+	importedLabel = "imported"
+)
+
+// Job is a job with its ledger. One that is real is not compared, but its command is not forgotten.
+type Job struct {
+	model.Job
+	Spec *model.JobSpec
+	// Since is from when on its versions are Alike. Until is up to when its times are decided.
+	Since, Until time.Time
+	// Fires are its rows, newest first.
+	Fires []model.Fire
+}
+
+// Alike reports whether two versions of a job start the same at the same times.
+func Alike(a, b *model.JobSpec) bool {
+	return targetOf(a) == targetOf(b) && reflect.DeepEqual(a.Schedules, b.Schedules)
+}
+
+// FromMachine reports whether the labels are those of a job that was imported from cron or a timer.
+func FromMachine(labels map[string]string) bool { return importer.OfMachine(labels[importedLabel]) }
+
+// target is what a job would be in a log. An empty node or user stands for any.
+type target struct {
+	node, user, command string
+	unit, description   string
+}
+
+func targetOf(spec *model.JobSpec) (t target) {
+	if len(spec.Tasks) == 0 {
+		return t
+	}
+	task := &spec.Tasks[0]
+	for _, c := range slices.Concat(spec.Constraints, task.Constraints) {
+		if c.Attribute == "name" && cmp.Or(c.Operator, "=") == "=" {
+			t.node = c.Value
+		}
+	}
+	if spec.Labels[importedLabel] == importer.Systemd {
+		t.unit, t.description = strings.TrimPrefix(spec.Name, t.node+"-")+".service", spec.Description
+	} else {
+		t.user, t.command = task.User, logged(crontab.CommandOf(task))
+	}
+	t.node = strings.ToLower(t.node)
+	return t
+}
+
+// due is a time of a job without its jitter. The other scheduler may start it up to the time latest.
+type due struct {
+	at, latest int64
+	of         *subject
+	paired     bool
+}
+
+// subject is a job while it is compared.
+type subject struct {
+	*Job
+	result Result
+	dues   []due
+	// The ledger has each time after from, up to to. A start is at most delay seconds after its time.
+	from, to, delay int64
+}
+
+// newSubject works out the times of a job, and the period for which they are complete.
+func newSubject(job *Job, t target) (*subject, error) {
+	s := &subject{Job: job, from: job.Since.Unix(), to: job.Until.Unix()}
+	s.result = Result{Job: job.Key(), Node: t.node, User: t.user, Command: cmp.Or(t.unit, t.command), Paused: job.Paused,
+		Both: []Pair{}, OnlyRota: []time.Time{}, OnlyCron: []time.Time{}}
+	delay := int64(cronDelay)
+	if t.unit != "" {
+		delay = timerDelay
+	}
+	for i := range job.Spec.Schedules {
+		if err := s.addSchedule(i, delay); err != nil {
+			return nil, fmt.Errorf("job %s, schedule[%d]: %w", job.Key(), i, err)
+		}
+	}
+	s.dues = slices.DeleteFunc(s.dues, func(d due) bool { return d.at < s.from })
+	return s, nil
+}
+
+func (s *subject) addSchedule(index int, delay int64) error {
+	block := &s.Spec.Schedules[index]
+	compiled, err := cronspec.Compile(s.Key(), block)
+	if err != nil {
+		return err
+	}
+	offset := cronspec.Offset(s.Key(), block.Jitter)
+	delay += int64(time.Duration(block.Jitter).Seconds())
+	s.delay, s.to = max(s.delay, delay), min(s.to, s.Until.Add(-offset).Unix())
+	oldest := s.Until
+	for i := 0; i < len(s.Fires) && len(s.dues) < maxTimes; i++ {
+		f := &s.Fires[i]
+		if oldest = f.ScheduledAt.Time(); f.Schedule != index || !f.Last().Time().After(s.Since) {
+			continue
+		}
+		times := []time.Time{oldest}
+		if f.Until != 0 {
+			var more int
+			if times, more, err = compiled.Between(oldest.Add(-1), f.Until.Time(), maxTimes); err != nil {
+				return err
+			} else if more > 0 {
+				oldest = f.Until.Time()
+				break
+			}
+		}
+		for _, t := range times {
+			if at := t.Add(-offset).Unix(); !compiled.Skipped(t) {
+				s.dues = append(s.dues, due{at: at, latest: at + delay, of: s})
+			}
+		}
+	}
+	first, ok, err := compiled.Next(s.Since)
+	if ok && first.Before(oldest) { // its row is no longer kept
+		s.from = max(s.from, oldest.Add(-offset).Unix())
+	}
+	return err
+}

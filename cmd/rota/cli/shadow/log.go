@@ -1,0 +1,177 @@
+package shadow
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"strings"
+	"time"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+)
+
+const (
+	// maxLine is how many bytes of a line are read. cron's commands have at most a thousand.
+	maxLine = 64 << 10
+	// maxKept bounds the bytes that a Log holds: some 15 million starts.
+	maxKept = 256 << 20
+	// What a start, and a machine or command besides its text, count for that.
+	startBytes, entryBytes = 16, 200
+	// disorder is by how many seconds a line may be older than the one before it.
+	disorder = 60
+)
+
+// Errors of Read.
+var (
+	ErrNoLog = errors.New("no line is one of syslog or of journalctl's forms short, short-iso and json; " +
+		"unpack what is not gzip, and run journalctl with LC_ALL=C")
+	ErrTooLarge = errors.New("the logs have too many starts: compare fewer machines or days at a time")
+)
+
+// Log holds the starts that logs report. Set its fields before the first Read.
+type Log struct {
+	// Now gives a year to times that have none, and Zone a zone.
+	Now  time.Time
+	Zone *time.Location
+	// Since is the time before which starts are of no interest.
+	Since time.Time
+	// Nodes has the node of each host, in lower case, whose name is another.
+	Nodes map[string]string
+
+	machines   map[string]*machine
+	kept       int
+	unreadable int
+	zoneless   bool
+}
+
+// machine is what the lines of one host name say.
+type machine struct {
+	name        string
+	first, last int64
+	lines       int
+	// previous is the time of its latest line in the current file.
+	previous int64
+	starts   map[command]*[]start
+}
+
+type start struct {
+	at      int64
+	process uint32
+}
+
+// Read adds the lines of a file, which may be packed with gzip. Files may come in any order, and may overlap.
+// Lines of an unknown form are counted; if there are no others, the error is ErrNoLog.
+func (l *Log) Read(file io.Reader) error {
+	r, err := unpacked(file)
+	if err != nil {
+		return err
+	}
+	for _, m := range l.machines {
+		m.previous = 0
+	}
+	good, bad := 0, 0
+	for err == nil {
+		var text string
+		text, err = readLine(r)
+		if ln, ok := l.parse(text); ok {
+			good++
+			l.add(&ln)
+		} else if text != "" && !strings.HasPrefix(text, "-- ") && text[0] != ' ' { // journalctl's remarks, continued messages
+			bad++
+		}
+		if l.kept > maxKept {
+			return ErrTooLarge
+		}
+	}
+	if l.unreadable += bad; !errors.Is(err, io.EOF) {
+		return err
+	} else if good == 0 && bad > 0 {
+		return ErrNoLog
+	}
+	return nil
+}
+
+// unpacked undoes gzip and UTF-16, and drops a byte-order mark.
+func unpacked(file io.Reader) (*bufio.Reader, error) {
+	buffered := bufio.NewReader(file)
+	file = buffered
+	if magic, _ := buffered.Peek(2); bytes.Equal(magic, []byte{0x1f, 0x8b}) { // an error comes again with the first line
+		var err error
+		if file, err = gzip.NewReader(file); err != nil {
+			return nil, fmt.Errorf("it begins as gzip does: %w", err)
+		}
+	}
+	return bufio.NewReaderSize(transform.NewReader(file, unicode.BOMOverride(encoding.Nop.NewDecoder())), maxLine), nil
+}
+
+// readLine returns the beginning of the next line. A crash leaves NUL bytes before one.
+func readLine(r *bufio.Reader) (string, error) {
+	part, err := r.ReadSlice('\n')
+	text := string(bytes.Trim(part, "\x00\r\n"))
+	for errors.Is(err, bufio.ErrBufferFull) {
+		_, err = r.ReadSlice('\n')
+	}
+	return text, err
+}
+
+func (l *Log) add(ln *line) {
+	m := l.machine(ln.host)
+	if ln.again != 0 && ln.at < m.previous-disorder {
+		ln.at = ln.again
+	}
+	if c, pid, ok := ln.started(); ok && ln.at >= l.Since.Unix() {
+		list, process := l.startsOf(m, c), crc32.ChecksumIEEE([]byte(pid))
+		if n := len(*list); ln.again != 0 && n > 0 {
+			// With no line between them, only the repetition shows that the clock went back.
+			if last := (*list)[n-1]; last.process != process && last.at/60 == ln.at/60 {
+				ln.at = ln.again
+			}
+		}
+		*list = append(*list, start{ln.at, process})
+		l.kept += startBytes
+	}
+	if m.lines++; m.lines == 1 {
+		m.first = ln.at
+	}
+	m.first, m.last, m.previous = min(m.first, ln.at), max(m.last, ln.at), ln.at
+}
+
+func (l *Log) machine(host string) *machine {
+	host = strings.ToLower(host)
+	if node, ok := l.Nodes[host]; ok {
+		host = node
+	}
+	m := l.machines[host]
+	if m == nil {
+		if l.machines == nil {
+			l.machines = map[string]*machine{}
+		}
+		m = &machine{name: strings.Clone(host), starts: map[command]*[]start{}}
+		l.machines[m.name] = m
+		l.kept += entryBytes + len(host)
+	}
+	return m
+}
+
+func (l *Log) startsOf(m *machine, c command) *[]start {
+	list := m.starts[c]
+	if list == nil {
+		list = new([]start)
+		m.starts[command{c.kind, strings.Clone(c.user), strings.Clone(c.text), strings.Clone(c.unit)}] = list
+		l.kept += entryBytes + len(c.user) + len(c.text) + len(c.unit)
+	}
+	return list
+}
+
+// sameHost reports whether two names are equal, or one is the short form of the other.
+func sameHost(a, b string) bool {
+	shortA, _, _ := strings.Cut(a, ".")
+	shortB, _, _ := strings.Cut(b, ".")
+	return a == b || a == shortB || b == shortA
+}
