@@ -78,7 +78,7 @@ func TestManualChat(t *testing.T) {
 // TestManualCron: rota cron prints what the manual shows.
 func TestManualCron(t *testing.T) {
 	t.Parallel()
-	command, want, _ := strings.Cut(example(t, "jobfile.md", "$ rota cron"), "\n")
+	command, want, _ := strings.Cut(example(t, "schedules.md", "$ rota cron"), "\n")
 	if got := runScript(t, "sh", strings.Replace(command, "$ rota", `"$rota"`, 1), []string{"rota=" + cluster.Binary(t)}); got != want {
 		t.Errorf("%s\n%swant\n%s", command, got, want)
 	}
