@@ -28,6 +28,8 @@ type CalendarDay struct {
 	// Count is how many times are due, Blackout how many of those lie in a blackout, or on a day that only_on excludes.
 	Count    int `json:"count"`
 	Blackout int `json:"blackout"`
+	// Excluded is how many of Blackout lie on such a day.
+	Excluded int `json:"excluded,omitempty"`
 	// Times are the first twelve.
 	Times []CalendarTime `json:"times,omitempty"`
 }
@@ -37,6 +39,8 @@ type CalendarTime struct {
 	Time time.Time `json:"time"`
 	// Blackout: it lies in one, or on a day that only_on excludes, and is skipped.
 	Blackout bool `json:"blackout,omitempty"`
+	// Excluded: it lies on such a day.
+	Excluded bool `json:"excluded,omitempty"`
 }
 
 // ClockShift is a change of a zone's offset, and what it does to a job.

@@ -72,23 +72,40 @@ func (c *calendar) note(text string) {
 func (c *calendar) day(date time.Time, r model.Range) model.CalendarDay {
 	c.left = max(c.left, 0) + dailySteps
 	s, counts := &series{to: r.To}, []int(nil)
+	excluded := 0
 	for _, p := range c.parts {
 		if first := p.next(r.From, r.To); first != 0 {
 			n := p.count(first, r.To)
 			s.parts, s.first, counts = append(s.parts, p), model.Earliest(s.first, first), append(counts, n)
 			s.count, s.blackout = s.count+n, s.blackout+c.inBlackouts(&p, model.Range{From: first, To: r.To})
+			excluded += p.countExcluded(first, r.To)
 		}
 	}
 	day := model.CalendarDay{Date: date.Format(time.DateOnly), Count: s.count, Blackout: s.blackout}
 	if len(s.parts) > 1 {
 		c.countOnce(&day, s, counts)
 	}
+	day.Excluded = min(excluded, day.Blackout) // several schedules may have a time
 	for t, p := range s.times() {
-		if day.Times = append(day.Times, model.CalendarTime{Time: t.Time(), Blackout: p.Skipped(t.Time())}); len(day.Times) == calendarTimes {
+		_, off := p.Excluded(t.Time())
+		if day.Times = append(day.Times, model.CalendarTime{Time: t.Time(), Blackout: p.Skipped(t.Time()), Excluded: off}); len(day.Times) == calendarTimes {
 			break
 		}
 	}
 	return day
+}
+
+// countExcluded counts the times of a schedule on days that only_on excludes.
+func (p *part) countExcluded(from, to model.Time) (n int) {
+	for from < to {
+		start, end, ok := p.NextExcluded(from.Time(), to.Time())
+		if !ok {
+			break
+		}
+		n += p.count(max(from, model.At(start)), min(to, model.At(end)))
+		from = model.At(end)
+	}
+	return n
 }
 
 // inBlackouts counts the times of a schedule that its blackouts hold. The range begins with one of its times.

@@ -1,6 +1,27 @@
 package forecast
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+)
+
+func TestYearDistinguishesExcludedDaysFromBlackouts(t *testing.T) {
+	content, diags := jobspec.Decode([]jobspec.Source{{Bytes: []byte(`calendar "c" { holidays = ["2026-01-02"] }`)}}, jobspec.Options{})
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	c, _ := calendarOf(t, 2026, "UTC", model.Schedule{
+		Cron: "0 6,18 * * *", OnlyOn: "c.workdays", Calendar: &content.Calendars[0], Blackout: []model.Blackout{{Cron: "0 18 * * *", Duration: hour}},
+	})
+	if day := c.Days[0]; day.Blackout != 1 || day.Excluded != 0 || day.Times[1].Excluded {
+		t.Errorf("a working day: %+v", day)
+	}
+	if day := c.Days[1]; day.Blackout != 2 || day.Excluded != 2 || !day.Times[1].Excluded {
+		t.Errorf("a holiday: %+v", day)
+	}
+}
 
 func TestExcludedDaysAndOwnTimes(t *testing.T) {
 	l := newLab(t)

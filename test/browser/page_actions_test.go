@@ -28,7 +28,7 @@ func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
-		"last words": testLastWords, "slow": testSlow,
+		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s
@@ -66,6 +66,28 @@ func testRetry(t *testing.T, s *site) {
 	confirm(tab, "Retry")
 	tab.WaitText(".heading .badge", "succeeded")
 	s.await("succeeded", "runs", "flaky")
+}
+
+// testMovingIn imports a crontab, applies it in shadow mode, and releases its job.
+func testMovingIn(t *testing.T, s *site) {
+	tab := s.tab(t, "/ui/apply")
+	tab.ClickText("button", "Import")
+	tab.Click("dialog textarea")
+	tab.Type("0 3 * * * /opt/moved\n<b>no line</b>\n")
+	tab.Click("dialog [name=user]")
+	tab.Type("root")
+	tab.Click("dialog button[type=submit]")
+	tab.WaitText(".cm-content", "/opt/moved")
+	tab.WaitText(".notes", "crontab:2")
+	tab.ClickText("label", "Shadow mode")
+	tab.WaitText(".plan[aria-busy=false] [data-state=shadow]", "shadow")
+	tab.Click(".save")
+	tab.Click(".saved a")
+	tab.WaitText(".heading .badge", "shadow")
+	s.await("moved", "jobs", "--state", "shadow")
+	confirm(tab, "Release")
+	tab.WaitText(".heading .badge", "active")
+	s.await("moved", "jobs", "--state", "active")
 }
 
 // testLastWords: what a task writes to one stream is not lost while the other is read from its start.

@@ -39,7 +39,7 @@ func (c *Client) FindJobs(ctx context.Context, f JobFilter, page Page, opt Read)
 type Summary struct {
 	// Range is the window, up to now.
 	model.Range
-	// Jobs counts them by state: active, paused, failing, late, missed. A job may have several.
+	// Jobs counts them by state: active, paused, shadow, failing, late, missed. A job may have several.
 	Jobs map[string]int `json:"jobs"`
 	// Running and Waiting count runs: those that have started, and those that are late and have not.
 	Running int `json:"running"`
@@ -59,6 +59,8 @@ type Bins struct {
 	All     []int `json:"all"`
 	Failed  []int `json:"failed"`
 	Skipped []int `json:"skipped"`
+	// AsPlanned counts those of Skipped whose reason is shadow or calendar. It is missing if there are none.
+	AsPlanned []int `json:"as_planned,omitempty"`
 }
 
 // Timeline is the answer of GET /v1/timeline. What is to come is in GET /v1/upcoming.

@@ -70,7 +70,8 @@ func (s *schemas) value(t reflect.Type) object {
 	case reflect.Map:
 		return object{"type": "object", "additionalProperties": s.of(t.Elem())}
 	case reflect.Struct:
-		return s.component(t, func(schema object) { s.fields(schema, t, !s.sent) })
+		whole := !s.sent || t == reflect.TypeFor[model.JobKey]() // many answers have it, and promise both fields
+		return s.component(t, func(schema object) { s.fields(schema, t, whole) })
 	case reflect.Interface:
 		return object{}
 	}

@@ -15,6 +15,7 @@ type item struct {
 	job                   catalog.ID
 	due                   fsm.Time
 	failed, skipped, many bool
+	asPlanned             bool
 	fire                  *fsm.Fire
 	run                   *fsm.Run
 }
@@ -34,7 +35,8 @@ func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
 func (s *State) itemsAmong(ledger iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for f := range ledger {
-			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, f.Row, nil}) {
+			asPlanned := f.Class.Reason() == model.ReasonShadow || f.Class.Reason() == model.ReasonCalendar
+			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, asPlanned, f.Row, nil}) {
 				return
 			}
 		}
@@ -97,5 +99,11 @@ func (it item) add(bins *api.Bins, i, n int) {
 	}
 	if it.skipped {
 		bins.Skipped[i] += n
+	}
+	if it.asPlanned {
+		if bins.AsPlanned == nil {
+			bins.AsPlanned = make([]int, len(bins.All))
+		}
+		bins.AsPlanned[i] += n
 	}
 }

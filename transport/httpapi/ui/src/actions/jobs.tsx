@@ -32,6 +32,20 @@ export const resume = (jobs: Job[]): Action => ({
   ),
 });
 
+export const release = (jobs: Job[]): Action => ({
+  verb: t("Release"),
+  icon: "check",
+  body: (
+    <p>
+      {t("Shadow mode ends, and the next times run. Turn the entry of the other scheduler off first, or both will start it.")}
+    </p>
+  ),
+  targets: each(
+    jobs.filter((job) => job.shadow),
+    (id) => send("POST", jobApi(id, "/release")),
+  ),
+});
+
 function ParamField({ param }: { param: Param }) {
   const name = `param ${param.name ?? ""}`;
   const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);

@@ -24,7 +24,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   // With the origin: a relative address would inherit a name and password from the address bar, which fetch refuses.
   const answer = await fetch(location.origin + path, { cache: "no-store", ...init, signal }).catch(() => {
     throw new ApiError(
-      init.method && !path.startsWith("/v1/plan")
+      init.method && !/^\/v1\/(plan|import)/.test(path)
         ? t("The node did not answer. The change may have been made: look before you repeat it.")
         : t("The node does not answer."),
     );

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { word } from "../i18n/i18n";
 import { Icon } from "./Icon";
-import { lookOf } from "./states";
+import { lookOf, outcomeOf } from "./states";
 
 /** A state in colour, shape and words. Children take the place of its word. */
 export function Badge({ state, children }: { state: string; children?: ComponentChildren }) {
@@ -16,6 +16,7 @@ export function Badge({ state, children }: { state: string; children?: Component
 
 /** The state of a due time, with the reason if it was skipped. */
 export function Outcome({ state, reason }: { state: string; reason?: string }) {
-  if (state !== "skipped" || !reason) return <Badge state={state || "undecided"} />;
-  return reason === "missed" ? <Badge state="missed" /> : <Badge state="skipped">{`${word(state)}: ${word(reason)}`}</Badge>;
+  const outcome = outcomeOf(state, reason);
+  if (!reason || !outcome.startsWith("skipped")) return <Badge state={outcome} />;
+  return <Badge state={outcome}>{`${word("skipped")}: ${word(reason)}`}</Badge>;
 }

@@ -6,11 +6,17 @@ import { hour, zoneLabel } from "../time/wallclock";
 import { jobId, url } from "../urls";
 import { Words } from "./Words";
 
+/** A trigger of the API, which is its kind and then its path, in words. */
+export function triggerText(trigger: string): string {
+  if (trigger.startsWith("path ")) return t("when {path} changes", { path: trigger.slice("path ".length) });
+  return trigger === "boot" ? t("at boot") : trigger === "call" ? t("when called") : trigger;
+}
+
 /** What starts a job, with cron expressions as they are written. */
-export function scheduleText({ schedules, after = [] }: Pick<Job, "schedules" | "after">): string {
+export function scheduleText({ schedules, after = [], triggers = [] }: Pick<Job, "schedules" | "after" | "triggers">): string {
   const every = (_: string, period: string) => t("every {duration}", { duration: settingText(period) });
   const own = schedules.map((text) => text.replace(/^every (\S+)/, every));
-  return [...own, ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("by hand");
+  return [...own, ...triggers.map(triggerText), ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("by hand");
 }
 
 /** The same, with a single cron expression put into words by the node. */

@@ -7,18 +7,19 @@ export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 const looks: [Tone, IconName, string][] = [
   ["good", "check", "succeeded ran ok ready done delivered elected healed create"],
   ["good", "play", "active"],
-  ["bad", "cross", "failed failing timeout start_failed killed lost down dropped no_leader"],
+  ["bad", "cross", "failed failing timeout start_failed killed lost down dropped no_leader left_out"],
   ["bad", "dash", "upstream_failed"],
   ["bad", "diamond", "missed"],
-  ["warn", "skip", "skipped overlap blackout calendar superseded restored"],
+  ["warn", "skip", "skipped overlap blackout superseded restored"],
   ["warn", "diamond", "will_skip"],
-  ["warn", "alert", "degraded suspect deleting"],
+  ["warn", "alert", "degraded suspect deleting partial"],
   ["warn", "clock", "late waits slow replaces"],
   ["warn", "pause", "paused draining maintenance"],
   ["warn", "edit", "update"],
   ["busy", "play", "running"],
   ["busy", "ring", "committed armed"],
-  ["busy", "info", "info"],
+  ["busy", "info", "info warning"],
+  ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "dash", "cancelled not_started left standby none deleted"],
 ];
 
@@ -27,6 +28,9 @@ const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" "
 /** What is not listed has not happened yet. */
 export const lookOf = (state: string): { tone: Tone; icon: IconName } => byState.get(state) ?? { tone: "idle", icon: "ring" };
 
+/** Whether a reason or cause skips times that were never to run. These are no trouble. */
+export const isPlanned = (reason?: string) => reason === "shadow" || reason === "calendar";
+
 /** The one word for a due time: a skip stands out as "missed" if nothing meant it to be skipped. */
 export const outcomeOf = (state: string, reason?: string) =>
-  state === "skipped" && reason === "missed" ? "missed" : state || "undecided";
+  state !== "skipped" ? state || "undecided" : reason === "missed" ? "missed" : isPlanned(reason) ? "skipped_as_planned" : state;

@@ -1,6 +1,6 @@
 import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
-import { pause, resume, start } from "../actions/jobs";
+import { pause, release, resume, start } from "../actions/jobs";
 import { paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList } from "../api/schema";
 import { Badge } from "../components/Badge";
@@ -22,6 +22,7 @@ export function JobState({ job }: { job: Job }) {
   const failed = job.stats?.failed_in_row ?? 0;
   if (job.deleting) return <Badge state="deleting" />;
   if (job.paused) return <Badge state="paused" />;
+  if (job.shadow) return <Badge state="shadow" />;
   if (failed > 0) return <Badge state="failing">{word("failing") + (failed > 1 ? ` ×${count(failed)}` : "")}</Badge>;
   if (job.stats?.missed_at) return <Badge state="missed" />;
   if (job.waiting) return <Badge state="late">{word("waiting")}</Badge>;
@@ -68,7 +69,7 @@ const columns = (): Column<Job>[] => [
   {
     ...sortable(t("Next"), "next"),
     width: timeWidth,
-    cell: (job) => <Time at={job.paused ? null : job.next} job={jobId(job)} />,
+    cell: (job) => <Time at={job.paused || job.shadow ? null : job.next} job={jobId(job)} />,
   },
   { ...sortable(t("Last run"), "-last_end"), width: 226, cell: (job) => <LastRun job={job} /> },
   {
@@ -96,7 +97,10 @@ export function Jobs() {
       aside={total !== undefined && <span class="total">{count(total)}</span>}
       actions={
         <>
-          <BulkActions selection={selection} actions={[start(selection.rows), pause(selection.rows), resume(selection.rows)]} />
+          <BulkActions
+            selection={selection}
+            actions={[start(selection.rows), pause(selection.rows), resume(selection.rows), release(selection.rows)]}
+          />
           <a class="button" href="/ui/apply">
             <Icon name="plus" />
             {t("New job")}
@@ -110,7 +114,7 @@ export function Jobs() {
           name="state"
           label={t("State")}
           all={t("Any state")}
-          words={["active", "paused", "failing", "late", "missed"]}
+          words={["active", "paused", "shadow", "failing", "late", "missed"]}
         />
       </Filters>
       <Failure of={jobs} />

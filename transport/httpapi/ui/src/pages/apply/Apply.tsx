@@ -2,9 +2,9 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
-import { ApiError, asApiError, send } from "../../api/client";
+import { asApiError, send } from "../../api/client";
 import { useQuery } from "../../api/query";
-import type { PutAnswer, VersionSource } from "../../api/schema";
+import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Notice, Page } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh, writesBlocked } from "../../live/live";
@@ -12,9 +12,10 @@ import { param, replaceParams } from "../../router";
 import { load, store } from "../../stored";
 import { jobApi, jobId, jobPage, splitJob, url } from "../../urls";
 import { Editor } from "./Editor";
-import { decodeFile, maxFileBytes } from "./input";
+import { ImportDialog } from "./ImportDialog";
 import { usePlan, type Draft } from "./plan";
-import { Diagnostics, hasChanges, PlanView, Saved } from "./PlanView";
+import { Diagnostics, hasChanges, Notes, PlanView, Saved } from "./PlanView";
+import { readFile } from "./readFile";
 
 const example = `job "hello" {
   schedule {
@@ -29,22 +30,14 @@ const example = `job "hello" {
 }
 `;
 
-/** What was typed, and the version of the job that the text began as. */
-type Edits = Partial<Draft> & { base?: number };
+/** What was typed, the version of the job that the text began as, and the notes if it was imported. */
+type Edits = Partial<Draft> & { base?: number; notes?: ImportNote[] };
 
 /** How the last Save went. A failure shows until the next one, a success while the editor has what was saved. */
 interface Outcome {
   busy?: boolean;
   saved?: { request: string; answer: PutAnswer };
   error?: string;
-}
-
-async function readFile(file: File): Promise<string> {
-  if (file.size > maxFileBytes) throw new ApiError(t("{name} is larger than 16 MiB.", { name: file.name }));
-  const text = decodeFile(new Uint8Array(await file.arrayBuffer()));
-  if (text === undefined)
-    throw new ApiError(t("{name} is not text in UTF-8. Save it as UTF-8, and open it again.", { name: file.name }));
-  return text;
 }
 
 /** `version` is that of the job whose source `original` is. Until something is typed the editor follows it. */
@@ -55,6 +48,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   const [outcome, setOutcome] = useState<Outcome>({});
   const [fileError, setFileError] = useState<string>();
   const [reveal, setReveal] = useState<{ line: number; column: number }>();
+  const [importing, setImporting] = useState(false);
   const file = useRef<HTMLInputElement>(null);
   const draft = { ...original, ...edits };
   const { plan, error, request, answered } = usePlan(draft, namespace);
@@ -79,7 +73,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     const chosen = input.files?.[0];
     if (chosen)
       readFile(chosen).then(
-        (text) => edit({ name: chosen.name, text }),
+        (text) => edit({ name: chosen.name, text, notes: undefined }),
         (failure: unknown) => setFileError(asApiError(failure).message),
       );
     input.value = "";
@@ -88,13 +82,25 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     <>
       {draft.text !== original.text && !saved && <button onClick={() => setEdits({})}>{t("Discard changes")}</button>}
       <button onClick={() => file.current?.click()}>{t("Open a file")}</button>
+      <button onClick={() => setImporting(true)}>{t("Import")}</button>
+      {importing && <ImportDialog onImported={edit} onClose={() => setImporting(false)} />}
       <input type="file" hidden ref={file} onChange={(event) => open(event.currentTarget)} />
     </>
   );
-  const saveButton = (
-    <WriteButton class="primary save" off={!canSave} onClick={() => void save().catch(fail)}>
-      {t("Save")}
-    </WriteButton>
+  const saveTools = (
+    <>
+      <label class="shadow-mode" title={t("Jobs that are new record their times and start nothing, until they are released.")}>
+        <input
+          type="checkbox"
+          checked={draft.shadow ?? false}
+          onChange={(event) => edit({ shadow: event.currentTarget.checked })}
+        />
+        {t("Shadow mode")}
+      </label>
+      <WriteButton class="primary save" off={!canSave} onClick={() => void save().catch(fail)}>
+        {t("Save")}
+      </WriteButton>
+    </>
   );
   return (
     <div class="columns workbench">
@@ -126,7 +132,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
           </label>
         </div>
       </Card>
-      <Card title={t("What Save would do")} actions={saveButton}>
+      <Card title={t("What Save would do")} actions={saveTools}>
         <div class="plan" tabIndex={0} role="group" aria-label={t("What Save would do")} aria-busy={!current}>
           {edits.base !== undefined && version !== undefined && version > edits.base && (
             <Notice tone="warn">
@@ -141,6 +147,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
           {fileError && <Notice tone="bad">{fileError}</Notice>}
           {saved && <Saved answer={saved} />}
           {error && <Diagnostics error={error} onReveal={(place) => setReveal({ ...place })} />}
+          {edits.notes && <Notes of={edits.notes} />}
           {plan && !saved && <PlanView plan={plan} />}
         </div>
       </Card>

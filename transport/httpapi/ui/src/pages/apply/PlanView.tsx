@@ -1,5 +1,14 @@
 import type { ApiError } from "../../api/client";
-import type { Diagnostic, Plan, PlannedJob, PoolResult, PutAnswer, ReceiverResult } from "../../api/schema";
+import type {
+  DeclaredResult,
+  Diagnostic,
+  ImportNote,
+  Plan,
+  PlannedJob,
+  PoolResult,
+  PutAnswer,
+  ReceiverResult,
+} from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Changes } from "../../components/Changes";
 import { JobLink, JobName } from "../../components/Links";
@@ -10,8 +19,8 @@ import { jobId } from "../../urls";
 
 const maxShown = 100;
 
-export const hasChanges = ({ jobs, pools = [], receivers = [] }: Plan) =>
-  jobs.some((job) => job.action !== "none") || [...pools, ...receivers].some(({ changed }) => changed);
+export const hasChanges = ({ jobs, pools = [], receivers = [], declared = [] }: Plan) =>
+  jobs.some((job) => job.action !== "none") || [...pools, ...receivers, ...declared].some(({ changed }) => changed);
 
 const actionOf = ({ created, changed }: Pick<PoolResult, "created" | "changed">) =>
   created ? "create" : changed ? "update" : "none";
@@ -57,6 +66,7 @@ function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
       <h3>
         <Badge state={job.action} /> <JobName id={jobId(job.job)} />
         {job.paused && <Badge state="paused" />}
+        {job.shadow && <Badge state="shadow" />}
       </h3>
       {!!job.changes?.length && <Changes changes={job.changes} />}
       {!!job.next?.length && <small>{t("Due next")}</small>}
@@ -88,6 +98,39 @@ function Receivers({ of = [] }: { of?: ReceiverResult[] }) {
   );
 }
 
+function Declared({ of = [] }: { of?: DeclaredResult[] }) {
+  return (
+    <>
+      {of.slice(0, maxShown).map(({ kind, namespace, name = "", ...result }) => (
+        <section key={`${kind} ${namespace}/${name}`} class="planned">
+          <h3>
+            <Badge state={actionOf(result)} />{" "}
+            {kind === "calendar"
+              ? t("Calendar {name}", { name: jobId({ namespace, name }) })
+              : t("Defaults of namespace {namespace}", { namespace })}
+          </h3>
+        </section>
+      ))}
+    </>
+  );
+}
+
+/** What an import has not carried over. The job file has each note as a comment too. */
+export function Notes({ of }: { of: ImportNote[] }) {
+  return (
+    <section class="planned notes">
+      <h3>{t("Notes of the import")}</h3>
+      {of.length === 0 && <p class="muted">{t("Everything was carried over.")}</p>}
+      {of.slice(0, maxShown).map(({ file, line, level, message }, i) => (
+        <p key={i}>
+          <Badge state={level} /> <span class="mono">{line ? `${file}:${line}` : file}</span> <span lang="en">{message}</span>
+        </p>
+      ))}
+      <More of={of} />
+    </section>
+  );
+}
+
 export function PlanView({ plan }: { plan: Plan }) {
   const zoneOf = ({ job }: PlannedJob) =>
     plan.apply?.jobs
@@ -105,6 +148,7 @@ export function PlanView({ plan }: { plan: Plan }) {
         </section>
       ))}
       <Receivers of={plan.receivers} />
+      <Declared of={plan.declared} />
       {jobs.slice(0, maxShown).map((job) => (
         <Planned key={jobId(job.job)} job={job} zone={zoneOf(job)} />
       ))}
@@ -120,10 +164,12 @@ export function Saved({ answer }: { answer: PutAnswer }) {
       <Notice tone="info">{t("Saved.")}</Notice>
       <Warnings of={answer.warnings} />
       <Receivers of={answer.receivers} />
+      <Declared of={answer.declared} />
       {answer.items.slice(0, maxShown).map((result) => (
         <section key={jobId(result.job)} class="planned">
           <h3>
             <Badge state={actionOf(result)} /> <JobLink id={jobId(result.job)} />
+            {result.shadow && <Badge state="shadow" />}
             <span class="muted">{t("Version {version}", { version: String(result.version) })}</span>
           </h3>
         </section>

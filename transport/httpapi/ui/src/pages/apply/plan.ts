@@ -11,6 +11,7 @@ export interface Draft {
   name: string;
   text: string;
   variables: string;
+  shadow?: boolean;
 }
 
 interface Planned {
@@ -24,14 +25,14 @@ interface Planned {
 const planAfter = 400;
 const gatherFor = 1000;
 
-async function planOf({ name, text, variables }: Draft, namespace: string): Promise<Plan> {
+async function planOf({ name, text, variables, shadow }: Draft, namespace: string): Promise<Plan> {
   const { values, bad } = parseVariables(variables);
   if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }), 400);
-  return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values });
+  return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values, shadow });
 }
 
 /** Plans a draft, one request at a time, and again when jobs, pools or the leader change. `request` identifies the draft. */
-export function usePlan({ name, text, variables }: Draft, namespace: string): Planned & { request: string } {
+export function usePlan({ name, text, variables, shadow }: Draft, namespace: string): Planned & { request: string } {
   const [planned, setPlanned] = useState<Planned>({ answered: "" });
   const [round, setRound] = useState(0);
   const asking = useRef({ busy: false, missed: false, took: 0 });
@@ -51,14 +52,14 @@ export function usePlan({ name, text, variables }: Draft, namespace: string): Pl
     const timer = setTimeout(() => setRound((n) => n + 1), retryAfter);
     return () => clearTimeout(timer);
   }, [planned]);
-  const request = JSON.stringify([name, text, variables, namespace]);
+  const request = JSON.stringify([name, text, variables, shadow, namespace]);
   useEffect(() => {
     const state = asking.current;
     const ask = () => {
       if ((state.missed = state.busy)) return;
       state.busy = true;
       const since = performance.now();
-      void planOf({ name, text, variables }, namespace)
+      void planOf({ name, text, variables, shadow }, namespace)
         .then(
           (plan) => setPlanned({ answered: request, plan }),
           (error: unknown) => setPlanned({ answered: request, error: asApiError(error) }),
@@ -71,6 +72,6 @@ export function usePlan({ name, text, variables }: Draft, namespace: string): Pl
     };
     const timer = setTimeout(ask, planAfter);
     return () => clearTimeout(timer);
-  }, [request, name, text, variables, namespace, round]);
+  }, [request, name, text, variables, shadow, namespace, round]);
   return { ...planned, request };
 }

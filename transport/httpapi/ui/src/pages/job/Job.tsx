@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { ActionButton } from "../../actions/ActionDialog";
-import { pause, resume, start } from "../../actions/jobs";
+import { pause, release, resume, start } from "../../actions/jobs";
 import { useQuery } from "../../api/query";
 import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
 import { JobLink, JobName } from "../../components/Links";
 import { Facts, Failure, Labels, Loading, NotFound, Page } from "../../components/Page";
-import { ScheduleWords } from "../../components/ScheduleWords";
+import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
 import { t, type Text } from "../../i18n/i18n";
 import { jobApi, jobLabel, jobPage, ledgerPage, splitJob, url, type JobId } from "../../urls";
@@ -47,7 +47,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         ))}
       </span>
     );
-  const next = !job.paused && job.next && (
+  const next = !job.paused && !job.shadow && job.next && (
     <>
       <Time at={job.next} job={id} /> · <Relative at={job.next} job={id} />
     </>
@@ -60,9 +60,11 @@ function JobFacts({ id, job }: Required<TabProps>) {
   return (
     <Facts
       rows={[
-        [t("Schedule"), (job.schedules.length > 0 || !job.after) && <ScheduleWords job={job} />],
+        [t("Schedule"), (job.schedules.length > 0 || !(job.after ?? job.triggers)) && <ScheduleWords job={job} />],
+        [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
         [t("Next"), next],
         [t("Paused"), paused],
+        [t("Shadow mode"), job.shadow && t("Its times are recorded, and nothing starts.")],
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
         [t("Version"), job.version],
         [t("Runs after"), links(job.after)],
@@ -86,6 +88,7 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
     <>
       <ActionButton primary action={start(jobs)} shortcut="r" />
       <ActionButton action={job.paused ? resume(jobs) : pause(jobs)} />
+      <ActionButton action={release(jobs)} />
       <a class="button" href={url("/ui/apply", { job: id })}>
         <Icon name="edit" />
         {t("Edit")}

@@ -38,7 +38,10 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
         [t("Cron"), expression],
         [t("Every"), settingText(block.every)],
         [t("First time"), block.from],
-        [t("Only on"), block.only_on && [block.only_on, block.otherwise && `otherwise = ${block.otherwise}`].filter(Boolean).join(", ")],
+        [
+          t("Only on"),
+          block.only_on && [block.only_on, block.otherwise && `otherwise = ${block.otherwise}`].filter(Boolean).join(", "),
+        ],
         [t("Single times"), block.at?.length],
         [t("Time zone"), block.timezone ?? "UTC"],
         [t("Jitter"), settingText(block.jitter)],
@@ -84,12 +87,18 @@ function Shift({ id, shift }: { id: JobId; shift: ClockShift }) {
   );
 }
 
-function dayLabel({ date, count: n, blackout }: CalendarDay): string {
-  const due = t("due {n} time|due {n} times", { n });
-  return [dateText(date, { dateStyle: "full" }), due, blackout > 0 && t("{n} in a blackout", { n: blackout })]
-    .filter(Boolean)
-    .join(" · ");
+/** How many times some days have, and how many of those are skipped. The API counts the excluded ones among the blackouts. */
+function countsOf(days: CalendarDay[]): string[] {
+  const sum = (key: "count" | "blackout" | "excluded") => days.reduce((all, day) => all + (day[key] ?? 0), 0);
+  const [excluded, blackouts] = [sum("excluded"), sum("blackout") - sum("excluded")];
+  return [
+    t("due {n} time|due {n} times", { n: sum("count") }),
+    blackouts > 0 ? t("{n} in a blackout", { n: blackouts }) : "",
+    excluded > 0 ? t("{n} excluded by the calendar", { n: excluded }) : "",
+  ].filter(Boolean);
 }
+
+const dayLabel = (day: CalendarDay) => [dateText(day.date, { dateStyle: "full" }), ...countsOf([day])].join(" · ");
 
 const arrows: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
@@ -152,9 +161,9 @@ function Day({ id, day }: { id: JobId; day: CalendarDay }) {
     <div class="day" aria-live="polite">
       <strong>{dayLabel(day)}</strong>
       <span class="spaced">
-        {times.map(({ time, blackout }) => (
+        {times.map(({ time, blackout, excluded }) => (
           <span key={time} class={blackout ? "tag hatched" : "tag"}>
-            <Time at={time} job={id} /> {blackout && word("blackout")}
+            <Time at={time} job={id} /> {blackout && word(excluded ? "calendar" : "blackout")}
           </span>
         ))}
         {day.count > times.length && t("and {n} more", { n: day.count - times.length })}
@@ -175,14 +184,11 @@ function YearCard({ id }: { id: JobId }) {
     </a>
   );
   const days = answer.data?.days ?? [];
-  const blackouts = days.reduce((all, day) => all + day.blackout, 0);
   const chosen = days.find(({ date }) => date === param("day")) ?? days.find(({ date }) => date === today) ?? days[0];
   const actions = (
     <>
       <span class="muted">
-        {t("due {n} time|due {n} times", { n: days.reduce((all, day) => all + day.count, 0) })} ·{" "}
-        {blackouts > 0 && `${t("{n} in a blackout", { n: blackouts })} · `}
-        {t("days of {zone}", { zone: zoneLabel(answer.data?.timezone ?? "") })}
+        {countsOf(days).join(" · ")} · {t("days of {zone}", { zone: zoneLabel(answer.data?.timezone ?? "") })}
       </span>
       {step(-1, t("Year before"))}
       {step(1, t("Year after"))}
@@ -200,7 +206,8 @@ function YearCard({ id }: { id: JobId }) {
                 <span class="swatch day-due" /> {word("due")}
               </li>
               <li>
-                <span class="swatch hatched" /> {word("blackout")}
+                <span class="swatch hatched" />{" "}
+                {days.some((day) => day.excluded) ? t("excluded by the calendar, or in a blackout") : word("blackout")}
               </li>
               <li>
                 <span class="swatch shift" /> {t("the clocks change")}
@@ -227,7 +234,7 @@ function YearCard({ id }: { id: JobId }) {
 export function Schedule({ id, job }: TabProps) {
   const blocks = job?.spec?.schedules ?? [];
   if (!job) return <Empty>{t("The job was deleted. A rollback brings it back.")}</Empty>;
-  if (blocks.length === 0) return <Empty>{t("It has no schedule: it runs by hand, or after another job.")}</Empty>;
+  if (blocks.length === 0) return <Empty>{t("It has no schedule: it runs by hand, by a trigger, or after another job.")}</Empty>;
   return (
     <>
       {blocks.map((block, i) => (

@@ -53,7 +53,7 @@ const columns = (): Column<Fire>[] => [
 ];
 
 const outcomes = ["succeeded", "failed", "skipped", "cancelled", "ran", "undecided"];
-const reasons = ["missed", "overlap", "paused", "blackout", "calendar", "superseded", "lost", "restored"];
+const reasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "lost", "restored"];
 
 /** The outcome of every due time. */
 export function Ledger() {

@@ -4,6 +4,7 @@ import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
 import { JobLink } from "../../components/Links";
 import { Card, Failure } from "../../components/Page";
+import { isPlanned } from "../../components/states";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
@@ -22,9 +23,12 @@ const zoomTo = ({ from, to }: Span) => url("/ui/timeline", { from: utcText(from)
 
 const sum = (counts: number[] = []) => counts.reduce((all, n) => all + n, 0);
 
-/** Times to come that would wait or be skipped although nobody has paused them. */
+/** Times to come that would wait or be skipped although that is not intended. */
 function Foreseen({ forecast }: { forecast?: Forecast }) {
-  const troubled = forecast?.future?.items.filter((due) => due.verdict !== "runs" && due.cause?.kind !== "paused") ?? [];
+  const troubled =
+    forecast?.future?.items.filter(
+      (due) => due.verdict !== "runs" && due.cause?.kind !== "paused" && !isPlanned(due.cause?.kind),
+    ) ?? [];
   if (troubled.length === 0) return null;
   return (
     <ul class="list foreseen" aria-label={t("Foreseen")}>
@@ -77,7 +81,7 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
         <a href={url("/ui/timeline", { from: `-${window}`, to: window })}>
           {t("{n} to come", { n: future.data?.future?.times ?? 0 })}
         </a>
-        <Legend bars states={["ran", "failed", "skipped", "due"]} />
+        <Legend bars states={["ran", "failed", "skipped", "skipped_as_planned", "due"]} />
         <small>{zoneLabel(zoneFor())}</small>
       </div>
       {param("table") && <MarkTable lanes={lanes} span={span} zoomTo={zoomTo} />}

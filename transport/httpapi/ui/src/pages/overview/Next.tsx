@@ -10,7 +10,7 @@ import { jobId } from "../../urls";
 /** One row for each job, however often it is due. */
 export function Next() {
   const answer = useQuery<JobList>("/v1/jobs?namespace=*&sort=next&per_page=7&brief", { on: ["run", "fire", "job"] });
-  const jobs = answer.data?.items.filter((job) => job.next && !job.paused) ?? [];
+  const jobs = answer.data?.items.filter((job) => job.next && !job.paused && !job.shadow) ?? [];
   return (
     <Card title={t("Due next")} actions={<a href="/ui/jobs?sort=next">{t("All")}</a>}>
       <Await of={answer}>

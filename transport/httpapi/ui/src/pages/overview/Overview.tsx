@@ -64,7 +64,7 @@ export function Overview() {
   return (
     <Page title={t("Overview")} actions={choice}>
       <Failure of={summary} />
-      {jobs && !jobs.active && !jobs.paused && (
+      {jobs && !jobs.active && !jobs.paused && !jobs.shadow && (
         <Notice tone="info">
           <NoJobs />
         </Notice>

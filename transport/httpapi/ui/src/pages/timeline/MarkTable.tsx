@@ -23,6 +23,7 @@ export function markDetail(mark: Mark): string {
   const parts = [t("{n} within {duration}", { n: count, duration: durationText(end - at) })];
   if (bin.failed) parts.push(t("{n} failed", { n: bin.failed }));
   if (bin.skipped) parts.push(t("{n} skipped", { n: bin.skipped }));
+  if (bin.planned) parts.push(t("{n} skipped as planned", { n: bin.planned }));
   return parts.join(" · ");
 }
 

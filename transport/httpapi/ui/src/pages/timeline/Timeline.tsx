@@ -131,7 +131,20 @@ export function Timeline() {
         <Notice tone="warn">{t("The address names no period of a second to 400 days. This is the last day.")}</Notice>
       )}
       <Board period={period} span={span} onSpan={change} zoomTo={(to) => withParams(asParams(to))} />
-      <Legend states={["succeeded", "failed", "skipped", "missed", "running", "pending", "committed", "due", "will_skip"]} />
+      <Legend
+        states={[
+          "succeeded",
+          "failed",
+          "skipped",
+          "skipped_as_planned",
+          "missed",
+          "running",
+          "pending",
+          "committed",
+          "due",
+          "will_skip",
+        ]}
+      />
     </Page>
   );
 }

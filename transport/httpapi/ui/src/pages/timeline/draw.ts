@@ -48,6 +48,7 @@ export const looks: Record<string, [Shape, keyof Colours]> = {
   will_skip: ["hollow diamond", "warn"],
   succeeded: ["dot", "good"],
   cancelled: ["dash", "idle"],
+  skipped_as_planned: ["hollow diamond", "idle"],
   skipped: ["diamond", "warn"],
   pending: ["target", "warn"],
   committed: ["target", "busy"],
@@ -157,6 +158,8 @@ class Painter {
       const part = (n = 0) => n && Math.max((n / count) * height, 2);
       const [failed, skipped] = [part(bin?.failed), part(bin?.skipped)];
       this.box(state === "due" ? "accent" : "heat", x, foot - height, width, height, state === "due" ? 0.28 : 1);
+      const planned = part(bin?.planned);
+      if (planned) this.box("idle", x, foot - height, width, planned);
       if (skipped) this.box("warn", x, foot - failed - skipped, width, skipped);
       if (failed) this.box("bad", x, foot - failed, width, failed);
     }

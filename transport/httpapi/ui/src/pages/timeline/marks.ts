@@ -1,7 +1,7 @@
 // What stands on the axis of time. The canvas and its table are both made of these.
 
 import type { Bins, DueBins, DueJob, Timeline } from "../../api/schema";
-import { outcomeOf } from "../../components/states";
+import { isPlanned, outcomeOf } from "../../components/states";
 import { parseDuration } from "../../time/wallclock";
 import type { JobId } from "../../urls";
 import type { Span } from "./span";
@@ -19,8 +19,8 @@ export interface Mark {
   run?: string;
   /** For how many times it stands. */
   count: number;
-  /** Set for a bin: how many of its times failed, and were skipped. */
-  bin?: { failed: number; skipped: number };
+  /** Set for a bin: how many of its times failed, were skipped as planned, and were skipped otherwise. */
+  bin?: { failed: number; skipped: number; planned?: number };
 }
 
 export interface Lane {
@@ -40,8 +40,9 @@ export const spanOf = (range: { from?: string | null; to?: string | null }): Spa
 export function pastBins(bins: Bins, { from, to }: Span, job?: JobId): Mark[] {
   const width = (to - from) / bins.all.length;
   return bins.all.flatMap((count, i) => {
-    const bin = { failed: bins.failed[i] ?? 0, skipped: bins.skipped[i] ?? 0 };
-    const state = bin.failed ? "failed" : bin.skipped ? "skipped" : "ran";
+    const planned = bins.as_planned?.[i] ?? 0;
+    const bin = { failed: bins.failed[i] ?? 0, skipped: (bins.skipped[i] ?? 0) - planned, planned };
+    const state = bin.failed ? "failed" : bin.skipped ? "skipped" : planned === count ? "skipped_as_planned" : "ran";
     return count ? [{ at: from + i * width, start: 0, end: from + (i + 1) * width, state, job, count, bin }] : [];
   });
 }
@@ -58,11 +59,12 @@ export function futureBins({ from, step }: DueBins, counts: number[], state = "d
 export function futureOfJob(job: JobId, due: DueJob, bins: DueBins | undefined, counts: number[] | undefined): Mark[] {
   const skipped = due.verdict === "skipped";
   const always = skipped && due.affected === due.count;
+  const skip = isPlanned(due.cause?.kind) ? "skipped_as_planned" : "will_skip";
   const times = due.times ?? [];
-  if (times.length < due.count && bins && counts) return futureBins(bins, counts, always ? "will_skip" : "due", job);
+  if (times.length < due.count && bins && counts) return futureBins(bins, counts, always ? skip : "due", job);
   return times.map((time) => {
     const affected = always || (skipped && time === due.at);
-    const [state, reason] = affected ? ["will_skip", due.cause?.kind] : ["due"];
+    const [state, reason] = affected ? [skip, due.cause?.kind] : ["due"];
     return { at: Date.parse(time ?? ""), start: 0, end: 0, state, reason, job, count: 1 };
   });
 }
