@@ -432,6 +432,7 @@ export const texts = {
     "新作业只记录计划时间，转为正式之前不启动运行。",
   "These jobs do not fit into one file. Import fewer, or use rota import --out.":
     "这些作业无法放入一个文件。请分批导入，或使用 rota import --out。",
+  "Mail server": "邮件服务器",
   "Any node": "任意节点",
   "User, if the entry names none": "用户（条目未指定时）",
   "Kind of crontab": "crontab 类型",

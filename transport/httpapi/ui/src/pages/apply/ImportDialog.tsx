@@ -33,7 +33,7 @@ interface Result {
 }
 
 async function convert(form: FormData, chosen: JobFile[]): Promise<Result> {
-  const names = ["format", "node", "timezone", "user", "kind", "cron"];
+  const names = ["format", "node", "timezone", "user", "smtp", "kind", "cron"];
   const { format = "", node, ...options } = Object.fromEntries(names.map((name) => [name, field(form, name).trim()]));
   const text = field(form, "text");
   const files = text.trim() ? [...chosen, { name: format, text }] : chosen;
@@ -74,6 +74,10 @@ function Options({ format }: { format: string }) {
       <label class="field">
         {t("User, if the entry names none")}
         <input name="user" autocomplete="off" />
+      </label>
+      <label class="field">
+        {t("Mail server")}
+        <input name="smtp" placeholder="localhost:25" autocomplete="off" />
       </label>
       {format === "crontab" && (
         <>
@@ -147,7 +151,7 @@ export function ImportDialog({ onImported, onClose }: { onImported: (result: Res
           <textarea
             name="text"
             class="mono"
-            rows={8}
+
             wrap="off"
             spellcheck={false}
             onInput={(event) => setPasted(event.currentTarget.value.trim() !== "")}

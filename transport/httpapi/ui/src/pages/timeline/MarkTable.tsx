@@ -31,7 +31,8 @@ export function markDetail(mark: Mark): string {
 export function markTarget(mark: Mark, zoomTo: (span: Span) => string): string {
   if (mark.bin || !mark.job) return zoomTo(zoomed({ from: mark.at, to: mark.end }, 3, 0.5));
   if (mark.run) return runPage(mark.run);
-  if (mark.state === "due" || mark.state === "will_skip") return jobPage(mark.job, "schedule");
+  if (mark.state === "due" || mark.state === "will_skip" || (mark.state === "skipped_as_planned" && mark.at > now.value))
+    return jobPage(mark.job, "schedule");
   return ledgerPage(mark.job, { from: utcText(mark.at), to: utcText(mark.at + 1000), open: `${mark.job}@${utcText(mark.at)}` });
 }
 

@@ -12,7 +12,7 @@ export interface Mark {
   /** When its run started, and when that, the last of its times or its bin ended. 0 where there is none. */
   start: number;
   end: number;
-  /** That of a run; skipped, missed; committed, due or will_skip for what is to come. */
+  /** That of a run; skipped, missed; committed, due or will_skip for what is to come; skipped_as_planned for both. */
   state: string;
   reason?: string;
   job?: JobId;
