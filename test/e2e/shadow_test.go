@@ -55,6 +55,9 @@ func TestShadow(t *testing.T) {
 	if out := rota(1, log, "shadow", "compare", "-"); !strings.Contains(out, "forgotten") || strings.Contains(out, "\x1b") {
 		t.Errorf("with a command that no job has:\n%q", out)
 	}
-	rota(0, "", "shadow", "release", "--all")
+	rota(1, "", "shadow", "release", n.Name+"-*", "other-*")
+	if out := rota(0, "", "shadow", "release", n.Name+"-*"); !strings.Contains(out, job.Name+" is real") {
+		t.Errorf("the release prints %q", out)
+	}
 	cluster.Eventually(t, settleWithin, "a run", func() error { _, err := os.Stat(mark); return err })
 }

@@ -32,6 +32,7 @@ job "ingest" {
 }
 
 job "deploy" {
+  namespace = "web"
   param "ref" { required = true }
   trigger "call" { params = ["ref"] }
   task "main" {
@@ -85,9 +86,9 @@ func TestTriggers(t *testing.T) {
 	await("path " + watcher.Name + " b.csv")
 
 	c.WaitReady()
-	token := strings.TrimSpace(ask(t, c, other, "token", "create", "hook", "--job", "deploy").Stdout)
+	token := strings.TrimSpace(ask(t, c, other, "token", "create", "hook", "--job", "deploy", "--namespace", "web").Stdout)
 	addr := secure(c.Followers()[0].Addr(c))
-	if status, body := request(t, "POST", addr+"/v1/jobs/deploy/call", `{"ref": "v1; $(id)", "pusher": {}}`, "Authorization", "Bearer "+token); status != http.StatusCreated {
+	if status, body := request(t, "POST", addr+"/v1/jobs/deploy/call?namespace=web", `{"ref": "v1; $(id)", "pusher": {}}`, "Authorization", "Bearer "+token); status != http.StatusCreated {
 		t.Fatalf("the call: %d %s", status, body)
 	}
 	me, err := user.Current()

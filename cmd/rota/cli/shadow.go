@@ -4,7 +4,8 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
+	"path"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -32,7 +33,8 @@ func (a *app) releaseCommand() *cobra.Command {
 		Use:   "release JOB...|--all",
 		Short: "End the shadow mode of jobs: their next times run",
 		Long: `End the shadow mode of jobs. Times that were due until then stay skipped; the next ones run.
-Take the jobs out of the other scheduler first, or both will start them.`,
+Take the jobs out of the other scheduler first, or both will start them. A JOB may be a pattern,
+such as 'web1-*'.`,
 		Args: cobra.ArbitraryArgs,
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if all == (len(args) > 0) {
@@ -41,9 +43,12 @@ Take the jobs out of the other scheduler first, or both will start them.`,
 			return nil
 		},
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if all {
+				args = []string{"*"}
+			}
 			keys, err := a.toRelease(cmd.Context(), client, args)
 			if err != nil {
-				return err
+				return fmt.Errorf("nothing was released: %w", err)
 			}
 			done := released{Items: []api.Job{}}
 			for _, key := range keys {
@@ -60,22 +65,38 @@ Take the jobs out of the other scheduler first, or both will start them.`,
 	return cmd
 }
 
-// toRelease returns the jobs that are named, having checked that there are such, or else all that are in shadow mode.
+// toRelease returns the jobs that are named, and those in shadow mode that fit a pattern. Each name must find one.
 func (a *app) toRelease(ctx context.Context, client *api.Client, names []string) (keys []model.JobKey, err error) {
 	for _, name := range names {
-		if _, err := client.Job(ctx, a.key(name), 0); err != nil {
-			return nil, fmt.Errorf("nothing was released: %w", err)
+		key := a.key(name)
+		if !strings.ContainsAny(key.Name, "*?[") {
+			if _, err := client.Job(ctx, key, 0); err != nil {
+				return nil, err
+			}
+			keys = append(keys, key)
+			continue
 		}
-		keys = append(keys, a.key(name))
+		found, err := shadowJobsLike(ctx, client, key)
+		if err == nil && len(found) == 0 && key.Name != "*" {
+			err = fmt.Errorf("no job in shadow mode fits %q", name)
+		}
+		if err != nil {
+			return nil, err
+		}
+		keys = append(keys, found...)
 	}
-	if len(names) > 0 {
-		return keys, nil
-	}
+	return keys, nil
+}
+
+func shadowJobsLike(ctx context.Context, client *api.Client, pattern model.JobKey) (keys []model.JobKey, _ error) {
 	list, err := collect(0, func(page api.Page) (api.List[api.Job], error) {
-		return client.Jobs(ctx, a.namespace, page, api.Read{Consistent: true})
+		return client.Jobs(ctx, pattern.Namespace, page, api.Read{Consistent: true})
 	})
-	for _, job := range slices.DeleteFunc(list.Items, func(j api.Job) bool { return !j.Shadow || j.Deleting }) {
-		keys = append(keys, job.Key())
+	for i := range list.Items {
+		job := &list.Items[i]
+		if fits, _ := path.Match(pattern.Name, job.Name); fits && job.Shadow && !job.Deleting { // a bad pattern fits none
+			keys = append(keys, job.Key())
+		}
 	}
 	return keys, err
 }

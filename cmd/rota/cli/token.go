@@ -37,26 +37,18 @@ and deletes jobs there, whose tasks must then name one of these users. An admin 
 With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d
-  rota token create github --job web/deploy`,
-		Args: cobra.ExactArgs(1),
-		PreRunE: func(cmd *cobra.Command, _ []string) error {
-			if job != "" && (t.Role != "" || len(t.Namespaces)+len(t.Users) > 0) {
-				return usagef(cmd, "--job makes a token for that job alone: leave out --role, --as and --namespace; a job of another namespace is NAMESPACE/JOB")
-			}
-			if t.Role == "" && job == "" {
-				return usagef(cmd, "--role is missing: want one of %s", strings.Join(model.Roles, ", "))
-			}
-			if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
-				return usagef(cmd, "--expires %s: want more than 0, or leave it out for a token that holds until it is revoked", time.Duration(t.ExpiresIn))
-			}
-			return checkChoice(cmd, "role", model.Roles)
-		},
+  rota token create github --job deploy --namespace web`,
+		Args:    cobra.ExactArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkNewToken(cmd, &t, job) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			t.Name = args[0]
 			use := "set ROTA_TOKEN to it"
 			if job != "" {
 				key := a.key(job)
-				t.Role, t.Job = model.RoleCaller, &key
+				if len(t.Namespaces) > 0 {
+					key.Namespace = t.Namespaces[0]
+				}
+				t.Role, t.Job, t.Namespaces = model.RoleCaller, &key, nil
 				use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
 			}
 			made, err := client.CreateToken(cmd.Context(), t)
@@ -70,10 +62,23 @@ With --job the token is a caller: it starts that job by its trigger "call", and 
 	flags := cmd.Flags()
 	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(model.Roles, ", "))
 	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
-	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, * for all; may be repeated")
+	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, * for all; may be repeated. With --job, that of the job")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
 	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "for how long it is good, such as 90d; without it until it is revoked")
 	return cmd
+}
+
+func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
+	if job != "" && (t.Role != "" || len(t.Users) > 0 || len(t.Namespaces) > 1) {
+		return usagef(cmd, "--job makes a token for that job alone: leave out --role and --as, and give one --namespace at most")
+	}
+	if t.Role == "" && job == "" {
+		return usagef(cmd, "--role is missing: want one of %s", strings.Join(model.Roles, ", "))
+	}
+	if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
+		return usagef(cmd, "--expires %s: want more than 0, or leave it out for a token that holds until it is revoked", time.Duration(t.ExpiresIn))
+	}
+	return checkChoice(cmd, "role", model.Roles)
 }
 
 // roleOf returns a token's role, with the job of a caller.
