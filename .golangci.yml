@@ -70,10 +70,10 @@ linters:
       # may use raft, hcl and go-memdb.
       rules:
         gronx:
-          files: ["!**/scheduling/cron/*_test.go"]
+          files: ["!**/scheduling/cron/*_test.go", "!**/scheduling/cron/special.go"]
           deny:
             - pkg: github.com/adhocore/gronx
-              desc: gronx is a second opinion in the tests of scheduling/cron; see docs/adr/0002
+              desc: gronx is asked about L, W and # alone; see docs/adr/0032
         logging:
           deny:
             - pkg: log$
@@ -129,7 +129,7 @@ linters:
       # Inside a testing/synctest bubble a sleep is virtual time, and exact.
       - path: (membership|cmd/rota/agent/raftnode|test/sim)/.*\.go$
         linters: [forbidigo]
-      - path: (agent/proposer|executor/sweep|proc/processscan)_test\.go$
+      - path: (agent/proposer|executor/sweep|proc/processscan|trigger/path)_test\.go$
         linters: [forbidigo]
       # memberlist logs through log.Logger.
       - path: membership/(logging|nettransport)\.go$

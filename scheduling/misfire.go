@@ -116,7 +116,7 @@ func (s *timetable) reasonOfSummary(first, last fsm.Time) string {
 	return fsm.ReasonMissed
 }
 
-// dark returns the reason to skip an instant that its calendar excludes or a blackout holds. The calendar
+// dark returns the reason to skip a time that its calendar excludes or a blackout holds. The calendar
 // comes first, since heal makes up for the other reasons.
 func (s *timetable) dark(t fsm.Time) string {
 	if _, excluded := s.compiled.Excluded(t.Time()); excluded {
@@ -217,7 +217,7 @@ func summarise(c *cron.Schedule, first, now fsm.Time, more, rows int) ([]due, []
 	return []due{row}, rest, nil
 }
 
-// applyMisfire marks which missed instants run. Instants that a calendar, a blackout or a
+// applyMisfire marks which missed times run. Those that a calendar, a blackout or a
 // pause covers were not missed: they would not have run. What is made up for waits for the end
 // of a blackout, as long as its deadline allows.
 func (s *timetable) applyMisfire(decided []due, now fsm.Time) {

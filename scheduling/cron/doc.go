@@ -43,7 +43,7 @@
 // # Schedules
 //
 // Compile makes a Schedule of an expression, of a period (`every`, whose
-// instants are whole multiples of the period since From or the Unix epoch, so that any
+// times are whole multiples of the period since From or the Unix epoch, so that any
 // node at any time computes the same ones) or of a list of instants (`at`).
 // Next walks it. Four rules join the rest:
 //

@@ -27,7 +27,7 @@ var notifyAttributes = map[string][]string{
 func (j *jobBlock) decodeNotify(block *hcl.Block) {
 	n, f := decodeNotify(j.fields, block)
 	if i := slices.Index(n.On, model.EventSlow); i >= 0 && !j.has("expected_duration") {
-		f.errorAt("on", f.element("on", i), "Missing expectation", "Whether a run is slow can only be told if the job has an expected_duration.")
+		f.errorAt("on", f.element("on", i), "Missing expectation", "A run can be slow only if the job has an expected_duration.")
 	}
 	if j.failed["expected_duration"] {
 		f.fail("on") // there is one

@@ -26,8 +26,7 @@ func parseRule(text string, start time.Time) (rule, error) {
 		name, value, _ := strings.Cut(part, "=")
 		parts[name] = value
 	}
-	ok := parts["FREQ"] == "YEARLY" && (parts["BYDAY"] == "" && parts["BYSETPOS"] == "" || parts["BYDAY"] != "" && parts["BYMONTHDAY"] == "") &&
-		(parts["BYMONTH"] != "" || parts["BYDAY"]+parts["BYMONTHDAY"] == "")
+	ok := isYearly(parts)
 	for name, value := range parts {
 		n, _ := strconv.Atoi(value) // 0 is right for none of them
 		switch name {
@@ -57,6 +56,12 @@ func parseRule(text string, start time.Time) (rule, error) {
 			"n-th weekday of its month; list other days one by one, and weekly ones in weekend", text)
 	}
 	return r, nil
+}
+
+// isYearly reports whether the parts of a rule name one day of each year.
+func isYearly(parts map[string]string) bool {
+	byDate, byWeekday := parts["BYDAY"] == "" && parts["BYSETPOS"] == "", parts["BYDAY"] != "" && parts["BYMONTHDAY"] == ""
+	return parts["FREQ"] == "YEARLY" && (byDate || byWeekday) && (parts["BYMONTH"] != "" || parts["BYDAY"]+parts["BYMONTHDAY"] == "")
 }
 
 // days reads a property that lists days, in their order.
