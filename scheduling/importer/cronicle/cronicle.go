@@ -96,11 +96,11 @@ func (e *export) readEvent(job *draft.Job, event *tree.Node, opt draft.Options) 
 	readTiming(job, event, opt)
 	task := draft.Task{Name: "main", Timeout: event.Seconds("timeout"), PerNode: event.Bool(false, "multiplex")}
 	task.Retry(event.Int(0, "retries"), event.Seconds("retry_delay"))
-	task.Memory = tree.Parse(event, func(s string) (int64, error) { return strconv.ParseInt(s, 10, 64) }, 0, "memory_limit")
+	readLimits(job, &task, event, category)
 	switch id := event.String("plugin"); id {
 	case "shellplug":
 		readScript(job, &task, event.Get("params"))
-		readPlugin(&task, plugin, opt)
+		readPlugin(job, &task, plugin, opt)
 	case "urlplug":
 		readRequest(job, &task, event.Get("params"))
 	default:
@@ -113,6 +113,17 @@ func (e *export) readEvent(job *draft.Job, event *tree.Node, opt draft.Options) 
 	readNotifications(job, event, category)
 	event.Skip("created", "modified", "username", "api_key", "api_key_id", "api_title", "algo", "detached", "queue_max", "memory_sustain", "salt", "session_id")
 	event.NoteRest(job)
+}
+
+// readLimits reads the limits of an event. Those of its category hold where it has none.
+func readLimits(job *draft.Job, task *draft.Task, event, category *tree.Node) {
+	number := func(s string) (int64, error) { return strconv.ParseInt(s, 10, 64) }
+	task.Memory = cmp.Or(tree.Parse(event, number, 0, "memory_limit"), tree.Parse(category, number, 0, "memory_limit"))
+	for _, key := range []string{"cpu_limit", "log_max_size"} {
+		if tree.Parse(category, number, 0, key) > 0 {
+			job.Notef(draft.Partial, "not carried over: %s of its category", key)
+		}
+	}
 }
 
 // readTiming adds the schedule. An event without a timing runs on demand.
@@ -165,7 +176,7 @@ func (e *export) readTarget(job *draft.Job, target string) {
 	default:
 		job.Constraints = []draft.Constraint{{Attribute: "name", Value: target}}
 		if len(e.named) == 0 {
-			job.Notef(draft.Partial, "its target %s is taken as the name of a node: for a group of servers, import the file of \"control.sh export\"", target)
+			job.Notef(draft.Paused, "its target %s is taken as the name of a node: for a group of servers, import the file of \"control.sh export\"", target)
 		}
 	}
 }
@@ -179,7 +190,7 @@ func readNotifications(job *draft.Job, event, category *tree.Node) {
 	}
 }
 
-var ownVariable = regexp.MustCompile(`\$\{?(JOB_[A-Z_]+|CRONICLE)\b`)
+var ownVariable = regexp.MustCompile(`(?:\$\{?|(?i:env(?:iron)?)(?:\.get)?[.(\[{]["']?)(JOB_[A-Z_]+|CRONICLE)\b`)
 
 func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 	source := params.String("script")
@@ -200,7 +211,10 @@ func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 }
 
 // readPlugin reads what the shell plugin sets for all its events.
-func readPlugin(task *draft.Task, plugin *tree.Node, opt draft.Options) {
+func readPlugin(job *draft.Job, task *draft.Task, plugin *tree.Node, opt draft.Options) {
+	if group := plugin.String("gid"); group != "" {
+		job.Notef(draft.Partial, "it ran with the group %s: write its number, as in user = \"NAME:GID\"", group)
+	}
 	task.User, task.Dir = cmp.Or(plugin.String("uid"), opt.User), plugin.String("cwd")
 	for name, value := range plugin.Pairs("env") {
 		task.SetEnv(name, value)
@@ -221,8 +235,10 @@ func readRequest(job *draft.Job, task *draft.Task, params *tree.Node) {
 			task.Headers[strings.TrimSpace(name)] = draft.Plain(strings.TrimSpace(value))
 		}
 	}
-	if found := placeholder.FindString(task.URL + task.Body); found != "" {
+	if found := placeholder.FindString(task.URL + task.Body + params.String("headers")); found != "" {
 		job.Notef(draft.Paused, "Cronicle filled in %s: use a reference to the run", found)
 	}
-	params.Skip("follow")
+	if !params.Bool(false, "follow") { // a redirect was then a success
+		task.ExpectedStatus = []string{"2xx", "3xx"}
+	}
 }

@@ -160,8 +160,11 @@ func (r *reader) entry(job *draft.Job, line string) {
 	} else if inSpool(r.file.Name) {
 		user = path.Base(r.file.Name)
 	}
+	if option, rest := cutWords(field, 1); option == "-n" && r.opt.Cron != Debian { // cronie then mails failures alone, as rota does
+		field = rest
+	}
 	command, stdin := Split(field, r.opt.Cron)
-	if strings.TrimSpace(command) == "" || r.kind == System && !userName.MatchString(user) || command[0] == '*' {
+	if strings.TrimSpace(command) == "" || r.kind == System && !userName.MatchString(user) || command[0] == '*' || command[0] == '-' {
 		job.Notef(draft.LeftOut, "this is no line of a %s crontab: want five time fields, %sa command", r.kind, map[string]string{System: "a user, ", User: "then "}[r.kind])
 		return
 	}

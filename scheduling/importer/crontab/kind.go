@@ -18,8 +18,10 @@ const (
 
 var (
 	userName     = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.-]*\$?$`)
-	anacronLine  = regexp.MustCompile(`^(\d+|@[a-z]+)\s+\d+\s+[^\s\d*~/][^\s/]*\s+\S`)
+	anacronLine  = regexp.MustCompile(`^(\d+|@[a-z]+)\s+\d+\s+[^\s\d*~/?][^\s/]*\s+[^\s\d*?]`)
+	noCommand    = regexp.MustCompile(`^(-[^n]|-n\S|[&|;]|\d?[<>])`)
 	systemUsers  = strings.Fields("root www-data nobody daemon apache nginx postgres")
+	alsoPrograms = strings.Fields("daemon nginx postgres")
 	usualProgram = strings.Fields("curl wget echo find rm cp mv tar rsync cat touch date docker git make java npm run-parts systemctl logrotate")
 )
 
@@ -57,10 +59,12 @@ func kindOfLines(text string) (kind string, sure bool) {
 		if _, _, isVariable := variable(line); len(words) == 0 || line[0] == '#' || isVariable {
 			continue
 		}
-		if entries++; len(words) > 1 && slices.Contains(systemUsers, words[0]) {
+		if entries++; len(words) < 2 || slices.Contains(alsoPrograms, words[0]) && noCommand.MatchString(words[1]) {
+			continue
+		} else if slices.Contains(systemUsers, words[0]) {
 			return System, true
 		}
-		if len(words) > 1 && userName.MatchString(words[0]) && !isProgram(words[0]) && (words[1][0] == '/' || isProgram(words[1])) {
+		if userName.MatchString(words[0]) && !isProgram(words[0]) && (words[1][0] == '/' || isProgram(words[1])) {
 			possible++
 		}
 	}

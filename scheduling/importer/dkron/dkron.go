@@ -84,6 +84,9 @@ func readSchedule(job *draft.Job, entry *tree.Node, opt draft.Options) {
 		job.Notef(draft.Remark, "Dkron counted the period from its own start, and rota counts it from 1970")
 	default:
 		dialect.Dkron.Add(job, expr, job.Zone(zone, opt), model.MisfireSkip)
+		if strings.Contains(expr, "~") {
+			job.Notef(draft.Warning, "it runs as often as before, but maybe at other times: to keep Dkron's, write its value in place of ~")
+		}
 	}
 	for i := range job.Schedules {
 		job.Schedules[i].NotBefore = tree.Parse(entry, parseTime, time.Time{}, "starts_at")
@@ -103,6 +106,7 @@ func readTags(job *draft.Job, task *draft.Task, entry *tree.Node) {
 			task.Shards = min(count, cmp.Or(task.Shards, count))
 		}
 		job.Constraints = append(job.Constraints, draft.Constraint{Attribute: "label." + key, Value: value})
+		job.NoteAt(job.File, 0, draft.Warning, "jobs with the tag %s=%s need nodes with that label", key, value)
 	}
 	if task.PerNode = task.Shards == 0; task.Shards > 1 {
 		task.MaxPerNode = 1

@@ -51,11 +51,12 @@ func (j *Job) key() model.JobKey {
 }
 
 // link puts names in place of the IDs in After. The schedulers that are read start a job after any of its
-// parents, and rota after all of them: so a job keeps one parent at most.
+// parents, and rota after all of them: so a job keeps one parent at most. Files of two servers may have the
+// same IDs, so a parent in the job's own file comes first.
 func link(jobs []*Job, usable func(*Job) bool) {
-	byID, parents := map[string]*Job{}, map[*Job]*Job{}
+	byID, inFile, parents := map[string]*Job{}, map[[2]string]*Job{}, map[*Job]*Job{}
 	for _, j := range slices.Backward(jobs) {
-		byID[j.ID] = j
+		byID[j.ID], inFile[[2]string{j.File, j.ID}] = j, j
 	}
 	for _, j := range jobs {
 		ids := slices.Compact(j.After)
@@ -63,7 +64,7 @@ func link(jobs []*Job, usable func(*Job) bool) {
 		if len(ids) == 0 {
 			continue
 		}
-		switch parent := byID[ids[0]]; {
+		switch parent := cmp.Or(inFile[[2]string{j.File, ids[0]}], byID[ids[0]]); {
 		case len(ids) > 1:
 			j.Notef(Paused, "it ran after each of %s, and with after it would wait for all of them: make a copy of it for each", strings.Join(ids, ", "))
 		case parent == nil || !usable(parent):

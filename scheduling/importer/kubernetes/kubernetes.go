@@ -53,6 +53,12 @@ func readJob(job *draft.Job, object *tree.Node, opt draft.Options) {
 		job.Labels[key] = value
 	}
 	job.Overlap = strings.ToLower(cmp.Or(spec.String("concurrencyPolicy"), model.OverlapAllow))
+	if job.Overlap == model.OverlapForbid {
+		job.Notef(draft.Warning, "Kubernetes made up for the last skipped time when a long run had ended, and rota waits for the next")
+	}
+	if job.Paused {
+		job.Notef(draft.Warning, "it was suspended in Kubernetes: keep paused = true if it should stay so")
+	}
 	expr, zone := dialect.CutZone(spec.String("schedule"), spec.String("timeZone"))
 	dialect.Robfig.Add(job, expr, job.Zone(zone, opt), model.MisfireLast)
 	for i := range job.Schedules {
@@ -79,6 +85,9 @@ func readPod(job *draft.Job, spec *tree.Node, opt draft.Options) {
 		job.Tasks, common.DependsOn = append(job.Tasks, task), []string{task.Name}
 	}
 	parallel := spec.Int(1, "parallelism")
+	if parallel < 1 {
+		job.Notef(draft.Paused, "its parallelism was 0, so it started nothing")
+	}
 	common.Shards, common.MaxParallel = spec.Int(parallel, "completions"), parallel
 	indexed := spec.String("completionMode") == "Indexed"
 	for _, container := range pod.List("containers") {
@@ -116,7 +125,13 @@ func readContainer(job *draft.Job, container *tree.Node, task draft.Task) draft.
 	for _, variable := range container.List("env") {
 		readVariable(job, &task, variable)
 	}
+	if container.Skip("envFrom") {
+		job.NoteAt(job.File, container.Line, draft.Paused, "it had more variables from envFrom: add them to env")
+	}
 	task.Command = command[0]
+	if program := expand(job, command[0], task.Env); len(program) == 1 {
+		task.Command = program[0]
+	}
 	for _, arg := range append(command[1:], container.Strings("args")...) {
 		task.Args = append(task.Args, expand(job, arg, task.Env))
 	}

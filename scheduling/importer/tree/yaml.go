@@ -1,8 +1,11 @@
 package tree
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,12 +23,17 @@ func YAML(text string) (documents []*Node, err error) {
 		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
 			return documents, nil
 		} else if err != nil {
+			if at := templateAction.FindStringIndex(text); at != nil {
+				return nil, fmt.Errorf("%w; %w", err, templateError(1+strings.Count(text[:at[0]], "\n")))
+			}
 			return nil, err
 		}
 		for _, top := range document.Content {
 			n := r.convert(top, 0)
 			if r.tooComplex {
 				return nil, errTooComplex
+			} else if r.template > 0 {
+				return nil, templateError(r.template)
 			}
 			if !n.empty() {
 				documents = append(documents, n)
@@ -34,7 +42,14 @@ func YAML(text string) (documents []*Node, err error) {
 	}
 }
 
+var templateAction = regexp.MustCompile(`\{\{-?\s*(\.Values|\.Release|if|range|with|include|toYaml)\b`)
+
+func templateError(line int) error {
+	return fmt.Errorf(`line %d: {{ … }} is a template that is not filled in: import what "helm template" prints`, line)
+}
+
 type yamlReader struct {
+	template     int // the first line with {{ … }}, which YAML reads as a mapping whose key is one
 	lines        []string
 	nodes, bytes int
 	tooComplex   bool
@@ -68,6 +83,9 @@ func (r *yamlReader) members(n *Node, y *yaml.Node, depth int) {
 	own := map[string]bool{}
 	n.Children = []*Node{}
 	for pair := range slices.Chunk(y.Content, 2) {
+		if pair[0].Kind == yaml.MappingNode {
+			r.template = cmp.Or(r.template, pair[0].Line)
+		}
 		child := r.convert(pair[len(pair)-1], depth+1)
 		switch child.Key = pair[0].Value; {
 		case pair[0].Tag != "!!merge":

@@ -104,7 +104,7 @@ func (s *scanner) quoted(quote byte) {
 	s.fail("a text in quotes has no end")
 }
 
-// list reads from an opening parenthesis to its end, and returns the tokens between its commas. What stands in inner ones is left out.
+// list reads from an opening parenthesis to its end, and returns the tokens between its commas. Of inner ones, only the end is kept.
 func (s *scanner) list() (items [][]token) {
 	items = [][]token{nil}
 	for depth := 1; ; {
@@ -117,6 +117,8 @@ func (s *scanner) list() (items [][]token) {
 		case s.token.is(")"):
 			if depth--; depth == 0 {
 				return items
+			} else if depth == 1 {
+				items[len(items)-1] = append(items[len(items)-1], s.token)
 			}
 		case depth > 1:
 		case s.token.is(","):
@@ -178,7 +180,12 @@ func (s *scanner) insert(columns []string) (list []*tree.Node) {
 			return nil
 		}
 		for i, value := range values {
-			row.Children = append(row.Children, &tree.Node{Key: columns[i], Text: valueOf(value)})
+			text, plain := valueOf(value)
+			if !plain && !strings.HasSuffix(strings.ToLower(columns[i]), "time") { // such as now(), and not read
+				s.fail("%s is an expression: import a dump of the table, which has its value", columns[i])
+				return nil
+			}
+			row.Children = append(row.Children, &tree.Node{Key: columns[i], Text: text})
 		}
 		row.Source, list = s.text[start:s.at], append(list, row)
 		if s.next(); s.token.is(",") {
@@ -188,16 +195,19 @@ func (s *scanner) insert(columns []string) (list []*tree.Node) {
 	return list
 }
 
-// valueOf returns a value as text. A character set may stand before it.
-func valueOf(tokens []token) string {
+// valueOf returns a value as text, and whether it is a literal. A character set may stand before it.
+func valueOf(tokens []token) (text string, plain bool) {
+	if len(tokens) > 1 && !tokens[0].quoted && (tokens[0].text[0] == '_' || tokens[0].is("N") || tokens[0].is("B")) {
+		tokens = tokens[1:]
+	}
 	if len(tokens) == 0 || tokens[0].is("NULL") {
-		return ""
+		return "", true
 	}
 	last := tokens[len(tokens)-1]
-	if digits, isHex := strings.CutPrefix(last.text, "0x"); isHex && !last.quoted {
-		if text, err := hex.DecodeString(digits); err == nil {
-			return string(text)
-		}
+	digits, isHex := strings.CutPrefix(last.text, "0x")
+	if isHex && !last.quoted && len(tokens) == 1 || tokens[0].is("X") && len(tokens) == 2 {
+		decoded, err := hex.DecodeString(digits)
+		return string(decoded), err == nil
 	}
-	return last.text
+	return last.text, len(tokens) == 1 && (last.quoted || !strings.HasPrefix(last.text, "@"))
 }

@@ -82,6 +82,9 @@ func readJob(job *draft.Job, row *tree.Node, opt draft.Options) {
 		return
 	}
 	readSchedule(job, row, opt)
+	if glue == "GLUE_PYTHON" {
+		job.Notef(draft.Warning, "GLUE_PYTHON is run with python: if your XXL-JOB calls it GLUE(Python3), write python3 in the command's last line")
+	}
 	task := draft.Task{Name: "main", User: opt.User, Timeout: row.Seconds("executor_timeout")}
 	task.RunScript(interpreters[glue], row.String("glue_source"), draft.ShellQuote(row.String("executor_param"))+` "$ROTA_SHARD_INDEX" "$ROTA_SHARD_COUNT"`)
 	task.Retry(row.Int(0, "executor_fail_retry_count"), retryPause)
@@ -111,6 +114,7 @@ func readSchedule(job *draft.Job, row *tree.Node, opt draft.Options) {
 		dialect.Quartz.Add(job, conf, job.Zone("", opt), misfire)
 	case kind == "FIX_RATE" && row.Seconds("schedule_conf") > 0:
 		job.Schedules = []draft.Schedule{{Every: row.Seconds("schedule_conf"), Timezone: "UTC", Misfire: misfire}}
+		job.Notef(draft.Remark, "XXL-JOB counted the period from the job's start, and rota counts it from 1970")
 	default:
 		job.Notef(draft.LeftOut, "rota has no schedule like %s %q", kind, conf)
 	}

@@ -1,0 +1,81 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+)
+
+func cronJob(spec, container string) string {
+	return "kind: CronJob\nmetadata: {name: a}\nspec: {schedule: '@daily', " + spec +
+		" jobTemplate: {spec: {template: {spec: {containers: [{" + container + "}]}}}}}"
+}
+
+func scriptRow(source string) string {
+	return "INSERT INTO xxl_job_info (add_time, schedule_type, glue_type, glue_source) VALUES (now(), 'NONE', 'GLUE_SHELL', " + source + ");"
+}
+
+// TestCarriedOverOrMarked looks for a text in the job file, or in the error.
+func TestCarriedOverOrMarked(t *testing.T) {
+	const (
+		request  = `{"plugin": "urlplug", "params": {"url": "http://a/", %s}}`
+		category = `global/categories/0 - {"items": [{"id": "c", %s}]}` + "\n" +
+			`global/schedule/0 - {"items": [{"category": "c", "plugin": "shellplug", "params": {"script": "x"}}]}`
+		dkron = `{"name": "a", "executor": "shell", "executor_config": {"command": "x"}, %s}`
+	)
+	for _, c := range []struct{ format, text, want string }{
+		{Crontab, "@daily nginx -s reload", `command = "nginx -s reload"`},
+		{Crontab, "@daily root > /log", `user = "root"`},
+		{Crontab, "0 0 L * * x\n@daily true", `command = "true"`},
+		{Crontab, "@daily -n true", `command = "true"`},
+		{Crontab, "@daily root -n true", `command = "true" user = "root"`},
+		{Crontab, "@daily -q true", "left out"},
+		{"kubernetes", cronJob("suspend: {{ .Values.off }},", "command: [x]"), "line 3: {{ … }} is a template"},
+		{"kubernetes", "a: b\n{{- if .Values.on }}\n", "line 2: {{ … }} is a template"},
+		{"kubernetes", cronJob("", "command: [x, '{{ .Values.a }}']"), `args = ["{{ .Values.a }}"]`},
+		{"kubernetes", cronJob("", "command: ['$(A)/x'], env: [{name: A, value: /opt}]"), `command = "/opt/x"`},
+		{"kubernetes", cronJob("", "command: [x], envFrom: [{secretRef: {name: s}}]"), "paused: it had more variables"},
+		{"kubernetes", cronJob("suspend: true,", "command: [x]"), "it was suspended"},
+		{"kubernetes", cronJob("concurrencyPolicy: Forbid,", "command: [x]"), "made up for the last skipped time"},
+		{"kubernetes", strings.Replace(cronJob("", "command: [x]"), "{template", "{parallelism: 0, template", 1), "parallelism was 0"},
+		{"cronicle", fmt.Sprintf(request, `"follow": 0`), `expected_status = ["2xx", "3xx"]`},
+		{"cronicle", fmt.Sprintf(request, `"headers": "A: [id]"`), "paused: Cronicle filled in [id]"},
+		{"cronicle", fmt.Sprintf(category, `"memory_limit": 1073741824`), `memory = "1GiB"`},
+		{"cronicle", fmt.Sprintf(category, `"cpu_limit": 50`), "cpu_limit of its category"},
+		{"cronicle", `{"plugin": "shellplug", "target": "maingrp", "params": {"script": "x"}}`, "paused: its target"},
+		{"cronicle", `{"plugin": "shellplug", "params": {"script": "#!/bin/python\nos.environ['JOB_NOW']"}}`, "paused: its script reads JOB_NOW"},
+		{"cronicle", `global/plugins/0 - {"items": [{"id": "shellplug", "gid": "ops"}]}` + "\n" + fmt.Sprintf(category, `"title": "c"`), "the group ops"},
+		{"dkron", fmt.Sprintf(dkron, `"schedule": "0 ~ * * * *"`), "warning: it runs as often as before"},
+		{"dkron", fmt.Sprintf(dkron, `"schedule": "@daily", "tags": {"role": "web:1"}`), "warning: jobs with the tag role=web"},
+		{"xxl-job", scriptRow("_utf8mb4 X'707764'"), " pwd END_OF_SCRIPT"},
+		{"xxl-job", scriptRow("CONCAT('p', 'wd')"), "glue_source is an expression"},
+		{"xxl-job", scriptRow("@source"), "glue_source is an expression"},
+		{"xxl-job", strings.Replace(scriptRow("'x'"), "SHELL", "PYTHON", 1), "write python3"},
+	} {
+		result, err := convert(c.format, "f", c.text, optionsFor(c.format))
+		got := fmt.Sprint(err)
+		if err == nil {
+			decoded(t, result)
+			got = strings.Join(strings.Fields(result.Parts[0]), " ")
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s\n got %s\nwant %s", c.text, got, c.want)
+		}
+	}
+}
+
+func TestAJobFollowsTheParentInItsOwnFile(t *testing.T) {
+	dump := func(name string) draft.File {
+		return draft.File{Name: name, Text: `INSERT INTO xxl_job_info (id, job_desc, child_jobid, schedule_type, glue_type)
+			VALUES (1, '` + name + `', '2', 'NONE', 'GLUE_SHELL'), (2, 'child', '', 'NONE', 'GLUE_SHELL');`}
+	}
+	result, err := Convert(draft.Options{}, Input{"xxl-job", []draft.File{dump("a"), dump("b")}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(result.Parts[0], `["b"]`) {
+		t.Error(result.Parts[0])
+	}
+}
