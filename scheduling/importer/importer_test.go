@@ -125,6 +125,8 @@ func TestRefusals(t *testing.T) {
 		{"cron", "", "want one of cronicle, crontab"},
 		{"crontab", "# nothing\n", "found nothing to import"},
 		{"crontab", "a\x00", "f: it has NUL bytes"},
+		{"cronicle", `global/plugins/0 - {"items": [{"title": "` + strings.Repeat("x", 1<<20) + "\"}]}\n" +
+			`global/schedule/0 - {"items": [{}` + strings.Repeat(", {}", 100) + "]}", "import the files in parts"},
 		{"dkron", "[\n{\"name\": ", "f: line 2: want JSON: it ends in the middle"},
 		{"dkron", strings.Repeat("[", 200), "more than 100 levels"},
 		{"kubernetes", bomb, "values"},

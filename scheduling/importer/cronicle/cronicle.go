@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
 // export has the events, and the plugins, categories and server groups by "LIST/ID".
@@ -54,11 +55,26 @@ func parse(text string) (*export, error) {
 	return e, nil
 }
 
+// sharedBytes returns the size of categories, plugins and groups, counted once for each event that reads them.
+func (e *export) sharedBytes() (size int64) {
+	for _, event := range e.events {
+		for key, list := range map[string]string{"category": "categories/", "plugin": "plugins/", "target": "server_groups/"} {
+			if item := e.named[list+event.String(key)]; item != nil {
+				size += int64(len(item.Source))
+			}
+		}
+	}
+	return size
+}
+
 // Read returns a job for each event of a file.
 func Read(file draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
 	e, err := parse(file.Text)
 	if err != nil {
 		return nil, err
+	}
+	if e.sharedBytes() > jobspec.MaxTotalBytes {
+		return nil, draft.ErrTooLarge
 	}
 	parents := map[string][]string{}
 	for _, event := range e.events {

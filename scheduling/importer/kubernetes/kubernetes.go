@@ -27,12 +27,13 @@ func Read(file draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
 	}
 	for _, document := range documents {
 		objects := []*tree.Node{document}
-		if strings.HasSuffix(document.String("kind"), "List") {
+		listed, isList := strings.CutSuffix(document.String("kind"), "List")
+		if isList {
 			objects = document.List("items")
 		}
 		for _, object := range objects {
 			job := object.NewJob(file.Name, "kubernetes")
-			kind := cmp.Or(object.String("kind"), strings.TrimSuffix(document.String("kind"), "List"))
+			kind := cmp.Or(object.String("kind"), listed)
 			if jobs = append(jobs, job); kind == "CronJob" {
 				readJob(job, object, opt)
 			} else {
