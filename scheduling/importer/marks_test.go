@@ -32,6 +32,7 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		{Crontab, "@daily -n true", `command = "true"`},
 		{Crontab, "@daily root -n true", `command = "true" user = "root"`},
 		{Crontab, "@daily -q true", "left out"},
+		{Systemd, "# /a/x.timer\n[Timer]\n# /b/x.timer\n[Timer]\n", "another unit named x.timer"},
 		{"kubernetes", cronJob("suspend: {{ .Values.off }},", "command: [x]"), "line 3: {{ … }} is a template"},
 		{"kubernetes", "a: b\n{{- if .Values.on }}\n", "line 2: {{ … }} is a template"},
 		{"kubernetes", cronJob("", "command: [x, '{{ .Values.a }}']"), `args = ["{{ .Values.a }}"]`},

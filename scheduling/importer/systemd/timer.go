@@ -40,6 +40,11 @@ func Read(files []draft.File, opt draft.Options) (jobs []*draft.Job, err error) 
 			jobs = append(jobs, job)
 		}
 	}
+	for _, f := range l.hidden {
+		job := &draft.Job{File: f.in, Line: f.offset + 1, Source: f.Text}
+		job.Notef(draft.LeftOut, "an earlier file has another unit named %s: import each by itself", path.Base(f.Name))
+		jobs = append(jobs, job)
+	}
 	return jobs, nil
 }
 

@@ -31,6 +31,8 @@ type library struct {
 	units   map[string]fragment
 	dropIns map[string]map[string]fragment
 	order   []string // of the units
+	// hidden are units whose name an earlier file with another text has.
+	hidden []fragment
 }
 
 var catHeader = regexp.MustCompile(`(?m)^# (/\S+\.(?:timer|path|service|conf))$`)
@@ -75,8 +77,10 @@ func (l *library) add(f fragment) {
 		if _, known := l.dropIns[owner][name]; !known {
 			l.dropIns[owner][name] = f
 		}
-	} else if _, known := l.units[name]; !known {
+	} else if first, known := l.units[name]; !known {
 		l.units[name], l.order = f, append(l.order, name)
+	} else if strings.TrimSpace(first.Text) != strings.TrimSpace(f.Text) {
+		l.hidden = append(l.hidden, f)
 	}
 }
 
