@@ -165,7 +165,11 @@ func strand(c *change, s *Shard, reason string, at Time) error {
 	if s.State != ShardPending || s.NodeID == "" {
 		return ErrStale
 	}
-	if run := c.Run(s.RunID); run.Origin != "" && !run.Opened {
+	run := c.Run(s.RunID)
+	if run.State == RunPending && !s.Maybe && !c.isReady(run.Origin) {
+		triggerAgain(c, run, "") // if the node comes back
+	}
+	if run.Origin != "" && !run.Opened {
 		failGate(c, run, s, c.clip(reason, MaxErrorText), at)
 	} else {
 		finishShard(c, s, ShardFailed, c.clip(reason, MaxErrorText), at)

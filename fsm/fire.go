@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/oklog/ulid/v2"
 
@@ -119,7 +120,7 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 // reasonToSkip returns why nothing is to run for a decision; "" if something is.
 func reasonToSkip(c *change, job *Job, spec *JobSpec, d *FireDecision, at Time) string {
 	switch {
-	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && (d.Skip == "" || d.Skip == ReasonMissed || d.Skip == ReasonSuperseded):
+	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && slices.Contains([]string{"", ReasonMissed, ReasonSuperseded, ReasonRestored}, d.Skip):
 		return model.ReasonShadow // another scheduler did the work: nothing was missed
 	case d.Skip != "":
 		return d.Skip

@@ -56,6 +56,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	}
 	n.Capacity = max(n.Capacity, 1)
 	c.putNode(&n)
+	startTriggeredOn(c, n.ID, cmd.At)
 	return nil, nil
 }
 
@@ -122,6 +123,7 @@ func setStatus(c *change, cmd *DrainNode) error {
 	if n.Status != NodeReady {
 		askBack(c, n.ID)
 	}
+	startTriggeredOn(c, n.ID, cmd.At)
 	return nil
 }
 

@@ -63,7 +63,7 @@ func (a *audit) watches() {
 			continue
 		}
 		a.require(sameEncoding(&w.Rules, spec.WatchRules()), "job %s is watched by other rules than its own", k)
-		due := slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due })
+		due := slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && a.v.isReady(m.Node) })
 		a.require(!due || job.Paused || job.Deleting || a.v.hasActiveRuns(k), "job %s is free, and a trigger of it is due: %+v", k, w.Marks)
 	}
 	for _, r := range a.runs {

@@ -25,7 +25,7 @@ func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
 		}}}))
 		return l.view().Fire(key("j"), cur.Next).Reason
 	}
-	for skip, want := range map[string]string{"": model.ReasonShadow, ReasonMissed: model.ReasonShadow, ReasonBlackout: ReasonBlackout} {
+	for skip, want := range map[string]string{"": model.ReasonShadow, ReasonMissed: model.ReasonShadow, ReasonRestored: model.ReasonShadow, ReasonBlackout: ReasonBlackout} {
 		if got := reasonOf(skip); got != want {
 			t.Errorf("a time that the leader skips as %q has the reason %q, want %q", skip, got, want)
 		}
@@ -39,7 +39,7 @@ func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
 		t.Error("an apply has released it")
 	}
 
-	l.now += 15 * second // one time is due and not decided
+	l.now = l.view().cursor(key("j"), 0).Next + 5*second // one time is due and not decided
 	l.must(model.OpReleaseJob, ReleaseJob{l.now, key("j")})
 	l.pause("j", true)
 	l.pause("j", false)

@@ -35,12 +35,13 @@ func putWatch(c *change, job JobKey, rules *model.WatchRules, at Time) {
 	}
 }
 
-// marksFor returns the marks of the triggers that stay. What they have seen is forgotten: their node may not watch
-// in the new epoch, and when it does again, all that has happened meanwhile would look like an event.
+// marksFor returns the marks of the triggers that stay, with nothing but their last run. What they have seen is
+// forgotten: their node may not watch in the new epoch, and when it does again, all that has happened meanwhile would
+// look like an event.
 func marksFor(rules *model.WatchRules, old []model.Mark) (marks []model.Mark) {
 	for _, m := range old {
-		if m.Seen = ""; hasTrigger(rules, m.Trigger) && (m.Due || m.RunID != "") {
-			marks = append(marks, m)
+		if hasTrigger(rules, m.Trigger) && m.RunID != "" {
+			marks = append(marks, model.Mark{Node: m.Node, Trigger: m.Trigger, RunID: m.RunID})
 		}
 	}
 	return marks
@@ -74,15 +75,17 @@ func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 	m, job := &w.Marks[w.Find(cmd.Node, cmd.Trigger)], c.Job(cmd.Job)
 	m.Seen = cmd.Seen
 	happened := cmd.Event && (cmd.Was != "" || w.Since.Add(cmd.Age) < cmd.At)
-	unwanted := job.Shadow || job.Paused && m.Kind() == model.TriggerBoot
+	at := max(cmd.At.Add(-cmd.Age), 1)
+	unwanted := job.Shadow || m.Kind() == model.TriggerBoot && (job.SkippedByPause(at) || job.SkippedByShadow(at))
 	m.Due = m.Due || happened && !unwanted
 	c.put(tableWatches, &w)
 	startTriggered(c, job, cmd.At)
 	return nil, nil
 }
 
-// startTriggered starts a run for each mark that is due, unless its last one is active. What the job cannot take now
-// stays due: this is called again when it is resumed, and at the end of each of its runs.
+// startTriggered starts a run for each mark that is due, unless its last one is active or its node is not ready.
+// What cannot start now stays due: this is called again when the job is resumed, at the end of each of its runs, and
+// when a node becomes ready.
 func startTriggered(c *change, job *Job, at Time) {
 	w := c.Watch(job.Key())
 	if w == nil || job.Deleting || job.Paused {
@@ -91,7 +94,7 @@ func startTriggered(c *change, job *Job, at Time) {
 	spec := c.Version(job.Key(), job.Version).Spec()
 	for i := range w.Marks {
 		m := c.Watch(job.Key()).Marks[i]
-		if !m.Due || c.RunActive(m.RunID) {
+		if !m.Due || c.RunActive(m.RunID) || !c.isReady(m.Node) {
 			continue
 		}
 		run := newEventRun(job, spec, m.Kind(), followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at), at)
@@ -102,6 +105,20 @@ func startTriggered(c *change, job *Job, at Time) {
 		m.Due, m.RunID = false, run.ID
 		putMark(c, job.Key(), i, m)
 		createRun(c, run, spec, AttemptRef{})
+	}
+}
+
+func (v *View) isReady(node string) bool {
+	n := v.Node(node)
+	return n != nil && n.Status == NodeReady
+}
+
+// startTriggeredOn starts what has waited for a node to be ready.
+func startTriggeredOn(c *change, node string, at Time) {
+	for _, w := range slices.Collect(c.Watches()) {
+		if slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && m.Node == node }) {
+			startTriggered(c, c.Job(w.JobKey()), at)
+		}
 	}
 }
 
@@ -119,7 +136,7 @@ func triggerAgain(c *change, run *Run, reason string) {
 		return
 	}
 	for i, m := range w.Marks {
-		if m.RunID == run.ID {
+		if m.RunID == run.ID && m.Seen != "" { // else the rules have changed since
 			m.Due = true
 			putMark(c, run.JobKey(), i, m)
 		}

@@ -147,7 +147,7 @@ func TestARunOfABootIsNotRestarted(t *testing.T) {
 	}
 }
 
-func TestARunWhoseOriginHasLeftFails(t *testing.T) {
+func TestARunThatItsOriginCannotTakeFails(t *testing.T) {
 	l := labWithNodes(t)
 	l.put(watching("j", OverlapForbid, task("a"), task("b")))
 	l.happens("j", "n1", inbox)
@@ -156,6 +156,40 @@ func TestARunWhoseOriginHasLeftFails(t *testing.T) {
 	if state := l.view().Run(run.ID).State; state != RunFailed {
 		t.Errorf("it is %s", state)
 	}
+	l.wantActive("j") // the node is ready, and another run would fail in the same way
+}
+
+// TestAnEventWaitsForItsNode: a machine that comes back reports its boot before the cluster counts it as ready.
+func TestAnEventWaitsForItsNode(t *testing.T) {
+	for _, status := range []NodeStatus{NodeDown, NodeDraining} {
+		l := labWithNodes(t)
+		l.put(watching("j", OverlapForbid))
+		l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: status})
+		l.happens("j", "n1", "boot")
+		l.happens("j", "n2", "boot")
+		l.succeedAtOrigin(l.wantActive("j", "boot on n2")[0])
+		if l.node("n1", 2); status == NodeDraining {
+			l.wantActive("j")
+			l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeReady})
+		}
+		run := l.wantActive("j", "boot on n1")[0]
+
+		l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeDown}) // before it has started
+		l.took(l.displace(l.gate(run), DisplaceStrand))
+		l.wantActive("j")
+		l.node("n1", 3)
+		l.wantActive("j", "boot on n1")
+	}
+}
+
+func TestABootDuringAPauseThatIsReportedAfterIt(t *testing.T) {
+	l := labWithNodes(t)
+	l.put(watching("j", ""))
+	l.pause("j", true)
+	l.now += 60 * second
+	l.pause("j", false)
+	l.must(model.OpNoteTrigger, l.event("j", "n1", "boot", 30*second))
+	l.wantActive("j")
 }
 
 // TestNewRulesBeginAnew: a node that the job has left and come back to must not take an old boot for a new one.
@@ -169,8 +203,11 @@ func TestNewRulesBeginAnew(t *testing.T) {
 	if l.put(s); l.view().Watch(key("j")).Seen("n1", "boot") == "" {
 		t.Error("the mark is forgotten")
 	}
+	l.pause("j", true)
+	l.happens("j", "n1", inbox)
 	s.Region = "east"
 	l.put(s)
+	l.pause("j", false)
 	if err := l.apply(model.OpNoteTrigger, late).Err; !errors.Is(err, ErrStale) {
 		t.Errorf("a report under the old rules: %v", err)
 	}

@@ -1,6 +1,7 @@
 package scheduling
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -19,6 +20,8 @@ const (
 	// maxPassedRows is the same for what a change of cluster time has passed over: the rows
 	// must not push the job's history out of its ledger.
 	maxPassedRows = 100
+	// maxSplitOutage is the longest time that gets rows of its own for each period of allowed or excluded days.
+	maxSplitOutage = 366 * 24 * time.Hour
 	// misfireSpacing spreads the runs that make up for missed instants.
 	misfireSpacing = time.Second
 )
@@ -73,7 +76,13 @@ func (s *timetable) passed(t fsm.Time) bool { return t > s.clock.From && t <= s.
 // decideRestored accounts by one row for what was due between a backup and its restore: it
 // was the business of another cluster, and nobody wants a run for it.
 func (s *timetable) decideRestored(first, until fsm.Time) ([]due, error) {
-	row := due{instant: first, skip: fsm.ReasonRestored}
+	return s.oneRow(first, until, fsm.ReasonRestored)
+}
+
+// oneRow skips the times in [first, until] by one row. A pause that holds them all comes before other reasons than
+// the calendar.
+func (s *timetable) oneRow(first, until fsm.Time, reason string) ([]due, error) {
+	row := due{instant: first, skip: reason}
 	last := first
 	if t, ok, err := s.compiled.Latest(first.Time(), until.Time()); err != nil {
 		return nil, err
@@ -85,7 +94,7 @@ func (s *timetable) decideRestored(first, until fsm.Time) ([]due, error) {
 		}
 		row.until, row.count = last, more+1
 	}
-	if s.paused(first) && s.paused(last) {
+	if reason != model.ReasonCalendar && s.paused(first) && s.paused(last) {
 		row.skip = fsm.ReasonPaused
 	}
 	var err error
@@ -104,17 +113,6 @@ func (s *timetable) unwanted(t fsm.Time) string {
 }
 
 func (s *timetable) paused(t fsm.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
-
-// reasonOfSummary returns that of one row for the times from first to last.
-func (s *timetable) reasonOfSummary(first, last fsm.Time) string {
-	if _, end, ok := s.compiled.NextExcluded(first.Time(), (first + 1).Time()); ok && end.After(last.Time()) {
-		return model.ReasonCalendar
-	}
-	if s.paused(first) && s.paused(last) {
-		return fsm.ReasonPaused
-	}
-	return fsm.ReasonMissed
-}
 
 // dark returns the reason to skip a time that its calendar excludes or a blackout holds. The calendar
 // comes first, since heal makes up for the other reasons.
@@ -154,19 +152,67 @@ func (s *timetable) causeOfBlackout(t fsm.Time) *model.Cause {
 // decideMissed accounts for every instant in [first, now]. The oldest that do
 // not fit into so many rows of the ledger become one.
 func (s *timetable) decideMissed(first, now fsm.Time, rows int) ([]due, error) {
+	_, more, err := s.compiled.Between((first - 1).Time(), now.Time(), 0)
+	if err != nil {
+		return nil, err
+	}
+	if more <= rows || s.OnlyOn == "" || now.Sub(first) > maxSplitOutage {
+		return s.decideRows(first, now, now, rows, s.runLimit(first))
+	}
+	// A row has one reason, so this goes from one change between allowed and excluded days to the next.
+	until, excluded := s.endOfDays(first, now)
+	if excluded {
+		return s.oneRow(first, until, model.ReasonCalendar)
+	}
+	limit := s.runLimit(first)
+	for t := until.Time(); limit > 0; limit-- { // later times come first
+		var ok bool
+		if t, ok, err = s.compiled.NextRun(t); !ok || model.At(t) > now {
+			break
+		}
+	}
+	if err == nil && limit == 0 && until < now {
+		return s.oneRow(first, until, fsm.ReasonMissed)
+	}
+	decided, failed := s.decideRows(first, until, now, rows, limit)
+	return decided, cmp.Or(err, failed)
+}
+
+// endOfDays reports whether the calendar excludes the day of first, and returns until when that stays so, now at most.
+func (s *timetable) endOfDays(first, now fsm.Time) (until fsm.Time, excluded bool) {
+	start, end, ok := s.compiled.NextExcluded(first.Time(), now.Time())
+	switch {
+	case !ok:
+		return now, false
+	case model.At(start) > first:
+		return model.At(start) - 1, false
+	}
+	for ok && model.At(end) <= now { // a change of the clock ends a period, and the next follows without a gap
+		var further time.Time
+		if _, further, ok = s.compiled.NextExcluded(end, end.Add(1)); ok {
+			end = further
+		}
+	}
+	return min(model.At(end)-1, now), true
+}
+
+// decideRows accounts for every time in [first, until], and makes up for the newest of them, at most limit.
+func (s *timetable) decideRows(first, until, now fsm.Time, rows, limit int) ([]due, error) {
 	var decided []due
 	c := s.compiled
 	start := first - 1
-	missed, more, err := c.Between(start.Time(), now.Time(), rows)
+	missed, more, err := c.Between(start.Time(), until.Time(), rows)
 	if err != nil {
 		return nil, err
 	}
 	if more > 0 {
 		// Keep the newest as rows of their own: find where they begin.
-		if decided, missed, err = summarise(c, first, now, more, rows); err != nil {
+		if decided, missed, err = summarise(c, first, until, more, rows); err != nil {
 			return nil, err
 		}
-		decided[0].skip = s.reasonOfSummary(decided[0].instant, decided[0].until)
+		if row := &decided[0]; s.paused(row.instant) && s.paused(row.until) {
+			row.skip = fsm.ReasonPaused
+		}
 	} else if len(missed) == 0 || model.At(missed[0]) != first {
 		// The cursor stands on an instant that the schedule no longer has: the
 		// zone's rules were updated, say. It is due all the same, or the cursor
@@ -182,7 +228,7 @@ func (s *timetable) decideMissed(first, now fsm.Time, rows int) ([]due, error) {
 		}
 		decided = append(decided, d)
 	}
-	s.applyMisfire(decided, now)
+	s.applyMisfire(decided, now, limit)
 	return decided, nil
 }
 
@@ -212,30 +258,27 @@ func summarise(c *cron.Schedule, first, now fsm.Time, more, rows int) ([]due, []
 	}
 	row := due{
 		instant: first, until: model.At(last), next: model.At(rest[0]),
-		count: more + rows - len(rest),
+		skip: fsm.ReasonMissed, count: more + rows - len(rest),
 	}
 	return []due{row}, rest, nil
+}
+
+// runLimit returns how many of the times that were missed from first on are made up for.
+func (s *timetable) runLimit(first fsm.Time) int {
+	switch {
+	case s.Misfire == fsm.MisfireSkip, s.clock.Skip && s.passed(first):
+		return 0
+	case s.Misfire == fsm.MisfireAll:
+		return cmp.Or(s.MisfireLimit, defaultMisfireLimit)
+	}
+	return 1
 }
 
 // applyMisfire marks which missed times run. Those that a calendar, a blackout or a
 // pause covers were not missed: they would not have run. What is made up for waits for the end
 // of a blackout, as long as its deadline allows.
-func (s *timetable) applyMisfire(decided []due, now fsm.Time) {
-	policy, limit := s.Misfire, s.MisfireLimit
+func (s *timetable) applyMisfire(decided []due, now fsm.Time, limit int) {
 	from := model.At(s.compiled.FreeFrom(now.Time()))
-	if limit == 0 {
-		limit = defaultMisfireLimit
-	}
-	if s.clock.Skip && s.passed(decided[0].instant) {
-		policy = fsm.MisfireSkip
-	}
-	switch policy {
-	case fsm.MisfireSkip:
-		limit = 0
-	case fsm.MisfireAll:
-	default:
-		limit = 1
-	}
 	var run []int
 	for i := len(decided) - 1; i >= 0; i-- {
 		d := &decided[i]
@@ -248,7 +291,7 @@ func (s *timetable) applyMisfire(decided []due, now fsm.Time) {
 		}
 		if len(run) == limit {
 			d.skip = fsm.ReasonSuperseded
-			if policy == fsm.MisfireSkip {
+			if s.runLimit(decided[0].instant) == 0 {
 				d.skip = fsm.ReasonMissed
 			}
 			continue

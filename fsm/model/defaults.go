@@ -28,9 +28,15 @@ func (d *Defaults) Empty() bool {
 
 // Fill gives a job the values that it lacks. It changes no list that the job had: those may be shared.
 func (d *Defaults) Fill(s *JobSpec) {
-	s.RunOverlap = cmp.Or(s.RunOverlap, d.Overlap)
 	s.Schedules, s.Tasks = slices.Clone(s.Schedules), slices.Clone(s.Tasks)
+	// A policy of the job would come before those of its schedules, for runs that none of them starts.
+	if !slices.ContainsFunc(s.Schedules, func(own Schedule) bool { return own.Overlap != "" }) {
+		s.RunOverlap = cmp.Or(s.RunOverlap, d.Overlap)
+	}
 	for i := range s.Schedules {
+		if s.RunOverlap == "" {
+			s.Schedules[i].Overlap = cmp.Or(s.Schedules[i].Overlap, d.Overlap)
+		}
 		s.Schedules[i].Timezone = cmp.Or(s.Schedules[i].Timezone, d.Timezone)
 	}
 	for i := range s.Tasks {

@@ -121,6 +121,9 @@ func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
 func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
 	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.Notify}
 	for i := range min(len(written.Schedules), len(stored.Schedules)) {
+		if written.Schedules[i].Overlap == "" {
+			d.Overlap = cmp.Or(d.Overlap, stored.Schedules[i].Overlap)
+		}
 		if written.Schedules[i].Timezone == "" {
 			d.Timezone = stored.Schedules[i].Timezone
 		}

@@ -85,6 +85,14 @@ func TestDefaultsOfAFile(t *testing.T) {
 	}
 }
 
+func TestDefaultOverlapLeavesThatOfASchedule(t *testing.T) {
+	job := &model.JobSpec{Schedules: []model.Schedule{{Overlap: model.OverlapForbid}, {}}}
+	(&model.Defaults{Overlap: model.OverlapAllow}).Fill(job)
+	if job.Overlap() != model.OverlapForbid || job.OverlapOf(&job.Schedules[1]) != model.OverlapAllow {
+		t.Errorf("%+v", job)
+	}
+}
+
 // TestSourceUnderDefaultsOfANamespace: the block is still shown, though it does not make the job by itself.
 func TestSourceUnderDefaultsOfANamespace(t *testing.T) {
 	const text = "job \"j\" {\n schedule { cron = \"@daily\" }\n task \"run\" { command = \"x\" }\n}\n"

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"regexp"
 	"strings"
 	"syscall"
 )
@@ -56,9 +57,13 @@ func list(watched string) (map[string]stamp, error) {
 	return files, add(files, watched)
 }
 
+// negation finds the [! of shells, which is [^ to package path.
+var negation = regexp.MustCompile(`(^|[^\\])\[!`)
+
 // listFolder leaves out hidden names as a shell does: programs write to those, and rename them when they are done.
 func listFolder(folder, pattern string) (map[string]stamp, error) {
 	files := map[string]stamp{}
+	pattern = negation.ReplaceAllString(pattern, "$1[^")
 	dir, err := os.OpenFile(folder, os.O_RDONLY|syscall.O_DIRECTORY, 0)
 	if err != nil {
 		return files, unlessAbsent(err)
@@ -101,7 +106,11 @@ func add(files map[string]stamp, name string) error {
 	return nil
 }
 
+// stampOf returns the same for every state of a folder: what happens in it is not watched.
 func stampOf(info fs.FileInfo) stamp {
+	if info.IsDir() {
+		return stamp{size: -1}
+	}
 	return stamp{info.Size(), info.ModTime().UnixNano(), info.Sys().(*syscall.Stat_t).Ctim.Nano()}
 }
 

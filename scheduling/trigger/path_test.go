@@ -130,13 +130,14 @@ func TestList(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string][]string{
-		"":        {"[x]", "a.csv", "b.txt", "link.csv", "pipe", "sub", "数据.csv"},
-		"*.csv":   {"a.csv", "link.csv", "数据.csv"},
-		".*":      {".a.csv.part"},
-		`\[x]`:    {"[x]"},
-		"b.txt":   {"b.txt"},
-		"sub":     {"sub/c.csv"},
-		"missing": nil, "missing/*": nil, "b.txt/*": nil, "pipe/*": nil,
+		"":          {"[x]", "a.csv", "b.txt", "link.csv", "pipe", "sub", "数据.csv"},
+		"*.csv":     {"a.csv", "link.csv", "数据.csv"},
+		".*":        {".a.csv.part"},
+		`\[x]`:      {"[x]"},
+		"[!a]*.csv": {"link.csv", "数据.csv"},
+		"b.txt":     {"b.txt"},
+		"sub":       {"sub/c.csv"},
+		"missing":   nil, "missing/*": nil, "b.txt/*": nil, "pipe/*": nil,
 	} {
 		files, err := list(dir + "/" + path)
 		var got []string
@@ -146,6 +147,18 @@ func TestList(t *testing.T) {
 		if err != nil || !slices.Equal(got, want) {
 			t.Errorf("%q: %q, %v; want %q", path, got, err, want)
 		}
+	}
+}
+
+func TestWhatHappensInASubfolderIsNoChange(t *testing.T) {
+	dir := t.TempDir()
+	made := os.Mkdir(dir+"/done", 0o700)
+	before, _ := list(dir)
+	if err := errors.Join(made, os.Chtimes(dir+"/done", time.Time{}, time.Unix(1, 0))); err != nil {
+		t.Fatal(err)
+	}
+	if after, err := list(dir); err != nil || len(after) != 1 || !maps.Equal(before, after) {
+		t.Errorf("%v, then %v, %v", before, after, err)
 	}
 }
 

@@ -104,3 +104,10 @@ func FuzzRead(f *testing.F) {
 		compile(t, model.WorkCalendar{Holidays: file.Holidays, Workdays: file.Workdays}).Working(2028, 1)
 	})
 }
+
+func TestADateWithATimeAsItsEnd(t *testing.T) {
+	f, err := Read([]byte("BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART;VALUE=DATE:20271225\nDTEND:20271225T050001Z\nEND:VEVENT\nEND:VCALENDAR\n"))
+	if err != nil || len(f.Holidays) != 1 || f.Holidays[0] != (model.DaySpan{From: "2027-12-25"}) {
+		t.Errorf("%+v, %v", f, err)
+	}
+}

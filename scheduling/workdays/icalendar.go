@@ -177,6 +177,9 @@ func (e event) first() (p period, wholeDays bool, err error) {
 	case e["DURATION"] != nil:
 		ends = "later"
 	}
+	if !strings.Contains(e.get("DTSTART"), "T") && !strings.HasPrefix(ends, "2359") {
+		ends = "" // a date makes whole days, whatever hour some programs give the end
+	}
 	if ends == "" { // the end is not part of the event
 		end = later(from, end.Add(-oneDay))
 	}

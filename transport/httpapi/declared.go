@@ -62,9 +62,22 @@ func withDefaults(c *caller, v *fsm.View, put *api.PutJobs) ([]fsm.JobSpec, erro
 	return jobs, nil
 }
 
+// withoutInherited returns a stored job without the notify blocks that it would get from its namespace.
+func withoutInherited(v *fsm.View, stored *fsm.JobSpec) *fsm.JobSpec {
+	bare, filled := *stored, *stored
+	bare.Notify, filled.Notify = nil, nil
+	if d := v.Defaults(stored.Namespace); d != nil {
+		if d.Fill(&filled); bytes.Equal(model.Marshal(filled.Notify), model.Marshal(stored.Notify)) {
+			return &bare
+		}
+	}
+	return stored
+}
+
 // withCalendars gives each schedule of the jobs a copy of the calendar that it names. It changes no list that they had.
 func withCalendars(v *fsm.View, jobs []fsm.JobSpec, brought []model.WorkCalendar) error {
 	var wrong []api.Diagnostic
+	sizes, total := map[*model.WorkCalendar]int{}, 0
 	for i := range jobs {
 		job := &jobs[i]
 		job.Schedules = slices.Clone(job.Schedules)
@@ -80,6 +93,13 @@ func withCalendars(v *fsm.View, jobs []fsm.JobSpec, brought []model.WorkCalendar
 				wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf(
 					"job %s: schedule[%d] only_on: there is no calendar %q in these files, or in the namespace %s: declare it beside the jobs; \"rota calendars\" lists those there are",
 					job.Key(), n, key.Name, key.Namespace)})
+			}
+			if sizes[s.Calendar] == 0 {
+				sizes[s.Calendar] = len(model.Marshal(s.Calendar))
+			}
+			if total += sizes[s.Calendar]; total > model.MaxCommandBytes {
+				return fmt.Errorf("%w: the jobs' copies of their calendars take more than %d bytes: leave past years out of calendar %s, or share its jobs among several calendars",
+					model.ErrTooLarge, model.MaxCommandBytes, key)
 			}
 		}
 	}

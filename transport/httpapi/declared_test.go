@@ -66,7 +66,9 @@ func TestJobsFollowTheirCalendar(t *testing.T) {
 	w.put("applier", "", next)
 	w.put("applier", "", next)
 	want("a", 2, "2027-10-01")
-	answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/a/rollback", nil), 200) // the calendar is no part of it
+	if back := answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/a/rollback", nil), 200); len(back.Changes) > 0 {
+		t.Errorf("the calendar is no part of a rollback, which lists %v", back.Changes)
+	}
 	want("a", 2, "2027-10-01")
 	wantError(t, w.as("applier", "DELETE", "/v1/calendars/cn", nil), 409, api.CodeConflict, "named by the jobs a")
 
@@ -77,6 +79,16 @@ func TestJobsFollowTheirCalendar(t *testing.T) {
 	if rec := w.as("viewer", "GET", "/v1/health", nil); !strings.Contains(rec.Body.String(), "calendar cn lacks a year") {
 		t.Errorf("health: %s", rec.Body)
 	}
+}
+
+func TestCopiesOfACalendarAreBounded(t *testing.T) {
+	w, _ := secured(t)
+	long := model.DaySpan{From: "2026-10-01", Name: strings.Repeat("x", model.MaxDayNameBytes)}
+	put := api.PutJobs{Calendars: []model.WorkCalendar{{Name: "cn", Holidays: slices.Repeat([]model.DaySpan{long}, model.MaxDaySpans)}}}
+	for i := range 100 {
+		put.Jobs = append(put.Jobs, onWorkdays("j"+strings.Repeat("x", i)))
+	}
+	wantError(t, w.as("admin", "PUT", "/v1/jobs", put), 413, api.CodeTooLarge, "past years out of calendar cn")
 }
 
 func TestDefaultsOfANamespace(t *testing.T) {
@@ -109,6 +121,7 @@ func TestDefaultsOfANamespace(t *testing.T) {
 	if user := w.current("old").Spec().Tasks[0].User; user != "" {
 		t.Errorf("the old job has got the user %q", user)
 	}
+	answer[api.RolledBack](t, w.as("applier", "POST", "/v1/jobs/new/rollback", api.Rollback{Version: 1}), 200)
 	d[0].Defaults = model.Defaults{User: "root"}
 	w.put("admin", "", api.PutJobs{Defaults: d})
 	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Jobs: job("new")}), 403, api.CodeForbidden, "runs as root")
@@ -120,6 +133,10 @@ func TestShadowIsForNewJobs(t *testing.T) {
 	got := w.put("admin", "?shadow", api.PutJobs{Jobs: []fsm.JobSpec{spec("real"), spec("new")}})
 	if got.Items[0].Shadow || !got.Items[1].Shadow || len(got.Warnings) != 1 || !strings.HasSuffix(got.Warnings[0], "go on starting: real") {
 		t.Errorf("%+v", got)
+	}
+	w.must(fsm.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("new")})
+	if back := answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/new/rollback", nil), 200); !back.Shadow {
+		t.Errorf("it has come back real: %+v", back)
 	}
 	if job := answer[api.Job](t, w.as("operator", "POST", "/v1/jobs/new/release", nil), 200); job.Shadow {
 		t.Errorf("released: %+v", job)

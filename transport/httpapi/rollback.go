@@ -30,15 +30,17 @@ func (a *API) rollbackJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	answer := api.RolledBack{RollbackOf: target.Version}
-	if answer.Changes, err = jobdiff.Compare(current.Spec(), target.Spec()); err != nil {
+	v, put := a.cfg.Store.Read(), rollbackTo(target)
+	put.Shadow = h.job.Shadow // a job that was deleted in shadow mode comes back in it
+	if err := callerOf(r).mayApplyJob(withoutInherited(v, target.Spec())); err != nil {
 		return err
 	}
-	if err := callerOf(r).mayApplyJob(target.Spec()); err != nil {
-		return err
-	}
-	command, err := a.commandFor(r, a.cfg.Store.Read(), rollbackTo(target))
+	command, err := a.commandFor(r, v, put)
 	if err != nil {
+		return err
+	}
+	answer := api.RolledBack{RollbackOf: target.Version}
+	if answer.Changes, err = jobdiff.Compare(current.Spec(), &command.Jobs[0].Spec); err != nil {
 		return err
 	}
 	if !h.deleted {

@@ -96,25 +96,53 @@ func (g *group) covered(machines []*machine) (first, last int64) {
 
 func (r *Report) compare(g *group, machines []*machine) {
 	first, last := g.covered(machines)
-	var dues []due
-	for _, s := range g.subjects {
-		dues = append(dues, s.dues...)
-	}
+	dues := g.commonDues()
 	slices.SortStableFunc(dues, func(a, b due) int { return cmp.Compare(a.at, b.at) })
 	for _, at := range pair(dues, g.times()) {
 		g.blame(at)
 	}
+	doubt := g.ambiguity()
 	for _, d := range dues {
 		if !d.paired && d.at >= first && d.latest <= last {
 			d.of.result.OnlyRota = append(d.of.result.OnlyRota, utc(d.at))
 		}
 	}
 	for _, s := range g.subjects {
-		s.conclude(first, last)
+		s.conclude(first, last, doubt)
 		if twice := s.startedTwice(); len(twice) > 0 {
 			r.Others = append(r.Others, Other{g.node, g.user, s.result.Command, s.Key().String(), twice})
 		}
 	}
+}
+
+// commonDues returns the times of the group's jobs since all their ledgers are whole, and cuts their periods to that:
+// an earlier start may be that of any of them.
+func (g *group) commonDues() (dues []due) {
+	var from int64
+	for _, s := range g.subjects {
+		if len(s.Spec.Schedules) > 0 {
+			from = max(from, s.from)
+		}
+	}
+	for _, s := range g.subjects {
+		s.from, dues = max(s.from, from), append(dues, s.dues...)
+	}
+	return slices.DeleteFunc(dues, func(d due) bool { return d.at < from })
+}
+
+// ambiguity returns why the group's starts may not be those of its node; "" if they are.
+func (g *group) ambiguity() string {
+	var names []string
+	for from := range g.starts {
+		names = append(names, from.machine.name)
+	}
+	slices.Sort(names)
+	for i, name := range names {
+		if other := slices.IndexFunc(names[:i], func(n string) bool { return !sameHost(n, name) }); other >= 0 && g.node != "" {
+			return "both " + names[other] + " and " + name + " may be its node: give --host for each"
+		}
+	}
+	return ""
 }
 
 // pair gives each start a due time, and returns those that get none. A start takes the nearest time before it.
@@ -144,7 +172,12 @@ func pair(dues []due, starts []int64) (single []int64) {
 }
 
 // blame gives a start without a due time to the first job in shadow mode, unless the time may be outside a ledger.
+// Where all are real, it is one more that cron should not have made.
 func (g *group) blame(at int64) {
+	if !slices.ContainsFunc(g.subjects, func(s *subject) bool { return s.Shadow }) {
+		g.subjects[0].result.OnlyCron = append(g.subjects[0].result.OnlyCron, utc(at))
+		return
+	}
 	var first *subject
 	for _, s := range g.subjects {
 		if len(s.Spec.Schedules) == 0 {
@@ -171,18 +204,28 @@ func (s *subject) startedTwice() (times []time.Time) {
 			times = append(times, p.Started)
 		}
 	}
+	for _, at := range s.result.OnlyCron {
+		if at.After(since) {
+			times = append(times, at)
+		}
+	}
+	slices.SortFunc(times, time.Time.Compare)
 	return times
 }
 
-func (s *subject) conclude(first, last int64) {
+func (s *subject) conclude(first, last int64, doubt string) {
 	r := &s.result
 	if from, to := max(s.from, first), min(s.to, last); from <= to {
 		r.From, r.To = utc(from), utc(to)
 	}
 	r.Verdict = NotCompared
 	switch {
+	case doubt != "":
+		r.Why = doubt
 	case len(r.OnlyRota)+len(r.OnlyCron) > 0:
 		r.Verdict = Differs
+	case len(r.Both) > 0 && s.Paused:
+		r.Why = "it has cron's times, but is paused, and would start nothing after its release"
 	case len(r.Both) > 0:
 		r.Verdict = Agrees
 	case len(s.Spec.Schedules) == 0:
