@@ -68,6 +68,8 @@ type DueJob struct {
 	// Count is how often it is due. Times are the first ten of those to come.
 	Count int    `json:"count"`
 	Times []Time `json:"times,omitempty"`
+	// Skipped are those of Times that a blackout or a calendar skips.
+	Skipped []Time `json:"skipped,omitempty"`
 	// Verdict is the gravest on any of its times. To come: runs, waits, replaces or skipped. Past: succeeded,
 	// ran, late, undecided, unrecorded, cancelled, failed or skipped.
 	Verdict string `json:"verdict"`

@@ -105,6 +105,9 @@ type Watch struct {
 // JobKey returns the name of the job.
 func (w *Watch) JobKey() JobKey { return JobKey{w.Namespace, w.Job} }
 
+// SeenNothing is the Seen of a path that stands for no file.
+const SeenNothing = "nothing"
+
 // Mark is the state of one trigger on one node.
 type Mark struct {
 	Node    string `codec:"n"`
@@ -191,6 +194,8 @@ func (v *validator) watchedPath(at, p string) {
 		v.add(at, "%.64q: want an absolute path, such as \"/srv/inbox\" or \"/srv/inbox/*.csv\"", p)
 	case strings.ContainsAny(folder, "*?[") || strings.Contains(name, "**"):
 		v.add(at, "%.64q: only the last part of the path may be a pattern, with *, ? and […]; write a trigger for each folder", p)
+	case v.enters && strings.Contains(name, "{") && strings.Contains(name, ","):
+		v.add(at, "%.64q: a pattern has no {a,b}; write a trigger for each, or ? for the character", name)
 	case v.enters:
 		if _, err := path.Match(name, ""); err != nil {
 			v.add(at, "%.64q is no pattern: close each [, or write \\\\[ for the character", name)

@@ -13,7 +13,7 @@ import (
 func (s *JobSpec) Warnings() []string {
 	var found []string
 	for i := range s.Schedules {
-		if text := secondsWarning(s.Schedules[i].Cron); text != "" {
+		for _, text := range s.Schedules[i].warnings() {
 			found = append(found, fmt.Sprintf("job %s: %s", s.Key(), text))
 		}
 	}
@@ -43,7 +43,7 @@ func (t *Task) programWarnings() []string {
 			found = append(found, text)
 		}
 	}
-	if inHome := t.Dir == "~" || strings.HasPrefix(t.Dir, "~/"); driver.Process && !inHome && needsShell(t.Dir) {
+	if driver.Process && !t.DirInHome() && needsShell(t.Dir) {
 		found = append(found, fmt.Sprintf("no shell reads dir, and %q is no folder without one: write the whole path", t.Dir))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
@@ -75,20 +75,6 @@ var shellVariable = regexp.MustCompile(`\$(\$\{)?[A-Za-z_]`)
 // needsShell reports whether a path has what a shell would replace.
 func needsShell(path string) bool {
 	return strings.HasPrefix(path, "~") || shellVariable.MatchString(path)
-}
-
-// secondsWarning warns of six fields where five were meant: every second of certain
-// minutes.
-func secondsWarning(cron string) string {
-	fields := strings.Fields(cron)
-	if len(fields) < 6 || fields[0] != "*" || fields[1] == "*" {
-		return ""
-	}
-	if len(fields) > 6 {
-		return fmt.Sprintf("cron %q begins with the seconds: it is due 60 times in each of those minutes; for once begin with 0", cron)
-	}
-	return fmt.Sprintf("cron %q has six fields, the first of which are the seconds: it is due 60 times in each of those minutes; for once write %q",
-		cron, strings.Join(fields[1:], " "))
 }
 
 // hasArguments reports whether a command looks like a program with its arguments.

@@ -31,4 +31,9 @@ func TestExcludedDaysAndOwnTimes(t *testing.T) {
 		job "c" { schedule { cron = "*/20 * * * *"; only_on = "c.workdays" }; TASK } }`)
 	l.query.From, l.query.To = noon, noon.Add(hour)
 	wantRows(t, l.forecast().Future, `.*c skipped 3/3 12:00 2026-03-02 is a holiday \(Stocktaking\) in calendar c`, ".*b runs 1/1 12:08", ".*a runs 1/1 12:27")
+	for _, row := range l.forecast().Future.Items {
+		if want := map[string]int{"c": 3}[row.Job.Name]; len(row.Skipped) != want {
+			t.Errorf("job %s has the skipped times %v, want %d", row.Job, row.Skipped, want)
+		}
+	}
 }

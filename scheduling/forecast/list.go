@@ -98,7 +98,10 @@ func (e *entry) row() model.DueJob {
 		row.Cause = e.cause(e)
 	}
 	if e.series != nil {
-		for t := range e.series.times() {
+		for t, p := range e.series.times() {
+			if e.series.blackout > 0 && e.series.inBlackout(t, p) {
+				row.Skipped = append(row.Skipped, t)
+			}
 			if row.Times = append(row.Times, t); len(row.Times) == listedTimes {
 				break
 			}

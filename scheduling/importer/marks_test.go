@@ -31,6 +31,7 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		{Crontab, "0 0 L * * x\n@daily true", `command = "true"`},
 		{Crontab, "@daily -n true", `command = "true"`},
 		{Crontab, "@daily root -n true", `command = "true" user = "root"`},
+		{Crontab, "@daily tar cf /b/$(date +%F).tar /etc", "the format of date ends the command"},
 		{Crontab, "@daily -q true", "left out"},
 		{Systemd, "# /a/x.timer\n[Timer]\n# /b/x.timer\n[Timer]\n", "another unit named x.timer"},
 		{"kubernetes", cronJob("suspend: {{ .Values.off }},", "command: [x]"), "line 3: {{ … }} is a template"},

@@ -9,6 +9,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -78,6 +80,9 @@ func (p *pathSource) take(stamps map[string]stamp, now time.Time) {
 		fmt.Fprintln(sum, len(name), name, s.size, s.modified, s.changed)
 	}
 	p.files, p.digest, p.changed = files, hex.EncodeToString(sum.Sum(nil)[:16]), now
+	if len(files) == 0 {
+		p.digest = model.SeenNothing
+	}
 }
 
 // news describes the files that the log does not know of, and returns since when the first of them is as it is.

@@ -140,6 +140,8 @@ type PutAnswer struct {
 type Called struct {
 	Job   model.JobKey `json:"job"`
 	RunID string       `json:"run_id"`
+	// Params are the values that were taken from the call. A repeated one has none.
+	Params map[string]string `json:"params,omitempty"`
 }
 
 // StartRun is the body of POST /v1/jobs/{name}/run. A value is a JSON string,

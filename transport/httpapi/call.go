@@ -16,7 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// callJob serves POST /v1/jobs/{name}/call. Its answer has nothing of the run but its ID: a caller may read nothing.
+// callJob serves POST /v1/jobs/{name}/call. Its answer has nothing of the run but its ID and what was given: a caller may read nothing.
 func (a *API) callJob(w http.ResponseWriter, r *http.Request) error {
 	key, err := jobKeyOf(r)
 	if err = cmp.Or(err, callerOf(r).mayCall(r, key)); err != nil {
@@ -26,14 +26,21 @@ func (a *API) callJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return bodyError(err)
 	}
-	run, index, err := a.awaitRun(r, key, true, func(spec *fsm.JobSpec) (map[string]string, error) {
-		return paramsOfCall(body, spec.CallTrigger().Params)
+	for name := range r.URL.Query() {
+		if name != "namespace" { // the run would have the default in place of what was meant
+			return badRequest("%.64q stands in the URL, where a call takes no params: send it in the body, as with curl -d NAME=VALUE", name)
+		}
+	}
+	var given map[string]string
+	run, index, err := a.awaitRun(r, key, true, func(spec *fsm.JobSpec) (_ map[string]string, err error) {
+		given, err = paramsOfCall(body, spec.CallTrigger().Params)
+		return given, err
 	})
 	if err != nil {
 		return err
 	}
 	setIndex(w, index)
-	return writeJSON(w, http.StatusCreated, api.Called{Job: key, RunID: run.ID})
+	return writeJSON(w, http.StatusCreated, api.Called{Job: key, RunID: run.ID, Params: given})
 }
 
 // paramsOfCall takes the values of the allowed params from a body. That is {"params": {…}} as for a run, in which
@@ -73,7 +80,7 @@ func fieldsOfCall(body []byte, expected bool) (fields map[string]json.RawMessage
 		}
 	}
 	if err != nil && expected {
-		return nil, badRequest(`the body is neither an object of JSON, such as {"NAME": "VALUE"}, nor a form: %s`, err)
+		return nil, badRequest(`the body is neither an object of JSON, such as {"NAME": "VALUE"}, nor a form as curl -d sends it: %s`, err)
 	}
 	return fields, nil
 }

@@ -55,6 +55,10 @@ func TestBodiesOfCalls(t *testing.T) {
 			t.Errorf("%s: %s with %v", body, run.Trigger, run.Params)
 		}
 	}
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call?ref=v1", nil), 400, api.CodeBadRequest, "send it in the body")
+	if called := answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", `{"ref": "v1", "reff": "v2"}`), 201); !maps.Equal(called.Params, map[string]string{"ref": "v1"}) {
+		t.Errorf("the answer has the params %v", called.Params)
+	}
 	for body, says := range map[string]string{
 		`{"params": {"force": "yes"}}`: "allows: ref, code", `{"ref": `: "neither", `[1]`: "neither", `{"ref": {}}`: "want a string",
 	} {

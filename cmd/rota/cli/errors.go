@@ -119,6 +119,9 @@ func diagnosticLine(d api.Diagnostic) string {
 	if d.Detail != "" {
 		text += " " + sentence(d.Detail)
 	}
+	if d.Line == 0 { // the cluster has found it in a job, not in a text
+		return render.Clean(text)
+	}
 	return render.Clean(fmt.Sprintf("%s:%d,%d: %s", d.File, d.Line, d.Column, text))
 }
 

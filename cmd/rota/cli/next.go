@@ -95,7 +95,11 @@ func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (l
 		lines = append(lines, dueLines(f.Future, scope, screen)...)
 		if items := f.Future.Items; of.Job != "" && len(items) == 1 && items[0].Count > 1 {
 			for _, t := range items[0].Times {
-				lines = append(lines, "  due "+t.Seconds())
+				line := "  due " + t.Seconds()
+				if slices.Contains(items[0].Skipped, t) {
+					line += ", skipped"
+				}
+				lines = append(lines, line)
 			}
 		}
 	}

@@ -188,13 +188,18 @@ func (r *reader) noteDoubts(job *draft.Job, field, user, stdin string) {
 	if user == "" {
 		job.NoteAt(job.File, 0, draft.Paused, "the user of this crontab is not known: name it with --user")
 	}
-	if stdin != "" {
+	if formatOfDate.MatchString(field) {
+		job.Notef(draft.Warning, `the %% in the format of date ends the command, as it does in cron: write \%% in the crontab if that is not meant`)
+	} else if stdin != "" {
 		job.Notef(draft.Remark, "as in cron, the first %% ends the command, and the rest is its standard input")
 	}
 	if r.opt.Cron == "" && strings.Contains(field, `\\`) {
 		job.Notef(draft.Warning, "two backslashes are read as one, as Debian's cron does; for cronie, import with --cron cronie")
 	}
 }
+
+// formatOfDate finds the best-known mistake of crontabs.
+var formatOfDate = regexp.MustCompile(`^[^%]*\bdate\b[^%|;]*\+["']?%`)
 
 func (r *reader) zone(job *draft.Job) string {
 	own := r.vars["CRON_TZ"]

@@ -203,7 +203,9 @@ func (e *explanation) watched() {
 	for _, t := range w.Rules.Triggers {
 		var nodes, due []string
 		for _, m := range w.Marks {
-			if m.Trigger == t.String() && m.Seen != "" {
+			if m.Trigger == t.String() && m.Seen == model.SeenNothing {
+				nodes = append(nodes, e.NodeName(m.Node)+" (no such file now)")
+			} else if m.Trigger == t.String() && m.Seen != "" {
 				nodes = append(nodes, e.NodeName(m.Node))
 			}
 			if m.Trigger == t.String() && m.Due {

@@ -93,7 +93,7 @@ func (e *explanation) explainFire(f *fsm.Fire, at fsm.Time) {
 	}
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
-	} else if f.Healable() && e.job.Row != nil && at <= e.Now {
+	} else if f.Healable() && f.Reason != model.ReasonShadow && e.job.Row != nil && at <= e.Now {
 		e.suggest("To run it now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(fsm.Duration(time.Second)).Seconds())
 	}
 }
@@ -138,6 +138,9 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 	case due == 0:
 		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
 		e.because(e.causeNotDue(tenures[:i+1], r, zone))
+	case due > e.Now && e.timetable(tenures[i].version).excludes(due):
+		e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due))
+		e.because(causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
 	case due > e.Now:
 		e.verdict(stateDue, "is due at %s, in %s", e.when(due), lasted(e.Now, due))
 		e.suggest("Whether it would run: rota next %s --from %s", e.argument(), due.Seconds())

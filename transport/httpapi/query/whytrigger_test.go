@@ -26,12 +26,12 @@ func TestWhyOfATrigger(t *testing.T) {
 	spec.Triggers = []model.Trigger{{Kind: model.TriggerPath, Path: "/in"}}
 	w := newWorld(t, spec)
 	w.whySays("j", "no trigger (path /in) has started it", "No node has reported on trigger path /in")
-	for _, step := range [][2]string{{"", "a"}, {"a", "b"}} {
+	for _, step := range [][2]string{{"", "a"}, {"a", model.SeenNothing}} {
 		w.Do(model.OpNoteTrigger, model.NoteTrigger{
 			At: w.now + 1, Job: spec.Key(), Epoch: w.Store.Read().Watch(spec.Key()).Epoch, Node: "n1", Trigger: "path /in", Was: step[0], Seen: step[1], Event: true,
 		})
 	}
-	w.whySays("j", "for the path trigger on n1", "is watched on n1", "An event of it on n1 waits")
+	w.whySays("j", "for the path trigger on n1", "is watched on n1 (no such file now)", "An event of it on n1 waits")
 }
 
 // TestNextIsOnAnAllowedDay: the world begins on Friday, 2024-10-04.
@@ -39,4 +39,8 @@ func TestNextIsOnAnAllowedDay(t *testing.T) {
 	calendar := &model.WorkCalendar{Namespace: fsm.DefaultNamespace, Name: "cn", Holidays: []model.DaySpan{{From: "2024-10-01", To: "2024-10-07"}}}
 	w := newWorld(t, fsmtest.Spec("j", fsm.Schedule{Every: fsm.Duration(hour), OnlyOn: "cn.workdays", Calendar: calendar}))
 	w.whySays("j", "Next due at 2024-10-08T00:00:00Z")
+	s := w.state()
+	if why, err := s.WhyAt(s.Catalog().Job(fsmtest.Key("j")), "2024-10-07T09:00:00Z", time.UTC); err != nil || !why.Cause.Is(model.CauseCalendar) {
+		t.Errorf("a holiday to come: %+v, %v", why, err)
+	}
 }

@@ -219,7 +219,9 @@ func (s *subject) conclude(first, last int64, doubt string) {
 		r.From, r.To = utc(from), utc(to)
 	}
 	r.Verdict = NotCompared
-	switch {
+	switch from := s.Spec.Labels[importedLabel]; {
+	case from != "" && !FromMachine(s.Spec.Labels):
+		r.Why, r.beyondLogs, r.OnlyRota = "it is from "+from+", which these logs know nothing of", true, []time.Time{}
 	case doubt != "":
 		r.Why = doubt
 	case len(r.OnlyRota)+len(r.OnlyCron) > 0:
@@ -229,7 +231,7 @@ func (s *subject) conclude(first, last int64, doubt string) {
 	case len(r.Both) > 0:
 		r.Verdict = Agrees
 	case len(s.Spec.Schedules) == 0:
-		r.Why = "it has no schedule"
+		r.Why, r.beyondLogs = "it has no schedule", true
 	case first > last:
 		r.Why = "the logs have no line of " + cmp.Or(r.Node, "any machine")
 	case r.From.IsZero():

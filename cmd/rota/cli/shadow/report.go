@@ -52,6 +52,8 @@ type Result struct {
 	Both     []Pair      `json:"both"`
 	OnlyRota []time.Time `json:"only_rota"`
 	OnlyCron []time.Time `json:"only_cron"`
+	// beyondLogs: no log could ever be compared with the job, so it does not count.
+	beyondLogs bool
 }
 
 // Pair is a due time, without jitter, and the start that belongs to it.
@@ -77,7 +79,8 @@ func (r *Report) Only(wanted func(model.JobKey) bool) {
 }
 
 func (r *Report) conclude() {
-	r.Agree = len(r.Jobs) > 0 && len(r.Others) == 0 && !slices.ContainsFunc(r.Jobs, func(j Result) bool { return j.Verdict != Agrees })
+	agrees := func(j Result) bool { return j.Verdict == Agrees }
+	r.Agree = slices.ContainsFunc(r.Jobs, agrees) && len(r.Others) == 0 && !slices.ContainsFunc(r.Jobs, func(j Result) bool { return !agrees(j) && !j.beyondLogs })
 }
 
 func utc(seconds int64) time.Time { return time.Unix(seconds, 0).UTC() }

@@ -162,6 +162,19 @@ func TestCompare(t *testing.T) {
 	}
 }
 
+func TestJobsThatNoLogCanShowDoNotCount(t *testing.T) {
+	boot := changed(at("b", "y", "0 * * * *"), func(j *Job) { j.Spec.Schedules, j.Fires = nil, nil })
+	dkron := changed(at("c", "z", "0 * * * *"), func(j *Job) { j.Spec.Labels = map[string]string{"imported": "dkron"} })
+	log := &Log{Now: clock(13, 30), Zone: time.UTC, Since: clock(9, 58)}
+	must(0, log.Read(strings.NewReader(frame+ran("x", "11:00"))))
+	if r := must(Compare([]Job{at("a", "x", "0 11 * * *"), boot, dkron}, log)); !r.Agree || r.Jobs[2].Verdict != NotCompared {
+		t.Errorf("%+v", r)
+	}
+	if r := must(Compare([]Job{boot, dkron}, &Log{})); r.Agree {
+		t.Error("they agree by themselves")
+	}
+}
+
 func TestTimesWithoutYearAndZone(t *testing.T) {
 	for _, c := range []struct{ stamps, want []string }{
 		{[]string{"Dec 31 23:59:01", "Jan  1 00:00:01"}, []string{"2026-12-31 22:59", "2026-12-31 23:00"}},
