@@ -5,6 +5,7 @@ package cronicle
 import (
 	"cmp"
 	"fmt"
+	"net/http"
 	"regexp"
 	"strconv"
 	"strings"
@@ -242,7 +243,7 @@ var placeholder = regexp.MustCompile(`\[[a-z_/]+\]`)
 func readRequest(job *draft.Job, task *draft.Task, params *tree.Node) {
 	task.Driver, task.Headers = model.DriverHTTP, map[string]draft.Text{}
 	task.Method, task.URL = params.String("method"), params.String("url")
-	if data := params.String("data"); task.Method == "POST" {
+	if data := params.String("data"); task.Method == http.MethodPost {
 		task.Body = data
 	}
 	task.Timeout = cmp.Or(params.Seconds("timeout"), task.Timeout, 30*time.Second)

@@ -29,16 +29,9 @@ type Server struct {
 // "rota.test. A 127.0.0.1".
 func Start(t testing.TB, addr string, records ...string) *Server {
 	t.Helper()
-	packets, err := net.ListenPacket("udp", addr)
-	if err != nil {
-		t.Fatal(err)
-	}
+	packets, streams := listen(t, addr)
 	s := &Server{Addr: packets.LocalAddr().String(), asked: make(chan string, 1)}
 	s.Set(t, records...)
-	streams, err := net.Listen("tcp", s.Addr)
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, server := range []*dns.Server{{PacketConn: packets, Handler: s}, {Listener: streams, Handler: s}} {
 		started := make(chan struct{})
 		ended := make(chan error, 1)
@@ -55,6 +48,24 @@ func Start(t testing.TB, addr string, records ...string) *Server {
 		})
 	}
 	return s
+}
+
+// listen takes one port for UDP and TCP. That which the kernel picks for the first may be in use for the second.
+func listen(t testing.TB, addr string) (net.PacketConn, net.Listener) {
+	t.Helper()
+	for tries := 20; ; tries-- {
+		packets, err := net.ListenPacket("udp", addr)
+		if err != nil {
+			t.Fatal(err)
+		}
+		streams, err := net.Listen("tcp", packets.LocalAddr().String())
+		if err == nil {
+			return packets, streams
+		}
+		if packets.Close(); tries == 0 {
+			t.Fatal(err)
+		}
+	}
 }
 
 // Set replaces the records.
