@@ -27,6 +27,7 @@ var (
 	// numberedWeekday finds a number that is a weekday, not a step or the n of #n.
 	numberedWeekday = regexp.MustCompile(`(^|[,-])\d`)
 	steppedWeekday  = regexp.MustCompile(`^[A-Za-z]{3}/\d+$`)
+	mondayToFriday  = regexp.MustCompile(`^(?i:MON-FRI|1-5)$`)
 	oneDayOfMonth   = regexp.MustCompile(`^(?i:\d+W?|L|LW)$`)
 )
 
@@ -41,7 +42,7 @@ func (s *Schedule) dayWarnings(day, weekday string) (found []string) {
 	if !strings.HasSuffix(s.OnlyOn, ".workdays") {
 		return found
 	}
-	if weekday := strings.ToUpper(weekday); (weekday == "MON-FRI" || weekday == "1-5") && s.Calendar != nil && len(s.Calendar.Workdays) > 0 {
+	if mondayToFriday.MatchString(weekday) && s.Calendar != nil && len(s.Calendar.Workdays) > 0 {
 		found = append(found, fmt.Sprintf("cron %q leaves out the working days that calendar %s has on weekends: write * as the day of week", s.Cron, s.Calendar.Name))
 	}
 	if s.Otherwise == "" && oneDayOfMonth.MatchString(day) {
