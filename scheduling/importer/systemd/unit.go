@@ -194,7 +194,7 @@ func (s setting) note(job *draft.Job, level, format string, args ...any) {
 var (
 	// harmless settings say nothing about the work, or only what holds on a running machine anyway.
 	harmless = regexp.MustCompile(`^(Description|Documentation|After|Before|DefaultDependencies|AccuracySec|FixedRandomDelay|RemainAfterElapse|Syslog\w+|X-.*)$`)
-	// decisive settings say whether the service runs, or give it something that it needs.
+	// decisive settings are conditions for the start of the service, or give it something that it needs.
 	decisive = regexp.MustCompile(`^(Condition|Assert|ExecCondition|EnvironmentFile|DynamicUser|Root(Directory|Image)|Bind(ReadOnly)?Paths|StandardInput|` +
 		`(Runtime|State|Cache|Logs|Configuration)Directory$|(Load|Set|Import)Credential|Requisite|AmbientCapabilities|SupplementaryGroups)`)
 )
