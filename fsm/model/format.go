@@ -13,17 +13,19 @@ const (
 	// every member.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 6
+	Format = 7
 	// LedgerFormat brings causes, results and sums of outcomes, and the history of deleted jobs.
 	LedgerFormat = 4
 	// AlertFormat brings receivers with their alerts.
 	AlertFormat = 5
 	// ImportFormat brings what jobs of other schedulers need: more schedules, calendars, triggers, defaults, shadow mode.
 	ImportFormat = 6
+	// FleetFormat brings faulty nodes, bounds of scaling, containers, and more ways to cut tasks and to wait for others.
+	FleetFormat = 7
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.
