@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/oklog/ulid/v2"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Follow is one entry of a job's after list, seen from the job that it names.
@@ -22,7 +24,14 @@ type Follow struct {
 	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
 	// At is when that run ended.
 	At Time `codec:"at,omitempty" json:"at,omitzero"`
+	// Days takes the place of RunID for a follower of the same day: the successes that no run has followed yet.
+	Days []Success `codec:"d,omitempty" json:"-"`
 }
+
+func (f *Follow) key() []byte { return followKey(f.Namespace, f.Upstream, f.Job) }
+
+// JobKey returns the name of the follower.
+func (f *Follow) JobKey() JobKey { return JobKey{Namespace: f.Namespace, Name: f.Job} }
 
 // Follow returns the entry of a job's after list that has that name, or nil.
 func (v *View) Follow(job JobKey, upstream string) *Follow {
@@ -35,24 +44,31 @@ func (v *View) Followers(upstream JobKey) iter.Seq[*Follow] {
 }
 
 // putFollows brings the entries of a job in line with its after list. What an
-// upstream job has done already stays noted.
+// upstream job has done already stays noted. Either spec may be nil.
 //
 // A new list that is fulfilled already begins anew: to apply a job starts no run.
-func putFollows(c *change, job JobKey, old, now []string) {
-	for _, name := range old {
-		if !slices.Contains(now, name) {
+func putFollows(c *change, job JobKey, old, now *JobSpec) {
+	old, now = cmp.Or(old, &JobSpec{}), cmp.Or(now, &JobSpec{})
+	for _, name := range old.After {
+		if !slices.Contains(now.After, name) {
 			c.remove(tableFollows, &Follow{Namespace: job.Namespace, Upstream: name, Job: job.Name})
 		}
 	}
-	for _, name := range now {
-		if !slices.Contains(old, name) {
+	sameRule := old.AfterWhen == now.AfterWhen && old.AfterTimezone == now.AfterTimezone
+	for _, name := range now.After {
+		if !slices.Contains(old.After, name) {
 			c.putFollow(&Follow{Namespace: job.Namespace, Upstream: name, Job: job.Name})
+		} else if !sameRule {
+			c.putFollow(c.renoted(c.Follow(job, name), now))
 		}
 	}
-	if slices.Equal(old, now) || !c.supportsFormat(3) {
+	if slices.Equal(old.After, now.After) && sameRule || !c.supportsFormat(3) {
 		return
 	}
-	for _, f := range successesFor(c, &JobSpec{Namespace: job.Namespace, Name: job.Name, After: now}) {
+	for day := c.commonDay(now); day != nil; day = c.commonDay(now) {
+		useDay(c, now, day.Day)
+	}
+	for _, f := range successesFor(c, now) {
 		c.putFollow(&Follow{Namespace: f.Namespace, Upstream: f.Upstream, Job: f.Job})
 	}
 }
@@ -62,17 +78,18 @@ func putFollows(c *change, job JobKey, old, now []string) {
 func startFollowers(c *change, run *Run, at Time) {
 	for f := range c.Followers(run.JobKey()) {
 		noted := *f
-		noted.RunID = run.ID
-		if c.supportsFormat(3) {
+		if c.followsByDay(f.JobKey()) {
+			noted.addSuccess(Success{RunID: run.ID, For: run.WorkTime(), At: at})
+		} else if noted.RunID = run.ID; c.supportsFormat(3) {
 			noted.At = at
 		}
 		c.putFollow(&noted)
-		startIfDue(c, JobKey{Namespace: f.Namespace, Name: f.Job}, run.ID, at)
+		startIfDue(c, f.JobKey(), run.ID, at)
 	}
 }
 
-// startIfDue starts a run of a job if every job that it follows has succeeded since
-// its last run of this kind. What a job cannot take now, because it is paused or its
+// startIfDue starts a run of a job if the jobs that it follows have succeeded since
+// its last run of this kind, as its after_when asks. What a job cannot take now, because it is paused or its
 // overlap policy forbids another run, stays noted: startIfDue is called again when
 // it is resumed, and at the end of each of its runs. latest is the run that has just
 // succeeded, if one has.
@@ -82,6 +99,10 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 		return
 	}
 	spec := c.Version(key, job.Version).Spec()
+	if spec.AfterWhen == model.AfterSameDay {
+		startDays(c, job, spec, at)
+		return
+	}
 	successes := successesFor(c, spec)
 	if len(successes) == 0 {
 		return
@@ -97,7 +118,7 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 		fresh.RunID, fresh.At = "", 0
 		c.putFollow(&fresh)
 	}
-	if job.Shadow || startFollower(c, job, spec, latest, at) {
+	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: c.workTimeOf(latest)}, at) {
 		return
 	}
 	for _, f := range successes {
@@ -105,25 +126,51 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 	}
 }
 
+// workTimeOf returns the WorkTime of a run; unset if that is not known.
+func (v *View) workTimeOf(id string) Time {
+	if run := v.Run(id); run != nil && v.supportsFormat(model.FleetFormat) {
+		return run.WorkTime()
+	}
+	return 0
+}
+
 // successesFor returns the noted successes that a job's next run of this kind is
 // due for; nil if one is missing.
 func successesFor(c *change, spec *JobSpec) []*Follow {
 	var successes []*Follow
 	for _, name := range spec.After {
-		f := c.Follow(spec.Key(), name)
-		if f.RunID == "" {
+		if f := c.Follow(spec.Key(), name); f.RunID != "" {
+			successes = append(successes, f)
+		} else if spec.AfterWhen != model.AfterAny {
 			return nil
 		}
-		successes = append(successes, f)
 	}
 	return successes
 }
 
+// Awaited returns the jobs of an after list whose success the job still waits for: any of them will do under
+// after_when = "any". For a follower of the same day it is about the latest day on which one has succeeded; day is "" otherwise.
+func (v *View) Awaited(spec *JobSpec) (jobs []string, day string) {
+	for _, name := range spec.After {
+		for _, s := range v.Follow(spec.Key(), name).Days {
+			day = max(day, s.Day)
+		}
+	}
+	for _, name := range spec.After {
+		if f := v.Follow(spec.Key(), name); f.RunID == "" && f.successOn(day) == nil {
+			jobs = append(jobs, name)
+		} else if spec.AfterWhen == model.AfterAny {
+			return nil, ""
+		}
+	}
+	return jobs, day
+}
+
 // startFollower makes a run of a job whose turn has come, and reports whether it
 // did: the overlap policy may forbid it for now.
-func startFollower(c *change, job *Job, spec *JobSpec, upstream string, at Time) bool {
-	run := newEventRun(job, spec, TriggerAfter, followRunID(job.Key(), c.index, upstream, at), at)
-	run.UpstreamRunID = upstream
+func startFollower(c *change, job *Job, spec *JobSpec, upstream *Success, at Time) bool {
+	run := newEventRun(job, spec, TriggerAfter, followRunID(job.Key(), c.index, upstream.RunID, at), at)
+	run.UpstreamRunID, run.UpstreamAt, run.UpstreamDay = upstream.RunID, upstream.For, upstream.Day
 	if admitEventRun(c, run) != nil {
 		if c.supportsFormat(3) {
 			return false
@@ -143,14 +190,21 @@ func noteAgain(c *change, run *Run, at Time) {
 	if !c.supportsFormat(3) || run.Trigger != TriggerAfter || job == nil || job.Deleting {
 		return
 	}
-	had := c.Spec(run).After
-	for _, name := range c.Version(job.Key(), job.Version).Spec().After {
-		f := c.Follow(run.JobKey(), name)
-		if f.RunID == "" && slices.Contains(had, name) {
-			noted := *f
+	had, now := c.Spec(run), c.Version(job.Key(), job.Version).Spec()
+	if had.AfterWhen == model.AfterAny && now.AfterWhen != model.AfterAny {
+		return // which of them had succeeded is not known
+	}
+	for _, name := range now.After {
+		noted := *c.Follow(run.JobKey(), name)
+		switch {
+		case noted.RunID != "" || !slices.Contains(had.After, name):
+			continue
+		case now.AfterWhen == model.AfterSameDay:
+			noted.addSuccess(Success{RunID: run.UpstreamRunID, For: run.WorkTime(), At: at, Day: run.UpstreamDay})
+		default:
 			noted.RunID, noted.At = run.UpstreamRunID, at
-			c.putFollow(&noted)
 		}
+		c.putFollow(&noted)
 	}
 }
 

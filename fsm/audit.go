@@ -160,6 +160,12 @@ func subjectOf(v *View, command any) string {
 		return v.nameRun(cmd.ID)
 	case *RetryRun:
 		return v.nameRun(cmd.ID)
+	case *RetryShards:
+		return v.nameRun(cmd.ID) + ", task " + cmd.Task
+	case *SetParallel:
+		return fmt.Sprintf("%s, task %s: max_parallel = %d", v.nameRun(cmd.ID), cmd.Task, cmd.Max)
+	case *UpdateRun:
+		return fmt.Sprintf("%s: version %d", v.nameRun(cmd.ID), cmd.Version)
 	case *QueueBackfills:
 		names := make([]string, len(cmd.Jobs))
 		for i, j := range cmd.Jobs {

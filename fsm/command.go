@@ -112,6 +112,10 @@ var dispatch = makeDispatch(
 	def(model.OpDeleteCalendar, "delete_calendar", applyDeleteCalendar),
 	def(model.OpReleaseJob, "release_job", applyReleaseJob),
 	def(model.OpNoteTrigger, "note_trigger", applyNoteTrigger),
+	def(model.OpRetryShards, "retry_shards", applyRetryShards),
+	def(model.OpSetParallel, "set_parallel", applySetParallel),
+	def(model.OpUpdateRun, "update_run", applyUpdateRun),
+	def(model.OpDateSuccesses, "date_successes", applyDateSuccesses),
 )
 
 func makeDispatch(defs ...opDef) map[Opcode]opDef {

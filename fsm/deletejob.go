@@ -57,7 +57,7 @@ func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
 func removeJob(c *change, job *Job) {
 	key := job.Key()
 	version := c.Version(key, job.Version)
-	putFollows(c, key, version.Spec().After, nil)
+	putFollows(c, key, version.Spec(), nil)
 	putWatch(c, key, nil, 0)
 	recountPools(c, version.Spec(), nil)
 	countReceivers(c, version.Spec(), -1)

@@ -24,7 +24,7 @@ type history struct {
 	last     map[string]Attempt
 	ends     map[string]RunState
 	events   map[string]uint64
-	used     map[string]int // of each pool
+	used     map[string]int // of each pool, and of each task's max_parallel
 }
 
 func newHistory(t *testing.T) *history {
@@ -61,12 +61,27 @@ func (h *history) see(v *View) {
 		}
 		h.used[p.Name] = p.Used
 	}
+	for r := range v.AllActiveRuns() {
+		h.parallel(v, r)
+	}
 	for r := range v.AllRuns("") {
 		id := fmt.Sprint(r.CreateIndex, r.ID, "/", r.Retries)
 		if old := h.ends[id]; old.Ended() && old != r.State {
 			h.t.Errorf("index %d: run %s was %s and is now %s", v.index, r.ID, old, r.State)
 		}
 		h.ends[id] = r.State
+	}
+}
+
+// parallel: the shards that are let in never grow beyond max_parallel. They may be more after it was lowered.
+func (h *history) parallel(v *View, r *Run) {
+	h.t.Helper()
+	for rt := range v.Tasks(r.ID) {
+		id, admitted := fmt.Sprint(r.CreateIndex, r.ID, "/", rt.Name), rt.Live-len(rt.Deferred)
+		if limit := parallelOf(v.Spec(r).Task(rt.Name), rt); admitted > max(limit, h.used[id]) {
+			h.t.Errorf("index %d: task %s went from %d to %d live shards, at most %d may be", v.index, id, h.used[id], admitted, limit)
+		}
+		h.used[id] = admitted
 	}
 }
 

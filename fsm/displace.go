@@ -127,8 +127,10 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	}
 	paused := job != nil && job.Paused && !(c.supportsFormat(3) && run.ByHand())
 	stop := job == nil || paused || why == WhyPause || why == WhyVersion || why == WhyReplace
-	// The next boot has a run of its own.
-	restarts := c.taskOf(run, s.Task).RestartOnLoss() && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
+	task := c.taskOf(run, s.Task)
+	skips := task.OnNodeLoss == model.OnLossSkip
+	// The next boot has a run of its own. A gate is needed for the shards of the other nodes.
+	restarts := (task.RestartOnLoss() || skips) && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
 	switch {
 	case run.Cancelling:
 		c.putShard(&s)
@@ -136,6 +138,9 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	case s.Losses > maxLosses && run.Opened:
 		c.putShard(&s)
 		finishShard(c, &s, ShardFailed, fmt.Sprintf("lost its process %d times", s.Losses), at)
+	case run.Opened && skips:
+		c.putShard(&s)
+		finishShard(c, &s, model.ShardSkipped, gone, at)
 	case run.Opened && !restarts:
 		c.putShard(&s)
 		finishShard(c, &s, ShardFailed, gone, at)
@@ -162,17 +167,21 @@ func skipPending(c *change, s *Shard, reason string, at Time) error {
 
 // strand gives up a shard that waits for a node of its own that has gone.
 func strand(c *change, s *Shard, reason string, at Time) error {
-	if s.State != ShardPending || s.NodeID == "" {
+	if s.State != ShardPending || s.NodeID == "" || s.Deferred {
 		return ErrStale
 	}
 	run := c.Run(s.RunID)
 	if run.State == RunPending && !s.Maybe && !c.isReady(run.Origin) {
 		triggerAgain(c, run, "") // if the node comes back
 	}
-	if run.Origin != "" && !run.Opened {
-		failGate(c, run, s, c.clip(reason, MaxErrorText), at)
-	} else {
-		finishShard(c, s, ShardFailed, c.clip(reason, MaxErrorText), at)
+	reason = c.clip(reason, MaxErrorText)
+	switch t := c.taskOf(run, s.Task); {
+	case run.Origin != "" && !run.Opened:
+		failGate(c, run, s, reason, at)
+	case t.Shards.ForEachNode() && c.supportsFormat(model.FleetFormat):
+		leaveNode(c, s, t, reason, at)
+	default:
+		finishShard(c, s, ShardFailed, reason, at)
 	}
 	return nil
 }

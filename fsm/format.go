@@ -25,6 +25,9 @@ import (
 //
 // All that format 5 changes needs a receiver, which only its own commands make. All that format 6 changes needs a
 // command of its own, or a field that is refused before it.
+//
+// With format 7 shards have names, a part of a per_node task moves from a node that is away, and a follower
+// knows the time that its upstream run was for.
 func (v *View) supportsFormat(format int) bool {
 	if v.format == 0 { // one command asks often, and only the last of its writes raises it
 		v.format = v.Settings().Format

@@ -73,6 +73,11 @@ var commandTypes = map[Opcode]func() any{
 	model.OpReleaseJob:     func() any { return new(ReleaseJob) },
 	model.OpNoteTrigger:    func() any { return new(model.NoteTrigger) },
 
+	model.OpRetryShards:   func() any { return new(RetryShards) },
+	model.OpSetParallel:   func() any { return new(SetParallel) },
+	model.OpUpdateRun:     func() any { return new(UpdateRun) },
+	model.OpDateSuccesses: func() any { return new(DateSuccesses) },
+
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
 	model.OpRecordMessages: func() any { return new(RecordMessages) },
@@ -195,7 +200,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
-	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin"},
+	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},
 	reflect.TypeFor[Job]():           {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
 	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums"},
 	reflect.TypeFor[History]():       {"Outcomes"},
@@ -205,13 +210,19 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[PruneHistory]():  {"Forget", "Counts"},
 	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
 	reflect.TypeFor[PutJob]():        {"Source", "Shadow"},
-	reflect.TypeFor[JobSpec]():       {"Receivers", "LateAfter", "Triggers", "Paused"},
+	reflect.TypeFor[JobSpec]():       {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
 	reflect.TypeFor[StartRun]():      {"Call"},
 	reflect.TypeFor[Token]():         {"Job"},
 	reflect.TypeFor[Schedule]():      {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar"},
 	reflect.TypeFor[Event]():         {"Subject", "Cause", "FailedInRow", "Resolves"},
 	reflect.TypeFor[Notification]():  {"Receiver", "Repeats", "Incident", "Since"},
 	reflect.TypeFor[NotifyStats]():   {"Merged", "Receivers", "ForReceivers"},
+	reflect.TypeFor[Shards]():        {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
+	reflect.TypeFor[Shard]():         {"Label", "Deferred"},
+	reflect.TypeFor[RunTask]():       {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
+	reflect.TypeFor[Cut]():           {"LeftOut"},
+	reflect.TypeFor[Placement]():     {"Version"},
+	reflect.TypeFor[Follow]():        {"Days"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.
@@ -239,6 +250,8 @@ func specWith(part any) *JobSpec {
 		return part
 	case *Schedule:
 		return &JobSpec{Schedules: []Schedule{*part}}
+	case *Shards:
+		return &JobSpec{Tasks: []Task{{Shards: part}}}
 	case *History:
 		return &JobSpec{History: *part}
 	case *Task:

@@ -114,10 +114,7 @@ func settle(c *change, run *Run, dep *Task, t *RunTask, at Time) *RunTask {
 		return end(TaskCancelled, "")
 	}
 	if t.State.Failed() && rt.Upstream == "" {
-		rt.Upstream = t.Name
-		if t.State == TaskUpstreamFailed {
-			rt.Upstream = t.Upstream
-		}
+		rt.Upstream = failureBehind(t)
 	}
 	if dep.Condition() == RunIfAllSuccess {
 		switch {
@@ -141,4 +138,12 @@ func settle(c *change, run *Run, dep *Task, t *RunTask, at Time) *RunTask {
 		return end(TaskCancelled, "")
 	}
 	return releaseTask(c, run, dep, at)
+}
+
+// failureBehind returns the task to which the failure of a task goes back.
+func failureBehind(t *RunTask) string {
+	if t.State == TaskUpstreamFailed {
+		return t.Upstream
+	}
+	return t.Name
 }

@@ -101,7 +101,9 @@ func (a *audit) indexes() {
 			held = append(held, s.Ref().String())
 			a.require(a.v.Node(s.Current.Node) != nil && s.Current.Number > 0, "%s is held by nobody", s.Ref())
 		case s.State == ShardPending:
-			pending = append(pending, s.Ref().String())
+			if !s.Deferred {
+				pending = append(pending, s.Ref().String())
+			}
 			a.require(s.Current.Node == "", "%s is pending on node %s", s.Ref(), s.Current.Node)
 		default:
 			a.require(s.State.Ended(), "%s has state %q", s.Ref(), s.State)
@@ -246,22 +248,35 @@ func (a *audit) task(r *Run, task *RunTask, open int) {
 	a.require(task.Live == open, "run %s: task %s has %d live shards, it says %d", r.ID, task.Name, open, task.Live)
 	a.require(task.Made <= task.Shards, "run %s: task %s has made %d of %d shards", r.ID, task.Name, task.Made, task.Shards)
 	if spec := a.v.Spec(r); spec != nil {
-		s := spec.Task(task.Name).Shards
-		if s != nil && s.MaxParallel > 0 {
-			a.require(open <= s.MaxParallel, "run %s: task %s has %d live shards, at most %d may be", r.ID, task.Name, open, s.MaxParallel)
-		}
+		s := spec.Task(task.Name)
+		a.deferred(r, task)
+		admitted, limit := open-len(task.Deferred), parallelOf(s, task)
 		if r.Opened && !r.Cancelling && !r.State.Ended() && (task.State == TaskPending || task.State == TaskRunning) {
-			a.require(task.Made == task.Shards || open == maxLive || s != nil && open == s.MaxParallel,
+			a.require(task.Made == task.Shards && len(task.Deferred) == 0 || admitted >= limit || a.v.uncut(s, task),
 				"run %s: task %s holds shards back: %d of %d made, %d live", r.ID, task.Name, task.Made, task.Shards, open)
 		}
 	}
+	moves := a.v.Spec(r) == nil || len(task.Nodes) > 0 && a.v.Spec(r).Task(task.Name).Shards.Divides()
 	for i := range task.Nodes {
 		s := a.v.Shard(r.ID, task.Name, i)
 		if s != nil && r.Opened && i < task.Made {
-			a.require(s.NodeID == task.Nodes[i], "run %s: shard %d of task %s is bound to %q, not %q", r.ID, i, task.Name, s.NodeID, task.Nodes[i])
-			a.require(!s.State.Held() || s.Current.Node == s.NodeID, "%s is on %s, bound to %s", s.Ref(), s.Current.Node, s.NodeID)
+			a.require(s.NodeID == task.Nodes[i] || s.NodeID == "" && moves, "run %s: shard %d of task %s is bound to %q, not %q", r.ID, i, task.Name, s.NodeID, task.Nodes[i])
+			a.require(!s.State.Held() || s.MayGoTo(s.Current.Node), "%s is on %s, bound to %s", s.Ref(), s.Current.Node, s.NodeID)
 		}
 	}
+}
+
+// deferred: a task lists its deferred shards, which are pending, and all its live ones are of its run's version.
+func (a *audit) deferred(r *Run, task *RunTask) {
+	var indexes []int
+	for s := range a.v.ShardsOfTask(r.ID, task.Name) {
+		if s.Deferred {
+			indexes = append(indexes, s.Index)
+		}
+		a.require(!s.Deferred || s.State == ShardPending, "%s is deferred and %s", s.Ref(), s.State)
+		a.require(s.State.Ended() || s.Version == r.Version, "%s is of version %d, its run of %d", s.Ref(), s.Version, r.Version)
+	}
+	a.require(slices.Equal(indexes, task.Deferred) || task.Again == againChosen, "run %s: task %s lists %v as deferred, not %v", r.ID, task.Name, task.Deferred, indexes)
 }
 
 // follows: the entries of the after lists are those of the jobs' current versions.

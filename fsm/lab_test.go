@@ -186,7 +186,7 @@ func (l *lab) report(s *Shard, kind ReportKind, outcome string) error {
 // cut says for which nodes the task of an uncut shard is cut.
 func (l *lab) cut(s *Shard, nodes ...string) error {
 	l.t.Helper()
-	return l.one(OpCutTasks, CutTasks{At: l.now, Cuts: []Cut{{s.Ref(), nodes}}})
+	return l.one(OpCutTasks, CutTasks{At: l.now, Cuts: []Cut{{AttemptRef: s.Ref(), Nodes: nodes}}})
 }
 
 func (l *lab) displace(s *Shard, kind DisplaceKind) error {

@@ -70,7 +70,6 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	job := &Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
 	version := &JobVersion{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, Reads: model.ReadsOf(&p.Spec)}
 	version.SetSpec(&p.Spec)
-	var after []string
 	var replaced *JobSpec
 	var before *JobVersion
 	if old := c.Job(key); old != nil {
@@ -81,7 +80,6 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 			return result
 		}
 		replaced = before.Spec()
-		after = replaced.After
 		copied := *old
 		job = &copied
 	} else {
@@ -96,7 +94,7 @@ func putJob(c *change, p *PutJob, at Time) PutResult {
 	c.putJob(job)
 	version.Version = job.Version
 	c.putVersion(version)
-	putFollows(c, key, after, p.Spec.After)
+	putFollows(c, key, replaced, &p.Spec)
 	putWatch(c, key, p.Spec.WatchRules(), at)
 	recountPools(c, replaced, &p.Spec)
 	countReceivers(c, replaced, -1)

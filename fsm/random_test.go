@@ -74,6 +74,7 @@ func authorSpec(i, change int) JobSpec {
 		s.Params = []Param{{Name: "p", Default: new("d")}}
 		if change%3 > 0 {
 			s.After = []string{"manual", "allow"}[:change%3]
+			s.AfterWhen = []string{"", model.AfterAny, model.AfterSameDay}[change/4]
 		}
 	}
 	if i%2 == 0 || change%3 == 0 {
@@ -151,6 +152,8 @@ func (a *author) step() (Opcode, any) {
 		return OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(Format + 1)}
 	case n < 48:
 		return a.deliver(v)
+	case n == 93:
+		return a.changeRun(v)
 	case n == 94:
 		return a.imported(v)
 	case n >= 95:

@@ -88,6 +88,12 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 		endRun(c, &r, cmd.At)
 		return c.Run(r.ID), nil
 	}
+	readmit(c, &r, armed, behind, cmd.At)
+	return c.Run(r.ID), nil
+}
+
+// readmit puts a run that is retried before those that clearWay has found, and releases its tasks once it may.
+func readmit(c *change, r *Run, armed []*Shard, behind []*Run, at Time) {
 	for _, gate := range armed {
 		r.WaitsFor = append(r.WaitsFor, gate.RunID)
 		retract(c, gate, WhyManual)
@@ -95,11 +101,10 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 	for _, other := range behind {
 		addCondition(c, other, r.ID)
 	}
-	c.putRun(&r)
+	c.putRun(r)
 	if len(r.WaitsFor) == 0 {
-		admitRun(c, c.Run(r.ID), cmd.At)
+		admitRun(c, c.Run(r.ID), at)
 	}
-	return c.Run(r.ID), nil
 }
 
 func mayRetry(c *change, run *Run, at Time) error {
@@ -108,7 +113,7 @@ func mayRetry(c *change, run *Run, at Time) error {
 	case job.Deleting:
 		return fmt.Errorf("job %s: %w", run.JobKey(), ErrDeleting)
 	case !run.State.Ended():
-		return fmt.Errorf("%w: run %s is %s: it can be retried once it has ended", ErrConflict, run.ID, run.State)
+		return fmt.Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", ErrConflict, run.ID, run.State)
 	case run.State == RunSucceeded:
 		return fmt.Errorf("%w: run %s has succeeded: there is nothing to retry", ErrConflict, run.ID)
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
@@ -141,22 +146,31 @@ func clearWay(c *change, run *Run) (armed []*Shard, behind []*Run, err error) {
 	return armed, behind, nil
 }
 
-// reopen makes an ended run active again, which the caller puts, and its tasks
-// wait that are to be done over. The shards that they have stay, so that attempts count on.
-func reopen(c *change, r *Run, at Time) {
-	spec := c.Spec(r)
+// reactivate makes an ended run active again, which the caller puts. Its tasks stay as they are.
+func reactivate(c *change, r *Run, at Time) {
 	r.FailedBefore = c.supportsFormat(3) && (r.FailedBefore || r.State == RunFailed)
 	r.State = RunRunning
 	if r.StartedAt == 0 {
 		r.State = RunPending
 	} else {
-		setDeadline(r, spec, at)
+		setDeadline(r, c.Spec(r), at)
 	}
 	r.Opened, r.Cancelling, r.TimedOut, r.EndedAt, r.Reason, r.Condition = true, false, false, 0, "", nil
-	r.TasksDone, r.TasksFailed, r.Blocked = r.TasksTotal, 0, false
+	stats := c.statsFor(r.JobKey())
+	dropRunOf(stats, r)
+	c.putStats(stats)
+	r.Bytes, r.Failure, r.CancelledBy, r.Blocked = 0, nil, "", false
+	keepResult(c, r)
+}
+
+// reopen reactivates a run, and has its tasks wait that are to be done over. The shards that they have stay, so that
+// attempts count on.
+func reopen(c *change, r *Run, at Time) {
+	reactivate(c, r, at)
+	r.TasksDone, r.TasksFailed = r.TasksTotal, 0
 	skipped := map[string]bool{}
 	over := map[string]bool{}
-	for _, t := range model.InOrder(spec) {
+	for _, t := range model.InOrder(c.Spec(r)) {
 		rt := c.Task(r.ID, t.Name)
 		hangs, skip := 0, false
 		for _, d := range t.DependsOn {
@@ -177,11 +191,6 @@ func reopen(c *change, r *Run, at Time) {
 			skipped[t.Name] = rt.State == TaskSkipped
 		}
 	}
-	stats := c.statsFor(r.JobKey())
-	dropRunOf(stats, r)
-	c.putStats(stats)
-	r.Bytes, r.Failure, r.CancelledBy = 0, nil, ""
-	keepResult(c, r)
 }
 
 // skipTask skips a task because one that it depends on stays skipped.
@@ -198,6 +207,7 @@ func skipTask(c *change, old *RunTask, at Time) {
 // there are none, only what did not succeed of it is.
 func redoTask(c *change, old *RunTask, hangs int) {
 	rt := RunTask{RunID: old.RunID, Name: old.Name, State: TaskWaiting, Unmet: hangs, Shards: old.Shards, Again: againAll, Base: old.Base, Bytes: old.Bytes}
+	rt.MaxParallel = old.MaxParallel
 	done := 0
 	for s := range c.ShardsOfTask(old.RunID, old.Name) {
 		rt.Base = max(rt.Base, s.Current.Number)
@@ -215,6 +225,7 @@ func redoTask(c *change, old *RunTask, hangs int) {
 	if hangs == 0 && (old.Made > 0 || old.Again == againRest) {
 		rt.Again, rt.Done, rt.Nodes, rt.StartedAt = againRest, done, old.Nodes, old.StartedAt
 		rt.Output, rt.Unread, rt.Items, rt.Listed = old.Output, old.Unread, old.Items, old.Listed
+		rt.LeftOut = old.LeftOut
 	}
 	c.putTask(&rt)
 }

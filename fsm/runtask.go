@@ -12,26 +12,9 @@ const (
 	againRest = "rest"
 	// againAll: every shard, since what the task depends on is done over.
 	againAll = "all"
+	// againChosen: the failed shards that a person has chosen, which are in Deferred until the task is released.
+	againChosen = "chosen"
 )
-
-// bindGate gives the gate of a per_node task the node that it has started on.
-func bindGate(c *change, run *Run) {
-	rt := *c.Task(run.ID, run.Gate)
-	gate := *c.Shard(run.ID, run.Gate, 0)
-	if len(rt.Nodes) == 0 || gate.NodeID != "" {
-		return
-	}
-	nodes := append([]string(nil), rt.Nodes...)
-	for i, id := range nodes {
-		if id == gate.Current.Node {
-			nodes[i] = nodes[0]
-		}
-	}
-	nodes[0] = gate.Current.Node
-	rt.Nodes, gate.NodeID, gate.Among = nodes, nodes[0], nil
-	c.putTask(&rt)
-	c.putShard(&gate)
-}
 
 // shardEnded adds a shard's final state up into its task, and the task's into
 // the graph.
@@ -49,13 +32,22 @@ func shardEnded(c *change, s *Shard, at Time) {
 		rt.Failed++
 	case ShardCancelled:
 		rt.Cancelled++
+	case model.ShardSkipped:
+		rt.Skipped++
 	}
-	if rt.Reason == "" {
+	if rt.Reason == "" && s.State != model.ShardSkipped {
 		rt.Reason = s.Reason
+	}
+	if s.State == ShardSucceeded && s.Index == 0 && c.taskOf(run, s.Task).Shards.Empty() {
+		c.removeShard(s) // it only opened the run
+		rt.Shards, rt.Made, rt.Done, rt.Reason = 0, 0, 0, model.ReasonEmpty
+	}
+	if run.Cancelling {
+		rt.Deferred = nil // those shards are cancelled with the others
 	}
 	// A run that is being given up makes no more shards: it is cancelled, or ends
 	// before its gate was known to have started.
-	if run.Opened && !run.Cancelling && rt.Made < rt.Shards {
+	if run.Opened && !run.Cancelling && (rt.Made < rt.Shards || len(rt.Deferred) > 0) {
 		makeShards(c, run, c.taskOf(run, s.Task), &rt, at)
 	}
 	if rt.Live == 0 {
@@ -109,9 +101,11 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 	if rt.State != TaskWaiting {
 		return nil
 	}
-	if rt.Again != againRest {
+	if rt.Again == againChosen {
+		redoChosen(c, run, &rt)
+	} else if rt.Again != againRest {
 		rt.Nodes = nil
-		if perNode(t) && !c.supportsFormat(3) {
+		if t.Shards.ForEachNode() && !c.supportsFormat(3) {
 			rt.Nodes = c.readyNodes()
 		}
 		if err := cutTask(c, run, t, &rt); err != "" {
@@ -130,6 +124,9 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 		return nil
 	}
 	endTask(&rt, at)
+	if rt.Shards == 0 && c.supportsFormat(model.FleetFormat) {
+		rt.Reason = model.ReasonEmpty
+	}
 	c.putTask(&rt)
 	return &rt
 }
@@ -146,23 +143,6 @@ func removeSurplus(c *change, rt *RunTask) {
 	}
 }
 
-func perNode(t *Task) bool { return t.Shards != nil && t.Shards.PerNode }
-
-// uncut reports whether the leader has yet to say for which nodes a task is cut.
-func (v *View) uncut(t *Task, rt *RunTask) bool {
-	return perNode(t) && len(rt.Nodes) == 0 && v.supportsFormat(3)
-}
-
-func (v *View) readyNodes() []string {
-	var ids []string
-	for n := range v.Nodes() {
-		if n.Status == NodeReady && len(ids) < MaxShards {
-			ids = append(ids, n.ID)
-		}
-	}
-	return ids
-}
-
 // cutTask decides how many shards a task has. It returns why that cannot be told.
 func cutTask(c *change, run *Run, t *Task, rt *RunTask) (why string) {
 	s := t.Shards
@@ -170,7 +150,13 @@ func cutTask(c *change, run *Run, t *Task, rt *RunTask) (why string) {
 	if s == nil {
 		return ""
 	}
-	pieces := s.Count
+	if s.Empty() {
+		if t.Name != run.Gate { // a gate has one shard, without a process: a node decides whether the run happens (rule 25)
+			rt.Shards = 0
+		}
+		return ""
+	}
+	pieces := s.Pieces()
 	if s.PerNode {
 		pieces = max(len(rt.Nodes), 1) // with no node yet, the first that comes
 	}
@@ -220,81 +206,10 @@ func (v *View) tooManyShards(rt *RunTask) string {
 	return fmt.Sprintf("with its %d shards the run would have %d, at most %d are allowed: set count in shards", rt.Shards, sum, MaxRunShards)
 }
 
-// CutTasks says for which nodes tasks with per_node are cut: those that may take them,
-// which takes rules that Apply cannot judge. Each answer stands at its cut's place.
-type CutTasks struct {
-	At   Time  `codec:"at"`
-	Cuts []Cut `codec:"c"`
-}
-
-// Cut is about the first shard of a task, which waits for it.
-type Cut struct {
-	AttemptRef `codec:"r"`
-	// Nodes are the IDs of the nodes, each once, at least one.
-	Nodes []string `codec:"n"`
-}
-
-func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
-	results := make([]error, len(cmd.Cuts))
-	for i := range cmd.Cuts {
-		results[i] = cutForNodes(c, &cmd.Cuts[i], cmd.At)
-	}
-	return results, nil
-}
-
-func cutForNodes(c *change, cut *Cut, at Time) error {
-	old := c.Shard(cut.RunID, cut.Task, cut.Shard)
-	if old == nil || !old.Uncut || old.State != ShardPending || old.Current.Number != cut.Attempt {
-		return ErrStale
-	}
-	seen := map[string]bool{}
-	for _, id := range cut.Nodes {
-		if c.Node(id) == nil || seen[id] {
-			return ErrStale // forgotten since the leader looked
-		}
-		seen[id] = true
-	}
-	if len(cut.Nodes) == 0 || len(cut.Nodes) > MaxShards {
-		return fmt.Errorf("%w: a task for %d nodes", ErrInvalid, len(cut.Nodes))
-	}
-	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
-	t := c.taskOf(run, cut.Task)
-	rt.Nodes = cut.Nodes
-	if why := cutTask(c, run, t, &rt); why != "" {
-		if run.Opened {
-			finishShard(c, old, ShardFailed, why, at)
-		} else {
-			decideOutcome(c, run, OutcomeRan, "", at)
-			failGate(c, run, old, why, at)
-		}
-		return nil
-	}
-	removeSurplus(c, &rt)
-	first := *old
-	first.Uncut = false
-	if rt.Shards > 1 {
-		first.Count = rt.Shards
-	}
-	if run.Opened {
-		first.NodeID = rt.Nodes[0]
-	} else {
-		first.Among = rt.Nodes
-	}
-	c.putShard(&first)
-	if run.Opened {
-		makeShards(c, run, t, &rt, at)
-	}
-	c.putTask(&rt)
-	return nil
-}
-
 // makeShards puts up the next shards of a task, as many as may be live at a time;
 // the caller puts the task. Before the run is opened that is its gate alone.
 func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
-	limit, end := maxLive, rt.Shards
-	if t.Shards != nil && t.Shards.MaxParallel > 0 {
-		limit = min(limit, t.Shards.MaxParallel)
-	}
+	limit, end := parallelOf(t, rt), rt.Shards
 	uncut := c.uncut(t, rt)
 	if !run.Opened || uncut {
 		end = min(end, 1)
@@ -303,6 +218,7 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 	if !run.Opened {
 		line = model.PlaceInLine(max(at, run.NotBefore), c.Spec(run).Rank())
 	}
+	admitDeferred(c, rt, limit, line)
 	for rt.Made < end && rt.Live < limit {
 		i := rt.Made
 		rt.Made++
@@ -331,55 +247,47 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 		} else if t.StaysAtOrigin(run) {
 			s.NodeID = run.Origin
 		}
+		s.Label = c.labelOf(t, s)
 		c.putShard(s)
 		rt.Live++
 	}
 }
 
-// Slice is what a shard has to do.
-type Slice struct {
-	Index, Count int
-	// Start and End bound it: Start is in it, End is not. They are numbers of the
-	// range, or places in the list.
-	Start, End int64
-	// Items is the shard's part of the list; nil if there is none.
-	Items []string
+// labelOf returns the name of a shard of a task; "" if it has only its number, or waits for its node.
+func (v *View) labelOf(t *Task, s *Shard) string {
+	switch {
+	case t.Shards == nil || !v.supportsFormat(model.FleetFormat):
+		return ""
+	case !t.Shards.PerNode:
+		return t.Shards.LabelOf(t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t)))
+	case s.NodeID != "":
+		return v.NodeName(s.NodeID)
+	}
+	return ""
 }
+
+// Slice is what a shard has to do.
+type Slice = model.Slice
 
 // Slice returns what a shard of an active run has to do.
 func (v *View) Slice(s *Shard) Slice {
-	out := Slice{Index: s.Index, Count: max(s.Count, 1), Start: int64(s.Index), End: int64(s.Index) + 1}
-	version := v.Version(s.JobKey(), s.Version)
-	if version == nil {
-		return out
+	var t *Task
+	if version := v.Version(s.JobKey(), s.Version); version != nil {
+		t = version.Spec().Task(s.Task)
 	}
-	t := version.Spec().Task(s.Task)
-	if t == nil || t.Shards == nil {
-		return out
+	if t == nil {
+		t = &Task{}
 	}
-	switch items := t.Shards.Items; {
-	case t.Shards.Range != nil:
-		first, last := t.Shards.Range[0], t.Shards.Range[1]
-		start, end := cut(last-first, out)
-		out.Start, out.End = first+start, first+end
-	case t.Shards.ItemsFrom != "":
-		if from := v.Task(s.RunID, t.Shards.ItemsFrom); from != nil {
-			out.setItems(from.Items)
-		}
-	case len(items) > 0:
-		out.setItems(items)
-	}
-	return out
+	return t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t))
 }
 
-func (s *Slice) setItems(items []string) {
-	s.Start, s.End = cut(int64(len(items)), *s)
-	s.Items = items[s.Start:s.End]
-}
-
-// cut returns the bounds of one piece of n things.
-func cut(n int64, s Slice) (start, end int64) {
-	size := (n + int64(s.Count) - 1) / int64(s.Count)
-	start = min(int64(s.Index)*size, n)
-	return start, min(start+size, n)
+// listFor returns the items that another task of the run has written for t; nil if there are none.
+func (v *View) listFor(run string, t *Task) []string {
+	if t.Shards == nil || t.Shards.ItemsFrom == "" {
+		return nil
+	}
+	if from := v.Task(run, t.Shards.ItemsFrom); from != nil {
+		return from.Items
+	}
+	return nil
 }

@@ -59,7 +59,8 @@ const (
 	byDeadline = "deadline"
 	// byNode lists the shards that a node holds.
 	byNode = "node"
-	// byPending lists the shards that wait for a place, in the order of the queue, and queued backfills.
+	// byPending lists the shards that wait for a place, in the order of the queue, queued backfills, and follows
+	// with a success that has no day yet.
 	byPending = "pending"
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
 	// try, and deleted jobs by when they were.
@@ -219,7 +220,7 @@ var layouts = []*layout{
 	tableOf(tablePools, index(indexID, func(p *Pool) []byte { return text(p.Name) })),
 	tableOf(tableScaling, index(indexID, func(e *ScaleEvent) []byte { return number(e.Index) })),
 	tableOf(tableStaged, index(indexID, func(p *StagedPiece) []byte { return number(uint64(max(p.Piece, 0))) })),
-	ofJob(tableOf(tableFollows, index(indexID, func(f *Follow) []byte { return followKey(f.Namespace, f.Upstream, f.Job) })),
+	ofJob(tableOf(tableFollows, index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
 		func(f *Follow) JobKey { return JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
 	ofJob(tableOf(tableNotifications, notificationIndexes()...), (*Notification).JobKey, byJob),
 	tableOf(tableNotifyStats, index(indexID, func(*NotifyStats) []byte { return text("notifications") })),
@@ -299,7 +300,7 @@ func shardIndexes() []*memdb.IndexSchema {
 			return heldKey(s.Current.Node, shardKey(s.RunID, s.Task, s.Index))
 		}),
 		index(byPending, func(s *Shard) []byte {
-			if s.State != ShardPending {
+			if s.State != ShardPending || s.Deferred {
 				return nil
 			}
 			return timed(s.Line, shardKey(s.RunID, s.Task, s.Index))

@@ -38,6 +38,8 @@ type Placement struct {
 	Incarnation uint64 `codec:"i"`
 	// Reason says why this node, for people.
 	Reason string `codec:"y,omitempty"`
+	// Version, if set, is that of the job whose rules the node was found by.
+	Version uint64 `codec:"v,omitempty"`
 }
 
 // ArmShards places pending shards; each answer stands at its placement's place.
@@ -60,7 +62,7 @@ func arm(c *change, p *Placement, at Time) error {
 	if old == nil || old.State != ShardPending || old.Current.Number != p.Attempt {
 		return ErrStale
 	}
-	if old.Uncut || !old.MayGoTo(p.Node) {
+	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || p.Version != 0 && p.Version != old.Version {
 		return ErrStale
 	}
 	if !fitsPools(c, old.Pools) {
@@ -110,7 +112,7 @@ const shardBytes = 700
 
 // sizeOfShard returns about how many bytes of memory the shard takes.
 func sizeOfShard(s *Shard) int {
-	sum := shardBytes + sizeOfAttempt(&s.Current)
+	sum := shardBytes + len(s.Label) + sizeOfAttempt(&s.Current)
 	for i := range s.Past {
 		sum += sizeOfAttempt(&s.Past[i])
 	}
@@ -134,7 +136,7 @@ func endAttempt(s *Shard) {
 // finishShard gives a shard its final state.
 func finishShard(c *change, old *Shard, state ShardState, reason string, at Time) {
 	s := *old
-	s.State, s.Reason, s.Why = state, reason, ""
+	s.State, s.Reason, s.Why, s.Deferred = state, reason, "", false
 	c.putShard(&s)
 	shardEnded(c, &s, at)
 }

@@ -130,7 +130,8 @@ func TestSlices(t *testing.T) {
 		}
 		at := int64(0)
 		for i := range pieces {
-			start, end := cut(c.n, Slice{Index: i, Count: pieces})
+			slice := (&Shards{Range: &[2]int64{0, c.n}}).Slice(i, pieces, nil)
+			start, end := slice.Start, slice.End
 			if start != at || end <= start {
 				t.Errorf("%d in %d: piece %d is [%d, %d) after %d", c.n, c.count, i, start, end, at)
 			}

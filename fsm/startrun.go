@@ -263,12 +263,12 @@ func cancelWaiting(c *change, run *Run, at Time) {
 // cancelTask ends a task of which nothing runs.
 func cancelTask(c *change, t *RunTask, at Time) {
 	rt := *t
-	rt.State, rt.EndedAt, rt.Live = TaskCancelled, at, 0
+	rt.State, rt.EndedAt, rt.Live, rt.Deferred = TaskCancelled, at, 0, nil
 	c.putTask(&rt)
 	for s := range c.ShardsOfTask(t.RunID, t.Name) {
 		if !s.State.Ended() {
 			gone := *s
-			gone.State, gone.Why = ShardCancelled, ""
+			gone.State, gone.Why, gone.Deferred = ShardCancelled, "", false
 			c.putShard(&gone)
 		}
 	}

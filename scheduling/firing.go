@@ -227,7 +227,7 @@ func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error)
 func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start fsm.Time) *fsm.Placement {
 	spec := version.Spec()
 	job, gate := spec.Key(), spec.Gate()
-	if gate.Shards != nil && gate.Shards.PerNode {
+	if gate.Shards.ForEachNode() {
 		return nil // the placing loop finds out first for which nodes it is cut
 	}
 	req := &placement.Request{

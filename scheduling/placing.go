@@ -46,8 +46,17 @@ func (l *Leader) planner() *placement.Planner {
 func (l *Leader) facts() placement.Facts {
 	return placement.Facts{
 		NodeLoads: l.loads, Ready: l.ready, Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
-		Suspect: func(node string) bool { return l.Health(node) != model.HealthOK },
+		Suspect:     func(node string) bool { return l.Health(node) != model.HealthOK },
+		LastContact: l.lastContact,
 	}
+}
+
+// lastContact returns how long ago this leader last answered a node.
+func (l *Leader) lastContact(node string) time.Duration {
+	if answered, ok := l.Leases.Contact(node); ok {
+		return time.Duration(l.Clock.Mono() - answered)
+	}
+	return 0
 }
 
 // planGap is the least time between two plans, after one that took so long. A plan

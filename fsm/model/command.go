@@ -73,6 +73,11 @@ const (
 	OpDeleteCalendar Opcode = 101 // DELETE /v1/calendars/{name}
 	OpReleaseJob     Opcode = 102 // POST /v1/jobs/{name}/release
 	OpNoteTrigger    Opcode = 103 // nodes, through the leader
+
+	OpRetryShards   Opcode = 128 // POST /v1/runs/{id}/tasks/{task}/retry
+	OpSetParallel   Opcode = 129 // PUT /v1/runs/{id}/tasks/{task}/max-parallel
+	OpUpdateRun     Opcode = 130 // POST /v1/runs/{id}/update
+	OpDateSuccesses Opcode = 131 // the loop for followers of the same day
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

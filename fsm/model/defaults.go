@@ -39,6 +39,9 @@ func (d *Defaults) Fill(s *JobSpec) {
 		}
 		s.Schedules[i].Timezone = cmp.Or(s.Schedules[i].Timezone, d.Timezone)
 	}
+	if s.AfterWhen == AfterSameDay {
+		s.AfterTimezone = cmp.Or(s.AfterTimezone, d.Timezone)
+	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		if t.DriverKind().Process {

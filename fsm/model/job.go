@@ -83,6 +83,10 @@ type JobSpec struct {
 	// After names jobs of the same namespace: once each of them has had a run
 	// that succeeded since this job's last run of that kind, a run starts.
 	After []string `codec:"af,omitempty" json:"after,omitempty"`
+	// AfterWhen is another condition on those successes; empty means AfterAll. AfterTimezone is the zone of the days of
+	// AfterSameDay; empty means UTC.
+	AfterWhen     string `codec:"aw,omitempty" json:"after_when,omitempty"`
+	AfterTimezone string `codec:"az,omitempty" json:"after_timezone,omitempty"`
 	// ExpectedDuration is how long a run takes when nothing is wrong; 0 means that
 	// nobody has said.
 	ExpectedDuration Duration `codec:"ed,omitempty" json:"expected_duration,omitempty"`
@@ -114,6 +118,29 @@ type JobSpec struct {
 
 // Key returns the name of the job that the spec describes.
 func (s *JobSpec) Key() JobKey { return JobKey{s.Namespace, s.Name} }
+
+// Conditions on the jobs that a job follows.
+const (
+	// AfterAll: each has succeeded since the follower's last run of that kind.
+	AfterAll = "all"
+	// AfterAny: one has.
+	AfterAny = "any"
+	// AfterSameDay: each has, with runs that were due on one day.
+	AfterSameDay = "same_day"
+)
+
+// DescribeAfter puts jobs of an after list into words, with the condition. day is that of AfterSameDay, if it is known.
+func DescribeAfter(jobs []string, when, day string) string {
+	switch {
+	case when == AfterAny:
+		return strings.Join(jobs, " or ")
+	case when == AfterSameDay && day != "":
+		return strings.Join(jobs, ", ") + " for " + day
+	case when == AfterSameDay:
+		return strings.Join(jobs, ", ") + " on the same day"
+	}
+	return strings.Join(jobs, ", ")
+}
 
 // Misfire policies.
 const (
@@ -249,6 +276,8 @@ type HTTPCall struct {
 const (
 	OnLossRestart = "restart"
 	OnLossFail    = "fail"
+	// OnLossSkip is for per_node tasks: the task goes on without that shard.
+	OnLossSkip = "skip"
 )
 
 // Defaults of a task.
@@ -277,7 +306,7 @@ func (t *Task) KillGrace() Duration {
 // RestartOnLoss reports whether a shard whose node was lost is tried again. A call
 // cannot be fenced: it may have been made, so it is repeated only if it may be.
 func (t *Task) RestartOnLoss() bool {
-	return t.OnNodeLoss != OnLossFail && (!t.DriverKind().Remote || t.Idempotent)
+	return t.OnNodeLoss != OnLossFail && t.OnNodeLoss != OnLossSkip && (!t.DriverKind().Remote || t.Idempotent)
 }
 
 // Load is the task's weight, at least 1.

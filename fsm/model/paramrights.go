@@ -70,7 +70,16 @@ func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error 
 // isOutput reports whether a reference stands for what another task has printed.
 func (t *Task) isOutput(ref string) bool {
 	_, ok := OutputReference(ref)
-	return ok || ref == "shard.items" && t.Shards != nil && t.Shards.ItemsFrom != ""
+	return ok || t.listedVariable(ref) != ""
+}
+
+// listedVariable returns the variable with the value of a reference that stands for items which another task has
+// printed; "" for other references.
+func (t *Task) listedVariable(ref string) string {
+	if t.Shards == nil || t.Shards.ItemsFrom == "" {
+		return ""
+	}
+	return map[string]string{"shard.items": "ROTA_SHARD_ITEMS", "shard.item": "ROTA_SHARD_ITEM", "shard.name": "ROTA_SHARD_NAME"}[ref]
 }
 
 // refuses returns why a value may not stand in a place, and what to do; "" if it may. What comes

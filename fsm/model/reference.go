@@ -93,8 +93,9 @@ func References(s string) ([]string, error) {
 // fixedReferences are the names that every attempt has a value for.
 var fixedReferences = map[string]bool{
 	"run.id": true, "run.job": true, "run.namespace": true, "run.version": true, "run.scheduled_at": true,
-	"run.trigger": true, "run.upstream_id": true, "run.attempt": true,
+	"run.trigger": true, "run.upstream_id": true, "run.upstream_day": true, "run.attempt": true,
 	"shard.index": true, "shard.count": true, "shard.start": true, "shard.end": true, "shard.items": true,
+	"shard.item": true, "shard.name": true,
 	"node.name": true, "node.id": true, "node.region": true, "node.zone": true,
 }
 
@@ -117,7 +118,7 @@ func CheckReference(name string) error {
 		return nil
 	}
 	return fmt.Errorf("%w: ${%s}: there is no such value; want run.id, run.job, run.namespace, run.version, run.scheduled_at, run.trigger, "+
-		"run.upstream_id, run.attempt, shard.index, shard.count, shard.start, shard.end, shard.items, "+
+		"run.upstream_id, run.upstream_day, run.attempt, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
 		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output or secrets.NAME", ErrInvalid, name)
 }
 

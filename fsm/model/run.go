@@ -115,6 +115,10 @@ type Run struct {
 	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
 	// LateAt is when receivers are notified if it has not started; unset if none would be, or they were.
 	LateAt Time `codec:"lt,omitempty" json:"-"`
+	// UpstreamAt is the WorkTime of the run that this one follows, UpstreamDay the day (2026-03-01) that all of
+	// them share under AfterSameDay.
+	UpstreamAt  Time   `codec:"ua,omitempty" json:"-"`
+	UpstreamDay string `codec:"ud,omitempty" json:"upstream_day,omitempty"`
 	// Origin is the ID of the node whose boot or path has started the run.
 	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
 }
@@ -135,6 +139,20 @@ func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt()
 
 // FireTime returns the time of the schedule that the run does the work of; unset if there is none.
 func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
+
+// WorkTime returns the time whose day the run counts for: its fire time, that of the run which it follows, or when it was made.
+func (r *Run) WorkTime() Time { return cmp.Or(r.FireTime(), r.UpstreamAt, r.CreatedAt) }
+
+// ParamsFor returns the run's values for those params that another version of its job has too.
+func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
+	kept := map[string]string{}
+	for i := range spec.Params {
+		if value, ok := r.Params[spec.Params[i].Name]; ok {
+			kept[spec.Params[i].Name] = value
+		}
+	}
+	return kept
+}
 
 // ByHand reports whether a person asked for the run, or for its latest retry.
 func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.Retries > 0 }

@@ -62,4 +62,12 @@ type RunTask struct {
 	Base  int    `codec:"b,omitempty" json:"-"`
 	// Bytes is about how much memory the shards that have ended take.
 	Bytes int `codec:"by,omitempty" json:"-"`
+	// Skipped counts the shards that the task went on without.
+	Skipped int `codec:"sk,omitempty" json:"skipped,omitempty"`
+	// LeftOut names the nodes that a per_node task has no shard for, since they could not work.
+	LeftOut []string `codec:"lo,omitempty" json:"left_out,omitempty"`
+	// MaxParallel, if set, takes the place of the job's for this run.
+	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`
+	// Deferred are the indexes of the live shards that are deferred, in their order.
+	Deferred []int `codec:"df,omitempty" json:"-"`
 }

@@ -66,8 +66,8 @@ func (s *JobSpec) pastedCode(t *Task, name string) string {
 	if _, ok := OutputReference(name); ok {
 		return fmt.Sprintf(`give the task env = { OUTPUT = "${%s}" } and write "$OUTPUT"`, name)
 	}
-	if name == "shard.items" && t.Shards != nil && t.Shards.ItemsFrom != "" {
-		return `write "$ROTA_SHARD_ITEMS"`
+	if variable := t.listedVariable(name); variable != "" {
+		return `write "$` + variable + `"`
 	}
 	return ""
 }

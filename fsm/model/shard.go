@@ -8,7 +8,7 @@ import (
 // ShardState is where a shard stands; see the package documentation.
 type ShardState string
 
-// States of a shard. The last three are final.
+// States of a shard. The last four are final.
 const (
 	ShardPending    ShardState = "pending"
 	ShardArmed      ShardState = "armed"
@@ -17,7 +17,14 @@ const (
 	ShardSucceeded  ShardState = "succeeded"
 	ShardFailed     ShardState = "failed"
 	ShardCancelled  ShardState = "cancelled"
+	// ShardSkipped: its node was lost, and its task goes on without it.
+	ShardSkipped ShardState = "skipped"
 )
+
+// ShardStates returns all states of a shard.
+func ShardStates() []ShardState {
+	return []ShardState{ShardPending, ShardArmed, ShardRetracting, ShardRunning, ShardSucceeded, ShardFailed, ShardCancelled, ShardSkipped}
+}
 
 // Held reports whether the shard's attempt is bound to a node.
 func (s ShardState) Held() bool {
@@ -26,7 +33,7 @@ func (s ShardState) Held() bool {
 
 // Ended reports whether the state is final.
 func (s ShardState) Ended() bool {
-	return s == ShardSucceeded || s == ShardFailed || s == ShardCancelled
+	return s == ShardSucceeded || s == ShardFailed || s == ShardCancelled || s == ShardSkipped
 }
 
 // Why an armed attempt is being taken back.
@@ -111,6 +118,10 @@ type Shard struct {
 	// Pools are what an attempt of the shard takes of the cluster's pools.
 	Pools       []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
 	ModifyIndex uint64    `codec:"mi" json:"modify_index"`
+	// Label is the shard's name for people: a given one, its item, its part of the range, or its node.
+	Label string `codec:"la,omitempty" json:"name,omitempty"`
+	// Deferred: it is pending, and not placed before its task's max_parallel lets it.
+	Deferred bool `codec:"df,omitempty" json:"deferred,omitempty"`
 }
 
 // Ref names the shard's current attempt.
@@ -152,10 +163,13 @@ func (s *Shard) LastAttempt() *Attempt {
 	return &s.Current
 }
 
-// Name returns "task NAME", with the number of the shard if there are several.
+// Name returns "task NAME", with the number and the name of the shard if there are several.
 func (s *Shard) Name() string {
-	if s.Count > 1 {
+	switch {
+	case s.Count <= 1:
+		return "task " + s.Task
+	case s.Label == "":
 		return fmt.Sprintf("task %s, shard %d", s.Task, s.Index)
 	}
-	return "task " + s.Task
+	return fmt.Sprintf("task %s, shard %d (%s)", s.Task, s.Index, s.Label)
 }

@@ -1,23 +1,181 @@
 package model
 
+import (
+	"slices"
+	"strconv"
+)
+
 // Shards says how a task is cut. Count or PerNode say into how many pieces,
 // Range, Items or ItemsFrom of what. Count alone cuts 0..Count into single
 // numbers; Items or ItemsFrom alone make one shard of each item. PerNode is
 // exclusive with Count.
 type Shards struct {
 	Count int `codec:"c,omitempty" json:"count,omitempty"`
-	// PerNode makes one shard for each node that is ready when the task is
+	// PerNode makes one shard for each node that can work when the task is
 	// released, and binds it there.
 	PerNode bool `codec:"n,omitempty" json:"per_node,omitempty"`
 	// Range is [start, end): the end is not part of it.
 	Range *[2]int64 `codec:"r,omitempty" json:"range,omitempty"`
 	Items []string  `codec:"i,omitempty" json:"items,omitempty"`
 	// ItemsFrom names a task, one that this one depends on: its standard output
-	// is a JSON array of items.
+	// is the list of items.
 	ItemsFrom string `codec:"f,omitempty" json:"items_from,omitempty"`
 	// MaxParallel bounds how many shards of the task are at work at once; 0
 	// means that only the nodes' room does.
 	MaxParallel int `codec:"m,omitempty" json:"max_parallel,omitempty"`
+	// NoItems stands for items = [], which Items cannot hold: an empty list is not encoded.
+	NoItems bool `codec:"ni,omitempty" json:"no_items,omitempty"`
+	// ItemsFormat is how the output of ItemsFrom is read; empty means ItemsJSON.
+	ItemsFormat string `codec:"if,omitempty" json:"items_format,omitempty"`
+	// Names has one for each shard. Without Count they are as many.
+	Names []string `codec:"na,omitempty" json:"names,omitempty"`
+	// AbsentNodes is the rule of PerNode for nodes that cannot work; empty means AbsentSkip.
+	AbsentNodes string `codec:"an,omitempty" json:"absent_nodes,omitempty"`
+}
+
+// Forms of a list of items.
+const (
+	// ItemsJSON is one JSON array.
+	ItemsJSON = "json"
+	// ItemsLines is an item on each line that is not blank.
+	ItemsLines = "lines"
+	// ItemsAuto is ItemsJSON if the text begins with [, and ItemsLines otherwise.
+	ItemsAuto = "auto"
+)
+
+// Rules of a per_node task for nodes that are out of reach or faulty when it begins.
+const (
+	// AbsentSkip: they get no shard.
+	AbsentSkip = "skip"
+	// AbsentFail: they get one, which fails once the node has been away for AbsentAfter.
+	AbsentFail = "fail"
+	// AbsentWait: they get one, which waits until the node is back or has left the cluster.
+	AbsentWait = "wait"
+)
+
+// AbsentAfter is how long a node may be away before its shard of a per_node task is given up. The restart of an
+// agent takes less.
+const AbsentAfter = Duration(30e9)
+
+// ReasonEmpty is the reason of a task that has succeeded without a shard.
+const ReasonEmpty = "its list is empty: there was nothing to do"
+
+// Empty reports whether the job file gives the task nothing to do. s may be nil.
+func (s *Shards) Empty() bool {
+	return s != nil && (s.NoItems || s.Range != nil && s.Range[0] == s.Range[1])
+}
+
+// ForEachNode reports whether the task has a shard for each node. s may be nil.
+func (s *Shards) ForEachNode() bool { return s != nil && s.PerNode && !s.Empty() }
+
+// SkipsAbsent reports whether nodes that cannot work get no shard.
+func (s *Shards) SkipsAbsent() bool { return s.AbsentNodes == "" || s.AbsentNodes == AbsentSkip }
+
+// Divides reports whether each shard has a part of a range or a list.
+func (s *Shards) Divides() bool { return s.Range != nil || s.listed() }
+
+func (s *Shards) listed() bool { return len(s.Items) > 0 || s.NoItems || s.ItemsFrom != "" }
+
+// Pieces returns into how many pieces the task is cut at most; 0 if its nodes or its items decide that.
+func (s *Shards) Pieces() int {
+	if s.Count == 0 && !s.listed() {
+		return len(s.Names)
+	}
+	return s.Count
+}
+
+// usesNewerShards reports whether the task is cut, or refers to its shard, in a way that FleetFormat brings.
+func (t Task) usesNewerShards() bool {
+	if s := t.Shards; t.OnNodeLoss == OnLossSkip || s != nil && (s.Empty() || s.ItemsFormat != "" || len(s.Names) > 0 || s.AbsentNodes != "") {
+		return true
+	}
+	for _, text := range t.Texts() {
+		names, _ := References(text) // what is wrong with it is reported elsewhere
+		if slices.ContainsFunc(names, func(name string) bool {
+			return name == "shard.item" || name == "shard.name" || name == "run.upstream_day"
+		}) {
+			return true
+		}
+	}
+	return false
+}
+
+// ItemsFormatOf returns how the output of a task is read as a list; "" if it is not.
+func (s *JobSpec) ItemsFormatOf(task string) string {
+	for i := range s.Tasks {
+		if cut := s.Tasks[i].Shards; cut != nil && cut.ItemsFrom == task {
+			return cut.itemsFormat()
+		}
+	}
+	return ""
+}
+
+func (s *Shards) itemsFormat() string {
+	if s.ItemsFormat == "" {
+		return ItemsJSON
+	}
+	return s.ItemsFormat
+}
+
+// Slice is what a shard has to do.
+type Slice struct {
+	Index, Count int
+	// Start and End bound it: Start is in it, End is not. They are numbers of the
+	// range, or places in the list.
+	Start, End int64
+	// Items is the shard's part of the list; nil if there is none.
+	Items []string
+}
+
+// Slice returns one of count slices. listed are the items that ItemsFrom has written. s may be nil.
+func (s *Shards) Slice(index, count int, listed []string) Slice {
+	out := Slice{Index: index, Count: max(count, 1), Start: int64(index), End: int64(index) + 1}
+	switch {
+	case s == nil:
+	case s.Range != nil:
+		out.cut(s.Range[1] - s.Range[0])
+		out.Start, out.End = s.Range[0]+out.Start, s.Range[0]+out.End
+	case s.listed():
+		if s.ItemsFrom == "" {
+			listed = s.Items
+		}
+		out.cut(int64(len(listed)))
+		out.Items = listed[out.Start:out.End]
+	}
+	return out
+}
+
+// cut sets the bounds to those of the slice's piece of n things.
+func (s *Slice) cut(n int64) {
+	size := ceil(n, int64(s.Count))
+	s.Start = min(int64(s.Index)*size, n)
+	s.End = min(s.Start+size, n)
+}
+
+// LabelOf returns the name of a slice's shard: the one that is given, or what it works on; "" if it has only its number.
+func (s *Shards) LabelOf(slice Slice) string {
+	switch n := len(slice.Items); {
+	case slice.Index < len(s.Names):
+		return s.Names[slice.Index]
+	case n == 1:
+		return abridged(slice.Items[0], MaxNameLength)
+	case n > 1:
+		return abridged(slice.Items[0], MaxNameLength/4) + ".." + abridged(slice.Items[n-1], MaxNameLength/4)
+	case s.Range != nil && slice.End == slice.Start+1:
+		return strconv.FormatInt(slice.Start, 10)
+	case s.Range != nil && slice.End > slice.Start:
+		return strconv.FormatInt(slice.Start, 10) + ".." + strconv.FormatInt(slice.End-1, 10)
+	}
+	return ""
+}
+
+// abridged bounds a text to n bytes, and shows where it was cut.
+func abridged(text string, n int) string {
+	const mark = "…"
+	if len(text) <= n {
+		return text
+	}
+	return ClipWhole(text, n-len(mark)) + mark
 }
 
 // Bounds of a task's shards.

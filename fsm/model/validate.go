@@ -248,7 +248,10 @@ func (v *validator) recovery(path string, t *Task) {
 	v.between(path+" retry attempts", int64(t.Retry.Attempts), 0, MaxRetryAttempts)
 	v.duration(path+" retry backoff", t.Retry.Backoff)
 	v.duration(path+" retry max_backoff", t.Retry.MaxBackoff)
-	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail)
+	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail, OnLossSkip)
+	if s := t.Shards; t.OnNodeLoss == OnLossSkip && (s == nil || !s.PerNode || s.Divides()) {
+		v.add(path+" on_node_loss", "%q is for per_node shards without a range or items: the work of any other would stay undone", OnLossSkip)
+	}
 	if t.StopAfter != 0 && (t.StopAfter < MinStopAfter || t.StopAfter > MaxStopAfter) {
 		v.add(path+" stop_after", "%s is outside %s to %s", t.StopAfter, MinStopAfter, MaxStopAfter)
 	}

@@ -11,45 +11,6 @@ import (
 // MaxAfter bounds the jobs that a job may follow.
 const MaxAfter = 100
 
-// maxRangeEnd bounds a range's ends, so that its length is a number as well.
-const maxRangeEnd = 1 << 61
-
-// shards checks one task's shards block by itself.
-func (v *validator) shards(path string, t *Task) {
-	s := t.Shards
-	if s == nil {
-		return
-	}
-	v.between(path+" count", int64(s.Count), 0, MaxShards)
-	v.between(path+" max_parallel", int64(s.MaxParallel), 0, MaxShards)
-	sources := 0
-	for _, set := range []bool{s.Range != nil, len(s.Items) > 0, s.ItemsFrom != ""} {
-		if set {
-			sources++
-		}
-	}
-	switch {
-	case s.Count != 0 && s.PerNode:
-		v.add(path, "count and per_node exclude each other")
-	case sources > 1:
-		v.add(path, "want at most one of range, items and items_from, found %d", sources)
-	case s.Count == 0 && !s.PerNode && sources == 0:
-		v.add(path, "want count, per_node = true, items or items_from")
-	case s.Count == 0 && !s.PerNode && s.Range != nil:
-		v.add(path+" range", "a range needs count or per_node")
-	}
-	if r := s.Range; r != nil && (r[0] >= r[1] || r[0] < -maxRangeEnd || r[1] > maxRangeEnd) {
-		v.add(path+" range", "[%d, %d]: want a start below the end; the end is not part of the range", r[0], r[1])
-	}
-	size := 0
-	for _, item := range s.Items {
-		size += len(item)
-	}
-	if len(s.Items) > MaxItems || size > MaxItemBytes {
-		v.add(path+" items", "%d items of %d bytes: at most %d items and %d bytes are allowed", len(s.Items), size, MaxItems, MaxItemBytes)
-	}
-}
-
 // graph checks what tasks say of each other and of the job's parameters.
 func (v *validator) graph(s *JobSpec) {
 	byName := make(map[string]*Task, len(s.Tasks))
@@ -57,12 +18,12 @@ func (v *validator) graph(s *JobSpec) {
 		byName[s.Tasks[i].Name] = &s.Tasks[i]
 	}
 	endings := NewEndings(s, distantOutputs(s))
-	shards := 0
+	shards, formats := 0, map[string]string{}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		shards += t.Shards.known()
 		if t.Shards != nil && t.Shards.ItemsFrom != "" {
-			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName)
+			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName, formats)
 		}
 		for field, text := range t.Texts() {
 			path := fmt.Sprintf("task %q %s", t.Name, field)
@@ -75,22 +36,6 @@ func (v *validator) graph(s *JobSpec) {
 	if v.enters && shards > MaxRunShards {
 		v.add("task", "all tasks together have %d shards, at most %d are allowed in one run", shards, MaxRunShards)
 	}
-}
-
-// known returns how many shards a task surely has, whatever lists and nodes there are
-// when it runs.
-func (s *Shards) known() int {
-	switch {
-	case s == nil, s.PerNode, s.ItemsFrom != "":
-		return 1
-	case s.Count == 0:
-		return len(s.Items)
-	case len(s.Items) > 0:
-		return PiecesOf(int64(len(s.Items)), s.Count)
-	case s.Range != nil:
-		return PiecesOf(s.Range[1]-s.Range[0], s.Count)
-	}
-	return s.Count
 }
 
 // distantOutputs lists the tasks whose output is read by one that does not depend
@@ -111,18 +56,6 @@ func distantOutputs(s *JobSpec) []string {
 	return distant
 }
 
-func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task) {
-	from := t.Shards.ItemsFrom
-	switch {
-	case !slices.Contains(t.DependsOn, from):
-		v.add(path, "depends_on does not name task %q: its output must be there first", from)
-	case byName[from] != nil && byName[from].Shards != nil:
-		v.add(path, "task %q has shards itself: only one output can be the list", from)
-	case byName[from] != nil && !byName[from].DriverKind().Process:
-		v.add(path, "task %q has the %s driver, and so no output that could be a list", from, byName[from].DriverName())
-	}
-}
-
 func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *Endings) {
 	names, err := References(text)
 	if err != nil {
@@ -133,6 +66,9 @@ func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *
 		if err := v.checkReference(name); err != nil {
 			v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
 			continue
+		}
+		if cut := t.Shards; name == "shard.item" && (cut == nil || !cut.listed() || cut.Count != 0 || cut.PerNode) {
+			v.add(path, "${shard.item} needs one shard for each item: shards with items, and without count and per_node")
 		}
 		if p, ok := ParamReference(name); ok && s.Param(p) == nil {
 			v.add(path, "${%s}: the job has no param %q", name, p)
@@ -279,6 +215,13 @@ func (p *Param) Check(s string) error {
 
 func (v *validator) after(s *JobSpec) {
 	v.between("after", int64(len(s.After)), 0, MaxAfter)
+	v.oneOf("after_when", s.AfterWhen, AfterAll, AfterAny, AfterSameDay)
+	if s.AfterWhen != "" && len(s.After) == 0 {
+		v.add("after_when", "it is of no use without after")
+	}
+	if s.AfterTimezone != "" && s.AfterWhen != AfterSameDay {
+		v.add("after_timezone", "it is of no use without after_when = %q", AfterSameDay)
+	}
 	seen := map[string]bool{}
 	for _, name := range s.After {
 		switch {

@@ -62,7 +62,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
 		err = errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
 	}
 	if err == nil && list {
-		r.Items, err = out.items()
+		r.Items, err = out.items(version.Spec().ItemsFormatOf(r.Task))
 	}
 	if err == nil && line {
 		r.Output, err = out.lastLine(r.Task)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -48,6 +49,9 @@ func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
 	if run.UpstreamRunID != "" {
 		env["ROTA_UPSTREAM_RUN_ID"] = run.UpstreamRunID
 	}
+	if run.UpstreamDay != "" {
+		env["ROTA_UPSTREAM_DAY"] = run.UpstreamDay
+	}
 	for name, value := range run.Params {
 		env[model.ParamVariable(name)] = value
 	}
@@ -66,8 +70,12 @@ func (sc *scope) shardEnvironment(env map[string]string, task *fsm.Task) error {
 	}
 	env["ROTA_SHARD_START"] = strconv.FormatInt(sc.slice.Start, 10)
 	env["ROTA_SHARD_END"] = strconv.FormatInt(sc.slice.End, 10)
+	env["ROTA_SHARD_NAME"] = strings.ReplaceAll(sc.shardName(), "\x00", "") // an item may hold what a variable cannot
 	if sc.slice.Items == nil {
 		return nil
+	}
+	if one := sc.slice.Items; len(one) == 1 && !strings.Contains(one[0], "\x00") {
+		env["ROTA_SHARD_ITEM"] = one[0]
 	}
 	items, err := sc.items()
 	env["ROTA_SHARD_ITEMS"] = items

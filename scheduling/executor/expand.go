@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -56,8 +57,25 @@ func (sc *scope) value(name string) (string, error) {
 		return sc.run.Trigger, nil
 	case "run.upstream_id":
 		return sc.run.UpstreamRunID, nil
+	case "run.upstream_day":
+		return sc.run.UpstreamDay, nil
 	case "run.attempt":
 		return strconv.Itoa(sc.shard.Current.Number), nil
+	case "node.id":
+		return sc.node.ID, nil
+	case "node.name":
+		return sc.node.Name, nil
+	case "node.region":
+		return sc.node.Region, nil
+	case "node.zone":
+		return sc.node.Zone, nil
+	}
+	return sc.ofShard(name)
+}
+
+// ofShard returns the value of a reference to the shard; others go on to named.
+func (sc *scope) ofShard(name string) (string, error) {
+	switch name {
 	case "shard.index":
 		return strconv.Itoa(sc.slice.Index), nil
 	case "shard.count":
@@ -68,16 +86,20 @@ func (sc *scope) value(name string) (string, error) {
 		return strconv.FormatInt(sc.slice.End, 10), nil
 	case "shard.items":
 		return sc.items()
-	case "node.id":
-		return sc.node.ID, nil
-	case "node.name":
-		return sc.node.Name, nil
-	case "node.region":
-		return sc.node.Region, nil
-	case "node.zone":
-		return sc.node.Zone, nil
+	case "shard.item":
+		return strings.Join(sc.slice.Items, ""), nil // there is one: that was checked
+	case "shard.name":
+		return sc.shardName(), nil
 	}
 	return sc.named(name)
+}
+
+// shardName returns the shard's name, else its number. The gate of a per_node task gets its name only when it has started.
+func (sc *scope) shardName() string {
+	if len(sc.shard.Among) > 0 {
+		return sc.node.Name
+	}
+	return cmp.Or(sc.shard.Label, strconv.Itoa(sc.slice.Index))
 }
 
 // named returns the value of a reference whose name holds another.

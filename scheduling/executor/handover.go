@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -74,8 +76,8 @@ func invalidAt(text []byte) int {
 	return -1
 }
 
-// items reads the list that a task wrote: one JSON array, and nothing else.
-func (o output) items() ([]string, error) {
+// items reads the list that a task wrote, in an items_format.
+func (o output) items(format string) ([]string, error) {
 	all, err := o.read(proc.Stdout, fsm.MaxItemBytes)
 	switch {
 	case err != nil:
@@ -87,7 +89,44 @@ func (o output) items() ([]string, error) {
 		return nil, fmt.Errorf("its output is no list of items: it wrote %d bytes, at most %d are allowed",
 			all.Offset+int64(len(all.Data)), fsm.MaxItemBytes)
 	}
-	return parseItems(all.Data)
+	return parseList(all.Data, format)
+}
+
+// parseList reads a list that may be a file as people save it.
+func parseList(b []byte, format string) ([]string, error) {
+	if format != model.ItemsLines && format != model.ItemsAuto {
+		return parseItems(bytes.TrimPrefix(b, []byte("\uFEFF")))
+	}
+	b, err := input.Text(b)
+	if err != nil {
+		return nil, fmt.Errorf("its output is no list of items: %w", err)
+	}
+	if format == model.ItemsLines || !bytes.HasPrefix(bytes.TrimSpace(b), []byte("[")) {
+		return parseLines(string(b))
+	}
+	items, err := parseItems(b)
+	if err != nil && !json.Valid(b) {
+		err = fmt.Errorf(`%w. It begins with [, as JSON does: for an item on each line set items_format = "lines"`, err)
+	}
+	return items, err
+}
+
+// parseLines takes each line that is not blank, without the white space around it.
+func parseLines(text string) ([]string, error) {
+	var items []string
+	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
+		if item := strings.TrimSpace(line); item != "" {
+			items = append(items, item)
+		}
+	}
+	if len(items) > fsm.MaxItems {
+		return nil, tooManyItems(len(items))
+	}
+	return items, nil
+}
+
+func tooManyItems(n int) error {
+	return fmt.Errorf("its output is a list of %d items, at most %d are allowed", n, fsm.MaxItems)
 }
 
 // parseItems takes strings as they are and everything else as its JSON.
@@ -103,7 +142,7 @@ func parseItems(b []byte) ([]string, error) {
 		return nil, errors.New("its output is no list of items: want one JSON array on the standard output, found null")
 	}
 	if len(list) > fsm.MaxItems {
-		return nil, fmt.Errorf("its output is a list of %d items, at most %d are allowed", len(list), fsm.MaxItems)
+		return nil, tooManyItems(len(list))
 	}
 	items := make([]string, len(list))
 	for i, raw := range list {

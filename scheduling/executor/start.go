@@ -23,7 +23,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 	e.attempts[ref] = a
 	e.busy += s.Weight
 	e.mu.Unlock()
-	if task.DriverName() == fsm.DriverNoop {
+	if task.DriverName() == fsm.DriverNoop || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
 	}

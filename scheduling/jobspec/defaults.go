@@ -120,6 +120,9 @@ func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
 // inheritedBy returns the defaults that would make of a job, as written, the one that is stored, if any can.
 func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
 	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.Notify}
+	if written.AfterTimezone == "" {
+		d.Timezone = stored.AfterTimezone
+	}
 	for i := range min(len(written.Schedules), len(stored.Schedules)) {
 		if written.Schedules[i].Overlap == "" {
 			d.Overlap = cmp.Or(d.Overlap, stored.Schedules[i].Overlap)

@@ -10,6 +10,7 @@ var jobSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
 		{Name: "description"}, {Name: "labels"}, {Name: "namespace"}, {Name: "timeout"}, {Name: "after"}, {Name: "expected_duration"},
 		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
+		{Name: "after_when"}, {Name: "after_timezone"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
@@ -49,6 +50,9 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Timeout:     j.duration("timeout"),
 		After:       j.texts("after", false),
 
+		AfterWhen:     j.word("after_when", model.AfterAll, model.AfterAny, model.AfterSameDay),
+		AfterTimezone: j.text("after_timezone"),
+
 		Region:       j.text("region"),
 		RegionPolicy: j.word("region_policy", model.RegionPrefer, model.RegionRequire),
 
@@ -60,6 +64,10 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 	}
 	if j.has("namespace") {
 		j.spec.Namespace = j.text("namespace")
+	}
+	if j.failed["after"] || j.failed["after_when"] { // what these lack follows from that
+		j.fail("after_when")
+		j.fail("after_timezone")
 	}
 	if j.failed[""] { // a task block may be among what HCL refused
 		j.fail("task")

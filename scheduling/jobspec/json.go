@@ -13,7 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
-	"github.com/rota-scheduler/rota/scheduling/match"
 )
 
 // jsonFile is a job file in JSON. It has the form that the API takes, and the names of
@@ -100,7 +99,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 		spec.Namespace = d.namespace
 	}
 	spec.NormaliseNames()
-	broken := append(spec.Validate(), match.Check(spec)...)
+	broken := append(spec.Validate(), CheckJob(spec)...)
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -23,7 +23,7 @@ import (
 var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
-var runTexts = []string{"command", "args", "env", "dir", "url", "headers", "body"}
+var runTexts = []string{"command", "args", "env", "dir", "url", "headers", "body", "items_file", "items_command"}
 
 // runRefs collects the references to a run of one task. While an expression is
 // evaluated a mark stands for each, which no file can hold: it has a secret.
@@ -188,7 +188,7 @@ func (j *jobBlock) checkReferences() {
 	j.endings = model.NewEndings(&j.spec, distant)
 	for i, f := range j.tasks {
 		for _, ref := range f.refs.refs {
-			if problem := j.checkReference(&j.spec.Tasks[i], ref.name); problem != "" {
+			if problem := j.checkReference(&j.spec.Tasks[i], ref.name); problem != "" && !f.lists {
 				f.errorAt(ref.attribute, ref.at, "Unknown reference", "%s", problem)
 			}
 		}
@@ -198,8 +198,8 @@ func (j *jobBlock) checkReferences() {
 // fixedNames are the references that mean something in every job, for
 // suggestions.
 var fixedNames = []string{
-	"run.id", "run.job", "run.namespace", "run.version", "run.scheduled_at", "run.trigger", "run.upstream_id", "run.attempt",
-	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items",
+	"run.id", "run.job", "run.namespace", "run.version", "run.scheduled_at", "run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt",
+	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
 	"node.name", "node.id", "node.region", "node.zone",
 }
 

@@ -25,17 +25,14 @@ var retrySchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{{Name: "attempts"}, {Name: "backoff"}, {Name: "max_backoff"}},
 }
 
-var shardsSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "count"}, {Name: "per_node"}, {Name: "range"}, {Name: "items"}, {Name: "items_from"}, {Name: "max_parallel"},
-	},
-}
-
 // taskBlock is where a task and its blocks stand.
 type taskBlock struct {
 	*fields
 	retry, shards *fields // nil without such a block
 	placing       placingBlocks
+	// list is what items_file or items_command runs; nil without them. lists: this is the task that does that.
+	list  *model.Task
+	lists bool
 }
 
 func (j *jobBlock) decodeTask(block *hcl.Block) {
@@ -55,7 +52,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		OutputLimit: f.size("output_limit", model.MaxOutputLimit),
 		Idempotent:  f.flag("idempotent"),
 		StopAfter:   f.duration("stop_after"),
-		OnNodeLoss:  f.word("on_node_loss", model.OnLossRestart, model.OnLossFail),
+		OnNodeLoss:  f.word("on_node_loss", model.OnLossRestart, model.OnLossFail, model.OnLossSkip),
 		RunIf:       f.word("run_if", model.RunIfAllSuccess, model.RunIfAllDone, model.RunIfAnyFailed),
 		User:        f.text("user"),
 		Umask:       f.text("umask"),
@@ -79,6 +76,9 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		f.fail("url")
 	}
 	f.decodeBlocks(&task)
+	if f.list != nil {
+		j.addListTask(f, &task)
+	}
 	j.spec.Tasks = append(j.spec.Tasks, task)
 	j.tasks = append(j.tasks, f)
 }
@@ -170,26 +170,4 @@ func (f *fields) retryPolicy() model.Retry {
 		f.errorAt("", f.header, "Missing attempts", "A retry block says how many attempts there are in all, the first included: attempts = 3.")
 	}
 	return retry
-}
-
-func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
-	s := f.once(block, shardsSchema, f.shards)
-	if s == nil {
-		return
-	}
-	f.shards = s
-	task.Shards = &model.Shards{
-		Count:       int(s.count("count", model.MaxShards)),
-		PerNode:     s.flag("per_node"),
-		Range:       s.interval("range"),
-		Items:       s.texts("items", true),
-		ItemsFrom:   s.text("items_from"),
-		MaxParallel: int(s.count("max_parallel", model.MaxShards)),
-	}
-	if s.has("items") && !s.failed["items"] && len(task.Shards.Items) == 0 {
-		s.errorf("items", invalidValue, "items is empty. Give at least one item.")
-	}
-	if !s.ok() { // what it lacks follows from what was reported
-		s.fail("")
-	}
 }

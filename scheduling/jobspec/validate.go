@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/match"
 )
 
@@ -22,7 +23,7 @@ func (j *jobBlock) validate() {
 	j.dropDuplicateTasks()
 	j.checkDependencies()
 	j.checkReferences()
-	broken := append(j.spec.Validate(), match.Check(&j.spec)...)
+	broken := append(j.spec.Validate(), CheckJob(&j.spec)...)
 	if len(broken) == 0 {
 		return
 	}
@@ -30,6 +31,15 @@ func (j *jobBlock) validate() {
 	for _, e := range broken {
 		j.reportField(owners, e)
 	}
+}
+
+// CheckJob finds what JobSpec.Validate leaves out, apart from schedules: patterns of constraints, and zones.
+func CheckJob(spec *model.JobSpec) []*model.FieldError {
+	broken := match.Check(spec)
+	if _, err := cron.LoadZone(spec.AfterTimezone); err != nil {
+		broken = append(broken, &model.FieldError{Path: "after_timezone", Message: err.Error()})
+	}
+	return broken
 }
 
 // dropDuplicateTasks reports tasks of one name and keeps the first, so that

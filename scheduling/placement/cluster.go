@@ -16,6 +16,7 @@ type Cluster struct {
 	byID    map[string]*candidate
 	now     fsm.Time
 	latency Latency
+	facts   Facts
 	// What was found out for this snapshot.
 	eligible map[*Rules]*eligible
 	tasks    map[taskKey]*taskLoad
@@ -59,6 +60,8 @@ type Facts struct {
 	Suspect func(node string) bool
 	// Fault returns what is wrong with a node that is not Ready, if more is known than that.
 	Fault func(node string) *model.Cause
+	// LastContact returns how long ago a node was heard of.
+	LastContact func(node string) time.Duration
 	// NodeLoads, if not nil, spares reading all that the nodes hold for each snapshot.
 	NodeLoads *NodeLoads
 }
@@ -66,7 +69,7 @@ type Facts struct {
 // NewCluster gathers the nodes that are ready and in touch, and their load.
 func NewCluster(v *fsm.View, facts Facts, now fsm.Time) *Cluster {
 	c := emptyCluster(v, now)
-	c.latency = facts.Latency
+	c.latency, c.facts = facts.Latency, facts
 	for n := range v.Nodes() {
 		if n.Status != fsm.NodeReady {
 			continue

@@ -16,18 +16,6 @@ func mayEverTake(n *fsm.Node, rules *Rules, weight int) bool {
 	return rules == nil || firstRefusal(nodeFilters, nil, &candidate{node: n}, &Request{Rules: rules}) == nil
 }
 
-// nodesFor returns the IDs of the nodes that a per_node task is cut for: those that are
-// ready and may take it.
-func nodesFor(v *fsm.View, rules *Rules, weight int) []string {
-	var ids []string
-	for n := range v.Nodes() {
-		if n.Status == fsm.NodeReady && mayEverTake(n, rules, weight) && len(ids) < fsm.MaxShards {
-			ids = append(ids, n.ID)
-		}
-	}
-	return ids
-}
-
 // eligible is what follows from the rules of a task for the nodes of a snapshot,
 // whatever they hold.
 type eligible struct {

@@ -35,6 +35,8 @@ func (e *Explainer) WhyPending(s *fsm.Shard) string {
 	switch {
 	case s.State != fsm.ShardPending || waits == runEnds:
 		return ""
+	case s.Deferred:
+		return "waits for its turn: max_parallel shards of its task are at work"
 	case waits == firesRetract:
 		return fmt.Sprintf("waits for %d committed fires to be taken back", len(run.WaitsFor))
 	case s.NotBefore > e.now:

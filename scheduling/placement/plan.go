@@ -62,7 +62,7 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			p.Waiting = true
 			continue
 		}
-		if why := orphaned(snapshot, s, rules); why != "" {
+		if why := cluster.orphaned(s, rules); why != "" {
 			p.Orphaned[why] = append(p.Orphaned[why], s.Ref())
 			continue
 		}
@@ -71,11 +71,12 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			continue
 		}
 		if s.Uncut {
-			p.cut(s, nodesFor(snapshot, rules, s.Weight))
+			p.cut(cluster.cutFor(s, rules))
 			continue
 		}
 		req := requestFor(snapshot, run, s, rules, start)
 		if placement := cluster.Place(req); placement != nil {
+			placement.Version = s.Version
 			p.Placements = append(p.Placements, *placement)
 			continue
 		}
@@ -88,13 +89,13 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 
 // cut has a task cut for some nodes. What would make the entry too large is left to the
 // next plan.
-func (p *Plan) cut(s *fsm.Shard, nodes []string) {
+func (p *Plan) cut(cut fsm.Cut) {
 	switch {
-	case len(nodes) == 0:
+	case len(cut.Nodes) == 0:
 		p.Waiting = true
 	case p.cutFor < MaxPlacements:
-		p.Cuts = append(p.Cuts, fsm.Cut{AttemptRef: s.Ref(), Nodes: nodes})
-		p.cutFor += len(nodes)
+		p.Cuts = append(p.Cuts, cut)
+		p.cutFor += len(cut.Nodes) + len(cut.LeftOut)
 	}
 }
 
@@ -162,20 +163,4 @@ func (n noRoom) now(run *fsm.Run, s *fsm.Shard, rules *Rules, now fsm.Time) bool
 		return false
 	}
 	return s.Index > 0 || s.Line > model.Aged(now)
-}
-
-// orphaned returns why a shard that is bound to a node will never be placed there; "" if
-// it may be.
-func orphaned(v *fsm.View, s *fsm.Shard, rules *Rules) string {
-	if s.NodeID == "" {
-		return ""
-	}
-	n := v.Node(s.NodeID)
-	switch {
-	case n == nil || n.Gone():
-		return "its node has left the cluster"
-	case !mayEverTake(n, rules, s.Weight):
-		return "its node no longer meets what the task asks for"
-	}
-	return ""
 }

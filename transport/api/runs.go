@@ -73,6 +73,36 @@ func (c *Client) RetryRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"})
 }
 
+// UpdateRun has an active run go on with the current version of its job, in all that has not begun.
+func (c *Client) UpdateRun(ctx context.Context, id string) (Run, error) {
+	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/update"})
+}
+
+// RetryShards is the body of a retry of one task.
+type RetryShards struct {
+	// Shards are the numbers of failed shards; none means all that have failed.
+	Shards []int `json:"shards,omitempty"`
+}
+
+// RetryShards runs failed shards of a task again, all if none is given, and then what depends on the task. The run is
+// active, or has failed.
+func (c *Client) RetryShards(ctx context.Context, id, task string, shards []int) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/retry"}, RetryShards{shards})
+}
+
+// SetParallel is the body of a change of max_parallel.
+type SetParallel struct {
+	// MaxParallel is 1 to 10,000, or 0 for what the job has.
+	MaxParallel int `json:"max_parallel"`
+}
+
+// SetParallel changes max_parallel of a task for one active run. Shards that run already go on.
+func (c *Client) SetParallel(ctx context.Context, id, task string, n int) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPut, path: taskPath(id, task) + "/max-parallel"}, SetParallel{n})
+}
+
+func taskPath(id, task string) string { return runPath(id) + "/tasks/" + url.PathEscape(task) }
+
 // LogQuery says whose output to read. Zero fields mean: the only task, the
 // first shard, the newest attempt, both streams, from the beginning.
 type LogQuery struct {

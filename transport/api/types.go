@@ -23,6 +23,8 @@ type Job struct {
 	Schedules []string `json:"schedules"`
 	// After names the jobs whose successes start a run.
 	After []string `json:"after,omitempty"`
+	// AfterWhen is any or same_day if it is not all of them.
+	AfterWhen string `json:"after_when,omitempty"`
 	// Triggers describes each trigger block: its kind, and its path.
 	Triggers []string `json:"triggers,omitempty"`
 	// FollowedBy names the jobs that run after this one. It is only in the answer for a

@@ -115,5 +115,5 @@ func showSpec(row *api.Job, spec *fsm.JobSpec) {
 	for i := range spec.Schedules {
 		row.Schedules[i] = spec.Schedules[i].Describe()
 	}
-	row.Triggers = spec.TriggerNames()
+	row.Triggers, row.AfterWhen = spec.TriggerNames(), spec.AfterWhen
 }

@@ -146,6 +146,12 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Cancel a run", "", none(), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", operators, a.write(a.ofRun(a.retryRun)),
 			about{"Retry what did not succeed of a run", "", none(), jsonBody[api.Run]()}},
+		{"POST", "/v1/runs/{id}/update", operators, a.write(a.ofRun(a.updateRun)),
+			about{"Have an active run go on with the current version of its job", "", none(), jsonBody[api.Run]()}},
+		{"POST", "/v1/runs/{id}/tasks/{task}/retry", operators, a.write(a.ofRun(a.retryShards)),
+			about{"Retry failed shards of one task, also while the run goes on", "", jsonBody[api.RetryShards](), jsonBody[api.Run]()}},
+		{"PUT", "/v1/runs/{id}/tasks/{task}/max-parallel", operators, a.write(a.ofRun(a.setParallel)),
+			about{"Change how many shards of a task run at once", "", jsonBody[api.SetParallel](), jsonBody[api.Run]()}},
 		{"GET", "/v1/notifications", viewers, a.read(a.listNotifications),
 			about{"List notifications that were not delivered, newest first", listParameters + "namespace job status", none(), jsonBody[api.List[fsm.Notification]]()}},
 

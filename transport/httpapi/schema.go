@@ -191,9 +191,7 @@ func knownValues(t reflect.Type) any {
 			fsm.TaskWaiting, fsm.TaskPending, fsm.TaskRunning, fsm.TaskSucceeded, fsm.TaskFailed, fsm.TaskCancelled, fsm.TaskUpstreamFailed, fsm.TaskSkipped,
 		}
 	case reflect.TypeFor[fsm.ShardState]():
-		return []fsm.ShardState{
-			fsm.ShardPending, fsm.ShardArmed, fsm.ShardRetracting, fsm.ShardRunning, fsm.ShardSucceeded, fsm.ShardFailed, fsm.ShardCancelled,
-		}
+		return model.ShardStates()
 	case reflect.TypeFor[fsm.NodeStatus]():
 		return model.NodeStatuses()
 	case reflect.TypeFor[fsm.NotificationStatus]():

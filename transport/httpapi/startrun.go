@@ -160,34 +160,6 @@ func (a *API) awaitRelease(r *http.Request, id string) error {
 	return err
 }
 
-// retryRun serves POST /v1/runs/{id}/retry.
-func (a *API) retryRun(w http.ResponseWriter, r *http.Request) error {
-	if err := decodeBody(r, &struct{}{}); err != nil {
-		return err
-	}
-	v := a.cfg.Store.Read()
-	id, err := findRun(v, r.PathValue("id"))
-	if err != nil {
-		return err
-	}
-	_, index, err := a.propose(r, fsm.OpRetryRun, &fsm.RetryRun{At: a.cfg.Clock(), ID: id, Number: v.Run(id).Retries + 1})
-	if err != nil {
-		return err
-	}
-	if err := a.awaitRelease(r, id); err != nil {
-		return err
-	}
-	v = a.cfg.Store.Read()
-	run := v.Run(id)
-	switch {
-	case run == nil:
-		return fmt.Errorf("run %s: %w", id, fsm.ErrNotFound)
-	case run.State == fsm.RunCancelled && run.Reason == fsm.ReasonOverlap:
-		return overlapping(v, run)
-	}
-	return answerRun(w, v, run, http.StatusOK, index)
-}
-
 // overlapping is the error for a run that could not start because of another one, which it
 // names.
 func overlapping(v *fsm.View, refused *fsm.Run) error {
@@ -239,27 +211,6 @@ func manualRunID(job *fsm.Job, key string, call bool, at fsm.Time) (string, erro
 		return "", fmt.Errorf("reading random bytes: %w", err)
 	}
 	return id.String(), nil
-}
-
-// cancelRun serves POST /v1/runs/{id}/cancel.
-func (a *API) cancelRun(w http.ResponseWriter, r *http.Request) error {
-	if err := decodeBody(r, &struct{}{}); err != nil {
-		return err
-	}
-	id, err := findRun(a.cfg.Store.Read(), r.PathValue("id"))
-	if err != nil {
-		return err
-	}
-	_, index, err := a.propose(r, fsm.OpCancelRun, &fsm.CancelRun{At: a.cfg.Clock(), ID: id})
-	if err != nil {
-		return err
-	}
-	v := a.cfg.Store.Read()
-	run := v.Run(id)
-	if run == nil {
-		return fmt.Errorf("run %s: %w", id, fsm.ErrNotFound)
-	}
-	return answerRun(w, v, run, http.StatusOK, index)
 }
 
 func answerRun(w http.ResponseWriter, v *fsm.View, run *fsm.Run, status int, index uint64) error {

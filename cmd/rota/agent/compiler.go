@@ -15,7 +15,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -59,7 +58,7 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 }
 
 // Check finds what validation leaves out: what takes a compiler.
-func (compiler) Check(spec *fsm.JobSpec) []*fsm.FieldError { return match.Check(spec) }
+func (compiler) Check(spec *fsm.JobSpec) []*fsm.FieldError { return jobspec.CheckJob(spec) }
 
 func (compiler) CheckReceiver(spec *model.ReceiverSpec) []*fsm.FieldError {
 	return jobspec.CheckReceiver(spec)

@@ -79,7 +79,7 @@ type follower struct {
 	// raw: a terminal gets the output as it is, as everything else does.
 	raw bool
 	// want chooses the attempts; nil means all.
-	want  func(model.AttemptRef) bool
+	want  func(attempt) bool
 	shown map[model.AttemptRef]bool
 	// announced are the attempts of which a note says when the next one starts.
 	announced map[model.AttemptRef]bool
@@ -97,6 +97,7 @@ var errIncomplete = errors.New("the output is not complete")
 type attempt struct {
 	ref          model.AttemptRef
 	node, nodeID string // the state names the node of an earlier attempt by its ID alone
+	label        string // the name of its shard
 	// unstarted says why it could not be started, and so wrote nothing.
 	unstarted string
 	ended     bool
@@ -105,9 +106,10 @@ type attempt struct {
 }
 
 // newAttempt returns the attempt of that number of a shard.
-func newAttempt(ref model.AttemptRef, node string, a *model.Attempt) attempt {
+func newAttempt(shard *api.Shard, node string, a *model.Attempt) attempt {
+	ref := shard.Ref()
 	ref.Attempt = a.Number
-	one := attempt{ref: ref, node: node, nodeID: a.Node, ended: a.EndedAt != 0, truncated: a.Truncated && a.OutputError == ""}
+	one := attempt{ref: ref, label: shard.Label, node: node, nodeID: a.Node, ended: a.EndedAt != 0, truncated: a.Truncated && a.OutputError == ""}
 	if a.Outcome == model.AttemptStartFailed {
 		one.unstarted = a.Failure()
 	}
@@ -124,7 +126,7 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 			return run, err
 		}
 		for _, a := range startedAttempts(&run) {
-			if f.shown[a.ref] || (f.want != nil && !f.want(a.ref)) {
+			if f.shown[a.ref] || (f.want != nil && !f.want(a)) {
 				continue
 			}
 			f.shown[a.ref] = true
@@ -247,7 +249,7 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.Read
 }
 
 func (a attempt) title() string {
-	text := fmt.Sprintf("%s, shard %d, attempt %d", a.ref.Task, a.ref.Shard, a.ref.Attempt)
+	text := fmt.Sprintf("%s, shard %s, attempt %d", a.ref.Task, shardTitle(a.ref.Shard, a.label), a.ref.Attempt)
 	if a.node != "" {
 		text += ", on " + a.node
 	}
@@ -275,14 +277,13 @@ func startedAttempts(run *api.Run) []attempt {
 	for i := range run.Tasks {
 		for j := range run.Tasks[i].Items {
 			shard := &run.Tasks[i].Items[j]
-			ref := shard.Ref()
 			for k := range shard.Past {
 				if past := &shard.Past[k]; past.StartedAt != 0 {
-					all = append(all, newAttempt(ref, "", past))
+					all = append(all, newAttempt(shard, "", past))
 				}
 			}
 			if shard.Current.StartedAt != 0 {
-				all = append(all, newAttempt(ref, shard.NodeName, &shard.Current))
+				all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
 			}
 		}
 	}

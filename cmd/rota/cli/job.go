@@ -58,7 +58,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	for _, t := range job.Triggers {
 		line("Trigger", t)
 	}
-	line("After", strings.Join(job.After, ", "))
+	line("After", model.DescribeAfter(job.After, job.AfterWhen, ""))
 	line("Followed by", strings.Join(job.FollowedBy, ", "))
 	if job.Next != 0 {
 		line("Next", fmt.Sprintf("%s (%s)", job.Next, render.When(job.Next, now)))

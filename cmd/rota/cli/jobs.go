@@ -63,7 +63,7 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 func startsBy(job *api.Job) string {
 	all := slices.Clone(job.Schedules)
 	if len(job.After) > 0 {
-		all = append(all, "after "+strings.Join(job.After, ", "))
+		all = append(all, "after "+model.DescribeAfter(job.After, job.AfterWhen, ""))
 	}
 	return strings.Join(append(all, job.Triggers...), "; ")
 }

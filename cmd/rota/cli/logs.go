@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,16 +17,16 @@ import (
 
 var logStreams = []string{"both", "stdout", "stderr"}
 
-// anyShard is the value of --shard that means each.
-const anyShard = -1
+// anyShard is a value of --shard that means each.
+const anyShard = "-1"
 
 // logOptions are the flags of rota logs.
 type logOptions struct {
-	task           string
-	shard, attempt int
-	stream         string
-	tail           int64
-	follow, raw    bool
+	task, shard string
+	attempt     int
+	stream      string
+	tail        int64
+	follow, raw bool
 }
 
 func (a *app) logsCommand() *cobra.Command {
@@ -70,8 +70,7 @@ asks for them. Files and pipes get every byte.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&o.shard, "shard", anyShard, "only this shard (default each)")
-	flags.Lookup("shard").DefValue = "0" // which is not shown
+	flags.StringVar(&o.shard, "shard", "", "only this `SHARD`, by its number or name (default each)")
 	flags.IntVar(&o.attempt, "attempt", 0, "only this attempt (default the newest)")
 	flags.StringVar(&o.stream, "stream", "both", "which stream: "+strings.Join(logStreams, ", "))
 	flags.Int64Var(&o.tail, "tail", 0, "begin this many bytes before the end (default all)")
@@ -86,9 +85,9 @@ func addRawFlag(flags *pflag.FlagSet, raw *bool) {
 }
 
 func (o *logOptions) check(cmd *cobra.Command) error {
-	switch {
-	case o.shard < anyShard:
-		return usagef(cmd, "--shard %d is negative", o.shard)
+	switch n, _ := strconv.Atoi(o.shard); {
+	case n < 0 && o.shard != anyShard:
+		return usagef(cmd, "--shard %d is negative", n)
 	case o.attempt < 0:
 		return usagef(cmd, "--attempt %d is negative; attempts count from 1", o.attempt)
 	case o.tail < 0:
@@ -98,14 +97,14 @@ func (o *logOptions) check(cmd *cobra.Command) error {
 	}
 }
 
-func (o *logOptions) wants(ref model.AttemptRef) bool {
-	return (o.task == "" || ref.Task == o.task) &&
-		(o.shard == anyShard || ref.Shard == o.shard) &&
-		(o.attempt == 0 || ref.Attempt == o.attempt)
+func (o *logOptions) wants(a attempt) bool {
+	return (o.task == "" || a.ref.Task == o.task) &&
+		(o.shard == "" || o.shard == anyShard || isShard(o.shard, a.ref.Shard, a.label)) &&
+		(o.attempt == 0 || a.ref.Attempt == o.attempt)
 }
 
 func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error {
-	if err := o.checkTask(run); err != nil {
+	if err := checkTask(run, o.task); err != nil {
 		return err
 	}
 	if o.follow {
@@ -136,26 +135,12 @@ func nothingStarted(run *model.Run) error {
 	return errors.New(text)
 }
 
-func (o *logOptions) checkTask(run *api.Run) error {
-	if o.task == "" {
-		return nil
-	}
-	var names []string
-	for i := range run.Tasks {
-		names = append(names, run.Tasks[i].Name)
-	}
-	if slices.Contains(names, o.task) {
-		return nil
-	}
-	return errors.New("run " + run.ID + " has no task " + o.task + "; it has " + strings.Join(names, ", "))
-}
-
 // choose returns what is wanted: the newest attempt of each shard, unless one
 // is named.
 func (o *logOptions) choose(attempts []attempt) []attempt {
 	var chosen []attempt
 	for _, a := range attempts {
-		if !o.wants(a.ref) {
+		if !o.wants(a) {
 			continue
 		}
 		if n := len(chosen); n > 0 && chosen[n-1].ref.Task == a.ref.Task && chosen[n-1].ref.Shard == a.ref.Shard {

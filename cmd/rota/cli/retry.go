@@ -14,6 +14,7 @@ import (
 func (a *app) retryCommand() *cobra.Command {
 	var o runOptions
 	var latest bool
+	var only shardChoice
 	cmd := &cobra.Command{
 		Use:   "retry RUN",
 		Short: "Retry what did not succeed of a run",
@@ -22,12 +23,22 @@ of it. The shards that did not succeed run again, and every task that depends on
 What succeeded stays as it is. The run keeps the version of the job that it had, and the
 numbers of attempts count on.
 
+--task retries the failed shards of one task alone, also while the run goes on, and
+--shard only some of them. What depends on the task follows.
+
 --latest starts a new run of the current version instead, from the beginning and with
 the parameters that the failed run was given.
 
 Refused while another run of the job is active and the overlap policy allows only one.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if only.task != "" || len(only.shards) > 0 {
+				run, err := only.retry(cmd.Context(), client, args[0])
+				if err != nil {
+					return a.explainNoRun(cmd.Context(), client, args[0], err)
+				}
+				return a.sayStarted(cmd, client, &run, o, "retried")
+			}
 			if latest {
 				run, err := runLatest(cmd.Context(), client, args[0])
 				if err != nil {
@@ -46,8 +57,42 @@ Refused while another run of the job is active and the overlap policy allows onl
 		}),
 	}
 	cmd.Flags().BoolVar(&latest, "latest", false, "start a new run of the job's current version instead")
+	cmd.Flags().StringVar(&only.task, "task", "", "only the failed shards of this `TASK`")
+	cmd.Flags().StringArrayVar(&only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")
+	cmd.MarkFlagsMutuallyExclusive("latest", "task")
+	cmd.MarkFlagsMutuallyExclusive("latest", "shard")
 	o.watchFlags(cmd)
 	return cmd
+}
+
+// shardChoice is what --task and --shard choose.
+type shardChoice struct {
+	task   string
+	shards []string
+}
+
+func (c *shardChoice) retry(ctx context.Context, client *api.Client, id string) (api.Run, error) {
+	run, _, err := client.Run(ctx, id, api.Read{})
+	if err != nil {
+		return run, err
+	}
+	task, err := chooseTask(&run, c.task, "failed shards", func(t *api.Task) bool { return t.Failed > 0 })
+	if err != nil {
+		return run, err
+	}
+	var indexes []int
+	for _, name := range c.shards {
+		before := len(indexes)
+		for i := range task.Items {
+			if s := &task.Items[i]; isShard(name, s.Index, s.Label) {
+				indexes = append(indexes, s.Index)
+			}
+		}
+		if len(indexes) == before {
+			return run, fmt.Errorf("task %s has no shard %q that has begun; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
+		}
+	}
+	return client.RetryShards(ctx, run.ID, task.Name, indexes)
 }
 
 // runLatest starts a run of the current version of a failed run's job.

@@ -61,6 +61,7 @@ func (s *runStatus) write(w io.Writer) error {
 	if err := s.attempts().Write(out, s.screen); err != nil {
 		return err
 	}
+	s.writeSummaries(out)
 	s.writeTails(out)
 	return out.Flush()
 }
@@ -86,6 +87,9 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	trigger := r.Trigger
 	if r.UpstreamRunID != "" {
 		trigger += " run " + r.UpstreamRunID
+	}
+	if r.UpstreamDay != "" {
+		trigger += ", for " + r.UpstreamDay
 	}
 	line("Trigger", trigger)
 	line("Params", paramsText(r.Params))
@@ -160,7 +164,7 @@ func waitsFor(r *model.Run) string {
 // shard that has none.
 func (s *runStatus) attempts() *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TASK"}, {Title: "SHARD", Right: true}, {Title: "ATTEMPT", Right: true}, {Title: "STATE"},
+		{Title: "TASK"}, {Title: "SHARD", Right: !s.hasNames()}, {Title: "ATTEMPT", Right: true}, {Title: "STATE"},
 		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "EXIT", Right: true},
 		{Title: "WHY", Flexible: true},
 	}}
@@ -170,7 +174,11 @@ func (s *runStatus) attempts() *render.Table {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(""), render.Text(s.taskReason(task)))
 		}
-		if len(task.Items) > listedShards {
+		if len(task.LeftOut) > 0 {
+			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(few(task.LeftOut)),
+				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: out of reach or faulty when the task began"))
+		}
+		if isLarge(task) {
 			s.addProgress(t, task)
 			continue
 		}
@@ -188,8 +196,12 @@ func notRunThisTime(task *api.Task) bool {
 }
 
 // listedShards is up to how many shards of a task are all listed. Of a task with
-// more, there is a row for the whole, and as many of those that failed or run.
+// more, there is a row for the whole, as many of those that failed or run, and a summary.
 const listedShards = 20
+
+func isLarge(task *api.Task) bool {
+	return max(task.Shards, len(task.Items)) > listedShards && len(task.Items) > 0
+}
 
 // addProgress adds a row for a task of many shards, and some of its shards.
 func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
@@ -213,10 +225,13 @@ func shardProgress(task *api.Task) string {
 	for _, part := range []struct {
 		n    int
 		what string
-	}{{task.Running, "running"}, {task.Failed, "failed"}, {task.Cancelled, "cancelled"}} {
+	}{{task.Running, "running"}, {task.Failed, "failed"}, {task.Cancelled, "cancelled"}, {task.Skipped, "skipped"}} {
 		if part.n > 0 {
 			text += fmt.Sprintf(", %d %s", part.n, part.what)
 		}
+	}
+	if task.MaxParallel > 0 && !task.State.Ended() {
+		text += fmt.Sprintf("; at most %d at once", task.MaxParallel)
 	}
 	return text
 }
@@ -255,7 +270,7 @@ func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attem
 	case a.Outcome == model.AttemptSucceeded || a.Outcome == model.AttemptFailed && a.ExitCode > 0:
 		exit = fmt.Sprint(a.ExitCode)
 	}
-	t.Add(render.Text(shard.Task), render.Text(fmt.Sprint(shard.Index)), render.Text(number), render.State(state),
+	t.Add(render.Text(shard.Task), render.Text(shardTitle(shard.Index, render.Cut(shard.Label, labelWidth))), render.Text(number), render.State(state),
 		render.Text(node), render.Text(render.When(a.StartedAt, s.now)),
 		render.Text(render.Took(a.StartedAt, a.EndedAt, s.now)), render.Text(exit), render.Text(withRemarks(why, a)))
 }
@@ -318,6 +333,8 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 		return shard.Current.Error
 	case shard.State == model.ShardRetracting:
 		return "is being taken back (" + shard.Why + ")"
+	case shard.Deferred:
+		return "waits for its turn"
 	case shard.State == model.ShardPending && shard.Maybe:
 		return "waits until an attempt that was lost is surely over"
 	case shard.State == model.ShardPending:
@@ -364,7 +381,7 @@ func (s *runStatus) writeTails(out *bufio.Writer) {
 			if last.OutputError != "" {
 				rest = ""
 			}
-			fmt.Fprintf(out, "\nThe end of what %s, shard %d, wrote%s:\n", shard.Task, shard.Index, rest)
+			fmt.Fprintf(out, "\nThe end of what %s, shard %s, wrote%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
 			lines := strings.Split(text, "\n")
 			for _, line := range lines[max(0, len(lines)-tailLines):] {
 				fmt.Fprintln(out, "  "+render.Clean(line))

@@ -13,6 +13,9 @@ func (w *writer) job(j *Job, mail []subscription) {
 		w.number("priority", j.Priority)
 		w.duration("timeout", j.Timeout)
 		w.list("after", j.After)
+		if len(j.After) > 1 {
+			w.text("after_when", "any")
+		}
 		for _, p := range j.Params {
 			w.param(p)
 		}

@@ -51,35 +51,35 @@ func (j *Job) key() model.JobKey {
 }
 
 // link puts names in place of the IDs in After. The schedulers that are read start a job after any of its
-// parents, and rota after all of them: so a job keeps one parent at most. Files of two servers may have the
-// same IDs, so a parent in the job's own file comes first.
+// parents. Files of two servers may have the same IDs, so a parent in the job's own file comes first.
 func link(jobs []*Job, usable func(*Job) bool) {
-	byID, inFile, parents := map[string]*Job{}, map[[2]string]*Job{}, map[*Job]*Job{}
+	byID, inFile, parents := map[string]*Job{}, map[[2]string]*Job{}, map[*Job][]*Job{}
 	for _, j := range slices.Backward(jobs) {
 		byID[j.ID], inFile[[2]string{j.File, j.ID}] = j, j
 	}
 	for _, j := range jobs {
-		ids := slices.Compact(j.After)
+		ids := j.After
 		j.After = nil
-		if len(ids) == 0 {
-			continue
-		}
-		switch parent := cmp.Or(inFile[[2]string{j.File, ids[0]}], byID[ids[0]]); {
-		case len(ids) > 1:
-			j.Notef(Paused, "it ran after each of %s, and with after it would wait for all of them: make a copy of it for each", strings.Join(ids, ", "))
-		case parent == nil || !usable(parent):
-			j.Notef(Paused, "it ran after %s, which has not become a job in this import: add after once that exists", ids[0])
-		case descends(parent, j, parents):
-			j.Notef(Paused, "it ran after %s in a circle, which after does not allow", ids[0])
-		default:
-			j.After, parents[j] = []string{parent.Name}, parent
+		for _, id := range ids {
+			switch parent := cmp.Or(inFile[[2]string{j.File, id}], byID[id]); {
+			case parent == nil || !usable(parent):
+				j.Notef(Paused, "it ran after %s, which has not become a job in this import: add after once that exists", id)
+			case slices.Contains(parents[j], parent):
+			case len(j.After) == model.MaxAfter:
+				j.Notef(Paused, "it ran after %s too, and after names at most %d jobs", id, model.MaxAfter)
+			case descends(parent, j, parents, map[*Job]bool{}):
+				j.Notef(Paused, "it ran after %s in a circle, which after does not allow", id)
+			default:
+				j.After, parents[j] = append(j.After, parent.Name), append(parents[j], parent)
+			}
 		}
 	}
 }
 
-func descends(j, ancestor *Job, parents map[*Job]*Job) bool {
-	for j != nil && j != ancestor {
-		j = parents[j]
+func descends(j, ancestor *Job, parents map[*Job][]*Job, seen map[*Job]bool) bool {
+	if j == ancestor || seen[j] {
+		return j == ancestor
 	}
-	return j != nil
+	seen[j] = true
+	return slices.ContainsFunc(parents[j], func(parent *Job) bool { return descends(parent, ancestor, parents, seen) })
 }

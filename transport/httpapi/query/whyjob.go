@@ -121,20 +121,17 @@ func (e *explanation) causeOfRest() *model.Cause {
 // upstream explains which jobs of the after list have not succeeded since the job's latest run. It is a detail
 // unless it has never run, or one of them is in trouble.
 func (e *explanation) upstream(since fsm.Time) {
-	var unmet []string
+	spec := e.job.Version.Spec()
+	unmet, day := e.Awaited(spec)
 	var chain *explanation
-	for _, name := range e.job.Version.Spec().After {
-		if e.Follow(e.job.Key, name).RunID != "" {
-			continue
-		}
-		unmet = append(unmet, name)
+	for i, name := range unmet {
 		j := e.Catalog().Job(fsm.JobKey{Namespace: e.job.Key.Namespace, Name: name})
-		if j != nil && e.depth < maxChain && len(unmet) <= maxChain && (chain == nil || !chain.troubled()) {
+		if j != nil && e.depth < maxChain && i < maxChain && (chain == nil || !chain.troubled()) {
 			chain = e.about(j)
 			chain.explainJob()
 		}
 	}
-	names := strings.Join(unmet, ", ")
+	names := model.DescribeAfter(unmet, spec.AfterWhen, day)
 	switch {
 	case len(unmet) == 0:
 	case since != 0 && chain != nil && !chain.troubled():

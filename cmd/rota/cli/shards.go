@@ -1,0 +1,166 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// labelWidth is how much of a shard's name a table shows, in columns.
+const labelWidth = 40
+
+// shardFilter is what rota shards lists.
+type shardFilter struct {
+	task, state, node string
+	slowest           bool
+}
+
+func (a *app) shardsCommand() *cobra.Command {
+	var filter shardFilter
+	var limit int
+	var states []string
+	for _, state := range model.ShardStates() {
+		states = append(states, string(state))
+	}
+	cmd := &cobra.Command{
+		Use:   "shards RUN|JOB [TASK]",
+		Short: "List the shards of a run, each with its latest attempt",
+		Long: `List the shards of a run, or of the newest run of a job, each with its latest attempt.
+Those that max_parallel still holds back may be missing. "rota status" has a summary.`,
+		Args: cobra.RangeArgs(1, 2),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			return cmp.Or(checkLimit(cmd, limit), checkChoice(cmd, "state", states))
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			run, err := a.findRun(cmd.Context(), client, cmd.ErrOrStderr(), args[0], isDue(a.now()))
+			if filter.task = input.Name(strings.Join(args[1:], "")); err == nil {
+				err = checkTask(&run, filter.task)
+			}
+			if err != nil {
+				return err
+			}
+			status := runStatus{run: &run, now: a.now()}
+			all := api.List[api.Shard]{Items: filter.choose(&run, a.now())}
+			if limit > 0 && len(all.Items) > limit {
+				all.Items, all.NextPageToken = all.Items[:limit], "more"
+			}
+			fetch := func(api.Page) (api.List[api.Shard], error) { return all, nil }
+			return listing[api.Shard]{limit: limit, fetch: fetch, table: status.shardsTable, empty: "There are no such shards."}.show(a, cmd)
+		}),
+	}
+	cmd.Flags().StringVar(&filter.state, "state", "", "only shards in this state: "+strings.Join(states, ", "))
+	cmd.Flags().StringVar(&filter.node, "node", "", "only shards that are or were on this `NODE`")
+	cmd.Flags().BoolVar(&filter.slowest, "slowest", false, "those that took longest first")
+	limitFlag(cmd, &limit, defaultHistory)
+	return cmd
+}
+
+func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []api.Shard) {
+	for t := range run.Tasks {
+		for i := range run.Tasks[t].Items {
+			s := &run.Tasks[t].Items[i]
+			if cmp.Or(f.task, s.Task) == s.Task && cmp.Or(f.state, string(s.State)) == string(s.State) && cmp.Or(input.Name(f.node), s.NodeName) == s.NodeName {
+				chosen = append(chosen, *s)
+			}
+		}
+	}
+	if f.slowest {
+		slices.SortStableFunc(chosen, func(a, b api.Shard) int { return cmp.Compare(durationOf(&b, now), durationOf(&a, now)) })
+	}
+	return chosen
+}
+
+// durationOf returns how long the current attempt of a shard took, or has taken so far.
+func durationOf(s *api.Shard, now time.Time) time.Duration {
+	if s.Current.StartedAt == 0 {
+		return 0
+	}
+	return cmp.Or(s.Current.EndedAt, model.At(now)).Sub(s.Current.StartedAt)
+}
+
+func (s *runStatus) shardsTable(shards []api.Shard, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "TASK"}, {Title: "SHARD", Right: true}, {Title: "NAME"}, {Title: "STATE"}, {Title: "ATTEMPTS", Right: true},
+		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "WHY", Flexible: true},
+	}}
+	for i := range shards {
+		shard, why := &shards[i], ""
+		if shard.State != model.ShardSucceeded && shard.State != model.ShardRunning {
+			why = s.shardReason(shard)
+		}
+		a := &shard.Current
+		t.Add(render.Text(shard.Task), render.Text(strconv.Itoa(shard.Index)), render.Text(render.Cut(shard.Label, labelWidth)), render.State(shard.State),
+			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), render.Text(render.When(a.StartedAt, now)),
+			render.Text(render.Took(a.StartedAt, a.EndedAt, now)), render.Text(why))
+	}
+	return t
+}
+
+// shardTitle returns the number of a shard, with its name if it has another.
+func shardTitle(index int, label string) string {
+	if number := strconv.Itoa(index); label == "" || label == number {
+		return number
+	}
+	return fmt.Sprintf("%d (%s)", index, render.Clean(label))
+}
+
+// isShard reports whether what a person wrote means a shard. A number is never taken for a name.
+func isShard(text string, index int, label string) bool {
+	if n, err := strconv.Atoi(text); err == nil {
+		return n == index
+	}
+	return input.Name(text) == input.Name(label)
+}
+
+// checkTask refuses the name of a task that a run does not have; "" is none.
+func checkTask(run *api.Run, name string) error {
+	var names []string
+	for i := range run.Tasks {
+		names = append(names, run.Tasks[i].Name)
+	}
+	if name == "" || slices.Contains(names, name) {
+		return nil
+	}
+	return fmt.Errorf("run %s has no task %s; it has %s", run.ID, name, strings.Join(names, ", "))
+}
+
+// chooseTask returns the task of that name, or without one the only task that fits. has is what those have that do.
+func chooseTask(run *api.Run, name, has string, fits func(*api.Task) bool) (*api.Task, error) {
+	name = input.Name(name)
+	if err := checkTask(run, name); err != nil {
+		return nil, err
+	}
+	var found *api.Task
+	var names []string
+	for i := range run.Tasks {
+		if t := &run.Tasks[i]; t.Name == name || name == "" && fits(t) {
+			found, names = t, append(names, t.Name)
+		}
+	}
+	switch len(names) {
+	case 0:
+		return nil, fmt.Errorf("run %s is %s, and no task of it has %s; --task names one", run.ID, run.State, has)
+	case 1:
+		return found, nil
+	}
+	return nil, fmt.Errorf("several tasks have %s (%s): name one with --task", has, few(names))
+}
+
+// few lists names, the first ones if there are many.
+func few(names []string) string {
+	const most = 5
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}

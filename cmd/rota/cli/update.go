@@ -1,0 +1,78 @@
+package cli
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) updateCommand() *cobra.Command {
+	var latest bool
+	var task string
+	var parallel int
+	cmd := &cobra.Command{
+		Use:   "update RUN",
+		Short: "Change a run that is under way",
+		Long: `Change a run that has not ended. An apply alone leaves it as it is.
+
+--max-parallel changes how many shards of a task run at once, for this run. Shards that
+run already go on. 0 goes back to what the job has.
+
+--latest has the run go on with the current version of its job. Tasks that have not begun
+are added, changed and removed. A task that has begun keeps its depends_on, run_if and
+shards, and one that is on a node has to be unchanged: otherwise nothing is changed, and
+the error names the task.`,
+		Example: `  rota update 01JA2B --max-parallel 50
+  rota apply pipeline.hcl && rota update 01JA2B --latest`,
+		Args: cobra.ExactArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if limits := cmd.Flags().Changed("max-parallel"); latest == limits || task != "" && !limits {
+				return usagef(cmd, "want either --latest, or --max-parallel with or without --task")
+			}
+			return nil
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			run, _, err := client.Run(cmd.Context(), args[0], api.Read{Brief: true})
+			if err != nil {
+				return a.explainNoRun(cmd.Context(), client, args[0], err)
+			}
+			if latest {
+				return a.updateVersion(cmd, client, &run)
+			}
+			return a.updateParallel(cmd, client, &run, task, parallel)
+		}),
+	}
+	cmd.Flags().BoolVar(&latest, "latest", false, "go on with the current version of the job")
+	cmd.Flags().IntVar(&parallel, "max-parallel", 0, "run at most `N` shards at once")
+	cmd.Flags().StringVar(&task, "task", "", "of this `TASK` (default the only one whose shards are at work)")
+	return cmd
+}
+
+func (a *app) updateVersion(cmd *cobra.Command, client *api.Client, before *api.Run) error {
+	run, err := client.UpdateRun(cmd.Context(), before.ID)
+	if err != nil {
+		return err
+	}
+	if run.Version == before.Version {
+		return a.say(cmd, run, "Run %s has the current version of %s already, %d.", run.ID, run.JobKey(), run.Version)
+	}
+	return a.say(cmd, run, "Run %s of %s goes on with version %d; it had %d.", run.ID, run.JobKey(), run.Version, before.Version)
+}
+
+func (a *app) updateParallel(cmd *cobra.Command, client *api.Client, before *api.Run, name string, n int) error {
+	task, err := chooseTask(before, name, "shards at work", func(t *api.Task) bool { return t.Shards > 1 && !t.State.Ended() })
+	if err != nil {
+		return err
+	}
+	run, err := client.SetParallel(cmd.Context(), before.ID, task.Name, n)
+	if err != nil {
+		return err
+	}
+	limit := fmt.Sprintf("at most %d of its shards at once", n)
+	if n == 0 {
+		limit = "as many of its shards at once as its job allows"
+	}
+	return a.say(cmd, run, "Task %s of run %s runs %s.", task.Name, run.ID, limit)
+}

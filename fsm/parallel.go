@@ -1,0 +1,98 @@
+package fsm
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// SetParallel changes max_parallel of one task of an active run. Nothing that is on a node is stopped.
+type SetParallel struct {
+	At   Time   `codec:"at"`
+	ID   string `codec:"id"`
+	Task string `codec:"t"`
+	// Max is 1 to MaxShards, or 0 for what the job has.
+	Max int `codec:"m,omitempty"`
+}
+
+func applySetParallel(c *change, cmd *SetParallel) (any, error) {
+	run, old, err := c.runWithTask(cmd.ID, cmd.Task)
+	switch {
+	case err != nil:
+		return nil, err
+	case cmd.Max < 0 || cmd.Max > MaxShards:
+		return nil, fmt.Errorf("%w: max_parallel %d is outside 1 to %d; 0 goes back to that of the job", ErrInvalid, cmd.Max, MaxShards)
+	case old.State.Ended():
+		return nil, fmt.Errorf("task %s of run %s is %s: %w", old.Name, run.ID, old.State, ErrEnded)
+	case c.taskOf(run, old.Name).Shards == nil:
+		return nil, fmt.Errorf("%w: task %s has no shards", ErrInvalid, old.Name)
+	}
+	rt := *old
+	rt.MaxParallel = cmd.Max
+	fitParallel(c, run, &rt, cmd.At)
+	touched := *run // for those who wait for a change of the run
+	c.putRun(&touched)
+	return nil, nil
+}
+
+// runWithTask returns a run and one of its tasks, or ErrNotFound.
+func (v *View) runWithTask(id, task string) (*Run, *RunTask, error) {
+	run, rt := v.Run(id), v.Task(id, task)
+	switch {
+	case run == nil:
+		return nil, nil, fmt.Errorf("run %s: %w", id, ErrNotFound)
+	case rt == nil:
+		return nil, nil, fmt.Errorf("task %q of run %s: %w", model.Clip(task, MaxNameLength), id, ErrNotFound)
+	}
+	return run, rt, nil
+}
+
+// parallelOf returns how many shards of a task may be live and not deferred.
+func parallelOf(t *Task, rt *RunTask) int {
+	if t.Shards == nil {
+		return maxLive
+	}
+	return min(cmp.Or(rt.MaxParallel, t.Shards.MaxParallel, maxLive), maxLive)
+}
+
+// fitParallel puts a task, with as many shards waiting for a node as its max_parallel allows.
+func fitParallel(c *change, run *Run, rt *RunTask, at Time) {
+	if t := c.taskOf(run, rt.Name); rt.Live > 0 && run.Opened && !run.Cancelling {
+		deferSurplus(c, rt, parallelOf(t, rt))
+		makeShards(c, run, t, rt, at)
+	}
+	c.putTask(rt)
+}
+
+// deferSurplus defers the last of the pending shards that are beyond the limit.
+func deferSurplus(c *change, rt *RunTask, limit int) {
+	surplus := rt.Live - len(rt.Deferred) - limit
+	if surplus <= 0 {
+		return
+	}
+	rt.Deferred = slices.Clone(rt.Deferred)
+	for _, old := range slices.Backward(slices.Collect(c.ShardsOfTask(rt.RunID, rt.Name))) {
+		if surplus > 0 && old.State == ShardPending && !old.Deferred {
+			s := *old
+			s.Deferred = true
+			c.putShard(&s)
+			rt.Deferred = append(rt.Deferred, s.Index)
+			surplus--
+		}
+	}
+	slices.Sort(rt.Deferred)
+}
+
+// admitDeferred lets deferred shards wait for a node, from that place in the queue, up to the limit.
+func admitDeferred(c *change, rt *RunTask, limit int, line Time) {
+	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < limit {
+		s := *c.Shard(rt.RunID, rt.Name, rt.Deferred[0])
+		s.Deferred, s.Line = false, max(s.Line, line)
+		c.putShard(&s)
+		if rt.Deferred = rt.Deferred[1:]; len(rt.Deferred) == 0 {
+			rt.Deferred = nil
+		}
+	}
+}

@@ -1,0 +1,131 @@
+package fsm
+
+import (
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// uncut reports whether the leader has yet to say for which nodes a task is cut.
+func (v *View) uncut(t *Task, rt *RunTask) bool {
+	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supportsFormat(3)
+}
+
+func (v *View) readyNodes() []string {
+	var ids []string
+	for n := range v.Nodes() {
+		if n.Status == NodeReady && len(ids) < MaxShards {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+// CutTasks says for which nodes tasks with per_node are cut: those that may take them,
+// which takes rules that Apply cannot judge. Each answer stands at its cut's place.
+type CutTasks struct {
+	At   Time  `codec:"at"`
+	Cuts []Cut `codec:"c"`
+}
+
+// Cut is about the first shard of a task, which waits for it.
+type Cut struct {
+	AttemptRef `codec:"r"`
+	// Nodes are the IDs of the nodes, each once, at least one.
+	Nodes []string `codec:"n"`
+	// LeftOut names those that would have a shard if they could work.
+	LeftOut []string `codec:"l,omitempty"`
+}
+
+func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
+	results := make([]error, len(cmd.Cuts))
+	for i := range cmd.Cuts {
+		results[i] = cutForNodes(c, &cmd.Cuts[i], cmd.At)
+	}
+	return results, nil
+}
+
+func cutForNodes(c *change, cut *Cut, at Time) error {
+	old := c.Shard(cut.RunID, cut.Task, cut.Shard)
+	if old == nil || !old.Uncut || old.State != ShardPending || old.Current.Number != cut.Attempt {
+		return ErrStale
+	}
+	seen := map[string]bool{}
+	for _, id := range cut.Nodes {
+		if c.Node(id) == nil || seen[id] {
+			return ErrStale // forgotten since the leader looked
+		}
+		seen[id] = true
+	}
+	if len(cut.Nodes) == 0 || len(cut.Nodes) > MaxShards {
+		return fmt.Errorf("%w: a task for %d nodes", ErrInvalid, len(cut.Nodes))
+	}
+	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
+	t := c.taskOf(run, cut.Task)
+	rt.Nodes = cut.Nodes
+	if c.supportsFormat(model.FleetFormat) {
+		rt.LeftOut = cut.LeftOut[:min(len(cut.LeftOut), model.MaxRunNodes)]
+	}
+	if why := cutTask(c, run, t, &rt); why != "" {
+		if run.Opened {
+			finishShard(c, old, ShardFailed, why, at)
+		} else {
+			decideOutcome(c, run, OutcomeRan, "", at)
+			failGate(c, run, old, why, at)
+		}
+		return nil
+	}
+	removeSurplus(c, &rt)
+	first := *old
+	first.Uncut = false
+	if rt.Shards > 1 {
+		first.Count = rt.Shards
+	}
+	if run.Opened {
+		first.NodeID = rt.Nodes[0]
+	} else {
+		first.Among = rt.Nodes
+	}
+	first.Label = c.labelOf(t, &first)
+	c.putShard(&first)
+	if run.Opened {
+		makeShards(c, run, t, &rt, at)
+	}
+	c.putTask(&rt)
+	return nil
+}
+
+// bindGate gives the gate of a per_node task the node that it has started on.
+func bindGate(c *change, run *Run) {
+	rt := *c.Task(run.ID, run.Gate)
+	gate := *c.Shard(run.ID, run.Gate, 0)
+	if len(rt.Nodes) == 0 || gate.NodeID != "" {
+		return
+	}
+	nodes := append([]string(nil), rt.Nodes...)
+	for i, id := range nodes {
+		if id == gate.Current.Node {
+			nodes[i] = nodes[0]
+		}
+	}
+	nodes[0] = gate.Current.Node
+	rt.Nodes, gate.NodeID, gate.Among = nodes, nodes[0], nil
+	gate.Label = c.labelOf(c.taskOf(run, run.Gate), &gate)
+	c.putTask(&rt)
+	c.putShard(&gate)
+}
+
+// leaveNode decides about a shard of a per_node task whose node is away. Its part of a range or a list goes to another
+// node, unless the task wants each node.
+func leaveNode(c *change, old *Shard, t *Task, reason string, at Time) {
+	switch {
+	case t.OnNodeLoss == model.OnLossSkip:
+		finishShard(c, old, model.ShardSkipped, reason, at)
+	case t.Shards.Divides() && t.Shards.SkipsAbsent():
+		s := *old
+		s.NodeID, s.Reason = "", reason+": another node takes its part"
+		c.putShard(&s)
+	default:
+		finishShard(c, old, ShardFailed, reason, at)
+	}
+}

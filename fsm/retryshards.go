@@ -1,0 +1,173 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// RetryShards runs failed shards of one task again, and then what depends on the task. The run is active, or has failed.
+// Its answer is how many shards those are.
+type RetryShards struct {
+	At   Time   `codec:"at"`
+	ID   string `codec:"id"`
+	Task string `codec:"t"`
+	// Shards are indexes; none means all that have failed.
+	Shards []int `codec:"s,omitempty"`
+	// Seen is the index of the state that the caller saw. What has failed since is left, so that a repeat changes nothing.
+	Seen uint64 `codec:"se"`
+}
+
+func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
+	run, rt, err := c.runWithTask(cmd.ID, cmd.Task)
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := c.failedShards(rt, cmd)
+	if err != nil {
+		return nil, err
+	}
+	if run.Cancelling || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
+		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", ErrConflict, run.ID)
+	}
+	if rt.State.Ended() {
+		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)
+	}
+	live := *rt
+	deferFailed(c, run, &live, chosen)
+	fitParallel(c, run, &live, cmd.At)
+	return len(chosen), nil
+}
+
+// failedShards returns the indexes that a command chooses, in their order.
+func (v *View) failedShards(rt *RunTask, cmd *RetryShards) ([]int, error) {
+	failed := func(s *Shard) bool { return s.State == ShardFailed && s.Index < rt.Made && s.ModifyIndex <= cmd.Seen }
+	chosen := slices.Compact(slices.Sorted(slices.Values(cmd.Shards)))
+	for _, i := range chosen {
+		if i < 0 || i >= rt.Shards {
+			return nil, fmt.Errorf("shard %d of task %s, which has %d: %w", i, rt.Name, rt.Shards, ErrNotFound)
+		}
+		if s := v.Shard(rt.RunID, rt.Name, i); s == nil || !failed(s) {
+			return nil, fmt.Errorf("%w: shard %d of task %s has not failed", ErrConflict, i, rt.Name)
+		}
+	}
+	if len(cmd.Shards) == 0 {
+		for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
+			if failed(s) {
+				chosen = append(chosen, s.Index)
+			}
+		}
+	}
+	if len(chosen) == 0 {
+		return nil, fmt.Errorf("%w: task %s is %s, and none of its shards has failed", ErrConflict, rt.Name, rt.State)
+	}
+	return chosen, nil
+}
+
+// retryEnded has a task that has failed wait again, with what depends on it.
+func retryEnded(c *change, run *Run, old *RunTask, chosen []int, at Time) (err error) {
+	r := *run
+	var armed []*Shard
+	var behind []*Run
+	if run.State.Ended() {
+		if err := mayRetry(c, run, at); err != nil {
+			return err
+		}
+		if !run.Opened {
+			return fmt.Errorf("%w: run %s has not begun: retry all of it", ErrConflict, run.ID)
+		}
+		if armed, behind, err = clearWay(c, run); err != nil {
+			return err
+		}
+		r.Retries++
+		reactivate(c, &r, at)
+	}
+	rt := *old
+	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = TaskWaiting, againChosen, chosen, 0, 0
+	c.putTask(&rt)
+	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
+	if err := redoDependents(c, &r, rt.Name); err != nil {
+		return err
+	}
+	readmit(c, &r, armed, behind, at)
+	return nil
+}
+
+// redoDependents has the tasks wait again that come after one which is done over, and counts that in the run. Those
+// stay that another failure keeps from running.
+func redoDependents(c *change, r *Run, task string) error {
+	over := map[string]bool{task: true}
+	for _, t := range model.InOrder(c.Spec(r)) {
+		if !slices.ContainsFunc(t.DependsOn, func(d string) bool { return over[d] }) {
+			continue
+		}
+		unmet, upstream, blocked := c.dependenciesOf(r.ID, t)
+		old := c.Task(r.ID, t.Name)
+		switch {
+		case blocked:
+			continue
+		case old.State.Ended():
+			over[t.Name] = true
+			if r.TasksDone--; old.State.Failed() {
+				r.TasksFailed--
+			}
+		case old.State != TaskWaiting:
+			return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", ErrConflict, t.Name, task)
+		}
+		redoTask(c, old, unmet)
+		rt := *c.Task(r.ID, t.Name)
+		rt.Upstream = upstream
+		c.putTask(&rt)
+	}
+	return nil
+}
+
+// dependenciesOf returns how many dependencies of a task have not ended, the task to which the first failure among
+// the others goes back, and whether one of those keeps it from ever running.
+func (v *View) dependenciesOf(run string, t *Task) (unmet int, upstream string, blocked bool) {
+	for _, name := range t.DependsOn {
+		d := v.Task(run, name)
+		if !d.State.Ended() {
+			unmet++
+			continue
+		}
+		blocked = blocked || d.State != TaskSucceeded && t.Condition() == RunIfAllSuccess
+		if upstream == "" && d.State.Failed() {
+			upstream = failureBehind(d)
+		}
+	}
+	return unmet, upstream, blocked
+}
+
+// redoChosen makes the chosen shards of a task live that is released.
+func redoChosen(c *change, run *Run, rt *RunTask) {
+	chosen := rt.Deferred
+	rt.Again, rt.Deferred = againRest, nil
+	deferFailed(c, run, rt, chosen)
+}
+
+// deferFailed makes failed shards live again, with all their tries. They are deferred: makeShards lets them in.
+func deferFailed(c *change, run *Run, rt *RunTask, indexes []int) {
+	t := c.taskOf(run, rt.Name)
+	for _, i := range indexes {
+		s := *c.Shard(rt.RunID, rt.Name, i)
+		rt.Bytes = max(0, rt.Bytes-sizeOfShard(&s))
+		if s.Current.Node != "" {
+			endAttempt(&s)
+		}
+		s.State, s.Reason, s.Deferred, s.Tries, s.Losses, s.NotBefore = ShardPending, "", true, 0, 0, 0
+		s.Version, s.Weight, s.Pools = run.Version, t.Load(), t.Pools
+		c.putShard(&s)
+	}
+	rt.Deferred = slices.Sorted(slices.Values(slices.Concat(rt.Deferred, indexes)))
+	rt.Live, rt.Failed, rt.Reason = rt.Live+len(indexes), rt.Failed-len(indexes), ""
+	for s := range c.ShardsOfTask(rt.RunID, rt.Name) {
+		if rt.Failed == 0 || rt.Reason != "" {
+			break
+		}
+		if s.State == ShardFailed && s.Index < rt.Made {
+			rt.Reason = s.Reason
+		}
+	}
+}

@@ -1,0 +1,242 @@
+package fsm
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// UpdateRun has an active run go on with the current version of its job. Tasks that have not begun may be added, changed
+// and removed; what has happened stays.
+type UpdateRun struct {
+	At Time   `codec:"at"`
+	ID string `codec:"id"`
+	// Version is the job's current one, against whose patterns the run's params were checked.
+	Version uint64 `codec:"v"`
+}
+
+// progress is how far a task of a run has come, and so how much of it a new version may change.
+type progress int
+
+const (
+	// untouched: all of it may change, and it may go.
+	untouched progress = iota
+	// placed: it was on a node and never started. It stays, so that no number of an attempt comes twice.
+	placed
+	// begun: it has started, or a task after it has. Its place in the graph and its shards stay.
+	begun
+	// onNodes: nodes hold attempts of it, and may start them at any moment by either version. All of it stays.
+	onNodes
+)
+
+func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
+	run := c.Run(cmd.ID)
+	if run == nil {
+		return nil, fmt.Errorf("run %s: %w", cmd.ID, ErrNotFound)
+	}
+	if run.Version == cmd.Version {
+		return nil, nil
+	}
+	if err := c.mayUpdate(run, cmd.Version); err != nil {
+		return nil, err
+	}
+	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)
+	spec, stand := now.Spec(), c.progressOf(run, old.Spec())
+	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand)); why != "" {
+		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", ErrConflict, run.ID, cmd.Version, why)
+	}
+	r := *run
+	var err error
+	if r.Params, err = spec.ResolveLoggedParams(run.ParamsFor(spec)); err != nil {
+		return nil, err
+	}
+	r.Version, r.TasksTotal, r.TasksDone, r.TasksFailed = cmd.Version, len(spec.Tasks), 0, 0
+	if r.Opened && stand[r.Gate] < begun {
+		r.Gate = spec.Gate().Name
+	}
+	moveDeadline(&r, old.Spec().Timeout, spec.Timeout, cmd.At)
+	c.putRun(&r)
+	tasksEnded(c, &r, replaceTasks(c, &r, stand, cmd.At), cmd.At) // each end reaches the new graph
+	if run := c.Run(r.ID); run != nil && !run.State.Ended() {
+		admitRun(c, run, cmd.At)
+	}
+	return nil, nil
+}
+
+func (v *View) mayUpdate(run *Run, version uint64) error {
+	job := v.Job(run.JobKey())
+	switch {
+	case run.State.Ended() || run.Cancelling:
+		return fmt.Errorf("run %s: %w", run.ID, ErrEnded)
+	case job.Deleting:
+		return fmt.Errorf("job %s: %w", run.JobKey(), ErrDeleting)
+	case job.Version != version:
+		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", ErrConflict, run.JobKey(), version)
+	case len(run.WaitsFor) > 0:
+		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", ErrConflict, run.ID)
+	}
+	return nil
+}
+
+// progressOf returns that of each task of a run.
+func (v *View) progressOf(run *Run, spec *JobSpec) map[string]progress {
+	stand := make(map[string]progress, len(spec.Tasks))
+	followed := map[string]bool{} // by a task that has begun
+	for _, t := range slices.Backward(model.InOrder(spec)) {
+		rt := v.Task(run.ID, t.Name)
+		p := v.progressOfShards(rt)
+		if passedOver := rt.State == TaskSkipped || rt.State == TaskUpstreamFailed; rt.State.Ended() && (!passedOver || followed[t.Name]) {
+			p = begun
+		}
+		for _, d := range t.DependsOn {
+			followed[d] = followed[d] || p >= begun
+		}
+		stand[t.Name] = p
+	}
+	return stand
+}
+
+func (v *View) progressOfShards(rt *RunTask) (p progress) {
+	for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
+		switch current := s.Index < rt.Made; {
+		case s.State.Held():
+			return onNodes
+		case current && (s.Known || s.Maybe || s.State.Ended()), rt.Again == againRest:
+			p = begun
+		case s.Current.Number > 0:
+			p = max(p, placed)
+		}
+	}
+	return p
+}
+
+// whyNotGate returns what the rules of overlap have against a new version; "" if nothing.
+func (v *View) whyNotGate(run *Run, spec *JobSpec) string {
+	if t := spec.Task(run.Gate); !run.Opened && (t == nil || len(t.DependsOn) > 0) {
+		return fmt.Sprintf("it begins with task %s, which has to stay and to depend on nothing", run.Gate)
+	}
+	// Its node takes the end of that attempt for the end of the run (rule 23).
+	if gate := v.Shard(run.ID, run.Gate, 0); run.TasksTotal == 1 && len(spec.Tasks) > 1 && gate != nil && gate.Count <= 1 && gate.State.Held() {
+		return "its only task is on a node, and the run ends with it"
+	}
+	return ""
+}
+
+// whyNotTasks returns the first change of a task that has come too far for it; "" if there is none.
+func whyNotTasks(old, now *JobVersion, stand map[string]progress) string {
+	before, after := old.Spec(), model.NewGraph(now.Spec()).Tasks
+	for i := range before.Tasks {
+		was := &before.Tasks[i]
+		t, p := after[was.Name], stand[was.Name]
+		switch {
+		case t == nil && p >= placed:
+			return fmt.Sprintf("task %s has been on a node, and cannot be removed", was.Name)
+		case p < begun:
+		case !bytes.Equal(shapeOf(was), shapeOf(t)):
+			return fmt.Sprintf("task %s has begun, so that its depends_on, run_if and shards have to stay", was.Name)
+		case p == onNodes && !bytes.Equal(contentOfTask(was), contentOfTask(t)):
+			return fmt.Sprintf("task %s is changed, and is on a node now: repeat this once it has ended", was.Name)
+		case readsMore(old, now, was.Name):
+			return fmt.Sprintf("the output of task %s is read, which was not collected so when it began", was.Name)
+		}
+	}
+	return ""
+}
+
+// contentOfTask encodes a task without max_parallel, which may change at any time.
+func contentOfTask(t *Task) []byte {
+	content := *t
+	if t.Shards != nil {
+		cut := *t.Shards
+		cut.MaxParallel, content.Shards = 0, &cut
+	}
+	return model.Marshal(&content)
+}
+
+// shapeOf encodes a task's place in the graph, and how it is cut.
+func shapeOf(t *Task) []byte {
+	return contentOfTask(&Task{DependsOn: slices.Sorted(slices.Values(t.DependsOn)), RunIf: t.Condition(), Shards: t.Shards})
+}
+
+// readsMore reports whether a version reads something of a task's output that the old one does not.
+func readsMore(old, now *JobVersion, task string) bool {
+	_, hadLine := slices.BinarySearch(old.Reads.Lines, task)
+	_, line := slices.BinarySearch(now.Reads.Lines, task)
+	_, list := slices.BinarySearch(now.Reads.Lists, task)
+	return line && !hadLine || list && now.Spec().ItemsFormatOf(task) != old.Spec().ItemsFormatOf(task)
+}
+
+// moveDeadline gives a run that has started a new timeout, from the same beginning if it had one.
+func moveDeadline(r *Run, old, now Duration, at Time) {
+	switch {
+	case now == 0:
+		r.Deadline = 0
+	case r.Deadline != 0:
+		r.Deadline = r.Deadline.Add(now - old)
+	case r.StartedAt != 0:
+		r.Deadline = at.Add(now)
+	}
+}
+
+// replaceTasks gives a run the tasks of its new version, and returns those that have ended. All that have not begun
+// wait for each of their dependencies.
+func replaceTasks(c *change, r *Run, stand map[string]progress, at Time) (ended []*RunTask) {
+	spec := c.Spec(r)
+	kept := model.NewGraph(spec).Tasks
+	for _, rt := range slices.Collect(c.Tasks(r.ID)) {
+		if kept[rt.Name] != nil {
+			continue
+		}
+		for _, s := range slices.Collect(c.ShardsOfTask(r.ID, rt.Name)) {
+			c.removeShard(s)
+		}
+		c.remove(tableTasks, rt)
+	}
+	for i := range spec.Tasks {
+		t := &spec.Tasks[i]
+		switch rt := c.Task(r.ID, t.Name); {
+		case rt == nil:
+			c.putTask(&RunTask{RunID: r.ID, Name: t.Name, State: TaskWaiting, Unmet: len(t.DependsOn), Shards: 1})
+		case stand[t.Name] < begun:
+			resetTask(c, rt, t)
+		case rt.State.Ended():
+			ended = append(ended, rt)
+		default:
+			carryOn(c, r, *rt, t, at)
+		}
+	}
+	return ended
+}
+
+// resetTask has a task wait that has not begun. Its shards are made anew when it is released; those that were on a node
+// stay until then, so that their attempts count on.
+func resetTask(c *change, old *RunTask, t *Task) {
+	rt := RunTask{RunID: old.RunID, Name: old.Name, State: TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Again: againAll}
+	rt.Base, rt.Bytes, rt.MaxParallel = old.Base, old.Bytes, old.MaxParallel
+	for _, s := range slices.Collect(c.ShardsOfTask(old.RunID, old.Name)) {
+		rt.Base = max(rt.Base, s.Current.Number)
+		if s.Current.Number == 0 {
+			c.removeShard(s)
+		} else if !s.State.Ended() {
+			gone := *s
+			gone.State, gone.Deferred = ShardCancelled, false
+			c.putShard(&gone)
+		}
+	}
+	c.putTask(&rt)
+}
+
+// carryOn gives the live shards of a task that has begun the run's version.
+func carryOn(c *change, r *Run, rt RunTask, t *Task, at Time) {
+	for _, old := range slices.Collect(c.ShardsOfTask(r.ID, rt.Name)) {
+		if !old.State.Ended() {
+			s := *old
+			s.Version, s.Weight, s.Pools = r.Version, t.Load(), t.Pools
+			c.putShard(&s)
+		}
+	}
+	fitParallel(c, r, &rt, at)
+}

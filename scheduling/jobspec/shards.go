@@ -1,0 +1,93 @@
+package jobspec
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+var shardsSchema = &hcl.BodySchema{
+	Attributes: []hcl.AttributeSchema{
+		{Name: "count"}, {Name: "per_node"}, {Name: "absent_nodes"}, {Name: "names"}, {Name: "max_parallel"},
+		{Name: "range"}, {Name: "items"}, {Name: "items_from"}, {Name: "items_file"}, {Name: "items_command"}, {Name: "items_format"},
+	},
+}
+
+func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
+	s := f.once(block, shardsSchema, f.shards)
+	if s == nil {
+		return
+	}
+	f.shards, s.refs = s, f.refs
+	task.Shards = &model.Shards{
+		Count:       int(s.count("count", model.MaxShards)),
+		PerNode:     s.flag("per_node"),
+		AbsentNodes: s.word("absent_nodes", model.AbsentSkip, model.AbsentFail, model.AbsentWait),
+		Names:       s.texts("names", false),
+		Range:       s.interval("range"),
+		Items:       s.texts("items", true),
+		ItemsFrom:   s.text("items_from"),
+		ItemsFormat: s.word("items_format", model.ItemsJSON, model.ItemsLines, model.ItemsAuto),
+		MaxParallel: int(s.count("max_parallel", model.MaxShards)),
+	}
+	if len(task.Shards.Items) == 0 && !s.failed["items"] {
+		_, task.Shards.NoItems = s.value("items")
+	}
+	f.list = s.listProgram(task.Shards)
+	if !s.ok() { // what it lacks follows from what was reported
+		s.fail("")
+		f.list = nil
+	}
+}
+
+// listProgram reads items_file and items_command, as the program that prints the items; nil without them.
+func (f *fields) listProgram(cut *model.Shards) (list *model.Task) {
+	for _, name := range []string{"items_file", "items_command"} {
+		switch text, given := f.givenText(name); {
+		case !given:
+		case strings.TrimSpace(text) == "":
+			f.errorf(name, invalidValue, "%s is empty.", name)
+		case list != nil || cut.Range != nil || len(cut.Items) > 0 || cut.NoItems || cut.ItemsFrom != "":
+			f.errorf(name, invalidValue, "Give one of range, items, items_from, items_file and items_command.")
+		case refersToShard(text):
+			f.errorf(name, "Reference not allowed", "The shards are made of this list, so that it cannot refer to one.")
+		case name == "items_file":
+			list = &model.Task{Driver: model.DriverExec, Command: "cat", Args: []string{"--", text}}
+		default:
+			list = &model.Task{Driver: model.DriverShell, Command: text}
+		}
+	}
+	return list
+}
+
+func refersToShard(text string) bool {
+	names, _ := model.References(text) // it was spelled here
+	return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, "shard.") })
+}
+
+// listSuffix makes the name of the task that items_file or items_command stands for.
+const listSuffix = ".items"
+
+// addListTask puts the program that prints the items into a task of its own, before the one that is cut by them. It runs
+// where that may, as the same user and within the same bounds.
+func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
+	list := f.list
+	list.Name, list.DependsOn, list.RunIf = task.Name+listSuffix, task.DependsOn, task.RunIf
+	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
+	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp
+	list.CPU, list.Memory, list.Pids = task.CPU, task.Memory, task.Pids
+	list.Env = maps.Clone(task.Env)
+	maps.DeleteFunc(list.Env, func(_, value string) bool { return refersToShard(value) })
+	if driver := task.DriverName(); (driver == model.DriverExec || driver == model.DriverShell) && !refersToShard(task.Dir) {
+		list.Dir = task.Dir
+	}
+	task.DependsOn, task.RunIf = []string{list.Name}, ""
+	task.Shards.ItemsFrom, task.Shards.ItemsFormat = list.Name, cmp.Or(task.Shards.ItemsFormat, model.ItemsAuto)
+	j.spec.Tasks = append(j.spec.Tasks, *list)
+	j.tasks = append(j.tasks, &taskBlock{fields: f.fields, retry: f.retry, placing: f.placing, lists: true})
+}

@@ -1,0 +1,120 @@
+package httpapi
+
+import (
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// runChange returns the command for a request about a run, as v shows it.
+type runChange func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error)
+
+// changeRun decodes a request into body, proposes its command, and returns the run's ID with the index of that.
+func (a *API) changeRun(r *http.Request, body any, change runChange) (id string, index uint64, err error) {
+	if err := decodeBody(r, body); err != nil {
+		return "", 0, err
+	}
+	v := a.cfg.Store.Read()
+	if id, err = findRun(v, r.PathValue("id")); err != nil {
+		return "", 0, err
+	}
+	op, command, err := change(v, v.Run(id))
+	if err != nil {
+		return "", 0, err
+	}
+	_, index, err = a.propose(r, op, command)
+	return id, index, err
+}
+
+// serveChange serves a change that is complete once it is applied.
+func (a *API) serveChange(w http.ResponseWriter, r *http.Request, body any, change runChange) error {
+	id, index, err := a.changeRun(r, body, change)
+	if err != nil {
+		return err
+	}
+	return answerChanged(w, a.cfg.Store.Read(), id, index)
+}
+
+// serveRetry serves a change that makes a run active again: fires may have to be retracted for it first.
+func (a *API) serveRetry(w http.ResponseWriter, r *http.Request, body any, change runChange) error {
+	id, index, err := a.changeRun(r, body, change)
+	if err != nil {
+		return err
+	}
+	if err := a.awaitRelease(r, id); err != nil {
+		return err
+	}
+	v := a.cfg.Store.Read()
+	if run := v.Run(id); run != nil && run.State == fsm.RunCancelled && run.Reason == fsm.ReasonOverlap {
+		return overlapping(v, run)
+	}
+	return answerChanged(w, v, id, index)
+}
+
+func answerChanged(w http.ResponseWriter, v *fsm.View, id string, index uint64) error {
+	run := v.Run(id)
+	if run == nil {
+		return fmt.Errorf("run %s: %w", id, fsm.ErrNotFound)
+	}
+	return answerRun(w, v, run, http.StatusOK, index)
+}
+
+// cancelRun serves POST /v1/runs/{id}/cancel.
+func (a *API) cancelRun(w http.ResponseWriter, r *http.Request) error {
+	return a.serveChange(w, r, &struct{}{}, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+		return fsm.OpCancelRun, &fsm.CancelRun{At: a.cfg.Clock(), ID: run.ID}, nil
+	})
+}
+
+// retryRun serves POST /v1/runs/{id}/retry.
+func (a *API) retryRun(w http.ResponseWriter, r *http.Request) error {
+	return a.serveRetry(w, r, &struct{}{}, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+		return fsm.OpRetryRun, &fsm.RetryRun{At: a.cfg.Clock(), ID: run.ID, Number: run.Retries + 1}, nil
+	})
+}
+
+// retryShards serves POST /v1/runs/{id}/tasks/{task}/retry.
+func (a *API) retryShards(w http.ResponseWriter, r *http.Request) error {
+	var body api.RetryShards
+	return a.serveRetry(w, r, &body, func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+		if len(body.Shards) > fsm.MaxShards {
+			return 0, nil, badRequest("shards has %d numbers; a task has at most %d", len(body.Shards), fsm.MaxShards)
+		}
+		return model.OpRetryShards, &fsm.RetryShards{At: a.cfg.Clock(), ID: run.ID, Task: taskOf(r), Shards: body.Shards, Seen: v.Index()}, nil
+	})
+}
+
+// setParallel serves PUT /v1/runs/{id}/tasks/{task}/max-parallel.
+func (a *API) setParallel(w http.ResponseWriter, r *http.Request) error {
+	body := api.SetParallel{MaxParallel: -1}
+	return a.serveChange(w, r, &body, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+		if body.MaxParallel < 0 {
+			return 0, nil, badRequest(`want {"max_parallel": N} with 1 to %d, or 0 for what the job has`, fsm.MaxShards)
+		}
+		return model.OpSetParallel, &fsm.SetParallel{At: a.cfg.Clock(), ID: run.ID, Task: taskOf(r), Max: body.MaxParallel}, nil
+	})
+}
+
+func taskOf(r *http.Request) string { return input.Name(r.PathValue("task")) }
+
+// updateRun serves POST /v1/runs/{id}/update. The run's params are checked as if they were given to the new version: it
+// may use them where the old one did not.
+func (a *API) updateRun(w http.ResponseWriter, r *http.Request) error {
+	return a.serveChange(w, r, &struct{}{}, func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+		version := v.Job(run.JobKey()).Version
+		cmd := &fsm.UpdateRun{At: a.cfg.Clock(), ID: run.ID, Version: version}
+		if version == run.Version {
+			return model.OpUpdateRun, cmd, nil
+		}
+		spec := v.Version(run.JobKey(), version).Spec()
+		params := run.ParamsFor(spec)
+		if _, err := spec.ResolveParams(params); err != nil {
+			return 0, nil, err
+		}
+		return model.OpUpdateRun, cmd, callerOf(r).mayGive(spec, params)
+	})
+}
