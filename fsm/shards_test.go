@@ -19,7 +19,7 @@ func work(l *lab, run string, fails map[string]bool) []string {
 	for {
 		var next *Shard
 		for s := range l.view().Shards(run) {
-			if s.State == ShardPending {
+			if s.State == ShardPending && !s.Deferred {
 				next = s
 				break
 			}

@@ -2,10 +2,12 @@ package scheduling
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
@@ -155,4 +157,57 @@ func TestManyPerNodeTasks(t *testing.T) {
 			}
 		}
 	})
+}
+
+// TestPerNodeWithoutADeadNode: a fire every minute, and n2 is dead.
+func TestPerNodeWithoutADeadNode(t *testing.T) {
+	for rule, want := range map[string]string{
+		"":               "succeeded: 1 of 1, left out [n2]",
+		model.AbsentFail: "failed: 1 of 2, left out [] its node n2 is out of reach",
+		model.AbsentWait: "running: 1 of 2, left out []",
+	} {
+		bubble(t, func(w *world) {
+			w.register("n1", 1, 100)
+			w.register("n2", 1, 100)
+			w.open("n1", "n2")
+			s := specOf("pn", every(time.Minute))
+			s.Tasks[0].Shards = &fsm.Shards{PerNode: true, AbsentNodes: rule}
+			w.put(s)
+			l := w.leader()
+			stop := w.lead(l.fire, l.place, l.reassign, w.beating("n1"), w.node("n1"))
+			w.after(10*time.Minute + time.Second) // by then the log has n2 as down
+			stop()
+			seen := 0
+			for r := range w.store.Read().Runs(key("pn")) {
+				rt := w.store.Read().Task(r.ID, "main")
+				if got := fmt.Sprintf("%s: %d of %d, left out %v %s", rt.State, rt.Done, rt.Shards, rt.LeftOut, rt.Reason); r.StartedAt != 0 && strings.TrimSpace(got) != want {
+					t.Errorf("absent_nodes = %q, run of %s: %s", rule, r.ScheduledAt, got)
+				}
+				seen++
+			}
+			if seen == 0 {
+				t.Error("nothing ran")
+			}
+		})
+	}
+}
+
+// TestPerNodeWhileANodeIsSuspect: it has a shard if it is back soon, and none if not.
+func TestPerNodeWhileANodeIsSuspect(t *testing.T) {
+	for shards, back := range map[int]time.Duration{2: 2 * time.Second, 1: 6 * time.Second} {
+		bubble(t, func(w *world) {
+			w.register("n1", 1, 100)
+			w.register("n2", 1, 100)
+			w.open("n1", "n2")
+			defer w.lead(w.leader().place, w.beating("n1"))()
+			w.after(2 * time.Second)
+			w.sharded("each", fsm.Shards{PerNode: true}, 1)
+			w.after(back)
+			defer w.lead(w.beating("n2"))()
+			w.after(2 * time.Second)
+			if rt := w.store.Read().Task("each-1", "main"); len(rt.Nodes) != shards {
+				t.Errorf("back after %s: cut for %v", back, rt.Nodes)
+			}
+		})
+	}
 }

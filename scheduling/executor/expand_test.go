@@ -2,8 +2,10 @@ package executor
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -159,4 +161,34 @@ func TestParseItems(t *testing.T) {
 			t.Errorf("%.40s: %v, want %q", in, err, want)
 		}
 	}
+}
+
+func TestParseList(t *testing.T) {
+	for _, c := range []struct{ format, in, want string }{
+		{model.ItemsAuto, "\uFEFFa\r\n\r\n b c \r\n3", `["a" "b c" "3"]`},
+		{model.ItemsAuto, "a\rb\r", `["a" "b"]`},
+		{model.ItemsAuto, "\uFEFF\r\n[\"a\",\r\n 1]\r\n", `["a" "1"]`},
+		{model.ItemsAuto, " \n", `[]`},
+		{model.ItemsAuto, "[::1]\n", `items_format = "lines"`},
+		{model.ItemsLines, "[::1]\n", `["[::1]"]`},
+		{model.ItemsLines, "\xff\xfea\x00", "UTF-16"},
+		{model.ItemsLines, "caf\xe9", "not UTF-8"},
+		{model.ItemsLines, strings.Repeat("x\n", model.MaxItems+1), "10001 items, at most 10000"},
+		{model.ItemsJSON, "a\nb", "want one JSON array"},
+	} {
+		if got, err := parseList([]byte(c.in), c.format); !strings.Contains(fmt.Sprintf("%q %v", got, err), c.want) || (err == nil) != (c.want[0] == '[') {
+			t.Errorf("%s of %.20q: %.5q, %v; want %s", c.format, c.in, got, err, c.want)
+		}
+	}
+}
+
+func FuzzParseList(f *testing.F) {
+	f.Add([]byte("\uFEFFa\r\nb"))
+	f.Add([]byte(` ["a", {"b": 1}]`))
+	f.Fuzz(func(t *testing.T, in []byte) {
+		items, _ := parseList(in, model.ItemsAuto)
+		if len(items) > model.MaxItems || slices.ContainsFunc(items, func(item string) bool { return !utf8.ValidString(item) }) {
+			t.Errorf("%q", items)
+		}
+	})
 }

@@ -74,7 +74,7 @@ func TestReferenceIsComplete(t *testing.T) {
 	if !found {
 		t.Fatal("the reference has no section on what is not built")
 	}
-	for _, page := range []string{"schedules", "triggers", "placement", "notifications", "alerts"} { // they describe some of the blocks
+	for _, page := range []string{"schedules", "triggers", "shards", "placement", "notifications", "alerts"} { // they describe some of the blocks
 		built += readPage(t, "../../docs/"+page+".md")
 	}
 	kinds := built + readPage(t, "../../docs/receivers.md")

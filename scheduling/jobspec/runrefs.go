@@ -190,6 +190,10 @@ func (j *jobBlock) checkReferences() {
 		for _, ref := range f.refs.refs {
 			if problem := j.checkReference(&j.spec.Tasks[i], ref.name); problem != "" && !f.lists {
 				f.errorAt(ref.attribute, ref.at, "Unknown reference", "%s", problem)
+				if strings.HasPrefix(ref.attribute, "items_") { // these stand for it in the task that lists
+					f.fail("command")
+					f.fail("args")
+				}
 			}
 		}
 	}

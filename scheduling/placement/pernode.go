@@ -8,50 +8,59 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+// leftOutAfter is how long a node has not been heard of when it gets no shard. A busy machine, or the reload of an agent,
+// is silent for less.
+const leftOutAfter = 5 * time.Second
+
 // cutFor returns the nodes that the per_node task of a shard is cut for; none while no node that may take it can work.
-// Nodes that have left, or that a person has taken out of use, never count.
+// Nodes that have left, or that a person has taken out of use, never count. A node that is only suspect holds up the
+// cut until it is back or left out, for at most leftOutAfter past the shard's time.
 func (c *Cluster) cutFor(s *fsm.Shard, rules *Rules) fsm.Cut {
-	cut, rule, working := fsm.Cut{AttemptRef: s.Ref()}, c.shardsOf(s), 0
+	cut, working := fsm.Cut{AttemptRef: s.Ref()}, 0
+	rule, rank := c.shardsOf(s)
+	skips := rule == nil || rule.SkipsAbsent()
+	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-fsm.Duration(leftOutAfter)), rank)
 	for n := range c.view.Nodes() {
 		byPerson := n.Status.Drains() && n.StatusLife == 0
 		if n.Status == fsm.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) || len(cut.Nodes) == fsm.MaxShards {
 			continue
 		}
-		switch {
-		case c.works(n):
+		switch works := n.Status == fsm.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n); {
+		case works && mayWait && c.facts.Suspect != nil && c.facts.Suspect(n.ID):
+			return fsm.Cut{}
+		case works:
 			working++
-		case rule == nil || rule.SkipsAbsent():
+		case skips:
 			cut.LeftOut = append(cut.LeftOut, n.Name)
 			continue
 		}
 		cut.Nodes = append(cut.Nodes, n.ID)
 	}
 	if working == 0 {
-		cut.Nodes = nil
+		return fsm.Cut{}
 	}
 	return cut
 }
 
-// works reports whether nothing is known against a node. A new leader knows nothing against one that it has yet to hear of.
-func (c *Cluster) works(n *fsm.Node) bool {
-	return n.Status == fsm.NodeReady && (c.facts.Suspect == nil || !c.facts.Suspect(n.ID)) && c.faultOf(n) == nil
-}
-
-func (c *Cluster) faultOf(n *fsm.Node) *model.Cause {
-	if c.facts.Fault == nil {
-		return nil
+func (c *Cluster) lastContact(n *fsm.Node) time.Duration {
+	if c.facts.LastContact == nil {
+		return 0
 	}
-	return c.facts.Fault(n.ID)
+	return c.facts.LastContact(n.ID)
 }
 
-// shardsOf returns how the task of a shard is cut; nil if it is not.
-func (c *Cluster) shardsOf(s *fsm.Shard) *fsm.Shards {
+func (c *Cluster) clockIsOff(n *fsm.Node) bool {
+	return c.byID[n.ID] == nil && c.facts.Fault != nil && c.facts.Fault(n.ID).Is(model.CauseClockOff)
+}
+
+// shardsOf returns how the task of a shard is cut, nil if it is not, and the priority of its job.
+func (c *Cluster) shardsOf(s *fsm.Shard) (*fsm.Shards, int) {
 	if version := c.view.Version(s.JobKey(), s.Version); version != nil {
 		if t := version.Spec().Task(s.Task); t != nil {
-			return t.Shards
+			return t.Shards, version.Spec().Rank()
 		}
 	}
-	return nil
+	return nil, 0
 }
 
 // orphaned returns why a shard that is bound to a node is not to wait for it any longer; "" if it is.
@@ -61,7 +70,7 @@ func (c *Cluster) orphaned(s *fsm.Shard, rules *Rules) string {
 	}
 	n := c.view.Node(s.NodeID)
 	if n != nil && c.byID[n.ID] == nil && n.Status != fsm.NodeLeft && c.view.Settings().Format >= model.FleetFormat {
-		if rule := c.shardsOf(s); rule != nil && rule.AbsentNodes == model.AbsentWait {
+		if rule, _ := c.shardsOf(s); rule != nil && rule.AbsentNodes == model.AbsentWait {
 			return ""
 		} else if why := c.away(n); rule != nil && why != "" {
 			return fmt.Sprintf("its node %s is %s", n.Name, why)
@@ -78,12 +87,12 @@ func (c *Cluster) orphaned(s *fsm.Shard, rules *Rules) string {
 
 // away returns why a node has not been able to work for model.AbsentAfter, in words that follow "the node is"; "" if that is not so.
 func (c *Cluster) away(n *fsm.Node) string {
-	switch fault := c.faultOf(n); {
-	case n.Gone(), c.facts.LastContact != nil && c.facts.LastContact(n.ID) >= time.Duration(model.AbsentAfter):
+	switch {
+	case n.Gone(), c.lastContact(n) >= time.Duration(model.AbsentAfter):
 		return "out of reach"
 	case n.Status != fsm.NodeReady && n.StatusSetAt.Add(model.AbsentAfter) <= c.now:
 		return "set to " + string(n.Status)
-	case fault.Is(model.CauseClockOff): // which is known only once it has lasted
+	case c.clockIsOff(n):
 		return "out of use, as its clock is off"
 	}
 	return ""

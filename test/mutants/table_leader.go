@@ -90,8 +90,8 @@ var leaderMutants = []mutant{
 		name: "per-node-rules", breaks: "a per_node task has a shard for a node that may not take it.",
 		promise: "every run ends.",
 		edits: []edit{
-			{"scheduling/placement/eligible.go", ` && mayEverTake(n, rules, weight)`, ``},
-			{"scheduling/placement/plan.go", `	case !mayEverTake(n, rules, s.Weight):
+			{"scheduling/placement/pernode.go", ` || !mayEverTake(n, rules, s.Weight)`, ``},
+			{"scheduling/placement/pernode.go", `	case !mayEverTake(n, rules, s.Weight):
 		return "its node no longer meets what the task asks for"
 `, ``},
 		},

@@ -87,4 +87,16 @@ var stateMutants = []mutant{
 		edits:   []edit{{"membership/otherclusters.go", `!areStrangers(own.Cluster, said.Cluster)`, `true`}},
 		test:    "^TestClustersKeepApart$", in: "./membership",
 	},
+	{
+		name: "update-one-shard", breaks: "a run of one shard gets more tasks while a node holds it.",
+		promise: "runs of a job do not overlap (rule 23).",
+		edits:   []edit{{"fsm/updaterun.go", `run.TasksTotal == 1 && `, `false && `}},
+		test:    "^TestARunOfOneHeldShardGetsNoMoreTasks$", in: "./fsm",
+	},
+	{
+		name: "deferred-armed", breaks: "a shard beyond a lowered max_parallel is placed by an older plan.",
+		promise: "max_parallel holds.",
+		edits:   []edit{{"fsm/shard.go", `old.Deferred || `, ``}},
+		test:    "^TestMaxParallelOfARunningRun$", in: "./fsm",
+	},
 }

@@ -137,6 +137,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		succeed(c.method, c.path, c.body)
 	}
 	changeAndRollBack(succeed)
+	w.changeShards(succeed)
 	for _, r := range w.api.table() {
 		if r.method == "GET" && r.needs != nodes && r.path != api.BackupPath {
 			path := strings.NewReplacer("{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0").Replace(r.path)
