@@ -211,6 +211,7 @@ deps: ## fetch the modules, npm packages and tools of the tests, so that a test 
 	if [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
 	  tools=
 	  type ip rpm ansible-playbook curl openssl python3 >/dev/null 2>&1 || tools+=" iproute2 rpm ansible-core python3-apt curl openssl"
+	  type podman crun runc catatonit >/dev/null 2>&1 && dpkg -s busybox-static >/dev/null 2>&1 || tools+=" podman crun runc catatonit busybox-static"
 	  type node npm >/dev/null 2>&1 || tools+=" nodejs npm"
 	  type "$$chromium" >/dev/null 2>&1 || tools+=" chromium"
 	  [ -n "$$(fc-list :lang=zh-cn 2>/dev/null)" ] || tools+=" fontconfig fonts-noto-cjk"

@@ -197,7 +197,7 @@ func filled(v any) any {
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp"},
+	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp", "Container"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},

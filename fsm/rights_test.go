@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestCheckUsers(t *testing.T) {
@@ -44,6 +46,9 @@ func TestCheckCode(t *testing.T) {
 			t.Env = map[string]string{env[0]: env[1]}
 		}
 		return t
+	}
+	image := func(name string, volumes []string, args ...string) Task {
+		return Task{Name: "t", Driver: model.DriverPodman, Args: args, Container: &model.Container{Image: name, Volumes: volumes}}
 	}
 	const code, word, found = "whatever commands are in it are run", "only a word", "decides what programs are found"
 	for name, c := range map[string]struct {
@@ -92,6 +97,11 @@ func TestCheckCode(t *testing.T) {
 		"a version in PATH":            {in(run("deploy"), "", "PATH", "/opt/${params.who}/bin:/bin"), Param{}, "v1.2", ""},
 		"a library":                    {in(run("deploy"), "", "LD_PRELOAD", "${params.who}"), Param{}, "/tmp/mine.so", found},
 		"options of an interpreter":    {in(run("deploy"), "", "PERL5OPT", "${params.who}"), Param{}, "-Mmine", word},
+		"an image":                     {image("${params.who}", nil), Param{}, "mine", "a part of the image"},
+		"a tag of a pattern":           {image("app:${params.who}", nil), Param{Pattern: "v[0-9]+"}, "v2", ""},
+		"a volume":                     {image("app", []string{"${params.who}:/v"}), Param{}, "/", "a part of volumes"},
+		"a volume above":               {image("app", []string{"/srv/${params.who}:/v"}), Param{Pattern: ".*"}, "../etc", word},
+		"arguments of an image":        {image("app", nil, "${params.who}"), Param{}, "reboot", code},
 		"a variable that is only data": {in(run("deploy"), "", "TEXT", "${params.who}"), Param{}, "x; id", ""},
 	} {
 		s := spec("a", 0, c.task)

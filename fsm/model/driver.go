@@ -4,10 +4,13 @@ import "cmp"
 
 // Names of the drivers.
 const (
-	DriverExec  = "exec"
-	DriverShell = "shell"
-	DriverNoop  = "noop"
-	DriverHTTP  = "http"
+	DriverExec   = "exec"
+	DriverShell  = "shell"
+	DriverNoop   = "noop"
+	DriverHTTP   = "http"
+	DriverPodman = "podman"
+	// DriverDocker is no driver: see NoDocker.
+	DriverDocker = "docker"
 )
 
 // Driver is how the attempts of a task are carried out. The executor has the code of each
@@ -18,6 +21,8 @@ type Driver struct {
 	Process bool
 	// Script: the command is one for /bin/sh, and takes no arguments.
 	Script bool
+	// Image: the process runs in a container, whose image may give the command.
+	Image bool
 	// Remote: an attempt has its effect on another machine, where nothing can end it.
 	Remote bool
 }
@@ -25,6 +30,7 @@ type Driver struct {
 var drivers = [...]Driver{
 	{Name: DriverExec, Process: true},
 	{Name: DriverShell, Process: true, Script: true},
+	{Name: DriverPodman, Process: true, Image: true},
 	{Name: DriverHTTP, Remote: true},
 	{Name: DriverNoop},
 }

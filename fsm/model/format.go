@@ -41,6 +41,9 @@ func FormatOf(op Opcode) int {
 // Format returns the log format that the spec belongs to: a program that knows only
 // older ones would leave out a part of it, and so differ from the others.
 func (s *JobSpec) Format() int {
+	if slices.ContainsFunc(s.Tasks, Task.isContainer) {
+		return FleetFormat
+	}
 	if s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Tasks, Task.usesNewerShards) {
 		return FleetFormat
 	}

@@ -238,6 +238,8 @@ type Task struct {
 	Pids   int     `codec:"pi,omitempty" json:"pids,omitempty"`
 	// HTTP is the call of the http driver.
 	HTTP *HTTPCall `codec:"h,omitempty" json:"http,omitempty"`
+	// Container is what the podman driver runs.
+	Container *Container `codec:"ct,omitempty" json:"container,omitempty"`
 	// RunIf says what the tasks of DependsOn must have come to; empty means that
 	// all have succeeded.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`

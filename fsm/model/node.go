@@ -25,6 +25,8 @@ type Node struct {
 	// Isolation says in what the node can isolate tasks: IsolationPidns, or
 	// nothing.
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
+	// Podman: the node can run the tasks of that driver.
+	Podman bool `codec:"pm,omitempty" json:"podman,omitempty"`
 	// Key names the keys of the node's key file, that which it uses first, with a plus between them;
 	// empty: it has none.
 	Key         string     `codec:"ky,omitempty" json:"key,omitempty"`

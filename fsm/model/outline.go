@@ -76,6 +76,8 @@ type TaskNeeds struct {
 	Weight      int          `codec:"w"`
 	Constraints []Constraint `codec:"c,omitempty"`
 	Pools       []PoolUse    `codec:"p,omitempty"`
+	// Driver is set if not every node has it.
+	Driver string `codec:"d,omitempty"`
 }
 
 func needsOf(s *JobSpec) Needs {
@@ -86,9 +88,13 @@ func needsOf(s *JobSpec) Needs {
 	plain := !n.Graph && n.Region == "" && len(n.Constraints) == 0
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		asks := t.Load() > DefaultWeight || len(t.Constraints)+len(t.Pools) > 0
+		driver := ""
+		if t.DriverKind().Image {
+			driver = t.Driver
+		}
+		asks := t.Load() > DefaultWeight || driver != "" || len(t.Constraints)+len(t.Pools) > 0
 		plain = plain && !asks
-		if task := (TaskNeeds{i, t.Load(), t.Constraints, t.Pools}); n.Tasks[0].Weight == 0 && len(t.DependsOn) == 0 {
+		if task := (TaskNeeds{i, t.Load(), t.Constraints, t.Pools, driver}); n.Tasks[0].Weight == 0 && len(t.DependsOn) == 0 {
 			n.Tasks[0] = task
 		} else if asks {
 			n.Tasks = append(n.Tasks, task)

@@ -118,7 +118,7 @@ func (t *Task) places() iter.Seq[*place] {
 		if t.HTTP != nil {
 			t.HTTP.targets(yield)
 		}
-		if !t.DriverKind().Process {
+		if !t.DriverKind().Process || t.Container != nil && !t.Container.places(yield) {
 			return
 		}
 		args := holdWord
@@ -200,6 +200,8 @@ func (t *Task) takesCode() bool {
 	program := interpreter(t.Command)
 	switch {
 	case t.DriverKind().Script, strings.Contains(program, "}"), slices.Contains(commands, program):
+		return true
+	case t.DriverKind().Image && t.Command == "": // the image may run its arguments
 		return true
 	case slices.Contains(scripted, program):
 		return len(t.Args) == 0 || t.Args[0] == "" || strings.ContainsAny(t.Args[0][:1], "-+") || strings.Contains(t.Args[0], "${")

@@ -166,6 +166,9 @@ func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, erro
 	}
 	out.Env = m.table("env", t.Env)
 	out.Dir = m.text("dir", t.Dir)
+	if t.Container != nil {
+		out.Container = t.Container.mapTexts(&m)
+	}
 	if t.HTTP != nil {
 		call := *t.HTTP
 		call.URL = m.text("url", call.URL)

@@ -210,8 +210,12 @@ func (v *validator) tasks(tasks []Task) {
 }
 
 func (v *validator) task(path string, t *Task) {
+	if v.enters && t.Driver == DriverDocker {
+		v.add(path+" driver", "%s", NoDocker)
+		return
+	}
 	v.oneOf(path+" driver", t.Driver, Drivers()...)
-	if t.Command == "" && t.DriverKind().Process {
+	if t.Command == "" && t.DriverKind().Process && !t.DriverKind().Image {
 		v.add(path+" command", "the %s driver needs a command", t.DriverName())
 	}
 	if v.enters && t.DriverKind().Process && !t.DriverKind().Script && strings.TrimSpace(t.Command) != t.Command {
@@ -228,6 +232,7 @@ func (v *validator) task(path string, t *Task) {
 	v.recovery(path, t)
 	v.limits(path, t)
 	v.call(path, t)
+	v.container(path, t)
 	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed)
 	if t.RunIf == RunIfAnyFailed && len(t.DependsOn) == 0 {
 		v.add(path+" run_if", "%q needs depends_on: without it nothing can fail before", t.RunIf)

@@ -39,7 +39,11 @@ func (t *Task) programWarnings() []string {
 	var found []string
 	driver := t.DriverKind()
 	if driver.Process && !driver.Script {
-		if text := programWarning(t.Command, fmt.Sprintf("use driver = %q", DriverShell)); text != "" {
+		cure := fmt.Sprintf("use driver = %q", DriverShell)
+		if driver.Image {
+			cure = `write command = "sh" and args = ["-c", "…"]`
+		}
+		if text := programWarning(t.Command, cure); text != "" {
 			found = append(found, text)
 		}
 	}

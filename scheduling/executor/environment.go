@@ -33,6 +33,9 @@ func inheritedEnvironment() map[string]string {
 // variables win over the agent's, and ours over both.
 func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
 	env := maps.Clone(e.inherited)
+	if task.Container != nil {
+		clear(env) // the image has its own
+	}
 	if task.PrivateTmp {
 		delete(env, "TMPDIR") // it would lead past the task's own
 	}

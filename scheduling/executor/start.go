@@ -46,6 +46,9 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 		StopAfter: time.Duration(task.StopAfter), Expiry: expiry, ContactBase: base,
 		OutputDir: a.dir, OutputLimit: task.OutputLimit,
 	}
+	if task.Container != nil {
+		e.inContainer(&req, task)
+	}
 	e.starts.Go(func() {
 		if written.DirInHome() {
 			home, err := e.homes.Of(req.User)
@@ -64,6 +67,11 @@ func (e *Executor) prepare(sc *scope, task *fsm.Task) (*fsm.Task, []string, erro
 	task, err := expandTask(task, sc.value)
 	if err != nil {
 		return nil, nil, err
+	}
+	if task.Container != nil {
+		if err := task.CheckContainer(); err != nil {
+			return nil, nil, err
+		}
 	}
 	env, err := e.environment(sc, task)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 func cronJob(spec, container string) string {
 	return "kind: CronJob\nmetadata: {name: a}\nspec: {schedule: '@daily', " + spec +
-		" jobTemplate: {spec: {template: {spec: {containers: [{" + container + "}]}}}}}"
+		" jobTemplate: {spec: {template: {spec: {containers: [{image: 'i:1', " + container + "}]}}}}}"
 }
 
 func scriptRow(source string) string {
@@ -23,7 +23,8 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		request  = `{"plugin": "urlplug", "params": {"url": "http://a/", %s}}`
 		category = `global/categories/0 - {"items": [{"id": "c", %s}]}` + "\n" +
 			`global/schedule/0 - {"items": [{"category": "c", "plugin": "shellplug", "params": {"script": "x"}}]}`
-		dkron = `{"name": "a", "executor": "shell", "executor_config": {"command": "x"}, %s}`
+		docker = "job \"a\" {\ntype = \"batch\"\ntask \"t\" {\ndriver = \"docker\"\nuser = \"app\"\nconfig {\nimage = \"i:1\"\n%s\n}\n}\n}"
+		dkron  = `{"name": "a", "executor": "shell", "executor_config": {"command": "x"}, %s}`
 	)
 	for _, c := range []struct{ format, text, want string }{
 		{Crontab, "@daily nginx -s reload", `command = "nginx -s reload"`},
@@ -42,6 +43,18 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		{"kubernetes", cronJob("suspend: true,", "command: [x]"), "it was suspended"},
 		{"kubernetes", cronJob("concurrencyPolicy: Forbid,", "command: [x]"), "made up for the last skipped time"},
 		{"kubernetes", strings.Replace(cronJob("", "command: [x]"), "{template", "{parallelism: 0, template", 1), "parallelism was 0"},
+		{"kubernetes", cronJob("", "args: [a]"), `driver = "podman" image = "docker.io/library/i:1" args = ["a"]`},
+		{"kubernetes", cronJob("", "image: team/app"), `image = "docker.io/team/app" pull = "always"`},
+		{"kubernetes", cronJob("", "image: 'r.example:5000/app', imagePullPolicy: Never"), `image = "r.example:5000/app" pull = "never"`},
+		{"kubernetes", cronJob("", "securityContext: {runAsUser: 7, runAsGroup: 8}"), `container_user = "7:8"`},
+		{"kubernetes", cronJob("", "resources: {limits: {memory: 8Mi}}"), `memory = "32MiB"`},
+		{"kubernetes", cronJob("", "volumeMounts: [{name: v, mountPath: /v}]"), "paused: Kubernetes gave it the volume v at /v"},
+		{"kubernetes", cronJob("", "volumeMounts: [{name: v, mountPath: /v, readOnly: true}]}], volumes: [{name: v, hostPath: {path: /srv}"), `volumes = ["/srv:/v:ro"]`},
+		{"nomad", fmt.Sprintf(docker, `command = "a"`), `image = "docker.io/library/i:1" container_user = "app" args = ["a"]`},
+		{"nomad", fmt.Sprintf(docker, "entrypoint = [\"e\", \"-f\"]\ncommand = \"a\""), `command = "e" args = ["-f", "a"]`},
+		{"nomad", fmt.Sprintf(docker, "network_mode = \"host\"\nvolumes = [\"/a:/b\"]"), `network = "host" volumes = ["/a:/b"]`},
+		{"nomad", fmt.Sprintf(docker, `volumes = ["local/a:/b"]`), "paused: its volume local/a:/b"},
+		{"nomad", fmt.Sprintf(docker, `privileged = true`), "paused: it had privileges"},
 		{"cronicle", fmt.Sprintf(request, `"follow": 0`), `expected_status = ["2xx", "3xx"]`},
 		{"cronicle", fmt.Sprintf(request, `"headers": "A: [id]"`), "paused: Cronicle filled in [id]"},
 		{"cronicle", fmt.Sprintf(category, `"memory_limit": 1073741824`), `memory = "1GiB"`},

@@ -16,6 +16,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "timeout"}, {Name: "kill_grace"}, {Name: "weight"}, {Name: "depends_on"}, {Name: "output_limit"},
 		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
+		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
 		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}},
@@ -63,17 +64,19 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		Memory:      f.memory(),
 		Pids:        int(f.count("pids", model.MaxPids)),
 		HTTP:        f.call(),
+		Container:   f.container(),
 		MaxPerNode:  int(f.count("max_per_node", model.MaxPerNodeLimit)),
 		Pools:       f.poolUses(),
 	}
-	if driver := f.word("driver", model.Drivers()...); driver != "" {
+	if driver := f.driver(); driver != "" {
 		task.Driver = driver
 	}
-	f.checkCall(task.Driver)
+	f.checkAttributes(task.Driver)
 	if f.failed["driver"] { // which attributes it needs is then unknown
 		f.fail("command")
 		f.fail("args")
 		f.fail("url")
+		f.fail("image")
 	}
 	f.decodeBlocks(&task)
 	if f.list != nil {
@@ -128,14 +131,18 @@ func (f *taskBlock) call() *model.HTTPCall {
 	}
 }
 
-// checkCall reports attributes of a request in a task that makes none.
-func (f *taskBlock) checkCall(driver string) {
-	if driver == model.DriverHTTP || f.failed["driver"] {
+// checkAttributes reports attributes of another driver than the task's.
+func (f *taskBlock) checkAttributes(driver string) {
+	if f.failed["driver"] {
 		return
 	}
-	for _, name := range callAttributes {
-		if f.has(name) {
-			f.errorf(name, "Wrong attribute", "%q needs driver = %q.", name, model.DriverHTTP)
+	for _, name := range slices.Concat(callAttributes, containerAttributes) {
+		needs := model.DriverHTTP
+		if slices.Contains(containerAttributes, name) {
+			needs = model.DriverPodman
+		}
+		if f.has(name) && driver != needs {
+			f.errorf(name, "Wrong attribute", "%q needs driver = %q.", name, needs)
 			f.fail("driver") // so that validation does not say it again
 		}
 	}

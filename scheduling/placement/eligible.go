@@ -82,6 +82,8 @@ func (c *Cluster) warning(spec *fsm.JobSpec, t *fsm.Task) string {
 		largest = max(largest, n.node.Capacity)
 	}
 	switch {
+	case len(may) == 0 && rules.podman:
+		return fmt.Sprintf("job %s, task %q: no node has podman and meets its constraints; it would wait until one does", spec.Key(), t.Name)
 	case len(may) == 0:
 		return fmt.Sprintf("job %s, task %q: no node meets its constraints; it would wait until one does", spec.Key(), t.Name)
 	case t.Load() > largest:

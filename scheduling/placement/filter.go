@@ -39,6 +39,9 @@ func (r *Rules) unmet(n *candidate) string {
 	if r.broken != "" {
 		return r.broken
 	}
+	if r.podman && !n.node.Podman {
+		return "able to run podman"
+	}
 	for _, rule := range r.constraints {
 		if !rule.Holds(n.node) {
 			return rule.String()

@@ -20,7 +20,7 @@ func (c *Cluster) Feasible(job *model.JobNeeds, task *model.TaskNeeds) (found []
 	if job.Region != "" {
 		spec.RegionPolicy = fsm.RegionRequire
 	}
-	rules := compileRules(&spec, &fsm.Task{Placing: fsm.Placing{Constraints: task.Constraints}})
+	rules := compileRules(&spec, &fsm.Task{Driver: task.Driver, Placing: fsm.Placing{Constraints: task.Constraints}})
 	for _, n := range c.nodes {
 		if mayEverTake(n.node, rules, task.Weight) {
 			found = append(found, n.node)

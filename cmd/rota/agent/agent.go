@@ -35,6 +35,8 @@ type Seams struct {
 	Limits string
 	// Isolation names what the process manager can isolate attempts in.
 	Isolation string
+	// Podman: the process manager can run containers.
+	Podman bool
 	// Format is the log format that the node announces; fsm.Format if zero.
 	Format int
 	Logger *slog.Logger // required

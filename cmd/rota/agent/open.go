@@ -58,6 +58,7 @@ func (a *Agent) open(ctx context.Context) error {
 	clock.restore()
 	a.self = a.cfg.node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
+	a.self.Podman = a.seams.Podman
 	a.security = &security{
 		cluster: a.cluster, keys: a.seams.Keys, dataDir: a.cfg.DataDir, unreachable: a.cfg.Dev || a.cfg.loopback(), closePlain: a.closePlain,
 		anonymous: func() []api.Caller { return a.web.api.Anonymous() },

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // registrar keeps the nodes' rows in the store in step with what the nodes say
@@ -42,6 +43,7 @@ func (r *registrar) see(n fsm.Node) {
 	if v.Settings().CheckFormat(fsm.OpSecureCluster) != nil {
 		n.Key = "" // older programs would drop it
 	}
+	n.Podman = n.Podman && v.Settings().Format >= model.FleetFormat // likewise
 	if known := v.Node(n.ID); known != nil && sameNode(known, &n) || v.Settings().CheckName(n.Name) != nil {
 		return
 	}
@@ -61,7 +63,8 @@ func (r *registrar) see(n fsm.Node) {
 func sameNode(a, b *fsm.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
-		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone()
+		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
+		a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone()
 }
 
 // run registers until ctx ends.

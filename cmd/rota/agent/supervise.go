@@ -114,7 +114,7 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 	seams := Seams{
 		Keys: keys, Certificate: certificate,
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true,
-		Limits: client.Host().Limits, Isolation: client.Host().Isolation,
+		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
 			return client, nil

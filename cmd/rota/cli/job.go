@@ -122,7 +122,7 @@ func tasksTable(spec *model.JobSpec) *render.Table {
 		}
 		t.Add(render.Text(task.Name), render.Text(task.DriverName()), render.Text(strings.Join(task.DependsOn, ", ")),
 			render.Text(timeout), render.Text(fmt.Sprint(task.Load())),
-			render.Text(strings.Join(append([]string{task.Command}, task.Args...), " ")))
+			render.Text(commandLine(task)))
 	}
 	return t
 }
@@ -133,4 +133,13 @@ func pairs(m map[string]string) string {
 		parts = append(parts, k+"="+m[k])
 	}
 	return strings.Join(parts, ", ")
+}
+
+// commandLine is what a task runs, behind its image if it has one.
+func commandLine(task *model.Task) string {
+	line := strings.Join(append([]string{task.Command}, task.Args...), " ")
+	if task.Container != nil {
+		return strings.TrimSpace(task.Container.Image + " " + strings.TrimSpace(line))
+	}
+	return line
 }

@@ -31,6 +31,7 @@ func checks() []check {
 		{"disk-speed", true, checkDiskSpeed},
 		{"limits", false, checkLimits},
 		{"isolation", false, checkIsolation},
+		{"podman", false, checkPodman},
 		{"job-user", true, checkJobUser},
 		{"service", false, checkService},
 	}

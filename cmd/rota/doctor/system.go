@@ -33,6 +33,7 @@ type system struct {
 	// controllers returns those of the kernel, and whether systemd gives them out.
 	controllers func() ([]string, bool, error)
 	namespaces  func(context.Context) error
+	lookPath    func(program string) (string, error)
 	// service returns properties of the service of the packages; nil if there is none.
 	service func(context.Context) (map[string]string, error)
 }
@@ -40,7 +41,7 @@ type system struct {
 func thisSystem() system {
 	return system{
 		root: os.Geteuid() == 0, now: time.Now, synchronised: agent.KernelSynchronised, zones: cron.ZoneRelease, addresses: net.InterfaceAddrs,
-		disk: proc.ReadDisk, sync: raftnode.MeasureFsync, controllers: cgroup.Offered, service: showService,
+		disk: proc.ReadDisk, sync: raftnode.MeasureFsync, controllers: cgroup.Offered, service: showService, lookPath: exec.LookPath,
 		fileSystem: func(path string) (int64, error) {
 			var st unix.Statfs_t
 			err := unix.Statfs(path, &st)

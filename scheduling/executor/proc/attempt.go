@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // attempt is one start: its process, its output and, in the end, its result.
@@ -41,6 +42,10 @@ type attempt struct {
 	control *pidns.ControlPipe
 	verdict *unix.WaitStatus
 	left    string // what noteLeft found
+	// container: the init is the monitor of a container. failure is why that never ran, by its message.
+	container bool
+	failure   string
+	killer    podman.Killer
 
 	mu          sync.Mutex
 	state       State
@@ -126,6 +131,7 @@ func (a *attempt) wrapUp() *Result {
 	verdict := a.group.Verdict() // goes with the group
 	leftErr := a.clearLeftovers()
 	r := a.collect()
+	r.addContainerFailure(a.failure)
 	r.addVerdict(verdict, a.limits)
 	r.addNote(a.left)
 	if leftErr != nil {

@@ -18,7 +18,7 @@ import (
 
 // forkers returns those whose threads may make the process.
 func (l *launch) forkers() *forkers {
-	if l.req.NoNewPrivs && l.req.Isolation == "" {
+	if l.req.NoNewPrivs && !l.req.hasInit() {
 		return l.m.confined
 	}
 	return l.m.forkers

@@ -94,6 +94,10 @@
 // What else a request may ask its process to have less of, new privileges and the host's
 // /tmp, takes no init: the thread that forks gives it up before; see confine.go.
 //
+// # Containers
+//
+// For a container a monitor is forked in the place of an init, and stays outside the control group: see package podman.
+//
 // # Output
 //
 // Stdout and stderr are pipes, copied here into files. Handing the files

@@ -54,6 +54,10 @@ func (a *attempt) dueLocked(now time.Time, end bool) (sig unix.Signal, due bool)
 //
 // The init of an isolated attempt forwards a SIGTERM, and its death ends all.
 func (a *attempt) signal(sig unix.Signal) error {
+	if a.container {
+		a.signalContainer(sig)
+		return nil
+	}
 	if a.control != nil {
 		_ = a.signalMain(sig) // ESRCH: it is over
 		if sig == unix.SIGKILL {

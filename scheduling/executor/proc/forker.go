@@ -74,6 +74,8 @@ type forkJob struct {
 	umask *int                // nil: this process's
 	// isolated: it is the init of a namespace of pids.
 	isolated bool
+	// outlives: it learns of this process's death by itself, and has work to do then.
+	outlives bool
 	// privateTmp: it has a /tmp of its own.
 	privateTmp bool
 	// noNewPrivs: it gains no rights by an exec, and neither does any later fork of the same
@@ -142,6 +144,9 @@ func (j *forkJob) fork() (r forkReply) {
 	r.pidfd = -1
 	j.attr.Sys = &syscall.SysProcAttr{
 		Setsid: true, Pdeathsig: syscall.SIGKILL, PidFD: &r.pidfd, Credential: j.cred,
+	}
+	if j.outlives {
+		j.attr.Sys.Pdeathsig = 0
 	}
 	if j.isolated {
 		pidns.Shape(j.attr.Sys)

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 )
 
 // waitTimeout is how long a test waits for what must happen.
@@ -209,6 +210,12 @@ func dirBytes(t testing.TB, dir string) (n int64) {
 func TestMain(m *testing.M) {
 	if pidns.Wanted(os.Args) {
 		os.Exit(pidns.Main())
+	}
+	if podman.Wanted(os.Args) {
+		os.Exit(podman.Main())
+	}
+	if dir := os.Getenv(containerHolder); dir != "" {
+		os.Exit(holdContainer(dir))
 	}
 	if dir := os.Getenv("PROC_TEST_HOLDER"); dir != "" {
 		if err := hold(dir); err != nil {

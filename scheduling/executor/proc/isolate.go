@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman"
 	"golang.org/x/sys/unix"
 )
 
@@ -87,11 +88,17 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	if job.umask != nil {
 		umask = *job.umask
 	}
-	control, err := pidns.Prepare(pidns.Order{
+	order := pidns.Order{
 		Path: job.path, Argv: job.argv, Env: job.attr.Env, Dir: job.attr.Dir,
 		User: job.cred, Umask: umask, Group: job.group.Entry(), Expiry: req.Expiry,
 		NoNewPrivs: job.noNewPrivs, PrivateTmp: job.privateTmp,
-	})
+	}
+	var sealed any = order
+	if a.container {
+		order.Env = req.Env // without the marker: what podman keeps for a user is not the attempt's
+		sealed = podman.Order{Order: order, Container: *req.Container, Attempt: a.id}
+	}
+	control, err := pidns.Prepare(sealed)
 	if err != nil {
 		return err
 	}
@@ -102,6 +109,9 @@ func (m *Manager) isolate(a *attempt, req *StartRequest, job *forkJob) error {
 	of.check = job.check
 	of.attr.Files = append(job.attr.Files, control.Files()...)
 	of.attr.Env = []string{Marker + "=" + m.mark(a.id)}
+	if a.container { // without the marker, too: a successor must let it remove the container
+		of.argv[1], of.attr.Env, of.isolated, of.outlives = podman.Command, nil, false, true
+	}
 	*job = of
 	return nil
 }
@@ -114,7 +124,7 @@ func (m *Manager) confirm(a *attempt, req StartRequest, r forkReply) forkReply {
 	switch {
 	case errors.Is(r.err, unix.ENOSPC):
 		r.refused = fmt.Errorf("%w: too many namespaces, see user.max_pid_namespaces: %w", ErrExhausted, r.err)
-	case r.err != nil && !isExhausted(r.err):
+	case r.err != nil && !isExhausted(r.err) && !a.container:
 		r.err = noNamespace(r.err)
 	}
 	if r.refused != nil || r.err != nil {
@@ -172,6 +182,9 @@ func (a *attempt) listen() (ended bool) {
 			status := unix.WaitStatus(msg.Status)
 			a.verdict = &status
 			return true
+		case msg.Kind == pidns.Failed && a.container:
+			a.failure = msg.Text
+			return true
 		case msg.Kind != pidns.Started: // said late, to a kill
 			return true
 		}
@@ -181,6 +194,9 @@ func (a *attempt) listen() (ended bool) {
 // awaitInit ends what the program has left behind, and returns when the init is
 // over, which the kernel lets happen only after everything else in its namespace.
 func (a *attempt) awaitInit() (err error) {
+	if a.container {
+		a.hurry() // nothing of it is left, unless the monitor has died
+	}
 	a.noteLeft()
 	for {
 		a.mu.Lock()

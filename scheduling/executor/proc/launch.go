@@ -93,7 +93,7 @@ func (l *launch) equip() (err error) {
 		Dir: req.Dir, Env: append(slices.Clip(req.Env), Marker+"="+mark),
 		Files: []uintptr{m.null.Fd(), uintptr(a.pipes[0].w), uintptr(a.pipes[1].w)},
 	}
-	if req.Isolation == "" {
+	if !req.hasInit() {
 		return nil
 	}
 	if err := m.isolate(a, req, job); err != nil {
@@ -107,7 +107,7 @@ func (l *launch) fork() {
 	r := l.job.fork()
 	l.m.resetOOMScore(r.pid)
 	l.forkers().leave()
-	if l.req.Isolation == "" {
+	if !l.req.hasInit() {
 		l.settle(r)
 		return
 	}

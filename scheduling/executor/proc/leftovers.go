@@ -17,7 +17,7 @@ func (a *attempt) noteLeft() {
 	a.mu.Lock()
 	asked := a.reason != ""
 	a.mu.Unlock()
-	if asked || a.left != "" {
+	if asked || a.left != "" || a.container {
 		return
 	}
 	var names []string

@@ -22,6 +22,9 @@ func (r *StartRequest) limits() cgroup.Limits {
 // group makes the attempt's control group. An error is the text of a start
 // failure: limits cannot be kept. Without limits an attempt runs all the same.
 func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
+	if req.Container != nil {
+		return m.containerGroup(req)
+	}
 	limits := req.limits()
 	g, err := m.groups.New(req.ID, limits)
 	if err != nil && limits.None() {

@@ -42,8 +42,8 @@ type Options struct {
 	// OutputRoot is the folder below which output lies: on its file system output leaves
 	// the reserve free (see Disk). Empty: output may fill the disk.
 	OutputRoot string
-	// HasInit: this executable calls pidns.Main where pidns.Wanted says so. Without
-	// it no attempt can be isolated.
+	// HasInit: this executable calls pidns.Main where pidns.Wanted says so, and podman.Main likewise. Without
+	// it no attempt can be isolated, or be a container.
 	HasInit bool
 	// Logger gets what does not belong to one caller. Nil: it is dropped.
 	Logger *slog.Logger
@@ -69,6 +69,7 @@ type Manager struct {
 
 	preflights   chan struct{}          // programs that are being checked
 	touch        func(path, dir string) // reads one; a test may replace it
+	hasInit      bool                   // see Options
 	isolation    error                  // why attempts cannot be isolated; nil: they can
 	oomProtected bool                   // this process, when memory runs out
 	nss          *nss
@@ -103,7 +104,7 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 		rearm: make(chan struct{}, 1), quit: make(chan struct{}),
 		room:       &room{path: o.OutputRoot},
 		preflights: make(chan struct{}, maxPreflights), touch: touchProgram, nss: newNSS(),
-		attempts: make(map[string]*attempt), instance: rand.Text(),
+		attempts: make(map[string]*attempt), instance: rand.Text(), hasInit: o.HasInit,
 	}
 	if m.stopAfter == 0 {
 		m.stopAfter = DefaultStopAfter

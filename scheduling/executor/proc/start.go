@@ -50,8 +50,8 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	a := &attempt{
 		id: req.ID, state: Starting, grace: req.Grace, dir: req.OutputDir,
 		fenced: req.ContactBase != 0, stopAfter: req.StopAfter, orphan: m.orphans,
-		chatty: &m.chatty,
-		out:    newOutput(req.OutputDir, req.OutputLimit, m.room),
+		chatty: &m.chatty, container: req.Container != nil,
+		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()

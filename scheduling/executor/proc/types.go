@@ -85,6 +85,9 @@ type StartRequest struct {
 	// the kernel drops with its last process. Without root it takes isolation; what is
 	// not to be had is a start failure.
 	PrivateTmp bool `json:"private_tmp,omitempty"`
+	// Container, if set, is what to run. Argv, Env and User are then podman's. A host without control groups
+	// makes it a start failure.
+	Container *Container `json:"container,omitempty"`
 	// CPU is a hard limit in cores for everything of the attempt together: 0.5
 	// is half of one. Memory is in bytes, and cannot be exceeded by swapping.
 	// Pids is how many processes and threads there may be at a time. 0 means no
@@ -177,6 +180,9 @@ type Status struct {
 	Result *Result `json:"result,omitempty"`
 }
 
+// hasInit reports whether this executable is forked for the request, as an init or a monitor.
+func (r *StartRequest) hasInit() bool { return r.Isolation != "" || r.Container != nil }
+
 // maxIDBytes bounds the marker, and with it what is read of an environment.
 const maxIDBytes = 256
 
@@ -204,6 +210,8 @@ func (r StartRequest) withDefaults() (StartRequest, error) {
 		return r, fmt.Errorf("%w: attempt %s: timeout, grace, stop_after and output limit must not be negative", ErrInvalid, r.ID)
 	case r.Isolation != "" && r.Isolation != IsolationPidns:
 		return r, fmt.Errorf("%w: attempt %s: isolation %q is not known", ErrInvalid, r.ID, r.Isolation)
+	case r.Container != nil && (r.Isolation != "" || r.PrivateTmp):
+		return r, fmt.Errorf("%w: attempt %s: a container takes neither isolation nor a private /tmp", ErrInvalid, r.ID)
 	case r.OutputDir != "" && !filepath.IsAbs(r.OutputDir):
 		return r, fmt.Errorf("%w: attempt %s: output directory %q must be absolute", ErrInvalid, r.ID, r.OutputDir)
 	}

@@ -1,6 +1,7 @@
 package supervisor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -52,12 +53,13 @@ func (c *Client) Start(ctx context.Context, req proc.StartRequest) error {
 // checkText refuses what JSON would change on the way. Of a variable it shows the name alone: the value
 // may be a secret.
 func checkText(req proc.StartRequest) error {
-	for _, text := range slices.Concat([]string{req.ID, req.Dir, req.OutputDir}, req.Argv) {
+	c := cmp.Or(req.Container, &proc.Container{})
+	for _, text := range slices.Concat([]string{req.ID, req.Dir, req.OutputDir, c.Entrypoint, c.Dir}, req.Argv, c.Args, c.Volumes) {
 		if !utf8.ValidString(text) {
 			return fmt.Errorf("%w: attempt %q: %q is not UTF-8", proc.ErrInvalid, req.ID, text)
 		}
 	}
-	for _, variable := range req.Env {
+	for _, variable := range slices.Concat(req.Env, c.Env) {
 		if !utf8.ValidString(variable) {
 			name, _, _ := strings.Cut(variable, "=")
 			return fmt.Errorf("%w: attempt %q: the variable %q is not UTF-8", proc.ErrInvalid, req.ID, name)
@@ -76,6 +78,7 @@ func (c *Client) checkKnown(req proc.StartRequest) error {
 		{"isolation", req.Isolation != "", 2},
 		{"no_new_privs", req.NoNewPrivs, 6},
 		{"private_tmp", req.PrivateTmp, 6},
+		{"containers", req.Container != nil, 7},
 	} {
 		if f.asked && c.host.Version < f.since {
 			return fmt.Errorf("%w: attempt %s: the supervisor is older than this agent and does not know %s: restart the service", proc.ErrInvalid, req.ID, f.name)

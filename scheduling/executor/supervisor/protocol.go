@@ -8,10 +8,10 @@ import (
 
 // Versions of the protocol: 2 knows isolation, 3 what it has used, 4 the limit of a
 // stop that an agent asks for, and notes on what has ended, 5 says why output of what runs
-// is missing, 6 knows no_new_privs and private_tmp. Raise Version with every addition, and oldestSupervisor only when an agent
+// is missing, 6 knows no_new_privs and private_tmp, 7 containers. Raise Version with every addition, and oldestSupervisor only when an agent
 // cannot do without one.
 const (
-	Version          = 6
+	Version          = 7
 	oldestSupervisor = 1
 )
 
@@ -94,6 +94,8 @@ type Host struct {
 	Limits string `json:"limits,omitempty"`
 	// Isolation says in what attempts can be isolated.
 	Isolation string `json:"isolation,omitempty"`
+	// Podman: attempts can be containers.
+	Podman bool `json:"podman,omitempty"`
 }
 
 // Order is what a supervisor wants of its agent.

@@ -290,6 +290,7 @@ func (s *supervisor) runAgent() (ending, error) {
 // host describes this supervisor to the agent.
 func (s *supervisor) host() Host {
 	h := Host{Version: Version, PID: os.Getpid(), DataDir: s.DataDir, StopAfter: s.StopAfter, Limits: s.manager.Capabilities().String()}
+	h.Podman = s.manager.Containers() == nil
 	if s.manager.Isolation() == nil {
 		h.Isolation = proc.IsolationPidns
 	}

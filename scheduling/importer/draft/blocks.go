@@ -85,6 +85,7 @@ func (w *writer) task(t *Task) {
 	w.list("depends_on", t.DependsOn)
 	w.text("run_if", t.RunIf)
 	w.text("driver", t.Driver)
+	w.container(&t.Container)
 	if t.Command != "" {
 		w.set("command", script(t.Command))
 	}

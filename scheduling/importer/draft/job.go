@@ -97,6 +97,7 @@ type Task struct {
 	Name, RunIf            string
 	DependsOn              []string
 	Driver, Command        string
+	Container              Container
 	Args                   []Text
 	Env                    map[string]Text
 	Dir, User, Umask       string

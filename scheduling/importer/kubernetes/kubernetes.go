@@ -1,11 +1,12 @@
-// Package kubernetes reads CronJobs in YAML or JSON. rota runs no images, so each job is paused until its
-// programs are on the nodes. Other objects, Secrets among them, are named and never copied.
+// Package kubernetes reads CronJobs in YAML or JSON. Each container becomes a task of the podman driver.
+// Other objects, Secrets among them, are named and never copied.
 package kubernetes
 
 import (
 	"cmp"
 	"errors"
 	"math"
+	"path"
 	"regexp"
 	"strconv"
 	"strings"
@@ -78,11 +79,17 @@ func readPod(job *draft.Job, spec *tree.Node, opt draft.Options) {
 	job.Timeout = spec.Seconds("activeDeadlineSeconds")
 	common := draft.Task{Timeout: pod.Seconds("activeDeadlineSeconds")}
 	common.KillGrace = cmp.Or(pod.Seconds("terminationGracePeriodSeconds"), 30*time.Second)
-	common.User = cmp.Or(pod.Get("securityContext").String("runAsUser"), opt.User)
+	common.User = opt.User
+	if pod.Bool(false, "hostNetwork") {
+		common.Container.Network = "host"
+	}
+	if pod.Skip("imagePullSecrets") {
+		job.Notef(draft.Paused, "it had a login for its registry: run \"podman login\" on the nodes")
+	}
 	common.Retry(spec.Int(6, "backoffLimit"), 10*time.Second)
 	common.MaxBackoff = 6 * time.Minute
 	for _, container := range pod.List("initContainers") {
-		task := readContainer(job, container, common)
+		task := readContainer(job, pod, container, common)
 		job.Tasks, common.DependsOn = append(job.Tasks, task), []string{task.Name}
 	}
 	parallel := spec.Int(1, "parallelism")
@@ -95,7 +102,7 @@ func readPod(job *draft.Job, spec *tree.Node, opt draft.Options) {
 		if indexed {
 			common.Env = map[string]draft.Text{"JOB_COMPLETION_INDEX": draft.Reference("shard.index")}
 		}
-		job.Tasks = append(job.Tasks, readContainer(job, container, common))
+		job.Tasks = append(job.Tasks, readContainer(job, pod, container, common))
 	}
 	if len(job.Tasks) == 0 {
 		job.Notef(draft.LeftOut, "it has no container in spec.jobTemplate.spec.template.spec")
@@ -103,9 +110,10 @@ func readPod(job *draft.Job, spec *tree.Node, opt draft.Options) {
 	for key, value := range pod.Pairs("nodeSelector") {
 		job.Constraints = append(job.Constraints, draft.Constraint{Attribute: cmp.Or(wellKnownLabels[key], "label."+key), Value: value})
 	}
+	job.Notef(draft.Remark, "its containers run by podman, where the names of Kubernetes' services do not resolve")
 	spec.Skip("ttlSecondsAfterFinished")
 	spec.Get("template").Skip("metadata")
-	pod.Skip("restartPolicy", "dnsPolicy", "schedulerName", "imagePullSecrets")
+	pod.Skip("restartPolicy", "dnsPolicy", "schedulerName", "volumes")
 }
 
 var wellKnownLabels = map[string]string{
@@ -113,34 +121,65 @@ var wellKnownLabels = map[string]string{
 	"topology.kubernetes.io/zone": "zone", "topology.kubernetes.io/region": "region",
 }
 
-func readContainer(job *draft.Job, container *tree.Node, task draft.Task) draft.Task {
+func readContainer(job *draft.Job, pod, container *tree.Node, task draft.Task) draft.Task {
 	task.Name, task.Dir = cmp.Or(container.String("name"), "main"), container.String("workingDir")
-	image, command := container.String("image"), container.Strings("command")
-	if len(command) == 0 {
-		job.NoteAt(job.File, container.Line, draft.LeftOut, "what it runs is in the image %s, and rota runs no images: write a job with the program", image)
-		container.Skip("args")
-		command = []string{""}
-	} else {
-		job.NoteAt(job.File, container.Line, draft.Paused, "it ran in the image %s, and now runs on the node itself: install %s there, and check each path", image, command[0])
-	}
 	for _, variable := range container.List("env") {
 		readVariable(job, &task, variable)
 	}
 	if container.Skip("envFrom") {
 		job.NoteAt(job.File, container.Line, draft.Paused, "it had more variables from envFrom: add them to env")
 	}
-	task.Command = command[0]
-	if program := expand(job, command[0], task.Env); len(program) == 1 {
-		task.Command = program[0]
+	args := container.Strings("args")
+	if command := container.Strings("command"); len(command) > 0 {
+		task.Command, args = command[0], append(command[1:], args...)
+		if program := expand(job, command[0], task.Env); len(program) == 1 {
+			task.Command = program[0]
+		}
 	}
-	for _, arg := range append(command[1:], container.Strings("args")...) {
+	for _, arg := range args {
 		task.Args = append(task.Args, expand(job, arg, task.Env))
 	}
 	limits, security := container.Get("resources").Get("limits"), container.Get("securityContext")
 	task.CPU, task.Memory = tree.Parse(limits, quantity, 0, "cpu"), int64(tree.Parse(limits, quantity, 0, "memory"))
-	task.User, task.NoNewPrivs = cmp.Or(security.String("runAsUser"), task.User), !security.Bool(true, "allowPrivilegeEscalation")
-	container.Skip("imagePullPolicy", "terminationMessagePath", "terminationMessagePolicy")
+	task.NoNewPrivs = !security.Bool(true, "allowPrivilegeEscalation")
+	job.RunImage(&task, draft.Plain(container.String("image")), container.Line)
+	task.Container.Pull = cmp.Or(pullPolicies[container.String("imagePullPolicy")], task.Container.Pull)
+	task.Container.User = runAs(security, pod.Get("securityContext"))
+	task.Container.Volumes = readMounts(job, pod, container)
+	container.Skip("terminationMessagePath", "terminationMessagePolicy")
 	return task
+}
+
+var pullPolicies = map[string]string{"Always": model.PullAlways, "IfNotPresent": model.PullMissing, "Never": model.PullNever}
+
+// runAs returns the user in the container, by its security context and that of its pod.
+func runAs(own, pod *tree.Node) string {
+	user := cmp.Or(own.String("runAsUser"), pod.String("runAsUser"))
+	if user == "" {
+		return ""
+	}
+	return strings.TrimSuffix(user+":"+cmp.Or(own.String("runAsGroup"), pod.String("runAsGroup")), ":")
+}
+
+// readMounts returns the volumes that are paths of the node. Any other pauses the job.
+func readMounts(job *draft.Job, pod, container *tree.Node) (volumes []string) {
+	paths := map[string]string{}
+	for _, volume := range pod.List("volumes") {
+		paths[volume.String("name")] = volume.Get("hostPath").String("path")
+	}
+	for _, mount := range container.List("volumeMounts") {
+		name, at := mount.String("name"), mount.String("mountPath")
+		volume := path.Join(paths[name], mount.String("subPath")) + ":" + at
+		if mount.Bool(false, "readOnly") {
+			volume += ":ro"
+		}
+		if paths[name] == "" {
+			job.NoteAt(job.File, mount.Line, draft.Paused, "Kubernetes gave it the volume %s at %s: add a path of the node to volumes", name, at)
+			continue
+		}
+		volumes = append(volumes, volume)
+	}
+	return volumes
 }
 
 func readVariable(job *draft.Job, task *draft.Task, variable *tree.Node) {

@@ -124,7 +124,7 @@ func (r *reader) driver(task *draft.Task, node *tree.Node) {
 	if resources.Skip("cpu") {
 		r.job.Notef(draft.Remark, "cpu in MHz reserved room, as weight does in rota")
 	}
-	switch driver, image := node.String("driver"), config.String("image"); {
+	switch driver := node.String("driver"); {
 	case driver == "raw_exec":
 		if task.Memory > 0 {
 			r.job.NoteAt(r.job.File, resources.Line, draft.Warning, "rota kills a task that uses more than its memory, which raw_exec may not have done")
@@ -132,10 +132,8 @@ func (r *reader) driver(task *draft.Task, node *tree.Node) {
 	case driver == "exec":
 		task.User = cmp.Or(task.User, "nobody")
 		r.job.NoteAt(r.job.File, node.Line, draft.Warning, "the exec driver ran it in a chroot, and now it sees the files of the node")
-	case image != "" && config.Get("command", "entrypoint") != nil:
-		r.job.NoteAt(r.job.File, node.Line, draft.Paused, "it ran in the image %s, and now runs on the node itself: install its program there, and check each path", image)
-	default:
-		r.job.NoteAt(r.job.File, node.Line, draft.LeftOut, "rota has no driver %q and runs no images: write a job with the program", driver)
+	case !isContainer(node):
+		r.job.NoteAt(r.job.File, node.Line, draft.LeftOut, "rota has no driver %q: write a job with the program", driver)
 	}
 }
 
@@ -153,16 +151,19 @@ func (r *reader) command(task *draft.Task, group, node *tree.Node) {
 		task.SetEnvText(name, own[name])
 	}
 	argv := append(config.Strings("entrypoint"), append(config.Strings("command"), config.Strings("args")...)...)
-	if len(argv) == 0 {
-		return
+	if isContainer(node) {
+		r.container(task, node, own)
 	}
-	task.Command = argv[0]
-	if program := r.expand(task, argv[0], own); len(program) == 1 {
-		task.Command = program[0]
-	} else {
-		r.job.Notef(draft.Paused, "the name of its program is filled in by Nomad")
+	// The command of a container is an argument of its entrypoint.
+	if len(argv) > 0 && (!isContainer(node) || config.Get("entrypoint") != nil) {
+		task.Command, argv = argv[0], argv[1:]
+		if program := r.expand(task, task.Command, own); len(program) == 1 {
+			task.Command = program[0]
+		} else {
+			r.job.Notef(draft.Paused, "the name of its program is filled in by Nomad")
+		}
 	}
-	for _, arg := range argv[1:] {
+	for _, arg := range argv {
 		task.Args = append(task.Args, r.expand(task, arg, own))
 	}
 }

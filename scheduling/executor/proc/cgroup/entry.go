@@ -5,6 +5,8 @@ package cgroup
 type Entry struct {
 	// V2 is the directory in which clone3 makes the process; empty: none.
 	V2 string
+	// Tracked is the directory by which the group's processes are found.
+	Tracked string
 	// V1 are the directories that the thread which forks goes through.
 	V1 []Passage
 	// PidsDir is the version 1 directory whose limit still holds a place for that
@@ -26,7 +28,7 @@ func (g *Group) Entry() (e Entry) {
 		e.V2 = g.dirs[0]
 		g.release()
 	}
-	e.V1 = g.enter
+	e.V1, e.Tracked = g.enter, g.dirs[0]
 	if g.pidsV1 {
 		e.PidsDir, e.Pids = g.pids, g.limits.Pids
 	}

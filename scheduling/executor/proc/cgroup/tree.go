@@ -172,6 +172,11 @@ func (t *Tree) Capabilities() Capabilities { return t.caps }
 // limits, and where none can be made, the group is nil and the error says why
 // (nil where the host has none to give). Errors: ErrNoLimit, I/O.
 func (t *Tree) New(name string, limits Limits) (*Group, error) {
+	return t.newGroup(name, limits, t.v2 == nil)
+}
+
+// newGroup makes a group; with byV1 it is tracked by version 1, unless a limit is one of version 2.
+func (t *Tree) newGroup(name string, limits Limits, byV1 bool) (*Group, error) {
 	need := limits.controllers()
 	for _, c := range need {
 		if !t.v2.has(c) && t.v1[c].Dir == "" {
@@ -182,7 +187,7 @@ func (t *Tree) New(name string, limits Limits) (*Group, error) {
 		return nil, nil
 	}
 	g := &Group{limits: limits, fd: -1}
-	if err := t.fill(g, strconv.FormatInt(t.seq.Add(1), 10)+"-"+readable(name), need); err != nil {
+	if err := t.fill(g, strconv.FormatInt(t.seq.Add(1), 10)+"-"+readable(name), need, byV1); err != nil {
 		t.Discard(g)
 		return nil, fmt.Errorf("make control group: %w", err)
 	}
@@ -190,7 +195,7 @@ func (t *Tree) New(name string, limits Limits) (*Group, error) {
 }
 
 // fill makes the directories of a group and sets its limits.
-func (t *Tree) fill(g *Group, name string, need []string) error {
+func (t *Tree) fill(g *Group, name string, need []string, byV1 bool) error {
 	var v1 []string
 	limited := false
 	for _, c := range need {
@@ -205,7 +210,7 @@ func (t *Tree) fill(g *Group, name string, need []string) error {
 		if err := t.fillV2(g, name, need); err != nil {
 			return err
 		}
-	case t.v2 != nil:
+	case !byV1:
 		s, err := t.v2.slots.take()
 		if err != nil {
 			return err

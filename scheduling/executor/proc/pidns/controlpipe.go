@@ -21,9 +21,9 @@ type ControlPipe struct {
 	order    int      // a file in memory; -1 once closed here
 }
 
-// Prepare makes what an init needs before it is forked. Errors are those of a
+// Prepare makes what an init needs before it is forked; o is what it reads with ReadOrder. Errors are those of a
 // kernel that has no files or memory to give. Close must follow.
-func Prepare(o Order) (*ControlPipe, error) {
+func Prepare(o any) (*ControlPipe, error) {
 	p := &ControlPipe{init: -1, order: -1}
 	fds, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_SEQPACKET|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
@@ -39,7 +39,7 @@ func Prepare(o Order) (*ControlPipe, error) {
 }
 
 // seal writes an order into a file in memory and leaves it at its beginning.
-func seal(o Order) (fd int, err error) {
+func seal(o any) (fd int, err error) {
 	var buf bytes.Buffer
 	if err := gob.NewEncoder(&buf).Encode(o); err != nil {
 		return -1, fmt.Errorf("order of an init: %w", err)

@@ -37,10 +37,12 @@ func Main() int {
 	// Groups and capabilities are a thread's. It must be the one that forks.
 	runtime.LockOSThread()
 	_ = unix.Prctl(unix.PR_SET_NAME, uintptr(unsafe.Pointer(&name[0])), 0, 0, 0) // for people who look
-	unix.CloseOnExec(controlFD)
 	signals := make(chan os.Signal, 64)
 	signal.Notify(signals, forwarded...) // they wait until there is a process to get them
-	go endWithParent()
+	go func() {
+		AwaitParent()
+		os.Exit(exitFailed)
+	}()
 	pid, status := begin()
 	if pid == 0 {
 		return status
@@ -49,32 +51,33 @@ func Main() int {
 	return reap(pid)
 }
 
-// endWithParent reads until the other end is closed: nothing is ever said there.
-func endWithParent() {
+// AwaitParent returns once the other end of the control pipe is closed: nothing is ever said there.
+func AwaitParent() {
 	var b [1]byte
 	for {
 		if n, err := unix.Read(controlFD, b[:]); n <= 0 && err != unix.EINTR {
-			os.Exit(exitFailed)
+			return
 		}
 	}
 }
 
 // begin carries the order out. Without a program that runs it returns a status.
 func begin() (pid, status int) {
-	o, err := readOrder(os.NewFile(orderFD, "order"))
+	var o Order
+	err := ReadOrder(&o)
 	if err == nil {
 		err = enclose(o.PrivateTmp)
 	}
 	switch {
 	case err != nil:
-		send(Message{Kind: Failed, Text: err.Error()})
+		Send(Message{Kind: Failed, Text: err.Error()})
 		return 0, exitFailed
 	case o.Path == "":
-		send(Message{Kind: Ready})
+		Send(Message{Kind: Ready})
 		return 0, 0
 	}
 	pid, msg := o.start()
-	send(msg)
+	Send(msg)
 	if pid == 0 {
 		return 0, exitFailed
 	}
@@ -84,12 +87,19 @@ func begin() (pid, status int) {
 	return pid, 0
 }
 
-func readOrder(f *os.File) (o Order, err error) {
+// ReadOrder reads what Prepare was given, in the process that was forked with it. No child of that inherits
+// the control pipe afterwards.
+func ReadOrder(into any) error {
+	unix.CloseOnExec(controlFD)
+	return readOrder(os.NewFile(orderFD, "order"), into)
+}
+
+func readOrder(f *os.File, into any) error {
 	defer f.Close()
-	if err := gob.NewDecoder(f).Decode(&o); err != nil {
-		return o, fmt.Errorf("reading the order: %w", err)
+	if err := gob.NewDecoder(f).Decode(into); err != nil {
+		return fmt.Errorf("reading the order: %w", err)
 	}
-	return o, nil
+	return nil
 }
 
 // enclose gives the namespace mounts of its own, and a /proc that shows it.
@@ -131,11 +141,11 @@ func (o *Order) start() (pid int, msg Message) {
 	if err != nil {
 		return 0, failed(err)
 	}
-	if o.Expiry != 0 && now() >= o.Expiry {
+	if o.Expiry != 0 && Now() >= o.Expiry {
 		return 0, Message{Kind: Expired}
 	}
 	pid, err = syscall.ForkExec(o.Path, o.Argv, attr)
-	msg = Message{Kind: Started, At: now()}
+	msg = Message{Kind: Started, At: Now()}
 	if stray := group.Leave(); stray != nil {
 		msg.Text = stray.Error()
 	}
@@ -151,17 +161,17 @@ func failed(err error) Message {
 	return msg
 }
 
-// send sends a message to the parent. It does not block: a packet is small, and few are sent.
-func send(msg Message) {
+// Send sends a message to the parent. It does not block: a packet is small, and few are sent.
+func Send(msg Message) {
 	for {
 		if _, err := unix.Write(controlFD, msg.encode()); err != unix.EINTR {
-			return // an error means that the parent is gone; see endWithParent
+			return // an error means that the parent is gone; see AwaitParent
 		}
 	}
 }
 
-// now reads CLOCK_BOOTTIME, which is the same in every namespace of pids.
-func now() int64 {
+// Now reads CLOCK_BOOTTIME, which is the same in every namespace of pids.
+func Now() int64 {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts); err != nil {
 		return 0 // not reached: the parent has checked that there is this clock
@@ -196,7 +206,7 @@ func reap(program int) (status int) {
 		case err != nil: // ECHILD
 			return status
 		case pid == program && (ws.Exited() || ws.Signaled()):
-			send(Message{Kind: Ended, Status: ws})
+			Send(Message{Kind: Ended, Status: ws})
 			if status = ws.ExitStatus(); ws.Signaled() {
 				status = 128 + int(ws.Signal())
 			}

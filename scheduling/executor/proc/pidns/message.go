@@ -34,7 +34,7 @@ type Kind string
 const (
 	Ready   Kind = "ready"   // an order without a program could be carried out
 	Started Kind = "started" // the exec is confirmed
-	Failed  Kind = "failed"  // nothing was started; the init ends
+	Failed  Kind = "failed"  // the program never ran; the init ends
 	Expired Kind = "expired" // likewise, because of the expiry
 	Ended   Kind = "ended"   // the program has
 )

@@ -34,7 +34,8 @@ func TestOrder(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got, err := readOrder(os.NewFile(uintptr(fd), "order"))
+			var got Order
+			err = readOrder(os.NewFile(uintptr(fd), "order"), &got)
 			if diff := cmp.Diff(want, got); diff != "" || err != nil {
 				t.Errorf("order (-want +got), %v:\n%.1000s", err, diff)
 			}

@@ -1,0 +1,150 @@
+package model
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Container is what the podman driver runs. Of its task, Command replaces the image's entrypoint, Args the image's
+// arguments, and Dir is a folder in the container. The task's User is who runs podman on the node.
+type Container struct {
+	Image string `codec:"i" json:"image"`
+	// User is as whom the program runs in the container: "name", "uid" or "uid:gid"; empty means the image's.
+	User string `codec:"u,omitempty" json:"user,omitempty"`
+	// Volumes are "SOURCE:PATH" or "SOURCE:PATH:OPTIONS". A source is a path on the node, or a volume of podman.
+	Volumes []string `codec:"v,omitempty" json:"volumes,omitempty"`
+	// Network is "none", "host" or the name of a network of podman; empty means podman's default.
+	Network string `codec:"n,omitempty" json:"network,omitempty"`
+	// Pull is when the image is fetched; empty means PullMissing.
+	Pull string `codec:"p,omitempty" json:"pull,omitempty"`
+}
+
+// When an image is fetched.
+const (
+	PullMissing = "missing"
+	PullAlways  = "always"
+	PullNever   = "never"
+)
+
+// Bounds of a container. Podman's own processes count towards the limits of the attempt.
+const (
+	MaxVolumes         = 64
+	MinContainerMemory = 32 << 20
+	MinContainerPids   = 40
+	maxImageBytes      = 512
+)
+
+// NoDocker is why there is no docker driver, and what to write instead.
+const NoDocker = "docker's containers belong to its daemon: they outlive the attempt and the supervisor, so a lost node could run one beside its replacement. " +
+	`Write driver = "podman", which runs the same images`
+
+var (
+	// imageForm is [HOST[:PORT]/]NAME[:TAG][@DIGEST]. It leaves out options, and archives or folders of the node.
+	imageForm   = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*(:\w[\w.-]*)?(@[a-z0-9]+:[0-9a-f]+)?$`)
+	volumeForm  = regexp.MustCompile(`^(/[^:\x00]*|[A-Za-z0-9][\w.-]*):/[^:\x00]*(:(ro|rw|z|Z|U)(,(ro|rw|z|Z|U))*)?$`)
+	networkForm = regexp.MustCompile(`^[A-Za-z0-9][\w.-]*$`)
+	// containerVariable matches the names of variables that podman hands on as they are.
+	containerVariable = regexp.MustCompile(`^\w[\w.-]*$`)
+)
+
+func (t Task) isContainer() bool { return t.Container != nil || t.DriverKind().Image }
+
+// mapTexts returns a copy with the texts that may hold references replaced.
+func (c Container) mapTexts(m *textMapper) *Container {
+	c.Image = m.text("image", c.Image)
+	c.Volumes = slices.Clone(c.Volumes)
+	for i, volume := range c.Volumes {
+		c.Volumes[i] = m.text("volumes", volume)
+	}
+	return &c
+}
+
+// places yields the texts that decide what runs, and what it sees of the node.
+func (c *Container) places(yield func(*place) bool) bool {
+	if !yield(&place{"the image", c.Image, holdCode}) {
+		return false
+	}
+	for _, volume := range c.Volumes {
+		if !yield(&place{"volumes", volume, holdCode}) || !yield(&place{"volumes", volume, holdPath}) {
+			return false
+		}
+	}
+	return true
+}
+
+// CheckContainer refuses a task of the podman driver whose references have made of its texts what no job file may say.
+func (t *Task) CheckContainer() error {
+	var errs []error
+	t.containerTexts(func(field, text, want string) { errs = append(errs, fmt.Errorf("%s %.200q: %s", field, text, want)) })
+	return errors.Join(errs...)
+}
+
+// containerTexts reports the texts that have a wrong form.
+func (t *Task) containerTexts(wrong func(field, text, want string)) {
+	c := t.Container
+	if len(c.Image) > maxImageBytes || !imageForm.MatchString(c.Image) {
+		wrong("image", c.Image, `want a name such as "docker.io/library/alpine:3.20"`)
+	}
+	for _, volume := range c.Volumes {
+		if !volumeForm.MatchString(volume) {
+			wrong("volumes", volume, `want "/path/on/node:/path" or "name:/path", and behind that perhaps ":" with some of ro, rw, z, Z, U`)
+		}
+	}
+	if t.Dir != "" && !isAbsolute(t.Dir) {
+		wrong("dir", t.Dir, "want an absolute path in the container")
+	}
+}
+
+// container checks a task of the podman driver.
+func (v *validator) container(path string, t *Task) {
+	c := t.Container
+	switch {
+	case !t.DriverKind().Image:
+		if c != nil {
+			v.add(path+" driver", "image, container_user, volumes, network and pull need driver = %q", DriverPodman)
+		}
+		return
+	case c == nil || c.Image == "":
+		v.add(path+" image", "the podman driver needs an image")
+		return
+	}
+	t.containerTexts(func(field, text, want string) {
+		if !strings.Contains(text, "${") { // else CheckContainer sees it
+			v.add(path+" "+field, "%.200q: %s", text, want)
+		}
+	})
+	v.between(path+" volumes", int64(len(c.Volumes)), 0, MaxVolumes)
+	v.oneOf(path+" pull", c.Pull, PullMissing, PullAlways, PullNever)
+	if badUser(c.User) {
+		v.add(path+" container_user", "%q: %s", c.User, wantUser)
+	}
+	if c.Network != "" && !networkForm.MatchString(c.Network) {
+		v.add(path+" network", `%q: want "none", "host", or the name of a network of podman`, c.Network)
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
+		if !containerVariable.MatchString(name) {
+			v.add(path+" env", "%q: the name of a container's variable has only letters, digits and _.-", name)
+		}
+	}
+	v.containerLimits(path, t)
+}
+
+// containerLimits refuses what a container has anyway, and limits under which podman cannot start one.
+func (v *validator) containerLimits(path string, t *Task) {
+	if t.Isolation != "" {
+		v.add(path+" isolation", "a container has namespaces of its own: leave isolation out")
+	}
+	if t.PrivateTmp {
+		v.add(path+" private_tmp", "a container has a /tmp of its own: leave private_tmp out")
+	}
+	if t.Memory >= MinMemory && t.Memory < MinContainerMemory {
+		v.add(path+" memory", "podman's own processes count too: give at least %dMiB", MinContainerMemory>>20)
+	}
+	if t.Pids > 0 && t.Pids < MinContainerPids {
+		v.add(path+" pids", "podman's own threads count too: give at least %d", MinContainerPids)
+	}
+}

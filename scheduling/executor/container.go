@@ -1,0 +1,29 @@
+package executor
+
+import (
+	"maps"
+	"os"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+// podmanSettings are the variables of the agent that podman sees, beside those that every process has.
+var podmanSettings = []string{"CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF", "CONTAINERS_REGISTRIES_CONF", "REGISTRY_AUTH_FILE"}
+
+// inContainer makes the request of a task one for podman. The task's variables, folder and command are the
+// container's: none of them steers podman.
+func (e *Executor) inContainer(req *proc.StartRequest, task *fsm.Task) {
+	c := task.Container
+	req.Container = &proc.Container{
+		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull,
+		Entrypoint: task.Command, Args: task.Args, Env: req.Env, Dir: task.Dir,
+	}
+	env := maps.Clone(e.inherited)
+	for _, name := range podmanSettings {
+		if value, ok := os.LookupEnv(name); ok {
+			env[name] = value
+		}
+	}
+	req.Argv, req.Env, req.Dir = []string{proc.Podman}, environ(env), ""
+}

@@ -1,0 +1,46 @@
+package draft
+
+import (
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Container is what a task of the podman driver runs.
+type Container struct {
+	Image               Text
+	User, Network, Pull string
+	Volumes             []string
+}
+
+// RunImage makes the task run an image, whose name is docker's: one without a registry is of docker.io, which podman
+// does not assume. An image without a version is pulled at each start, as Kubernetes and Nomad do.
+func (j *Job) RunImage(t *Task, image Text, line int) {
+	name := strings.TrimPrefix(image[0], "docker://")
+	switch host, _, below := strings.Cut(name, "/"); {
+	case name == "": // a reference stands first, or there is none
+	case !below:
+		name = "docker.io/library/" + name
+	case !strings.ContainsAny(host, ".:") && host != "localhost":
+		name = "docker.io/" + name
+	}
+	t.Driver, t.Container.Image = model.DriverPodman, append(Text{name}, image[1:]...)
+	if _, version, tagged := strings.Cut(name[strings.LastIndex(name, "/")+1:], ":"); len(image) == 1 && (!tagged || version == "latest") {
+		t.Container.Pull = model.PullAlways
+	}
+	if t.Memory > 0 && t.Memory < model.MinContainerMemory {
+		t.Memory = model.MinContainerMemory
+		j.NoteAt(j.File, line, Warning, "its memory is raised to %dMiB, since podman's own processes count too", t.Memory>>20)
+	}
+}
+
+func (w *writer) container(c *Container) {
+	if c.Image == nil {
+		return
+	}
+	w.set("image", c.Image.expression())
+	w.text("pull", c.Pull)
+	w.text("container_user", c.User)
+	w.text("network", c.Network)
+	w.list("volumes", c.Volumes)
+}
