@@ -66,4 +66,10 @@ var processMutants = []mutant{
 		},
 		test: "^TestParentDeath$", in: "./scheduling/executor/proc",
 	},
+	{
+		name: "container-orphan", breaks: "a container outlives the supervisor that started it.",
+		promise: "one attempt at a time (rule 29).",
+		edits:   []edit{{"scheduling/executor/proc/isolate.go", `nil, false, true`, `nil, false, false`}},
+		test:    "^TestContainerDiesWithTheSupervisor$", in: "./scheduling/executor/proc",
+	},
 }

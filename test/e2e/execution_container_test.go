@@ -1,0 +1,57 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman/podmantest"
+	"github.com/rota-scheduler/rota/test/cluster"
+)
+
+// TestContainerJobs: a container has its task's variables and none of the node's, and outlives its agent. What a
+// reference makes of an image is no option of podman.
+func TestContainerJobs(t *testing.T) {
+	t.Parallel()
+	store, shared := podmantest.New(t, 0), t.TempDir()
+	c := cluster.Start(t, cluster.Options{Nodes: 1, Env: append(store.Env, "TZ=UTC")})
+	node, client := c.Nodes[0], c.Client(0)
+	task := fsm.Task{
+		Name: "main", Driver: model.DriverPodman, Command: "sh", Dir: "/shared", Env: map[string]string{"OWN": "${run.job}"},
+		Args:      []string{"-c", `echo "$OWN|$ROTA_TASK|$TZ" > began; for i in $(busybox seq 600); do [ -e gate ] && exit 7; sleep 0.1; done`},
+		Container: &model.Container{Image: podmantest.Image, Pull: model.PullNever, Network: "none", Volumes: []string{shared + ":/shared"}},
+	}
+	put(t, client, oneTask("box", task))
+	id := runJob(t, client, "box")
+	var began []byte
+	cluster.Eventually(t, "the container runs", func() bool {
+		began, _ = os.ReadFile(filepath.Join(shared, "began"))
+		return len(began) > 0
+	})
+	if string(began) != "box|main|\n" {
+		t.Errorf("its variables: %q", began)
+	}
+	newAgent(t, node, node.KillAgent)
+	c.WaitReady()
+	if err := os.WriteFile(filepath.Join(shared, "gate"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	waitRun(t, client, id)
+	if all := attemptsOf(onlyShard(t, status(t, c, node, id))); len(all) != 1 || all[0].ExitCode != 7 {
+		t.Errorf("after the agent's crash: %+v", all)
+	}
+
+	task.Container.Image = "--${run.job}"
+	put(t, client, oneTask("privileged", task))
+	id = runJob(t, client, "privileged")
+	waitRun(t, client, id)
+	if a := attemptsOf(onlyShard(t, status(t, c, node, id)))[0]; a.Outcome != fsm.AttemptStartFailed || !strings.Contains(a.Error, `image "--privileged": want`) {
+		t.Errorf("%+v", a)
+	}
+	if left := store.Left(); left != "" {
+		t.Errorf("left: %s", left)
+	}
+}
