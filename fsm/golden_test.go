@@ -198,6 +198,7 @@ func filled(v any) any {
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp", "Container"},
+	reflect.TypeFor[Node]():          {"Podman"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},

@@ -127,7 +127,7 @@ func (v *validator) container(path string, t *Task) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
 		if !containerVariable.MatchString(name) {
-			v.add(path+" env", "%q: the name of a container's variable has only letters, digits and _.-", name)
+			v.add(path+" env", "%q: the name of a container's variable has only letters, digits, dots, hyphens and underscores", name)
 		}
 	}
 	v.containerLimits(path, t)

@@ -1,10 +1,12 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -26,14 +28,12 @@ func TestContainerJobs(t *testing.T) {
 	}
 	put(t, client, oneTask("box", task))
 	id := runJob(t, client, "box")
-	var began []byte
-	cluster.Eventually(t, "the container runs", func() bool {
-		began, _ = os.ReadFile(filepath.Join(shared, "began"))
-		return len(began) > 0
+	cluster.Eventually(t, 30*time.Second, "the container runs", func() error {
+		if began, err := os.ReadFile(filepath.Join(shared, "began")); string(began) != "box|main|\n" {
+			return fmt.Errorf("its variables: %q, %w", began, err)
+		}
+		return nil
 	})
-	if string(began) != "box|main|\n" {
-		t.Errorf("its variables: %q", began)
-	}
 	newAgent(t, node, node.KillAgent)
 	c.WaitReady()
 	if err := os.WriteFile(filepath.Join(shared, "gate"), nil, 0o600); err != nil {

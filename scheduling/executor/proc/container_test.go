@@ -153,7 +153,7 @@ func TestNoContainerWithoutControlGroups(t *testing.T) {
 }
 
 func TestContainerIsFenced(t *testing.T) {
-	for name, uid := range map[string]int{"root": 0, "rootless": 65534} {
+	for name, uid := range map[string]int{"root": 0, "rootless": 54321} {
 		t.Run(name, func(t *testing.T) {
 			c := newContainers(t, uid)
 			for trap, grace := range map[string]time.Duration{"echo term; exit 3": time.Hour, "echo term": 300 * time.Millisecond} {

@@ -21,7 +21,7 @@ job "a" {
   }
   task "limits" {
     driver      = "podman"
-    image       = "app:${secret("tag")}"
+    image       = "app"
     isolation   = "pidns"
     private_tmp = true
     memory      = "8MiB"
