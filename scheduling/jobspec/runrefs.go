@@ -23,7 +23,7 @@ import (
 var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
-var runTexts = []string{"command", "args", "env", "dir", "url", "headers", "body", "items_file", "items_command"}
+var runTexts = []string{"command", "args", "env", "dir", "image", "volumes", "url", "headers", "body", "items_file", "items_command"}
 
 // runRefs collects the references to a run of one task. While an expression is
 // evaluated a mark stands for each, which no file can hold: it has a secret.

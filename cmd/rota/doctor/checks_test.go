@@ -108,6 +108,14 @@ func TestDisk(t *testing.T) {
 	}
 }
 
+func TestPodman(t *testing.T) {
+	for text, err := range map[string]error{"not installed": errors.New("not found"), "with control groups": nil} {
+		m := &machine{system: healthy()}
+		m.lookPath = func(string) (string, error) { return "", err }
+		want(t, named("podman", checkPodman(t.Context(), m)), "podman", OK, text)
+	}
+}
+
 func TestDiskSpeed(t *testing.T) {
 	for name, c := range map[string]struct {
 		took time.Duration

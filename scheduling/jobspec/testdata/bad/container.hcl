@@ -21,7 +21,7 @@ job "a" {
   }
   task "limits" {
     driver      = "podman"
-    image       = "app"
+    image       = "app:${node.zone}"
     isolation   = "pidns"
     private_tmp = true
     memory      = "8MiB"
