@@ -24,8 +24,10 @@ func shiftTimes(c *change, now Time, by Duration) {
 	for _, old := range slices.Collect(c.Nodes()) {
 		n := *old
 		shift(by, &n.StatusSetAt, &n.EvictAt, &n.JoinedAt, &n.DeadAt)
+		shiftFault(&n, by)
 		c.putNode(&n)
 	}
+	shiftQuarantines(c, by)
 	shiftDeliveries(c, by)
 	for _, old := range slices.Collect(c.Watches()) {
 		w := *old

@@ -112,6 +112,8 @@ var dispatch = makeDispatch(
 	def(model.OpDeleteCalendar, "delete_calendar", applyDeleteCalendar),
 	def(model.OpReleaseJob, "release_job", applyReleaseJob),
 	def(model.OpNoteTrigger, "note_trigger", applyNoteTrigger),
+	def(model.OpMarkFaulty, "mark_faulty", applyMarkFaulty),
+	def(model.OpClearFault, "clear_fault", applyClearFault),
 	def(model.OpRetryShards, "retry_shards", applyRetryShards),
 	def(model.OpSetParallel, "set_parallel", applySetParallel),
 	def(model.OpUpdateRun, "update_run", applyUpdateRun),

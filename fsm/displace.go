@@ -69,19 +69,27 @@ func releaseAttempt(c *change, old *Shard, at Time) error {
 		return ErrStale
 	}
 	s := *old
+	s.Current.Outcome = AttemptNever
+	unstarted(c, &s, "", at)
+	return nil
+}
+
+// unstarted ends the current attempt of a held shard, of which nothing has run. reason is why the shard is pending again.
+func unstarted(c *change, held *Shard, reason string, at Time) {
+	s := *held
 	why := s.Why
-	s.Current.Outcome, s.Current.EndedAt = AttemptNever, at
+	s.Current.EndedAt = at
 	endAttempt(&s)
-	s.State, s.Why, s.Reason = ShardPending, "", ""
+	s.State, s.Why, s.Reason = ShardPending, "", reason
 	run := c.Run(s.RunID)
 	c.putShard(&s)
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
 		finishShard(c, &s, ShardCancelled, "", at)
-		return nil
+		return
 	}
 	if run.Opened {
-		return nil
+		return
 	}
 	switch why {
 	case WhyPause:
@@ -98,7 +106,6 @@ func releaseAttempt(c *change, old *Shard, at Time) error {
 			startTriggered(c, c.Job(run.JobKey()), at)
 		}
 	}
-	return nil
 }
 
 // loseAttempt handles an attempt that ran or may have run and runs no more. A

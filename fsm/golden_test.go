@@ -72,6 +72,8 @@ var commandTypes = map[Opcode]func() any{
 	model.OpDeleteCalendar: func() any { return new(DeleteCalendar) },
 	model.OpReleaseJob:     func() any { return new(ReleaseJob) },
 	model.OpNoteTrigger:    func() any { return new(model.NoteTrigger) },
+	model.OpMarkFaulty:     func() any { return new(MarkFaulty) },
+	model.OpClearFault:     func() any { return new(ClearFault) },
 
 	model.OpRetryShards:   func() any { return new(RetryShards) },
 	model.OpSetParallel:   func() any { return new(SetParallel) },
@@ -198,16 +200,17 @@ func filled(v any) any {
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp", "Container"},
-	reflect.TypeFor[Node]():          {"Podman"},
+	reflect.TypeFor[Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},
 	reflect.TypeFor[Job]():           {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
-	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums"},
+	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
 	reflect.TypeFor[History]():       {"Outcomes"},
 	reflect.TypeFor[Settings]():      {"Outages", "Pauses"},
 	reflect.TypeFor[FireDecision]():  {"Cause"},
-	reflect.TypeFor[Report]():        {"NoRoom"},
+	reflect.TypeFor[Report]():        {"NoRoom", "Fault", "Elsewhere", "Used"},
+	reflect.TypeFor[Placing]():       {"Strategy"},
 	reflect.TypeFor[PruneHistory]():  {"Forget", "Counts"},
 	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
 	reflect.TypeFor[PutJob]():        {"Source", "Shadow"},
@@ -219,7 +222,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Notification]():  {"Receiver", "Repeats", "Incident", "Since"},
 	reflect.TypeFor[NotifyStats]():   {"Merged", "Receivers", "ForReceivers"},
 	reflect.TypeFor[Shards]():        {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
-	reflect.TypeFor[Shard]():         {"Label", "Deferred"},
+	reflect.TypeFor[Shard]():         {"Label", "Deferred", "FailedStarts"},
 	reflect.TypeFor[RunTask]():       {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
 	reflect.TypeFor[Cut]():           {"LeftOut"},
 	reflect.TypeFor[Placement]():     {"Version"},
@@ -251,6 +254,8 @@ func specWith(part any) *JobSpec {
 		return part
 	case *Schedule:
 		return &JobSpec{Schedules: []Schedule{*part}}
+	case *Placing:
+		return &JobSpec{Placing: *part}
 	case *Shards:
 		return &JobSpec{Tasks: []Task{{Shards: part}}}
 	case *History:

@@ -42,6 +42,7 @@ func invariants(v *View) []string {
 	a.lines()
 	a.follows()
 	a.watches()
+	a.faults()
 	a.notifications()
 	a.receivers()
 	a.pools()

@@ -46,7 +46,9 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.JoinedAt = cmd.At
 	n.Status, n.StatusSetBy, n.StatusSetAt, n.EvictAt, n.StatusLife = NodeReady, "", 0, 0, 0
 	n.DeadLife, n.DeadAt, n.DeadBy = 0, 0, ""
+	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	if old != nil {
+		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
 		n.JoinedAt = old.JoinedAt
 		n.DeadLife, n.DeadAt, n.DeadBy = old.DeadLife, old.DeadAt, old.DeadBy
 		if statusHolds(old, n.Incarnation) {
@@ -95,7 +97,7 @@ func applySetNodeStatus(c *change, cmd *SetNodeStatus) (any, error) {
 	if n := c.Node(cmd.ID); n != nil && cmd.Seen != 0 && cmd.Seen != n.ModifyIndex {
 		return nil, fmt.Errorf("%w: node %s has changed since", ErrStale, n.Name)
 	}
-	if !cmd.Status.IsKnown() {
+	if !cmd.Status.IsKnown() || cmd.Status == model.NodeFaulty { // that takes a proof: MarkFaulty
 		return nil, fmt.Errorf("%w: node status %q", ErrInvalid, cmd.Status)
 	}
 	return nil, setStatus(c, &DrainNode{At: cmd.At, ID: cmd.ID, Status: cmd.Status, By: cmd.By})
@@ -119,6 +121,10 @@ func setStatus(c *change, cmd *DrainNode) error {
 	n := *old
 	n.Status, n.StatusSetBy, n.StatusSetAt = cmd.Status, model.Clip(cmd.By, MaxStatusBy), cmd.At
 	n.EvictAt, n.StatusLife = cmd.EvictAt, cmd.Life
+	if n.Status == NodeReady { // it may have been mended
+		endFault(&n, cmd.At)
+		liftQuarantines(c, n.ID, cmd.At)
+	}
 	c.putNode(&n)
 	if n.Status != NodeReady {
 		askBack(c, n.ID)

@@ -154,6 +154,8 @@ func (a *author) step() (Opcode, any) {
 		return a.deliver(v)
 	case n == 93:
 		return a.changeRun(v)
+	case n == 91:
+		return a.faults(v)
 	case n == 94:
 		return a.imported(v)
 	case n >= 95:

@@ -22,6 +22,9 @@ func applyApplyReceivers(c *change, cmd *model.ApplyReceivers) (any, error) {
 	seen := make(map[JobKey]bool, len(cmd.Receivers))
 	for i := range cmd.Receivers {
 		spec := &cmd.Receivers[i]
+		if err := c.Settings().CheckReceiver(spec); err != nil {
+			return nil, err
+		}
 		if errs := spec.ValidateLogged(c.checkName); len(errs) > 0 {
 			return nil, fmt.Errorf("receiver %s: %w", spec.Key(), errs[0])
 		}

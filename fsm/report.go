@@ -49,6 +49,12 @@ type Report struct {
 	Unread string   `codec:"ur,omitempty" json:"unread,omitempty"`
 	// NoRoom: the deadline was missed while other work took the node's capacity.
 	NoRoom bool `codec:"nr,omitempty" json:"no_room,omitempty"`
+	// Fault is set where the attempt has failed by something that may be otherwise on another node. Elsewhere, which
+	// the leader sets, means that there is such a node to try.
+	Fault     model.Fault `codec:"fa,omitempty" json:"fault,omitempty"`
+	Elsewhere bool        `codec:"el,omitempty" json:"-"`
+	// Used is what its processes took of the machine, if that was measured.
+	Used *model.Use `codec:"us,omitempty" json:"used,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -147,6 +153,9 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 	if !old.State.Held() {
 		return ErrStale
 	}
+	if c.supportsFormat(model.FleetFormat) && startAgain(c, old, r, noteFault(c, old, r, at), at) {
+		return nil
+	}
 	if old.State != ShardRunning {
 		old = markStarted(c, old, r.StartedAt)
 	}
@@ -156,6 +165,7 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 	keepEnd(c, a, r)
 	c.putShard(&s)
 	run := c.Run(s.RunID)
+	noteUse(c, run, s.Task, r.Used)
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supportsFormat(3) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {

@@ -49,7 +49,7 @@ func (s *restoration) take(table string, obj any) error {
 	case *StoredSecret:
 		s.secrets = append(s.secrets, row)
 		return nil
-	case *ScaleEvent, *StagedPiece:
+	case *ScaleEvent, *model.Quarantine, *StagedPiece:
 		return nil // they are about the machines of the other cluster, and about its restores
 	case *Job:
 		s.result.Jobs++

@@ -16,7 +16,7 @@ func retry(c *change, old *Shard, task *Task, at Time) bool {
 		return false
 	}
 	s := *old // what is in the store must not change: its indexes are made of it
-	s.Tries++
+	s.Tries, s.FailedStarts = s.Tries+1, 0
 	s.Reason = fmt.Sprintf("try %d of %d after %s", s.Tries+1, task.Retry.Attempts, s.Current.Failure())
 	s.NotBefore = at.Add(retryDelay(task.Retry, s.Tries, jitterOf(&s)))
 	s.Line = model.PlaceInLine(s.NotBefore, c.Spec(c.Run(s.RunID)).Rank())

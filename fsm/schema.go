@@ -39,6 +39,7 @@ const (
 	tableCalendars     = "calendars"     // namespace, name: working days and days off
 	tableDefaults      = "defaults"      // namespace: what its jobs get when they are applied
 	tableWatches       = "watches"       // job: its boot and path triggers, and what each node has seen of them
+	tableQuarantines   = "quarantines"   // job, version, task: the nodes on which it could not start
 )
 
 // Secondary indexes.
@@ -245,6 +246,7 @@ var layouts = []*layout{
 	tableOf(tableCalendars, index(indexID, func(c *model.WorkCalendar) []byte { return jobKey(c.Key()) })),
 	tableOf(tableDefaults, index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
 	tableOf(tableWatches, index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
+	tableOf(tableQuarantines, index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 }
 
 func runIndexes() []*memdb.IndexSchema {

@@ -68,6 +68,7 @@ var rowTypes = []rowType{
 	{70, tableCalendars, func() any { return new(model.WorkCalendar) }},
 	{71, tableDefaults, func() any { return new(model.NamespaceDefaults) }},
 	{72, tableWatches, func() any { return new(model.Watch) }},
+	{80, tableQuarantines, func() any { return new(model.Quarantine) }},
 }
 
 type snapshot struct {

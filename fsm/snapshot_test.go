@@ -62,6 +62,8 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	declared.Defaults = []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "deploy"}}}
 	l.must(model.OpApplyDeclared, declared)
 	l.happens("watcher", "n1", inbox)
+	l.failOn("n1", model.FaultOfTask)
+	l.failOn("n1", model.FaultOfNode)
 	snap, err := l.store.Snapshot()
 	if err != nil {
 		t.Fatal(err)

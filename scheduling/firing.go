@@ -231,7 +231,7 @@ func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start
 		return nil // the placing loop finds out first for which nodes it is cut
 	}
 	req := &placement.Request{
-		Ref: fsm.AttemptRef{Task: gate.Name}, Job: job, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
+		Ref: fsm.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
 		Weight: gate.Load(), Pools: gate.Pools, Line: model.PlaceInLine(start, spec.Rank()), Start: start,
 	}
 	exclusive := model.OverlapPolicyOf(spec.OverlapOf(sched)).Exclusive

@@ -67,7 +67,7 @@ func (l *Leader) markGone(ctx context.Context, n *fsm.Node) {
 	switch {
 	case l.gossip(n.ID) == model.GossipLeft && quiet >= l.Timing.leaseExpiry():
 		status = fsm.NodeLeft
-	case n.Status != fsm.NodeReady && n.StatusLife == 0, quiet < l.Timing.goneAfter():
+	case n.Status != fsm.NodeReady && n.Status != model.NodeFaulty && n.StatusLife == 0, quiet < l.Timing.goneAfter():
 		return
 	}
 	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", quiet)

@@ -22,6 +22,16 @@ groups:
           summary: "The leader has no contact with node {{ $labels.node }}."
           runbook: "Run rota doctor on its machine. If that is gone for good: rota node remove NAME."
 
+      - alert: RotaNodeFaulty
+        expr: max by (job, node) (rota_node_starts_failing) > 0
+        for: 2m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} cannot start work."
+          runbook: "rota nodes NAME shows the reason. Mend its machine, and a probe brings it back."
+
       - alert: RotaClockOff
         expr: abs(rota_clock_offset_seconds) > 0.5
         for: 5m

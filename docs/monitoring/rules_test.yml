@@ -56,6 +56,24 @@ tests:
               summary: The leader has no contact with node n3.
               runbook: "Run rota doctor on its machine. If that is gone for good: rota node remove NAME."
 
+  - name: node faulty, through a change of the leader
+    interval: 1m
+    input_series:
+      - { series: 'rota_node_starts_failing{job="rota", instance="a", node="n3"}', values: 0 1 1 stale }
+      - { series: 'rota_node_starts_failing{job="rota", instance="b", node="n3"}', values: _x3 1 1 0x5 }
+      - { series: 'rota_node_starts_failing{job="rota", instance="b", node="n4"}', values: 0 1 0x8 }
+    promql_expr_test:
+      - { eval_time: 2m45s, expr: *ever }
+      - { eval_time: 9m, expr: *firing }
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RotaNodeFaulty
+        exp_alerts:
+          - exp_labels: { job: rota, node: n3, severity: warning }
+            exp_annotations:
+              summary: Node n3 cannot start work.
+              runbook: "rota nodes NAME shows the reason. Mend its machine, and a probe brings it back."
+
   - name: clock
     interval: 1m
     input_series:

@@ -15,6 +15,7 @@ const (
 // Events of the cluster. They have no job.
 const (
 	EventNodeLost        = "node_lost"
+	EventNodeFaulty      = "node_faulty"
 	EventNoLeader        = "no_leader"
 	EventClockOff        = "clock_off"
 	EventDiskFull        = "disk_full"
@@ -44,7 +45,11 @@ func JobEvents() []string {
 }
 
 // ClusterEvents returns the events of the cluster.
-func ClusterEvents() []string {
+func ClusterEvents() []string { return append(defaultClusterEvents(), EventNodeFaulty) }
+
+// defaultClusterEvents returns those that the default of a receiver's on names. It cannot grow: it is stored, and older
+// formats refuse other events. So a receiver that has them all gets every event of the cluster.
+func defaultClusterEvents() []string {
 	return []string{EventNodeLost, EventNoLeader, EventClockOff, EventDiskFull, EventReceiverFailing}
 }
 

@@ -8,28 +8,30 @@ import (
 
 // Kinds of causes for which a time was skipped, or a run waited.
 const (
-	CauseOverlap    = "overlap"    // another run of the job was active
-	CauseQueueFull  = "queue_full" // too many runs of the job waited
-	CauseReplaced   = "replaced"   // a later run took its place
-	CausePaused     = "paused"
-	CauseBlackout   = "blackout"
-	CauseCalendar   = "calendar"
-	CauseShadow     = "shadow"
-	CauseChanged    = "changed" // a new version of the job was applied
-	CauseRestored   = "restored"
-	CauseNoLeader   = "no_leader"
-	CauseBehind     = "behind"    // there was a leader, and it decided too late
-	CauseClockSet   = "clock_set" // cluster time was set past it
-	CauseRepeated   = "repeated"  // cluster time was set back, and it came a second time
-	CauseConstraint = "constraint"
-	CauseCapacity   = "capacity"
-	CausePool       = "pool"
-	CauseNoNode     = "no_node"
-	CauseDrained    = "drained"
-	CauseClockOff   = "clock_off" // the wall clock of a node
-	CauseDiskFull   = "disk_full"
-	CauseNodeLost   = "node_lost"
-	CauseNodeLate   = "node_late" // a node had it, and did not get to start it
+	CauseOverlap     = "overlap"    // another run of the job was active
+	CauseQueueFull   = "queue_full" // too many runs of the job waited
+	CauseReplaced    = "replaced"   // a later run took its place
+	CausePaused      = "paused"
+	CauseBlackout    = "blackout"
+	CauseCalendar    = "calendar"
+	CauseShadow      = "shadow"
+	CauseChanged     = "changed" // a new version of the job was applied
+	CauseRestored    = "restored"
+	CauseNoLeader    = "no_leader"
+	CauseBehind      = "behind"    // there was a leader, and it decided too late
+	CauseClockSet    = "clock_set" // cluster time was set past it
+	CauseRepeated    = "repeated"  // cluster time was set back, and it came a second time
+	CauseConstraint  = "constraint"
+	CauseCapacity    = "capacity"
+	CausePool        = "pool"
+	CauseNoNode      = "no_node"
+	CauseDrained     = "drained"
+	CauseClockOff    = "clock_off" // the wall clock of a node
+	CauseDiskFull    = "disk_full"
+	CauseNodeLost    = "node_lost"
+	CauseNodeFaulty  = "node_faulty" // starts fail on a node
+	CauseQuarantined = "quarantined" // a node lacks something that the task needs
+	CauseNodeLate    = "node_late"   // a node had it, and did not get to start it
 )
 
 // Kinds of causes for which a run did not succeed, besides CauseNodeLost and CauseRestored.

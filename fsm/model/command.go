@@ -74,6 +74,9 @@ const (
 	OpReleaseJob     Opcode = 102 // POST /v1/jobs/{name}/release
 	OpNoteTrigger    Opcode = 103 // nodes, through the leader
 
+	OpMarkFaulty Opcode = 120 // the loop for faults: a probe has failed
+	OpClearFault Opcode = 121 // the same: a probe has passed
+
 	OpRetryShards   Opcode = 128 // POST /v1/runs/{id}/tasks/{task}/retry
 	OpSetParallel   Opcode = 129 // PUT /v1/runs/{id}/tasks/{task}/max-parallel
 	OpUpdateRun     Opcode = 130 // POST /v1/runs/{id}/update

@@ -44,7 +44,7 @@ func (s *JobSpec) Format() int {
 	if slices.ContainsFunc(s.Tasks, Task.isContainer) {
 		return FleetFormat
 	}
-	if s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Tasks, Task.usesNewerShards) {
+	if s.hasStrategy() || s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Tasks, Task.usesNewerShards) {
 		return FleetFormat
 	}
 	if len(s.Triggers) > 0 || s.Paused || slices.ContainsFunc(s.Tasks, Task.DirInHome) {

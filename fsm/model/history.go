@@ -81,6 +81,8 @@ type JobStats struct {
 	// Backfills is how many requests for past times are kept.
 	Backfills int   `codec:"bf,omitempty" json:"-"`
 	Sums      *Sums `codec:"su,omitempty" json:"-"`
+	// Use has the tasks that are placed by load.
+	Use []TaskUse `codec:"us,omitempty" json:"use,omitempty"`
 }
 
 // JobKey returns the name of the job.

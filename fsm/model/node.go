@@ -40,9 +40,15 @@ type Node struct {
 	StatusLife uint64 `codec:"sl,omitempty" json:"status_life,omitempty"`
 	// DeadLife is the latest incarnation whose machine is known to have been ended since, with all
 	// that it had started. DeadAt is when DeadBy confirmed it.
-	DeadLife    uint64 `codec:"dl,omitempty" json:"dead_life,omitempty"`
-	DeadAt      Time   `codec:"da,omitempty" json:"dead_at,omitempty"`
-	DeadBy      string `codec:"db,omitempty" json:"dead_by,omitempty"`
+	DeadLife uint64 `codec:"dl,omitempty" json:"dead_life,omitempty"`
+	DeadAt   Time   `codec:"da,omitempty" json:"dead_at,omitempty"`
+	DeadBy   string `codec:"db,omitempty" json:"dead_by,omitempty"`
+	// Fault is set while starts fail on the node, whatever its status.
+	Fault *NodeFault `codec:"fa,omitempty" json:"fault,omitempty"`
+	// RecoveredAt is when it last ceased to be faulty. Relapses is how often in a row it was faulty again within
+	// RelapseWithin.
+	RecoveredAt Time   `codec:"ra,omitempty" json:"recovered_at,omitzero"`
+	Relapses    int    `codec:"rl,omitempty" json:"relapses,omitempty"`
 	JoinedAt    Time   `codec:"j" json:"joined_at"`
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
@@ -84,6 +90,8 @@ type NodeLoad struct {
 	BackupError string `json:"backup_error,omitempty"`
 	// StateDiffers: the replicas are not equal, and nobody knows which is right.
 	StateDiffers bool `json:"state_differs,omitempty"`
+	// Probe is the latest trial start of a node that has a fault.
+	Probe *Probe `json:"probe,omitempty"`
 }
 
 // Utilisation returns how hard a machine works, in tenths of its cores or of its memory,

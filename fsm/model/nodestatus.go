@@ -10,6 +10,7 @@ const (
 	NodeDraining    NodeStatus = "draining"
 	NodeMaintenance NodeStatus = "maintenance"
 	NodeStandby     NodeStatus = "standby"
+	NodeFaulty      NodeStatus = "faulty"
 	NodeSuspect     NodeStatus = "suspect"
 	NodeDown        NodeStatus = "down"
 	NodeLeft        NodeStatus = "left"
@@ -31,6 +32,7 @@ var nodeStatuses = [...]nodeStatus{
 	{name: NodeDraining, drains: true},
 	{name: NodeMaintenance, drains: true},
 	{name: NodeStandby, drains: true},
+	{name: NodeFaulty}, // see NodeFault
 	{name: NodeSuspect, byCluster: true},
 	{name: NodeDown, byCluster: true, gone: true},
 	{name: NodeLeft, byCluster: true, gone: true},

@@ -70,6 +70,8 @@ type Placing struct {
 	Constraints []Constraint `codec:"co,omitempty" json:"constraints,omitempty"`
 	Affinities  []Affinity   `codec:"ay,omitempty" json:"affinities,omitempty"`
 	Spreads     []Spread     `codec:"sp,omitempty" json:"spreads,omitempty"`
+	// Strategy is PlaceByWeight or PlaceLeastLoaded. That of a task replaces its job's.
+	Strategy string `codec:"pm,omitempty" json:"placement,omitempty"`
 }
 
 func (p *Placing) empty() bool { return len(p.Constraints)+len(p.Affinities)+len(p.Spreads) == 0 }
@@ -121,6 +123,7 @@ func (n *Node) Attribute(name string) string {
 // (regular expressions, versions) is checked where a job enters the cluster, not
 // by Apply: another version of Go may read a pattern in another way.
 func (v *validator) placing(prefix string, p *Placing) {
+	v.oneOf(prefix+"placement", p.Strategy, PlaceByWeight, PlaceLeastLoaded)
 	v.between(prefix+"constraint", int64(len(p.Constraints)), 0, MaxPlacingRules)
 	v.between(prefix+"affinity", int64(len(p.Affinities)), 0, MaxPlacingRules)
 	v.between(prefix+"spread", int64(len(p.Spreads)), 0, MaxPlacingRules)

@@ -42,8 +42,8 @@ func makeReceiverKinds() []ReceiverKind {
 	const second, minute = Duration(1e9), Duration(60e9)
 	url := []string{"url"}
 	grouped := func(more ...string) []string { return append([]string{"group_for", "quiet"}, more...) }
-	usual := slices.Concat([]string{EventFailure, EventRecovered, EventMissed, EventSlow, EventLate, EventLost}, ClusterEvents())
-	problems := slices.Concat(usual, []string{EventRetry})
+	usual := slices.Concat([]string{EventFailure, EventRecovered, EventMissed, EventSlow, EventLate, EventLost}, defaultClusterEvents())
+	problems := slices.Concat(usual, []string{EventNodeFaulty, EventRetry})
 	pings := []string{EventStart, EventSuccess, EventFailure, EventMissed}
 	return []ReceiverKind{
 		{Name: ReceiverSlack, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: second, Default: usual},

@@ -108,6 +108,8 @@ type Shard struct {
 	// Tries counts the attempts that failed; NotBefore is when the next may start.
 	Tries     int  `codec:"tr,omitempty" json:"tries,omitempty"`
 	NotBefore Time `codec:"nb,omitempty" json:"not_before"`
+	// FailedStarts counts the starts of this try that failed by their node.
+	FailedStarts int `codec:"fs,omitempty" json:"failed_starts,omitempty"`
 	// Count is how many shards the task has; 0 means 1.
 	Count int `codec:"n,omitempty" json:"count,omitempty"`
 	// NodeID is the only node that may take the shard, if it is set.
@@ -154,6 +156,9 @@ func (r *Run) StartFrom(s *Shard) Time {
 func (s *Shard) MayGoTo(node string) bool {
 	return (s.NodeID == "" || s.NodeID == node) && (len(s.Among) == 0 || slices.Contains(s.Among, node))
 }
+
+// IsBound reports whether the shard is for one node, or becomes so by its start.
+func (s *Shard) IsBound() bool { return s.NodeID != "" || len(s.Among) > 0 }
 
 // LastAttempt returns the last attempt that was on a node.
 func (s *Shard) LastAttempt() *Attempt {

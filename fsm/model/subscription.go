@@ -54,7 +54,16 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 			return false
 		}
 	}
-	return slices.Contains(r.On, c.Event)
+	lacks := func(event string) bool { return !slices.Contains(r.On, event) }
+	return !lacks(c.Event) || c.Event == EventNodeFaulty && !slices.ContainsFunc(defaultClusterEvents(), lacks)
+}
+
+// CheckReceiver refuses a receiver that the cluster may not write yet.
+func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
+	if s.Format < FleetFormat && slices.Contains(r.On, EventNodeFaulty) {
+		return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, EventNodeFaulty, FleetFormat, s.Format)
+	}
+	return nil
 }
 
 // CheckReceivers refuses a job that names a receiver that there is not, or adds an event that it cannot take.

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -69,6 +70,10 @@ type Executor struct {
 	unforgotten unforgotten
 	inherited   map[string]string // environment that every process begins with
 	homes       proc.Homes
+
+	// refusedSince is the monotonic time from which every start has been refused for want of something; 0: the latest was not.
+	refusedSince atomic.Int64
+	probed       atomic.Pointer[model.Probe]
 
 	mu       sync.Mutex
 	wake     chan struct{} // closed, and replaced, when something other than the store changed
@@ -143,6 +148,7 @@ func (e *Executor) Run(ctx context.Context) error {
 	g.Go(func() error { return e.reconcileLoop(ctx) })
 	g.Go(func() error { return e.report(ctx) })
 	g.Go(func() error { return e.sweep(ctx) })
+	g.Go(func() error { return e.probeLoop(ctx) })
 	return g.Wait()
 }
 
@@ -211,8 +217,12 @@ func (e *Executor) Ended(r proc.Result) {
 		return
 	}
 	e.cfg.Logger.Debug("attempt ended", "attempt", ref, "outcome", r.Outcome, "exit_code", r.ExitCode)
-	report := e.endReport(ref, &r)
 	e.warnUnstored(ref, r.OutputError)
+	e.end(ref, e.endReport(ref, &r))
+}
+
+// end notes that an attempt is over, and what the leader must hear of it.
+func (e *Executor) end(ref fsm.AttemptRef, report *fsm.Report) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	if a == nil {
@@ -275,6 +285,9 @@ func (e *Executor) endReport(ref fsm.AttemptRef, r *proc.Result) *fsm.Report {
 	rep.StartedAt = rep.EndedAt
 	if r.StartedMono != 0 { // a program that could not be started has no start
 		rep.StartedAt -= fsm.Time(max(r.EndedMono-r.StartedMono, 0))
+	}
+	if e.knowsFaults() {
+		rep.Fault, rep.Used = e.faultOf(ref, r), useOf(r)
 	}
 	if r.Outcome == model.AttemptKilled {
 		rep.Kind, rep.Error = fsm.ReportKilled, "killed on its node: "+whyKilled(r.Reason)

@@ -33,32 +33,40 @@ func (e *Executor) RunCommand(ctx context.Context, c model.Program) error {
 	if err := errors.Join(checkExecStrings("variable", variables), checkExecStrings("argument", c.Argv)); err != nil {
 		return err
 	}
-	ended := make(chan proc.Result, 1)
+	r, err := e.runToEnd(ctx, proc.StartRequest{
+		ID: id, Argv: c.Argv, Env: variables, User: cmp.Or(c.User, e.cfg.JobUser), Umask: umask(""), Timeout: c.Timeout, Grace: commandGrace,
+	})
+	if err != nil {
+		return err
+	}
+	return commandError(&r)
+}
+
+// runToEnd starts a process that is no attempt, and waits for its result. Its ID begins with commandPrefix.
+func (e *Executor) runToEnd(ctx context.Context, req proc.StartRequest) (proc.Result, error) {
+	id, ended := req.ID, make(chan proc.Result, 1)
 	e.mu.Lock()
 	if e.commands[id] != nil {
 		e.mu.Unlock()
-		return fmt.Errorf("command %s is waited for already", c.ID)
+		return proc.Result{}, fmt.Errorf("command %s is waited for already", strings.TrimPrefix(id, commandPrefix))
 	}
 	e.commands[id] = ended
 	e.mu.Unlock()
 	defer e.endCommand(id)
-	err := e.cfg.Processes.Start(ctx, proc.StartRequest{
-		ID: id, Argv: c.Argv, Env: variables, User: cmp.Or(c.User, e.cfg.JobUser), Umask: umask(""), Timeout: c.Timeout, Grace: commandGrace,
-	})
-	switch {
+	switch err := e.cfg.Processes.Start(ctx, req); {
 	case errors.Is(err, proc.ErrRepeated): // an earlier life of this agent has started it
 		if err := e.findCommand(ctx, id, ended); err != nil {
-			return err
+			return proc.Result{}, err
 		}
 	case err != nil:
-		return fmt.Errorf("could not be started: %w", err)
+		return proc.Result{}, fmt.Errorf("could not be started: %w", err)
 	}
 	select {
 	case <-ctx.Done():
-		return ctx.Err()
+		return proc.Result{}, ctx.Err()
 	case r := <-ended:
 		e.forgetCommand(ctx, id)
-		return commandError(&r)
+		return r, nil
 	}
 }
 

@@ -224,6 +224,10 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 			return
 		}
 	}
+	if errors.Is(err, proc.ErrJournal) {
+		// Nothing here rests on "never", and no later incarnation starts this arming (rule 24).
+		report, err = fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, nil
+	}
 	if err != nil {
 		if ctx.Err() == nil {
 			e.cfg.Logger.Error("cannot record a decision; trying again", "attempt", ref, "decision", kind, "error", err)

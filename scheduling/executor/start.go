@@ -53,7 +53,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 		if written.DirInHome() {
 			home, err := e.homes.Of(req.User)
 			if err != nil {
-				e.failStart(ref, fmt.Errorf("dir %q: %w", req.Dir, err))
+				e.endUnstarted(ref, fmt.Sprintf("dir %q: %v", req.Dir, err), model.FaultOfTask)
 				return
 			}
 			req.Dir = home + req.Dir[1:]
@@ -87,6 +87,7 @@ func (e *Executor) prepare(sc *scope, task *fsm.Task) (*fsm.Task, []string, erro
 func (e *Executor) started(ctx context.Context, ref fsm.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
+		e.refusedSince.Store(0)
 		e.mu.Lock()
 		if a.state == starting {
 			a.state = live
@@ -106,6 +107,9 @@ func (e *Executor) started(ctx context.Context, ref fsm.AttemptRef, a *attempt, 
 	}
 	if errors.Is(err, proc.ErrInvalid) {
 		e.failStart(ref, err)
+		return
+	}
+	if isNodeRefusal(err) && e.giveBack(ref, err) {
 		return
 	}
 	// Surely not started by this call (rule 11): decide again, after a pause
@@ -132,11 +136,19 @@ func (e *Executor) started(ctx context.Context, ref fsm.AttemptRef, a *attempt, 
 }
 
 // failStart ends an attempt that can never be started as it is.
-func (e *Executor) failStart(ref fsm.AttemptRef, err error) {
-	now := e.cfg.Clock.Mono()
-	e.Ended(proc.Result{
-		ID: ref.String(), ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, Error: err.Error(), StartedMono: now, EndedMono: now,
-	})
+func (e *Executor) failStart(ref fsm.AttemptRef, err error) { e.endUnstarted(ref, err.Error(), "") }
+
+// endUnstarted ends an attempt of which the process manager has no result.
+func (e *Executor) endUnstarted(ref fsm.AttemptRef, why string, fault model.Fault) {
+	now := e.cfg.Clock.Now()
+	report := &fsm.Report{
+		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
+		Error: why, StartedAt: now, EndedAt: now,
+	}
+	if e.knowsFaults() {
+		report.Fault = fault
+	}
+	e.end(ref, report)
 }
 
 // endNoop ends an attempt that has no process.

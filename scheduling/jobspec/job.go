@@ -10,6 +10,7 @@ var jobSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
 		{Name: "description"}, {Name: "labels"}, {Name: "namespace"}, {Name: "timeout"}, {Name: "after"}, {Name: "expected_duration"},
 		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
+		{Name: "placement"},
 		{Name: "after_when"}, {Name: "after_timezone"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{
@@ -62,6 +63,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Priority:         j.priority(),
 		RunOverlap:       j.word("overlap", model.OverlapPolicies()...),
 	}
+	j.spec.Strategy = j.strategy()
 	if j.has("namespace") {
 		j.spec.Namespace = j.text("namespace")
 	}

@@ -52,6 +52,10 @@ func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlo
 	return true
 }
 
+func (f *fields) strategy() string {
+	return f.word("placement", model.PlaceByWeight, model.PlaceLeastLoaded)
+}
+
 func (f *fields) constraint() model.Constraint {
 	c := model.Constraint{
 		Attribute: f.text("attribute"),

@@ -17,6 +17,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
 		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
+		{Name: "placement"},
 		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}},
@@ -78,6 +79,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		f.fail("url")
 		f.fail("image")
 	}
+	task.Strategy = f.strategy()
 	f.decodeBlocks(&task)
 	if f.list != nil {
 		j.addListTask(f, &task)

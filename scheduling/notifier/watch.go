@@ -119,6 +119,8 @@ func endOf(t topic, reports bool) string {
 		return "node " + t.subject + " was taken out of use"
 	case t.event == model.EventClockOff:
 		return "the clock of node " + t.subject + " is right again"
+	case t.event == model.EventNodeFaulty:
+		return "node " + t.subject + " starts work again"
 	case t.event == model.EventDiskFull:
 		return "the disk of node " + t.subject + " has room again"
 	}

@@ -96,6 +96,8 @@ func (e *Explainer) absence(n *fsm.Node) model.Cause {
 	cause := model.Cause{Kind: model.CauseNodeLost, Text: "out of reach"}
 	if n.Status.Drains() {
 		cause = model.Cause{Kind: model.CauseDrained, By: n.StatusSetBy, Text: "set to " + string(n.Status) + model.By(n.StatusSetBy)}
+	} else if n.Status == model.NodeFaulty {
+		cause = model.Cause{Kind: model.CauseNodeFaulty, Text: "faulty: " + n.Fault.Reason}
 	} else if e.facts.Fault != nil {
 		if fault := e.facts.Fault(n.ID); fault != nil {
 			cause = *fault

@@ -21,6 +21,10 @@ type Cluster struct {
 	eligible map[*Rules]*eligible
 	tasks    map[taskKey]*taskLoad
 	pools    map[string]*poolRoom
+	uses     map[ruleKey]model.Use
+	last     lookedUp
+	// quarantines: some task has one.
+	quarantines bool
 }
 
 // candidate is a node that may be given work.
@@ -36,6 +40,9 @@ type candidate struct {
 	total  int
 	// utilisation is how hard its machine works, by its own word; see [fsm.NodeLoad].
 	utilisation int
+	// load is what it has measured; inUse adds what does not show there yet, once some work has asked for that.
+	load  fsm.NodeLoad
+	inUse *model.Use
 	// suspect: its heartbeats are missing, though its lease has not lapsed.
 	suspect bool
 	// reserved: its room is for work that has waited for long, and for what stands
@@ -68,22 +75,14 @@ type Facts struct {
 
 // NewCluster gathers the nodes that are ready and in touch, and their load.
 func NewCluster(v *fsm.View, facts Facts, now fsm.Time) *Cluster {
-	c := emptyCluster(v, now)
+	c := readyNodes(v, facts.Ready, now)
 	c.latency, c.facts = facts.Latency, facts
-	for n := range v.Nodes() {
-		if n.Status != fsm.NodeReady {
-			continue
-		}
-		if inc, ok := facts.Ready(n.ID); ok && inc == n.Incarnation {
-			c.add(n)
-			if facts.Load != nil {
-				load, _ := facts.Load(n.ID)
-				c.byID[n.ID].utilisation = load.Utilisation()
-			}
-			c.byID[n.ID].suspect = facts.Suspect != nil && facts.Suspect(n.ID)
-		}
-	}
 	for _, n := range c.nodes {
+		if facts.Load != nil {
+			n.load, _ = facts.Load(n.node.ID)
+			n.utilisation = n.load.Utilisation()
+		}
+		n.suspect = facts.Suspect != nil && facts.Suspect(n.node.ID)
 		if facts.NodeLoads != nil {
 			facts.NodeLoads.of(n.node.ID).loadOn(n, v, now)
 		} else {
@@ -93,10 +92,28 @@ func NewCluster(v *fsm.View, facts Facts, now fsm.Time) *Cluster {
 	return c
 }
 
+// readyNodes returns a snapshot of the nodes that are ready and in touch, without what they hold.
+func readyNodes(v *fsm.View, ready Readiness, now fsm.Time) *Cluster {
+	c := emptyCluster(v, now)
+	for n := range v.Nodes() {
+		if n.Status != fsm.NodeReady {
+			continue
+		}
+		if inc, ok := ready(n.ID); ok && inc == n.Incarnation {
+			c.add(n)
+		}
+	}
+	for range v.Quarantines() {
+		c.quarantines = true
+		break
+	}
+	return c
+}
+
 func emptyCluster(v *fsm.View, now fsm.Time) *Cluster {
 	return &Cluster{
 		view: v, now: now, byID: map[string]*candidate{}, eligible: map[*Rules]*eligible{},
-		tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{},
+		tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{}, uses: map[ruleKey]model.Use{},
 	}
 }
 

@@ -25,7 +25,7 @@ var nodeFilters = []filter{inRegion, constraints}
 // workFilters depend on what the nodes hold. A node passes them in this order, and
 // the first that it does not pass is the one that counts in the explanation: what
 // no waiting mends stands first, and room last.
-var workFilters = []filter{bound, perNode, unreserved, capacity}
+var workFilters = []filter{bound, sound, unquarantined, perNode, unreserved, capacity}
 
 // constraints: a node must meet all that the job and the task demand.
 var constraints = filter{

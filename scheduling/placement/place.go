@@ -13,6 +13,8 @@ import (
 type Request struct {
 	Ref fsm.AttemptRef
 	Job fsm.JobKey
+	// Version is that of the job.
+	Version uint64
 	// Rules is what the task asks of its nodes.
 	Rules  *Rules
 	Weight int
@@ -32,6 +34,8 @@ type Request struct {
 	Only string
 	// Among are those that may take it; none means any.
 	Among []string
+	// failedOn is a node on which it has just failed, which the log does not show yet.
+	failedOn string
 }
 
 // choice is a node that passed every filter.
@@ -78,6 +82,9 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 func (c *Cluster) take(n *candidate, r *Request) {
 	n.take(r.Start, r.Weight, c.now)
 	c.usePools(r)
+	if r.Rules.goesByLoad() {
+		n.inUse = new(plus(c.inUse(n), c.expectedOf(r)))
+	}
 	if r.Rules.counts() {
 		c.taskLoad(r).add(n)
 	}
@@ -119,7 +126,7 @@ func preferred(c *candidate, r *Request) int {
 // whyHere says why a node was chosen. It is reserved with the attempt, so that it
 // still says what was true when the decision was made.
 func (c *Cluster) whyHere(best *choice, fits int, r *Request) string {
-	room := c.whyRegion(best.node, r) + fmt.Sprintf("%d of %d free", best.node.free(r.Start), best.node.node.Capacity)
+	room := c.whyRegion(best.node, r) + fmt.Sprintf("%d of %d free", best.node.free(r.Start), best.node.node.Capacity) + c.whyNotOthers(r)
 	switch {
 	case best.node.node.ID == r.Only:
 		return "the node that the shard is for; " + room
@@ -146,13 +153,13 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 	}
 	list(nodeScorers)
 	list(workScorers)
-	return b.String()
+	return b.String() + c.whyLoad(best.node, r)
 }
 
 // requestFor returns the request of a pending shard.
 func requestFor(v *fsm.View, run *fsm.Run, s *fsm.Shard, rules *Rules, start fsm.Time) *Request {
 	r := &Request{
-		Ref: s.Ref(), Job: s.JobKey(), Rules: rules, Weight: s.Weight, Pools: s.Pools, Line: s.Line,
+		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Pools: s.Pools, Line: s.Line,
 		Start: start, Only: s.NodeID, Among: s.Among,
 	}
 	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != fsm.AttemptNever {

@@ -82,7 +82,9 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 		}
 		p.Waiting = true
 		cluster.reserve(req)
-		full.note(run, req, now)
+		if cluster.quarantineOf(req) == nil { // other tasks with these rules may go where this one may not
+			full.note(run, req, now)
+		}
 	}
 	return p
 }

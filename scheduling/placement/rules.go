@@ -17,6 +17,7 @@ type Rules struct {
 	maxPerNode  int
 	region      region
 	podman      bool // the node must run containers
+	byLoad      bool
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }
@@ -29,7 +30,7 @@ type affinity struct {
 // compileRules returns what a task of a job asks of its nodes. What the job asks
 // holds for each of its tasks.
 func compileRules(spec *fsm.JobSpec, task *fsm.Task) *Rules {
-	r := &Rules{maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image}
+	r := &Rules{maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
 	for _, p := range []*fsm.Placing{&spec.Placing, &task.Placing} {
 		for i := range p.Constraints {
 			r.constraints = append(r.constraints, r.compile(&p.Constraints[i]))
@@ -40,7 +41,7 @@ func compileRules(spec *fsm.JobSpec, task *fsm.Task) *Rules {
 		}
 		r.spreads = append(r.spreads, p.Spreads...)
 	}
-	if len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman {
+	if len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman && !r.byLoad {
 		return nil
 	}
 	return r
@@ -135,7 +136,7 @@ func (b *RuleBook) compile(key ruleKey, content *fsm.JobVersion, spec *fsm.JobSp
 
 // asks reports whether a task asks more of its nodes than its job does.
 func asks(t *fsm.Task) bool {
-	return t.MaxPerNode > 0 || t.DriverKind().Image || len(t.Constraints)+len(t.Affinities)+len(t.Spreads) > 0
+	return t.MaxPerNode > 0 || t.DriverKind().Image || t.Strategy != "" || len(t.Constraints)+len(t.Affinities)+len(t.Spreads) > 0
 }
 
 func (b *RuleBook) keep(key ruleKey, rules compiledRules) {

@@ -18,7 +18,7 @@ type scorer struct {
 var nodeScorers = []scorer{affine}
 
 // workScorers depend on what the nodes hold.
-var workScorers = []scorer{room, spread}
+var workScorers = []scorer{room, spread, measured}
 
 // affine adds the weights of the affinities that a node meets.
 var affine = scorer{"affinity", func(_ *Cluster, n *candidate, r *Request) int {

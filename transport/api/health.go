@@ -22,6 +22,7 @@ const (
 const (
 	CheckLeader    = "leader"
 	CheckNodes     = "nodes"
+	CheckStarts    = "starts"
 	CheckQuorum    = "quorum"
 	CheckState     = "state"
 	CheckClocks    = "clocks"
@@ -39,7 +40,7 @@ const (
 // OptionalChecks returns the checks that may be skipped: all but CheckLeader.
 func OptionalChecks() []string {
 	return []string{
-		CheckNodes, CheckQuorum, CheckState, CheckClocks, CheckDisks, CheckBackups,
+		CheckNodes, CheckStarts, CheckQuorum, CheckState, CheckClocks, CheckDisks, CheckBackups,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckOutage,
 	}
 }

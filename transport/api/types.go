@@ -95,6 +95,10 @@ type Node struct {
 	Armed   int `json:"armed"`
 	// Load is the weight of what runs, by the log.
 	Load int `json:"load"`
+	// Jobs are the first few of which something runs there, as NAME or NAMESPACE/NAME.
+	Jobs []string `json:"jobs,omitempty"`
+	// Quarantined counts the tasks that could not start there, and go to other nodes for now.
+	Quarantined int `json:"quarantined,omitempty"`
 	// Measured is what the node last reported of its machine to the leader; nil if that
 	// is long ago, or the leader is out of reach.
 	Measured *NodeLoad `json:"measured,omitempty"`

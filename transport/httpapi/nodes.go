@@ -26,6 +26,7 @@ type cluster struct {
 	health   map[string]model.Health
 	loads    map[string]api.NodeLoad
 	contacts map[string]api.NodeContact
+	now      fsm.Time
 }
 
 func (a *API) cluster(ctx context.Context) cluster {
@@ -41,7 +42,7 @@ func (a *API) cluster(ctx context.Context) cluster {
 func (a *API) clusterFromHere() cluster {
 	c := a.cfg.Cluster
 	leader, _ := c.Leader()
-	return cluster{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health()}
+	return cluster{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health(), now: a.cfg.Clock()}
 }
 
 // members returns the nodes that have not left, in the order of their names.
@@ -95,11 +96,30 @@ func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
 		if s.State == fsm.ShardRunning {
 			row.Running++
 			row.Load += s.Weight
+			row.Jobs = withJob(row.Jobs, s)
 		} else {
 			row.Armed++
 		}
 	}
+	for range v.QuarantinesOn(node.ID, c.now) {
+		row.Quarantined++
+	}
 	return row
+}
+
+// withJob adds the job of a shard to the few that a node's row names.
+func withJob(jobs []string, s *fsm.Shard) []string {
+	if len(jobs) == api.MaxNodeJobs {
+		return jobs
+	}
+	name := s.Job
+	if s.Namespace != fsm.DefaultNamespace {
+		name = s.Namespace + "/" + s.Job
+	}
+	if slices.Contains(jobs, name) {
+		return jobs
+	}
+	return append(jobs, name)
 }
 
 // statusNow is what a node is right now. That a node in use is out of reach comes
@@ -107,7 +127,7 @@ func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
 // off.
 func statusNow(set fsm.NodeStatus, health model.Health) fsm.NodeStatus {
 	switch {
-	case health == model.HealthOK, set != fsm.NodeReady && set != fsm.NodeDraining:
+	case health == model.HealthOK, set != fsm.NodeReady && set != fsm.NodeDraining && set != model.NodeFaulty:
 		return set
 	case health == model.HealthDown:
 		return fsm.NodeDown

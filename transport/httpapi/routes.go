@@ -161,6 +161,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List nodes", listParameters, none(), jsonBody[api.List[api.Node]]()}},
 		{"GET", "/v1/nodes/rtt", viewers, a.nodesRTT,
 			about{"Round trips between the nodes", "", none(), jsonBody[api.RTT]()}},
+		{"GET", "/v1/nodes/{name}/details", viewers, a.read(a.getNodeDetails),
+			about{"A node with its attempts and its quarantined tasks", readParameters, none(), jsonBody[api.NodeDetails]()}},
 		{"PUT", "/v1/nodes/{name}/status", admins, a.write(a.setNodeStatus),
 			about{"Drain a node, or use it again", "", jsonBody[api.NodeStatus](), jsonBody[api.Node]()}},
 		{"POST", "/v1/nodes/{name}/remove", admins, a.write(a.removeNode),

@@ -121,7 +121,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	defer cancel()
 	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.why()
-	hb.Load.StateDiffers = h.comparer.differs.Load()
+	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
 	h.disk.report(&hb.Load)
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
+	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )
@@ -182,6 +183,7 @@ func (s *nodeService) takeReports(ctx context.Context, batch fsm.ReportAttempts)
 	}
 	s.leases.Saw(batch.Node, batch.Incarnation)
 	batch.At = s.clock.Now()
+	placement.FindAlternatives(s.store.Read(), s.leases.Ready, &batch)
 	failpoint.Hit(failpoint.ReportSent)
 	_, _, err := s.proposer.Propose(ctx, fsm.OpReportAttempts, batch)
 	return err

@@ -30,7 +30,7 @@ func (a *app) nodeCommand() *cobra.Command {
 		a.nodeOutCommand("standby", "Keep a node as a reserve", model.NodeStandby),
 		&cobra.Command{
 			Use:   "ready NODE",
-			Short: "Use a node again",
+			Short: "Use a node again; this also ends its fault and the quarantines of tasks there",
 			Args:  cobra.ExactArgs(1),
 			RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 				return a.setNodeStatus(cmd, client, args[0], api.NodeStatus{Status: model.NodeReady}, false)

@@ -17,19 +17,35 @@ import (
 func (a *app) nodesCommand() *cobra.Command {
 	var rtt bool
 	cmd := &cobra.Command{
-		Use:   "nodes",
-		Short: "List the nodes, their health and their load",
-		Long: `List the nodes: role, status and who set it, health, running work and load, how full the
-disk of the data dir is, which key of the key file each uses (KEY), and which limits of
-tasks each can enforce (LIMITS). A clock that is 100 ms or more from cluster time is
-shown too. -o json has more.`,
-		Args: cobra.NoArgs,
-		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		Use:   "nodes [NODE]",
+		Short: "List the nodes, their health and their load, or show one",
+		Long: `List the nodes: role, status and who set it, the last heartbeat (CONTACT), the weight that
+running work has reserved (LOAD), what the machine measures (CPU, MEMORY, and DISK of the
+data dir), the jobs that run there, which key of the key file each uses (KEY), and which
+limits of tasks each can enforce (LIMITS). A clock that is 100 ms or more from cluster
+time is shown too. -o json has more.
+
+With NODE: the attempts that run there, the tasks that are quarantined there, and for a
+faulty node the reason, the proof and the latest probe.`,
+		Args: cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			if rtt && len(args) > 0 {
+				return usagef(cmd, "--rtt shows all nodes: leave the name out")
+			}
+			return nil
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) > 0 {
+				return a.showNode(cmd, client, args[0])
+			}
 			if rtt {
 				return a.showRTT(cmd, client)
 			}
 			var all []api.Node
-			defer func() { warnOfTime(cmd.ErrOrStderr(), all) }()
+			defer func() {
+				warnOfTime(cmd.ErrOrStderr(), all)
+				warnOfFaults(cmd.ErrOrStderr(), all)
+			}()
 			return listing[api.Node]{table: nodesTable, fetch: func(page api.Page) (api.List[api.Node], error) {
 				list, err := client.Nodes(cmd.Context(), page, api.Read{})
 				all = append(all, list.Items...)
@@ -43,9 +59,10 @@ shown too. -o json has more.`,
 
 func nodesTable(nodes []api.Node, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NODE"}, {Title: "STATUS"}, {Title: "SET BY", Flexible: true}, {Title: "ROLE"}, {Title: "GOSSIP"}, {Title: "LOAD", Right: true},
+		{Title: "NODE"}, {Title: "STATUS"}, {Title: "SET BY", Flexible: true}, {Title: "ROLE"}, {Title: "GOSSIP"},
+		{Title: "CONTACT", Right: true}, {Title: "LOAD", Right: true},
 		{Title: "CPU", Right: true}, {Title: "MEMORY", Right: true}, {Title: "DISK", Right: true}, {Title: "CLOCK", Right: true},
-		{Title: "RUNNING", Right: true}, {Title: "ARMED", Right: true}, {Title: "PLACE", Flexible: true},
+		{Title: "RUNNING", Right: true}, {Title: "ARMED", Right: true}, {Title: "JOBS", Flexible: true}, {Title: "PLACE", Flexible: true},
 		{Title: "LIMITS", Flexible: true},
 		{Title: "HTTP"}, {Title: "VERSION", Flexible: true},
 	}}
@@ -56,9 +73,9 @@ func nodesTable(nodes []api.Node, now time.Time) *render.Table {
 	for i := range nodes {
 		n := &nodes[i]
 		row := []render.Cell{render.Text(n.Name), {Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(setBy(n, now)),
-			render.Text(nodeRole(n)), gossipCell(n), render.Text(fmt.Sprintf("%d/%d", n.Load, n.Capacity)),
+			render.Text(nodeRole(n)), gossipCell(n), render.Text(lastContact(n, now)), render.Text(fmt.Sprintf("%d/%d", n.Load, n.Capacity)),
 			render.Text(cpuOf(n.Measured)), render.Text(memoryOf(n.Measured)), diskCell(n.Measured), clockCell(n.Measured), render.Text(fmt.Sprint(n.Running)), render.Text(fmt.Sprint(n.Armed)),
-			render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version)}
+			render.Text(strings.Join(n.Jobs, ",")), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version)}
 		if keyed {
 			row = append(row, render.Text(cmp.Or(n.Key, "-")))
 		}
@@ -138,6 +155,12 @@ func nodeStatus(n *api.Node, now time.Time) string {
 	if left := n.EvictAt.Time().Sub(now); n.EvictAt != 0 && left > 0 && n.Running > 0 {
 		text += ", " + render.Span(left) + " left"
 	}
+	if n.StartsFail() && n.SetStatus != model.NodeFaulty {
+		text += ", STARTS FAIL"
+	}
+	if n.Quarantined > 0 {
+		text += fmt.Sprintf(", %d QUARANTINED", n.Quarantined)
+	}
 	if n.Measured != nil && n.Measured.BackupError != "" {
 		text += ", NO BACKUP"
 	}
@@ -152,7 +175,19 @@ func setBy(n *api.Node, now time.Time) string {
 	if n.StatusSetBy == "" {
 		return ""
 	}
-	return fmt.Sprintf("%s %s ago", n.StatusSetBy, render.Span(max(now.Sub(n.StatusSetAt.Time()), 0).Truncate(time.Second)))
+	return n.StatusSetBy + " " + agoText(n.StatusSetAt, now)
+}
+
+// lastContact is how long ago the leader had the node's latest heartbeat; "" if it has had none.
+func lastContact(n *api.Node, now time.Time) string {
+	if n.LastContact == 0 {
+		return ""
+	}
+	return agoText(n.LastContact, now)
+}
+
+func agoText(t model.Time, now time.Time) string {
+	return render.Span(max(now.Sub(t.Time()), 0).Truncate(time.Second)) + " ago"
 }
 
 func nodeRole(n *api.Node) string {

@@ -143,11 +143,12 @@ func (a *attempt) wrapUp() *Result {
 // collect frees the main process, once nothing else is left, and returns its
 // result.
 func (a *attempt) collect() *Result {
-	status := a.reap()
+	status, used := a.reap()
 	for _, p := range a.pipes {
 		p.finish()
 	}
 	r := a.conclude(status)
+	r.CPUTime, r.PeakMemory = time.Duration(used.Utime.Nano()+used.Stime.Nano()), int64(used.Maxrss)<<10 //nolint:unconvert // 32 bits on some machines
 	a.out.finish(r)
 	return r
 }

@@ -133,12 +133,12 @@ func (a *attempt) gone() (gone, sure bool) {
 	return !left, !unsure || a.group != nil
 }
 
-// reap frees the main process and returns how it ended.
-func (a *attempt) reap() (status unix.WaitStatus) {
+// reap frees the main process and returns how it ended, and what it has used.
+func (a *attempt) reap() (status unix.WaitStatus, used unix.Rusage) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for {
-		_, err := unix.Wait4(a.pid, &status, 0, nil)
+		_, err := unix.Wait4(a.pid, &status, 0, &used)
 		if err == unix.EINTR {
 			continue
 		}
@@ -160,7 +160,7 @@ func (a *attempt) reap() (status unix.WaitStatus) {
 	if a.verdict != nil {
 		status = *a.verdict
 	}
-	return status
+	return status, used
 }
 
 // ends waits for the ends of all attempts with one goroutine. What has ended by itself

@@ -2,6 +2,7 @@ package proc
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
@@ -32,6 +33,12 @@ func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
 		return nil, nil
 	}
 	return g, err
+}
+
+// LacksGroup reports whether the start failed because its control group could not be made, on a host that has
+// them. It goes by the text, which is the same from every version of the supervisor.
+func (r *Result) LacksGroup() bool {
+	return r.Outcome == model.AttemptStartFailed && strings.HasPrefix(r.Error, cgroup.ErrNoGroup.Error())
 }
 
 // addVerdict adds what limits have done to the result. An attempt that has succeeded may still have

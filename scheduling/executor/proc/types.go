@@ -149,6 +149,10 @@ type Result struct {
 	OutputBytes int64 `json:"output_bytes,omitempty"`
 	// Truncated means that OutputDir does not hold all of it.
 	Truncated bool `json:"truncated,omitempty"`
+	// CPUTime is that of the main process and of all that was waited for below it. PeakMemory is the most bytes that
+	// one of them had resident; the kernel counts what the supervisor had at the fork as well.
+	CPUTime    time.Duration `json:"cpu_time,omitempty"`
+	PeakMemory int64         `json:"peak_memory,omitempty"`
 }
 
 // State is where an attempt stands.

@@ -17,6 +17,7 @@ type phrase struct{ event, one, many string }
 var phrases = []phrase{
 	{model.EventNoLeader, "has no leader", "clusters have no leader"},
 	{model.EventNodeLost, "is lost", "nodes are lost"},
+	{model.EventNodeFaulty, "cannot start work", "nodes cannot start work"},
 	{model.EventFailure, "failed", "jobs failed"},
 	{model.EventMissed, "missed a run", "jobs missed runs"},
 	{model.EventDiskFull, "is short of disk space", "nodes are short of disk space"},
@@ -37,6 +38,7 @@ var phrases = []phrase{
 var advice = map[string]string{
 	model.EventNoLeader:        "run rota health; start the nodes that are out of reach, or mend the network",
 	model.EventNodeLost:        "rota health shows how many more may fail; run rota doctor on its machine",
+	model.EventNodeFaulty:      "rota nodes with its name shows the proof; mend its machine, and a probe brings it back",
 	model.EventDiskFull:        "make room in the file system of its data dir: the node stops when that is full",
 	model.EventClockOff:        "run rota clock, and see to the time synchronisation",
 	model.EventReceiverFailing: "correct it, then run rota notify test with its name",

@@ -25,6 +25,7 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		reporting[n.Name] = true
 	}
 	if len(reporting) > 0 {
+		add(model.EventNodeFaulty, h.checkStarts())
 		add(model.EventClockOff, h.checkClocks())
 		add(model.EventDiskFull, h.checkDisks())
 	}

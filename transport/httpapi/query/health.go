@@ -68,6 +68,7 @@ func (h *Health) Check() api.ClusterHealth {
 	}{
 		{api.CheckLeader, true, h.checkLeader},
 		{api.CheckNodes, measured, h.checkNodes},
+		{api.CheckStarts, measured, h.checkStarts},
 		{api.CheckQuorum, measured, h.checkQuorum},
 		{api.CheckState, measured, h.checkState},
 		{api.CheckClocks, measured, h.checkClocks},

@@ -33,7 +33,7 @@ func (h *Health) checkNodes() api.Finding {
 	for i := range h.Nodes {
 		if n := &h.Nodes[i]; n.Status == fsm.NodeReady {
 			ready++
-		} else if n.Status.Drains() {
+		} else if n.Status.Drains() || n.Status == model.NodeFaulty {
 			unused += fmt.Sprintf("; %s: %s", n.Name, n.Status)
 		}
 	}
@@ -61,6 +61,32 @@ func (h *Health) nodeProblem(n *api.Node) string {
 		return "the name of node " + n.Name + " is also used at " + strings.Join(n.Namesakes, ", ")
 	}
 	return ""
+}
+
+// checkStarts finds the nodes in use whose probes fail, also those that may not be marked as faulty.
+func (h *Health) checkStarts() api.Finding {
+	ok := "no node is known to fail them"
+	if tasks := sumOf(h.Nodes, func(n *api.Node) int { return n.Quarantined }); tasks > 0 {
+		ok += fmt.Sprintf("; quarantines of tasks: %d, see rota nodes", tasks)
+	}
+	return wording{
+		ok: ok, many: "nodes cannot start work", advice: "rota nodes NAME shows the proof; mend its machine, and a probe brings it back",
+	}.ofNodes(h.Nodes, func(n *api.Node) string {
+		switch {
+		case !n.StartsFail():
+			return ""
+		case n.SetStatus == model.NodeFaulty:
+			return "node " + n.Name + " is faulty: " + n.Fault.Reason
+		}
+		return "starts fail on node " + n.Name + ", which stays in use for what no other node may take: " + n.Fault.Reason
+	})
+}
+
+func sumOf(nodes []api.Node, count func(*api.Node) int) (sum int) {
+	for i := range nodes {
+		sum += count(&nodes[i])
+	}
+	return sum
 }
 
 func (h *Health) checkState() api.Finding {

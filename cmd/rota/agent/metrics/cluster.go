@@ -37,6 +37,18 @@ func exportNodes(p Page, nodes []api.Node) {
 	}
 }
 
+// exportStarts adds what keeps work from starting on each node that reports.
+func exportStarts(p Page, nodes []api.Node) {
+	failing := p.Gauges("rota_node_starts_failing", "1 while a node in use is faulty, or its probes fail.", "node")
+	quarantined := p.Gauges("rota_node_quarantined_tasks", "Tasks that could not start on a node, and go to others for now.", "node")
+	for i := range nodes {
+		if n := &nodes[i]; n.Measured != nil {
+			failing(Bool(n.StartsFail()), n.Name)
+			quarantined(float64(n.Quarantined), n.Name)
+		}
+	}
+}
+
 // exportNotifyBlocks adds one series for all of them: they have no names.
 func exportNotifyBlocks(p Page, notifications iter.Seq[*fsm.Notification]) {
 	failing := 0.0

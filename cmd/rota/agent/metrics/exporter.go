@@ -87,6 +87,7 @@ func (e *Exporter) collect(ctx context.Context, p Page) {
 		exportHealth(p, h)
 		if role.Leader {
 			exportNodes(p, h.Nodes)
+			exportStarts(p, h.Nodes)
 			exportNotifyBlocks(p, h.View.Notifications(0))
 			exportReceivers(p, h.View.Receivers(), e.cfg.Now())
 		}

@@ -48,7 +48,7 @@ func NodeStyle(status model.NodeStatus) Style {
 	switch {
 	case status == model.NodeReady:
 		return Good
-	case status.Gone():
+	case status.Gone(), status == model.NodeFaulty:
 		return Bad
 	}
 	return Warn

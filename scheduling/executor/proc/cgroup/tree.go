@@ -189,7 +189,7 @@ func (t *Tree) newGroup(name string, limits Limits, byV1 bool) (*Group, error) {
 	g := &Group{limits: limits, fd: -1}
 	if err := t.fill(g, strconv.FormatInt(t.seq.Add(1), 10)+"-"+readable(name), need, byV1); err != nil {
 		t.Discard(g)
-		return nil, fmt.Errorf("make control group: %w", err)
+		return nil, fmt.Errorf("%w: %w", ErrNoGroup, err)
 	}
 	return g, nil
 }

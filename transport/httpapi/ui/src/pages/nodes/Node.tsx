@@ -11,7 +11,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
-import { ClockOffset, Lease, placeOf, roleOf, useNodes } from "./Nodes";
+import { ClockOffset, Fault, Lease, placeOf, roleOf, useNodes } from "./Nodes";
 
 function Bytes({ total, available }: { total: number; available: number }) {
   return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
@@ -91,6 +91,7 @@ export function Node({ name }: { name: string }) {
         {() =>
           node ? (
             <>
+              <Fault node={node} />
               <NodeFacts node={node} />
               <Work node={node.name} />
               <LatestRuns node={node.name} />

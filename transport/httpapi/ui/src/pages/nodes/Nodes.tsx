@@ -4,7 +4,7 @@ import { useQuery } from "../../api/query";
 import type { Node, NodeList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Meter } from "../../components/Meter";
-import { Failure, Page } from "../../components/Page";
+import { Failure, Notice, Page } from "../../components/Page";
 import { useSelection } from "../../components/selection";
 import { Table, type Column } from "../../components/Table";
 import { millis, None } from "../../components/Time";
@@ -40,6 +40,12 @@ export function Share({ total = 0, available = 0 }: { total?: number; available?
   ) : (
     <None />
   );
+}
+
+/** Why a node is faulty, or would be if enough others were left. */
+export function Fault({ node: { name, fault, set_status: status, measured } }: { node: Node }) {
+  if (!fault || (status !== "faulty" && !measured?.probe?.error)) return null;
+  return <Notice tone="bad">{t("Starts fail on node {node}: {why}", { node: name, why: fault.reason })}</Notice>;
 }
 
 const columns = (): Column<Node>[] => [
@@ -84,6 +90,7 @@ export function Nodes() {
       }
     >
       <Failure of={nodes} />
+      {nodes.data?.items.map((node) => <Fault key={node.id} node={node} />)}
       <Table
         label={t("Nodes")}
         columns={columns()}

@@ -1,0 +1,124 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) showNode(cmd *cobra.Command, client *api.Client, name string) error {
+	d, err := client.NodeDetails(cmd.Context(), name)
+	if err != nil {
+		return err
+	}
+	return a.show(cmd, d, func(w io.Writer, screen render.Screen) error {
+		now := d.Time.Time()
+		lines := factLines(append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...))
+		if f := d.Node.Fault; f != nil {
+			lines = append(append(lines, ""), proofTable(f, now).Lines(screen)...)
+		}
+		if len(d.Quarantined) > 0 {
+			lines = append(append(lines, ""), quarantinedTable(d.Quarantined, now).Lines(screen)...)
+		}
+		if len(d.Attempts) > 0 {
+			lines = append(append(lines, ""), topRunning(&api.Top{Time: d.Time, Running: d.Attempts}).Lines(screen)...)
+		}
+		if more := d.Node.Running - len(d.Attempts); more > 0 {
+			lines = append(lines, fmt.Sprintf("and %d more", more))
+		}
+		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+		return err
+	})
+}
+
+// nodeFact is a line of a node's details. One without a text is left out.
+type nodeFact struct{ name, text string }
+
+func factLines(facts []nodeFact) (lines []string) {
+	for _, f := range facts {
+		if f.text != "" {
+			lines = append(lines, fmt.Sprintf("%-13s %s", f.name, render.Clean(f.text)))
+		}
+	}
+	return lines
+}
+
+func nodeFacts(n *api.Node, now time.Time) []nodeFact {
+	status := nodeStatus(n, now)
+	if by := setBy(n, now); by != "" {
+		status += ", set by " + by
+	}
+	return []nodeFact{
+		{"Node", n.Name + ", " + nodeRole(n) + ", at " + n.HTTPAddr},
+		{"Status", status},
+		{"Last contact", lastContact(n, now)},
+		{"Place", strings.Trim(n.Region+"/"+n.Zone, "/")},
+		{"Reserved", fmt.Sprintf("weight %d of %d; %d running, %d armed", n.Load, n.Capacity, n.Running, n.Armed)},
+		{"CPU", cpuOf(n.Measured)},
+		{"Memory", memoryOf(n.Measured)},
+		{"Disk", diskCell(n.Measured).Text},
+		{"Limits", n.Limits},
+		{"Version", n.Version},
+	}
+}
+
+func faultFacts(n *api.Node, now time.Time) []nodeFact {
+	f := n.Fault
+	if f == nil {
+		return nil
+	}
+	probe := "none is reported yet"
+	if p := n.Probed(n.Measured); p != nil && p.Error == "" {
+		probe = "passed " + agoText(p.At, now)
+	} else if p != nil {
+		probe = "failed " + agoText(p.At, now) + ": " + p.Error
+	}
+	back := "by itself once a probe passes"
+	if left := f.NotBefore.Time().Sub(now); f.NotBefore != 0 && left >= time.Second {
+		back += ", in " + render.Span(left.Truncate(time.Second)) + " at the earliest"
+	}
+	if n.SetStatus.Drains() {
+		back = "by rota node ready " + n.Name
+	} else {
+		back += "; or by rota node ready " + n.Name
+	}
+	return []nodeFact{{"Starts fail", "first " + agoText(f.Since, now) + ": " + f.Reason}, {"Probe", probe}, {"Back in use", back}}
+}
+
+func proofTable(f *model.NodeFault, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "START"}, {Title: "NODE"}, {Title: "WHEN"}, {Title: "JOB"}, {Title: "ATTEMPT"}, {Title: "ERROR", Flexible: true}}}
+	add := func(outcome render.Cell, starts []model.StartRecord) {
+		for i := range starts {
+			s := &starts[i]
+			t.Add(outcome, render.Text(s.Node), render.Text(agoText(s.At, now)), render.Text(s.JobKey().String()), render.Text(s.String()), render.Text(s.Error))
+		}
+	}
+	add(render.Cell{Text: "failed", Style: render.Bad}, f.Failed)
+	add(render.Cell{Text: "worked", Style: render.Good}, f.Worked)
+	return t
+}
+
+func quarantinedTable(tasks []api.QuarantinedTask, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "QUARANTINED"}, {Title: "TASK"}, {Title: "LEFT", Right: true}, {Title: "REASON", Flexible: true}}}
+	for _, q := range tasks {
+		left := render.Span(max(q.Until.Time().Sub(now), 0).Truncate(time.Second))
+		t.Add(render.Text(model.JobKey{Namespace: q.Namespace, Name: q.Job}.String()), render.Text(q.Task), render.Text(left), render.Text(q.Reason))
+	}
+	return t
+}
+
+// warnOfFaults names, apart from the table, the nodes on which starts fail, and why.
+func warnOfFaults(w io.Writer, nodes []api.Node) {
+	for i := range nodes {
+		if n := &nodes[i]; n.StartsFail() {
+			fmt.Fprintln(w, render.Clean(fmt.Sprintf("Starts fail on node %s: %s. See rota nodes %s", n.Name, n.Fault.Reason, n.Name)))
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package fsm
+
+import (
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxFailedStarts bounds the starts of one try that fail by a node and do not count: as many as a cluster has nodes.
+const maxFailedStarts = 50
+
+// failedStartPause is how long a shard waits that has no other node to go to. All its starts take about 3 minutes.
+var failedStartPause = Retry{Backoff: Duration(250 * time.Millisecond), MaxBackoff: Duration(4 * time.Second)}
+
+// noteFault records what the end of an attempt shows about its node, and returns why it failed there.
+func noteFault(c *change, s *Shard, r *Report, at Time) string {
+	if r.Fault == "" {
+		if r.Outcome == AttemptSucceeded || r.Outcome == AttemptFailed { // it could start
+			liftQuarantine(c, c.Quarantine(s.JobKey(), s.Version, s.Task), s.Current.Node, at)
+		}
+		return ""
+	}
+	reason := c.clip(r.Error, MaxErrorText)
+	if r.Outcome != AttemptStartFailed {
+		reason = "the shell found no such program (exit code 127)"
+	}
+	if r.Fault == model.FaultOfNode {
+		noteNodeFault(c, s, reason, at)
+	} else if !s.IsBound() {
+		quarantine(c, s, reason, r.Elsewhere, at)
+	}
+	return reason
+}
+
+// startAgain returns a shard to pending whose start has failed by its node, and reports whether it did. Nothing of it
+// has run, so this uses up no try, and a gate leaves its run as it was: deadline, pause and overlap still decide.
+func startAgain(c *change, old *Shard, r *Report, reason string, at Time) bool {
+	moves := r.Fault == model.FaultOfNode || r.Fault == model.FaultOfTask && r.Elsewhere && !old.IsBound()
+	if !moves || r.Outcome != AttemptStartFailed || old.FailedStarts >= maxFailedStarts || c.Run(old.RunID).Cancelling {
+		return false
+	}
+	s := *old
+	s.FailedStarts++
+	if !r.Elsewhere {
+		s.NotBefore = at.Add(retryDelay(failedStartPause, s.FailedStarts, 0))
+	}
+	keepEnd(c, &s.Current, r)
+	cause := &model.Cause{Kind: model.CauseQuarantined, Node: c.NodeName(s.Current.Node), Task: s.Task}
+	if cause.Text = "it could not be started on node " + cause.Node + ": " + reason; r.Fault == model.FaultOfNode {
+		cause.Kind = model.CauseNodeFaulty
+	}
+	noteWait(c, s.RunID, cause)
+	unstarted(c, &s, c.clip(cause.Text, MaxErrorText), at)
+	return true
+}

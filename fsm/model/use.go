@@ -1,0 +1,62 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Strategies of placement.
+const (
+	// PlaceByWeight, the default, goes by the weight that nodes hold.
+	PlaceByWeight = "weight"
+	// PlaceLeastLoaded also goes by the measured load of nodes, and by what the task has used before.
+	PlaceLeastLoaded = "least_loaded"
+)
+
+// ByLoad reports whether a task of the job is placed by measured load.
+func (s *JobSpec) ByLoad(t *Task) bool { return cmp.Or(t.Strategy, s.Strategy) == PlaceLeastLoaded }
+
+func (s *JobSpec) hasStrategy() bool {
+	return s.Strategy != "" || slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Strategy != "" })
+}
+
+// Use is what an attempt takes of its machine.
+type Use struct {
+	// MilliCores is its processor time for each second that it ran, in milliseconds.
+	MilliCores int64 `codec:"c,omitempty" json:"millicores"`
+	// Memory is the most bytes that one of its processes had resident.
+	Memory int64 `codec:"m,omitempty" json:"memory"`
+}
+
+// Bounds of a use, beyond any machine's.
+const (
+	maxMilliCores = 4096 * 1000
+	maxUsedMemory = 1 << 50
+)
+
+// Bounded returns the use within bounds that keep sums of many from overflowing.
+func (u Use) Bounded() Use {
+	return Use{min(max(u.MilliCores, 0), maxMilliCores), min(max(u.Memory, 0), maxUsedMemory)}
+}
+
+// Blend returns what to expect after one more attempt. That counts for a quarter, but a higher peak of memory
+// counts at once.
+func (u Use) Blend(latest Use) Use {
+	return Use{(3*u.MilliCores + latest.MilliCores) / 4, max(latest.Memory, (3*u.Memory+latest.Memory)/4)}
+}
+
+// TaskUse is what the attempts of a task have used lately.
+type TaskUse struct {
+	Task string `codec:"t" json:"task"`
+	Use  `codec:"u"`
+}
+
+// UseOf returns what a task has used, if that is known. s may be nil.
+func (s *JobStats) UseOf(task string) (Use, bool) {
+	if s != nil {
+		if i := slices.IndexFunc(s.Use, func(u TaskUse) bool { return u.Task == task }); i >= 0 {
+			return s.Use[i].Use, true
+		}
+	}
+	return Use{}, false
+}

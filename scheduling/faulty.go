@@ -1,0 +1,99 @@
+package scheduling
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+const (
+	// proofWithin is how long before a node's first failure a start elsewhere may have been, to count as proof.
+	proofWithin = fsm.Duration(time.Minute)
+	// maxProofRuns and maxProofShards bound the search for such starts.
+	maxProofRuns   = 100
+	maxProofShards = 1000
+)
+
+// watchFaults is the loop that makes nodes faulty, and ready again. It has no state of its own: faults are in the
+// log, and each heartbeat brings the latest probe.
+func (l *Leader) watchFaults(ctx context.Context) error {
+	tick := time.NewTicker(l.Timing.Heartbeat)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-tick.C:
+		}
+		for n := range l.Store.Read().Nodes() {
+			if n.Fault != nil && l.Load != nil {
+				l.reconcileFault(ctx, l.Store.Read(), n)
+			}
+		}
+	}
+}
+
+// reconcileFault acts on a node's probe. A probe has nothing of any job, so no mistake of a job makes it fail.
+func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
+	load, heard := l.Load(n.ID)
+	probe, now := n.Probed(&load), l.Clock.NowIn(v)
+	switch {
+	case !heard || probe == nil:
+	case probe.Error == "":
+		if now < n.Fault.NotBefore && v.MayBeFaulty(0) { // where other nodes have gone since, it is needed
+			return
+		}
+		l.Logger.Info("starts work on a node again", "peer", n.Name)
+		l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: probe.Fault}, "a node's fault was not cleared; trying again", "peer", n.Name)
+	case n.Status == fsm.NodeReady && v.MayBeFaulty(1):
+		worked := startsElsewhere(v, n.Fault)
+		if len(worked) == 0 {
+			return
+		}
+		l.Logger.Warn("node is faulty: its starts fail, and those of others work", "peer", n.Name, "reason", n.Fault.Reason, "probe", probe.Error)
+		l.commit(ctx, model.OpMarkFaulty, fsm.MarkFaulty{At: now, ID: n.ID, Fault: probe.Fault, ProbeError: probe.Error, Worked: worked},
+			"a node was not marked as faulty; trying again", "peer", n.Name)
+	}
+}
+
+// startsElsewhere returns some processes that have started on nodes without a fault, since about when this one began.
+// Those of the runs that it has hit come first.
+func startsElsewhere(v *fsm.View, fault *model.NodeFault) (found []model.StartRecord) {
+	var runs []*fsm.Run
+	for i := range fault.Failed {
+		if run := v.Run(fault.Failed[i].RunID); run != nil {
+			runs = append(runs, run)
+		}
+	}
+	started := catalog.RunQuery{States: []fsm.RunState{fsm.RunRunning, fsm.RunSucceeded, fsm.RunFailed}}
+	runs = append(runs, v.Catalog().NewestRuns(started, maxProofRuns)...)
+	seen := 0
+	for i, run := range runs {
+		if slices.ContainsFunc(runs[:i], func(other *fsm.Run) bool { return other.ID == run.ID }) {
+			continue
+		}
+		for s := range v.Shards(run.ID) {
+			if seen++; seen > maxProofShards || len(found) == model.MaxProof {
+				return found
+			}
+			if a := &s.Current; a.StartedAt >= fault.Since.Add(-proofWithin) && hasStarted(v, run, s) {
+				found = append(found, model.StartRecord{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Node: v.NodeName(a.Node), At: a.StartedAt})
+			}
+		}
+	}
+	return found
+}
+
+// hasStarted reports whether a shard's current attempt has had a process, on a node without a fault.
+func hasStarted(v *fsm.View, run *fsm.Run, s *fsm.Shard) bool {
+	n, spec := v.Node(s.Current.Node), v.Spec(run)
+	if n == nil || n.Fault != nil || spec == nil || s.Current.StartedAt == 0 || s.Current.Outcome == fsm.AttemptStartFailed {
+		return false
+	}
+	t := spec.Task(s.Task)
+	return t != nil && t.DriverKind().Process
+}

@@ -1,0 +1,98 @@
+package placement
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// sound: a node whose starts fail gets only work that no other node may take.
+var sound = filter{
+	kind: model.CauseNodeFaulty,
+	pass: func(c *Cluster, n *candidate, r *Request) bool { return n.node.Fault == nil || !c.hasAlternative(r) },
+	why: func(_ *Cluster, n *candidate, _ *Request) string {
+		return "starts fail on " + n.node.Name + ": " + n.node.Fault.Reason
+	},
+}
+
+// unquarantined: so does a node on which the task could not start.
+var unquarantined = filter{
+	kind: model.CauseQuarantined,
+	pass: func(c *Cluster, n *candidate, r *Request) bool {
+		return c.quarantineOf(r).On(n.node.ID, c.now) == nil || !c.hasAlternative(r)
+	},
+	why: func(c *Cluster, n *candidate, r *Request) string {
+		return "the task is quarantined there: " + c.quarantineOf(r).On(n.node.ID, c.now).Reason
+	},
+}
+
+// lookedUp is what a snapshot has found out about one request.
+type lookedUp struct {
+	request    *Request
+	quarantine *model.Quarantine
+	// alternative is the answer of hasAlternative, once it is known.
+	alternative, known bool
+}
+
+// quarantineOf returns the quarantine of a request's task, or nil.
+func (c *Cluster) quarantineOf(r *Request) *model.Quarantine {
+	if c.last.request != r {
+		c.last = lookedUp{request: r}
+		if c.quarantines {
+			c.last.quarantine = c.view.Quarantine(r.Job, r.Version, r.Ref.Task)
+		}
+	}
+	return c.last.quarantine
+}
+
+// hasAlternative reports whether a node may take the work, once it has room, on which it is not known to fail.
+func (c *Cluster) hasAlternative(r *Request) bool {
+	q := c.quarantineOf(r)
+	if !c.last.known {
+		c.last.known = true
+		c.last.alternative = slices.ContainsFunc(c.eligibleFor(r.Rules).nodes, func(n *candidate) bool {
+			return n.node.ID != r.failedOn && n.node.Fault == nil && q.On(n.node.ID, c.now) == nil &&
+				r.Weight <= n.node.Capacity && bound.pass(c, n, r)
+		})
+	}
+	return c.last.alternative
+}
+
+// whyNotOthers returns, for the reason of a placement, on how many nodes the task is quarantined; "" if on none.
+func (c *Cluster) whyNotOthers(r *Request) string {
+	q, count := c.quarantineOf(r), 0
+	for i := 0; q != nil && i < len(q.Nodes); i++ {
+		if c.now < q.Nodes[i].Until {
+			count++
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	return "; quarantined on " + nodes(count)
+}
+
+// FindAlternatives sets Elsewhere in the reports of a batch that have a fault. The leader calls it before it proposes
+// the batch: Apply cannot test constraints, and does not know which nodes are in touch.
+func FindAlternatives(v *fsm.View, ready Readiness, batch *fsm.ReportAttempts) {
+	var c *Cluster
+	var rules *RuleBook
+	for i := range batch.Reports {
+		report := &batch.Reports[i]
+		if report.Fault == "" {
+			continue
+		}
+		s := v.Shard(report.RunID, report.Task, report.Shard)
+		if s == nil {
+			continue
+		}
+		if c == nil {
+			c, rules = readyNodes(v, ready, batch.At), NewRuleBook()
+		}
+		r := requestFor(v, v.Run(s.RunID), s, rules.Of(v, s.JobKey(), s.Version, s.Task), batch.At)
+		r.failedOn = batch.Node
+		hopeless := report.Fault == model.FaultOfTask && c.quarantineOf(r).FailsEverywhere(batch.At)
+		report.Elsewhere = !hopeless && c.hasAlternative(r)
+	}
+}
