@@ -36,7 +36,8 @@ func noteFault(c *change, s *Shard, r *Report, at Time) string {
 // has run, so this uses up no try, and a gate leaves its run as it was: deadline, pause and overlap still decide.
 func startAgain(c *change, old *Shard, r *Report, reason string, at Time) bool {
 	moves := r.Fault == model.FaultOfNode || r.Fault == model.FaultOfTask && r.Elsewhere && !old.IsBound()
-	if !moves || r.Outcome != AttemptStartFailed || old.FailedStarts >= maxFailedStarts || c.Run(old.RunID).Cancelling {
+	spent := old.FailedStarts >= maxFailedStarts && old.State != ShardRetracting // that one was not to start anyway
+	if !moves || spent || r.Outcome != AttemptStartFailed || old.Why == WhyCancel && old.State == ShardRunning {
 		return false
 	}
 	s := *old

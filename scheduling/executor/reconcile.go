@@ -224,9 +224,8 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 			return
 		}
 	}
-	if errors.Is(err, proc.ErrJournal) {
-		// Nothing here rests on "never", and no later incarnation starts this arming (rule 24).
-		report, err = fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, nil
+	if errors.Is(err, proc.ErrJournal) && e.giveBack(ref, err) {
+		return // nothing is decided here, and so nothing rests on it (rule 24)
 	}
 	if err != nil {
 		if ctx.Err() == nil {

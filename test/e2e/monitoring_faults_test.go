@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -112,6 +114,7 @@ func TestAlertsUnderFaults(t *testing.T) {
 	w.await("the counts of two leaders", `count(rota_job_runs_total{rota_job="report", result="succeeded"} > 0) >= 2`)
 
 	w.breakWork()
+	w.breakStarts()
 	if !testing.Short() {
 		w.ageBackup()
 	}
@@ -176,6 +179,18 @@ func (w *watched) breakWork() {
 	outputOf(t, w.Cluster, "pause", "train")
 	outputOf(t, w.Cluster, "clock", "set", "--yes")
 	w.await("the alerts to resolve", `absent(ALERTS{alertname!~"RotaJobMissed|RotaReceiverFailing"})`) // these two take longer
+}
+
+// breakStarts leaves the supervisor of a node no file descriptor for the pipes of a process.
+func (w *watched) breakStarts() {
+	n := w.Nodes[1]
+	var limit unix.Rlimit
+	w.must(unix.Prlimit(n.PID(), unix.RLIMIT_NOFILE, nil, &limit))
+	w.awaitFiring(w.fault(`alertname="RotaNodeFaulty", node="`+n.Name+`"`, func() {
+		w.must(unix.Prlimit(n.PID(), unix.RLIMIT_NOFILE, &unix.Rlimit{Cur: 3, Max: limit.Max}, nil))
+	}))
+	w.must(unix.Prlimit(n.PID(), unix.RLIMIT_NOFILE, &limit, nil))
+	outputOf(w.t, w.Cluster, "node", "ready", n.Name)
 }
 
 // ageBackup takes the folder of backups from a node that runs on. The shortest interval is a minute.

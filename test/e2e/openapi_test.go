@@ -95,7 +95,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("POST", "/v1/jobs/later/run", "{}", asJSON)
 	d.call("POST", "/v1/jobs/later/pause", "", asJSON)
 	d.call("PUT", "/v1/settings", `{"remove_dead_after": "1h", "region_latency": [{"regions": ["a", "b"], "rtt": "20ms"}]}`, asJSON)
-	d.call("GET", "/v1/nodes/"+node.Name+"/details", "")
+	d.call("GET", "/v1/nodes/"+node.Name+"/details", "", asJSON)
 	d.call("PUT", "/v1/nodes/"+node.Name+"/status", `{"status": "ready"}`, asJSON)
 	d.call("PUT", "/v1/clock", `{"dry_run": true}`, asJSON)
 	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)

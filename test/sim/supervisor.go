@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -19,6 +20,8 @@ type Outcome struct {
 	Linger time.Duration
 	// Delay is how long its start is on the way before the supervisor sees it.
 	Delay time.Duration
+	// Refusal, if not nil, is the answer to its start.
+	Refusal error
 }
 
 // Workload says what the process of a start request does.
@@ -42,6 +45,7 @@ type Supervisor struct {
 	contact int64
 	session *Session
 	frozen  bool
+	broken  error    // see Break
 	late    []func() // what it would have done meanwhile
 }
 
@@ -64,6 +68,13 @@ func newSupervisor(n *Node, stopAfter time.Duration, work Workload) *Supervisor 
 		node: n.Name, mono: n.mono, stopAfter: stopAfter, work: work, record: n.cluster.Record, trace: n.cluster.Trace,
 		ice: &n.ice, procs: map[string]*process{},
 	}
+}
+
+// Break has every start and every tombstone refused with an error; nil mends it.
+func (s *Supervisor) Break(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.broken = err
 }
 
 // Session is what one agent has of its supervisor: what the agent had sent when
@@ -134,6 +145,15 @@ func (s *Session) Start(ctx context.Context, req proc.StartRequest) error {
 		s.trace.attempt(s.node, req.ID, "start refused: expired %s ago", time.Duration(now-req.Expiry))
 		return proc.ErrExpired
 	}
+	if err := cmp.Or(s.broken, out.Refusal); err != nil {
+		return fmt.Errorf("start %s: %w", req.ID, err)
+	}
+	s.fork(req, out, now)
+	return nil
+}
+
+// fork makes a process. The caller holds the lock.
+func (s *Supervisor) fork(req proc.StartRequest, out Outcome, now int64) {
 	p := &process{
 		status: proc.Status{ID: req.ID, State: proc.Running, StartedAt: time.Now().UnixNano(), StartedMono: now},
 		req:    req, out: out, changed: time.Now(),
@@ -152,7 +172,6 @@ func (s *Session) Start(ctx context.Context, req proc.StartRequest) error {
 		s.setFence(p)
 	}
 	s.trace.attempt(s.node, req.ID, "started")
-	return nil
 }
 
 // exit is the end of a process by itself. A supervisor that is frozen learns of it
@@ -299,6 +318,9 @@ func (s *Session) Tombstone(ctx context.Context, id string, note []byte) error {
 			return nil
 		}
 		return proc.ErrRepeated
+	}
+	if s.broken != nil {
+		return s.broken
 	}
 	s.procs[id] = &process{status: proc.Status{ID: id, State: proc.Tombstoned, Note: slices.Clone(note)}, gone: true, changed: time.Now()}
 	s.trace.attempt(s.node, id, "declined: %s", note)

@@ -140,7 +140,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w.changeShards(succeed)
 	for _, r := range w.api.table() {
 		if r.method == "GET" && r.needs != nodes && r.path != api.BackupPath {
-			path := strings.NewReplacer("{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0").Replace(r.path)
+			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0").Replace(r.path)
 			succeed("GET", path, nil)
 		}
 	}

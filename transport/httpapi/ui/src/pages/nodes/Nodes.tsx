@@ -90,7 +90,9 @@ export function Nodes() {
       }
     >
       <Failure of={nodes} />
-      {nodes.data?.items.map((node) => <Fault key={node.id} node={node} />)}
+      {nodes.data?.items.map((node) => (
+        <Fault key={node.id} node={node} />
+      ))}
       <Table
         label={t("Nodes")}
         columns={columns()}

@@ -1,0 +1,70 @@
+package executor
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+func failedStart(text string) proc.Result {
+	return proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, Error: text}
+}
+
+const noGroup = "make control group: mkdir /sys/fs/cgroup/rota/1: no space left on device"
+
+func TestFaultsAreClassified(t *testing.T) {
+	notFound := proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 127}}
+	for _, c := range []struct {
+		driver string
+		result proc.Result
+		want   model.Fault
+	}{
+		{fsm.DriverExec, failedStart(noGroup), model.FaultOfNode},
+		{fsm.DriverExec, failedStart(`program "make control group" is not in PATH`), model.FaultOfTask},
+		{fsm.DriverExec, failedStart("cannot limit memory: limit cannot be enforced on this host"), model.FaultOfTask},
+		{fsm.DriverShell, notFound, model.FaultOfTask},
+		{fsm.DriverExec, notFound, ""},
+	} {
+		bubble(t, func(r *rig) {
+			if got := r.faultOf(r.fire(job{name: "a", driver: c.driver}), &c.result); got != c.want {
+				t.Errorf("%s, %+v: %q, want %q", c.driver, c.result, got, c.want)
+			}
+		})
+	}
+}
+
+// TestAProbeIsOfTheKindThatFailed, and falls back on a plain start where the node does not offer that kind.
+func TestAProbeIsOfTheKindThatFailed(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a", task: fsm.Task{Memory: 1 << 30}})
+		r.after(time.Second + step)
+		r.procs.endWith(ref, failedStart(noGroup))
+		end := func(name string, memory int64, result proc.Result) {
+			t.Helper()
+			r.after(time.Second)
+			result.ID = fmt.Sprintf("%sprobe:%d:%s", commandPrefix, incarnation, name)
+			r.procs.mu.Lock()
+			req, started := r.procs.requests[result.ID]
+			delete(r.procs.known, result.ID)
+			r.procs.mu.Unlock()
+			if !started || req.Memory != memory {
+				t.Fatalf("probe %s: %+v", name, req)
+			}
+			r.Ended(result)
+			r.after(step)
+		}
+		end("1", probeMemory, failedStart(noGroup))
+		if p := r.Probe(); p == nil || p.Error == "" || p.Fault != r.store.Read().Node(self).Fault.Index {
+			t.Fatalf("%+v", p)
+		}
+		end("2", probeMemory, failedStart("cannot limit memory"))
+		end("2:plain", 0, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		if p := r.Probe(); p.Error != "" {
+			t.Errorf("%+v", p)
+		}
+	})
+}

@@ -1,0 +1,167 @@
+package placement
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// site is a state with the nodes a, b and c, which the test leads.
+type site struct {
+	*fsmtest.State
+	now   fsm.Time
+	loads map[string]fsm.NodeLoad
+	runs  int
+}
+
+func newSite(t *testing.T, capacity int, specs ...fsm.JobSpec) *site {
+	s := &site{State: fsmtest.New(t), now: noon}
+	for _, id := range []string{"a", "b", "c"} {
+		s.Register(noon, id, 1, capacity)
+	}
+	s.Put(noon, specs...)
+	return s
+}
+
+func inFirstLife(string) (uint64, bool) { return 1, true }
+
+func (s *site) facts() Facts {
+	return Facts{Ready: inFirstLife, Load: func(id string) (fsm.NodeLoad, bool) { return s.loads[id], true }}
+}
+
+func (s *site) start(job string) string {
+	s.runs++
+	id := fmt.Sprintf("run-%02d", s.runs)
+	s.Do(fsm.OpStartRun, fsm.StartRun{At: s.now, ID: id, Job: fsmtest.Key(job)})
+	return id
+}
+
+// place arms what it can.
+func (s *site) place() []fsm.Placement {
+	v := s.Store.Read()
+	plan := (&Planner{Rules: NewRuleBook()}).Plan(v, v, NewCluster(v, s.facts(), s.now))
+	s.Do(fsm.OpArmShards, fsm.ArmShards{At: s.now, Placements: plan.Placements})
+	return plan.Placements
+}
+
+func (s *site) end(p fsm.Placement, r fsm.Report) {
+	r.AttemptRef, r.Kind = p.AttemptRef, fsm.ReportEnded
+	r.Attempt++
+	batch := fsm.ReportAttempts{At: s.now, Node: p.Node, Incarnation: 1, Reports: []fsm.Report{r}}
+	FindAlternatives(s.Store.Read(), inFirstLife, &batch)
+	s.Do(fsm.OpReportAttempts, batch)
+}
+
+func (s *site) fail(p fsm.Placement, fault model.Fault) {
+	s.end(p, fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptStartFailed}, Error: "no such file", Fault: fault})
+}
+
+func overlapping(name string) fsm.JobSpec {
+	spec := fsmtest.Spec(name)
+	spec.RunOverlap, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.OverlapAllow, fsm.DriverExec, "/bin/work"
+	return spec
+}
+
+func TestWorkWaitsRatherThanGoWhereItFails(t *testing.T) {
+	for fault, want := range map[model.Fault]string{model.FaultOfTask: "the task is quarantined there: no such file", model.FaultOfNode: "starts fail on a: no such file"} {
+		s := newSite(t, 1, overlapping("j"), overlapping("other"))
+		id := s.start("j")
+		first := s.place()[0]
+		s.start("other")
+		s.start("other")
+		s.place()
+		s.fail(first, fault)
+		if placed := s.place(); len(placed) > 0 {
+			t.Fatalf("%s: %+v", fault, placed)
+		}
+		v := s.Store.Read()
+		if why := NewExplainer(v, s.facts(), s.now).WhyPending(v.Shard(id, "main", 0)); !strings.Contains(why, want) {
+			t.Errorf("%s: it waits for %q", fault, why)
+		}
+		s.start("other")
+		if got := len(s.place()) == 1; got != (fault == model.FaultOfTask) {
+			t.Errorf("%s: another task goes there: %t", fault, got)
+		}
+	}
+}
+
+func TestAQuarantineLeavesItsNodeToTasksWithTheSameRules(t *testing.T) {
+	first, second := overlapping("j"), overlapping("other")
+	first.Tasks[0].Shards, second.Tasks[0].Shards = &fsm.Shards{Count: 5}, &fsm.Shards{Count: 2}
+	s := newSite(t, 1, first, second)
+	for _, job := range []string{"j", "other"} { // a run has its other shards once the gate has started
+		s.now++
+		s.start(job)
+	}
+	for _, gate := range s.place() {
+		s.now++
+		s.end(gate, fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+	}
+	s.fail(s.place()[0], model.FaultOfTask)
+	if placed := s.place(); len(placed) != 1 || placed[0].RunID != "run-02" {
+		t.Errorf("%+v", placed)
+	}
+}
+
+func TestATaskTriesEachNodeOnceAndThenNoneTwice(t *testing.T) {
+	s := newSite(t, 10, overlapping("j"))
+	for _, want := range []string{"abc", "a"} {
+		id, tried := s.start("j"), ""
+		for len(tried) < 5 && s.Store.Read().RunActive(id) {
+			p := s.place()[0]
+			tried += p.Node
+			s.fail(p, model.FaultOfTask)
+		}
+		if tried != want {
+			t.Errorf("tried %q, want %q", tried, want)
+		}
+	}
+}
+
+func TestTheLeastLoadedNode(t *testing.T) {
+	const gib = 1 << 30
+	load := func(average float64, free int64) fsm.NodeLoad {
+		return fsm.NodeLoad{Average: average, Cores: 8, MemoryTotal: 16 * gib, MemoryAvailable: free * gib}
+	}
+	for _, c := range []struct {
+		name, strategy string
+		past           *model.Use
+		want           map[string]int
+	}{
+		{"by default", "", nil, map[string]int{"a": 2, "b": 2, "c": 2}},
+		{"without a past", model.PlaceLeastLoaded, nil, map[string]int{"b": 2, "c": 4}},
+		{"a light task", model.PlaceLeastLoaded, &model.Use{MilliCores: 10}, map[string]int{"c": 6}},
+		{"one that needs much memory", model.PlaceLeastLoaded, &model.Use{MilliCores: 10, Memory: 5 * gib}, map[string]int{"a": 2, "b": 3, "c": 1}},
+	} {
+		for _, batch := range []int{1, 6} { // a burst in one plan, and in many
+			spec := overlapping("j")
+			spec.Tasks[0].Strategy = c.strategy
+			s := newSite(t, 100, spec)
+			s.loads = map[string]fsm.NodeLoad{"a": load(7, 15), "b": load(3.2, 15), "c": load(0.5, 8)}
+			if c.past != nil {
+				s.start("j")
+				s.end(s.place()[0], fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, Used: c.past})
+			}
+			got := map[string]int{}
+			for range 6 / batch {
+				for range batch {
+					s.start("j")
+				}
+				for _, p := range s.place() {
+					if got[p.Node]++; strings.Contains(p.Reason, "cores") != (c.strategy != "") {
+						t.Errorf("%s: %s", c.name, p.Reason)
+					}
+				}
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("%s, %d at a time (-want +got):\n%s", c.name, batch, diff)
+			}
+		}
+	}
+}

@@ -1,0 +1,20 @@
+package main
+
+// nodeMutants break what keeps work from nodes on which it cannot start.
+var nodeMutants = []mutant{
+	{
+		name: "faulty-majority", promise: "P7", breaks: "most nodes can be faulty at once",
+		edits: []edit{{"fsm/nodefault.go", "case !c.MayBeFaulty(1):", "case false:"}},
+		test:  "TestNeverAMajorityIsFaulty", in: "./fsm",
+	},
+	{
+		name: "failed-start-counts", promise: "P2", breaks: "a fire fails because its node is broken",
+		edits: []edit{{"fsm/failedstart.go", "moves := r.Fault == model.FaultOfNode || ", "moves := "}},
+		test:  "TestAStartThatFailsByItsNodeCostsNeitherFireNorTry", in: "./fsm",
+	},
+	{
+		name: "faulty-by-a-job", promise: "P7", breaks: "a node is faulty although its probe passes",
+		edits: []edit{{"scheduling/executor/fault.go", "r.Outcome == model.AttemptSucceeded:\n		return \"\"", "r.Outcome == model.AttemptSucceeded:\n		return \"failed\""}},
+		test:  "TestAJobThatNoNodeCanFork", in: "./test/sim",
+	},
+}
