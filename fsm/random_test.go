@@ -155,7 +155,7 @@ func (a *author) step() (Opcode, any) {
 	case n == 93:
 		return a.changeRun(v)
 	case n == 91:
-		return a.faults(v)
+		return a.nodeFault(v)
 	case n == 94:
 		return a.imported(v)
 	case n >= 95:

@@ -6,8 +6,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// faults draws a start that fails by its node, or what the leader makes of a probe.
-func (a *author) faults(v *View) (Opcode, any) {
+// nodeFault draws a start that fails by its node, or what the leader makes of a probe.
+func (a *author) nodeFault(v *View) (Opcode, any) {
 	n := v.Node(authorNodes[a.rng.IntN(3)])
 	fault := uint64(0)
 	if n.Fault != nil {
@@ -46,7 +46,7 @@ func TestFaultsAtRandom(t *testing.T) {
 		a := newAuthor(newLab(t), seed)
 		for range 700 {
 			if a.rng.IntN(4) == 0 {
-				a.apply(a.faults(a.view()))
+				a.apply(a.nodeFault(a.view()))
 			} else {
 				a.apply(a.step())
 			}
