@@ -3,6 +3,7 @@ package proc
 import (
 	"context"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -206,6 +207,29 @@ func TestContainerEndedWhileItStarts(t *testing.T) {
 	}
 }
 
+// A pull that hangs does not hold up the start, and ends with the attempt.
+func TestContainerSlowPull(t *testing.T) {
+	c := newContainers(t, 0)
+	registry, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer registry.Close()
+	req := c.request("a", "true")
+	req.Container.Image, req.Container.Pull, req.Grace = registry.Addr().String()+"/slow:1", "", time.Hour
+	c.start(req)
+	_ = registry.SetDeadline(time.Now().Add(waitTimeout))
+	conn, err := registry.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if r := c.kill("a"); r.Outcome != model.AttemptCancelled || r.Signal != "SIGTERM" {
+		t.Errorf("%+v: %s", r.ExitResult, r.Error)
+	}
+	c.wantNothingLeft()
+}
+
 func TestContainerLimits(t *testing.T) {
 	c := newContainers(t, 0)
 	if caps := c.Capabilities(); len(caps.Controllers) < 3 {
@@ -250,7 +274,7 @@ func holdContainer(dir string) int {
 		err = m.Start(context.Background(), inContainer("held", "trap '' TERM; "+sleeping, os.Environ()))
 	}
 	if err == nil {
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 	}
 	fmt.Fprintln(os.Stderr, err)
 	return 1

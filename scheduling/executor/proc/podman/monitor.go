@@ -169,7 +169,7 @@ func (m *monitor) start() (syscall.WaitStatus, error) {
 
 // settle empties the group. After a podman that died the container may still run, and is not waited for.
 func (m *monitor) settle() {
-	for began := time.Now(); len(m.group.Members()) > 0 && time.Since(began) < 2*settleTimeout; time.Sleep(pollPause) {
+	for began := time.Now(); len(m.group.Members()) > 0 && time.Since(began) < 2*settleTimeout; <-time.After(pollPause) {
 		m.reap(0)
 		m.killer.killInside(m.group)
 		if time.Since(began) > settleTimeout {
