@@ -91,7 +91,10 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	l.Leases.Open(barrier, nodes)
 	defer l.Leases.Close()
 	g, ctx := errgroup.WithContext(ctx)
-	for _, loop := range []func(context.Context) error{l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits, l.prune, l.watchClock, l.autoscale, l.fence, l.watchFaults, l.dateSuccesses} {
+	for _, loop := range []func(context.Context) error{
+		l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits,
+		l.prune, l.watchClock, l.autoscale, l.fence, l.watchFaults, l.dateSuccesses,
+	} {
 		g.Go(func() error { return loop(ctx) })
 	}
 	return g.Wait()
