@@ -16,7 +16,7 @@ func (t *Tree) NewNesting(name string, limits Limits) (*Group, error) {
 	}
 	if err := g.watchOOM(); err != nil {
 		t.Discard(g)
-		return nil, fmt.Errorf("make control group: %w", err)
+		return nil, fmt.Errorf("%w: %w", ErrNoGroup, err)
 	}
 	return g, nil
 }
