@@ -43,6 +43,17 @@ func (v *View) Followers(upstream JobKey) iter.Seq[*Follow] {
 	return scan[Follow](v, tableFollows, indexID, jobKey(upstream))
 }
 
+// NotedFollowers returns the jobs that follow others and have a success noted, each once.
+func (v *View) NotedFollowers() (jobs []JobKey) {
+	seen := map[JobKey]bool{}
+	for f := range scan[Follow](v, tableFollows, indexID, nil) {
+		if (f.RunID != "" || len(f.Days) > 0) && !seen[f.JobKey()] {
+			seen[f.JobKey()], jobs = true, append(jobs, f.JobKey())
+		}
+	}
+	return jobs
+}
+
 // putFollows brings the entries of a job in line with its after list. What an
 // upstream job has done already stays noted. Either spec may be nil.
 //

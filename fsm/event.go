@@ -103,8 +103,13 @@ func (v *View) Culprit(r *Run) *Shard {
 	if first == nil {
 		return nil
 	}
-	for s := range v.ShardsOfTask(r.ID, first.Name) {
-		if s.State == ShardFailed {
+	return v.firstShard(first, ShardFailed)
+}
+
+// firstShard returns the first shard of a task that is in a state, or nil.
+func (v *View) firstShard(rt *RunTask, state ShardState) *Shard {
+	for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
+		if s.State == state {
 			return s
 		}
 	}
@@ -124,6 +129,7 @@ func notifyAttempt(c *change, event string, s *Shard, a *Attempt, reason string,
 	c.describeAttempt(e, s, a)
 	identifyEvent(e, r.ID+"/"+s.Task+"/"+strconv.Itoa(s.Index)+"/"+strconv.Itoa(a.Number), number(r.CreateIndex))
 	enqueue(c, spec, e)
+	enqueueFor(c, spec, s.Task, e)
 }
 
 // notifyBlocked notifies of a fire that was skipped because of another run: once for
@@ -201,19 +207,24 @@ func (v *View) missedEvent(f *Fire, at Time) *Event {
 
 // enqueue makes a notification of the event for each notify block and each receiver that gets it.
 func enqueue(c *change, spec *JobSpec, e *Event) {
+	enqueueFor(c, spec, "", e)
+	notifyReceivers(c, e)
+}
+
+// enqueueFor makes a notification of the event for each notify block of a task that gets it; "" means those of the job.
+func enqueueFor(c *change, spec *JobSpec, task string, e *Event) {
 	forBlocks := *e
 	forBlocks.Cause, forBlocks.FailedInRow = "", 0 // nodes of older formats make the same rows
 	for i := range spec.Notify {
-		if n := &spec.Notify[i]; slices.Contains(n.On, e.Name) {
+		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) {
 			to := n.To()
 			if !c.supportsFormat(3) {
 				to = n.ParsedTo()
 			}
 			addNotification(c, &Notification{
 				Event: forBlocks, Block: i, Kind: n.Kind, To: to, Target: n,
-				Status: NotificationPending, NextAt: e.OccurredAt,
+				Status: NotificationPending, NextAt: e.OccurredAt, Start: c.startOf(n, e.RunID),
 			})
 		}
 	}
-	notifyReceivers(c, e)
 }

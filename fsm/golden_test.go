@@ -215,15 +215,16 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
 	reflect.TypeFor[PutJob]():        {"Source", "Shadow"},
 	reflect.TypeFor[JobSpec]():       {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
-	reflect.TypeFor[StartRun]():      {"Call"},
+	reflect.TypeFor[StartRun]():      {"Call", "Notified", "Upstream", "UpstreamAt"},
 	reflect.TypeFor[Token]():         {"Job"},
 	reflect.TypeFor[Schedule]():      {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar"},
 	reflect.TypeFor[Event]():         {"Subject", "Cause", "FailedInRow", "Resolves"},
-	reflect.TypeFor[Notification]():  {"Receiver", "Repeats", "Incident", "Since"},
+	reflect.TypeFor[Notification]():  {"Receiver", "Repeats", "Incident", "Since", "Start"},
 	reflect.TypeFor[NotifyStats]():   {"Merged", "Receivers", "ForReceivers"},
 	reflect.TypeFor[Shards]():        {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
 	reflect.TypeFor[Shard]():         {"Label", "Deferred", "FailedStarts"},
 	reflect.TypeFor[RunTask]():       {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
+	reflect.TypeFor[Notify]():        {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[Cut]():           {"LeftOut"},
 	reflect.TypeFor[Placement]():     {"Version"},
 	reflect.TypeFor[Follow]():        {"Days"},
@@ -258,6 +259,8 @@ func specWith(part any) *JobSpec {
 		return &JobSpec{Placing: *part}
 	case *Shards:
 		return &JobSpec{Tasks: []Task{{Shards: part}}}
+	case *Notify:
+		return &JobSpec{Notify: []Notify{*part}}
 	case *History:
 		return &JobSpec{History: *part}
 	case *Task:

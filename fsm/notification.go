@@ -114,7 +114,7 @@ func dropNotification(c *change, n *Notification, why string) {
 func giveUp(c *change, old *Notification, status NotificationStatus, why string) {
 	n := *old
 	n.Status, n.LastError, n.NextAt = status, model.Clip(why, MaxErrorText), 0
-	n.Target, n.Tail = nil, nil
+	n.Target, n.Tail, n.Start = nil, nil, nil
 	c.putNotification(&n)
 	countPending(c, old, -1)
 	stats := *c.notifyStats()

@@ -32,7 +32,7 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 		job := c.Job(results[i].Job)
 		results[i].Paused, results[i].Shadow = job.Paused, job.Shadow
 	}
-	if err := checkWatches(c, cmd.Jobs); err != nil {
+	if err := cmp.Or(checkWatches(c, cmd.Jobs), c.checkStarts(cmd.Jobs)); err != nil {
 		return nil, err
 	}
 	return results, nil

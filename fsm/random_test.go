@@ -82,6 +82,7 @@ func authorSpec(i, change int) JobSpec {
 		s.Notify = []Notify{
 			{Kind: NotifyWebhook, On: EventNames, URL: "http://127.0.0.1/hook", Secret: "s"},
 			{Kind: NotifyExec, On: []string{EventFailure, EventMissed}, Command: "tell"},
+			{Kind: NotifyExec, On: model.TaskEvents, Command: "call", Task: s.Tasks[0].Name},
 		}
 	}
 	if i == 3 && change%2 == 1 {

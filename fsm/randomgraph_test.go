@@ -73,6 +73,7 @@ func changedGraph(rng *rand.Rand, old JobSpec) JobSpec {
 			s.Tasks = append(s.Tasks, randomTask(rng, n, s.Tasks))
 		}
 	}
+	s.Notify = []Notify{{Kind: NotifyExec, On: model.TaskEvents, Command: "call", Task: "t0"}}
 	return s
 }
 

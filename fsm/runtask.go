@@ -58,6 +58,7 @@ func shardEnded(c *change, s *Shard, at Time) {
 	}
 	c.putTask(&rt)
 	if rt.Live == 0 {
+		notifyTask(c, run, &rt)
 		tasksEnded(c, run, []*RunTask{&rt}, at)
 	}
 }
@@ -111,6 +112,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 		if err := cutTask(c, run, t, &rt); err != "" {
 			rt.State, rt.Reason, rt.EndedAt = TaskFailed, err, at
 			c.putTask(&rt)
+			notifyTask(c, run, &rt)
 			return &rt
 		}
 		if !c.uncut(t, &rt) {
@@ -128,6 +130,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 		rt.Reason = model.ReasonEmpty
 	}
 	c.putTask(&rt)
+	notifyTask(c, run, &rt)
 	return &rt
 }
 

@@ -47,8 +47,8 @@ func (f *Follow) undatedKey() []byte {
 func (v *View) Undated() iter.Seq[*Follow] { return scan[Follow](v, tableFollows, byPending, nil) }
 
 func (v *View) followsByDay(key JobKey) bool {
-	job := v.Job(key)
-	return job != nil && v.supportsFormat(model.FleetFormat) && v.Version(key, job.Version).Spec().AfterWhen == model.AfterSameDay
+	spec := v.currentSpec(key)
+	return spec != nil && spec.AfterWhen == model.AfterSameDay
 }
 
 // renoted returns an entry with its successes in the form that a new after_when or after_timezone needs.
@@ -139,7 +139,7 @@ type Date struct {
 func applyDateSuccesses(c *change, cmd *DateSuccesses) (any, error) {
 	for _, d := range cmd.Dates {
 		old := c.Follow(d.Job, d.Upstream)
-		if old == nil || len(d.Day) != len(time.DateOnly) || c.Version(d.Job, c.Job(d.Job).Version).Spec().AfterTimezone != d.Zone {
+		if old == nil || len(d.Day) != len(time.DateOnly) || c.currentSpec(d.Job).AfterTimezone != d.Zone {
 			continue
 		}
 		f := *old

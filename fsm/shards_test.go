@@ -349,7 +349,7 @@ func TestItemsFrom(t *testing.T) {
 		why    string
 	}{
 		{"three", Report{Listed: true, Items: []string{"a", "b", "c"}}, "end:succeeded read:succeeded write:succeeded", ""},
-		{"none", Report{Listed: true}, "end:succeeded read:succeeded write:succeeded", ""},
+		{"none", Report{Listed: true}, "end:succeeded read:succeeded write:succeeded", model.ReasonEmpty},
 		{"no list", Report{Output: "x"}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
 		{"too many", Report{Listed: true, Items: make([]string, MaxItems+1)}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
 	} {

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -19,6 +20,11 @@ type StartRun struct {
 	Version uint64            `codec:"v,omitempty"`
 	// Call: it is the job's call trigger that starts the run, not a person. It needs ImportFormat.
 	Call bool `codec:"c,omitempty"`
+	// Notified: a notify block starts it. Upstream is the run of the event, if it has one, and UpstreamAt its WorkTime.
+	// They need FleetFormat.
+	Notified   bool   `codec:"n,omitempty"`
+	Upstream   string `codec:"u,omitempty"`
+	UpstreamAt Time   `codec:"ua,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -55,11 +61,8 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if c.supportsFormat(3) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
-	if cmd.Call {
-		run.Trigger = model.TriggerCall
-		if err := checkCall(job, spec); err != nil {
-			return nil, err
-		}
+	if err := setTrigger(run, cmd, job, spec); err != nil {
+		return nil, err
 	}
 	if err := admitEventRun(c, run); err != nil {
 		return nil, err
@@ -70,6 +73,19 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	}
 	createRun(c, run, spec, last)
 	return run, nil
+}
+
+// setTrigger notes in a run what starts it if that is no person, and refuses it if the job is not to start so.
+func setTrigger(run *Run, cmd *StartRun, job *Job, spec *JobSpec) error {
+	switch {
+	case cmd.Call:
+		run.Trigger = model.TriggerCall
+		return cmp.Or(checkNotIdle(job), spec.CheckCallable())
+	case cmd.Notified:
+		run.Trigger, run.UpstreamRunID, run.UpstreamAt = model.TriggerNotify, cmd.Upstream, cmd.UpstreamAt
+		return checkNotIdle(job)
+	}
+	return nil
 }
 
 // defaulted names the params that were not given.

@@ -143,13 +143,13 @@ func triggerAgain(c *change, run *Run, reason string) {
 	}
 }
 
-// checkCall refuses a call of a job that is not to start.
-func checkCall(job *Job, spec *JobSpec) error {
+// checkNotIdle refuses the start of a job that only a person may start now.
+func checkNotIdle(job *Job) error {
 	switch {
 	case job.Shadow:
 		return inShadow(job.Key())
 	case job.Paused:
 		return fmt.Errorf("%w: job %s is paused", ErrConflict, job.Key())
 	}
-	return spec.CheckCallable()
+	return nil
 }

@@ -46,7 +46,7 @@ func TestValidate(t *testing.T) {
 		{"shards of nothing", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{} }, `task "a" shards: want count`},
 		{"count and nodes", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{Count: 2, PerNode: true} }, `task "a" shards: count and per_node`},
 		{"a range alone", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{Range: &[2]int64{0, 9}} }, `task "a" shards range: a range needs`},
-		{"an empty range", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{Count: 2, Range: &[2]int64{9, 9}} }, `task "a" shards range: [9, 9]`},
+		{"a range that goes back", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{Count: 2, Range: &[2]int64{9, 8}} }, `task "a" shards range: [9, 8]`},
 		{"a range that overflows", func(s *JobSpec) { s.Tasks[0].Shards = &Shards{Count: 2, Range: &[2]int64{-1 << 62, 1 << 62}} }, `task "a" shards range: [-46`},
 		{"two sources", func(s *JobSpec) {
 			s.Tasks[0].Shards = &Shards{Count: 2, Range: &[2]int64{0, 9}, Items: []string{"x"}}

@@ -128,3 +128,6 @@ func (o Outage) Cause() *Cause {
 		Text: fmt.Sprintf("the cluster had no leader from %s to %s (%s)", o.From.Seconds(), o.Until.Seconds(), lasted),
 	}
 }
+
+// WaitsForLeader is what a pending shard waits for that has nothing in its way.
+const WaitsForLeader = "waits for the leader to place it"

@@ -51,10 +51,9 @@ func (d *Defaults) Fill(s *JobSpec) {
 			t.Retry = cmp.Or(t.Retry, d.Retry)
 		}
 	}
-	if len(s.Notify) == 0 {
-		s.Notify = d.notifyFor(s)
+	if s.Notify = slices.Clone(s.Notify); len(s.NotifyOf(false)) == 0 {
+		s.Notify = append(s.Notify, d.notifyFor(s)...)
 	}
-	s.Notify = slices.Clone(s.Notify)
 	for i := range s.Notify {
 		if n := &s.Notify[i]; n.Kind == NotifyExec {
 			n.User = cmp.Or(n.User, d.User)
@@ -92,6 +91,9 @@ func (d *Defaults) Sample() *JobSpec {
 
 // Validate returns the rules that the defaults break, by the paths of their block. The zone is not checked.
 func (d *Defaults) Validate() []*FieldError {
+	if i := slices.IndexFunc(d.Notify, Notify.isCallback); i >= 0 {
+		return []*FieldError{{indexed("notify", i), `defaults take notify "webhook" and notify "exec", for whole jobs`}}
+	}
 	errs := d.Sample().Validate()
 	for _, e := range errs {
 		e.Path = strings.TrimPrefix(e.Path, `task "t" `)

@@ -41,10 +41,7 @@ func FormatOf(op Opcode) int {
 // Format returns the log format that the spec belongs to: a program that knows only
 // older ones would leave out a part of it, and so differ from the others.
 func (s *JobSpec) Format() int {
-	if slices.ContainsFunc(s.Tasks, Task.isContainer) {
-		return FleetFormat
-	}
-	if s.hasStrategy() || s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Tasks, Task.usesNewerShards) {
+	if s.needsFleetFormat() {
 		return FleetFormat
 	}
 	if len(s.Triggers) > 0 || s.Paused || slices.ContainsFunc(s.Tasks, Task.DirInHome) {
@@ -69,6 +66,11 @@ func (s *JobSpec) Format() int {
 		return FormatOf(OpApplyFile)
 	}
 	return BaseFormat
+}
+
+func (s *JobSpec) needsFleetFormat() bool {
+	return s.hasStrategy() || s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Notify, Notify.isCallback) ||
+		slices.ContainsFunc(s.Tasks, Task.isContainer) || slices.ContainsFunc(s.Tasks, Task.usesNewerShards)
 }
 
 // CheckSpec refuses a job that the cluster may not write yet.

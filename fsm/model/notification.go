@@ -44,6 +44,8 @@ type Notification struct {
 	// Incident and Since are those of the alert that it opens or repeats, if it does.
 	Incident string `codec:"in,omitempty" json:"-"`
 	Since    Time   `codec:"si,omitempty" json:"-"`
+	// Start is what a block of the kind job hands to that job.
+	Start *JobStart `codec:"js,omitempty" json:"-"`
 }
 
 // GiveUpAfter is for how long after its first try a notification is tried.

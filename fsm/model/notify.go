@@ -26,15 +26,20 @@ const (
 // EventNames lists what a job can tell of.
 var EventNames = []string{EventSuccess, EventFailure, EventRetry, EventMissed, EventLost, EventSlow}
 
+// TaskEvents lists those that a task has. Its success and failure are its own, not its run's.
+var TaskEvents = []string{EventSuccess, EventFailure, EventRetry, EventLost}
+
 // Kinds of notify blocks.
 const (
 	NotifyWebhook = "webhook"
 	NotifyExec    = "exec"
+	// NotifyJob starts another job of the namespace.
+	NotifyJob = "job"
 )
 
 // Notify is one notify block of a job: whom to tell of what.
 type Notify struct {
-	// Kind is webhook or exec.
+	// Kind is webhook, exec or job.
 	Kind string `codec:"k" json:"kind"`
 	// On names the events.
 	On []string `codec:"o" json:"on"`
@@ -52,11 +57,20 @@ type Notify struct {
 	User string `codec:"us,omitempty" json:"user,omitempty"`
 	// Timeout bounds one try; 0 means DefaultNotifyTimeout.
 	Timeout Duration `codec:"t,omitempty" json:"timeout,omitempty"`
+	// Task names the task that the block stands in, and whose events it gets; empty for a block of the job.
+	Task string `codec:"ta,omitempty" json:"task,omitempty"`
+	// Job is the one that a block of that kind starts. The values of Params may refer to the run. ParamsFrom names a task
+	// whose last line is a JSON object with further ones.
+	Job        string            `codec:"j,omitempty" json:"job,omitempty"`
+	Params     map[string]string `codec:"p,omitempty" json:"params,omitempty"`
+	ParamsFrom string            `codec:"pf,omitempty" json:"params_from,omitempty"`
 }
 
 // Bounds of notify blocks. A block is copied to every notification that waits.
 const (
+	// MaxNotifyBlocks is for a job and for each task, MaxAllNotifyBlocks for all of them together.
 	MaxNotifyBlocks      = 16
+	MaxAllNotifyBlocks   = 1000
 	MaxNotifyBytes       = 8 << 10
 	DefaultNotifyTimeout = Duration(10e9)
 	MaxNotifyTimeout     = Duration(60e9)
@@ -73,6 +87,9 @@ func (n *Notify) Limit() Duration {
 // To says in a word where the notifications of the block go: the scheme and the
 // host of the URL, which as a whole may be a secret, or the command.
 func (n *Notify) To() string {
+	if n.Kind == NotifyJob {
+		return "job " + n.Job
+	}
 	if n.Kind == NotifyExec {
 		return Clip(n.Command, MaxErrorText)
 	}
@@ -127,6 +144,16 @@ func (s *JobSpec) Redacted() *JobSpec {
 		out.Notify[i].Secret = Secret(out.Notify[i].Secret.String())
 	}
 	return &out
+}
+
+// NotifyOf returns the job's own notify blocks, or those of its tasks.
+func (s *JobSpec) NotifyOf(tasks bool) (blocks []Notify) {
+	for _, n := range s.Notify {
+		if (n.Task != "") == tasks {
+			blocks = append(blocks, n)
+		}
+	}
+	return blocks
 }
 
 // Notifies reports whether any block of the job is about the event.

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -88,6 +89,56 @@ func References(s string) ([]string, error) {
 		}
 	}
 	return names, nil
+}
+
+// ErrTextTooLong is the error of ExpandText for a text that passes its limit.
+var ErrTextTooLong = errors.New("it is too long with its references replaced")
+
+// ExpandText replaces the references of a text, to at most limit bytes. It stops at the first error of value.
+func ExpandText(text string, value func(name string) (string, error), limit int) (string, error) {
+	spans, err := ScanText(text)
+	if err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	for _, sp := range spans {
+		s := sp.Text
+		if sp.Ref {
+			if s, err = value(sp.Text); err != nil {
+				return "", err
+			}
+		}
+		if b.Len()+len(s) > limit {
+			return "", ErrTextTooLong
+		}
+		b.WriteString(s)
+	}
+	return b.String(), nil
+}
+
+// Value returns what a reference stands for that is the same in all of the run, and reports whether it is such a one.
+func (r *Run) Value(name string) (string, bool) {
+	switch name {
+	case "run.id":
+		return r.ID, true
+	case "run.job":
+		return r.Job, true
+	case "run.namespace":
+		return r.Namespace, true
+	case "run.version":
+		return strconv.FormatUint(r.Version, 10), true
+	case "run.scheduled_at":
+		return r.FireTime().String(), true
+	case "run.trigger":
+		return r.Trigger, true
+	case "run.upstream_id":
+		return r.UpstreamRunID, true
+	case "run.upstream_day":
+		return r.UpstreamDay, true
+	}
+	param, isParam := ParamReference(name)
+	value, has := r.Params[param]
+	return value, isParam && has
 }
 
 // fixedReferences are the names that every attempt has a value for.
@@ -220,6 +271,9 @@ func ReadsOf(spec *JobSpec) Reads {
 				}
 			}
 		}
+	}
+	for i := range spec.Notify {
+		r.Lines = append(r.Lines, spec.Notify[i].outputs()...)
 	}
 	slices.Sort(r.Lines)
 	slices.Sort(r.Lists)

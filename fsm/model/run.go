@@ -26,6 +26,8 @@ const (
 	TriggerAfter    = "after"
 	TriggerHeal     = "heal"
 	TriggerBackfill = "backfill"
+	// TriggerNotify: a notify block of another job.
+	TriggerNotify = "notify"
 	// These three are also the kinds of trigger blocks.
 	TriggerBoot = "boot"
 	TriggerPath = "path"
@@ -34,7 +36,7 @@ const (
 
 // Triggers returns all that makes a run.
 func Triggers() []string {
-	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerHeal, TriggerBackfill, TriggerBoot, TriggerPath, TriggerCall}
+	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerNotify, TriggerHeal, TriggerBackfill, TriggerBoot, TriggerPath, TriggerCall}
 }
 
 // RunStates returns all states of a run.
@@ -50,7 +52,7 @@ type Run struct {
 	Version   uint64   `codec:"v" json:"version"`
 	State     RunState `codec:"s" json:"state"`
 	Reason    string   `codec:"r,omitempty" json:"reason,omitempty"`
-	// Trigger is schedule, manual, after, heal, backfill, boot, path or call.
+	// Trigger is schedule, manual, after, notify, heal, backfill, boot, path or call.
 	Trigger string `codec:"t" json:"trigger"`
 	// ScheduledAt is the fire time; unset for a manual run.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
@@ -97,7 +99,7 @@ type Run struct {
 	// Defaulted names the parameters of a manual run that were not given at its start. Runs
 	// from before log format 3 have none.
 	Defaulted []string `codec:"pd,omitempty" json:"defaulted,omitempty"`
-	// UpstreamRunID is the run whose success made this one start.
+	// UpstreamRunID is the run whose success, or whose notify block, made this one start.
 	UpstreamRunID string `codec:"u,omitempty" json:"upstream_run_id,omitempty"`
 	// Blocked: a fire was skipped because of this run, and its owner notified.
 	Blocked bool `codec:"bl,omitempty" json:"-"`
@@ -160,11 +162,11 @@ func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 ||
 // JobKey returns the name of the run's job.
 func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 
-// Refused reports whether a person or a call asked for the run and it could not start, for its
+// Refused reports whether a person, a call or a notify block asked for the run and it could not start, for its
 // job was at work or paused. Nothing ran for its ID: the next request with that ID
 // makes a new run.
 func (r *Run) Refused() bool {
-	return (r.Trigger == TriggerManual || r.Trigger == TriggerCall) && r.State == RunCancelled && !r.Opened &&
+	return (r.Trigger == TriggerManual || r.Trigger == TriggerCall || r.Trigger == TriggerNotify) && r.State == RunCancelled && !r.Opened &&
 		(r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
 }
 

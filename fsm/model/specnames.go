@@ -16,6 +16,11 @@ func (s *JobSpec) eachName(f func(name *string)) {
 	for i := range s.Receivers {
 		f(&s.Receivers[i].Name)
 	}
+	for i := range s.Notify {
+		f(&s.Notify[i].Task)
+		f(&s.Notify[i].Job)
+		f(&s.Notify[i].ParamsFrom)
+	}
 	for i := range s.Triggers {
 		each(s.Triggers[i].Params, f)
 	}
@@ -63,6 +68,7 @@ func (s *JobSpec) NormaliseNames() {
 	s.Placing.eachText(normalise)
 	for i := range s.Notify {
 		s.Notify[i].normaliseSecrets()
+		s.Notify[i].normaliseParams()
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]

@@ -11,17 +11,23 @@ import (
 // notify checks whom a job tells of what.
 func (v *validator) notify(s *JobSpec) {
 	v.duration("expected_duration", s.ExpectedDuration)
-	if len(s.Notify) > MaxNotifyBlocks {
-		v.add("notify", "at most %d notify blocks, found %d", MaxNotifyBlocks, len(s.Notify))
+	if own := len(s.NotifyOf(false)); own > MaxNotifyBlocks {
+		v.add("notify", "at most %d notify blocks, found %d", MaxNotifyBlocks, own)
+	} else if len(s.Notify) > MaxAllNotifyBlocks {
+		v.add("notify", "at most %d notify blocks with those of the tasks, found %d", MaxAllNotifyBlocks, len(s.Notify))
+		return
 	}
 	for i := range s.Notify {
 		v.notifyBlock(fmt.Sprintf("notify[%d]", i), s, &s.Notify[i])
 	}
+	if slices.ContainsFunc(s.Notify, Notify.isCallback) {
+		v.callbacks(s)
+	}
 }
 
 func (v *validator) notifyBlock(path string, s *JobSpec, n *Notify) {
-	if n.Kind != NotifyWebhook && n.Kind != NotifyExec {
-		v.add(path, "%q: want notify \"webhook\" or notify \"exec\"", n.Kind)
+	if n.Kind != NotifyWebhook && n.Kind != NotifyExec && n.Kind != NotifyJob {
+		v.add(path, `%q: want notify "webhook", "exec" or "job"`, n.Kind)
 		return
 	}
 	v.events(path+" on", s, n.On)
@@ -34,9 +40,10 @@ func (v *validator) notifyBlock(path string, s *JobSpec, n *Notify) {
 	if v.enters {
 		v.notifySecrets(path, n)
 	}
-	if n.Kind == NotifyWebhook {
+	switch n.Kind {
+	case NotifyWebhook:
 		v.webhook(path, n)
-	} else {
+	case NotifyExec:
 		v.notifyExec(path, n)
 	}
 }

@@ -57,7 +57,7 @@ func (sc *scope) shownURL(call *fsm.HTTPCall) string {
 	if !holdsSecret(call.URL) {
 		return ""
 	}
-	shown, err := expandText(call.URL, sc.shown, maxExpanded)
+	shown, err := model.ExpandText(call.URL, sc.shown, maxExpanded)
 	if err != nil {
 		return call.URL // as it is written, which gives nothing away
 	}

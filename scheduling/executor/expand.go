@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -42,23 +43,10 @@ func (e *Executor) scopeOf(v *fsm.View, run *fsm.Run, s *fsm.Shard) *scope {
 
 // value returns what a reference stands for.
 func (sc *scope) value(name string) (string, error) {
+	if value, ok := sc.run.Value(name); ok {
+		return value, nil
+	}
 	switch name {
-	case "run.id":
-		return sc.run.ID, nil
-	case "run.job":
-		return sc.run.Job, nil
-	case "run.namespace":
-		return sc.run.Namespace, nil
-	case "run.version":
-		return strconv.FormatUint(sc.run.Version, 10), nil
-	case "run.scheduled_at":
-		return sc.run.FireTime().String(), nil
-	case "run.trigger":
-		return sc.run.Trigger, nil
-	case "run.upstream_id":
-		return sc.run.UpstreamRunID, nil
-	case "run.upstream_day":
-		return sc.run.UpstreamDay, nil
 	case "run.attempt":
 		return strconv.Itoa(sc.shard.Current.Number), nil
 	case "node.id":
@@ -107,19 +95,11 @@ func (sc *scope) named(name string) (string, error) {
 	if key, ok := strings.CutPrefix(name, "node.labels."); ok {
 		return sc.node.Labels[key], nil
 	}
-	if p, ok := model.ParamReference(name); ok {
-		if value, ok := sc.run.Params[p]; ok {
-			return value, nil
-		}
+	if _, ok := model.ParamReference(name); ok {
 		return "", fmt.Errorf("${%s}: the run has no such param", name)
 	}
 	if task, ok := model.OutputReference(name); ok {
-		if rt := sc.view.Task(sc.run.ID, task); rt != nil && rt.Unread != "" {
-			return "", fmt.Errorf("${%s}: task %s has an output that cannot be handed over: %s", name, task, rt.Unread)
-		} else if rt != nil {
-			return rt.Output, nil
-		}
-		return "", fmt.Errorf("${%s}: the run has no such task", name)
+		return sc.view.Output(sc.run.ID, task)
 	}
 	if secret, ok := model.SecretReference(name); ok {
 		return sc.secret(secret)
@@ -153,35 +133,16 @@ func (sc *scope) items() (string, error) {
 func expandTask(t *fsm.Task, value func(name string) (string, error)) (*fsm.Task, error) {
 	left := maxExpanded
 	return t.MapTexts(func(field, text string) (string, error) {
-		out, err := expandText(text, value, left)
+		out, err := model.ExpandText(text, value, left)
+		if errors.Is(err, model.ErrTextTooLong) {
+			err = fmt.Errorf("with its references replaced it takes more than %d bytes, together with what stands before it", maxExpanded)
+		}
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", field, err)
 		}
 		left -= len(out)
 		return out, nil
 	})
-}
-
-// expandText replaces the references of one text, to at most limit bytes.
-func expandText(text string, value func(name string) (string, error), limit int) (string, error) {
-	spans, err := model.ScanText(text)
-	if err != nil {
-		return "", err
-	}
-	var b strings.Builder
-	for _, sp := range spans {
-		s := sp.Text
-		if sp.Ref {
-			if s, err = value(sp.Text); err != nil {
-				return "", err
-			}
-		}
-		if b.Len()+len(s) > limit {
-			return "", fmt.Errorf("with its references replaced it takes more than %d bytes, together with what stands before it", maxExpanded)
-		}
-		b.WriteString(s)
-	}
-	return b.String(), nil
 }
 
 // checkExecStrings refuses what the kernel would: its own error names nothing. Of a variable it shows the name

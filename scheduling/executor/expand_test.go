@@ -50,7 +50,7 @@ func TestExpand(t *testing.T) {
 		"${node.labels.none}":      "",
 		"${params.day}":            "${run.id}",
 	} {
-		got, err := expandText(in, testScope().value, maxExpanded)
+		got, err := model.ExpandText(in, testScope().value, maxExpanded)
 		if err != nil || got != want {
 			t.Errorf("%q: %q, %v; want %q", in, got, err, want)
 		}
@@ -64,7 +64,7 @@ func TestExpand(t *testing.T) {
 		"${tasks.no.output}": "no such task",
 		"${a..b}":            "want a reference",
 	} {
-		if _, err := expandText(in, testScope().value, maxExpanded); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := model.ExpandText(in, testScope().value, maxExpanded); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", in, err, want)
 		}
 	}
@@ -121,13 +121,13 @@ func FuzzExpand(f *testing.F) {
 	}
 	const limit = 1000
 	f.Fuzz(func(t *testing.T, s string) {
-		if got, err := expandText(s, testScope().value, limit); err == nil && len(got) > limit {
+		if got, err := model.ExpandText(s, testScope().value, limit); err == nil && len(got) > limit {
 			t.Errorf("%q: %d bytes", s, len(got))
 		}
 		if strings.HasSuffix(s, "$") || len(s) > limit/2 {
 			return
 		}
-		if got, err := expandText(model.EscapeText(s), testScope().value, limit); err != nil || got != s {
+		if got, err := model.ExpandText(model.EscapeText(s), testScope().value, limit); err != nil || got != s {
 			t.Errorf("%q escaped comes back as %q, %v", s, got, err)
 		}
 	})

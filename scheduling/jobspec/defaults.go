@@ -119,7 +119,7 @@ func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
 
 // inheritedBy returns the defaults that would make of a job, as written, the one that is stored, if any can.
 func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
-	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.Notify}
+	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.NotifyOf(false)}
 	if written.AfterTimezone == "" {
 		d.Timezone = stored.AfterTimezone
 	}

@@ -91,7 +91,7 @@ func (j *jobBlock) decodeBlocks() {
 		case "param":
 			j.decodeParam(inner)
 		case "notify":
-			j.decodeNotify(inner)
+			j.decodeNotify(j.fields, inner, "")
 		case "trigger":
 			j.decodeTrigger(inner)
 		case receiverBlock:

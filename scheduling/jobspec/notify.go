@@ -15,6 +15,7 @@ var notifySchema = &hcl.BodySchema{
 		{Name: "on"}, {Name: "timeout"},
 		{Name: "url"}, {Name: "secret"}, {Name: "secret_file"},
 		{Name: "command"}, {Name: "args"}, {Name: "env"}, {Name: "user"},
+		{Name: "job"}, {Name: "params"}, {Name: "params_from"},
 	},
 }
 
@@ -22,11 +23,14 @@ var notifySchema = &hcl.BodySchema{
 var notifyAttributes = map[string][]string{
 	model.NotifyWebhook: {"url", "secret", "secret_file"},
 	model.NotifyExec:    {"command", "args", "env", "user"},
+	model.NotifyJob:     {"job", "params", "params_from"},
 }
 
-func (j *jobBlock) decodeNotify(block *hcl.Block) {
-	n, f := decodeNotify(j.fields, block)
-	if i := slices.Index(n.On, model.EventSlow); i >= 0 && !j.has("expected_duration") {
+// decodeNotify reads a notify block of the job, or of a task with its fields and name.
+func (j *jobBlock) decodeNotify(parent *fields, block *hcl.Block, task string) {
+	n, f := decodeNotify(parent, block)
+	n.Task = task
+	if i := slices.Index(n.On, model.EventSlow); i >= 0 && task == "" && !j.has("expected_duration") {
 		f.errorAt("on", f.element("on", i), "Missing expectation", "A run can be slow only if the job has an expected_duration.")
 	}
 	if j.failed["expected_duration"] {
@@ -39,7 +43,10 @@ func (j *jobBlock) decodeNotify(block *hcl.Block) {
 // decodeNotify reads a notify block of a job or of defaults.
 func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
 	f := parent.child(block, notifySchema)
-	f.refs = f.env.newSecretRefs(notifySecret)
+	if f.refs = f.env.newSecretRefs(notifySecret); block.Labels[0] == model.NotifyJob {
+		f.refs = f.env.newRunRefs()
+		f.refs.texts = []string{"params"}
+	}
 	n := model.Notify{
 		Kind:       block.Labels[0],
 		On:         f.texts("on", false),
@@ -51,6 +58,9 @@ func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
 		Args:       f.texts("args", true),
 		Env:        f.table("env"),
 		User:       f.text("user"),
+		Job:        f.text("job"),
+		Params:     f.table("params"),
+		ParamsFrom: f.text("params_from"),
 	}
 	if f.failed[""] { // what it lacks may be among what HCL refused
 		for _, attribute := range notifySchema.Attributes {
@@ -74,7 +84,7 @@ func (f *fields) checkKind(kind string, block *hcl.Block) {
 		if model.ReceiverKindOf(kind).Name != "" {
 			hint = fmt.Sprintf(` Or declare a receiver beside the jobs: receiver %q "NAME" { … }.`, kind)
 		}
-		f.errorAt("", at, "Unknown kind of notification", "There is no notify %q: want notify %q or notify %q.%s", kind, model.NotifyWebhook, model.NotifyExec, hint)
+		f.errorAt("", at, "Unknown kind of notification", "There is no notify %q: want notify %q, %q or %q.%s", kind, model.NotifyWebhook, model.NotifyExec, model.NotifyJob, hint)
 		return
 	}
 	for other, names := range notifyAttributes {

@@ -20,7 +20,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "placement"},
 		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
 	},
-	Blocks: []hcl.BlockHeaderSchema{{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}},
+	Blocks: []hcl.BlockHeaderSchema{{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}}},
 }
 
 var retrySchema = &hcl.BodySchema{
@@ -80,7 +80,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		f.fail("image")
 	}
 	task.Strategy = f.strategy()
-	f.decodeBlocks(&task)
+	f.decodeBlocks(j, &task)
 	if f.list != nil {
 		j.addListTask(f, &task)
 	}
@@ -88,11 +88,13 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	j.tasks = append(j.tasks, f)
 }
 
-func (f *taskBlock) decodeBlocks(task *model.Task) {
+func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {
 	for _, inner := range f.blocks {
 		switch inner.Type {
 		case "retry":
 			f.decodeRetry(inner, task)
+		case "notify":
+			j.decodeNotify(f.fields, inner, task.Name)
 		case "shards":
 			f.decodeShards(inner, task)
 		default:

@@ -155,6 +155,9 @@ func fieldSummary(kind, attribute string) string {
 	case "task":
 		return "Wrong number of tasks"
 	case "job":
+		if kind == "notify" {
+			return invalidValue
+		}
 		return "Job too large"
 	case "schedule":
 		return "Too many schedules"

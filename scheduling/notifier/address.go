@@ -40,7 +40,7 @@ func (a *addresses) of(n *fsm.Notification) *fsm.Notification {
 		return n
 	}
 	now := &blocks[n.Block]
-	if contains(blocks, n.Target) || now.Kind != n.Kind || !slices.Contains(now.On, n.Name) {
+	if contains(blocks, n.Target) || now.Kind != n.Kind || now.Task != n.Target.Task || !slices.Contains(now.On, n.Name) {
 		return n
 	}
 	if contains(a.blocksOf(version{job.Key(), n.Version}), now) {

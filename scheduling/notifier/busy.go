@@ -1,8 +1,11 @@
 package notifier
 
-import "github.com/rota-scheduler/rota/fsm"
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
-// receiver is where notifications go: a URL, or the commands of a job.
+// receiver is where notifications go: a URL, the commands of a job, or a job that is started.
 type receiver struct {
 	busy   int
 	failed bool // the last try
@@ -55,6 +58,9 @@ func (c *courier) take(n *fsm.Notification, d int) {
 func receiverOf(n *fsm.Notification) string {
 	if n.Kind == fsm.NotifyExec {
 		return "exec " + n.Namespace + "/" + n.Job
+	}
+	if n.Kind == model.NotifyJob {
+		return n.Namespace + " " + n.To
 	}
 	if len(n.Target.Secrets()) > 0 { // another namespace's of that name is another receiver
 		return n.Namespace + " " + n.Target.URL

@@ -78,7 +78,7 @@ func (c *courier) begin(ctx context.Context, v *fsm.View) (wake fsm.Time) {
 		c.take(n, 1)
 		c.busy[n.Seq] = true
 		correction := c.correction
-		c.tries.Go(func() { c.outcomes <- outcome{n, c.sender.Notify(ctx, n), correction} })
+		c.tries.Go(func() { c.outcomes <- outcome{n, c.try(ctx, n), correction} })
 	}
 	return wake
 }
@@ -118,7 +118,7 @@ func (c *courier) deliveryOf(o outcome, now fsm.Time) fsm.Delivery {
 		pause = max(pause, asked)
 	}
 	next := now.Add(fsm.Duration(pause))
-	if next > firstTry(o.n, now).Add(model.GiveUpAfter) {
+	if next > firstTry(o.n, now).Add(model.GiveUpAfter) || errors.Is(o.err, errForGood) {
 		log.Error("a notification could not be delivered; giving up")
 		return d
 	}

@@ -46,7 +46,7 @@ func (e *Explainer) WhyPending(s *fsm.Shard) string {
 	case waits == runsBefore:
 		return "waits for an earlier run of its job to end; until then it takes nothing of its pools"
 	}
-	return cmp.Or(e.causeNoPlace(run, s).String(), "waits for the leader to place it")
+	return cmp.Or(e.causeNoPlace(run, s).String(), model.WaitsForLeader)
 }
 
 // maxReserving bounds the work that has waited for long and is looked at.

@@ -65,8 +65,9 @@ func withDefaults(c *caller, v *fsm.View, put *api.PutJobs) ([]fsm.JobSpec, erro
 // withoutInherited returns a stored job without the notify blocks that it would get from its namespace.
 func withoutInherited(v *fsm.View, stored *fsm.JobSpec) *fsm.JobSpec {
 	bare, filled := *stored, *stored
-	bare.Notify, filled.Notify = nil, nil
+	bare.Notify = stored.NotifyOf(true)
 	if d := v.Defaults(stored.Namespace); d != nil {
+		filled.Notify = bare.Notify
 		if d.Fill(&filled); bytes.Equal(model.Marshal(filled.Notify), model.Marshal(stored.Notify)) {
 			return &bare
 		}

@@ -54,6 +54,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Check the cluster and its jobs, without a leader too", "namespace:all job label q skip overdue", none(), jsonBody[api.ClusterHealth]()}},
 		{"GET", "/v1/top", viewers, a.read(a.top),
 			about{"What runs where now, and what waits", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
+		{"GET", "/v1/tasks/ready", viewers, a.read(a.readyTasks),
+			about{"What could start now, and what the other tasks wait for", readParameters + "namespace:all job label q limit:row", none(), jsonBody[api.Ready]()}},
 		{"GET", "/v1/events", viewers, a.events,
 			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/audit", viewers, a.read(a.listAudit),

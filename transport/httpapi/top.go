@@ -39,6 +39,17 @@ func (a *API) top(r *http.Request) (reader, error) {
 	}, nil
 }
 
+// readyTasks serves GET /v1/tasks/ready.
+func (a *API) readyTasks(r *http.Request) (reader, error) {
+	jobs, err := clusterSelectorOf(r.URL.Query())
+	limit, badLimit := numberOf(r.URL.Query(), "limit", api.DefaultTopRows, api.MaxTopRows)
+	return func(v views) (reply, error) {
+		watchRuns(v.watch, fsm.JobKey{})
+		t := query.Top{View: v.now, Now: a.cfg.Clock(), Waiting: a.waitingIn(v.now), Jobs: jobs, Limit: int(limit)}
+		return reply{body: t.Ready()}, nil
+	}, cmp.Or(err, badLimit)
+}
+
 // waitingIn returns what explains the wait of a shard; never nil.
 func (a *API) waitingIn(v *fsm.View) func(*fsm.Shard) string {
 	if a.cfg.Waiting == nil {

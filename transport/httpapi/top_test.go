@@ -2,10 +2,12 @@ package httpapi
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -42,4 +44,49 @@ func TestTop(t *testing.T) {
 	}
 	wantError(t, w.call("GET", "/v1/top?node=n7", nil), 404, api.CodeNotFound, "n7")
 	wantError(t, w.call("GET", "/v1/top?limit=1001", nil), 400, api.CodeBadRequest, "1000")
+}
+
+func TestReady(t *testing.T) {
+	w := healthyWorld(t)
+	w.api.cfg.Waiting = func(*fsm.View) func(*fsm.Shard) string {
+		return func(s *fsm.Shard) string {
+			return map[string]string{"full": "no room", "free": model.WaitsForLeader}[s.Job]
+		}
+	}
+	graph, queue, follower := spec("graph", "a", "b"), spec("queue"), spec("follower")
+	graph.Tasks[0].Shards, graph.Tasks[1].DependsOn = &fsm.Shards{Count: 5, MaxParallel: 2}, []string{"a"}
+	queue.RunOverlap, follower.After = fsm.OverlapQueue, []string{"done", "graph"}
+	for _, s := range []fsm.JobSpec{graph, queue, spec("full"), spec("free"), spec("done"), follower} {
+		w.putJob(s, 0)
+	}
+	for i, job := range []string{"graph", "queue", "done"} {
+		run := w.manual(job, i)
+		w.arm(run, 1)
+		if w.started(run); job == "done" {
+			w.ended(run)
+		}
+	}
+	for i, job := range []string{"queue", "full", "free"} {
+		w.manual(job, 10+i)
+	}
+	w.putJob(spec("not-due"), time.Minute)
+	w.fire("not-due", 1)
+	var got []string
+	for _, row := range get[api.Ready](w, "/v1/tasks/ready").Items {
+		got = append(got, fmt.Sprintf("%s/%s %d %s: %s", row.Job, row.Task, row.Shards, row.WaitsFor, row.Reason))
+	}
+	want := []string{
+		"free/main 1 nothing: a node has room for it",
+		"full/main 1 place: no room",
+		"graph/a 3 turn: 2 of its shards run, as many as max_parallel allows",
+		"queue/main 1 run: waits for run 01JN0000000000000000000001 of its job to end",
+		"graph/b 0 task: waits for a",
+		"follower/ 0 job: waits for a success of graph",
+	}
+	if !slices.Equal(want, got) {
+		t.Errorf("got %q", got)
+	}
+	if one := get[api.Ready](w, "/v1/tasks/ready?job=graph&limit=1"); len(one.Items) != 1 || one.Ready != 0 || one.Waiting != 2 {
+		t.Errorf("of one job: %+v", one)
+	}
 }

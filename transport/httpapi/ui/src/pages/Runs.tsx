@@ -65,7 +65,7 @@ export function Runs() {
           name="trigger"
           label={t("Trigger")}
           all={t("Any trigger")}
-          words={["schedule", "manual", "after", "boot", "path", "call", "heal", "backfill"]}
+          words={["schedule", "manual", "after", "notify", "boot", "path", "call", "heal", "backfill"]}
         />
         <RangeFilter />
       </Filters>

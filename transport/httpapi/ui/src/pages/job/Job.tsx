@@ -67,7 +67,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [t("Shadow mode"), job.shadow && t("Its times are recorded, and nothing starts.")],
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
         [t("Version"), job.version],
-        [t("Runs after"), links(job.after)],
+        [afterTitle(job.after_when), links(job.after)],
         [t("Followed by"), links(job.followed_by)],
         [t("Labels"), job.labels && <Labels of={job.labels} to={(label) => url("/ui/jobs", { label })} />],
       ]}
@@ -121,4 +121,8 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
       )}
     </Page>
   );
+}
+
+function afterTitle(when?: string): string {
+  return when === "any" ? t("Runs after any of") : when === "same_day" ? t("Runs for each day after") : t("Runs after");
 }

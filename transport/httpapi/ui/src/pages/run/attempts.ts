@@ -19,7 +19,7 @@ function whyEnded({ outcome, signal, exit_code: code, error = "", note }: Attemp
 }
 
 function triesOfShard(task: Task, shard: Shard): Try[] {
-  const name = task.shards > 1 ? `${task.name}/${shard.shard}` : task.name;
+  const name = task.shards > 1 || shard.name ? `${task.name}/${shard.name ?? shard.shard}` : task.name;
   const attempts = [...(shard.past ?? []), ...(shard.attempt.node ? [shard.attempt] : [])];
   const tries = attempts.map((attempt): Try => {
     const why = attempt.outcome ? whyEnded(attempt) : shard.waiting;
@@ -34,7 +34,7 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
       why: why?.length ? why : (attempt.placed ?? ""),
     };
   });
-  if (shard.state !== "pending" && tries.length > 0) return tries;
+  if (shard.state !== "pending" && shard.state !== "skipped" && tries.length > 0) return tries;
   return [
     ...tries,
     { key: `${task.name} ${shard.shard}`, name, task, shard, state: shard.state, why: shard.waiting ?? shard.reason ?? "" },
@@ -43,7 +43,11 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
 
 export function triesOf({ tasks = [] }: Run): Try[] {
   return tasks.flatMap((task) => {
-    if (task.items?.length) return task.items.flatMap((shard) => triesOfShard(task, shard));
+    const leftOut = (task.left_out ?? []).map((node): Try => {
+      const name = `${task.name}/${node}`;
+      return { key: name, name, task, state: "skipped", why: "no shard: out of reach or faulty when the task began" };
+    });
+    if (task.items?.length) return [...task.items.flatMap((shard) => triesOfShard(task, shard)), ...leftOut];
     return [{ key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" }];
   });
 }

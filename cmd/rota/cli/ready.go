@@ -1,0 +1,79 @@
+package cli
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) readyCommand() *cobra.Command {
+	var limit int
+	cmd := &cobra.Command{
+		Use:   "ready [JOB]",
+		Short: "List what could start now, and what each other task waits for",
+		Long: `List the tasks of all active runs of which something has not started, and the jobs that have
+a part of what their after list asks for. Those of all namespaces are shown unless
+--namespace names one. WAITS FOR is
+
+  nothing  it could start now, and will in a moment
+  place    a node that may take it and has room, or a pool
+  turn     the end of another of its shards (max_parallel)
+  time     the backoff of a retry, or the end of a blackout
+  run      an earlier run of its job, or the start of its own
+  task     those of depends_on
+  job      those of after
+
+To put a node back into use, see "rota node ready".`,
+		Args: cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if limit < 1 || limit > api.MaxTopRows {
+				return usagef(cmd, "--limit %d: want 1 to %d", limit, api.MaxTopRows)
+			}
+			return nil
+		},
+	}
+	jobs := a.clusterSelectFlags(cmd)
+	cmd.Flags().IntVarP(&limit, "limit", "n", api.DefaultTopRows, "show at most this many")
+	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		ready, err := client.ReadyTasks(cmd.Context(), jobs(args), limit)
+		if err != nil {
+			return err
+		}
+		if a.output != outputJSON {
+			defer fmt.Fprintln(cmd.ErrOrStderr(), readyCounts(&ready))
+		}
+		return a.showTable(cmd, ready, func() *render.Table { return readyTable(ready.Items) })
+	})
+	return cmd
+}
+
+func readyCounts(r *api.Ready) string {
+	text := fmt.Sprintf("Could start now: %d. Waiting: %d.", r.Ready, r.Waiting)
+	if r.Truncated {
+		text += " There are more than could be looked at: name a job or a namespace."
+	}
+	if len(r.Items) < r.Ready+r.Waiting {
+		text += fmt.Sprintf(" These are the first %d; --limit shows more.", len(r.Items))
+	}
+	return text
+}
+
+func readyTable(tasks []api.ReadyTask) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "JOB"}, {Title: "RUN"}, {Title: "TASK"}, {Title: "SHARDS", Right: true}, {Title: "WAITS FOR"}, {Title: "WHY", Whole: true},
+	}}
+	for _, task := range tasks {
+		shards := ""
+		if task.Shards > 0 {
+			shards = strconv.Itoa(task.Shards)
+		}
+		t.Add(render.Text(model.JobKey{Namespace: task.Namespace, Name: task.Job}.String()), render.Text(task.RunID), render.Text(task.Task),
+			render.Text(shards), render.Text(task.WaitsFor), render.Text(task.Reason))
+	}
+	return t
+}

@@ -1,0 +1,116 @@
+package notifier
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/oklog/ulid/v2"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// errForGood marks a failure that no later try can mend.
+var errForGood = errors.New("the job is not started")
+
+// try makes one try for a notify block.
+func (n *Notifier) try(ctx context.Context, to *fsm.Notification) error {
+	if to.Kind != model.NotifyJob {
+		return n.sender.Notify(ctx, to)
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(to.Target.Limit()))
+	defer cancel()
+	return n.startJob(ctx, to)
+}
+
+// startJob starts the job of a notify block. Each try of a notification has the same ID for the run, so that the log
+// makes it once.
+func (n *Notifier) startJob(ctx context.Context, to *fsm.Notification) error {
+	v := n.cfg.Store.Read()
+	cmd := &fsm.StartRun{
+		At: n.cfg.Now(), ID: runIDOf(to), Job: fsm.JobKey{Namespace: to.Namespace, Name: to.Target.Job},
+		Notified: true, Upstream: to.RunID, UpstreamAt: to.Start.For,
+	}
+	if run := v.Run(cmd.ID); run == nil || run.Refused() {
+		if err := giveParams(v, cmd, to); err != nil {
+			return err
+		}
+		if _, _, err := n.cfg.Propose(ctx, fsm.OpStartRun, cmd); err != nil {
+			return err
+		}
+	}
+	return n.awaitAdmission(ctx, cmd)
+}
+
+// runIDOf derives the ID of the run that a notification starts.
+func runIDOf(to *fsm.Notification) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", to.ID, to.Block))
+	id, _ := ulid.Parse(to.ID) // for its time
+	copy(id[6:], sum[:])
+	return id.String()
+}
+
+// giveParams gives a command its params, and the version of its job that they were checked against. They are checked as an
+// operator's are: what a program has printed must not become code in another job.
+func giveParams(v *fsm.View, cmd *fsm.StartRun, to *fsm.Notification) (err error) {
+	job := v.Job(cmd.Job)
+	switch {
+	case to.Start.Problem != "":
+		return fmt.Errorf("%w: %s", errForGood, to.Start.Problem)
+	case job == nil:
+		return fmt.Errorf("job %s: %w", cmd.Job, fsm.ErrNotFound)
+	case job.Shadow:
+		return fmt.Errorf("%w: job %s is in shadow mode", errForGood, cmd.Job)
+	}
+	spec := v.Version(cmd.Job, job.Version).Spec()
+	cmd.Version, cmd.Params = job.Version, map[string]string{}
+	if from := to.Target.ParamsFrom; from != "" {
+		if cmd.Params, err = paramsIn(to.Start.Output, spec); err != nil {
+			return fmt.Errorf("%w: the last line of task %s, %.40q, %w", errForGood, from, to.Start.Output, err)
+		}
+	}
+	maps.Copy(cmd.Params, to.Start.Params)
+	if _, err := spec.ResolveParams(cmd.Params); err != nil {
+		return err
+	}
+	return spec.CheckCode(cmd.Params)
+}
+
+// paramsIn takes the params of a job from a JSON object. Other fields are passed over, and so is null.
+func paramsIn(line string, spec *fsm.JobSpec) (map[string]string, error) {
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal([]byte(line), &fields); err != nil || fields == nil {
+		return nil, errors.New(`is no JSON object such as {"day": "2026-03-01"}`)
+	}
+	params := map[string]string{}
+	for i := range spec.Params {
+		name := spec.Params[i].Name
+		if raw := fields[name]; raw != nil && string(raw) != "null" {
+			text := string(raw)
+			_ = json.Unmarshal(raw, &text) // what is no string stays JSON
+			params[name] = text
+		}
+	}
+	return params, nil
+}
+
+// awaitAdmission waits until a run waits for no fire to be retracted: if one has started after all, the run is refused.
+func (n *Notifier) awaitAdmission(ctx context.Context, cmd *fsm.StartRun) error {
+	for {
+		v := n.cfg.Store.Watch()
+		switch run := v.Run(cmd.ID); {
+		case run != nil && run.Refused():
+			return fmt.Errorf("job %s could not start: %s", cmd.Job, run.Reason)
+		case run == nil || len(run.WaitsFor) == 0:
+			return nil
+		}
+		if await(ctx, v, (<-chan outcome)(nil), never); ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+}

@@ -1,0 +1,132 @@
+package query
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// maxReadyTasks bounds the tasks that one answer looks at.
+const maxReadyTasks = 50_000
+
+var waitOrder = []string{api.WaitsNothing, api.WaitsPlace, api.WaitsTurn, api.WaitsTime, api.WaitsRun, api.WaitsTask, api.WaitsJob}
+
+// unstarted are the shards of one task that wait for a node, or on one.
+type unstarted struct {
+	count int
+	// first is the one that may start first.
+	first *fsm.Shard
+}
+
+// Ready returns what could start now, and what the other tasks wait for. Fires whose time has not come are left out.
+func (t *Top) Ready() api.Ready {
+	out, chosen, shards := api.Ready{Time: t.Now, Items: []api.ReadyTask{}}, jobChooser(t.View, t.Jobs), t.unstartedShards()
+	for r := range t.View.AllActiveRuns() {
+		if out.Truncated = len(out.Items) >= maxReadyTasks; out.Truncated {
+			break
+		}
+		if r.Cancelling || r.ScheduledAt > t.Now || !chosen(r.JobKey()) {
+			continue
+		}
+		spec := t.View.Spec(r)
+		for i := range spec.Tasks {
+			if row := t.readyTask(r, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}]); row.WaitsFor != "" {
+				out.Items = append(out.Items, row)
+			}
+		}
+	}
+	for _, key := range t.View.NotedFollowers() {
+		if chosen(key) {
+			out.Items = append(out.Items, api.ReadyTask{Namespace: key.Namespace, Job: key.Name, WaitsFor: api.WaitsJob, Reason: t.whyFollowerWaits(key)})
+		}
+	}
+	slices.SortStableFunc(out.Items, func(a, b api.ReadyTask) int {
+		return slices.Index(waitOrder, a.WaitsFor) - slices.Index(waitOrder, b.WaitsFor)
+	})
+	for out.Ready < len(out.Items) && out.Items[out.Ready].WaitsFor == api.WaitsNothing {
+		out.Ready++
+	}
+	out.Waiting, out.Items = len(out.Items)-out.Ready, out.Items[:min(len(out.Items), t.Limit)]
+	return out
+}
+
+// unstartedShards returns them by run and task.
+func (t *Top) unstartedShards() map[[2]string]unstarted {
+	all := map[[2]string]unstarted{}
+	for _, shards := range []iter.Seq[*fsm.Shard]{t.View.Held(), t.View.Pending()} {
+		for s := range shards {
+			if s.State == fsm.ShardRunning {
+				continue
+			}
+			u := all[[2]string{s.RunID, s.Task}]
+			if u.count++; u.first == nil || max(s.NotBefore, t.Now) < max(u.first.NotBefore, t.Now) {
+				u.first = s
+			}
+			all[[2]string{s.RunID, s.Task}] = u
+		}
+	}
+	return all
+}
+
+// readyTask returns the row of a task; one without WaitsFor if all of it has started.
+func (t *Top) readyTask(r *fsm.Run, task *fsm.Task, u unstarted) api.ReadyTask {
+	rt := t.View.Task(r.ID, task.Name)
+	row := api.ReadyTask{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Task: task.Name}
+	switch held := rt.Shards - rt.Made + len(rt.Deferred); {
+	case rt.State.Ended():
+	case rt.State == fsm.TaskWaiting:
+		row.WaitsFor, row.Reason = t.whyTaskWaits(r, task)
+	case u.first != nil:
+		row.Shards = u.count + held
+		row.WaitsFor, row.Reason = t.whyShardWaits(r, u.first)
+	case held > 0:
+		row.Shards, row.WaitsFor, row.Reason = held, api.WaitsTurn, fmt.Sprintf("%d of its shards run, as many as max_parallel allows", rt.Live-len(rt.Deferred))
+	}
+	return row
+}
+
+func (t *Top) whyTaskWaits(r *fsm.Run, task *fsm.Task) (kind, reason string) {
+	const named = 5
+	unmet := slices.DeleteFunc(slices.Clone(task.DependsOn), func(name string) bool { return t.View.Task(r.ID, name).State.Ended() })
+	switch {
+	case len(unmet) == 0:
+		return api.WaitsRun, "waits for its run to start"
+	case len(unmet) > named:
+		return api.WaitsTask, fmt.Sprintf("waits for %s and %d more", strings.Join(unmet[:named], ", "), len(unmet)-named)
+	}
+	return api.WaitsTask, "waits for " + strings.Join(unmet, ", ")
+}
+
+func (t *Top) whyShardWaits(r *fsm.Run, s *fsm.Shard) (kind, reason string) {
+	for blocker := range t.View.Blockers(r) {
+		return api.WaitsRun, "waits for run " + blocker.ID + " of its job to end"
+	}
+	if from := r.StartFrom(s); from > t.Now {
+		return api.WaitsTime, cmp.Or(t.Waiting(s), "not before "+from.Seconds())
+	}
+	switch why := t.Waiting(s); {
+	case why != "" && why != model.WaitsForLeader:
+		return api.WaitsPlace, why
+	case s.State.Held():
+		return api.WaitsNothing, "node " + t.View.NodeName(s.Current.Node) + " has it"
+	}
+	return api.WaitsNothing, "a node has room for it"
+}
+
+func (t *Top) whyFollowerWaits(key fsm.JobKey) string {
+	job := t.View.Job(key)
+	spec := t.View.Version(key, job.Version).Spec()
+	switch jobs, day := t.View.Awaited(spec); {
+	case len(jobs) > 0:
+		return "waits for a success of " + model.DescribeAfter(jobs, spec.AfterWhen, day)
+	case job.Paused:
+		return "it is due, and paused"
+	}
+	return "it is due, and waits for the end of its active run"
+}
