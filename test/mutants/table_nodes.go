@@ -13,7 +13,7 @@ var nodeMutants = []mutant{
 		test:  "TestAStartThatFailsByItsNodeCostsNeitherFireNorTry", in: "./fsm",
 	},
 	{
-		name: "faulty-by-a-job", promise: "P7", breaks: "a node is faulty although its probe passes",
+		name: "faulty-by-a-job", promise: "P7", breaks: "a node keeps its fault although its probe passes",
 		edits: []edit{{"scheduling/executor/fault.go", "r.Outcome == model.AttemptSucceeded:\n		return \"\"", "r.Outcome == model.AttemptSucceeded:\n		return \"failed\""}},
 		test:  "TestAJobThatNoNodeCanFork", in: "./test/sim",
 	},

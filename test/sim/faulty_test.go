@@ -121,7 +121,7 @@ func TestAJobThatNoNodeCanFork(t *testing.T) {
 		c.Wait("the run has failed", 4*time.Minute, func() bool { return c.runOf("run").State == fsm.RunFailed })
 		check()
 		for _, n := range c.Nodes() {
-			if row := c.rowOf(n); row.Status != fsm.NodeReady || row.RecoveredAt != 0 {
+			if row := c.rowOf(n); row.Status != fsm.NodeReady || row.RecoveredAt != 0 || row.Fault != nil {
 				t.Errorf("%+v", row)
 			}
 		}
