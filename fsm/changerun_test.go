@@ -251,3 +251,86 @@ func TestARunOfOneHeldShardGetsNoMoreTasks(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+// Those who throttle a task often do so because its shards fail.
+func TestALowerMaxParallelHoldsForFurtherAttempts(t *testing.T) {
+	for name, end := range map[string]func(*lab, *Shard){
+		"failed":       func(l *lab, s *Shard) { l.took(l.report(s, ReportEnded, AttemptFailed)) },
+		"lost":         func(l *lab, s *Shard) { l.took(l.displace(s, DisplaceLose)) },
+		"never":        func(l *lab, s *Shard) { l.took(l.report(s, ReportNever, "")) },
+		"failed start": func(l *lab, s *Shard) { l.failStart(s, model.FaultOfNode, true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := sharded("a", Shards{Count: 3})
+			a.Retry.Attempts = 2
+			l := running(t, a)
+			for i := range 3 {
+				l.took(l.arm(l.view().Shard("m1", "a", i), "n1"))
+			}
+			l.must(model.OpSetParallel, SetParallel{l.now, "m1", "a", 1})
+			for _, i := range []int{1, 0, 2} {
+				end(l, l.view().Shard("m1", "a", i))
+				checkInvariants(t, l.view())
+			}
+			if diff := cmp.Diff([]int{2}, l.placeable()); diff != "" {
+				t.Errorf("may be placed (-want +got):\n%s", diff)
+			}
+			l.wantWork(nil, RunSucceeded, "a/2", "a/0", "a/1")
+		})
+	}
+}
+
+func TestARetriedShardHasAllItsStartsAgain(t *testing.T) {
+	l := running(t, task("a"))
+	failStart := func() {
+		l.took(l.arm(l.view().Shard("m1", "a", 0), "n1"))
+		l.failStart(l.view().Shard("m1", "a", 0), model.FaultOfNode, true)
+	}
+	for range maxFailedStarts + 1 {
+		failStart()
+	}
+	l.took(l.retryShards("a"))
+	failStart()
+	l.wantWork(nil, RunSucceeded, "a/0")
+}
+
+// Programs of that format do not read the field.
+func TestTheVersionOfAPlacementDoesNotCountBeforeItsFormat(t *testing.T) {
+	l := emptyLab(t)
+	l.must(OpRaiseFormat, RaiseFormat{Format: model.ImportFormat})
+	l.node("n1", 1)
+	l.put(spec("j", 0, task("a")))
+	l.took(l.start("j", "m1"))
+	l.took(l.one(OpArmShards, ArmShards{l.now, []Placement{{AttemptRef: l.view().Shard("m1", "a", 0).Ref(), Node: "n1", Incarnation: 1, Version: 2}}}))
+}
+
+func TestAnUpdatedRunKnowsWhichParamsItWasGiven(t *testing.T) {
+	l, s := newLab(t), spec("j", 0)
+	s.Params = []Param{{Name: "given"}, {Name: "kept", Default: new("1")}, {Name: "gone", Default: new("1")}}
+	l.put(s)
+	l.must(OpStartRun, StartRun{At: l.now, ID: "m1", Job: key("j"), Params: map[string]string{"given": "x"}})
+	s.Params[2].Name = "new"
+	l.must(model.OpUpdateRun, UpdateRun{l.now, "m1", l.put(s).Version})
+	if diff := cmp.Diff([]string{"kept", "new"}, l.view().Run("m1").Defaulted); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// A node refuses an attempt whose number it knows.
+func TestATaskStaysWhoseShardsAreGone(t *testing.T) {
+	list := Task{Name: "list", Driver: DriverExec, Command: "x", DependsOn: []string{"first"}, RunIf: RunIfAllDone}
+	each := sharded("each", Shards{ItemsFrom: "list"}, "list")
+	l := running(t, task("first"), list, each)
+	for _, items := range [][]string{{"x"}, nil} {
+		l.end("first", 0, AttemptFailed)
+		l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
+		l.took(l.one(OpReportAttempts, ReportAttempts{l.now, "n1", 1, []Report{{
+			AttemptRef: l.view().Shard("m1", "list", 0).Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptSucceeded}, Items: items, Listed: true,
+		}}}))
+		work(l, "m1", nil)
+		l.took(l.retryShards("first"))
+	}
+	if err := l.updateTo(task("first"), list); !errors.Is(err, ErrConflict) {
+		t.Errorf("got %v", err)
+	}
+}

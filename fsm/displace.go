@@ -82,7 +82,7 @@ func unstarted(c *change, held *Shard, reason string, at Time) {
 	endAttempt(&s)
 	s.State, s.Why, s.Reason = ShardPending, "", reason
 	run := c.Run(s.RunID)
-	c.putShard(&s)
+	requeue(c, &s)
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
 		finishShard(c, &s, ShardCancelled, "", at)
@@ -157,7 +157,7 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	default:
 		endAttempt(&s)
 		s.State, s.Why, s.Reason = ShardPending, "", ""
-		c.putShard(&s)
+		requeue(c, &s)
 	}
 	return nil
 }

@@ -85,6 +85,18 @@ func deferSurplus(c *change, rt *RunTask, limit int) {
 	slices.Sort(rt.Deferred)
 }
 
+// requeue puts a shard that has left its node and is pending again. It is deferred if max_parallel was lowered meanwhile.
+func requeue(c *change, s *Shard) {
+	if run := c.Run(s.RunID); c.supportsFormat(model.FleetFormat) && !run.Cancelling {
+		if rt := *c.Task(s.RunID, s.Task); rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) {
+			place, _ := slices.BinarySearch(rt.Deferred, s.Index)
+			s.Deferred, rt.Deferred = true, slices.Insert(slices.Clip(rt.Deferred), place, s.Index)
+			c.putTask(&rt)
+		}
+	}
+	c.putShard(s)
+}
+
 // admitDeferred lets deferred shards wait for a node, from that place in the queue, up to the limit.
 func admitDeferred(c *change, rt *RunTask, limit int, line Time) {
 	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < limit {

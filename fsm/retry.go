@@ -22,7 +22,7 @@ func retry(c *change, old *Shard, task *Task, at Time) bool {
 	s.Line = model.PlaceInLine(s.NotBefore, c.Spec(c.Run(s.RunID)).Rank())
 	endAttempt(&s)
 	s.State, s.Why = ShardPending, ""
-	c.putShard(&s)
+	requeue(c, &s)
 	notifyAttempt(c, EventRetry, &s, s.LastAttempt(), s.Reason, at)
 	return true
 }

@@ -156,7 +156,8 @@ func deferFailed(c *change, run *Run, rt *RunTask, indexes []int) {
 		if s.Current.Node != "" {
 			endAttempt(&s)
 		}
-		s.State, s.Reason, s.Deferred, s.Tries, s.Losses, s.NotBefore = ShardPending, "", true, 0, 0, 0
+		s.State, s.Reason, s.Deferred = ShardPending, "", true
+		s.Tries, s.Losses, s.FailedStarts, s.NotBefore = 0, 0, 0, 0
 		s.Version, s.Weight, s.Pools = run.Version, t.Load(), t.Pools
 		c.putShard(&s)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -62,7 +64,8 @@ func arm(c *change, p *Placement, at Time) error {
 	if old == nil || old.State != ShardPending || old.Current.Number != p.Attempt {
 		return ErrStale
 	}
-	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || p.Version != 0 && p.Version != old.Version {
+	outdated := p.Version != 0 && p.Version != old.Version && c.supportsFormat(model.FleetFormat)
+	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
 		return ErrStale
 	}
 	if !fitsPools(c, old.Pools) {

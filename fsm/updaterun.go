@@ -53,6 +53,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if r.Params, err = spec.ResolveLoggedParams(run.ParamsFor(spec)); err != nil {
 		return nil, err
 	}
+	r.Defaulted = defaulted(spec, run.GivenParams())
 	r.Version, r.TasksTotal, r.TasksDone, r.TasksFailed = cmd.Version, len(spec.Tasks), 0, 0
 	if r.Opened && stand[r.Gate] < begun {
 		r.Gate = spec.Gate().Name
@@ -100,6 +101,9 @@ func (v *View) progressOf(run *Run, spec *JobSpec) map[string]progress {
 }
 
 func (v *View) progressOfShards(rt *RunTask) (p progress) {
+	if rt.Base > 0 { // the shards of those attempts may be gone
+		p = placed
+	}
 	for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
 		switch current := s.Index < rt.Made; {
 		case s.State.Held():

@@ -1,6 +1,9 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+	"maps"
+)
 
 // RunState is where a run stands.
 type RunState string
@@ -156,6 +159,24 @@ func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
 	return kept
 }
 
+// GivenParams returns the params that a person, a call or a notify block gave the run at its start. The defaults of its
+// version are left out, so that those of a newer version count.
+func (r *Run) GivenParams() map[string]string {
+	if !r.requested() {
+		return nil
+	}
+	given := maps.Clone(r.Params)
+	for _, name := range r.Defaulted {
+		delete(given, name)
+	}
+	return given
+}
+
+// requested reports whether a person, a call or a notify block asked for the run.
+func (r *Run) requested() bool {
+	return r.Trigger == TriggerManual || r.Trigger == TriggerCall || r.Trigger == TriggerNotify
+}
+
 // ByHand reports whether a person asked for the run, or for its latest retry.
 func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.Retries > 0 }
 
@@ -166,8 +187,7 @@ func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 // job was at work or paused. Nothing ran for its ID: the next request with that ID
 // makes a new run.
 func (r *Run) Refused() bool {
-	return (r.Trigger == TriggerManual || r.Trigger == TriggerCall || r.Trigger == TriggerNotify) && r.State == RunCancelled && !r.Opened &&
-		(r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
+	return r.requested() && r.State == RunCancelled && !r.Opened && (r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
 }
 
 // Replaceable reports whether a run, with its gate, is active and nothing is on its

@@ -17,6 +17,22 @@ func (v *validator) shards(path string, t *Task) {
 	}
 	v.between(path+" count", int64(s.Count), 0, MaxShards)
 	v.between(path+" max_parallel", int64(s.MaxParallel), 0, MaxShards)
+	v.shardPieces(path, s)
+	if r := s.Range; r != nil && (r[0] > r[1] || r[0] < -maxRangeEnd || r[1] > maxRangeEnd) {
+		v.add(path+" range", "[%d, %d]: want a start that is not above the end; the end is not part of the range", r[0], r[1])
+	}
+	v.shardItems(path, s)
+	v.oneOf(path+" absent_nodes", s.AbsentNodes, AbsentSkip, AbsentFail, AbsentWait)
+	if s.AbsentNodes != "" && !s.PerNode {
+		v.add(path+" absent_nodes", "it is of no use without per_node = true")
+	}
+	if len(s.Names) > 0 {
+		v.shardNames(path+" names", s)
+	}
+}
+
+// shardPieces checks that the block has one way to cut, and at most one thing to cut.
+func (v *validator) shardPieces(path string, s *Shards) {
 	sources := 0
 	for _, set := range []bool{s.Range != nil, len(s.Items) > 0, s.NoItems, s.ItemsFrom != ""} {
 		if set {
@@ -33,22 +49,16 @@ func (v *validator) shards(path string, t *Task) {
 	case s.Pieces() == 0 && !s.PerNode && s.Range != nil && !s.Empty():
 		v.add(path+" range", "a range needs count or per_node")
 	}
-	if r := s.Range; r != nil && (r[0] > r[1] || r[0] < -maxRangeEnd || r[1] > maxRangeEnd) {
-		v.add(path+" range", "[%d, %d]: want a start that is not above the end; the end is not part of the range", r[0], r[1])
-	}
+}
+
+// shardItems checks the bounds of the list, and its format.
+func (v *validator) shardItems(path string, s *Shards) {
 	if size := TotalBytes(s.Items); len(s.Items) > MaxItems || size > MaxItemBytes {
 		v.add(path+" items", "%d items of %d bytes: at most %d items and %d bytes are allowed", len(s.Items), size, MaxItems, MaxItemBytes)
 	}
 	v.oneOf(path+" items_format", s.ItemsFormat, ItemsJSON, ItemsLines, ItemsAuto)
 	if s.ItemsFormat != "" && s.ItemsFrom == "" {
 		v.add(path+" items_format", "it is of no use without items_from, items_file or items_command")
-	}
-	v.oneOf(path+" absent_nodes", s.AbsentNodes, AbsentSkip, AbsentFail, AbsentWait)
-	if s.AbsentNodes != "" && !s.PerNode {
-		v.add(path+" absent_nodes", "it is of no use without per_node = true")
-	}
-	if len(s.Names) > 0 {
-		v.shardNames(path+" names", s)
 	}
 }
 

@@ -1,6 +1,7 @@
 package notifier
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 
@@ -42,6 +43,9 @@ func (a *addresses) of(n *fsm.Notification) *fsm.Notification {
 	now := &blocks[n.Block]
 	if contains(blocks, n.Target) || now.Kind != n.Kind || now.Task != n.Target.Task || !slices.Contains(now.On, n.Name) {
 		return n
+	}
+	if now.ParamsFrom != n.Target.ParamsFrom || !maps.Equal(now.Params, n.Target.Params) {
+		return n // its values were taken at the event, by the block as it was
 	}
 	if contains(a.blocksOf(version{job.Key(), n.Version}), now) {
 		return n // it has moved up: one before it is gone

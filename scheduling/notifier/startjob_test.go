@@ -87,3 +87,24 @@ func TestStartsAJobOnce(t *testing.T) {
 		}
 	})
 }
+
+// The values were taken by the block as it was: they are not for another job that has its place now.
+func TestAStartKeepsItsBlock(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.handOver(fsm.Notify{Params: map[string]string{"p": "${tasks.t.output}"}}, "a.sql")
+		tasks := []fsm.Task{{Name: "t", Command: "t"}}
+		other := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "other", Tasks: tasks, Params: []fsm.Param{{Name: "p"}}}
+		first := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "first", Tasks: tasks, Notify: []fsm.Notify{{
+			Kind: model.NotifyJob, Job: other.Name, Task: "t", On: []string{fsm.EventSuccess}, Params: map[string]string{"p": "tmp"},
+		}}}
+		r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Spec: first}, {Spec: other}}})
+		defer r.lead()()
+		r.after(time.Minute)
+		for run := range r.store.Read().Runs(other.Key()) {
+			t.Errorf("the other job was started with %v", run.Params)
+		}
+		if len(r.startedRuns()) != 1 {
+			t.Error("the job of the event was not started")
+		}
+	})
+}

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"maps"
 
 	"github.com/spf13/cobra"
 
@@ -104,20 +103,7 @@ func runLatest(ctx context.Context, client *api.Client, id string) (api.Run, err
 	if failed.State != model.RunFailed && failed.State != model.RunCancelled {
 		return failed, fmt.Errorf("run %s is %s: only one that has failed or was cancelled is retried; \"rota run %s\" starts another", failed.ID, failed.State, failed.Job)
 	}
-	return client.RunJobWith(ctx, failed.JobKey(), givenParams(&failed.Run), "")
-}
-
-// givenParams returns the parameters that a run was given at its start. The defaults of its
-// version are left out, so that those of a newer version count.
-func givenParams(run *model.Run) map[string]string {
-	if run.Trigger != model.TriggerManual {
-		return nil
-	}
-	given := maps.Clone(run.Params)
-	for _, name := range run.Defaulted {
-		delete(given, name)
-	}
-	return given
+	return client.RunJobWith(ctx, failed.JobKey(), failed.GivenParams(), "")
 }
 
 // olderVersion says that a run is not of its job's current version, if that is so.

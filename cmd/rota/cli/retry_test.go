@@ -17,10 +17,12 @@ func TestGivenParams(t *testing.T) {
 	}{
 		{model.Run{Trigger: model.TriggerManual, Defaulted: []string{"dir"}}, map[string]string{"target": "staging"}},
 		{model.Run{Trigger: model.TriggerManual}, params},
+		{model.Run{Trigger: model.TriggerNotify, Defaulted: []string{"dir"}}, map[string]string{"target": "staging"}},
+		{model.Run{Trigger: model.TriggerCall}, params},
 		{model.Run{Trigger: model.TriggerSchedule}, nil},
 	} {
 		c.run.Params = params
-		if got := givenParams(&c.run); !maps.Equal(got, c.want) {
+		if got := c.run.GivenParams(); !maps.Equal(got, c.want) {
 			t.Errorf("%s, %v left to the job: %v, want %v", c.run.Trigger, c.run.Defaulted, got, c.want)
 		}
 	}
