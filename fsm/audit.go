@@ -212,6 +212,10 @@ func subjectOfOperator(v *View, command any) string {
 		return "node " + v.NodeName(cmd.ID)
 	case *PutSettings:
 		return "settings"
+	case *AdvanceScaling:
+		if cmd.To.State == model.ScaleWrittenOff {
+			return "autoscale: request " + cmd.To.Request + " written off"
+		}
 	case *SecureCluster:
 		return "connections of the cluster"
 	case *SetClock:

@@ -53,7 +53,9 @@ func applyStartScaling(c *change, cmd *StartScaling) (any, error) {
 	}
 	c.put(tableScaling, &e)
 	for _, old := range events[:max(0, len(events)+1-maxScaleEvents)] {
-		c.remove(tableScaling, old)
+		if len(old.Missing()) == 0 { // there are few: nothing is bought after the first
+			c.remove(tableScaling, old)
+		}
 	}
 	return &e, nil
 }
@@ -64,12 +66,10 @@ func applyAdvanceScaling(c *change, cmd *AdvanceScaling) (any, error) {
 		return nil, fmt.Errorf("change of size %d, step %d: %w", cmd.Index, cmd.Step, ErrNotFound)
 	}
 	now := old.Steps[cmd.Step]
-	if now.State != cmd.From || now.Tries != cmd.Tries || now.Ended() {
+	if now.State != cmd.From || now.Tries != cmd.Tries || now.Ended() && now.State != model.ScaleMissing {
 		return nil, fmt.Errorf("%w: the step is %s after %d tries", ErrStale, now.State, now.Tries)
 	}
-	switch cmd.To.State {
-	case ScalePending, ScaleDraining, ScaleRemoving, ScaleLeaving, ScaleDone, ScaleFailed:
-	default:
+	if !c.mayAdvance(&now, &cmd.To) {
 		return nil, fmt.Errorf("%w: state %q of a step", ErrInvalid, cmd.To.State)
 	}
 	e := *old
@@ -80,11 +80,32 @@ func applyAdvanceScaling(c *change, cmd *AdvanceScaling) (any, error) {
 		next.Since = cmd.At
 	}
 	e.Steps[cmd.Step] = next
-	if !slices.ContainsFunc(e.Steps, func(s ScaleStep) bool { return !s.Ended() }) {
+	if !e.Ended() && !slices.ContainsFunc(e.Steps, func(s ScaleStep) bool { return !s.Ended() }) {
 		e.EndedAt = cmd.At
 	}
 	c.put(tableScaling, &e)
 	return nil, nil
+}
+
+// mayAdvance reports whether a step may come into a state.
+func (v *View) mayAdvance(from, to *ScaleStep) bool {
+	switch to.State {
+	case ScaleDone:
+		return true
+	case ScalePending, ScaleDraining, ScaleRemoving, ScaleLeaving, ScaleFailed:
+		return !from.Ended()
+	case model.ScaleJoining, model.ScaleMissing:
+		return !from.Ended() && v.supportsFormat(model.FleetFormat)
+	}
+	return to.State == model.ScaleWrittenOff && from.State == model.ScaleMissing
+}
+
+// MissingMachines returns the requests of the autoscaler whose machines have not joined in time.
+func (v *View) MissingMachines() (requests []string) {
+	for e := range v.scaleEvents() {
+		requests = append(requests, e.Missing()...)
+	}
+	return requests
 }
 
 func (v *View) scaleEvents() iter.Seq[*ScaleEvent] {

@@ -225,6 +225,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Shard]():         {"Label", "Deferred", "FailedStarts"},
 	reflect.TypeFor[RunTask]():       {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
 	reflect.TypeFor[Notify]():        {"Task", "Job", "Params", "ParamsFrom"},
+	reflect.TypeFor[Autoscale]():     {"Hours", "MaxPerHour", "JoinWithin"},
 	reflect.TypeFor[Cut]():           {"LeftOut"},
 	reflect.TypeFor[Placement]():     {"Version"},
 	reflect.TypeFor[Follow]():        {"Days"},

@@ -349,7 +349,7 @@ func (a *author) scale(v *View) (Opcode, any) {
 	}
 	i := a.rng.IntN(len(last.Steps))
 	s := last.Steps[i]
-	s.State = []string{ScaleDraining, ScaleRemoving, ScaleDone, ScaleFailed}[a.rng.IntN(4)]
+	s.State = []string{ScaleDraining, model.ScaleMissing, ScaleDone, ScaleFailed}[a.rng.IntN(4)]
 	return OpAdvanceScaling, AdvanceScaling{a.now, last.Index, i, last.Steps[i].State, last.Steps[i].Tries, s}
 }
 

@@ -1,11 +1,8 @@
 package scheduling
 
 import (
-	"cmp"
 	"fmt"
 	"math"
-	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 )
@@ -16,6 +13,10 @@ type LoadSample struct {
 	Nodes            int
 	Running, Waiting int
 	Capacity         int
+	// Uncounted waits too, but would not start on another machine.
+	Uncounted int
+	// wanted are the IDs of the nodes on standby that may take some of what waits.
+	wanted map[string]bool
 }
 
 // load is what runs or waits as a share of the capacity.
@@ -105,46 +106,4 @@ func sparable(nodes int, load float64, s fsm.Autoscale) int {
 		n--
 	}
 	return n
-}
-
-// Removable is a node that may be given up.
-type Removable struct {
-	Node  *fsm.Node
-	Held  int // weight of what it holds
-	Voter bool
-}
-
-// PickRemovals chooses at most n nodes to give up: those that hold least, without
-// a vote before those with one, and never the leader. park says that the nodes stay
-// members of the cluster, so that votes do not count. Otherwise at most one voter
-// goes at a time, and only while those that are left are still a majority of all
-// that vote; live is how many voters are in touch, voters how many there are.
-func PickRemovals(nodes []Removable, n int, leader string, live, voters int, park bool) []*fsm.Node {
-	rank := func(r *Removable) int {
-		if r.Voter && !park {
-			return 1
-		}
-		return 0
-	}
-	sorted := slices.Clone(nodes)
-	slices.SortFunc(sorted, func(a, b Removable) int {
-		return cmp.Or(cmp.Compare(rank(&a), rank(&b)), cmp.Compare(a.Held, b.Held), strings.Compare(a.Node.ID, b.Node.ID))
-	})
-	var picked []*fsm.Node
-	mayVote := live-1 >= voters/2+1
-	for i := range sorted {
-		r := &sorted[i]
-		switch {
-		case len(picked) >= n:
-			return picked
-		case r.Node.ID == leader:
-			continue
-		case rank(r) == 1 && !mayVote:
-			continue
-		case rank(r) == 1:
-			mayVote = false
-		}
-		picked = append(picked, r.Node)
-	}
-	return picked
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -133,28 +134,46 @@ func TestNoFlapping(t *testing.T) {
 }
 
 func TestPickRemovals(t *testing.T) {
-	node := func(id string, held int, voter bool) Removable {
-		return Removable{Node: &fsm.Node{ID: id}, Held: held, Voter: voter}
-	}
-	nodes := []Removable{node("lead", 0, true), node("v2", 1, true), node("v3", 0, true), node("m4", 50, false), node("m5", 9, false)}
 	for name, tt := range map[string]struct {
-		n, live, voters int
-		park            bool
-		want            []string
+		n        int
+		down     string // a voter that is out of reach
+		provider string
+		regions  map[string]string
+		want     string
 	}{
-		"the least loaded without a vote": {1, 3, 3, false, []string{"m5"}},
-		"then at most one with a vote":    {4, 3, 3, false, []string{"m5", "m4", "v3"}},
-		"none while one is down already":  {4, 2, 3, false, []string{"m5", "m4"}},
-		"parked nodes go on voting":       {4, 2, 3, true, []string{"v3", "v2", "m5", "m4"}},
-		"never the leader":                {9, 5, 5, true, []string{"v3", "v2", "m5", "m4"}},
+		"the least loaded without a vote": {1, "", fsm.ProviderExec, nil, "m5"},
+		"then at most one with a vote":    {4, "", fsm.ProviderExec, nil, "m5 m4 v3"},
+		"none while one is down already":  {4, "v3", fsm.ProviderExec, nil, "m5 m4"},
+		"parked nodes go on voting":       {4, "v3", fsm.ProviderStandby, nil, "v2 m5 m4"},
+		"never the leader":                {9, "", fsm.ProviderStandby, nil, "v3 v2 m5 m4"},
+		"never the last of a region":      {9, "", fsm.ProviderStandby, map[string]string{"m4": "us", "m5": "us", "v2": "cn"}, "v3 m5"},
 	} {
-		var got []string
-		for _, n := range PickRemovals(nodes, tt.n, "lead", tt.live, tt.voters, tt.park) {
-			got = append(got, n.ID)
-		}
-		if !slices.Equal(got, tt.want) {
-			t.Errorf("%s: %v, want %v", name, got, tt.want)
-		}
+		bubble(t, func(w *world) {
+			var loops []func(context.Context) error
+			for id, held := range map[string]int{"n1": 0, "v2": 1, "v3": 0, "m4": 50, "m5": 9} {
+				w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Region: tt.regions[id]}})
+				if held > 0 {
+					w.heavy(held, id)
+					w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
+				}
+				if id != tt.down {
+					loops = append(loops, w.beating(id))
+				}
+			}
+			w.open("n1", "v2", "v3", "m4", "m5")
+			defer w.lead(loops...)()
+			w.after(time.Minute)
+			l, p := w.leader(), &ScalePlan{}
+			l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "v2": true, "v3": true} }
+			l.planRemovals(p, w.store.Read(), &fsm.Autoscale{Provider: tt.provider}, tt.n)
+			var got []string
+			for _, step := range p.Steps {
+				got = append(got, step.Name)
+			}
+			if !slices.Equal(got, strings.Fields(tt.want)) {
+				t.Errorf("%s: %v, want %s; %q", name, got, tt.want, p.Explanation)
+			}
+		})
 	}
 }
 
@@ -163,6 +182,8 @@ type fakeProvider struct {
 	mu       sync.Mutex
 	requests []string
 	failing  int
+	// hangs: no call ends before its time is up.
+	hangs bool
 }
 
 func (p *fakeProvider) call(kind, request string) error {
@@ -176,7 +197,14 @@ func (p *fakeProvider) call(kind, request string) error {
 	return nil
 }
 
-func (p *fakeProvider) Add(_ context.Context, request string) error { return p.call("add", request) }
+func (p *fakeProvider) Add(ctx context.Context, request string) error {
+	err := p.call("add", request)
+	if p.hangs {
+		<-ctx.Done()
+		return errors.New("killed")
+	}
+	return err
+}
 
 func (p *fakeProvider) Remove(_ context.Context, request string, n *fsm.Node) error {
 	return p.call("remove "+n.Name, request)
@@ -208,8 +236,11 @@ func TestScaleUpSurvivesFailover(t *testing.T) {
 		}
 		defer w.lead(scaled2(w, p).autoscale, w.beating("n1"))()
 		w.after(20 * time.Second)
+		w.register("n2", 1, 100)
+		w.register("n3", 1, 100)
+		w.after(10 * time.Second)
 		e := w.lastScale()
-		if !e.Ended() || e.Steps[0].State != fsm.ScaleDone || e.Steps[1].State != fsm.ScaleDone {
+		if !e.Ended() || e.Steps[0].Name != "n2" || e.Steps[1].Name != "n3" || e.Steps[0].State != fsm.ScaleDone || e.Steps[1].State != fsm.ScaleDone {
 			t.Fatalf("%+v", e)
 		}
 		seen := map[string]int{}

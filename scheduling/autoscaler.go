@@ -1,9 +1,7 @@
 package scheduling
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -30,6 +28,7 @@ func (l *Leader) autoscale(ctx context.Context) error {
 	defer tick.Stop()
 	var samples []LoadSample
 	var correction fsm.Duration
+	hindrance := ""
 	for {
 		select {
 		case <-ctx.Done():
@@ -41,18 +40,22 @@ func (l *Leader) autoscale(ctx context.Context) error {
 		if correction != v.Correction() { // the samples are of another clock
 			correction, samples = v.Correction(), nil
 		}
-		if !s.Autoscale.On() {
+		if now := l.Clock.NowIn(v); s.Autoscale.On() {
+			samples = append(samples, l.sample(v, &s.Autoscale, now))
+			samples = trimSamples(samples, now.Add(-s.Autoscale.WithDefaults().Window))
+		} else {
 			samples = nil
-			continue
 		}
-		now := l.Clock.NowIn(v)
-		samples = append(samples, l.sample(v, now))
-		samples = trimSamples(samples, now.Add(-s.Autoscale.WithDefaults().Window))
-		if e := lastScaling(v); e != nil && !e.Ended() {
+		switch e := lastScaling(v); {
+		case l.noteJoined(ctx, v):
+		case e != nil && !e.Ended():
 			l.carryOut(ctx, e)
-			continue
+		case s.Autoscale.On():
+			before := hindrance
+			if hindrance = l.startScaling(ctx, v, samples); hindrance != "" && hindrance != before {
+				l.Logger.Warn("the size of the cluster is not changed as its load asks", "reason", hindrance)
+			}
 		}
-		l.startScaling(ctx, v, samples)
 	}
 }
 
@@ -72,7 +75,7 @@ func lastScaling(v *fsm.View) (last *fsm.ScaleEvent) {
 }
 
 // sample counts what runs, and what waits for nothing but room on a machine.
-func (l *Leader) sample(v *fsm.View, now fsm.Time) LoadSample {
+func (l *Leader) sample(v *fsm.View, settings *fsm.Autoscale, now fsm.Time) LoadSample {
 	s := LoadSample{At: now}
 	for _, n := range l.inUse(v) {
 		s.Nodes++
@@ -83,29 +86,38 @@ func (l *Leader) sample(v *fsm.View, now fsm.Time) LoadSample {
 			s.Running += h.Weight
 		}
 	}
-	demand := placement.NewDemand(v, l.rules, l.machines(v), now)
+	demand := placement.NewDemand(v, l.rules, l.newMachines(v, settings), now)
 	for p := range v.Pending() {
 		if demand.Helps(p) {
 			s.Waiting += p.Weight
+		} else {
+			s.Uncounted += p.Weight
 		}
 	}
+	s.wanted = demand.Wanted
 	return s
 }
 
-// machines lists what a new machine is taken to be like: the nodes in use and on standby.
-func (l *Leader) machines(v *fsm.View) []*fsm.Node {
-	nodes := l.inUse(v)
-	for n := range v.Nodes() {
-		if n.Status == fsm.NodeStandby {
-			nodes = append(nodes, n)
-		}
+// newMachines lists what one more node is taken to be like. It is one on standby; or like those that the provider has
+// made before, else like those in use, under another name.
+func (l *Leader) newMachines(v *fsm.View, s *fsm.Autoscale) (like []*fsm.Node) {
+	if !s.Buys() {
+		return l.onStandby(v)
 	}
-	return nodes
+	nodes := boughtNodes(v)
+	if len(nodes) == 0 {
+		nodes = l.inUse(v)
+	}
+	for _, n := range nodes {
+		other := *n
+		other.Name += "0" // a pattern for the names of many still matches, the name of one does not
+		like = append(like, &other)
+	}
+	return like
 }
 
 // inUse lists the nodes that are ready and in touch.
-func (l *Leader) inUse(v *fsm.View) []*fsm.Node {
-	var nodes []*fsm.Node
+func (l *Leader) inUse(v *fsm.View) (nodes []*fsm.Node) {
 	for n := range v.Nodes() {
 		if n.Status == fsm.NodeReady && l.Health(n.ID) != model.HealthDown {
 			nodes = append(nodes, n)
@@ -114,96 +126,33 @@ func (l *Leader) inUse(v *fsm.View) []*fsm.Node {
 	return nodes
 }
 
-// startScaling decides, and records the decision with its figures.
-func (l *Leader) startScaling(ctx context.Context, v *fsm.View, samples []LoadSample) {
+// onStandby lists the nodes that could be put into use.
+func (l *Leader) onStandby(v *fsm.View) (nodes []*fsm.Node) {
+	for n := range v.Nodes() {
+		if n.Status == fsm.NodeStandby && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
+}
+
+// startScaling decides, and records the decision with its figures. It returns why a change that the load asks for is
+// not made; "" if there is no such change.
+func (l *Leader) startScaling(ctx context.Context, v *fsm.View, samples []LoadSample) (hindrance string) {
 	settings := v.Settings()
-	in := ScaleInput{Now: l.Clock.NowIn(v), Settings: settings.Autoscale, Samples: samples}
+	p := l.planScaling(v, settings.Autoscale, samples, lastChange(v))
+	if len(p.Steps) == 0 {
+		return p.hindrance
+	}
+	l.Logger.Info("changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
+	l.commit(ctx, fsm.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
+	return ""
+}
+
+// lastChange returns when the last change of size ended or, if it is under way, began; 0 if there was none.
+func lastChange(v *fsm.View) fsm.Time {
 	if last := lastScaling(v); last != nil {
-		in.LastChange = max(last.At, last.EndedAt)
+		return max(last.At, last.EndedAt)
 	}
-	d := DecideScale(in)
-	now := samples[len(samples)-1]
-	e := fsm.ScaleEvent{
-		Kind: fsm.ScaleUp, At: in.Now, Nodes: now.Nodes, Load: d.Load,
-		Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity, Reason: d.Reason,
-	}
-	switch {
-	case d.Delta > 0:
-		e.Steps = l.additions(v, &settings.Autoscale, d.Delta)
-	case d.Delta < 0:
-		e.Kind, e.Steps = fsm.ScaleDown, l.removals(v, &settings.Autoscale, -d.Delta)
-	}
-	if len(e.Steps) == 0 {
-		return // nothing to do, or nothing that can be done
-	}
-	e.Want = e.Nodes + len(e.Steps)
-	if e.Kind == fsm.ScaleDown {
-		e.Want = e.Nodes - len(e.Steps)
-	}
-	l.Logger.Info("changing the size of the cluster", "kind", e.Kind, "nodes", e.Nodes, "want", e.Want, "reason", e.Reason)
-	l.commit(ctx, fsm.OpStartScaling, fsm.StartScaling{Event: e, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
-}
-
-// additions are the steps of growing by n. Of nodes on standby there may be fewer.
-func (l *Leader) additions(v *fsm.View, s *fsm.Autoscale, n int) []fsm.ScaleStep {
-	if s.Provider != fsm.ProviderStandby {
-		return make([]fsm.ScaleStep, n)
-	}
-	var steps []fsm.ScaleStep
-	for node := range v.Nodes() {
-		if node.Status == fsm.NodeStandby && l.Health(node.ID) == model.HealthOK && len(steps) < n {
-			steps = append(steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
-		}
-	}
-	return steps
-}
-
-// removals are the steps of shrinking by n, as far as that is safe.
-func (l *Leader) removals(v *fsm.View, s *fsm.Autoscale, n int) []fsm.ScaleStep {
-	voters := map[string]bool{}
-	if l.Voters != nil {
-		voters = l.Voters()
-	}
-	live := 0
-	for id := range voters {
-		if l.Health(id) == model.HealthOK {
-			live++
-		}
-	}
-	var nodes []Removable
-	for _, node := range l.inUse(v) {
-		r := Removable{Node: node, Voter: voters[node.ID]}
-		for h := range v.HeldBy(node.ID) {
-			r.Held += h.Weight
-		}
-		nodes = append(nodes, r)
-	}
-	var steps []fsm.ScaleStep
-	for _, node := range PickRemovals(nodes, n, l.Self, live, len(voters), s.Provider == fsm.ProviderStandby) {
-		steps = append(steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
-	}
-	return steps
-}
-
-// Plan is what the autoscaler would do now, by one look: for people who try
-// settings out. Names are of the nodes that would be used or given up.
-func (l *Leader) Plan(s fsm.Autoscale) (d ScaleDecision, sample LoadSample, names []string) {
-	v := l.Store.Read()
-	now := l.Clock.Now()
-	sample = l.sample(v, now)
-	early := sample
-	early.At = now.Add(-s.WithDefaults().Window)
-	d = DecideScale(ScaleInput{Now: now, Settings: s, Samples: []LoadSample{early, sample}})
-	var steps []fsm.ScaleStep
-	switch {
-	case d.Delta > 0:
-		steps = l.additions(v, &s, d.Delta)
-	case d.Delta < 0:
-		steps = l.removals(v, &s, -d.Delta)
-	}
-	for i := range steps {
-		names = append(names, cmp.Or(steps[i].Name, "a new node"))
-	}
-	slices.Sort(names)
-	return d, sample, names
+	return 0
 }

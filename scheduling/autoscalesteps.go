@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -25,8 +26,10 @@ const (
 const leaveWithin = fsm.Duration(10 * time.Minute)
 
 var (
-	errNoStandby = errors.New("the node is not on standby any more")
-	errTakenBack = errors.New("its status was changed by somebody else")
+	errNoStandby = errors.New(model.ScaleCalledOff + "the node is not on standby any more")
+	errTakenBack = errors.New(model.ScaleCalledOff + "its status was changed by somebody else")
+	errTurnedOff = errors.New(model.ScaleCalledOff + "autoscaling was turned off")
+	errNeeded    = errors.New(model.ScaleCalledOff + "the node is needed by now")
 	errStillHere = errors.New("the provider has not stopped it")
 )
 
@@ -64,19 +67,81 @@ func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i 
 		to.Tries++
 		to.Error = err.Error()
 		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
-		if to.Tries >= maxScaleTries || errors.Is(err, errTakenBack) || errors.Is(err, errNoStandby) || errors.Is(err, errStillHere) {
+		if to.Tries >= maxScaleTries || isFinal(err) {
 			to.State = fsm.ScaleFailed
 			l.giveBack(ctx, v, e, &from)
 		}
+		if to.State == fsm.ScaleFailed && next == model.ScaleJoining && errors.Is(err, context.DeadlineExceeded) {
+			to.State = next // a provider that did not answer may have made the machine
+		}
 	}
+	l.recordStep(ctx, e, i, to)
+}
+
+func isFinal(err error) bool {
+	return slices.ContainsFunc([]error{errTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
+}
+
+func (l *Leader) recordStep(ctx context.Context, e *fsm.ScaleEvent, i int, to fsm.ScaleStep) {
+	from := &e.Steps[i]
 	l.commit(ctx, fsm.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
 		"a step was not recorded; it is taken again", "request", from.Request)
+}
+
+// boughtNodes returns the nodes that have joined for a request, as far as they are known still.
+func boughtNodes(v *fsm.View) (nodes []*fsm.Node) {
+	for e := range v.ScaleEvents() {
+		for i := range e.Steps {
+			if n := v.Node(e.Steps[i].Node); n != nil && e.Kind == fsm.ScaleUp && n.JoinedAt >= e.At {
+				nodes = append(nodes, n)
+			}
+		}
+	}
+	return nodes
+}
+
+// noteJoined takes a node that has joined since a request for the machine of that, one at a time, and reports whether
+// there was one. A node does not know its request: any new one counts.
+func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
+	for e := range v.ScaleEvents() {
+		i := slices.IndexFunc(e.Steps, func(s fsm.ScaleStep) bool { return s.State == model.ScaleJoining || s.State == model.ScaleMissing })
+		if i < 0 {
+			continue
+		}
+		taken := boughtNodes(v)
+		for n := range v.Nodes() {
+			if n.JoinedAt >= e.At && !slices.Contains(taken, n) {
+				to := e.Steps[i]
+				to.State, to.Node, to.Name, to.Error = fsm.ScaleDone, n.ID, n.Name, ""
+				l.recordStep(ctx, e, i, to)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// grow does what comes next for a node that is added.
+func (l *Leader) grow(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) (next string, err error) {
+	s := v.Settings().Autoscale.WithDefaults()
+	switch {
+	case step.State == model.ScaleJoining && l.Clock.NowIn(v) > step.Since.Add(s.JoinWithin):
+		l.Logger.Error("a machine that was asked for has not joined; no more are bought until it does, or until: rota autoscale resume", "request", step.Request)
+		return model.ScaleMissing, nil
+	case step.State == model.ScaleJoining:
+		return step.State, nil
+	case !s.On():
+		return "", errTurnedOff
+	case s.Buys() && v.Settings().Format >= model.FleetFormat:
+		return model.ScaleJoining, l.addNode(ctx, v, step)
+	}
+	return fsm.ScaleDone, l.addNode(ctx, v, step)
 }
 
 // takeStep does what comes next, and returns the state that it leads to.
 func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, step *fsm.ScaleStep) (next string, err error) {
 	if e.Kind == fsm.ScaleUp {
-		return fsm.ScaleDone, l.addNode(ctx, v, step)
+		return l.grow(ctx, v, step)
 	}
 	n := v.Node(step.Node)
 	if n == nil || n.Status == fsm.NodeLeft || (n.Status == fsm.NodeStandby && n.StatusSetBy == scaler) {
@@ -84,6 +149,14 @@ func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 	}
 	if step.State != fsm.ScalePending && (n.Status != fsm.NodeDraining || n.StatusSetBy != scaler) {
 		return "", errTakenBack
+	}
+	if settings := &v.Settings().Autoscale; step.State != fsm.ScaleLeaving && step.Tries == 0 { // the provider was not asked yet
+		if !settings.On() {
+			return "", errTurnedOff
+		}
+		if why := l.needs(v, settings, goneBefore(e, step)).whyKeep(n); why != "" {
+			return "", fmt.Errorf("%w: %s", errNeeded, why)
+		}
 	}
 	switch step.State {
 	case fsm.ScalePending:
@@ -106,6 +179,17 @@ func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 	return step.State, nil
 }
 
+// goneBefore returns the IDs of the nodes of an event that count as given up when a step is checked.
+func goneBefore(e *fsm.ScaleEvent, step *fsm.ScaleStep) map[string]bool {
+	gone, earlier := map[string]bool{}, true
+	for i := range e.Steps {
+		other := &e.Steps[i]
+		earlier = earlier && other.Request != step.Request
+		gone[other.Node] = earlier && other.State != fsm.ScaleFailed || other.State == fsm.ScaleLeaving
+	}
+	return gone
+}
+
 func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) error {
 	s := v.Settings().Autoscale.WithDefaults()
 	if s.Provider == fsm.ProviderStandby {
@@ -123,6 +207,9 @@ func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) 
 
 // ask makes one call of the provider, within its time.
 func (l *Leader) ask(ctx context.Context, s *fsm.Autoscale, call func(context.Context, NodeProvider) error) error {
+	if !s.On() {
+		return errTurnedOff
+	}
 	if l.Provider == nil {
 		return fmt.Errorf("%w: this node has no provider of nodes", fsm.ErrInvalid)
 	}
@@ -132,7 +219,10 @@ func (l *Leader) ask(ctx context.Context, s *fsm.Autoscale, call func(context.Co
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(s.Timeout))
 	defer cancel()
-	return call(ctx, p)
+	if err = call(ctx, p); err != nil && ctx.Err() != nil && !errors.Is(err, ctx.Err()) {
+		return fmt.Errorf("%w: %w", ctx.Err(), err)
+	}
+	return err
 }
 
 // drainNode has a node start nothing more, and end what still runs after a while.

@@ -108,7 +108,11 @@ func TestWhatMoreMachinesHelp(t *testing.T) {
 		"a pool with room for three": {one(func(s *fsm.JobSpec) { s.Tasks[0].Pools = []fsm.PoolUse{{Name: "db", Weight: 2}} }), 3},
 		"a machine that nobody has":  {one(func(s *fsm.JobSpec) { s.Constraints = []fsm.Constraint{{Attribute: "label.gpu", Value: "yes"}} }), 0},
 		"more than any machine has":  {one(func(s *fsm.JobSpec) { s.Tasks[0].Weight = 11 }), 0},
-		"its own node":               {one(func(s *fsm.JobSpec) { s.Tasks[0].Shards = &fsm.Shards{PerNode: true} }), 0},
+		"one node by its name":       {one(func(s *fsm.JobSpec) { s.Constraints = []fsm.Constraint{{Attribute: "name", Value: "n1"}} }), 0},
+		"a pattern of names": {one(func(s *fsm.JobSpec) {
+			s.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpRegexp, Value: `^n\d+$`}}
+		}), 50},
+		"its own node": {one(func(s *fsm.JobSpec) { s.Tasks[0].Shards = &fsm.Shards{PerNode: true} }), 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
@@ -122,7 +126,7 @@ func TestWhatMoreMachinesHelp(t *testing.T) {
 					w.apply(fsm.OpCutTasks, fsm.CutTasks{At: w.now(), Cuts: []fsm.Cut{{AttemptRef: s.Ref(), Nodes: []string{"n1", "n2"}}}})
 				}
 				l := w.leader()
-				if s := l.sample(w.store.Read(), w.now()); s.Waiting != c.want {
+				if s := l.sample(w.store.Read(), new(scaling(1, 9)), w.now()); s.Waiting != c.want {
 					t.Errorf("%d waits, want %d", s.Waiting, c.want)
 				}
 			})

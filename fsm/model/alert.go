@@ -16,6 +16,7 @@ const (
 const (
 	EventNodeLost        = "node_lost"
 	EventNodeFaulty      = "node_faulty"
+	EventScalingStuck    = "scaling_stuck"
 	EventNoLeader        = "no_leader"
 	EventClockOff        = "clock_off"
 	EventDiskFull        = "disk_full"
@@ -45,7 +46,10 @@ func JobEvents() []string {
 }
 
 // ClusterEvents returns the events of the cluster.
-func ClusterEvents() []string { return append(defaultClusterEvents(), EventNodeFaulty) }
+func ClusterEvents() []string { return append(defaultClusterEvents(), fleetEvents()...) }
+
+// fleetEvents returns those that FleetFormat brings.
+func fleetEvents() []string { return []string{EventNodeFaulty, EventScalingStuck} }
 
 // defaultClusterEvents returns those that the default of a receiver's on names. It cannot grow: it is stored, and older
 // formats refuse other events. So a receiver that has them all gets every event of the cluster.

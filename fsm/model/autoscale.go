@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 )
 
 // Autoscale says when the cluster grows and shrinks, and how a node is had or
@@ -11,7 +12,7 @@ import (
 type Autoscale struct {
 	// Provider is "standby", "exec" or "webhook".
 	Provider string `codec:"p,omitempty" json:"provider,omitempty"`
-	// Min and Max bound the number of nodes in use.
+	// Min and Max bound the number of nodes in use. Nothing is bought while Max machines exist, in use or not.
 	Min int `codec:"mi,omitempty" json:"min"`
 	Max int `codec:"ma,omitempty" json:"max"`
 	// UpAt and DownAt are loads: the weight that runs or waits, as a share of the
@@ -34,6 +35,24 @@ type Autoscale struct {
 	URL string `codec:"u,omitempty" json:"url,omitempty"`
 	// Timeout bounds one call of a provider.
 	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`
+	// Hours are other bounds for parts of the day. The first that holds counts.
+	Hours []ScaleHours `codec:"h,omitempty" json:"hours,omitempty"`
+	// MaxPerHour bounds the machines that are asked for within any hour. If it is 0, Max does for those that are bought.
+	MaxPerHour int `codec:"ph,omitempty" json:"max_per_hour,omitempty"`
+	// JoinWithin is how long a machine that was asked for may take to join.
+	JoinWithin Duration `codec:"jw,omitempty" json:"join_within,omitempty"`
+}
+
+// ScaleHours has the bounds of the cluster for a part of the day.
+type ScaleHours struct {
+	Hours
+	Min int `codec:"mi" json:"min"`
+	Max int `codec:"ma" json:"max"`
+}
+
+// String returns the hours as a person gives them: "sat,sun 08:00-18:00 5-20".
+func (h ScaleHours) String() string {
+	return strings.TrimSpace(fmt.Sprintf("%s %s-%s %d-%d", strings.Join(h.Days, ","), h.From, h.To, h.Min, h.Max))
 }
 
 // Providers of nodes.
@@ -49,6 +68,7 @@ const (
 // Bounds of the autoscaler's settings.
 const (
 	MaxNodes         = 1000
+	maxScaleHours    = 24
 	maxProviderArgs  = 64
 	maxProviderBytes = 4 << 10
 	maxScaleWindow   = Duration(24 * 3600 * 1e9)
@@ -60,6 +80,26 @@ const (
 // On reports whether the cluster scales itself.
 func (a *Autoscale) On() bool { return a.Provider != "" }
 
+// Buys reports whether the provider makes machines, which then have to join.
+func (a *Autoscale) Buys() bool { return a.On() && a.Provider != ProviderStandby }
+
+const defaultJoinWithin = Duration(900e9)
+
+// AdmitAutoscale refuses settings that the cluster may not write yet. A default that a client has read and sends back
+// is taken out.
+func (s *Settings) AdmitAutoscale(a *Autoscale) error {
+	if s.Format >= FleetFormat {
+		return nil
+	}
+	if a.JoinWithin == defaultJoinWithin {
+		a.JoinWithin = 0
+	}
+	if len(a.Hours) > 0 || a.MaxPerHour != 0 || a.JoinWithin != 0 {
+		return fmt.Errorf("%w: hours, max_per_hour and join_within need log format %d, the cluster writes %d", ErrFormat, FleetFormat, s.Format)
+	}
+	return nil
+}
+
 // WithDefaults fills in what is not set.
 func (a Autoscale) WithDefaults() Autoscale {
 	setDefault(&a.UpAt, 0.8)
@@ -70,6 +110,7 @@ func (a Autoscale) WithDefaults() Autoscale {
 	setDefault(&a.DownCooldown, Duration(600e9))
 	setDefault(&a.DrainFor, Duration(600e9))
 	setDefault(&a.Timeout, Duration(60e9))
+	setDefault(&a.JoinWithin, defaultJoinWithin)
 	return a
 }
 
@@ -97,6 +138,9 @@ func (a *Autoscale) validate() error {
 		{d.DownCooldown > 0 && d.DownCooldown <= maxScaleWindow, fmt.Sprintf("down_cooldown %s: want more than 0, at most %s", d.DownCooldown, maxScaleWindow)},
 		{d.DrainFor > 0 && d.DrainFor <= maxScaleWindow, fmt.Sprintf("drain_for %s: want more than 0, at most %s", d.DrainFor, maxScaleWindow)},
 		{d.Timeout >= minProviderCall && d.Timeout <= maxProviderCall, fmt.Sprintf("timeout %s: want %s to %s", d.Timeout, minProviderCall, maxProviderCall)},
+		{d.JoinWithin >= minScaleWindow && d.JoinWithin <= maxScaleWindow, fmt.Sprintf("join_within %s: want %s to %s", d.JoinWithin, minScaleWindow, maxScaleWindow)},
+		{a.MaxPerHour >= 0 && a.MaxPerHour <= MaxNodes, fmt.Sprintf("max_per_hour %d: want 1 to %d", a.MaxPerHour, MaxNodes)},
+		{len(a.Hours) <= maxScaleHours, fmt.Sprintf("hours: %d of them, at most %d are taken", len(a.Hours), maxScaleHours)},
 		{(a.Provider == ProviderExec) == (len(a.Command) > 0), "command: want a program for the provider exec, and none for others"},
 		{len(a.Command) <= maxProviderArgs && TotalBytes(a.Command) <= maxProviderBytes, fmt.Sprintf("command: at most %d words of %d bytes together", maxProviderArgs, maxProviderBytes)},
 		{(a.Provider == ProviderWebhook) == (a.URL != ""), "url: want one for the provider webhook, and none for others"},
@@ -105,6 +149,15 @@ func (a *Autoscale) validate() error {
 		if !rule.ok {
 			return fmt.Errorf("%w: autoscale: %s", ErrInvalid, rule.text)
 		}
+	}
+	v := &validator{}
+	for i, h := range a.Hours {
+		if v.hours(indexed("hours", i), &h.Hours); h.Min < 1 || h.Min > h.Max || h.Max > MaxNodes {
+			v.add(indexed("hours", i), "min %d, max %d: want 1 <= min <= max <= %d", h.Min, h.Max, MaxNodes)
+		}
+	}
+	if len(v.errs) > 0 {
+		return fmt.Errorf("%w: autoscale: %s", ErrInvalid, v.errs[0].Error())
 	}
 	return nil
 }
@@ -120,8 +173,13 @@ const (
 	ScaleDown = "down"
 )
 
-// States of a step: pending -> (draining -> removing -> leaving) -> done or failed.
+// States of a step. Down: pending -> draining -> removing -> leaving -> done. Up: pending -> joining -> done, or missing,
+// which becomes done if the machine joins after all, and written_off if an operator says that it will not. Each may fail.
 const (
+	ScaleJoining    = "joining"
+	ScaleMissing    = "missing"
+	ScaleWrittenOff = "written_off"
+
 	ScalePending  = "pending"
 	ScaleDraining = "draining"
 	ScaleRemoving = "removing"
@@ -167,7 +225,22 @@ type ScaleStep struct {
 }
 
 // Ended reports whether nothing is left to do for the step.
-func (s *ScaleStep) Ended() bool { return s.State == ScaleDone || s.State == ScaleFailed }
+func (s *ScaleStep) Ended() bool {
+	return s.State == ScaleDone || s.State == ScaleFailed || s.State == ScaleMissing || s.State == ScaleWrittenOff
+}
+
+// ScaleCalledOff begins the error of a step that was given up on purpose: it is no fault.
+const ScaleCalledOff = "called off: "
+
+// Missing returns the requests of an event whose machines were paid for, perhaps, and have not joined in time.
+func (e *ScaleEvent) Missing() (requests []string) {
+	for i := range e.Steps {
+		if e.Steps[i].State == ScaleMissing {
+			requests = append(requests, e.Steps[i].Request)
+		}
+	}
+	return requests
+}
 
 // Ended reports whether the event has been carried out, as far as it could.
 func (e *ScaleEvent) Ended() bool { return e.EndedAt != 0 }

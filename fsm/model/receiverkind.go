@@ -43,7 +43,7 @@ func makeReceiverKinds() []ReceiverKind {
 	url := []string{"url"}
 	grouped := func(more ...string) []string { return append([]string{"group_for", "quiet"}, more...) }
 	usual := slices.Concat([]string{EventFailure, EventRecovered, EventMissed, EventSlow, EventLate, EventLost}, defaultClusterEvents())
-	problems := slices.Concat(usual, []string{EventNodeFaulty, EventRetry})
+	problems := slices.Concat(usual, fleetEvents(), []string{EventRetry})
 	pings := []string{EventStart, EventSuccess, EventFailure, EventMissed}
 	return []ReceiverKind{
 		{Name: ReceiverSlack, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: second, Default: usual},

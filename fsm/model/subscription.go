@@ -55,13 +55,15 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 		}
 	}
 	lacks := func(event string) bool { return !slices.Contains(r.On, event) }
-	return !lacks(c.Event) || c.Event == EventNodeFaulty && !slices.ContainsFunc(defaultClusterEvents(), lacks)
+	return !lacks(c.Event) || slices.Contains(fleetEvents(), c.Event) && !slices.ContainsFunc(defaultClusterEvents(), lacks)
 }
 
 // CheckReceiver refuses a receiver that the cluster may not write yet.
 func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
-	if s.Format < FleetFormat && slices.Contains(r.On, EventNodeFaulty) {
-		return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, EventNodeFaulty, FleetFormat, s.Format)
+	for _, event := range fleetEvents() {
+		if s.Format < FleetFormat && slices.Contains(r.On, event) {
+			return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, event, FleetFormat, s.Format)
+		}
 	}
 	return nil
 }

@@ -165,18 +165,22 @@ func (v *validator) receiverTiming(r *ReceiverSpec) {
 		v.add("timeout", "%s is outside 0s to %s", r.Timeout, MaxNotifyTimeout)
 	}
 	v.between("quiet", int64(len(r.Quiet)), 0, MaxQuietHours)
-	for i, q := range r.Quiet {
-		path := indexed("quiet", i)
-		from, isFrom := MinuteOfDay(q.From)
-		to, isTo := MinuteOfDay(q.To)
-		switch {
-		case !isFrom || from == minutesOfDay:
-			v.add(path+" from", "%.16q: want a time of day such as \"22:00\"", q.From)
-		case !isTo:
-			v.add(path+" to", "%.16q: want a time of day such as \"07:00\"", q.To)
-		case from == to:
-			v.add(path+" to", "it equals from: for a whole day write from = \"00:00\" and to = \"24:00\"")
-		}
-		v.choices(path+" days", q.Days, Weekdays())
+	for i := range r.Quiet {
+		v.hours(indexed("quiet", i), &r.Quiet[i])
 	}
+}
+
+// hours checks all but the zone.
+func (v *validator) hours(path string, q *Hours) {
+	from, isFrom := MinuteOfDay(q.From)
+	to, isTo := MinuteOfDay(q.To)
+	switch {
+	case !isFrom || from == minutesOfDay:
+		v.add(path+" from", "%.16q: want a time of day such as \"22:00\"", q.From)
+	case !isTo:
+		v.add(path+" to", "%.16q: want a time of day such as \"07:00\"", q.To)
+	case from == to:
+		v.add(path+" to", "it equals from: for a whole day write from = \"00:00\" and to = \"24:00\"")
+	}
+	v.choices(path+" days", q.Days, Weekdays())
 }

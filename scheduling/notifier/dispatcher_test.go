@@ -269,7 +269,7 @@ func TestCoversQuietHours(t *testing.T) {
 		"02 07:00": {false, true}, "02 22:00": {false, true}, "03 23:59": {false, true}, "04 00:00": {false, false},
 	} {
 		at, err := time.Parse("2006-01-02 15:04", "2027-01-"+local)
-		if got := [2]bool{covers(&night, at), covers(&weekend, at)}; err != nil || got != want {
+		if got := [2]bool{night.Covers(at), weekend.Covers(at)}; err != nil || got != want {
 			t.Errorf("%s: night and weekend are %v, want %v (%v)", local, got, want, err)
 		}
 	}

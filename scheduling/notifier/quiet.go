@@ -1,7 +1,6 @@
 package notifier
 
 import (
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -21,7 +20,7 @@ func InQuietHours(spec *model.ReceiverSpec, now fsm.Time) bool {
 // next full minute: the clock of a zone may jump, and one quiet time may go over into another.
 func (z zones) quietUntil(spec *model.ReceiverSpec, now fsm.Time) fsm.Time {
 	for i := range spec.Quiet {
-		if zone := z.of(spec.Quiet[i].Timezone); zone != nil && covers(&spec.Quiet[i], now.Time().In(zone)) {
+		if zone := z.of(spec.Quiet[i].Timezone); zone != nil && spec.Quiet[i].Covers(now.Time().In(zone)) {
 			return model.At(now.Time().Truncate(time.Minute).Add(time.Minute))
 		}
 	}
@@ -36,16 +35,4 @@ func (z zones) of(name string) *time.Location {
 		z[name] = zone
 	}
 	return zone
-}
-
-// covers reports whether a local time lies in the quiet hours.
-func covers(q *model.QuietHours, local time.Time) bool {
-	from, _ := model.MinuteOfDay(q.From)
-	to, _ := model.MinuteOfDay(q.To)
-	minute, day := local.Hour()*60+local.Minute(), local.Weekday()
-	begins := func(day time.Weekday) bool { return len(q.Days) == 0 || slices.Contains(q.Days, model.Weekdays()[day]) }
-	if from < to {
-		return begins(day) && from <= minute && minute < to
-	}
-	return begins(day) && from <= minute || begins((day+6)%7) && minute < to
 }

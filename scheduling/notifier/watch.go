@@ -113,6 +113,8 @@ func endOf(t topic, reports bool) string {
 	switch {
 	case t.event == model.EventReceiverFailing:
 		return "receiver " + t.subject + " no longer fails"
+	case t.event == model.EventScalingStuck:
+		return "autoscaling goes on"
 	case t.subject == "":
 		return "cluster time agrees with the clocks of the nodes again"
 	case !reports:

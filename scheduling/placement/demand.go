@@ -1,8 +1,6 @@
 package placement
 
 import (
-	"slices"
-
 	"github.com/rota-scheduler/rota/fsm"
 )
 
@@ -17,6 +15,8 @@ type Demand struct {
 	// nodes are what a new machine is taken to be like.
 	nodes []*fsm.Node
 	fits  map[fitKey]bool
+	// Wanted are the IDs of those nodes that may take some of the work that waits for room.
+	Wanted map[string]bool
 }
 
 type fitKey struct {
@@ -26,7 +26,7 @@ type fitKey struct {
 
 // NewDemand returns the demand for machines such as the given nodes.
 func NewDemand(v *fsm.View, rules *RuleBook, nodes []*fsm.Node, now fsm.Time) *Demand {
-	return &Demand{view: v, now: now, rules: rules, pools: emptyCluster(v, now), nodes: nodes, fits: map[fitKey]bool{}}
+	return &Demand{view: v, now: now, rules: rules, pools: emptyCluster(v, now), nodes: nodes, fits: map[fitKey]bool{}, Wanted: map[string]bool{}}
 }
 
 // Helps reports whether a pending shard would start if there were more machines. What
@@ -36,7 +36,7 @@ func (d *Demand) Helps(s *fsm.Shard) bool {
 	run := d.view.Run(s.RunID)
 	start, waits := readiness(d.view, run, s, d.now)
 	switch {
-	case waits != noObstacle || start > d.now || s.NodeID != "":
+	case waits != noObstacle || start > d.now || s.NodeID != "" || s.Uncut || len(s.Among) > 0:
 		return false
 	case !run.Opened && !d.view.ConditionMet(run): // it would wait on the machine
 		return false
@@ -44,7 +44,11 @@ func (d *Demand) Helps(s *fsm.Shard) bool {
 	key := fitKey{d.rules.Of(d.view, s.JobKey(), s.Version, s.Task), s.Weight}
 	fits, known := d.fits[key]
 	if !known {
-		fits = slices.ContainsFunc(d.nodes, func(n *fsm.Node) bool { return mayEverTake(n, key.rules, key.weight) })
+		for _, n := range d.nodes {
+			if mayEverTake(n, key.rules, key.weight) {
+				fits, d.Wanted[n.ID] = true, true
+			}
+		}
 		d.fits[key] = fits
 	}
 	use := &Request{Pools: s.Pools, Line: s.Line}

@@ -53,6 +53,11 @@ func (c *Client) Autoscale(ctx context.Context) (Autoscale, error) {
 	return readOne[Autoscale](ctx, c, "/v1/autoscale", url.Values{}, Read{})
 }
 
+// ResumeAutoscale writes off the machines that have not joined, so that others may be bought.
+func (c *Client) ResumeAutoscale(ctx context.Context) (Autoscale, error) {
+	return write[Autoscale](ctx, c, request{method: http.MethodPost, path: "/v1/autoscale/resume"})
+}
+
 // PlanAutoscale asks what settings would do right now; nil means those that there
 // are.
 func (c *Client) PlanAutoscale(ctx context.Context, s *model.Autoscale) (ScalePlan, error) {

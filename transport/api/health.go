@@ -34,6 +34,7 @@ const (
 	CheckWaiting   = "waiting"
 	CheckReceivers = "receivers"
 	CheckCalendars = "calendars"
+	CheckScaling   = "scaling"
 	CheckOutage    = "outage"
 )
 
@@ -41,7 +42,7 @@ const (
 func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckStarts, CheckQuorum, CheckState, CheckClocks, CheckDisks, CheckBackups,
-		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckOutage,
+		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
 	}
 }
 

@@ -232,6 +232,8 @@ type ScalePlan struct {
 	Reason   string  `json:"reason"`
 	// Names are the nodes that would be used or given up.
 	Names []string `json:"names,omitempty"`
+	// Steps explain the way from the load to the change, a sentence for each.
+	Steps []string `json:"steps,omitempty"`
 }
 
 // RTT is the answer of GET /v1/nodes/rtt: round trips as the answering node

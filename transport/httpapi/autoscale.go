@@ -1,11 +1,15 @@
 package httpapi
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -13,14 +17,49 @@ import (
 // them, the newest first.
 func (a *API) getAutoscale(*http.Request) (reader, error) {
 	return func(v views) (reply, error) {
-		s := v.watch.Settings()
-		events := []fsm.ScaleEvent{}
-		for e := range v.watch.ScaleEvents() {
-			events = append(events, *e)
-		}
-		slices.Reverse(events)
-		return reply{body: api.Autoscale{Settings: s.Autoscale.WithDefaults(), Events: events, Index: v.index()}}, nil
+		return reply{body: autoscaleOf(v.watch, v.index())}, nil
 	}, nil
+}
+
+func autoscaleOf(v *fsm.View, index uint64) api.Autoscale {
+	events := []fsm.ScaleEvent{}
+	for e := range v.ScaleEvents() {
+		events = append(events, *e)
+	}
+	slices.Reverse(events)
+	return api.Autoscale{Settings: v.Settings().Autoscale.WithDefaults(), Events: events, Index: index}
+}
+
+// resumeAutoscale serves POST /v1/autoscale/resume.
+func (a *API) resumeAutoscale(w http.ResponseWriter, r *http.Request) error {
+	if err := decodeBody(r, &struct{}{}); err != nil {
+		return err
+	}
+	for _, e := range slices.Collect(a.cfg.Store.Read().ScaleEvents()) {
+		for i, step := range e.Steps {
+			if step.State != model.ScaleMissing {
+				continue
+			}
+			cmd := &fsm.AdvanceScaling{At: a.cfg.Clock(), Index: e.Index, Step: i, From: step.State, Tries: step.Tries, To: step}
+			cmd.To.State = model.ScaleWrittenOff
+			if _, _, err := a.propose(r, fsm.OpAdvanceScaling, cmd); err != nil && !errors.Is(err, fsm.ErrStale) { // it has just joined
+				return err
+			}
+		}
+	}
+	v := a.cfg.Store.Read()
+	setIndex(w, v.Index())
+	return writeJSON(w, http.StatusOK, autoscaleOf(v, v.Index()))
+}
+
+// checkZones refuses hours in a zone that is not known.
+func checkZones(s *fsm.Autoscale) error {
+	for i, h := range s.Hours {
+		if _, err := time.LoadLocation(h.Timezone); err != nil || h.Timezone == "Local" {
+			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: want an IANA name such as Europe/Berlin", fsm.ErrInvalid, i, h.Timezone)
+		}
+	}
+	return nil
 }
 
 // planAutoscale serves POST /v1/autoscale/plan: what settings, or those that there
@@ -33,7 +72,7 @@ func (a *API) planAutoscale(w http.ResponseWriter, r *http.Request) error {
 	if !settings.Autoscale.On() {
 		return fmt.Errorf("%w: autoscale: no provider is set", fsm.ErrInvalid)
 	}
-	if err := settings.Validate(); err != nil {
+	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale)); err != nil {
 		return err
 	}
 	plan, err := a.cfg.Cluster.PlanScale(settings.Autoscale)

@@ -40,7 +40,8 @@ func (a *API) Health(ctx context.Context) *query.Health {
 // leader. On the leader it asks no other node.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
 	c := a.cluster(ctx)
-	h := query.Health{Now: a.cfg.Clock(), Nodes: c.members(a.cfg.Store.Read())}
+	v := a.cfg.Store.Read()
+	h := query.Health{View: v, Now: a.cfg.Clock(), Nodes: c.members(v)}
 	return h.Conditions()
 }
 

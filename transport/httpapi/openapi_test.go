@@ -122,6 +122,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"DELETE", "/v1/jobs/b", nil},
 		{"PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"standby","min":3,"max":5}}`)},
 		{"POST", "/v1/autoscale/plan", nil},
+		{"POST", "/v1/autoscale/resume", nil},
 		{"POST", "/v1/import", api.ImportRequest{Format: "dkron", Files: []api.JobFile{{Text: "{}"}}}},
 		{"PUT", "/v1/clock", api.SetClock{Time: start, DryRun: true}},
 		{"POST", "/v1/leader/transfer", nil},

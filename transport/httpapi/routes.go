@@ -203,6 +203,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Set cluster time", "", optional[api.SetClock](), jsonBody[api.ClockChange]()}},
 		{"GET", "/v1/autoscale", viewers, a.read(a.getAutoscale),
 			about{"The autoscaler's settings and decisions", readParameters, none(), jsonBody[api.Autoscale]()}},
+		{"POST", "/v1/autoscale/resume", admins, a.write(a.resumeAutoscale),
+			about{"Write off the machines that have not joined, and buy again", "", none(), jsonBody[api.Autoscale]()}},
 		{"POST", "/v1/autoscale/plan", admins, a.write(a.planAutoscale),
 			about{"What the autoscaler would do now", "", optional[fsm.Autoscale](), jsonBody[api.ScalePlan]()}},
 		{"GET", api.BackupPath, admins, a.getBackup,

@@ -29,7 +29,7 @@ func (a *API) putSettings(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	next := body.ClusterSettings.Normalise()
-	if err := next.Validate(); err != nil {
+	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale), a.cfg.Store.Read().Settings().AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
 	_, index, err := a.propose(r, fsm.OpPutSettings, &fsm.PutSettings{

@@ -63,10 +63,10 @@ func (c *cluster) PlanScale(s fsm.Autoscale) (api.ScalePlan, error) {
 	if term == nil || !c.IsLeader() {
 		return api.ScalePlan{}, transport.ErrNoLeader
 	}
-	d, now, names := term.Plan(s)
+	p := term.Plan(s)
 	return api.ScalePlan{
-		Nodes: now.Nodes, Delta: d.Delta, Load: d.Load, Running: now.Running, Waiting: now.Waiting,
-		Capacity: now.Capacity, Reason: d.Reason, Names: names,
+		Nodes: p.Nodes, Delta: p.Want - p.Nodes, Load: p.Load, Running: p.Running, Waiting: p.Waiting,
+		Capacity: p.Capacity, Reason: p.Reason, Names: p.Names(), Steps: p.Explanation,
 	}, nil
 }
 

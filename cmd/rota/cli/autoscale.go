@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -32,7 +33,7 @@ func (a *app) autoscaleCommand() *cobra.Command {
 		}),
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the present load would lead to")
-	cmd.AddCommand(a.autoscaleSetCommand(), &cobra.Command{
+	cmd.AddCommand(a.autoscaleSetCommand(), a.autoscaleResumeCommand(), &cobra.Command{
 		Use:   "off",
 		Short: "Leave the size of the cluster as it is",
 		Args:  cobra.NoArgs,
@@ -43,18 +44,42 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	return cmd
 }
 
+func (a *app) autoscaleResumeCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "resume",
+		Short: "Write off the machines that have not joined, and buy again",
+		Long: `Write off the machines that were asked for and have not joined: they count no more, and others
+may be bought. End them at the provider first, since rota cannot, and mend what kept them out.`,
+		Args: cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			s, err := client.ResumeAutoscale(cmd.Context())
+			if err != nil {
+				return err
+			}
+			return a.say(cmd, s, "No machine counts as missing any more.")
+		}),
+	}
+}
+
 const autoscaleSetHelp = `Have the cluster grow and shrink between --min and --max nodes in use. What is not given stays
-as it is.
+as it is. --hours gives other bounds to a part of the day, as "[DAYS] FROM-TO MIN-MAX". It may be
+repeated, and the first that holds counts; --hours none removes them.
 
 The load is the weight that runs or waits for room, as a share of the capacity of the ready nodes,
 averaged over --window. Work that waits for a pool, another run or its own node does not count, nor
-work that no node could take. A new leader begins a new window.
+work that one more node could not take. That node is taken to be one on standby, or like those that
+the provider has made before, else like those in use. A new leader begins a new window.
 
-At --scale-up-at or more, --step of the nodes are added, at least one. Below --scale-down-at as many
-are given up, but not so many that the load would pass the middle of the two. Nodes that hold least
-go first, those without a vote before others, never the leader. Each is drained for --drain-for,
-handed to the provider, and left once it is silent. At most one voter goes at a time, and only while
-the rest are a majority of all. To keep a node, set it ready.
+At --scale-up-at or more, --step of the nodes are added, at least one, and at most --max-per-hour
+in any hour. Nothing is bought while --max machines exist: those that are down, faulty or drained
+count too, until they are removed. Nor while one is yet to join. After --join-within it is missing,
+which is an alert, until it joins or "rota autoscale resume" writes it off.
+
+Below --scale-down-at as many are given up, but not so many that the load would pass the middle of
+the two. Nodes that hold least go first, those without a vote before others; never the leader, nor
+the last of a region. At most one voter goes at a time, and only while the rest are a majority of
+all. Each is drained for --drain-for, checked again, handed to the provider, and left once it is
+silent. To keep a node, set it ready.
 
 The provider adds and removes machines:
 
@@ -73,13 +98,15 @@ twice on a name. After ten failures a step is given up.`
 
 func (a *app) autoscaleSetCommand() *cobra.Command {
 	var given model.Autoscale
+	var hours hoursFlags
 	var dryRun bool
 	cmd := &cobra.Command{
 		Use:   "set [-- COMMAND [ARG…]]",
 		Short: "Have the cluster scale itself; what is not given stays as it is",
 		Long:  autoscaleSetHelp,
 		Example: `  rota autoscale set --provider standby --min 3 --max 9 --dry-run
-  rota autoscale set --provider exec --min 3 --max 9 -- /usr/local/bin/machines --zone a`,
+  rota autoscale set --provider exec --min 3 --max 9 -- /usr/local/bin/machines --zone a
+  rota autoscale set --hours "mon-fri 08:00-19:00 6-20" --timezone Europe/Berlin`,
 		Args: cobra.ArbitraryArgs,
 	}
 	f := cmd.Flags()
@@ -89,6 +116,9 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 	f.Float64Var(&given.UpAt, "scale-up-at", 0, "load from which on nodes are added (0.8)")
 	f.Float64Var(&given.DownAt, "scale-down-at", 0, "load below which nodes are given up (0.3)")
 	f.Float64Var(&given.Step, "step", 0, "share of the nodes that is added or given up at a time (0.25)")
+	f.IntVar(&given.MaxPerHour, "max-per-hour", 0, "most nodes that are added in any hour (--max, for those that are bought)")
+	f.StringArrayVar(&hours.texts, "hours", nil, `other bounds for a part of the day, such as "mon-fri 08:00-19:00 6-20"`)
+	f.StringVar(&hours.zone, "timezone", "", "IANA name of the zone of all --hours (UTC)")
 	for name, field := range map[string]struct {
 		to    *model.Duration
 		usage string
@@ -97,14 +127,19 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 		"up-cooldown":   {&given.UpCooldown, "least time between a change and adding nodes (3m)"},
 		"down-cooldown": {&given.DownCooldown, "least time between a change and giving nodes up (10m)"},
 		"drain-for":     {&given.DrainFor, "how long work may go on on a node that is given up (10m)"},
+		"join-within":   {&given.JoinWithin, "how long a machine that was asked for may take to join (15m)"},
 		"timeout":       {&given.Timeout, "bound of one call of the provider (1m)"},
 	} {
 		f.Var((*input.DurationFlag)(field.to), name, field.usage)
 	}
 	f.StringVar(&given.URL, "url", "", "where the webhook provider posts to")
 	f.BoolVar(&dryRun, "dry-run", false, "show what these settings would do at the present load, and change nothing")
+	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error { return hours.parse(cmd) }
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-		change := func(s *model.Autoscale) { mergeScaling(cmd, s, &given, args) }
+		change := func(s *model.Autoscale) {
+			mergeScaling(cmd, s, &given, args)
+			hours.merge(s)
+		}
 		if dryRun {
 			return a.planScale(cmd, client, change)
 		}
@@ -133,6 +168,8 @@ func mergeScaling(cmd *cobra.Command, s, given *model.Autoscale, command []strin
 	take("down-cooldown", func() { s.DownCooldown = given.DownCooldown })
 	take("drain-for", func() { s.DrainFor = given.DrainFor })
 	take("timeout", func() { s.Timeout = given.Timeout })
+	take("max-per-hour", func() { s.MaxPerHour = given.MaxPerHour })
+	take("join-within", func() { s.JoinWithin = given.JoinWithin })
 	take("url", func() { s.URL = given.URL })
 	if len(command) > 0 {
 		s.Command = command
@@ -154,7 +191,14 @@ func (a *app) planScale(cmd *cobra.Command, client *api.Client, change func(*mod
 	if err != nil {
 		return err
 	}
-	return a.say(cmd, p, "%s\n%d nodes are in use: %d of %d run, %d waits.\n%s", planned(&p), p.Nodes, p.Running, p.Capacity, p.Waiting, sentence(p.Reason))
+	if len(p.Steps) == 0 { // of an older leader
+		p.Steps = []string{p.Reason}
+	}
+	text := planned(&p)
+	for i, step := range p.Steps {
+		text += fmt.Sprintf("\n%2d. %s", i+1, render.Clean(sentence(step)))
+	}
+	return a.say(cmd, p, "%s", text)
 }
 
 func planned(p *api.ScalePlan) string {
@@ -172,7 +216,15 @@ func (a *app) writeScaling(w io.Writer, s *api.Autoscale, screen render.Screen) 
 	if _, err := fmt.Fprintln(w, describeScaling(&s.Settings)); err != nil || len(s.Events) == 0 {
 		return err
 	}
-	if _, err := fmt.Fprintln(w); err != nil {
+	var missing []string
+	for i := range s.Events {
+		missing = append(missing, s.Events[i].Missing()...)
+	}
+	note := ""
+	if len(missing) > 0 {
+		note = fmt.Sprintf("Nothing is bought: the machines of %s have not joined. End them at the provider, then: rota autoscale resume\n", few(missing))
+	}
+	if _, err := fmt.Fprintln(w, note); err != nil {
 		return err
 	}
 	t := &render.Table{Columns: []render.Column{
@@ -201,8 +253,15 @@ func describeScaling(s *model.Autoscale) string {
 	case s.URL != "":
 		by += " " + s.URL
 	}
-	return render.Clean(fmt.Sprintf("%d to %d nodes by %s: more from a load of %g on, fewer below %g, over %s, %g of the nodes at a time.",
+	text := render.Clean(fmt.Sprintf("%d to %d nodes by %s: more from a load of %g on, fewer below %g, over %s, %g of the nodes at a time.",
 		s.Min, s.Max, by, s.UpAt, s.DownAt, render.Span(time.Duration(s.Window)), s.Step))
+	if s.MaxPerHour > 0 {
+		text += fmt.Sprintf("\nAt most %d are added in an hour.", s.MaxPerHour)
+	}
+	for _, h := range s.Hours {
+		text += "\nOther bounds: " + render.Clean(fmt.Sprintf("%s (%s)", h, cmp.Or(h.Timezone, "UTC")))
+	}
+	return text
 }
 
 // describeSteps says how far a change has come.
@@ -210,7 +269,7 @@ func describeSteps(e *model.ScaleEvent) string {
 	var parts []string
 	for i := range e.Steps {
 		s := &e.Steps[i]
-		text := strings.TrimSpace(s.Name + " " + s.State)
+		text := cmp.Or(s.Name, s.Request) + " " + s.State
 		if s.Error != "" {
 			text += ": " + s.Error
 		}

@@ -70,7 +70,7 @@ asks for them. Files and pipes get every byte.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.shard, "shard", "", "only this `SHARD`, by its number or name (default each)")
+	flags.StringVar(&o.shard, "shard", "", "only the shard of this `int|name` (default each)")
 	flags.IntVar(&o.attempt, "attempt", 0, "only this attempt (default the newest)")
 	flags.StringVar(&o.stream, "stream", "both", "which stream: "+strings.Join(logStreams, ", "))
 	flags.Int64Var(&o.tail, "tail", 0, "begin this many bytes before the end (default all)")

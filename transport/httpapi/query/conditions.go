@@ -7,7 +7,7 @@ import (
 )
 
 // Conditions returns the problems of nodes that receivers can get, as the checks word them, and the names of the
-// nodes that report to the leader. It needs only Nodes and Now.
+// nodes that report to the leader. It needs only View, Nodes and Now.
 func (h *Health) Conditions() (found []model.Condition, reporting map[string]bool) {
 	add := func(event string, f api.Finding) {
 		for _, p := range f.Problems {
@@ -23,6 +23,9 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 	reporting = map[string]bool{}
 	for _, n := range h.measured() {
 		reporting[n.Name] = true
+	}
+	if h.View.Settings().Format >= model.FleetFormat { // older nodes would give it to no receiver
+		add(model.EventScalingStuck, h.checkScaling())
 	}
 	if len(reporting) > 0 {
 		add(model.EventNodeFaulty, h.checkStarts())

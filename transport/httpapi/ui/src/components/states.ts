@@ -7,7 +7,7 @@ export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 const looks: [Tone, IconName, string][] = [
   ["good", "check", "succeeded ran ok ready done delivered elected healed create"],
   ["good", "play", "active"],
-  ["bad", "cross", "failed failing timeout start_failed killed lost down faulty dropped no_leader left_out"],
+  ["bad", "cross", "failed failing timeout start_failed killed lost down faulty missing dropped no_leader left_out"],
   ["bad", "dash", "upstream_failed"],
   ["bad", "diamond", "missed"],
   ["warn", "skip", "skipped overlap blackout superseded restored"],

@@ -1,5 +1,5 @@
 import { useQuery } from "../api/query";
-import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent } from "../api/schema";
+import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent, ScaleHours } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Meter } from "../components/Meter";
 import { Await, Card, Empty, Facts, Page } from "../components/Page";
@@ -10,6 +10,9 @@ import { t, word } from "../i18n/i18n";
 import { settingText } from "../time/format";
 
 const percent = (share = 0) => `${Math.round(share * 100)}%`;
+
+const hoursText = (h: ScaleHours) =>
+  `${h.days?.join(",") ?? ""} ${h.from}–${h.to} ${h.timezone ?? "UTC"}: ${t("{min} to {max} nodes", { min: h.min, max: h.max })}`;
 
 function Steps({ steps }: ScaleEvent) {
   return (
@@ -48,6 +51,8 @@ function Settings({ settings: s }: { settings: AutoscaleSettings }) {
           [t("Nodes ready"), ready && String(ready.length)],
           [t("Load"), ready && <Meter used={sum("load")} limit={sum("capacity")} />],
           [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
+          [t("Other bounds"), s.hours?.map(hoursText).join(" · ")],
+          [t("Most in an hour"), s.max_per_hour],
           [t("Up above"), s.provider && percent(s.scale_up_at)],
           [t("Down below"), s.provider && percent(s.scale_down_at)],
           [t("Window"), s.provider && settingText(s.window)],

@@ -1,7 +1,15 @@
 package model
 
-// QuietHours is a time of day during which the messages of a receiver wait.
-type QuietHours struct {
+import (
+	"slices"
+	"time"
+)
+
+// QuietHours are those during which the messages of a receiver wait.
+type QuietHours = Hours
+
+// Hours is a part of the day, on some days of the week.
+type Hours struct {
 	// From and To are times such as "22:00". A To that is not after From is on the next day.
 	From string `codec:"f" json:"from"`
 	To   string `codec:"t" json:"to"`
@@ -35,4 +43,16 @@ func MinuteOfDay(text string) (minute int, ok bool) {
 	}
 	minute = (digits[0]*10+digits[1])*60 + digits[3]*10 + digits[4]
 	return minute, digits[3] < 6 && minute <= minutesOfDay
+}
+
+// Covers reports whether a time, in the zone of the hours, lies in them.
+func (h *Hours) Covers(local time.Time) bool {
+	from, _ := MinuteOfDay(h.From)
+	to, _ := MinuteOfDay(h.To)
+	minute, day := local.Hour()*60+local.Minute(), local.Weekday()
+	begins := func(day time.Weekday) bool { return len(h.Days) == 0 || slices.Contains(h.Days, Weekdays()[day]) }
+	if from < to {
+		return begins(day) && from <= minute && minute < to
+	}
+	return begins(day) && from <= minute || begins((day+6)%7) && minute < to
 }

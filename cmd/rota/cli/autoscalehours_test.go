@@ -1,0 +1,31 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestParseHours(t *testing.T) {
+	for text, want := range map[string]string{
+		"22:00-6:00 1-3":              "22:00-6:00 1-3",
+		"Fri-Mon,wed 08:00-19:00 6-6": "fri,sat,sun,mon,wed 08:00-19:00 6-6",
+		"weekdays 08:00-19:00 6-20":   `"weekdays" is no day`,
+		"6-20 08:00-19:00":            "want a part of the day, then",
+		"08:00-19:00":                 "want days if not all",
+	} {
+		h, err := parseHours(text)
+		if err == nil && h.String() != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %q, %v", text, h, err)
+		}
+	}
+}
+
+func FuzzParseHours(f *testing.F) {
+	f.Add("mon-fri,sun 08:00-19:00 6-20")
+	f.Fuzz(func(t *testing.T, text string) {
+		h, err := parseHours(text)
+		if again, errAgain := parseHours(h.String()); err == nil && (errAgain != nil || again.String() != h.String()) {
+			t.Errorf("%q is read as %q, and that as %q, %v", text, h, again, errAgain)
+		}
+	})
+}

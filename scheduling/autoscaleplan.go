@@ -1,0 +1,251 @@
+package scheduling
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
+)
+
+// ScalePlan is a change of size with the way to it. Without steps nothing is to change.
+type ScalePlan struct {
+	fsm.ScaleEvent
+	// Explanation has a sentence for each thing that was looked at, in that order.
+	Explanation []string
+	// hindrance is what has made the change smaller than the load asks for, if something has.
+	hindrance string
+}
+
+func (p *ScalePlan) explain(format string, args ...any) {
+	p.Explanation = append(p.Explanation, fmt.Sprintf(format, args...))
+}
+
+// hinder explains what makes the change smaller.
+func (p *ScalePlan) hinder(format string, args ...any) {
+	p.hindrance = fmt.Sprintf(format, args...)
+	p.explain("%s", p.hindrance)
+}
+
+// Names returns those of the nodes that would be used or given up, sorted.
+func (p *ScalePlan) Names() (names []string) {
+	for i := range p.Steps {
+		names = append(names, cmp.Or(p.Steps[i].Name, "a new node"))
+	}
+	slices.Sort(names)
+	return names
+}
+
+// Plan is what the autoscaler would do if the load of now lasted, once its cooldown is over: for people who try
+// settings out. It may be called concurrently.
+func (l *Leader) Plan(s fsm.Autoscale) *ScalePlan {
+	v := l.Store.Read()
+	now, s := l.Clock.NowIn(v), s.WithDefaults()
+	sample := l.sample(v, &s, now)
+	early := sample
+	early.At = now.Add(-s.Window)
+	p := l.planScaling(v, s, []LoadSample{early, sample}, 0)
+	cooldown := map[string]fsm.Duration{fsm.ScaleUp: s.UpCooldown, fsm.ScaleDown: s.DownCooldown}[p.Kind]
+	switch last := lastScaling(v); {
+	case last != nil && !last.Ended():
+		p.explain("the change from %d to %d nodes is under way, and nothing else is decided before its end", last.Nodes, last.Want)
+	case last != nil && len(p.Steps) > 0 && last.EndedAt.Add(cooldown) > now:
+		p.explain("the cooldown after the last change lasts until %s", last.EndedAt.Add(cooldown).Seconds())
+	}
+	return p
+}
+
+// planScaling goes from the load, the last sample of which is of now, to the steps of a change.
+func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample, last fsm.Time) *ScalePlan {
+	now := &samples[len(samples)-1]
+	p := &ScalePlan{ScaleEvent: fsm.ScaleEvent{
+		Kind: fsm.ScaleUp, At: now.At, Nodes: now.Nodes, Want: now.Nodes, Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity,
+	}}
+	p.explain("%d nodes are in use: %d of %d run, %d waits", now.Nodes, now.Running, now.Capacity, now.Waiting)
+	if now.Uncounted > 0 {
+		p.explain("%d more waits and does not count, since one more node would not start it: rota ready shows what for", now.Uncounted)
+	}
+	s = s.WithDefaults()
+	if h := hoursAt(&s, now.At); h != nil {
+		s.Min, s.Max = h.Min, h.Max
+		p.explain("the bounds are %d to %d nodes, by the hours %q", s.Min, s.Max, h.String())
+	} else {
+		p.explain("the bounds are %d to %d nodes", s.Min, s.Max)
+	}
+	d := DecideScale(ScaleInput{Now: now.At, Settings: s, Samples: samples, LastChange: last})
+	p.Load, p.Reason = d.Load, d.Reason
+	switch {
+	case d.Delta > 0:
+		p.explain("%s: that asks for %d more", d.Reason, d.Delta)
+		l.planAdditions(p, v, &s, d.Delta, now.wanted)
+		p.Want += len(p.Steps)
+	case d.Delta < 0:
+		p.explain("%s: that asks for %d fewer", d.Reason, -d.Delta)
+		p.Kind = fsm.ScaleDown
+		l.planRemovals(p, v, &s, -d.Delta)
+		p.Want -= len(p.Steps)
+	default:
+		p.explain("%s", d.Reason)
+	}
+	if p.hindrance != "" {
+		p.Reason += "; " + p.hindrance
+	}
+	return p
+}
+
+// hoursAt returns the first of the hours that a time lies in, or nil. Those of a zone that this machine lacks never hold.
+func hoursAt(s *fsm.Autoscale, at fsm.Time) *model.ScaleHours {
+	for i := range s.Hours {
+		if zone, err := cron.LoadZone(s.Hours[i].Timezone); err == nil && s.Hours[i].Covers(at.Time().In(zone)) {
+			return &s.Hours[i]
+		}
+	}
+	return nil
+}
+
+// planAdditions makes the steps of growing by n, as far as the bounds allow. Of the nodes on standby, those that are wanted
+// come first.
+func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int, wanted map[string]bool) {
+	if asked, most := askedSince(v, p.At.Add(-fsm.Duration(time.Hour))), perHour(s); n > most-asked {
+		n = max(most-asked, 0)
+		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
+	}
+	if s.Buys() {
+		if p.Steps = make([]fsm.ScaleStep, affordable(p, v, s, n)); len(p.Steps) > 0 {
+			p.explain("the provider %s is asked for %d, and each has %s to join", s.Provider, len(p.Steps), s.JoinWithin)
+		}
+		return
+	}
+	nodes := l.onStandby(v)
+	if len(nodes) < n {
+		p.hinder("%d nodes are on standby and in order", len(nodes))
+	}
+	slices.SortStableFunc(nodes, func(a, b *fsm.Node) int { return compareBools(wanted[b.ID], wanted[a.ID]) })
+	for _, node := range nodes[:min(n, len(nodes))] {
+		p.Steps = append(p.Steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
+		p.explain("%s is taken from standby", node.Name)
+	}
+}
+
+// perHour returns how many nodes may be added in an hour. Nodes on standby cost nothing more.
+func perHour(s *fsm.Autoscale) int {
+	if s.Buys() {
+		return cmp.Or(s.MaxPerHour, s.Max)
+	}
+	return cmp.Or(s.MaxPerHour, 1<<30)
+}
+
+// askedSince counts the nodes that were asked for since a time, whatever came of it.
+func askedSince(v *fsm.View, since fsm.Time) (n int) {
+	for e := range v.ScaleEvents() {
+		if e.Kind == fsm.ScaleUp && e.At > since {
+			n += len(e.Steps)
+		}
+	}
+	return n
+}
+
+// affordable returns how many of n machines may be bought beside those that exist.
+func affordable(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) int {
+	if missing := v.MissingMachines(); len(missing) > 0 {
+		p.hinder("nothing is bought while %d machines that were asked for have not joined: see rota autoscale resume", len(missing))
+		return 0
+	}
+	machines := 0
+	for node := range v.Nodes() {
+		if node.Status != fsm.NodeLeft {
+			machines++
+		}
+	}
+	if n > s.Max-machines {
+		p.hinder("%d machines exist, %d of them out of use, and max is %d: rota node remove takes out one that is gone", machines, machines-p.Nodes, s.Max)
+	}
+	return max(min(n, s.Max-machines), 0)
+}
+
+// planRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
+// before those with one.
+func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) {
+	needs, nodes, held := l.needs(v, s, map[string]bool{}), l.inUse(v), map[string]int{}
+	for h := range v.Held() {
+		held[h.Current.Node] += h.Weight
+	}
+	slices.SortFunc(nodes, func(a, b *fsm.Node) int {
+		return cmp.Or(compareBools(needs.voters[a.ID], needs.voters[b.ID]), cmp.Compare(held[a.ID], held[b.ID]), strings.Compare(a.ID, b.ID))
+	})
+	for _, node := range nodes {
+		if len(p.Steps) == n {
+			return
+		}
+		if why := needs.whyKeep(node); why != "" {
+			p.explain("%s stays: %s", node.Name, why)
+			continue
+		}
+		needs.gone[node.ID] = true
+		p.Steps = append(p.Steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
+		p.explain("%s holds %d: it is drained for up to %s, then handed to the provider %s", node.Name, held[node.ID], s.DrainFor, s.Provider)
+	}
+	if len(p.Steps) < n {
+		p.hinder("no other node can be spared")
+	}
+}
+
+// compareBools puts false first.
+func compareBools(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
+}
+
+// nodeNeeds is what the cluster needs its nodes for, beside their capacity.
+type nodeNeeds struct {
+	leader string
+	inUse  []*fsm.Node
+	// voters has all that vote, live those of them that are in touch. Both are empty where nodes that are given up go on voting.
+	voters, live map[string]bool
+	// gone are the nodes that count as given up.
+	gone map[string]bool
+}
+
+func (l *Leader) needs(v *fsm.View, s *fsm.Autoscale, gone map[string]bool) *nodeNeeds {
+	needs := &nodeNeeds{leader: l.Self, inUse: l.inUse(v), live: map[string]bool{}, gone: gone}
+	if l.Voters != nil && s.Buys() {
+		needs.voters = l.Voters()
+	}
+	for id := range needs.voters {
+		needs.live[id] = l.Health(id) == model.HealthOK
+	}
+	return needs
+}
+
+// whyKeep returns why a node may not be given up; "" if it may.
+func (needs *nodeNeeds) whyKeep(n *fsm.Node) string {
+	beside := func(other *fsm.Node) bool {
+		return other.ID != n.ID && other.Region == n.Region && !needs.gone[other.ID]
+	}
+	others, leaving := 0, false
+	for id := range needs.voters {
+		if leaving = leaving || needs.gone[id]; needs.live[id] && id != n.ID {
+			others++
+		}
+	}
+	switch {
+	case n.ID == needs.leader:
+		return "it leads"
+	case n.Region != "" && !slices.ContainsFunc(needs.inUse, beside):
+		return "it is the last node of region " + n.Region
+	case needs.voters[n.ID] && leaving:
+		return "it votes, and another voter is given up"
+	case needs.voters[n.ID] && others <= len(needs.voters)/2:
+		return fmt.Sprintf("the quorum needs its vote: %d others of %d voters are in touch", others, len(needs.voters))
+	}
+	return ""
+}

@@ -1,0 +1,48 @@
+package httpapi
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
+	w := healthyWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	answer[fsm.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["x"],"min":1,"max":5}}`)), 200)
+	w.must(fsm.OpStartScaling, &fsm.StartScaling{
+		Event: fsm.ScaleEvent{Kind: fsm.ScaleUp, At: start, Steps: make([]fsm.ScaleStep, 1)}, Settings: w.store.Read().Settings().ModifyIndex,
+	})
+	e := get[api.Autoscale](w, "/v1/autoscale").Events[0]
+	w.must(fsm.OpAdvanceScaling, &fsm.AdvanceScaling{At: start, Index: e.Index, From: fsm.ScalePending, To: fsm.ScaleStep{State: model.ScaleMissing}})
+	stuck := func() bool {
+		found, _ := w.api.Conditions(t.Context())
+		return slices.ContainsFunc(found, func(c model.Condition) bool { return c.Event == model.EventScalingStuck })
+	}
+	if h := get[api.ClusterHealth](w, "/v1/health?skip=nodes"); !stuck() || h.Findings[0].Check != api.CheckScaling || h.Findings[0].Count != 1 {
+		t.Errorf("%+v", h)
+	}
+	after := answer[api.Autoscale](t, w.call("POST", "/v1/autoscale/resume", nil), 200)
+	if stuck() || after.Events[0].Steps[0].State != model.ScaleWrittenOff {
+		t.Errorf("%+v", after)
+	}
+}
+
+func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
+	w := newWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	put := func(more string) *json.RawMessage {
+		return new(json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,` + more + `}}`))
+	}
+	wantError(t, w.call("PUT", "/v1/settings", put(`"max_per_hour":2`)), 409, api.CodeUpgrading, "log format 7")
+	if s := answer[fsm.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
+		t.Errorf("older nodes would leave out %s", s.Autoscale.JoinWithin)
+	}
+	if rec := w.call("PUT", "/v1/settings", put(`"hours":[{"from":"08:00","to":"09:00","timezone":"Mars","min":1,"max":2}]`)); rec.Code == 200 || rec.Code == 409 {
+		t.Errorf("an unknown zone: %d %s", rec.Code, rec.Body)
+	}
+}
