@@ -334,3 +334,18 @@ func TestATaskStaysWhoseShardsAreGone(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestAnUpdatedRunHasTheNewDurations(t *testing.T) {
+	l, s := newLab(t), spec("j", 0, task("a"), task("b", "a"))
+	s.Timeout, s.ExpectedDuration = Duration(20*second), Duration(10*second)
+	l.node("n1", 1)
+	l.put(s)
+	l.took(l.start("j", "m1"))
+	l.end("a", 0, AttemptSucceeded)
+	l.now += second
+	s.Timeout, s.ExpectedDuration = Duration(200*second), Duration(100*second)
+	l.must(model.OpUpdateRun, UpdateRun{l.now, "m1", l.put(s).Version})
+	if r := l.view().Run("m1"); r.Deadline != r.StartedAt+200*second || r.SlowAt != r.StartedAt+100*second {
+		t.Errorf("started at %s, slow at %s, deadline %s", r.StartedAt, r.SlowAt, r.Deadline)
+	}
+}

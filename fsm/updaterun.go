@@ -58,7 +58,10 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if r.Opened && stand[r.Gate] < begun {
 		r.Gate = spec.Gate().Name
 	}
-	moveDeadline(&r, old.Spec().Timeout, spec.Timeout, cmd.At)
+	if r.StartedAt != 0 {
+		r.Deadline = movedLimit(r.Deadline, old.Spec().Timeout, spec.Timeout, cmd.At)
+		r.SlowAt = movedLimit(r.SlowAt, old.Spec().ExpectedDuration, spec.ExpectedDuration, cmd.At)
+	}
 	c.putRun(&r)
 	tasksEnded(c, &r, replaceTasks(c, &r, stand, cmd.At), cmd.At) // each end reaches the new graph
 	if run := c.Run(r.ID); run != nil && !run.State.Ended() {
@@ -100,7 +103,8 @@ func (v *View) progressOf(run *Run, spec *JobSpec) map[string]progress {
 	return stand
 }
 
-func (v *View) progressOfShards(rt *RunTask) (p progress) {
+func (v *View) progressOfShards(rt *RunTask) progress {
+	p := untouched
 	if rt.Base > 0 { // the shards of those attempts may be gone
 		p = placed
 	}
@@ -173,16 +177,15 @@ func readsMore(old, now *JobVersion, task string) bool {
 	return line && !hadLine || list && now.Spec().ItemsFormatOf(task) != old.Spec().ItemsFormatOf(task)
 }
 
-// moveDeadline gives a run that has started a new timeout, from the same beginning if it had one.
-func moveDeadline(r *Run, old, now Duration, at Time) {
+// movedLimit returns when a new duration of a run is over: from the same beginning as the old one, if there was one.
+func movedLimit(limit Time, old, now Duration, at Time) Time {
 	switch {
 	case now == 0:
-		r.Deadline = 0
-	case r.Deadline != 0:
-		r.Deadline = r.Deadline.Add(now - old)
-	case r.StartedAt != 0:
-		r.Deadline = at.Add(now)
+		return 0
+	case limit != 0:
+		return limit.Add(now - old)
 	}
+	return at.Add(now)
 }
 
 // replaceTasks gives a run the tasks of its new version, and returns those that have ended. All that have not begun

@@ -83,6 +83,9 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.CPU, list.Memory, list.Pids = task.CPU, task.Memory, task.Pids
 	list.Env = maps.Clone(task.Env)
 	maps.DeleteFunc(list.Env, func(_, value string) bool { return refersToShard(value) })
+	if list.Driver == model.DriverExec { // the PATH of the task need not have cat
+		delete(list.Env, "PATH")
+	}
 	if driver := task.DriverName(); (driver == model.DriverExec || driver == model.DriverShell) && !refersToShard(task.Dir) {
 		list.Dir = task.Dir
 	}
