@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -106,4 +107,23 @@ func sharded(n int) (s fsm.JobSpec) {
 	s.Tasks = []fsm.Task{trivial(0)}
 	s.Tasks[0].Shards = &fsm.Shards{Count: n}
 	return s
+}
+
+// TestManyShards: shards without a process are placed, started and ended, and then listed. A cluster of the default
+// capacity holds 300 at a time.
+func TestManyShards(t *testing.T) {
+	n := size(fsm.MaxShards, 400)
+	c := cluster.Start(t, cluster.Options{})
+	spec := sharded(n)
+	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.DefaultNamespace, "many", fsm.DriverNoop, ""
+	put(t, c.Client(0), []fsm.JobSpec{spec})
+	before := used(t, c)
+	took := timeOfRun(t, c.Leader().Client(), spec.Key())
+	result(t, row{what: fmt.Sprintf("%d shards without a process, placed and ended", n), bar: "1s", measured: took.Round(time.Millisecond).String()})
+	logEach(t, used(t, c).sub(before), n)
+	start := time.Now()
+	if lines := strings.Count(c.CLI(c.Nodes[0], "shards", spec.Name, "--limit", "0").Stdout, "\n"); lines != n+1 {
+		t.Errorf("rota shards has printed %d lines", lines)
+	}
+	result(t, row{what: "the same listed by rota shards", bar: "1s", measured: time.Since(start).Round(time.Millisecond).String()})
 }
