@@ -23,8 +23,8 @@ type Cluster struct {
 	pools    map[string]*poolRoom
 	uses     map[ruleKey]model.Use
 	last     lookedUp
-	// quarantines: some task has one.
-	quarantines bool
+	// quarantines: some task has one. faults: some candidate has one, and so takes only what no other may.
+	quarantines, faults bool
 }
 
 // candidate is a node that may be given work.
@@ -101,6 +101,7 @@ func readyNodes(v *fsm.View, ready Readiness, now fsm.Time) *Cluster {
 		}
 		if inc, ok := ready(n.ID); ok && inc == n.Incarnation {
 			c.add(n)
+			c.faults = c.faults || n.Fault != nil
 		}
 	}
 	for range v.Quarantines() {

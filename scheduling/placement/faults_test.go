@@ -165,3 +165,31 @@ func TestTheLeastLoadedNode(t *testing.T) {
 		}
 	}
 }
+
+// TestAQuarantineCostsNoSearchForEachShard: a plan is made at every end of one.
+func TestAQuarantineCostsNoSearchForEachShard(t *testing.T) {
+	spec := overlapping("j")
+	spec.Tasks[0].Shards = &fsm.Shards{Count: 1000}
+	s := newSite(t, 1, spec)
+	s.start("j")
+	s.end(s.place()[0], fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+	s.fail(s.place()[0], model.FaultOfTask)
+	v, planner := s.Store.Read(), Planner{Rules: NewRuleBook()}
+	if made := testing.AllocsPerRun(1, func() { planner.Plan(v, v, NewCluster(v, s.facts(), s.now)) }); made > 200 {
+		t.Errorf("%.0f allocations for a plan that places nothing", made)
+	}
+}
+
+func TestANodeWithAFaultGetsItsOwnWorkWhileOthersAreFull(t *testing.T) {
+	anywhere, there := overlapping("j"), overlapping("there")
+	anywhere.Tasks[0].Shards = &fsm.Shards{Count: 5}
+	there.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpIn, Values: []string{"a"}}}
+	s := newSite(t, 1, anywhere, there)
+	s.start("j")
+	s.fail(s.place()[0], model.FaultOfNode)
+	s.now++
+	s.start("there")
+	if placed := s.place(); len(placed) != 1 || placed[0].RunID != "run-02" {
+		t.Errorf("%+v", placed)
+	}
+}

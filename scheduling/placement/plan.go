@@ -44,8 +44,8 @@ type Planner struct {
 func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 	p := &Plan{Orphaned: map[string][]fsm.AttemptRef{}}
 	now := cluster.now
-	full := noRoom{}
-	var run *fsm.Run // that of the shard before: they come run by run
+	full, quarantined := noRoom{}, map[ruleKey]noRoom{} // other tasks with its rules may go where such a one may not
+	var run *fsm.Run                                    // that of the shard before: they come run by run
 	for s := range v.Pending() {
 		if len(p.Placements) == MaxPlacements {
 			break
@@ -53,12 +53,13 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 		if run == nil || run.ID != s.RunID {
 			run = snapshot.Run(s.RunID)
 		}
-		if full.now(run, s, nil, now) { // what nothing is asked of has most room
+		if !cluster.faults && full.now(run, s, nil, now) { // what nothing is asked of has most room
 			p.Waiting = true
 			continue
 		}
 		rules := pl.Rules.Of(snapshot, s.JobKey(), s.Version, s.Task)
-		if full.now(run, s, rules, now) {
+		task := ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}
+		if full.now(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
 			p.Waiting = true
 			continue
 		}
@@ -82,9 +83,12 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 		}
 		p.Waiting = true
 		cluster.reserve(req)
-		if cluster.quarantineOf(req) == nil { // other tasks with these rules may go where this one may not
-			full.note(run, req, now)
+		known := full
+		if cluster.quarantineOf(req) != nil {
+			known = noRoom{}
+			quarantined[task] = known
 		}
+		known.note(run, req, now)
 	}
 	return p
 }
