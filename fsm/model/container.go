@@ -43,7 +43,9 @@ const NoDocker = "docker's containers belong to its daemon: they outlive the att
 	`Write driver = "podman", which runs the same images`
 
 var (
-	// imageForm is [HOST[:PORT]/]NAME[:TAG][@DIGEST]. It leaves out options, and archives or folders of the node.
+	// transportForm is how the names begin by which podman reads an archive, a folder or a daemon of the node.
+	transportForm = regexp.MustCompile(`^(dir|oci|oci-archive|docker-archive|docker-daemon|containers-storage|sif|tarball|ostree):`)
+	// imageForm is [HOST[:PORT]/]NAME[:TAG][@DIGEST]. It leaves out options.
 	imageForm   = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*(:\w[\w.-]*)?(@[a-z0-9]+:[0-9a-f]+)?$`)
 	volumeForm  = regexp.MustCompile(`^(/[^:\x00]*|[A-Za-z0-9][\w.-]*):/[^:\x00]*(:(ro|rw|z|Z|U)(,(ro|rw|z|Z|U))*)?$`)
 	networkForm = regexp.MustCompile(`^[A-Za-z0-9][\w.-]*$`)
@@ -86,7 +88,7 @@ func (t *Task) CheckContainer() error {
 // containerTexts reports the texts that have a wrong form.
 func (t *Task) containerTexts(wrong func(field, text, want string)) {
 	c := t.Container
-	if len(c.Image) > maxImageBytes || !imageForm.MatchString(c.Image) {
+	if len(c.Image) > maxImageBytes || !imageForm.MatchString(c.Image) || transportForm.MatchString(c.Image) {
 		wrong("image", c.Image, `want a name such as "docker.io/library/alpine:3.20"`)
 	}
 	for _, volume := range c.Volumes {

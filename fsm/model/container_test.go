@@ -12,6 +12,9 @@ func TestCheckContainer(t *testing.T) {
 		{"--privileged", "/a:/d", false},
 		{"", "/a:/d", false},
 		{"oci-archive:/tmp/a.tar", "/a:/d", false},
+		{"oci-archive:1/root/tmp/a.tar", "/a:/d", false}, // podman's folder is /proc
+		{"docker-daemon:alpine", "/a:/d", false},
+		{"docker:27", "/a:/d", true},
 		{"alpine\n", "/a:/d", false},
 		{"alpine", "-v:/d", false},
 		{"alpine", "../a:/d", false},

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 )
 
@@ -24,6 +25,21 @@ func TestSecretInTheEnvironment(t *testing.T) {
 		defer r.procs.mu.Unlock()
 		if env := r.procs.requests[ref.String()].Env; !slices.Contains(env, "DB=pass=s3cret-default-db") {
 			t.Errorf("environment %q", env)
+		}
+	})
+}
+
+// TestSecretOfAContainer: podman has it neither as an argument nor among its own variables.
+func TestSecretOfAContainer(t *testing.T) {
+	bubble(t, func(r *rig) {
+		task := fsm.Task{Env: map[string]string{"DB": "${secrets.db}"}, Container: &model.Container{Image: "alpine"}}
+		ref := r.fire(job{name: "a", driver: model.DriverPodman, task: task})
+		r.after(2 * time.Second)
+		r.procs.mu.Lock()
+		defer r.procs.mu.Unlock()
+		req := r.procs.requests[ref.String()]
+		if req.Container == nil || !slices.Contains(req.Container.Env, "DB=s3cret-default-db") || strings.Contains(fmt.Sprint(req.Argv, req.Env), "s3cret") {
+			t.Errorf("%+v in %+v", req.Container, req)
 		}
 	})
 }

@@ -130,6 +130,7 @@ func TestContainerThatCannotStart(t *testing.T) {
 		"/no/such: no such file":          func(r *StartRequest) { r.Container.Volumes = []string{"/no/such:/x"} },
 		`"/nowhere" does not exist`:       func(r *StartRequest) { r.Container.Dir = "/nowhere" },
 		"LD_PRELOAD has a line break":     func(r *StartRequest) { r.Container.Env = []string{"LD_PRELOAD=a\nb"} },
+		"GCONV_PATH has a line break":     func(r *StartRequest) { r.Container.Env = []string{"GCONV_PATH=/a:\n"} },
 		`"podman" is not in PATH`:         func(r *StartRequest) { r.Env = []string{"PATH=/none"} },
 	} {
 		req := c.request(want, "echo ran")
@@ -137,6 +138,34 @@ func TestContainerThatCannotStart(t *testing.T) {
 		if r := c.run(req); r.Outcome != model.AttemptStartFailed || !strings.Contains(r.Error, want) {
 			t.Errorf("%s: %+v: %s", want, r.ExitResult, r.Error)
 		}
+	}
+	c.wantNothingLeft()
+}
+
+// forgetful is a podman that starts a container and then fails to record that, as on a full disk.
+const forgetful = `#!/bin/sh
+[ "$2" = start ] || exec %[1]s "$@"
+for name; do :; done
+%[1]s "$1" init "$name" >/dev/null
+set -- $(%[1]s inspect --format '{{.OCIRuntime}} {{.Id}}' "$name")
+"$1" start "$2"
+%[1]s wait "$name" >/dev/null
+exit 125
+`
+
+// TestContainerThatRanUnrecorded is no failed start: that would run again elsewhere, and use up no try.
+func TestContainerThatRanUnrecorded(t *testing.T) {
+	c, dir := newContainers(t, 0), t.TempDir()
+	program, _ := exec.LookPath(Podman) // it was found before
+	if err := os.WriteFile(filepath.Join(dir, Podman), fmt.Appendf(nil, forgetful, program), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	req := c.request("a", "echo > /data/ran")
+	req.Container.Volumes = []string{dir + ":/data"}
+	req.Env[0], req.Timeout = "PATH="+dir+":"+defaultPath, waitTimeout/2
+	r := c.run(req)
+	if _, err := os.Stat(filepath.Join(dir, "ran")); err != nil || r.Outcome != model.AttemptFailed {
+		t.Errorf("%v, %+v: %s %s", err, r.ExitResult, r.Error, r.Tail)
 	}
 	c.wantNothingLeft()
 }

@@ -90,8 +90,11 @@ type variables struct {
 	own, names []string
 }
 
-// steering are the beginnings of names that podman itself reads.
-var steering = []string{"CONTAINER", "_CONTAINERS", "PODMAN_", "STORAGE_", "XDG_", "LD_", "DBUS_"}
+// steering are the beginnings of the variables that podman or its libraries read. With "=" it is a whole name.
+var steering = []string{
+	"CONTAINER", "_CONTAINERS", "PODMAN_", "BUILDAH_", "STORAGE_", "REGISTRIES_CONFIG_PATH=", "REGISTRY_AUTH_FILE=", "DOCKER_CONFIG=",
+	"XDG_", "DBUS_", "LD_", "GCONV_PATH=", "LOCPATH=", "GLIBC_", "GODEBUG=", "PATH=", "HOME=", "TMPDIR=", "SSL_CERT_FILE=", "SSL_CERT_DIR=",
+}
 
 // splitVariables sorts the container's variables. An error names one that can take neither way.
 func splitVariables(env, podmanEnv []string) (v variables, err error) {
@@ -102,7 +105,7 @@ func splitVariables(env, podmanEnv []string) (v variables, err error) {
 			continue
 		}
 		name, _, _ := strings.Cut(kv, "=")
-		if slices.ContainsFunc(steering, func(start string) bool { return strings.HasPrefix(name, start) }) ||
+		if slices.ContainsFunc(steering, func(start string) bool { return strings.HasPrefix(kv, start) }) ||
 			slices.ContainsFunc(podmanEnv, func(own string) bool { return strings.HasPrefix(own, name+"=") }) {
 			return v, fmt.Errorf("the variable %s has a line break or more than %d bytes, and a name that podman reads itself: give it another name", name, maxLine)
 		}

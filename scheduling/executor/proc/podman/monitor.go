@@ -150,8 +150,10 @@ func (m *monitor) start() (syscall.WaitStatus, error) {
 	if err = group.Enter(attr.Sys); err == nil {
 		pid, err = m.fork(attr, "start", "--attach", "--sig-proxy=false", m.name)
 	}
-	if err = errors.Join(err, group.Leave()); err != nil {
-		return 0, err
+	if left := group.Leave(); err != nil {
+		return 0, errors.Join(err, left)
+	} else if left != nil { // no failed start: the container may run
+		_, _ = unix.Write(2, fmt.Appendf(nil, "rota: after the start of the container: %v\n", left))
 	}
 	heard, asked := false, false
 	return m.wait(pid, func() bool {
@@ -188,10 +190,11 @@ func (m *monitor) isOrphaned() bool {
 	}
 }
 
-// neverRan distinguishes an exit code of podman from the same one of the container.
+// neverRan distinguishes an exit code of podman from the same one of the container. Podman records a start only after
+// it, which may fail. The pid of the first process it records before.
 func (m *monitor) neverRan() bool {
-	out, err := m.call(call{args: []string{"container", "inspect", "--format={{.State.StartedAt.IsZero}}", m.name}})
-	return err == nil && strings.TrimSpace(out) == "true"
+	out, err := m.call(call{args: []string{"container", "inspect", "--format={{.State.Pid}} {{.State.StartedAt.IsZero}}", m.name}})
+	return err == nil && strings.TrimSpace(out) == "0 true"
 }
 
 // remove removes the container with its mounts and its volumes without a name, and those whose monitor is gone.
