@@ -21,7 +21,8 @@ type MarkFaulty struct {
 	Worked []model.StartRecord `codec:"w"`
 }
 
-// ClearFault ends the fault of a node on which a probe has passed. If the node is faulty, it becomes ready.
+// ClearFault ends the fault of a node on which a probe has passed, or with which most nodes in use are faulty. If the
+// node is faulty, it becomes ready.
 type ClearFault struct {
 	At Time   `codec:"at"`
 	ID string `codec:"id"`

@@ -42,13 +42,16 @@ func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
 	load, heard := l.Load(n.ID)
 	probe, now := n.Probed(&load), l.Clock.NowIn(v)
 	switch {
+	case n.Status == model.NodeFaulty && !v.MayBeFaulty(0):
+		l.Logger.Warn("a faulty node is in use again: other nodes have gone, and most would be faulty", "peer", n.Name)
+		l.clearFault(ctx, n, now)
 	case !heard || probe == nil:
 	case probe.Error == "":
-		if now < n.Fault.NotBefore && v.MayBeFaulty(0) { // where other nodes have gone since, it is needed
+		if now < n.Fault.NotBefore {
 			return
 		}
 		l.Logger.Info("starts work on a node again", "peer", n.Name)
-		l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: probe.Fault}, "a node's fault was not cleared; trying again", "peer", n.Name)
+		l.clearFault(ctx, n, now)
 	case n.Status == fsm.NodeReady && v.MayBeFaulty(1):
 		worked := startsElsewhere(v, n.Fault)
 		if len(worked) == 0 {
@@ -58,6 +61,10 @@ func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
 		l.commit(ctx, model.OpMarkFaulty, fsm.MarkFaulty{At: now, ID: n.ID, Fault: probe.Fault, ProbeError: probe.Error, Worked: worked},
 			"a node was not marked as faulty; trying again", "peer", n.Name)
 	}
+}
+
+func (l *Leader) clearFault(ctx context.Context, n *fsm.Node, now fsm.Time) {
+	l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "a node's fault was not cleared; trying again", "peer", n.Name)
 }
 
 // startsElsewhere returns some processes that have started on nodes without a fault, since about when this one began.

@@ -125,6 +125,8 @@ func (e *Executor) probe(ctx context.Context, id string, kind model.StartKind) s
 		return e.probe(ctx, id+":plain", model.StartKind{}) // a kind that this node does not offer is no fault
 	case err != nil:
 		return refusalText(id, err)
+	case r.Outcome == model.AttemptStartFailed && !r.LacksGroup():
+		return "" // nor is the want of a shell, or of the user: tasks may have their own
 	}
 	return commandError(&r).Error()
 }

@@ -26,6 +26,7 @@ func TestFaultsAreClassified(t *testing.T) {
 		{fsm.DriverExec, failedStart(noGroup), model.FaultOfNode},
 		{fsm.DriverExec, failedStart(`program "make control group" is not in PATH`), model.FaultOfTask},
 		{fsm.DriverExec, failedStart("cannot limit memory: limit cannot be enforced on this host"), model.FaultOfTask},
+		{fsm.DriverExec, failedStart("make control group: write /sys/fs/cgroup/cpu/rota/1/cpu.cfs_quota_us: invalid argument"), model.FaultOfTask},
 		{fsm.DriverShell, notFound, model.FaultOfTask},
 		{fsm.DriverExec, notFound, ""},
 	} {
@@ -64,6 +65,26 @@ func TestAProbeIsOfTheKindThatFailed(t *testing.T) {
 		end("2", probeMemory, failedStart("cannot limit memory"))
 		end("2:plain", 0, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		if p := r.Probe(); p.Error != "" {
+			t.Errorf("%+v", p)
+		}
+	})
+}
+
+// TestAProbeThatLacksItsShellIsNoFault: it would keep a node faulty for good that can start other programs.
+func TestAProbeThatLacksItsShellIsNoFault(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a"})
+		r.after(time.Second + step)
+		r.procs.endWith(ref, failedStart(noGroup))
+		r.after(time.Second)
+		result := failedStart(`program "/bin/sh" does not exist`)
+		result.ID = fmt.Sprintf("%sprobe:%d:1", commandPrefix, incarnation)
+		r.procs.mu.Lock()
+		delete(r.procs.known, result.ID)
+		r.procs.mu.Unlock()
+		r.Ended(result)
+		r.after(step)
+		if p := r.Probe(); p == nil || p.Error != "" {
 			t.Errorf("%+v", p)
 		}
 	})

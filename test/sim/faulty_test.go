@@ -91,6 +91,25 @@ func TestMostNodesBroken(t *testing.T) {
 	})
 }
 
+// TestTheLastNodeInUseIsNotFaulty: some kinds of starts may still work there, and the others fail rather than wait.
+func TestTheLastNodeInUseIsNotFaulty(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newAlerted(t, Options{}).Cluster
+		c.ticking(1)
+		broken := c.node(c.Record.Starts()[0].Node)
+		broken.super.Break(errFullJournal)
+		c.awaitStatus(broken, model.NodeFaulty, 10*time.Second)
+		for _, n := range c.Nodes() {
+			if id := c.rowOf(n).ID; n != broken {
+				c.Propose(fsm.OpDrainNode, func(now fsm.Time) any { return fsm.DrainNode{At: now, ID: id, Status: fsm.NodeDraining} })
+			}
+		}
+		c.awaitStatus(broken, fsm.NodeReady, 5*time.Second)
+		c.Run(20 * time.Second)
+		c.awaitStatus(broken, fsm.NodeReady, 0)
+	})
+}
+
 func TestAFaultyNodeThatIsLostIsDown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newAlerted(t, Options{}).Cluster

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
@@ -36,9 +38,11 @@ func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
 }
 
 // LacksGroup reports whether the start failed because its control group could not be made, on a host that has
-// them. It goes by the text, which is the same from every version of the supervisor.
+// them. A limit that the kernel refuses, such as more cores than the service has, is the task's mistake instead. It goes by
+// the text, which is the same from every version of the supervisor.
 func (r *Result) LacksGroup() bool {
-	return r.Outcome == model.AttemptStartFailed && strings.HasPrefix(r.Error, cgroup.ErrNoGroup.Error())
+	return r.Outcome == model.AttemptStartFailed && strings.HasPrefix(r.Error, cgroup.ErrNoGroup.Error()) &&
+		!strings.HasSuffix(r.Error, unix.EINVAL.Error())
 }
 
 // addVerdict adds what limits have done to the result. An attempt that has succeeded may still have

@@ -314,3 +314,14 @@ func TestTwoManagersSideBySide(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// TestALimitThatTheKernelRefuses is the task's mistake, and no fault of the node.
+func TestALimitThatTheKernelRefuses(t *testing.T) {
+	h := newHarness(t, Options{})
+	h.needLimits("pids")
+	req := shell("a", "exit 0")
+	req.Pids = model.MaxPids + 1
+	if r := h.run(req); r.Outcome != model.AttemptStartFailed || r.LacksGroup() {
+		t.Errorf("%+v: %s", r.ExitResult, r.Error)
+	}
+}
