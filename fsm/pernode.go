@@ -21,8 +21,8 @@ func (v *View) readyNodes() []string {
 	return ids
 }
 
-// CutTasks says for which nodes tasks with per_node are cut: those that may take them,
-// which takes rules that Apply cannot judge. Each answer stands at its cut's place.
+// CutTasks names the nodes that tasks with per_node are cut for: those that may take them,
+// by rules that Apply cannot evaluate. Each answer stands at its cut's place.
 type CutTasks struct {
 	At   Time  `codec:"at"`
 	Cuts []Cut `codec:"c"`

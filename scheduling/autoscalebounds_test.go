@@ -117,8 +117,8 @@ func TestStandbyForWhatWaits(t *testing.T) {
 
 // What held when a node was chosen may not hold when it is empty.
 func TestScaleDownIsCheckedAgain(t *testing.T) {
-	for want, meanwhile := range map[string]func(w *world, silenceN3 func()){
-		"the quorum needs its vote": func(_ *world, silenceN3 func()) { silenceN3() },
+	for want, meanwhile := range map[string]func(w *world, cutOffN3 func()){
+		"the quorum needs its vote": func(_ *world, cutOffN3 func()) { cutOffN3() },
 		"autoscaling was turned off": func(w *world, _ func()) {
 			w.apply(fsm.OpPutSettings, fsm.PutSettings{At: w.now()})
 		},
@@ -134,11 +134,11 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 			p := &fakeProvider{}
 			l := scaled(w, scaling(2, 2), p)
 			l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "n2": true, "n3": true} }
-			ctx, silence := context.WithCancel(context.Background())
+			ctx, cutOff := context.WithCancel(context.Background())
 			defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"), func(context.Context) error { return w.beating("n3")(ctx) })()
-			defer silence()
+			defer cutOff()
 			w.after(10 * time.Second)
-			meanwhile(w, silence)
+			meanwhile(w, cutOff)
 			w.after(5 * time.Second)
 			step := slices.Collect(w.store.Read().ScaleEvents())[0].Steps[0]
 			if n := w.store.Read().Node("n2"); n.Status != fsm.NodeReady || step.Node != "n2" || !strings.Contains(step.Error, want) || p.bought() != 0 {

@@ -66,7 +66,7 @@ func (f *fields) listProgram(cut *model.Shards) (list *model.Task) {
 }
 
 func refersToShard(text string) bool {
-	names, _ := model.References(text) // it was spelled here
+	names, _ := model.References(text) // it was made here
 	return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, "shard.") })
 }
 
