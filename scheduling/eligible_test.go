@@ -215,3 +215,19 @@ func TestPerNodeWhileANodeIsSuspect(t *testing.T) {
 		})
 	}
 }
+
+// An empty list is often that of machines which a cluster does not have.
+func TestAnEmptyTaskNeedsNoNodeOfItsKind(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		w.open("n1")
+		s := specOf("none", every(time.Minute))
+		s.Tasks[0].Shards, s.Constraints = &fsm.Shards{NoItems: true}, []fsm.Constraint{{Attribute: "label.gpu", Value: "yes"}}
+		w.put(s)
+		l := w.leader()
+		defer w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))()
+		if w.after(2*time.Minute + time.Second); w.store.Read().Stats(key("none")).Ran != 2 {
+			t.Errorf("%+v", w.store.Read().Stats(key("none")))
+		}
+	})
+}

@@ -28,8 +28,11 @@ type affinity struct {
 }
 
 // compileRules returns what a task of a job asks of its nodes. What the job asks
-// holds for each of its tasks.
+// holds for each of its tasks, but for one that has nothing to do.
 func compileRules(spec *fsm.JobSpec, task *fsm.Task) *Rules {
+	if task.Shards.Empty() {
+		return nil
+	}
 	r := &Rules{maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
 	for _, p := range []*fsm.Placing{&spec.Placing, &task.Placing} {
 		for i := range p.Constraints {

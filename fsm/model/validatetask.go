@@ -1,0 +1,255 @@
+package model
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+func (v *validator) tasks(tasks []Task) {
+	seen := make(map[string]bool, len(tasks))
+	for i := range tasks {
+		t := &tasks[i]
+		path := fmt.Sprintf("task %q", t.Name)
+		v.name(path, t.Name)
+		if seen[t.Name] {
+			v.add(path, "there is already a task of this name")
+		}
+		seen[t.Name] = true
+		v.task(path, t)
+	}
+	known := true
+	for i := range tasks {
+		named := make(map[string]bool, len(tasks[i].DependsOn))
+		for _, d := range tasks[i].DependsOn {
+			if !seen[d] {
+				known = false
+				v.add(fmt.Sprintf("task %q depends_on", tasks[i].Name), "there is no task %q in this job", d)
+			}
+			if named[d] {
+				v.add(fmt.Sprintf("task %q depends_on", tasks[i].Name), "names task %q twice", d)
+			}
+			named[d] = true
+		}
+	}
+	if !known {
+		return
+	}
+	if cycle := findCycle(tasks); cycle != nil {
+		v.add(fmt.Sprintf("task %q depends_on", cycle[0]), "the tasks wait for each other: %s", strings.Join(cycle, " -> "))
+	}
+}
+
+func (v *validator) task(path string, t *Task) {
+	if v.enters && t.Driver == DriverDocker {
+		v.add(path+" driver", "%s", NoDocker)
+		return
+	}
+	v.oneOf(path+" driver", t.Driver, Drivers()...)
+	if t.Command == "" && t.DriverKind().Process && !t.DriverKind().Image {
+		v.add(path+" command", "the %s driver needs a command", t.DriverName())
+	}
+	if v.enters && t.DriverKind().Process && !t.DriverKind().Script && strings.TrimSpace(t.Command) != t.Command {
+		v.add(path+" command", "%q begins or ends with white space, which no program's name does; a heredoc ends with a line break: write the path in quotes", t.Command)
+	}
+	if t.DriverKind().Script && len(t.Args) > 0 {
+		v.add(path+" args", "the shell driver takes the whole script in command and no args")
+	}
+	v.between(path+" args", int64(len(t.Args)), 0, MaxArgs)
+	v.between(path+" weight", int64(t.Weight), 0, MaxWeight)
+	v.between(path+" output_limit", t.OutputLimit, 0, MaxOutputLimit)
+	v.duration(path+" timeout", t.Timeout)
+	v.duration(path+" kill_grace", t.Grace)
+	v.recovery(path, t)
+	v.limits(path, t)
+	v.call(path, t)
+	v.container(path, t)
+	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed)
+	if t.RunIf == RunIfAnyFailed && len(t.DependsOn) == 0 {
+		v.add(path+" run_if", "%q needs depends_on: without it nothing can fail before", t.RunIf)
+	}
+	v.shards(path+" shards", t)
+	v.placing(path+" ", &t.Placing)
+	v.pools(path+" pools", t.Pools)
+	v.between(path+" max_per_node", int64(t.MaxPerNode), 0, MaxPerNodeLimit)
+	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
+		if name == "" || strings.ContainsAny(name, "=\x00") {
+			v.add(path+" env", "%q is no name of an environment variable", name)
+		}
+	}
+}
+
+// recovery checks what happens when an attempt fails or its node is lost.
+func (v *validator) recovery(path string, t *Task) {
+	v.between(path+" retry attempts", int64(t.Retry.Attempts), 0, MaxRetryAttempts)
+	v.duration(path+" retry backoff", t.Retry.Backoff)
+	v.duration(path+" retry max_backoff", t.Retry.MaxBackoff)
+	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail, OnLossSkip)
+	if s := t.Shards; t.OnNodeLoss == OnLossSkip && (s == nil || !s.PerNode || s.Divides()) {
+		v.add(path+" on_node_loss", "%q is for per_node shards without a range or items: the work of any other would stay undone", OnLossSkip)
+	}
+	if t.StopAfter != 0 && (t.StopAfter < MinStopAfter || t.StopAfter > MaxStopAfter) {
+		v.add(path+" stop_after", "%s is outside %s to %s", t.StopAfter, MinStopAfter, MaxStopAfter)
+	}
+}
+
+var umaskForm = regexp.MustCompile(`^0?[0-7]{1,3}$`)
+
+// limits checks as whom an attempt runs, and what it may use.
+func (v *validator) limits(path string, t *Task) {
+	if t.Umask != "" && !umaskForm.MatchString(t.Umask) {
+		v.add(path+" umask", "%q: want three octal digits, such as \"027\"", t.Umask)
+	}
+	v.user(path+" user", t.User)
+	v.oneOf(path+" isolation", t.Isolation, IsolationPidns)
+	v.ofProcesses(path+" isolation", t, t.Isolation != "")
+	v.ofProcesses(path+" no_new_privs", t, t.NoNewPrivs)
+	v.ofProcesses(path+" private_tmp", t, t.PrivateTmp)
+	switch {
+	case !(t.CPU >= 0 && t.CPU <= MaxCPU): // not a number is neither
+		v.add(path+" cpu", "%v is outside %v to %d cores", t.CPU, MinCPU, MaxCPU)
+	case v.enters && t.CPU > 0 && t.CPU < MinCPU:
+		v.add(path+" cpu", "%v is outside %v to %d cores; leave it out for no limit", t.CPU, MinCPU, MaxCPU)
+	}
+	if t.Memory != 0 && t.Memory < MinMemory {
+		v.add(path+" memory", "%d bytes is less than %d", t.Memory, MinMemory)
+	}
+	v.between(path+" pids", int64(t.Pids), 0, MaxPids)
+}
+
+// ofProcesses refuses what is asked of a task that has no process.
+func (v *validator) ofProcesses(path string, t *Task, asked bool) {
+	if d := t.DriverKind(); asked && !d.Process {
+		v.add(path, "the %s driver starts no process", d.Name)
+	}
+}
+
+func (v *validator) user(path, s string) {
+	if badUserName(s) || v.enters && badUser(s) {
+		v.add(path, "%q: %s", s, wantUser)
+	}
+}
+
+const wantUser = "want a name, a uid, or uid:gid"
+
+// badUser reports whether s can be no user, with or without a group.
+func badUser(s string) bool {
+	name, gid, hasGroup := strings.Cut(s, ":")
+	return badUserName(s) || hasGroup && (name == "" || !gidForm.MatchString(gid))
+}
+
+func badUserName(s string) bool {
+	return strings.ContainsAny(s, " \t\n\x00/") || len(s) > MaxNameLength
+}
+
+var gidForm = regexp.MustCompile(`^[0-9]{1,10}$`)
+
+// call checks the request of the http driver.
+func (v *validator) call(path string, t *Task) {
+	switch {
+	case t.DriverName() != DriverHTTP:
+		if t.HTTP != nil {
+			v.add(path+" driver", "url, method, headers, body and expected_status need driver = \"http\"")
+		}
+		return
+	case t.HTTP == nil:
+		v.add(path+" url", "the http driver needs a url")
+		return
+	case t.Command != "" || len(t.Args) > 0:
+		v.add(path+" command", "the http driver runs no command")
+	}
+	if !strings.Contains(t.HTTP.URL, "${") && !v.webURL(t.HTTP.URL) {
+		v.add(path+" url", "%q: want a form such as https://host/path", t.HTTP.URL)
+	}
+	if !methodForm.MatchString(t.HTTP.Method) {
+		v.add(path+" method", "%q: want a method such as GET or POST", t.HTTP.Method)
+	}
+	for _, e := range t.HTTP.ExpectedStatus {
+		low, high, isRange := strings.Cut(e, "-")
+		switch {
+		case !statusForm.MatchString(e):
+			v.add(path+" expected_status", "%q: want a code (\"204\"), a class (\"2xx\") or a range (\"200-204\")", e)
+		case v.enters && isRange && low > high:
+			v.add(path+" expected_status", "%q: the range is empty: write %q", e, high+"-"+low)
+		}
+	}
+}
+
+// webURL reports whether a text is the URL of a web server, as far as it may be read.
+func (v *validator) webURL(text string) bool {
+	if !v.parses {
+		return text != ""
+	}
+	u, err := url.Parse(text)
+	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
+}
+
+var (
+	methodForm = regexp.MustCompile(`^[A-Z]{0,16}$`)
+	statusForm = regexp.MustCompile(`^([1-5]\d\d|[1-5]xx|[1-5]\d\d-[1-5]\d\d)$`)
+)
+
+// findCycle returns the names along one cycle, its first repeated at the end,
+// or nil. Every dependency must exist. It does not recurse: a graph of ten
+// thousand tasks in a row is a legal job.
+func findCycle(tasks []Task) []string {
+	waits := make(map[string]int, len(tasks))
+	dependents := make(map[string][]string, len(tasks))
+	var free []string
+	for i := range tasks {
+		t := &tasks[i]
+		waits[t.Name] = len(t.DependsOn)
+		if len(t.DependsOn) == 0 {
+			free = append(free, t.Name)
+		}
+		for _, d := range t.DependsOn {
+			dependents[d] = append(dependents[d], t.Name)
+		}
+	}
+	for len(free) > 0 {
+		name := free[len(free)-1]
+		free = free[:len(free)-1]
+		for _, d := range dependents[name] {
+			if waits[d]--; waits[d] == 0 {
+				free = append(free, d)
+			}
+		}
+	}
+	return walkCycle(tasks, waits)
+}
+
+// walkCycle follows dependencies among the tasks that never became free until a
+// name repeats.
+func walkCycle(tasks []Task, waits map[string]int) []string {
+	stuck := make(map[string]*Task)
+	var name string
+	for i := range tasks {
+		if waits[tasks[i].Name] > 0 {
+			stuck[tasks[i].Name] = &tasks[i]
+			if name == "" {
+				name = tasks[i].Name
+			}
+		}
+	}
+	if name == "" {
+		return nil
+	}
+	at := map[string]int{}
+	var path []string
+	for {
+		if i, ok := at[name]; ok {
+			return append(path[i:], name)
+		}
+		at[name] = len(path)
+		path = append(path, name)
+		for _, d := range stuck[name].DependsOn {
+			if stuck[d] != nil {
+				name = d
+				break
+			}
+		}
+	}
+}
