@@ -28,7 +28,7 @@ type AdvanceScaling struct {
 	To    ScaleStep `codec:"to"`
 }
 
-// maxScaleEvents is how many are kept.
+// maxScaleEvents is how many are kept, beside those that still bound the buying.
 const maxScaleEvents = 100
 
 func applyStartScaling(c *change, cmd *StartScaling) (any, error) {
@@ -53,7 +53,8 @@ func applyStartScaling(c *change, cmd *StartScaling) (any, error) {
 	}
 	c.put(tableScaling, &e)
 	for _, old := range events[:max(0, len(events)+1-maxScaleEvents)] {
-		if len(old.Missing()) == 0 { // there are few: nothing is bought after the first
+		counts := c.supportsFormat(model.FleetFormat) && old.CountsForHour(e.At)
+		if !counts && len(old.Missing()) == 0 { // few are missing: nothing is bought after the first
 			c.remove(tableScaling, old)
 		}
 	}

@@ -49,7 +49,9 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
-		n.JoinedAt = old.JoinedAt
+		if old.Status != NodeLeft || !c.supportsFormat(model.FleetFormat) { // one that had left joins anew
+			n.JoinedAt = old.JoinedAt
+		}
 		n.DeadLife, n.DeadAt, n.DeadBy = old.DeadLife, old.DeadAt, old.DeadBy
 		if statusHolds(old, n.Incarnation) {
 			n.Status, n.StatusSetBy, n.StatusSetAt = old.Status, old.StatusSetBy, old.StatusSetAt

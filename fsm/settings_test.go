@@ -108,6 +108,7 @@ func TestScaling(t *testing.T) {
 		}
 	}
 	for range maxScaleEvents + 20 {
+		l.now = l.now.Add(Duration(60e9)) // those of the last hour would all be kept
 		e = begin().Value.(*ScaleEvent)
 		for i := range e.Steps {
 			if err := advance(i, ScalePending, 0, ScaleStep{State: ScaleDone}); err != nil {

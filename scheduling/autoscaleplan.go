@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -110,7 +109,7 @@ func hoursAt(s *fsm.Autoscale, at fsm.Time) *model.ScaleHours {
 // planAdditions makes the steps of growing by n, as far as the bounds allow. Of the nodes on standby, those that are wanted
 // come first.
 func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int, wanted map[string]bool) {
-	if asked, most := askedSince(v, p.At.Add(-fsm.Duration(time.Hour))), perHour(s); n > most-asked {
+	if asked, most := askedInHour(v, p.At), perHour(s); n > most-asked {
 		n = max(most-asked, 0)
 		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
 	}
@@ -139,10 +138,10 @@ func perHour(s *fsm.Autoscale) int {
 	return cmp.Or(s.MaxPerHour, 1<<30)
 }
 
-// askedSince counts the nodes that were asked for since a time, whatever came of it.
-func askedSince(v *fsm.View, since fsm.Time) (n int) {
+// askedInHour counts the nodes that were asked for within the last hour, whatever came of it.
+func askedInHour(v *fsm.View, now fsm.Time) (n int) {
 	for e := range v.ScaleEvents() {
-		if e.Kind == fsm.ScaleUp && e.At > since {
+		if e.CountsForHour(now) {
 			n += len(e.Steps)
 		}
 	}
@@ -170,6 +169,12 @@ func affordable(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) int {
 // planRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
 // before those with one.
 func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) {
+	// Above max no cooldown holds: the same node would be drained again at once.
+	if last := lastScaling(v); last != nil && last.Kind == fsm.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
+		slices.ContainsFunc(last.Steps, func(s fsm.ScaleStep) bool { return s.State == fsm.ScaleFailed }) {
+		p.hinder("a node of the last change was not given up, and the next try is at %s", last.EndedAt.Add(s.DownCooldown).Seconds())
+		return
+	}
 	needs, nodes, held := l.needs(v, s, map[string]bool{}), l.inUse(v), map[string]int{}
 	for h := range v.Held() {
 		held[h.Current.Node] += h.Weight

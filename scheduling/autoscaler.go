@@ -102,7 +102,10 @@ func (l *Leader) sample(v *fsm.View, settings *fsm.Autoscale, now fsm.Time) Load
 // made before, else like those in use, under another name.
 func (l *Leader) newMachines(v *fsm.View, s *fsm.Autoscale) (like []*fsm.Node) {
 	if !s.Buys() {
-		return l.onStandby(v)
+		if like = l.onStandby(v); len(like) == 0 {
+			return l.inUse(v) // or one would be parked, and be taken again for what waits
+		}
+		return like
 	}
 	nodes := boughtNodes(v)
 	if len(nodes) == 0 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -31,6 +32,7 @@ var (
 	errTurnedOff = errors.New(model.ScaleCalledOff + "autoscaling was turned off")
 	errNeeded    = errors.New(model.ScaleCalledOff + "the node is needed by now")
 	errStillHere = errors.New("the provider has not stopped it")
+	errNoAnswer  = errors.New("a call was not answered in time")
 )
 
 // carryOut takes each step that is not done one further. All of it is in the log,
@@ -65,18 +67,26 @@ func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i 
 	if err != nil {
 		to = from
 		to.Tries++
+		if next == model.ScaleJoining && unanswered(&from) && !errors.Is(err, errNoAnswer) {
+			err = fmt.Errorf("%w, then: %w", errNoAnswer, err)
+		}
 		to.Error = err.Error()
 		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
 		if to.Tries >= maxScaleTries || isFinal(err) {
 			to.State = fsm.ScaleFailed
-			l.giveBack(ctx, v, e, &from)
+			if !l.giveBack(ctx, v, e, &from) {
+				return // the step is taken again
+			}
 		}
-		if to.State == fsm.ScaleFailed && next == model.ScaleJoining && errors.Is(err, context.DeadlineExceeded) {
+		if to.State == fsm.ScaleFailed && next == model.ScaleJoining && unanswered(&to) {
 			to.State = next // a provider that did not answer may have made the machine
 		}
 	}
 	l.recordStep(ctx, e, i, to)
 }
+
+// unanswered reports whether a call for the step has timed out.
+func unanswered(step *fsm.ScaleStep) bool { return strings.HasPrefix(step.Error, errNoAnswer.Error()) }
 
 func isFinal(err error) bool {
 	return slices.ContainsFunc([]error{errTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
@@ -108,9 +118,8 @@ func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 		if i < 0 {
 			continue
 		}
-		taken := boughtNodes(v)
 		for n := range v.Nodes() {
-			if n.JoinedAt >= e.At && !slices.Contains(taken, n) {
+			if n.JoinedAt >= e.At && !slices.ContainsFunc(e.Steps, func(s fsm.ScaleStep) bool { return s.Node == n.ID }) {
 				to := e.Steps[i]
 				to.State, to.Node, to.Name, to.Error = fsm.ScaleDone, n.ID, n.Name, ""
 				l.recordStep(ctx, e, i, to)
@@ -147,10 +156,11 @@ func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 	if n == nil || n.Status == fsm.NodeLeft || (n.Status == fsm.NodeStandby && n.StatusSetBy == scaler) {
 		return fsm.ScaleDone, nil // it has gone by itself, or an earlier leader was as far
 	}
-	if step.State != fsm.ScalePending && (n.Status != fsm.NodeDraining || n.StatusSetBy != scaler) {
+	untouched := step.State == fsm.ScalePending && n.Status == fsm.NodeReady
+	if !untouched && (n.Status != fsm.NodeDraining || n.StatusSetBy != scaler) {
 		return "", errTakenBack
 	}
-	if settings := &v.Settings().Autoscale; step.State != fsm.ScaleLeaving && step.Tries == 0 { // the provider was not asked yet
+	if settings := &v.Settings().Autoscale; step.State != fsm.ScaleLeaving { // the provider has not taken it yet
 		if !settings.On() {
 			return "", errTurnedOff
 		}
@@ -219,8 +229,8 @@ func (l *Leader) ask(ctx context.Context, s *fsm.Autoscale, call func(context.Co
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(s.Timeout))
 	defer cancel()
-	if err = call(ctx, p); err != nil && ctx.Err() != nil && !errors.Is(err, ctx.Err()) {
-		return fmt.Errorf("%w: %w", ctx.Err(), err)
+	if err = call(ctx, p); err != nil && (ctx.Err() != nil || errors.Is(err, context.DeadlineExceeded)) {
+		return fmt.Errorf("%w: %w", errNoAnswer, err)
 	}
 	return err
 }
@@ -252,15 +262,17 @@ func (l *Leader) removeNode(ctx context.Context, v *fsm.View, n *fsm.Node, step 
 	return fsm.ScaleLeaving, l.ask(ctx, &s, func(ctx context.Context, p NodeProvider) error { return p.Remove(ctx, step.Request, n) })
 }
 
-// giveBack uses a node again that could not be given up.
-func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, step *fsm.ScaleStep) {
+// giveBack uses a node again that could not be given up, and reports whether nothing is left to undo.
+func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, step *fsm.ScaleStep) (ok bool) {
 	n := v.Node(step.Node)
 	if e.Kind != fsm.ScaleDown || n == nil || n.Status != fsm.NodeDraining || n.StatusSetBy != scaler {
-		return
+		return true
 	}
-	if err := l.setStatus(ctx, n.ID, fsm.NodeReady); err != nil && ctx.Err() == nil {
-		l.Logger.Warn("a node that could not be given up still drains", "peer", n.Name, "error", err)
+	err := l.setStatus(ctx, n.ID, fsm.NodeReady)
+	if err != nil && ctx.Err() == nil {
+		l.Logger.Warn("a node that could not be given up still drains; trying again", "peer", n.Name, "error", err)
 	}
+	return err == nil
 }
 
 func (l *Leader) setStatus(ctx context.Context, node string, status fsm.NodeStatus) error {

@@ -242,5 +242,10 @@ func (e *ScaleEvent) Missing() (requests []string) {
 	return requests
 }
 
+// CountsForHour reports whether the steps of an event count against MaxPerHour at a time.
+func (e *ScaleEvent) CountsForHour(now Time) bool {
+	return e.Kind == ScaleUp && e.At.Add(Duration(3600e9)) > now
+}
+
 // Ended reports whether the event has been carried out, as far as it could.
 func (e *ScaleEvent) Ended() bool { return e.EndedAt != 0 }

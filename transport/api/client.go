@@ -332,6 +332,10 @@ func statusError(resp *http.Response) error {
 	var body Error
 	if err == nil && json.Unmarshal(raw, &body) == nil && body.Error.Code != "" {
 		b := body.Error
+		if b.Code == CodeNotFound && strings.HasPrefix(b.Message, "there is no path /v1/") {
+			message := "this agent or the leader runs a version of rota that does not know this request; upgrade every node, then repeat it"
+			return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: message + " (" + b.Message + ")", Err: errors.ErrUnsupported}
+		}
 		return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: b.Message, Diagnostics: b.Diagnostics}
 	}
 	text := strings.TrimSpace(string(raw))

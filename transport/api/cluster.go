@@ -65,7 +65,8 @@ func (c *Client) PlanAutoscale(ctx context.Context, s *model.Autoscale) (ScalePl
 	if s == nil {
 		return write[ScalePlan](ctx, c, r)
 	}
-	return writeJSON[ScalePlan](ctx, c, r, s)
+	plan, err := writeJSON[ScalePlan](ctx, c, r, s)
+	return plan, ofOlderLeader(err)
 }
 
 // Settings returns the cluster's settings.
@@ -76,7 +77,8 @@ func (c *Client) Settings(ctx context.Context, opt Read) (model.Settings, error)
 // PutSettings replaces the cluster's settings. CodeConflict means that they were
 // changed since IfIndex.
 func (c *Client) PutSettings(ctx context.Context, s PutSettings) (model.Settings, error) {
-	return writeJSON[model.Settings](ctx, c, request{method: http.MethodPut, path: "/v1/settings"}, s)
+	settings, err := writeJSON[model.Settings](ctx, c, request{method: http.MethodPut, path: "/v1/settings"}, s)
+	return settings, ofOlderLeader(err)
 }
 
 // Leader returns the node that leads; CodeNoLeader if none is known.

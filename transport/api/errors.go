@@ -16,7 +16,7 @@ type StatusError struct {
 	Code        string
 	Message     string
 	Diagnostics []Diagnostic
-	// Err is what broke the connection, if that is what happened.
+	// Err is what broke the connection, if that is what happened, or errors.ErrUnsupported if the agent has no such route.
 	Err error
 }
 
@@ -28,7 +28,7 @@ func (e *StatusError) Error() string {
 	return fmt.Sprintf("the agent answered with status %d (%s)", e.Status, e.Code)
 }
 
-// Unwrap returns what broke the connection, or nil.
+// Unwrap returns Err.
 func (e *StatusError) Unwrap() error { return e.Err }
 
 // ErrorCode returns the code of the StatusError in err's chain, or "".

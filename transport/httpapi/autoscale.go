@@ -1,9 +1,11 @@
 package httpapi
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"slices"
 	"time"
@@ -62,17 +64,43 @@ func checkZones(s *fsm.Autoscale) error {
 	return nil
 }
 
+// decodeScaling puts the settings of a body in the place of s. Only a body without provider, min or max takes from s what
+// it leaves out. The lists of s, which are the replica's, are not written to.
+func decodeScaling(r *http.Request, s *fsm.Autoscale) error {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return bodyError(err)
+	}
+	if len(bytes.TrimSpace(body)) == 0 {
+		return nil
+	}
+	var given fsm.Autoscale
+	if err := decodeJSON(body, &given); err != nil {
+		return err
+	}
+	if given.On() && given.Min != 0 && given.Max != 0 {
+		*s = given
+		return nil
+	}
+	s.Command = slices.Clone(s.Command)
+	if given.Hours != nil {
+		s.Hours = nil
+	}
+	return decodeJSON(body, s)
+}
+
 // planAutoscale serves POST /v1/autoscale/plan: what settings, or those that there
 // are, would do right now. It changes nothing.
 func (a *API) planAutoscale(w http.ResponseWriter, r *http.Request) error {
-	settings := a.cfg.Store.Read().Settings().ClusterSettings
-	if err := decodeBody(r, &settings.Autoscale); err != nil {
+	stored := a.cfg.Store.Read().Settings()
+	settings := stored.ClusterSettings
+	if err := decodeScaling(r, &settings.Autoscale); err != nil {
 		return err
 	}
 	if !settings.Autoscale.On() {
 		return fmt.Errorf("%w: autoscale: no provider is set", fsm.ErrInvalid)
 	}
-	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale)); err != nil {
+	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
 		return err
 	}
 	plan, err := a.cfg.Cluster.PlanScale(settings.Autoscale)

@@ -46,3 +46,21 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 		t.Errorf("an unknown zone: %d %s", rec.Code, rec.Body)
 	}
 }
+
+func TestADryRunOfScalingChangesNothing(t *testing.T) {
+	w := newWorld(t)
+	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	answer[fsm.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["real"],"min":1,"max":5}}`)), 200)
+	for body, want := range map[string]int{
+		`{"command":["tried"]}`:                  200,
+		`{"provider":"standby","min":1,"max":5}`: 200, // without the command that is stored
+		`{"max_per_hour":2}`:                     409,
+	} {
+		if rec := w.call("POST", "/v1/autoscale/plan", json.RawMessage(body)); rec.Code != want {
+			t.Errorf("%s: %d %s", body, rec.Code, rec.Body)
+		}
+	}
+	if command := w.store.Read().Settings().Autoscale.Command; command[0] != "real" {
+		t.Errorf("the cluster now runs %q", command)
+	}
+}

@@ -79,7 +79,7 @@ Below --scale-down-at as many are given up, but not so many that the load would 
 the two. Nodes that hold least go first, those without a vote before others; never the leader, nor
 the last of a region. At most one voter goes at a time, and only while the rest are a majority of
 all. Each is drained for --drain-for, checked again, handed to the provider, and left once it is
-silent. To keep a node, set it ready.
+silent. To keep a node, set it ready: none is then given up for --down-cooldown.
 
 The provider adds and removes machines:
 
@@ -94,7 +94,8 @@ webhook posts {"action", "request", "node": {"id", "name", "http"}} to --url, wi
 Idempotency-Key. Any 2xx is success.
 
 A request may come more than once, also from another leader, always with the same name: do not act
-twice on a name. After ten failures a step is given up.`
+twice on a name. After ten failures a step is given up. If a call of add timed out, its machine is
+expected all the same. An add that fails must leave no machine: only --max-per-hour bounds those.`
 
 func (a *app) autoscaleSetCommand() *cobra.Command {
 	var given model.Autoscale

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -65,7 +66,7 @@ func (a *app) noSuchRun(name string, cause error) error {
 // it may name the agent says more.
 func isNoRun(text string, err error) bool {
 	code := api.ErrorCode(err)
-	return code == api.CodeNotFound || code == api.CodeBadRequest && !api.IsRunID(text)
+	return code == api.CodeNotFound && !errors.Is(err, errors.ErrUnsupported) || code == api.CodeBadRequest && !api.IsRunID(text)
 }
 
 // noRunError says more of a text that names no run than the agent, which was asked for a run

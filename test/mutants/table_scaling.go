@@ -1,0 +1,15 @@
+package main
+
+// scalingMutants break the bounds of the autoscaler.
+var scalingMutants = []mutant{
+	{
+		name: "buys-while-missing", promise: "the bill is bounded.", breaks: "machines are bought while others have not joined.",
+		edits: []edit{{"scheduling/autoscaleplan.go", "missing := v.MissingMachines(); len(missing) > 0", "missing := v.MissingMachines(); false"}},
+		test:  "^TestMachinesThatDoNotJoinStopTheBuying$", in: "./scheduling",
+	},
+	{
+		name: "gives-up-needed-voter", promise: "scaling down keeps the quorum.", breaks: "a voter is given up that the quorum needs.",
+		edits: []edit{{"scheduling/autoscaleplan.go", "others <= len(needs.voters)/2", "others < len(needs.voters)/2"}},
+		test:  "^TestScaleDownIsCheckedAgain$", in: "./scheduling",
+	},
+}
