@@ -23,7 +23,7 @@ func notifyTask(c *change, r *Run, rt *RunTask) {
 	if !slices.ContainsFunc(spec.Notify, func(n Notify) bool { return n.Task == rt.Name }) {
 		return
 	}
-	e := &Event{Name: name, OccurredAt: rt.EndedAt, EventAttempt: &EventAttempt{Task: rt.Name}}
+	e := &Event{Name: name, OccurredAt: rt.EndedAt, EventAttempt: &EventAttempt{Task: rt.Name, ExitResult: ExitResult{ExitCode: -1}}}
 	describeRun(e, r)
 	e.StartedAt, e.EndedAt, e.Reason = rt.StartedAt, rt.EndedAt, rt.Reason
 	if s := c.firstShard(rt, state); s != nil && s.Index < rt.Made {

@@ -26,6 +26,9 @@ func (v *View) describeAttempt(e *Event, s *Shard, a *Attempt) {
 		Task: s.Task, Shard: s.Index, Attempt: a.Number, Node: a.Node,
 		ExitResult: a.ExitResult, Error: a.Error,
 	}
+	if a.Node == "" && v.supportsFormat(model.FleetFormat) {
+		e.ExitCode = -1 // no program has exited
+	}
 	if n := v.Node(a.Node); n != nil {
 		e.Node = n.Name
 	}

@@ -52,9 +52,9 @@ func (v *View) runWithTask(id, task string) (*Run, *RunTask, error) {
 // parallelOf returns how many shards of a task may be live and not deferred.
 func parallelOf(t *Task, rt *RunTask) int {
 	if t.Shards == nil {
-		return maxLive
+		return model.MaxLiveShards
 	}
-	return min(cmp.Or(rt.MaxParallel, t.Shards.MaxParallel, maxLive), maxLive)
+	return min(cmp.Or(rt.MaxParallel, t.Shards.MaxParallel, model.MaxLiveShards), model.MaxLiveShards)
 }
 
 // fitParallel puts a task, with as many shards waiting for a node as its max_parallel allows.

@@ -91,10 +91,6 @@ func dropItems(c *change, run *Run) {
 	}
 }
 
-// maxLive bounds the shards of one task that are put up at a time, so that a task
-// of ten thousand costs no single entry much more than one of a few.
-const maxLive = 2048
-
 // releaseTask makes a task's shards: the leader may place them. It returns the
 // task if it ended by that: because there is nothing to do, or no telling what.
 func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {

@@ -51,7 +51,7 @@ func (l *Leader) Plan(s fsm.Autoscale) *ScalePlan {
 	cooldown := map[string]fsm.Duration{fsm.ScaleUp: s.UpCooldown, fsm.ScaleDown: s.DownCooldown}[p.Kind]
 	switch last := lastScaling(v); {
 	case last != nil && !last.Ended():
-		p.explain("the change from %d to %d nodes is under way, and nothing else is decided before its end", last.Nodes, last.Want)
+		p.explain("the change from %d to %d nodes is under way, so this would be decided only after its end", last.Nodes, last.Want)
 	case last != nil && len(p.Steps) > 0 && last.EndedAt.Add(cooldown) > now:
 		p.explain("the cooldown after the last change lasts until %s", last.EndedAt.Add(cooldown).Seconds())
 	}
@@ -64,9 +64,9 @@ func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample,
 	p := &ScalePlan{ScaleEvent: fsm.ScaleEvent{
 		Kind: fsm.ScaleUp, At: now.At, Nodes: now.Nodes, Want: now.Nodes, Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity,
 	}}
-	p.explain("%d nodes are in use: %d of %d run, %d waits", now.Nodes, now.Running, now.Capacity, now.Waiting)
+	p.explain("%d nodes are in use: by weight, %d of their %d run, and %d waits", now.Nodes, now.Running, now.Capacity, now.Waiting)
 	if now.Uncounted > 0 {
-		p.explain("%d more waits and does not count, since one more node would not start it: rota ready shows what for", now.Uncounted)
+		p.explain("a weight of %d more waits and does not count, since one more node would not start it: rota ready shows what for", now.Uncounted)
 	}
 	s = s.WithDefaults()
 	if h := hoursAt(&s, now.At); h != nil {
@@ -87,6 +87,10 @@ func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample,
 		p.Kind = fsm.ScaleDown
 		l.planRemovals(p, v, &s, -d.Delta)
 		p.Want -= len(p.Steps)
+	case d.Load >= s.UpAt && now.Nodes == s.Max, d.Load <= s.DownAt && now.Nodes == s.Min:
+		p.explain("%s, and the cluster is at its bound", d.Reason)
+	case d.Load <= s.DownAt && last == 0:
+		p.explain("%s, but with a node less it would be too high", d.Reason)
 	default:
 		p.explain("%s", d.Reason)
 	}
@@ -151,7 +155,7 @@ func askedInHour(v *fsm.View, now fsm.Time) (n int) {
 // affordable returns how many of n machines may be bought beside those that exist.
 func affordable(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) int {
 	if missing := v.MissingMachines(); len(missing) > 0 {
-		p.hinder("nothing is bought while %d machines that were asked for have not joined: see rota autoscale resume", len(missing))
+		p.hinder("nothing is bought while machines that were asked for have not joined (%d): see rota autoscale resume", len(missing))
 		return 0
 	}
 	machines := 0

@@ -231,3 +231,16 @@ func TestAnEmptyTaskNeedsNoNodeOfItsKind(t *testing.T) {
 		}
 	})
 }
+
+func TestAnUnknownRegionIsAWarning(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1, Region: "asia"}})
+		for region, want := range map[string]int{"asia": 0, "aisa": 1} {
+			s := specOf("j")
+			s.Region = region
+			if got := placement.Warnings(w.store.Read(), []fsm.PutJob{{Spec: s}}); len(got) != want {
+				t.Errorf("region %s: %q", region, got)
+			}
+		}
+	})
+}

@@ -88,7 +88,7 @@ func (n *Notify) Limit() Duration {
 // host of the URL, which as a whole may be a secret, or the command.
 func (n *Notify) To() string {
 	if n.Kind == NotifyJob {
-		return "job " + n.Job
+		return n.Job
 	}
 	if n.Kind == NotifyExec {
 		return Clip(n.Command, MaxErrorText)

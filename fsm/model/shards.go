@@ -183,8 +183,11 @@ const (
 	MaxShards = 10_000
 	// MaxRunShards bounds the shards of all tasks of a run together.
 	MaxRunShards = 50_000
-	MaxItems     = 10_000
-	MaxItemBytes = 1 << 20
+	// MaxLiveShards bounds the shards of one task that are put up at a time, so that a task of ten thousand costs no
+	// single entry much more than one of a few.
+	MaxLiveShards = 2048
+	MaxItems      = 10_000
+	MaxItemBytes  = 1 << 20
 )
 
 // What the tasks that a task depends on must have come to.

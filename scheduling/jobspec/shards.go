@@ -38,7 +38,7 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 	if len(task.Shards.Items) == 0 && !s.failed["items"] {
 		_, task.Shards.NoItems = s.value("items")
 	}
-	f.list = s.listProgram(task.Shards)
+	f.list = s.listProgram(task)
 	if !s.ok() { // what it lacks follows from what was reported
 		s.fail("")
 		f.list = nil
@@ -46,7 +46,8 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 }
 
 // listProgram reads items_file and items_command, as the program that prints the items; nil without them.
-func (f *fields) listProgram(cut *model.Shards) (list *model.Task) {
+func (f *fields) listProgram(task *model.Task) (list *model.Task) {
+	cut := task.Shards
 	for _, name := range []string{"items_file", "items_command"} {
 		switch text, given := f.givenText(name); {
 		case !given:
@@ -56,6 +57,8 @@ func (f *fields) listProgram(cut *model.Shards) (list *model.Task) {
 			f.errorf(name, invalidValue, "Give one of range, items, items_from, items_file and items_command.")
 		case refersToShard(text):
 			f.errorf(name, "Reference not allowed", "The shards are made of this list, so that it cannot refer to one.")
+		case name == "items_file" && dirOfList(task) == "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "${"):
+			f.errorf(name, invalidValue, "The file is read on a node when the job runs. Give its absolute path there, or the task a dir.")
 		case name == "items_file":
 			list = &model.Task{Driver: model.DriverExec, Command: "cat", Args: []string{"--", text}}
 		default:
@@ -86,11 +89,17 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	if list.Driver == model.DriverExec { // the PATH of the task need not have cat
 		delete(list.Env, "PATH")
 	}
-	if driver := task.DriverName(); (driver == model.DriverExec || driver == model.DriverShell) && !refersToShard(task.Dir) {
-		list.Dir = task.Dir
-	}
+	list.Dir = dirOfList(task)
 	task.DependsOn, task.RunIf = []string{list.Name}, ""
 	task.Shards.ItemsFrom, task.Shards.ItemsFormat = list.Name, cmp.Or(task.Shards.ItemsFormat, model.ItemsAuto)
 	j.spec.Tasks = append(j.spec.Tasks, *list)
 	j.tasks = append(j.tasks, &taskBlock{fields: f.fields, retry: f.retry, placing: f.placing, lists: true})
+}
+
+// dirOfList returns the folder of a task if that is one of its node, and the same for all shards.
+func dirOfList(task *model.Task) string {
+	if driver := task.DriverKind(); !driver.Process || driver.Image || refersToShard(task.Dir) {
+		return ""
+	}
+	return task.Dir
 }

@@ -60,7 +60,7 @@ func receiverOf(n *fsm.Notification) string {
 		return "exec " + n.Namespace + "/" + n.Job
 	}
 	if n.Kind == model.NotifyJob {
-		return n.Namespace + " " + n.To
+		return "job " + n.Namespace + "/" + n.To
 	}
 	if len(n.Target.Secrets()) > 0 { // another namespace's of that name is another receiver
 		return n.Namespace + " " + n.Target.URL

@@ -78,7 +78,10 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *fsm.Notification) (err error
 	if _, err := spec.ResolveParams(cmd.Params); err != nil {
 		return err
 	}
-	return spec.CheckCode(cmd.Params)
+	if err := spec.CheckCode(cmd.Params); err != nil {
+		return fmt.Errorf("a notify block may give what an operator may: %w", err)
+	}
+	return nil
 }
 
 // paramsIn takes the params of a job from a JSON object. Other fields are passed over, and so is null.

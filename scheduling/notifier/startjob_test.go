@@ -47,7 +47,7 @@ func TestStartsAJob(t *testing.T) {
 		{object, "a.sql", `failed: the job is not started: the last line of task t, "a.sql", is no JSON object`},
 		{output, strings.Repeat("x", model.MaxStartBytes), "failed: the job is not started: its params take more than"},
 		{object, `{"n": "many"}`, `pending: invalid: param "n"`},
-		{object, `{"p": "--exec=reboot"}`, `pending: param "p" of job started becomes a part of args`},
+		{object, `{"p": "--exec=reboot"}`, `pending: a notify block may give what an operator may: param "p" of job started becomes a part of args`},
 	} {
 		bubble(t, func(r *rig) {
 			r.handOver(c.block, c.line)

@@ -2,6 +2,7 @@ package placement
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -60,6 +61,10 @@ func Warnings(v *fsm.View, jobs []fsm.PutJob) []string {
 	var found []string
 	for i := range jobs {
 		spec := &jobs[i].Spec
+		inRegion := func(n *candidate) bool { return n.node.Region == spec.Region }
+		if spec.Region != "" && spec.RegionPolicy != fsm.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
+			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
+		}
 		for t := range spec.Tasks {
 			if text := c.warning(spec, &spec.Tasks[t]); text != "" {
 				found = append(found, text)

@@ -142,11 +142,11 @@ func TestHogsAreContained(t *testing.T) {
 func checkEnding(t *testing.T, name string, shard api.Shard, limits string) {
 	t.Helper()
 	attempts := attemptsOf(shard)
-	if len(attempts) != 1 {
+	if len(attempts) != 1 && (name != "missing" || len(attempts) > 3) { // that is looked for on each node
 		t.Errorf("%s: %d attempts", name, len(attempts))
 		return
 	}
-	a := attempts[0]
+	a := attempts[len(attempts)-1]
 	kind, _, _ := strings.Cut(name, "-")
 	want := hogEndings[kind]
 	controller := map[string]string{"forks": "pids", "bomb": "pids", "memory": "memory", "cpu": "cpu"}[kind]

@@ -22,7 +22,7 @@ type Ready struct {
 	Time model.Time `json:"time"`
 	// Items begins with what could start now, and goes on in the order of the kinds of waits_for.
 	Items []ReadyTask `json:"items"`
-	// Ready counts the tasks that could start now, Waiting all others, also those beyond the limit.
+	// Ready counts the items that could start now, Waiting all others, also those beyond the limit.
 	Ready   int `json:"ready"`
 	Waiting int `json:"waiting"`
 	// Truncated: there are too many to look at, and the counts are too low.

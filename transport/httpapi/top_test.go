@@ -55,8 +55,10 @@ func TestReady(t *testing.T) {
 	}
 	graph, queue, follower := spec("graph", "a", "b"), spec("queue"), spec("follower")
 	graph.Tasks[0].Shards, graph.Tasks[1].DependsOn = &fsm.Shards{Count: 5, MaxParallel: 2}, []string{"a"}
+	free := spec("free")
+	free.Tasks[0].Shards = &fsm.Shards{Count: 9, MaxParallel: 1}
 	queue.RunOverlap, follower.After = fsm.OverlapQueue, []string{"done", "graph"}
-	for _, s := range []fsm.JobSpec{graph, queue, spec("full"), spec("free"), spec("done"), follower} {
+	for _, s := range []fsm.JobSpec{graph, queue, spec("full"), free, spec("done"), follower} {
 		w.putJob(s, 0)
 	}
 	for i, job := range []string{"graph", "queue", "done"} {
@@ -78,7 +80,8 @@ func TestReady(t *testing.T) {
 	want := []string{
 		"free/main 1 nothing: a node has room for it",
 		"full/main 1 place: no room",
-		"graph/a 3 turn: 2 of its shards run, as many as max_parallel allows",
+		"free/main 8 turn: at work: 1 of its shards, as many as max_parallel allows",
+		"graph/a 3 turn: at work: 2 of its shards, as many as max_parallel allows",
 		"queue/main 1 run: waits for run 01JN0000000000000000000001 of its job to end",
 		"graph/b 0 task: waits for a",
 		"follower/ 0 job: waits for a success of graph",

@@ -2,8 +2,12 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
+	"os/exec"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -35,10 +39,15 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the present load would lead to")
 	cmd.AddCommand(a.autoscaleSetCommand(), a.autoscaleResumeCommand(), &cobra.Command{
 		Use:   "off",
-		Short: "Leave the size of the cluster as it is",
+		Short: "Leave the size of the cluster as it is, and remove the settings",
 		Args:  cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.Autoscale = model.Autoscale{} })
+			var removed model.Autoscale
+			err := a.changeSettings(cmd, client, func(s *model.ClusterSettings) { removed, s.Autoscale = s.Autoscale, model.Autoscale{} })
+			if err == nil && removed.On() {
+				fmt.Fprintln(cmd.ErrOrStderr(), "These settings were removed: "+describeScaling(new(removed.WithDefaults())))
+			}
+			return err
 		}),
 	})
 	return cmd
@@ -55,6 +64,9 @@ may be bought. End them at the provider first, since rota cannot, and mend what 
 			s, err := client.ResumeAutoscale(cmd.Context())
 			if err != nil {
 				return err
+			}
+			if !s.Settings.On() {
+				return a.say(cmd, s, "No machine counts as missing. The cluster does not scale itself: \"rota autoscale set\" turns that on.")
 			}
 			return a.say(cmd, s, "No machine counts as missing any more.")
 		}),
@@ -114,9 +126,9 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 	f.StringVar(&given.Provider, "provider", "", "standby, exec or webhook")
 	f.IntVar(&given.Min, "min", 0, "fewest nodes in use")
 	f.IntVar(&given.Max, "max", 0, "most nodes in use")
-	f.Float64Var(&given.UpAt, "scale-up-at", 0, "load from which on nodes are added (0.8)")
-	f.Float64Var(&given.DownAt, "scale-down-at", 0, "load below which nodes are given up (0.3)")
-	f.Float64Var(&given.Step, "step", 0, "share of the nodes that is added or given up at a time (0.25)")
+	f.Var((*shareFlag)(&given.UpAt), "scale-up-at", "load from which on nodes are added (0.8, or 80%)")
+	f.Var((*shareFlag)(&given.DownAt), "scale-down-at", "load below which nodes are given up (0.3, or 30%)")
+	f.Var((*shareFlag)(&given.Step), "step", "share of the nodes that is added or given up at a time (0.25)")
 	f.IntVar(&given.MaxPerHour, "max-per-hour", 0, "most nodes that are added in any hour (--max, for those that are bought)")
 	f.StringArrayVar(&hours.texts, "hours", nil, `other bounds for a part of the day, such as "mon-fri 08:00-19:00 6-20"`)
 	f.StringVar(&hours.zone, "timezone", "", "IANA name of the zone of all --hours (UTC)")
@@ -144,9 +156,50 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 		if dryRun {
 			return a.planScale(cmd, client, change)
 		}
-		return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { change(&s.Autoscale) })
+		return a.setScaling(cmd, client, change)
 	})
 	return cmd
+}
+
+// setScaling changes the settings, and notes what they come to.
+func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*model.Autoscale)) error {
+	var now model.Autoscale
+	err := a.changeSettings(cmd, client, func(s *model.ClusterSettings) {
+		change(&s.Autoscale)
+		now = s.Autoscale.WithDefaults()
+	})
+	if err != nil {
+		return err
+	}
+	notes := cmd.ErrOrStderr()
+	if fmt.Fprintln(notes, describeScaling(&now)); !now.On() {
+		fmt.Fprintln(notes, "It needs --provider: standby, exec or webhook.")
+	}
+	if len(now.Command) > 0 {
+		if _, err := exec.LookPath(now.Command[0]); err != nil || strings.HasPrefix(now.Command[0], ".") {
+			fmt.Fprintf(notes, "Warning: %q is not found on this machine, or is a relative path. Each node that may lead has to find it.\n", now.Command[0])
+		}
+	}
+	return nil
+}
+
+// shareFlag is a number that may be written in percent.
+type shareFlag float64
+
+func (f *shareFlag) Type() string   { return "float" }
+func (f *shareFlag) String() string { return strconv.FormatFloat(float64(*f), 'g', -1, 64) }
+
+func (f *shareFlag) Set(text string) error {
+	number, percent := strings.CutSuffix(text, "%")
+	n, err := strconv.ParseFloat(number, 64)
+	if percent {
+		n /= 100
+	}
+	if err != nil || !(n >= 0 && n <= 10) {
+		return errors.New("want a share such as 0.8, or 80%")
+	}
+	*f = shareFlag(n)
+	return nil
 }
 
 // mergeScaling changes what was given.
@@ -205,6 +258,8 @@ func (a *app) planScale(cmd *cobra.Command, client *api.Client, change func(*mod
 func planned(p *api.ScalePlan) string {
 	names := strings.Join(p.Names, ", ")
 	switch {
+	case p.Delta > 0 && len(slices.Compact(slices.Clone(p.Names))) < len(p.Names): // they have no names yet
+		return fmt.Sprintf("Would add %d new nodes.", p.Delta)
 	case p.Delta > 0:
 		return fmt.Sprintf("Would add %d: %s.", p.Delta, names)
 	case p.Delta < 0:

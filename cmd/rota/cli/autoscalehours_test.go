@@ -29,3 +29,12 @@ func FuzzParseHours(f *testing.F) {
 		}
 	})
 }
+
+func TestSharesInPercent(t *testing.T) {
+	for text, want := range map[string]shareFlag{"0.8": 0.8, "80%": 0.8, "80": 0, "NaN": 0, "%": 0} {
+		var got shareFlag
+		if err := got.Set(text); got != want || (err == nil) != (want != 0) {
+			t.Errorf("%q: %v, %v", text, got, err)
+		}
+	}
+}

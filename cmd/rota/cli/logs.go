@@ -107,6 +107,7 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 	if err := checkTask(run, o.task); err != nil {
 		return err
 	}
+	fmt.Fprint(f.notes, numericName(run, o.task, o.shard))
 	if o.follow {
 		ended, err := f.follow(ctx, run.ID)
 		if err == nil && len(f.shown) == 0 { // which is no error of who waits for it

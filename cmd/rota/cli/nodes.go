@@ -172,7 +172,7 @@ func nodeStatus(n *api.Node, now time.Time) string {
 
 // setBy says who set the status, and how long ago.
 func setBy(n *api.Node, now time.Time) string {
-	if n.StatusSetBy == "" {
+	if n.StatusSetBy == "" || n.SetStatus == model.NodeReady && n.Status != model.NodeReady { // it is out of reach, which was not set
 		return ""
 	}
 	return n.StatusSetBy + " " + agoText(n.StatusSetAt, now)

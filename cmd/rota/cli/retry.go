@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -32,7 +34,7 @@ Refused while another run of the job is active and the overlap policy allows onl
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if only.task != "" || len(only.shards) > 0 {
-				run, err := only.retry(cmd.Context(), client, args[0])
+				run, err := only.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 				if err != nil {
 					return a.explainNoRun(cmd.Context(), client, args[0], err)
 				}
@@ -70,7 +72,7 @@ type shardChoice struct {
 	shards []string
 }
 
-func (c *shardChoice) retry(ctx context.Context, client *api.Client, id string) (api.Run, error) {
+func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
 	run, _, err := client.Run(ctx, id, api.Read{})
 	if err != nil {
 		return run, err
@@ -81,6 +83,7 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, id string) 
 	}
 	var indexes []int
 	for _, name := range c.shards {
+		fmt.Fprint(notes, numericName(&run, task.Name, name))
 		before := len(indexes)
 		for i := range task.Items {
 			if s := &task.Items[i]; isShard(name, s.Index, s.Label) {
@@ -91,7 +94,10 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, id string) 
 			return run, fmt.Errorf("task %s has no shard %q that has begun; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
 		}
 	}
-	return client.RetryShards(ctx, run.ID, task.Name, indexes)
+	if run, err = client.RetryShards(ctx, run.ID, task.Name, indexes); err == nil {
+		fmt.Fprintf(notes, "Shards of task %s that run again: %d.\n", task.Name, cmp.Or(len(indexes), task.Failed))
+	}
+	return run, err
 }
 
 // runLatest starts a run of the current version of a failed run's job.

@@ -114,12 +114,28 @@ func shardTitle(index int, label string) string {
 	return fmt.Sprintf("%d (%s)", index, render.Clean(label))
 }
 
-// isShard reports whether what a person wrote means a shard. A number is never taken for a name.
+// isShard reports whether what a person wrote means a shard. A number is a name only as name=7.
 func isShard(text string, index int, label string) bool {
 	if n, err := strconv.Atoi(text); err == nil {
 		return n == index
 	}
-	return input.Name(text) == input.Name(label)
+	return input.Name(text) == input.Name(label) || input.Name(text) == "name="+input.Name(label)
+}
+
+// numericName returns a sentence if what a person wrote is a number, and also the name of another shard of a task; ""
+// means any task.
+func numericName(run *api.Run, task, text string) string {
+	if _, err := strconv.Atoi(text); err != nil {
+		return ""
+	}
+	for t := range run.Tasks {
+		for i := range run.Tasks[t].Items {
+			if s := &run.Tasks[t].Items[i]; cmp.Or(task, s.Task) == s.Task && s.Label == text && strconv.Itoa(s.Index) != text {
+				return fmt.Sprintf("--shard %s means the shard of that number. The one named %[1]s is number %d: --shard name=%[1]s\n", text, s.Index)
+			}
+		}
+	}
+	return ""
 }
 
 // checkTask refuses the name of a task that a run does not have; "" is none.

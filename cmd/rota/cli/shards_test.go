@@ -53,7 +53,22 @@ func TestChoiceOfShards(t *testing.T) {
 	if len(got) != 10 || got[0].Index != 9000 {
 		t.Errorf("%d shards, the first is %+v", len(got), got[:min(len(got), 1)])
 	}
-	if !isShard("acme", 7, "acme") || !isShard("7", 7, "acme") || isShard("8", 7, "8") {
+	if !isShard("acme", 7, "acme") || !isShard("7", 7, "acme") || isShard("8", 7, "8") || !isShard("name=8", 7, "8") {
 		t.Error("a shard is chosen by its number, or by a name that is none")
+	}
+}
+
+func TestStartsThatFailedAlikeHaveOneRow(t *testing.T) {
+	run := largeRun()
+	task := &run.Tasks[0]
+	task.Items, task.Shards = task.Items[1:5], 4
+	for i := range task.Items {
+		task.Items[i].Past = []model.Attempt{{Number: 1, Node: "n9", Error: "no such program"}}
+		task.Items[i].Past[0].Outcome = model.AttemptStartFailed
+	}
+	var out strings.Builder
+	err := (&runStatus{run: run, now: time.Unix(100, 0)}).write(&out)
+	if err != nil || strings.Count(out.String(), "no such program") != 1 || !strings.Contains(out.String(), "the same ways: 3.") {
+		t.Errorf("%v\n%s", err, &out)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -30,6 +31,9 @@ the error names the task.`,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if limits := cmd.Flags().Changed("max-parallel"); latest == limits || task != "" && !limits {
 				return usagef(cmd, "want either --latest, or --max-parallel with or without --task")
+			}
+			if parallel < 0 || parallel > model.MaxShards {
+				return usagef(cmd, "--max-parallel %d: want 1 to %d, or 0 for what the job has", parallel, model.MaxShards)
 			}
 			return nil
 		},
@@ -70,7 +74,7 @@ func (a *app) updateParallel(cmd *cobra.Command, client *api.Client, before *api
 	if err != nil {
 		return err
 	}
-	limit := fmt.Sprintf("at most %d of its shards at once", n)
+	limit := fmt.Sprintf("at most %d of its shards at once", min(n, model.MaxLiveShards))
 	if n == 0 {
 		limit = "as many of its shards at once as its job allows"
 	}

@@ -31,14 +31,16 @@ func (h *Health) checkScaling() api.Finding {
 	return w.finding([]api.Problem{{Text: text}}, 1)
 }
 
-// failedScaling describes a step that has failed in the last change that has ended; "" if there is none.
+// failedScaling describes a step whose calls fail, or that has failed in the last change that has ended; "" if there is none.
 func (h *Health) failedScaling() (text string) {
 	for e := range h.View.ScaleEvents() {
-		if !e.Ended() {
-			continue
+		if e.Ended() {
+			text = ""
 		}
-		text = ""
 		for _, s := range e.Steps {
+			if s.Error != "" && (s.State == fsm.ScalePending || s.State == fsm.ScaleRemoving) {
+				text = fmt.Sprintf("the provider fails, request %s: %s", s.Request, s.Error)
+			}
 			if s.State == fsm.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
 				text = fmt.Sprintf("scaling %s has failed, request %s: %s", e.Kind, s.Request, s.Error)
 			}

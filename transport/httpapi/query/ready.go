@@ -36,9 +36,7 @@ func (t *Top) Ready() api.Ready {
 		}
 		spec := t.View.Spec(r)
 		for i := range spec.Tasks {
-			if row := t.readyTask(r, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}]); row.WaitsFor != "" {
-				out.Items = append(out.Items, row)
-			}
+			out.Items = append(out.Items, t.rowsOf(r, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}])...)
 		}
 	}
 	for _, key := range t.View.NotedFollowers() {
@@ -74,21 +72,28 @@ func (t *Top) unstartedShards() map[[2]string]unstarted {
 	return all
 }
 
-// readyTask returns the row of a task; one without WaitsFor if all of it has started.
-func (t *Top) readyTask(r *fsm.Run, task *fsm.Task, u unstarted) api.ReadyTask {
+// rowsOf returns the rows of a task: none if all of it has started, and one of their own for the shards that max_parallel
+// holds back.
+func (t *Top) rowsOf(r *fsm.Run, task *fsm.Task, u unstarted) (rows []api.ReadyTask) {
 	rt := t.View.Task(r.ID, task.Name)
 	row := api.ReadyTask{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Task: task.Name}
-	switch held := rt.Shards - rt.Made + len(rt.Deferred); {
-	case rt.State.Ended():
-	case rt.State == fsm.TaskWaiting:
+	if rt.State == fsm.TaskWaiting {
 		row.WaitsFor, row.Reason = t.whyTaskWaits(r, task)
-	case u.first != nil:
-		row.Shards = u.count + held
-		row.WaitsFor, row.Reason = t.whyShardWaits(r, u.first)
-	case held > 0:
-		row.Shards, row.WaitsFor, row.Reason = held, api.WaitsTurn, fmt.Sprintf("%d of its shards run, as many as max_parallel allows", rt.Live-len(rt.Deferred))
+		return []api.ReadyTask{row}
 	}
-	return row
+	held := rt.Shards - rt.Made + len(rt.Deferred)
+	if u.first != nil {
+		if row.Shards = u.count; !r.Opened { // the others wait for the same as its gate
+			row.Shards, held = u.count+held, 0
+		}
+		row.WaitsFor, row.Reason = t.whyShardWaits(r, u.first)
+		rows = append(rows, row)
+	}
+	if held > 0 && !rt.State.Ended() {
+		row.Shards, row.WaitsFor, row.Reason = held, api.WaitsTurn, fmt.Sprintf("at work: %d of its shards, as many as max_parallel allows", rt.Live-len(rt.Deferred))
+		rows = append(rows, row)
+	}
+	return rows
 }
 
 func (t *Top) whyTaskWaits(r *fsm.Run, task *fsm.Task) (kind, reason string) {

@@ -35,6 +35,13 @@ job "lists" {
   }
 }
 
+job "relative" {
+  task "t" {
+    command = "x"
+    shards { items_file = "list.txt" }
+  }
+}
+
 job "days" {
   after          = ["lists"]
   after_when     = "same_day"

@@ -52,7 +52,7 @@ export const putInUse = (nodes: Node[]): Action => ({
   icon: "play",
   body: <p>{t("Work is placed there again.")}</p>,
   targets: each(
-    nodes.filter((node) => outOfUse.some((status) => status === node.set_status)),
+    nodes.filter((node) => [...outOfUse, "faulty"].includes(node.set_status)),
     () => ({ status: "ready" }),
   ),
 });

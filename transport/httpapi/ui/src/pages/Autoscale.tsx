@@ -2,7 +2,7 @@ import { useQuery } from "../api/query";
 import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent, ScaleHours } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Meter } from "../components/Meter";
-import { Await, Card, Empty, Facts, Page } from "../components/Page";
+import { Await, Card, Empty, Facts, Notice, Page } from "../components/Page";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
 import { Words } from "../components/Words";
@@ -12,7 +12,7 @@ import { settingText } from "../time/format";
 const percent = (share = 0) => `${Math.round(share * 100)}%`;
 
 const hoursText = (h: ScaleHours) =>
-  `${h.days?.join(",") ?? ""} ${h.from}–${h.to} ${h.timezone ?? "UTC"}: ${t("{min} to {max} nodes", { min: h.min, max: h.max })}`;
+  `${h.days?.join(",") ?? ""} ${[h.from, h.to].join("–")} ${h.timezone ?? "UTC"}: ${t("{min} to {max} nodes", { min: h.min ?? 0, max: h.max ?? 0 })}`;
 
 function Steps({ steps }: ScaleEvent) {
   return (
@@ -38,6 +38,19 @@ const columns = (): Column<ScaleEvent>[] => [
   { title: t("Steps"), cell: Steps },
 ];
 
+function Missing({ events }: { events: ScaleEvent[] }) {
+  const requests = events
+    .flatMap(({ steps }) => steps.flatMap(({ state, request }) => (state === "missing" ? request : [])))
+    .join(", ");
+  if (requests === "") return null;
+  return (
+    <Notice tone="bad">
+      {t("Nothing is bought: the machines of {requests} have not joined. End them at the provider, then:", { requests })}{" "}
+      <code>rota autoscale resume</code>
+    </Notice>
+  );
+}
+
 function Settings({ settings: s }: { settings: AutoscaleSettings }) {
   const ready = useQuery<NodeList>("/v1/nodes", { on: ["node", "run"], every: 5000 }).data?.items.filter(
     (node) => node.status === "ready",
@@ -56,8 +69,8 @@ function Settings({ settings: s }: { settings: AutoscaleSettings }) {
           [t("Up above"), s.provider && percent(s.scale_up_at)],
           [t("Down below"), s.provider && percent(s.scale_down_at)],
           [t("Window"), s.provider && settingText(s.window)],
-          [t("Rest after up"), s.provider && settingText(s.up_cooldown)],
-          [t("Rest after down"), s.provider && settingText(s.down_cooldown)],
+          [t("Rest before up"), s.provider && settingText(s.up_cooldown)],
+          [t("Rest before down"), s.provider && settingText(s.down_cooldown)],
         ]}
       />
     </div>
@@ -71,6 +84,7 @@ export function Autoscale() {
       <Await of={answer}>
         {({ settings, events }) => (
           <>
+            <Missing events={events} />
             <Settings settings={settings} />
             <Card title={t("Decisions")}>
               {settings.provider || events.length > 0 ? (

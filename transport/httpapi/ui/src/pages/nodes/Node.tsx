@@ -1,20 +1,44 @@
 import { ActionButton } from "../../actions/ActionDialog";
 import { drain, putInUse } from "../../actions/nodes";
 import { useQuery } from "../../api/query";
-import type { Node as ApiNode, RunRecordList } from "../../api/schema";
+import type { Node as ApiNode, NodeDetails, RunRecordList, StartRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { bytesText, Meter } from "../../components/Meter";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { Relative, Time } from "../../components/Time";
 import { count, t, word } from "../../i18n/i18n";
-import { url } from "../../urls";
+import { nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
 import { ClockOffset, Fault, Lease, placeOf, roleOf, useNodes } from "./Nodes";
 
 function Bytes({ total, available }: { total: number; available: number }) {
   return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
+}
+
+/** A line for each of some things; nothing if there are none. */
+const lines = (texts: string[] = []) => texts.length > 0 && texts.map((text) => <div key={text}>{text}</div>);
+
+const startText = ({ job, task, node, error }: StartRecord) => `${job}/${task} · ${error ?? node}`;
+
+/** The proof of a fault with its latest probe, and the tasks that are quarantined there. */
+function Starts({ node: { name, fault, measured, quarantined } }: { node: ApiNode }) {
+  const details = useQuery<NodeDetails>(quarantined ? nodeApi(name, "/details") : null, { on: ["node", "run"] }).data;
+  const probe = measured?.probe;
+  if (!fault && !quarantined) return null;
+  return (
+    <div class="card padded">
+      <Facts
+        rows={[
+          [t("Starts that failed"), lines([...new Set(fault?.failed.map(startText))])],
+          [t("Starts that worked elsewhere"), lines([...new Set(fault?.worked?.map(startText))])],
+          [t("Latest probe"), fault && probe?.fault === fault.index && (probe.error ?? word("succeeded"))],
+          [t("Quarantined tasks"), lines(details?.quarantined.map(({ job, task, reason }) => `${job}/${task} · ${reason}`))],
+        ]}
+      />
+    </div>
+  );
 }
 
 function NodeFacts({ node }: { node: ApiNode }) {
@@ -92,6 +116,7 @@ export function Node({ name }: { name: string }) {
           node ? (
             <>
               <Fault node={node} />
+              <Starts node={node} />
               <NodeFacts node={node} />
               <Work node={node.name} />
               <LatestRuns node={node.name} />
