@@ -200,7 +200,7 @@ func (e *logEntry) asBatch() *raft.Log {
 // is restored from a snapshot that was taken in the middle and persisted while
 // more was applied, and goes on from there.
 func TestDifferential(t *testing.T) {
-	seeds, steps := 4, 3500
+	seeds, steps := 6, 3500
 	if testing.Short() || slow {
 		seeds, steps = 1, 1500
 	}

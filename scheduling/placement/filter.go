@@ -27,6 +27,9 @@ var nodeFilters = []filter{inRegion, constraints}
 // no waiting mends stands first, and room last.
 var workFilters = []filter{bound, sound, unquarantined, perNode, unreserved, capacity}
 
+// usualFilters are those of them that can refuse a node while there is neither a fault nor a quarantine.
+var usualFilters = []filter{bound, perNode, unreserved, capacity}
+
 // constraints: a node must meet all that the job and the task demand.
 var constraints = filter{
 	kind: model.CauseConstraint,

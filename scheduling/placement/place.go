@@ -57,9 +57,12 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 	}
 	var best choice
 	fits := 0
-	may := c.eligibleFor(r.Rules)
+	may, filters := c.eligibleFor(r.Rules), usualFilters
+	if c.faults || c.quarantines {
+		filters = workFilters
+	}
 	for i, n := range may.nodes {
-		if firstRefusal(workFilters, c, n, r) != nil {
+		if firstRefusal(filters, c, n, r) != nil {
 			continue
 		}
 		fits++
