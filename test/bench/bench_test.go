@@ -18,10 +18,13 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
+// full reports whether the benchmarks run at full size.
+func full() bool { return os.Getenv("ROTA_BENCH") == "full" }
+
 // size picks the full figure, or the small one of an ordinary test run.
-func size(full, small int) int {
-	if os.Getenv("ROTA_BENCH") == "full" {
-		return full
+func size(large, small int) int {
+	if full() {
+		return large
 	}
 	return small
 }

@@ -24,6 +24,8 @@ var results struct {
 	mu      sync.Mutex
 	machine string
 	rows    []row
+	// readings are the figures of the goals.
+	readings map[*goal]reading
 }
 
 func addRow(r row) {
@@ -47,7 +49,7 @@ func setMachine(text string) {
 
 // printTable writes what the tests have added, in their order.
 func printTable() {
-	if len(results.rows) == 0 {
+	if len(results.rows)+len(results.readings) == 0 {
 		return
 	}
 	fmt.Printf("\n%s\n\n", results.machine)
@@ -56,7 +58,12 @@ func printTable() {
 	for _, r := range results.rows {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", r.what, r.bar, r.measured, r.floor, r.ratio)
 	}
-	if err := w.Flush(); err != nil {
+	err := w.Flush()
+	if err == nil && full() { // the small sizes of an ordinary run say nothing about a goal
+		fmt.Println()
+		err = printGoals(os.Stdout, results.readings)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "printing the table:", err)
 	}
 }
