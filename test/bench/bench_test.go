@@ -62,13 +62,7 @@ func lateness(t *testing.T, records *cluster.Records, want int, within time.Dura
 	t.Helper()
 	var late []time.Duration
 	cluster.Eventually(t, within, fmt.Sprintf("%d starts", want), func() error {
-		late = late[:0]
-		for _, r := range records.Read() {
-			if r.Event == record.Begin && !r.ScheduledAt.IsZero() {
-				late = append(late, r.At.Sub(r.ScheduledAt))
-			}
-		}
-		if len(late) < want {
+		if late = lateBy(records); len(late) < want {
 			return fmt.Errorf("%d so far", len(late))
 		}
 		return nil
@@ -76,37 +70,52 @@ func lateness(t *testing.T, records *cluster.Records, want int, within time.Dura
 	return late
 }
 
-// TestEverySecond: a hundred jobs every second, all at its beginning, where the
-// last can be no sooner than the machine can start a hundred programs; and the
-// same spread over the second, as jobs of many owners are.
-func TestEverySecond(t *testing.T) {
-	static := programs(t)[0]
-	for _, c := range []struct {
-		name   string
-		jitter time.Duration
-	}{{"spread", time.Second}, {"at once", 0}} {
-		t.Run(c.name, func(t *testing.T) { everySecond(t, c.name, static, fsm.Duration(c.jitter)) })
+// lateBy returns how late each of the recorded starts was.
+func lateBy(records *cluster.Records) (late []time.Duration) {
+	for _, r := range records.Read() {
+		if r.Event == record.Begin && !r.ScheduledAt.IsZero() {
+			late = append(late, r.At.Sub(r.ScheduledAt))
+		}
 	}
+	return late
 }
 
-func everySecond(t *testing.T, name string, static program, jitter fsm.Duration) {
-	jobs, seconds := size(100, 10), size(30, 3)
+// TestEverySecond: a hundred jobs every second, spread over the second, as jobs of many owners are; and all at its
+// beginning, beside how late the same programs start on this machine without a scheduler, before and after.
+func TestEverySecond(t *testing.T) {
+	jobs := size(100, 10)
+	t.Run("spread", func(t *testing.T) {
+		late := everySecond(t, jobs, fsm.Duration(time.Second))
+		result(t, row{what: fmt.Sprintf("%d jobs every second, spread", jobs), bar: "p50 5 ms, p99 50 ms late", measured: cluster.Percentiles(late)})
+	})
+	t.Run("at once", func(t *testing.T) {
+		own := startedAtOnce(t, jobs)
+		var late []time.Duration
+		if !t.Run("cluster", func(t *testing.T) { late = everySecond(t, jobs, 0) }) {
+			return
+		}
+		own = append(own, startedAtOnce(t, jobs)...)
+		r := row{
+			what: fmt.Sprintf("%d jobs every second, at once", jobs), bar: "1.3 × the floor at p50",
+			measured: cluster.Percentiles(late), floor: cluster.Percentiles(own), // which sorts them
+		}
+		p50, ownP50 := late[len(late)/2], own[len(own)/2]
+		r.ratio = times(p50, ownP50)
+		result(t, r)
+		reached(t, goalBurst, float64(p50)/float64(ownP50), fmt.Sprintf("%s against %s", p50.Round(100*time.Microsecond), ownP50.Round(100*time.Microsecond)))
+	})
+}
+
+// everySecond returns how late so many jobs start that are due every second.
+func everySecond(t *testing.T, jobs int, jitter fsm.Duration) []time.Duration {
+	seconds := size(15, 2)
 	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
-	one := perSecond(floorOf(t, static).rate, 1)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: jitter}
 	put(t, c.Client(0), specs(jobs, "tick", sched, records.Task("t", 0, 0)))
-	late := lateness(t, records, jobs*seconds, time.Duration(seconds+60)*time.Second)
-	measured := cluster.Percentiles(late) // which sorts them
-	last := one
-	if jitter == 0 {
-		last = time.Duration(jobs) * one
-	}
-	r := row{
-		what: fmt.Sprintf("%d jobs every second, %s", jobs, name), bar: "p50 5 ms, p99 50 ms late", measured: measured,
-		floor: "last start " + last.Round(10*time.Microsecond).String(), ratio: times(late[len(late)*99/100], last) + " at p99",
-	}
-	result(t, r)
+	// To read the records meanwhile would take the processors from the starts.
+	cluster.Until(t, time.Now().Truncate(time.Second).Add(time.Duration(seconds)*time.Second+time.Second/2))
+	return lateness(t, records, jobs*seconds, time.Minute)
 }
 
 // perSecond is how long n things take at so many a second.
@@ -130,6 +139,7 @@ func burst(t *testing.T, p program) {
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: p.path}
 	put(t, c.Client(0), specs(jobs, "burst", fsm.Schedule{At: []fsm.Time{model.At(at)}}, task))
 	before := used(t, c)
+	cluster.Until(t, at.Add(2*perSecond(floor.rate, jobs))) // a long list would take the processors from the starts
 	var late []time.Duration
 	gently(t, "every job has run", func() (err error) {
 		late, err = startedLate(t.Context(), c.Client(0), jobs)
@@ -161,46 +171,48 @@ func startedLate(ctx context.Context, client *api.Client, want int) (late []time
 	return late, nil
 }
 
-// TestTriggers: one-by-one triggers from sixteen clients, to the end of each run.
+// TestTriggers: one-by-one triggers from sixteen clients, to the end of each run, at the leader and at a follower.
 func TestTriggers(t *testing.T) {
 	for _, p := range programs(t) {
-		t.Run(filepath.Base(p.path), func(t *testing.T) { triggers(t, p) })
+		t.Run(filepath.Base(p.path), func(t *testing.T) {
+			c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+			t.Run("leader", func(t *testing.T) { triggers(t, c, c.Leader(), p, p.atLeader) })
+			t.Run("follower", func(t *testing.T) { triggers(t, c, c.Followers()[0], p, p.atFollower) })
+		})
 	}
 }
 
-func triggers(t *testing.T, p program) {
-	runs, clients := size(3000, 60), 16
-	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
-	floor := floorOf(t, p)
+func triggers(t *testing.T, c *cluster.Cluster, at *cluster.Node, p program, g *goal) {
+	runs, clients, where := size(3000, 60), 16, filepath.Base(t.Name())
 	job := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "now",
+		Namespace: fsm.DefaultNamespace, Name: "at-" + where,
 		Tasks:   []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: p.path}},
 		History: fsm.History{Runs: 10_000},
 	}
 	put(t, c.Client(0), []fsm.JobSpec{job})
 	leader := c.Leader().Client()
+	floor := floorOf(t, p)
 	before := used(t, c)
 	start := time.Now()
-	trigger(t, leader, job.Key(), runs, clients)
+	trigger(t, at.Client(), job.Key(), runs, clients)
 	triggered := time.Since(start)
-	var last time.Time
-	gently(t, "every run ends", func() (err error) {
-		last, err = ended(t.Context(), leader, runs)
-		return err
-	})
-	rate, spent := float64(runs)/last.Sub(start).Seconds(), used(t, c).sub(before)
+	gently(t, "every run ends", func() error { return idle(t.Context(), leader, job.Name) })
+	spent := used(t, c).sub(before)
+	floor = floor.and(floorOf(t, p))
+	rate := float64(runs) / lastEnd(t, leader, job.Name, runs).Sub(start).Seconds()
 	r := row{
-		what: fmt.Sprintf("immediate runs (%s), %d clients, to their end", p.name, clients), bar: "50% of the floor",
+		what: fmt.Sprintf("immediate runs (%s) at the %s, %d clients, to their end", p.name, where, clients), bar: fmt.Sprintf("%.0f%% of the floor", g.bar),
 		measured: fmt.Sprintf("%.0f/s", rate), floor: fmt.Sprintf("%.0f/s", floor.rate),
 		ratio: fmt.Sprintf("%.0f%%; %s", 100*rate/floor.rate, byProcessor(spent, runs, floor)),
 	}
 	result(t, r)
+	reached(t, g, 100*rate/floor.rate, r.measured+" of "+r.floor)
 	t.Logf("%d runs triggered in %s", runs, triggered.Round(time.Millisecond))
 	logEach(t, spent, runs)
 }
 
 // trigger starts runs of a job, one by one from each of the clients.
-func trigger(t *testing.T, leader *api.Client, job fsm.JobKey, runs, clients int) {
+func trigger(t *testing.T, client *api.Client, job fsm.JobKey, runs, clients int) {
 	t.Helper()
 	work := make(chan struct{}, runs)
 	for range runs {
@@ -211,7 +223,7 @@ func trigger(t *testing.T, leader *api.Client, job fsm.JobKey, runs, clients int
 	for range clients {
 		wg.Go(func() {
 			for range work {
-				if err := runNow(t.Context(), leader, job); err != nil {
+				if err := runNow(t.Context(), client, job); err != nil {
 					t.Error(err)
 					return
 				}
@@ -232,21 +244,36 @@ func runNow(ctx context.Context, client *api.Client, job fsm.JobKey) error {
 	})
 }
 
-// ended returns when the last of all runs ended.
-func ended(ctx context.Context, client *api.Client, want int) (last time.Time, err error) {
-	list, err := client.Runs(ctx, api.RunFilter{Job: "now", State: fsm.RunSucceeded}, api.Page{PerPage: 10_000}, api.Read{})
+// idle returns nil when no run of a job is active: a question that costs next to nothing of what is measured.
+func idle(ctx context.Context, client *api.Client, job string) error {
+	for _, state := range []fsm.RunState{fsm.RunPending, fsm.RunRunning} {
+		list, err := client.Runs(ctx, api.RunFilter{Job: job, State: state}, api.Page{PerPage: 1}, api.Read{})
+		if err != nil {
+			return err
+		}
+		if len(list.Items) > 0 {
+			return fmt.Errorf("run %s is %s", list.Items[0].ID, state)
+		}
+	}
+	return nil
+}
+
+// lastEnd returns when the last run of a job ended, of which so many must have succeeded.
+func lastEnd(t *testing.T, client *api.Client, job string, want int) (last time.Time) {
+	t.Helper()
+	list, err := client.Runs(t.Context(), api.RunFilter{Job: job, State: fsm.RunSucceeded}, api.Page{PerPage: 10_000}, api.Read{})
 	if err != nil {
-		return last, err
+		t.Fatal(err)
 	}
 	if len(list.Items) < want {
-		return last, fmt.Errorf("%d of %d", len(list.Items), want)
+		t.Fatalf("%d of %d runs have succeeded", len(list.Items), want)
 	}
 	for _, r := range list.Items {
 		if end := r.EndedAt.Time(); end.After(last) {
 			last = end
 		}
 	}
-	return last, nil
+	return last
 }
 
 // gently waits for what costs the cluster something to look at: long lists, asked

@@ -10,15 +10,22 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/test/cluster/record"
 )
 
 // program is what jobs run that do nothing, and what the floor beside them is
 // taken with.
-type program struct{ name, path string }
+type program struct {
+	name, path           string
+	atLeader, atFollower *goal // of its triggers
+}
 
 // staticSource ends at once. It has no library to load or to set up: what is left
 // is the kernel's work of starting a program.
@@ -42,7 +49,7 @@ func programs(t *testing.T) []program {
 	if out, err := cc.CombinedOutput(); err != nil {
 		t.Fatalf("building a static program with gcc: %v\n%s", err, out)
 	}
-	list := []program{{"static program", path}, {"/bin/true", "/bin/true"}}
+	list := []program{{"static program", path, goalStaticLeader, goalStaticFollow}, {"/bin/true", "/bin/true", goalTrueLeader, goalTrueFollower}}
 	return list[:size(2, 1)]
 }
 
@@ -52,22 +59,59 @@ type floor struct {
 	cpu  time.Duration // processor time of each, the program's own included
 }
 
-// floorOf starts a program from this one many times, with as many goroutines as
-// helps.
+// floorOf starts a program from this one many times.
 func floorOf(t *testing.T, p program) floor {
 	t.Helper()
-	n, before := size(2000, 100), withChildren(t)
-	work := make(chan struct{}, n)
-	for range n {
-		work <- struct{}{}
+	n, before, start := size(2000, 100), withChildren(t), time.Now()
+	inParallel(t, n, func() error { return exec.Command(p.path).Run() })
+	took := time.Since(start)
+	return floor{float64(n) / took.Seconds(), (withChildren(t) - before) / time.Duration(n)}
+}
+
+// and returns the mean of two floors: the machine's speed drifts, so one is taken before a measurement and one after.
+func (f floor) and(other floor) floor {
+	return floor{(f.rate + other.rate) / 2, (f.cpu + other.cpu) / 2}
+}
+
+// startedAtOnce returns how late so many recorders start when this program starts them all at one time, in several
+// rounds. It waits for none of them before the last has started.
+func startedAtOnce(t *testing.T, n int) []time.Duration {
+	t.Helper()
+	records := cluster.NewRecords(t)
+	argv := records.Command(0, 0)
+	for range size(10, 1) {
+		at := time.Now().Add(200 * time.Millisecond)
+		attr := &os.ProcAttr{Files: []*os.File{os.Stdin, os.Stdout, os.Stderr}, Env: []string{
+			record.UnsyncedVariable + "=1", "ROTA_SHARD_INDEX=0", "ROTA_ATTEMPT=1", "ROTA_FENCE=1", "ROTA_SCHEDULED_AT=" + at.Format(time.RFC3339Nano),
+		}}
+		cluster.Until(t, at)
+		started := make(chan *os.Process, n)
+		inParallel(t, n, func() error {
+			p, err := os.StartProcess(argv[0], argv, attr)
+			if err == nil {
+				started <- p
+			}
+			return err
+		})
+		close(started)
+		for p := range started {
+			if state, err := p.Wait(); err != nil || !state.Success() {
+				t.Fatal(state, err)
+			}
+		}
 	}
-	close(work)
+	return lateBy(records)
+}
+
+// inParallel calls do n times, from as many goroutines as helps to start programs.
+func inParallel(t *testing.T, n int, do func() error) {
+	t.Helper()
+	var calls atomic.Int64
 	var wg sync.WaitGroup
-	start := time.Now()
 	for range 2 * runtime.NumCPU() {
 		wg.Go(func() {
-			for range work {
-				if err := exec.Command(p.path).Run(); err != nil {
+			for calls.Add(1) <= int64(n) {
+				if err := do(); err != nil {
 					t.Error(err)
 					return
 				}
@@ -75,8 +119,6 @@ func floorOf(t *testing.T, p program) floor {
 		})
 	}
 	wg.Wait()
-	took := time.Since(start)
-	return floor{float64(n) / took.Seconds(), (withChildren(t) - before) / time.Duration(n)}
 }
 
 // withChildren is the processor time of this process and of those that it has

@@ -25,9 +25,8 @@ func TestGraphRun(t *testing.T) {
 func graphRun(t *testing.T, p program) {
 	n := size(2000, 60)
 	c := cluster.Start(t, cluster.Options{})
-	floor := floorOf(t, p)
-	ideal := perSecond(floor.rate, n)
-	for _, shape := range []struct {
+	latest := floorOf(t, p)
+	for at, shape := range []struct {
 		name string
 		spec fsm.JobSpec
 	}{
@@ -42,12 +41,19 @@ func graphRun(t *testing.T, p program) {
 		before := used(t, c)
 		took := timeOfRun(t, leader.Client(), shape.spec.Key())
 		spent := used(t, c).sub(before)
+		floor := latest
+		latest = floorOf(t, p)
+		floor = floor.and(latest)
+		ideal := perSecond(floor.rate, n)
 		r := row{
 			what: fmt.Sprintf("a run of %d tasks (%s), %s", n, p.name, shape.name), bar: "2 × the floor",
 			measured: took.Round(time.Millisecond).String(), floor: fmt.Sprintf("%d/%.0f a second", n, floor.rate),
 			ratio: times(took, ideal) + "; " + byProcessor(spent, n, floor),
 		}
 		result(t, r)
+		if at == 0 && p.path == "/bin/true" {
+			reached(t, goalGraph, float64(took)/float64(ideal), r.measured+" against "+ideal.Round(time.Millisecond).String())
+		}
 		logEach(t, spent, n)
 	}
 }

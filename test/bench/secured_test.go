@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"testing"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/test/cluster"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // TestSecuredTriggers: what a triggered run costs a cluster with a key file, beside the released program
@@ -37,7 +35,7 @@ func TestSecuredTriggers(t *testing.T) {
 			leader := c.Leader().Client()
 			before := used(t, c)
 			trigger(t, leader, job.Key(), runs, 16)
-			gently(t, "every run ends", func() error { return idle(t.Context(), leader) })
+			gently(t, "every run ends", func() error { return idle(t.Context(), leader, job.Name) })
 			spent := used(t, c).sub(before)
 			each[i] = append(each[i], (spent.agents()+spent.supervisors())/time.Duration(runs))
 		}
@@ -52,18 +50,4 @@ func TestSecuredTriggers(t *testing.T) {
 		what: "processor time of a triggered run, with a key file", bar: "1.05 × the released program", measured: middle[2].String(),
 		floor: fmt.Sprintf("released %s, without a key %s", middle[0], middle[1]), ratio: times(middle[2], middle[0]),
 	})
-}
-
-// idle returns nil when no run is active: a question that costs next to nothing of what is measured.
-func idle(ctx context.Context, client *api.Client) error {
-	for _, state := range []fsm.RunState{fsm.RunPending, fsm.RunRunning} {
-		list, err := client.Runs(ctx, api.RunFilter{Job: "now", State: state}, api.Page{PerPage: 1}, api.Read{})
-		if err != nil {
-			return err
-		}
-		if len(list.Items) > 0 {
-			return fmt.Errorf("run %s is %s", list.Items[0].ID, state)
-		}
-	}
-	return nil
 }
