@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
@@ -118,14 +120,7 @@ func TestCosts(t *testing.T) {
 func costsAt(t *testing.T, jobs int, seconds time.Duration) {
 	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
 	cluster.Until(t, time.Now().Add(seconds/2)) // it has settled
-	idle := used(t, c)
-	cluster.Until(t, time.Now().Add(seconds))
-	idle = used(t, c).sub(idle)
-	ofCore := func(d time.Duration) float64 { return 100 * d.Seconds() / seconds.Seconds() }
-	result(t, row{
-		what: "three idle nodes", bar: "3% of one core, 60 MiB each",
-		measured: fmt.Sprintf("agents %.1f%%, supervisors %.1f%%; %s", ofCore(idle.agents()), ofCore(idle.supervisors()), memory(t, c)),
-	})
+	idle := idleFor(t, c, seconds)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	list := specs(jobs, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, records.Task("t", 0, 0))
 	put(t, c.Client(0), list)
@@ -135,6 +130,48 @@ func costsAt(t *testing.T, jobs int, seconds time.Duration) {
 	busy, runs := used(t, c).sub(before), (len(records.Read())-ran)/2 // each writes its begin and its end
 	t.Log("what three idle nodes use is taken off")
 	logEach(t, busy.sub(idle), runs)
+}
+
+// idleFor reports what an idle cluster uses in that time, and returns it.
+func idleFor(t *testing.T, c *cluster.Cluster, d time.Duration) usage {
+	t.Helper()
+	before := used(t, c)
+	share := shareOfCore(t, c.Nodes, d) // between the pages of metrics, which an idle node does not make
+	idle := used(t, c).sub(before)
+	measured := fmt.Sprintf("agents %.2f%%, supervisors %.2f%%", share.agents, share.supervisors)
+	result(t, row{what: "three idle nodes", bar: "3% of one core, 60 MiB each", measured: measured + "; " + memory(t, c)})
+	reached(t, goalIdle, share.agents+share.supervisors, measured)
+	return idle
+}
+
+// share is processor time in percent of one core.
+type share struct{ agents, supervisors float64 }
+
+// shareOfCore waits for d, and returns what the nodes have used meanwhile.
+func shareOfCore(t *testing.T, nodes []*cluster.Node, d time.Duration) share {
+	t.Helper()
+	read := func() (agents, supervisors time.Duration) {
+		for _, n := range nodes {
+			agents, supervisors = agents+processorTime(t, n.AgentPID()), supervisors+processorTime(t, n.PID())
+		}
+		return agents, supervisors
+	}
+	begin := time.Now()
+	agentsBefore, supervisorsBefore := read()
+	cluster.Until(t, begin.Add(d))
+	agents, supervisors := read()
+	percent := time.Since(begin).Seconds() / 100
+	return share{(agents - agentsBefore).Seconds() / percent, (supervisors - supervisorsBefore).Seconds() / percent}
+}
+
+// processorTime returns what all threads of a process have used, to the nanosecond.
+func processorTime(t *testing.T, pid int) time.Duration {
+	t.Helper()
+	var used unix.Timespec
+	if err := unix.ClockGettime(int32(^pid<<3|2), &used); err != nil { // the clock that clock_getcpuclockid(3) returns
+		t.Fatal(err)
+	}
+	return time.Duration(used.Nano())
 }
 
 // logEach says what each of so many runs has used, on all nodes together.

@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -65,6 +66,7 @@ func supervise(cmd *cobra.Command, cfg Config, stderr *logWriter) error {
 	if err := os.MkdirAll(cfg.DataDir, 0o700); err != nil {
 		return fmt.Errorf("making the data dir: %w", err)
 	}
+	defer throttleMonitor(logger)()
 	manager := newServiceManager(notifySystemd, logger)
 	defer manager.close()
 	err = supervisor.Run(ctx, supervisor.Config{
@@ -87,6 +89,7 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 	if err != nil {
 		return err
 	}
+	defer throttleMonitor(logger)()
 	client, err := supervisor.Connect(cmd.Context(), supervisor.Options{
 		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		OnLost: func(err error) {
@@ -125,6 +128,15 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 		seams.Machine, _ = proc.BootID() // none is like no other
 	}
 	return withStatus(serve(cmd.Context(), cfg, client, seams))
+}
+
+// throttleMonitor saves processor time where the process may. The caller calls stop when it ends.
+func throttleMonitor(logger *slog.Logger) (stop func()) {
+	stop, err := sysmon.Throttle()
+	if err != nil {
+		logger.Debug("the Go runtime's monitor thread is not throttled", "error", err)
+	}
+	return stop
 }
 
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"golang.org/x/sys/unix"
 )
 
@@ -127,6 +128,7 @@ func (f *forkers) lock(ready chan<- struct{}) {
 		return
 	}
 	unblockSignals()
+	sysmon.ResetThread()
 	close(ready)
 	defer f.done.Done()
 	for {
