@@ -67,7 +67,7 @@ linters:
       kv-only: true
     depguard:
       # test/arch holds the directions between our own packages, and which of them
-      # may use raft, hcl and go-memdb.
+      # may use raft and hcl.
       rules:
         gronx:
           files: ["!**/scheduling/cron/*_test.go", "!**/scheduling/cron/special.go"]

@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/go-memdb"
-
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -45,11 +44,12 @@ const maxPageRows = 512
 
 // commitAudit numbers the rows of an entry and adds them. They take the place of the oldest if
 // there are too many.
-func commitAudit(txn *memdb.Txn, rows []*AuditRow) {
+func commitAudit(db *memstore.DB, rows []*AuditRow) {
 	if len(rows) == 0 {
 		return
 	}
-	last := auditPageOf(txn.Last(tableAudit, indexID))
+	pages := primaryOf(tableAudit)
+	last, _ := db.Draft().Last(pages).(*auditPage)
 	for len(rows) > 0 {
 		page := &auditPage{}
 		if last != nil {
@@ -57,7 +57,7 @@ func commitAudit(txn *memdb.Txn, rows []*AuditRow) {
 		}
 		if last != nil && len(last.Rows) > 0 && len(last.Rows) < maxPageRows && last.Rows[0].Index == rows[0].Index {
 			page.Rows = slices.Clone(last.Rows) // the page does not tell how its commands were applied
-			must(txn.Delete(tableAudit, last))
+			db.Delete(pages, number(last.Last))
 		}
 		n := min(len(rows), maxPageRows-len(page.Rows))
 		for _, row := range rows[:n] {
@@ -65,35 +65,25 @@ func commitAudit(txn *memdb.Txn, rows []*AuditRow) {
 			row.Seq = page.Last
 		}
 		page.Rows, rows = append(page.Rows, rows[:n]...), rows[n:]
-		must(txn.Insert(tableAudit, page))
+		db.Set(pages, number(page.Last), page)
 		last = page
 	}
 	for last.Last > MaxAuditRows {
-		oldest := auditPageOf(txn.First(tableAudit, indexID))
+		oldest := db.Draft().First(pages).(*auditPage)
 		if oldest.Last+MaxAuditRows > last.Last {
 			return
 		}
-		must(txn.Delete(tableAudit, oldest))
+		db.Delete(pages, number(oldest.Last))
 	}
-}
-
-func auditPageOf(obj any, err error) *auditPage {
-	must(err)
-	page, _ := obj.(*auditPage)
-	return page
 }
 
 // Audit yields the changes that people have made, the newest first: the last MaxAuditRows.
 func (v *View) Audit() iter.Seq[*AuditRow] {
 	return func(yield func(*AuditRow) bool) {
-		it, err := v.txn.GetReverse(tableAudit, indexID)
-		must(err)
-		if v.watch != nil {
-			v.watch.Add(it.WatchCh())
-		}
+		v.watch.Add(primaryOf(tableAudit), nil)
 		n := 0
-		for obj := it.Next(); obj != nil; obj = it.Next() {
-			for _, row := range slices.Backward(obj.(*auditPage).Rows) {
+		for page := range backFrom[auditPage](v, tableAudit, indexID, nil) {
+			for _, row := range slices.Backward(page.Rows) {
 				if n++; n > MaxAuditRows || !yield(row) {
 					return
 				}

@@ -37,7 +37,7 @@ func (s *Store) ChangesFrom(index uint64) Changes {
 	st := s.state.Load()
 	st.whole.RLock()
 	defer st.whole.RUnlock()
-	c := Changes{View: st.viewLocked(nil), Lost: index < st.ring.first, More: st.ring.more, Replaced: st.abandoned}
+	c := Changes{View: st.viewLocked(), Lost: index < st.ring.first, More: st.ring.more, Replaced: st.abandoned}
 	if !c.Lost {
 		c.Rows = st.ring.from(index)
 	}

@@ -3,7 +3,7 @@ package fsm
 import (
 	"slices"
 
-	"github.com/hashicorp/go-memdb"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
 // draft is what the commands of one entry have written and the database does not
@@ -15,7 +15,7 @@ import (
 // It also remembers what was read: the end of one attempt asks for its run and its
 // version several times. Only Apply's goroutine uses it.
 type draft struct {
-	base   *memdb.Txn // the state before the entry
+	base   *memstore.Snapshot // the state before the entry
 	tables map[string]*draftTable
 	writes int // rows written so far
 	undo   []overwritten
@@ -41,6 +41,7 @@ type draftTable struct {
 // draftRow is an object as the database has it, and as the draft does; nil: there
 // is none.
 type draftRow struct {
+	key         []byte
 	stored, obj any
 	// place counts the rows written, from 1; 0: this one was not.
 	place int
@@ -61,7 +62,7 @@ const maxDraftRows = 4096
 func newDraft() *draft {
 	d := &draft{tables: make(map[string]*draftTable, len(layouts))}
 	for _, l := range layouts {
-		d.tables[l.Name] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
+		d.tables[l.name] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
 	}
 	return d
 }
@@ -73,9 +74,8 @@ func (d *draft) row(t *draftTable, key []byte) *draftRow {
 	if r := t.rows[string(key)]; r != nil {
 		return r
 	}
-	obj, err := d.base.First(t.Name, indexID, key)
-	must(err)
-	r := &draftRow{stored: obj, obj: obj}
+	obj := t.stored(d.base, key)
+	r := &draftRow{key: key, stored: obj, obj: obj}
 	t.rows[string(key)] = r
 	return r
 }
@@ -118,32 +118,30 @@ func (d *draft) drop() {
 }
 
 // begin makes the draft one of the entry that is applied to the state of base.
-func (d *draft) begin(base *memdb.Txn) { d.base = base }
+func (d *draft) begin(base *memstore.Snapshot) { d.base = base }
 
-// commit puts what was written into the database, in one transaction, and empties
+// commit puts what was written into the database, which the caller publishes, and empties
 // the draft. It reports each row that has changed; nil stands for none.
-func (d *draft) commit(db *memdb.MemDB, changed func(before, after any)) {
-	txn := db.Txn(true)
+func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, l := range layouts {
-		t := d.tables[l.Name]
+		t := d.tables[l.name]
 		for _, r := range t.written {
 			switch {
 			case r.obj == r.stored:
 				continue
 			case r.obj == nil:
-				must(txn.Delete(l.Name, r.stored))
+				l.delete(db, r.key, r.stored)
 			default:
-				must(txn.Insert(l.Name, r.obj))
+				l.insert(db, r.key, r.obj)
 			}
 			changed(r.stored, r.obj)
 		}
 		t.empty()
 	}
-	commitAudit(txn, d.audit)
+	commitAudit(db, d.audit)
 	for _, row := range d.audit {
 		changed(nil, row)
 	}
-	txn.Commit()
 	d.base, d.writes, d.audit = nil, 0, nil
 }
 

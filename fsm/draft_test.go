@@ -29,8 +29,13 @@ func newDraftModel() *draftModel {
 }
 
 func (m *draftModel) begin() {
-	m.st.draft.begin(m.st.db.Txn(false))
-	m.c = &change{View: View{txn: m.st.draft.base, index: 1, draft: m.st.draft}}
+	m.st.draft.begin(m.st.rows)
+	m.c = &change{View: View{rows: m.st.draft.base, index: 1, draft: m.st.draft}}
+}
+
+func (m *draftModel) commit() {
+	m.st.draft.commit(m.st.db, func(_, _ any) {})
+	m.st.rows = m.st.db.Publish()
 }
 
 // drawRun draws one of a few runs, so that most are written more than once, in a
@@ -72,8 +77,8 @@ func TestDraft(t *testing.T) {
 			"commit": func(t *rapid.T) {
 				m.st.draft.drop()
 				m.now = maps.Clone(m.settled)
-				m.st.draft.commit(m.st.db, func(_, _ any) {})
-				m.check(t, &View{txn: m.st.db.Txn(false)})
+				m.commit()
+				m.check(t, &View{rows: m.st.rows})
 				m.begin()
 			},
 			"": func(t *rapid.T) { m.check(t, &m.c.View) },
@@ -118,7 +123,7 @@ func (m *draftModel) scan(index string, prefix []byte) []*Run {
 	runs := m.st.draft.tables[tableRuns]
 	var found []keyed
 	for _, r := range m.now {
-		if key := runs.key(index, r); key != nil && bytes.HasPrefix(key, prefix) {
+		if key := runs.index(index).key(r); key != nil && bytes.HasPrefix(key, prefix) {
 			found = append(found, keyed{key, r})
 		}
 	}
@@ -141,7 +146,7 @@ func TestScanSeesItsBeginning(t *testing.T) {
 		m.c.put(tableRuns, run(n, RunRunning))
 	}
 	m.st.draft.keep()
-	m.st.draft.commit(m.st.db, func(_, _ any) {})
+	m.commit()
 	m.begin()
 	m.c.put(tableRuns, run(1, RunPending))
 	var seen []string
@@ -177,17 +182,17 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 		},
 	}
 	for _, l := range layouts {
-		obj := objects[l.Name]
+		obj := objects[l.name]
 		if l.family == nil {
 			continue
 		}
 		if obj == nil {
-			t.Errorf("table %s has families: add an object of it here", l.Name)
+			t.Errorf("table %s has families: add an object of it here", l.name)
 			continue
 		}
 		for _, index := range l.byFamily {
-			if got := l.familyIn(index, l.key(index, obj)); !bytes.Equal(got, l.family(obj)) {
-				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.Name, got, l.family(obj))
+			if got := l.familyIn(index, l.index(index).key(obj)); !bytes.Equal(got, l.family(obj)) {
+				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.name, got, l.family(obj))
 			}
 		}
 	}

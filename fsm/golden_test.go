@@ -124,8 +124,8 @@ func TestCommandEncodings(t *testing.T) {
 
 // TestRowEncodings pins the bytes of every row of a snapshot.
 func TestRowEncodings(t *testing.T) {
-	if len(rowTypes) != len(schema().Tables) {
-		t.Errorf("%d tables, %d of them in snapshots", len(schema().Tables), len(rowTypes))
+	if len(rowTypes) != len(layouts) {
+		t.Errorf("%d tables, %d of them in snapshots", len(layouts), len(rowTypes))
 	}
 	var list strings.Builder
 	for _, row := range rowTypes {

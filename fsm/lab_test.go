@@ -96,7 +96,7 @@ func (l *lab) took(err error) {
 func (l *lab) view() *View {
 	l.t.Helper()
 	v := l.store.Read()
-	if stored := (&View{txn: v.txn}).Settings(); !cmp.Equal(v.known, stored) {
+	if stored := (&View{rows: v.rows}).Settings(); !cmp.Equal(v.known, stored) {
 		l.t.Errorf("the store takes %+v for its settings, and holds %+v", v.known, stored)
 	}
 	return v

@@ -2,15 +2,14 @@ package fsm
 
 import (
 	"bytes"
+	"iter"
 	"slices"
-
-	"github.com/hashicorp/go-memdb"
 )
 
 // scannedIndex is what was written of an index, by family; of scans that are not of
 // one family the name is empty.
 type scannedIndex struct {
-	name     string
+	index    *tableIndex
 	families map[string]*order
 }
 
@@ -70,29 +69,29 @@ func (t *draftTable) set(r *draftRow, content any) {
 	}
 	for _, x := range t.scanned {
 		if o := x.families[""]; o != nil {
-			t.moveIn(o, x.name, old, content)
+			t.moveIn(o, x.index, old, content)
 		}
 		if o := x.families[family]; o != nil && family != "" {
-			t.moveIn(o, x.name, old, content)
+			t.moveIn(o, x.index, old, content)
 		}
 	}
 }
 
-func (t *draftTable) moveIn(o *order, index string, old, content any) {
+func (t *draftTable) moveIn(o *order, index *tableIndex, old, content any) {
 	var from []byte
 	var to keyed
 	if old != nil {
-		from = t.key(index, old)
+		from = index.key(old)
 	}
 	if content != nil {
-		to = keyed{t.key(index, content), content}
+		to = keyed{index.key(content), content}
 	}
 	o.move(from, to)
 }
 
 // orderOf returns what was written of an index, or of one family of it.
-func (t *draftTable) orderOf(index string, family []byte) *order {
-	i := slices.IndexFunc(t.scanned, func(x scannedIndex) bool { return x.name == index })
+func (t *draftTable) orderOf(index *tableIndex, family []byte) *order {
+	i := slices.IndexFunc(t.scanned, func(x scannedIndex) bool { return x.index == index })
 	if i < 0 {
 		i = len(t.scanned)
 		t.scanned = append(t.scanned, scannedIndex{index, map[string]*order{}})
@@ -106,7 +105,7 @@ func (t *draftTable) orderOf(index string, family []byte) *order {
 		if r.obj == nil {
 			continue
 		}
-		if key := t.key(index, r.obj); key != nil {
+		if key := index.key(r.obj); key != nil {
 			o.rows = append(o.rows, keyed{key, r.obj})
 		}
 	}
@@ -128,69 +127,61 @@ func (t *draftTable) writtenOf(family []byte) func(yield func(*draftRow) bool) {
 
 // over lays what the draft has written over what the database yields of an index:
 // the objects whose keys begin with the prefix, from start on. What is written later
-// is not seen. The caller must say when it is done.
-func (d *draft) over(it memdb.ResultIterator, table, index string, prefix, start []byte) *overlay {
+// is not seen. The result must be gone through at once.
+func (d *draft) over(stored iter.Seq[any], table string, index *tableIndex, prefix, start []byte) iter.Seq[any] {
 	t := d.tables[table]
-	o := &overlay{ResultIterator: it, table: t, index: index, until: d.writes}
-	family := t.familyIn(index, prefix)
+	family := t.familyIn(index.name, prefix)
 	if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
-		return o
+		return stored
 	}
-	o.of = t.orderOf(index, family)
-	o.of.scans++
-	o.copy = o.of.copies
-	first, _ := slices.BinarySearchFunc(o.of.rows, keyed{key: start}, compareKeys)
-	o.mine = o.of.rows[first:]
-	end, _ := slices.BinarySearchFunc(o.mine, prefix, func(row keyed, prefix []byte) int {
+	return func(yield func(any) bool) {
+		written, until := t.orderOf(index, family), d.writes
+		defer written.endScan(written.beginScan())
+		mine := written.within(prefix, start)
+		for obj := range stored {
+			if r := t.rows[string(t.primary(obj))]; r != nil && r.place > 0 && r.place <= until {
+				continue // the draft has another content for it, or none
+			}
+			if len(mine) > 0 {
+				for key := index.key(obj); len(mine) > 0 && bytes.Compare(mine[0].key, key) < 0; mine = mine[1:] {
+					if !yield(mine[0].obj) {
+						return
+					}
+				}
+			}
+			if !yield(obj) {
+				return
+			}
+		}
+		for _, row := range mine {
+			if !yield(row.obj) {
+				return
+			}
+		}
+	}
+}
+
+// beginScan keeps the rows from being changed in place, and returns which copy they are.
+func (o *order) beginScan() int {
+	o.scans++
+	return o.copies
+}
+
+func (o *order) endScan(copied int) {
+	if copied == o.copies {
+		o.scans--
+	}
+}
+
+// within returns the rows whose keys begin with the prefix, from start on.
+func (o *order) within(prefix, start []byte) []keyed {
+	first, _ := slices.BinarySearchFunc(o.rows, keyed{key: start}, compareKeys)
+	rows := o.rows[first:]
+	end, _ := slices.BinarySearchFunc(rows, prefix, func(row keyed, prefix []byte) int {
 		if bytes.HasPrefix(row.key, prefix) {
 			return -1
 		}
 		return 1
 	})
-	o.mine = o.mine[:end]
-	return o
-}
-
-// overlay merges two sequences in the order of their keys.
-type overlay struct {
-	memdb.ResultIterator // what the database has
-	table                *draftTable
-	index                string
-	until                int     // rows written later do not count
-	mine                 []keyed // what the draft has, in order
-	theirs               keyed   // the next of the database; no object: not read yet
-	ended                bool    // the database has no more
-	// of is what mine is a part of, nil if the draft has nothing, and copy which copy
-	// of it.
-	of   *order
-	copy int
-}
-
-// done ends a scan.
-func (o *overlay) done() {
-	if o.of != nil && o.copy == o.of.copies {
-		o.of.scans--
-	}
-}
-
-// Next returns the next object, or nil.
-func (o *overlay) Next() any {
-	if o.of == nil {
-		return o.ResultIterator.Next()
-	}
-	for o.theirs.obj == nil && !o.ended {
-		obj := o.ResultIterator.Next()
-		if obj == nil {
-			o.ended = true
-		} else if r := o.table.rows[string(o.table.primary(obj))]; r == nil || r.place == 0 || r.place > o.until {
-			o.theirs = keyed{o.table.key(o.index, obj), obj}
-		}
-	}
-	next := o.theirs
-	if len(o.mine) > 0 && (next.obj == nil || bytes.Compare(o.mine[0].key, next.key) < 0) {
-		next, o.mine = o.mine[0], o.mine[1:]
-		return next.obj
-	}
-	o.theirs = keyed{}
-	return next.obj
+	return rows[:end]
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"iter"
 	"math"
-
-	"github.com/hashicorp/go-memdb"
 )
 
 // Job returns the job, or nil.
@@ -84,7 +82,7 @@ func (v *View) Fires(k JobKey) iter.Seq[*Fire] { return scan[Fire](v, tableFires
 
 // FiresFrom yields the kept fires of a job from t on, oldest first.
 func (v *View) FiresFrom(k JobKey, t Time) iter.Seq[*Fire] {
-	return whileOf(k, from[Fire](v, tableFires, indexID, fireKey(k, t)))
+	return scanFrom[Fire](v, tableFires, indexID, jobKey(k), fireKey(k, t))
 }
 
 // FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
@@ -227,7 +225,3 @@ func (v *View) Settings() *Settings {
 	}
 	return &Settings{Format: BaseFormat}
 }
-
-// Changed returns a set of channels one of which closes when anything that this
-// view has read so far changes. It is nil for a view made without watching.
-func (v *View) Changed() memdb.WatchSet { return v.watch }

@@ -42,7 +42,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 	if err := model.Unmarshal(e.body, &cmd); err != nil {
 		return s.fail(st.base+entry, fmt.Errorf("%w: restore_backup: %w", ErrMalformed, err))
 	}
-	v := st.view(nil)
+	v := st.view()
 	var next *state
 	var result *RestoreResult
 	data, err := v.stagedBackup(cmd.ID, cmd.Pieces)
@@ -57,7 +57,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 	}
 	next.base = next.index.Load() - entry
 	s.state.Store(next)
-	close(st.abandoned)
+	st.abandon()
 	return Result{Value: result}
 }
 
@@ -85,8 +85,6 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 		return nil, nil, err
 	}
 	s := &restoration{own: v, cmd: cmd, next: newState(), named: map[string]bool{}}
-	s.txn = s.next.db.Txn(true)
-	defer s.txn.Abort()
 	b, err := readBackup(r, s.take)
 	if err != nil {
 		return nil, nil, err
@@ -94,12 +92,11 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 	if own := v.Settings().Format; b.Format > own {
 		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", ErrFormat, b.Format, own)
 	}
-	s.txn.Commit()
-	s.next.fillCatalog()
+	s.next.finishLoading()
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
 	next := max(index, b.Index) + restoreGap
-	s.next.draft.begin(s.next.db.Txn(false))
-	s.change = &change{View: View{txn: s.next.draft.base, index: next, draft: s.next.draft}, graphs: &s.next.graphs, actor: actor}
+	s.next.draft.begin(s.next.rows)
+	s.change = &change{View: View{rows: s.next.rows, index: next, draft: s.next.draft}, graphs: &s.next.graphs, actor: actor}
 	s.finish()
 	s.next.commit(next)
 	s.next.ring.restartAfter(next)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/go-memdb"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,7 +16,6 @@ type restoration struct {
 	own     *View
 	cmd     *RestoreBackup
 	next    *state
-	txn     *memdb.Txn
 	result  RestoreResult
 
 	settings *Settings
@@ -85,7 +82,8 @@ func (s *restoration) take(table string, obj any) error {
 	if s.cmd.NoHistory && isHistory(table) {
 		return nil
 	}
-	return s.txn.Insert(table, obj)
+	s.next.load(table, obj)
+	return nil
 }
 
 func isHistory(table string) bool {

@@ -1,14 +1,6 @@
 package fsm
 
-import (
-	"bytes"
-	"fmt"
-	"slices"
-
-	"github.com/hashicorp/go-memdb"
-
-	"github.com/rota-scheduler/rota/fsm/model"
-)
+import "github.com/rota-scheduler/rota/fsm/model"
 
 // Tables of the store, with their keys.
 const (
@@ -81,119 +73,8 @@ const (
 	byName = "name"
 )
 
-// keyFunc returns an object's key in one index, or nil if it does not belong.
-type keyFunc[T any] func(*T) []byte
-
-// keyIndex lets memdb index a *T by a key that we build ourselves: no
-// reflection, and partial indexes come for free.
-type keyIndex[T any] struct{ key keyFunc[T] }
-
-func (x keyIndex[T]) FromObject(obj any) (bool, []byte, error) {
-	v, ok := obj.(*T)
-	if !ok {
-		return false, nil, fmt.Errorf("index of %T got %T", v, obj)
-	}
-	k := x.key(v)
-	return k != nil, k, nil
-}
-
-func (x keyIndex[T]) FromArgs(args ...any) ([]byte, error) {
-	if len(args) != 1 {
-		return nil, fmt.Errorf("want one key, got %d arguments", len(args))
-	}
-	k, ok := args[0].([]byte)
-	if !ok {
-		return nil, fmt.Errorf("want a key, got %T", args[0])
-	}
-	return k, nil
-}
-
-func (x keyIndex[T]) PrefixFromArgs(args ...any) ([]byte, error) { return x.FromArgs(args...) }
-
-// index makes a unique index; AllowMissing makes it partial.
-func index[T any](name string, key keyFunc[T]) *memdb.IndexSchema {
-	return &memdb.IndexSchema{Name: name, Unique: true, AllowMissing: name != indexID, Indexer: keyIndex[T]{key}}
-}
-
-// layout is a table of the schema, and which of its rows belong together.
-type layout struct {
-	*memdb.TableSchema
-	// family names the rows that Apply looks at together, those of a job or of a
-	// run, by the texts that the keys of the indexes byFamily begin with; nil if
-	// there is no such thing.
-	family   func(obj any) []byte
-	texts    int
-	byFamily []string
-}
-
-func tableOf(name string, indexes ...*memdb.IndexSchema) *layout {
-	t := &memdb.TableSchema{Name: name, Indexes: map[string]*memdb.IndexSchema{}}
-	for _, i := range indexes {
-		t.Indexes[i.Name] = i
-	}
-	return &layout{TableSchema: t}
-}
-
-// ofJob says that the rows belong to jobs.
-func ofJob[T any](l *layout, job func(*T) JobKey, indexes ...string) *layout {
-	l.family, l.texts, l.byFamily = func(obj any) []byte { return jobKey(job(obj.(*T))) }, 2, indexes
-	return l
-}
-
-// ofRun says that they belong to runs.
-func ofRun[T any](l *layout, run func(*T) string, indexes ...string) *layout {
-	l.family, l.texts, l.byFamily = func(obj any) []byte { return text(run(obj.(*T))) }, 1, indexes
-	return l
-}
-
-// key returns an object's key in an index, or nil if it does not belong there.
-func (l *layout) key(index string, obj any) []byte {
-	ok, key, err := l.Indexes[index].Indexer.(memdb.SingleIndexer).FromObject(obj)
-	must(err)
-	if !ok {
-		return nil
-	}
-	return key
-}
-
-func (l *layout) primary(obj any) []byte { return l.key(indexID, obj) }
-
-// familyIn returns the family of what stands in an index behind a prefix, or nil
-// if that is not one alone.
-func (l *layout) familyIn(index string, prefix []byte) []byte {
-	if l.family == nil || !slices.Contains(l.byFamily, index) {
-		return nil
-	}
-	end := 0
-	for range l.texts {
-		n := bytes.IndexByte(prefix[end:], 0)
-		if n < 0 {
-			return nil
-		}
-		end += n + 1
-	}
-	return prefix[:end]
-}
-
-// must ends the program on what only a typo in this package can bring about: the
-// schema and the keys are ours.
-func must(err error) {
-	if err != nil {
-		panic("fsm: " + err.Error())
-	}
-}
-
-// schema is what memdb is told of the layouts.
-func schema() *memdb.DBSchema {
-	s := &memdb.DBSchema{Tables: make(map[string]*memdb.TableSchema, len(layouts))}
-	for _, l := range layouts {
-		s.Tables[l.Name] = l.TableSchema
-	}
-	return s
-}
-
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
-var layouts = []*layout{
+var layouts, layoutOf, indexCount = numbered([]*layout{
 	tableOf(tableJobs, index(indexID, func(j *Job) []byte { return jobKey(j.Key()) })),
 	tableOf(tableDeleted,
 		index(indexID, func(j *model.DeletedJob) []byte { return jobKey(j.Key()) }),
@@ -247,10 +128,10 @@ var layouts = []*layout{
 	tableOf(tableDefaults, index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
 	tableOf(tableWatches, index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
 	tableOf(tableQuarantines, index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
-}
+})
 
-func runIndexes() []*memdb.IndexSchema {
-	return []*memdb.IndexSchema{
+func runIndexes() []*tableIndex {
+	return []*tableIndex{
 		index(indexID, func(r *Run) []byte { return text(r.ID) }),
 		index(byJob, func(r *Run) []byte { return entered(r.JobKey(), r.CreateIndex, r.ID) }),
 		index(byActive, func(r *Run) []byte {
@@ -292,8 +173,8 @@ func runIndexes() []*memdb.IndexSchema {
 	}
 }
 
-func shardIndexes() []*memdb.IndexSchema {
-	return []*memdb.IndexSchema{
+func shardIndexes() []*tableIndex {
+	return []*tableIndex{
 		index(indexID, func(s *Shard) []byte { return shardKey(s.RunID, s.Task, s.Index) }),
 		index(byNode, func(s *Shard) []byte {
 			if !s.State.Held() {
@@ -312,7 +193,7 @@ func shardIndexes() []*memdb.IndexSchema {
 
 // notificationIndexes orders all notifications by their numbers. Those that wait for a notify block are also
 // ordered by job, by number and by the time of their next try; those that wait for a receiver by that.
-func notificationIndexes() []*memdb.IndexSchema {
+func notificationIndexes() []*tableIndex {
 	pending := func(forReceiver bool, key keyFunc[Notification]) keyFunc[Notification] {
 		return func(n *Notification) []byte {
 			if n.Status != NotificationPending || (n.Receiver != "") != forReceiver {
@@ -321,7 +202,7 @@ func notificationIndexes() []*memdb.IndexSchema {
 			return key(n)
 		}
 	}
-	return []*memdb.IndexSchema{
+	return []*tableIndex{
 		index(indexID, func(n *Notification) []byte { return number(n.Seq) }),
 		index(byPending, pending(false, func(n *Notification) []byte { return number(n.Seq) })),
 		index(byJob, pending(false, func(n *Notification) []byte { return entered(n.JobKey(), n.Seq, "") })),

@@ -42,12 +42,12 @@ func TestSecretIsSealedAnew(t *testing.T) {
 
 func TestSecretsAreBounded(t *testing.T) {
 	l := newLab(t)
-	txn := l.store.state.Load().db.Txn(true)
+	st := l.store.state.Load()
 	size := MaxAllSecretBytes / MaxSecrets
 	for i := range MaxSecrets {
-		must(txn.Insert(tableSecrets, &StoredSecret{Namespace: "default", Name: fmt.Sprint("s", i), Sealed: make([]byte, size)}))
+		st.load(tableSecrets, &StoredSecret{Namespace: "default", Name: fmt.Sprint("s", i), Sealed: make([]byte, size)})
 	}
-	txn.Commit()
+	st.finishLoading()
 	for name, c := range map[string]struct {
 		secret, value string
 		want          error

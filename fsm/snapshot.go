@@ -123,12 +123,11 @@ func writeState(w io.Writer, v *View, header snapshotHeader) error {
 	rows := &rowWriter{w: w, encoder: codec.NewEncoderBytes(nil, Msgpack)}
 	rows.write(header)
 	for _, t := range rowTypes {
-		it, err := v.txn.Get(t.table, indexID)
-		if err != nil {
-			return err
-		}
-		for obj := it.Next(); obj != nil && rows.err == nil; obj = it.Next() {
-			rows.write(obj, t.number)
+		l := layoutOf[t.table]
+		for obj := range l.ascend(v.rows, l.indexes[0], nil, nil) {
+			if rows.write(obj, t.number); rows.err != nil {
+				break
+			}
 		}
 	}
 	if rows.err != nil {
@@ -167,14 +166,14 @@ func (r *rowReader) next() error {
 }
 
 func readSnapshot(r io.Reader, st *state) error {
-	txn := st.db.Txn(true)
-	defer txn.Abort()
-	h, err := readRows(r, func(table string, obj any) error { return txn.Insert(table, obj) })
+	h, err := readRows(r, func(table string, obj any) error {
+		st.load(table, obj)
+		return nil
+	})
 	if err != nil {
 		return err
 	}
-	txn.Commit()
-	st.fillCatalog()
+	st.finishLoading()
 	st.base = h.Base
 	st.index.Store(h.Index)
 	return nil

@@ -77,9 +77,8 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	}
 	checkInvariants(t, copied.view())
 	for _, row := range rowTypes {
-		it, err := l.view().txn.Get(row.table, indexID)
-		if err != nil || it.Next() == nil {
-			t.Errorf("the test has no row in %s (%v)", row.table, err)
+		if l.view().rows.First(primaryOf(row.table)) == nil {
+			t.Errorf("the test has no row in %s", row.table)
 		}
 	}
 }

@@ -69,10 +69,7 @@ func (v *View) Staging() bool { return v.lastStaged() != nil }
 // lastStaged returns the latest piece, or nil.
 func (v *View) lastStaged() *StagedPiece {
 	if v.draft == nil {
-		obj, err := v.txn.Last(tableStaged, indexID)
-		must(err)
-		last, _ := obj.(*StagedPiece)
-		return last
+		return firstOf(backFrom[StagedPiece](v, tableStaged, indexID, nil))
 	}
 	var last *StagedPiece
 	for p := range v.staged() {

@@ -7,10 +7,10 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/hashicorp/go-memdb"
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -30,7 +30,6 @@ type Store struct {
 
 // state is one life of the database: a restore replaces it whole.
 type state struct {
-	db *memdb.MemDB
 	// whole is held for writing while an entry is applied, and for reading while
 	// a view is taken: a view shows whole entries, exactly those up to its index.
 	whole sync.RWMutex
@@ -41,11 +40,13 @@ type state struct {
 	// base is how far index is ahead of raft's own: a restored backup takes its indexes
 	// with it, and what comes after it must have greater ones. It never changes.
 	base uint64
-	// catalog is that of the last entry; whole guards it.
+	// rows and catalog are those of the last entry; whole guards them.
+	rows    *memstore.Snapshot
 	catalog *catalog.Catalog
 	// ring has the latest changes; whole guards it.
 	ring changeRing
-	// cataloger, graphs and draft belong to Apply.
+	// db, cataloger, graphs and draft belong to Apply.
+	db        *memstore.DB
 	cataloger *catalog.Writer
 	graphs    graphs
 	draft     *draft
@@ -63,12 +64,8 @@ func NewStore(fatal func(error)) *Store {
 }
 
 func newState() *state {
-	db, err := memdb.NewMemDB(schema())
-	if err != nil {
-		panic("fsm: " + err.Error()) // the schema is a constant of this package
-	}
-	st := &state{db: db, draft: newDraft(), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
-	st.catalog, st.ring.more = st.cataloger.Publish(), make(chan struct{})
+	st := &state{db: memstore.New(indexCount), draft: newDraft(), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
+	st.rows, st.catalog, st.ring.more = st.db.Publish(), st.cataloger.Publish(), make(chan struct{})
 	st.settings.Store(&Settings{Format: BaseFormat})
 	return st
 }
@@ -96,25 +93,30 @@ func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 // Read returns a view of the state as it is now: whole entries, exactly those up
 // to the view's index. Any goroutine may call it; it waits for the entry that is
 // being applied.
-func (s *Store) Read() *View { return s.state.Load().view(nil) }
+func (s *Store) Read() *View { return s.state.Load().view() }
 
-// Watch returns a view that remembers what is read through it; [View.Changed]
-// then tells of changes. A restore counts as a change of everything.
+// Watch returns a view that remembers what is read through it, for [View.Changed] and
+// [View.Wait]. A restore counts as a change of everything.
 func (s *Store) Watch() *View {
-	st := s.state.Load()
-	ws := memdb.NewWatchSet()
-	ws.Add(st.abandoned)
-	return st.view(ws)
+	v := s.Read()
+	v.watch = v.rows.Watch()
+	return v
 }
 
-func (st *state) view(ws memdb.WatchSet) *View {
+func (st *state) view() *View {
 	st.whole.RLock()
 	defer st.whole.RUnlock()
-	return st.viewLocked(ws)
+	return st.viewLocked()
 }
 
-func (st *state) viewLocked(ws memdb.WatchSet) *View {
-	return &View{txn: st.db.Txn(false), watch: ws, index: st.index.Load(), known: st.settings.Load(), catalog: st.catalog}
+func (st *state) viewLocked() *View {
+	return &View{rows: st.rows, index: st.index.Load(), known: st.settings.Load(), catalog: st.catalog}
+}
+
+// abandon wakes the readers of a state that another has replaced.
+func (st *state) abandon() {
+	close(st.abandoned)
+	st.db.Abandon()
 }
 
 // commit puts the draft of the entry with that index into the database.
@@ -125,19 +127,23 @@ func (st *state) commit(index uint64) {
 		st.ring.record(index, before, after)
 	})
 	st.ring.announce()
-	st.catalog = st.cataloger.Publish()
+	st.rows, st.catalog = st.db.Publish(), st.cataloger.Publish()
 	if set {
 		st.readSettings()
 	}
 }
 
-// fillCatalog indexes a database that was filled without a draft.
-func (st *state) fillCatalog() {
-	txn := st.db.Txn(false)
+// load puts a row of a snapshot into a state that has no readers yet.
+func (st *state) load(table string, row any) {
+	l := layoutOf[table]
+	l.insert(st.db, l.primary(row), row)
+}
+
+// finishLoading publishes what was loaded, and fills the catalog.
+func (st *state) finishLoading() {
+	st.rows = st.db.Publish()
 	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
-		rows, err := txn.Get(table, indexID)
-		must(err)
-		for row := rows.Next(); row != nil; row = rows.Next() {
+		for _, row := range st.rows.Ascend(primaryOf(table), nil, nil) {
 			st.cataloger.Update(nil, row)
 		}
 	}
@@ -146,7 +152,7 @@ func (st *state) fillCatalog() {
 
 // readSettings has a state know the settings that its database holds by now.
 func (st *state) readSettings() {
-	v := View{txn: st.db.Txn(false)}
+	v := View{rows: st.rows}
 	st.settings.Store(v.Settings())
 }
 
@@ -184,7 +190,7 @@ func (s *Store) Apply(entry *raft.Log) any {
 func (s *Store) applyEntry(st *state, entry *raft.Log) any {
 	st.whole.Lock()
 	defer st.whole.Unlock()
-	st.draft.begin(st.db.Txn(false))
+	st.draft.begin(st.rows)
 	answer := s.applyData(st, st.base+entry.Index, entry.Data)
 	st.commit(st.base + entry.Index)
 	if s.fault == nil {
@@ -218,7 +224,7 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	if s.fault != nil {
 		return Result{Err: s.fault} // an earlier command of the same batch
 	}
-	value, err := execute(&change{View: View{txn: st.draft.base, index: index, draft: st.draft, known: st.settings.Load()}, graphs: &st.graphs}, command)
+	value, err := execute(&change{View: View{rows: st.rows, index: index, draft: st.draft, known: st.settings.Load()}, graphs: &st.graphs}, command)
 	if errors.Is(err, ErrMalformed) || errors.Is(err, ErrUnknownOpcode) {
 		return s.fail(index, err)
 	}
@@ -257,8 +263,8 @@ func execute(c *change, command []byte) (any, error) {
 func (s *Store) Try(command []byte) (Result, uint64) {
 	v := s.Read()
 	draft := newDraft()
-	draft.begin(v.txn)
-	value, err := execute(&change{View: View{txn: v.txn, index: v.index + 1, draft: draft}, graphs: new(graphs)}, command)
+	draft.begin(v.rows)
+	value, err := execute(&change{View: View{rows: v.rows, index: v.index + 1, draft: draft}, graphs: new(graphs)}, command)
 	return Result{Value: value, Err: err}, v.index
 }
 
@@ -273,7 +279,7 @@ func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 		return nil, s.fault
 	}
 	st := s.state.Load()
-	return &snapshot{st.view(nil), st.base}, nil
+	return &snapshot{st.view(), st.base}, nil
 }
 
 // Restore replaces the whole state. Readers of the old one are woken.
@@ -286,6 +292,6 @@ func (s *Store) Restore(r io.ReadCloser) error {
 	st.readSettings()
 	st.ring.restartAfter(st.index.Load())
 	old := s.state.Swap(st)
-	close(old.abandoned)
+	old.abandon()
 	return nil
 }

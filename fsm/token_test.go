@@ -80,13 +80,12 @@ func TestTokensAreBounded(t *testing.T) {
 	l := newLab(t)
 	put := func(name string) error { return l.apply(OpPutToken, PutToken{l.now, newToken(name, RoleViewer)}).Err }
 	st := l.store.state.Load()
-	txn := st.db.Txn(true)
 	for i := range MaxTokens {
 		row := newToken(fmt.Sprint("t", i), RoleViewer)
 		row.CreatedAt = Time(i)
-		must(txn.Insert(tableTokens, &row))
+		st.load(tableTokens, &row)
 	}
-	txn.Commit()
+	st.finishLoading()
 	if err := put("more"); !errors.Is(err, ErrConflict) {
 		t.Errorf("one too many: %v", err)
 	}

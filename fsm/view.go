@@ -1,22 +1,23 @@
 package fsm
 
 import (
+	"context"
 	"iter"
 
-	"github.com/hashicorp/go-memdb"
-
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
 // View is one consistent state of the store. What it returns is shared and must
 // not be changed. A View may be used from one goroutine at a time.
 type View struct {
-	txn   *memdb.Txn
-	watch memdb.WatchSet
+	rows *memstore.Snapshot
+	// watch is nil unless the view is from Store.Watch.
+	watch *memstore.Watch
 	index uint64
 	// draft has what the entry that is being applied has written; nil otherwise.
 	draft *draft
-	// known are the settings of txn; nil: they are looked up.
+	// known are the settings of rows; nil: they are looked up.
 	known *Settings
 	// format is that of the log, once somebody has asked.
 	format  int
@@ -29,77 +30,65 @@ func (v *View) Catalog() *catalog.Catalog { return v.catalog }
 // Index is the log index up to which the view has applied.
 func (v *View) Index() uint64 { return v.index }
 
+// Changed reports whether anything that was read through a view from Store.Watch has changed since. It may
+// do so for nothing if the view is many entries old.
+func (v *View) Changed() bool { return v.watch.Changed() }
+
+// Wait returns nil once Changed would report a change, or one of the other channels can be read, and the error
+// of ctx if that ends first. Channels may be nil.
+func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {
+	return v.watch.Wait(ctx, others...)
+}
+
+// Watched returns how many rows and ranges a view from Store.Watch has read. While it waits, each costs every
+// entry of the log a comparison.
+func (v *View) Watched() int { return v.watch.Len() }
+
 // get returns the object of that key, or nil.
 func get[T any](v *View, table string, key []byte) *T {
+	var obj any
 	if v.draft != nil {
-		obj, _ := v.draft.get(table, key).(*T)
-		return obj
+		obj = v.draft.get(table, key)
+	} else {
+		l := layoutOf[table]
+		v.watch.Add(l.indexes[0].number, key) // no primary key is the beginning of another
+		obj = l.stored(v.rows, key)
 	}
-	ch, obj, err := v.txn.FirstWatch(table, indexID, key)
-	must(err)
-	if v.watch != nil {
-		v.watch.Add(ch)
-	}
-	if obj == nil {
-		return nil
-	}
-	return obj.(*T)
+	row, _ := obj.(*T)
+	return row
 }
 
 // scan yields the objects whose key in the index begins with prefix, in order.
 // Changes made while it runs are not seen.
 func scan[T any](v *View, table, index string, prefix []byte) iter.Seq[*T] {
-	return func(yield func(*T) bool) {
-		it, err := v.txn.Get(table, index+"_prefix", prefix)
-		must(err)
-		if v.draft != nil {
-			o := v.draft.over(it, table, index, prefix, prefix)
-			defer o.done()
-			it = o
-		}
-		if v.watch != nil {
-			v.watch.Add(it.WatchCh())
-		}
-		for obj := it.Next(); obj != nil; obj = it.Next() {
-			if !yield(obj.(*T)) {
-				return
-			}
-		}
-	}
+	return scanFrom[T](v, table, index, prefix, prefix)
 }
 
-// from yields the objects of a table in key order, beginning at key start.
+// from yields the objects of a table in key order, beginning at key start. The whole index is watched.
 func from[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
+	return scanFrom[T](v, table, index, nil, start)
+}
+
+// scanFrom is scan, beginning at key start.
+func scanFrom[T any](v *View, table, index string, prefix, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
-		it, err := v.txn.LowerBound(table, index, start)
-		must(err)
+		l := layoutOf[table]
+		x := l.index(index)
+		v.watch.Add(x.number, prefix)
+		rows := l.ascend(v.rows, x, prefix, start)
 		if v.draft != nil {
-			o := v.draft.over(it, table, index, nil, start)
-			defer o.done()
-			it = o
+			rows = v.draft.over(rows, table, x, prefix, start)
 		}
-		if v.watch != nil {
-			// A lower bound cannot be watched: watch the whole index.
-			all, err := v.txn.Get(table, index+"_prefix", []byte(nil))
-			must(err)
-			v.watch.Add(all.WatchCh())
-		}
-		for obj := it.Next(); obj != nil; obj = it.Next() {
-			if !yield(obj.(*T)) {
-				return
-			}
-		}
+		rows(func(obj any) bool { return yield(obj.(*T)) })
 	}
 }
 
-// backFrom yields the objects of a table against the order of their keys, beginning at key start. It is not
-// watched, and not for Apply.
+// backFrom yields the objects of a table against the order of their keys, beginning at key start, or at the
+// last if that is nil. It is not watched, and not for Apply.
 func backFrom[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
-		it, err := v.txn.ReverseLowerBound(table, index, start)
-		must(err)
-		for obj := it.Next(); obj != nil && yield(obj.(*T)); obj = it.Next() {
-		}
+		l := layoutOf[table]
+		l.descend(v.rows, l.index(index), start)(func(obj any) bool { return yield(obj.(*T)) })
 	}
 }
 

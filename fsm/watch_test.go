@@ -7,18 +7,6 @@ import (
 	"testing"
 )
 
-// changed reports whether what the view has read has changed since.
-func changed(v *View) bool {
-	for ch := range v.Changed() {
-		select {
-		case <-ch:
-			return true
-		default:
-		}
-	}
-	return false
-}
-
 func drain[T any](seq iter.Seq[T]) {
 	for range seq {
 	}
@@ -56,8 +44,6 @@ func TestWatch(t *testing.T) {
 			l.node("n2", 1)
 			l.put(spec("j", 1))
 			l.put(spec("k", 1))
-			// One row of each, so that every part of the index that is watched exists:
-			// watching a part that is empty wakes for its neighbours.
 			l.fired("j", nil)
 			l.fired("k", nil)
 			l.put(spec("other", 1))
@@ -65,11 +51,11 @@ func TestWatch(t *testing.T) {
 			l.fired("other", on("n2"))
 			v := l.store.Watch()
 			c.read(v)
-			if changed(v) {
+			if v.Changed() {
 				t.Fatal("changed before anything happened")
 			}
 			c.change(l)
-			if changed(v) != c.want {
+			if v.Changed() != c.want {
 				t.Errorf("changed is %v, want %v", !c.want, c.want)
 			}
 		})
@@ -88,13 +74,10 @@ func TestRestoreWakesEveryWatcher(t *testing.T) {
 	if err := l.store.Restore(io.NopCloser(bytes.NewReader(data))); err != nil {
 		t.Fatal(err)
 	}
-	if !changed(idle) || !changed(reading) {
+	if !idle.Changed() || !reading.Changed() {
 		t.Error("a watcher of the state before the restore sleeps on")
 	}
-	if v := l.store.Watch(); v.Job(key("job-1")) == nil || changed(v) {
+	if v := l.store.Watch(); v.Job(key("job-1")) == nil || v.Changed() {
 		t.Error("the restored state does not serve new watchers")
-	}
-	if l.store.Read().Changed() != nil {
-		t.Error("a view that does not watch has channels")
 	}
 }

@@ -141,16 +141,12 @@ const retryPause = 50 * time.Millisecond
 // never), when one of the channels closes, or when ctx ends.
 func (l *Leader) wait(ctx context.Context, v *fsm.View, until fsm.Time, also ...<-chan struct{}) {
 	v.Settings() // they hold the clock that until is counted by
-	watch := v.Changed()
-	for _, ch := range also {
-		watch.Add(ch)
-	}
 	if until != 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, max(until.Sub(l.Clock.Now()), 0))
 		defer cancel()
 	}
-	_ = watch.WatchCtx(ctx) // its error only says which of them it was
+	_ = v.Wait(ctx, also...) // its error only says which of them it was
 }
 
 func (l *Leader) pause(ctx context.Context) {

@@ -236,7 +236,7 @@ func (w *world) node(id string) func(context.Context) error {
 			if next != 0 {
 				wait, cancel = context.WithTimeout(ctx, max(next.Sub(w.now()), 0))
 			}
-			_ = v.Changed().WatchCtx(wait)
+			_ = v.Wait(wait)
 			cancel()
 		}
 		return nil

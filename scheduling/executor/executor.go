@@ -320,14 +320,13 @@ func (e *Executor) reconcileLoop(ctx context.Context) error {
 		v := e.cfg.Store.Watch()
 		rc := e.reconcile(ctx, v)
 		ended := e.cfg.Clock.Mono()
-		v.Changed().Add(woken)
-		if rc.leaseless {
-			v.Changed().Add(renewed)
+		if !rc.leaseless {
+			renewed = nil
 		}
 		if rc.next != 0 {
 			rc.next = rc.next.Add(-rc.correction) // as the clock counts
 		}
-		e.wait(ctx, v, rc.next)
+		e.wait(ctx, v, rc.next, woken, renewed)
 		e.throttle(ctx, ended, reconcileGap(time.Duration(ended-began)), rc.next)
 	}
 	return nil
@@ -357,13 +356,13 @@ func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration,
 }
 
 // wait returns when the store, the process manager or the clock asks for a reconcile.
-func (e *Executor) wait(ctx context.Context, v *fsm.View, next fsm.Time) {
+func (e *Executor) wait(ctx context.Context, v *fsm.View, next fsm.Time, also ...<-chan struct{}) {
 	if next != 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, max(next.Sub(e.cfg.Clock.Now()), 0))
 		defer cancel()
 	}
-	_ = v.Changed().WatchCtx(ctx) // its error only says which of them it was
+	_ = v.Wait(ctx, also...) // its error only says which of them it was
 }
 
 // ErrNoLog: this node has no output of that attempt.

@@ -45,7 +45,7 @@ func await[T any](ctx context.Context, v *fsm.View, outcomes <-chan T, wait time
 	defer func() { stop(); <-changed }()
 	go func() {
 		defer close(changed)
-		_ = v.Changed().WatchCtx(watch) // its error only says which of them it was
+		_ = v.Wait(watch) // its error only says which of them it was
 	}()
 	var ended []T
 	select {
@@ -88,7 +88,7 @@ func (n *Notifier) awaitReceivers(ctx context.Context) bool {
 		for range v.Receivers() {
 			return true
 		}
-		_ = v.Changed().WatchCtx(ctx) // its error is that of ctx
+		_ = v.Wait(ctx) // its error is that of ctx
 	}
 	return false
 }

@@ -136,18 +136,7 @@ func (l *NodeLoads) of(node string) *nodeLoad {
 		known = last.known
 	}
 	v := l.store.Watch()
-	read := &watchedLoad{nodeLoad: readNodeLoad(v, l.store.Read(), node, known), known: known}
-	channels := v.Changed()
-	read.changed = func() bool {
-		for ch := range channels {
-			select {
-			case <-ch:
-				return true
-			default:
-			}
-		}
-		return false
-	}
+	read := &watchedLoad{nodeLoad: readNodeLoad(v, l.store.Read(), node, known), known: known, changed: v.Changed}
 	l.nodes[node] = read
 	return read.nodeLoad
 }

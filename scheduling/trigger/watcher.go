@@ -61,7 +61,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 			}
 		}
 		pause(ctx, lookEvery/5) // each report changes the table
-		_ = v.Changed().WatchCtx(ctx)
+		_ = v.Wait(ctx)
 	}
 	return nil
 }

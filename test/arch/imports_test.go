@@ -92,8 +92,9 @@ var allowed = map[string][]string{
 
 	"membership":        {"transport/dnsname"},
 	"membership/memnet": {},
-	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog"},
+	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/memstore"},
 	"fsm/catalog":       {"fsm/model"},
+	"fsm/memstore":      {},
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
@@ -111,7 +112,6 @@ var kept = map[string][]string{
 	"github.com/hashicorp/raft":     {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
 	"github.com/adhocore/gronx":     {"scheduling/..."},
 	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "scheduling/importer/nomad", "cmd/rota/agent", "cmd/rota/cli/..."},
-	"github.com/hashicorp/go-memdb": {"fsm"},
 	"github.com/getkin/kin-openapi": {"transport/openapitest"},
 	"github.com/evanw/esbuild":      {"transport/httpapi/ui/build"},
 	"github.com/prometheus":         {"cmd/rota/agent/metrics"},
@@ -222,7 +222,7 @@ func TestClientsLinkNoRaft(t *testing.T) {
 		t.Fatalf("go list: %v", err)
 	}
 	for dependency := range strings.FieldsSeq(string(out)) {
-		if strings.HasPrefix(dependency, "github.com/hashicorp/raft") || dependency == "github.com/hashicorp/go-memdb" || dependency == path.Join(module, "fsm") {
+		if strings.HasPrefix(dependency, "github.com/hashicorp/raft") || dependency == path.Join(module, "fsm") {
 			t.Errorf("a client links %s", dependency)
 		}
 	}

@@ -47,9 +47,9 @@ var stateMutants = []mutant{
 			{"fsm/snapshot.go", `	view *View
 	base`, `	st   *state
 	base`},
-			{"fsm/snapshot.go", `	err := writeState(w, s.view, snapshotHeader{snapshotVersion, s.view.index`, `	view := s.st.view(nil)
+			{"fsm/snapshot.go", `	err := writeState(w, s.view, snapshotHeader{snapshotVersion, s.view.index`, `	view := s.st.view()
 	err := writeState(w, view, snapshotHeader{snapshotVersion, view.index`},
-			{"fsm/store.go", `&snapshot{st.view(nil)`, `&snapshot{st`},
+			{"fsm/store.go", `&snapshot{st.view()`, `&snapshot{st`},
 		},
 		test: "^TestSnapshotIsOfItsMoment$", in: "./fsm",
 	},

@@ -239,7 +239,7 @@ func (a *API) awaitToken(ctx context.Context, id string) *fsm.Token {
 	defer cancel()
 	for {
 		v := a.cfg.Store.Watch()
-		if t := v.Token(id); t != nil || v.Changed().WatchCtx(ctx) != nil {
+		if t := v.Token(id); t != nil || v.Wait(ctx) != nil {
 			return t
 		}
 	}

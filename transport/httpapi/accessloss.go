@@ -30,12 +30,8 @@ func (a *API) loss(ctx context.Context, c *caller, closing <-chan struct{}) erro
 		if err != nil {
 			return err
 		}
-		changed := v.Changed()
-		if closing != nil {
-			changed.Add(closing)
-		}
 		wait, cancel := a.until(ctx, expires)
-		_ = changed.WatchCtx(wait) // whatever has woken it, it looks
+		_ = v.Wait(wait, closing) // whatever has woken it, it looks
 		cancel()
 		select {
 		case <-closing:

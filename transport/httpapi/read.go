@@ -206,7 +206,7 @@ func (a *API) changed(ctx context.Context, v *fsm.View, dated, moved bool) bool 
 func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 	short, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	return v.Changed().WatchCtx(short) == nil
+	return v.Wait(short) == nil
 }
 
 // The tables that listings watch.

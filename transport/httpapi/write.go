@@ -99,7 +99,7 @@ func (a *API) holds(r *http.Request, wait time.Duration, check func(*fsm.View) b
 	timed, stop := context.WithTimeout(ctx, wait)
 	defer stop()
 	for {
-		if err := v.Changed().WatchCtx(timed); err != nil {
+		if err := v.Wait(timed); err != nil {
 			return false, context.Cause(ctx)
 		}
 		if v = a.cfg.Store.Watch(); check(v) {

@@ -68,7 +68,7 @@ func (b *bootstrapper) nameCluster(ctx context.Context) error {
 			}
 		}
 		wait, cancel := context.WithTimeout(ctx, formatEvery*b.pace)
-		_ = v.Changed().WatchCtx(wait) // the loop looks itself
+		_ = v.Wait(wait) // the loop looks itself
 		cancel()
 	}
 	return nil
@@ -94,7 +94,7 @@ func (b *bootstrapper) followCluster(ctx context.Context) error {
 			b.logger.Info("this node belongs to a cluster", "cluster", name)
 			return b.gossip.UpdateMeta(ctx, func(said *membership.Attributes) { said.Cluster = name })
 		}
-		if v.Changed().WatchCtx(ctx) != nil {
+		if v.Wait(ctx) != nil {
 			return nil
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -108,7 +109,7 @@ func (s *security) follow(ctx context.Context) error {
 		if settings.Secured && s.link == nil {
 			return noKey()
 		}
-		var again <-chan time.Time
+		var again time.Duration
 		if settings.Pin != shown && s.link != nil {
 			err := s.showPeople(&settings.Security)
 			switch {
@@ -117,7 +118,7 @@ func (s *security) follow(ctx context.Context) error {
 			case replayed:
 				s.logger.Error("tokens do not work on this node", "error", err)
 			default: // an entry that this node has yet to apply may have it sealed with the key file's keys
-				again = time.After(time.Second * s.pace)
+				again = time.Second * s.pace
 			}
 		}
 		if settings.Secured {
@@ -129,24 +130,41 @@ func (s *security) follow(ctx context.Context) error {
 			}
 			continue
 		}
-		var called <-chan struct{}
-		if !s.link.Secured() {
-			called = s.link.Called()
-		}
-		turn, cancel := context.WithCancel(ctx)
-		select {
-		case <-v.Changed().WatchCh(turn): //nolint:errcheck // the loop looks itself
-		case <-again:
-		case <-called:
-			err := s.secure(ctx, "another node uses TLS already")
-			if err != nil {
-				cancel()
+		if s.awaitCall(ctx, v, again) {
+			if err := s.secure(ctx, "another node uses TLS already"); err != nil {
 				return err
 			}
 		}
-		cancel()
 	}
 	return nil
+}
+
+// awaitCall waits for a change of what v has read, no longer than limit if that is set. It reports whether
+// another node has called this one with TLS while it is not secured.
+func (s *security) awaitCall(ctx context.Context, v *fsm.View, limit time.Duration) bool {
+	var again <-chan time.Time
+	if limit > 0 {
+		again = time.After(limit)
+	}
+	var called <-chan struct{}
+	if !s.link.Secured() {
+		called = s.link.Called()
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var waiting sync.WaitGroup
+	defer waiting.Wait()
+	defer cancel()
+	waiting.Go(func() {
+		_ = v.Wait(ctx) // the caller looks itself
+		cancel()
+	})
+	select {
+	case <-called:
+		return true
+	case <-again:
+	case <-ctx.Done():
+	}
+	return false
 }
 
 // showPeople shows people's connections the key of the log.
@@ -217,7 +235,7 @@ func (s *security) tend(ctx context.Context) error {
 			}
 		}
 		wait, cancel := context.WithTimeout(ctx, formatEvery*s.pace)
-		_ = v.Changed().WatchCtx(wait) // the loop looks itself
+		_ = v.Wait(wait) // the loop looks itself
 		cancel()
 	}
 	return nil

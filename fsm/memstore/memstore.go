@@ -1,0 +1,141 @@
+package memstore
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"unsafe"
+
+	"github.com/google/btree"
+)
+
+// degree is half the entries of a node. A write copies the nodes on the way to its entry, so they are small.
+const degree = 8
+
+// Index is the number of an index, from 0.
+type Index int
+
+type entry struct {
+	key string
+	row any
+}
+
+func less(a, b entry) bool { return a.key < b.key }
+
+// frozen returns a key as a string without a copy, which would double the allocations of a write.
+func frozen(key []byte) string {
+	return unsafe.String(unsafe.SliceData(key), len(key)) //nolint:gosec // keys never change
+}
+
+// DB is a set of indexes. Its methods belong to one goroutine, the writer.
+type DB struct {
+	draft Snapshot
+	// changed has the keys of each index that were written since the last snapshot.
+	changed   [][]string
+	published *Snapshot
+}
+
+// Snapshot is the indexes at one moment. Any goroutine may read it.
+type Snapshot struct {
+	trees []*btree.BTreeG[entry]
+	// commit counts the snapshots before this one.
+	commit  uint64
+	history *history
+}
+
+// New returns so many empty indexes.
+func New(indexes int) *DB {
+	db := &DB{changed: make([][]string, indexes), published: &Snapshot{history: newHistory()}}
+	for range indexes {
+		tree := btree.NewG(degree, less)
+		db.draft.trees = append(db.draft.trees, tree)
+		db.published.trees = append(db.published.trees, tree.Clone())
+	}
+	return db
+}
+
+// Set puts a row under a key, and returns the row that was there, or nil.
+func (db *DB) Set(i Index, key []byte, row any) any {
+	db.Touch(i, key)
+	old, _ := db.draft.trees[i].ReplaceOrInsert(entry{frozen(key), row})
+	return old.row
+}
+
+// Delete removes a key.
+func (db *DB) Delete(i Index, key []byte) {
+	db.Touch(i, key)
+	db.draft.trees[i].Delete(entry{key: frozen(key)})
+}
+
+// Touch has watches take a key for changed. It is for a row that is stored within another.
+func (db *DB) Touch(i Index, key []byte) {
+	if len(db.changed[i]) <= maxChangedKeys {
+		db.changed[i] = append(db.changed[i], frozen(key))
+	}
+}
+
+// Draft returns the indexes with what was written since the last snapshot. Only the writer may read it, and
+// not write while it goes through one.
+func (db *DB) Draft() *Snapshot { return &db.draft }
+
+// Publish returns a snapshot with all that was written, and wakes the watches that it concerns.
+func (db *DB) Publish() *Snapshot {
+	var c commit
+	last := db.published
+	for i, keys := range db.changed {
+		if len(keys) > 0 {
+			c, db.changed[i] = append(c, &changes{index: Index(i), keys: keys}), nil
+		}
+	}
+	if c == nil {
+		return last
+	}
+	db.published = &Snapshot{trees: slices.Clone(last.trees), commit: last.commit + 1, history: last.history}
+	for _, changed := range c {
+		db.published.trees[changed.index] = db.draft.trees[changed.index].Clone()
+	}
+	last.history.add(c)
+	return db.published
+}
+
+// Abandon wakes every watch, now and later: another DB has taken the place of this one.
+func (db *DB) Abandon() { db.published.history.abandon() }
+
+// Get returns the row of a key, or nil.
+func (s *Snapshot) Get(i Index, key []byte) any {
+	e, _ := s.trees[i].Get(entry{key: frozen(key)})
+	return e.row
+}
+
+// Ascend yields rows in the order of their keys, from start on, as long as their keys begin with prefix.
+func (s *Snapshot) Ascend(i Index, prefix, start []byte) iter.Seq2[string, any] {
+	return func(yield func(string, any) bool) {
+		s.trees[i].AscendGreaterOrEqual(entry{key: frozen(start)}, func(e entry) bool {
+			return strings.HasPrefix(e.key, frozen(prefix)) && yield(e.key, e.row)
+		})
+	}
+}
+
+// Descend yields rows against the order of their keys, from start down; from the last if start is nil.
+func (s *Snapshot) Descend(i Index, start []byte) iter.Seq2[string, any] {
+	return func(yield func(string, any) bool) {
+		visit := func(e entry) bool { return yield(e.key, e.row) }
+		if start == nil {
+			s.trees[i].Descend(visit)
+			return
+		}
+		s.trees[i].DescendLessOrEqual(entry{key: frozen(start)}, visit)
+	}
+}
+
+// First returns the row with the lowest key, or nil.
+func (s *Snapshot) First(i Index) any {
+	e, _ := s.trees[i].Min()
+	return e.row
+}
+
+// Last returns the row with the highest key, or nil.
+func (s *Snapshot) Last(i Index) any {
+	e, _ := s.trees[i].Max()
+	return e.row
+}
