@@ -27,11 +27,13 @@ type guard struct {
 	mu       sync.Mutex
 	times    writeTimes
 	inflight map[*write]struct{}
+	watching bool  // the watchdog is awake, or has been woken
 	err      error // the first failure; set once
 	installs int   // snapshots since the last stored entry
 	entries  uint64
 	bytes    uint64
 
+	wake chan struct{} // of one
 	stop chan struct{}
 	done chan struct{}
 	once sync.Once
@@ -48,27 +50,52 @@ func newGuard(stall time.Duration, logger *slog.Logger, onFatal func(error)) *gu
 		logger:   logger,
 		onFatal:  onFatal,
 		inflight: make(map[*write]struct{}),
+		wake:     make(chan struct{}, 1),
 		stop:     make(chan struct{}),
 		done:     make(chan struct{}),
 	}
 }
 
-// run watches the writes until close.
+// run watches the writes until close. It sleeps while there are none.
 func (g *guard) run() {
 	defer close(g.done)
-	tick := time.NewTicker(g.stall / stallTicks)
-	defer tick.Stop()
 	for {
 		select {
 		case <-g.stop:
 			return
-		case <-tick.C:
-			if w := g.oldest(); w != nil {
-				g.fail(fmt.Errorf("%w: one has taken %s, more than %s: check the disk",
-					ErrStalled, time.Since(w.start).Round(time.Millisecond), g.stall))
-			}
+		case <-g.wake:
+			g.watch()
 		}
 	}
+}
+
+// watch looks at once and then at every tick, until a tick finds no write under way. A busy node so
+// wakes it once in a tick at most, not once for each write.
+func (g *guard) watch() {
+	tick := time.NewTicker(g.stall / stallTicks)
+	defer tick.Stop()
+	for {
+		if w := g.oldest(); w != nil {
+			g.fail(fmt.Errorf("%w: one has taken %s, more than %s: check the disk",
+				ErrStalled, time.Since(w.start).Round(time.Millisecond), g.stall))
+		}
+		select {
+		case <-g.stop:
+			return
+		case <-tick.C:
+		}
+		if !g.keepWatching() {
+			return
+		}
+	}
+}
+
+// keepWatching reports whether a write is under way. If none is, the next one wakes the watchdog.
+func (g *guard) keepWatching() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.watching = len(g.inflight) > 0
+	return g.watching
 }
 
 // oldest counts a tick for every write in flight and returns one that has
@@ -114,6 +141,10 @@ func (g *guard) begin() (*write, error) {
 	}
 	w := &write{start: time.Now()}
 	g.inflight[w] = struct{}{}
+	if !g.watching {
+		g.watching = true
+		g.wake <- struct{}{} // never blocks: the watchdog took the last one before it stopped watching
+	}
 	return w, nil
 }
 

@@ -241,6 +241,34 @@ func TestFailedWriteIsFatalOnce(t *testing.T) {
 	}
 }
 
+// The watchdog sleeps between writes, and finds a hang as soon as one that never sleeps.
+func TestWatchdogSleepsBetweenWrites(t *testing.T) {
+	const stall = 2 * time.Second
+	for _, pause := range []time.Duration{0, stall / 10, stall / stallTicks, time.Hour} {
+		synctest.Test(t, func(t *testing.T) {
+			fatal := make(chan error)
+			g := newGuard(stall, testLogger(t), func(err error) { fatal <- err })
+			go g.run()
+			defer g.close()
+			if err := g.do("write", func() error { return nil }); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(pause)
+			synctest.Wait()
+			g.mu.Lock()
+			if want := pause < stall/stallTicks; g.watching != want {
+				t.Errorf("%s after a write: awake %v, want %v", pause, g.watching, want)
+			}
+			g.mu.Unlock()
+			hung, _ := g.begin()
+			err := <-fatal
+			if took := time.Since(hung.start); !errors.Is(err, ErrStalled) || took < stall || took > stall+stall/stallTicks {
+				t.Errorf("a hang %s after a write was found after %s: %v", pause, took, err)
+			}
+		})
+	}
+}
+
 // A process that was stopped and thawed sees that much time has passed in one
 // step, while nothing is wrong with its disk.
 func TestThawIsNoStall(t *testing.T) {
