@@ -234,16 +234,32 @@ func (s *StreamLayer) Addr() net.Addr { return s.cfg.Advertise }
 
 // Dial implements raft.StreamLayer. The timeout covers connecting, TLS, preface and
 // greeting. The error wraps ErrRefused if the node there is not the one that an
-// IdentifiedAddr names, or does not take this one.
+// IdentifiedAddr names, or does not take this one. The layer's own address, without an
+// identity, is reached in memory.
 func (s *StreamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	node, addr := splitAddr(string(address))
+	if node == "" && addr == s.Addr().String() {
+		return s.dialSelf(ctx)
+	}
 	conn, err := s.open(ctx, node, addr)
 	if err != nil {
 		return nil, fmt.Errorf("raft connection to %s: %w", addr, err)
 	}
 	return conn, conn.SetDeadline(time.Time{})
+}
+
+// dialSelf connects raft to itself. Over the network that is refused: a caller with this node's
+// identity runs on a copy of its data dir.
+func (s *StreamLayer) dialSelf(ctx context.Context) (net.Conn, error) {
+	caller, served := net.Pipe()
+	select {
+	case s.ready <- served:
+		return caller, nil
+	case <-ctx.Done():
+		return nil, fmt.Errorf("raft connection to this node itself: %w", ctx.Err())
+	}
 }
 
 // open connects and says who calls. A node of the first release hangs up at that, and is

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -71,7 +72,9 @@ func report(t *testing.T, records []record.Record, outages []cluster.Outage, beg
 		what: fmt.Sprintf("leader killed %d times under %d jobs a second", len(outages), jobs), bar: "none missed or doubled",
 		measured: fmt.Sprintf("%d ran of %d due, %d twice", len(starts), due, twice),
 	})
-	result(t, row{what: "new leader", bar: "1 s", measured: cluster.Percentiles(election)})
+	result(t, row{what: "new leader", bar: "0.5 s", measured: cluster.Percentiles(election)})
+	slices.Sort(election)
+	reached(t, goalNewLeader, election[len(election)/2].Seconds(), fmt.Sprintf("median of %d kills, slowest %.2f s", len(election), slices.Max(election).Seconds()))
 	result(t, row{what: "due meanwhile on living nodes", bar: "50 ms late", measured: cluster.Percentiles(during)})
 	result(t, row{what: "moved from the dead node", bar: "2 s late", measured: cluster.Percentiles(moved)})
 }

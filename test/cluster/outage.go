@@ -45,7 +45,7 @@ func NextLeader(t testing.TB, c *Cluster, old string, since time.Time) (found Su
 // Outage is from the kill of a leader to the word of who leads next.
 type Outage struct{ From, To time.Time }
 
-// LateAround returns how late starts were that were due in outages: first attempts,
+// LateAround returns how late starts were that were due in outages or right after: first attempts,
 // which are of living nodes, and those that were moved from a dead one.
 func LateAround(outages []Outage, records []record.Record) (living, moved []time.Duration) {
 	for _, r := range records {
@@ -58,7 +58,7 @@ func LateAround(outages []Outage, records []record.Record) (living, moved []time
 			case r.ScheduledAt.Before(o.From) || r.ScheduledAt.After(o.To.Add(MoveWindow)):
 			case r.Attempt > 1:
 				moved = append(moved, late)
-			case r.ScheduledAt.Before(o.To):
+			case r.ScheduledAt.Before(o.To.Add(time.Second)):
 				living = append(living, late)
 			}
 		}

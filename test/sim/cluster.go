@@ -221,6 +221,7 @@ func (c *Cluster) end(root string) {
 		n.drop()
 		n.super.stop()
 	}
+	synctest.Wait() // a dial that is under way may still make a stream
 	c.Net.end()
 	// memberlist lets a probe run out for some intervals after its end.
 	c.Run(c.scale(20 * time.Second))

@@ -26,7 +26,9 @@ type peers struct {
 	members      membership.MemberSource
 	watch        func(ctx context.Context, id, addr string) <-chan transport.PeerEvent
 	incarnations *incarnations
-	logger       *slog.Logger
+	// died hears of each note, on a goroutine of its own, and returns when ctx ends.
+	died   func(ctx context.Context, id string)
+	logger *slog.Logger
 
 	mu    sync.Mutex
 	notes map[string]scheduling.Refusal
@@ -39,7 +41,7 @@ func newPeers(a *Agent) *peers {
 		Silence: 3 * peerInterval * a.pace, MaxBackoff: peerBackoff * a.pace,
 	}
 	return &peers{
-		self: a.self.ID, members: a.gossip, incarnations: &a.identity.incarnations, logger: a.logger, notes: map[string]scheduling.Refusal{},
+		self: a.self.ID, members: a.gossip, incarnations: &a.identity.incarnations, died: a.raft.PeerDied, logger: a.logger, notes: map[string]scheduling.Refusal{},
 		watch: func(ctx context.Context, id, addr string) <-chan transport.PeerEvent {
 			watch := cfg
 			watch.Peer = id
@@ -112,6 +114,8 @@ func (p *peers) run(ctx context.Context) error {
 
 // follow turns one peer's events into its note.
 func (p *peers) follow(ctx context.Context, id, addr string) {
+	var notified sync.WaitGroup
+	defer notified.Wait()
 	for ev := range p.watch(ctx, id, addr) {
 		p.incarnations.note(id, ev)
 		if ev.Kind == transport.PeerHeard {
@@ -124,6 +128,7 @@ func (p *peers) follow(ctx context.Context, id, addr string) {
 		case transport.PeerRefused:
 			if ev.Incarnation != 0 {
 				p.notes[id] = scheduling.Refusal{Incarnation: ev.Incarnation, At: ev.At}
+				notified.Go(func() { p.died(ctx, id) })
 			}
 		}
 		p.mu.Unlock()

@@ -48,6 +48,7 @@ func TestPeersKeepNotes(t *testing.T) {
 			return out
 		}
 		p := &peers{self: "self", members: src, watch: watch, incarnations: &incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]scheduling.Refusal{}}
+		p.died = func(context.Context, string) {}
 		for _, addr := range []string{"a:1", "a:2", "a:3"} {
 			events[addr] = make(chan transport.PeerEvent)
 		}

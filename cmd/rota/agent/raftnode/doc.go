@@ -48,5 +48,8 @@
 // entries again, up to 10 s. The transport holds such a failure back until the
 // peer answers a heartbeat, so that one which is back gets entries at once.
 //
+// A leader whose process is proven dead is replaced at once: see Node.PeerDied. A
+// silent one is replaced after raft's timeouts.
+//
 // All methods of Node may be called from any goroutine.
 package raftnode

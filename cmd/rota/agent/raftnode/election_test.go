@@ -1,0 +1,118 @@
+package raftnode
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// notifyOfDeath gives all nodes the proof at the same time.
+func notifyOfDeath(t *testing.T, nodes []*simNode, dead *simNode) {
+	var calls sync.WaitGroup
+	for _, n := range nodes {
+		calls.Go(func() { n.PeerDied(t.Context(), string(dead.trans.LocalAddr())) })
+	}
+	calls.Wait()
+}
+
+func TestVotersStandInTurns(t *testing.T) {
+	turn := FastTimings().Election / turnsPerElection
+	for _, c := range []struct {
+		name          string
+		size          int
+		firstIsBehind bool
+		firstIsOlder  bool // it does nothing with the proof
+		winner        int
+		terms         uint64
+	}{
+		{name: "the first wins", size: 3, terms: 1},
+		{name: "the first of four wins", size: 5, terms: 1},
+		{name: "the first lacks an entry", size: 3, firstIsBehind: true, winner: 1, terms: 2},
+		{name: "the first runs an older program", size: 3, firstIsOlder: true, winner: 1, terms: 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				nodes := simCluster(t, c.size)
+				defer simShutdown(t, nodes)
+				old := simLeader(t, nodes)
+				rest := slices.DeleteFunc(slices.Clone(nodes), func(n *simNode) bool { return n == old })
+				synctest.Wait()
+				if c.firstIsBehind {
+					old.trans.Disconnect(rest[0].trans.LocalAddr())
+				}
+				if _, err := old.Apply(t.Context(), []byte("a")); err != nil {
+					t.Fatal(err)
+				}
+				synctest.Wait()
+				term, died := old.CurrentTerm(), time.Now()
+				if err := old.Shutdown(context.Background()); err != nil {
+					t.Fatal(err)
+				}
+				notified := rest
+				if c.firstIsOlder {
+					notified = rest[1:]
+				}
+				go notifyOfDeath(t, notified, old)
+				time.Sleep(time.Duration(c.winner)*turn + time.Millisecond)
+				if !rest[c.winner].IsLeader() {
+					t.Errorf("voter %d does not lead after %s", c.winner, time.Since(died))
+				}
+				time.Sleep(time.Minute)
+				if got := rest[c.winner].CurrentTerm() - term; got != c.terms {
+					t.Errorf("%d elections, want %d", got, c.terms)
+				}
+			})
+		})
+	}
+}
+
+func TestADeadFollowerStartsNoElection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		nodes := simCluster(t, 3)
+		defer simShutdown(t, nodes)
+		leader := simLeader(t, nodes)
+		synctest.Wait()
+		term := leader.CurrentTerm()
+		notifyOfDeath(t, nodes, nodes[slices.IndexFunc(nodes, func(n *simNode) bool { return n != leader })])
+		time.Sleep(time.Minute)
+		if leader.CurrentTerm() != term {
+			t.Errorf("term %d, was %d", leader.CurrentTerm(), term)
+		}
+	})
+}
+
+// The second voter's disk is still storing its vote for the first when its own turn comes.
+func TestASlowVoteIsNotUndone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		nodes := simCluster(t, 3)
+		defer simShutdown(t, nodes)
+		old := simLeader(t, nodes)
+		rest := slices.DeleteFunc(slices.Clone(nodes), func(n *simNode) bool { return n == old })
+		synctest.Wait()
+		term, slow := old.CurrentTerm(), make(chan struct{})
+		if err := old.Shutdown(context.Background()); err != nil {
+			t.Fatal(err)
+		}
+		rest[1].store.set(nil, slow)
+		time.AfterFunc(FastTimings().Election/turnsPerElection+10*time.Millisecond, func() { close(slow) })
+		notifyOfDeath(t, rest, old)
+		time.Sleep(time.Minute)
+		if got := rest[0].CurrentTerm() - term; got != 1 || !rest[0].IsLeader() {
+			t.Errorf("%d elections, the first voter leads: %v", got, rest[0].IsLeader())
+		}
+	})
+}
+
+func TestTurnOf(t *testing.T) {
+	servers := []raft.Server{{ID: "a"}, {ID: "b", Suffrage: raft.Nonvoter}, {ID: "leader"}, {ID: "c"}}
+	for self, want := range map[raft.ServerID]int{"a": 0, "b": -1, "c": 1, "removed": -1} {
+		if got := turnOf(servers, self, "leader"); got != want {
+			t.Errorf("turn of %s: %d, want %d", self, got, want)
+		}
+	}
+}
