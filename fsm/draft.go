@@ -121,20 +121,15 @@ func (d *draft) drop() {
 func (d *draft) begin(base *memstore.Snapshot) { d.base = base }
 
 // commit puts what was written into the database, which the caller publishes, and empties
-// the draft. It reports each row that has changed; nil stands for none.
+// the draft. It reports each row and each page of the ledger that has changed; nil stands for none.
 func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, l := range layouts {
 		t := d.tables[l.name]
 		for _, r := range t.written {
-			switch {
-			case r.obj == r.stored:
-				continue
-			case r.obj == nil:
-				l.delete(db, r.key, r.stored)
-			default:
-				l.insert(db, r.key, r.obj)
+			if r.obj != r.stored {
+				l.write(db, r.key, r.stored, r.obj, changed)
+				changed(r.stored, r.obj)
 			}
-			changed(r.stored, r.obj)
 		}
 		t.empty()
 	}

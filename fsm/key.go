@@ -1,6 +1,9 @@
 package fsm
 
-import "encoding/binary"
+import (
+	"bytes"
+	"encoding/binary"
+)
 
 // Keys are texts ended by a zero byte, which no name may contain, and big-endian
 // numbers: they sort as their parts do, and a part is a prefix.
@@ -22,6 +25,21 @@ func appendNumber(b []byte, n uint64) []byte { return binary.BigEndian.AppendUin
 func timeNumber(t Time) uint64 { return uint64(t) ^ 1<<63 }
 
 func timeKey(t Time) []byte { return number(timeNumber(t)) }
+
+func timeOfKey(key []byte) Time { return Time(binary.BigEndian.Uint64(key) ^ 1<<63) } //nolint:gosec // it was a Time
+
+// leadingTexts returns the first n texts of a key; nil if it has fewer.
+func leadingTexts(key []byte, n int) []byte {
+	end := 0
+	for range n {
+		length := bytes.IndexByte(key[end:], 0)
+		if length < 0 {
+			return nil
+		}
+		end += length + 1
+	}
+	return key[:end]
+}
 
 func jobKey(k JobKey) []byte { return textsKey(k.Namespace, k.Name, 0) }
 

@@ -13,6 +13,7 @@ type layout struct {
 	name string
 	// indexes begin with the primary one.
 	indexes []*tableIndex
+	storage
 	// family names the rows that Apply looks at together, those of a job or of a
 	// run, by the texts that the keys of the indexes byFamily begin with; nil if
 	// there is no such thing.
@@ -37,7 +38,7 @@ func index[T any](name string, key keyFunc[T]) *tableIndex {
 }
 
 func tableOf(name string, indexes ...*tableIndex) *layout {
-	return &layout{name: name, indexes: indexes}
+	return &layout{name: name, indexes: indexes, storage: plainRows(indexes)}
 }
 
 // ofJob says that the rows belong to jobs.
@@ -85,27 +86,38 @@ func (l *layout) familyIn(index string, prefix []byte) []byte {
 	if l.family == nil || !slices.Contains(l.byFamily, index) {
 		return nil
 	}
-	end := 0
-	for range l.texts {
-		n := bytes.IndexByte(prefix[end:], 0)
-		if n < 0 {
-			return nil
-		}
-		end += n + 1
-	}
-	return prefix[:end]
+	return leadingTexts(prefix, l.texts)
 }
 
-// stored returns the row of a primary key, or nil.
-func (l *layout) stored(s *memstore.Snapshot, key []byte) any { return s.Get(l.indexes[0].number, key) }
+// put stores a row outside of an entry of the log.
+func (l *layout) put(db *memstore.DB, row any) {
+	key := l.primary(row)
+	l.write(db, key, l.stored(db.Draft(), key), row, func(_, _ any) {})
+}
 
-// ascend yields the rows whose keys in an index begin with prefix, from start on.
-func (l *layout) ascend(s *memstore.Snapshot, x *tableIndex, prefix, start []byte) iter.Seq[any] {
+// storage is how the rows of a table lie in the database.
+type storage interface {
+	// stored returns the row of a primary key, or nil.
+	stored(s *memstore.Snapshot, key []byte) any
+	// ascend yields the rows whose keys in an index begin with prefix, from start on.
+	ascend(s *memstore.Snapshot, x *tableIndex, prefix, start []byte) iter.Seq[any]
+	// descend yields the rows against the order of their keys in an index, from start down; all if start is nil.
+	descend(s *memstore.Snapshot, x *tableIndex, start []byte) iter.Seq[any]
+	// write replaces the row of a primary key. before is nil if it is new, after if it is removed. If rows lie
+	// within other objects, it reports the changes of those.
+	write(db *memstore.DB, key []byte, before, after any, changed func(before, after any))
+}
+
+// plainRows is the usual storage: each index has the rows themselves.
+type plainRows []*tableIndex
+
+func (t plainRows) stored(s *memstore.Snapshot, key []byte) any { return s.Get(t[0].number, key) }
+
+func (plainRows) ascend(s *memstore.Snapshot, x *tableIndex, prefix, start []byte) iter.Seq[any] {
 	return rowsOf(s.Ascend(x.number, prefix, start))
 }
 
-// descend yields the rows against the order of their keys in an index, from start down; all if start is nil.
-func (l *layout) descend(s *memstore.Snapshot, x *tableIndex, start []byte) iter.Seq[any] {
+func (plainRows) descend(s *memstore.Snapshot, x *tableIndex, start []byte) iter.Seq[any] {
 	return rowsOf(s.Descend(x.number, start))
 }
 
@@ -115,20 +127,13 @@ func rowsOf(entries iter.Seq2[string, any]) iter.Seq[any] {
 	}
 }
 
-// insert puts a row in all indexes, in the place of the one with the same primary key.
-func (l *layout) insert(db *memstore.DB, key []byte, row any) {
-	l.reindex(db, db.Set(l.indexes[0].number, key, row), row)
-}
-
-// delete takes a stored row out of all indexes.
-func (l *layout) delete(db *memstore.DB, key []byte, row any) {
-	db.Delete(l.indexes[0].number, key)
-	l.reindex(db, row, nil)
-}
-
-// reindex moves a row in the secondary indexes. before is nil if it is new, after if it is removed.
-func (l *layout) reindex(db *memstore.DB, before, after any) {
-	for _, x := range l.indexes[1:] {
+func (t plainRows) write(db *memstore.DB, key []byte, before, after any, _ func(before, after any)) {
+	if after == nil {
+		db.Delete(t[0].number, key)
+	} else {
+		db.Set(t[0].number, key, after)
+	}
+	for _, x := range t[1:] {
 		var from, to []byte
 		if before != nil {
 			from = x.key(before)

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"math"
+	"reflect"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -15,7 +16,7 @@ func (a *audit) catalog() {
 		return
 	}
 	fires := slices.SortedFunc(scan[Fire](a.v, tableFires, indexID, nil), catalog.CompareFires)
-	a.require(slices.Equal(fires, c.NewestFires(catalog.FireQuery{Range: model.Range{From: math.MinInt64}}, len(fires)+1)), "the catalog has other fires than the store")
+	a.require(reflect.DeepEqual(fires, c.NewestFires(catalog.FireQuery{Range: model.Range{From: math.MinInt64}}, len(fires)+1)), "the catalog has other fires than the store")
 	runs := slices.SortedFunc(a.v.AllRuns(""), catalog.CompareRuns)
 	a.require(slices.Equal(runs, c.NewestRuns(catalog.RunQuery{}, len(runs)+1)), "the catalog has other runs than the store")
 	jobs := len(a.jobs) + count(a.v.DeletedJobs())

@@ -90,7 +90,7 @@ var layouts, layoutOf, indexCount = numbered([]*layout{
 			return timed(c.Next, cursorKey(c.JobKey(), c.Schedule))
 		})),
 		(*Cursor).JobKey, indexID),
-	ofJob(tableOf(tableFires, index(indexID, func(f *Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) })),
+	ofJob(paged(tableOf(tableFires, index(indexID, func(f *Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
 		(*Fire).JobKey, indexID),
 	ofJob(tableOf(tableRuns, runIndexes()...), (*Run).JobKey, byJob, byActive, byWaiting),
 	ofRun(tableOf(tableTasks, index(indexID, func(t *RunTask) []byte { return taskKey(t.RunID, t.Name) })),

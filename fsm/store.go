@@ -50,6 +50,8 @@ type state struct {
 	cataloger *catalog.Writer
 	graphs    graphs
 	draft     *draft
+	// fires belongs to the goroutine that loads the state.
+	fires fireLoader
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
 }
@@ -135,12 +137,16 @@ func (st *state) commit(index uint64) {
 
 // load puts a row of a snapshot into a state that has no readers yet.
 func (st *state) load(table string, row any) {
-	l := layoutOf[table]
-	l.insert(st.db, l.primary(row), row)
+	if f, ok := row.(*Fire); ok {
+		st.fires.load(st.db, f)
+		return
+	}
+	layoutOf[table].put(st.db, row)
 }
 
 // finishLoading publishes what was loaded, and fills the catalog.
 func (st *state) finishLoading() {
+	st.fires.flush(st.db)
 	st.rows = st.db.Publish()
 	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
 		for _, row := range st.rows.Ascend(primaryOf(table), nil, nil) {

@@ -34,6 +34,7 @@ func TestWatch(t *testing.T) {
 		{"held by one, armed on another", func(v *View) { drain(v.HeldBy("n1")) }, func(l *lab) { l.fired("j", on("n2")) }, false},
 		{"fires of a job", func(v *View) { drain(v.Fires(key("j"))) }, func(l *lab) { l.fired("j", nil) }, true},
 		{"fires of a job, another's", func(v *View) { drain(v.Fires(key("j"))) }, func(l *lab) { l.fired("k", nil) }, false},
+		{"a fire that is not there, made", func(v *View) { v.Fire(key("j"), (&View{rows: v.rows}).cursor(key("j"), 0).Next) }, func(l *lab) { l.fired("j", nil) }, true},
 		{"a refused command", func(v *View) { drain(v.Jobs(JobKey{})); drain(v.AllRuns("")) },
 			func(l *lab) { l.apply(OpCancelRun, CancelRun{At: l.now, ID: "nobody"}) }, false},
 		{"the same job again", func(v *View) { v.Job(key("j")); drain(v.Cursors(key("j"))) }, func(l *lab) { l.put(spec("j", 1)) }, false},

@@ -93,8 +93,8 @@ func (l *Leader) countRows(ctx context.Context) {
 	}
 	var counts []fsm.RowCount
 	for f := range v.Catalog().Fires(catalog.FireQuery{Many: true}) {
-		if ctx.Err() == nil && v.Uncounted(f.Row) && decidedPast(v, f.Row) {
-			counts = append(counts, fsm.RowCount{Job: f.Row.JobKey(), Row: f.At, Times: v.OwnTimes(f.Row, model.Range{}, timesOf)})
+		if row := f.Row(); ctx.Err() == nil && v.Uncounted(row) && decidedPast(v, row) {
+			counts = append(counts, fsm.RowCount{Job: row.JobKey(), Row: f.At, Times: v.OwnTimes(row, model.Range{}, timesOf)})
 		}
 	}
 	for some := range slices.Chunk(counts, pruneBatch) {

@@ -3,6 +3,7 @@ package catalog
 import (
 	"github.com/google/btree"
 
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -12,7 +13,7 @@ const degree = 12
 // Catalog is the indexes of one state.
 type Catalog struct {
 	jobs  *btree.BTreeG[*Job]
-	fires *btree.BTreeG[Fire]
+	pages *btree.BTreeG[page]
 	runs  *btree.BTreeG[Run]
 }
 
@@ -25,26 +26,26 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessFire), btree.NewG(degree, lessRun)}}
+	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun)}}
 }
 
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
-		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.fires.Clone(), w.draft.runs.Clone()}
+		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.pages.Clone(), w.draft.runs.Clone()}
 	}
 	return w.published
 }
 
-// Update takes the change of a row of any table. before is nil if it is new, after if it is removed.
+// Update takes the change of a row of any table, or of a page of the ledger. before is nil if it is new, after if it is removed.
 func (w *Writer) Update(before, after any) {
 	row := after
 	if row == nil {
 		row = before
 	}
 	switch row := row.(type) {
-	case *model.Fire:
-		replace(w.draft.fires, before, after, fireOf, lessFire)
+	case *ledger.Page:
+		replace(w.draft.pages, before, after, pageOf, lessPage)
 	case *model.Run:
 		replace(w.draft.runs, before, after, runOf, lessRun)
 	case *model.Job:

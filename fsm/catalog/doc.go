@@ -4,9 +4,9 @@
 // It is derived, not replicated: each node builds it from a snapshot, and updates it with each entry of
 // the log. Nothing that decides reads it within Apply.
 //
-// Fires and runs are ordered by class or state, then by time, so that a rare outcome is found without a
-// look at the others. Entries hold what filters and sums ask for, so that counting a range touches no
-// row. They are B-trees, since an index of the store would take about ten times the memory.
+// Runs are ordered by state, then by time, so that a rare one is found without a look at the others. The
+// pages of the ledger are ordered by their last time, so that a question about recent fires reads no old page.
+// Entries hold what filters and sums ask for, so that counting a range touches no row.
 // What a few jobs have is read sooner from the store's indexes by job: see [Catalog.Few].
 //
 // A [Catalog] never changes, and any goroutine may read it. A [Writer] belongs to one.

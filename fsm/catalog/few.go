@@ -4,13 +4,14 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Store is the indexes by job of the state that a catalog is of.
 type Store interface {
-	// FiresFrom yields the fires of a job from a time on, oldest first.
-	FiresFrom(model.JobKey, model.Time) iter.Seq[*model.Fire]
+	// Pages yields the ledger of a job.
+	Pages(model.JobKey) iter.Seq[*ledger.Page]
 	// Runs yields the runs of a job.
 	Runs(model.JobKey) iter.Seq[*model.Run]
 }
@@ -23,26 +24,15 @@ const rowCost = 16
 func (c *Catalog) Few(jobs int) bool { return jobs*rowCost <= c.Len() }
 
 // FiresOf yields the entries of some jobs that Fires has for a range, in no order that is promised.
-func (c *Catalog) FiresOf(store Store, jobs []*Job, r model.Range) iter.Seq[Fire] {
+func FiresOf(store Store, jobs []*Job, r model.Range) iter.Seq[Fire] {
 	return func(yield func(Fire) bool) {
-		ids := make([]ID, len(jobs))
-		for i, j := range jobs {
-			ids[i] = j.ID
-		}
-		// The store cannot tell how long before the range a row begins that reaches into it.
-		before, chosen := FireQuery{Range: model.Range{From: r.From, To: r.From}, Many: true}, chooserOf(ids)
-		for section := range c.sections(&before) {
-			if r.From > 0 && chosen != nil && !c.walkFires(section, &before, chosen, yield) {
-				return
-			}
-		}
+		q := FireQuery{Range: r}
 		for _, j := range jobs {
-			for f := range store.FiresFrom(j.Key, max(r.From, 0)) {
-				if f.ScheduledAt >= r.End() {
-					break
-				}
-				if !yield(fireOf(f)) {
-					return
+			for p := range store.Pages(j.Key) {
+				for e := range q.within(pageOf(p)) {
+					if !yield(Fire{e, j.ID}) {
+						return
+					}
 				}
 			}
 		}

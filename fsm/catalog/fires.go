@@ -3,52 +3,63 @@ package catalog
 import (
 	"cmp"
 	"iter"
-	"math"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Fire is the entry of a row of the ledger.
 type Fire struct {
-	Class model.Class
-	// Many: the row stands for several times. Healed: one of them was made up for. Late: its run started late.
-	Many, Healed, Late bool
-	At                 model.Time
+	ledger.Entry
+	// Job is the ID of its job.
+	Job ID
+}
+
+// page is the entry of a page of the ledger.
+type page struct {
+	// first is the time of its first row, last the latest that a row stands for.
+	first, last model.Time
+	// many: a row stands for several times. It may reach into a range from long before it.
+	many bool
 	owner
-	Row *model.Fire
+	rows *ledger.Page
 }
 
-func fireOf(f *model.Fire) Fire {
-	return Fire{f.Class(), f.Until > f.ScheduledAt || f.Count > 1, f.Healed > 0, f.Late(), f.ScheduledAt, ownerOf(f.JobKey()), f}
-}
-
-// section numbers the parts of the index. Rows that stand for several times have their own: they may
-// reach into a range from long before it.
-func (f Fire) section() model.Class {
-	if f.Many {
-		return 2*f.Class + 1
+func pageOf(rows *ledger.Page) page {
+	p := page{first: rows.Entry(0).At, last: rows.Entry(rows.Len() - 1).At, owner: ownerOf(rows.Job), rows: rows}
+	if until, ok := rows.Many(); ok {
+		p.last, p.many = max(p.last, until), true
 	}
-	return 2 * f.Class
+	return p
 }
 
-// lessFire orders by section, and within it as CompareFires does. An entry without a row is a bound: it
-// comes before the others of its time.
-func lessFire(a, b Fire) bool {
-	switch {
-	case a.section() != b.section():
-		return a.section() < b.section()
-	case a.At != b.At:
-		return a.At > b.At
-	case a.Row == nil || b.Row == nil:
-		return b.Row != nil
+// lessPage orders by the last time, the newest first, then by job.
+func lessPage(a, b page) bool {
+	if a.last != b.last {
+		return a.last > b.last
 	}
-	return CompareKeys(a.Row.JobKey(), b.Row.JobKey()) < 0
+	return cmp.Or(CompareKeys(a.rows.Job, b.rows.Job), cmp.Compare(a.first, b.first)) < 0
+}
+
+// place is where a row stands in the order of CompareFires.
+type place struct {
+	at  model.Time
+	job model.JobKey
+}
+
+func placeOf(e ledger.Entry) place { return place{e.At, e.JobKey()} }
+
+func (a place) compare(b place) int {
+	if a.at != b.at {
+		return cmp.Compare(b.at, a.at)
+	}
+	return CompareKeys(a.job, b.job)
 }
 
 // CompareFires orders rows by time, the newest first, then by job.
 func CompareFires(a, b *model.Fire) int {
-	return cmp.Or(cmp.Compare(b.ScheduledAt, a.ScheduledAt), CompareKeys(a.JobKey(), b.JobKey()))
+	return place{a.ScheduledAt, a.JobKey()}.compare(place{b.ScheduledAt, b.JobKey()})
 }
 
 // FireQuery chooses rows of the ledger. Zero fields do not restrict.
@@ -69,13 +80,48 @@ func (q *FireQuery) Matches(f *model.Fire) bool {
 		(q.After == nil || CompareFires(q.After, f) < 0)
 }
 
+// within yields the chosen rows of a page, whatever its job, the newest first.
+func (q *FireQuery) within(p page) iter.Seq[ledger.Entry] {
+	return func(yield func(ledger.Entry) bool) {
+		end := q.End()
+		if p.first >= end || p.last < q.From || q.Many && !p.many || q.After != nil && p.first > q.After.ScheduledAt {
+			return
+		}
+		if a := q.After; a != nil && a.ScheduledAt < end {
+			if end = a.ScheduledAt; CompareKeys(a.JobKey(), p.rows.Job) < 0 {
+				end++
+			}
+		}
+		i, _ := p.rows.Search(end)
+		for i--; i >= 0; i-- {
+			e := p.rows.Entry(i)
+			if e.At < q.From && !p.many {
+				return
+			}
+			if (e.Many || !q.Many) && (q.Class == nil || q.Class(e.Class)) && (e.At >= q.From || e.Last() >= q.From) && !yield(e) {
+				return
+			}
+		}
+	}
+}
+
+// pagesFor yields the pages of the chosen jobs that do not end before the range, in the order of lessPage.
+func (c *Catalog) pagesFor(q *FireQuery) iter.Seq[page] {
+	return func(yield func(page) bool) {
+		if chosen := c.chooser(q.Jobs); chosen != nil {
+			c.pages.Ascend(func(p page) bool { return p.last >= q.From && (!chosen(p.owner) || yield(p)) })
+		}
+	}
+}
+
 // Fires yields the chosen entries in no order that is promised.
 func (c *Catalog) Fires(q FireQuery) iter.Seq[Fire] {
 	return func(yield func(Fire) bool) {
-		chosen := c.chooser(q.Jobs)
-		for section := range c.sections(&q) {
-			if !c.walkFires(section, &q, chosen, yield) {
-				return
+		for p := range c.pagesFor(&q) {
+			for e := range q.within(p) {
+				if !yield(Fire{e, p.Job}) {
+					return
+				}
 			}
 		}
 	}
@@ -83,54 +129,48 @@ func (c *Catalog) Fires(q FireQuery) iter.Seq[Fire] {
 
 // NewestFires returns the first n of the chosen rows, in the order of CompareFires.
 func (c *Catalog) NewestFires(q FireQuery, n int) []*model.Fire {
-	var rows []*model.Fire
-	chosen := c.chooser(q.Jobs)
-	for section := range c.sections(&q) {
-		full := len(rows) + n
-		c.walkFires(section, &q, chosen, func(f Fire) bool {
-			rows = append(rows, f.Row)
-			return len(rows) < full
-		})
-	}
-	slices.SortFunc(rows, CompareFires)
-	return rows[:min(n, len(rows))]
-}
-
-// sections yields the first entry of each section whose class is chosen.
-func (c *Catalog) sections(q *FireQuery) iter.Seq[Fire] {
-	return func(yield func(Fire) bool) {
-		first, more := c.fires.Min()
-		for more {
-			if (q.Class == nil || q.Class(first.Class)) && (first.Many || !q.Many) && !yield(first) {
-				return
+	best := newest{n: n}
+	for p := range c.pagesFor(&q) {
+		if best.excludes(p.last, p.rows) {
+			break
+		}
+		for e := range q.within(p) {
+			if best.excludes(e.At, p.rows) {
+				break
 			}
-			next := first.section() + 1
-			more = false
-			c.fires.AscendGreaterOrEqual(Fire{Class: next / 2, Many: next%2 == 1, At: math.MaxInt64}, func(f Fire) bool {
-				first, more = f, true
-				return false
-			})
+			best.add(e)
 		}
+	}
+	best.trim()
+	var rows []*model.Fire
+	for _, e := range best.entries {
+		rows = append(rows, e.Row())
+	}
+	return rows
+}
+
+// newest keeps the first n of the entries that it is given, and at times as many others.
+type newest struct {
+	n       int
+	entries []ledger.Entry
+	// limit is the place of the nth, once so many were sorted.
+	limit *place
+}
+
+// excludes reports whether a row of a page's job at a time, and all that come behind it, are not among the first n.
+func (b *newest) excludes(at model.Time, p *ledger.Page) bool {
+	return b.limit != nil && at <= b.limit.at && b.limit.compare(place{at, p.Job}) < 0
+}
+
+func (b *newest) add(e ledger.Entry) {
+	if b.entries = append(b.entries, e); len(b.entries)/2 >= b.n {
+		b.trim()
 	}
 }
 
-// walkFires yields the chosen entries of a section, and reports whether more are wanted.
-func (c *Catalog) walkFires(of Fire, q *FireQuery, chosen func(owner) bool, yield func(Fire) bool) bool {
-	if chosen == nil {
-		return false
+func (b *newest) trim() {
+	slices.SortFunc(b.entries, func(x, y ledger.Entry) int { return placeOf(x).compare(placeOf(y)) })
+	if b.entries = b.entries[:min(b.n, len(b.entries))]; len(b.entries) == b.n && b.n > 0 {
+		b.limit = new(placeOf(b.entries[b.n-1]))
 	}
-	start, more := Fire{Class: of.Class, Many: of.Many, At: q.End() - 1}, true
-	if q.After != nil && q.After.ScheduledAt <= start.At {
-		start.At, start.Row = q.After.ScheduledAt, q.After
-	}
-	c.fires.AscendGreaterOrEqual(start, func(f Fire) bool {
-		if f.Class != of.Class || f.Many != of.Many || f.At < q.From && !f.Many {
-			return false
-		}
-		if plain := !f.Many && f.At != start.At; chosen(f.owner) && (plain || q.Matches(f.Row)) {
-			more = yield(f)
-		}
-		return more
-	})
-	return more
 }

@@ -21,18 +21,24 @@ const (
 	tableStats    = 6
 	tableFires    = 7
 	tableRuns     = 8
+	tableTasks    = 9
+	tableShards   = 10
 )
 
-// Large returns a state of daily jobs, job-0000000 and so on, each with outcomes for so many days and its latest
-// run. They have one of 100 values of the label team. One time in fifty was missed, and one failed. None was due
+// Size is that of a large state: so many daily jobs, each with outcomes for so many days, and the runs of the
+// last of those.
+type Size struct{ Jobs, Days, Runs int }
+
+// Large returns a state of jobs that are named job-0000000 and so on.
+// They have one of 100 values of the label team. One time in fifty was missed, and one failed. None was due
 // in the last minute, or is in the next half hour. It is read as a snapshot: commands would take minutes.
-func Large(tb testing.TB, jobs, days int, now fsm.Time) *fsm.Store {
+func Large(tb testing.TB, size Size, now fsm.Time) *fsm.Store {
 	tb.Helper()
 	var s snapshot
-	s.put(map[string]int{"v": 1, "i": jobs + 1})
+	s.put(map[string]int{"v": 1, "i": size.Jobs + 1})
 	s.row(tableSettings, &fsm.Settings{Format: fsm.Format})
-	for i := range jobs {
-		s.job(i, days, model.At(now.Time().Truncate(time.Minute).Add(time.Duration(31+i%1400)*time.Minute)))
+	for i := range size.Jobs {
+		s.job(i, size, model.At(now.Time().Truncate(time.Minute).Add(time.Duration(31+i%1400)*time.Minute)))
 	}
 	s.WriteByte(0)
 	store := fsm.NewStore(func(err error) { tb.Error(err) })
@@ -55,9 +61,9 @@ func (s *snapshot) row(table byte, v any) {
 	s.put(v)
 }
 
-func (s *snapshot) job(i, days int, next fsm.Time) {
+func (s *snapshot) job(i int, size Size, next fsm.Time) {
 	const ns = fsm.DefaultNamespace
-	name, created := fmt.Sprintf("job-%07d", i), next.Add(-fsm.Duration(days)*model.Day-1)
+	name, created := fmt.Sprintf("job-%07d", i), next.Add(-fsm.Duration(size.Days)*model.Day-1)
 	spec := Spec(name, fsm.Schedule{Cron: next.Time().Format("4 15 * * *")})
 	spec.Labels, spec.History = map[string]string{"team": fmt.Sprint("t", i%100)}, fsm.History{Outcomes: 400 * model.Day}
 	version := &fsm.JobVersion{Namespace: ns, Name: name, Version: 1, CreatedAt: created}
@@ -66,22 +72,39 @@ func (s *snapshot) job(i, days int, next fsm.Time) {
 	s.row(tableJobs, &fsm.Job{Namespace: ns, Name: name, Version: 1, CreatedAt: created, UpdatedAt: created})
 	s.row(tableCursors, &fsm.Cursor{Namespace: ns, Job: name, Version: 1, Next: next, Decided: next.Add(-model.Day)})
 	var f *fsm.Fire
-	for day := days; day > 0; day-- {
+	stats := &fsm.JobStats{Namespace: ns, Job: name, Fires: size.Days}
+	for day := size.Days; day > 0; day-- {
 		f = outcome(name, next.Add(-fsm.Duration(day)*model.Day), i+day)
 		s.row(tableFires, f)
+		if f.RunID != "" && day <= size.Runs {
+			s.run(f, uint64(i+1), fmt.Sprint("n", i%3+1))
+			stats.Runs++
+		}
 	}
-	stats := &fsm.JobStats{Namespace: ns, Job: name, Fires: days, LastEndedAt: f.EndedAt}
-	if f.Result == fsm.RunFailed {
+	if stats.LastEndedAt = f.EndedAt; f.Result == fsm.RunFailed {
 		stats.FailedInRow, stats.FailingSince = 1, f.EndedAt
 	}
-	if stats.MissedAt = f.ScheduledAt; f.RunID != "" {
-		stats.Runs, stats.MissedAt = 1, 0
-		s.row(tableRuns, &fsm.Run{
-			ID: f.RunID, Namespace: ns, Job: name, Version: 1, State: f.Result, Trigger: fsm.TriggerSchedule, Failure: f.Failure, Opened: true,
-			ScheduledAt: f.ScheduledAt, StartedAt: f.StartedAt, EndedAt: f.EndedAt, CreateIndex: uint64(i + 1), Nodes: []string{fmt.Sprint("n", i%3+1)},
-		})
+	if f.RunID == "" {
+		stats.MissedAt = f.ScheduledAt
 	}
 	s.row(tableStats, stats)
+}
+
+// run writes the run of a fire with its task and its shard, which has written a line.
+func (s *snapshot) run(f *fsm.Fire, index uint64, node string) {
+	s.row(tableRuns, &fsm.Run{
+		ID: f.RunID, Namespace: f.Namespace, Job: f.Job, Version: 1, State: f.Result, Trigger: fsm.TriggerSchedule, Failure: f.Failure, Opened: true,
+		ScheduledAt: f.ScheduledAt, StartedAt: f.StartedAt, EndedAt: f.EndedAt, CreateIndex: index, Nodes: []string{node},
+		Overlap: fsm.OverlapForbid, Gate: "main", TasksTotal: 1, TasksDone: 1,
+	})
+	s.row(tableTasks, &fsm.RunTask{RunID: f.RunID, Name: "main", State: fsm.TaskState(f.Result), Shards: 1, Done: 1, StartedAt: f.StartedAt, EndedAt: f.EndedAt})
+	s.row(tableShards, &fsm.Shard{
+		RunID: f.RunID, Task: "main", Namespace: f.Namespace, Job: f.Job, Version: 1, State: fsm.ShardState(f.Result), Weight: 1, Known: true,
+		Current: fsm.Attempt{
+			Number: 1, Node: "00000000-0000-4000-8000-0000000000" + node, Incarnation: 1, Fence: index, StartedAt: f.StartedAt, EndedAt: f.EndedAt,
+			ExitResult: fsm.ExitResult{Outcome: string(f.Result)}, Tail: []byte("read 48,213 rows, wrote 48,213 rows\n"),
+		},
+	})
 }
 
 func outcome(job string, at fsm.Time, draw int) *fsm.Fire {

@@ -54,11 +54,10 @@ func New(indexes int) *DB {
 	return db
 }
 
-// Set puts a row under a key, and returns the row that was there, or nil.
-func (db *DB) Set(i Index, key []byte, row any) any {
+// Set puts a row under a key.
+func (db *DB) Set(i Index, key []byte, row any) {
 	db.Touch(i, key)
-	old, _ := db.draft.trees[i].ReplaceOrInsert(entry{frozen(key), row})
-	return old.row
+	db.draft.trees[i].ReplaceOrInsert(entry{frozen(key), row})
 }
 
 // Delete removes a key.

@@ -42,9 +42,7 @@ func TestSnapshotsAndWatches(t *testing.T) {
 					db.Delete(0, []byte(k))
 					delete(rows, k)
 				} else {
-					if old := db.Set(0, []byte(k), round); old != rows[k] {
-						t.Fatalf("%s was %v, want %v", k, old, rows[k])
-					}
+					db.Set(0, []byte(k), round)
 					rows[k] = round
 				}
 				for _, m := range moments {

@@ -46,7 +46,7 @@ func TestFromFirstToLast(t *testing.T) {
 
 // TestBoundedWorkDoesNotGrow counts allocations, of which a pass over all jobs has some for each schedule.
 func TestBoundedWorkDoesNotGrow(t *testing.T) {
-	v := fsmtest.Large(t, 2*maxRivals, 2, noon).Read()
+	v := fsmtest.Large(t, fsmtest.Size{Jobs: 2 * maxRivals, Days: 2, Runs: 1}, noon).Read()
 	q := model.ForecastQuery{
 		Jobs:  model.Selector{First: fsmtest.Key("job-0001000"), Last: fsmtest.Key("job-0001004")},
 		Range: model.Range{From: noon.Add(-model.Day), To: noon.Add(model.Day)}, Now: noon, Limit: 5,

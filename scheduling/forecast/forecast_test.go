@@ -336,7 +336,7 @@ func BenchmarkWithHistory(b *testing.B) {
 
 // BenchmarkRows asks for the hundred jobs that a timeline shows, of 100,000 with a million outcomes.
 func BenchmarkRows(b *testing.B) {
-	v := fsmtest.Large(b, 100_000, 10, noon).Read()
+	v := fsmtest.Large(b, fsmtest.Size{Jobs: 100_000, Days: 10, Runs: 1}, noon).Read()
 	rows := model.Selector{First: fsmtest.Key("job-0050000"), Last: fsmtest.Key("job-0050099")}
 	for name, r := range map[string]model.Range{"future": {From: noon, To: noon.Add(model.Day)}, "past": {From: noon.Add(-model.Day), To: noon}} {
 		b.Run(name, func(b *testing.B) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -38,7 +39,7 @@ type entry struct {
 	// series and usual are set for times to come, fire for past ones.
 	series *series
 	usual  model.Duration
-	fire   *model.Fire
+	fire   ledger.Entry
 }
 
 // frequent is how often a job may be due in a range before it is listed behind the others of its rank.
@@ -92,7 +93,10 @@ const listedTimes = 10
 
 func (e *entry) row() model.DueJob {
 	row := model.DueJob{
-		Job: e.job.Key, Count: e.count, Verdict: e.verdict, Affected: e.affected, At: e.at, Estimated: e.rank == rankEstimated, Fire: e.fire,
+		Job: e.job.Key, Count: e.count, Verdict: e.verdict, Affected: e.affected, At: e.at, Estimated: e.rank == rankEstimated,
+	}
+	if e.fire != (ledger.Entry{}) {
+		row.Fire = e.fire.Row()
 	}
 	if e.cause != nil {
 		row.Cause = e.cause(e)

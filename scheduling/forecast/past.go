@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
@@ -36,7 +37,7 @@ type tally struct {
 	// gravest is a place in pastVerdicts. affected counts its times, of which fire has the first, at.
 	gravest, affected int
 	at                model.Time
-	fire              *model.Fire
+	fire              ledger.Entry
 }
 
 // past lists what happened in a range that ends now or earlier.
@@ -56,7 +57,7 @@ func (f *forecaster) past(r model.Range) {
 		e := &entry{job: j, count: t.count, fire: t.fire, finding: finding{v.verdict, v.rank, t.at, t.affected, explain}}
 		if s != nil && s.count > t.count && (!s.inexact || t.count == 0) {
 			if e.count = s.count; t.count == 0 || e.rank > rankMinor {
-				e.fire, e.finding = nil, finding{model.VerdictUnrecorded, rankMinor, s.first, s.count - t.count, nil}
+				e.fire, e.finding = ledger.Entry{}, finding{model.VerdictUnrecorded, rankMinor, s.first, s.count - t.count, nil}
 			}
 		}
 		entries = append(entries, e)
@@ -70,24 +71,24 @@ func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
 	for i, j := range jobs {
 		places[j.ID], tallies[i].job = i, j.ID
 	}
-	last, verdict, i := catalog.Fire{Class: -1}, 0, 0
+	last, verdict, i := catalog.Fire{}, -1, 0
 	for fire := range f.fires(jobs, r) {
 		fire.Late = fire.Late || fire.Class.Outcome() == "" && fire.At.Add(model.LateAfter) < f.query.Now
-		if fire.Class != last.Class || fire.Late != last.Late { // seldom: the index is by class
+		if verdict < 0 || fire.Class != last.Class || fire.Late != last.Late { // seldom: most rows are alike
 			for last, verdict = fire, 0; !pastVerdicts[verdict].holds(fire); {
 				verdict++
 			}
 		}
 		known := true
-		if i++; i >= len(tallies) || tallies[i].job != fire.Job { // rows of one time are in the order of the jobs
+		if i >= len(tallies) || tallies[i].job != fire.Job { // the rows of a page come together
 			i, known = places[fire.Job]
 		}
 		if known {
 			at, times := fire.At, 1
 			if fire.Many {
-				at, times = f.timesWithin(jobs[i], fire.Row, r)
+				at, times = f.timesWithin(jobs[i], fire.Row(), r)
 			}
-			tallies[i].add(fire.Row, verdict, at, times)
+			tallies[i].add(fire.Entry, verdict, at, times)
 		}
 	}
 	return tallies
@@ -97,12 +98,12 @@ func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
 func (f *forecaster) fires(jobs []*catalog.Job, r model.Range) iter.Seq[catalog.Fire] {
 	c := f.view.Catalog()
 	if c.Few(len(jobs)) {
-		return c.FiresOf(f.view, jobs, r)
+		return catalog.FiresOf(f.view, jobs, r)
 	}
 	return c.Fires(catalog.FireQuery{Jobs: f.query.Jobs, Range: r})
 }
 
-func (t *tally) add(fire *model.Fire, verdict int, at model.Time, times int) {
+func (t *tally) add(fire ledger.Entry, verdict int, at model.Time, times int) {
 	if times == 0 {
 		return
 	}
@@ -135,10 +136,11 @@ func (f *forecaster) timesWithin(j *catalog.Job, fire *model.Fire, r model.Range
 
 // ledgerCause returns the cause of a past verdict; for a fire that still waits, that of its run.
 func (f *forecaster) ledgerCause(e *entry) *model.Cause {
-	if run := f.view.Run(e.fire.RunID); run != nil && e.fire.Outcome == "" {
+	fire := e.fire.Row()
+	if run := f.view.Run(fire.RunID); run != nil && fire.Outcome == "" {
 		return run.Cause
 	}
-	return cmp.Or(e.fire.Failure, e.fire.Cause)
+	return cmp.Or(fire.Failure, fire.Cause)
 }
 
 // intended are the reasons for which the owner of a job wants a time skipped.

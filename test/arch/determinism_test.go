@@ -170,7 +170,7 @@ func exports(t *testing.T, packages ...string) func(string) (io.ReadCloser, erro
 }
 
 func TestStateIsDeterministic(t *testing.T) {
-	for _, pkg := range []string{"fsm", "fsm/model"} {
+	for _, pkg := range []string{"fsm", "fsm/model", "fsm/ledger"} {
 		names, err := filepath.Glob(filepath.Join(root, pkg, "*.go"))
 		if err != nil {
 			t.Fatal(err)
@@ -184,7 +184,7 @@ func TestStateIsDeterministic(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if len(sources) < 10 {
+		if len(sources) < 3 {
 			t.Fatalf("found only %d files of package %s", len(sources), pkg)
 		}
 		for _, found := range inspect(t, sources, exports(t, "./"+pkg)) {

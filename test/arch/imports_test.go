@@ -46,7 +46,7 @@ var allowed = map[string][]string{
 	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
 	"transport/clusterkey":       {"fsm/input"},
 	"transport/dnsname":          {},
-	"transport/httpapi/query":    {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/query":    {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"transport/httpapi/ui":       {},
 	"transport/httpapi/ui/build": {"transport/httpapi"},
 	// For tests of several packages.
@@ -65,7 +65,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/proc/sysmon":            {},
 	"scheduling/executor/supervisor":             {"scheduling/executor/proc", "scheduling/executor/proc/sysmon", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":              {},
-	"scheduling/forecast":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
+	"scheduling/forecast":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/ledger", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/trigger":                         {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/provider":                        {"fsm"},
 	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
@@ -92,8 +92,9 @@ var allowed = map[string][]string{
 
 	"membership":        {"transport/dnsname"},
 	"membership/memnet": {},
-	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/memstore"},
-	"fsm/catalog":       {"fsm/model"},
+	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore"},
+	"fsm/catalog":       {"fsm/model", "fsm/ledger"},
+	"fsm/ledger":        {"fsm/model"},
 	"fsm/memstore":      {},
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages

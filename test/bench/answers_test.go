@@ -30,7 +30,7 @@ var questions = []string{
 // TestAnswers: how long each question takes, as a whole command, with ten outcomes for each job.
 func TestAnswers(t *testing.T) {
 	jobs, rounds := size(100_000, 200), size(7, 1)
-	backup := largeBackup(t, jobs)
+	backup := largeBackup(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1})
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	cluster.Eventually(t, time.Minute, "the restore", func() error {
 		_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
@@ -53,11 +53,11 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
-func largeBackup(t *testing.T, jobs int) []byte {
+func largeBackup(t *testing.T, size fsmtest.Size) []byte {
 	t.Helper()
 	var data bytes.Buffer
 	now := model.At(time.Now())
-	if err := fsmtest.Large(t, jobs, 10, now).Read().WriteBackup(&data, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	if err := fsmtest.Large(t, size, now).Read().WriteBackup(&data, fsm.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
 	debug.FreeOSMemory()

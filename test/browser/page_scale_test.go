@@ -76,7 +76,7 @@ func TestScale(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: size(3, 1)})
 	var backup bytes.Buffer
 	now := model.At(time.Now())
-	if err := fsmtest.Large(t, jobs, 10, now).Read().WriteBackup(&backup, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	if err := fsmtest.Large(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, now).Read().WriteBackup(&backup, fsm.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
 	debug.FreeOSMemory()

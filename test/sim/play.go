@@ -71,8 +71,8 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 func (p *player) checkLedger() {
 	v := p.c.freshest().Read()
 	for f := range v.Catalog().Fires(catalog.FireQuery{}) {
-		if f.Row.Outcome == fsm.OutcomeSkipped && f.Row.Cause.String() == "" {
-			p.c.t.Errorf("a skip without a cause: %+v", f.Row)
+		if row := f.Row(); row.Outcome == fsm.OutcomeSkipped && row.Cause.String() == "" {
+			p.c.t.Errorf("a skip without a cause: %+v", row)
 		}
 	}
 	if leader := p.c.Leader(); leader != nil {

@@ -60,11 +60,11 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	chosen := slices.Collect(s.Catalog().Jobs(jobs, fsm.JobKey{}))
 	a.Range, a.WidenedBy = s.countable(slices.Values(chosen), r)
 	c := counts{}
-	class, plain := model.Class(0), 0 // entries come class by class
+	class, plain := model.Class(0), 0 // most entries are of the class of the one before
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: a.Range}) {
 		switch {
 		case f.Many || f.Healed:
-			s.countRow(c, f.Row, a.Range)
+			s.countRow(c, f.Row(), a.Range)
 		case f.Class != class:
 			c.add(class, plain)
 			class, plain = f.Class, 1

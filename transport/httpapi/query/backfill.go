@@ -39,14 +39,15 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 		return byJob[key]
 	}
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: skipped}) {
-		times, count := s.timesOf(f.Row, r, room+1)
+		row := f.Row()
+		times, count := s.timesOf(row, r, room+1)
 		if room -= count; room < 0 {
 			return nil, errTooMany
 		}
-		p := of(f.Row.JobKey())
+		p := of(row.JobKey())
 		unknown := count - len(times)
-		if f.Row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
-			times = slices.DeleteFunc(times, s.timetableOfRow(f.Row).excludes)
+		if row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
+			times = slices.DeleteFunc(times, s.timetableOfRow(row).excludes)
 		}
 		for _, t := range times {
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At})

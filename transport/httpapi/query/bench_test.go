@@ -24,7 +24,7 @@ func BenchmarkQuestions(b *testing.B) {
 			if jobs > 100_000 && os.Getenv("ROTA_BENCH") != "million" {
 				b.Skip("asked for with ROTA_BENCH=million")
 			}
-			s := &State{View: fsmtest.Large(b, jobs, 10, midnight).Read(), Now: midnight, Compile: compile}
+			s := &State{View: fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, midnight).Read(), Now: midnight, Compile: compile}
 			all := questions(s)
 			for _, name := range slices.Sorted(maps.Keys(all)) {
 				b.Run(name, func(b *testing.B) {
@@ -74,7 +74,7 @@ func BenchmarkOutcomes(b *testing.B) {
 		var before, after runtime.MemStats
 		runtime.GC()
 		runtime.ReadMemStats(&before)
-		v := fsmtest.Large(b, jobs, days, midnight).Read()
+		v := fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: days, Runs: 1}, midnight).Read()
 		runtime.GC()
 		runtime.ReadMemStats(&after)
 		var backup bytes.Buffer

@@ -12,12 +12,12 @@ import (
 const maxCells = 100_000
 
 // latest returns the newest n of a job's fires that are due, and of its runs that have no fire.
-func (s *State) latest(j *catalog.Job, n int) (items []item) {
+func (s *State) latest(j *catalog.Job, n int) (items []record) {
 	for f := range s.FiresBack(j.Key, s.Now) {
 		if len(items) == n {
 			break
 		}
-		items = append(items, item{due: f.ScheduledAt, fire: f})
+		items = append(items, record{due: f.ScheduledAt, fire: f})
 	}
 	full := len(items) + n
 	for r := range s.RunsBack(j.Key) {
@@ -25,10 +25,10 @@ func (s *State) latest(j *catalog.Job, n int) (items []item) {
 			break
 		}
 		if r.ScheduledAt == 0 {
-			items = append(items, item{due: r.CreatedAt, run: r})
+			items = append(items, record{due: r.CreatedAt, run: r})
 		}
 	}
-	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(b.due, a.due) })
+	slices.SortStableFunc(items, func(a, b record) int { return cmp.Compare(b.due, a.due) })
 	return items[:min(n, len(items))]
 }
 

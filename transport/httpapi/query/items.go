@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -16,27 +17,31 @@ type item struct {
 	due                   fsm.Time
 	failed, skipped, many bool
 	asPlanned             bool
-	fire                  *fsm.Fire
-	run                   *fsm.Run
+	// fire is set unless run is.
+	fire ledger.Entry
+	run  *fsm.Run
 }
 
 // items yields the runs that were active in a range. With fires, those stand for the runs that were due in it.
 func (s *State) items(jobs model.Selector, r model.Range, fires bool) iter.Seq[item] {
-	ledger := s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: func(model.Class) bool { return fires }})
-	return s.itemsAmong(ledger, s.Catalog().Runs(catalog.RunQuery{Jobs: jobs}), r, fires)
+	rows := func(func(catalog.Fire) bool) {}
+	if fires {
+		rows = s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r})
+	}
+	return s.itemsAmong(rows, s.Catalog().Runs(catalog.RunQuery{Jobs: jobs}), r, fires)
 }
 
 // itemsOf is items, with fires, for a few jobs.
 func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
-	return s.itemsAmong(s.Catalog().FiresOf(s.View, jobs, r), catalog.RunsOf(s.View, jobs), r, true)
+	return s.itemsAmong(catalog.FiresOf(s.View, jobs, r), catalog.RunsOf(s.View, jobs), r, true)
 }
 
 // itemsAmong takes the fires of the range, and the runs of any time.
-func (s *State) itemsAmong(ledger iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
+func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
-		for f := range ledger {
+		for f := range rows {
 			asPlanned := f.Class.Reason() == model.ReasonShadow || f.Class.Reason() == model.ReasonCalendar
-			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, asPlanned, f.Row, nil}) {
+			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, asPlanned, f.Entry, nil}) {
 				return
 			}
 		}
@@ -53,14 +58,28 @@ func (s *State) itemsAmong(ledger iter.Seq[catalog.Fire], runs iter.Seq[catalog.
 }
 
 func (it item) jobKey() fsm.JobKey {
-	if it.fire != nil {
+	if it.run == nil {
 		return it.fire.JobKey()
 	}
 	return it.run.JobKey()
 }
 
-// describe returns what is shown of an item.
-func (s *State) describe(it item) api.GridColumn {
+// record is the row of a fire or of a run, and when it was due.
+type record struct {
+	due  fsm.Time
+	fire *fsm.Fire
+	run  *fsm.Run
+}
+
+func (it item) record() record {
+	if it.run != nil {
+		return record{due: it.due, run: it.run}
+	}
+	return record{due: it.due, fire: it.fire.Row()}
+}
+
+// describe returns what is shown of a record.
+func (s *State) describe(it record) api.GridColumn {
 	if r := it.run; r != nil {
 		return api.GridColumn{Due: it.due, StartedAt: r.StartedAt, EndedAt: r.EndedAt, State: string(r.State), Cause: cmp.Or(r.Failure, r.Cause), Count: 1, RunID: r.ID}
 	}
@@ -83,7 +102,7 @@ func (it item) countIn(bins *api.Bins, r model.Range) {
 		it.add(bins, int(first), 1)
 		return
 	}
-	f := it.fire
+	f := it.fire.Row()
 	step := max((f.Last()-f.ScheduledAt)/fsm.Time(max(f.Times()-1, 1)), 1)
 	before := func(t fsm.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
 	for i := first; i <= (min(f.Last(), r.To-1)-r.From)/width; i++ {

@@ -47,7 +47,7 @@ func TestTimeline(t *testing.T) {
 }
 
 func TestTimelineOfManyItems(t *testing.T) {
-	s := &State{View: fsmtest.Large(t, 50, 202, midnight).Read(), Now: midnight}
+	s := &State{View: fsmtest.Large(t, fsmtest.Size{Jobs: 50, Days: 202, Runs: 1}, midnight).Read(), Now: midnight}
 	line, err := s.Timeline(TimelineQuery{Range: model.Range{From: midnight - 202*day, To: midnight}, Group: "all", Limit: 1, Bins: 2})
 	if err != nil || line.Items != nil {
 		t.Fatalf("want bins alone: %v", err)

@@ -1,0 +1,154 @@
+package fsm
+
+import (
+	"bytes"
+	"iter"
+	"math"
+
+	"github.com/rota-scheduler/rota/fsm/ledger"
+	"github.com/rota-scheduler/rota/fsm/memstore"
+)
+
+// firePages is the storage of the ledger. Its one index has pages of rows. The key of a page is that of a fire of
+// its job, no later than its first row and later than all rows of the page before.
+type firePages struct{ index *tableIndex }
+
+func paged(l *layout) *layout {
+	l.storage = firePages{l.indexes[0]}
+	return l
+}
+
+// Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
+func (v *View) Pages(k JobKey) iter.Seq[*ledger.Page] {
+	return func(yield func(*ledger.Page) bool) {
+		v.rows.Ascend(primaryOf(tableFires), jobKey(k), jobKey(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
+	}
+}
+
+// splitFireKey returns the parts of what fireKey makes; false if key is less than that.
+func splitFireKey(key []byte) (job []byte, t Time, ok bool) {
+	job = leadingTexts(key, 2)
+	if job == nil || len(key) != len(job)+numberSize {
+		return nil, 0, false
+	}
+	return job, timeOfKey(key[len(job):]), true
+}
+
+// pageFor returns the page in which the fire of a key belongs, with the page's key; nil if there is none yet.
+func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
+	for at, p := range s.Descend(x.index.number, key) {
+		if len(at) == len(key) && at[:len(at)-numberSize] == string(key[:len(key)-numberSize]) {
+			return p.(*ledger.Page), []byte(at)
+		}
+		break
+	}
+	return nil, nil
+}
+
+func (x firePages) stored(s *memstore.Snapshot, key []byte) any {
+	if p, _ := x.pageFor(s, key); p != nil {
+		if i, found := p.Search(timeOfKey(key[len(key)-numberSize:])); found {
+			return p.Row(i)
+		}
+	}
+	return nil
+}
+
+func (x firePages) ascend(s *memstore.Snapshot, _ *tableIndex, prefix, start []byte) iter.Seq[any] {
+	return func(yield func(any) bool) {
+		first, skip := start, 0
+		if _, t, ok := splitFireKey(start); ok {
+			if p, at := x.pageFor(s, start); p != nil {
+				first = at
+				skip, _ = p.Search(t)
+			}
+		}
+		for _, page := range s.Ascend(x.index.number, prefix, first) {
+			p := page.(*ledger.Page)
+			for i := skip; i < p.Len(); i++ {
+				if !yield(p.Row(i)) {
+					return
+				}
+			}
+			skip = 0
+		}
+	}
+}
+
+func (x firePages) descend(s *memstore.Snapshot, _ *tableIndex, start []byte) iter.Seq[any] {
+	return func(yield func(any) bool) {
+		job, t, bounded := splitFireKey(start)
+		for at, page := range s.Descend(x.index.number, start) {
+			p := page.(*ledger.Page)
+			own := bounded && bytes.HasPrefix([]byte(at), job)
+			for i := p.Len() - 1; i >= 0; i-- {
+				if (!own || p.Entry(i).At <= t) && !yield(p.Row(i)) {
+					return
+				}
+			}
+			bounded = false // only the first page can have later rows
+		}
+	}
+}
+
+func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed func(before, after any)) {
+	db.Touch(x.index.number, key)
+	p, at := x.pageFor(db.Draft(), key)
+	if after == nil {
+		x.replace(db, at, p, p.Without(before.(*Fire).ScheduledAt), changed)
+		return
+	}
+	f := after.(*Fire)
+	if p == nil {
+		at = fireKey(f.JobKey(), math.MinInt64)
+	}
+	first, second := p.With(f)
+	x.replace(db, at, p, first, changed)
+	if second != nil {
+		x.replace(db, keyOfPage(second), nil, second, changed)
+	}
+}
+
+func keyOfPage(p *ledger.Page) []byte { return fireKey(p.Job, p.Entry(0).At) }
+
+// replace puts one page in the place of another, and reports that. Either may be nil.
+func (x firePages) replace(db *memstore.DB, key []byte, old, next *ledger.Page, changed func(before, after any)) {
+	switch {
+	case old == next:
+	case next == nil:
+		db.Delete(x.index.number, key)
+		changed(old, nil)
+	case old == nil:
+		db.Set(x.index.number, key, next)
+		changed(nil, next)
+	default:
+		db.Set(x.index.number, key, next)
+		changed(old, next)
+	}
+}
+
+// fireLoader fills the ledger from a snapshot. Its rows come in order, so each page is made once.
+type fireLoader struct{ open ledger.Builder }
+
+func (l *fireLoader) load(db *memstore.DB, f *Fire) {
+	if !l.open.Continues(f) {
+		l.flush(db)
+		if !endsBefore(db.Draft(), f) {
+			layoutOf[tableFires].put(db, f)
+			return
+		}
+	}
+	l.open.Add(f)
+}
+
+// endsBefore reports whether all pages and rows of a fire's job come before it.
+func endsBefore(s *memstore.Snapshot, f *Fire) bool {
+	last, _ := layoutOf[tableFires].storage.(firePages).pageFor(s, fireKey(f.JobKey(), math.MaxInt64))
+	return last == nil || last.Entry(last.Len()-1).At < f.ScheduledAt
+}
+
+func (l *fireLoader) flush(db *memstore.DB) {
+	if p := l.open.Page(); p != nil {
+		db.Set(primaryOf(tableFires), keyOfPage(p), p)
+	}
+}
