@@ -1,14 +1,19 @@
 package bench
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // TestApplyFiles: what a person waits for who applies a folder of job files, until
@@ -36,6 +41,46 @@ func TestApplyFiles(t *testing.T) {
 		floor: "a sync and a round trip: " + floor.Round(10*time.Microsecond).String(), ratio: times(took, floor),
 	})
 	t.Logf("processor time: rota apply %s, agents %s", (withChildren(t) - command).Round(time.Millisecond), used(t, c).sub(agents).agents().Round(time.Millisecond))
+}
+
+// TestApplyOneByOne: sixteen clients apply new jobs at the leader, one in each request.
+func TestApplyOneByOne(t *testing.T) {
+	const clients = 16
+	jobs := size(24_000, 160)
+	c := cluster.Start(t, cluster.Options{})
+	list := specs(jobs, "one", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
+	syncs, leader, before := syncRate(t), c.Leader().Client(), used(t, c)
+	var wg sync.WaitGroup
+	start := time.Now()
+	for own := range slices.Chunk(list, jobs/clients) {
+		wg.Go(func() {
+			for one := range slices.Chunk(own, 1) {
+				if err := applyOne(t.Context(), leader, one); err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	wg.Wait()
+	rate := float64(jobs) / time.Since(start).Seconds()
+	spent := used(t, c).sub(before)
+	reached(t, goalApply, rate, fmt.Sprintf("%d clients, %s of the agents' processor time each; the disk syncs %.0f/s",
+		clients, (spent.agents()/time.Duration(jobs)).Round(time.Microsecond), syncs))
+	logEach(t, spent, jobs)
+}
+
+// applyOne applies a job. If the leader changes it asks again, which changes nothing.
+func applyOne(ctx context.Context, client *api.Client, job []fsm.JobSpec) error {
+	if _, err := client.PutJobs(ctx, job, false); err == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	return cluster.Poll(ctx, func() error {
+		_, err := client.PutJobs(ctx, job, false)
+		return err
+	})
 }
 
 // writeJobs writes so many jobs, a hundred to a file, and returns the files.

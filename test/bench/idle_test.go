@@ -41,16 +41,17 @@ func TestIdle(t *testing.T) {
 	})
 	result(t, row{what: fmt.Sprintf("%d jobs applied", jobs), measured: all.Round(time.Millisecond).String()})
 	result(t, row{what: "memory with no job", bar: "60 MiB a node", measured: empty})
-	result(t, row{what: fmt.Sprintf("memory with %d jobs", jobs), bar: "100,000 in 600 MiB a node", measured: memory(t, c)})
+	result(t, row{what: fmt.Sprintf("memory right after %d jobs were applied", jobs), measured: memory(t, c)})
+	reached(t, goalIdleJobs, mostMemory(t, c), fmt.Sprintf("resident, %s after they were applied", rest()))
 	old := killLeader(t, c, list[:1])
-	restart(t, c, old, "its log", jobs)
+	result(t, row{what: fmt.Sprintf("restart with %d jobs", jobs), bar: "100,000 in 10 s", measured: restart(t, c, old).Round(time.Millisecond).String()})
 	if !million {
 		return
 	}
 	makeSnapshots(t, c, list[0])
 	result(t, row{what: "memory after the snapshots", measured: memory(t, c)})
 	old = killLeader(t, c, list[:1])
-	restart(t, c, old, "its snapshot and its log", jobs)
+	result(t, row{what: "restart from a snapshot", measured: restart(t, c, old).Round(time.Millisecond).String()})
 	result(t, row{what: "memory after a restart", measured: memory(t, c)})
 }
 
@@ -71,22 +72,19 @@ func killLeader(t *testing.T, c *cluster.Cluster, list []fsm.JobSpec) (old *clus
 	return old
 }
 
-// restart says how long a node takes until it is ready, which needs its own state.
-func restart(t *testing.T, c *cluster.Cluster, n *cluster.Node, from string, jobs int) {
+// restart starts a node, and returns how long it takes until it is ready and answers from its own state.
+func restart(t *testing.T, c *cluster.Cluster, n *cluster.Node) time.Duration {
 	t.Helper()
 	back := time.Now()
 	n.Start()
 	cluster.Eventually(t, settle, "the node is ready", func() error { return n.Client().Ready(t.Context()) })
-	ready := time.Since(back)
 	cluster.Eventually(t, settle, "the node answers from its own state", func() error {
 		_, err := n.Client().Jobs(t.Context(), "", api.Page{PerPage: 1}, api.Read{})
 		return err
 	})
-	result(t, row{
-		what: fmt.Sprintf("restart with %d jobs from %s", jobs, from), bar: "100,000 in 10 s",
-		measured: fmt.Sprintf("ready after %s, reads after %s", ready.Round(time.Millisecond), time.Since(back).Round(time.Millisecond)),
-	})
+	took := time.Since(back)
 	c.WaitReady()
+	return took
 }
 
 // snapshotAfter is how many entries of the log make a snapshot due.
@@ -109,14 +107,20 @@ func makeSnapshots(t *testing.T, c *cluster.Cluster, spec fsm.JobSpec) {
 		})
 	}
 	for _, n := range c.Nodes {
-		cluster.Eventually(t, settle, "a snapshot of "+n.Name, func() error {
-			took, bytes, err := snapshotOf(n)
-			if err == nil {
-				result(t, row{what: "snapshot of " + n.Name, measured: fmt.Sprintf("%.1f MiB in %s", mib(bytes), took.Round(time.Millisecond))})
-			}
-			return err
-		})
+		awaitSnapshot(t, n)
 	}
+}
+
+// awaitSnapshot waits until a node has made a snapshot, and reports how large it is and how long it took.
+func awaitSnapshot(t *testing.T, n *cluster.Node) {
+	t.Helper()
+	gently(t, "a snapshot of "+n.Name, func() error {
+		took, bytes, err := snapshotOf(n)
+		if err == nil {
+			result(t, row{what: "snapshot of " + n.Name, measured: fmt.Sprintf("%.1f MiB in %s", mib(bytes), took.Round(time.Millisecond))})
+		}
+		return err
+	})
 }
 
 // snapshotOf returns the bytes of a node's newest snapshot, and how long it took by

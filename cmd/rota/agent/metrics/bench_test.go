@@ -24,7 +24,7 @@ func processorTime() time.Duration {
 func BenchmarkScrape(b *testing.B) {
 	now := at("03-02 12:00")
 	for _, jobs := range []int{DefaultMaxJobs, 100_000} {
-		store := fsmtest.Large(b, jobs, 3, now)
+		store := fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: 3, Runs: 1}, now)
 		for _, leader := range []bool{true, false} {
 			b.Run(fmt.Sprintf("jobs=%d/leader=%v", jobs, leader), func(b *testing.B) {
 				n := newNode(b, store, func() fsm.Time { return now }, Settings{DefaultMaxJobs, "team"})
