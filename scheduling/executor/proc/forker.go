@@ -25,10 +25,6 @@ import (
 // which costs as much as a tenth of a fork. So they take turns from a queue without
 // going to sleep in between, and no goroutine waits for the outcome: the thread handles it.
 type forkers struct {
-	// room holds who may get ready to fork. Of a thousand starts at once only so
-	// many then have a control group and pipes, and the next ones use the groups of
-	// those that have ended.
-	room chan struct{}
 	done sync.WaitGroup
 	size atomic.Int32
 
@@ -95,7 +91,7 @@ type forkReply struct {
 }
 
 func newForkers(n int) *forkers {
-	f := &forkers{room: make(chan struct{}, maxForkers)}
+	f := &forkers{}
 	f.work = sync.NewCond(&f.mu)
 	for range n {
 		f.grow()
@@ -187,32 +183,6 @@ func (j *forkJob) fork() (r forkReply) {
 	return r
 }
 
-// enter waits until there is room to get ready for a fork; leave must follow. When
-// ctx ends or the expiry comes before, it returns an error.
-func (f *forkers) enter(ctx context.Context, expiry int64) error {
-	select {
-	case f.room <- struct{}{}:
-		return nil
-	default:
-	}
-	var expired <-chan time.Time
-	if expiry != 0 {
-		t := time.NewTimer(time.Duration(expiry - Mono()))
-		defer t.Stop()
-		expired = t.C
-	}
-	select {
-	case f.room <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-expired:
-		return ErrExpired
-	}
-}
-
-func (f *forkers) leave() { <-f.room }
-
 // put has a thread take the turn. It must not be called after stop.
 func (f *forkers) put(t turn) {
 	f.mu.Lock()
@@ -237,7 +207,7 @@ func (f *forkers) next() (t turn, more bool) {
 		f.idle--
 	}
 	t = f.queue[0]
-	f.queue = slices.Delete(f.queue, 0, 1) // it is short: see room
+	f.queue[0], f.queue = turn{}, f.queue[1:]
 	f.taken++
 	return t, true
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -55,26 +54,22 @@ func TestForkersAreBounded(t *testing.T) {
 	}
 }
 
-func TestRoomToForkIsWaitedFor(t *testing.T) {
-	f := newForkers(1)
-	defer f.stop()
+// Descriptors of starts that wait would be copied and closed by every fork before them.
+func TestStartsThatWaitHoldNothing(t *testing.T) {
+	h := newHarness(t, Options{})
+	hang, busy := make(chan struct{}), make(chan struct{})
 	for range maxForkers {
-		if err := f.enter(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		h.forkers.grow()
+		h.forkers.put(turn{ctx: ctx, run: func() { busy <- struct{}{}; <-hang }})
+		<-busy
 	}
-	if err := f.enter(t.Context(), Mono()+int64(time.Millisecond)); !errors.Is(err, ErrExpired) {
-		t.Errorf("full until the expiry: %v", err)
+	answer := make(chan error, 1)
+	h.Launch(ctx, shell("a", "exit 0"), func(err error) { answer <- err })
+	if a := h.all()[0]; a.pipes != nil || a.group != nil {
+		t.Error("a start that waits for a thread has pipes or a control group")
 	}
-	ended, cancel := context.WithCancel(t.Context())
-	cancel()
-	if err := f.enter(ended, 0); !errors.Is(err, context.Canceled) {
-		t.Errorf("full until the caller gave up: %v", err)
-	}
-	entered := make(chan error)
-	go func() { entered <- f.enter(t.Context(), Mono()+int64(time.Hour)) }()
-	f.leave()
-	if err := <-entered; err != nil {
-		t.Errorf("room again: %v", err)
+	close(hang)
+	if err := <-answer; err != nil {
+		t.Error(err)
 	}
 }

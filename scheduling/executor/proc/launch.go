@@ -10,9 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// launch is an admitted start on its way to its process. What may hang, and what need
-// not be done on a thread that forks, is done on the caller's goroutine, which ends
-// then; the thread does the rest. Each step is done by one of them at a time.
+// launch is an admitted start on its way to its process. The program is checked, which may hang,
+// on the caller's goroutine, which ends then; a thread that forks does the
+// rest. Each step is done by one of them at a time.
 type launch struct {
 	m   *Manager
 	ctx context.Context // of the start
@@ -38,19 +38,7 @@ func (l *launch) run() {
 		l.stop(err)
 		return
 	}
-	if err := l.forkers().enter(l.ctx, l.req.Expiry); err != nil {
-		l.stop(err)
-		return
-	}
-	if err := l.equip(); err != nil {
-		l.forkers().leave()
-		l.stop(err)
-		return
-	}
-	l.forkers().put(turn{ctx: l.ctx, expiry: l.req.Expiry, run: l.fork, refuse: func(err error) {
-		l.forkers().leave()
-		l.answer(err)
-	}})
+	l.forkers().put(turn{ctx: l.ctx, expiry: l.req.Expiry, run: l.fork, refuse: l.answer})
 }
 
 // stop answers for a start that made no process.
@@ -71,7 +59,9 @@ func (l *launch) fail(text string) {
 	l.answer(nil)
 }
 
-// equip makes what a process needs that is about to be forked, and records the start.
+// equip makes what a process needs that is about to be forked, and records the start. It is done
+// last, so that starts which wait hold nothing: each fork copies every open descriptor and each exec closes it, and
+// a few control groups that are used again and again serve a thousand starts.
 func (l *launch) equip() (err error) {
 	m, a, req, job := l.m, l.a, &l.req, &l.job
 	if a.group, err = m.group(req); err != nil {
@@ -104,9 +94,12 @@ func (l *launch) equip() (err error) {
 
 // fork makes the process, or an init that does, on the thread that calls.
 func (l *launch) fork() {
+	if err := l.equip(); err != nil {
+		l.stop(err)
+		return
+	}
 	r := l.job.fork()
 	l.m.resetOOMScore(r.pid)
-	l.forkers().leave()
 	if !l.req.hasInit() {
 		l.settle(r)
 		return
