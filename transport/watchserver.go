@@ -46,6 +46,7 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 	if cfg.Copied == nil {
 		cfg.Copied = func(Hello) bool { return false }
 	}
+	began := time.Now()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		hello := helloOf(r)
 		if cfg.Copied(hello) {
@@ -60,16 +61,15 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 		w.WriteHeader(http.StatusOK)
 		cfg.OnHello(hello, true)
 		defer cfg.OnHello(hello, false)
-		beat(w, r, &cfg, hello)
+		sendLines(w, r, &cfg, hello, began)
 	})
 }
 
-// beat sends a line each interval until somebody goes, or the original of a copy is back.
-func beat(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello) {
+// sendLines sends a line each interval until either side goes, or the original of a copy is back. The
+// intervals of all watchers count from began, so that the process wakes once for all of them.
+func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello, began time.Time) {
 	interval := cfg.Interval
 	ctl := http.NewResponseController(w)
-	tick := time.NewTicker(interval)
-	defer tick.Stop()
 	for !cfg.Copied(hello) {
 		// A watcher that reads nothing must not hold the handler.
 		if err := ctl.SetWriteDeadline(time.Now().Add(3 * interval)); err != nil {
@@ -86,7 +86,7 @@ func beat(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello He
 			return
 		}
 		select {
-		case <-tick.C:
+		case <-time.After(interval - time.Since(began)%interval):
 		case <-r.Context().Done():
 			return
 		case <-Closing(r.Context()):
