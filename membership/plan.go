@@ -238,11 +238,14 @@ func (in planInput) moved(s raft.Server) (Member, bool) {
 // identity, whatever stands there.
 func (in planInput) makeWay(s raft.Server) (change, bool) {
 	m, moved := in.moved(s)
+	if !moved {
+		return change{}, false
+	}
 	wanted := slices.ContainsFunc(in.servers, func(other raft.Server) bool {
 		heir, moved := in.moved(other)
 		return moved && raft.ServerAddress(heir.RaftAddr) == s.Address
 	})
-	if !moved || !wanted || raft.ServerAddress(m.HTTPAddr) == s.Address {
+	if !wanted || raft.ServerAddress(m.HTTPAddr) == s.Address {
 		return change{}, false
 	}
 	s.Address = raft.ServerAddress(m.HTTPAddr)

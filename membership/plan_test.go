@@ -238,3 +238,22 @@ func TestPromoter(t *testing.T) {
 		})
 	}
 }
+
+// BenchmarkNextChange is the leader's look at a cluster in which nothing is to do.
+func BenchmarkNextChange(b *testing.B) {
+	for _, nodes := range []int{3, 50} {
+		in := planInput{local: raft.ServerID(uid(0)), minVoters: 3}
+		for i := range nodes {
+			addr := fmt.Sprintf("192.0.2.%d:7701", i)
+			in.servers = append(in.servers, raft.Server{ID: raft.ServerID(uid(i)), Address: raft.ServerAddress(addr)})
+			in.members = append(in.members, Member{ID: uid(i), Name: fmt.Sprint("n", i), Status: StatusAlive, Attributes: Attributes{RaftAddr: addr}})
+		}
+		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
+			for b.Loop() {
+				if c, found := nextChange(in); found {
+					b.Fatal(c)
+				}
+			}
+		})
+	}
+}

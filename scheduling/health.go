@@ -2,6 +2,8 @@ package scheduling
 
 import (
 	"context"
+	"iter"
+	"maps"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -17,6 +19,50 @@ func (l *Leader) Health(node string) model.Health {
 	}
 	_, refused := l.refusal(node)
 	return classifyHealth(time.Duration(l.Clock.Mono()-answered), refused, l.gossip(node), l.Timing)
+}
+
+// Unhealthy holds, by ID, the nodes of the log whose Health is not ok; nil if there are none.
+func (l *Leader) Unhealthy() map[string]model.Health {
+	return l.unhealthyOf(func(yield func(string) bool) {
+		for n := range l.Store.Read().Nodes() {
+			if !yield(n.ID) {
+				return
+			}
+		}
+	})
+}
+
+// healthLooks is how often, in each heartbeat interval, RecentlyUnhealthy looks at all nodes at most.
+const healthLooks = 5
+
+// healthLook is the result of such a look, and its time (mono).
+type healthLook struct {
+	unhealthy map[string]model.Health
+	at        int64
+}
+
+// RecentlyUnhealthy is Unhealthy for the answers to heartbeats: a look at every node for every node would be
+// quadratic. It may lack a node that was ok at the last look. One that has recovered is never in it.
+func (l *Leader) RecentlyUnhealthy() map[string]model.Health {
+	now := l.Clock.Mono()
+	if last := l.healthLook.Load(); last != nil && now-last.at < int64(l.Timing.Heartbeat/healthLooks) {
+		return l.unhealthyOf(maps.Keys(last.unhealthy))
+	}
+	found := l.Unhealthy()
+	l.healthLook.Store(&healthLook{maps.Clone(found), now})
+	return found
+}
+
+func (l *Leader) unhealthyOf(nodes iter.Seq[string]) (found map[string]model.Health) {
+	for id := range nodes {
+		if h := l.Health(id); h != model.HealthOK {
+			if found == nil {
+				found = map[string]model.Health{}
+			}
+			found[id] = h
+		}
+	}
+	return found
 }
 
 func (l *Leader) gossip(node string) model.Gossip {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -70,7 +71,8 @@ type Leader struct {
 	rules     *placement.RuleBook
 	loads     *placement.NodeLoads
 	// fullDisks has the IDs of the nodes whose disk was full when they last reported.
-	fullDisks sync.Map
+	fullDisks  sync.Map
+	healthLook atomic.Pointer[healthLook]
 }
 
 // NewLeader returns the loops of a term that has not begun.

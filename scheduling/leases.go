@@ -22,6 +22,7 @@ type Leases struct {
 	verified int64 // mono noted before the last successful quorum check; 0: none yet
 	nodes    map[string]*lease
 	changed  chan struct{}
+	clocks   mostClocks // zero once a clock or a contact has changed
 }
 
 type lease struct {
@@ -59,7 +60,7 @@ func (l *Leases) Open(barrier uint64, nodes []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.open, l.barrier, l.verified = true, barrier, 0
-	l.freezer = freezer{term: l.freezer.term + 1}
+	l.freezer, l.clocks = freezer{term: l.freezer.term + 1}, mostClocks{}
 	l.nodes = make(map[string]*lease, len(nodes))
 	for _, id := range nodes {
 		l.nodes[id] = &lease{answered: l.mono(), floor: barrier}
@@ -105,11 +106,8 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 		return model.Grant{}
 	}
 	now := l.mono()
-	n := l.nodes[node]
-	if n == nil {
-		n = &lease{answered: now, floor: l.barrier}
-		l.nodes[node] = n
-	}
+	n := l.leaseOf(node)
+	l.clocks = mostClocks{}
 	n.said, n.saidLife = now, incarnation
 	if incarnation < n.incarnation || registered == 0 {
 		return model.Grant{}
@@ -131,6 +129,16 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 		l.notify()
 	}
 	return model.Grant{OK: true, Age: time.Duration(now - l.verified), Floor: n.floor}
+}
+
+// leaseOf returns a node's row. One that was never heard of counts as answered now. The caller holds the lock.
+func (l *Leases) leaseOf(node string) *lease {
+	n := l.nodes[node]
+	if n == nil {
+		n = &lease{answered: l.mono(), floor: l.barrier}
+		l.nodes[node], l.clocks = n, mostClocks{}
+	}
+	return n
 }
 
 func (l *Leases) lapsed(n *lease, now int64) bool { return now >= n.answered+int64(l.timing.Lease) }
@@ -176,11 +184,7 @@ func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	if !l.open {
 		return 0, false
 	}
-	n := l.nodes[node]
-	if n == nil {
-		n = &lease{answered: l.mono(), floor: l.barrier}
-		l.nodes[node] = n
-	}
+	n := l.leaseOf(node)
 	return max(n.answered, n.heard), true
 }
 
@@ -199,12 +203,7 @@ func (l *Leases) Said(node string) (at int64, incarnation uint64) {
 func (l *Leases) Hold(node string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	n := l.nodes[node]
-	if n == nil {
-		n = &lease{answered: l.mono(), floor: l.barrier}
-		l.nodes[node] = n
-	}
-	n.holds++
+	l.leaseOf(node).holds++
 }
 
 // Settle ends a Hold. If the decision is in the log at index, the node must have

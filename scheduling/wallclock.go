@@ -28,6 +28,7 @@ func (l *Leases) ObserveClock(node string, offset time.Duration) {
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
 		n.offset, n.observed = offset, true
+		l.clocks = mostClocks{}
 	}
 }
 
@@ -50,37 +51,53 @@ func (l *Leases) clockOffBy(n *lease) time.Duration {
 	if n == nil || !n.observed {
 		return 0
 	}
-	offsets, _ := l.offsets()
-	median, _ := model.MostClocks(offsets, 0)
-	if off := n.offset - time.Duration(median); len(offsets) >= clockQuorum && off.Abs() > clockLimit {
+	most := l.mostClocks()
+	if off := n.offset - most.offset; most.count >= clockQuorum && off.Abs() > clockLimit {
 		return off
 	}
 	return 0
 }
 
-// offsets returns how far the wall clocks of the nodes in touch are from uncorrected cluster
-// time, and how many nodes there are. The caller holds the lock.
-func (l *Leases) offsets() (offsets []fsm.Duration, inTouch int) {
+// mostClocks is what the wall clocks of the nodes in touch come to.
+type mostClocks struct {
+	offset time.Duration // their median, from uncorrected cluster time
+	count  int
+	agreed bool // most nodes in touch are near the median
+	// until is when (mono) the first of these nodes is out of touch.
+	until int64
+}
+
+// mostClocks sorts the clocks only if one has changed, come or gone since the last call: a plan asks for
+// every node. The caller holds the lock.
+func (l *Leases) mostClocks() mostClocks {
 	now := l.mono()
+	if now < l.clocks.until {
+		return l.clocks
+	}
+	var offsets []fsm.Duration
+	inTouch, until := 0, now+int64(l.timing.Lease)
 	for _, n := range l.nodes {
-		if now >= max(n.answered, n.heard)+int64(l.timing.Lease) {
+		lapse := max(n.answered, n.heard) + int64(l.timing.Lease)
+		if now >= lapse {
 			continue
 		}
-		inTouch++
+		inTouch, until = inTouch+1, min(until, lapse)
 		if n.observed {
 			offsets = append(offsets, fsm.Duration(n.offset))
 		}
 	}
-	return offsets, inTouch
+	median, agreed := model.MostClocks(offsets, inTouch)
+	l.clocks = mostClocks{offset: time.Duration(median), count: len(offsets), agreed: agreed, until: until}
+	return l.clocks
 }
 
 // WallClocks returns how far the wall clocks of most nodes are from cluster time, and whether
 // most of them agree about that.
 func (l *Leader) WallClocks() (offset time.Duration, agreed bool) {
 	l.Leases.mu.Lock()
-	median, agreed := model.MostClocks(l.Leases.offsets())
+	most := l.Leases.mostClocks()
 	l.Leases.mu.Unlock()
-	return time.Duration(median - l.Store.Clock().Correction), agreed
+	return most.offset - time.Duration(l.Store.Clock().Correction), most.agreed
 }
 
 // warnOfTime logs, once each time it begins and ends, that cluster time is not what the

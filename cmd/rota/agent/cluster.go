@@ -65,10 +65,8 @@ func (c *cluster) Leader() (api.Leader, bool) {
 	if id == "" {
 		return api.Leader{}, false
 	}
-	for _, m := range c.gossip.Members() {
-		if m.ID == id {
-			return api.Leader{ID: id, Name: m.Name, HTTP: m.HTTPAddr}, true
-		}
+	if m, ok := c.gossip.Member(id); ok {
+		return api.Leader{ID: id, Name: m.Name, HTTP: m.HTTPAddr}, true
 	}
 	if n := c.store.Read().Node(id); n != nil {
 		return api.Leader{ID: id, Name: n.Name, HTTP: n.HTTPAddr}, true

@@ -15,35 +15,19 @@ type unhealthy struct {
 	at    int64
 }
 
-// judgeNodes, on the leader, holds every node of the log that is not well.
-func (c *cluster) judgeNodes() map[string]model.Health {
-	term := c.term.Load()
-	if term == nil {
-		return nil
-	}
-	var found map[string]model.Health
-	for n := range c.store.Read().Nodes() {
-		if h := term.Health(n.ID); h != model.HealthOK {
-			if found == nil {
-				found = map[string]model.Health{}
-			}
-			found[n.ID] = h
-		}
-	}
-	return found
-}
-
 // Health holds, by node ID, the nodes that are not well by the leader's contact
 // with them. A node that has no word of a leader has only its gossip.
 func (c *cluster) Health() map[string]model.Health {
 	found := map[string]model.Health{}
-	var judged map[string]model.Health
-	last := c.unhealthy.Load()
+	var reported map[string]model.Health
+	last, term := c.unhealthy.Load(), c.term.Load()
 	switch {
 	case c.IsLeader():
-		judged = c.judgeNodes()
+		if term != nil {
+			reported = term.Unhealthy()
+		}
 	case last != nil && c.clock.Mono()-last.at < int64(c.timing.Lease):
-		judged = last.nodes
+		reported = last.nodes
 	default:
 		for _, m := range c.gossip.Members() {
 			if m.Status != membership.StatusAlive {
@@ -51,7 +35,7 @@ func (c *cluster) Health() map[string]model.Health {
 			}
 		}
 	}
-	maps.Copy(found, judged)
+	maps.Copy(found, reported)
 	return found
 }
 

@@ -129,7 +129,11 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 		return heartbeatAnswer{Now: s.clock.Uncorrected().Now()}, nil
 	}
 	g := s.leases.Heartbeat(hb.Node.ID, hb.Node.Incarnation, registered)
-	return heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: g, Unhealthy: s.judgeNodes()}, nil
+	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: g}
+	if term := s.term.Load(); term != nil {
+		answer.Unhealthy = term.RecentlyUnhealthy()
+	}
+	return answer, nil
 }
 
 // ErrNameTaken: a live node of another identity has the same name.

@@ -1,0 +1,106 @@
+package scheduling
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// tableOf returns a table of so many nodes that have each sent a heartbeat, and their IDs.
+func tableOf(t testing.TB, nodes int) (*Leases, []string) {
+	t.Helper()
+	l := NewLeases(func() int64 { return int64(time.Hour) }, DefaultTiming())
+	l.Open(1, nil)
+	l.Verified(l.mono())
+	var ids []string
+	for i := range nodes {
+		ids = append(ids, fmt.Sprint("n", i))
+		l.Heartbeat(ids[i], 1, 1)
+		l.ObserveClock(ids[i], time.Duration(i*7%nodes))
+	}
+	return l, ids
+}
+
+// askForAll does what a plan does that follows a heartbeat.
+func askForAll(l *Leases, ids []string) {
+	l.ObserveClock(ids[0], 0)
+	for _, id := range ids {
+		l.Ready(id)
+		l.ClockOffBy(id)
+	}
+}
+
+func BenchmarkReady(b *testing.B) {
+	for _, nodes := range []int{3, 10, 50, 100} {
+		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
+			l, ids := tableOf(b, nodes)
+			for b.Loop() {
+				askForAll(l, ids)
+			}
+		})
+	}
+}
+
+// Each sort allocates.
+func TestAPlanSortsTheClocksOnce(t *testing.T) {
+	l, ids := tableOf(t, 100)
+	if allocs := testing.AllocsPerRun(10, func() { askForAll(l, ids) }); allocs >= float64(len(ids)) {
+		t.Errorf("%.0f allocations for %d nodes", allocs, len(ids))
+	}
+}
+
+// The sorted clocks are not kept beyond a change of the nodes that are in touch.
+func TestClocksComeAndGo(t *testing.T) {
+	tb := newTable(t)
+	for id, offset := range map[string]time.Duration{"n1": time.Hour, "n2": 0, "n3": 0} {
+		tb.Heartbeat(id, 1, 50)
+		tb.ObserveClock(id, offset)
+	}
+	tb.pass(lapse - 1)
+	tb.Heartbeat("n1", 1, 50)
+	tb.Heartbeat("n2", 1, 50)
+	tb.wantReady(0)
+	tb.pass(1) // n3 is out of touch, and two clocks prove nothing
+	tb.wantReady(1)
+	tb.Heartbeat("n3", 1, 50)
+	tb.wantReady(0)
+}
+
+func TestHeartbeatsShareALookAtTheNodes(t *testing.T) {
+	bubble(t, func(w *world) {
+		const nodes = 50
+		var ids []string
+		for i := range nodes {
+			ids = append(ids, fmt.Sprint("n", i))
+			w.register(ids[i], 1, 100)
+		}
+		w.open(ids...)
+		l, looks, failed := w.leader(), 0, ""
+		l.Gossip = func(id string) model.Gossip {
+			if looks++; id == failed {
+				return model.GossipFailed
+			}
+			return model.GossipAlive
+		}
+		for range nodes {
+			l.RecentlyUnhealthy()
+			w.after(l.Timing.Heartbeat / nodes)
+		}
+		if looks > healthLooks*nodes {
+			t.Errorf("%d looks at a node for %d heartbeats", looks, nodes)
+		}
+		failed = "n7"
+		w.after(l.Timing.Heartbeat / healthLooks)
+		for range 2 {
+			if got := l.RecentlyUnhealthy(); len(got) != 1 || got[failed] != model.HealthSuspect {
+				t.Errorf("unhealthy: %v, want %s", got, failed)
+			}
+		}
+		failed = ""
+		if got := l.RecentlyUnhealthy(); got != nil {
+			t.Errorf("unhealthy after the recovery: %v", got)
+		}
+	})
+}

@@ -1,0 +1,51 @@
+package bench
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// TestGrowth: the leader's processor time in a small cluster and in a large one. It grows no more than
+// linearly if a follower costs no more in the large one. Jobs run at the same rate in both, so that the
+// leader makes plans.
+func TestGrowth(t *testing.T) {
+	const few = 3
+	many, d := size(50, 4), time.Duration(size(15, 1))*time.Second
+	c := cluster.Start(t, cluster.Options{Nodes: many, Found: few})
+	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}
+	put(t, c.Client(0), specs(10, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}, task))
+	small := leadersShare(t, c, few, d)
+	for _, n := range c.Nodes[few:] {
+		n.Start()
+	}
+	large := leadersShare(t, c, many, d)
+	added := (large - small) / float64(many-few)
+	measured := fmt.Sprintf("%.2f%% of a core with %d nodes, %.2f%% with %d: %.2f%% for each that was added", small, few, large, many, added)
+	result(t, row{what: "the leader under 10 jobs a second", bar: "linear", measured: measured})
+	reached(t, goalGrowth, large/float64(many-1)/(small/(few-1)), measured)
+}
+
+// leadersShare waits for a cluster of so many nodes, and returns what its leader's agent then uses within
+// d, in percent of a core.
+func leadersShare(t *testing.T, c *cluster.Cluster, nodes int, d time.Duration) float64 {
+	t.Helper()
+	cluster.Eventually(t, 2*time.Minute, fmt.Sprintf("%d nodes are registered", nodes), func() error {
+		list, err := c.Client(0).Nodes(t.Context(), api.Page{PerPage: nodes}, api.Read{})
+		if err == nil && len(list.Items) < nodes {
+			err = fmt.Errorf("%d so far", len(list.Items))
+		}
+		return err
+	})
+	cluster.Until(t, time.Now().Add(d/2)) // it has settled
+	leader := c.Leader()
+	used := shareOfCore(t, []*cluster.Node{leader}, d)
+	if now := c.Leader(); now != leader {
+		t.Logf("the figure for %d nodes is too low: the leadership went from %s to %s meanwhile", nodes, leader.Name, now.Name)
+	}
+	return used.agents
+}
