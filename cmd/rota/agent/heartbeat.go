@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -73,6 +74,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 		if err := h.confirmedDead(); err != nil {
 			return err
 		}
+		sysmon.Sweep()
 		pause := h.timing.Heartbeat
 		err := h.formats.nameIsKnown()
 		if err == nil {

@@ -66,7 +66,7 @@ func supervise(cmd *cobra.Command, cfg Config, stderr *logWriter) error {
 	if err := os.MkdirAll(cfg.DataDir, 0o700); err != nil {
 		return fmt.Errorf("making the data dir: %w", err)
 	}
-	defer throttleMonitor(logger)()
+	throttleMonitor(logger)
 	manager := newServiceManager(notifySystemd, logger)
 	defer manager.close()
 	err = supervisor.Run(ctx, supervisor.Config{
@@ -89,7 +89,7 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 	if err != nil {
 		return err
 	}
-	defer throttleMonitor(logger)()
+	throttleMonitor(logger)
 	client, err := supervisor.Connect(cmd.Context(), supervisor.Options{
 		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		OnLost: func(err error) {
@@ -130,13 +130,12 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 	return withStatus(serve(cmd.Context(), cfg, client, seams))
 }
 
-// throttleMonitor saves processor time where the process may. The caller calls stop when it ends.
-func throttleMonitor(logger *slog.Logger) (stop func()) {
-	stop, err := sysmon.Throttle()
-	if err != nil {
+// throttleMonitor saves processor time where the process may. The agent's heartbeats and the process
+// manager's tick then call sysmon.Sweep.
+func throttleMonitor(logger *slog.Logger) {
+	if err := sysmon.Throttle(); err != nil {
 		logger.Debug("the Go runtime's monitor thread is not throttled", "error", err)
 	}
-	return stop
 }
 
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a

@@ -3,6 +3,8 @@ package proc
 import (
 	"context"
 	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 )
 
 // Contact implements Processes.
@@ -74,6 +76,7 @@ func (m *Manager) tick() {
 			m.orphans.reap()
 			m.groups.Retry()
 		}
+		sysmon.Sweep()
 		t.Reset(m.untilLapse())
 	}
 }

@@ -6,7 +6,7 @@
 //
 // The price is that goroutines wait some milliseconds while all processors of the runtime are held by
 // system calls. And slack is inherited: by the threads that the monitor starts, whose timers would be late,
-// and by what those fork. So [Throttle] resets such threads, and a thread that forks calls [ResetThread].
+// and by what those fork. So [Sweep] resets such threads, and a thread that forks calls [ResetThread].
 package sysmon
 
 import (
@@ -25,9 +25,6 @@ import (
 const (
 	// slack is the monitor's timer slack.
 	slack = 2 * time.Millisecond
-	// sweepEvery is how long a thread that the monitor has started keeps its slack at most. The runtime
-	// keeps its threads, so it starts one only when more are needed than ever before.
-	sweepEvery = time.Second
 	// maxLooks bounds the search for the monitor. As a rule it takes a few; each takes some 10 µs.
 	maxLooks = 2000
 )
@@ -41,29 +38,50 @@ func ResetThread() {
 	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(initial), 0, 0, 0) //nolint:gosec // not negative; where it fails, no slack was set
 }
 
-// Throttle gives the monitor its slack until stop is called. If it returns an error nothing was changed,
-// and stop does nothing: to set the slack of another thread takes CAP_SYS_NICE. One call at a time.
-func Throttle() (stop func(), err error) {
-	stop = func() {}
+// throttled is the state of the process.
+var throttled struct {
+	sync.Mutex
+	monitor string // its thread ID; empty unless it has its slack
+	swept   int    // how many threads there were at the last sweep
+}
+
+// Throttle gives the monitor its slack, for the life of the process. After an error nothing was changed:
+// to set the slack of another thread takes CAP_SYS_NICE.
+func Throttle() error {
+	throttled.Lock()
+	defer throttled.Unlock()
 	if runtime.GOMAXPROCS(0) == 1 {
-		return stop, errors.New("with one processor every system call that blocks would hold up all goroutines")
+		return errors.New("with one processor every system call that blocks would hold up all goroutines")
 	}
 	monitor, err := findMonitor()
 	if err != nil {
-		return stop, err
+		return err
 	}
 	if err := replaceSlack(monitor, initial, int(slack)); err != nil {
-		return stop, err
+		return err
 	}
-	quit := make(chan struct{})
-	var sweeper sync.WaitGroup
-	sweeper.Go(func() { sweep(monitor, quit) })
-	return func() {
-		close(quit)
-		sweeper.Wait()
-		_ = replaceSlack(monitor, int(slack), initial) // it worked before
-		resetThreads(monitor)
-	}, nil
+	throttled.monitor = monitor
+	return nil
+}
+
+// Sweep takes the monitor's slack from the threads that have inherited it. The runtime keeps its threads,
+// so there are new ones only when more are needed than ever before. Without new ones it makes no system call.
+//
+// Call it about once a second, from a loop that wakes anyway: a timer of its own made a twentieth of
+// an idle node's wake-ups. It may be called concurrently, and without Throttle.
+func Sweep() {
+	throttled.Lock()
+	defer throttled.Unlock()
+	if n, _ := runtime.ThreadCreateProfile(nil); throttled.monitor == "" || n == throttled.swept {
+		return
+	}
+	tids, _ := threads() // none: the next call tries again
+	for _, tid := range tids {
+		if tid != throttled.monitor {
+			_ = replaceSlack(tid, int(slack), initial) // it has another slack, or has ended
+		}
+	}
+	throttled.swept = len(tids)
 }
 
 // findMonitor returns the monitor's thread ID. It is the first thread that the runtime starts, and the only
@@ -94,34 +112,6 @@ func threads() ([]string, error) {
 	}
 	defer dir.Close()
 	return dir.Readdirnames(0)
-}
-
-// sweep resets the threads whenever their number has changed, until quit closes.
-func sweep(monitor string, quit <-chan struct{}) {
-	tick := time.NewTicker(sweepEvery)
-	defer tick.Stop()
-	for swept := 0; ; {
-		select {
-		case <-quit:
-			return
-		case <-tick.C:
-		}
-		// Counting takes no system call, which would wake the monitor.
-		if n, _ := runtime.ThreadCreateProfile(nil); n != swept && resetThreads(monitor) == n {
-			swept = n
-		}
-	}
-}
-
-// resetThreads takes the monitor's slack from all other threads, and returns how many threads it has seen.
-func resetThreads(monitor string) int {
-	tids, _ := threads() // none: the next sweep tries again
-	for _, tid := range tids {
-		if tid != monitor {
-			_ = replaceSlack(tid, int(slack), initial) // it has another slack, or has ended
-		}
-	}
-	return len(tids)
 }
 
 // replaceSlack sets the timer slack of a thread, if it is what the caller expects. Both are nanoseconds.

@@ -15,18 +15,27 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-func throttle(t *testing.T) (stop func()) {
+// throttle returns the monitor's thread ID.
+func throttle(t *testing.T) string {
 	t.Helper()
 	previous := runtime.GOMAXPROCS(2)
 	t.Cleanup(func() { runtime.GOMAXPROCS(previous) })
-	stop, err := Throttle()
+	err := Throttle()
 	if errors.Is(err, fs.ErrPermission) {
 		t.Skipf("it takes CAP_SYS_NICE: %v", err)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return stop
+	t.Cleanup(func() {
+		if err := replaceSlack(throttled.monitor, int(slack), initial); err != nil {
+			t.Error(err)
+		}
+		throttled.swept = 0
+		Sweep()
+		throttled.monitor = ""
+	})
+	return throttled.monitor
 }
 
 // slackThreads returns the threads that have the monitor's slack.
@@ -44,30 +53,23 @@ func slackThreads(t *testing.T) []string {
 
 // Goroutines that block in system calls make the monitor start threads.
 func TestOnlyTheMonitorKeepsTheSlack(t *testing.T) {
-	stop := throttle(t)
-	monitor := slackThreads(t)[:1]
+	monitor := throttle(t)
+	Sweep()
 	var blocked sync.WaitGroup
 	for range 20 {
 		blocked.Go(func() { _ = unix.Nanosleep(&unix.Timespec{Nsec: int64(200 * time.Millisecond)}, nil) })
 	}
 	blocked.Wait()
 	t.Logf("%d threads have inherited it", len(slackThreads(t))-1)
-	for end := time.Now().Add(10 * sweepEvery); !slices.Equal(slackThreads(t), monitor); time.Sleep(sweepEvery / 10) {
-		if time.Now().After(end) {
-			t.Fatalf("threads %v have the slack, want only %v", slackThreads(t), monitor)
-		}
-	}
-	stop()
-	if left := slackThreads(t); len(left) > 0 {
-		t.Errorf("threads %v have the slack after the stop", left)
+	Sweep()
+	if got := slackThreads(t); !slices.Equal(got, []string{monitor}) {
+		t.Errorf("threads %v have the slack, want only %s", got, monitor)
 	}
 }
 
 func TestOneProcessorIsLeftAlone(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	stop, err := Throttle()
-	defer stop()
-	if err == nil || len(slackThreads(t)) > 0 {
+	if err := Throttle(); err == nil || len(slackThreads(t)) > 0 {
 		t.Errorf("error %v, and threads %v have the slack", err, slackThreads(t))
 	}
 }
