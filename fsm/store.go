@@ -26,6 +26,8 @@ type Store struct {
 	checked atomic.Pointer[View]
 	// appended is when a leader took the last entry into its log, by its wall clock.
 	appended atomic.Int64
+	// advanced is what Advanced has returned since the last entry; nil: nothing.
+	advanced atomic.Pointer[chan struct{}]
 }
 
 // state is one life of the database: a restore replaces it whole.
@@ -187,6 +189,7 @@ func (s *Store) Apply(entry *raft.Log) any {
 	} else {
 		answer = s.applyEntry(st, entry)
 	}
+	s.announceAdvance()
 	if s.fault != nil {
 		s.fatal(s.fault) // outside of the lock: it may look at the state
 	}
@@ -299,5 +302,6 @@ func (s *Store) Restore(r io.ReadCloser) error {
 	st.ring.restartAfter(st.index.Load())
 	old := s.state.Swap(st)
 	old.abandon()
+	s.announceAdvance()
 	return nil
 }

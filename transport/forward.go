@@ -57,6 +57,7 @@ type Forwarder struct {
 	cfg       ForwarderConfig
 	transport *http.Transport
 	proxy     *httputil.ReverseProxy
+	bundles   bundler
 	tries     atomic.Uint64
 }
 
@@ -71,7 +72,7 @@ func NewForwarder(cfg ForwarderConfig) *Forwarder {
 	f := &Forwarder{cfg: cfg, transport: newHTTPTransport(cfg.Link, cfg.Dial, cfg.MaxConnsPerHost)}
 	f.proxy = &httputil.ReverseProxy{
 		Transport:     f.transport,
-		Rewrite:       f.rewrite,
+		Rewrite:       func(p *httputil.ProxyRequest) { f.redirect(p, tryOf(p.In)) },
 		FlushInterval: -1, // logs and events must not wait for a buffer to fill
 		ModifyResponse: func(answer *http.Response) error {
 			if answer.StatusCode == http.StatusMisdirectedRequest {
@@ -96,7 +97,8 @@ type try struct {
 	addr string
 	hops int
 	delivery
-	err error
+	err   error
+	spent bool // some of the body is gone
 }
 
 type tryKey struct{}
@@ -111,8 +113,8 @@ func (t *try) fate() error {
 
 func tryOf(r *http.Request) *try { return r.Context().Value(tryKey{}).(*try) }
 
-func (f *Forwarder) rewrite(p *httputil.ProxyRequest) {
-	t := tryOf(p.In)
+// redirect makes a request one for the node of a try.
+func (f *Forwarder) redirect(p *httputil.ProxyRequest, t *try) {
 	node, host := splitAddr(t.addr)
 	to := &url.URL{Scheme: f.cfg.Link.scheme(), Host: host}
 	p.SetURL(to)
@@ -127,12 +129,20 @@ func (f *Forwarder) rewrite(p *httputil.ProxyRequest) {
 
 // ServeHTTP implements http.Handler.
 func (f *Forwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	body := &replayBody{ReadCloser: r.Body}
+	f.forward(w, r, func(t *try) {
+		f.attempt(w, r, t, body)
+		t.spent = body.touched.Load()
+	})
+}
+
+// forward calls attempt until the request is answered, or may not be tried again.
+func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func(*try)) {
 	hops, err := hopsOf(r)
 	if err != nil {
 		f.cfg.OnError(w, r, err)
 		return
 	}
-	body := &replayBody{ReadCloser: r.Body}
 	deadline := time.Now().Add(f.cfg.Wait)
 	last := ErrNoLeader
 	for retries := 0; ; {
@@ -142,12 +152,12 @@ func (f *Forwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		t := &try{addr: addr, hops: hops}
-		f.attempt(w, r, t, body)
+		attempt(t)
 		if t.err == nil {
 			return
 		}
 		last = fmt.Errorf("%w: %s: %w", t.fate(), addr, t.err)
-		if !f.again(r, t, body, &retries) || time.Now().After(deadline) || !pause(r.Context()) {
+		if !f.again(r, t, &retries) || time.Now().After(deadline) || !pause(r.Context()) {
 			f.cfg.OnError(w, r, last)
 			return
 		}
@@ -167,8 +177,8 @@ func (f *Forwarder) attempt(w http.ResponseWriter, r *http.Request, t *try, body
 
 // again reports whether a failed try may be repeated: always if it was not
 // delivered and its body is intact, once if repeating it is harmless.
-func (f *Forwarder) again(r *http.Request, t *try, body *replayBody, retries *int) bool {
-	if r.Context().Err() != nil || body.touched.Load() {
+func (f *Forwarder) again(r *http.Request, t *try, retries *int) bool {
+	if r.Context().Err() != nil || t.spent {
 		return false
 	}
 	if !t.started.Load() || errors.Is(t.err, ErrMisdirected) {

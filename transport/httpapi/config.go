@@ -26,6 +26,8 @@ type Config struct {
 	// Forward passes a request to the leader. Where it is a
 	// transport.Forwarder, its OnError must be [ForwardError].
 	Forward http.Handler
+	// ForwardBundled does the same for changes that come by the thousand; nil: Forward does.
+	ForwardBundled http.Handler
 	// ForwardNode passes a request to the node that [Target] names. Where it is
 	// a transport.Forwarder, its Resolve must be [Target], its OnError
 	// [ForwardError], and its Wait short: the caller waits for the fallback.

@@ -63,7 +63,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/v1/jobs", viewers, a.read(a.listJobs),
 			about{"List jobs", listParameters + selectParameters + "state:job sort offset:row brief:job", none(), jsonBody[api.JobList]()}},
-		{"PUT", "/v1/jobs", appliers, a.write(a.putJobs),
+		{"PUT", "/v1/jobs", appliers, a.writeOften(a.putJobs),
 			about{"Apply jobs, pools, receivers, calendars and defaults, all or none", "namespace shadow " + dryRun + " " + FilenameHeader,
 				jsonBody[api.PutJobs]().or(raw("application/hcl")), jsonBody[api.PutAnswer]()}},
 		{"GET", "/v1/jobs/{name}", viewers, a.read(a.getJob),
@@ -72,9 +72,9 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Delete a job and cancel its runs", "namespace wait", none(), jsonBody[api.Empty]()}},
 		{"GET", "/v1/jobs/{name}/fires", viewers, a.read(a.listJobFires),
 			about{"List the outcomes of a job's due times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[fsm.Fire]]()}},
-		{"POST", "/v1/jobs/{name}/run", operators, a.write(ofJob(a.startRun)),
+		{"POST", "/v1/jobs/{name}/run", operators, a.writeOften(ofJob(a.startRun)),
 			about{"Start a run", "namespace " + IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
-		{"POST", "/v1/jobs/{name}/call", callers, a.write(a.callJob),
+		{"POST", "/v1/jobs/{name}/call", callers, a.writeOften(a.callJob),
 			about{"Start a run by the job's call trigger. The fields of the body, which may also be a form, are params", "namespace " + IdempotencyHeader,
 				optional[map[string]any]().or(raw("*/*")), created[api.Called]()}},
 		{"POST", "/v1/jobs/{name}/release", operators, a.write(ofJob(a.releaseJob)),
@@ -233,6 +233,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", heldLogPath, nodes, a.heldLogs, about{}},
 		{"GET", heldMonitorPath, nodes, a.heldMonitor, about{}},
 		{"GET", transport.WatchPath, nodes, mounted(a.cfg.Peers), about{}},
+		{"POST", transport.BundlePath, nodes, a.serveBundle, about{}},
 		{anyMethod, "/v1/internal/", nodes, mounted(a.cfg.Internal), about{}},
 	}
 }

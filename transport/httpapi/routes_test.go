@@ -182,6 +182,31 @@ func TestForwardingToTheLeader(t *testing.T) {
 	}
 }
 
+// The leader holds each request of a bundle to the role of its own token, whatever the follower has let in.
+func TestBundledRequestsAreAdmitted(t *testing.T) {
+	leader, access := secured(t)
+	access.required.Store(false)
+	leader.putJob(spec("a"), 0)
+	server := httptest.NewServer(leader.api)
+	defer server.Close()
+	follower := newWorld(t) // knows no token
+	follower.leader.Store(false)
+	f := transport.NewForwarder(transport.ForwarderConfig{
+		Resolve: func(*http.Request) (string, bool) { return server.Listener.Addr().String(), true },
+		OnError: ForwardError, Logger: follower.api.cfg.Logger,
+	})
+	defer f.Close()
+	follower.api.cfg.ForwardBundled = f.Bundled()
+	as := func(name string) *httptest.ResponseRecorder {
+		token, _ := model.ParseToken(tokenText(name))
+		return follower.call("POST", "/v1/jobs/a/run", nil, tokenHeader, token.ID)
+	}
+	wantError(t, as("viewer"), 403, api.CodeForbidden, "takes an operator")
+	if run := answer[api.Run](t, as("operator"), 201); leader.store.Read().Run(run.ID) == nil {
+		t.Error("the leader has no such run")
+	}
+}
+
 // Blocked requests end when the server stops.
 func TestShutdownEndsWaiting(t *testing.T) {
 	w := newWorld(t)

@@ -27,8 +27,30 @@ func (a *API) write(h handler) handler {
 	}
 }
 
+// writeOften is write for changes that programs ask for by the thousand, and whose answers are short.
+func (a *API) writeOften(h handler) handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if a.cfg.ForwardBundled != nil && !a.cfg.Cluster.IsLeader() {
+			return a.forwardBy(a.cfg.ForwardBundled, w, r)
+		}
+		return a.write(h)(w, r)
+	}
+}
+
 func (a *API) forward(w http.ResponseWriter, r *http.Request) error {
-	a.cfg.Forward.ServeHTTP(&forwardWriter{ResponseWriter: w, api: a, ctx: r.Context()}, a.passedOn(r))
+	return a.forwardBy(a.cfg.Forward, w, r)
+}
+
+func (a *API) forwardBy(forwarder http.Handler, w http.ResponseWriter, r *http.Request) error {
+	forwarder.ServeHTTP(&forwardWriter{ResponseWriter: w, api: a, ctx: r.Context()}, a.passedOn(r))
+	return nil
+}
+
+// serveBundle serves the requests that another node has forwarded together. Each is admitted by itself.
+func (a *API) serveBundle(w http.ResponseWriter, r *http.Request) error {
+	if err := transport.ServeBundle(w, r, a); err != nil {
+		return badRequest("%s", err)
+	}
 	return nil
 }
 

@@ -196,7 +196,7 @@ func (b *backups) restoreStaged(ctx context.Context, last []byte) (*fsm.RestoreR
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(appliedPoll):
+		case <-time.After(time.Millisecond):
 		}
 	}
 	return result, applied.Index, nil

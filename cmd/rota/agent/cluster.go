@@ -105,17 +105,13 @@ func unverified(cause error) error {
 	return fmt.Errorf("%w: %s", transport.ErrNoLeader, cause.Error())
 }
 
-// appliedPoll is how often WaitApplied looks: a command may be refused and so
-// change nothing that could be watched.
-const appliedPoll = time.Millisecond
-
 // WaitApplied returns once the store has applied everything up to the index.
 func (c *cluster) WaitApplied(ctx context.Context, index uint64) error {
-	for c.store.Index() < index {
+	for advanced := c.store.Advanced(); c.store.Index() < index; advanced = c.store.Advanced() {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for log entry %d, applied up to %d: %w", index, c.store.Index(), ctx.Err())
-		case <-time.After(appliedPoll):
+		case <-advanced:
 		}
 	}
 	return nil

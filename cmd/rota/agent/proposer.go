@@ -25,6 +25,10 @@ const (
 	// two syncs and several wakes.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
+	// clientDelay takes its place where they are callers of the API, whose number is known: the entry leaves once
+	// they are all back. By way of a follower that takes longer than batchDelay, and they would fall into groups
+	// with an entry each.
+	clientDelay = 8 * time.Millisecond
 )
 
 // proposer turns the commands that are in flight into few entries of the log, so
@@ -39,9 +43,10 @@ type proposer struct {
 }
 
 type proposal struct {
-	ctx   context.Context
-	entry []byte
-	done  chan outcome // of one: the answer never blocks
+	ctx    context.Context
+	entry  []byte
+	client bool         // a caller of the API has asked for it
+	done   chan outcome // of one: the answer never blocks
 }
 
 type outcome struct {
@@ -83,7 +88,7 @@ func (p *proposer) propose(ctx context.Context, op fsm.Opcode, command any) (any
 	if err != nil {
 		return nil, 0, err
 	}
-	prop := &proposal{ctx: ctx, entry: entry, done: make(chan outcome, 1)}
+	prop := &proposal{ctx: ctx, entry: entry, client: httpapi.ActorOf(ctx) != nil, done: make(chan outcome, 1)}
 	select {
 	case p.queue <- prop:
 	case <-ctx.Done():
@@ -135,12 +140,20 @@ func unknownFate(err error) error {
 // every node as much.
 func (p *proposer) run(ctx context.Context) error {
 	defer p.drain()
-	var batch []*proposal
-	for ctx.Err() == nil {
-		if batch = p.gather(ctx, len(batch) >= crowd); len(batch) > 0 {
-			p.commit(ctx, batch)
+	var last, next batch
+	var clients transport.Crowd
+	for p.gather(ctx, &next, len(last.proposals) >= crowd, &clients) {
+		last, next = next, batch{}
+		live := last.live()
+		if len(live) == 0 {
+			continue
 		}
+		applied, err := p.commit(ctx, live)
+		p.takeQueued(&next) // before the answers: a client that is back at once would count twice
+		clients.Note(last.clients + next.clients)
+		handOut(live, applied, err)
 	}
+	handOut(next.proposals, raftnode.Applied{}, transport.ErrNoLeader)
 	return nil
 }
 
@@ -155,45 +168,84 @@ func (p *proposer) drain() {
 	}
 }
 
-// gather waits for one command and takes what else is queued by then, or a moment
-// later if they crowd. It leaves out commands whose caller has given up: a term that
-// ended feeds no newer one.
-func (p *proposer) gather(ctx context.Context, crowded bool) []*proposal {
-	var batch []*proposal
-	size := 0
-	take := func(prop *proposal) {
-		if prop.ctx.Err() != nil {
-			prop.done <- outcome{err: transport.ErrNoLeader}
-			return
-		}
-		batch = append(batch, prop)
-		size += len(prop.entry)
-	}
-	select {
-	case <-ctx.Done():
-		return nil
-	case prop := <-p.queue:
-		take(prop)
-	}
-	if crowded {
-		select {
-		case <-ctx.Done():
-		case <-time.After(batchDelay):
-		}
-	}
-	for len(batch) < maxBatch && size < maxBatchBytes {
-		select {
-		case prop := <-p.queue:
-			take(prop)
-		default:
-			return batch
-		}
-	}
-	return batch
+// batch is the commands of one entry.
+type batch struct {
+	proposals []*proposal
+	bytes     int
+	clients   int // proposals of callers of the API
 }
 
-// commit writes a batch as one entry and hands out the answers.
-func (p *proposer) commit(ctx context.Context, batch []*proposal) {
+func (b *batch) add(prop *proposal) {
+	b.proposals = append(b.proposals, prop)
+	b.bytes += len(prop.entry)
+	if prop.client {
+		b.clients++
+	}
+}
+
+func (b *batch) full() bool { return len(b.proposals) >= maxBatch || b.bytes >= maxBatchBytes }
+
+// live returns the commands whose callers still wait, and refuses the others: a term that ended feeds no newer one.
+func (b *batch) live() (live []*proposal) {
+	for _, prop := range b.proposals {
+		if prop.ctx.Err() != nil {
+			prop.done <- outcome{err: transport.ErrNoLeader}
+			continue
+		}
+		live = append(live, prop)
+	}
+	return live
+}
+
+// gather waits for one command and takes what else is queued by then, or a moment later if they crowd. It returns
+// false once ctx has ended.
+func (p *proposer) gather(ctx context.Context, b *batch, crowded bool, clients *transport.Crowd) bool {
+	if len(b.proposals) == 0 {
+		select {
+		case <-ctx.Done():
+		case prop := <-p.queue:
+			b.add(prop)
+		}
+	}
+	switch expected := clients.Size(); {
+	case expected >= crowd:
+		p.await(ctx, b, expected, clientDelay)
+	case crowded:
+		p.await(ctx, b, maxBatch, batchDelay)
+	}
+	p.takeQueued(b)
+	return ctx.Err() == nil
+}
+
+// await adds commands until the batch has those of so many clients, or the delay is over.
+func (p *proposer) await(ctx context.Context, b *batch, clients int, delay time.Duration) {
+	over := time.After(delay)
+	for b.clients < clients && !b.full() {
+		select {
+		case <-ctx.Done():
+			return
+		case <-over:
+			return
+		case prop := <-p.queue:
+			b.add(prop)
+		}
+	}
+}
+
+// takeQueued adds what is queued by now.
+func (p *proposer) takeQueued(b *batch) {
+	for !b.full() {
+		select {
+		case prop := <-p.queue:
+			b.add(prop)
+		default:
+			return
+		}
+	}
+}
+
+// commit writes commands as one entry.
+func (p *proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Applied, error) {
 	entry := batch[0].entry
 	if len(batch) > 1 {
 		commands := make([][]byte, len(batch))
@@ -209,6 +261,11 @@ func (p *proposer) commit(ctx context.Context, batch []*proposal) {
 	case err != nil:
 		err = fmt.Errorf("%w: %w", transport.ErrNoLeader, err)
 	}
+	return applied, err
+}
+
+// handOut answers the commands of an entry.
+func handOut(batch []*proposal, applied raftnode.Applied, err error) {
 	results, ok := applied.Response.(fsm.BatchResult)
 	for i, prop := range batch {
 		o := outcome{index: applied.Index, err: err}

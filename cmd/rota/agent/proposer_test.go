@@ -196,6 +196,42 @@ func TestACrowdSharesEntries(t *testing.T) {
 	})
 }
 
+// TestAnEntryWaitsForTheClientsOfTheLast: it leaves with the last of them, and without one that stays away.
+func TestAnEntryWaitsForTheClientsOfTheLast(t *testing.T) {
+	onBench(t, func(t *testing.T, b *bench) {
+		ask := func(clients int) {
+			for range clients {
+				entry := fsm.Encode(fsm.OpCancelRun, fsm.CancelRun{ID: "none"})
+				b.queue <- &proposal{ctx: t.Context(), entry: entry, client: true, done: make(chan outcome, 1)}
+			}
+			synctest.Wait()
+		}
+		want := func(entries int, when string) {
+			t.Helper()
+			if synctest.Wait(); b.written() != entries {
+				t.Fatalf("%s: %d entries, want %d", when, b.written(), entries)
+			}
+		}
+		ask(1)
+		ask(crowd - 1)
+		b.release <- nil
+		want(1, "one of the crowd is not back")
+		ask(1)
+		want(2, "all are back")
+		b.release <- nil
+		ask(crowd - 1)
+		time.Sleep(clientDelay - 1)
+		want(2, "one is late")
+		time.Sleep(1)
+		want(3, "one stays away")
+		b.release <- nil
+		time.Sleep(time.Second)
+		ask(1)
+		want(4, "the crowd is gone")
+		b.release <- nil
+	})
+}
+
 func TestEntriesAreBounded(t *testing.T) {
 	onBench(t, func(t *testing.T, b *bench) {
 		ctx := context.Background()

@@ -55,7 +55,7 @@ func (a *Agent) handler() http.Handler {
 	a.web.api = httpapi.New(httpapi.Config{
 		Access: link, Security: a.security, Origins: a.cfg.Origins, Advice: a.security.Advice,
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Jobs: a.newCompiler(), Logs: logs{a.executor}, Log: a.log, Backups: a.backups,
-		Forward: toLeader, ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
+		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
 		Metrics: a.web.metrics,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
