@@ -8,14 +8,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// turnsPerElection is how many voters stand, one after the other, in the time of Timings.Election. A turn
-// must outlast a candidate's request for votes: a write to its disk, and a new connection.
-const turnsPerElection = 2
-
 // PeerDied takes proof that a peer's process has ended. If that was the leader, this node does not wait for
 // raft's timeout. All voters get the proof at about the same time, and two that stand at once split the
-// vote. So they take turns, in the order of the configuration. The next one's turn counts if the one before
-// it is down, lacks entries, or runs an older program. If all fail, raft's timeouts elect a leader.
+// vote. So they take turns, in the order of the configuration. The first stands at once. Each further one
+// gives those before it Timings.Election more: they may be slow, or down, or run an older program. It waits
+// half as long if it has refused a candidate, which lacks entries. If all fail, raft's timeouts elect a leader.
 //
 // It returns when this node has stood or need not, or when ctx ends. A wrong proof costs an election, and
 // no safety.
@@ -24,23 +21,33 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 	if leader, _ := n.Leader(); leader != peer || turn < 0 {
 		return
 	}
-	contact := n.raft.LastContact()
-	select {
-	case <-ctx.Done():
+	term, contact := n.raft.CurrentTerm(), n.raft.LastContact()
+	half := time.Duration(turn) * n.timings.Election / 2
+	if !n.undecidedAfter(ctx, half, peer, contact) {
 		return
-	case <-time.After(time.Duration(turn) * n.timings.Election / turnsPerElection):
 	}
-	// A follower refuses this, but only once raft's main loop is through with a vote that it is storing.
-	_ = n.VerifyLeader(ctx)
-	leader, _ := n.Leader()
-	hasVoted := leader == "" && n.raft.LastContact().After(contact) // to raft a vote is contact
-	if ctx.Err() != nil || n.raft.State() != raft.Follower || hasVoted || leader != "" && leader != peer {
+	if refused := n.raft.CurrentTerm() > term; !refused && !n.undecidedAfter(ctx, half, peer, contact) {
 		return
 	}
 	n.logger.Info("the leader's agent is gone; asking for votes", "leader", peer, "turn", turn)
 	if err := n.stand(); err != nil {
 		n.logger.Warn("the election waits for raft's timeout", "error", err)
 	}
+}
+
+// undecidedAfter waits, and reports whether this node is then still a follower that knows no leader but the
+// dead one, and has given no vote since its last contact with that.
+func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead string, contact time.Time) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(wait):
+	}
+	// A follower refuses this, but only once raft's main loop is through with a vote that it is storing.
+	_ = n.VerifyLeader(ctx)
+	leader, _ := n.Leader()
+	hasVoted := n.raft.LastContact().After(contact) // to raft a vote is contact
+	return ctx.Err() == nil && n.raft.State() == raft.Follower && (leader == dead || leader == "" && !hasVoted)
 }
 
 // turnOf returns how many voters stand before self when the leader is dead; -1 if self has no vote.

@@ -21,19 +21,20 @@ func notifyOfDeath(t *testing.T, nodes []*simNode, dead *simNode) {
 }
 
 func TestVotersStandInTurns(t *testing.T) {
-	turn := FastTimings().Election / turnsPerElection
+	turn := FastTimings().Election
 	for _, c := range []struct {
 		name          string
 		size          int
 		firstIsBehind bool
 		firstIsOlder  bool // it does nothing with the proof
 		winner        int
+		after         time.Duration
 		terms         uint64
 	}{
 		{name: "the first wins", size: 3, terms: 1},
 		{name: "the first of four wins", size: 5, terms: 1},
-		{name: "the first lacks an entry", size: 3, firstIsBehind: true, winner: 1, terms: 2},
-		{name: "the first runs an older program", size: 3, firstIsOlder: true, winner: 1, terms: 1},
+		{name: "the first lacks an entry", size: 3, firstIsBehind: true, winner: 1, after: turn / 2, terms: 2},
+		{name: "the first runs an older program", size: 3, firstIsOlder: true, winner: 1, after: turn, terms: 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -58,7 +59,7 @@ func TestVotersStandInTurns(t *testing.T) {
 					notified = rest[1:]
 				}
 				go notifyOfDeath(t, notified, old)
-				time.Sleep(time.Duration(c.winner)*turn + time.Millisecond)
+				time.Sleep(c.after + time.Millisecond)
 				if !rest[c.winner].IsLeader() {
 					t.Errorf("voter %d does not lead after %s", c.winner, time.Since(died))
 				}
@@ -86,26 +87,34 @@ func TestADeadFollowerStartsNoElection(t *testing.T) {
 	})
 }
 
-// The second voter's disk is still storing its vote for the first when its own turn comes.
-func TestASlowVoteIsNotUndone(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		nodes := simCluster(t, 3)
-		defer simShutdown(t, nodes)
-		old := simLeader(t, nodes)
-		rest := slices.DeleteFunc(slices.Clone(nodes), func(n *simNode) bool { return n == old })
-		synctest.Wait()
-		term, slow := old.CurrentTerm(), make(chan struct{})
-		if err := old.Shutdown(context.Background()); err != nil {
-			t.Fatal(err)
-		}
-		rest[1].store.set(nil, slow)
-		time.AfterFunc(FastTimings().Election/turnsPerElection+10*time.Millisecond, func() { close(slow) })
-		notifyOfDeath(t, rest, old)
-		time.Sleep(time.Minute)
-		if got := rest[0].CurrentTerm() - term; got != 1 || !rest[0].IsLeader() {
-			t.Errorf("%d elections, the first voter leads: %v", got, rest[0].IsLeader())
-		}
-	})
+// Half a turn is over while one of the voters still stores its vote for the first.
+func TestASlowElectionIsNotUndone(t *testing.T) {
+	for slowVoter := range 2 {
+		synctest.Test(t, func(t *testing.T) {
+			nodes := simCluster(t, 3)
+			defer simShutdown(t, nodes)
+			old := simLeader(t, nodes)
+			rest := slices.DeleteFunc(slices.Clone(nodes), func(n *simNode) bool { return n == old })
+			synctest.Wait()
+			term, slow := old.CurrentTerm(), make(chan struct{})
+			if err := old.Shutdown(context.Background()); err != nil {
+				t.Fatal(err)
+			}
+			rest[slowVoter].store.set(nil, slow)
+			go func() {
+				defer close(slow)
+				for range 3 { // the term, and the two writes of a vote
+					time.Sleep(80 * time.Millisecond)
+					slow <- struct{}{}
+				}
+			}()
+			notifyOfDeath(t, rest, old)
+			time.Sleep(time.Minute)
+			if got := rest[0].CurrentTerm() - term; got != 1 || !rest[0].IsLeader() {
+				t.Errorf("voter %d is slow: %d elections, the first voter leads: %v", slowVoter, got, rest[0].IsLeader())
+			}
+		})
+	}
 }
 
 func TestTurnOf(t *testing.T) {
