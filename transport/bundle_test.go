@@ -58,7 +58,10 @@ func (b bundling) post(ctx context.Context, path, body string) *httptest.Respons
 	return w
 }
 
-func echoBody(w http.ResponseWriter, r *http.Request) { io.Copy(w, r.Body) }
+func echoBody(w http.ResponseWriter, r *http.Request) {
+	body, _ := io.ReadAll(r.Body) // all of it: net/http drops the rest once the answer has begun
+	w.Write(body)
+}
 
 // The leader sees of a request in a bundle what it sees of one that comes alone, and so does the client of the answer.
 func TestBundledIsLikeProxied(t *testing.T) {

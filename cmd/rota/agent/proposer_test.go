@@ -222,7 +222,7 @@ func TestAnEntryWaitsForTheClientsOfTheLast(t *testing.T) {
 		ask(crowd - 1)
 		time.Sleep(clientDelay - 1)
 		want(2, "one is late")
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		want(3, "one stays away")
 		b.release <- nil
 		time.Sleep(time.Second)
