@@ -73,6 +73,7 @@ func unbundle(outer *http.Request) (requests []*http.Request, err error) {
 
 // serveBundled returns the encoded answer to a request. A panic breaks that one off, as under net/http.
 func serveBundled(next http.Handler, r *http.Request, number int) (encoded []byte) {
+	growStack(number)
 	w := &bundledWriter{header: http.Header{}}
 	defer func() {
 		if recover() != nil || w.overflow {
@@ -84,6 +85,17 @@ func serveBundled(next http.Handler, r *http.Request, number int) (encoded []byt
 	next.ServeHTTP(w, r)
 	w.WriteHeader(http.StatusOK)
 	return nil
+}
+
+// growStack gives a new goroutine the stack that a handler needs, in one step and while there is next to nothing on it.
+// Otherwise it is doubled several times deep in the calls, and each time every frame is moved. Argument and result
+// keep the compiler from dropping the array.
+//
+//go:noinline
+func growStack(i int) byte {
+	var room [12 << 10]byte
+	room[i%len(room)] = 1
+	return room[0]
 }
 
 // bundledWriter keeps an answer.
