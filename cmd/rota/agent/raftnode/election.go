@@ -8,6 +8,37 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// lastLeader is the latest leader that this node has known. Raft itself forgets it with the first request
+// for a vote, which may come before the proof of its death.
+type lastLeader struct {
+	id      string
+	term    uint64
+	contact time.Time // the last one, once raft has forgotten it
+}
+
+// watchLeaders keeps lastLeader from now on. Raft runs already, and may know a leader.
+func (n *Node) watchLeaders() {
+	none := &lastLeader{}
+	n.lastLeader.Store(none)
+	n.raft.RegisterObserver(raft.NewObserver(nil, false, n.noteLeader))
+	id, _ := n.Leader()
+	n.lastLeader.CompareAndSwap(none, &lastLeader{id: id, term: n.raft.CurrentTerm()})
+}
+
+// noteLeader is a filter of raft's observations that passes none: unlike a channel it is never late.
+func (n *Node) noteLeader(o *raft.Observation) bool {
+	change, ok := o.Data.(raft.LeaderObservation)
+	if !ok {
+		return false
+	}
+	last := lastLeader{id: string(change.LeaderID), term: o.Raft.CurrentTerm(), contact: o.Raft.LastContact()}
+	if last.id == "" {
+		last.id = n.lastLeader.Load().id
+	}
+	n.lastLeader.Store(&last)
+	return false
+}
+
 // PeerDied takes proof that a peer's process has ended. If that was the leader, this node does not wait for
 // raft's timeout. All voters get the proof at about the same time, and two that stand at once split the
 // vote. So they take turns, in the order of the configuration. The first stands at once. Each further one
@@ -18,15 +49,15 @@ import (
 // no safety.
 func (n *Node) PeerDied(ctx context.Context, peer string) {
 	turn := turnOf(n.Servers(), raft.ServerID(n.announcer.self.ID), raft.ServerID(peer))
-	if leader, _ := n.Leader(); leader != peer || turn < 0 {
+	last := n.lastLeader.Load()
+	if last.id != peer || turn < 0 {
 		return
 	}
-	term, contact := n.raft.CurrentTerm(), n.raft.LastContact()
 	half := time.Duration(turn) * n.timings.Election / 2
-	if !n.undecidedAfter(ctx, half, peer, contact) {
+	if !n.undecidedAfter(ctx, half, peer) {
 		return
 	}
-	if refused := n.raft.CurrentTerm() > term; !refused && !n.undecidedAfter(ctx, half, peer, contact) {
+	if refused := n.raft.CurrentTerm() > last.term; !refused && !n.undecidedAfter(ctx, half, peer) {
 		return
 	}
 	n.logger.Info("the leader's agent is gone; asking for votes", "leader", peer, "turn", turn)
@@ -37,7 +68,7 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 
 // undecidedAfter waits, and reports whether this node is then still a follower that knows no leader but the
 // dead one, and has given no vote since its last contact with that.
-func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead string, contact time.Time) bool {
+func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead string) bool {
 	select {
 	case <-ctx.Done():
 		return false
@@ -46,8 +77,9 @@ func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead stri
 	// A follower refuses this, but only once raft's main loop is through with a vote that it is storing.
 	_ = n.VerifyLeader(ctx)
 	leader, _ := n.Leader()
-	hasVoted := n.raft.LastContact().After(contact) // to raft a vote is contact
-	return ctx.Err() == nil && n.raft.State() == raft.Follower && (leader == dead || leader == "" && !hasVoted)
+	last := n.lastLeader.Load()
+	hasVoted := leader == "" && n.raft.LastContact().After(last.contact) // to raft a vote is contact
+	return ctx.Err() == nil && n.raft.State() == raft.Follower && last.id == dead && !hasVoted
 }
 
 // turnOf returns how many voters stand before self when the leader is dead; -1 if self has no vote.

@@ -58,7 +58,10 @@ func TestVotersStandInTurns(t *testing.T) {
 				if c.firstIsOlder {
 					notified = rest[1:]
 				}
-				go notifyOfDeath(t, notified, old)
+				for _, n := range notified {
+					go notifyOfDeath(t, []*simNode{n}, old)
+					synctest.Wait() // the request for a vote comes before the proof
+				}
 				time.Sleep(c.after + time.Millisecond)
 				if !rest[c.winner].IsLeader() {
 					t.Errorf("voter %d does not lead after %s", c.winner, time.Since(died))

@@ -43,6 +43,8 @@ type Node struct {
 	// of a transfer; 0 when it does not.
 	transferSince atomic.Int64
 
+	lastLeader atomic.Pointer[lastLeader] // never nil
+
 	shutdown    sync.Once
 	shutdownErr error
 }
@@ -129,6 +131,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	started.Store(n.raft)
+	n.watchLeaders()
 	n.announcer = newAnnouncer(n.raft, raft.ServerID(cfg.ID), network, cfg.Logger)
 	return nil
 }
