@@ -130,11 +130,10 @@ func makeDispatch(defs ...opDef) map[Opcode]opDef {
 
 // Encode writes a command as a log entry.
 func Encode(op Opcode, command any) []byte {
-	body := model.Marshal(command)
-	entry := make([]byte, envelopeSize, envelopeSize+len(body))
+	entry := make([]byte, envelopeSize)
 	entry[0], entry[1] = envelopeMagic, commandVersion
 	binary.BigEndian.PutUint16(entry[4:], uint16(op))
-	return append(entry, body...)
+	return model.Append(entry, command)
 }
 
 // opened is an entry taken apart.

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // walker goes through a text whose syntax is right, beside the type that it is decoded
@@ -17,8 +18,7 @@ type walker struct {
 	text []byte
 	at   int // the first byte that was not gone through
 	// fit has each value decoded into its type. Without it the whole text was.
-	fit     bool
-	structs map[reflect.Type][]field
+	fit bool
 }
 
 // field is a part of a struct, by its name in JSON.
@@ -42,7 +42,7 @@ func (w *walker) value(t reflect.Type) *Error {
 	whole := kind == reflect.Interface || reflect.PointerTo(t).Implements(unmarshaler)
 	switch c := w.text[at]; {
 	case c == '{' && kind == reflect.Struct && !whole:
-		return w.object(w.fieldsOf(t), nil)
+		return w.object(fieldsOf(t), nil)
 	case c == '{' && kind == reflect.Map && !whole:
 		return w.object(nil, t.Elem())
 	case c == '[' && (kind == reflect.Slice || kind == reflect.Array) && !whole:
@@ -196,10 +196,13 @@ func escapedUnit(raw []byte) int {
 	return int(unit)
 }
 
+// structFields has the answers of fieldsOf, by type. To find them costs more than to decode a small request.
+var structFields sync.Map
+
 // fieldsOf returns the fields of a struct as encoding/json finds them.
-func (w *walker) fieldsOf(t reflect.Type) []field {
-	if fields, known := w.structs[t]; known {
-		return fields
+func fieldsOf(t reflect.Type) []field {
+	if fields, known := structFields.Load(t); known {
+		return fields.([]field)
 	}
 	fields := []field{}
 	for _, f := range reflect.VisibleFields(t) {
@@ -212,10 +215,7 @@ func (w *walker) fieldsOf(t reflect.Type) []field {
 		}
 		fields = append(fields, field{name, f.Type})
 	}
-	if w.structs == nil {
-		w.structs = map[reflect.Type][]field{}
-	}
-	w.structs[t] = fields
+	structFields.Store(t, fields)
 	return fields
 }
 

@@ -64,7 +64,7 @@ func pack(body []byte, f *model.Fire) (head, []byte) {
 	}
 	nameless := *f
 	nameless.Namespace, nameless.Job = "", ""
-	return h, append(body, model.Marshal(&nameless)...)
+	return h, model.Append(body, &nameless)
 }
 
 // appendPlain appends what a fire has that made a run, and about which there is nothing else to say.

@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"sync"
 
 	"github.com/hashicorp/go-msgpack/v2/codec"
 )
@@ -100,26 +101,69 @@ func handle() *codec.MsgpackHandle {
 // Msgpack is the configuration of Marshal, for what writes many values. It must not be changed.
 var Msgpack = handle()
 
-// Marshal writes a value as the log and the snapshots have it: equal values are equal bytes.
-func Marshal(v any) []byte {
-	var b []byte
-	if err := codec.NewEncoderBytes(&b, Msgpack).Encode(v); err != nil {
+// To make an encoder or a decoder costs about as much as a small value does, so they are used again.
+var (
+	encoders = sync.Pool{New: func() any { return &encoder{Encoder: codec.NewEncoderBytes(nil, Msgpack)} }}
+	decoders = sync.Pool{New: func() any { return codec.NewDecoderBytes(nil, Msgpack) }}
+)
+
+type encoder struct {
+	*codec.Encoder
+	buffer []byte
+}
+
+// maxKeptBuffer bounds the buffer of an encoder that is not in use.
+const maxKeptBuffer = 64 << 10
+
+// encode hands the bytes of a value to use, which must not keep them.
+func encode(v any, use func([]byte)) {
+	e := encoders.Get().(*encoder)
+	e.buffer = e.buffer[:0]
+	e.ResetBytes(&e.buffer)
+	if err := e.Encode(v); err != nil {
 		// Only a type that msgpack cannot express gets here: the golden tests
 		// encode every one.
 		panic(fmt.Sprintf("fsm: encoding %T: %v", v, err))
 	}
+	if use(e.buffer); cap(e.buffer) <= maxKeptBuffer {
+		encoders.Put(e)
+	}
+}
+
+// Marshal writes a value as the log and the snapshots have it: equal values are equal bytes.
+func Marshal(v any) []byte { return Append(nil, v) }
+
+// Append appends to b what Marshal returns.
+func Append(b []byte, v any) []byte {
+	encode(v, func(encoded []byte) { b = append(b, encoded...) })
 	return b
+}
+
+// encodedBytes returns the length of what Marshal returns.
+func encodedBytes(v any) (n int) {
+	encode(v, func(encoded []byte) { n = len(encoded) })
+	return n
 }
 
 // Unmarshal reads from bytes, never from a stream: a stream's decoder allocates what
 // a length claims before it has seen that much. What it returns shares nothing
 // with b.
 func Unmarshal(b []byte, v any) error {
-	return codec.NewDecoderBytes(b, Msgpack).Decode(v)
+	if b == nil {
+		b = []byte{} // given nil, a decoder keeps what it had
+	}
+	d := decoders.Get().(*codec.Decoder)
+	d.ResetBytes(b)
+	if err := d.Decode(v); err != nil {
+		return err // it may be in the middle of something, and is not used again
+	}
+	d.ResetBytes([]byte{})
+	decoders.Put(d)
+	return nil
 }
 
 // EnvelopeBytes is what an entry of the log holds besides its command.
 const EnvelopeBytes = 6
 
 // EntryBytes returns how many bytes of the log a command takes; at most MaxCommandBytes may.
-func EntryBytes(command any) int { return EnvelopeBytes + len(Marshal(command)) }
+func EntryBytes(command any) int { return EnvelopeBytes + encodedBytes(command) }

@@ -1,7 +1,6 @@
 package model
 
 import (
-	"bytes"
 	"sync"
 	"sync/atomic"
 
@@ -23,7 +22,7 @@ type PackedSpec struct {
 
 // Pack encodes a spec; what it keeps shares nothing with it.
 func (p *PackedSpec) Pack(s *JobSpec) {
-	p.bytes, p.history, p.labels = bytes.Clone(Marshal(s)), s.History, labelSetOf(s.Labels)
+	p.bytes, p.history, p.labels = Marshal(s), s.History, labelSetOf(s.Labels)
 	p.outline = outlineOf(s)
 }
 

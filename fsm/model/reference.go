@@ -193,7 +193,7 @@ func OutputReference(name string) (string, bool) {
 // of its field.
 func (t *Task) Texts() iter.Seq2[string, string] {
 	return func(yield func(field, text string) bool) {
-		_, err := t.MapTexts(func(field, text string) (string, error) {
+		_, err := t.mapTexts(func(field, text string) (string, error) {
 			if !yield(field, text) {
 				return "", errStop
 			}
@@ -208,6 +208,12 @@ var errStop = errors.New("stop")
 // MapTexts returns a copy of the task in which f has replaced every text that may
 // hold references. It stops at f's first error.
 func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, error) {
+	out, err := t.mapTexts(f)
+	return &out, err
+}
+
+// mapTexts allocates no task, which Texts would throw away.
+func (t *Task) mapTexts(f func(field, text string) (string, error)) (Task, error) {
 	m := textMapper{f: f}
 	out := *t
 	out.Command = m.text("command", t.Command)
@@ -227,7 +233,7 @@ func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, erro
 		call.Body = m.text("body", call.Body)
 		out.HTTP = &call
 	}
-	return &out, m.err
+	return out, m.err
 }
 
 // textMapper remembers the first error, after which it maps nothing.

@@ -88,7 +88,7 @@ func (s *JobSpec) validate(v *validator) []*FieldError {
 	v.triggers(s)
 	v.notify(s)
 	v.subscriptions(s)
-	if n := len(Marshal(s)); n > MaxSpecBytes {
+	if n := encodedBytes(s); n > MaxSpecBytes {
 		v.add("job", "its content takes %d bytes, at most %d are allowed", n, MaxSpecBytes)
 	}
 	return v.errs
