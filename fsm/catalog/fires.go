@@ -92,7 +92,10 @@ func (q *FireQuery) within(p page) iter.Seq[ledger.Entry] {
 				end++
 			}
 		}
-		i, _ := p.rows.Search(end)
+		i := p.rows.Len()
+		if p.last >= end {
+			i, _ = p.rows.Search(end)
+		}
 		for i--; i >= 0; i-- {
 			e := p.rows.Entry(i)
 			if e.At < q.From && !p.many {

@@ -10,7 +10,8 @@ import (
 )
 
 // degree is half the entries of a node. A write copies the nodes on the way to its entry, so they are small.
-const degree = 8
+// At 10 a node that has grown by append ends at 640 bytes, which its 19 entries fill. At 8 it would have room for twice its 15.
+const degree = 10
 
 // Index is the number of an index, from 0.
 type Index int
@@ -83,6 +84,9 @@ func (db *DB) Publish() *Snapshot {
 	last := db.published
 	for i, keys := range db.changed {
 		if len(keys) > 0 {
+			if len(keys) > maxChangedKeys {
+				keys = nil
+			}
 			c, db.changed[i] = append(c, &changes{index: Index(i), keys: keys}), nil
 		}
 	}

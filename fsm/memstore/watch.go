@@ -13,21 +13,22 @@ const (
 	// keptCommits is how far back a watch that does not wait can be compared.
 	keptCommits = 128
 	// maxChangedKeys is up to how many keys of one index a commit lists. With more, all count as changed.
-	maxChangedKeys = 1024
+	maxChangedKeys = 512
 )
 
 // commit is what was written between two snapshots.
 type commit []*changes
 
 type changes struct {
-	index  Index
+	index Index
+	// keys is nil if they were too many.
 	keys   []string
 	sorted bool
 }
 
 // has reports whether a key that begins with prefix is among them. The caller holds history.mu.
 func (c *changes) has(prefix string) bool {
-	if prefix == "" || len(c.keys) > maxChangedKeys {
+	if prefix == "" || c.keys == nil {
 		return true
 	}
 	if !c.sorted {
