@@ -1,10 +1,12 @@
 package agent
 
 import (
+	"context"
 	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -24,6 +26,14 @@ const (
 	busyRoom = 128 << 20
 	// busyGap is how far apart its collections are to be.
 	busyGap = 2 * time.Second
+
+	// An agent that has allocated less than quietBytes in a trimCheck is at rest. If it then holds trimBytes more
+	// than is live, it gives them back: Go would keep up to the size at which it collects. That costs a collection,
+	// and page faults in the next burst, so it is done once in trimGap at most.
+	trimCheck  = 10 * time.Second
+	quietBytes = 8 << 20
+	trimBytes  = 32 << 20
+	trimGap    = 5 * time.Minute
 )
 
 // garbage keeps the collector of a busy agent from running many times a second:
@@ -43,14 +53,19 @@ type garbage struct {
 // GOGC decides alone.
 func tendGarbage() (release func()) {
 	g := &garbage{ballast: make([]byte, ballastBytes)}
+	ctx, cancel := context.WithCancel(context.Background())
+	var trimming sync.WaitGroup
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 		g.last = time.Now()
-		g.allocated, _ = heap()
+		g.allocated = readHeap().allocated
 		g.await()
+		trimming.Go(func() { trimAtRest(ctx, readHeap, debug.FreeOSMemory) })
 	}
 	return func() {
 		g.stopped.Store(true)
+		cancel()
+		trimming.Wait()
 		runtime.KeepAlive(g.ballast)
 	}
 }
@@ -65,10 +80,9 @@ func (g *garbage) collected() {
 	if g.stopped.Load() {
 		return
 	}
-	now := time.Now()
-	allocated, live := heap()
-	debug.SetGCPercent(percent(live, allocated-g.allocated, now.Sub(g.last)))
-	g.last, g.allocated = now, allocated
+	now, h := time.Now(), readHeap()
+	debug.SetGCPercent(percent(h.live, h.allocated-g.allocated, now.Sub(g.last)))
+	g.last, g.allocated = now, h.allocated
 	g.await()
 }
 
@@ -79,10 +93,33 @@ func percent(live, allocated uint64, within time.Duration) int {
 	return max(gcPercent, int(100*room/float64(max(live, 1<<20))))
 }
 
-// heap returns how many bytes have been allocated so far, and how many of them
-// were live at the last collection, the ballast among them.
-func heap() (allocated, live uint64) {
-	samples := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"}}
+// trimAtRest calls trim when memory is to go back to the system, until ctx ends.
+func trimAtRest(ctx context.Context, read func() heap, trim func()) {
+	before := read()
+	for pause := trimCheck; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+		now := read()
+		if pause = trimCheck; now.allocated-before.allocated < quietBytes && now.held > now.live+trimBytes {
+			trim()
+			pause = trimGap
+		}
+		before = now
+	}
+}
+
+// heap is in bytes: allocated so far, live at the last collection, and held of the system's memory. The last two
+// include the ballast.
+type heap struct{ allocated, live, held uint64 }
+
+func readHeap() heap {
+	samples := []metrics.Sample{
+		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
+		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
+	}
 	metrics.Read(samples)
-	return samples[0].Value.Uint64(), samples[1].Value.Uint64()
+	return heap{samples[0].Value.Uint64(), samples[1].Value.Uint64(), samples[2].Value.Uint64() + samples[3].Value.Uint64()}
 }

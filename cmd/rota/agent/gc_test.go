@@ -1,9 +1,11 @@
 package agent
 
 import (
+	"context"
 	"runtime"
 	"runtime/debug"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -49,4 +51,27 @@ func TestGarbageIsTended(t *testing.T) {
 		}
 	}
 	release()
+}
+
+// TestTrimAtRest: memory goes back after a burst, not during one, and not again and again.
+func TestTrimAtRest(t *testing.T) {
+	const mib = 1 << 20
+	for name, c := range map[string]struct {
+		perCheck, spare uint64
+		want            int
+	}{
+		"busy":            {100 * mib, 100 * mib, 0},
+		"nothing to gain": {mib / 10, 10 * mib, 0},
+		"at rest":         {mib / 10, 100 * mib, 2},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), trimGap+3*trimCheck)
+			defer cancel()
+			h, trims := heap{live: 200 * mib, held: 200*mib + c.spare}, 0
+			trimAtRest(ctx, func() heap { h.allocated += c.perCheck; return h }, func() { trims++ })
+			if trims != c.want {
+				t.Errorf("%s: trimmed %d times, want %d", name, trims, c.want)
+			}
+		})
+	}
 }
