@@ -19,10 +19,6 @@ const (
 	// maxAppendEntries is the most entries in one group commit and in one
 	// request to a follower.
 	maxAppendEntries = 64
-	// logCacheEntries spares followers that keep up, and the idle leader's
-	// look at its last entry, a read of the store. It bounds memory too: entries
-	// may be large.
-	logCacheEntries = 128
 
 	// SlowDisk is the start-up fsync p99 above which the fast timings would
 	// cause elections on their own.

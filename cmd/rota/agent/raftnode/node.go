@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -31,13 +32,14 @@ type Node struct {
 	announcer  *announcer
 	logger     *slog.Logger
 
-	transport   raft.Transport
-	sent        sentMessages
-	closeStores func() error
-	hadState    bool
-	fsyncP99    time.Duration
-	timings     Timings
-	opened      time.Time
+	transport     raft.Transport
+	sent          sentMessages
+	closeStores   func() error
+	stopSnapshots func()
+	hadState      bool
+	fsyncP99      time.Duration
+	timings       Timings
+	opened        time.Time
 
 	// transferSince is when, after opened, raft began to refuse writes because
 	// of a transfer; 0 when it does not.
@@ -115,10 +117,10 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	if err != nil {
 		return corruptError(cfg.DataDir, err)
 	}
-	cache, err := raft.NewLogCache(logCacheEntries, log)
-	if err != nil {
-		return err
+	if cfg.Stores == nil {
+		releaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
+	cache := &logCache{LogStore: log}
 	snaps := &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
 	if n.hadState, err = raft.HasExistingState(cache, stable, snaps); err != nil {
 		return fmt.Errorf("raft state: %w", err)
@@ -126,12 +128,14 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	var started atomic.Pointer[raft.Raft]
 	serves := func(peer raft.ServerID) bool { return serves(started.Load(), peer) }
 	network := counted(cfg.Transport, &n.sent)
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), cfg.FSM, cache, stable, snaps, withoutBackoff(network, serves))
+	fsm := &timedFSM{FSM: cfg.FSM}
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, withoutBackoff(network, serves))
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	started.Store(n.raft)
 	n.watchLeaders()
+	n.stopSnapshots = n.boundReplay(fsm)
 	n.announcer = newAnnouncer(n.raft, raft.ServerID(cfg.ID), network, cfg.Logger)
 	return nil
 }
@@ -192,6 +196,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 func (n *Node) stop(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()
+	n.stopSnapshots()
 	n.drain(ctx)
 	stopped := make(chan error, 1)
 	future := n.raft.Shutdown()

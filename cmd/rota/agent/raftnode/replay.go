@@ -1,0 +1,77 @@
+package raftnode
+
+import (
+	"context"
+	"errors"
+	"io"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// Raft makes a snapshot after so many entries. But one entry may hold a thousand jobs, or a whole backup: a
+// cluster that works at night only would take weeks to get there, and apply all of them again at each start. So a
+// snapshot is also made when applying what came after the last has taken maxReplay. That waits for a lull, in
+// which less than a lullShare of it was added within a replayCheck.
+const (
+	maxReplay   = 2 * time.Second
+	replayCheck = 10 * time.Second
+	lullShare   = 50
+)
+
+// timedFSM adds up the time that Apply has taken since the last snapshot.
+type timedFSM struct {
+	raft.FSM
+	replay atomic.Int64
+}
+
+func (f *timedFSM) Apply(entry *raft.Log) any {
+	start := time.Now()
+	defer func() { f.replay.Add(int64(time.Since(start))) }()
+	return f.FSM.Apply(entry)
+}
+
+func (f *timedFSM) Snapshot() (raft.FSMSnapshot, error) {
+	f.replay.Store(0)
+	return f.FSM.Snapshot()
+}
+
+func (f *timedFSM) Restore(snapshot io.ReadCloser) error {
+	f.replay.Store(0)
+	return f.FSM.Restore(snapshot)
+}
+
+// boundReplay calls snapshot when one is due, until ctx ends.
+func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Context)) {
+	for before := time.Duration(0); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(replayCheck):
+		}
+		replay := time.Duration(f.replay.Load())
+		if replay >= maxReplay && (replay-before).Abs() < replay/lullShare {
+			snapshot(ctx)
+		}
+		before = replay
+	}
+}
+
+// boundReplay makes those snapshots. It returns a function that stops it, and waits for that.
+func (n *Node) boundReplay(fsm *timedFSM) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		fsm.boundReplay(ctx, func(ctx context.Context) {
+			if err := n.Snapshot(ctx); err != nil && ctx.Err() == nil && !errors.Is(err, raft.ErrNothingNewToSnapshot) {
+				n.logger.Warn("no snapshot was made: the next start of this node takes longer", "error", err)
+			}
+		})
+	}()
+	return func() {
+		cancel()
+		<-done
+	}
+}
