@@ -35,8 +35,8 @@ func splitFireKey(key []byte) (job []byte, t Time, ok bool) {
 }
 
 // pageFor returns the page in which the fire of a key belongs, with the page's key; nil if there is none yet.
-func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
-	for at, p := range s.Descend(x.index.number, key) {
+func pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
+	for at, p := range s.Descend(primaryOf(tableFires), key) {
 		if len(at) == len(key) && at[:len(at)-numberSize] == string(key[:len(key)-numberSize]) {
 			return p.(*ledger.Page), []byte(at)
 		}
@@ -45,8 +45,8 @@ func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []by
 	return nil, nil
 }
 
-func (x firePages) stored(s *memstore.Snapshot, key []byte) any {
-	if p, _ := x.pageFor(s, key); p != nil {
+func (firePages) stored(s *memstore.Snapshot, key []byte) any {
+	if p, _ := pageFor(s, key); p != nil {
 		if i, found := p.Search(timeOfKey(key[len(key)-numberSize:])); found {
 			return p.Row(i)
 		}
@@ -58,7 +58,7 @@ func (x firePages) ascend(s *memstore.Snapshot, _ *tableIndex, prefix, start []b
 	return func(yield func(any) bool) {
 		first, skip := start, 0
 		if _, t, ok := splitFireKey(start); ok {
-			if p, at := x.pageFor(s, start); p != nil {
+			if p, at := pageFor(s, start); p != nil {
 				first = at
 				skip, _ = p.Search(t)
 			}
@@ -93,7 +93,7 @@ func (x firePages) descend(s *memstore.Snapshot, _ *tableIndex, start []byte) it
 
 func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed func(before, after any)) {
 	db.Touch(x.index.number, key)
-	p, at := x.pageFor(db.Draft(), key)
+	p, at := pageFor(db.Draft(), key)
 	if after == nil {
 		x.replace(db, at, p, p.Without(before.(*Fire).ScheduledAt), changed)
 		return
@@ -124,31 +124,5 @@ func (x firePages) replace(db *memstore.DB, key []byte, old, next *ledger.Page, 
 	default:
 		db.Set(x.index.number, key, next)
 		changed(old, next)
-	}
-}
-
-// fireLoader fills the ledger from a snapshot. Its rows come in order, so each page is made once.
-type fireLoader struct{ open ledger.Builder }
-
-func (l *fireLoader) load(db *memstore.DB, f *Fire) {
-	if !l.open.Continues(f) {
-		l.flush(db)
-		if !endsBefore(db.Draft(), f) {
-			layoutOf[tableFires].put(db, f)
-			return
-		}
-	}
-	l.open.Add(f)
-}
-
-// endsBefore reports whether all pages and rows of a fire's job come before it.
-func endsBefore(s *memstore.Snapshot, f *Fire) bool {
-	last, _ := layoutOf[tableFires].storage.(firePages).pageFor(s, fireKey(f.JobKey(), math.MaxInt64))
-	return last == nil || last.Entry(last.Len()-1).At < f.ScheduledAt
-}
-
-func (l *fireLoader) flush(db *memstore.DB) {
-	if p := l.open.Page(); p != nil {
-		db.Set(primaryOf(tableFires), keyOfPage(p), p)
 	}
 }

@@ -139,15 +139,29 @@ func writeState(w io.Writer, v *View, header snapshotHeader) error {
 
 // rowReader reads what rowWriter wrote.
 type rowReader struct {
-	r   *bufio.Reader
-	row bytes.Buffer
+	r *bufio.Reader
+	// row is that which was read last, until the next is. large holds one that the buffer of r cannot.
+	row   []byte
+	large bytes.Buffer
+	fires plainFires
 }
 
 func (r *rowReader) read(obj any) error {
 	if err := r.next(); err != nil {
 		return err
 	}
-	return model.Unmarshal(r.row.Bytes(), obj)
+	return model.Unmarshal(r.row, obj)
+}
+
+// decode returns the row that was read last.
+func (r *rowReader) decode(t rowType) (any, error) {
+	if t.table == tableFires {
+		if f := r.fires.read(r.row); f != nil {
+			return f, nil
+		}
+	}
+	obj := t.fresh()
+	return obj, model.Unmarshal(r.row, obj)
 }
 
 // next reads the bytes of a row.
@@ -159,9 +173,14 @@ func (r *rowReader) next() error {
 	if n > maxRowBytes {
 		return fmt.Errorf("%d bytes, at most %d are allowed", n, maxRowBytes)
 	}
-	r.row.Reset()
-	// The buffer grows with what is there, not with what the length claims.
-	_, err = io.CopyN(&r.row, r.r, int64(n))
+	if r.row, err = r.r.Peek(int(n)); err == nil {
+		_, err = r.r.Discard(int(n))
+	} else if errors.Is(err, bufio.ErrBufferFull) {
+		r.large.Reset()
+		// The buffer grows with what is there, not with what the length claims.
+		_, err = io.CopyN(&r.large, r.r, int64(n))
+		r.row = r.large.Bytes()
+	}
 	return err
 }
 
@@ -206,14 +225,14 @@ func readRows(r io.Reader, take func(table string, obj any) error, skip ...strin
 		if !ok {
 			return h, fmt.Errorf("snapshot has rows of table %d, unknown here; install the version that wrote it", n)
 		}
+		if err := rows.next(); err != nil {
+			return h, fmt.Errorf("%w: row of %s: %w", ErrMalformed, t.table, err)
+		}
 		if slices.Contains(skip, t.table) {
-			if err := rows.next(); err != nil {
-				return h, fmt.Errorf("%w: row of %s: %w", ErrMalformed, t.table, err)
-			}
 			continue
 		}
-		obj := t.fresh()
-		if err := rows.read(obj); err != nil {
+		obj, err := rows.decode(t)
+		if err != nil {
 			return h, fmt.Errorf("%w: row of %s: %w", ErrMalformed, t.table, err)
 		}
 		if err := take(t.table, obj); err != nil {

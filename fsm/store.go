@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -52,8 +53,8 @@ type state struct {
 	cataloger *catalog.Writer
 	graphs    graphs
 	draft     *draft
-	// fires belongs to the goroutine that loads the state.
-	fires fireLoader
+	// loading has the latest fires while the state is filled from a snapshot.
+	loading ledger.Builder
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
 }
@@ -135,27 +136,6 @@ func (st *state) commit(index uint64) {
 	if set {
 		st.readSettings()
 	}
-}
-
-// load puts a row of a snapshot into a state that has no readers yet.
-func (st *state) load(table string, row any) {
-	if f, ok := row.(*Fire); ok {
-		st.fires.load(st.db, f)
-		return
-	}
-	layoutOf[table].put(st.db, row)
-}
-
-// finishLoading publishes what was loaded, and fills the catalog.
-func (st *state) finishLoading() {
-	st.fires.flush(st.db)
-	st.rows = st.db.Publish()
-	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
-		for _, row := range st.rows.Ascend(primaryOf(table), nil, nil) {
-			st.cataloger.Update(nil, row)
-		}
-	}
-	st.catalog = st.cataloger.Publish()
 }
 
 // readSettings has a state know the settings that its database holds by now.
