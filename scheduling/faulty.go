@@ -2,6 +2,7 @@ package scheduling
 
 import (
 	"context"
+	"iter"
 	"slices"
 	"time"
 
@@ -69,7 +70,27 @@ func (l *Leader) clearFault(ctx context.Context, n *fsm.Node, now fsm.Time) {
 
 // startsElsewhere returns some processes that have started on nodes without a fault, since about when this one began.
 // Those of the runs that it has hit come first.
-func startsElsewhere(v *fsm.View, fault *model.NodeFault) (found []model.StartRecord) {
+func startsElsewhere(v *fsm.View, fault *model.NodeFault) []model.StartRecord {
+	if found := startsAmong(v, shardsOfRecentRuns(v, fault), fault); len(found) > 0 {
+		return found
+	}
+	return startsAmong(v, v.Held(), fault) // a large run has used up the search with its oldest shards
+}
+
+func startsAmong(v *fsm.View, shards iter.Seq[*fsm.Shard], fault *model.NodeFault) (found []model.StartRecord) {
+	seen := 0
+	for s := range shards {
+		if seen++; seen > maxProofShards || len(found) == model.MaxProof {
+			break
+		}
+		if a := &s.Current; a.StartedAt >= fault.Since.Add(-proofWithin) && hasStarted(v, s) {
+			found = append(found, model.StartRecord{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Node: v.NodeName(a.Node), At: a.StartedAt})
+		}
+	}
+	return found
+}
+
+func shardsOfRecentRuns(v *fsm.View, fault *model.NodeFault) iter.Seq[*fsm.Shard] {
 	var runs []*fsm.Run
 	for i := range fault.Failed {
 		if run := v.Run(fault.Failed[i].RunID); run != nil {
@@ -78,26 +99,23 @@ func startsElsewhere(v *fsm.View, fault *model.NodeFault) (found []model.StartRe
 	}
 	started := catalog.RunQuery{States: []fsm.RunState{fsm.RunRunning, fsm.RunSucceeded, fsm.RunFailed}}
 	runs = append(runs, v.Catalog().NewestRuns(started, maxProofRuns)...)
-	seen := 0
-	for i, run := range runs {
-		if slices.ContainsFunc(runs[:i], func(other *fsm.Run) bool { return other.ID == run.ID }) {
-			continue
-		}
-		for s := range v.Shards(run.ID) {
-			if seen++; seen > maxProofShards || len(found) == model.MaxProof {
-				return found
+	return func(yield func(*fsm.Shard) bool) {
+		for i, run := range runs {
+			if slices.ContainsFunc(runs[:i], func(other *fsm.Run) bool { return other.ID == run.ID }) {
+				continue
 			}
-			if a := &s.Current; a.StartedAt >= fault.Since.Add(-proofWithin) && hasStarted(v, run, s) {
-				found = append(found, model.StartRecord{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Node: v.NodeName(a.Node), At: a.StartedAt})
+			for s := range v.Shards(run.ID) {
+				if !yield(s) {
+					return
+				}
 			}
 		}
 	}
-	return found
 }
 
 // hasStarted reports whether a shard's current attempt has had a process, on a node without a fault.
-func hasStarted(v *fsm.View, run *fsm.Run, s *fsm.Shard) bool {
-	n, spec := v.Node(s.Current.Node), v.Spec(run)
+func hasStarted(v *fsm.View, s *fsm.Shard) bool {
+	n, spec := v.Node(s.Current.Node), v.Spec(v.Run(s.RunID))
 	if n == nil || n.Fault != nil || spec == nil || s.Current.StartedAt == 0 || s.Current.Outcome == fsm.AttemptStartFailed {
 		return false
 	}

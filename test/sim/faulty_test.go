@@ -146,3 +146,16 @@ func TestAJobThatNoNodeCanFork(t *testing.T) {
 		}
 	})
 }
+
+// TestANodeBreaksLateInALargeRun: the first thousand shards have started too long ago to show that starts work elsewhere.
+func TestANodeBreaksLateInALargeRun(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 10 * time.Second} }})
+		c.Apply(manualJob("big", func(task *fsm.Task) { task.Shards = &fsm.Shards{Count: 3000, MaxParallel: 150} }))
+		c.startManual("big", "run-1")
+		c.Run(145 * time.Second)
+		broken := c.node("n2")
+		broken.super.Break(errFullJournal)
+		c.awaitStatus(broken, model.NodeFaulty, 20*time.Second)
+	})
+}
