@@ -23,6 +23,10 @@ const (
 	loneTimeout  = 250 * time.Millisecond
 	startPoll    = 4 * time.Millisecond
 	slowPoll     = 20 * time.Millisecond
+	// backlog is with how many starts under way all reports wait up to loneTimeout: work
+	// that they would bring here could only queue up, and each costs an entry of the log
+	// and another for what is placed then. The last of the starts bridge the time for both.
+	backlog = 16
 	// reportTimeout bounds one call to the leader.
 	reportTimeout = 5 * time.Second
 	// maxReports bounds one call; what is left follows at once. maxReportBytes
@@ -57,7 +61,7 @@ func (e *Executor) awaitStarts(ctx context.Context) {
 	pause := startPoll
 	for waited := time.Duration(0); waited < loneTimeout; waited += pause {
 		starts, urgent := e.underWay()
-		if !starts || (urgent && waited >= startTimeout) {
+		if starts == 0 || (urgent && waited >= startTimeout && starts < backlog) {
 			return
 		}
 		if waited >= startTimeout {
@@ -71,13 +75,15 @@ func (e *Executor) awaitStarts(ctx context.Context) {
 	}
 }
 
-// underWay reports whether starts are under way, and whether another task may wait
-// for something that there is to report.
-func (e *Executor) underWay() (starts, urgent bool) {
+// underWay returns how many starts are under way, and reports whether another task
+// may wait for something that there is to report.
+func (e *Executor) underWay() (starts int, urgent bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, a := range e.attempts {
-		starts = starts || a.state == starting
+		if a.state == starting {
+			starts++
+		}
 		urgent = urgent || (a.report != nil && !a.alone)
 	}
 	return starts, urgent

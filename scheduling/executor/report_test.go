@@ -170,14 +170,20 @@ func TestReportsWaitForStarts(t *testing.T) {
 	for _, tt := range []struct {
 		name string
 		pair bool
+		slow int
 		wait time.Duration
-	}{{"a run of one task", false, loneTimeout}, {"a run of two", true, startTimeout}} {
+	}{
+		{"a run of one task", false, 1, loneTimeout},
+		{"a run of two", true, backlog - 1, startTimeout},
+		{"a run of two, behind a backlog", true, backlog, loneTimeout},
+	} {
 		t.Run(tt.name, func(t *testing.T) {
 			bubble(t, func(r *rig) {
-				slow := r.fire(job{name: "slow"})
 				ref := r.fire(job{name: "a", pair: tt.pair})
 				release := make(chan struct{})
-				r.procs.delay(slow, release)
+				for i := range tt.slow {
+					r.procs.delay(r.fire(job{name: fmt.Sprint("slow", i)}), release)
+				}
 				r.after(time.Second)
 				r.procs.end(ref, model.AttemptSucceeded)
 				r.after(tt.wait - step)

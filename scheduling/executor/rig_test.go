@@ -150,7 +150,10 @@ func (p *processes) Forget(_ context.Context, ids ...string) error {
 func (p *processes) delay(ref fsm.AttemptRef, until chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.slow = map[string]chan struct{}{ref.String(): until}
+	if p.slow == nil {
+		p.slow = map[string]chan struct{}{}
+	}
+	p.slow[ref.String()] = until
 }
 
 func (p *processes) fail(failing bool) {
