@@ -1,11 +1,17 @@
 package fsm
 
-import "math"
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/ledger"
+	"github.com/rota-scheduler/rota/fsm/memstore"
+)
 
 // load puts a row of a snapshot into a state that has no readers yet.
 func (st *state) load(table string, row any) {
 	if f, ok := row.(*Fire); ok {
-		st.loadFire(f)
+		st.fires.load(st.db, f)
 		return
 	}
 	layoutOf[table].put(st.db, row)
@@ -13,7 +19,7 @@ func (st *state) load(table string, row any) {
 
 // finishLoading publishes what was loaded, and fills the catalog.
 func (st *state) finishLoading() {
-	st.closePage()
+	st.fires.flush(st.db)
 	st.rows = st.db.Publish()
 	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
 		for _, row := range st.rows.Ascend(primaryOf(table), nil, nil) {
@@ -23,21 +29,42 @@ func (st *state) finishLoading() {
 	st.catalog = st.cataloger.Publish()
 }
 
-// loadFire makes each page of the ledger once, since fires come in order.
-func (st *state) loadFire(f *Fire) {
-	if !st.loading.Continues(f) {
-		st.closePage()
-		last, _ := pageFor(st.db.Draft(), fireKey(f.JobKey(), math.MaxInt64))
-		if last != nil && last.Entry(last.Len()-1).At >= f.ScheduledAt { // it is out of order
-			layoutOf[tableFires].put(st.db, f)
-			return
-		}
-	}
-	st.loading.Add(f)
+// fireLoader makes each page of the ledger once, as long as fires come in order. Any rota writes them so.
+type fireLoader struct {
+	open ledger.Builder
+	// full are put into the database at the end. Keys that were made one by one, among the garbage of millions of
+	// rows, would each keep a piece of memory from going back to the system.
+	full []*ledger.Page
+	last *Fire
+	// flushed: further fires are written one by one.
+	flushed bool
 }
 
-func (st *state) closePage() {
-	if p := st.loading.Page(); p != nil {
-		st.db.Set(primaryOf(tableFires), keyOfPage(p), p)
+func (l *fireLoader) load(db *memstore.DB, f *Fire) {
+	if l.last != nil && cmp.Or(catalog.CompareKeys(l.last.JobKey(), f.JobKey()), cmp.Compare(l.last.ScheduledAt, f.ScheduledAt)) >= 0 {
+		l.flush(db)
 	}
+	if l.flushed {
+		layoutOf[tableFires].put(db, f)
+		return
+	}
+	if !l.open.Continues(f) {
+		l.closePage()
+	}
+	l.open.Add(f)
+	l.last = f
+}
+
+func (l *fireLoader) closePage() {
+	if p := l.open.Page(); p != nil {
+		l.full = append(l.full, p)
+	}
+}
+
+func (l *fireLoader) flush(db *memstore.DB) {
+	l.closePage()
+	for _, p := range l.full {
+		db.Set(primaryOf(tableFires), keyOfPage(p), p)
+	}
+	*l = fireLoader{flushed: true}
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
-	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -53,8 +52,8 @@ type state struct {
 	cataloger *catalog.Writer
 	graphs    graphs
 	draft     *draft
-	// loading has the latest fires while the state is filled from a snapshot.
-	loading ledger.Builder
+	// fires belongs to the goroutine that fills the state from a snapshot.
+	fires fireLoader
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
 }

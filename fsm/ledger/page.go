@@ -1,8 +1,8 @@
 package ledger
 
 import (
+	"encoding/binary"
 	"slices"
-	"sort"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -13,8 +13,9 @@ const PageRows = 64
 // Page is at least one row of a job, in the order of their times.
 type Page struct {
 	Job   model.JobKey
-	heads []head
-	// bodies has the rest of each row.
+	times []model.Time
+	kinds []kind
+	// bodies has the rest of each row, behind its length as a uvarint.
 	bodies []byte
 }
 
@@ -32,54 +33,64 @@ type Entry struct {
 // JobKey returns the name of the row's job.
 func (e Entry) JobKey() model.JobKey { return e.page.Job }
 
-// Row unpacks the row, in about 0.1 µs, or 2 µs if it has a cause.
+// Row unpacks the row, in about 0.3 µs, or 2 µs if it has a cause.
 func (e Entry) Row() *model.Fire { return e.page.Row(int(e.place)) }
 
 // Last returns the last time that the row stands for.
 func (e Entry) Last() model.Time {
-	i := int(e.place)
-	return lastOf(e.page.heads[i], e.page.bodies[e.page.start(i):])
+	if !e.Many {
+		return e.At
+	}
+	return lastOf(e.page.body(int(e.place)))
 }
 
 // Len returns the number of rows.
-func (p *Page) Len() int { return len(p.heads) }
+func (p *Page) Len() int { return len(p.times) }
 
 // Entry returns that of the row at a place, from 0.
 func (p *Page) Entry(i int) Entry {
-	h := &p.heads[i]
-	return Entry{h.at, model.Class(h.class), h.flags&many != 0, h.flags&healed != 0, h.flags&late != 0, int8(i), p} //nolint:gosec // see PageRows
+	k := p.kinds[i]
+	return Entry{p.times[i], k.class(), k&many != 0, k&healed != 0, k&late != 0, int8(i), p} //nolint:gosec // see PageRows
 }
 
 // Row unpacks the row at a place. Each call returns a new object.
-func (p *Page) Row(i int) *model.Fire {
-	return new(unpack(p.Job, p.heads[i], p.bodies[p.start(i):p.heads[i].end]))
+func (p *Page) Row(i int) *model.Fire { return new(unpack(p.Job, p.times[i], p.kinds[i], p.body(i))) }
+
+// cut returns the first body, and those behind it.
+func cut(bodies []byte) (first, rest []byte) {
+	length, n := binary.Uvarint(bodies)
+	return bodies[n:][:length], bodies[n:][length:]
 }
 
-// start returns where the body of the row at a place begins.
-func (p *Page) start(i int) uint32 {
-	if i == 0 {
-		return 0
+// from returns the bodies from a place on.
+func (p *Page) from(i int) []byte {
+	rest := p.bodies
+	for range i {
+		_, rest = cut(rest)
 	}
-	return p.heads[i-1].end
+	return rest
+}
+
+func (p *Page) body(i int) []byte {
+	body, _ := cut(p.from(i))
+	return body
 }
 
 // Many returns the latest time that a row for several times reaches; false if the page has no such row.
 func (p *Page) Many() (until model.Time, ok bool) {
-	for i := range p.heads {
-		if h := &p.heads[i]; h.flags&many != 0 {
-			if last := lastOf(*h, p.bodies[p.start(i):]); !ok || last > until {
-				until, ok = last, true
-			}
+	for i, k := range p.kinds {
+		if k&many == 0 {
+			continue
+		}
+		if last := lastOf(p.body(i)); !ok || last > until {
+			until, ok = last, true
 		}
 	}
 	return until, ok
 }
 
 // Search returns the place of the first row that is not before t, and whether it is at t.
-func (p *Page) Search(t model.Time) (int, bool) {
-	i := sort.Search(len(p.heads), func(i int) bool { return p.heads[i].at >= t })
-	return i, i < len(p.heads) && p.heads[i].at == t
-}
+func (p *Page) Search(t model.Time) (int, bool) { return slices.BinarySearch(p.times, t) }
 
 // With returns the page with a row, in the place of one of the same time. p may be nil. If it has no room, the later
 // rows are in a second page.
@@ -116,37 +127,33 @@ func (p *Page) Without(t model.Time) *Page {
 
 // splice returns a copy that has the rows of middle in the place of those from i to before j.
 func (p *Page) splice(i, j int, middle *Page) *Page {
-	from, to := p.start(i), p.start(j)
-	next := &Page{
+	return &Page{
 		Job:    p.Job,
-		heads:  slices.Concat(p.heads[:i], middle.heads, p.heads[j:]),
-		bodies: slices.Concat(p.bodies[:from], middle.bodies, p.bodies[to:]),
+		times:  slices.Concat(p.times[:i], middle.times, p.times[j:]),
+		kinds:  slices.Concat(p.kinds[:i], middle.kinds, p.kinds[j:]),
+		bodies: slices.Concat(p.bodies[:len(p.bodies)-len(p.from(i))], middle.bodies, p.from(j)),
 	}
-	for k := i; k < next.Len(); k++ {
-		if k < i+middle.Len() {
-			next.heads[k].end += from
-		} else {
-			next.heads[k].end += from + middle.start(middle.Len()) - to
-		}
-	}
-	return next
 }
 
 // Builder makes a page of rows that come in order. The zero value is empty.
-type Builder struct{ page Page }
+type Builder struct {
+	page Page
+	body []byte // of the last row
+}
 
 // Continues reports whether a row follows the last one that was added, in the same job, and has room.
 func (b *Builder) Continues(f *model.Fire) bool {
 	n := b.page.Len()
-	return n > 0 && n < PageRows && b.page.Job == f.JobKey() && b.page.heads[n-1].at < f.ScheduledAt
+	return n > 0 && n < PageRows && b.page.Job == f.JobKey() && b.page.times[n-1] < f.ScheduledAt
 }
 
 // Add appends the first row, or one that continues.
 func (b *Builder) Add(f *model.Fire) {
 	p := &b.page
-	h, bodies := pack(p.bodies, f)
-	h.end = uint32(len(bodies)) //nolint:gosec // rows are bounded, far below that
-	p.Job, p.heads, p.bodies = f.JobKey(), append(p.heads, h), bodies
+	var k kind
+	k, b.body = pack(b.body[:0], f)
+	p.Job, p.times, p.kinds = f.JobKey(), append(p.times, f.ScheduledAt), append(p.kinds, k)
+	p.bodies = append(binary.AppendUvarint(p.bodies, uint64(len(b.body))), b.body...)
 }
 
 // Page returns the rows that were added, nil if there are none, and empties the builder.
@@ -155,7 +162,7 @@ func (b *Builder) Page() *Page {
 	if p.Len() == 0 {
 		return nil
 	}
-	full := &Page{p.Job, slices.Clone(p.heads), slices.Clone(p.bodies)}
-	p.heads, p.bodies = p.heads[:0], p.bodies[:0]
+	full := &Page{p.Job, slices.Clone(p.times), slices.Clone(p.kinds), slices.Clone(p.bodies)}
+	p.times, p.kinds, p.bodies = p.times[:0], p.kinds[:0], p.bodies[:0]
 	return full
 }

@@ -8,19 +8,16 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// head is what filters and sums ask of a row, so that counting unpacks none.
-type head struct {
-	at model.Time
-	// end is where the row's body ends in its page.
-	end   uint32
-	class int16
-	flags flags
-}
+// kind is the class of a row in its low 12 bits, and flags. With the time it is all that filters and sums ask
+// for, so that counting unpacks no row.
+type kind uint16
 
-type flags uint8
+const classBits = 12
+
+func (k kind) class() model.Class { return model.Class(k & (1<<classBits - 1)) }
 
 const (
-	many flags = 1 << iota
+	many kind = 1 << (classBits + iota)
 	healed
 	late
 	// whole: the body is the row as a snapshot has it, less the name of its job; with many, behind its last time.
@@ -34,37 +31,34 @@ const (
 	lastBytes   = 8
 )
 
-// lastOf returns the last time that a row stands for.
-func lastOf(h head, body []byte) model.Time {
-	if h.flags&many == 0 {
-		return h.at
-	}
+// lastOf returns the last time of a row that stands for many.
+func lastOf(body []byte) model.Time {
 	return model.Time(binary.BigEndian.Uint64(body)) //nolint:gosec // it was a Time
 }
 
-// pack appends the body of a row, and returns its head, less the end.
-func pack(body []byte, f *model.Fire) (head, []byte) {
-	h := head{at: f.ScheduledAt, class: int16(f.Class())} //nolint:gosec // a class has 12 bits
+// pack appends the body of a row, and returns its kind.
+func pack(body []byte, f *model.Fire) (kind, []byte) {
+	k := kind(f.Class()) //nolint:gosec // it has classBits
 	if f.Until > f.ScheduledAt || f.Count > 1 {
-		h.flags |= many
+		k |= many
 	}
 	if f.Healed > 0 {
-		h.flags |= healed
+		k |= healed
 	}
 	if f.Late() {
-		h.flags |= late
+		k |= late
 	}
 	// Whatever a row has, in fields of today or later ones: the short form is taken only if all of it comes back.
-	if plain, ok := appendPlain(body, f); ok && unpack(f.JobKey(), h, plain[len(body):]) == *f {
-		return h, plain
+	if plain, ok := appendPlain(body, f); ok && unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):]) == *f {
+		return k, plain
 	}
-	h.flags |= whole
-	if h.flags&many != 0 {
+	k |= whole
+	if k&many != 0 {
 		body = binary.BigEndian.AppendUint64(body, uint64(f.Last())) //nolint:gosec // lastOf turns it back
 	}
 	nameless := *f
 	nameless.Namespace, nameless.Job = "", ""
-	return h, model.Append(body, &nameless)
+	return k, model.Append(body, &nameless)
 }
 
 // appendPlain appends what a fire has that made a run, and about which there is nothing else to say.
@@ -80,9 +74,9 @@ func appendPlain(b []byte, f *model.Fire) ([]byte, bool) {
 	return binary.AppendVarint(b, int64(f.EndedAt-f.StartedAt)), true
 }
 
-func unpack(job model.JobKey, h head, body []byte) model.Fire {
-	if h.flags&whole != 0 {
-		if h.flags&many != 0 {
+func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
+	if k&whole != 0 {
+		if k&many != 0 {
 			body = body[lastBytes:]
 		}
 		f := new(model.Fire)
@@ -93,7 +87,7 @@ func unpack(job model.JobKey, h head, body []byte) model.Fire {
 		return *f
 	}
 	var id ulid.ULID
-	_ = id.SetTime(uint64(h.at / 1e6)) //nolint:gosec // pack has compared what comes of a time that no ID can hold
+	_ = id.SetTime(uint64(at / 1e6)) //nolint:gosec // pack has compared what comes of a time that no ID can hold
 	body = body[copy(id[idTimeBytes:], body):]
 	version, n := binary.Uvarint(body)
 	next := func() int64 {
@@ -102,13 +96,13 @@ func unpack(job model.JobKey, h head, body []byte) model.Fire {
 		number, n = binary.Varint(body)
 		return number
 	}
-	class := model.Class(h.class)
+	class := k.class()
 	f := model.Fire{
-		Namespace: job.Namespace, Job: job.Name, ScheduledAt: h.at, Version: version, RunID: id.String(),
+		Namespace: job.Namespace, Job: job.Name, ScheduledAt: at, Version: version, RunID: id.String(),
 		Outcome: class.Outcome(), Reason: class.Reason(), Result: class.Result(),
 	}
 	f.Schedule = int(next())
-	f.StartedAt = h.at + model.Time(next())
+	f.StartedAt = at + model.Time(next())
 	f.EndedAt = f.StartedAt + model.Time(next())
 	return f
 }
