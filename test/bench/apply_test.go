@@ -3,6 +3,8 @@ package bench
 import (
 	"context"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,7 +51,7 @@ func TestApplyOneByOne(t *testing.T) {
 	jobs := size(24_000, 160)
 	c := cluster.Start(t, cluster.Options{})
 	list := specs(jobs, "one", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
-	syncs, leader, before := syncRate(t), c.Leader().Client(), used(t, c)
+	floor, leader, before := requestRate(t, clients), c.Leader().Client(), used(t, c)
 	var wg sync.WaitGroup
 	start := time.Now()
 	for own := range slices.Chunk(list, jobs/clients) {
@@ -65,9 +67,35 @@ func TestApplyOneByOne(t *testing.T) {
 	wg.Wait()
 	rate := float64(jobs) / time.Since(start).Seconds()
 	spent := used(t, c).sub(before)
-	reached(t, goalApply, rate, fmt.Sprintf("%d clients, %s of the agents' processor time each; the disk syncs %.0f/s",
-		clients, (spent.agents()/time.Duration(jobs)).Round(time.Microsecond), syncs))
+	reached(t, goalApply, rate, fmt.Sprintf("%.0f%% of %.0f empty requests a second from %d clients; %s of the agents' processor time each",
+		100*rate/floor, floor, clients, (spent.agents()/time.Duration(jobs)).Round(time.Microsecond)))
 	logEach(t, spent, jobs)
+}
+
+// requestRate is how many times a second so many clients are answered by an HTTP server that does nothing.
+func requestRate(t *testing.T, clients int) float64 {
+	t.Helper()
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	defer server.Close()
+	transport := &http.Transport{MaxIdleConnsPerHost: clients}
+	defer transport.CloseIdleConnections()
+	var wg sync.WaitGroup
+	each, start := size(1000, 5), time.Now()
+	for range clients {
+		wg.Go(func() {
+			for range each {
+				request, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL, nil)
+				answer, err := transport.RoundTrip(request)
+				if err != nil {
+					t.Error(err)
+					return
+				}
+				answer.Body.Close()
+			}
+		})
+	}
+	wg.Wait()
+	return float64(clients*each) / time.Since(start).Seconds()
 }
 
 // applyOne applies a job. If the leader changes it asks again, which changes nothing.

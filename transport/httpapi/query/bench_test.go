@@ -17,7 +17,7 @@ import (
 )
 
 // BenchmarkQuestions asks states with ten outcomes for each job. The floor is one pass over the rows of the ledger,
-// which each question would take without the catalog. A million jobs take 15 GiB: ROTA_BENCH=million.
+// which each question would take without the catalog. A million jobs take several GiB: ROTA_BENCH=million.
 func BenchmarkQuestions(b *testing.B) {
 	for _, jobs := range []int{10_000, 100_000, 1_000_000} {
 		b.Run(fmt.Sprint("jobs=", jobs), func(b *testing.B) {

@@ -13,6 +13,7 @@
 //     leader that is stuck in a write goes on sending heartbeats and would
 //     otherwise keep its followers waiting for ever; and after a failed fsync
 //     nobody knows what the disk holds, so nothing is written after one.
+//   - A start replays some seconds of the log at most, however large its entries are: see replay.go.
 //   - Each gain of leadership is a Term: an epoch that only grows and a context
 //     that ends with it, so that work begun in one term cannot act in another.
 //   - Calls take a context. Their errors tell "surely not in the log"

@@ -1,0 +1,28 @@
+package main
+
+var storeMutants = []mutant{
+	{
+		name: "watch-forgets", breaks: "a watch that is older than the remembered commits is compared with those that are left.",
+		promise: "a loop is woken by each change of what it has read (P2).",
+		edits:   []edit{{"fsm/memstore/watch.go", ` || len(w.read) > 0 && h.count-w.compared > keptCommits`, ``}},
+		test:    "^TestWatchMissesNothing$", in: "./fsm/memstore",
+	},
+	{
+		name: "fire-unwatched", breaks: "a fire that is written within its page wakes no watch of that fire.",
+		promise: "a loop is woken by each change of what it has read (P2).",
+		edits:   []edit{{"fsm/firepages.go", "\tdb.Touch(x.index.number, key)\n", ``}},
+		test:    "^TestWatch$", in: "./fsm",
+	},
+	{
+		name: "packed-short", breaks: "every fire with a run is packed in the short form, whatever else it has.",
+		promise: "an outcome is kept with its reason (P2).",
+		edits:   []edit{{"fsm/ledger/row.go", ` && unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):]) == *f`, ``}},
+		test:    "^TestEveryFieldOfAFireIsKept$", in: "./fsm",
+	},
+	{
+		name: "cache-keeps-deleted", breaks: "entries that were cut off the log are still read from its cache.",
+		promise: "replicas are identical (P6).",
+		edits:   []edit{{"cmd/rota/agent/raftnode/logcache.go", "\tc.entries, c.bytes = nil, 0\n\tc.mu.Unlock()", "\tc.mu.Unlock()"}},
+		test:    "^TestLogCache$", in: "./cmd/rota/agent/raftnode",
+	},
+}
