@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// BundlePath takes several forwarded requests in one: see [ServeBundle].
+// BundlePath takes several forwarded requests in one: see [BundleServer].
 const BundlePath = "/v1/internal/bundle"
 
 const (

@@ -29,7 +29,7 @@ func bundleLeader(t *testing.T, link *Link, h http.HandlerFunc) (addr string, bu
 			return
 		}
 		bundles.Add(1)
-		if err := ServeBundle(w, r, h); err != nil {
+		if err := new(BundleServer).Serve(w, r, h); err != nil {
 			t.Error(err)
 		}
 	})})
@@ -197,10 +197,38 @@ func TestNothingOfABadBundleIsServed(t *testing.T) {
 		"too many":   bytes.Repeat(good, maxBundled),
 	} {
 		r := httptest.NewRequest(http.MethodPost, BundlePath, io.MultiReader(bytes.NewReader(good), bytes.NewReader(bad)))
-		err := ServeBundle(httptest.NewRecorder(), r, http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Errorf("%s: served", name) }))
+		err := new(BundleServer).Serve(httptest.NewRecorder(), r, http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Errorf("%s: served", name) }))
 		if !errors.Is(err, errBadMessage) {
 			t.Errorf("%s: %v", name, err)
 		}
+	}
+}
+
+func TestBundledRequestsAreBounded(t *testing.T) {
+	var server BundleServer
+	one := message{head: []string{http.MethodPost, "/", "host"}, header: http.Header{}}
+	serve := func(requests int, h http.HandlerFunc) error {
+		body := bytes.NewReader(bytes.Repeat(one.encode(nil), requests))
+		return server.Serve(httptest.NewRecorder(), httptest.NewRequestWithContext(t.Context(), http.MethodPost, BundlePath, body), h)
+	}
+	var begun, bundles sync.WaitGroup
+	begun.Add(maxServedBundled)
+	release := make(chan struct{})
+	for range maxServedBundled / maxBundled {
+		bundles.Go(func() {
+			if err := serve(maxBundled, func(http.ResponseWriter, *http.Request) { begun.Done(); <-release }); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	begun.Wait()
+	if err := serve(1, echoBody); !errors.Is(err, errBundlesBusy) {
+		t.Errorf("one more: %v", err)
+	}
+	close(release)
+	bundles.Wait()
+	if err := serve(1, echoBody); err != nil {
+		t.Errorf("afterwards: %v", err)
 	}
 }
 

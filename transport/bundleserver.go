@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"runtime"
 	"strconv"
+	"sync/atomic"
 	"time"
 )
 
@@ -17,15 +18,27 @@ const (
 	maxBundledRequest = maxBundledBody + 2*maxHeaderBytes
 	// maxBundledAnswer is far above the answer for a run of the most tasks.
 	maxBundledAnswer = 64 << 20
+	// maxServedBundled bounds the requests of all bundles that are being served. Others are bounded by their connections.
+	maxServedBundled = 1024
 )
 
-// ServeBundle answers a request for BundlePath. It gives each request of the bundle to next as if that had come by
+// errBundlesBusy refuses a bundle. The node that has sent it then sends its requests one by one.
+var errBundlesBusy = errors.New("too many bundled requests are being served")
+
+// BundleServer serves bundles. The zero value is ready, and may be used concurrently.
+type BundleServer struct{ serving atomic.Int64 }
+
+// Serve answers a request for BundlePath. It gives each request of the bundle to next as if that had come by
 // itself over the same connection, so next checks each one's credential. They are served side by side, and a slow one
 // holds up no other. If there is an error, nothing was served and nothing written.
-func ServeBundle(w http.ResponseWriter, r *http.Request, next http.Handler) error {
+func (s *BundleServer) Serve(w http.ResponseWriter, r *http.Request, next http.Handler) error {
 	requests, err := unbundle(r)
 	if err != nil {
 		return err
+	}
+	defer s.serving.Add(-int64(len(requests)))
+	if s.serving.Add(int64(len(requests))) > maxServedBundled {
+		return errBundlesBusy
 	}
 	answers := make(chan []byte, len(requests))
 	for i, req := range requests {

@@ -49,6 +49,7 @@ type API struct {
 	anonymous anonymous
 	limits    limits
 	unsent    *unsent
+	bundles   transport.BundleServer
 	encoder   readEncoder
 	handler   http.Handler
 	// openAPI returns the document that describes the API.

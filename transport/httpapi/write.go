@@ -48,7 +48,7 @@ func (a *API) forwardBy(forwarder http.Handler, w http.ResponseWriter, r *http.R
 
 // serveBundle serves the requests that another node has forwarded together. Each is admitted by itself.
 func (a *API) serveBundle(w http.ResponseWriter, r *http.Request) error {
-	if err := transport.ServeBundle(w, r, a); err != nil {
+	if err := a.bundles.Serve(w, r, a); err != nil {
 		return badRequest("%s", err)
 	}
 	return nil
