@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"net/netip"
 	"sync"
 	"syscall"
 	"time"
@@ -240,7 +241,7 @@ func (s *StreamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (n
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	node, addr := splitAddr(string(address))
-	if node == "" && addr == s.Addr().String() {
+	if node == "" && s.isOwn(addr) {
 		return s.dialSelf(ctx)
 	}
 	conn, err := s.open(ctx, node, addr)
@@ -248,6 +249,14 @@ func (s *StreamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (n
 		return nil, fmt.Errorf("raft connection to %s: %w", addr, err)
 	}
 	return conn, conn.SetDeadline(time.Time{})
+}
+
+// isOwn reports whether an address is the advertised one, however an IPv6 address is written.
+func (s *StreamLayer) isOwn(addr string) bool {
+	if parsed, err := netip.ParseAddrPort(addr); err == nil {
+		addr = netip.AddrPortFrom(parsed.Addr().Unmap(), parsed.Port()).String()
+	}
+	return addr == s.Addr().String()
 }
 
 // dialSelf connects raft to itself. Over the network that is refused: a caller with this node's

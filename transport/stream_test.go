@@ -229,3 +229,12 @@ func TestRaftDecoderOnHugeLengths(t *testing.T) {
 		t.Errorf("a few hundred bytes made the decoder allocate %d MiB", grown>>20)
 	}
 }
+
+func TestOwnAddressInAnySpelling(t *testing.T) {
+	s := &StreamLayer{cfg: StreamConfig{Advertise: &net.TCPAddr{IP: net.ParseIP("fd00::a"), Port: 7701}}}
+	for addr, want := range map[string]bool{"[fd00::a]:7701": true, "[FD00:0:0::A]:7701": true, "[fd00::a]:7702": false, "other:7701": false} {
+		if s.isOwn(addr) != want {
+			t.Errorf("%s is its own: %v", addr, !want)
+		}
+	}
+}

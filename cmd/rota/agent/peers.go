@@ -26,7 +26,7 @@ type peers struct {
 	members      membership.MemberSource
 	watch        func(ctx context.Context, id, addr string) <-chan transport.PeerEvent
 	incarnations *incarnations
-	// died hears of each note, on a goroutine of its own, and returns when ctx ends.
+	// died hears of each note, on a goroutine of its own. It waits no longer once ctx has ended.
 	died   func(ctx context.Context, id string)
 	logger *slog.Logger
 

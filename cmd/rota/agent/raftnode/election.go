@@ -45,8 +45,8 @@ func (n *Node) noteLeader(o *raft.Observation) bool {
 // gives those before it Timings.Election more: they may be slow, or down, or run an older program. It waits
 // half as long if it has refused a candidate, which lacks entries. If all fail, raft's timeouts elect a leader.
 //
-// It returns when this node has stood or need not, or when ctx ends. A wrong proof costs an election, and
-// no safety.
+// It returns when this node has stood or need not, or when ctx ends; a request to stand that is under way by then
+// ends with the timeout of the transport at the latest. A wrong proof costs an election, and no safety.
 func (n *Node) PeerDied(ctx context.Context, peer string) {
 	turn := turnOf(n.Servers(), raft.ServerID(n.announcer.self.ID), raft.ServerID(peer))
 	last := n.lastLeader.Load()
@@ -54,10 +54,10 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 		return
 	}
 	half := time.Duration(turn) * n.timings.Election / 2
-	if !n.undecidedAfter(ctx, half, peer) {
+	if !n.undecidedAfter(ctx, half, last) {
 		return
 	}
-	if refused := n.raft.CurrentTerm() > last.term; !refused && !n.undecidedAfter(ctx, half, peer) {
+	if refused := n.raft.CurrentTerm() > last.term; !refused && !n.undecidedAfter(ctx, half, last) {
 		return
 	}
 	n.logger.Info("the leader's agent is gone; asking for votes", "leader", peer, "turn", turn)
@@ -68,7 +68,7 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 
 // undecidedAfter waits, and reports whether this node is then still a follower that knows no leader but the
 // dead one, and has given no vote since its last contact with that.
-func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead string) bool {
+func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead *lastLeader) bool {
 	select {
 	case <-ctx.Done():
 		return false
@@ -79,7 +79,8 @@ func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead stri
 	leader, _ := n.Leader()
 	last := n.lastLeader.Load()
 	hasVoted := leader == "" && n.raft.LastContact().After(last.contact) // to raft a vote is contact
-	return ctx.Err() == nil && n.raft.State() == raft.Follower && last.id == dead && !hasVoted
+	leadsAgain := leader != "" && last.term != dead.term                 // its next process may have been elected by now
+	return ctx.Err() == nil && n.raft.State() == raft.Follower && last.id == dead.id && !hasVoted && !leadsAgain
 }
 
 // turnOf returns how many voters stand before self when the leader is dead; -1 if self has no vote.

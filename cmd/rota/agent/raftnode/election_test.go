@@ -120,6 +120,32 @@ func TestASlowElectionIsNotUndone(t *testing.T) {
 	}
 }
 
+// TestALeaderThatIsBackStays: the node whose death was proven leads again, in a newer term, before the last voter's turn.
+func TestALeaderThatIsBackStays(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		nodes := simCluster(t, 5)
+		defer simShutdown(t, nodes)
+		old := simLeader(t, nodes)
+		rest := slices.DeleteFunc(slices.Clone(nodes), func(n *simNode) bool { return n == old })
+		time.Sleep(time.Second)
+		var notified sync.WaitGroup
+		notified.Go(func() { rest[3].PeerDied(t.Context(), string(old.trans.LocalAddr())) })
+		synctest.Wait()
+		for _, step := range [][2]*simNode{{old, rest[0]}, {rest[0], old}} {
+			to := step[1].trans.LocalAddr()
+			if err := step[0].Raft().LeadershipTransferToServer(raft.ServerID(to), to).Error(); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+		term := old.CurrentTerm()
+		notified.Wait()
+		if time.Sleep(time.Second); !old.IsLeader() || old.CurrentTerm() != term {
+			t.Errorf("it led in term %d, and the term is %d now", term, old.CurrentTerm())
+		}
+	})
+}
+
 func TestTurnOf(t *testing.T) {
 	servers := []raft.Server{{ID: "a"}, {ID: "b", Suffrage: raft.Nonvoter}, {ID: "leader"}, {ID: "c"}}
 	for self, want := range map[raft.ServerID]int{"a": 0, "b": -1, "c": 1, "removed": -1} {
