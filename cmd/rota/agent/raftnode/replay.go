@@ -13,11 +13,12 @@ import (
 // Raft makes a snapshot after so many entries. But one entry may hold a thousand jobs, or a whole backup: a
 // cluster that works at night only would take weeks to get there, and apply all of them again at each start. So a
 // snapshot is also made when applying what came after the last has taken maxReplay. That waits for a lull, in
-// which less than a lullShare of it was added within a replayCheck.
+// which Apply has taken less than lullReplay within a replayCheck. Under more load raft's own count is soon reached.
 const (
 	maxReplay   = 2 * time.Second
 	replayCheck = 10 * time.Second
-	lullShare   = 50
+	replayRetry = 5 * time.Minute
+	lullReplay  = 50 * time.Millisecond
 )
 
 // timedFSM adds up the time that Apply has taken since the last snapshot.
@@ -43,16 +44,18 @@ func (f *timedFSM) Restore(snapshot io.ReadCloser) error {
 }
 
 // boundReplay calls snapshot when one is due, until ctx ends.
-func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Context)) {
-	for before := time.Duration(0); ; {
+func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Context) (made bool)) {
+	for before, pause := time.Duration(0), replayCheck; ; {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(replayCheck):
+		case <-time.After(pause):
 		}
 		replay := time.Duration(f.replay.Load())
-		if replay >= maxReplay && (replay-before).Abs() < replay/lullShare {
-			snapshot(ctx)
+		pause = replayCheck
+		if replay >= maxReplay && replay-before < lullReplay && !snapshot(ctx) {
+			f.replay.Store(int64(replay)) // raft may refuse after it has asked the FSM
+			pause = replayRetry
 		}
 		before = replay
 	}
@@ -64,10 +67,12 @@ func (n *Node) boundReplay(fsm *timedFSM) (stop func()) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		fsm.boundReplay(ctx, func(ctx context.Context) {
-			if err := n.Snapshot(ctx); err != nil && ctx.Err() == nil && !errors.Is(err, raft.ErrNothingNewToSnapshot) {
-				n.logger.Warn("no snapshot was made: the next start of this node takes longer", "error", err)
+		fsm.boundReplay(ctx, func(ctx context.Context) bool {
+			err := n.Snapshot(ctx)
+			if err != nil && ctx.Err() == nil && !errors.Is(err, raft.ErrNothingNewToSnapshot) {
+				n.logger.Warn("no snapshot was made: a start of this node takes longer; trying again", "in", replayRetry, "error", err)
 			}
+			return err == nil
 		})
 	}()
 	return func() {

@@ -23,14 +23,15 @@ func (sleepingFSM) Snapshot() (raft.FSMSnapshot, error) { return nil, raft.ErrNo
 func TestReplayIsBounded(t *testing.T) {
 	for name, c := range map[string]struct {
 		entries, millis uint64
-		want            int
+		refused, want   int
 	}{
-		"little":     {10, 100, 0},
-		"much":       {5, 500, 1},
-		"never over": {200, 500, 0},
+		"little":     {10, 100, 0, 0},
+		"much":       {5, 500, 0, 1},
+		"refused":    {5, 500, 1, 2},
+		"never over": {4000, 500, 0, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), 90*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Minute)
 			defer cancel()
 			fsm, snapshots, applied := &timedFSM{FSM: sleepingFSM{}}, 0, make(chan struct{})
 			go func() {
@@ -39,9 +40,10 @@ func TestReplayIsBounded(t *testing.T) {
 					fsm.Apply(&raft.Log{Index: c.millis})
 				}
 			}()
-			fsm.boundReplay(ctx, func(context.Context) {
+			fsm.boundReplay(ctx, func(context.Context) bool {
 				snapshots++
 				_, _ = fsm.Snapshot()
+				return snapshots > c.refused
 			})
 			if <-applied; snapshots != c.want {
 				t.Errorf("%s: %d snapshots, want %d", name, snapshots, c.want)
