@@ -36,7 +36,7 @@ func pagedRow(job JobKey, at Time, kind int) *Fire {
 	case 0:
 		f.Outcome, f.Reason, f.Until, f.Count, f.Cause = OutcomeSkipped, ReasonMissed, at+90, 3, &model.Cause{Kind: model.CauseNoLeader}
 	case 1:
-		f.Outcome, f.Reason = OutcomeSkipped, ReasonPaused
+		f.Outcome, f.Reason = OutcomeSkipped, model.SkipReasons()[int(at)%len(model.SkipReasons())]
 	default:
 		f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = OutcomeRan, FireRunID(job, 1, at), RunSucceeded, at+1, at+Time(kind)
 	}
@@ -113,7 +113,8 @@ func (m *pagedLedger) checkCatalog(t *rapid.T, v *View) {
 		q.After = pagedRow(rapid.SampledFrom(pagedJobs).Draw(t, "after job"), draw("after"), 1)
 	}
 	if rapid.Bool().Draw(t, "skipped") {
-		q.Class = func(c model.Class) bool { return c.Outcome() == OutcomeSkipped }
+		reason := rapid.SampledFrom(model.SkipReasons()).Draw(t, "reason")
+		q.Class = func(c model.Class) bool { return c.Reason() == reason }
 	}
 	q.Many = rapid.IntRange(0, 4).Draw(t, "many") == 0
 	want := m.sorted(func(f *Fire) bool { return q.Matches(f) && (!q.Many || f.Count > 1) })

@@ -22,6 +22,10 @@ type page struct {
 	first, last model.Time
 	// many: a row stands for several times. It may reach into a range from long before it.
 	many bool
+	// classes has those of its rows, so that a rare outcome is found without a look at the others. If they are
+	// more than fit, count is beyond them.
+	count   uint8
+	classes [7]int16
 	owner
 	rows *ledger.Page
 }
@@ -31,7 +35,23 @@ func pageOf(rows *ledger.Page) page {
 	if until, ok := rows.Many(); ok {
 		p.last, p.many = max(p.last, until), true
 	}
+	for i := 0; i < rows.Len() && int(p.count) <= len(p.classes); i++ {
+		class := int16(rows.Entry(i).Class) //nolint:gosec // it has 12 bits
+		if slices.Contains(p.classes[:p.count], class) {
+			continue
+		}
+		if int(p.count) < len(p.classes) {
+			p.classes[p.count] = class
+		}
+		p.count++
+	}
 	return p
+}
+
+// mayHave reports whether a row may be of a class that is chosen.
+func (p *page) mayHave(chosen func(model.Class) bool) bool {
+	return chosen == nil || int(p.count) > len(p.classes) ||
+		slices.ContainsFunc(p.classes[:p.count], func(c int16) bool { return chosen(model.Class(c)) })
 }
 
 // lessPage orders by the last time, the newest first, then by job.
@@ -85,6 +105,9 @@ func (q *FireQuery) within(p page) iter.Seq[ledger.Entry] {
 	return func(yield func(ledger.Entry) bool) {
 		end := q.End()
 		if p.first >= end || p.last < q.From || q.Many && !p.many || q.After != nil && p.first > q.After.ScheduledAt {
+			return
+		}
+		if !p.mayHave(q.Class) {
 			return
 		}
 		if a := q.After; a != nil && a.ScheduledAt < end {

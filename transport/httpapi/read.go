@@ -182,9 +182,7 @@ func (a *API) await(ctx context.Context, read reader, after uint64) (reply, uint
 
 // changed waits until what the view has read changes. It gives up when ctx ends;
 // after a short pause if the index has moved past the client's already; and,
-// unless the rows are dated, when it moves while nothing changes: an entry's
-// rows become visible a moment before its index does, so that there may be no
-// channel left to wait for.
+// unless the rows are dated, when it moves while nothing changes.
 func (a *API) changed(ctx context.Context, v *fsm.View, dated, moved bool) bool {
 	limit := a.limits.recheck
 	if moved {

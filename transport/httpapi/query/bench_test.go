@@ -46,8 +46,11 @@ func questions(s *State) map[string]func() {
 				_ = slices.Collect(s.Fires(j.Key()))
 			}
 		},
-		"why":         func() { s.WhyJob(s.Catalog().Job(fsmtest.Key("job-0000049")), time.UTC) },
-		"fires":       func() { s.Catalog().NewestFires(catalog.FireQuery{Jobs: all, Range: day, Class: missed}, 100) },
+		"why":   func() { s.WhyJob(s.Catalog().Job(fsmtest.Key("job-0000049")), time.UTC) },
+		"fires": func() { s.Catalog().NewestFires(catalog.FireQuery{Jobs: all, Range: day, Class: missed}, 100) },
+		"fires-none": func() {
+			s.Catalog().NewestFires(catalog.FireQuery{Class: func(model.Class) bool { return false }}, 100)
+		},
 		"fires-label": func() { s.Catalog().NewestFires(catalog.FireQuery{Jobs: team}, 100) },
 		"runs": func() {
 			s.Catalog().NewestRuns(catalog.RunQuery{Range: day, Node: "n2", States: []fsm.RunState{fsm.RunFailed}}, 100)

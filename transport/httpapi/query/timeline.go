@@ -238,7 +238,9 @@ func (t *timeline) listItems() {
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].Bins = nil
 	}
-	slices.SortStableFunc(t.kept, func(a, b placed) int { return cmp.Or(a.row-b.row, cmp.Compare(a.due, b.due)) })
+	slices.SortStableFunc(t.kept, func(a, b placed) int {
+		return cmp.Or(a.row-b.row, cmp.Compare(a.due, b.due), catalog.CompareKeys(a.jobKey(), b.jobKey()))
+	})
 	n := len(t.kept)
 	out := &api.TimelineItems{
 		Row: make([]int, n), Job: make([]string, n), Due: make([]int64, n), Start: make([]int64, n), End: make([]int64, n),
