@@ -99,8 +99,8 @@ func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 // being applied.
 func (s *Store) Read() *View { return s.state.Load().view() }
 
-// Watch returns a view that remembers what is read through it, for [View.Changed] and
-// [View.Wait]. A restore counts as a change of everything.
+// Watch returns a view that remembers what is read through it, for [View.Wait].
+// A restore counts as a change of everything.
 func (s *Store) Watch() *View {
 	v := s.Read()
 	v.watch = v.rows.Watch()

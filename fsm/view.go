@@ -30,19 +30,14 @@ func (v *View) Catalog() *catalog.Catalog { return v.catalog }
 // Index is the log index up to which the view has applied.
 func (v *View) Index() uint64 { return v.index }
 
-// Changed reports whether anything that was read through a view from Store.Watch has changed since. It may
-// do so for nothing if the view is many entries old.
-func (v *View) Changed() bool { return v.watch.Changed() }
+// Watched returns what is watched of a view from Store.Watch. Unlike the view it keeps no old state in memory.
+func (v *View) Watched() *memstore.Watch { return v.watch }
 
-// Wait returns nil once Changed would report a change, or one of the other channels can be read, and the error
-// of ctx if that ends first. Channels may be nil.
+// Wait returns nil once something has changed that was read through a view from Store.Watch, or one of the other
+// channels can be read, and the error of ctx if that ends first. Channels may be nil. It may return for nothing.
 func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {
 	return v.watch.Wait(ctx, others...)
 }
-
-// Watched returns how many rows and ranges a view from Store.Watch has read. While it waits, each costs every
-// entry of the log a comparison.
-func (v *View) Watched() int { return v.watch.Len() }
 
 // get returns the object of that key, or nil.
 func get[T any](v *View, table string, key []byte) *T {

@@ -52,11 +52,11 @@ func TestWatch(t *testing.T) {
 			l.fired("other", on("n2"))
 			v := l.store.Watch()
 			c.read(v)
-			if v.Changed() {
+			if v.Watched().Changed() {
 				t.Fatal("changed before anything happened")
 			}
 			c.change(l)
-			if v.Changed() != c.want {
+			if v.Watched().Changed() != c.want {
 				t.Errorf("changed is %v, want %v", !c.want, c.want)
 			}
 		})
@@ -75,10 +75,10 @@ func TestRestoreWakesEveryWatcher(t *testing.T) {
 	if err := l.store.Restore(io.NopCloser(bytes.NewReader(data))); err != nil {
 		t.Fatal(err)
 	}
-	if !idle.Changed() || !reading.Changed() {
+	if !idle.Watched().Changed() || !reading.Watched().Changed() {
 		t.Error("a watcher of the state before the restore sleeps on")
 	}
-	if v := l.store.Watch(); v.Job(key("job-1")) == nil || v.Changed() {
+	if v := l.store.Watch(); v.Job(key("job-1")) == nil || v.Watched().Changed() {
 		t.Error("the restored state does not serve new watchers")
 	}
 }

@@ -247,7 +247,7 @@ func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 		if len(decisions) != 1 || decisions[0].Job.Name != "soon" {
 			t.Errorf("%d decisions", len(decisions))
 		}
-		if n := v.Watched(); n > 10 {
+		if n := v.Watched().Len(); n > 10 {
 			t.Errorf("%d places of the store were read for one due fire", n)
 		}
 	})

@@ -125,7 +125,7 @@ func (w *Watch) concerns(c *changes) bool {
 	return slices.ContainsFunc(w.read, func(i interest) bool { return i.index == c.index && c.has(i.prefix) })
 }
 
-// Changed reports whether something that is watched has changed since the snapshot. It does not wait.
+// Changed reports whether something that is watched has changed since the snapshot, or may have. It does not wait.
 func (w *Watch) Changed() bool {
 	w.history.mu.Lock()
 	defer w.history.mu.Unlock()

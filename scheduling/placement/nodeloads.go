@@ -136,7 +136,7 @@ func (l *NodeLoads) of(node string) *nodeLoad {
 		known = last.known
 	}
 	v := l.store.Watch()
-	read := &watchedLoad{nodeLoad: readNodeLoad(v, l.store.Read(), node, known), known: known, changed: v.Changed}
+	read := &watchedLoad{nodeLoad: readNodeLoad(v, l.store.Read(), node, known), known: known, changed: v.Watched().Changed}
 	l.nodes[node] = read
 	return read.nodeLoad
 }
