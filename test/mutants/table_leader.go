@@ -76,7 +76,7 @@ var leaderMutants = []mutant{
 		name: "schedule-cache", breaks: "compiled schedules are kept by name and version, which begins anew once a job was deleted.",
 		promise: "one outcome a fire (P2).",
 		edits:   []edit{{"scheduling/schedules.go", ` && known.from == spec`, ``}},
-		test:    "^TestKeptSchedules$/^applied-again", in: "./test/sim",
+		test:    "^TestCompiledSchedulesFollowTheSpec$", in: "./scheduling",
 	},
 	{
 		name: "shared-instant", breaks: "the schedule that stands first in the file decides a fire time for the others.",
