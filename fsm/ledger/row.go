@@ -87,7 +87,7 @@ func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
 		return *f
 	}
 	var id ulid.ULID
-	_ = id.SetTime(uint64(at / 1e6)) //nolint:gosec // pack has compared what comes of a time that no ID can hold
+	_ = id.SetTime(uint64(at / 1e6)) //nolint:gosec // if no ID can hold the time, pack has stored the row whole
 	body = body[copy(id[idTimeBytes:], body):]
 	version, n := binary.Uvarint(body)
 	next := func() int64 {
