@@ -11,6 +11,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -118,8 +120,6 @@ func (r *Reconciler) Run(ctx context.Context) error {
 	pilot.Start(ctx)
 	defer func() { <-pilot.Stop() }()
 
-	ticker := time.NewTicker(r.cfg.Interval)
-	defer ticker.Stop()
 	for {
 		members, changed := r.cfg.Members.Watch()
 		if err := r.pass(ctx, members); err != nil && ctx.Err() == nil {
@@ -128,7 +128,7 @@ func (r *Reconciler) Run(ctx context.Context) error {
 		}
 		select {
 		case <-changed:
-		case <-ticker.C:
+		case <-tick.After(r.cfg.Interval):
 		case <-ctx.Done():
 			return nil
 		}

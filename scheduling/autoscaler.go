@@ -2,11 +2,11 @@ package scheduling
 
 import (
 	"context"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // NodeProvider adds and removes machines. A call may be repeated with the same
@@ -24,17 +24,10 @@ const scaleEvery = 4
 
 // autoscale grows and shrinks the cluster.
 func (l *Leader) autoscale(ctx context.Context) error {
-	tick := time.NewTicker(scaleEvery * l.Timing.Heartbeat)
-	defer tick.Stop()
 	var samples []LoadSample
 	var correction fsm.Duration
 	hindrance := ""
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, scaleEvery*l.Timing.Heartbeat) {
 		v := l.Store.Read()
 		s := v.Settings()
 		if correction != v.Correction() { // the samples are of another clock
@@ -57,6 +50,7 @@ func (l *Leader) autoscale(ctx context.Context) error {
 			}
 		}
 	}
+	return nil
 }
 
 // trimSamples keeps what lies within the window, and the last one before it.

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -22,20 +23,14 @@ const (
 // watchFaults is the loop that makes nodes faulty, and ready again. It has no state of its own: faults are in the
 // log, and each heartbeat brings the latest probe.
 func (l *Leader) watchFaults(ctx context.Context) error {
-	tick := time.NewTicker(l.Timing.Heartbeat)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, l.Timing.Heartbeat) {
 		for n := range l.Store.Read().Nodes() {
 			if n.Fault != nil && l.Load != nil {
 				l.reconcileFault(ctx, l.Store.Read(), n)
 			}
 		}
 	}
+	return nil
 }
 
 // reconcileFault acts on a node's probe. A probe has nothing of any job, so no mistake of a job makes it fail.

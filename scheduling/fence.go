@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // How long after a fence that failed the next try comes, and the next look after one that was not
@@ -27,16 +27,9 @@ func (l *Leader) fence(ctx context.Context) error {
 	if l.Fence == nil {
 		return nil
 	}
-	tick := time.NewTicker(l.Timing.Heartbeat)
-	defer tick.Stop()
 	next := map[string]int64{} // when each lost node's turn comes
 	said := map[string]string{}
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, l.Timing.Heartbeat) {
 		v, now := l.Store.Read(), l.Clock.Mono()
 		for _, n := range l.lostNodes(v) {
 			if now < next[n.ID] {
@@ -53,6 +46,7 @@ func (l *Leader) fence(ctx context.Context) error {
 			}
 		}
 	}
+	return nil
 }
 
 // lostNodes returns the nodes whose lease has lapsed and that hold what may still run; none if

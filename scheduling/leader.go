@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Proposer puts a command into the log and returns what applying it answered.
@@ -104,10 +105,8 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 
 // verify renews the proof of a quorum that every lease is measured from.
 func (l *Leader) verify(ctx context.Context) error {
-	tick := time.NewTicker(l.Timing.Heartbeat)
-	defer tick.Stop()
 	for {
-		before := l.Clock.Mono()
+		next, before := tick.After(l.Timing.Heartbeat), l.Clock.Mono()
 		if err := l.Verify(ctx); err == nil {
 			l.Leases.Verified(before)
 		} else if ctx.Err() == nil {
@@ -116,7 +115,7 @@ func (l *Leader) verify(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-tick.C:
+		case <-next:
 		}
 	}
 }

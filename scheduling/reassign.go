@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // reassignLooks is how often, in each heartbeat interval, the leader looks for
@@ -17,14 +18,7 @@ const reassignLooks = 2
 // reassign is the loop that takes work from nodes: from those that are lost, and from those whose drain
 // has reached its deadline.
 func (l *Leader) reassign(ctx context.Context) error {
-	tick := time.NewTicker(l.Timing.Heartbeat / reassignLooks)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
 		v := l.Store.Read()
 		for n := range v.Nodes() {
 			l.reassignFrom(ctx, v, n)
@@ -32,6 +26,7 @@ func (l *Leader) reassign(ctx context.Context) error {
 			l.evict(ctx, v, n)
 		}
 	}
+	return nil
 }
 
 // reassignFrom decides, with the node held without a lease, what has surely not

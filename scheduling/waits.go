@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -22,15 +23,8 @@ const (
 // explainWaits is the loop that puts into the log what late runs wait for, once for each kind of cause. If there
 // are too many for one look, the next goes on behind them.
 func (l *Leader) explainWaits(ctx context.Context) error {
-	tick := time.NewTicker(time.Duration(waitLook))
-	defer tick.Stop()
 	late := catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}}
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, time.Duration(waitLook)) {
 		v := l.Store.Read()
 		l.noteDisks(v)
 		late.To = l.Clock.NowIn(v).Add(-waitLook)
@@ -40,6 +34,7 @@ func (l *Leader) explainWaits(ctx context.Context) error {
 		}
 		l.noteWaits(ctx, v, runs, func(was, is *model.Cause) bool { return !was.Is(is.Kind) })
 	}
+	return nil
 }
 
 // explainMisses notes what gates wait for that are about to be given up.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -117,16 +118,9 @@ func (l *Leader) warnOfTime(said bool) bool {
 // watchClock gives the leadership up when this node's own wall clock has been
 // the odd one out for a while: cluster time follows the leader's.
 func (l *Leader) watchClock(ctx context.Context) error {
-	tick := time.NewTicker(l.Timing.Heartbeat)
-	defer tick.Stop()
 	var since int64
 	wrong := false
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	for tick.Wait(ctx, l.Timing.Heartbeat) {
 		wrong = l.warnOfTime(wrong)
 		now := l.Clock.Mono()
 		switch {
@@ -142,4 +136,5 @@ func (l *Leader) watchClock(ctx context.Context) error {
 			since = now
 		}
 	}
+	return nil
 }

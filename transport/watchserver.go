@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"strconv"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -46,7 +48,6 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 	if cfg.Copied == nil {
 		cfg.Copied = func(Hello) bool { return false }
 	}
-	began := time.Now()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		hello := helloOf(r)
 		if cfg.Copied(hello) {
@@ -61,13 +62,12 @@ func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
 		w.WriteHeader(http.StatusOK)
 		cfg.OnHello(hello, true)
 		defer cfg.OnHello(hello, false)
-		sendLines(w, r, &cfg, hello, began)
+		sendLines(w, r, &cfg, hello)
 	})
 }
 
-// sendLines sends a line each interval until either side goes, or the original of a copy is back. The
-// intervals of all watchers count from began, so that the process wakes once for all of them.
-func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello, began time.Time) {
+// sendLines sends a line each interval until either side goes, or the original of a copy is back.
+func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hello Hello) {
 	interval := cfg.Interval
 	ctl := http.NewResponseController(w)
 	for !cfg.Copied(hello) {
@@ -86,7 +86,7 @@ func sendLines(w http.ResponseWriter, r *http.Request, cfg *PeerWatchConfig, hel
 			return
 		}
 		select {
-		case <-time.After(interval - time.Since(began)%interval):
+		case <-tick.After(interval):
 		case <-r.Context().Done():
 			return
 		case <-Closing(r.Context()):

@@ -41,11 +41,12 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport":                  {"transport/api", "transport/clusterkey", "fsm/model"},
+	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
 	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
 	"transport/clusterkey":       {"fsm/input"},
 	"transport/dnsname":          {},
+	"transport/tick":             {},
 	"transport/httpapi/query":    {"transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"transport/httpapi/ui":       {},
 	"transport/httpapi/ui/build": {"transport/httpapi"},
@@ -53,7 +54,7 @@ var allowed = map[string][]string{
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},
 
-	"scheduling":                                 {"scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
+	"scheduling":                                 {"scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":                        {"fsm", "fsm/model", "fsm/input", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":               {},
@@ -90,7 +91,7 @@ var allowed = map[string][]string{
 	"scheduling/importer/cronicle":   importers,
 	"scheduling/importer/kubernetes": importers,
 
-	"membership":        {"transport/dnsname"},
+	"membership":        {"transport/dnsname", "transport/tick"},
 	"membership/memnet": {},
 	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore"},
 	"fsm/catalog":       {"fsm/model", "fsm/ledger"},

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -56,14 +57,12 @@ func (m *mark) set(begin, end bool) bool {
 
 // run looks until ctx ends.
 func (d *disk) run(ctx context.Context) error {
-	tick := time.NewTicker(diskEvery)
-	defer tick.Stop()
 	for {
 		d.look(time.Now())
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-tick.C:
+		case <-tick.After(diskEvery):
 		}
 	}
 }

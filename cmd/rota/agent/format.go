@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // formatEvery is how often the leader looks whether every member knows a newer
@@ -24,8 +25,6 @@ type formats struct{ *cluster }
 // raise, on the leader, has the cluster write the newest log format that
 // every member knows. It says once which members keep it from more.
 func (f *formats) raise(ctx context.Context) error {
-	tick := time.NewTicker(formatEvery * f.pace)
-	defer tick.Stop()
 	said := ""
 	for ctx.Err() == nil {
 		_, changed := f.gossip.Watch()
@@ -43,7 +42,7 @@ func (f *formats) raise(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 		case <-changed:
-		case <-tick.C:
+		case <-tick.After(formatEvery * f.pace):
 		}
 	}
 	return nil

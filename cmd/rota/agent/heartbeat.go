@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"net/http"
 	"sync/atomic"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // supervisorTimeout is how long the process manager may take to answer.
@@ -25,6 +27,8 @@ const (
 	heartbeatIntervals = 2
 	// heartbeatRetries is how many tries there are in an interval when they fail.
 	heartbeatRetries = 5
+	// heartbeatShifts is over how many wake-ups of the leader the heartbeats of all nodes are spread.
+	heartbeatShifts = 4
 )
 
 // heartbeat is what an agent reports to the leader.
@@ -70,6 +74,8 @@ type heartbeats struct {
 // run sends heartbeats until ctx ends.
 func (h *heartbeats) run(ctx context.Context) error {
 	refused := "" // the latest refusal, which is logged once
+	// Heartbeats that queue at the leader would be poor samples of its clock.
+	shift := int(crc32.ChecksumIEEE([]byte(h.self.ID)) % heartbeatShifts)
 	for ctx.Err() == nil {
 		if err := h.confirmedDead(); err != nil {
 			return err
@@ -96,7 +102,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(pause):
+		case <-tick.Shifted(pause, shift):
 		}
 	}
 	return nil
