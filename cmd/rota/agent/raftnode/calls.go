@@ -121,6 +121,7 @@ type Applied struct {
 func (n *Node) Apply(ctx context.Context, cmd []byte) (Applied, error) {
 	wait := enqueueWait(ctx)
 	return await(ctx, n.calls, func() (Applied, error) {
+		n.pacer.wake()
 		term := n.raft.CurrentTerm()
 		f := n.raft.Apply(cmd, wait)
 		if err := n.classify(f.Error()); err != nil {
@@ -139,6 +140,7 @@ func (n *Node) Apply(ctx context.Context, cmd []byte) (Applied, error) {
 func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 	wait := enqueueWait(ctx)
 	return await(ctx, n.calls, func() (uint64, error) {
+		n.pacer.wake()
 		f := n.raft.Barrier(wait)
 		if err := n.classify(f.Error()); err != nil {
 			return 0, err
@@ -175,6 +177,7 @@ func (n *Node) TransferLeadership(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
 	defer cancel()
 	_, err := await(ctx, n.calls, func() (struct{}, error) {
+		n.pacer.wake()
 		return struct{}{}, n.raft.LeadershipTransfer().Error()
 	})
 	if errors.Is(err, context.DeadlineExceeded) {

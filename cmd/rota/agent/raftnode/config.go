@@ -129,27 +129,6 @@ func (c *Config) resolve(fsyncP99 time.Duration) {
 	}
 }
 
-// leaderPace is how much longer a leader's timeouts are than a follower's. The
-// library sends heartbeats every tenth to fifth of the leader's own timeout, which
-// says nothing to a leader otherwise: twice the time lets a follower miss one and
-// still hear of its leader in time, and an idle cluster wake up half as often: waking a
-// goroutine on each side costs far more than the heartbeat. A follower's own timeout stays, or a
-// new leader would come later. Since answers are rarer, LeaderLease is close to Heartbeat.
-const leaderPace = 2
-
-// pace sets the timeouts of this node, which has just begun or ceased to lead.
-func (n *Node) pace(leads bool) {
-	c := n.raft.ReloadableConfig()
-	c.HeartbeatTimeout, c.ElectionTimeout = n.timings.Heartbeat, n.timings.Election
-	if leads {
-		c.HeartbeatTimeout *= leaderPace
-		c.ElectionTimeout *= leaderPace
-	}
-	if err := n.raft.ReloadConfig(c); err != nil {
-		n.logger.Error("raft timeouts not changed", "leads", leads, "error", err)
-	}
-}
-
 func (c *Config) raftConfig(notify chan<- bool) *raft.Config {
 	rc := raft.DefaultConfig()
 	rc.LocalID = raft.ServerID(c.ID)

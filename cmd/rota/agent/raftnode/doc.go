@@ -49,6 +49,8 @@
 // entries again, up to 10 s. The transport holds such a failure back until the
 // peer answers a heartbeat, so that one which is back gets entries at once.
 //
+// A leader at rest sends its heartbeats in rounds, which costs less: see pace.go.
+//
 // A leader whose process is proven dead is replaced at once: see Node.PeerDied. A
 // silent one is replaced after raft's timeouts.
 //

@@ -30,6 +30,7 @@ type Node struct {
 	leadership *leadership
 	calls      *calls
 	announcer  *announcer
+	pacer      *pacer
 	logger     *slog.Logger
 
 	transport     raft.Transport
@@ -96,7 +97,7 @@ func open(cfg Config) (*Node, error) {
 		<-n.guard.done
 		return nil, errors.Join(err, n.closeStores())
 	}
-	go n.leadership.run(n.raft.CurrentTerm, n.pace)
+	go n.leadership.run(n.raft.CurrentTerm, n.pacer.lead)
 	return n, nil
 }
 
@@ -135,6 +136,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	}
 	started.Store(n.raft)
 	n.watchLeaders()
+	n.pacer = newPacer(n.raft, n.timings)
 	n.stopSnapshots = n.boundReplay(fsm)
 	n.announcer = newAnnouncer(n.raft, raft.ServerID(cfg.ID), network, cfg.Logger)
 	return nil
@@ -216,6 +218,7 @@ func (n *Node) stop(ctx context.Context) error {
 	n.guard.close()
 	<-n.guard.done
 	n.leadership.close()
+	n.pacer.close()
 	err = errors.Join(err, closeTransport(n.transport))
 	n.announcer.close()
 	if errors.Is(err, ErrShutdownTimeout) {
