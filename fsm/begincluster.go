@@ -15,8 +15,7 @@ func (s *Store) BeginCluster(cluster, node string, at Time) {
 	defer st.whole.Unlock()
 	st.base += restoreGap
 	index := st.index.Load() + restoreGap
-	st.draft.begin(st.rows)
-	c := &change{View: View{rows: st.draft.base, index: index, draft: st.draft}, graphs: &st.graphs}
+	c := st.change(index)
 	settings := *c.Settings()
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
 	settings.Format, settings.ModifyIndex = Format, index

@@ -19,7 +19,7 @@ func applyCheckState(c *change, _ *CheckState) (any, error) {
 func (s *Store) keepMarked(st *state) {
 	if st.draft.marked {
 		st.draft.marked = false
-		s.checked.Store(&View{rows: st.rows, index: st.index.Load()})
+		s.checked.Store(&View{rows: st.db.Snapshot(), index: st.index.Load()})
 	}
 }
 

@@ -59,8 +59,8 @@ type overwritten struct {
 // maxDraftRows bounds what a draft keeps allocated from one entry to the next.
 const maxDraftRows = 4096
 
-func newDraft() *draft {
-	d := &draft{tables: make(map[string]*draftTable, len(layouts))}
+func newDraft(base *memstore.Snapshot) *draft {
+	d := &draft{base: base, tables: make(map[string]*draftTable, len(layouts))}
 	for _, l := range layouts {
 		d.tables[l.name] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
 	}
@@ -117,10 +117,7 @@ func (d *draft) drop() {
 	d.keep()
 }
 
-// begin makes the draft one of the entry that is applied to the state of base.
-func (d *draft) begin(base *memstore.Snapshot) { d.base = base }
-
-// commit puts what was written into the database, which the caller publishes, and empties
+// commit puts what was written into the database, which the caller commits, and empties
 // the draft. It reports each row and each page of the ledger that has changed; nil stands for none.
 func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, l := range layouts {
@@ -137,7 +134,7 @@ func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, row := range d.audit {
 		changed(nil, row)
 	}
-	d.base, d.writes, d.audit = nil, 0, nil
+	d.writes, d.audit = 0, nil
 }
 
 func (t *draftTable) empty() {

@@ -29,13 +29,12 @@ func newDraftModel() *draftModel {
 }
 
 func (m *draftModel) begin() {
-	m.st.draft.begin(m.st.rows)
-	m.c = &change{View: View{rows: m.st.draft.base, index: 1, draft: m.st.draft}}
+	m.c = m.st.change(1)
 }
 
 func (m *draftModel) commit() {
 	m.st.draft.commit(m.st.db, func(_, _ any) {})
-	m.st.rows = m.st.db.Publish()
+	m.st.db.Commit()
 }
 
 // drawRun draws one of a few runs, so that most are written more than once, in a
@@ -78,7 +77,7 @@ func TestDraft(t *testing.T) {
 				m.st.draft.drop()
 				m.now = maps.Clone(m.settled)
 				m.commit()
-				m.check(t, &View{rows: m.st.rows})
+				m.check(t, m.st.view())
 				m.begin()
 			},
 			"": func(t *rapid.T) { m.check(t, &m.c.View) },

@@ -45,8 +45,7 @@ func pagedRow(job JobKey, at Time, kind int) *Fire {
 
 // write is an entry that puts or removes stretches of rows, upwards or downwards.
 func (m *pagedLedger) write(t *rapid.T) {
-	m.st.draft.begin(m.st.rows)
-	c := &change{View: View{rows: m.st.rows, draft: m.st.draft}}
+	c := m.st.change(0)
 	for range rapid.IntRange(1, 3).Draw(t, "stretches") {
 		job, first := rapid.SampledFrom(pagedJobs).Draw(t, "job"), rapid.IntRange(1, pagedTimes).Draw(t, "first")
 		step, kind := rapid.SampledFrom([]int{1, 1, 2, -1, -3}).Draw(t, "step"), rapid.IntRange(-2, 5).Draw(t, "kind")

@@ -58,6 +58,12 @@ func benchLife(b *testing.B, kind life) {
 		}
 		entries[round], running = Encode(OpBatch, batch), begun
 	}
+	l.measure(b, entries, lifeItems, true)
+}
+
+// measure applies entries of so many items each; if read, it takes a view after each.
+func (l *lab) measure(b *testing.B, entries [][]byte, items int, read bool) {
+	b.Helper()
 	b.ReportAllocs()
 	b.ResetTimer()
 	before := processorTime(b)
@@ -69,8 +75,11 @@ func benchLife(b *testing.B, kind life) {
 				b.Fatal(err)
 			}
 		}
+		if read {
+			l.store.Read()
+		}
 	}
-	b.ReportMetric(float64(processorTime(b)-before)/1e3/float64(b.N*lifeItems), "cpu-µs/item")
+	b.ReportMetric(float64(processorTime(b)-before)/1e3/float64(b.N*items), "cpu-µs/item")
 }
 
 func lifeNode(n int) string { return fmt.Sprint("node-", n) }
@@ -174,4 +183,26 @@ func (tasksLife) begin(_ uint64, round int) ([][]byte, []AttemptRef) {
 		begun = append(begun, ref)
 	}
 	return [][]byte{Encode(OpArmShards, arm)}, begun
+}
+
+// BenchmarkPutOneByOne applies new jobs as sixteen clients send them: each in a command of its own, sixteen in an
+// entry. On the leader each entry has a reader, on a follower none.
+func BenchmarkPutOneByOne(b *testing.B) {
+	const clients = 16
+	actor := &Actor{Kind: ActorToken, Name: "ci", Address: "10.0.0.1", At: start}
+	for _, node := range []string{"leader", "follower"} {
+		b.Run(node, func(b *testing.B) {
+			l := newLab(b)
+			entries := make([][]byte, b.N)
+			for round := range entries {
+				var batch Batch
+				for client := range clients {
+					job := PutJob{Spec: spec(lifeJob(client*b.N+round), 1), Next: []Time{l.now + second}}
+					batch.Commands = append(batch.Commands, EncodeBy(actor, OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{job}}))
+				}
+				entries[round] = Encode(OpBatch, batch)
+			}
+			l.measure(b, entries, clients, node == "leader")
+		})
+	}
 }

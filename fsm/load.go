@@ -17,16 +17,16 @@ func (st *state) load(table string, row any) {
 	layoutOf[table].put(st.db, row)
 }
 
-// finishLoading publishes what was loaded, and fills the catalog.
+// finishLoading commits what was loaded, and fills the catalog.
 func (st *state) finishLoading() {
 	st.fires.flush(st.db)
-	st.rows = st.db.Publish()
+	st.db.Commit()
+	st.readSettings()
 	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
-		for _, row := range st.rows.Ascend(primaryOf(table), nil, nil) {
+		for _, row := range st.db.Draft().Ascend(primaryOf(table), nil, nil) {
 			st.cataloger.Update(nil, row)
 		}
 	}
-	st.catalog = st.cataloger.Publish()
 }
 
 // fireLoader makes each page of the ledger once, as long as fires come in order. Any rota writes them so.

@@ -95,8 +95,8 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 	s.next.finishLoading()
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
 	next := max(index, b.Index) + restoreGap
-	s.next.draft.begin(s.next.rows)
-	s.change = &change{View: View{rows: s.next.rows, index: next, draft: s.next.draft}, graphs: &s.next.graphs, actor: actor}
+	s.change = s.next.change(next)
+	s.actor = actor
 	s.finish()
 	s.next.commit(next)
 	s.next.ring.restartAfter(next)

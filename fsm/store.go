@@ -42,16 +42,15 @@ type state struct {
 	// base is how far index is ahead of raft's own: a restored backup takes its indexes
 	// with it, and what comes after it must have greater ones. It never changes.
 	base uint64
-	// rows and catalog are those of the last entry; whole guards them.
-	rows    *memstore.Snapshot
-	catalog *catalog.Catalog
 	// ring has the latest changes; whole guards it.
 	ring changeRing
-	// db, cataloger, graphs and draft belong to Apply.
+	// db and cataloger belong to Apply while it holds whole. Readers, which share whole, take turns by viewing.
 	db        *memstore.DB
 	cataloger *catalog.Writer
-	graphs    graphs
-	draft     *draft
+	viewing   sync.Mutex
+	// graphs and draft belong to Apply.
+	graphs graphs
+	draft  *draft
 	// fires belongs to the goroutine that fills the state from a snapshot.
 	fires fireLoader
 	// abandoned is closed when a restore has replaced this state.
@@ -68,8 +67,8 @@ func NewStore(fatal func(error)) *Store {
 }
 
 func newState() *state {
-	st := &state{db: memstore.New(indexCount), draft: newDraft(), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
-	st.rows, st.catalog, st.ring.more = st.db.Publish(), st.cataloger.Publish(), make(chan struct{})
+	st := &state{db: memstore.New(indexCount), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
+	st.draft, st.ring.more = newDraft(st.db.Draft()), make(chan struct{})
 	st.settings.Store(&Settings{Format: BaseFormat})
 	return st
 }
@@ -113,8 +112,17 @@ func (st *state) view() *View {
 	return st.viewLocked()
 }
 
+// viewLocked makes snapshots only when they are asked for: each has the next entry copy what it changes, and most
+// entries have no reader on a follower, or while the log is replayed.
 func (st *state) viewLocked() *View {
-	return &View{rows: st.rows, index: st.index.Load(), known: st.settings.Load(), catalog: st.catalog}
+	st.viewing.Lock()
+	defer st.viewing.Unlock()
+	return &View{rows: st.db.Snapshot(), index: st.index.Load(), known: st.settings.Load(), catalog: st.cataloger.Publish()}
+}
+
+// change returns the state as a command of the entry with that index sees it.
+func (st *state) change(index uint64) *change {
+	return &change{View: View{rows: st.db.Draft(), index: index, draft: st.draft, known: st.settings.Load()}, graphs: &st.graphs}
 }
 
 // abandon wakes the readers of a state that another has replaced.
@@ -131,7 +139,7 @@ func (st *state) commit(index uint64) {
 		st.ring.record(index, before, after)
 	})
 	st.ring.announce()
-	st.rows, st.catalog = st.db.Publish(), st.cataloger.Publish()
+	st.db.Commit()
 	if set {
 		st.readSettings()
 	}
@@ -139,7 +147,7 @@ func (st *state) commit(index uint64) {
 
 // readSettings has a state know the settings that its database holds by now.
 func (st *state) readSettings() {
-	v := View{rows: st.rows}
+	v := View{rows: st.db.Draft()}
 	st.settings.Store(v.Settings())
 }
 
@@ -178,7 +186,6 @@ func (s *Store) Apply(entry *raft.Log) any {
 func (s *Store) applyEntry(st *state, entry *raft.Log) any {
 	st.whole.Lock()
 	defer st.whole.Unlock()
-	st.draft.begin(st.rows)
 	answer := s.applyData(st, st.base+entry.Index, entry.Data)
 	st.commit(st.base + entry.Index)
 	if s.fault == nil {
@@ -212,7 +219,7 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	if s.fault != nil {
 		return Result{Err: s.fault} // an earlier command of the same batch
 	}
-	value, err := execute(&change{View: View{rows: st.rows, index: index, draft: st.draft, known: st.settings.Load()}, graphs: &st.graphs}, command)
+	value, err := execute(st.change(index), command)
 	if errors.Is(err, ErrMalformed) || errors.Is(err, ErrUnknownOpcode) {
 		return s.fail(index, err)
 	}
@@ -250,9 +257,7 @@ func execute(c *change, command []byte) (any, error) {
 // away. Any goroutine may call it.
 func (s *Store) Try(command []byte) (Result, uint64) {
 	v := s.Read()
-	draft := newDraft()
-	draft.begin(v.rows)
-	value, err := execute(&change{View: View{rows: v.rows, index: v.index + 1, draft: draft}, graphs: new(graphs)}, command)
+	value, err := execute(&change{View: View{rows: v.rows, index: v.index + 1, draft: newDraft(v.rows)}, graphs: new(graphs)}, command)
 	return Result{Value: value, Err: err}, v.index
 }
 
@@ -277,7 +282,6 @@ func (s *Store) Restore(r io.ReadCloser) error {
 	if err := readSnapshot(r, st); err != nil {
 		return fmt.Errorf("restoring a snapshot: %w", err)
 	}
-	st.readSettings()
 	st.ring.restartAfter(st.index.Load())
 	old := s.state.Swap(st)
 	old.abandon()

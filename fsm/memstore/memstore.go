@@ -28,25 +28,27 @@ func frozen(key []byte) string {
 	return unsafe.String(unsafe.SliceData(key), len(key)) //nolint:gosec // keys never change
 }
 
-// DB is a set of indexes. Its methods belong to one goroutine, the writer.
+// DB is a set of indexes. Its methods must not be called concurrently.
 type DB struct {
 	draft Snapshot
-	// changed has the keys of each index that were written since the last snapshot.
-	changed   [][]string
+	// changed has the keys of each index that were written since the last commit.
+	changed [][]string
+	// published is the last snapshot that was asked for. stale marks the indexes that have changed since.
 	published *Snapshot
+	stale     []bool
 }
 
 // Snapshot is the indexes at one moment. Any goroutine may read it.
 type Snapshot struct {
 	trees []*btree.BTreeG[entry]
-	// commit counts the snapshots before this one.
+	// commit counts the commits that have led to it.
 	commit  uint64
 	history *history
 }
 
 // New returns so many empty indexes.
 func New(indexes int) *DB {
-	db := &DB{changed: make([][]string, indexes), published: &Snapshot{history: newHistory()}}
+	db := &DB{changed: make([][]string, indexes), stale: make([]bool, indexes), published: &Snapshot{history: newHistory()}}
 	for range indexes {
 		tree := btree.NewG(degree, less)
 		db.draft.trees = append(db.draft.trees, tree)
@@ -74,30 +76,41 @@ func (db *DB) Touch(i Index, key []byte) {
 	}
 }
 
-// Draft returns the indexes with what was written since the last snapshot. Only the writer may read it, and
+// Draft returns the indexes with all that was written. Only the writer may read it, and
 // not write while it goes through one.
 func (db *DB) Draft() *Snapshot { return &db.draft }
 
-// Publish returns a snapshot with all that was written, and wakes the watches that it concerns.
-func (db *DB) Publish() *Snapshot {
+// Commit ends a transaction, and wakes the watches that it concerns.
+func (db *DB) Commit() {
 	var c commit
-	last := db.published
 	for i, keys := range db.changed {
-		if len(keys) > 0 {
-			if len(keys) > maxChangedKeys {
-				keys = nil
-			}
-			c, db.changed[i] = append(c, &changes{index: Index(i), keys: keys}), nil
+		if len(keys) == 0 {
+			continue
 		}
+		if len(keys) > maxChangedKeys {
+			keys = nil
+		}
+		c, db.changed[i], db.stale[i] = append(c, &changes{index: Index(i), keys: keys}), nil, true
 	}
-	if c == nil {
+	if c != nil {
+		db.draft.commit++
+		db.published.history.add(c)
+	}
+}
+
+// Snapshot returns the indexes as of the last commit, since which nothing may have been written. Later writes
+// copy the nodes that they share with it. Without a snapshot in between they change them in place.
+func (db *DB) Snapshot() *Snapshot {
+	last := db.published
+	if last.commit == db.draft.commit {
 		return last
 	}
-	db.published = &Snapshot{trees: slices.Clone(last.trees), commit: last.commit + 1, history: last.history}
-	for _, changed := range c {
-		db.published.trees[changed.index] = db.draft.trees[changed.index].Clone()
+	db.published = &Snapshot{trees: slices.Clone(last.trees), commit: db.draft.commit, history: last.history}
+	for i, stale := range db.stale {
+		if stale {
+			db.published.trees[i], db.stale[i] = db.draft.trees[i].Clone(), false
+		}
 	}
-	last.history.add(c)
 	return db.published
 }
 

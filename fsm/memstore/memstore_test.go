@@ -49,7 +49,10 @@ func TestSnapshotsAndWatches(t *testing.T) {
 					m.changed = m.changed || strings.HasPrefix(k, m.prefix)
 				}
 			}
-			m := &moment{snapshot: db.Publish(), rows: maps.Clone(rows), prefix: key.Draw(t, "prefix")}
+			if db.Commit(); rapid.Bool().Draw(t, "unread") {
+				continue
+			}
+			m := &moment{snapshot: db.Snapshot(), rows: maps.Clone(rows), prefix: key.Draw(t, "prefix")}
 			m.watch = m.snapshot.Watch()
 			m.watch.Add(0, []byte(m.prefix))
 			moments = append(moments, m)
@@ -83,11 +86,11 @@ func write(db *DB, keys ...string) {
 	for _, key := range keys {
 		db.Set(0, []byte(key), key)
 	}
-	db.Publish()
+	db.Commit()
 }
 
 func watchOf(db *DB, prefix string) *Watch {
-	w := db.Publish().Watch()
+	w := db.Snapshot().Watch()
 	w.Add(0, []byte(prefix))
 	return w
 }

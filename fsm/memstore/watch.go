@@ -16,7 +16,7 @@ const (
 	maxChangedKeys = 512
 )
 
-// commit is what was written between two snapshots.
+// commit is what one transaction has written.
 type commit []*changes
 
 type changes struct {
@@ -42,7 +42,7 @@ func (c *changes) has(prefix string) bool {
 // history has the latest commits, and the watches that wait for the next.
 type history struct {
 	mu sync.Mutex
-	// commits has the one that follows snapshot n at n % keptCommits.
+	// commits has the one that follows commit n at n % keptCommits.
 	commits   [keptCommits]commit
 	count     uint64
 	waiting   map[*Watch]chan struct{}
@@ -90,7 +90,7 @@ type interest struct {
 	prefix string
 }
 
-// Watch returns a watch of a published snapshot, which has read nothing yet.
+// Watch returns a watch of a snapshot from [DB.Snapshot], which has read nothing yet.
 func (s *Snapshot) Watch() *Watch {
 	return &Watch{history: s.history, since: s.commit, compared: s.commit}
 }
