@@ -50,7 +50,7 @@ type BackupInfo struct {
 // wraps ErrInvalid is about the backup, any other about the reading.
 func InspectBackup(r io.Reader) (*BackupInfo, error) {
 	var info BackupInfo
-	b, err := readBackup(r, func(_ string, obj any) error {
+	b, err := readBackup(r, func(_ table, obj any) error {
 		info.count(obj)
 		return nil
 	}, tableVersions, tableCursors, tableStats, tableTasks, tableShards, tableFollows, tableStaged) // most of the work
@@ -98,7 +98,7 @@ type backup struct {
 
 // readBackup hands over the rows of a backup one by one, each newly made. They count only
 // once it has returned without an error: the checksum comes last.
-func readBackup(r io.Reader, take func(table string, obj any) error, skip ...string) (*backup, error) {
+func readBackup(r io.Reader, take func(table table, obj any) error, skip ...table) (*backup, error) {
 	b := &backup{blocks: &blockReader{r: r, sum: sha256.New()}}
 	if err := b.readHeader(); err != nil {
 		return nil, err
@@ -138,7 +138,7 @@ func (b *backup) readHeader() error {
 	return nil
 }
 
-func (b *backup) readRows(take func(table string, obj any) error, skip []string) error {
+func (b *backup) readRows(take func(table table, obj any) error, skip []table) error {
 	packed, err := gzip.NewReader(b.blocks)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrMalformed, err)

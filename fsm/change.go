@@ -18,10 +18,10 @@ const maxWrites = 5000
 // exhausted reports whether the command has written that many.
 func (c *change) exhausted() bool { return len(c.draft.undo) >= maxWrites && c.keepsCauses() }
 
-func (c *change) put(table string, obj any) { c.draft.put(table, obj) }
+func (c *change) put(table table, obj any) { c.draft.put(table, obj) }
 
 // remove takes the object of the same key out, if there is one.
-func (c *change) remove(table string, obj any) { c.draft.remove(table, obj) }
+func (c *change) remove(table table, obj any) { c.draft.remove(table, obj) }
 
 func (c *change) putJob(j *Job) {
 	j.ModifyIndex = c.index

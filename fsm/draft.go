@@ -16,9 +16,12 @@ import (
 // version several times. Only Apply's goroutine uses it.
 type draft struct {
 	base   *memstore.Snapshot // the state before the entry
-	tables map[string]*draftTable
+	tables [tableCount]*draftTable
 	writes int // rows written so far
 	undo   []overwritten
+	// spare are rows that are used again from entry to entry, so many of them now.
+	spare []*draftRow
+	used  int
 	// marked: the state after the entry is one to be compared, see CheckState.
 	marked bool
 	// audit has the rows that the entry adds to it.
@@ -60,32 +63,40 @@ type overwritten struct {
 const maxDraftRows = 4096
 
 func newDraft(base *memstore.Snapshot) *draft {
-	d := &draft{base: base, tables: make(map[string]*draftTable, len(layouts))}
+	d := &draft{base: base}
 	for _, l := range layouts {
-		d.tables[l.name] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
+		d.tables[l.table] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
 	}
 	return d
 }
 
 // get returns the object of that key, or nil.
-func (d *draft) get(table string, key []byte) any { return d.row(d.tables[table], key).obj }
+func (d *draft) get(table table, key []byte) any { return d.row(d.tables[table], key).obj }
 
 func (d *draft) row(t *draftTable, key []byte) *draftRow {
 	if r := t.rows[string(key)]; r != nil {
 		return r
 	}
-	obj := t.stored(d.base, key)
-	r := &draftRow{key: key, stored: obj, obj: obj}
-	t.rows[string(key)] = r
+	obj, r := t.stored(d.base, key), d.blankRow()
+	*r = draftRow{key: key, stored: obj, obj: obj}
+	t.rows[memstore.Frozen(key)] = r
 	return r
 }
 
-func (d *draft) put(table string, obj any) { d.write(table, obj, obj) }
+func (d *draft) blankRow() *draftRow {
+	if d.used == len(d.spare) {
+		d.spare = append(d.spare, new(draftRow))
+	}
+	d.used++
+	return d.spare[d.used-1]
+}
 
-func (d *draft) remove(table string, obj any) { d.write(table, obj, nil) }
+func (d *draft) put(table table, obj any) { d.write(table, obj, obj) }
+
+func (d *draft) remove(table table, obj any) { d.write(table, obj, nil) }
 
 // write gives the row of an object a new content; nil removes it.
-func (d *draft) write(table string, of, content any) {
+func (d *draft) write(table table, of, content any) {
 	t := d.tables[table]
 	r := d.row(t, t.primary(of))
 	d.undo = append(d.undo, overwritten{t, r, r.obj})
@@ -97,7 +108,7 @@ func (d *draft) write(table string, of, content any) {
 	r.place = d.writes
 	t.written = append(t.written, r)
 	if t.family != nil {
-		family := string(t.family(of))
+		family := memstore.Frozen(t.family(of))
 		r.before = t.families[family]
 		t.families[family] = r
 	}
@@ -121,7 +132,7 @@ func (d *draft) drop() {
 // the draft. It reports each row and each page of the ledger that has changed; nil stands for none.
 func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, l := range layouts {
-		t := d.tables[l.name]
+		t := d.tables[l.table]
 		for _, r := range t.written {
 			if r.obj != r.stored {
 				l.write(db, r.key, r.stored, r.obj, changed)
@@ -134,11 +145,19 @@ func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, row := range d.audit {
 		changed(nil, row)
 	}
-	d.writes, d.audit = 0, nil
+	for _, r := range d.spare[:d.used] {
+		*r = draftRow{}
+	}
+	if len(d.spare) > maxDraftRows {
+		d.spare = nil
+	}
+	d.writes, d.used, d.audit = 0, 0, nil
 }
 
 func (t *draftTable) empty() {
-	t.scanned = nil
+	if t.scanned = nil; len(t.rows) == 0 {
+		return
+	}
 	if len(t.rows) > maxDraftRows {
 		t.rows, t.families, t.written = map[string]*draftRow{}, map[string]*draftRow{}, nil
 		return

@@ -167,7 +167,7 @@ func TestScanSeesItsBeginning(t *testing.T) {
 // TestFamiliesLeadTheirIndexes: a scan of a family finds what was written to it only
 // if the keys of its indexes begin with the family.
 func TestFamiliesLeadTheirIndexes(t *testing.T) {
-	objects := map[string]any{
+	objects := map[table]any{
 		tableVersions:  &JobVersion{Namespace: "ns", Name: "j", Version: 3},
 		tableCursors:   &Cursor{Namespace: "ns", Job: "j", Schedule: 2},
 		tableFires:     &Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
@@ -181,7 +181,7 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 		},
 	}
 	for _, l := range layouts {
-		obj := objects[l.name]
+		obj := objects[l.table]
 		if l.family == nil {
 			continue
 		}

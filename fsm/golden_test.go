@@ -130,10 +130,10 @@ func TestRowEncodings(t *testing.T) {
 	var list strings.Builder
 	for _, row := range rowTypes {
 		fmt.Fprintf(&list, "%d %s\n", row.number, row.table)
-		t.Run(row.table, func(t *testing.T) {
+		t.Run(row.table.String(), func(t *testing.T) {
 			value := filled(row.fresh())
 			b := model.Marshal(value)
-			golden(t, "row_"+row.table, hexLines(b))
+			golden(t, "row_"+row.table.String(), hexLines(b))
 			checkDecodes(t, b, value, row.fresh())
 		})
 	}

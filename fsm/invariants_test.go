@@ -65,7 +65,7 @@ func invariants(v *View) []string {
 
 // orphans: no row of any table belongs to a job or run that is not there.
 func (a *audit) orphans() {
-	owned := func(table, namespace, name string) {
+	owned := func(table table, namespace, name string) {
 		k := JobKey{Namespace: namespace, Name: name}
 		kept := a.v.DeletedJob(k) != nil && table != tableCursors && table != tableRuns
 		a.require((a.jobs[k] != nil) != kept, "%s of job %s/%s, which is gone", table, namespace, name)

@@ -10,7 +10,8 @@ import (
 
 // layout is a table of the schema, and which of its rows belong together.
 type layout struct {
-	name string
+	table table
+	name  string
 	// indexes begin with the primary one.
 	indexes []*tableIndex
 	storage
@@ -37,8 +38,8 @@ func index[T any](name string, key keyFunc[T]) *tableIndex {
 	return &tableIndex{name: name, key: func(obj any) []byte { return key(obj.(*T)) }}
 }
 
-func tableOf(name string, indexes ...*tableIndex) *layout {
-	return &layout{name: name, indexes: indexes, storage: plainRows(indexes)}
+func tableOf(t table, name string, indexes ...*tableIndex) *layout {
+	return &layout{table: t, name: name, indexes: indexes, storage: plainRows(indexes)}
 }
 
 // ofJob says that the rows belong to jobs.
@@ -53,17 +54,16 @@ func ofRun[T any](l *layout, run func(*T) string, indexes ...string) *layout {
 	return l
 }
 
-// numbered gives the indexes of all tables their numbers, and returns the tables by name too.
-func numbered(tables []*layout) (_ []*layout, byName map[string]*layout, indexes int) {
-	byName = make(map[string]*layout, len(tables))
+// numbered gives the indexes of all tables their numbers, and returns the tables by their own too.
+func numbered(tables []*layout) (_ []*layout, byTable [tableCount]*layout, indexes int) {
 	for _, l := range tables {
-		byName[l.name] = l
+		byTable[l.table] = l
 		for _, x := range l.indexes {
 			x.number = memstore.Index(indexes)
 			indexes++
 		}
 	}
-	return tables, byName, indexes
+	return tables, byTable, indexes
 }
 
 func (l *layout) index(name string) *tableIndex {
@@ -76,7 +76,7 @@ func (l *layout) index(name string) *tableIndex {
 }
 
 // primaryOf returns the number of a table's primary index.
-func primaryOf(table string) memstore.Index { return layoutOf[table].indexes[0].number }
+func primaryOf(t table) memstore.Index { return layoutOf[t].indexes[0].number }
 
 func (l *layout) primary(obj any) []byte { return l.indexes[0].key(obj) }
 

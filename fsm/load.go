@@ -9,7 +9,7 @@ import (
 )
 
 // load puts a row of a snapshot into a state that has no readers yet.
-func (st *state) load(table string, row any) {
+func (st *state) load(table table, row any) {
 	if f, ok := row.(*Fire); ok {
 		st.fires.load(st.db, f)
 		return
@@ -22,7 +22,7 @@ func (st *state) finishLoading() {
 	st.fires.flush(st.db)
 	st.db.Commit()
 	st.readSettings()
-	for _, table := range []string{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
+	for _, table := range []table{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
 		for _, row := range st.db.Draft().Ascend(primaryOf(table), nil, nil) {
 			st.cataloger.Update(nil, row)
 		}

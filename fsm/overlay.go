@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"iter"
 	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
 // scannedIndex is what was written of an index, by family; of scans that are not of
@@ -65,7 +67,7 @@ func (t *draftTable) set(r *draftRow, content any) {
 	}
 	family := ""
 	if t.family != nil {
-		family = string(t.family(of))
+		family = memstore.Frozen(t.family(of))
 	}
 	for _, x := range t.scanned {
 		if o := x.families[""]; o != nil {
@@ -128,7 +130,7 @@ func (t *draftTable) writtenOf(family []byte) func(yield func(*draftRow) bool) {
 // over lays what the draft has written over what the database yields of an index:
 // the objects whose keys begin with the prefix, from start on. What is written later
 // is not seen. The result must be gone through at once.
-func (d *draft) over(stored iter.Seq[any], table string, index *tableIndex, prefix, start []byte) iter.Seq[any] {
+func (d *draft) over(stored iter.Seq[any], table table, index *tableIndex, prefix, start []byte) iter.Seq[any] {
 	t := d.tables[table]
 	family := t.familyIn(index.name, prefix)
 	if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {

@@ -9,7 +9,12 @@ import (
 
 func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	seen := make(map[JobKey]*JobSpec, len(cmd.Jobs))
+	versions := make([]*JobVersion, len(cmd.Jobs))
 	for i := range cmd.Jobs {
+		var err error
+		if versions[i], err = newVersion(c, &cmd.Jobs[i].Spec, cmd.At); err != nil {
+			return nil, err
+		}
 		if err := checkPut(c, &cmd.Jobs[i], cmd.At); err != nil {
 			return nil, err
 		}
@@ -28,7 +33,7 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	}
 	results := make([]PutResult, len(cmd.Jobs))
 	for i := range cmd.Jobs {
-		results[i] = putJob(c, &cmd.Jobs[i], cmd.At)
+		results[i] = putJob(c, &cmd.Jobs[i], versions[i], cmd.At)
 		job := c.Job(results[i].Job)
 		results[i].Paused, results[i].Shadow = job.Paused, job.Shadow
 	}
@@ -38,11 +43,18 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 	return results, nil
 }
 
+// newVersion returns the version that a valid spec makes, without its number.
+func newVersion(c *change, spec *JobSpec, at Time) (*JobVersion, error) {
+	version := &JobVersion{Namespace: spec.Namespace, Name: spec.Name, CreatedAt: at}
+	if errs := version.Content.PackLogged(spec, !c.supportsFormat(3), c.checkName); len(errs) > 0 {
+		return nil, fmt.Errorf("job %s: %w", spec.Key(), errs[0])
+	}
+	version.Reads = model.ReadsOf(spec)
+	return version, nil
+}
+
 func checkPut(c *change, p *PutJob, at Time) error {
 	key := p.Spec.Key()
-	if errs := p.Spec.ValidateLogged(!c.supportsFormat(3), c.checkName); len(errs) > 0 {
-		return fmt.Errorf("job %s: %w", key, errs[0])
-	}
 	if len(p.Next) != len(p.Spec.Schedules) {
 		return fmt.Errorf("%w: job %s: %d first instants for %d schedules", ErrInvalid, key, len(p.Next), len(p.Spec.Schedules))
 	}
@@ -64,12 +76,10 @@ func checkPut(c *change, p *PutJob, at Time) error {
 	return nil
 }
 
-func putJob(c *change, p *PutJob, at Time) PutResult {
+func putJob(c *change, p *PutJob, version *JobVersion, at Time) PutResult {
 	key := p.Spec.Key()
 	result := PutResult{Job: key, Created: true, Changed: true}
 	job := &Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
-	version := &JobVersion{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, Reads: model.ReadsOf(&p.Spec)}
-	version.SetSpec(&p.Spec)
 	var replaced *JobSpec
 	var before *JobVersion
 	if old := c.Job(key); old != nil {

@@ -29,7 +29,7 @@ type restoration struct {
 }
 
 // take puts a row of the backup into the new state, or keeps it for finish.
-func (s *restoration) take(table string, obj any) error {
+func (s *restoration) take(table table, obj any) error {
 	switch row := obj.(type) {
 	case *Settings:
 		s.settings = row
@@ -86,7 +86,7 @@ func (s *restoration) take(table string, obj any) error {
 	return nil
 }
 
-func isHistory(table string) bool {
+func isHistory(table table) bool {
 	switch table {
 	case tableFires, tableRuns, tableTasks, tableShards, tableNotifications, tableNotifyStats, tableBackfills, tableAlerts:
 		return true

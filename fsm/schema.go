@@ -2,36 +2,43 @@ package fsm
 
 import "github.com/rota-scheduler/rota/fsm/model"
 
+// table is the number of a table within this program. Snapshots have numbers of their own, see rowTypes.
+type table uint8
+
+func (t table) String() string { return layoutOf[t].name }
+
 // Tables of the store, with their keys.
 const (
-	tableJobs     = "jobs"     // namespace, name: what a person applied, less its content
-	tableVersions = "versions" // job, number: the content of one version, which never changes
-	tableCursors  = "cursors"  // job, schedule: its next fire time, and the last decided one
-	tableFires    = "fires"    // job, time: the ledger, with outcome and reason of each fire
-	tableRuns     = "runs"     // ID
-	tableTasks    = "tasks"    // run, name: a task of a run, its shards added up
-	tableShards   = "shards"   // run, task, index: state, current attempt, the last ten earlier ones
-	tableNodes    = "nodes"    // ID: what a node reports at each start, and what an operator sets
-	tableStats    = "stats"    // job: counts of outcomes, and how much history is kept
-	tableSettings = "settings" // one row: the log format that may be written, and the operators' settings
-	tableFollows  = "follows"  // job, its follower: a name of an after list, seen from the job that it names
+	tableJobs     table = iota // namespace, name: what a person applied, less its content
+	tableVersions              // job, number: the content of one version, which never changes
+	tableCursors               // job, schedule: its next fire time, and the last decided one
+	tableFires                 // job, time: the ledger, with outcome and reason of each fire
+	tableRuns                  // ID
+	tableTasks                 // run, name: a task of a run, its shards added up
+	tableShards                // run, task, index: state, current attempt, the last ten earlier ones
+	tableNodes                 // ID: what a node reports at each start, and what an operator sets
+	tableStats                 // job: counts of outcomes, and how much history is kept
+	tableSettings              // one row: the log format that may be written, and the operators' settings
+	tableFollows               // job, its follower: a name of an after list, seen from the job that it names
 
-	tableNotifications = "notifications" // number: an event on its way to one receiver, or undeliverable
-	tableNotifyStats   = "notify_stats"  // one row: counts, and the number of the latest
-	tablePools         = "pools"         // name: limit, what is in use, and by how many jobs it is named
-	tableScaling       = "scaling"       // index: the last decisions of the autoscaler, with their steps
-	tableStaged        = "staged"        // number: pieces of a backup that is being restored
-	tableTokens        = "tokens"        // ID: who may use the API for what, with the SHA-256 of the secret
-	tableAudit         = "audit"         // number: the last changes that people have made
-	tableSecrets       = "secrets"       // namespace, name: values for jobs, sealed with the key file
-	tableDeleted       = "deleted"       // namespace, name: a job that is gone, and whose history is kept
-	tableBackfills     = "backfills"     // job, time: a past time that the job was asked to run for
-	tableReceivers     = "receivers"     // namespace, name: where events go, and how the deliveries stand
-	tableAlerts        = "alerts"        // job, receiver, event, subject: a problem that is not over
-	tableCalendars     = "calendars"     // namespace, name: working days and days off
-	tableDefaults      = "defaults"      // namespace: what its jobs get when they are applied
-	tableWatches       = "watches"       // job: its boot and path triggers, and what each node has seen of them
-	tableQuarantines   = "quarantines"   // job, version, task: the nodes on which it could not start
+	tableNotifications // number: an event on its way to one receiver, or undeliverable
+	tableNotifyStats   // one row: counts, and the number of the latest
+	tablePools         // name: limit, what is in use, and by how many jobs it is named
+	tableScaling       // index: the last decisions of the autoscaler, with their steps
+	tableStaged        // number: pieces of a backup that is being restored
+	tableTokens        // ID: who may use the API for what, with the SHA-256 of the secret
+	tableAudit         // number: the last changes that people have made
+	tableSecrets       // namespace, name: values for jobs, sealed with the key file
+	tableDeleted       // namespace, name: a job that is gone, and whose history is kept
+	tableBackfills     // job, time: a past time that the job was asked to run for
+	tableReceivers     // namespace, name: where events go, and how the deliveries stand
+	tableAlerts        // job, receiver, event, subject: a problem that is not over
+	tableCalendars     // namespace, name: working days and days off
+	tableDefaults      // namespace: what its jobs get when they are applied
+	tableWatches       // job: its boot and path triggers, and what each node has seen of them
+	tableQuarantines   // job, version, task: the nodes on which it could not start
+
+	tableCount
 )
 
 // Secondary indexes.
@@ -75,13 +82,13 @@ const (
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts, layoutOf, indexCount = numbered([]*layout{
-	tableOf(tableJobs, index(indexID, func(j *Job) []byte { return jobKey(j.Key()) })),
-	tableOf(tableDeleted,
+	tableOf(tableJobs, "jobs", index(indexID, func(j *Job) []byte { return jobKey(j.Key()) })),
+	tableOf(tableDeleted, "deleted",
 		index(indexID, func(j *model.DeletedJob) []byte { return jobKey(j.Key()) }),
 		index(byDue, func(j *model.DeletedJob) []byte { return timed(j.DeletedAt, jobKey(j.Key())) })),
-	ofJob(tableOf(tableVersions, index(indexID, func(v *JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
+	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
 		(*JobVersion).JobKey, indexID),
-	ofJob(tableOf(tableCursors,
+	ofJob(tableOf(tableCursors, "cursors",
 		index(indexID, func(c *Cursor) []byte { return cursorKey(c.JobKey(), c.Schedule) }),
 		index(byDue, func(c *Cursor) []byte {
 			if c.Next == 0 {
@@ -90,28 +97,28 @@ var layouts, layoutOf, indexCount = numbered([]*layout{
 			return timed(c.Next, cursorKey(c.JobKey(), c.Schedule))
 		})),
 		(*Cursor).JobKey, indexID),
-	ofJob(paged(tableOf(tableFires, index(indexID, func(f *Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
+	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
 		(*Fire).JobKey, indexID),
-	ofJob(tableOf(tableRuns, runIndexes()...), (*Run).JobKey, byJob, byActive, byWaiting),
-	ofRun(tableOf(tableTasks, index(indexID, func(t *RunTask) []byte { return taskKey(t.RunID, t.Name) })),
+	ofJob(tableOf(tableRuns, "runs", runIndexes()...), (*Run).JobKey, byJob, byActive, byWaiting),
+	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *RunTask) []byte { return taskKey(t.RunID, t.Name) })),
 		func(t *RunTask) string { return t.RunID }, indexID),
-	ofRun(tableOf(tableShards, shardIndexes()...), func(s *Shard) string { return s.RunID }, indexID),
-	tableOf(tableNodes, index(indexID, func(n *Node) []byte { return text(n.ID) })),
-	tableOf(tableStats, index(indexID, func(s *JobStats) []byte { return jobKey(s.JobKey()) })),
-	tableOf(tableSettings, index(indexID, func(*Settings) []byte { return text("settings") })),
-	tableOf(tablePools, index(indexID, func(p *Pool) []byte { return text(p.Name) })),
-	tableOf(tableScaling, index(indexID, func(e *ScaleEvent) []byte { return number(e.Index) })),
-	tableOf(tableStaged, index(indexID, func(p *StagedPiece) []byte { return number(uint64(max(p.Piece, 0))) })),
-	ofJob(tableOf(tableFollows, index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
+	ofRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *Shard) string { return s.RunID }, indexID),
+	tableOf(tableNodes, "nodes", index(indexID, func(n *Node) []byte { return text(n.ID) })),
+	tableOf(tableStats, "stats", index(indexID, func(s *JobStats) []byte { return jobKey(s.JobKey()) })),
+	tableOf(tableSettings, "settings", index(indexID, func(*Settings) []byte { return text("settings") })),
+	tableOf(tablePools, "pools", index(indexID, func(p *Pool) []byte { return text(p.Name) })),
+	tableOf(tableScaling, "scaling", index(indexID, func(e *ScaleEvent) []byte { return number(e.Index) })),
+	tableOf(tableStaged, "staged", index(indexID, func(p *StagedPiece) []byte { return number(uint64(max(p.Piece, 0))) })),
+	ofJob(tableOf(tableFollows, "follows", index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
 		func(f *Follow) JobKey { return JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
-	ofJob(tableOf(tableNotifications, notificationIndexes()...), (*Notification).JobKey, byJob),
-	tableOf(tableNotifyStats, index(indexID, func(*NotifyStats) []byte { return text("notifications") })),
-	tableOf(tableTokens,
+	ofJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*Notification).JobKey, byJob),
+	tableOf(tableNotifyStats, "notify_stats", index(indexID, func(*NotifyStats) []byte { return text("notifications") })),
+	tableOf(tableTokens, "tokens",
 		index(indexID, func(t *Token) []byte { return text(t.ID) }),
 		index(byName, func(t *Token) []byte { return textsKey(t.Name, t.ID, 0) })),
-	tableOf(tableAudit, index(indexID, func(p *auditPage) []byte { return number(p.Last) })),
-	tableOf(tableSecrets, index(indexID, func(s *StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
-	ofJob(tableOf(tableBackfills,
+	tableOf(tableAudit, "audit", index(indexID, func(p *auditPage) []byte { return number(p.Last) })),
+	tableOf(tableSecrets, "secrets", index(indexID, func(s *StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
+	ofJob(tableOf(tableBackfills, "backfills",
 		index(indexID, func(b *model.Backfill) []byte { return fireKey(b.JobKey(), b.Time) }),
 		index(byPending, func(b *model.Backfill) []byte {
 			if !b.Queued {
@@ -120,14 +127,14 @@ var layouts, layoutOf, indexCount = numbered([]*layout{
 			return fireKey(b.JobKey(), b.Time)
 		})),
 		(*model.Backfill).JobKey, indexID, byPending),
-	tableOf(tableReceivers, index(indexID, func(r *model.Receiver) []byte { return jobKey(r.Spec.Key()) })),
-	tableOf(tableAlerts,
+	tableOf(tableReceivers, "receivers", index(indexID, func(r *model.Receiver) []byte { return jobKey(r.Spec.Key()) })),
+	tableOf(tableAlerts, "alerts",
 		index(indexID, alertKey),
 		index(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
-	tableOf(tableCalendars, index(indexID, func(c *model.WorkCalendar) []byte { return jobKey(c.Key()) })),
-	tableOf(tableDefaults, index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
-	tableOf(tableWatches, index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
-	tableOf(tableQuarantines, index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
+	tableOf(tableCalendars, "calendars", index(indexID, func(c *model.WorkCalendar) []byte { return jobKey(c.Key()) })),
+	tableOf(tableDefaults, "defaults", index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
+	tableOf(tableWatches, "watches", index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
+	tableOf(tableQuarantines, "quarantines", index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 })
 
 func runIndexes() []*tableIndex {

@@ -36,7 +36,7 @@ const (
 // rowType is one table's number in the snapshot, and how to read its rows.
 type rowType struct {
 	number int
-	table  string
+	table  table
 	fresh  func() any
 }
 
@@ -185,7 +185,7 @@ func (r *rowReader) next() error {
 }
 
 func readSnapshot(r io.Reader, st *state) error {
-	h, err := readRows(r, func(table string, obj any) error {
+	h, err := readRows(r, func(table table, obj any) error {
 		st.load(table, obj)
 		return nil
 	})
@@ -200,7 +200,7 @@ func readSnapshot(r io.Reader, st *state) error {
 
 // readRows reads a snapshot and hands over its rows one by one, each newly made. Those of the
 // tables to skip are not looked into.
-func readRows(r io.Reader, take func(table string, obj any) error, skip ...string) (snapshotHeader, error) {
+func readRows(r io.Reader, take func(table table, obj any) error, skip ...table) (snapshotHeader, error) {
 	rows := &rowReader{r: bufio.NewReaderSize(r, 1<<16)}
 	var h snapshotHeader
 	if err := rows.read(&h); err != nil {

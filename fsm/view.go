@@ -40,7 +40,7 @@ func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {
 }
 
 // get returns the object of that key, or nil.
-func get[T any](v *View, table string, key []byte) *T {
+func get[T any](v *View, table table, key []byte) *T {
 	var obj any
 	if v.draft != nil {
 		obj = v.draft.get(table, key)
@@ -55,17 +55,17 @@ func get[T any](v *View, table string, key []byte) *T {
 
 // scan yields the objects whose key in the index begins with prefix, in order.
 // Changes made while it runs are not seen.
-func scan[T any](v *View, table, index string, prefix []byte) iter.Seq[*T] {
+func scan[T any](v *View, table table, index string, prefix []byte) iter.Seq[*T] {
 	return scanFrom[T](v, table, index, prefix, prefix)
 }
 
 // from yields the objects of a table in key order, beginning at key start. The whole index is watched.
-func from[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
+func from[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return scanFrom[T](v, table, index, nil, start)
 }
 
 // scanFrom is scan, beginning at key start.
-func scanFrom[T any](v *View, table, index string, prefix, start []byte) iter.Seq[*T] {
+func scanFrom[T any](v *View, table table, index string, prefix, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
 		x := l.index(index)
@@ -80,7 +80,7 @@ func scanFrom[T any](v *View, table, index string, prefix, start []byte) iter.Se
 
 // backFrom yields the objects of a table against the order of their keys, beginning at key start, or at the
 // last if that is nil. It is not watched, and not for Apply.
-func backFrom[T any](v *View, table, index string, start []byte) iter.Seq[*T] {
+func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
 		l.descend(v.rows, l.index(index), start)(func(obj any) bool { return yield(obj.(*T)) })

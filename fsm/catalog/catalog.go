@@ -22,17 +22,21 @@ type Writer struct {
 	draft Catalog
 	// published is nil once the draft has changed.
 	published *Catalog
+	// fresh has entries of jobs that no published catalog has, and that can therefore be changed in place. The
+	// rows of one job come one after another.
+	fresh map[model.JobKey]*Job
 }
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun)}}
+	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun)}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
 		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.pages.Clone(), w.draft.runs.Clone()}
+		clear(w.fresh)
 	}
 	return w.published
 }

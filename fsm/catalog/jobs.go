@@ -58,16 +58,25 @@ func CompareKeys(a, b model.JobKey) int {
 
 func lessJob(a, b *Job) bool { return CompareKeys(a.Key, b.Key) < 0 }
 
+// maxFresh bounds Writer.fresh.
+const maxFresh = 1024
+
 func (w *Writer) updateJob(key model.JobKey, change func(*Job)) {
-	j := &Job{Key: key, ID: idOf(key), namespace: idOf(key.Namespace)}
-	if old, ok := w.draft.jobs.Get(j); ok {
-		*j = *old
+	j := w.fresh[key]
+	if j == nil {
+		j = &Job{Key: key, ID: idOf(key), namespace: idOf(key.Namespace)}
+		if old, ok := w.draft.jobs.ReplaceOrInsert(j); ok {
+			*j = *old
+		}
+		if len(w.fresh) == maxFresh {
+			clear(w.fresh)
+		}
+		w.fresh[key] = j
 	}
 	if change(j); j.Row == nil && j.Deleted == nil && j.Version == nil && j.Stats == nil {
 		w.draft.jobs.Delete(j)
-		return
+		delete(w.fresh, key)
 	}
-	w.draft.jobs.ReplaceOrInsert(j)
 }
 
 // updateVersion follows the version that the job's row names, which is updated before its versions.

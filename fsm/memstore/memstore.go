@@ -23,8 +23,8 @@ type entry struct {
 
 func less(a, b entry) bool { return a.key < b.key }
 
-// frozen returns a key as a string without a copy, which would double the allocations of a write.
-func frozen(key []byte) string {
+// Frozen returns a key, which never changes, as a string. A copy would double the allocations of a write.
+func Frozen(key []byte) string {
 	return unsafe.String(unsafe.SliceData(key), len(key)) //nolint:gosec // keys never change
 }
 
@@ -60,19 +60,19 @@ func New(indexes int) *DB {
 // Set puts a row under a key.
 func (db *DB) Set(i Index, key []byte, row any) {
 	db.Touch(i, key)
-	db.draft.trees[i].ReplaceOrInsert(entry{frozen(key), row})
+	db.draft.trees[i].ReplaceOrInsert(entry{Frozen(key), row})
 }
 
 // Delete removes a key.
 func (db *DB) Delete(i Index, key []byte) {
 	db.Touch(i, key)
-	db.draft.trees[i].Delete(entry{key: frozen(key)})
+	db.draft.trees[i].Delete(entry{key: Frozen(key)})
 }
 
 // Touch has watches take a key for changed. It is for a row that is stored within another.
 func (db *DB) Touch(i Index, key []byte) {
 	if len(db.changed[i]) <= maxChangedKeys {
-		db.changed[i] = append(db.changed[i], frozen(key))
+		db.changed[i] = append(db.changed[i], Frozen(key))
 	}
 }
 
@@ -119,15 +119,15 @@ func (db *DB) Abandon() { db.published.history.abandon() }
 
 // Get returns the row of a key, or nil.
 func (s *Snapshot) Get(i Index, key []byte) any {
-	e, _ := s.trees[i].Get(entry{key: frozen(key)})
+	e, _ := s.trees[i].Get(entry{key: Frozen(key)})
 	return e.row
 }
 
 // Ascend yields rows in the order of their keys, from start on, as long as their keys begin with prefix.
 func (s *Snapshot) Ascend(i Index, prefix, start []byte) iter.Seq2[string, any] {
 	return func(yield func(string, any) bool) {
-		s.trees[i].AscendGreaterOrEqual(entry{key: frozen(start)}, func(e entry) bool {
-			return strings.HasPrefix(e.key, frozen(prefix)) && yield(e.key, e.row)
+		s.trees[i].AscendGreaterOrEqual(entry{key: Frozen(start)}, func(e entry) bool {
+			return strings.HasPrefix(e.key, Frozen(prefix)) && yield(e.key, e.row)
 		})
 	}
 }
@@ -140,7 +140,7 @@ func (s *Snapshot) Descend(i Index, start []byte) iter.Seq2[string, any] {
 			s.trees[i].Descend(visit)
 			return
 		}
-		s.trees[i].DescendLessOrEqual(entry{key: frozen(start)}, visit)
+		s.trees[i].DescendLessOrEqual(entry{key: Frozen(start)}, visit)
 	}
 }
 

@@ -100,7 +100,7 @@ func (w *Watch) Add(i Index, prefix []byte) {
 	if w == nil {
 		return
 	}
-	if next := (interest{i, frozen(prefix)}); len(w.read) == 0 || w.read[len(w.read)-1] != next {
+	if next := (interest{i, Frozen(prefix)}); len(w.read) == 0 || w.read[len(w.read)-1] != next {
 		w.read, w.compared = append(w.read, next), w.since
 	}
 }

@@ -57,6 +57,9 @@ type Endings struct {
 // NewEndings prepares answers about the given tasks. Its cost grows with the
 // dependencies of the job, and with the number of those tasks divided by 64.
 func NewEndings(s *JobSpec, about []string) *Endings {
+	if len(about) == 0 {
+		return &Endings{}
+	}
 	e := &Endings{bit: make(map[string]int, len(about)), before: make(map[string][]uint64, len(s.Tasks))}
 	for _, name := range about {
 		if _, known := e.bit[name]; !known {

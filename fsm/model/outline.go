@@ -30,16 +30,22 @@ type Timetable struct{ text unique.Handle[string] }
 const fieldEnd = "\xff"
 
 func timetableOf(s *JobSpec) Timetable {
+	// The usual schedule has a form that is ten times as fast to read: there may be as many as there are jobs.
+	if one := &s.Schedules[0]; len(s.Schedules) == 1 && one.isPlain() {
+		return Timetable{unique.Make(fieldEnd + one.Cron + fieldEnd + one.Timezone + fieldEnd + s.OverlapOf(one))}
+	}
 	list := slices.Clone(s.Schedules)
 	for i := range list {
 		list[i].Overlap, list[i].Misfire, list[i].MisfireLimit = s.OverlapOf(&list[i]), "", 0
 	}
-	// The usual schedule has a form that is ten times as fast to read: there may be as many as there are jobs.
-	one := &list[0]
-	if len(list) == 1 && reflect.DeepEqual(one, &Schedule{Cron: one.Cron, Timezone: one.Timezone, Overlap: one.Overlap}) {
-		return Timetable{unique.Make(fieldEnd + one.Cron + fieldEnd + one.Timezone + fieldEnd + one.Overlap)}
-	}
 	return Timetable{unique.Make(string(Marshal(list)))}
+}
+
+// isPlain reports whether a schedule has nothing but an expression, a zone and policies.
+func (s *Schedule) isPlain() bool {
+	rest := *s
+	rest.Cron, rest.Timezone, rest.Overlap, rest.Misfire, rest.MisfireLimit = "", "", "", "", 0
+	return reflect.ValueOf(rest).IsZero()
 }
 
 // Decode returns the schedules, each with the overlap policy that holds for it, and without misfire policy.

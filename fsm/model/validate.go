@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -45,17 +46,24 @@ func (e *FieldError) Unwrap() error { return ErrInvalid }
 // What needs the time rules (cron expressions, zones) is not checked here. It is for a
 // job that is about to enter the cluster, before the log.
 func (s *JobSpec) Validate() []*FieldError {
-	return s.validate(&validator{enters: true, parses: true, checkName: CheckName})
+	return s.validate(&validator{enters: true, parses: true, checkName: CheckName}, encodedBytes(s))
 }
 
 // ValidateLogged checks a spec that stands in the log, by the rule that names have there. What
 // entered a cluster once is taken for ever, whatever rules came since. parses: URLs are parsed,
 // as before log format 3.
 func (s *JobSpec) ValidateLogged(parses bool, checkName func(string) error) []*FieldError {
-	return s.validate(&validator{parses: parses, checkName: checkName})
+	return s.validate(&validator{parses: parses, checkName: checkName}, encodedBytes(s))
 }
 
-func (s *JobSpec) validate(v *validator) []*FieldError {
+// PackLogged is Pack and [JobSpec.ValidateLogged], for which it encodes the spec only once.
+func (p *PackedSpec) PackLogged(s *JobSpec, parses bool, checkName func(string) error) []*FieldError {
+	p.Pack(s)
+	return s.validate(&validator{parses: parses, checkName: checkName}, len(p.bytes))
+}
+
+// validate checks a spec whose encoding has so many bytes.
+func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 	v.name("namespace", s.Namespace)
 	v.name("name", s.Name)
 	v.between("history runs", int64(s.History.Runs), 0, MaxHistoryRuns)
@@ -88,8 +96,8 @@ func (s *JobSpec) validate(v *validator) []*FieldError {
 	v.triggers(s)
 	v.notify(s)
 	v.subscriptions(s)
-	if n := encodedBytes(s); n > MaxSpecBytes {
-		v.add("job", "its content takes %d bytes, at most %d are allowed", n, MaxSpecBytes)
+	if bytes > MaxSpecBytes {
+		v.add("job", "its content takes %d bytes, at most %d are allowed", bytes, MaxSpecBytes)
 	}
 	return v.errs
 }
@@ -105,7 +113,7 @@ func (v *validator) region(s *JobSpec) {
 }
 
 // indexed names one of several blocks that have no name of their own.
-func indexed(block string, i int) string { return fmt.Sprintf("%s[%d]", block, i) }
+func indexed(block string, i int) string { return block + "[" + strconv.Itoa(i) + "]" }
 
 type validator struct {
 	errs []*FieldError
@@ -118,8 +126,9 @@ type validator struct {
 	checkName func(string) error
 }
 
+// add copies the path, so that the paths of all fields without an error stay on the stack.
 func (v *validator) add(path, format string, args ...any) {
-	v.errs = append(v.errs, &FieldError{path, fmt.Sprintf(format, args...)})
+	v.errs = append(v.errs, &FieldError{strings.Clone(path), fmt.Sprintf(format, args...)})
 }
 
 func (v *validator) name(path, s string) {

@@ -26,6 +26,9 @@ func (v *validator) graph(s *JobSpec) {
 			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName, formats)
 		}
 		for field, text := range t.Texts() {
+			if !strings.Contains(text, "${") {
+				continue
+			}
 			path := fmt.Sprintf("task %q %s", t.Name, field)
 			v.references(path, text, s, t, endings)
 			if v.enters && strings.Contains(text, SecretOpen) && !slices.Contains(secretFields, field) {
