@@ -133,9 +133,13 @@ func (d *draft) drop() {
 func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, l := range layouts {
 		t := d.tables[l.table]
-		for _, r := range t.written {
+		for r := range l.inWritingOrder(t.written) {
 			if r.obj != r.stored {
 				l.write(db, r.key, r.stored, r.obj, changed)
+			}
+		}
+		for _, r := range t.written {
+			if r.obj != r.stored {
 				changed(r.stored, r.obj)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"iter"
 	"math"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
@@ -108,6 +109,8 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 		x.replace(db, keyOfPage(second), nil, second, changed)
 	}
 }
+
+func (firePages) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] { return slices.Values(rows) }
 
 func keyOfPage(p *ledger.Page) []byte { return fireKey(p.Job, p.Entry(0).At) }
 

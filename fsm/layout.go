@@ -106,6 +106,8 @@ type storage interface {
 	// write replaces the row of a primary key. before is nil if it is new, after if it is removed. If rows lie
 	// within other objects, it reports the changes of those.
 	write(db *memstore.DB, key []byte, before, after any, changed func(before, after any))
+	// inWritingOrder yields the rows of an entry in the order that leaves the least room unused.
+	inWritingOrder(rows []*draftRow) iter.Seq[*draftRow]
 }
 
 // plainRows is the usual storage: each index has the rows themselves.
@@ -119,6 +121,10 @@ func (plainRows) ascend(s *memstore.Snapshot, x *tableIndex, prefix, start []byt
 
 func (plainRows) descend(s *memstore.Snapshot, x *tableIndex, start []byte) iter.Seq[any] {
 	return rowsOf(s.Descend(x.number, start))
+}
+
+func (plainRows) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] {
+	return memstore.Interleaved(rows)
 }
 
 func rowsOf(entries iter.Seq2[string, any]) iter.Seq[any] {

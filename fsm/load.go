@@ -20,6 +20,7 @@ func (st *state) load(table table, row any) {
 // finishLoading commits what was loaded, and fills the catalog.
 func (st *state) finishLoading() {
 	st.fires.flush(st.db)
+	st.db.Compact()
 	st.db.Commit()
 	st.readSettings()
 	for _, table := range []table{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {

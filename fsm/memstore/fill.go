@@ -1,0 +1,38 @@
+package memstore
+
+import (
+	"iter"
+
+	"github.com/google/btree"
+)
+
+// Interleaved yields every second element, and then the others. Keys that are set in their order leave each node of
+// a tree half empty: it is split in the middle, and its first half gets no more. In two passes they fill it.
+func Interleaved[T any](sorted []T) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		for first := range 2 {
+			for i := first; i < len(sorted); i += 2 {
+				if !yield(sorted[i]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Compact rebuilds the indexes with full nodes, which takes about 0.3 µs for each key. It is for a DB that has been
+// loaded key by key in order, and is followed by a commit.
+func (db *DB) Compact() {
+	var entries []entry
+	for i, tree := range db.draft.trees {
+		entries = entries[:0]
+		tree.Ascend(func(e entry) bool {
+			entries = append(entries, e)
+			return true
+		})
+		db.draft.trees[i] = btree.NewG(degree, less)
+		for e := range Interleaved(entries) {
+			db.draft.trees[i].ReplaceOrInsert(e)
+		}
+	}
+}
