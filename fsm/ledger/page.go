@@ -1,8 +1,10 @@
 package ledger
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
+	"sort"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -13,7 +15,7 @@ const PageRows = 64
 // Page is at least one row of a job, in the order of their times.
 type Page struct {
 	Job   model.JobKey
-	times []model.Time
+	times times
 	kinds []kind
 	// bodies has the rest of each row, behind its length as a uvarint.
 	bodies []byte
@@ -45,16 +47,18 @@ func (e Entry) Last() model.Time {
 }
 
 // Len returns the number of rows.
-func (p *Page) Len() int { return len(p.times) }
+func (p *Page) Len() int { return len(p.kinds) }
 
 // Entry returns that of the row at a place, from 0.
 func (p *Page) Entry(i int) Entry {
 	k := p.kinds[i]
-	return Entry{p.times[i], k.class(), k&many != 0, k&healed != 0, k&late != 0, int8(i), p} //nolint:gosec // see PageRows
+	return Entry{p.times.at(i), k.class(), k&many != 0, k&healed != 0, k&late != 0, int8(i), p} //nolint:gosec // see PageRows
 }
 
 // Row unpacks the row at a place. Each call returns a new object.
-func (p *Page) Row(i int) *model.Fire { return new(unpack(p.Job, p.times[i], p.kinds[i], p.body(i))) }
+func (p *Page) Row(i int) *model.Fire {
+	return new(unpack(p.Job, p.times.at(i), p.kinds[i], p.body(i)))
+}
 
 // cut returns the first body, and those behind it.
 func cut(bodies []byte) (first, rest []byte) {
@@ -90,7 +94,9 @@ func (p *Page) Many() (until model.Time, ok bool) {
 }
 
 // Search returns the place of the first row that is not before t, and whether it is at t.
-func (p *Page) Search(t model.Time) (int, bool) { return slices.BinarySearch(p.times, t) }
+func (p *Page) Search(t model.Time) (int, bool) {
+	return sort.Find(p.Len(), func(i int) int { return cmp.Compare(t, p.times.at(i)) })
+}
 
 // With returns the page with a row, in the place of one of the same time. p may be nil. If it has no room, the later
 // rows are in a second page.
@@ -103,14 +109,14 @@ func (p *Page) With(f *model.Fire) (first, second *Page) {
 	i, found := p.Search(f.ScheduledAt)
 	switch {
 	case found:
-		return p.splice(i, i+1, &b.page), nil
+		return p.splice(i, i+1, &b), nil
 	case p.Len() < PageRows:
-		return p.splice(i, i, &b.page), nil
+		return p.splice(i, i, &b), nil
 	case i == p.Len(): // as nearly always: the page stays full
 		return p, b.Page()
 	}
-	both := p.splice(i, i, &b.page)
-	return both.splice(PageRows/2, both.Len(), &Page{}), both.splice(0, PageRows/2, &Page{})
+	both := p.splice(i, i, &b)
+	return both.splice(PageRows/2, both.Len(), &Builder{}), both.splice(0, PageRows/2, &Builder{})
 }
 
 // Without returns the page less the row of a time; nil if none is left.
@@ -122,14 +128,15 @@ func (p *Page) Without(t model.Time) *Page {
 	case p.Len() == 1:
 		return nil
 	}
-	return p.splice(i, i+1, &Page{})
+	return p.splice(i, i+1, &Builder{})
 }
 
 // splice returns a copy that has the rows of middle in the place of those from i to before j.
-func (p *Page) splice(i, j int, middle *Page) *Page {
+func (p *Page) splice(i, j int, middle *Builder) *Page {
+	list := append(p.times.appendRange(make([]model.Time, 0, PageRows+1), 0, i), middle.times...)
 	return &Page{
 		Job:    p.Job,
-		times:  slices.Concat(p.times[:i], middle.times, p.times[j:]),
+		times:  timesOf(p.times.appendRange(list, j, p.Len())),
 		kinds:  slices.Concat(p.kinds[:i], middle.kinds, p.kinds[j:]),
 		bodies: slices.Concat(p.bodies[:len(p.bodies)-len(p.from(i))], middle.bodies, p.from(j)),
 	}
@@ -137,32 +144,33 @@ func (p *Page) splice(i, j int, middle *Page) *Page {
 
 // Builder makes a page of rows that come in order. The zero value is empty.
 type Builder struct {
-	page Page
-	body []byte // of the last row
+	job    model.JobKey
+	times  []model.Time
+	kinds  []kind
+	bodies []byte
+	body   []byte // of the last row
 }
 
 // Continues reports whether a row follows the last one that was added, in the same job, and has room.
 func (b *Builder) Continues(f *model.Fire) bool {
-	n := b.page.Len()
-	return n > 0 && n < PageRows && b.page.Job == f.JobKey() && b.page.times[n-1] < f.ScheduledAt
+	n := len(b.times)
+	return n > 0 && n < PageRows && b.job == f.JobKey() && b.times[n-1] < f.ScheduledAt
 }
 
 // Add appends the first row, or one that continues.
 func (b *Builder) Add(f *model.Fire) {
-	p := &b.page
 	var k kind
 	k, b.body = pack(b.body[:0], f)
-	p.Job, p.times, p.kinds = f.JobKey(), append(p.times, f.ScheduledAt), append(p.kinds, k)
-	p.bodies = append(binary.AppendUvarint(p.bodies, uint64(len(b.body))), b.body...)
+	b.job, b.times, b.kinds = f.JobKey(), append(b.times, f.ScheduledAt), append(b.kinds, k)
+	b.bodies = append(binary.AppendUvarint(b.bodies, uint64(len(b.body))), b.body...)
 }
 
 // Page returns the rows that were added, nil if there are none, and empties the builder.
 func (b *Builder) Page() *Page {
-	p := &b.page
-	if p.Len() == 0 {
+	if len(b.times) == 0 {
 		return nil
 	}
-	full := &Page{p.Job, slices.Clone(p.times), slices.Clone(p.kinds), slices.Clone(p.bodies)}
-	p.times, p.kinds, p.bodies = p.times[:0], p.kinds[:0], p.bodies[:0]
+	full := &Page{b.job, timesOf(b.times), slices.Clone(b.kinds), slices.Clone(b.bodies)}
+	b.times, b.kinds, b.bodies = b.times[:0], b.kinds[:0], b.bodies[:0]
 	return full
 }

@@ -1,0 +1,56 @@
+package ledger
+
+import (
+	"math"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// times is a rising list of times. Those of a schedule are small multiples of one unit apart, such as a day, or an
+// hour where the clocks change. They take two bytes each; any others eight.
+type times struct {
+	first, unit model.Time
+	// steps has the units from first to each time, unless exact has the times themselves.
+	steps []uint16
+	exact *[]model.Time
+}
+
+// timesOf keeps nothing of a list, which has at least one time.
+func timesOf(list []model.Time) times {
+	first, unit := list[0], model.Time(0)
+	for _, t := range list[1:] {
+		unit = gcd(t-first, unit)
+	}
+	unit = max(unit, 1)
+	if span := list[len(list)-1] - first; span < 0 || span/unit > math.MaxUint16 { // negative: an overflow
+		return times{exact: new(slices.Clone(list))}
+	}
+	steps := make([]uint16, len(list))
+	for i, t := range list {
+		steps[i] = uint16((t - first) / unit) //nolint:gosec // the last one fits
+	}
+	return times{first: first, unit: unit, steps: steps}
+}
+
+func gcd(a, b model.Time) model.Time {
+	for b != 0 {
+		a, b = b, a%b
+	}
+	return a
+}
+
+func (t *times) at(i int) model.Time {
+	if t.exact != nil {
+		return (*t.exact)[i]
+	}
+	return t.first + t.unit*model.Time(t.steps[i])
+}
+
+// appendRange appends the times from place i to before j.
+func (t *times) appendRange(list []model.Time, i, j int) []model.Time {
+	for ; i < j; i++ {
+		list = append(list, t.at(i))
+	}
+	return list
+}

@@ -1,0 +1,41 @@
+package ledger
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestTimesComeBack(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		first := rapid.Int64().Draw(t, "first")
+		unit := rapid.SampledFrom([]int64{1, 1e9, 3600e9, math.MaxInt64 / math.MaxUint16, math.MaxInt64}).Draw(t, "unit")
+		steps := rapid.OneOf(rapid.Int64Range(0, 9), rapid.Int64Range(math.MaxUint16-1, math.MaxUint16+1), rapid.Int64())
+		var list []model.Time
+		for _, n := range rapid.SliceOfN(steps, 1, 6).Draw(t, "steps") {
+			list = append(list, model.Time(first+n*unit))
+		}
+		slices.Sort(list)
+		list = slices.Compact(list)
+		packed := timesOf(list)
+		if got := packed.appendRange(nil, 0, len(list)); !slices.Equal(got, list) {
+			t.Fatalf("got %d, want %d", got, list)
+		}
+	})
+}
+
+// TestTimesOfSchedulesAreSmall: a page of a weekly job, across a change of the clocks.
+func TestTimesOfSchedulesAreSmall(t *testing.T) {
+	const hour = model.Time(3600e9)
+	var list []model.Time
+	for week := range model.Time(PageRows) {
+		list = append(list, 1_800_000_000_123_000_000+week*7*24*hour+week/30%2*hour)
+	}
+	if packed := timesOf(list); packed.exact != nil {
+		t.Error("they take eight bytes each")
+	}
+}
