@@ -3,7 +3,6 @@ package proc
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -27,7 +26,7 @@ func (m *Manager) Containers() error {
 	if err := m.canFenceContainers(); err != nil {
 		return err
 	}
-	_, err := lookPath(Podman, "/", os.Environ())
+	_, err := lookOwnPath(Podman)
 	return err
 }
 

@@ -33,7 +33,7 @@
 // after a reboot, attempts without a record may have started. An fsync for
 // every start would cost more than the start.
 //
-// No goroutine waits for a start: its own ends when the program has been checked, the
+// No goroutine waits for a start: that of its preflight ends when the program has been checked, the
 // thread that forks answers, and from then on one goroutine waits for the ends of all attempts.
 // An attempt gets a goroutine of its own when it is to be killed, prints something or
 // leaves something behind.

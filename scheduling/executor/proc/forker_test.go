@@ -65,6 +65,11 @@ func TestStartsThatWaitHoldNothing(t *testing.T) {
 	}
 	answer := make(chan error, 1)
 	h.Launch(ctx, shell("a", "exit 0"), func(err error) { answer <- err })
+	eventually(t, "the start waits for a thread", func() bool {
+		h.forkers.mu.Lock()
+		defer h.forkers.mu.Unlock()
+		return len(h.forkers.queue) == 1
+	})
 	if a := h.all()[0]; a.pipes != nil || a.group != nil {
 		t.Error("a start that waits for a thread has pipes or a control group")
 	}

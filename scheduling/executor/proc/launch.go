@@ -5,13 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"syscall"
 
 	"golang.org/x/sys/unix"
 )
 
 // launch is an admitted start on its way to its process. The program is checked, which may hang,
-// on the caller's goroutine, which ends then; a thread that forks does the
+// by the goroutine of a preflight; a thread that forks does the
 // rest. Each step is done by one of them at a time.
 type launch struct {
 	m   *Manager
@@ -21,6 +22,8 @@ type launch struct {
 	job forkJob // once the program has been checked
 	// program is what is to run, also if an init is forked instead.
 	program string
+	// decided is set by what goes on with the start: its preflight, or the refusal that came before.
+	decided atomic.Bool
 	// answer is called once, with a refusal, or with nil once a result is sure to
 	// follow.
 	answer func(error)
@@ -29,28 +32,32 @@ type launch struct {
 // startFailure is an error that is the attempt's result, and no refusal.
 type startFailure struct{ error }
 
-// errAnswered: a timer or the end of ctx has refused the start meanwhile.
-var errAnswered = errors.New("answered already")
-
-// run answers, or has a thread do so.
-func (l *launch) run() {
-	if err := l.preflight(); err != nil {
+// queue takes the outcome of the preflight. It answers, or has a thread do so.
+func (l *launch) queue(f found, err error) {
+	req := &l.req
+	if err == nil && req.Isolation != "" && l.m.isolation != nil {
+		err = startFailure{fmt.Errorf("isolation %q is not available on this node: %w", req.Isolation, l.m.isolation)}
+	}
+	if err != nil {
 		l.stop(err)
 		return
 	}
-	l.forkers().put(turn{ctx: l.ctx, expiry: l.req.Expiry, run: l.fork, refuse: l.answer})
+	if f.who != nil {
+		req.Env = f.who.environment(req.Env)
+	}
+	l.program = f.path
+	l.job = forkJob{path: f.path, cred: f.cred, argv: req.Argv, umask: req.Umask, noNewPrivs: req.NoNewPrivs, privateTmp: req.PrivateTmp}
+	l.forkers().put(turn{ctx: l.ctx, expiry: req.Expiry, run: l.fork, refuse: l.answer})
 }
 
 // stop answers for a start that made no process.
 func (l *launch) stop(err error) {
 	var failure startFailure
-	switch {
-	case errors.Is(err, errAnswered):
-	case errors.As(err, &failure):
+	if errors.As(err, &failure) {
 		l.fail(failure.Error())
-	default:
-		l.answer(err)
+		return
 	}
+	l.answer(err)
 }
 
 // fail ends the attempt with a result instead of a process.

@@ -9,18 +9,28 @@ import (
 
 const defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-// lookPath finds a program as a shell in the attempt's environment would: by
-// its PATH, not by ours. A name with a slash is left to the exec, which runs
-// after the change of directory.
-func lookPath(program, dir string, env []string) (string, error) {
-	if strings.Contains(program, "/") {
-		return program, nil
-	}
+// searchPath returns the PATH of an environment.
+func searchPath(env []string) string {
 	path := defaultPath
 	for _, kv := range env {
 		if v, ok := strings.CutPrefix(kv, "PATH="); ok {
 			path = v
 		}
+	}
+	return path
+}
+
+// lookOwnPath finds a program that this process runs for itself.
+func lookOwnPath(program string) (string, error) {
+	return lookPath(program, "/", searchPath(os.Environ()))
+}
+
+// lookPath finds a program as a shell in that folder and with that PATH would.
+// A name with a slash is left to the exec, which runs
+// after the change of directory.
+func lookPath(program, dir, path string) (string, error) {
+	if strings.Contains(program, "/") {
+		return program, nil
 	}
 	for _, d := range filepath.SplitList(path) {
 		if !filepath.IsAbs(d) {

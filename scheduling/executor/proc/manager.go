@@ -67,8 +67,8 @@ type Manager struct {
 	groups   *cgroup.Tree
 	null     *os.File
 
-	preflights   chan struct{}          // programs that are being checked
-	touch        func(path, dir string) // reads one; a test may replace it
+	preflights   preflights
+	touch        func(path, dir string) // reads a program; a test may replace it
 	hasInit      bool                   // see Options
 	isolation    error                  // why attempts cannot be isolated; nil: they can
 	oomProtected bool                   // this process, when memory runs out
@@ -103,7 +103,8 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 		stopAfter: o.StopAfter, onEnd: o.OnEnd, log: o.Logger,
 		rearm: make(chan struct{}, 1), quit: make(chan struct{}),
 		room:       &room{path: o.OutputRoot},
-		preflights: make(chan struct{}, maxPreflights), touch: touchProgram, nss: newNSS(),
+		preflights: preflights{waiting: make(map[lookup][]*launch), running: make(chan struct{}, maxPreflights)},
+		touch:      touchProgram, nss: newNSS(),
 		attempts: make(map[string]*attempt), instance: rand.Text(), hasInit: o.HasInit,
 	}
 	if m.stopAfter == 0 {

@@ -173,7 +173,7 @@ func TestRefusedAtTheFork(t *testing.T) {
 func launched(h *harness, a *attempt, req StartRequest) error {
 	answer := make(chan error, 1)
 	l := &launch{m: h.Manager, ctx: ctx, a: a, req: req, answer: func(err error) { answer <- err }}
-	l.run()
+	h.preflight(l)
 	return <-answer
 }
 

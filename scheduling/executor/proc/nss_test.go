@@ -68,7 +68,7 @@ func TestDirectoryHangs(t *testing.T) {
 	ada := shell("ada", "exit 0")
 	ada.User = "ada"
 	answered := make(chan error, 1)
-	go h.Launch(t.Context(), ada, func(err error) { answered <- err })
+	h.Launch(t.Context(), ada, func(err error) { answered <- err })
 	waiting := func(n int) {
 		eventually(t, "the directory is asked", func() bool {
 			h.nss.mu.Lock()

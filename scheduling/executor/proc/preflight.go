@@ -1,53 +1,128 @@
 package proc
 
 import (
-	"context"
+	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
-	"sync/atomic"
+	"sync"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
 )
 
-// maxPreflights bounds the programs that are checked, and may hang, at one time.
-const maxPreflights = 256
+const (
+	// maxPreflights bounds the programs that are checked, and may hang, at one time.
+	maxPreflights = 256
+	// slowPreflight is how long a preflight may take before its starts watch their expiry and context.
+	// Hardly any takes so long, and the others need no timer for each start.
+	slowPreflight = 5 * time.Millisecond
+)
 
-// preflight reads a program and its folder before the fork. An exec on a
+// lookup is all of a request that its preflight depends on.
+type lookup struct{ program, dir, path, user string }
+
+// found is what a preflight has found.
+type found struct {
+	path string              // of the program
+	who  *account            // nil: as this process
+	cred *syscall.Credential // nil: the same
+}
+
+// preflights are those that have not begun, with the starts that wait for each.
+type preflights struct {
+	mu      sync.Mutex
+	waiting map[lookup][]*launch
+	running chan struct{} // of maxPreflights
+}
+
+// preflight has the program of a start and its folder read before the fork. An exec on a
 // file system that has gone away hangs, and a Go program hangs with it: until the
 // exec is through, the thread that forked holds what the next collection of
 // garbage, and with it every other goroutine, waits for. A preflight hangs too, but
 // alone, while the start is refused at its expiry: nothing was forked. What it
 // finds is left for the exec to report.
-func (l *launch) preflight() (err error) {
-	m, req := l.m, &l.req
-	select {
-	case m.preflights <- struct{}{}:
-	default:
-		return fmt.Errorf("%w: %d programs cannot be looked at: a file system hangs", ErrExhausted, maxPreflights)
+//
+// Starts of one program come together, as shards and scripts do. They share a preflight that has not begun, so
+// it is as recent as one of their own. They also reach the threads that fork together, and wake them once.
+func (m *Manager) preflight(l *launch) {
+	of := lookup{l.req.Argv[0], l.req.Dir, searchPath(l.req.Env), l.req.User}
+	p := &m.preflights
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.waiting[of] = append(p.waiting[of], l); len(p.waiting[of]) == 1 {
+		go m.runPreflight(of)
 	}
-	defer func() { <-m.preflights }()
-	var over atomic.Bool
-	defer context.AfterFunc(l.ctx, func() {
-		if over.CompareAndSwap(false, true) {
-			l.answer(l.ctx.Err())
+}
+
+// runPreflight sends the starts that wait for it on their way, unless they were refused meanwhile.
+func (m *Manager) runPreflight(of lookup) {
+	m.preflights.mu.Lock()
+	starts := m.preflights.waiting[of]
+	delete(m.preflights.waiting, of)
+	m.preflights.mu.Unlock()
+
+	done := make(chan struct{})
+	slow := time.AfterFunc(slowPreflight, func() {
+		for _, l := range starts {
+			go l.awaitPreflight(done)
 		}
-	})()
-	if req.Expiry != 0 {
-		defer time.AfterFunc(time.Duration(req.Expiry-Mono()), func() {
-			if over.CompareAndSwap(false, true) {
-				l.answer(fmt.Errorf("%w: no answer from the file system of %s or %s", ErrExpired, req.Argv[0], req.Dir))
-			}
-		}).Stop()
+	})
+	f, err := m.find(of)
+	slow.Stop()
+	close(done)
+	for _, l := range starts {
+		if l.decided.CompareAndSwap(false, true) {
+			l.queue(f, err)
+		}
 	}
-	if l.job, err = m.prepare(req); err == nil {
-		m.touch(l.job.path, req.Dir)
+}
+
+// awaitPreflight refuses the start if its expiry or the end of its context comes before done.
+func (l *launch) awaitPreflight(done <-chan struct{}) {
+	var expiry <-chan time.Time
+	if l.req.Expiry != 0 {
+		expiry = time.After(time.Duration(l.req.Expiry - Mono()))
 	}
-	if !over.CompareAndSwap(false, true) {
-		return errAnswered
+	var err error
+	select {
+	case <-done:
+		return
+	case <-l.ctx.Done():
+		err = l.ctx.Err()
+	case <-expiry:
+		err = fmt.Errorf("%w: no answer from the file system of %s or %s", ErrExpired, l.req.Argv[0], l.req.Dir)
 	}
-	l.program = l.job.path
-	return err
+	if l.decided.CompareAndSwap(false, true) {
+		l.answer(err)
+	}
+}
+
+// find looks up user and program, and reads the program. It may hang.
+func (m *Manager) find(of lookup) (f found, err error) {
+	select {
+	case m.preflights.running <- struct{}{}:
+		defer func() { <-m.preflights.running }()
+	default:
+		return f, fmt.Errorf("%w: %d programs cannot be looked at: a file system hangs", ErrExhausted, maxPreflights)
+	}
+	if of.user != "" {
+		if f.who, err = findUser(of.user, m.nss.user); errors.Is(err, ErrExhausted) {
+			return f, err
+		}
+		if err == nil {
+			f.cred, err = f.who.credential(os.Geteuid(), os.Getegid())
+		}
+		if err != nil {
+			return f, startFailure{err}
+		}
+	}
+	if f.path, err = lookPath(of.program, of.dir, of.path); err != nil {
+		return f, startFailure{err}
+	}
+	m.touch(f.path, of.dir)
+	return f, nil
 }
 
 // touchProgram reads what an exec reads first. Errors are the exec's to meet.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -82,6 +83,65 @@ func TestExecHangs(t *testing.T) {
 	}
 }
 
+// Starts that come together share a preflight, but only with those for which it finds the same.
+func TestPreflightIsShared(t *testing.T) {
+	h := newHarness(t, Options{})
+	var reads atomic.Int32
+	h.touch = func(string, string) { reads.Add(1) }
+	one, two := t.TempDir(), t.TempDir()
+	for link, program := range map[string]string{one + "/p": "/bin/true", one + "/q": "/bin/false", two + "/p": "/bin/false"} {
+		if err := os.Symlink(program, link); err != nil {
+			t.Fatal(err)
+		}
+	}
+	kinds := []struct{ program, dir, path, user, want string }{
+		{"p", one, ".", "", model.AttemptSucceeded},
+		{"q", one, ".", "", model.AttemptFailed},
+		{"p", two, ".", "", model.AttemptFailed},
+		{"p", one, two, "", model.AttemptFailed},
+		{"p", one, ".", "-missing", model.AttemptStartFailed},
+	}
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // so that preflights begin when this goroutine waits
+	const starts = 50
+	want := map[string]string{}
+	for i := range starts {
+		k, id := kinds[i%len(kinds)], fmt.Sprint(i)
+		want[id] = k.want
+		h.Launch(ctx, StartRequest{ID: id, Argv: []string{k.program}, Dir: k.dir, Env: []string{"PATH=" + k.path}, User: k.user}, func(error) {})
+	}
+	for range starts {
+		if r := h.result(); r.Outcome != want[r.ID] {
+			t.Errorf("result %+v, want %s", r, want[r.ID])
+		}
+	}
+	if n := reads.Load(); n > starts/2 {
+		t.Errorf("%d preflights for %d starts of %d kinds", n, starts, len(kinds))
+	}
+}
+
+// A start does not join a preflight that has begun: that may hang on a mount that has been replaced since.
+func TestPreflightThatHasBegunIsNotShared(t *testing.T) {
+	h := newHarness(t, Options{})
+	var reads atomic.Int32
+	begun, hang := make(chan struct{}), make(chan struct{})
+	h.touch = func(string, string) {
+		if reads.Add(1) == 1 {
+			close(begun)
+			<-hang
+		}
+	}
+	h.Launch(ctx, shell("first", "exit 0"), func(error) {})
+	<-begun
+	h.Launch(ctx, shell("second", "exit 0"), func(error) {})
+	if r := h.result(); r.ID != "second" {
+		t.Errorf("result %+v", r)
+	}
+	close(hang)
+	if r := h.result(); r.Outcome != model.AttemptSucceeded {
+		t.Errorf("after a slow preflight: %+v", r)
+	}
+}
+
 // Looks that hang are bounded.
 func TestTooManyHang(t *testing.T) {
 	h := newHarness(t, Options{})
@@ -98,7 +158,7 @@ func TestTooManyHang(t *testing.T) {
 		t.Errorf("%v, want exhausted", err)
 	}
 	close(hang)
-	eventually(t, "there is room again", func() bool { return len(h.preflights) == 0 })
+	eventually(t, "there is room again", func() bool { return len(h.preflights.running) == 0 })
 	if r := h.run(shell("a", "exit 0")); r.Outcome != model.AttemptSucceeded {
 		t.Errorf("result %+v", r)
 	}

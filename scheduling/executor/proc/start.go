@@ -2,9 +2,7 @@ package proc
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"os"
 	"syscall"
 
 	"golang.org/x/sys/unix"
@@ -13,13 +11,13 @@ import (
 // Start implements Processes.
 func (m *Manager) Start(ctx context.Context, req StartRequest) error {
 	answer := make(chan error, 1)
-	go m.Launch(ctx, req, func(err error) { answer <- err })
+	m.Launch(ctx, req, func(err error) { answer <- err })
 	return <-answer
 }
 
 // Launch is Start for a caller that does not wait: done is called once, with what
-// Start returns, and must not block. Launch itself hangs where the program's file
-// system does; done is called all the same, at the expiry or when ctx ends.
+// Start returns, and must not block. Where the program's file system hangs it is
+// called all the same, at the expiry or when ctx ends.
 func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)) {
 	req, err := req.withDefaults()
 	if err != nil {
@@ -38,7 +36,7 @@ func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)
 		}
 		done(err)
 	}}
-	l.run()
+	m.preflight(l)
 }
 
 // admit takes the ID, or refuses. From here on a kill or a lapse of contact
@@ -85,31 +83,6 @@ func (m *Manager) retract(a *attempt) {
 	}
 	m.remove(a)
 	m.running.Done()
-}
-
-// prepare works out what a fork needs: program and user.
-func (m *Manager) prepare(req *StartRequest) (job forkJob, err error) {
-	job = forkJob{argv: req.Argv, umask: req.Umask, noNewPrivs: req.NoNewPrivs, privateTmp: req.PrivateTmp}
-	if req.User != "" {
-		who, err := findUser(req.User, m.nss.user)
-		if errors.Is(err, ErrExhausted) {
-			return job, err
-		}
-		if err != nil {
-			return job, startFailure{err}
-		}
-		if job.cred, err = who.credential(os.Geteuid(), os.Getegid()); err != nil {
-			return job, startFailure{err}
-		}
-		req.Env = who.environment(req.Env)
-	}
-	if job.path, err = lookPath(req.Argv[0], req.Dir, req.Env); err != nil {
-		return job, startFailure{err}
-	}
-	if req.Isolation != "" && m.isolation != nil {
-		return job, startFailure{fmt.Errorf("isolation %q is not available on this node: %w", req.Isolation, m.isolation)}
-	}
-	return job, nil
 }
 
 func (m *Manager) mark(id string) string { return m.instance + "/" + id }

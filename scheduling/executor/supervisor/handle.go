@@ -46,8 +46,7 @@ func (s *session) handle(req request) {
 	}
 }
 
-// start is answered by the thread that forks, or by what gives up first. Its goroutine is
-// there only for what may hang before that.
+// start is answered by the thread that forks, or by what gives up first.
 func (s *session) start(req request) {
 	if req.Start == nil {
 		s.answer(req.ID, reply{}, proc.ErrInvalid)
@@ -58,7 +57,7 @@ func (s *session) start(req request) {
 	s.starts[req.ID] = cancel
 	s.mu.Unlock()
 	s.handled.Add(1)
-	go s.jobs.Launch(ctx, *req.Start, func(err error) {
+	s.jobs.Launch(ctx, *req.Start, func(err error) {
 		defer s.handled.Done()
 		s.mu.Lock()
 		delete(s.starts, req.ID)

@@ -141,12 +141,14 @@ type gatedJobs struct {
 
 func (g *gatedJobs) Launch(ctx context.Context, _ proc.StartRequest, done func(error)) {
 	g.begun.Add(1)
-	select {
-	case <-g.gate:
-		done(nil)
-	case <-ctx.Done():
-		done(ctx.Err())
-	}
+	go func() {
+		select {
+		case <-g.gate:
+			done(nil)
+		case <-ctx.Done():
+			done(ctx.Err())
+		}
+	}()
 }
 
 // TestUnreadIsThrownAway: when a session has ended everything that it was
