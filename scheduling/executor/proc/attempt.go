@@ -130,7 +130,7 @@ func (a *attempt) supervise() *Result {
 func (a *attempt) wrapUp() *Result {
 	verdict := a.group.Verdict() // goes with the group
 	leftErr := a.clearLeftovers()
-	r := a.collect()
+	r := a.collect(false)
 	r.addContainerFailure(a.failure)
 	r.addVerdict(verdict, a.limits)
 	r.addNote(a.left)
@@ -141,11 +141,11 @@ func (a *attempt) wrapUp() *Result {
 }
 
 // collect frees the main process, once nothing else is left, and returns its
-// result.
-func (a *attempt) collect() *Result {
+// result. silent means that it is known to have printed nothing.
+func (a *attempt) collect(silent bool) *Result {
 	status, used := a.reap()
 	for _, p := range a.pipes {
-		p.finish()
+		p.finish(silent)
 	}
 	r := a.conclude(status)
 	r.CPUTime, r.PeakMemory = time.Duration(used.Utime.Nano()+used.Stime.Nano()), int64(used.Maxrss)<<10 //nolint:unconvert // 32 bits on some machines

@@ -229,7 +229,7 @@ func (e *ends) conclude() {
 			go func() { e.m.end(a, a.wrapUp()) }()
 			continue
 		}
-		done, results = append(done, a), append(results, a.collect())
+		done, results = append(done, a), append(results, a.collect(true))
 	}
 	clear(e.over)
 	e.over = e.over[:0]

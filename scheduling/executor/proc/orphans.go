@@ -129,7 +129,9 @@ func (o *orphans) none() bool {
 		return false
 	}
 	defer o.mu.Unlock()
-	return len(o.read()) == 0
+	var first [1]byte
+	n, _ := o.list.ReadAt(first[:], 0) // at the end of the list: io.EOF
+	return n == 0
 }
 
 // reap collects the orphans that have died.

@@ -52,12 +52,6 @@ func newPipe(to *output, stream *streamFiles) (*pipe, error) {
 	if err := unix.Pipe2(fds[:], unix.O_CLOEXEC); err != nil {
 		return nil, fmt.Errorf("pipe for %s: %w", stream.name, err)
 	}
-	// Only our end: the program must find an ordinary, blocking one.
-	if _, err := unix.FcntlInt(uintptr(fds[0]), unix.F_SETFL, unix.O_NONBLOCK); err != nil {
-		unix.Close(fds[0])
-		unix.Close(fds[1])
-		return nil, fmt.Errorf("pipe for %s: %w", stream.name, err)
-	}
 	return &pipe{fd: fds[0], w: fds[1], to: to, stream: stream, chatty: new(atomic.Int32)}, nil
 }
 
@@ -91,7 +85,14 @@ func (p *pipe) ready() {
 	}
 }
 
+// unblock is called before the first read, which most pipes never have. It is about our end alone: the
+// program must find an ordinary, blocking one.
+func (p *pipe) unblock() {
+	_, _ = unix.FcntlInt(uintptr(p.fd), unix.F_SETFL, unix.O_NONBLOCK) // fails never on an open descriptor
+}
+
 func (p *pipe) copyLocked() {
+	p.unblock()
 	p.r, p.fd = os.NewFile(uintptr(p.fd), string(p.stream.name)), -1
 	p.finished, p.done = make(chan struct{}), make(chan struct{})
 	go p.copy()
@@ -200,8 +201,8 @@ func (p *pipe) printed() bool {
 }
 
 // finish stores what the dead programs left in the pipe, ends the copying and closes
-// the pipe.
-func (p *pipe) finish() {
+// the pipe. silent means that printed has said no since they died.
+func (p *pipe) finish(silent bool) {
 	p.mu.Lock()
 	p.over = true
 	copied := p.r != nil
@@ -212,7 +213,10 @@ func (p *pipe) finish() {
 		<-p.done
 	} else {
 		p.watch.drop(p.key)
-		p.drain(p.fd)
+		if !silent {
+			p.unblock()
+			p.drain(p.fd)
+		}
 	}
 	p.close()
 }

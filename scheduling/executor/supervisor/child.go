@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"strings"
 	"syscall"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -16,6 +17,16 @@ type child struct {
 	cmd *exec.Cmd
 	// ended closes when the process is over; it is not reaped yet.
 	ended chan struct{}
+}
+
+// muteChildSignal has the kernel drop SIGCHLD, for the life of the process. Nothing here waits for it, but the
+// runtime's handler would interrupt or wake a thread at the end of each attempt. Package signal can only
+// ignore it, and the kernel then reaps children itself, with their status.
+func muteChildSignal() {
+	const setBytes = 8
+	var byDefault [8]uint64 // a struct sigaction of zeros, whatever its layout
+	// Where it fails the handler stays.
+	_, _, _ = unix.RawSyscall6(unix.SYS_RT_SIGACTION, uintptr(unix.SIGCHLD), uintptr(unsafe.Pointer(&byDefault)), 0, setBytes, 0, 0)
 }
 
 // newSockets returns the two ends of a socket: ours, and the agent's as a file.

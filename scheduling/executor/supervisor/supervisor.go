@@ -102,6 +102,7 @@ func Run(ctx context.Context, c Config) error {
 			return err
 		}
 	}
+	muteChildSignal()
 	ballast := make([]byte, ballastBytes)
 	defer runtime.KeepAlive(ballast)
 	s := &supervisor{Config: c, done: ctx.Done()}

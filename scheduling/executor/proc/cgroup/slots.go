@@ -59,7 +59,8 @@ func (s *slots) take() (*slot, error) {
 }
 
 func openSlot(dir string) (*slot, error) {
-	fd, err := openFD(dir, unix.O_RDONLY|unix.O_DIRECTORY)
+	// Every exec closes its copy of this descriptor, which is cheaper for a mere path than for an open directory.
+	fd, err := openFD(dir, unix.O_PATH|unix.O_DIRECTORY)
 	if err != nil {
 		return nil, err
 	}
