@@ -9,5 +9,5 @@
 // Entries hold what filters and sums ask for, so that counting a range touches no row.
 // What a few jobs have is read sooner from the store's indexes by job: see [Catalog.Few].
 //
-// A [Catalog] never changes, and any goroutine may read it. A [Writer] belongs to one.
+// A [Catalog] never changes, and any goroutine may read it. A [Writer] is for one at a time.
 package catalog
