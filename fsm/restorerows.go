@@ -33,21 +33,27 @@ func (s *restoration) take(table table, obj any) error {
 	switch row := obj.(type) {
 	case *Settings:
 		s.settings = row
-		return nil
 	case *Node:
 		s.nodes = append(s.nodes, row)
-		return nil
 	case *Token:
 		s.tokens = append(s.tokens, row)
-		return nil
 	case *auditPage:
 		s.audit = append(s.audit, row.Rows...)
-		return nil
 	case *StoredSecret:
 		s.secrets = append(s.secrets, row)
-		return nil
 	case *ScaleEvent, *model.Quarantine, *StagedPiece:
-		return nil // they are about the machines of the other cluster, and about its restores
+		// They are about the machines of the other cluster, and about its restores.
+	default:
+		if s.adapt(obj); !s.cmd.NoHistory || !isHistory(table) {
+			s.next.load(table, obj)
+		}
+	}
+	return nil
+}
+
+// adapt changes what a row of the backup cannot keep, and notes what finish needs of it.
+func (s *restoration) adapt(obj any) {
+	switch row := obj.(type) {
 	case *Job:
 		s.result.Jobs++
 		if !s.cmd.CatchUp {
@@ -79,11 +85,6 @@ func (s *restoration) take(table table, obj any) error {
 			row.Pending, row.Open = 0, 0
 		}
 	}
-	if s.cmd.NoHistory && isHistory(table) {
-		return nil
-	}
-	s.next.load(table, obj)
-	return nil
 }
 
 func isHistory(table table) bool {
