@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"maps"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -59,6 +60,21 @@ func newAnnouncer(r *raft.Raft, id raft.ServerID, transport raft.Transport, logg
 	}
 	a.done.Go(a.run)
 	return a
+}
+
+// announcingFSM has each commit announced before the leader applies it, so that the followers apply
+// it at the same time.
+type announcingFSM struct {
+	raft.FSM
+	announcer atomic.Pointer[announcer] // nil until raft has started
+}
+
+func (f *announcingFSM) Apply(entry *raft.Log) any {
+	// In this order: a node that leads now, and is then still in the entry's term, leads that term.
+	if a := f.announcer.Load(); a != nil && a.raft.State() == raft.Leader && a.raft.CurrentTerm() == entry.Term {
+		a.committed(entry.Index, entry.Term)
+	}
+	return f.FSM.Apply(entry)
 }
 
 // committed notes an entry that this node has appended, as leader of the term,

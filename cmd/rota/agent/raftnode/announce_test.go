@@ -25,6 +25,19 @@ func TestFollowersLearnAtOnce(t *testing.T) {
 	}
 }
 
+func TestFollowersDoNotWaitForTheLeadersApply(t *testing.T) {
+	c := startCluster(t, 3, func(cfg *Config) { cfg.Timings.Commit = time.Hour })
+	first := c.apply(t, "first").Index
+	allApply(t, c, first)
+	leader := c.leader(t)
+	leader.fsm.mu.Lock() // its Apply hangs
+	defer leader.fsm.mu.Unlock()
+	go func() { _, _ = leader.Apply(t.Context(), []byte("second")) }()
+	if !allApply(t, c, first+1) {
+		t.Error("the followers have not learned of the commit")
+	}
+}
+
 // allApply waits a moment until every member has applied an entry.
 func allApply(t *testing.T, c cluster, index uint64) bool {
 	t.Helper()

@@ -129,7 +129,8 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	var started atomic.Pointer[raft.Raft]
 	serves := func(peer raft.ServerID) bool { return serves(started.Load(), peer) }
 	network := counted(cfg.Transport, &n.sent)
-	fsm := &timedFSM{FSM: cfg.FSM}
+	announcing := &announcingFSM{FSM: cfg.FSM}
+	fsm := &timedFSM{FSM: announcing}
 	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, withoutBackoff(network, serves))
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
@@ -139,6 +140,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	n.pacer = newPacer(n.raft, n.timings)
 	n.stopSnapshots = n.boundReplay(fsm)
 	n.announcer = newAnnouncer(n.raft, raft.ServerID(cfg.ID), network, cfg.Logger)
+	announcing.announcer.Store(n.announcer)
 	return nil
 }
 
