@@ -27,6 +27,7 @@ const (
 type Node struct {
 	raft       *raft.Raft
 	guard      *guard
+	log        *overlappedLog
 	leadership *leadership
 	calls      *calls
 	announcer  *announcer
@@ -121,17 +122,18 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	if cfg.Stores == nil {
 		releaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
-	cache := &logCache{LogStore: log}
+	var started atomic.Pointer[raft.Raft]
+	network := counted(cfg.Transport, &n.sent)
+	n.log = &overlappedLog{LogStore: log}
+	transport := n.log.hold(withoutBackoff(network, func(peer raft.ServerID) bool { return serves(started.Load(), peer) }), started.Load)
+	cache := &logCache{LogStore: n.log}
 	snaps := &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
 	if n.hadState, err = raft.HasExistingState(cache, stable, snaps); err != nil {
 		return fmt.Errorf("raft state: %w", err)
 	}
-	var started atomic.Pointer[raft.Raft]
-	serves := func(peer raft.ServerID) bool { return serves(started.Load(), peer) }
-	network := counted(cfg.Transport, &n.sent)
 	announcing := &announcingFSM{FSM: cfg.FSM}
 	fsm := &timedFSM{FSM: announcing}
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, withoutBackoff(network, serves))
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, &overlappedStable{stable, n.log}, snaps, transport)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
@@ -204,7 +206,11 @@ func (n *Node) stop(ctx context.Context) error {
 	n.drain(ctx)
 	stopped := make(chan error, 1)
 	future := n.raft.Shutdown()
-	go func() { stopped <- future.Error() }()
+	go func() {
+		err := future.Error()
+		_ = n.log.await(everything) // the guard has reported a failure
+		stopped <- err
+	}()
 	// After a failure goroutines of raft wait in the guard, and it cannot stop
 	// before they are let go. Before one there are none, and the watchdog is
 	// still wanted.
