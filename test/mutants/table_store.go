@@ -25,25 +25,4 @@ var storeMutants = []mutant{
 		edits:   []edit{{"cmd/rota/agent/raftnode/logcache.go", "\tc.entries, c.bytes = nil, 0\n\tc.mu.Unlock()", "\tc.mu.Unlock()"}},
 		test:    "^TestLogCache$", in: "./cmd/rota/agent/raftnode",
 	},
-	{
-		name:    "answer-before-own-write",
-		breaks:  "a follower's answer counts before the leader has stored the entry.",
-		promise: "nothing acknowledged is lost (P1).",
-		edits:   []edit{{"cmd/rota/agent/raftnode/overlap.go", "t.log.await(args.Entries[len(args.Entries)-1].Index)", "nil"}},
-		test:    "^TestFollowersWriteWhileTheLeaderDoes$", in: "./cmd/rota/agent/raftnode",
-	},
-	{
-		name:    "single-voter-overlaps",
-		breaks:  "the only voter commits before it has stored the entry.",
-		promise: "nothing acknowledged is lost (P1).",
-		edits:   []edit{{"cmd/rota/agent/raftnode/overlap.go", "voters > 1", "voters > 0"}},
-		test:    "^TestASingleVoterCommitsAfterItsWrite$", in: "./cmd/rota/agent/raftnode",
-	},
-	{
-		name:    "term-before-own-write",
-		breaks:  "a deposed leader follows the next one with an entry that is not on its disk.",
-		promise: "nothing acknowledged is lost (P1).",
-		edits:   []edit{{"cmd/rota/agent/raftnode/overlap.go", "_ = s.log.await(everything)", ""}},
-		test:    "^TestWhatWaitsForAnOverlappedWrite$", in: "./cmd/rota/agent/raftnode",
-	},
 }

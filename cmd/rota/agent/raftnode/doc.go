@@ -25,7 +25,7 @@
 //	            │
 //	            └─ write failed, hung, or log diverged ──► failed: OnFatal, no more writes
 //
-// A failed node refuses every write. Its raft commits nothing more if it led, and can
+// A failed node refuses every write. Its raft steps down if it led, and can
 // neither vote nor acknowledge; the process is expected to end and to start
 // again, which is also how it recovers.
 //
@@ -48,8 +48,6 @@
 // A peer that cannot be reached makes raft wait longer and longer before it sends
 // entries again, up to 10 s. The transport holds such a failure back until the
 // peer answers a heartbeat, so that one which is back gets entries at once.
-//
-// A leader writes an entry while its followers do: see overlap.go.
 //
 // A leader at rest sends its heartbeats in rounds, which costs less: see pace.go.
 //

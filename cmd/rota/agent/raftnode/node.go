@@ -27,7 +27,6 @@ const (
 type Node struct {
 	raft       *raft.Raft
 	guard      *guard
-	log        *overlappedLog
 	leadership *leadership
 	calls      *calls
 	announcer  *announcer
@@ -122,18 +121,17 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	if cfg.Stores == nil {
 		releaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
-	var started atomic.Pointer[raft.Raft]
-	network := counted(cfg.Transport, &n.sent)
-	n.log = &overlappedLog{LogStore: log}
-	transport := n.log.hold(withoutBackoff(network, func(peer raft.ServerID) bool { return serves(started.Load(), peer) }), started.Load)
-	cache := &logCache{LogStore: n.log}
+	cache := &logCache{LogStore: log}
 	snaps := &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
 	if n.hadState, err = raft.HasExistingState(cache, stable, snaps); err != nil {
 		return fmt.Errorf("raft state: %w", err)
 	}
+	var started atomic.Pointer[raft.Raft]
+	serves := func(peer raft.ServerID) bool { return serves(started.Load(), peer) }
+	network := counted(cfg.Transport, &n.sent)
 	announcing := &announcingFSM{FSM: cfg.FSM}
 	fsm := &timedFSM{FSM: announcing}
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, &overlappedStable{stable, n.log}, snaps, transport)
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, withoutBackoff(network, serves))
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
@@ -206,11 +204,7 @@ func (n *Node) stop(ctx context.Context) error {
 	n.drain(ctx)
 	stopped := make(chan error, 1)
 	future := n.raft.Shutdown()
-	go func() {
-		err := future.Error()
-		_ = n.log.await(everything) // the guard has reported a failure
-		stopped <- err
-	}()
+	go func() { stopped <- future.Error() }()
 	// After a failure goroutines of raft wait in the guard, and it cannot stop
 	// before they are let go. Before one there are none, and the watchdog is
 	// still wanted.
