@@ -67,14 +67,17 @@ func (m *Manager) tick() {
 	defer m.ticker.Done()
 	t := time.NewTimer(tickEvery)
 	defer t.Stop()
-	for {
+	for tidied := time.Now(); ; {
 		select {
 		case <-m.quit:
 			return
 		case <-m.rearm:
 		case <-t.C:
+		}
+		if time.Since(tidied) >= tickEvery { // the timer never runs out while contact is renewed
 			m.orphans.reap()
 			m.groups.Retry()
+			tidied = time.Now()
 		}
 		sysmon.Sweep()
 		t.Reset(m.untilLapse())

@@ -242,7 +242,9 @@ func TestDeadOrphansAreReaped(t *testing.T) {
 	h.start(shell("a", `for i in 1 2 3; do (setsid true &); done; echo up; exec sleep 300`))
 	eventually(t, "up", func() bool { return tailOf(h, "a") == "up\n" })
 	eventually(t, "only the attempt is left", func() bool {
-		h.orphans.reap()
+		if err := h.Contact(ctx, Mono()); err != nil { // as on a healthy node: more often than the tick
+			t.Fatal(err)
+		}
 		return len(ownChildren(t)) == 1
 	})
 }
