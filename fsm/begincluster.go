@@ -33,7 +33,6 @@ func (s *Store) BeginCluster(cluster, node string, at Time) {
 			retireNode(c, n, at)
 		}
 	}
-	st.draft.keep()
 	st.commit(index)
 	st.index.Store(index)
 }

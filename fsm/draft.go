@@ -131,6 +131,7 @@ func (d *draft) drop() {
 // commit puts what was written into the database, which the caller commits, and empties
 // the draft. It reports each row and each page of the ledger that has changed; nil stands for none.
 func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
+	d.keep() // nothing of this entry can be taken back in the next
 	for _, l := range layouts {
 		t := d.tables[l.table]
 		for r := range l.inWritingOrder(t.written) {

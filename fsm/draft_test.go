@@ -3,6 +3,7 @@ package fsm
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"iter"
 	"maps"
 	"slices"
@@ -222,5 +223,38 @@ func TestScansOverlap(t *testing.T) {
 	}
 	if len(got) != 3 || got[1].State != RunRunning {
 		t.Fatalf("the second scan found %v, want the three that were active when it began", got)
+	}
+}
+
+// TestRestoreLeavesNothingToUndo: the first command after a restore does what it would on a node that has the
+// same state from a snapshot.
+func TestRestoreLeavesNothingToUndo(t *testing.T) {
+	source := busy(t)
+	source.put(spec("a", 0))
+	backup := source.backedUp()
+	for name, jobs := range map[string][]PutJob{
+		"refused":   {{Spec: spec("job-1", 0), Version: 999}, {Spec: spec("job-1", 0)}},
+		"unchanged": {{Spec: spec("a", 0)}},
+	} {
+		var digests []string
+		for _, fromSnapshot := range []bool{false, true} {
+			l := founded(t)
+			if l.mustRestore(backup, RestoreOptions{}); fromSnapshot {
+				snapshot, _ := l.store.Snapshot()
+				if err := l.store.Restore(io.NopCloser(bytes.NewReader(snapshotBytes(t, snapshot)))); err != nil {
+					t.Fatal(err)
+				}
+			}
+			var batch Batch
+			l.actor = &Actor{Kind: ActorToken, Name: "ci", At: l.now}
+			for _, job := range jobs {
+				batch.Commands = append(batch.Commands, l.encode(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{job}}))
+			}
+			l.entry(Encode(OpBatch, batch))
+			digests = append(digests, l.hash())
+		}
+		if digests[0] != digests[1] {
+			t.Errorf("%s: the two nodes differ", name)
+		}
 	}
 }

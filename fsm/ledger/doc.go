@@ -1,7 +1,7 @@
 // Package ledger packs the fires of a job into pages.
 //
 // A year of outcomes is millions of rows that hardly anything reads. As objects each would take hundreds of
-// bytes, and every collection of garbage would have to look at it. In a [Page] the usual row takes about 32 bytes,
+// bytes, and every collection of garbage would have to look at it. In a [Page] the usual row takes about 26 bytes,
 // and none of them is a pointer.
 //
 // A page is how a node holds rows in memory, and no format: snapshots, backups and digests have the rows
