@@ -24,12 +24,13 @@ const restAfter = 32
 // pacer decides when a leader sends heartbeats.
 //
 // Raft sends to each follower at random times, and each is a wake-up of its own. A leader at rest sends
-// to all in one round, twice in a lease, when the node wakes anyway. It does so by a quorum check, and
+// to all in one round, at least twice in a lease, when the node wakes anyway. It does so by a quorum check, and
 // makes raft's own timer just too long to run out in between.
 //
 // A quorum check passes through raft's main loop, which a write blocks. And raft derives from the same
 // timeout how soon it tries a failed follower again, and how long a transfer may take. So each of these
-// ends the rest. The methods may be called concurrently, except close.
+// ends the rest; a change of members only once it is written, with raft's own heartbeats until then.
+// The methods may be called concurrently, except close.
 type pacer struct {
 	raft    *raft.Raft
 	timings Timings
@@ -48,8 +49,9 @@ func newPacer(r *raft.Raft, timings Timings) *pacer {
 	return p
 }
 
-// round is the time between two heartbeats at rest.
-func (p *pacer) round() time.Duration { return p.timings.LeaderLease / 2 }
+// round is the time between two heartbeats at rest. It is no longer for a leader with slow timings: each node
+// chooses its own, and the followers may have the fast ones.
+func (p *pacer) round() time.Duration { return min(p.timings.LeaderLease/2, tick.Base) }
 
 // lead notes that this node has just begun or ceased to lead.
 func (p *pacer) lead(leads bool) {

@@ -56,6 +56,13 @@ func TestHeartbeatsAtRestGoInRounds(t *testing.T) {
 	})
 }
 
+func TestASlowLeaderAtRestKeepsFastFollowers(t *testing.T) {
+	slow := pacer{timings: SlowTimings()}
+	if timeout := FastTimings().Heartbeat; slow.round() > timeout/2 {
+		t.Errorf("rounds of %s for followers that wait %s", slow.round(), timeout)
+	}
+}
+
 func TestHeartbeatsGoOnDuringASlowWrite(t *testing.T) {
 	atRest(t, func(t *testing.T, leader *simNode, followers []*simNode) {
 		release, done := make(chan struct{}), make(chan error)
