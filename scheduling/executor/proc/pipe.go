@@ -201,7 +201,7 @@ func (p *pipe) printed() bool {
 }
 
 // finish stores what the dead programs left in the pipe, ends the copying and closes
-// the pipe. silent means that printed has said no since they died.
+// the pipe. silent means that it was found empty after they died.
 func (p *pipe) finish(silent bool) {
 	p.mu.Lock()
 	p.over = true
