@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -88,6 +89,10 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 		return fmt.Errorf("greeting: %w", err)
 	}
 	refusal := admit(g)
+	if refusal != nil && gaveUp(conn) {
+		// A greeting that has waited while this node was frozen is out of date, and looks like that of an old copy.
+		return fmt.Errorf("greeting: the caller has given up: %w", io.EOF)
+	}
 	answer := accepted
 	switch {
 	case errors.Is(refusal, ErrCopied):
@@ -96,6 +101,13 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 		answer = refused + refusal.Error()
 	}
 	return errors.Join(refusal, writeText(conn, "", []byte(answer[:min(len(answer), maxGreeting)])))
+}
+
+// gaveUp reports whether a caller, which sends nothing before it has its answer, has closed the connection.
+func gaveUp(conn net.Conn) bool {
+	_ = conn.SetReadDeadline(time.Now().Add(10 * time.Millisecond)) // if it fails, so does the read
+	_, err := conn.Read(make([]byte, 1))
+	return err != nil && hungUp(err)
 }
 
 // writeText sends a text in one piece, behind what comes before it.

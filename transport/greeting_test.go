@@ -68,6 +68,27 @@ func TestGreetingNamesBothSides(t *testing.T) {
 	}
 }
 
+// TestGreetingOfACallerThatHasGivenUp: such ones wait for a node that was frozen, and are no reason for a warning.
+func TestGreetingOfACallerThatHasGivenUp(t *testing.T) {
+	ln := listen(t)
+	out, err := net.Dial("tcp", ln.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(writeText(out, "", []byte("{}")), out.Close()); err != nil {
+		t.Fatal(err)
+	}
+	in, err := ln.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	old := errors.New("an older copy")
+	if err := answerGreeting(in, func(Greeting) error { return old }); errors.Is(err, old) || !errors.Is(err, io.EOF) {
+		t.Errorf("the log gets %v", err)
+	}
+}
+
 // exchange checks that raft's bytes begin right behind the greeting.
 func exchange(t *testing.T, out, in net.Conn) {
 	t.Helper()

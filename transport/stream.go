@@ -164,7 +164,7 @@ func (s *StreamLayer) refuse(conn net.Conn, err error) {
 	key := remoteHost(conn) + " " + err.Error()[:min(ownWords, len(err.Error()))]
 	if _, fresh := s.refused.Pass(key, time.Now()); fresh && s.ctx.Err() == nil {
 		level := slog.LevelWarn
-		if errors.Is(err, io.EOF) { // it said nothing at all, as "rota doctor" does: it only looks whether the port is open
+		if errors.Is(err, io.EOF) { // it has given up, or only looks whether the port is open, as "rota doctor" does
 			level = slog.LevelDebug
 		}
 		s.cfg.Logger.Log(s.ctx, level, "raft connection refused", "remote", conn.RemoteAddr(), "error", err)
