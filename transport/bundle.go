@@ -45,7 +45,7 @@ func (f *Forwarder) Bundled() http.Handler {
 			f.cfg.OnError(w, r, fmt.Errorf("%w: client's body: %w", ErrUnreachable, err))
 			return
 		}
-		f.forward(w, r, func(t *try) {
+		f.forward(w, r, func(r *http.Request, t *try) {
 			if t.err = f.attemptBundled(w, r, t, body); errors.Is(t.err, errUnbundled) {
 				t.err = nil
 				f.attempt(w, r, t, io.NopCloser(bytes.NewReader(body)))

@@ -22,6 +22,7 @@ const (
 	defaultForwardWait = 5 * time.Second
 	forwardConns       = 256
 	resolveInterval    = 25 * time.Millisecond
+	goneInterval       = time.Second
 )
 
 // ForwarderConfig describes a Forwarder. Resolve, OnError and Logger are
@@ -34,6 +35,9 @@ type ForwarderConfig struct {
 	// written before it is called. The error wraps ErrNoLeader, ErrUnreachable,
 	// model.ErrUnknownFate or ErrLoop.
 	OnError func(http.ResponseWriter, *http.Request, error)
+	// Gone reports whether the node of an IdentifiedAddr will not answer any more. It is asked each second while a
+	// request is there, which is then given up: a frozen process keeps its connections open. nil: none is.
+	Gone func(node string) bool
 	// Wait is how long a request waits for a node that is known and can be
 	// reached. Default 5 s.
 	Wait time.Duration
@@ -130,14 +134,14 @@ func (f *Forwarder) redirect(p *httputil.ProxyRequest, t *try) {
 // ServeHTTP implements http.Handler.
 func (f *Forwarder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body := &replayBody{ReadCloser: r.Body}
-	f.forward(w, r, func(t *try) {
+	f.forward(w, r, func(r *http.Request, t *try) {
 		f.attempt(w, r, t, body)
 		t.spent = body.touched.Load()
 	})
 }
 
 // forward calls attempt until the request is answered, or may not be tried again.
-func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func(*try)) {
+func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func(*http.Request, *try)) {
 	hops, err := hopsOf(r)
 	if err != nil {
 		f.cfg.OnError(w, r, err)
@@ -152,7 +156,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			return
 		}
 		t := &try{addr: addr, hops: hops}
-		attempt(t)
+		f.unlessGone(r, t, attempt)
 		if t.err == nil {
 			return
 		}
@@ -161,6 +165,34 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			f.cfg.OnError(w, r, last)
 			return
 		}
+	}
+}
+
+// errGone ends a try whose node is gone.
+var errGone = errors.New("it has stopped answering")
+
+// unlessGone makes a try with a request that ends when the try's node is gone.
+func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Request, *try)) {
+	if f.cfg.Gone == nil {
+		attempt(r, t)
+		return
+	}
+	ctx, cancel := context.WithCancelCause(r.Context())
+	defer cancel(nil)
+	node, _ := splitAddr(t.addr)
+	// Nearly all tries end sooner, and need no goroutine.
+	defer time.AfterFunc(goneInterval, func() {
+		for !f.cfg.Gone(node) {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(goneInterval):
+			}
+		}
+		cancel(errGone)
+	}).Stop()
+	if attempt(r.WithContext(ctx), t); t.err != nil && errors.Is(context.Cause(ctx), errGone) {
+		t.err = errGone
 	}
 }
 

@@ -74,6 +74,14 @@ func (c *cluster) Leader() (api.Leader, bool) {
 	return api.Leader{}, false
 }
 
+// deposedAndFailed reports whether a node does not lead and does not answer gossip. Neither is enough alone:
+// a former leader still answers what it was asked, and gossip is a hint.
+func (c *cluster) deposedAndFailed(node string) bool {
+	leader, _ := c.raft.Leader()
+	m, known := c.gossip.Member(node)
+	return leader != node && (!known || m.Status != membership.StatusAlive)
+}
+
 // NoLeader returns since when this node has known no leader, and why if it is in no cluster.
 func (c *cluster) NoLeader() httpapi.NoLeader {
 	if id, _ := c.raft.Leader(); id != "" {

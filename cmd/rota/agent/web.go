@@ -45,7 +45,7 @@ func (a *Agent) handler() http.Handler {
 			// A node that was elected while the request waited serves it itself.
 			return transport.IdentifiedAddr(l.ID, l.HTTP), ok && (l.ID != a.self.ID || a.IsLeader())
 		},
-		OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.clusterID, Logger: a.logger,
+		Gone: a.deposedAndFailed, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.clusterID, Logger: a.logger,
 	})
 	toNode := transport.NewForwarder(transport.ForwarderConfig{
 		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Link: link, Dial: a.seams.Dial, Cluster: a.identity.clusterID, Logger: a.logger,
