@@ -75,6 +75,8 @@ type Timings struct {
 	Election    time.Duration // candidate without a result, before it asks again
 	LeaderLease time.Duration // leader without a quorum, before it steps down; at most Heartbeat
 	Commit      time.Duration // quiet leader, before it tells followers again what is committed
+	// Round is the time between two heartbeats of a leader at rest. 0 is the longest: half of LeaderLease.
+	Round time.Duration
 }
 
 // FastTimings suit a LAN and a disk that syncs within 20 ms.
@@ -94,6 +96,7 @@ func SlowTimings() Timings {
 		Heartbeat:   time.Second,
 		Election:    time.Second,
 		LeaderLease: 900 * time.Millisecond,
+		Round:       FastTimings().LeaderLease / 2, // each node chooses its own timings, and followers may have those
 		Commit:      300 * time.Millisecond,
 	}
 }

@@ -1,6 +1,7 @@
 package raftnode
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -49,9 +50,8 @@ func newPacer(r *raft.Raft, timings Timings) *pacer {
 	return p
 }
 
-// round is the time between two heartbeats at rest. It is no longer for a leader with slow timings: each node
-// chooses its own, and the followers may have the fast ones.
-func (p *pacer) round() time.Duration { return min(p.timings.LeaderLease/2, tick.Base) }
+// round is the time between two heartbeats at rest.
+func (p *pacer) round() time.Duration { return cmp.Or(p.timings.Round, p.timings.LeaderLease/2) }
 
 // lead notes that this node has just begun or ceased to lead.
 func (p *pacer) lead(leads bool) {
