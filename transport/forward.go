@@ -36,7 +36,8 @@ type ForwarderConfig struct {
 	// model.ErrUnknownFate or ErrLoop.
 	OnError func(http.ResponseWriter, *http.Request, error)
 	// Gone reports whether the node of an IdentifiedAddr will not answer any more. It is asked each second while a
-	// request is there, which is then given up: a frozen process keeps its connections open. nil: none is.
+	// request is there, which is given up if that holds twice in a row: a frozen process keeps its connections open.
+	// nil: none is.
 	Gone func(node string) bool
 	// Wait is how long a request waits for a node that is known and can be
 	// reached. Default 5 s.
@@ -149,7 +150,7 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 	}
 	deadline := time.Now().Add(f.cfg.Wait)
 	last := ErrNoLeader
-	for retries := 0; ; {
+	for retries, renewed := 0, false; ; {
 		addr, err := f.resolve(r, deadline, last)
 		if err != nil {
 			f.cfg.OnError(w, r, err)
@@ -161,6 +162,9 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			return
 		}
 		last = fmt.Errorf("%w: %s: %w", t.fate(), addr, t.err)
+		if errors.Is(t.err, errGone) && !renewed { // to find that out has taken the whole wait
+			deadline, renewed = time.Now().Add(f.cfg.Wait), true
+		}
 		if !f.again(r, t, &retries) || time.Now().After(deadline) || !pause(r.Context()) {
 			f.cfg.OnError(w, r, last)
 			return
@@ -182,11 +186,16 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	node, _ := splitAddr(t.addr)
 	// Nearly all tries end sooner, and need no goroutine.
 	defer time.AfterFunc(goneInterval, func() {
-		for !f.cfg.Gone(node) {
+		for before := false; ; {
+			gone := f.cfg.Gone(node)
+			if gone && before {
+				break
+			}
 			select {
 			case <-ctx.Done():
 				return
 			case <-time.After(goneInterval):
+				before = gone
 			}
 		}
 		cancel(errGone)

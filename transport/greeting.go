@@ -105,7 +105,7 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 
 // gaveUp reports whether a caller, which sends nothing before it has its answer, has closed the connection.
 func gaveUp(conn net.Conn) bool {
-	_ = conn.SetReadDeadline(time.Now().Add(10 * time.Millisecond)) // if it fails, so does the read
+	_ = conn.SetReadDeadline(time.Now().Add(200 * time.Millisecond)) // if it fails, so does the read
 	_, err := conn.Read(make([]byte, 1))
 	return err != nil && hungUp(err)
 }

@@ -79,7 +79,15 @@ func (c *cluster) Leader() (api.Leader, bool) {
 func (c *cluster) deposedAndFailed(node string) bool {
 	leader, _ := c.raft.Leader()
 	m, known := c.gossip.Member(node)
-	return leader != node && (!known || m.Status != membership.StatusAlive)
+	return leader != node && known && hasStopped(m)
+}
+
+// hasStopped reports whether gossip takes a member for one that answers no more. One that has left goes on for a moment.
+func hasStopped(m membership.Member) bool {
+	if m.Status == membership.StatusLeft {
+		return time.Since(m.Since) > serverTimeout
+	}
+	return m.Status != membership.StatusAlive
 }
 
 // NoLeader returns since when this node has known no leader, and why if it is in no cluster.
