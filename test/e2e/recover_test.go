@@ -37,6 +37,7 @@ job "tick" {
 	}
 	refused(recoverOn(n, "--yes"), "stop that agent first")
 	n.Kill()
+	c.WaitReady() // it may have led; during the election the refusal has another reason
 	refused(recoverOn(n, "--yes"), "the cluster has a leader")
 	n.Start()
 	c.WaitReady()
