@@ -20,7 +20,7 @@ func Interleaved[T any](sorted []T) iter.Seq[T] {
 	}
 }
 
-// Compact rebuilds the indexes with full nodes, which takes about 0.3 µs for each key. It is for a DB that has been
+// Compact rebuilds the indexes with full nodes, by inserting each key again. It is for a DB that has been
 // loaded key by key in order, and is followed by a commit.
 func (db *DB) Compact() {
 	var entries []entry
