@@ -94,7 +94,7 @@ func TestScale(t *testing.T) {
 	for _, test := range []struct {
 		name string
 		run  func(*testing.T, *site, *Tab, int)
-	}{{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"delay", testDelay}, {"heap", testHeap}} {
+	}{{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"filter", testFilterStartsOver}, {"delay", testDelay}, {"heap", testHeap}} {
 		t.Run(test.name, func(t *testing.T) { test.run(t, s, s.tab(t, "/ui/pools"), jobs) })
 	}
 }
@@ -171,12 +171,6 @@ func testLargeLists(t *testing.T, s *site, tab *Tab, jobs int) {
 	tab.ClickText("a", "Older")
 	tab.WaitText(".pager", "Newest")
 
-	// Another filter begins with a short list again.
-	s.show(tab, "/ui/ledger?q=job&row=600")
-	tab.Run(fill("[name=q]", "job-"))
-	tab.WaitFor("the list is at its top", `document.querySelector(".table").scrollTop == 0 && `+settled)
-	tab.WaitText(".pager", "200 rows, and more")
-
 	// In a window of a longer list a tick stays with a row that is scrolled out, and goes with one that has left.
 	s.show(tab, "/ui/jobs?q=job&state=active")
 	tab.Click(`tr[aria-rowindex="2"] input`)
@@ -188,6 +182,24 @@ func testLargeLists(t *testing.T, s *site, tab *Tab, jobs int) {
 	tab.Run(`document.querySelector(".table").scrollTop = 500 * 36`)
 	tab.WaitText(`tr[aria-rowindex="502"]`, "job-")
 	tab.WaitText(".heading", "1 selected")
+}
+
+// testFilterStartsOver: another filter begins with a short list at its top, however late the next frame is.
+func testFilterStartsOver(t *testing.T, s *site, tab *Tab, _ int) {
+	const table = `document.querySelector(".table")`
+	for _, test := range []struct{ name, before string }{
+		{"no frame since the last scrolling", table + `.scrollBy(0, 50 * 36); ` + table + `.dispatchEvent(new Event("scroll")); await null`},
+		// Browsers send the event with a frame.
+		{"no frame after the filter", `addEventListener("scroll", event => event.stopPropagation(), true)`},
+	} {
+		t.Log(test.name)
+		s.show(tab, "/ui/ledger?q=job&row=600")
+		tab.WaitText(`tr[aria-rowindex="602"]`, "")
+		tab.Run(`(async () => { ` + test.before + `; ` + fill("[name=q]", "job-") + ` })()`)
+		tab.WaitFor("the list is at its top", table+`.scrollTop == 0 && `+settled)
+		tab.WaitText(`tr[aria-rowindex="2"]`, "")
+		tab.WaitText(".pager", "200 rows, and more")
+	}
 }
 
 // testDelay: how long after its end the list of runs shows that a run has succeeded.

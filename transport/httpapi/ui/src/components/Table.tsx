@@ -116,7 +116,7 @@ export function Table<T>(props: Props<T>) {
   const inSight = useRows(scroller, count, rowHeight);
   const { top, first, last } = inSight;
   const body = useBody(props, first, last);
-  useRowInAddress(scroller, top, count, rowHeight, main);
+  useRowInAddress(inSight, count, main);
   useRange(inSight, onRange);
 
   // A row that has become the current one is brought into sight, once.

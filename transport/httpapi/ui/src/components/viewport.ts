@@ -1,7 +1,7 @@
 // Rendering only what is in sight.
 
 import type { RefObject } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { numberParam, replaceParams, visit } from "../router";
 
 /** The inner size of an element, in CSS pixels. */
@@ -33,6 +33,8 @@ export interface Rows {
   /** The same with a margin: what to render. */
   first: number;
   last: number;
+  /** Puts a row at the top. The rows follow at once, not with the next frame, which a hidden tab does not get. */
+  scrollTo: (row: number) => void;
 }
 
 const margin = 6;
@@ -41,24 +43,37 @@ const margin = 6;
 export function useRows(ref: RefObject<HTMLElement>, count: number, rowHeight: number): Rows {
   const [scrolled, setScrolled] = useState(0);
   const { height } = useSize(ref);
+  const measure = useCallback(
+    () => setScrolled(Math.max(0, Math.floor((ref.current?.scrollTop ?? 0) / rowHeight))),
+    [ref, rowHeight],
+  );
   useLayoutEffect(() => {
     const element = ref.current;
-    const measure = () => setScrolled(Math.max(0, Math.floor((element?.scrollTop ?? 0) / rowHeight)));
     element?.addEventListener("scroll", measure, { passive: true });
     return () => element?.removeEventListener("scroll", measure);
-  }, [ref, rowHeight]);
+  }, [ref, measure]);
+  const scrollTo = useCallback(
+    (row: number) => {
+      ref.current?.scrollTo({ top: row * rowHeight });
+      measure();
+    },
+    [ref, rowHeight, measure],
+  );
   const inSight = Math.ceil(height / rowHeight) + 1;
   const top = Math.max(0, Math.min(scrolled, count - inSight + 2, count - 1));
   const bottom = Math.min(top + inSight, count);
-  return { top, bottom, first: Math.max(0, top - margin), last: Math.min(bottom + margin, count) };
+  return { top, bottom, first: Math.max(0, top - margin), last: Math.min(bottom + margin, count), scrollTo };
 }
 
 const rangeStep = 25;
 
-/** Reports a range around the rendered rows. It moves in steps, so that its owner is not rendered for each row scrolled. */
+/**
+ * Reports a range around the rendered rows. It moves in steps, so that its owner is not rendered for each row scrolled.
+ * The report is part of the rendering: after the next frame the owner may show another list.
+ */
 export function useRange({ first, last }: Rows, report?: (first: number, last: number) => void): void {
   const [from, to] = [Math.floor(first / rangeStep) * rangeStep, Math.ceil(last / rangeStep) * rangeStep];
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (to > 0) report?.(from, to);
   }, [report, from, to]);
 }
@@ -66,13 +81,7 @@ export function useRange({ first, last }: Rows, report?: (first: number, last: n
 const writeAfter = 200;
 
 /** Keeps the first row in sight as `row` in the address, and scrolls to the one that an address names. */
-export function useRowInAddress(
-  ref: RefObject<HTMLElement>,
-  top: number,
-  count: number,
-  rowHeight: number,
-  enabled = true,
-): void {
+export function useRowInAddress({ top, scrollTo }: Rows, count: number, enabled = true): void {
   const row = enabled ? numberParam("row") : 0;
   const wanted = `${visit.value} ${row}`;
   /** The address that the element agrees with. */
@@ -80,9 +89,9 @@ export function useRowInAddress(
   useLayoutEffect(() => {
     if (!enabled || count === 0 || shown.current === wanted) return;
     shown.current = wanted;
-    ref.current?.scrollTo({ top: row * rowHeight });
-  }, [enabled, ref, wanted, row, count, rowHeight]);
-  useEffect(() => {
+    scrollTo(row);
+  }, [enabled, scrollTo, wanted, row, count]);
+  useLayoutEffect(() => {
     if (!enabled || count === 0 || top === row) return;
     const timer = setTimeout(() => {
       shown.current = `${visit.value} ${top}`;

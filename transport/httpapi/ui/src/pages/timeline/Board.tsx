@@ -90,7 +90,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
   const count = Math.min(tree.total ?? 0, maxRows);
   const inSight = useRows(scroller, count, laneHeight);
   const { top, bottom, first, last } = inSight;
-  useRowInAddress(scroller, top, count, laneHeight);
+  useRowInAddress(inSight, count);
   const onRange = useCallback((first: number, last: number) => setWanted({ first, last }), []);
   useRange(inSight, onRange);
 
