@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -70,6 +71,24 @@ func TestStopLeader(t *testing.T) {
 	old.Start()
 	c.WaitReady()
 	l.verifyAllRan()
+}
+
+// TestWriteToAFrozenLeader: a frozen process keeps its connections open. A write that another node has forwarded
+// to it is answered all the same, and not only when it thaws.
+func TestWriteToAFrozenLeader(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{})
+	frozen, asked := c.Leader(), c.Followers()[0]
+	ctx, cancel := context.WithTimeout(t.Context(), settleWithin)
+	defer cancel()
+	frozen.Pause()
+	defer frozen.Continue()
+	// On a slow machine the write may find the next leader already. A connection that breaks has the same code,
+	// but is no answer.
+	err := writeOnce(ctx, asked, time.Now())
+	if answer, ok := errors.AsType[*api.StatusError](err); err != nil && (!ok || answer.Status == 0 || answer.Code != api.CodeUnknownFate) {
+		t.Errorf("%v, want an answer with %s", err, api.CodeUnknownFate)
+	}
 }
 
 // nextWrite sends a write to every node that is up, and returns how long after
