@@ -6,6 +6,7 @@ import (
 	"io"
 	"iter"
 	"maps"
+	"runtime"
 	"slices"
 	"testing"
 
@@ -84,6 +85,25 @@ func TestDraft(t *testing.T) {
 			"": func(t *rapid.T) { m.check(t, &m.c.View) },
 		})
 	})
+}
+
+// TestRowsOfAnEntryFillTheTrees: rows that come in the order of their keys, as the jobs of an import do, take
+// hardly more room in one entry than after the trees are rebuilt.
+func TestRowsOfAnEntryFillTheTrees(t *testing.T) {
+	const rows = 20_000
+	m := newDraftModel()
+	for i := range rows {
+		m.c.put(tableRuns, &Run{ID: fmt.Sprintf("r%06d", i), Namespace: "ns", Job: "job", CreateIndex: uint64(i), State: RunRunning})
+	}
+	m.commit()
+	written := live()
+	m.st.db.Compact()
+	m.st.db.Commit()
+	// In the order of their keys it is 118.
+	if unused := (int64(written) - int64(live())) / rows; unused > 40 {
+		t.Errorf("%d bytes for each row are unused", unused)
+	}
+	runtime.KeepAlive(m)
 }
 
 func (m *draftModel) check(t *rapid.T, v *View) {
