@@ -44,6 +44,7 @@ type reading struct {
 }
 
 // reached notes the figure of a goal. beside names what it was made of: the floor of the same run, if there is one.
+// Of a goal that is measured more than once the worst figure stays.
 func reached(t *testing.T, g *goal, value float64, beside string) {
 	t.Helper()
 	t.Logf("%s: "+g.format+" (%s)", g.what, value, beside)
@@ -52,15 +53,19 @@ func reached(t *testing.T, g *goal, value float64, beside string) {
 	if results.readings == nil {
 		results.readings = map[*goal]reading{}
 	}
-	results.readings[g] = reading{value, beside}
+	if before, ok := results.readings[g]; !ok || g.meets(before.value, value) {
+		results.readings[g] = reading{value, beside}
+	}
 }
 
+// meets reports whether a figure is as good as a limit, or better.
+func (g *goal) meets(value, limit float64) bool { return value == limit || value > limit == g.more }
+
 func (g *goal) verdict(value float64) string {
-	meets := func(limit float64) bool { return value == limit || value > limit == g.more }
 	switch {
-	case meets(g.aim):
+	case g.meets(value, g.aim):
 		return "aim"
-	case meets(g.bar):
+	case g.meets(value, g.bar):
 		return "bar"
 	}
 	return "MISSED"
