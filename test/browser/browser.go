@@ -166,9 +166,6 @@ func (b *Browser) watchWorker(id target.ID) {
 	}
 }
 
-// WorkerRequests returns the requests of shared workers. It may miss those of a worker's first milliseconds.
-func (b *Browser) WorkerRequests() []Request { return b.workers.allRequests() }
-
 // Allow has requests to the origin of a URL pass, as if a tab had opened it.
 func (b *Browser) Allow(url string) {
 	b.mu.Lock()

@@ -244,5 +244,5 @@ func (tab *Tab) HeapBytes() int {
 	return int(heap.UsedSize + heap.BackingStorageSize + heap.EmbedderHeapUsedSize)
 }
 
-// Requests returns the tab's requests since it was made, in order. See also [Browser.WorkerRequests].
+// Requests returns the tab's requests since it was made, in order. Those of shared workers are not among them.
 func (tab *Tab) Requests() []Request { return tab.recorder.allRequests() }
