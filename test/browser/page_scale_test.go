@@ -94,7 +94,10 @@ func TestScale(t *testing.T) {
 	for _, test := range []struct {
 		name string
 		run  func(*testing.T, *site, *Tab, int)
-	}{{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"filter", testFilterStartsOver}, {"delay", testDelay}, {"heap", testHeap}} {
+	}{
+		{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"filter", testFilterStartsOver},
+		{"back", testBackToALongerList}, {"delay", testDelay}, {"heap", testHeap},
+	} {
 		t.Run(test.name, func(t *testing.T) { test.run(t, s, s.tab(t, "/ui/pools"), jobs) })
 	}
 }
@@ -199,6 +202,20 @@ func testFilterStartsOver(t *testing.T, s *site, tab *Tab, _ int) {
 		tab.WaitFor("the list is at its top", table+`.scrollTop == 0 && `+settled)
 		tab.WaitText(`tr[aria-rowindex="2"]`, "")
 		tab.WaitText(".pager", "200 rows, and more")
+	}
+}
+
+// testBackToALongerList: Back finds its row, although the shorter list is shown until the longer one has come.
+func testBackToALongerList(t *testing.T, s *site, tab *Tab, _ int) {
+	for _, test := range []struct{ path, filter, value string }{
+		{"/ui/ledger?q=job&row=600", "outcome", "succeeded"},
+		{"/ui/jobs?row=600", "state", "paused"},
+	} {
+		s.show(tab, test.path)
+		tab.Run(fill("[name="+test.filter+"]", test.value))
+		tab.WaitFor("the shorter list", `document.querySelector("table").ariaRowCount < 600 && `+settled)
+		tab.Back()
+		tab.WaitFor(test.path+" is at its row", `location.search.endsWith("row=600") && document.querySelector(".table").scrollTop == 600 * 36`)
 	}
 }
 

@@ -145,6 +145,9 @@ export function paramOf(answer: Answer<unknown>, name: string): string | null {
   return new URLSearchParams(answer.of?.split("?")[1]).get(name);
 }
 
+/** An address without what only moves its window: equal for all answers of one list. */
+export const listOf = (address = "") => address.replace(/[?&](offset|per_page)=\d+/g, "");
+
 /** The rows to fetch of a list with offsets, so that those from `first` to `last` and some around them are there. */
 export function windowOf(first: number, last: number): { offset: number; limit: number } {
   const step = 50;

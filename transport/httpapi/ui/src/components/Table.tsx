@@ -25,6 +25,8 @@ interface Props<T> {
   columns: Column<T>[];
   /** Missing until they are loaded. */
   rows: readonly T[] | undefined;
+  /** The rows are still those of the list before: of another filter, or another page. */
+  outdated?: boolean;
   keyOf: (row: T) => string;
   /** Where `rows` are a window of a longer list: its length, and the place of the first. */
   total?: number;
@@ -108,7 +110,7 @@ function useBody<T>(table: Props<T>, first: number, last: number): VNode[] {
 
 /** A table of any length, of which only the rows in sight are rendered. */
 export function Table<T>(props: Props<T>) {
-  const { label, columns, rows, keyOf, onRange, main = false, selection, isCurrent } = props;
+  const { label, columns, rows, outdated, keyOf, onRange, main = false, selection, isCurrent } = props;
   const total = props.total ?? rows?.length ?? 0;
   const count = Math.min(total, maxRows);
   const rowHeight = tableRowHeight.value;
@@ -116,7 +118,7 @@ export function Table<T>(props: Props<T>) {
   const inSight = useRows(scroller, count, rowHeight);
   const { top, first, last } = inSight;
   const body = useBody(props, first, last);
-  useRowInAddress(inSight, count, main);
+  useRowInAddress(inSight, count, main, outdated);
   useRange(inSight, onRange);
 
   // A row that has become the current one is brought into sight, once.
@@ -139,7 +141,7 @@ export function Table<T>(props: Props<T>) {
       was && was.at === top && props.total === undefined ? (rows?.findIndex((row) => keyOf(row) === was.key) ?? -1) : -1;
     if (moved >= 0 && moved !== top) scroller.current?.scrollBy(0, (moved - top) * rowHeight);
     const row = rows?.[top];
-    anchor.current = top > 0 && row !== undefined ? { key: keyOf(row), at: top } : undefined;
+    anchor.current = top > 0 && row !== undefined && !outdated ? { key: keyOf(row), at: top } : undefined;
   });
 
   const spacer = (n: number) => n > 0 && <tr class="spacer" aria-hidden style={{ height: `${n * rowHeight}px` }} />;

@@ -1,7 +1,7 @@
 // Lists that the API gives newest first, with a token for the next page.
 
 import { useCallback, useRef, useState } from "preact/hooks";
-import { useQuery, type Answer, type Freshness } from "../api/query";
+import { listOf, useQuery, type Answer, type Freshness } from "../api/query";
 import { t } from "../i18n/i18n";
 import { numberParam, param, withParams } from "../router";
 import { url, type Params } from "../urls";
@@ -12,6 +12,7 @@ const maxSize = 2000;
 
 export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string }> {
   rows: T[] | undefined;
+  outdated: boolean;
   onRange: (first: number, last: number) => void;
 }
 
@@ -30,7 +31,12 @@ export function usePagedList<T>(path: string, filter: Params, freshness: Freshne
     const list = shown.current;
     setReached((old) => (old.list === list && last <= old.row ? old : { list, row: last }));
   }, []);
-  return { ...answer, rows: answer.data?.items ?? (answer.error && []), onRange };
+  return {
+    ...answer,
+    rows: answer.data?.items ?? (answer.error && []),
+    outdated: listOf(answer.of) !== listOf(address),
+    onRange,
+  };
 }
 
 export function Pager({ list: { data } }: { list: PagedList<unknown> }) {

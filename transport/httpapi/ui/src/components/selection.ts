@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { listOf } from "../api/query";
 
 export interface Selection<T> {
   rows: T[];
@@ -12,9 +13,6 @@ interface Tick<T> {
   /** The address of the last answer that had the row. */
   seenIn?: string;
 }
-
-/** An address without what only moves its window: equal for all answers of one list. */
-const listOf = (address = "") => address.replace(/[?&](offset|per_page)=\d+/g, "");
 
 /**
  * The rows of an answer that are ticked, as it has them now. Nothing is done to rows that the list no longer has: ticks

@@ -80,23 +80,26 @@ export function useRange({ first, last }: Rows, report?: (first: number, last: n
 
 const writeAfter = 200;
 
-/** Keeps the first row in sight as `row` in the address, and scrolls to the one that an address names. */
-export function useRowInAddress({ top, scrollTo }: Rows, count: number, enabled = true): void {
+/**
+ * Keeps the first row in sight as `row` in the address, and scrolls to the one that an address names. While the rows are
+ * `outdated`, those of the list before, they may be too few for that row: it stays in the address, and is sought again.
+ */
+export function useRowInAddress({ top, scrollTo }: Rows, count: number, enabled = true, outdated = false): void {
   const row = enabled ? numberParam("row") : 0;
   const wanted = `${visit.value} ${row}`;
   /** The address that the element agrees with. */
   const shown = useRef("");
   useLayoutEffect(() => {
     if (!enabled || count === 0 || shown.current === wanted) return;
-    shown.current = wanted;
+    shown.current = outdated ? "" : wanted;
     scrollTo(row);
-  }, [enabled, scrollTo, wanted, row, count]);
+  }, [enabled, outdated, scrollTo, wanted, row, count]);
   useLayoutEffect(() => {
-    if (!enabled || count === 0 || top === row) return;
+    if (!enabled || outdated || count === 0 || top === row) return;
     const timer = setTimeout(() => {
       shown.current = `${visit.value} ${top}`;
       replaceParams({ row: top || null });
     }, writeAfter);
     return () => clearTimeout(timer);
-  }, [enabled, top, row, count]);
+  }, [enabled, outdated, top, row, count]);
 }

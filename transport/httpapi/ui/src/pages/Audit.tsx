@@ -41,6 +41,7 @@ export function Audit() {
         label={t("Audit")}
         columns={columns()}
         rows={rows.rows}
+        outdated={rows.outdated}
         keyOf={({ seq }) => String(seq)}
         onRange={rows.onRange}
         empty={!rows.error && t("No change matches the filter.")}

@@ -1,7 +1,7 @@
 import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
 import { pause, release, resume, start } from "../actions/jobs";
-import { paramOf, useQuery, windowOf } from "../api/query";
+import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { filtered, Filters, jobFilter, JobFilters, WordFilter } from "../components/Filters";
@@ -123,6 +123,7 @@ export function Jobs() {
         label={t("Jobs")}
         columns={columns()}
         rows={jobs.data?.items ?? (jobs.error && [])}
+        outdated={listOf(jobs.of) !== listOf(address)}
         keyOf={jobId}
         total={total ?? 0}
         offset={Number(paramOf(jobs, "offset"))}

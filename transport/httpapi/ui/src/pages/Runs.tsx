@@ -75,6 +75,7 @@ export function Runs() {
         label={t("Runs")}
         columns={runColumns()}
         rows={runs.rows}
+        outdated={runs.outdated}
         keyOf={(run) => run.id}
         onRange={runs.onRange}
         selection={selection}

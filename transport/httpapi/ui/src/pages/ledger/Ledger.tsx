@@ -83,6 +83,7 @@ export function Ledger() {
         label={t("Ledger")}
         columns={columns()}
         rows={fires.rows}
+        outdated={fires.outdated}
         keyOf={keyOf}
         onRange={fires.onRange}
         selection={selection}
