@@ -27,8 +27,8 @@ func TestWallClockSteps(t *testing.T) {
 						break
 					}
 				}
-				// Not in the instant of a fire: what may have started then waits.
-				c.Run(20*time.Second + 400*time.Millisecond)
+				c.Run(20 * time.Second)
+				c.nextSecond(400 * time.Millisecond) // away from a fire: what may have started waits for its node
 				c.Leader().Crash()
 				c.Run(20 * time.Second)
 				to := time.Now()

@@ -56,8 +56,10 @@ type Cluster struct {
 	nodes  []*Node
 }
 
-// NewCluster starts a cluster and returns once it has a leader that every node
-// has a lease from. It must be called inside a bubble; it ends with the test.
+// NewCluster starts a cluster and waits until it has a leader that every node
+// has a lease from. It returns at a whole second: the election takes a random time,
+// which must not decide whether a scene's fault meets a fire.
+// It must be called inside a bubble; the cluster ends with the test.
 func NewCluster(t *testing.T, opts Options) *Cluster {
 	t.Helper()
 	opts.Nodes = orDefault(opts.Nodes, 3)
@@ -90,6 +92,7 @@ func NewCluster(t *testing.T, opts Options) *Cluster {
 	}
 	t.Cleanup(func() { c.end(root) })
 	c.Wait("every node is ready for work", c.scale(60*time.Second), c.settled)
+	c.nextSecond(0)
 	return c
 }
 
@@ -199,6 +202,11 @@ func (c *Cluster) Apply(specs ...fsm.JobSpec) {
 func (c *Cluster) Run(d time.Duration) {
 	time.Sleep(d)
 	synctest.Wait()
+}
+
+// nextSecond lets virtual time pass until so long after the next whole second, at which fires are due.
+func (c *Cluster) nextSecond(after time.Duration) {
+	c.Run(time.Until(time.Now().Truncate(time.Second).Add(time.Second + after)))
 }
 
 // Wait lets virtual time pass until the condition holds; it fails the test after

@@ -51,7 +51,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	p.clients = newClients(p.c)
 	defer p.clients.close()
 	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == fsm.Format })
-	p.c.Run(time.Until(time.Now().Truncate(time.Second).Add(time.Second))) // so that steps can aim at instants
+	p.c.nextSecond(0) // so that steps can aim at instants
 	p.began = time.Now()
 	p.must("apply", "n1", probe, "every=1s", "overlap=allow", "misfire=skip", "work=10ms", "stop_after=5s", "grace=1s")
 	for _, step := range s.Steps {

@@ -39,7 +39,7 @@ func powerFails(t *testing.T, lost, away time.Duration) {
 	from := time.Now()
 	for _, n := range []*Node{c.followers()[0], c.Leader()} {
 		// What is due has begun, and nobody knows yet.
-		c.Run(time.Until(time.Now().Truncate(time.Second).Add(time.Second + time.Millisecond)))
+		c.nextSecond(time.Millisecond)
 		n.LosePower(lost)
 		c.Run(away)
 		n.Boot()
