@@ -273,6 +273,7 @@ func TestHealth(t *testing.T) {
 		}
 		c.Net.Heal()
 		c.Wait("it is well again", time.Minute, func() bool { return health(other) == "" && health(leader) == "" })
+		c.Run(5 * time.Second) // only a peer's watch proves a death (rule 17), and it may connect again later than the heartbeats
 		cut.Kill()
 		began = time.Now()
 		c.Wait("it is down", time.Minute, func() bool { return health(other) == "down" })
