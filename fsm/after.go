@@ -73,7 +73,7 @@ func putFollows(c *change, job JobKey, old, now *JobSpec) {
 			c.putFollow(c.renoted(c.Follow(job, name), now))
 		}
 	}
-	if slices.Equal(old.After, now.After) && sameRule || !c.supportsFormat(3) {
+	if slices.Equal(old.After, now.After) && sameRule || !c.supports(model.FeatureDeferredFollowers) {
 		return
 	}
 	for day := c.commonDay(now); day != nil; day = c.commonDay(now) {
@@ -91,7 +91,7 @@ func startFollowers(c *change, run *Run, at Time) {
 		noted := *f
 		if c.followsByDay(f.JobKey()) {
 			noted.addSuccess(Success{RunID: run.ID, For: run.WorkTime(), At: at})
-		} else if noted.RunID = run.ID; c.supportsFormat(3) {
+		} else if noted.RunID = run.ID; c.supports(model.FeatureDeferredFollowers) {
 			noted.At = at
 		}
 		c.putFollow(&noted)
@@ -139,7 +139,7 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 
 // workTimeOf returns the WorkTime of a run; unset if that is not known.
 func (v *View) workTimeOf(id string) Time {
-	if run := v.Run(id); run != nil && v.supportsFormat(model.FleetFormat) {
+	if run := v.Run(id); run != nil && v.supports(model.FeatureUpstreamTime) {
 		return run.WorkTime()
 	}
 	return 0
@@ -183,7 +183,7 @@ func startFollower(c *change, job *Job, spec *JobSpec, upstream *Success, at Tim
 	run := newEventRun(job, spec, TriggerAfter, followRunID(job.Key(), c.index, upstream.RunID, at), at)
 	run.UpstreamRunID, run.UpstreamAt, run.UpstreamDay = upstream.RunID, upstream.For, upstream.Day
 	if admitEventRun(c, run) != nil {
-		if c.supportsFormat(3) {
+		if c.supports(model.FeatureDeferredFollowers) {
 			return false
 		}
 		createRun(c, run, spec, AttemptRef{})
@@ -198,7 +198,7 @@ func startFollower(c *change, job *Job, spec *JobSpec, upstream *Success, at Tim
 // start after all.
 func noteAgain(c *change, run *Run, at Time) {
 	job := c.Job(run.JobKey())
-	if !c.supportsFormat(3) || run.Trigger != TriggerAfter || job == nil || job.Deleting {
+	if !c.supports(model.FeatureDeferredFollowers) || run.Trigger != TriggerAfter || job == nil || job.Deleting {
 		return
 	}
 	had, now := c.Spec(run), c.Version(job.Key(), job.Version).Spec()

@@ -53,7 +53,7 @@ func applyStartScaling(c *change, cmd *StartScaling) (any, error) {
 	}
 	c.put(tableScaling, &e)
 	for _, old := range events[:max(0, len(events)+1-maxScaleEvents)] {
-		counts := c.supportsFormat(model.FleetFormat) && old.CountsForHour(e.At)
+		counts := c.supports(model.FeatureScalingLimits) && old.CountsForHour(e.At)
 		if !counts && len(old.Missing()) == 0 { // few are missing: nothing is bought after the first
 			c.remove(tableScaling, old)
 		}
@@ -96,7 +96,7 @@ func (v *View) mayAdvance(from, to *ScaleStep) bool {
 	case ScalePending, ScaleDraining, ScaleRemoving, ScaleLeaving, ScaleFailed:
 		return !from.Ended()
 	case model.ScaleJoining, model.ScaleMissing:
-		return !from.Ended() && v.supportsFormat(model.FleetFormat)
+		return !from.Ended() && v.supports(model.FeatureScalingAwaitsJoin)
 	}
 	return to.State == model.ScaleWrittenOff && from.State == model.ScaleMissing
 }

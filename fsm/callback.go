@@ -94,7 +94,7 @@ func (v *View) valuesFor(n *Notify, run *Run) (_ *model.JobStart, err error) {
 // checkStarts refuses jobs that have just been put if a notify block of theirs could never start its job, or if they close
 // a circle of jobs that start each other.
 func (v *View) checkStarts(jobs []PutJob) error {
-	if !v.supportsFormat(model.FleetFormat) {
+	if !v.supports(model.FeatureCallbacks) {
 		return nil
 	}
 	search := startSearch{View: v, seen: map[JobKey]bool{}}

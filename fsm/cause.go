@@ -11,9 +11,6 @@ import (
 
 // The texts of this file are stored by Apply: to change one takes a new format of the log.
 
-// keepsCauses reports whether the log has the format from which on causes, results and sums are kept.
-func (v *View) keepsCauses() bool { return v.supportsFormat(model.LedgerFormat) }
-
 // maxOutages is how many are remembered.
 const maxOutages = 32
 
@@ -53,7 +50,7 @@ func applyNoteWaits(c *change, cmd *NoteWaits) (any, error) {
 
 // noteWait gives a run that has not started the cause of its delay, if one is known.
 func noteWait(c *change, id string, cause *model.Cause) {
-	if old := c.Run(id); cause != nil && old != nil && old.State == RunPending && !old.Cause.Is(model.CauseReplaced) && c.keepsCauses() {
+	if old := c.Run(id); cause != nil && old != nil && old.State == RunPending && !old.Cause.Is(model.CauseReplaced) && c.supports(model.FeatureCauses) {
 		r := *old
 		r.Cause = cause.Bounded()
 		c.putRun(&r)

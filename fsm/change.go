@@ -1,6 +1,10 @@
 package fsm
 
-import "maps"
+import (
+	"maps"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // change is one command's transaction: the reads of View, and the writes, which go
 // into the draft of its entry.
@@ -16,7 +20,9 @@ type change struct {
 const maxWrites = 5000
 
 // exhausted reports whether the command has written that many.
-func (c *change) exhausted() bool { return len(c.draft.undo) >= maxWrites && c.keepsCauses() }
+func (c *change) exhausted() bool {
+	return len(c.draft.undo) >= maxWrites && c.supports(model.FeatureBoundedWrites)
+}
 
 func (c *change) put(table table, obj any) { c.draft.put(table, obj) }
 

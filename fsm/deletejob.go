@@ -25,7 +25,7 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 	}
 	job := *old
 	job.Deleting = true
-	if c.keepsCauses() {
+	if c.supports(model.FeatureDeletedJobHistory) {
 		job.DeletedAt, job.DeletedBy = cmd.At, c.actor.String()
 		for cur := range c.Cursors(cmd.Job) {
 			supersede(c, cur, cmd.At)

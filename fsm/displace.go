@@ -101,7 +101,7 @@ func unstarted(c *change, held *Shard, reason string, at Time) {
 	case WhyManual:
 		yieldToManual(c, run, at)
 	default:
-		if c.supportsFormat(3) {
+		if c.supports(model.FeatureDeferredFollowers) {
 			startIfDue(c, run.JobKey(), "", at)
 			startTriggered(c, c.Job(run.JobKey()), at)
 		}
@@ -132,7 +132,7 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	if !run.Cancelling && !(drained && outcome == AttemptKilled) { // that was asked for
 		notifyAttempt(c, EventLost, &s, &s.Current, reason, at)
 	}
-	paused := job != nil && job.Paused && !(c.supportsFormat(3) && run.ByHand())
+	paused := job != nil && job.Paused && !(c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand())
 	stop := job == nil || paused || why == WhyPause || why == WhyVersion || why == WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip
@@ -185,7 +185,7 @@ func strand(c *change, s *Shard, reason string, at Time) error {
 	switch t := c.taskOf(run, s.Task); {
 	case run.Origin != "" && !run.Opened:
 		failGate(c, run, s, reason, at)
-	case t.Shards.ForEachNode() && c.supportsFormat(model.FleetFormat):
+	case t.Shards.ForEachNode() && c.supports(model.FeatureAbsentNodes):
 		leaveNode(c, s, t, reason, at)
 	default:
 		finishShard(c, s, ShardFailed, reason, at)

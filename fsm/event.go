@@ -26,7 +26,7 @@ func (v *View) describeAttempt(e *Event, s *Shard, a *Attempt) {
 		Task: s.Task, Shard: s.Index, Attempt: a.Number, Node: a.Node,
 		ExitResult: a.ExitResult, Error: a.Error,
 	}
-	if a.Node == "" && v.supportsFormat(model.FleetFormat) {
+	if a.Node == "" && v.supports(model.FeatureUnstartedExitCode) {
 		e.ExitCode = -1 // no program has exited
 	}
 	if n := v.Node(a.Node); n != nil {
@@ -140,7 +140,7 @@ func notifyAttempt(c *change, event string, s *Shard, a *Attempt, reason string,
 // later run takes the place of an earlier one, as the owner wants it.
 func notifyBlocked(c *change, f *Fire, skipped *Run, at Time) {
 	version := c.Version(f.JobKey(), f.Version)
-	if !c.supportsFormat(3) || version == nil || !c.wanted(version.Spec(), EventMissed) {
+	if !c.supports(model.FeatureSkippedFireEvents) || version == nil || !c.wanted(version.Spec(), EventMissed) {
 		return
 	}
 	if spec := version.Spec(); model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule])).Replaces {
@@ -221,7 +221,7 @@ func enqueueFor(c *change, spec *JobSpec, task string, e *Event) {
 	for i := range spec.Notify {
 		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) {
 			to := n.To()
-			if !c.supportsFormat(3) {
+			if !c.supports(model.FeatureNoParsersInApply) {
 				to = n.ParsedTo()
 			}
 			addNotification(c, &Notification{

@@ -105,7 +105,7 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 	spec := c.Version(d.Job, d.Version).Spec()
 	if skip := reasonToSkip(c, job, spec, d, at); skip != "" {
 		f.Outcome, f.Reason = OutcomeSkipped, skip
-		if c.keepsCauses() {
+		if c.supports(model.FeatureCauses) {
 			f.Cause = d.Cause.Bounded()
 		}
 		settleFire(c, f, nil, at)
@@ -141,7 +141,7 @@ func reasonToSkip(c *change, job *Job, spec *JobSpec, d *FireDecision, at Time) 
 func (v *View) standsForRest(f *Fire) bool {
 	f.ScheduledAt++
 	f.Count--
-	return f.Count > 0 && v.supportsFormat(3) && v.Fire(f.JobKey(), f.ScheduledAt) == nil
+	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.Fire(f.JobKey(), f.ScheduledAt) == nil
 }
 
 // knownSkip reports whether a decision may name this reason; none means to run.
@@ -150,7 +150,7 @@ func (v *View) knownSkip(reason string) bool {
 	case "", ReasonOverlap, ReasonMissed, ReasonPaused, ReasonBlackout, ReasonSuperseded, ReasonRestored:
 		return true
 	case model.ReasonCalendar:
-		return v.supportsFormat(model.ImportFormat)
+		return v.supports(model.FeatureCalendarSkips)
 	}
 	return false
 }
@@ -174,7 +174,7 @@ func fireRun(c *change, f *Fire, spec *JobSpec, d *FireDecision, at Time) error 
 	if sched.StartDeadline > 0 {
 		run.StartDeadline = d.Instant.Add(sched.StartDeadline)
 	}
-	if at > d.Instant.Add(model.LateAfter) && c.keepsCauses() {
+	if at > d.Instant.Add(model.LateAfter) && c.supports(model.FeatureCauses) {
 		run.Cause = c.causeOfMisfire(d.Instant, at)
 	}
 	run.Condition = condition(c, run)
@@ -214,7 +214,7 @@ func decideOutcome(c *change, run *Run, outcome, reason string, at Time) {
 func settleFire(c *change, f *Fire, run *Run, at Time) {
 	job := f.JobKey()
 	stats := c.statsFor(job)
-	if c.keepsCauses() {
+	if c.supports(model.FeatureCauses) {
 		describeFire(c, f, run, stats, at)
 	}
 	c.putFire(f)
@@ -224,7 +224,7 @@ func settleFire(c *change, f *Fire, run *Run, at Time) {
 	case ReasonOverlap:
 		notifyBlocked(c, f, run, at)
 	case ReasonLost:
-		if c.supportsFormat(3) {
+		if c.supports(model.FeatureSkippedFireEvents) {
 			notifyMissed(c, f, nil, at)
 		}
 	case ReasonRestored:
@@ -259,7 +259,7 @@ func describeFire(c *change, f *Fire, run *Run, stats *JobStats, at Time) {
 
 // keepResult copies into the ledger how a run has ended, or that it goes on again.
 func keepResult(c *change, r *Run) {
-	if r.FireTime() == 0 || !c.keepsCauses() {
+	if r.FireTime() == 0 || !c.supports(model.FeatureFireResults) {
 		return
 	}
 	result := r.State

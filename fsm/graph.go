@@ -109,7 +109,7 @@ func settle(c *change, run *Run, dep *Task, t *RunTask, at Time) *RunTask {
 	}
 	// What has ended of a run that is timed out may have ended in time: then its graph goes
 	// on up to where something would start.
-	late := run.TimedOut && c.supportsFormat(3) && t.State != TaskCancelled
+	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != TaskCancelled
 	if run.Cancelling && !late {
 		return end(TaskCancelled, "")
 	}

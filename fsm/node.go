@@ -49,7 +49,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
-		if old.Status != NodeLeft || !c.supportsFormat(model.FleetFormat) { // one that had left joins anew
+		if old.Status != NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew
 			n.JoinedAt = old.JoinedAt
 		}
 		n.DeadLife, n.DeadAt, n.DeadBy = old.DeadLife, old.DeadAt, old.DeadBy
@@ -76,7 +76,7 @@ func retireNode(c *change, n *Node, at Time) {
 	gone := *n
 	gone.Name = n.Name + "." + n.ID[:min(8, len(n.ID))]
 	gone.Status = NodeLeft
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureNodeRetirementTime) {
 		gone.StatusSetAt = at
 	}
 	c.putNode(&gone)

@@ -147,7 +147,7 @@ func recordDelivery(c *change, d *Delivery, at Time) error {
 		return ErrStale
 	}
 	n := *old
-	if n.Tries == 0 && c.supportsFormat(3) {
+	if n.Tries == 0 && c.supports(model.FeatureFirstDeliveryTime) {
 		n.FirstTryAt = at
 	}
 	n.Tries++

@@ -19,7 +19,7 @@ const MaxQueuedRuns = 100
 func queueFull(c *change, job JobKey, policy *OverlapPolicy, at Time) bool {
 	runs := c.ActiveRuns(job)
 	switch {
-	case policy.Skips || !policy.Exclusive && !c.supportsFormat(3):
+	case policy.Skips || !policy.Exclusive && !c.supports(model.FeatureBoundedWaitingRuns):
 		return false
 	case !policy.Exclusive:
 		runs = c.waitingRuns(job)
@@ -69,7 +69,7 @@ func condition(c *change, run *Run) []string {
 	var ids []string
 	var later []*Run
 	for other := range c.ActiveRuns(run.JobKey()) {
-		if c.supportsFormat(3) && other.NotBefore > run.NotBefore && c.waitsUnplaced(other) {
+		if c.supports(model.FeatureQueueInTimeOrder) && other.NotBefore > run.NotBefore && c.waitsUnplaced(other) {
 			later = append(later, other)
 		} else {
 			ids = append(ids, other.ID)
@@ -119,7 +119,7 @@ func (v *View) waitedFor(ids []string) map[string]bool {
 func addCondition(c *change, run *Run, id string) {
 	r := *run
 	r.Condition = slices.Clone(r.Condition)
-	if c.supportsFormat(3) { // it may wait for long, and for many
+	if c.supports(model.FeaturePrunedConditions) { // it may wait for long, and for many
 		r.Condition = slices.DeleteFunc(r.Condition, func(id string) bool { return !c.RunActive(id) })
 	}
 	r.Condition = append(r.Condition, id)

@@ -87,7 +87,7 @@ func deferSurplus(c *change, rt *RunTask, limit int) {
 
 // requeue puts a shard that has left its node and is pending again. It is deferred if max_parallel was lowered meanwhile.
 func requeue(c *change, s *Shard) {
-	if run := c.Run(s.RunID); c.supportsFormat(model.FleetFormat) && !run.Cancelling {
+	if run := c.Run(s.RunID); c.supports(model.FeatureDeferredShards) && !run.Cancelling {
 		if rt := *c.Task(s.RunID, s.Task); rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) {
 			place, _ := slices.BinarySearch(rt.Deferred, s.Index)
 			s.Deferred, rt.Deferred = true, slices.Insert(slices.Clip(rt.Deferred), place, s.Index)

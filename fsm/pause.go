@@ -54,7 +54,7 @@ func pauseAsDeclared(c *change, version *JobVersion, was, is bool, at Time) {
 func pauseJob(c *change, old *Job, pause *model.Pause, at Time) {
 	job := *old
 	job.Paused, job.PausedAt, job.ResumedAt = true, at, 0
-	if c.keepsCauses() {
+	if c.supports(model.FeaturePauseOrigin) {
 		job.PausedBy, job.PauseID = pause.By, pause.ID
 	}
 	c.putJob(&job)
@@ -65,7 +65,7 @@ func resumeJob(c *change, old *Job, at Time) {
 	job := *old
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
 	c.putJob(&job)
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureResumeStartsWaitingRuns) {
 		startIfDue(c, job.Key(), "", at)
 		startTriggered(c, &job, at)
 		startBackfills(c, job.Key(), at)
@@ -87,7 +87,7 @@ func (v *View) PauseCause(j *Job) *model.Cause {
 // hand. Runs that have started go on, their retries and later tasks included.
 func pauseRuns(c *change, key JobKey, at Time) {
 	for run := range c.ActiveRuns(key) {
-		if c.supportsFormat(3) && run.ByHand() {
+		if c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand() {
 			continue
 		}
 		if len(run.WaitsFor) > 0 { // a manual run, or one that is retried

@@ -8,7 +8,7 @@ import (
 
 // uncut reports whether the leader has yet to say for which nodes a task is cut.
 func (v *View) uncut(t *Task, rt *RunTask) bool {
-	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supportsFormat(3)
+	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supports(model.FeatureLeaderCutsPerNodeTasks)
 }
 
 func (v *View) readyNodes() []string {
@@ -63,7 +63,7 @@ func cutForNodes(c *change, cut *Cut, at Time) error {
 	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
 	t := c.taskOf(run, cut.Task)
 	rt.Nodes = cut.Nodes
-	if c.supportsFormat(model.FleetFormat) {
+	if c.supports(model.FeatureLeftOutNodes) {
 		rt.LeftOut = cut.LeftOut[:min(len(cut.LeftOut), model.MaxRunNodes)]
 	}
 	if why := cutTask(c, run, t, &rt); why != "" {

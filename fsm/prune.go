@@ -69,7 +69,7 @@ func pruneFires(c *change, key JobKey, stats *JobStats, now Time, keep Duration)
 			return
 		case old && (covered == 0 || f.ScheduledAt > covered) && c.fireExpired(f, now, keep) && !c.RunActive(f.RunID):
 			dropFire(c, f, stats, now)
-		case c.keepsCauses():
+		case c.supports(model.FeatureFireRangeRetention):
 			covered = max(covered, f.Until)
 		}
 	}
@@ -80,7 +80,7 @@ func pruneFires(c *change, key JobKey, stats *JobStats, now Time, keep Duration)
 func dropFire(c *change, f *Fire, stats *JobStats, now Time) {
 	c.deleteFire(f)
 	stats.Fires--
-	if c.keepsCauses() && f.Last() <= now.Add(committedAhead) {
+	if c.supports(model.FeatureOutcomeSums) && f.Last() <= now.Add(committedAhead) {
 		stats.Sums = stats.Sums.With(f)
 	}
 }
@@ -88,7 +88,7 @@ func dropFire(c *change, f *Fire, stats *JobStats, now Time) {
 // fireExpired reports whether a row is too old. One that stands for many times is as old as the last of them.
 func (v *View) fireExpired(f *Fire, now Time, keep Duration) bool {
 	t := f.ScheduledAt
-	if v.keepsCauses() {
+	if v.supports(model.FeatureFireRangeRetention) {
 		t = f.Last()
 	}
 	return f.Outcome != "" && v.Outlived(t, now, keep)

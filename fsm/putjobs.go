@@ -46,7 +46,7 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 // newVersion returns the version that a valid spec makes, without its number.
 func newVersion(c *change, spec *JobSpec, at Time) (*JobVersion, error) {
 	version := &JobVersion{Namespace: spec.Namespace, Name: spec.Name, CreatedAt: at}
-	if errs := version.Content.PackLogged(spec, !c.supportsFormat(3), c.checkName); len(errs) > 0 {
+	if errs := version.Content.PackLogged(spec, !c.supports(model.FeatureNoParsersInApply), c.checkName); len(errs) > 0 {
 		return nil, fmt.Errorf("job %s: %w", spec.Key(), errs[0])
 	}
 	version.Reads = model.ReadsOf(spec)
@@ -95,7 +95,7 @@ func putJob(c *change, p *PutJob, version *JobVersion, at Time) PutResult {
 	} else {
 		job.Version = reviveJob(c, key, at)
 	}
-	if c.keepsCauses() {
+	if c.supports(model.FeatureVersionSources) {
 		version.By, version.Source = c.actor, p.Source
 	}
 	job.Version++

@@ -92,7 +92,7 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 	case ReportEnded:
 		return reportEnded(c, s, r, cmd.At)
 	case ReportKilled:
-		if c.supportsFormat(3) {
+		if c.supports(model.FeatureFullAttemptReports) {
 			killed := *s
 			keepEnd(c, &killed.Current, r)
 			s = &killed
@@ -153,7 +153,7 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 	if !old.State.Held() {
 		return ErrStale
 	}
-	if c.supportsFormat(model.FleetFormat) && startAgain(c, old, r, noteFault(c, old, r, at), at) {
+	if c.supports(model.FeatureNodeFaults) && startAgain(c, old, r, noteFault(c, old, r, at), at) {
 		return nil
 	}
 	if old.State != ShardRunning {
@@ -167,7 +167,7 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 	run := c.Run(s.RunID)
 	noteUse(c, run, s.Task, r.Used)
 	// The leader may have timed the run out before it heard of an end in time.
-	inTime := c.supportsFormat(3) && run.TimedOut && r.EndedAt <= run.Deadline
+	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
 	case r.Outcome == AttemptSucceeded:
 		keepOutput(c, &s, r)
@@ -176,7 +176,7 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 		finishShard(c, &s, ShardCancelled, "", r.EndedAt)
 	case !inTime && retry(c, &s, c.taskOf(run, s.Task), at):
 	default:
-		if c.supportsFormat(3) { // a task may run because this one failed
+		if c.supports(model.FeatureFullAttemptReports) { // a task may run because this one failed
 			keepOutput(c, &s, r)
 		}
 		finishShard(c, &s, ShardFailed, a.Failure(), r.EndedAt)
@@ -187,13 +187,13 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 // keepOutput keeps what later tasks read of the shard's last attempt.
 func keepOutput(c *change, s *Shard, r *Report) {
 	rt := *c.Task(s.RunID, s.Task)
-	format3 := c.supportsFormat(3)
-	stale := (rt.Output != "" || rt.Unread != "") && format3 // that of an attempt before
-	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !format3) {
+	fullReports := c.supports(model.FeatureFullAttemptReports)
+	stale := (rt.Output != "" || rt.Unread != "") && fullReports // that of an attempt before
+	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !fullReports) {
 		return
 	}
 	rt.Output = c.clip(r.Output, c.MaxOutput())
-	if format3 {
+	if fullReports {
 		rt.Unread = c.clip(r.Unread, MaxErrorText)
 	}
 	if size := model.TotalBytes(r.Items); r.Listed && len(r.Items) <= MaxItems && size <= MaxItemBytes {
@@ -234,7 +234,7 @@ func skipRun(c *change, run *Run, reason string, at Time) {
 
 // clip bounds a text. From format 3 on it cuts no character in two.
 func (c *change) clip(s string, n int) string {
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureWholeCharacterClipping) {
 		return model.ClipWhole(s, n)
 	}
 	return model.Clip(s, n)
@@ -252,7 +252,7 @@ func tail(b []byte) []byte {
 // formats keep nothing of the newer fields.
 func boundResult(c *change, r ExitResult) ExitResult {
 	r.Outcome, r.Signal = c.clip(r.Outcome, MaxErrorText), c.clip(r.Signal, MaxErrorText)
-	if !c.supportsFormat(3) {
+	if !c.supports(model.FeatureFullAttemptReports) {
 		r.OutputError, r.Note = "", ""
 	}
 	r.OutputError, r.Note = c.clip(r.OutputError, MaxErrorText), c.clip(r.Note, MaxErrorText)
@@ -262,7 +262,7 @@ func boundResult(c *change, r ExitResult) ExitResult {
 // MaxOutput returns the most bytes of a last line that a report may carry. Programs that
 // know only older formats cut it to MaxTail.
 func (v *View) MaxOutput() int {
-	if v.supportsFormat(3) {
+	if v.supports(model.FeatureLongOutput) {
 		return MaxOutput
 	}
 	return MaxTail

@@ -346,7 +346,7 @@ func (s *restoration) endRun(old *Run, why string) {
 		r.TasksFailed++
 	}
 	r.Bytes = s.bytesOf(&r)
-	if s.keepsCauses() {
+	if s.supports(model.FeatureCauses) {
 		r.Failure = &model.Cause{Kind: model.CauseRestored, Until: s.cmd.At, Text: why}
 	}
 	s.putRun(&r)

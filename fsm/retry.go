@@ -148,7 +148,7 @@ func clearWay(c *change, run *Run) (armed []*Shard, behind []*Run, err error) {
 
 // reactivate makes an ended run active again, which the caller puts. Its tasks stay as they are.
 func reactivate(c *change, r *Run, at Time) {
-	r.FailedBefore = c.supportsFormat(3) && (r.FailedBefore || r.State == RunFailed)
+	r.FailedBefore = c.supports(model.FeatureConsecutiveFailures) && (r.FailedBefore || r.State == RunFailed)
 	r.State = RunRunning
 	if r.StartedAt == 0 {
 		r.State = RunPending

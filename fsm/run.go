@@ -42,7 +42,7 @@ func admitRun(c *change, run *Run, at Time) {
 
 // openRun notes that the gate has started, and frees the other roots.
 func openRun(c *change, run *Run, at Time) {
-	if run.State == RunPending && c.keepsCauses() {
+	if run.State == RunPending && c.supports(model.FeatureDelayCauses) {
 		run = startedRun(c, run, at)
 	}
 	decideOutcome(c, run, OutcomeRan, "", at)
@@ -90,7 +90,7 @@ func startedRun(c *change, run *Run, at Time) *Run {
 
 // addNode notes in a run that something of it has started on a node.
 func addNode(c *change, run *Run, id string) {
-	if !c.keepsCauses() || len(run.Nodes) >= model.MaxRunNodes {
+	if !c.supports(model.FeatureRunNodes) || len(run.Nodes) >= model.MaxRunNodes {
 		return
 	}
 	if name := c.NodeName(id); !slices.Contains(run.Nodes, name) {
@@ -119,7 +119,7 @@ func endRun(c *change, run *Run, at Time) {
 	if r.TimedOut && c.endedInTime(&r) {
 		r.TimedOut, r.Cancelling, r.Reason = false, false, ""
 	}
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureHistorySizes) {
 		r.Bytes = c.bytesOf(&r)
 	}
 	switch {
@@ -132,7 +132,7 @@ func endRun(c *change, run *Run, at Time) {
 	default:
 		r.State = RunSucceeded
 	}
-	if c.keepsCauses() {
+	if c.supports(model.FeatureCauses) {
 		r.Failure = causeOfFailure(c, &r)
 	}
 	c.putRun(&r)
@@ -151,7 +151,7 @@ func endRun(c *change, run *Run, at Time) {
 // endedInTime reports whether all of a run that the leader has timed out had ended by
 // its deadline, and only the words of its nodes came later.
 func (v *View) endedInTime(r *Run) bool {
-	if !v.supportsFormat(3) {
+	if !v.supports(model.FeatureLateReports) {
 		return false
 	}
 	for t := range v.Tasks(r.ID) {
@@ -193,7 +193,7 @@ func afterRun(c *change, key JobKey, ended *Run, at Time) {
 		boundRuns(c, key, ended)
 	}
 	follows := ended == nil || ended.Version != job.Version || len(c.Spec(ended).After) > 0
-	if follows && c.supportsFormat(3) {
+	if follows && c.supports(model.FeatureDeferredFollowers) {
 		startIfDue(c, key, "", at)
 	}
 	startTriggered(c, job, at)
@@ -228,10 +228,10 @@ func boundRuns(c *change, key JobKey, ended *Run) {
 	stats := c.statsFor(key)
 	stats.Runs++
 	stats.Bytes += ended.Bytes
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureConsecutiveFailures) {
 		stats.FailedInRow = failedInRow(stats.FailedInRow, ended)
 	}
-	if c.keepsCauses() {
+	if c.supports(model.FeatureLastRunTimes) {
 		noteEnd(stats, ended)
 	}
 	limit := c.historyOf(key).KeepRuns()

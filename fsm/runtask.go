@@ -22,7 +22,7 @@ func shardEnded(c *change, s *Shard, at Time) {
 	run := c.Run(s.RunID)
 	rt := *c.Task(s.RunID, s.Task)
 	rt.Live--
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureHistorySizes) {
 		rt.Bytes += sizeOfShard(s)
 	}
 	switch s.State {
@@ -52,7 +52,7 @@ func shardEnded(c *change, s *Shard, at Time) {
 	}
 	if rt.Live == 0 {
 		endTask(&rt, at)
-		if rt.State == TaskSucceeded && rt.Made < rt.Shards && c.supportsFormat(3) {
+		if rt.State == TaskSucceeded && rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks) {
 			rt.State = TaskCancelled // the rest of its shards is never made
 		}
 	}
@@ -102,7 +102,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 		redoChosen(c, run, &rt)
 	} else if rt.Again != againRest {
 		rt.Nodes = nil
-		if t.Shards.ForEachNode() && !c.supportsFormat(3) {
+		if t.Shards.ForEachNode() && !c.supports(model.FeatureLeaderCutsPerNodeTasks) {
 			rt.Nodes = c.readyNodes()
 		}
 		if err := cutTask(c, run, t, &rt); err != "" {
@@ -122,7 +122,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 		return nil
 	}
 	endTask(&rt, at)
-	if rt.Shards == 0 && c.supportsFormat(model.FleetFormat) {
+	if rt.Shards == 0 && c.supports(model.FeatureEmptyTaskReason) {
 		rt.Reason = model.ReasonEmpty
 	}
 	c.putTask(&rt)
@@ -190,7 +190,7 @@ const manyShards = 100
 // tooManyShards says what is wrong if a run has more shards than it may, with those
 // that a list has made of a task. The others are counted before the job is applied.
 func (v *View) tooManyShards(rt *RunTask) string {
-	if rt.Shards < manyShards || !v.supportsFormat(3) {
+	if rt.Shards < manyShards || !v.supports(model.FeatureRunShardLimit) {
 		return ""
 	}
 	sum := rt.Shards
@@ -255,7 +255,7 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 // labelOf returns the name of a shard of a task; "" if it has only its number, or waits for its node.
 func (v *View) labelOf(t *Task, s *Shard) string {
 	switch {
-	case t.Shards == nil || !v.supportsFormat(model.FleetFormat):
+	case t.Shards == nil || !v.supports(model.FeatureShardLabels):
 		return ""
 	case !t.Shards.PerNode:
 		return t.Shards.LabelOf(t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t)))

@@ -64,7 +64,7 @@ func arm(c *change, p *Placement, at Time) error {
 	if old == nil || old.State != ShardPending || old.Current.Number != p.Attempt {
 		return ErrStale
 	}
-	outdated := p.Version != 0 && p.Version != old.Version && c.supportsFormat(model.FleetFormat)
+	outdated := p.Version != 0 && p.Version != old.Version && c.supports(model.FeatureVersionedPlacements)
 	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
 		return ErrStale
 	}

@@ -39,7 +39,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, fmt.Errorf("run ID: %w", err)
 	}
 	old := c.Run(cmd.ID)
-	if old != nil && !(c.supportsFormat(3) && old.Refused()) {
+	if old != nil && !(c.supports(model.FeatureRepeatRefusedRuns) && old.Refused()) {
 		return old, nil
 	}
 	job, err := c.liveJob(cmd.Job)
@@ -58,7 +58,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		ID: cmd.ID, Namespace: cmd.Job.Namespace, Job: cmd.Job.Name, Version: job.Version,
 		Trigger: TriggerManual, CreatedAt: cmd.At, Overlap: spec.Overlap(), Params: params,
 	}
-	if c.supportsFormat(3) {
+	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
 	if err := setTrigger(run, cmd, job, spec); err != nil {
@@ -320,10 +320,10 @@ func cancelRun(c *change, run *Run, reason string, at Time) {
 	}
 	r := *run
 	r.Cancelling, r.Reason, r.WaitsFor = true, reason, nil
-	if c.keepsCauses() {
+	if c.supports(model.FeatureCancelledBy) {
 		r.CancelledBy = c.actor.String()
 	}
-	if !(r.TimedOut && c.supportsFormat(3) && c.anyBegun(r.ID)) { // else the ends of those decide
+	if !(r.TimedOut && c.supports(model.FeatureLateReports) && c.anyBegun(r.ID)) { // else the ends of those decide
 		cancelWaiting(c, &r, at)
 	}
 	c.putRun(&r)

@@ -8,7 +8,7 @@ import (
 
 // noteUse adds what an attempt has used to the counts of its job, if its task is placed by that.
 func noteUse(c *change, run *Run, task string, used *model.Use) {
-	if used == nil || !c.supportsFormat(model.FleetFormat) {
+	if used == nil || !c.supports(model.FeatureResourceUsage) {
 		return
 	}
 	spec, t := c.Spec(run), c.taskOf(run, task)

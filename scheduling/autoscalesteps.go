@@ -141,7 +141,7 @@ func (l *Leader) grow(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) (ne
 		return step.State, nil
 	case !s.On():
 		return "", errTurnedOff
-	case s.Buys() && v.Settings().Format >= model.FleetFormat:
+	case s.Buys() && v.Settings().Supports(model.FeatureScalingAwaitsJoin):
 		return model.ScaleJoining, l.addNode(ctx, v, step)
 	}
 	return fsm.ScaleDone, l.addNode(ctx, v, step)

@@ -80,7 +80,7 @@ func (l *Leader) pruneJobs(ctx context.Context, jobs []fsm.JobKey, forget bool) 
 // countRows gives the rows that stand for many times their own number, where Apply could not.
 func (l *Leader) countRows(ctx context.Context) {
 	v := l.Store.Read()
-	if v.Settings().Format < model.LedgerFormat {
+	if !v.Settings().Supports(model.FeatureFireRangeCounts) {
 		return
 	}
 	timesOf := func(f *fsm.Fire) fsm.Times {

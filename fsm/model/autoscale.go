@@ -88,14 +88,14 @@ const defaultJoinWithin = Duration(900e9)
 // AdmitAutoscale refuses settings that the cluster may not write yet. A default that a client has read and sends back
 // is taken out.
 func (s *Settings) AdmitAutoscale(a *Autoscale) error {
-	if s.Format >= FleetFormat {
+	if s.Supports(FeatureScalingLimits) {
 		return nil
 	}
 	if a.JoinWithin == defaultJoinWithin {
 		a.JoinWithin = 0
 	}
 	if len(a.Hours) > 0 || a.MaxPerHour != 0 || a.JoinWithin != 0 {
-		return fmt.Errorf("%w: hours, max_per_hour and join_within need log format %d, the cluster writes %d", ErrFormat, FleetFormat, s.Format)
+		return fmt.Errorf("%w: hours, max_per_hour and join_within need log format %d, the cluster writes %d", ErrFormat, FeatureScalingLimits.Format(), s.Format)
 	}
 	return nil
 }

@@ -14,6 +14,10 @@ const (
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
 	Format = 7
+)
+
+// Names of whole formats, for tests and outside callers. To gate a behavior, use a [Feature].
+const (
 	// LedgerFormat brings causes, results and sums of outcomes, and the history of deleted jobs.
 	LedgerFormat = 4
 	// AlertFormat brings receivers with their alerts.
@@ -38,39 +42,44 @@ func FormatOf(op Opcode) int {
 	return Format + 1
 }
 
+// specFeatures lists the parts of a job that need a feature. Newer features come first, which saves work in
+// [JobSpec.Format] but does not affect its result.
+var specFeatures = []struct {
+	feature Feature
+	usedBy  func(*JobSpec) bool
+}{
+	{FeaturePlacementStrategies, (*JobSpec).hasStrategy},
+	{FeatureAfterRules, func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},
+	{FeatureCallbacks, func(s *JobSpec) bool { return slices.ContainsFunc(s.Notify, Notify.isCallback) }},
+	{FeatureContainers, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
+	{FeatureShardOptions, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesNewerShards) }},
+	{FeatureTriggers, func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
+	{FeaturePausedInSpec, func(s *JobSpec) bool { return s.Paused }},
+	{FeatureHomeDirectory, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.DirInHome) }},
+	{FeatureExtendedSchedules, func(s *JobSpec) bool { return slices.ContainsFunc(s.Schedules, Schedule.isExtended) }},
+	{FeatureReceivers, func(s *JobSpec) bool { return len(s.Receivers) > 0 }},
+	{FeatureLateAfter, func(s *JobSpec) bool { return s.LateAfter != 0 }},
+	{FeatureOutcomeRetention, func(s *JobSpec) bool { return s.History.Outcomes != 0 }},
+	{FeatureRunOverlap, func(s *JobSpec) bool { return s.RunOverlap != "" }},
+	{FeatureUnicodeNames, (*JobSpec).hasWideNames},
+	{FeatureConfinedTasks, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isConfined) }},
+	{FeatureSecrets, func(s *JobSpec) bool { return len(s.Secrets()) > 0 }},
+	{FeatureNotifications, func(s *JobSpec) bool { return len(s.Notify) > 0 }},
+	{FeatureExpectedDuration, func(s *JobSpec) bool { return s.ExpectedDuration > 0 }},
+	{FeaturePriority, func(s *JobSpec) bool { return s.Priority != nil }},
+	{FeaturePlacementRules, (*JobSpec).places},
+}
+
 // Format returns the log format that the spec belongs to: a program that knows only
 // older ones would leave out a part of it, and so differ from the others.
 func (s *JobSpec) Format() int {
-	if s.needsFleetFormat() {
-		return FleetFormat
+	format := BaseFormat
+	for _, part := range specFeatures {
+		if !part.feature.InFormat(format) && part.usedBy(s) {
+			format = part.feature.Format()
+		}
 	}
-	if len(s.Triggers) > 0 || s.Paused || slices.ContainsFunc(s.Tasks, Task.DirInHome) {
-		return ImportFormat
-	}
-	if slices.ContainsFunc(s.Schedules, func(s Schedule) bool { return s.format() == ImportFormat }) {
-		return ImportFormat
-	}
-	if len(s.Receivers) > 0 || s.LateAfter != 0 {
-		return AlertFormat
-	}
-	if s.History.Outcomes != 0 {
-		return LedgerFormat
-	}
-	if s.RunOverlap != "" || s.hasWideNames() || slices.ContainsFunc(s.Tasks, Task.isConfined) || len(s.Secrets()) > 0 {
-		return FormatOf(OpCutTasks)
-	}
-	if len(s.Notify) > 0 || s.ExpectedDuration > 0 {
-		return FormatOf(OpRecordDeliveries)
-	}
-	if s.Priority != nil || s.places() {
-		return FormatOf(OpApplyFile)
-	}
-	return BaseFormat
-}
-
-func (s *JobSpec) needsFleetFormat() bool {
-	return s.hasStrategy() || s.AfterWhen != "" || s.AfterTimezone != "" || slices.ContainsFunc(s.Notify, Notify.isCallback) ||
-		slices.ContainsFunc(s.Tasks, Task.isContainer) || slices.ContainsFunc(s.Tasks, Task.usesNewerShards)
+	return format
 }
 
 // CheckSpec refuses a job that the cluster may not write yet.
@@ -81,10 +90,6 @@ func (s *Settings) CheckSpec(spec *JobSpec) error {
 	return nil
 }
 
-// CheckFormat refuses a command that the cluster may not write yet.
-func (s *Settings) CheckFormat(op Opcode) error {
-	if need := FormatOf(op); need > s.Format {
-		return fmt.Errorf("%w: it needs log format %d, the cluster writes %d", ErrFormat, need, s.Format)
-	}
-	return nil
-}
+// CheckFormat refuses a command that the cluster may not write yet. Pass only the opcode that is being proposed or
+// applied; for anything else use [Settings.CheckFeature].
+func (s *Settings) CheckFormat(op Opcode) error { return s.requireFormat(FormatOf(op)) }

@@ -53,10 +53,10 @@ func CheckLoggedName(s string) error {
 
 // CheckName refuses a name that the cluster may not write yet.
 func (s *Settings) CheckName(name string) error {
-	if s.Format >= NameFormat || isASCII(name) {
+	if s.Supports(FeatureUnicodeNames) || isASCII(name) {
 		return nil
 	}
-	return fmt.Errorf("name %q: %w: it needs log format %d, the cluster writes %d", name, ErrFormat, NameFormat, s.Format)
+	return fmt.Errorf("name %q: %w: it needs log format %d, the cluster writes %d", name, ErrFormat, FeatureUnicodeNames.Format(), s.Format)
 }
 
 func isASCII(s string) bool {

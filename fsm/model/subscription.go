@@ -61,8 +61,8 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 // CheckReceiver refuses a receiver that the cluster may not write yet.
 func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	for _, event := range fleetEvents() {
-		if s.Format < FleetFormat && slices.Contains(r.On, event) {
-			return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, event, FleetFormat, s.Format)
+		if !s.Supports(FeatureFleetEvents) && slices.Contains(r.On, event) {
+			return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, event, FeatureFleetEvents.Format(), s.Format)
 		}
 	}
 	return nil

@@ -155,13 +155,10 @@ func (v *validator) scheduleDays(path string, s *Schedule) {
 	}
 }
 
-// format returns the log format that the schedule belongs to.
-func (s *Schedule) format() int {
-	if s.From != "" || s.DayMatch != "" || s.OnlyOn != "" || s.Otherwise != "" || s.Calendar != nil ||
-		isExtendedCron(s.Cron) || slices.ContainsFunc(s.Blackout, func(b Blackout) bool { return isExtendedCron(b.Cron) }) {
-		return ImportFormat
-	}
-	return BaseFormat
+// isExtended reports whether the schedule needs [FeatureExtendedSchedules].
+func (s Schedule) isExtended() bool {
+	return s.From != "" || s.DayMatch != "" || s.OnlyOn != "" || s.Otherwise != "" || s.Calendar != nil ||
+		isExtendedCron(s.Cron) || slices.ContainsFunc(s.Blackout, func(b Blackout) bool { return isExtendedCron(b.Cron) })
 }
 
 // isExtendedCron reports whether an expression has a year, ?, L, W, #, H or ~, which programs before

@@ -287,7 +287,10 @@ func (e *Executor) endReport(ref fsm.AttemptRef, r *proc.Result) *fsm.Report {
 		rep.StartedAt -= fsm.Time(max(r.EndedMono-r.StartedMono, 0))
 	}
 	if e.knowsFaults() {
-		rep.Fault, rep.Used = e.faultOf(ref, r), useOf(r)
+		rep.Fault = e.faultOf(ref, r)
+	}
+	if e.cfg.Store.Read().Settings().Supports(model.FeatureResourceUsage) {
+		rep.Used = useOf(r)
 	}
 	if r.Outcome == model.AttemptKilled {
 		rep.Kind, rep.Error = fsm.ReportKilled, "killed on its node: "+whyKilled(r.Reason)

@@ -26,9 +26,9 @@ const (
 	exitNotFound = 127
 )
 
-// knowsFaults reports whether the log takes faults and use in reports.
+// knowsFaults reports whether the cluster accepts faults in reports.
 func (e *Executor) knowsFaults() bool {
-	return e.cfg.Store.Read().Settings().Format >= model.FleetFormat
+	return e.cfg.Store.Read().Settings().Supports(model.FeatureNodeFaults)
 }
 
 // isNodeRefusal reports whether a start was refused for want of something that every start needs.

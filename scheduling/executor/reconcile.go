@@ -123,7 +123,7 @@ func (e *Executor) beforeBoot(run *fsm.Run, s *fsm.Shard, rc *reconciliation) bo
 func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View, run *fsm.Run, s *fsm.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
-		noRoom := !e.hasRoom(s) && snapshot.Settings().Format >= model.LedgerFormat
+		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
 		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: noRoom}, rc)
 	case e.conditionMet(snapshot, run):
 		e.tryStart(ctx, snapshot, run, s, rc)

@@ -69,7 +69,7 @@ func (c *Cluster) orphaned(s *fsm.Shard, rules *Rules) string {
 		return ""
 	}
 	n := c.view.Node(s.NodeID)
-	if n != nil && c.byID[n.ID] == nil && n.Status != fsm.NodeLeft && c.view.Settings().Format >= model.FleetFormat {
+	if n != nil && c.byID[n.ID] == nil && n.Status != fsm.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
 		if rule, _ := c.shardsOf(s); rule != nil && rule.AbsentNodes == model.AbsentWait {
 			return ""
 		} else if why := c.away(n); rule != nil && why != "" {

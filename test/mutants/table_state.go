@@ -57,7 +57,7 @@ var stateMutants = []mutant{
 		name: "success-kept", breaks: "a success is forgotten for a follower that is at work.",
 		promise: "what a job follows makes a run, at once or once it is free.",
 		edits: []edit{{"fsm/run.go", `	follows := ended == nil || ended.Version != job.Version || len(c.Spec(ended).After) > 0
-	if follows && c.supportsFormat(3) {
+	if follows && c.supports(model.FeatureDeferredFollowers) {
 		startIfDue(c, key, "", at)
 	}
 `, ``}},

@@ -15,7 +15,7 @@ import (
 // checkDeclared checks the calendars and the defaults of a request.
 func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 	if len(put.Calendars)+len(put.Defaults) > 0 || put.Shadow {
-		if err := v.Settings().CheckFormat(model.OpApplyDeclared); err != nil {
+		if err := v.Settings().CheckFeature(model.FeatureDeclarations); err != nil {
 			return fmt.Errorf("calendars, defaults of namespaces and shadow mode: %w", err)
 		}
 	}

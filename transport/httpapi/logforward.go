@@ -48,7 +48,7 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref fsm.Attempt
 	if node == nil || node.Status == fsm.NodeDown || node.Status == fsm.NodeLeft {
 		return errNodeGone
 	}
-	if l.part && node.Format < model.LedgerFormat { // the same version brought both
+	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
 		return &answerError{http.StatusConflict, api.ErrorBody{
 			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version knows no offset, limit or format: leave them out, or upgrade it",
 		}}

@@ -92,7 +92,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*fsm.P
 	if room < 0 {
 		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
 	}
-	if v.Settings().Format >= model.LedgerFormat {
+	if v.Settings().Supports(model.FeatureVersionSources) {
 		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
 	}
 	return command, nil

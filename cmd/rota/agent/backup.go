@@ -71,7 +71,7 @@ func (b *backups) freshIndex(ctx context.Context) (uint64, error) {
 		return 0, transport.ErrNoLeader
 	}
 	addr := transport.IdentifiedAddr(leader.ID, leader.HTTP)
-	if b.store.Read().Settings().Format < 3 {
+	if !b.store.Read().Settings().Supports(model.FeatureReadIndexRoute) {
 		var list api.List[json.RawMessage]
 		err := b.caller.Call(ctx, addr, http.MethodGet, pathFresh, nil, &list)
 		return list.Index, err

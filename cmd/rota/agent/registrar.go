@@ -40,10 +40,10 @@ func newRegistrar(store *fsm.Store, now func() fsm.Time, logger *slog.Logger, p 
 // see takes a node's word on itself. It does not block.
 func (r *registrar) see(n fsm.Node) {
 	v := r.store.Read()
-	if v.Settings().CheckFormat(fsm.OpSecureCluster) != nil {
+	if !v.Settings().Supports(model.FeatureNodeKeys) {
 		n.Key = "" // older programs would drop it
 	}
-	n.Podman = n.Podman && v.Settings().Format >= model.FleetFormat // likewise
+	n.Podman = n.Podman && v.Settings().Supports(model.FeatureContainers) // likewise
 	if known := v.Node(n.ID); known != nil && sameNode(known, &n) || v.Settings().CheckName(n.Name) != nil {
 		return
 	}

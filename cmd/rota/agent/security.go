@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -222,7 +223,7 @@ func (s *security) tend(ctx context.Context) error {
 	for ctx.Err() == nil {
 		v := s.store.Watch()
 		settings := v.Settings()
-		if settings.CheckFormat(fsm.OpSecureCluster) == nil {
+		if settings.Supports(model.FeatureClusterSecurity) {
 			err := s.tendPublicKey(ctx, &settings.Security)
 			if err == nil && s.link.RefusesPlain() && !settings.Secured {
 				// It was bootstrapped with the key. The others could not have joined without.

@@ -93,7 +93,7 @@ func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction
 // needsLedger refuses an agent that is too old for a question: it would ignore the filters that it does not know.
 func needsLedger(ctx context.Context, client *api.Client) error {
 	version, err := client.Version(ctx)
-	if err == nil && version.LogFormat < model.LedgerFormat {
+	if err == nil && !model.FeatureHistoryQueries.InFormat(version.LogFormat) {
 		return fmt.Errorf("the agent runs version %s, which cannot answer this: upgrade it, or ask another", version.Version)
 	}
 	return err

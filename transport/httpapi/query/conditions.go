@@ -24,7 +24,7 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 	for _, n := range h.measured() {
 		reporting[n.Name] = true
 	}
-	if h.View.Settings().Format >= model.FleetFormat { // older nodes would give it to no receiver
+	if h.View.Settings().Supports(model.FeatureFleetEvents) { // older nodes would give it to no receiver
 		add(model.EventScalingStuck, h.checkScaling())
 	}
 	if len(reporting) > 0 {

@@ -1,0 +1,222 @@
+package model
+
+import "fmt"
+
+// Feature names a behavior that a cluster may use only from a certain log format on. Its value is that format, so
+// two features of the same format are equal: use a Feature to ask a question, never as a key or in a switch.
+//
+// Nodes of different versions apply the same log, and an entry must always do what it did when it was written.
+// Code that changes the result of Apply, or that writes something an older node would refuse or drop, therefore
+// first asks whether the cluster supports its feature.
+//
+// To add a feature, declare a constant in the group of the newest format. That format must be unreleased: the
+// format of a released feature never changes.
+type Feature int
+
+// Format returns the log format that introduced the feature.
+func (f Feature) Format() int { return int(f) }
+
+// InFormat reports whether the given log format includes the feature. Use it for the format that a single node or
+// agent knows; use [Settings.Supports] for the cluster.
+func (f Feature) InFormat(format int) bool { return format >= f.Format() }
+
+// Supports reports whether the cluster's log format includes the feature.
+func (s *Settings) Supports(f Feature) bool { return f.InFormat(s.Format) }
+
+// CheckFeature returns an error that wraps [ErrFormat] if the cluster does not support the feature yet.
+func (s *Settings) CheckFeature(f Feature) error { return s.requireFormat(f.Format()) }
+
+func (s *Settings) requireFormat(need int) error {
+	if need > s.Format {
+		return fmt.Errorf("%w: it needs log format %d, the cluster writes %d", ErrFormat, need, s.Format)
+	}
+	return nil
+}
+
+// Features of log format 2.
+const (
+	// FeatureNotifications allows notify blocks in a job.
+	FeatureNotifications Feature = 2
+	// FeatureExpectedDuration allows expected_duration in a job.
+	FeatureExpectedDuration Feature = 2
+	// FeaturePriority allows a job to set its priority.
+	FeaturePriority Feature = 2
+	// FeaturePlacementRules allows placement rules, pools and max_per_node in a job.
+	FeaturePlacementRules Feature = 2
+)
+
+// Features of log format 3.
+const (
+	// FeatureUnicodeNames allows letters of every script in names. Apply does not check which characters are letters,
+	// because the Unicode tables change with the version of Go.
+	FeatureUnicodeNames Feature = 3
+	// FeatureRunOverlap allows a job to set the overlap policy of runs that no schedule starts.
+	FeatureRunOverlap Feature = 3
+	// FeatureConfinedTasks allows tasks to drop new privileges and to use a private /tmp.
+	FeatureConfinedTasks Feature = 3
+	// FeatureSecrets allows a job to refer to secrets.
+	FeatureSecrets Feature = 3
+	// FeatureClusterSecurity lets the leader record the cluster's public key and mark the cluster as secured.
+	FeatureClusterSecurity Feature = 3
+	// FeatureNodeKeys records which cluster key each node uses.
+	FeatureNodeKeys Feature = 3
+	// FeatureReadIndexRoute lets a follower ask the leader for its read index on a dedicated internal route.
+	FeatureReadIndexRoute Feature = 3
+	// FeatureDeferredFollowers keeps an upstream success while the following job is busy or paused, and starts that
+	// job once it is free.
+	FeatureDeferredFollowers Feature = 3
+	// FeatureResumeStartsWaitingRuns starts the followers, triggered runs and backfills that are due when a job is
+	// resumed.
+	FeatureResumeStartsWaitingRuns Feature = 3
+	// FeaturePauseSparesManualRuns lets manual runs continue when their job is paused.
+	FeaturePauseSparesManualRuns Feature = 3
+	// FeatureSkippedFireEvents sends a missed event for a fire that was lost or that another run blocked.
+	FeatureSkippedFireEvents Feature = 3
+	// FeatureNoParsersInApply stops Apply from calling library parsers, whose results may change with the version of
+	// Go.
+	FeatureNoParsersInApply Feature = 3
+	// FeatureWholeCharacterClipping truncates stored strings only between characters.
+	FeatureWholeCharacterClipping Feature = 3
+	// FeatureSharedFireRanges keeps the rest of a range of skipped fires when another schedule has already decided its
+	// first time.
+	FeatureSharedFireRanges Feature = 3
+	// FeatureLateReports accepts the result of work that ended before the run's deadline but was reported after the
+	// run timed out.
+	FeatureLateReports Feature = 3
+	// FeatureNodeRetirementTime records when a node was retired because another node took its name.
+	FeatureNodeRetirementTime Feature = 3
+	// FeatureFirstDeliveryTime records when the delivery of a notification was first tried.
+	FeatureFirstDeliveryTime Feature = 3
+	// FeatureBoundedWaitingRuns limits the runs that wait for a node under overlap = "allow".
+	FeatureBoundedWaitingRuns Feature = 3
+	// FeatureQueueInTimeOrder queues a run ahead of unplaced runs that have a later scheduled time.
+	FeatureQueueInTimeOrder Feature = 3
+	// FeaturePrunedConditions removes ended runs from a waiting run's condition whenever the condition grows.
+	FeaturePrunedConditions Feature = 3
+	// FeatureLeaderCutsPerNodeTasks makes a per_node task wait until the leader chooses its nodes with cut_tasks.
+	FeatureLeaderCutsPerNodeTasks Feature = 3
+	// FeatureFullAttemptReports keeps everything that a node reports about an attempt, including a failed or killed
+	// attempt.
+	FeatureFullAttemptReports Feature = 3
+	// FeatureLongOutput raises the limit on the output that a task passes to later tasks from MaxTail to MaxOutput.
+	FeatureLongOutput Feature = 3
+	// FeatureConsecutiveFailures counts the consecutive failed runs of a job.
+	FeatureConsecutiveFailures Feature = 3
+	// FeatureHistorySizes records the size of tasks and runs, so that a job's history can be limited in bytes.
+	FeatureHistorySizes Feature = 3
+	// FeatureCancelIncompleteTasks marks a task as cancelled, not succeeded, if some of its shards were never created.
+	FeatureCancelIncompleteTasks Feature = 3
+	// FeatureRunShardLimit applies the limit on the shards of a run to tasks that are split by a list.
+	FeatureRunShardLimit Feature = 3
+	// FeatureRepeatRefusedRuns lets start_run reuse the ID of a run that was refused.
+	FeatureRepeatRefusedRuns Feature = 3
+	// FeatureDefaultedParams records which parameters of a run took their default values.
+	FeatureDefaultedParams Feature = 3
+)
+
+// Features of log format 4.
+const (
+	// FeatureCauses records why a fire was skipped and why a run waited or failed.
+	FeatureCauses Feature = 4
+	// FeatureDelayCauses records why a run started late, and clears the missed time of its job when a run starts.
+	FeatureDelayCauses Feature = 4
+	// FeatureRunNodes records the nodes on which a run has started work.
+	FeatureRunNodes Feature = 4
+	// FeatureFireResults copies the result of a run into its fire's row in the ledger.
+	FeatureFireResults Feature = 4
+	// FeatureLastRunTimes records when the runs of a job last ended and last succeeded.
+	FeatureLastRunTimes Feature = 4
+	// FeatureOutcomeSums adds pruned fires to their job's totals.
+	FeatureOutcomeSums Feature = 4
+	// FeatureFireRangeRetention keeps a range of skipped fires, and the fires within it, until the last time of the
+	// range has expired.
+	FeatureFireRangeRetention Feature = 4
+	// FeatureFireRangeCounts lets the leader correct the number of fires in a range.
+	FeatureFireRangeCounts Feature = 4
+	// FeatureOutcomeRetention allows a job to set how long its outcomes are kept.
+	FeatureOutcomeRetention Feature = 4
+	// FeatureDeletedJobHistory keeps the history of a deleted job.
+	FeatureDeletedJobHistory Feature = 4
+	// FeaturePauseOrigin records who paused a job, and with which bulk pause.
+	FeaturePauseOrigin Feature = 4
+	// FeatureCancelledBy records who cancelled a run.
+	FeatureCancelledBy Feature = 4
+	// FeatureVersionSources records the author and the source file of each version of a job.
+	FeatureVersionSources Feature = 4
+	// FeatureBoundedWrites makes a command that has written many rows leave the remaining work to later commands.
+	FeatureBoundedWrites Feature = 4
+	// FeatureNoRoomReports lets a node report that a run missed its start deadline because the node was full.
+	FeatureNoRoomReports Feature = 4
+	// FeatureHistoryQueries means that an agent supports the filters and queries on the history of fires and runs.
+	FeatureHistoryQueries Feature = 4
+	// FeatureLogRanges means that a node can serve part of an attempt's output, by offset, limit or lines.
+	FeatureLogRanges Feature = 4
+)
+
+// Features of log format 5.
+const (
+	// FeatureReceivers allows a job to name receivers.
+	FeatureReceivers Feature = 5
+	// FeatureLateAfter allows late_after in a job.
+	FeatureLateAfter Feature = 5
+)
+
+// Features of log format 6.
+const (
+	// FeatureTriggers allows triggers in a job.
+	FeatureTriggers Feature = 6
+	// FeaturePausedInSpec allows a job file to declare a job as paused.
+	FeaturePausedInSpec Feature = 6
+	// FeatureHomeDirectory allows the working directory of a task to begin with "~".
+	FeatureHomeDirectory Feature = 6
+	// FeatureExtendedSchedules allows extended cron syntax, start times and calendar rules in a schedule.
+	FeatureExtendedSchedules Feature = 6
+	// FeatureCalendarSkips allows a fire to be skipped because of a calendar.
+	FeatureCalendarSkips Feature = 6
+	// FeatureDeclarations allows an apply request to contain calendars or namespace defaults, or to use shadow mode.
+	FeatureDeclarations Feature = 6
+)
+
+// Features of log format 7.
+const (
+	// FeaturePlacementStrategies allows a job or a task to choose a placement strategy.
+	FeaturePlacementStrategies Feature = 7
+	// FeatureResourceUsage records the resources that the attempts of a task use, for placement by load.
+	FeatureResourceUsage Feature = 7
+	// FeatureAfterRules allows after_when and after_timezone in a job.
+	FeatureAfterRules Feature = 7
+	// FeatureUpstreamTime tells a following run which time its upstream run was for.
+	FeatureUpstreamTime Feature = 7
+	// FeatureCallbacks allows notify blocks that start jobs or belong to tasks, and checks the jobs that they start.
+	FeatureCallbacks Feature = 7
+	// FeatureContainers allows container tasks, and records which nodes have Podman.
+	FeatureContainers Feature = 7
+	// FeatureShardOptions allows shard names, item formats, empty lists and rules for absent or lost nodes in a task.
+	FeatureShardOptions Feature = 7
+	// FeatureShardLabels gives each shard a label, taken from its name, items or node.
+	FeatureShardLabels Feature = 7
+	// FeatureEmptyTaskReason records the reason when a task ends because it has no shards.
+	FeatureEmptyTaskReason Feature = 7
+	// FeatureAbsentNodes applies the absent_nodes rule to a per_node shard whose node is unavailable.
+	FeatureAbsentNodes Feature = 7
+	// FeatureLeftOutNodes records the nodes that were left out of a per_node task.
+	FeatureLeftOutNodes Feature = 7
+	// FeatureDeferredShards defers a requeued shard if max_parallel was lowered in the meantime.
+	FeatureDeferredShards Feature = 7
+	// FeatureVersionedPlacements refuses a placement that was planned for another version of the job.
+	FeatureVersionedPlacements Feature = 7
+	// FeatureNodeFaults lets nodes report faults, and restarts an attempt elsewhere if its node was at fault.
+	FeatureNodeFaults Feature = 7
+	// FeatureUnstartedExitCode reports exit code -1 in the event for an attempt that never had a node.
+	FeatureUnstartedExitCode Feature = 7
+	// FeatureRejoinTime resets the join time of a node that left the cluster and joins again.
+	FeatureRejoinTime Feature = 7
+	// FeatureScalingLimits allows the autoscaler's hours, max_per_hour and join_within, and keeps the events that
+	// max_per_hour counts.
+	FeatureScalingLimits Feature = 7
+	// FeatureScalingAwaitsJoin makes the autoscaler wait for a requested machine to join, and mark it as missing if it
+	// does not.
+	FeatureScalingAwaitsJoin Feature = 7
+	// FeatureFleetEvents allows the events for a faulty node and for stuck scaling.
+	FeatureFleetEvents Feature = 7
+)
