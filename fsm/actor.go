@@ -9,7 +9,7 @@ import (
 )
 
 // actorKinds are the kinds by their numbers in the log. Numbers are only added.
-var actorKinds = [...]string{"", ActorToken, ActorKeyFile, ActorAnonymous}
+var actorKinds = [...]string{"", model.ActorToken, model.ActorKeyFile, model.ActorAnonymous}
 
 // MaxActorText bounds each text of an actor, in bytes.
 const MaxActorText = 128
@@ -28,7 +28,7 @@ const (
 )
 
 // EncodeBy is Encode for a change that somebody asked for; nil: nobody did.
-func EncodeBy(actor *Actor, op Opcode, command any) []byte {
+func EncodeBy(actor *model.Actor, op model.Opcode, command any) []byte {
 	if actor == nil {
 		return Encode(op, command)
 	}
@@ -49,7 +49,7 @@ func EncodeBy(actor *Actor, op Opcode, command any) []byte {
 }
 
 // splitActor takes what stands behind the envelope of an entry with an actor apart.
-func splitActor(rest []byte) (*Actor, []byte, error) {
+func splitActor(rest []byte) (*model.Actor, []byte, error) {
 	if len(rest) < actorLength {
 		return nil, nil, fmt.Errorf("%w: it ends before its actor", ErrMalformed)
 	}
@@ -58,7 +58,7 @@ func splitActor(rest []byte) (*Actor, []byte, error) {
 		return nil, nil, fmt.Errorf("%w: it ends within its actor", ErrMalformed)
 	}
 	signed, body := rest[:size], rest[size:]
-	actor := &Actor{Claimed: signed[0]&actorClaimed != 0, At: Time(binary.BigEndian.Uint64(signed[1:]))}
+	actor := &model.Actor{Claimed: signed[0]&actorClaimed != 0, At: model.Time(binary.BigEndian.Uint64(signed[1:]))}
 	if kind := int(signed[0] &^ actorClaimed); kind < len(actorKinds) {
 		actor.Kind = actorKinds[kind]
 	}

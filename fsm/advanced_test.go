@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // A command that is refused changes nothing that could be watched.
@@ -19,7 +21,7 @@ func TestARefusalAdvancesTheStore(t *testing.T) {
 			t.Fatal("closed before the entry")
 		default:
 		}
-		s.Apply(&raft.Log{Index: index + 1, Type: raft.LogCommand, Data: Encode(OpCancelRun, CancelRun{ID: "none"})})
+		s.Apply(&raft.Log{Index: index + 1, Type: raft.LogCommand, Data: Encode(model.OpCancelRun, CancelRun{ID: "none"})})
 		select {
 		case <-advanced:
 		default:

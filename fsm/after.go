@@ -23,7 +23,7 @@ type Follow struct {
 	// last run of this kind; empty if there is none.
 	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
 	// At is when that run ended.
-	At Time `codec:"at,omitempty" json:"at,omitzero"`
+	At model.Time `codec:"at,omitempty" json:"at,omitzero"`
 	// Days takes the place of RunID for a follower of the same day: the successes that no run has followed yet.
 	Days []Success `codec:"d,omitempty" json:"-"`
 }
@@ -31,21 +31,21 @@ type Follow struct {
 func (f *Follow) key() []byte { return followKey(f.Namespace, f.Upstream, f.Job) }
 
 // JobKey returns the name of the follower.
-func (f *Follow) JobKey() JobKey { return JobKey{Namespace: f.Namespace, Name: f.Job} }
+func (f *Follow) JobKey() model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Job} }
 
 // Follow returns the entry of a job's after list that has that name, or nil.
-func (v *View) Follow(job JobKey, upstream string) *Follow {
+func (v *View) Follow(job model.JobKey, upstream string) *Follow {
 	return get[Follow](v, tableFollows, followKey(job.Namespace, upstream, job.Name))
 }
 
 // Followers yields the entries that name a job, in the order of the jobs' names.
-func (v *View) Followers(upstream JobKey) iter.Seq[*Follow] {
+func (v *View) Followers(upstream model.JobKey) iter.Seq[*Follow] {
 	return scan[Follow](v, tableFollows, indexID, jobKey(upstream))
 }
 
 // NotedFollowers returns the jobs that follow others and have a success noted, each once.
-func (v *View) NotedFollowers() (jobs []JobKey) {
-	seen := map[JobKey]bool{}
+func (v *View) NotedFollowers() (jobs []model.JobKey) {
+	seen := map[model.JobKey]bool{}
 	for f := range scan[Follow](v, tableFollows, indexID, nil) {
 		if (f.RunID != "" || len(f.Days) > 0) && !seen[f.JobKey()] {
 			seen[f.JobKey()], jobs = true, append(jobs, f.JobKey())
@@ -58,8 +58,8 @@ func (v *View) NotedFollowers() (jobs []JobKey) {
 // upstream job has done already stays noted. Either spec may be nil.
 //
 // A new list that is fulfilled already begins anew: to apply a job starts no run.
-func putFollows(c *change, job JobKey, old, now *JobSpec) {
-	old, now = cmp.Or(old, &JobSpec{}), cmp.Or(now, &JobSpec{})
+func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
+	old, now = cmp.Or(old, &model.JobSpec{}), cmp.Or(now, &model.JobSpec{})
 	for _, name := range old.After {
 		if !slices.Contains(now.After, name) {
 			c.remove(tableFollows, &Follow{Namespace: job.Namespace, Upstream: name, Job: job.Name})
@@ -86,7 +86,7 @@ func putFollows(c *change, job JobKey, old, now *JobSpec) {
 
 // startFollowers notes a run's success for the jobs that follow its job, and
 // starts those for which it was the last that they waited for.
-func startFollowers(c *change, run *Run, at Time) {
+func startFollowers(c *change, run *model.Run, at model.Time) {
 	for f := range c.Followers(run.JobKey()) {
 		noted := *f
 		if c.followsByDay(f.JobKey()) {
@@ -104,7 +104,7 @@ func startFollowers(c *change, run *Run, at Time) {
 // overlap policy forbids another run, stays noted: startIfDue is called again when
 // it is resumed, and at the end of each of its runs. latest is the run that has just
 // succeeded, if one has.
-func startIfDue(c *change, key JobKey, latest string, at Time) {
+func startIfDue(c *change, key model.JobKey, latest string, at model.Time) {
 	job := c.Job(key)
 	if job == nil || job.Deleting || job.Paused {
 		return
@@ -138,7 +138,7 @@ func startIfDue(c *change, key JobKey, latest string, at Time) {
 }
 
 // workTimeOf returns the WorkTime of a run; unset if that is not known.
-func (v *View) workTimeOf(id string) Time {
+func (v *View) workTimeOf(id string) model.Time {
 	if run := v.Run(id); run != nil && v.supports(model.FeatureUpstreamTime) {
 		return run.WorkTime()
 	}
@@ -147,7 +147,7 @@ func (v *View) workTimeOf(id string) Time {
 
 // successesFor returns the noted successes that a job's next run of this kind is
 // due for; nil if one is missing.
-func successesFor(c *change, spec *JobSpec) []*Follow {
+func successesFor(c *change, spec *model.JobSpec) []*Follow {
 	var successes []*Follow
 	for _, name := range spec.After {
 		if f := c.Follow(spec.Key(), name); f.RunID != "" {
@@ -161,7 +161,7 @@ func successesFor(c *change, spec *JobSpec) []*Follow {
 
 // Awaited returns the jobs of an after list whose success the job still waits for: any of them will do under
 // after_when = "any". For a follower of the same day it is about the latest day on which one has succeeded; day is "" otherwise.
-func (v *View) Awaited(spec *JobSpec) (jobs []string, day string) {
+func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 	for _, name := range spec.After {
 		for _, s := range v.Follow(spec.Key(), name).Days {
 			day = max(day, s.Day)
@@ -179,26 +179,26 @@ func (v *View) Awaited(spec *JobSpec) (jobs []string, day string) {
 
 // startFollower makes a run of a job whose turn has come, and reports whether it
 // did: the overlap policy may forbid it for now.
-func startFollower(c *change, job *Job, spec *JobSpec, upstream *Success, at Time) bool {
-	run := newEventRun(job, spec, TriggerAfter, followRunID(job.Key(), c.index, upstream.RunID, at), at)
+func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, at model.Time) bool {
+	run := newEventRun(job, spec, model.TriggerAfter, followRunID(job.Key(), c.index, upstream.RunID, at), at)
 	run.UpstreamRunID, run.UpstreamAt, run.UpstreamDay = upstream.RunID, upstream.For, upstream.Day
 	if admitEventRun(c, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {
 			return false
 		}
-		createRun(c, run, spec, AttemptRef{})
-		cancelUnstarted(c, c.Run(run.ID), ReasonOverlap, at)
+		createRun(c, run, spec, model.AttemptRef{})
+		cancelUnstarted(c, c.Run(run.ID), model.ReasonOverlap, at)
 		return true
 	}
-	createRun(c, run, spec, AttemptRef{})
+	createRun(c, run, spec, model.AttemptRef{})
 	return true
 }
 
 // noteAgain gives back the successes that a run was started by which could not
 // start after all.
-func noteAgain(c *change, run *Run, at Time) {
+func noteAgain(c *change, run *model.Run, at model.Time) {
 	job := c.Job(run.JobKey())
-	if !c.supports(model.FeatureDeferredFollowers) || run.Trigger != TriggerAfter || job == nil || job.Deleting {
+	if !c.supports(model.FeatureDeferredFollowers) || run.Trigger != model.TriggerAfter || job == nil || job.Deleting {
 		return
 	}
 	had, now := c.Spec(run), c.Version(job.Key(), job.Version).Spec()
@@ -222,7 +222,7 @@ func noteAgain(c *change, run *Run, at Time) {
 // followRunID returns the identity of the run that an upstream run's success
 // makes. The index keeps it apart from that of the same run's success after it
 // was retried.
-func followRunID(job JobKey, index uint64, upstream string, at Time) string {
+func followRunID(job model.JobKey, index uint64, upstream string, at model.Time) string {
 	h := sha256.New()
 	h.Write(jobKey(job))
 	h.Write(text(upstream))
@@ -235,8 +235,8 @@ func followRunID(job JobKey, index uint64, upstream string, at Time) string {
 
 // checkAfter refuses an after list that names a job that is not there, or that
 // closes a circle. specs are the jobs of the same request.
-func checkAfter(c *change, spec *JobSpec, specs map[JobKey]*JobSpec) error {
-	after := func(k JobKey) ([]string, bool) {
+func checkAfter(c *change, spec *model.JobSpec, specs map[model.JobKey]*model.JobSpec) error {
+	after := func(k model.JobKey) ([]string, bool) {
 		if s := specs[k]; s != nil {
 			return s.After, true
 		}
@@ -246,24 +246,24 @@ func checkAfter(c *change, spec *JobSpec, specs map[JobKey]*JobSpec) error {
 		return nil, false
 	}
 	for _, name := range spec.After {
-		if _, ok := after(JobKey{Namespace: spec.Namespace, Name: name}); !ok {
-			return &FieldError{Path: "after", Message: fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", name)}
+		if _, ok := after(model.JobKey{Namespace: spec.Namespace, Name: name}); !ok {
+			return &model.FieldError{Path: "after", Message: fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", name)}
 		}
 	}
 	if circle := circleOf(spec, after); circle != nil {
-		return &FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(circle, " -> ")}
+		return &model.FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(circle, " -> ")}
 	}
 	return nil
 }
 
 // circleOf returns the names on a way from a job back to itself, or nil.
-func circleOf(spec *JobSpec, after func(JobKey) ([]string, bool)) []string {
+func circleOf(spec *model.JobSpec, after func(model.JobKey) ([]string, bool)) []string {
 	from := map[string]string{} // by whom each job was reached first
 	queue := []string{spec.Name}
 	for len(queue) > 0 {
 		name := queue[0]
 		queue = queue[1:]
-		next, _ := after(JobKey{Namespace: spec.Namespace, Name: name})
+		next, _ := after(model.JobKey{Namespace: spec.Namespace, Name: name})
 		for _, n := range next {
 			if n == spec.Name {
 				way := []string{n}

@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func follower(name string, after ...string) JobSpec {
+func follower(name string, after ...string) model.JobSpec {
 	s := spec(name, 0)
 	s.After = after
 	return s
@@ -24,7 +26,7 @@ func followed(t *testing.T) *lab {
 	return l
 }
 
-func (l *lab) runsOf(job string) (runs []*Run) {
+func (l *lab) runsOf(job string) (runs []*model.Run) {
 	for r := range l.view().Runs(key(job)) {
 		runs = append(runs, r)
 	}
@@ -56,7 +58,7 @@ func TestAfter(t *testing.T) {
 		if len(runs) != step.want {
 			t.Fatalf("step %d: %d runs, want %d", i, len(runs), step.want)
 		}
-		if i == 3 && (runs[0].Trigger != TriggerAfter || runs[0].UpstreamRunID != id || runs[0].ScheduledAt != 0) {
+		if i == 3 && (runs[0].Trigger != model.TriggerAfter || runs[0].UpstreamRunID != id || runs[0].ScheduledAt != 0) {
 			t.Errorf("run %+v", runs[0])
 		}
 	}
@@ -83,7 +85,7 @@ func TestAfterIsKept(t *testing.T) {
 		}, func(l *lab) {
 			run := l.runsOf("b")[0]
 			l.took(l.report(l.gate(run), ReportStarted, ""))
-			l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+			l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		}, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -97,8 +99,8 @@ func TestAfterIsKept(t *testing.T) {
 			cancelled, upstream := 0, []string{}
 			for _, r := range l.runsOf("b") {
 				switch {
-				case r.Trigger != TriggerAfter:
-				case r.State == RunCancelled:
+				case r.Trigger != model.TriggerAfter:
+				case r.State == model.RunCancelled:
 					cancelled++
 				default:
 					upstream = append(upstream, r.UpstreamRunID)
@@ -121,24 +123,24 @@ func TestAfterIsKept(t *testing.T) {
 // TestAfterRefused: circles and unknown jobs, in one request and over several.
 func TestAfterRefused(t *testing.T) {
 	l := newLab(t)
-	put := func(specs ...JobSpec) error {
-		p := PutJobs{At: l.now}
+	put := func(specs ...model.JobSpec) error {
+		p := model.PutJobs{At: l.now}
 		for _, s := range specs {
-			p.Jobs = append(p.Jobs, PutJob{Spec: s})
+			p.Jobs = append(p.Jobs, model.PutJob{Spec: s})
 		}
-		return l.apply(OpPutJobs, p).Err
+		return l.apply(model.OpPutJobs, p).Err
 	}
-	if err := put(follower("b", "a")); !errors.Is(err, ErrInvalid) || !strings.Contains(err.Error(), `there is no job "a"`) {
+	if err := put(follower("b", "a")); !errors.Is(err, model.ErrInvalid) || !strings.Contains(err.Error(), `there is no job "a"`) {
 		t.Errorf("an unknown job: %v", err)
 	}
 	if err := put(follower("b", "a"), spec("a", 0), follower("c", "b")); err != nil {
 		t.Errorf("three in a row: %v", err)
 	}
 	err := put(follower("a", "c"))
-	if !errors.Is(err, ErrInvalid) || !strings.Contains(err.Error(), "a -> b -> c -> a") && !strings.Contains(err.Error(), "a -> c -> b -> a") {
+	if !errors.Is(err, model.ErrInvalid) || !strings.Contains(err.Error(), "a -> b -> c -> a") && !strings.Contains(err.Error(), "a -> c -> b -> a") {
 		t.Errorf("a circle: %v", err)
 	}
-	if err := put(follower("x", "y"), follower("y", "x")); !errors.Is(err, ErrInvalid) {
+	if err := put(follower("x", "y"), follower("y", "x")); !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("a circle in one request: %v", err)
 	}
 	if err := put(follower("a"), follower("b")); err != nil {
@@ -147,7 +149,7 @@ func TestAfterRefused(t *testing.T) {
 	if err := put(follower("a", "c")); err != nil {
 		t.Errorf("the circle is open now: %v", err)
 	}
-	l.must(OpDeleteJob, DeleteJob{l.now, key("c")})
+	l.must(model.OpDeleteJob, DeleteJob{l.now, key("c")})
 	checkInvariants(t, l.view())
 }
 
@@ -155,10 +157,10 @@ func TestAfterRefused(t *testing.T) {
 func TestParams(t *testing.T) {
 	l := newLab(t)
 	s := spec("j", 0)
-	s.Params = []Param{{Name: "n", Type: ParamNumber}, {Name: "env", Default: new("dev"), OneOf: []string{"dev", "prod"}}}
+	s.Params = []model.Param{{Name: "n", Type: model.ParamNumber}, {Name: "env", Default: new("dev"), OneOf: []string{"dev", "prod"}}}
 	l.put(s)
 	start := func(id string, version uint64, params map[string]string) error {
-		return l.apply(OpStartRun, StartRun{At: l.now, ID: id, Job: key("j"), Params: params, Version: version}).Err
+		return l.apply(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key("j"), Params: params, Version: version}).Err
 	}
 	for name, c := range map[string]struct {
 		params  map[string]string
@@ -167,12 +169,12 @@ func TestParams(t *testing.T) {
 	}{
 		"fine":          {map[string]string{"n": "1e3", "env": "prod"}, 1, nil},
 		"default":       {map[string]string{"n": "-2"}, 0, nil},
-		"missing":       {nil, 0, ErrInvalid},
-		"unknown":       {map[string]string{"n": "1", "m": "2"}, 0, ErrInvalid},
-		"no number":     {map[string]string{"n": "0x10"}, 0, ErrInvalid},
-		"not one of":    {map[string]string{"n": "1", "env": "test"}, 0, ErrInvalid},
-		"other version": {map[string]string{"n": "1"}, 2, ErrConflict},
-		"too long":      {map[string]string{"n": "1", "env": strings.Repeat("x", MaxParamValue+1)}, 0, ErrInvalid},
+		"missing":       {nil, 0, model.ErrInvalid},
+		"unknown":       {map[string]string{"n": "1", "m": "2"}, 0, model.ErrInvalid},
+		"no number":     {map[string]string{"n": "0x10"}, 0, model.ErrInvalid},
+		"not one of":    {map[string]string{"n": "1", "env": "test"}, 0, model.ErrInvalid},
+		"other version": {map[string]string{"n": "1"}, 2, model.ErrConflict},
+		"too long":      {map[string]string{"n": "1", "env": strings.Repeat("x", model.MaxParamValue+1)}, 0, model.ErrInvalid},
 	} {
 		if err := start("r-"+strings.ReplaceAll(name, " ", "-"), c.version, c.params); !errors.Is(err, c.want) || (err == nil) != (c.want == nil) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
@@ -188,8 +190,8 @@ func TestParams(t *testing.T) {
 func TestAfterWaitsForAGap(t *testing.T) {
 	l := followed(t)
 	fire := l.fired("b", on("n1"))
-	l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeDraining, By: "t"})
-	l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeReady, By: "t"})
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeDraining, By: "t"})
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeReady, By: "t"})
 	l.succeed("a", "m1", false)
 	if n := len(l.runsOf("b")); n != 1 {
 		t.Fatalf("%d runs while a start is in doubt", n)
@@ -208,14 +210,14 @@ func TestAfterOverlap(t *testing.T) {
 	fire := l.fired("b", on("n1"))
 	l.succeed("a", "m1", false)
 	l.took(l.report(l.gate(fire), ReportStarted, ""))
-	l.took(l.report(l.gate(fire), ReportEnded, AttemptSucceeded))
-	var states []RunState
+	l.took(l.report(l.gate(fire), ReportEnded, model.AttemptSucceeded))
+	var states []model.RunState
 	for _, r := range l.runsOf("b") {
-		if r.Trigger == TriggerAfter {
+		if r.Trigger == model.TriggerAfter {
 			states = append(states, r.State)
 		}
 	}
-	if !slices.Equal(states, []RunState{RunCancelled, RunPending}) {
+	if !slices.Equal(states, []model.RunState{model.RunCancelled, model.RunPending}) {
 		t.Errorf("its runs for the success are %v", states)
 	}
 }
@@ -248,7 +250,7 @@ func TestAfterOfAnOldNote(t *testing.T) {
 	l.pause("f", true)
 	l.succeed("a", "m1", false)
 	l.pause("f", false)
-	l.must(OpRaiseFormat, RaiseFormat{Format: Format})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
 	l.succeed("f", "by-hand", false)
 	if n := len(l.runsOf("f")); n != 1 {
 		t.Errorf("%d runs, one was asked for", n)

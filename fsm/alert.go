@@ -12,7 +12,7 @@ import (
 const MaxOpenAlerts = 10_000
 
 // subscribers returns the receivers that get an event of a job, and the job's current spec, by which they do.
-func (v *View) subscribers(key JobKey, event string) (receivers []*model.Receiver, spec *JobSpec) {
+func (v *View) subscribers(key model.JobKey, event string) (receivers []*model.Receiver, spec *model.JobSpec) {
 	if v.notifyStats().Receivers == 0 {
 		return nil, nil
 	}
@@ -30,7 +30,7 @@ func (v *View) subscribers(key JobKey, event string) (receivers []*model.Receive
 }
 
 // currentSpec returns the spec of a job, or nil if it is gone.
-func (v *View) currentSpec(key JobKey) *JobSpec {
+func (v *View) currentSpec(key model.JobKey) *model.JobSpec {
 	if job := v.Job(key); job != nil {
 		return v.Version(key, job.Version).Spec()
 	}
@@ -38,20 +38,20 @@ func (v *View) currentSpec(key JobKey) *JobSpec {
 }
 
 // subscribed reports whether a receiver gets an event of a job.
-func (v *View) subscribed(key JobKey, event string) bool {
+func (v *View) subscribed(key model.JobKey, event string) bool {
 	receivers, _ := v.subscribers(key, event)
 	return len(receivers) > 0
 }
 
 // notifyReceivers queues an event of a job for each receiver that gets it.
-func notifyReceivers(c *change, e *Event) {
+func notifyReceivers(c *change, e *model.Event) {
 	receivers, spec := c.subscribers(e.JobKey(), e.Name)
 	for _, r := range receivers {
-		if e.Name == EventFailure && e.FailedInRow < r.Spec.FailuresFor(spec) {
+		if e.Name == model.EventFailure && e.FailedInRow < r.Spec.FailuresFor(spec) {
 			continue
 		}
-		n := &Notification{Event: *e}
-		if e.Name == EventFailure || e.Name == EventMissed || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
+		n := &model.Notification{Event: *e}
+		if e.Name == model.EventFailure || e.Name == model.EventMissed || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
 			openAlert(c, r.Spec.Key(), n)
 		}
 		queueFor(c, r.Spec.Key(), n)
@@ -59,7 +59,7 @@ func notifyReceivers(c *change, e *Event) {
 }
 
 // openAlert opens or renews the alert that a notification is about, and notes it in the notification.
-func openAlert(c *change, receiver JobKey, n *Notification) {
+func openAlert(c *change, receiver model.JobKey, n *model.Notification) {
 	a := &model.Alert{Event: n.Event, Receiver: receiver.Name, Since: n.OccurredAt}
 	a.Tail = nil
 	old := get[model.Alert](&c.View, tableAlerts, alertKey(a))
@@ -112,7 +112,7 @@ func closeAlert(c *change, a *model.Alert) model.Resolved {
 
 // recoverJob closes the alerts of a job, and queues e for their receivers. A service that keeps incidents always
 // gets it. Others do if they get the event of this job, unless it is gone.
-func recoverJob(c *change, key JobKey, describe func(e *Event)) {
+func recoverJob(c *change, key model.JobKey, describe func(e *model.Event)) {
 	if c.notifyStats().Receivers == 0 {
 		return
 	}
@@ -125,7 +125,7 @@ func recoverJob(c *change, key JobKey, describe func(e *Event)) {
 		}
 		r, spec := c.Receiver(a.ReceiverKey()), c.currentSpec(key)
 		if model.ReceiverKindOf(r.Spec.Kind).Incidents || spec != nil && r.Spec.Gets(spec, model.EventRecovered) {
-			n := &Notification{Event: Event{Name: model.EventRecovered, Resolves: resolved}}
+			n := &model.Notification{Event: model.Event{Name: model.EventRecovered, Resolves: resolved}}
 			describe(&n.Event)
 			queueFor(c, a.ReceiverKey(), n)
 		}
@@ -136,7 +136,7 @@ func recoverJob(c *change, key JobKey, describe func(e *Event)) {
 // NoteConditions opens the alerts of problems that the cluster has, and closes those of problems that are over.
 // An alert that is open already, or closed, stays so.
 type NoteConditions struct {
-	At      Time              `codec:"at"`
+	At      model.Time        `codec:"at"`
 	Raised  []model.Condition `codec:"r,omitempty"`
 	Cleared []model.Condition `codec:"c,omitempty"`
 }
@@ -149,7 +149,7 @@ func applyNoteConditions(c *change, cmd *NoteConditions) (any, error) {
 		}
 		for i := range cmd.Raised {
 			if cond := &cmd.Raised[i]; c.Unannounced(c.Receiver(key), cond) {
-				n := &Notification{Event: ConditionEvent(key.Namespace, cond, cmd.At)}
+				n := &model.Notification{Event: ConditionEvent(key.Namespace, cond, cmd.At)}
 				openAlert(c, key, n)
 				queueFor(c, key, n)
 			}
@@ -160,7 +160,7 @@ func applyNoteConditions(c *change, cmd *NoteConditions) (any, error) {
 
 // clearCondition closes a receiver's alert of a condition. A lost node may have opened the incident of no leader
 // and forgotten it in a restart: that ends with the last lost node.
-func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at Time) {
+func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at model.Time) {
 	a := c.ConditionAlert(r.Key(), cond)
 	if a == nil {
 		return
@@ -171,11 +171,11 @@ func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at 
 		resolved = append(resolved, noLeaderOver(a.Since))
 	}
 	if kind.Incidents || slices.Contains(r.On, model.EventRecovered) {
-		queueFor(c, r.Key(), &Notification{Event: ConditionEvent(r.Namespace, cond, at, resolved...)})
+		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(r.Namespace, cond, at, resolved...)})
 	}
 }
 
-func noLeaderOver(since Time) model.Resolved {
+func noLeaderOver(since model.Time) model.Resolved {
 	return model.Resolved{Event: model.EventNoLeader, Since: since, Incident: model.IncidentOf(model.EventNoLeader, "")}
 }
 
@@ -186,8 +186,8 @@ func (v *View) Unannounced(r *model.Receiver, cond *model.Condition) bool {
 
 // ConditionEvent returns the event of a condition for the receivers of a namespace: that it holds, or with
 // resolved that it is over.
-func ConditionEvent(namespace string, cond *model.Condition, at Time, resolved ...model.Resolved) Event {
-	e := Event{Name: cond.Event, OccurredAt: at, Namespace: namespace, Subject: cond.Subject, Reason: model.Clip(cond.Text, MaxErrorText), Resolves: resolved}
+func ConditionEvent(namespace string, cond *model.Condition, at model.Time, resolved ...model.Resolved) model.Event {
+	e := model.Event{Name: cond.Event, OccurredAt: at, Namespace: namespace, Subject: cond.Subject, Reason: model.Clip(cond.Text, model.MaxErrorText), Resolves: resolved}
 	if len(resolved) > 0 {
 		e.Name = model.EventRecovered
 	}
@@ -196,7 +196,7 @@ func ConditionEvent(namespace string, cond *model.Condition, at Time, resolved .
 }
 
 // LeaderBack returns the event that there is a leader again, after there has been none since a time.
-func LeaderBack(namespace, text string, since, at Time) Event {
+func LeaderBack(namespace, text string, since, at model.Time) model.Event {
 	return ConditionEvent(namespace, &model.Condition{Event: model.EventNoLeader, Text: text}, at, noLeaderOver(since))
 }
 
@@ -207,24 +207,24 @@ func notifyOutage(c *change, o *model.Outage) {
 	}
 	for r := range c.Receivers() {
 		if slices.Contains(r.Spec.On, model.EventNoLeader) {
-			queueFor(c, r.Spec.Key(), &Notification{Event: LeaderBack(r.Spec.Namespace, o.Cause().Text, o.From, o.Until)})
+			queueFor(c, r.Spec.Key(), &model.Notification{Event: LeaderBack(r.Spec.Namespace, o.Cause().Text, o.From, o.Until)})
 		}
 	}
 }
 
 // ConditionAlert returns a receiver's alert of a condition, or nil.
-func (v *View) ConditionAlert(receiver JobKey, cond *model.Condition) *model.Alert {
-	e := Event{Namespace: receiver.Namespace, Name: cond.Event, Subject: cond.Subject}
+func (v *View) ConditionAlert(receiver model.JobKey, cond *model.Condition) *model.Alert {
+	e := model.Event{Namespace: receiver.Namespace, Name: cond.Event, Subject: cond.Subject}
 	return get[model.Alert](v, tableAlerts, alertKey(&model.Alert{Event: e, Receiver: receiver.Name}))
 }
 
 // ConditionAlerts yields a receiver's alerts of conditions.
-func (v *View) ConditionAlerts(receiver JobKey) iter.Seq[*model.Alert] {
+func (v *View) ConditionAlerts(receiver model.JobKey) iter.Seq[*model.Alert] {
 	return scan[model.Alert](v, tableAlerts, indexID, appendText(textsKey(receiver.Namespace, "", 0), receiver.Name))
 }
 
 // AlertsOf yields the alerts of a receiver.
-func (v *View) AlertsOf(receiver JobKey) iter.Seq[*model.Alert] {
+func (v *View) AlertsOf(receiver model.JobKey) iter.Seq[*model.Alert] {
 	return scan[model.Alert](v, tableAlerts, byIncident, jobKey(receiver))
 }
 

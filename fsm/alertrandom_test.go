@@ -17,13 +17,13 @@ var authorReceivers = []struct {
 }
 
 // alerting draws a command about receivers.
-func (a *author) alerting(v *View) (Opcode, any) {
+func (a *author) alerting(v *View) (model.Opcode, any) {
 	some := authorReceivers[a.rng.IntN(len(authorReceivers))]
 	switch n := a.rng.IntN(12); {
 	case n < 2 || v.Receiver(key(some.name)) == nil:
 		r := receiver(some.name, some.kinds[a.rng.IntN(4)/3])
 		r.AfterFailures = a.rng.IntN(3)
-		return model.OpApplyReceivers, model.ApplyReceivers{Receivers: []model.ReceiverSpec{r}, File: ApplyFile{PutJobs: PutJobs{At: a.now}}}
+		return model.OpApplyReceivers, model.ApplyReceivers{Receivers: []model.ReceiverSpec{r}, File: model.ApplyFile{PutJobs: model.PutJobs{At: a.now}}}
 	case n < 3:
 		return model.OpDeleteReceiver, DeleteReceiver{a.now, key(some.name)}
 	case n < 5:
@@ -48,25 +48,25 @@ func (a *author) alerting(v *View) (Opcode, any) {
 		}
 	}
 	if a.rng.IntN(2) == 0 {
-		m.Error, m.Pause = "refused", []Duration{Duration(second), 2 * model.Day}[a.rng.IntN(2)]
+		m.Error, m.Pause = "refused", []model.Duration{model.Duration(second), 2 * model.Day}[a.rng.IntN(2)]
 	}
 	return model.OpRecordMessages, RecordMessages{a.now, []Message{m, m}}
 }
 
 // receivers: their counts are right, and every alert and notification has its receiver.
 func (a *audit) receivers() {
-	have := map[JobKey]model.ReceiverStatus{}
-	count := func(k JobKey, jobs, pending, open int) {
+	have := map[model.JobKey]model.ReceiverStatus{}
+	count := func(k model.JobKey, jobs, pending, open int) {
 		s := have[k]
 		have[k] = model.ReceiverStatus{Jobs: s.Jobs + jobs, Pending: s.Pending + pending, Open: s.Open + open}
 	}
 	for k := range a.jobs {
 		for _, sub := range a.v.currentSpec(k).Receivers {
-			count(JobKey{Namespace: k.Namespace, Name: sub.Name}, 1, 0, 0)
+			count(model.JobKey{Namespace: k.Namespace, Name: sub.Name}, 1, 0, 0)
 		}
 	}
 	waiting := 0
-	for n := range scan[Notification](a.v, tableNotifications, byReceiver, nil) {
+	for n := range scan[model.Notification](a.v, tableNotifications, byReceiver, nil) {
 		count(n.ReceiverKey(), 0, 1, 0)
 		waiting++
 	}

@@ -6,8 +6,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// The replicated types are in package model, so that clients need not link this one. They
-// have their names here too. New ones need no alias.
+// The replicated types are in package model, so that clients need not link this package. These
+// aliases exist only for callers outside this module: product code uses the names in model, which
+// test/arch enforces. Do not add aliases for new names.
 
 //nolint:revive // package model describes them
 type (

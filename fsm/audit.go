@@ -25,18 +25,18 @@ func (c *change) record(name string, command any) {
 	if about == "" || len(c.draft.undo) == 0 {
 		return
 	}
-	c.addAudit(&AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)})
+	c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)})
 }
 
 // addAudit adds a row. No command reads the audit, so that it need not go through the draft's
 // tables; and none is refused once it has added one.
-func (c *change) addAudit(row *AuditRow) { c.draft.audit = append(c.draft.audit, row) }
+func (c *change) addAudit(row *model.AuditRow) { c.draft.audit = append(c.draft.audit, row) }
 
 // auditPage holds the rows of one entry: under load a page takes not much more than a row.
 type auditPage struct {
 	// Last is the number of the last of the rows.
-	Last uint64      `codec:"l"`
-	Rows []*AuditRow `codec:"r"`
+	Last uint64            `codec:"l"`
+	Rows []*model.AuditRow `codec:"r"`
 }
 
 // maxPageRows bounds a page: after a restore there are many rows at once.
@@ -44,7 +44,7 @@ const maxPageRows = 512
 
 // commitAudit numbers the rows of an entry and adds them. They take the place of the oldest if
 // there are too many.
-func commitAudit(db *memstore.DB, rows []*AuditRow) {
+func commitAudit(db *memstore.DB, rows []*model.AuditRow) {
 	if len(rows) == 0 {
 		return
 	}
@@ -78,8 +78,8 @@ func commitAudit(db *memstore.DB, rows []*AuditRow) {
 }
 
 // Audit yields the changes that people have made, the newest first: the last MaxAuditRows.
-func (v *View) Audit() iter.Seq[*AuditRow] {
-	return func(yield func(*AuditRow) bool) {
+func (v *View) Audit() iter.Seq[*model.AuditRow] {
+	return func(yield func(*model.AuditRow) bool) {
 		v.watch.Add(primaryOf(tableAudit), nil)
 		n := 0
 		for page := range backFrom[auditPage](v, tableAudit, indexID, nil) {
@@ -94,9 +94,9 @@ func (v *View) Audit() iter.Seq[*AuditRow] {
 
 // mergeAudit returns the newest rows of two clusters, or of one at two times, in the order
 // of their times.
-func mergeAudit(own, backup []*AuditRow) []*AuditRow {
-	known := make(map[AuditRow]bool, len(backup))
-	content := func(row *AuditRow) AuditRow {
+func mergeAudit(own, backup []*model.AuditRow) []*model.AuditRow {
+	known := make(map[model.AuditRow]bool, len(backup))
+	content := func(row *model.AuditRow) model.AuditRow {
 		same := *row
 		same.Seq = 0 // a restore renumbers them
 		return same
@@ -110,7 +110,7 @@ func mergeAudit(own, backup []*AuditRow) []*AuditRow {
 			all = append(all, row)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *AuditRow) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(all, func(a, b *model.AuditRow) int { return cmp.Compare(a.At, b.At) })
 	return all[max(0, len(all)-MaxAuditRows):]
 }
 
@@ -126,9 +126,9 @@ func few(names []string) string {
 // do not give such commands.
 func subjectOf(v *View, command any) string {
 	switch cmd := command.(type) {
-	case *PutJobs:
+	case *model.PutJobs:
 		return few(jobsOf(cmd))
-	case *ApplyFile:
+	case *model.ApplyFile:
 		return few(contentOf(cmd))
 	case *model.ApplyReceivers:
 		return few(append(receiverNames(cmd.Receivers), contentOf(&cmd.File)...))
@@ -163,7 +163,7 @@ func subjectOf(v *View, command any) string {
 		}
 		return few(names) + ": " + cmd.Trigger
 	case *PauseMany:
-		if cmd.After != (JobKey{}) {
+		if cmd.After != (model.JobKey{}) {
 			return "" // the first command stands for all
 		}
 		return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
@@ -183,7 +183,7 @@ func declaredNames(cmd *model.ApplyDeclared) (names []string) {
 }
 
 // contentOf names the pools and the jobs of a file.
-func contentOf(cmd *ApplyFile) []string {
+func contentOf(cmd *model.ApplyFile) []string {
 	names := make([]string, len(cmd.Pools))
 	for i, p := range cmd.Pools {
 		names[i] = "pool " + p.Name
@@ -222,7 +222,7 @@ func subjectOfOperator(v *View, command any) string {
 	return ""
 }
 
-func jobsOf(cmd *PutJobs) []string {
+func jobsOf(cmd *model.PutJobs) []string {
 	names := make([]string, len(cmd.Jobs))
 	for i := range cmd.Jobs {
 		names[i] = "job " + cmd.Jobs[i].Spec.Key().String()

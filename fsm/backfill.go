@@ -11,7 +11,7 @@ import (
 // QueueBackfills has jobs run for past times, the oldest first. Its answer is, for each job, how many times
 // it has queued: none that was asked for before, so that it is safe to repeat.
 type QueueBackfills struct {
-	At Time `codec:"at"`
+	At model.Time `codec:"at"`
 	// Trigger is model.TriggerHeal, for times that were skipped alone, or model.TriggerBackfill.
 	Trigger  string `codec:"tr"`
 	Parallel int    `codec:"p,omitempty"`
@@ -22,40 +22,40 @@ type QueueBackfills struct {
 
 // BackfillJob is the times of one job.
 type BackfillJob struct {
-	Job   JobKey         `codec:"j"`
+	Job   model.JobKey   `codec:"j"`
 	Times []BackfillTime `codec:"t"`
 }
 
 // BackfillTime is a time, and the key of the row of the ledger that stands for it; unset if there is none.
 type BackfillTime struct {
-	Time Time `codec:"t"`
-	Row  Time `codec:"r,omitempty"`
+	Time model.Time `codec:"t"`
+	Row  model.Time `codec:"r,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
 type CancelBackfills struct {
-	At  Time   `codec:"at"`
-	Job JobKey `codec:"j"`
+	At  model.Time   `codec:"at"`
+	Job model.JobKey `codec:"j"`
 }
 
 // Backfill returns the request for a time of a job, or nil.
-func (v *View) Backfill(k JobKey, t Time) *model.Backfill {
+func (v *View) Backfill(k model.JobKey, t model.Time) *model.Backfill {
 	return get[model.Backfill](v, tableBackfills, fireKey(k, t))
 }
 
 // Backfills yields the requests of a job for the times from t on.
-func (v *View) Backfills(k JobKey, t Time) iter.Seq[*model.Backfill] {
+func (v *View) Backfills(k model.JobKey, t model.Time) iter.Seq[*model.Backfill] {
 	return whileOf(k, from[model.Backfill](v, tableBackfills, indexID, fireKey(k, t)))
 }
 
 // QueuedBackfills yields the requests of a job that wait for their run, the oldest time first.
-func (v *View) QueuedBackfills(k JobKey) iter.Seq[*model.Backfill] {
+func (v *View) QueuedBackfills(k model.JobKey) iter.Seq[*model.Backfill] {
 	return scan[model.Backfill](v, tableBackfills, byPending, jobKey(k))
 }
 
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	if cmd.Trigger != model.TriggerHeal && cmd.Trigger != model.TriggerBackfill || cmd.Parallel < 0 || cmd.Parallel > model.MaxParallel {
-		return nil, fmt.Errorf("%w: %.20s with parallel %d: want 1 to %d", ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
+		return nil, fmt.Errorf("%w: %.20s with parallel %d: want 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
 	}
 	if err := c.Settings().CheckFormat(model.OpQueueBackfills); err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 			}
 		}
 		if stats.Backfills > model.MaxBackfills {
-			return nil, fmt.Errorf("%w: job %s remembers at most %d times that were asked for, as long as it keeps outcomes", ErrConflict, j.Job, model.MaxBackfills)
+			return nil, fmt.Errorf("%w: job %s remembers at most %d times that were asked for, as long as it keeps outcomes", model.ErrConflict, j.Job, model.MaxBackfills)
 		}
 		if queued[i] > 0 {
 			c.putStats(stats)
@@ -83,7 +83,7 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 }
 
 // CheckBackfill refuses a job that cannot run for a past time: it is gone, or a param has no default.
-func (v *View) CheckBackfill(key JobKey) error {
+func (v *View) CheckBackfill(key model.JobKey) error {
 	job, err := v.liveJob(key)
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (v *View) CheckBackfill(key JobKey) error {
 }
 
 // queueBackfill queues a time unless it has had its run, and reports whether it did.
-func queueBackfill(c *change, cmd *QueueBackfills, stats *JobStats, t BackfillTime) bool {
+func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t BackfillTime) bool {
 	key := stats.JobKey()
 	b := &model.Backfill{
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
@@ -129,7 +129,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *JobStats, t BackfillTi
 }
 
 // startBackfills makes runs for the queue of a job, as many as may be active. A pause holds the queue.
-func startBackfills(c *change, key JobKey, at Time) {
+func startBackfills(c *change, key model.JobKey, at model.Time) {
 	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 || c.CheckBackfill(key) != nil || c.Job(key).Paused {
 		return
 	}
@@ -147,16 +147,16 @@ func startBackfills(c *change, key JobKey, at Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) {
 			return
 		}
-		run := &Run{
+		run := &model.Run{
 			ID: followRunID(key, c.index, b.RunID+b.Time.String(), at), Namespace: key.Namespace, Job: key.Name, Version: version.Version,
-			Trigger: b.Trigger, For: b.Time, CreatedAt: at, Overlap: OverlapAllow, Opened: !exclusive,
+			Trigger: b.Trigger, For: b.Time, CreatedAt: at, Overlap: model.OverlapAllow, Opened: !exclusive,
 		}
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
-			run.Overlap, run.Condition = OverlapQueue, active
+			run.Overlap, run.Condition = model.OverlapQueue, active
 		}
 		run.Params, _ = version.Spec().ResolveLoggedParams(nil) // CheckBackfill has
 		linkBackfill(c, b, run.ID)
-		createRun(c, run, version.Spec(), AttemptRef{})
+		createRun(c, run, version.Spec(), model.AttemptRef{})
 	}
 }
 
@@ -173,14 +173,14 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 }
 
 // keepBackfillResult notes how a run for a past time has ended; "" if it goes on again.
-func keepBackfillResult(c *change, r *Run, result RunState) {
+func keepBackfillResult(c *change, r *model.Run, result model.RunState) {
 	old := c.Backfill(r.JobKey(), r.For)
 	if old == nil || old.RunID != r.ID {
 		return
 	}
 	b := *old
 	b.Result, b.EndedAt = result, r.EndedAt
-	if result == RunSucceeded && b.Row != 0 && !b.Healed {
+	if result == model.RunSucceeded && b.Row != 0 && !b.Healed {
 		b.Healed = true
 		countHealed(c, &b)
 	}
@@ -199,7 +199,7 @@ func countHealed(c *change, b *model.Backfill) {
 		f.Healed++
 		c.putFire(&f)
 	} else if stats := c.statsFor(b.JobKey()); stats.Sums.Covers(b.Time) {
-		stats.Sums = stats.Sums.With(&Fire{ScheduledAt: b.Time, Own: new(0), Healed: 1})
+		stats.Sums = stats.Sums.With(&model.Fire{ScheduledAt: b.Time, Own: new(0), Healed: 1})
 		c.putStats(stats)
 	}
 }
@@ -211,7 +211,7 @@ func applyCancelBackfills(c *change, cmd *CancelBackfills) (any, error) {
 	return cancelBackfills(c, cmd.Job), nil
 }
 
-func cancelBackfills(c *change, key JobKey) int {
+func cancelBackfills(c *change, key model.JobKey) int {
 	queued := slices.Collect(c.QueuedBackfills(key))
 	if len(queued) == 0 {
 		return 0

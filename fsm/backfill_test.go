@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func (l *lab) backfill(cmd QueueBackfills, times ...Time) int {
+func (l *lab) backfill(cmd QueueBackfills, times ...model.Time) int {
 	l.t.Helper()
 	cmd.At, cmd.Jobs = l.now, []BackfillJob{{Job: key("a")}}
 	for _, t := range times {
@@ -17,7 +17,7 @@ func (l *lab) backfill(cmd QueueBackfills, times ...Time) int {
 }
 
 // endOldest ends the oldest active run of job a.
-func (l *lab) endOldest(outcome string) *Run {
+func (l *lab) endOldest(outcome string) *model.Run {
 	l.t.Helper()
 	run := firstOf(l.view().ActiveRuns(key("a")))
 	l.took(l.report(l.armed(run.ID, run.Gate, "n1"), ReportEnded, outcome))
@@ -41,20 +41,20 @@ func TestHealRunsOnce(t *testing.T) {
 	}
 	heal(1)
 	heal(0)
-	l.endOldest(AttemptSucceeded)
-	run := l.endOldest(AttemptFailed)
+	l.endOldest(model.AttemptSucceeded)
+	run := l.endOldest(model.AttemptFailed)
 	heal(0)
 	f := l.view().Fire(key("a"), missed.ScheduledAt)
-	if f.Outcome != OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != RunFailed || f.Healed != 0 || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
+	if f.Outcome != model.OutcomeSkipped || f.HealedBy != run.ID || f.HealResult != model.RunFailed || f.Healed != 0 || run.For != f.ScheduledAt || !slices.Equal(run.Condition, []string{next.ID}) {
 		t.Errorf("fire %+v\nrun %+v", f, run)
 	}
-	l.must(OpRetryRun, RetryRun{l.now, run.ID, 1})
-	l.endOldest(AttemptSucceeded)
-	if f := l.view().Fire(key("a"), missed.ScheduledAt); f.HealResult != RunSucceeded || f.Healed != 1 {
+	l.must(model.OpRetryRun, RetryRun{l.now, run.ID, 1})
+	l.endOldest(model.AttemptSucceeded)
+	if f := l.view().Fire(key("a"), missed.ScheduledAt); f.HealResult != model.RunSucceeded || f.Healed != 1 {
 		t.Errorf("after a retry: %+v", f)
 	}
 	l.now = l.now.Add(8 * model.Day)
-	l.must(OpPruneHistory, PruneHistory{At: l.now, Jobs: []JobKey{key("a")}})
+	l.must(model.OpPruneHistory, PruneHistory{At: l.now, Jobs: []model.JobKey{key("a")}})
 	if n := l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, missed.ScheduledAt); n != 0 || l.view().Stats(key("a")).Backfills != 0 {
 		t.Errorf("once only sums are left, %d times were queued", n)
 	}
@@ -64,7 +64,7 @@ func TestQueueOfBackfills(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
 	s := spec("a", 1)
-	s.RunOverlap = OverlapAllow
+	s.RunOverlap = model.OverlapAllow
 	l.put(s)
 	want := func(active, queued int) {
 		t.Helper()
@@ -75,10 +75,10 @@ func TestQueueOfBackfills(t *testing.T) {
 	cmd := QueueBackfills{Trigger: model.TriggerBackfill, Parallel: 2}
 	l.backfill(cmd, 1, 2, 3, 4, 5, l.now+1)
 	want(2, 3)
-	l.endOldest(AttemptFailed)
+	l.endOldest(model.AttemptFailed)
 	want(2, 2)
 	l.pause("a", true)
-	l.endOldest(AttemptSucceeded)
+	l.endOldest(model.AttemptSucceeded)
 	want(1, 2)
 	l.pause("a", false)
 	want(2, 1)
@@ -95,12 +95,12 @@ func TestQueueOfBackfills(t *testing.T) {
 // TestBackfillTakesTurns: by the policy of a schedule too, and it is not replaced.
 func TestBackfillTakesTurns(t *testing.T) {
 	l, s := newLab(t), spec("a", 1)
-	s.RunOverlap, s.Schedules[0].Overlap = OverlapAllow, OverlapReplace
+	s.RunOverlap, s.Schedules[0].Overlap = model.OverlapAllow, model.OverlapReplace
 	l.put(s)
 	before := l.fired("a", nil)
 	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, second)
-	l.must(OpReplaceRuns, ReplaceRuns{l.now, l.fired("a", nil).ID})
-	if run := l.view().Run(l.view().Backfill(key("a"), second).RunID); run.State != RunPending || !slices.Contains(run.Condition, before.ID) {
+	l.must(model.OpReplaceRuns, ReplaceRuns{l.now, l.fired("a", nil).ID})
+	if run := l.view().Run(l.view().Backfill(key("a"), second).RunID); run.State != model.RunPending || !slices.Contains(run.Condition, before.ID) {
 		t.Errorf("%+v", run)
 	}
 }

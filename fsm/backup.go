@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"hash"
 	"io"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // A backup is a file that holds the state of one index:
@@ -38,7 +40,7 @@ const MaxBackupBytes = 1 << 30
 
 // WriteBackup writes the view as a backup. Of the header the caller sets CreatedAt, Node
 // and RotaVersion. It runs beside Apply, and costs about as much as a snapshot.
-func (v *View) WriteBackup(w io.Writer, h BackupHeader) error {
+func (v *View) WriteBackup(w io.Writer, h model.BackupHeader) error {
 	h.Version, h.Index, h.Format = backupVersion, v.index, v.Settings().Format
 	header, err := json.Marshal(h)
 	if err != nil {

@@ -10,13 +10,15 @@ import (
 	"testing/iotest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // backedUp writes the lab's state as a backup.
 func (l *lab) backedUp() []byte {
 	l.t.Helper()
 	var b bytes.Buffer
-	if err := l.view().WriteBackup(&b, BackupHeader{CreatedAt: l.now, Node: "n1", RotaVersion: "1.2.3"}); err != nil {
+	if err := l.view().WriteBackup(&b, model.BackupHeader{CreatedAt: l.now, Node: "n1", RotaVersion: "1.2.3"}); err != nil {
 		l.t.Fatal(err)
 	}
 	return b.Bytes()
@@ -34,7 +36,7 @@ func TestInspectBackup(t *testing.T) {
 		t.Errorf("state of %d bytes in a file of %d, checksum %q", got.StateSize, got.Size, got.Checksum)
 	}
 	want := &BackupInfo{
-		BackupHeader: BackupHeader{Version: 1, CreatedAt: l.now, Node: "n1", RotaVersion: "1.2.3", Index: l.index, Format: Format},
+		BackupHeader: model.BackupHeader{Version: 1, CreatedAt: l.now, Node: "n1", RotaVersion: "1.2.3", Index: l.index, Format: model.Format},
 		Size:         int64(len(data)), StateSize: got.StateSize, Checksum: got.Checksum,
 		Nodes: []string{"n1", "n2"}, Jobs: 6, Paused: 1, Pools: 1, Runs: count(l.view().AllRuns("")), ActiveRuns: count(l.view().AllActiveRuns()),
 		Fires: 5, Notifications: count(l.view().Notifications(0)), Settings: *l.view().Settings(),
@@ -54,7 +56,7 @@ func TestBackupDamage(t *testing.T) {
 		t.Helper()
 		_, err := InspectBackup(bytes.NewReader(data))
 		for _, w := range want {
-			if errors.Is(err, w) && errors.Is(err, ErrInvalid) {
+			if errors.Is(err, w) && errors.Is(err, model.ErrInvalid) {
 				return
 			}
 		}
@@ -81,14 +83,14 @@ func TestBackupDamage(t *testing.T) {
 	try("a job file", []byte(`job "a" {}`), ErrNoBackup)
 	broken := errors.New("the disk")
 	_, err := InspectBackup(io.MultiReader(bytes.NewReader(whole[:100]), iotest.ErrReader(broken)))
-	if !errors.Is(err, broken) || errors.Is(err, ErrInvalid) {
+	if !errors.Is(err, broken) || errors.Is(err, model.ErrInvalid) {
 		t.Errorf("a disk that fails is taken for a bad backup: %v", err)
 	}
 }
 
 func TestBackupOfANewerVersion(t *testing.T) {
 	l := newLab(t)
-	l.must(OpRaiseFormat, RaiseFormat{Format: Format + 1})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format + 1})
 	_, err := InspectBackup(bytes.NewReader(l.backedUp()))
 	if !errors.Is(err, ErrBackupNewer) || !strings.Contains(err.Error(), "1.2.3") || !strings.Contains(err.Error(), "upgrade") {
 		t.Errorf("error %v", err)
@@ -97,7 +99,7 @@ func TestBackupOfANewerVersion(t *testing.T) {
 
 func TestWriteBackupReportsAFullDisk(t *testing.T) {
 	full := errors.New("no space left")
-	err := busy(t).view().WriteBackup(&memorySink{fail: full}, BackupHeader{})
+	err := busy(t).view().WriteBackup(&memorySink{fail: full}, model.BackupHeader{})
 	if !errors.Is(err, full) {
 		t.Errorf("error %v", err)
 	}
@@ -119,10 +121,10 @@ func FuzzBackup(f *testing.F) {
 			data[at]++
 		}
 		boundedMemory(t, len(data), func() {
-			if _, err := InspectBackup(bytes.NewReader(data)); err != nil && !errors.Is(err, ErrInvalid) {
+			if _, err := InspectBackup(bytes.NewReader(data)); err != nil && !errors.Is(err, model.ErrInvalid) {
 				t.Errorf("the error does not blame the file: %v", err)
 			}
 		})
-		_, _ = newLab(t).store.TryRestore(start, RestoreOptions{}, bytes.NewReader(data))
+		_, _ = newLab(t).store.TryRestore(start, model.RestoreOptions{}, bytes.NewReader(data))
 	})
 }

@@ -11,23 +11,25 @@ import (
 	"fmt"
 	"hash"
 	"io"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // What is wrong with a file that is no backup to be used. All are ErrInvalid too.
 var (
 	// ErrNoBackup: the file is of another kind.
-	ErrNoBackup = fmt.Errorf("%w: this is no backup of rota", ErrInvalid)
+	ErrNoBackup = fmt.Errorf("%w: this is no backup of rota", model.ErrInvalid)
 	// ErrBackupCut: the end of the file is missing.
-	ErrBackupCut = fmt.Errorf("%w: the backup is cut short", ErrInvalid)
+	ErrBackupCut = fmt.Errorf("%w: the backup is cut short", model.ErrInvalid)
 	// ErrBackupDamaged: the file is not what was written.
-	ErrBackupDamaged = fmt.Errorf("%w: the backup is damaged", ErrInvalid)
+	ErrBackupDamaged = fmt.Errorf("%w: the backup is damaged", model.ErrInvalid)
 	// ErrBackupNewer: a newer version of rota has written it.
-	ErrBackupNewer = fmt.Errorf("%w: the backup is of a newer version of rota", ErrInvalid)
+	ErrBackupNewer = fmt.Errorf("%w: the backup is of a newer version of rota", model.ErrInvalid)
 )
 
 // BackupInfo is what there is in a backup.
 type BackupInfo struct {
-	BackupHeader
+	model.BackupHeader
 	// Size is that of the file, StateSize that of the state in it before it was
 	// compressed; both in bytes.
 	Size      int64  `json:"size"`
@@ -43,7 +45,7 @@ type BackupInfo struct {
 	Fires         int      `json:"fires"`
 	Notifications int      `json:"notifications"`
 	// Settings is the row of the cluster that it is of.
-	Settings Settings `json:"settings"`
+	Settings model.Settings `json:"settings"`
 }
 
 // InspectBackup reads a whole backup, checks it, and says what is in it. An error that
@@ -64,34 +66,34 @@ func InspectBackup(r io.Reader) (*BackupInfo, error) {
 
 func (i *BackupInfo) count(obj any) {
 	switch row := obj.(type) {
-	case *Settings:
+	case *model.Settings:
 		i.Settings = *row
-	case *Node:
-		if row.Status != NodeLeft {
+	case *model.Node:
+		if row.Status != model.NodeLeft {
 			i.Nodes = append(i.Nodes, row.Name)
 		}
-	case *Job:
+	case *model.Job:
 		i.Jobs++
 		if row.Paused {
 			i.Paused++
 		}
-	case *Pool:
+	case *model.Pool:
 		i.Pools++
-	case *Run:
+	case *model.Run:
 		i.Runs++
 		if !row.State.Ended() {
 			i.ActiveRuns++
 		}
-	case *Fire:
+	case *model.Fire:
 		i.Fires++
-	case *Notification:
+	case *model.Notification:
 		i.Notifications++
 	}
 }
 
 // backup is a backup that is being read.
 type backup struct {
-	BackupHeader
+	model.BackupHeader
 	blocks    *blockReader
 	stateSize int64
 }
@@ -132,8 +134,8 @@ func (b *backup) readHeader() error {
 		return fmt.Errorf("%w: its header cannot be read", ErrBackupDamaged)
 	}
 	b.blocks.rest = nil
-	if b.Version > backupVersion || b.Format > Format {
-		return fmt.Errorf("%w (%s, log format %d; this one knows %d): upgrade to that version first", ErrBackupNewer, b.RotaVersion, b.Format, Format)
+	if b.Version > backupVersion || b.Format > model.Format {
+		return fmt.Errorf("%w (%s, log format %d; this one knows %d): upgrade to that version first", ErrBackupNewer, b.RotaVersion, b.Format, model.Format)
 	}
 	return nil
 }

@@ -1,6 +1,10 @@
 package fsm
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // BeginCluster makes the state one of a new cluster, of which only one node is a member: all jobs,
 // runs and history stay, the other nodes are marked as left, and what they held is lost: the caller
@@ -9,7 +13,7 @@ import "slices"
 //
 // The lost nodes may have applied entries that this one never had. So the index leaves room for
 // them, as after a restore: no fence and no ID of a run that they gave comes again.
-func (s *Store) BeginCluster(cluster, node string, at Time) {
+func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	st := s.state.Load()
 	st.whole.Lock()
 	defer st.whole.Unlock()
@@ -18,7 +22,7 @@ func (s *Store) BeginCluster(cluster, node string, at Time) {
 	c := st.change(index)
 	settings := *c.Settings()
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
-	settings.Format, settings.ModifyIndex = Format, index
+	settings.Format, settings.ModifyIndex = model.Format, index
 	c.putSettings(&settings)
 	for _, n := range slices.Collect(c.Nodes()) {
 		if n.ID == node {
@@ -29,7 +33,7 @@ func (s *Store) BeginCluster(cluster, node string, at Time) {
 			lost.Items = append(lost.Items, s.Ref())
 		}
 		_, _ = applyDisplaceShards(c, &lost) // what it refuses has ended with something before it
-		if n.Status != NodeLeft {
+		if n.Status != model.NodeLeft {
 			retireNode(c, n, at)
 		}
 	}

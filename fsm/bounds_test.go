@@ -13,18 +13,18 @@ import (
 func TestNamesThatWouldBreakKeys(t *testing.T) {
 	l := newLab(t)
 	l.put(spec("j", 0))
-	for _, name := range []string{"", "a\x00b", "../../etc", "a b", strings.Repeat("x", MaxNameLength+1)} {
-		if err := l.start("j", name); !errors.Is(err, ErrInvalid) {
+	for _, name := range []string{"", "a\x00b", "../../etc", "a b", strings.Repeat("x", model.MaxNameLength+1)} {
+		if err := l.start("j", name); !errors.Is(err, model.ErrInvalid) {
 			t.Errorf("run ID %.20q: %v", name, err)
 		}
-		if r := l.apply(OpRegisterNode, RegisterNode{l.now, Node{ID: name, Name: "n"}}); !errors.Is(r.Err, ErrInvalid) {
+		if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: name, Name: "n"}}); !errors.Is(r.Err, model.ErrInvalid) {
 			t.Errorf("node ID %.20q: %v", name, r.Err)
 		}
-		if r := l.apply(OpRegisterNode, RegisterNode{l.now, Node{ID: "n", Name: name}}); !errors.Is(r.Err, ErrInvalid) {
+		if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n", Name: name}}); !errors.Is(r.Err, model.ErrInvalid) {
 			t.Errorf("node name %.20q: %v", name, r.Err)
 		}
 		s := spec(name, 0)
-		if r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}}}); !errors.Is(r.Err, ErrInvalid) {
+		if r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}}}); !errors.Is(r.Err, model.ErrInvalid) {
 			t.Errorf("job %.20q: %v", name, r.Err)
 		}
 	}
@@ -36,14 +36,14 @@ func TestFencesGrow(t *testing.T) {
 	l.node("n1", 1)
 	l.put(spec("j", 1))
 	run := l.fired("j", nil)
-	ref := AttemptRef{RunID: run.ID, Task: run.Gate, Shard: 0, Attempt: 0}
+	ref := model.AttemptRef{RunID: run.ID, Task: run.Gate, Shard: 0, Attempt: 0}
 	var commands [][]byte
 	for range 3 {
-		commands = append(commands, Encode(OpArmShards, ArmShards{l.now, []Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}}))
+		commands = append(commands, Encode(model.OpArmShards, ArmShards{l.now, []Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}}))
 		ref.Attempt++
-		commands = append(commands, Encode(OpDisplaceShards, DisplaceShards{l.now, DisplaceMove, []AttemptRef{ref}, ""}))
+		commands = append(commands, Encode(model.OpDisplaceShards, DisplaceShards{l.now, DisplaceMove, []model.AttemptRef{ref}, ""}))
 	}
-	for i, r := range l.entry(Encode(OpBatch, Batch{commands})).(BatchResult) {
+	for i, r := range l.entry(Encode(model.OpBatch, Batch{commands})).(BatchResult) {
 		if errs := r.Value.([]error); r.Err != nil || errs[0] != nil {
 			t.Fatalf("command %d: %v %v", i, r.Err, errs)
 		}
@@ -61,13 +61,13 @@ func TestFencesGrow(t *testing.T) {
 func TestRefusalLeavesNothing(t *testing.T) {
 	const op = 9998
 	dispatch[op] = def(op, "test", func(c *change, cmd *StartRun) (any, error) {
-		c.putSettings(&Settings{Format: 77})
-		return nil, ErrConflict
+		c.putSettings(&model.Settings{Format: 77})
+		return nil, model.ErrConflict
 	})
 	defer delete(dispatch, op)
 	l := newLab(t)
 	before := l.hash()
-	if r := l.apply(op, StartRun{}); !errors.Is(r.Err, ErrConflict) {
+	if r := l.apply(op, StartRun{}); !errors.Is(r.Err, model.ErrConflict) {
 		t.Fatalf("answer %v", r.Err)
 	}
 	if l.hash() != before {
@@ -79,27 +79,27 @@ func TestRefusalLeavesNothing(t *testing.T) {
 func TestNodes(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 3)
-	if r := l.apply(OpRegisterNode, RegisterNode{l.now, Node{ID: "n1", Name: "n1", Incarnation: 2}}); !errors.Is(r.Err, ErrStale) {
+	if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n1", Name: "n1", Incarnation: 2}}); !errors.Is(r.Err, model.ErrStale) {
 		t.Errorf("an earlier life of the node: %v", r.Err)
 	}
-	l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeDraining, By: "ann"})
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeDraining, By: "ann"})
 	l.node("n1", 4)
-	if n := l.view().Node("n1"); n.Status != NodeDraining || n.StatusSetBy != "ann" {
+	if n := l.view().Node("n1"); n.Status != model.NodeDraining || n.StatusSetBy != "ann" {
 		t.Errorf("an operator's word is lost with a restart: %+v", n)
 	}
-	l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeDown, By: "leader"})
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeDown, By: "leader"})
 	l.node("n1", 5)
-	if n := l.view().Node("n1"); n.Status != NodeReady || n.StatusSetBy != "" {
+	if n := l.view().Node("n1"); n.Status != model.NodeReady || n.StatusSetBy != "" {
 		t.Errorf("a node that is back is %s, said %q", n.Status, n.StatusSetBy)
 	}
-	l.must(OpRegisterNode, RegisterNode{l.now, Node{ID: "n2", Name: "n1", Incarnation: 1}})
-	if old := l.view().Node("n1"); old.Status != NodeLeft || old.Name == "n1" {
+	l.must(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n2", Name: "n1", Incarnation: 1}})
+	if old := l.view().Node("n1"); old.Status != model.NodeLeft || old.Name == "n1" {
 		t.Errorf("the earlier holder of the name is %+v", old)
 	}
-	if r := l.apply(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: "tired", By: ""}); !errors.Is(r.Err, ErrInvalid) {
+	if r := l.apply(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: "tired", By: ""}); !errors.Is(r.Err, model.ErrInvalid) {
 		t.Errorf("unknown status: %v", r.Err)
 	}
-	if r := l.apply(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n9", Status: NodeReady, By: ""}); !errors.Is(r.Err, ErrNotFound) {
+	if r := l.apply(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n9", Status: model.NodeReady, By: ""}); !errors.Is(r.Err, model.ErrNotFound) {
 		t.Errorf("unknown node: %v", r.Err)
 	}
 }
@@ -109,7 +109,7 @@ func TestHistory(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
 	s := spec("j", 1)
-	s.Schedules[0].Overlap = OverlapAllow
+	s.Schedules[0].Overlap = model.OverlapAllow
 	s.History.Runs = 3
 	l.put(s)
 	long := l.fired("j", on("n1"))
@@ -117,7 +117,7 @@ func TestHistory(t *testing.T) {
 	for i := range 100 {
 		run := l.fired("j", on("n1"))
 		l.now = run.ScheduledAt
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		if i%5 == 0 {
 			s.Description = fmt.Sprint(i)
 			l.put(s)
@@ -137,11 +137,11 @@ func TestHistory(t *testing.T) {
 	if v.Spec(long) == nil {
 		t.Error("the version of the active run is gone")
 	}
-	if n := len(slices.Collect(v.Versions(key("j")))); n != KeptVersions+1 {
-		t.Errorf("%d versions are kept, want %d and the active run's", n, KeptVersions)
+	if n := len(slices.Collect(v.Versions(key("j")))); n != model.KeptVersions+1 {
+		t.Errorf("%d versions are kept, want %d and the active run's", n, model.KeptVersions)
 	}
-	l.took(l.report(l.gate(long), ReportEnded, AttemptSucceeded))
-	l.must(OpPruneHistory, PruneHistory{At: l.now + 1000*second + Time(DefaultHistoryAge), Jobs: []JobKey{key("j"), key("nobody")}})
+	l.took(l.report(l.gate(long), ReportEnded, model.AttemptSucceeded))
+	l.must(model.OpPruneHistory, PruneHistory{At: l.now + 1000*second + model.Time(model.DefaultHistoryAge), Jobs: []model.JobKey{key("j"), key("nobody")}})
 	if n := len(slices.Collect(l.view().Runs(key("j")))); n != 0 {
 		t.Errorf("%d runs outlive their age", n)
 	}
@@ -155,8 +155,8 @@ func TestSpecOfAPrunedVersion(t *testing.T) {
 	s := spec("j", 1)
 	l.put(s)
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
-	for i := range 2 * KeptVersions {
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
+	for i := range 2 * model.KeptVersions {
 		s.Description = fmt.Sprint(i)
 		l.put(s)
 	}
@@ -174,7 +174,7 @@ func TestDeleteAndMakeAgain(t *testing.T) {
 	s := newScene(t, true)
 	old := s.shard()
 	s.then(deletes)
-	if r := s.apply(OpPutJobs, PutJobs{At: s.now, Jobs: []PutJob{{Spec: spec("j", 0)}}}); !errors.Is(r.Err, ErrDeleting) {
+	if r := s.apply(model.OpPutJobs, model.PutJobs{At: s.now, Jobs: []model.PutJob{{Spec: spec("j", 0)}}}); !errors.Is(r.Err, model.ErrDeleting) {
 		t.Errorf("made again while the old one may start: %v", r.Err)
 	}
 	s.then(reports(ReportNever, ""))
@@ -187,7 +187,7 @@ func TestDeleteAndMakeAgain(t *testing.T) {
 	if run.ScheduledAt != s.run.ScheduledAt {
 		t.Fatal("the test needs the same instant")
 	}
-	if err := s.report(old, ReportNever, ""); !errors.Is(err, ErrStale) {
+	if err := s.report(old, ReportNever, ""); !errors.Is(err, model.ErrStale) {
 		t.Errorf("a report on the old job's attempt: %v", err)
 	}
 }
@@ -198,12 +198,12 @@ func TestLossesEnd(t *testing.T) {
 	n := 0
 	for s.shard().State.Held() {
 		s.then(displaces(DisplaceLose))
-		if s.shard().State == ShardPending {
+		if s.shard().State == model.ShardPending {
 			s.then(arms)
 		}
 		n++
 	}
-	if n != maxLosses+1 || s.shard().State != ShardFailed || len(s.shard().Past) > maxPastAttempts {
+	if n != maxLosses+1 || s.shard().State != model.ShardFailed || len(s.shard().Past) > maxPastAttempts {
 		t.Errorf("%d losses, then %s with %d past attempts", n, s.shard().State, len(s.shard().Past))
 	}
 	checkInvariants(t, s.view())
@@ -213,12 +213,12 @@ func TestLossesEnd(t *testing.T) {
 func TestReportsAreBounded(t *testing.T) {
 	s := newScene(t, true)
 	big := strings.Repeat("x", 1<<20)
-	s.took(s.one(OpReportAttempts, ReportAttempts{s.now, "n1", 1, []Report{{
-		AttemptRef: s.shard().Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptStartFailed, Signal: big}, Error: big,
-		Tail: []byte(big[:MaxTail] + "end"),
+	s.took(s.one(model.OpReportAttempts, ReportAttempts{s.now, "n1", 1, []Report{{
+		AttemptRef: s.shard().Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, Signal: big}, Error: big,
+		Tail: []byte(big[:model.MaxTail] + "end"),
 	}}}))
 	a := s.shard().Current
-	if len(a.Error) != MaxErrorText || len(a.Signal) != MaxErrorText || len(a.Tail) != MaxTail || cap(a.Tail) > 2*MaxTail {
+	if len(a.Error) != model.MaxErrorText || len(a.Signal) != model.MaxErrorText || len(a.Tail) != model.MaxTail || cap(a.Tail) > 2*model.MaxTail {
 		t.Errorf("kept %d bytes of error, %d of signal, %d (%d) of tail", len(a.Error), len(a.Signal), len(a.Tail), cap(a.Tail))
 	}
 	if !strings.HasSuffix(string(a.Tail), "end") {
@@ -236,7 +236,7 @@ func TestClipCutsNoCharacter(t *testing.T) {
 		{2, 2, "Köln", "K\xc3"},
 	} {
 		l := emptyLab(t)
-		l.must(OpRaiseFormat, RaiseFormat{Format: c.format})
+		l.must(model.OpRaiseFormat, RaiseFormat{Format: c.format})
 		if got := (&change{View: *l.view()}).clip(c.text, c.n); got != c.want {
 			t.Errorf("format %d, %q to %d bytes: %q, want %q", c.format, c.text, c.n, got, c.want)
 		}

@@ -12,18 +12,18 @@ import (
 
 // notifyTask notifies the blocks of a task that has succeeded or failed. The event has the task's times, and the
 // first attempt that came to the same end.
-func notifyTask(c *change, r *Run, rt *RunTask) {
-	name, state := EventSuccess, ShardSucceeded
-	if rt.State == TaskFailed {
-		name, state = EventFailure, ShardFailed
-	} else if rt.State != TaskSucceeded {
+func notifyTask(c *change, r *model.Run, rt *model.RunTask) {
+	name, state := model.EventSuccess, model.ShardSucceeded
+	if rt.State == model.TaskFailed {
+		name, state = model.EventFailure, model.ShardFailed
+	} else if rt.State != model.TaskSucceeded {
 		return
 	}
 	spec := c.Spec(r)
-	if !slices.ContainsFunc(spec.Notify, func(n Notify) bool { return n.Task == rt.Name }) {
+	if !slices.ContainsFunc(spec.Notify, func(n model.Notify) bool { return n.Task == rt.Name }) {
 		return
 	}
-	e := &Event{Name: name, OccurredAt: rt.EndedAt, EventAttempt: &EventAttempt{Task: rt.Name, ExitResult: ExitResult{ExitCode: -1}}}
+	e := &model.Event{Name: name, OccurredAt: rt.EndedAt, EventAttempt: &model.EventAttempt{Task: rt.Name, ExitResult: model.ExitResult{ExitCode: -1}}}
 	describeRun(e, r)
 	e.StartedAt, e.EndedAt, e.Reason = rt.StartedAt, rt.EndedAt, rt.Reason
 	if s := c.firstShard(rt, state); s != nil && s.Index < rt.Made {
@@ -48,25 +48,25 @@ func (v *View) Output(run, task string) (string, error) {
 }
 
 // startOf returns what a notify block hands to the job that it starts; nil for other kinds.
-func (v *View) startOf(n *Notify, runID string) *model.JobStart {
+func (v *View) startOf(n *model.Notify, runID string) *model.JobStart {
 	if n.Kind != model.NotifyJob {
 		return nil
 	}
 	run := v.Run(runID)
 	if run == nil { // the time was missed: the block refers to nothing
-		run = &Run{}
+		run = &model.Run{}
 	}
 	start, err := v.valuesFor(n, run)
 	if errors.Is(err, model.ErrTextTooLong) {
 		err = fmt.Errorf("its params take more than %d bytes: write them to a file, and hand over its name", model.MaxStartBytes)
 	}
 	if err != nil {
-		return &model.JobStart{Problem: model.ClipWhole(err.Error(), MaxErrorText)}
+		return &model.JobStart{Problem: model.ClipWhole(err.Error(), model.MaxErrorText)}
 	}
 	return start
 }
 
-func (v *View) valuesFor(n *Notify, run *Run) (_ *model.JobStart, err error) {
+func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, err error) {
 	value := func(name string) (string, error) {
 		if task, ok := model.OutputReference(name); ok {
 			return v.Output(run.ID, task)
@@ -93,11 +93,11 @@ func (v *View) valuesFor(n *Notify, run *Run) (_ *model.JobStart, err error) {
 
 // checkStarts refuses jobs that have just been put if a notify block of theirs could never start its job, or if they close
 // a circle of jobs that start each other.
-func (v *View) checkStarts(jobs []PutJob) error {
+func (v *View) checkStarts(jobs []model.PutJob) error {
 	if !v.supports(model.FeatureCallbacks) {
 		return nil
 	}
-	search := startSearch{View: v, seen: map[JobKey]bool{}}
+	search := startSearch{View: v, seen: map[model.JobKey]bool{}}
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		starts := false
@@ -106,7 +106,7 @@ func (v *View) checkStarts(jobs []PutJob) error {
 				continue
 			}
 			if why := v.whyNotStart(spec, &spec.Notify[j]); why != "" {
-				return fmt.Errorf("job %s: %w", spec.Key(), &FieldError{Path: `notify "job"`, Message: why})
+				return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: `notify "job"`, Message: why})
 			}
 			starts = true
 		}
@@ -114,15 +114,15 @@ func (v *View) checkStarts(jobs []PutJob) error {
 			continue // it adds no way from one job to another
 		}
 		if circle := search.circleFrom(spec.Key()); circle != nil {
-			return fmt.Errorf("job %s: %w", spec.Key(), &FieldError{Path: "notify", Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
+			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: "notify", Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
 		}
 	}
 	return nil
 }
 
 // whyNotStart returns why the job of a block cannot be started with the block's params; "" if nothing is known against it.
-func (v *View) whyNotStart(spec *JobSpec, n *Notify) string {
-	target := v.currentSpec(JobKey{Namespace: spec.Namespace, Name: n.Job})
+func (v *View) whyNotStart(spec *model.JobSpec, n *model.Notify) string {
+	target := v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: n.Job})
 	if target == nil {
 		return fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", n.Job)
 	}
@@ -144,12 +144,12 @@ func (v *View) whyNotStart(spec *JobSpec, n *Notify) string {
 type startSearch struct {
 	*View
 	// seen is true for the jobs on the way, and false for those that lead into no circle.
-	seen map[JobKey]bool
+	seen map[model.JobKey]bool
 	way  []string
 }
 
 // circleFrom returns the names on a circle that can be reached from a job, or nil.
-func (s *startSearch) circleFrom(key JobKey) []string {
+func (s *startSearch) circleFrom(key model.JobKey) []string {
 	if onWay, known := s.seen[key]; onWay {
 		return append(s.way[slices.Index(s.way, key.Name):], key.Name)
 	} else if known {
@@ -168,7 +168,7 @@ func (s *startSearch) circleFrom(key JobKey) []string {
 		}
 	}
 	for _, name := range next {
-		if circle := s.circleFrom(JobKey{Namespace: key.Namespace, Name: name}); circle != nil {
+		if circle := s.circleFrom(model.JobKey{Namespace: key.Namespace, Name: name}); circle != nil {
 			return circle
 		}
 	}

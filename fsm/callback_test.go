@@ -13,10 +13,10 @@ import (
 func TestCallbacksOfTasks(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
-	s := spec("j", 0, sharded("a", Shards{Count: 3}), sharded("none", Shards{NoItems: true}, "a"), task("b", "a"), task("never", "b"))
+	s := spec("j", 0, sharded("a", model.Shards{Count: 3}), sharded("none", model.Shards{NoItems: true}, "a"), task("b", "a"), task("never", "b"))
 	s.Tasks[2].Retry.Attempts = 2
 	for _, name := range []string{"a", "none", "b", "never", ""} {
-		s.Notify = append(s.Notify, Notify{Kind: NotifyExec, On: model.TaskEvents, Command: "call", Task: name})
+		s.Notify = append(s.Notify, model.Notify{Kind: model.NotifyExec, On: model.TaskEvents, Command: "call", Task: name})
 	}
 	l.put(s)
 	l.took(l.start("j", "m1"))
@@ -40,18 +40,18 @@ func TestCallbacksOfTasks(t *testing.T) {
 	}
 }
 
-func starting(name, other string, params map[string]string) JobSpec {
+func starting(name, other string, params map[string]string) model.JobSpec {
 	s := spec(name, 0)
-	s.Notify = []Notify{{Kind: model.NotifyJob, On: []string{EventSuccess}, Job: other, Params: params}}
+	s.Notify = []model.Notify{{Kind: model.NotifyJob, On: []string{model.EventSuccess}, Job: other, Params: params}}
 	return s
 }
 
 func TestStartsThatAreRefused(t *testing.T) {
 	needy := spec("needy", 0)
-	needy.Params = []Param{{Name: "p"}}
+	needy.Params = []model.Param{{Name: "p"}}
 	circular := starting("a", "b", nil)
 	circular.After = []string{"c"}
-	for want, jobs := range map[string][]JobSpec{
+	for want, jobs := range map[string][]model.JobSpec{
 		`there is no job "b"`:               {starting("a", "b", nil)},
 		`job needy has no param "q"`:        {starting("a", "needy", map[string]string{"p": "1", "q": "2"})},
 		`param "p" of job needy has no def`: {starting("a", "needy", nil)},
@@ -62,9 +62,9 @@ func TestStartsThatAreRefused(t *testing.T) {
 		l := newLab(t)
 		var err error
 		for _, s := range jobs {
-			err = l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}, {Spec: needy}}}).Err
+			err = l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}, {Spec: needy}}}).Err
 		}
-		if !errors.Is(err, ErrInvalid) || !strings.Contains(fmt.Sprint(err), want) {
+		if !errors.Is(err, model.ErrInvalid) || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("want %q, got %v", want, err)
 		}
 		checkInvariants(t, l.view())

@@ -3,6 +3,8 @@ package fsm
 import (
 	"slices"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestCatchUpStandsBehind: a run that waits for the end of a blackout holds up nothing that
@@ -19,14 +21,14 @@ func TestCatchUpStandsBehind(t *testing.T) {
 		{Job: key("j"), Version: 1, Instant: cur.Next, Next: next, NotBefore: end},
 		{Job: key("j"), Version: 1, Instant: next, Next: next + 10*second, Arm: on("n1")},
 	} {
-		l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
+		l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
 	}
 	late := l.view().Fire(key("j"), cur.Next).RunID
 	first := l.view().Fire(key("j"), next).RunID
 	if c := l.view().Run(first).Condition; len(c) != 0 {
 		t.Errorf("the next fire waits for %v", c)
 	}
-	l.took(l.report(l.gate(l.view().Run(first)), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(l.view().Run(first)), ReportEnded, model.AttemptSucceeded))
 	l.now += 10 * second
 	second := l.fired("j", on("n1"))
 	if c := l.view().Run(late).Condition; !slices.Equal(c, []string{second.ID}) {
@@ -44,13 +46,13 @@ func TestSameTimesMissed(t *testing.T) {
 	var both []FireDecision
 	for i := range 2 {
 		both = append(both, FireDecision{
-			Job: key("j"), Version: 1, Schedule: i, Instant: cur.Next, Next: l.now + second, Skip: ReasonMissed, Until: cur.Next + 190*second, Count: 20,
+			Job: key("j"), Version: 1, Schedule: i, Instant: cur.Next, Next: l.now + second, Skip: model.ReasonMissed, Until: cur.Next + 190*second, Count: 20,
 		})
 	}
-	if errs := l.must(OpDecideFires, DecideFires{At: l.now, Decisions: both}).([]error); errs[0] != nil || errs[1] != nil {
+	if errs := l.must(model.OpDecideFires, DecideFires{At: l.now, Decisions: both}).([]error); errs[0] != nil || errs[1] != nil {
 		t.Fatal(errs)
 	}
-	if n := l.view().Stats(key("j")).Skipped[ReasonMissed]; n != 20 {
+	if n := l.view().Stats(key("j")).Skipped[model.ReasonMissed]; n != 20 {
 		t.Errorf("%d were missed", n)
 	}
 }

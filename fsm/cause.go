@@ -50,7 +50,7 @@ func applyNoteWaits(c *change, cmd *NoteWaits) (any, error) {
 
 // noteWait gives a run that has not started the cause of its delay, if one is known.
 func noteWait(c *change, id string, cause *model.Cause) {
-	if old := c.Run(id); cause != nil && old != nil && old.State == RunPending && !old.Cause.Is(model.CauseReplaced) && c.supports(model.FeatureCauses) {
+	if old := c.Run(id); cause != nil && old != nil && old.State == model.RunPending && !old.Cause.Is(model.CauseReplaced) && c.supports(model.FeatureCauses) {
 		r := *old
 		r.Cause = cause.Bounded()
 		c.putRun(&r)
@@ -58,27 +58,27 @@ func noteWait(c *change, id string, cause *model.Cause) {
 }
 
 // causeOfSkip returns why a fire is skipped at that time. run is the one that it had; nil if it had none.
-func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
+func causeOfSkip(c *change, f *model.Fire, run *model.Run, at model.Time) *model.Cause {
 	job := c.Job(f.JobKey())
 	switch f.Reason {
-	case ReasonPaused:
+	case model.ReasonPaused:
 		cause := c.PauseCause(job)
 		if run != nil && run.Cause != nil {
 			cause.Text += "; until then it had waited: " + run.Cause.Text
 		}
 		return cause.Bounded()
-	case ReasonRestored:
+	case model.ReasonRestored:
 		until := cmp.Or(job.RestoredAt, at)
 		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"}
-	case ReasonOverlap:
+	case model.ReasonOverlap:
 		return causeOfOverlap(c, f, run)
 	case model.ReasonShadow:
 		return shadowCause
-	case ReasonBlackout:
+	case model.ReasonBlackout:
 		return &model.Cause{Kind: model.CauseBlackout, Text: "the time lies in a blackout"}
 	case model.ReasonCalendar:
 		return &model.Cause{Kind: model.CauseCalendar, Text: "the schedule's only_on excludes the day"}
-	case ReasonSuperseded:
+	case model.ReasonSuperseded:
 		if f.Version != job.Version {
 			who := c.Version(job.Key(), job.Version).By.String()
 			return &model.Cause{Kind: model.CauseChanged, By: who, From: job.UpdatedAt,
@@ -95,11 +95,11 @@ func causeOfSkip(c *change, f *Fire, run *Run, at Time) *model.Cause {
 	return cmp.Or(c.causeOfDelay(run, cmp.Or(run.StartDeadline, at)), c.causeOfSilence(run))
 }
 
-func causeOfOverlap(c *change, f *Fire, run *Run) *model.Cause {
+func causeOfOverlap(c *change, f *model.Fire, run *model.Run) *model.Cause {
 	if run != nil && run.Cause.Is(model.CauseReplaced) {
 		return run.Cause
 	}
-	var blocker *Run
+	var blocker *model.Run
 	if run != nil {
 		blocker = c.activeAt(run.Condition, f.ScheduledAt)
 	} else {
@@ -117,7 +117,7 @@ func causeOfOverlap(c *change, f *Fire, run *Run) *model.Cause {
 }
 
 // activeAt returns the first of some runs that had not ended at a time, or nil.
-func (v *View) activeAt(ids []string, t Time) *Run {
+func (v *View) activeAt(ids []string, t model.Time) *model.Run {
 	for _, id := range ids {
 		if r := v.Run(id); r != nil && (!r.State.Ended() || r.EndedAt >= t) {
 			return r
@@ -127,7 +127,7 @@ func (v *View) activeAt(ids []string, t Time) *Run {
 }
 
 // InTheWay returns a run as the cause for which another of its job waits or is skipped.
-func InTheWay(r *Run) *model.Cause {
+func InTheWay(r *model.Run) *model.Cause {
 	cause := &model.Cause{Kind: model.CauseOverlap, Runs: []string{r.ID}, From: cmp.Or(r.StartedAt, r.DueAt())}
 	switch {
 	case r.StartedAt != 0:
@@ -141,7 +141,7 @@ func InTheWay(r *Run) *model.Cause {
 }
 
 // causeOfMisfire returns why a fire time was decided only at a later time.
-func (v *View) causeOfMisfire(t, at Time) *model.Cause {
+func (v *View) causeOfMisfire(t, at model.Time) *model.Cause {
 	if cause := cmp.Or(v.passedOver(t), v.outageIn(t, at)); cause != nil {
 		return cause
 	}
@@ -149,7 +149,7 @@ func (v *View) causeOfMisfire(t, at Time) *model.Cause {
 }
 
 // passedOver returns the last change of cluster time if that has passed over t.
-func (v *View) passedOver(t Time) *model.Cause {
+func (v *View) passedOver(t model.Time) *model.Cause {
 	clock := v.Settings().Clock
 	if clock == nil || t <= clock.From || t > clock.To {
 		return nil
@@ -159,7 +159,7 @@ func (v *View) passedOver(t Time) *model.Cause {
 }
 
 // outageIn returns the first outage that takes half of [from, until] or has its beginning, or nil.
-func (v *View) outageIn(from, until Time) *model.Cause {
+func (v *View) outageIn(from, until model.Time) *model.Cause {
 	for _, o := range v.Settings().Outages {
 		if shared := min(o.Until, until) - max(o.From, from); shared >= 0 && (o.From <= from || 2*shared >= until-from) {
 			return o.Cause()
@@ -170,7 +170,7 @@ func (v *View) outageIn(from, until Time) *model.Cause {
 
 // causeOfDelay returns what kept a run from starting until a time; nil if nothing is known to have. Of an
 // outage and what it waited for after that, the longer counts.
-func (v *View) causeOfDelay(run *Run, until Time) *model.Cause {
+func (v *View) causeOfDelay(run *model.Run, until model.Time) *model.Cause {
 	due := run.DueAt()
 	stop := cmp.Or(v.passedOver(run.ScheduledAt), v.outageIn(due, until))
 	if stop != nil && (run.Cause == nil || stop.Until-due >= until-stop.Until) {
@@ -183,7 +183,7 @@ func (v *View) causeOfDelay(run *Run, until Time) *model.Cause {
 }
 
 // causeOfSilence is the cause of a missed deadline for which no other is known.
-func (v *View) causeOfSilence(run *Run) *model.Cause {
+func (v *View) causeOfSilence(run *model.Run) *model.Cause {
 	if gate := v.Shard(run.ID, run.Gate, 0); gate != nil && gate.State.Held() && gate.Current.ArmedAt <= run.DueAt() {
 		node := v.NodeName(gate.Current.Node)
 		return &model.Cause{Kind: model.CauseNodeLate, Node: node, Text: "node " + node + " had it in time, and did not start it before its deadline"}
@@ -192,20 +192,20 @@ func (v *View) causeOfSilence(run *Run) *model.Cause {
 }
 
 // causeOfFailure returns why a run that has ended did not succeed; nil if it did.
-func causeOfFailure(c *change, r *Run) *model.Cause {
+func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	switch {
-	case r.State == RunSucceeded:
+	case r.State == model.RunSucceeded:
 		return nil
 	case r.TimedOut:
 		return &model.Cause{Kind: model.CauseTimeout, Until: r.Deadline, Text: "the run reached the job's timeout of " + c.Spec(r).Timeout.String()}
-	case r.State == RunCancelled:
+	case r.State == model.RunCancelled:
 		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy)}
 	}
 	if s := c.Culprit(r); s != nil {
 		return c.causeOfShard(s).Bounded()
 	}
 	for t := range c.Tasks(r.ID) {
-		if t.State == TaskFailed || t.State == TaskCancelled {
+		if t.State == model.TaskFailed || t.State == model.TaskCancelled {
 			return (&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))}).Bounded()
 		}
 	}
@@ -213,7 +213,7 @@ func causeOfFailure(c *change, r *Run) *model.Cause {
 }
 
 // causeOfShard returns why a shard has failed.
-func (v *View) causeOfShard(s *Shard) *model.Cause {
+func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 	a := s.LastAttempt()
 	cause := &model.Cause{Kind: model.CauseNodeLost, Task: s.Task, Node: v.NodeName(a.Node), Text: s.Name()}
 	if cause.Node != "" {
@@ -223,12 +223,12 @@ func (v *View) causeOfShard(s *Shard) *model.Cause {
 	switch {
 	case a.OOM:
 		cause.Kind = model.CauseMemory
-	case a.Outcome == AttemptTimeout:
+	case a.Outcome == model.AttemptTimeout:
 		cause.Kind = model.CauseTimeout
 		cause.Text += " after " + a.EndedAt.Sub(a.StartedAt).Round(time.Second).String()
-	case a.Outcome == AttemptStartFailed:
+	case a.Outcome == model.AttemptStartFailed:
 		cause.Kind = model.CauseStartFailed
-	case a.Outcome == AttemptFailed:
+	case a.Outcome == model.AttemptFailed:
 		cause.Kind, cause.ExitCode = model.CauseExit, a.ExitCode
 	case a.Error != "":
 		cause.Text += " (" + a.Error + ")"

@@ -13,7 +13,7 @@ type change struct {
 	View
 	graphs *graphs
 	// actor is who has asked for it; nil: nobody did.
-	actor *Actor
+	actor *model.Actor
 }
 
 // maxWrites is after how many rows a command leaves to later ones what can wait: readers wait for Apply.
@@ -29,19 +29,19 @@ func (c *change) put(table table, obj any) { c.draft.put(table, obj) }
 // remove takes the object of the same key out, if there is one.
 func (c *change) remove(table table, obj any) { c.draft.remove(table, obj) }
 
-func (c *change) putJob(j *Job) {
+func (c *change) putJob(j *model.Job) {
 	j.ModifyIndex = c.index
 	c.put(tableJobs, j)
 }
 
-func (c *change) putVersion(v *JobVersion) { c.put(tableVersions, v) }
-func (c *change) putCursor(cur *Cursor)    { c.put(tableCursors, cur) }
-func (c *change) putFire(f *Fire)          { c.put(tableFires, f) }
-func (c *change) putTask(t *RunTask)       { c.put(tableTasks, t) }
-func (c *change) putStats(s *JobStats)     { c.put(tableStats, s) }
-func (c *change) putSettings(s *Settings)  { c.put(tableSettings, s) }
+func (c *change) putVersion(v *model.JobVersion) { c.put(tableVersions, v) }
+func (c *change) putCursor(cur *model.Cursor)    { c.put(tableCursors, cur) }
+func (c *change) putFire(f *model.Fire)          { c.put(tableFires, f) }
+func (c *change) putTask(t *model.RunTask)       { c.put(tableTasks, t) }
+func (c *change) putStats(s *model.JobStats)     { c.put(tableStats, s) }
+func (c *change) putSettings(s *model.Settings)  { c.put(tableSettings, s) }
 
-func (c *change) putRun(r *Run) {
+func (c *change) putRun(r *model.Run) {
 	r.ModifyIndex = c.index
 	if r.CreateIndex == 0 {
 		r.CreateIndex = c.index
@@ -49,7 +49,7 @@ func (c *change) putRun(r *Run) {
 	c.put(tableRuns, r)
 }
 
-func (c *change) putShard(s *Shard) {
+func (c *change) putShard(s *model.Shard) {
 	s.ModifyIndex = c.index
 	if len(s.Pools) > 0 {
 		c.releasePools(c.Shard(s.RunID, s.Task, s.Index))
@@ -61,37 +61,37 @@ func (c *change) putShard(s *Shard) {
 }
 
 // removeShard removes a shard, which may be held: its run never was.
-func (c *change) removeShard(s *Shard) {
+func (c *change) removeShard(s *model.Shard) {
 	c.releasePools(s)
 	c.remove(tableShards, s)
 }
 
 // releasePools gives back what a shard held of its pools before a change.
-func (c *change) releasePools(old *Shard) {
+func (c *change) releasePools(old *model.Shard) {
 	if old != nil && old.State.Held() {
 		usePools(c, old.Pools, -1)
 	}
 }
 
-func (c *change) putPool(p *Pool) {
+func (c *change) putPool(p *model.Pool) {
 	p.ModifyIndex = c.index
 	c.put(tablePools, p)
 }
 
-func (c *change) putNode(n *Node) {
+func (c *change) putNode(n *model.Node) {
 	n.ModifyIndex = c.index
 	c.put(tableNodes, n)
 }
 
 func (c *change) putFollow(f *Follow) { c.put(tableFollows, f) }
 
-func (c *change) deleteJob(j *Job)            { c.remove(tableJobs, j) }
-func (c *change) deleteVersion(v *JobVersion) { c.remove(tableVersions, v) }
-func (c *change) deleteCursor(cur *Cursor)    { c.remove(tableCursors, cur) }
-func (c *change) deleteFire(f *Fire)          { c.remove(tableFires, f) }
+func (c *change) deleteJob(j *model.Job)            { c.remove(tableJobs, j) }
+func (c *change) deleteVersion(v *model.JobVersion) { c.remove(tableVersions, v) }
+func (c *change) deleteCursor(cur *model.Cursor)    { c.remove(tableCursors, cur) }
+func (c *change) deleteFire(f *model.Fire)          { c.remove(tableFires, f) }
 
-func (c *change) deleteStats(k JobKey) {
-	c.remove(tableStats, &JobStats{Namespace: k.Namespace, Job: k.Name})
+func (c *change) deleteStats(k model.JobKey) {
+	c.remove(tableStats, &model.JobStats{Namespace: k.Namespace, Job: k.Name})
 }
 
 // deleteRun removes a run with its tasks and shards.
@@ -108,10 +108,10 @@ func (c *change) deleteRun(id string) {
 }
 
 // statsFor returns a copy of a job's counts that may be changed and put.
-func (c *change) statsFor(k JobKey) *JobStats {
+func (c *change) statsFor(k model.JobKey) *model.JobStats {
 	old := c.Stats(k)
 	if old == nil {
-		return &JobStats{Namespace: k.Namespace, Job: k.Name}
+		return &model.JobStats{Namespace: k.Namespace, Job: k.Name}
 	}
 	s := *old
 	s.Skipped = maps.Clone(old.Skipped)

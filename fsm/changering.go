@@ -1,6 +1,10 @@
 package fsm
 
-import "sort"
+import (
+	"sort"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // Bounds of the ring of changes. It keeps rows alive that the state has replaced.
 const (
@@ -64,21 +68,21 @@ func (r *changeRing) record(index uint64, before, after any) {
 		c.Row, c.Removed = before, true
 	}
 	switch row := c.Row.(type) {
-	case *Run:
+	case *model.Run:
 		if c.Removed && row.State.Ended() {
 			return
 		}
-		old, _ := before.(*Run)
+		old, _ := before.(*model.Run)
 		c.Ended = row.State.Ended() && (old == nil || !old.State.Ended())
-	case *Fire:
-		if old, _ := before.(*Fire); row.Outcome == "" || old != nil && old.Outcome != "" {
+	case *model.Fire:
+		if old, _ := before.(*model.Fire); row.Outcome == "" || old != nil && old.Outcome != "" {
 			return
 		}
-	case *Notification:
+	case *model.Notification:
 		slim := *row
 		slim.Target, slim.Tail = nil, nil
 		c.Row = &slim
-	case *Job, *Node, *Pool, *AuditRow:
+	case *model.Job, *model.Node, *model.Pool, *model.AuditRow:
 	default:
 		return
 	}
@@ -129,16 +133,16 @@ func ringBytes(row any) int {
 	var texts map[string]string
 	n := fixed
 	switch row := row.(type) {
-	case *Run:
+	case *model.Run:
 		texts = row.Params
 		n += len(row.Reason) + len(row.Cause.String()) + len(row.Failure.String()) + item*(len(row.Condition)+len(row.WaitsFor)+len(row.Nodes))
-	case *Fire:
+	case *model.Fire:
 		n += len(row.Cause.String()) + len(row.Failure.String())
-	case *Node:
+	case *model.Node:
 		texts = row.Labels
-	case *Notification:
+	case *model.Notification:
 		n += len(row.To) + len(row.Reason) + len(row.LastError)
-	case *AuditRow:
+	case *model.AuditRow:
 		n += len(row.Subject)
 	}
 	for key, value := range texts { // order does not matter: a sum

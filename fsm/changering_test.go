@@ -3,6 +3,8 @@ package fsm
 import (
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestChangeRingIsBounded(t *testing.T) {
@@ -10,8 +12,8 @@ func TestChangeRingIsBounded(t *testing.T) {
 		row  any
 		kept int
 	}{
-		"by rows":  {&Job{}, maxRingRows},
-		"by bytes": {&Run{Params: map[string]string{"p": strings.Repeat("x", 1<<20)}}, 15},
+		"by rows":  {&model.Job{}, maxRingRows},
+		"by bytes": {&model.Run{Params: map[string]string{"p": strings.Repeat("x", 1<<20)}}, 15},
 	} {
 		t.Run(name, func(t *testing.T) {
 			const entries, each = maxRingRows, 7
@@ -33,7 +35,7 @@ func TestChangeRingIsBounded(t *testing.T) {
 
 // TestChangeRingMarksEnds: a run that is written again after its end has not ended twice.
 func TestChangeRingMarksEnds(t *testing.T) {
-	s, running, failed := NewStore(nil), &Run{State: RunRunning}, &Run{State: RunFailed}
+	s, running, failed := NewStore(nil), &model.Run{State: model.RunRunning}, &model.Run{State: model.RunFailed}
 	for i, c := range []struct {
 		before, after any
 		ended         bool
@@ -48,7 +50,7 @@ func TestChangeRingMarksEnds(t *testing.T) {
 
 // BenchmarkChangeRing is what Apply pays for an entry that changes one run.
 func BenchmarkChangeRing(b *testing.B) {
-	ring, run := &newState().ring, &Run{}
+	ring, run := &newState().ring, &model.Run{}
 	for b.Loop() {
 		ring.record(1, run, run)
 		ring.announce()

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestCheckedState: what is compared is the state at the end of the entry, while the log goes
@@ -12,11 +14,11 @@ import (
 func TestCheckedState(t *testing.T) {
 	a, b := newLab(t), newLab(t)
 	put := func(name string) []byte {
-		return Encode(OpPutJobs, PutJobs{At: start, Jobs: []PutJob{{Spec: spec(name, 0)}}})
+		return Encode(model.OpPutJobs, model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: spec(name, 0)}}})
 	}
 	var digests []string
 	for i, l := range []*lab{a, b} {
-		l.entry(Encode(OpBatch, Batch{[][]byte{put("a"), Encode(OpCheckState, CheckState{}), put("b")}}))
+		l.entry(Encode(model.OpBatch, Batch{[][]byte{put("a"), Encode(model.OpCheckState, CheckState{}), put("b")}}))
 		at, want := l.index, l.hash()
 		if i == 0 {
 			l.entry(put("later"))

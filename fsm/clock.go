@@ -12,25 +12,25 @@ const (
 	// maxEras are kept; the ledger alone protects what was decided in older ones.
 	maxEras = 64
 	// committedAhead is more than how far ahead of its time any fire is committed.
-	committedAhead = Duration(60e9)
+	committedAhead = model.Duration(60e9)
 	// endOfTime is where schedules end.
-	endOfTime = Time(7258118400e9) // 2200-01-01
+	endOfTime = model.Time(7258118400e9) // 2200-01-01
 )
 
 // ErrClockSet: cluster time was set between the making of a command and its place in the
 // log, so that the times in it are those of another clock.
-var ErrClockSet = fmt.Errorf("%w: cluster time was set in this moment: repeat the request", ErrConflict)
+var ErrClockSet = fmt.Errorf("%w: cluster time was set in this moment: repeat the request", model.ErrConflict)
 
 // SetClock changes the correction of cluster time. What is under way keeps the time that is
 // left to it; what the change passes over is decided as missed, and what comes a second time
 // does not run again.
 type SetClock struct {
 	// At is cluster time before the change.
-	At Time   `codec:"at"`
-	By string `codec:"by,omitempty"`
+	At model.Time `codec:"at"`
+	By string     `codec:"by,omitempty"`
 	// Was is the correction that the caller has seen.
-	Was        Duration `codec:"w,omitempty"`
-	Correction Duration `codec:"c,omitempty"`
+	Was        model.Duration `codec:"w,omitempty"`
+	Correction model.Duration `codec:"c,omitempty"`
 	// Skip: what is passed over does not run, whatever the jobs' misfire policies say.
 	Skip bool `codec:"s,omitempty"`
 	// Repeat: what comes a second time runs a second time.
@@ -38,9 +38,9 @@ type SetClock struct {
 }
 
 // CheckClock refuses a cluster time at which no schedule could be due.
-func CheckClock(t Time) error {
+func CheckClock(t model.Time) error {
 	if t <= 0 || t >= endOfTime {
-		return fmt.Errorf("%w: cluster time %s: want one from 1970 to 2199, where schedules lie", ErrInvalid, t)
+		return fmt.Errorf("%w: cluster time %s: want one from 1970 to 2199, where schedules lie", model.ErrInvalid, t)
 	}
 	return nil
 }
@@ -50,22 +50,22 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 	s := *c.Settings()
 	old := s.ClockOrZero()
 	if cmd.Was != old.Correction {
-		return nil, fmt.Errorf("%w: cluster time was set meanwhile, by %s: look again and repeat the change", ErrConflict, old.SetBy)
+		return nil, fmt.Errorf("%w: cluster time was set meanwhile, by %s: look again and repeat the change", model.ErrConflict, old.SetBy)
 	}
 	by := cmd.Correction - old.Correction
 	to := cmd.At.Add(by)
 	if err := errors.Join(CheckClock(cmd.At), CheckClock(to)); err != nil {
 		return nil, err
 	}
-	next := Clock{
+	next := model.Clock{
 		Correction: cmd.Correction, Changes: old.Changes + 1, Index: c.index, From: cmd.At, To: to,
-		SetBy: c.clip(cmd.By, MaxStatusBy), Skip: cmd.Skip,
+		SetBy: c.clip(cmd.By, model.MaxStatusBy), Skip: cmd.Skip,
 	}
 	next.Eras = old.Eras
 	addEra(&next, eraOf(&old, cmd.At, c.index))
 	if cmd.Repeat && by < 0 {
 		forgetEras(&next, to-1, cmd.At) // what is due at to itself comes again
-		for _, job := range slices.Collect(c.Jobs(JobKey{})) {
+		for _, job := range slices.Collect(c.Jobs(model.JobKey{})) {
 			forgetFires(c, job.Key(), to-1, cmd.At)
 		}
 	}
@@ -81,25 +81,25 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 
 // eraOf returns the era of a clock that began with the last change, and ends at a time and an
 // index. What that change has passed over is decided in it too.
-func eraOf(c *Clock, to Time, until uint64) Era {
-	return Era{From: min(c.From, c.To), To: to, Since: c.Index, Until: until}
+func eraOf(c *model.Clock, to model.Time, until uint64) model.Era {
+	return model.Era{From: min(c.From, c.To), To: to, Since: c.Index, Until: until}
 }
 
 // addEra adds the latest era.
-func addEra(c *Clock, e Era) {
+func addEra(c *model.Clock, e model.Era) {
 	c.Eras = append(slices.Clone(c.Eras), e)
 	c.Eras = c.Eras[max(0, len(c.Eras)-maxEras):]
 }
 
 // forgetEras has what was decided for due times after one time, up to another, count no more. What lies
 // outside of that does not come a second time by this change, and stays as it is.
-func forgetEras(c *Clock, after, until Time) {
+func forgetEras(c *model.Clock, after, until model.Time) {
 	eras := c.Eras
 	c.Eras = nil
 	for _, e := range eras {
 		before, behind := e, e
 		before.To, behind.From = min(e.To, after), max(e.From, until+1)
-		for _, part := range []Era{before, behind} {
+		for _, part := range []model.Era{before, behind} {
 			if part.From <= part.To {
 				addEra(c, part)
 			}
@@ -108,7 +108,7 @@ func forgetEras(c *Clock, after, until Time) {
 }
 
 // Correction returns what the state that v shows adds to the leader's time.
-func (v *View) Correction() Duration {
+func (v *View) Correction() model.Duration {
 	if clock := v.Settings().Clock; clock != nil {
 		return clock.Correction
 	}
@@ -117,7 +117,7 @@ func (v *View) Correction() Duration {
 
 // Stamp marks an entry with the clock that its times were read from. Apply refuses it once
 // cluster time has been set since: see [ErrClockSet].
-func Stamp(entry []byte, c Clock) { entry[stampAt] = byte(c.Changes) }
+func Stamp(entry []byte, c model.Clock) { entry[stampAt] = byte(c.Changes) }
 
 // checkStamp refuses a command whose times are those of another clock.
 func (v *View) checkStamp(stamp byte) error {
@@ -129,12 +129,12 @@ func (v *View) checkStamp(stamp byte) error {
 
 // cameBefore reports whether a due time of the job has been decided already, before cluster
 // time was set back. The ledger may have forgotten it.
-func (c *change) cameBefore(job *Job, t Time) bool {
+func (c *change) cameBefore(job *model.Job, t model.Time) bool {
 	clock := c.Settings().Clock
 	if clock == nil {
 		return false
 	}
-	return slices.ContainsFunc(clock.Eras, func(e Era) bool {
+	return slices.ContainsFunc(clock.Eras, func(e model.Era) bool {
 		born := job.CreateIndex > e.Since // within the era, if it is not younger
 		return job.CreateIndex < e.Until && t >= e.From && t <= e.To && (!born || t > job.CreatedAt)
 	})
@@ -143,7 +143,7 @@ func (c *change) cameBefore(job *Job, t Time) bool {
 // Outlived reports whether what the log has noted at t is older than keep by now. Right
 // after a change of cluster time nobody can tell: everything counts as new until keep has
 // passed since.
-func (v *View) Outlived(t, now Time, keep Duration) bool {
+func (v *View) Outlived(t, now model.Time, keep model.Duration) bool {
 	before := now.Add(-keep)
 	clock := v.Settings().Clock
 	if clock == nil {
@@ -154,11 +154,11 @@ func (v *View) Outlived(t, now Time, keep Duration) bool {
 
 // AheadOf returns the job's first fire after t that lies further ahead than any is
 // committed: one from before cluster time was set back. nil if there is none.
-func (v *View) AheadOf(k JobKey, t Time) *Fire {
+func (v *View) AheadOf(k model.JobKey, t model.Time) *model.Fire {
 	if v.Settings().Clock == nil {
 		return nil
 	}
-	for f := range from[Fire](v, tableFires, indexID, fireKey(k, t.Add(committedAhead))) {
+	for f := range from[model.Fire](v, tableFires, indexID, fireKey(k, t.Add(committedAhead))) {
 		if f.JobKey() == k {
 			return f
 		}

@@ -7,26 +7,28 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // setClock moves cluster time, and the author's with it, by some seconds.
-func (a *author) setClock() (Opcode, any) {
+func (a *author) setClock() (model.Opcode, any) {
 	was := a.store.Clock().Correction
-	cmd := SetClock{At: a.now, By: "author", Was: was, Correction: was + Duration(a.rng.IntN(60)-20)*Duration(second), Skip: a.rng.IntN(4) == 0}
+	cmd := SetClock{At: a.now, By: "author", Was: was, Correction: was + model.Duration(a.rng.IntN(60)-20)*model.Duration(second), Skip: a.rng.IntN(4) == 0}
 	a.now = a.now.Add(cmd.Correction - was)
-	return OpSetClock, cmd
+	return model.OpSetClock, cmd
 }
 
 const (
-	hour     = Duration(3600 * second)
+	hour     = model.Duration(3600 * second)
 	tenYears = 87_660 * hour
 )
 
 // steps are changes of cluster time, the small and the great, either way.
-var steps = []Duration{hour, -hour, tenYears, -tenYears}
+var steps = []model.Duration{hour, -hour, tenYears, -tenYears}
 
 // atStep runs a test for each step, in a cluster that is fifteen years old.
-func atStep(t *testing.T, test func(t *testing.T, l *lab, by Duration)) {
+func atStep(t *testing.T, test func(t *testing.T, l *lab, by model.Duration)) {
 	for _, by := range steps {
 		t.Run(by.String(), func(t *testing.T) {
 			l := newLab(t)
@@ -39,10 +41,10 @@ func atStep(t *testing.T, test func(t *testing.T, l *lab, by Duration)) {
 }
 
 // setClock moves cluster time, and the lab's with it.
-func (l *lab) setClock(by Duration, repeat bool) {
+func (l *lab) setClock(by model.Duration, repeat bool) {
 	l.t.Helper()
 	was := l.store.Clock().Correction
-	l.must(OpSetClock, SetClock{At: l.now, By: "ann", Was: was, Correction: was + by, Repeat: repeat})
+	l.must(model.OpSetClock, SetClock{At: l.now, By: "ann", Was: was, Correction: was + by, Repeat: repeat})
 	l.now = l.now.Add(by)
 }
 
@@ -51,8 +53,8 @@ func (l *lab) next(job string) {
 	l.t.Helper()
 	k := key(job)
 	if cur := l.view().cursor(k, 0); cur.Rewound {
-		l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
-			Job: k, Version: cur.Version, Instant: cur.Next, Next: (cur.Next/(10*second) + 1) * 10 * second, Skip: ReasonSuperseded,
+		l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
+			Job: k, Version: cur.Version, Instant: cur.Next, Next: (cur.Next/(10*second) + 1) * 10 * second, Skip: model.ReasonSuperseded,
 		}}}))
 	}
 }
@@ -60,15 +62,15 @@ func (l *lab) next(job string) {
 // TestSetClockLeavesWhatIsUnderWay: deadlines, retries and drains have as long to go as
 // before, and so has a fire that is committed ahead.
 func TestSetClockLeavesWhatIsUnderWay(t *testing.T) {
-	atStep(t, func(t *testing.T, l *lab, by Duration) {
+	atStep(t, func(t *testing.T, l *lab, by model.Duration) {
 		s := spec("bounded", 1)
-		s.Timeout, s.ExpectedDuration, s.Schedules[0].StartDeadline = Duration(60*second), Duration(30*second), Duration(5*second)
+		s.Timeout, s.ExpectedDuration, s.Schedules[0].StartDeadline = model.Duration(60*second), model.Duration(30*second), model.Duration(5*second)
 		l.put(s)
 		run := l.fired("bounded", on("n1"))
 		l.now += 10 * second
 		l.took(l.report(l.gate(run), ReportStarted, ""))
 		ahead := l.fired("bounded", on("n1"))
-		l.must(OpDrainNode, DrainNode{At: l.now, ID: "n1", Status: NodeDraining, EvictAt: l.now + 20*second})
+		l.must(model.OpDrainNode, DrainNode{At: l.now, ID: "n1", Status: model.NodeDraining, EvictAt: l.now + 20*second})
 		before, waits := l.view().Run(run.ID), l.view().Run(ahead.ID)
 		l.setClock(by, false)
 		v := l.view()
@@ -83,8 +85,8 @@ func TestSetClockLeavesWhatIsUnderWay(t *testing.T) {
 			t.Errorf("the drain ends %s from now", n.EvictAt.Sub(l.now))
 		}
 		l.now += second
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
-		if r := l.view().Run(run.ID); r.State != RunSucceeded || r.EndedAt.Sub(r.StartedAt).Seconds() != 1 {
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
+		if r := l.view().Run(run.ID); r.State != model.RunSucceeded || r.EndedAt.Sub(r.StartedAt).Seconds() != 1 {
 			t.Errorf("it ended as %+v", r)
 		}
 	})
@@ -102,16 +104,16 @@ func TestSetBackRunsNothingTwice(t *testing.T) {
 		for range 20 {
 			run := l.fired("j", on("n1"))
 			l.now += 10 * second
-			l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+			l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		}
-		l.setClock(-Duration(150*second), repeat)
+		l.setClock(-model.Duration(150*second), repeat)
 		checkInvariants(t, l.view())
 		l.next("j")
 		again := 0
 		for range 17 {
 			if run, err := l.decide("j", on("n1")); err == nil && run != nil && !run.State.Ended() {
 				again++
-				l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+				l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 			}
 			l.now += 10 * second
 		}
@@ -124,7 +126,7 @@ func TestSetBackRunsNothingTwice(t *testing.T) {
 
 // passed is a lab in which cluster time was set an hour ahead and half an hour back: none of the due
 // times in between ran, and one row of the ledger stands for all but the last, which is returned.
-func passed(t *testing.T) (l *lab, last *Fire) {
+func passed(t *testing.T) (l *lab, last *model.Fire) {
 	t.Helper()
 	l = newLab(t)
 	l.now = start.Add(tenYears)
@@ -132,10 +134,10 @@ func passed(t *testing.T) (l *lab, last *Fire) {
 	l.put(spec("j", 1))
 	l.setClock(hour, false)
 	cur := l.view().cursor(key("j"), 0)
-	d := FireDecision{Job: key("j"), Version: cur.Version, Instant: cur.Next, Until: l.now - 10*second, Count: 359, Next: l.now, Skip: ReasonMissed}
-	l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
+	d := FireDecision{Job: key("j"), Version: cur.Version, Instant: cur.Next, Until: l.now - 10*second, Count: 359, Next: l.now, Skip: model.ReasonMissed}
+	l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
 	d.Instant, d.Until, d.Count, d.Next = l.now, 0, 0, l.now+10*second
-	l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
+	l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
 	l.setClock(-hour/2, false)
 	l.next("j")
 	return l, l.view().Fire(key("j"), d.Instant)
@@ -156,7 +158,7 @@ func TestPassedOverAndSetBack(t *testing.T) {
 func TestRepeatOfOneStretch(t *testing.T) {
 	l, last := passed(t)
 	l.now += second
-	for _, by := range []Duration{1, -1} { // as that to the clocks of most nodes is
+	for _, by := range []model.Duration{1, -1} { // as that to the clocks of most nodes is
 		l.setClock(by, true)
 		l.next("j")
 		if l.view().Fire(key("j"), last.ScheduledAt) == nil {
@@ -188,10 +190,10 @@ func TestFirstClockAheadByYears(t *testing.T) {
 	s := spec("j", 1)
 	s.History.Runs = 1
 	l.put(s)
-	round := func() Time {
+	round := func() model.Time {
 		run := l.fired("j", on("n1"))
 		l.now += 10 * second
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		return run.ScheduledAt
 	}
 	for range 20 {
@@ -199,11 +201,11 @@ func TestFirstClockAheadByYears(t *testing.T) {
 	}
 	l.setClock(-tenYears, false)
 	l.next("j")
-	var since []Time
+	var since []model.Time
 	for range 12 {
 		since = append(since, round())
 		for _, at := range since[max(0, len(since)-9):] { // of the ten that are kept
-			if f := l.view().Fire(key("j"), at); f == nil || f.Outcome != OutcomeRan {
+			if f := l.view().Fire(key("j"), at); f == nil || f.Outcome != model.OutcomeRan {
 				t.Fatalf("after %d runs the outcome at %s is %+v", len(since), at, f)
 			}
 		}
@@ -214,20 +216,20 @@ func TestFirstClockAheadByYears(t *testing.T) {
 // TestHistoryOutlivesTheClock: a change of cluster time makes no history old, and none young
 // for ever.
 func TestHistoryOutlivesTheClock(t *testing.T) {
-	atStep(t, func(t *testing.T, l *lab, by Duration) {
+	atStep(t, func(t *testing.T, l *lab, by model.Duration) {
 		l.put(spec("j", 1))
 		run := l.fired("j", on("n1"))
 		l.now += 10 * second
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		l.setClock(by, false)
 		kept := func() bool {
-			l.must(OpPruneHistory, PruneHistory{At: l.now, Jobs: []JobKey{key("j")}})
+			l.must(model.OpPruneHistory, PruneHistory{At: l.now, Jobs: []model.JobKey{key("j")}})
 			return l.view().Run(run.ID) != nil && l.view().Fire(key("j"), run.ScheduledAt) != nil
 		}
 		if !kept() {
 			t.Error("the run is forgotten at once")
 		}
-		l.now = l.now.Add(DefaultHistoryAge + 2*hour)
+		l.now = l.now.Add(model.DefaultHistoryAge + 2*hour)
 		if kept() {
 			t.Error("the run is never forgotten")
 		}
@@ -239,7 +241,7 @@ func TestHistoryOutlivesTheClock(t *testing.T) {
 func TestCommandsOfTheClockBefore(t *testing.T) {
 	l := newLab(t)
 	l.put(spec("j", 0))
-	late := l.encode(OpStartRun, StartRun{At: l.now, ID: "r", Job: key("j")})
+	late := l.encode(model.OpStartRun, StartRun{At: l.now, ID: "r", Job: key("j")})
 	l.setClock(hour, false)
 	l.index++
 	if r := l.store.Apply(&raft.Log{Index: l.index, Type: raft.LogCommand, Data: late}).(Result); !errors.Is(r.Err, ErrClockSet) {
@@ -259,10 +261,10 @@ func TestSetClockRefuses(t *testing.T) {
 	l := newLab(t)
 	l.setClock(hour, false)
 	for want, cmd := range map[error]SetClock{
-		ErrConflict: {At: l.now, Correction: 2 * hour},
-		ErrInvalid:  {At: l.now, Was: hour, Correction: -hour},
+		model.ErrConflict: {At: l.now, Correction: 2 * hour},
+		model.ErrInvalid:  {At: l.now, Was: hour, Correction: -hour},
 	} {
-		if r := l.apply(OpSetClock, cmd); !errors.Is(r.Err, want) {
+		if r := l.apply(model.OpSetClock, cmd); !errors.Is(r.Err, want) {
 			t.Errorf("%+v: %v, want %v", cmd, r.Err, want)
 		}
 	}
@@ -271,22 +273,22 @@ func TestSetClockRefuses(t *testing.T) {
 // TestRestoreAfterTheClockWasSet: what this cluster has decided by a wrong clock says nothing of
 // the jobs that come from a backup.
 func TestRestoreAfterTheClockWasSet(t *testing.T) {
-	atStep(t, func(t *testing.T, l *lab, by Duration) {
+	atStep(t, func(t *testing.T, l *lab, by model.Duration) {
 		old := newLab(t)
 		old.now = l.now.Add(by - hour)
 		old.put(spec("j", 1))
 		for range 20 { // the jobs of the backup are older, by its log, than the change of the clock
-			l.must(OpPruneHistory, PruneHistory{At: l.now})
+			l.must(model.OpPruneHistory, PruneHistory{At: l.now})
 		}
 		l.setClock(by, false)
-		r := l.apply(OpStageBackup, StageBackup{"b", 0, old.backedUp()})
+		r := l.apply(model.OpStageBackup, StageBackup{"b", 0, old.backedUp()})
 		l.took(r.Err)
-		restore := l.encode(OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: RestoreOptions{CatchUp: true}})
+		restore := l.encode(model.OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: model.RestoreOptions{CatchUp: true}})
 		l.setClock(hour, false)
 		if r := l.entry(restore).(Result); !errors.Is(r.Err, ErrClockSet) {
 			t.Errorf("a restore by the clock before: %+v", r)
 		}
-		l.must(OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: RestoreOptions{CatchUp: true}})
+		l.must(model.OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: model.RestoreOptions{CatchUp: true}})
 		l.fired("j", on("n1"))
 	})
 }
@@ -294,7 +296,7 @@ func TestRestoreAfterTheClockWasSet(t *testing.T) {
 // TestRestoreFromAClockAhead: the jobs go on by the time of the new cluster, and what had run by then
 // does not run again.
 func TestRestoreFromAClockAhead(t *testing.T) {
-	for _, ahead := range []Duration{hour, tenYears} {
+	for _, ahead := range []model.Duration{hour, tenYears} {
 		old := newLab(t)
 		old.now = start.Add(3*tenYears/2 + ahead - hour/2)
 		old.node("n1", 1)
@@ -304,7 +306,7 @@ func TestRestoreFromAClockAhead(t *testing.T) {
 		l := newLab(t)
 		l.now = old.now.Add(-ahead)
 		l.node("n1", 1)
-		l.mustRestore(old.backedUp(), RestoreOptions{})
+		l.mustRestore(old.backedUp(), model.RestoreOptions{})
 		l.next("j")
 		l.now += 10 * second
 		run := l.fired("j", on("n1"))
@@ -323,10 +325,10 @@ func TestRestoreOfAClusterThatWasSetBack(t *testing.T) {
 	s := spec("j", 1)
 	s.History.Runs = 1
 	old.put(s)
-	round := func(l *lab) *Run {
+	round := func(l *lab) *model.Run {
 		run := l.fired("j", on("n1"))
 		l.now += 10 * second
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		return run
 	}
 	for range 20 {
@@ -337,7 +339,7 @@ func TestRestoreOfAClusterThatWasSetBack(t *testing.T) {
 	l := newLab(t)
 	l.now = old.now
 	l.node("n1", 1)
-	l.mustRestore(old.backedUp(), RestoreOptions{CatchUp: true})
+	l.mustRestore(old.backedUp(), model.RestoreOptions{CatchUp: true})
 	first := round(l)
 	round(l)
 	if l.view().Fire(key("j"), first.ScheduledAt) == nil {
@@ -352,11 +354,11 @@ func TestSetBackAfterARestore(t *testing.T) {
 	l.now = start.Add(3 * tenYears / 2)
 	l.put(spec("j", 1))
 	var backup bytes.Buffer
-	if err := l.view().WriteBackup(&backup, BackupHeader{CreatedAt: l.now}); err != nil {
+	if err := l.view().WriteBackup(&backup, model.BackupHeader{CreatedAt: l.now}); err != nil {
 		t.Fatal(err)
 	}
-	l.must(OpStageBackup, StageBackup{"b", 0, backup.Bytes()})
-	l.must(OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: RestoreOptions{Force: true}})
+	l.must(model.OpStageBackup, StageBackup{"b", 0, backup.Bytes()})
+	l.must(model.OpRestoreBackup, RestoreBackup{At: l.now, ID: "b", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
 	l.node("n1", 1)
 	l.setClock(-tenYears, false)
 	l.next("j")

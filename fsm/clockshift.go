@@ -7,7 +7,7 @@ import (
 )
 
 // shift moves times that are set.
-func shift(by Duration, times ...*Time) {
+func shift(by model.Duration, times ...*model.Time) {
 	for _, t := range times {
 		if *t != 0 {
 			*t = t.Add(by)
@@ -17,7 +17,7 @@ func shift(by Duration, times ...*Time) {
 
 // shiftTimes moves the times of all that is under way along with cluster time, so that each
 // deadline, pause and wait lasts as long as it would have. Due times stay: they are keys.
-func shiftTimes(c *change, now Time, by Duration) {
+func shiftTimes(c *change, now model.Time, by model.Duration) {
 	for _, r := range slices.Collect(c.AllActiveRuns()) {
 		shiftRun(c, r, now, by)
 	}
@@ -54,7 +54,7 @@ func shiftTimes(c *change, now Time, by Duration) {
 }
 
 // shiftDeliveries moves the times of notifications that wait, and those of receivers and their alerts.
-func shiftDeliveries(c *change, by Duration) {
+func shiftDeliveries(c *change, by model.Duration) {
 	for _, old := range c.pendingNotifications() {
 		n := *old
 		shift(by, &n.FirstTryAt, &n.NextAt, &n.Since)
@@ -75,7 +75,7 @@ func shiftDeliveries(c *change, by Duration) {
 // shiftRun moves the times of a run that has not ended. A fire that is committed ahead starts
 // at the moment at which it would have. One that waits for the end of a blackout goes on
 // waiting for that.
-func shiftRun(c *change, old *Run, now Time, by Duration) {
+func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 	r := *old
 	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt)
 	if r.NotBefore <= now.Add(committedAhead) {
@@ -99,12 +99,14 @@ func shiftRun(c *change, old *Run, now Time, by Duration) {
 	}
 }
 
-func shiftAttempt(a *Attempt, by Duration) { shift(by, &a.ArmedAt, &a.StartedAt, &a.EndedAt) }
+func shiftAttempt(a *model.Attempt, by model.Duration) {
+	shift(by, &a.ArmedAt, &a.StartedAt, &a.EndedAt)
+}
 
 // rewindJobs has every schedule go on from a cluster time that was set back. Only the leader
 // can tell what is due next: a cursor that is rewound stands on that time until it has.
-func rewindJobs(c *change, to Time) {
-	for _, old := range slices.Collect(c.Jobs(JobKey{})) {
+func rewindJobs(c *change, to model.Time) {
+	for _, old := range slices.Collect(c.Jobs(model.JobKey{})) {
 		if max(old.RestoredAt, old.ReleasedAt) >= to { // what is due from now on is not from before the restore, or the release
 			j := *old
 			j.RestoredAt, j.ReleasedAt = min(j.RestoredAt, to-1), min(j.ReleasedAt, to-1)
@@ -118,7 +120,7 @@ func rewindJobs(c *change, to Time) {
 			c.putStats(stats)
 		}
 	}
-	for _, old := range slices.Collect(scan[Cursor](&c.View, tableCursors, indexID, nil)) {
+	for _, old := range slices.Collect(scan[model.Cursor](&c.View, tableCursors, indexID, nil)) {
 		if old.Next != 0 && old.Next <= to {
 			continue // it is behind as it is
 		}
@@ -130,7 +132,7 @@ func rewindJobs(c *change, to Time) {
 
 // forgetFires removes the outcomes of due times after one time, up to another, that are to come again.
 // A row that stands for later ones too goes on standing for those.
-func forgetFires(c *change, key JobKey, after, until Time) {
+func forgetFires(c *change, key model.JobKey, after, until model.Time) {
 	stats := c.statsFor(key)
 	before := stats.Fires
 	for _, f := range slices.Collect(c.Fires(key)) {
@@ -151,7 +153,7 @@ func forgetFires(c *change, key JobKey, after, until Time) {
 }
 
 // findAgain moves a cursor that was rewound to what is due next.
-func findAgain(c *change, cur *Cursor, d *FireDecision) error {
+func findAgain(c *change, cur *model.Cursor, d *FireDecision) error {
 	moved := *cur
 	moved.Next, moved.Rewound = d.Next, false
 	c.putCursor(&moved)
@@ -160,9 +162,9 @@ func findAgain(c *change, cur *Cursor, d *FireDecision) error {
 
 // dropOldFires forgets a job's oldest outcomes until no more than limit are kept. After
 // cluster time was set back, those from before stand behind the newest.
-func dropOldFires(c *change, key JobKey, stats *JobStats, limit int, now Time) {
+func dropOldFires(c *change, key model.JobKey, stats *model.JobStats, limit int, now model.Time) {
 	before := stats.Fires
-	drop := func(fires func(func(*Fire) bool), from, until Time) {
+	drop := func(fires func(func(*model.Fire) bool), from, until model.Time) {
 		for old := range fires {
 			if stats.Fires <= limit || c.exhausted() && stats.Fires < before || old.JobKey() != key || (until != 0 && old.ScheduledAt >= until) {
 				return
@@ -178,7 +180,7 @@ func dropOldFires(c *change, key JobKey, stats *JobStats, limit int, now Time) {
 	if c.AheadOf(key, now) != nil {
 		drop(c.Fires(key), 0, c.Settings().Clock.To)
 		ahead := now.Add(committedAhead)
-		drop(from[Fire](&c.View, tableFires, indexID, fireKey(key, ahead)), ahead, 0)
+		drop(from[model.Fire](&c.View, tableFires, indexID, fireKey(key, ahead)), ahead, 0)
 	}
 	drop(c.Fires(key), 0, 0)
 }

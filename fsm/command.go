@@ -37,13 +37,13 @@ type Batch struct {
 
 // opDef is one row of the dispatch table.
 type opDef struct {
-	op    Opcode
+	op    model.Opcode
 	name  string
 	apply func(c *change, body []byte) (any, error)
 }
 
 // def makes a row: it decodes the body into C, then applies it.
-func def[C any](op Opcode, name string, apply func(*change, *C) (any, error)) opDef {
+func def[C any](op model.Opcode, name string, apply func(*change, *C) (any, error)) opDef {
 	return opDef{op, name, func(c *change, body []byte) (any, error) {
 		var cmd C
 		if err := model.Unmarshal(body, &cmd); err != nil {
@@ -120,8 +120,8 @@ var dispatch = makeDispatch(
 	def(model.OpDateSuccesses, "date_successes", applyDateSuccesses),
 )
 
-func makeDispatch(defs ...opDef) map[Opcode]opDef {
-	m := make(map[Opcode]opDef, len(defs))
+func makeDispatch(defs ...opDef) map[model.Opcode]opDef {
+	m := make(map[model.Opcode]opDef, len(defs))
 	for _, d := range defs {
 		m[d.op] = d
 	}
@@ -129,7 +129,7 @@ func makeDispatch(defs ...opDef) map[Opcode]opDef {
 }
 
 // Encode writes a command as a log entry.
-func Encode(op Opcode, command any) []byte {
+func Encode(op model.Opcode, command any) []byte {
 	entry := make([]byte, envelopeSize)
 	entry[0], entry[1] = envelopeMagic, commandVersion
 	binary.BigEndian.PutUint16(entry[4:], uint16(op))
@@ -138,11 +138,11 @@ func Encode(op Opcode, command any) []byte {
 
 // opened is an entry taken apart.
 type opened struct {
-	op        Opcode
+	op        model.Opcode
 	version   byte
 	ignorable bool
 	stamp     byte
-	actor     *Actor
+	actor     *model.Actor
 	body      []byte
 }
 
@@ -151,7 +151,7 @@ func openEntry(entry []byte) (opened, error) {
 		return opened{}, fmt.Errorf("%w: %d bytes without the envelope", ErrMalformed, len(entry))
 	}
 	e := opened{
-		op:        Opcode(binary.BigEndian.Uint16(entry[4:])),
+		op:        model.Opcode(binary.BigEndian.Uint16(entry[4:])),
 		version:   entry[1],
 		ignorable: entry[2]&flagIgnorable != 0,
 		stamp:     entry[stampAt],

@@ -11,8 +11,8 @@ import (
 
 // DeleteCalendar removes a calendar that no job names.
 type DeleteCalendar struct {
-	At       Time   `codec:"at"`
-	Calendar JobKey `codec:"c"`
+	At       model.Time   `codec:"at"`
+	Calendar model.JobKey `codec:"c"`
 }
 
 func applyApplyDeclared(c *change, cmd *model.ApplyDeclared) (any, error) {
@@ -28,13 +28,13 @@ func applyApplyDeclared(c *change, cmd *model.ApplyDeclared) (any, error) {
 		if !r.Changed || r.Created {
 			continue
 		}
-		for version := range c.JobsOfCalendar(JobKey{Namespace: r.Namespace, Name: r.Name}) {
+		for version := range c.JobsOfCalendar(model.JobKey{Namespace: r.Namespace, Name: r.Name}) {
 			if err := c.checkCalendars(version.Spec()); err != nil { // it was applied since the leader looked
 				return nil, fmt.Errorf("job %s: %w", version.JobKey(), err)
 			}
 		}
 	}
-	result, _ := answer.(ApplyResult)
+	result, _ := answer.(model.ApplyResult)
 	result.Declared = results
 	return result, nil
 }
@@ -50,7 +50,7 @@ func putDeclared(c *change, cmd *model.ApplyDeclared) ([]model.DeclaredResult, e
 			return nil, fmt.Errorf("%s: %w", r, err)
 		}
 		if slices.Contains(results[:i], r) {
-			return nil, fmt.Errorf("%w: %s: twice in one request", ErrInvalid, r)
+			return nil, fmt.Errorf("%w: %s: twice in one request", model.ErrInvalid, r)
 		}
 	}
 	for i := range cmd.Calendars {
@@ -74,7 +74,7 @@ func putDeclared(c *change, cmd *model.ApplyDeclared) ([]model.DeclaredResult, e
 }
 
 var errTooManyDeclared = fmt.Errorf("%w: a cluster has at most %d calendars, and defaults for %d namespaces",
-	ErrInvalid, model.MaxCalendars, model.MaxNamespaceDefaults)
+	model.ErrInvalid, model.MaxCalendars, model.MaxNamespaceDefaults)
 
 // declaredIn names the calendars and the defaults of a command.
 func declaredIn(cmd *model.ApplyDeclared) (all []model.DeclaredResult) {
@@ -107,15 +107,15 @@ func putDefaults(c *change, row *model.NamespaceDefaults, r *model.DeclaredResul
 func sameEncoding[T any](a, b *T) bool { return bytes.Equal(model.Marshal(a), model.Marshal(b)) }
 
 // checkCalendars refuses a job whose copy of a calendar is not the calendar.
-func (v *View) checkCalendars(spec *JobSpec) error {
+func (v *View) checkCalendars(spec *model.JobSpec) error {
 	for i := range spec.Schedules {
 		s := &spec.Schedules[i]
 		if s.OnlyOn == "" {
 			continue
 		}
-		key := JobKey{Namespace: spec.Namespace, Name: s.CalendarName()}
+		key := model.JobKey{Namespace: spec.Namespace, Name: s.CalendarName()}
 		if calendar := v.Calendar(key); calendar == nil || !sameEncoding(calendar, s.Calendar) {
-			return fmt.Errorf("%w: it and its calendar %s were changed at the same time: repeat the request", ErrConflict, key)
+			return fmt.Errorf("%w: it and its calendar %s were changed at the same time: repeat the request", model.ErrConflict, key)
 		}
 	}
 	return nil
@@ -124,21 +124,21 @@ func (v *View) checkCalendars(spec *JobSpec) error {
 func applyDeleteCalendar(c *change, cmd *DeleteCalendar) (any, error) {
 	calendar := c.Calendar(cmd.Calendar)
 	if calendar == nil {
-		return nil, fmt.Errorf("calendar %s: %w", cmd.Calendar, ErrNotFound)
+		return nil, fmt.Errorf("calendar %s: %w", cmd.Calendar, model.ErrNotFound)
 	}
 	var users []string
 	for version := range c.JobsOfCalendar(cmd.Calendar) {
 		users = append(users, version.Name)
 	}
 	if len(users) > 0 {
-		return nil, fmt.Errorf("%w: calendar %s is named by the jobs %s: change or delete them first", ErrConflict, cmd.Calendar, few(users))
+		return nil, fmt.Errorf("%w: calendar %s is named by the jobs %s: change or delete them first", model.ErrConflict, cmd.Calendar, few(users))
 	}
 	c.remove(tableCalendars, calendar)
 	return nil, nil
 }
 
 // Calendar returns a calendar, or nil.
-func (v *View) Calendar(key JobKey) *model.WorkCalendar {
+func (v *View) Calendar(key model.JobKey) *model.WorkCalendar {
 	return get[model.WorkCalendar](v, tableCalendars, jobKey(key))
 }
 
@@ -149,10 +149,10 @@ func (v *View) Calendars() iter.Seq[*model.WorkCalendar] {
 
 // JobsOfCalendar yields the current version of each job that names a calendar and is not being deleted. It looks at
 // every job of the namespace, and decodes few others.
-func (v *View) JobsOfCalendar(key JobKey) iter.Seq[*JobVersion] {
-	names := func(s Schedule) bool { return s.CalendarName() == key.Name }
-	return func(yield func(*JobVersion) bool) {
-		for job := range scan[Job](v, tableJobs, indexID, text(key.Namespace)) {
+func (v *View) JobsOfCalendar(key model.JobKey) iter.Seq[*model.JobVersion] {
+	names := func(s model.Schedule) bool { return s.CalendarName() == key.Name }
+	return func(yield func(*model.JobVersion) bool) {
+		for job := range scan[model.Job](v, tableJobs, indexID, text(key.Namespace)) {
 			version := v.Version(job.Key(), job.Version)
 			if !job.Deleting && version.Mentions(key.Name+".") && slices.ContainsFunc(version.Spec().Schedules, names) && !yield(version) {
 				return

@@ -8,27 +8,27 @@ import (
 )
 
 func calendar(name string, holidays ...string) model.WorkCalendar {
-	c := model.WorkCalendar{Namespace: DefaultNamespace, Name: name}
+	c := model.WorkCalendar{Namespace: model.DefaultNamespace, Name: name}
 	for _, day := range holidays {
 		c.Holidays = append(c.Holidays, model.DaySpan{From: day})
 	}
 	return c
 }
 
-func onWorkdays(name string, c model.WorkCalendar) PutJob {
+func onWorkdays(name string, c model.WorkCalendar) model.PutJob {
 	s := spec(name, 1)
 	s.Schedules[0].OnlyOn, s.Schedules[0].Calendar = c.Name+".workdays", &c
-	return PutJob{Spec: s}
+	return model.PutJob{Spec: s}
 }
 
 // declaring returns the command that applies calendars and jobs.
-func (l *lab) declaring(calendars []model.WorkCalendar, jobs ...PutJob) model.ApplyDeclared {
+func (l *lab) declaring(calendars []model.WorkCalendar, jobs ...model.PutJob) model.ApplyDeclared {
 	for i := range jobs {
 		for range jobs[i].Spec.Schedules {
 			jobs[i].Next = append(jobs[i].Next, l.now+10*second)
 		}
 	}
-	return model.ApplyDeclared{Calendars: calendars, Rest: model.ApplyReceivers{File: ApplyFile{PutJobs: PutJobs{At: l.now, Jobs: jobs}}}}
+	return model.ApplyDeclared{Calendars: calendars, Rest: model.ApplyReceivers{File: model.ApplyFile{PutJobs: model.PutJobs{At: l.now, Jobs: jobs}}}}
 }
 
 // TestCopiesOfACalendarStayEqual: two applies that cross must not leave a job with days that its calendar has no more.
@@ -43,7 +43,7 @@ func TestCopiesOfACalendarStayEqual(t *testing.T) {
 		"its calendar is gone": l.apply(model.OpApplyDeclared, l.declaring(nil, onWorkdays("c", calendar("de")))),
 		"one in use is to go":  l.apply(model.OpDeleteCalendar, DeleteCalendar{l.now, key("cn")}),
 	} {
-		if !errors.Is(r.Err, ErrConflict) {
+		if !errors.Is(r.Err, model.ErrConflict) {
 			t.Errorf("%s: %v", name, r.Err)
 		}
 	}
@@ -51,7 +51,7 @@ func TestCopiesOfACalendarStayEqual(t *testing.T) {
 		t.Error("a refusal has changed the state")
 	}
 	l.must(model.OpApplyDeclared, l.declaring([]model.WorkCalendar{now}, onWorkdays("a", now), onWorkdays("b", now)))
-	l.must(OpDeleteJob, DeleteJob{l.now, key("a")})
+	l.must(model.OpDeleteJob, DeleteJob{l.now, key("a")})
 	l.put(spec("b", 1))
 	l.must(model.OpDeleteCalendar, DeleteCalendar{l.now, key("cn")})
 }
@@ -63,7 +63,7 @@ func TestEmptyDefaultsHaveNoRow(t *testing.T) {
 		created, changed, there bool
 	}{{"", false, false, false}, {"a", true, true, true}, {"a", false, false, true}, {"b", false, true, true}, {"", false, true, false}} {
 		cmd := model.ApplyDeclared{Defaults: []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: step.user}}}}
-		r := l.must(model.OpApplyDeclared, cmd).(ApplyResult).Declared[0]
+		r := l.must(model.OpApplyDeclared, cmd).(model.ApplyResult).Declared[0]
 		if r.Created != step.created || r.Changed != step.changed || (l.view().Defaults("web") != nil) != step.there {
 			t.Errorf("step %d: %+v, and the row is %+v", i, r, l.view().Defaults("web"))
 		}

@@ -11,14 +11,14 @@ import (
 // Until then its name is not free ([ErrDeleting]): removed at once, a node could still
 // start or report what no row accounts for.
 type DeleteJob struct {
-	At  Time   `codec:"at"`
-	Job JobKey `codec:"j"`
+	At  model.Time   `codec:"at"`
+	Job model.JobKey `codec:"j"`
 }
 
 func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 	old := c.Job(cmd.Job)
 	if old == nil {
-		return nil, fmt.Errorf("job %s: %w", cmd.Job, ErrNotFound)
+		return nil, fmt.Errorf("job %s: %w", cmd.Job, model.ErrNotFound)
 	}
 	if old.Deleting {
 		return nil, nil
@@ -44,7 +44,7 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 }
 
 // DeletedJob returns what is left of a job that was deleted and not applied again, or nil.
-func (v *View) DeletedJob(k JobKey) *model.DeletedJob {
+func (v *View) DeletedJob(k model.JobKey) *model.DeletedJob {
 	return get[model.DeletedJob](v, tableDeleted, jobKey(k))
 }
 
@@ -54,7 +54,7 @@ func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
 }
 
 // removeJob removes a job that is being deleted and has no active run. Its outcomes and versions stay.
-func removeJob(c *change, job *Job) {
+func removeJob(c *change, job *model.Job) {
 	key := job.Key()
 	version := c.Version(key, job.Version)
 	putFollows(c, key, version.Spec(), nil)
@@ -75,9 +75,9 @@ func removeJob(c *change, job *Job) {
 	}
 	cancelBackfills(c, key)
 	old := c.statsFor(key)
-	stats := &JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
+	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
 	for f := range c.FiresFrom(key, job.DeletedAt+1) {
-		if f.StartedAt == 0 && f.Reason != ReasonLost && f.ScheduledAt < job.DeletedAt.Add(committedAhead) {
+		if f.StartedAt == 0 && f.Reason != model.ReasonLost && f.ScheduledAt < job.DeletedAt.Add(committedAhead) {
 			c.deleteFire(f) // committed ahead, and never due
 			stats.Fires--
 		}
@@ -90,7 +90,7 @@ func removeJob(c *change, job *Job) {
 }
 
 // reviveJob gives a new job the history of a deleted one of its name, and returns the last version of that.
-func reviveJob(c *change, key JobKey, at Time) uint64 {
+func reviveJob(c *change, key model.JobKey, at model.Time) uint64 {
 	deleted := c.DeletedJob(key)
 	if deleted == nil {
 		return 0
@@ -105,7 +105,7 @@ func reviveJob(c *change, key JobKey, at Time) uint64 {
 }
 
 // forgetJob removes the history of a job that is gone.
-func forgetJob(c *change, key JobKey) {
+func forgetJob(c *change, key model.JobKey) {
 	for f := range c.Fires(key) {
 		c.deleteFire(f)
 	}

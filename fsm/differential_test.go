@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // logEntry is one index of a random log, with all the commands applied at it.
@@ -21,20 +23,20 @@ type history struct {
 	t        *testing.T
 	outcomes map[string]string
 	attempts map[string]string
-	last     map[string]Attempt
-	ends     map[string]RunState
+	last     map[string]model.Attempt
+	ends     map[string]model.RunState
 	events   map[string]uint64
 	used     map[string]int // of each pool, and of each task's max_parallel
 }
 
 func newHistory(t *testing.T) *history {
-	return &history{t, map[string]string{}, map[string]string{}, map[string]Attempt{}, map[string]RunState{}, map[string]uint64{}, map[string]int{}}
+	return &history{t, map[string]string{}, map[string]string{}, map[string]model.Attempt{}, map[string]model.RunState{}, map[string]uint64{}, map[string]int{}}
 }
 
 func (h *history) see(v *View) {
 	h.t.Helper()
-	for f := range scan[Fire](v, tableFires, indexID, nil) {
-		job := v.Job(JobKey{Namespace: f.Namespace, Name: f.Job})
+	for f := range scan[model.Fire](v, tableFires, indexID, nil) {
+		job := v.Job(model.JobKey{Namespace: f.Namespace, Name: f.Job})
 		if job == nil || f.Outcome == "" {
 			continue
 		}
@@ -45,7 +47,7 @@ func (h *history) see(v *View) {
 		}
 		h.outcomes[k] = outcome
 	}
-	for s := range scan[Shard](v, tableShards, indexID, nil) {
+	for s := range scan[model.Shard](v, tableShards, indexID, nil) {
 		h.shard(v, s)
 	}
 	for n := range v.Notifications(0) {
@@ -74,7 +76,7 @@ func (h *history) see(v *View) {
 }
 
 // parallel: the shards that are let in never grow beyond max_parallel. They may be more after it was lowered.
-func (h *history) parallel(v *View, r *Run) {
+func (h *history) parallel(v *View, r *model.Run) {
 	h.t.Helper()
 	for rt := range v.Tasks(r.ID) {
 		id, admitted := fmt.Sprint(r.CreateIndex, r.ID, "/", rt.Name), rt.Live-len(rt.Deferred)
@@ -87,7 +89,7 @@ func (h *history) parallel(v *View, r *Run) {
 
 // shard: an attempt's number belongs to one node and fence for ever; numbers and
 // fences only grow.
-func (h *history) shard(v *View, s *Shard) {
+func (h *history) shard(v *View, s *model.Shard) {
 	h.t.Helper()
 	// A manual run's ID may come again once its first run is forgotten.
 	id := fmt.Sprintf("%d/%s/%s/%d", v.Run(s.RunID).CreateIndex, s.RunID, s.Task, s.Index)
@@ -97,7 +99,7 @@ func (h *history) shard(v *View, s *Shard) {
 		h.t.Errorf("index %d: %s went from attempt %d to %d", v.index, id, old.Number, a.Number)
 	}
 	if a.Node == "" {
-		h.last[id] = Attempt{Number: a.Number, Fence: old.Fence}
+		h.last[id] = model.Attempt{Number: a.Number, Fence: old.Fence}
 		return
 	}
 	if a.Number > old.Number && a.Fence <= old.Fence {
@@ -114,7 +116,7 @@ func (h *history) shard(v *View, s *Shard) {
 
 // coverage counts what the log did to shards, over all seeds.
 type coverage struct {
-	ops    map[Opcode]int
+	ops    map[model.Opcode]int
 	events map[string]int
 }
 
@@ -122,7 +124,7 @@ type coverage struct {
 func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry, *lab) {
 	l := newLab(t)
 	var entries []logEntry
-	write := func(op Opcode, command any) {
+	write := func(op model.Opcode, command any) {
 		l.index++ // the log begins with the nodes
 		data := l.encode(op, command)
 		entries = append(entries, logEntry{l.index, [][]byte{data}})
@@ -133,7 +135,7 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 		}
 	}
 	for _, n := range authorNodes {
-		write(OpRegisterNode, RegisterNode{l.now, Node{ID: n, Name: n, Incarnation: 1, Capacity: 100}})
+		write(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: n, Name: n, Incarnation: 1, Capacity: 100}})
 	}
 	a := &author{lab: l, rng: newAuthor(newLab(t), seed).rng, counts: cover.events}
 	h := newHistory(t)
@@ -144,7 +146,7 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 			op, command = a.undrawn(cover.ops, op, command)
 		}
 		cover.ops[op]++
-		l.actor = []*Actor{nil, {Kind: ActorAnonymous, Address: "127.0.0.1", At: l.now}, {Kind: ActorToken, Name: "ci", At: l.now}}[i%3]
+		l.actor = []*model.Actor{nil, {Kind: model.ActorAnonymous, Address: "127.0.0.1", At: l.now}, {Kind: model.ActorToken, Name: "ci", At: l.now}}[i%3]
 		if last := &entries[len(entries)-1]; a.rng.IntN(3) == 0 && len(last.commands) < 8 {
 			data := l.encode(op, command) // one more at the same index
 			last.commands = append(last.commands, data)
@@ -190,7 +192,7 @@ func digestOf(t testing.TB, v *View) string {
 func (e *logEntry) asBatch() *raft.Log {
 	data := e.commands[0]
 	if len(e.commands) > 1 {
-		data = Encode(OpBatch, Batch{e.commands})
+		data = Encode(model.OpBatch, Batch{e.commands})
 	}
 	return &raft.Log{Index: e.index, Type: raft.LogCommand, Data: data}
 }
@@ -204,7 +206,7 @@ func TestDifferential(t *testing.T) {
 	if testing.Short() || slow {
 		seeds, steps = 1, 1500
 	}
-	cover := &coverage{map[Opcode]int{OpBatch: 1, OpRestoreBackup: 1}, map[string]int{}} // see TestRestoreRandomStates
+	cover := &coverage{map[model.Opcode]int{model.OpBatch: 1, model.OpRestoreBackup: 1}, map[string]int{}} // see TestRestoreRandomStates
 	for seed := range seeds {
 		entries, straight := writeLog(t, uint64(seed), steps, cover)
 		batched := newLab(t)

@@ -26,9 +26,9 @@ const (
 // DisplaceShards takes attempts from a node that cannot speak for itself, or
 // decides fires that no node holds.
 type DisplaceShards struct {
-	At    Time         `codec:"at"`
-	Kind  DisplaceKind `codec:"k"`
-	Items []AttemptRef `codec:"i"`
+	At    model.Time         `codec:"at"`
+	Kind  DisplaceKind       `codec:"k"`
+	Items []model.AttemptRef `codec:"i"`
 	// Reason is for people: "node n2 silent since ...".
 	Reason string `codec:"r,omitempty"`
 }
@@ -38,7 +38,7 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 	for i, ref := range cmd.Items {
 		s := c.Shard(ref.RunID, ref.Task, ref.Shard)
 		if s == nil || s.Current.Number != ref.Attempt {
-			results[i] = ErrStale
+			results[i] = model.ErrStale
 			continue
 		}
 		if (cmd.Kind == DisplaceMove || cmd.Kind == DisplaceLose) && s.State.Held() && !c.Run(s.RunID).Cause.Is(model.CauseDiskFull) {
@@ -48,15 +48,15 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 		case DisplaceMove:
 			results[i] = releaseAttempt(c, s, cmd.At)
 		case DisplaceLose:
-			results[i] = loseAttempt(c, s, AttemptLost, cmd.Reason, cmd.At)
+			results[i] = loseAttempt(c, s, model.AttemptLost, cmd.Reason, cmd.At)
 		case DisplaceSkip:
-			results[i] = skipPending(c, s, ReasonOverlap, cmd.At)
+			results[i] = skipPending(c, s, model.ReasonOverlap, cmd.At)
 		case DisplaceMiss:
-			results[i] = skipPending(c, s, ReasonMissed, cmd.At)
+			results[i] = skipPending(c, s, model.ReasonMissed, cmd.At)
 		case DisplaceStrand:
 			results[i] = strand(c, s, cmd.Reason, cmd.At)
 		default:
-			results[i] = fmt.Errorf("%w: displacement %q", ErrInvalid, cmd.Kind)
+			results[i] = fmt.Errorf("%w: displacement %q", model.ErrInvalid, cmd.Kind)
 		}
 	}
 	return results, nil
@@ -64,41 +64,41 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 
 // releaseAttempt handles an attempt that has not started and never will: its
 // shard returns to pending, unless what asked it back wants something else.
-func releaseAttempt(c *change, old *Shard, at Time) error {
-	if old.State != ShardArmed && old.State != ShardRetracting {
-		return ErrStale
+func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
+	if old.State != model.ShardArmed && old.State != model.ShardRetracting {
+		return model.ErrStale
 	}
 	s := *old
-	s.Current.Outcome = AttemptNever
+	s.Current.Outcome = model.AttemptNever
 	unstarted(c, &s, "", at)
 	return nil
 }
 
 // unstarted ends the current attempt of a held shard, of which nothing has run. reason is why the shard is pending again.
-func unstarted(c *change, held *Shard, reason string, at Time) {
+func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	s := *held
 	why := s.Why
 	s.Current.EndedAt = at
 	endAttempt(&s)
-	s.State, s.Why, s.Reason = ShardPending, "", reason
+	s.State, s.Why, s.Reason = model.ShardPending, "", reason
 	run := c.Run(s.RunID)
 	requeue(c, &s)
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
-		finishShard(c, &s, ShardCancelled, "", at)
+		finishShard(c, &s, model.ShardCancelled, "", at)
 		return
 	}
 	if run.Opened {
 		return
 	}
 	switch why {
-	case WhyPause:
-		dropUnstarted(c, run, &s, ReasonPaused, at)
-	case WhyVersion:
+	case model.WhyPause:
+		dropUnstarted(c, run, &s, model.ReasonPaused, at)
+	case model.WhyVersion:
 		withdrawRun(c, run, &s, at)
-	case WhyReplace:
-		dropUnstarted(c, run, &s, ReasonOverlap, at)
-	case WhyManual:
+	case model.WhyReplace:
+		dropUnstarted(c, run, &s, model.ReasonOverlap, at)
+	case model.WhyManual:
 		yieldToManual(c, run, at)
 	default:
 		if c.supports(model.FeatureDeferredFollowers) {
@@ -110,18 +110,18 @@ func unstarted(c *change, held *Shard, reason string, at Time) {
 
 // loseAttempt handles an attempt that ran or may have run and runs no more. A
 // loss is not the job's fault: the shard is tried again.
-func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
+func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.Time) error {
 	if !old.State.Held() {
-		return ErrStale
+		return model.ErrStale
 	}
 	s := *old
 	why := s.Why
-	if s.State == ShardRetracting {
+	if s.State == model.ShardRetracting {
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
-	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, MaxErrorText)
+	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
 	s.Maybe = true
-	gone, drained := "its node was lost", s.State == ShardRunning && why == WhyDrain
+	gone, drained := "its node was lost", s.State == model.ShardRunning && why == model.WhyDrain
 	if drained {
 		gone = "its node was drained"
 	} else {
@@ -129,11 +129,11 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	}
 	run := c.Run(s.RunID)
 	job := c.Job(s.JobKey())
-	if !run.Cancelling && !(drained && outcome == AttemptKilled) { // that was asked for
-		notifyAttempt(c, EventLost, &s, &s.Current, reason, at)
+	if !run.Cancelling && !(drained && outcome == model.AttemptKilled) { // that was asked for
+		notifyAttempt(c, model.EventLost, &s, &s.Current, reason, at)
 	}
 	paused := job != nil && job.Paused && !(c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand())
-	stop := job == nil || paused || why == WhyPause || why == WhyVersion || why == WhyReplace
+	stop := job == nil || paused || why == model.WhyPause || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip
 	// The next boot has a run of its own. A gate is needed for the shards of the other nodes.
@@ -141,54 +141,54 @@ func loseAttempt(c *change, old *Shard, outcome, reason string, at Time) error {
 	switch {
 	case run.Cancelling:
 		c.putShard(&s)
-		finishShard(c, &s, ShardCancelled, "", at)
+		finishShard(c, &s, model.ShardCancelled, "", at)
 	case s.Losses > maxLosses && run.Opened:
 		c.putShard(&s)
-		finishShard(c, &s, ShardFailed, fmt.Sprintf("lost its process %d times", s.Losses), at)
+		finishShard(c, &s, model.ShardFailed, fmt.Sprintf("lost its process %d times", s.Losses), at)
 	case run.Opened && skips:
 		c.putShard(&s)
 		finishShard(c, &s, model.ShardSkipped, gone, at)
 	case run.Opened && !restarts:
 		c.putShard(&s)
-		finishShard(c, &s, ShardFailed, gone, at)
+		finishShard(c, &s, model.ShardFailed, gone, at)
 	case !run.Opened && (stop || s.Losses > maxLosses || !restarts):
 		c.putShard(&s)
 		dropUnstarted(c, run, &s, "", at)
 	default:
 		endAttempt(&s)
-		s.State, s.Why, s.Reason = ShardPending, "", ""
+		s.State, s.Why, s.Reason = model.ShardPending, "", ""
 		requeue(c, &s)
 	}
 	return nil
 }
 
 // skipPending is the leader's decision on a gate that sits on no node.
-func skipPending(c *change, s *Shard, reason string, at Time) error {
+func skipPending(c *change, s *model.Shard, reason string, at model.Time) error {
 	run := c.Run(s.RunID)
-	if s.State != ShardPending || run.Opened || s.Maybe || s.Task != run.Gate || s.Index != 0 {
-		return ErrStale
+	if s.State != model.ShardPending || run.Opened || s.Maybe || s.Task != run.Gate || s.Index != 0 {
+		return model.ErrStale
 	}
 	skipRun(c, run, reason, at)
 	return nil
 }
 
 // strand gives up a shard that waits for a node of its own that has gone.
-func strand(c *change, s *Shard, reason string, at Time) error {
-	if s.State != ShardPending || s.NodeID == "" || s.Deferred {
-		return ErrStale
+func strand(c *change, s *model.Shard, reason string, at model.Time) error {
+	if s.State != model.ShardPending || s.NodeID == "" || s.Deferred {
+		return model.ErrStale
 	}
 	run := c.Run(s.RunID)
-	if run.State == RunPending && !s.Maybe && !c.isReady(run.Origin) {
+	if run.State == model.RunPending && !s.Maybe && !c.isReady(run.Origin) {
 		triggerAgain(c, run, "") // if the node comes back
 	}
-	reason = c.clip(reason, MaxErrorText)
+	reason = c.clip(reason, model.MaxErrorText)
 	switch t := c.taskOf(run, s.Task); {
 	case run.Origin != "" && !run.Opened:
 		failGate(c, run, s, reason, at)
 	case t.Shards.ForEachNode() && c.supports(model.FeatureAbsentNodes):
 		leaveNode(c, s, t, reason, at)
 	default:
-		finishShard(c, s, ShardFailed, reason, at)
+		finishShard(c, s, model.ShardFailed, reason, at)
 	}
 	return nil
 }
@@ -197,8 +197,8 @@ func strand(c *change, s *Shard, reason string, at Time) error {
 // has cut its power (rule 31). What it held need not be waited for.
 type ConfirmDead struct {
 	// At is when the machine was surely off, by the latest that cluster time can have been.
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 	// Life is the incarnation that the node had before: it may have been started again since.
 	Life uint64 `codec:"li"`
 	By   string `codec:"by"`
@@ -207,20 +207,20 @@ type ConfirmDead struct {
 func applyConfirmDead(c *change, cmd *ConfirmDead) (any, error) {
 	old := c.Node(cmd.ID)
 	if old == nil {
-		return nil, fmt.Errorf("node %s: %w", cmd.ID, ErrNotFound)
+		return nil, fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if cmd.Life <= old.DeadLife {
 		return nil, nil // it is known
 	}
 	n := *old
-	n.DeadLife, n.DeadAt, n.DeadBy = cmd.Life, cmd.At, model.Clip(cmd.By, MaxStatusBy)
+	n.DeadLife, n.DeadAt, n.DeadBy = cmd.Life, cmd.At, model.Clip(cmd.By, model.MaxStatusBy)
 	c.putNode(&n)
 	return nil, nil
 }
 
 // LatestLife returns the latest incarnation that a node is known to have had, by its row or by what
 // it holds.
-func (v *View) LatestLife(n *Node) uint64 {
+func (v *View) LatestLife(n *model.Node) uint64 {
 	life := n.Incarnation
 	for s := range v.HeldBy(n.ID) {
 		life = max(life, s.Current.Incarnation)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // draft is what the commands of one entry have written and the database does not
@@ -25,7 +26,7 @@ type draft struct {
 	// marked: the state after the entry is one to be compared, see CheckState.
 	marked bool
 	// audit has the rows that the entry adds to it.
-	audit []*AuditRow
+	audit []*model.AuditRow
 }
 
 // draftTable is the part of a draft that belongs to one table.

@@ -20,12 +20,12 @@ import (
 type draftModel struct {
 	st      *state
 	c       *change
-	now     map[string]*Run // as the command at work sees it
-	settled map[string]*Run // without what that command wrote
+	now     map[string]*model.Run // as the command at work sees it
+	settled map[string]*model.Run // without what that command wrote
 }
 
 func newDraftModel() *draftModel {
-	m := &draftModel{st: newState(), now: map[string]*Run{}, settled: map[string]*Run{}}
+	m := &draftModel{st: newState(), now: map[string]*model.Run{}, settled: map[string]*model.Run{}}
 	m.begin()
 	return m
 }
@@ -41,12 +41,12 @@ func (m *draftModel) commit() {
 
 // drawRun draws one of a few runs, so that most are written more than once, in a
 // state that moves it in and out of indexes. Two jobs share a namespace.
-func drawRun(t *rapid.T) *Run {
+func drawRun(t *rapid.T) *model.Run {
 	n := rapid.IntRange(0, 9).Draw(t, "run")
-	return &Run{
+	return &model.Run{
 		ID: fmt.Sprint("r", n), Namespace: "ns", Job: fmt.Sprint("job", n%2), CreateIndex: uint64(9 - n),
-		State:    rapid.SampledFrom([]RunState{RunPending, RunRunning, RunSucceeded}).Draw(t, "state"),
-		Deadline: Time(rapid.IntRange(0, 3).Draw(t, "deadline")),
+		State:    rapid.SampledFrom([]model.RunState{model.RunPending, model.RunRunning, model.RunSucceeded}).Draw(t, "state"),
+		Deadline: model.Time(rapid.IntRange(0, 3).Draw(t, "deadline")),
 		Reason:   rapid.StringN(0, 3, 3).Draw(t, "reason"),
 	}
 }
@@ -93,7 +93,7 @@ func TestRowsOfAnEntryFillTheTrees(t *testing.T) {
 	const rows = 20_000
 	m := newDraftModel()
 	for i := range rows {
-		m.c.put(tableRuns, &Run{ID: fmt.Sprintf("r%06d", i), Namespace: "ns", Job: "job", CreateIndex: uint64(i), State: RunRunning})
+		m.c.put(tableRuns, &model.Run{ID: fmt.Sprintf("r%06d", i), Namespace: "ns", Job: "job", CreateIndex: uint64(i), State: model.RunRunning})
 	}
 	m.commit()
 	written := live()
@@ -116,7 +116,7 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 	}
 	for _, s := range []struct {
 		name   string
-		got    iter.Seq[*Run]
+		got    iter.Seq[*model.Run]
 		index  string
 		prefix []byte
 	}{
@@ -124,13 +124,13 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 		{"after", v.AllRuns("r4"), indexID, nil},
 		{"active", v.AllActiveRuns(), byActive, nil},
 		{"deadlines", v.Deadlines(), byDeadline, nil},
-		{"job0", v.Runs(JobKey{Namespace: "ns", Name: "job0"}), byJob, jobKey(JobKey{Namespace: "ns", Name: "job0"})},
-		{"job1", v.Runs(JobKey{Namespace: "ns", Name: "job1"}), byJob, jobKey(JobKey{Namespace: "ns", Name: "job1"})},
-		{"active of job1", v.ActiveRuns(JobKey{Namespace: "ns", Name: "job1"}), byActive, jobKey(JobKey{Namespace: "ns", Name: "job1"})},
+		{"job0", v.Runs(model.JobKey{Namespace: "ns", Name: "job0"}), byJob, jobKey(model.JobKey{Namespace: "ns", Name: "job0"})},
+		{"job1", v.Runs(model.JobKey{Namespace: "ns", Name: "job1"}), byJob, jobKey(model.JobKey{Namespace: "ns", Name: "job1"})},
+		{"active of job1", v.ActiveRuns(model.JobKey{Namespace: "ns", Name: "job1"}), byActive, jobKey(model.JobKey{Namespace: "ns", Name: "job1"})},
 	} {
 		want := m.scan(s.index, s.prefix)
 		if s.name == "after" {
-			want = slices.DeleteFunc(want, func(r *Run) bool { return r.ID <= "r4" })
+			want = slices.DeleteFunc(want, func(r *model.Run) bool { return r.ID <= "r4" })
 		}
 		if got := slices.Collect(s.got); !slices.Equal(want, got) {
 			t.Fatalf("%s (-want +got):\n%s", s.name, cmp.Diff(want, got))
@@ -139,7 +139,7 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 }
 
 // scan returns what an index should yield.
-func (m *draftModel) scan(index string, prefix []byte) []*Run {
+func (m *draftModel) scan(index string, prefix []byte) []*model.Run {
 	runs := m.st.draft.tables[tableRuns]
 	var found []keyed
 	for _, r := range m.now {
@@ -148,9 +148,9 @@ func (m *draftModel) scan(index string, prefix []byte) []*Run {
 		}
 	}
 	slices.SortFunc(found, func(a, b keyed) int { return bytes.Compare(a.key, b.key) })
-	var out []*Run
+	var out []*model.Run
 	for _, f := range found {
-		out = append(out, f.obj.(*Run))
+		out = append(out, f.obj.(*model.Run))
 	}
 	return out
 }
@@ -159,28 +159,28 @@ func (m *draftModel) scan(index string, prefix []byte) []*Run {
 // it yields, be it of the database or of the draft.
 func TestScanSeesItsBeginning(t *testing.T) {
 	m := newDraftModel()
-	run := func(n int, state RunState) *Run {
-		return &Run{ID: fmt.Sprint("r", n), Namespace: "ns", Job: "j", CreateIndex: uint64(n), State: state}
+	run := func(n int, state model.RunState) *model.Run {
+		return &model.Run{ID: fmt.Sprint("r", n), Namespace: "ns", Job: "j", CreateIndex: uint64(n), State: state}
 	}
 	for n := range 6 {
-		m.c.put(tableRuns, run(n, RunRunning))
+		m.c.put(tableRuns, run(n, model.RunRunning))
 	}
 	m.st.draft.keep()
 	m.commit()
 	m.begin()
-	m.c.put(tableRuns, run(1, RunPending))
+	m.c.put(tableRuns, run(1, model.RunPending))
 	var seen []string
-	for r := range m.c.ActiveRuns(JobKey{Namespace: "ns", Name: "j"}) {
+	for r := range m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"}) {
 		seen = append(seen, r.ID+" "+string(r.State))
 		for n := range 8 {
-			m.c.put(tableRuns, run(n, RunSucceeded))
+			m.c.put(tableRuns, run(n, model.RunSucceeded))
 		}
 	}
 	want := []string{"r0 running", "r1 pending", "r2 running", "r3 running", "r4 running", "r5 running"}
 	if diff := cmp.Diff(want, seen); diff != "" {
 		t.Errorf("the scan saw (-want +got):\n%s", diff)
 	}
-	if m.c.hasActiveRuns(JobKey{Namespace: "ns", Name: "j"}) {
+	if m.c.hasActiveRuns(model.JobKey{Namespace: "ns", Name: "j"}) {
 		t.Error("a scan that begins afterwards does not see what was written")
 	}
 }
@@ -189,16 +189,16 @@ func TestScanSeesItsBeginning(t *testing.T) {
 // if the keys of its indexes begin with the family.
 func TestFamiliesLeadTheirIndexes(t *testing.T) {
 	objects := map[table]any{
-		tableVersions:  &JobVersion{Namespace: "ns", Name: "j", Version: 3},
-		tableCursors:   &Cursor{Namespace: "ns", Job: "j", Schedule: 2},
-		tableFires:     &Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
-		tableRuns:      &Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: RunPending, Overlap: OverlapAllow},
-		tableTasks:     &RunTask{RunID: "r", Name: "t"},
-		tableShards:    &Shard{RunID: "r", Task: "t", Index: 1},
+		tableVersions:  &model.JobVersion{Namespace: "ns", Name: "j", Version: 3},
+		tableCursors:   &model.Cursor{Namespace: "ns", Job: "j", Schedule: 2},
+		tableFires:     &model.Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
+		tableRuns:      &model.Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: model.RunPending, Overlap: model.OverlapAllow},
+		tableTasks:     &model.RunTask{RunID: "r", Name: "t"},
+		tableShards:    &model.Shard{RunID: "r", Task: "t", Index: 1},
 		tableBackfills: &model.Backfill{Namespace: "ns", Job: "j", Time: 5, Queued: true},
 		tableFollows:   &Follow{Namespace: "ns", Upstream: "u", Job: "j"},
-		tableNotifications: &Notification{
-			Event: Event{Namespace: "ns", Job: "j"}, Seq: 7, Status: NotificationPending,
+		tableNotifications: &model.Notification{
+			Event: model.Event{Namespace: "ns", Job: "j"}, Seq: 7, Status: model.NotificationPending,
 		},
 	}
 	for _, l := range layouts {
@@ -222,26 +222,26 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 // began after such a write.
 func TestScansOverlap(t *testing.T) {
 	m := newDraftModel()
-	put := func(n int, state RunState) {
-		m.c.put(tableRuns, &Run{ID: fmt.Sprint("r", n), Namespace: "ns", Job: "j", CreateIndex: uint64(n), State: state})
+	put := func(n int, state model.RunState) {
+		m.c.put(tableRuns, &model.Run{ID: fmt.Sprint("r", n), Namespace: "ns", Job: "j", CreateIndex: uint64(n), State: state})
 	}
 	for n := range 4 {
-		put(n, RunRunning)
+		put(n, model.RunRunning)
 	}
-	nextFirst, endFirst := iter.Pull(m.c.ActiveRuns(JobKey{Namespace: "ns", Name: "j"}))
+	nextFirst, endFirst := iter.Pull(m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"}))
 	nextFirst()
-	put(0, RunSucceeded)
-	next, end := iter.Pull(m.c.ActiveRuns(JobKey{Namespace: "ns", Name: "j"}))
+	put(0, model.RunSucceeded)
+	next, end := iter.Pull(m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"}))
 	defer end()
 	r, _ := next()
-	got := []*Run{r}
+	got := []*model.Run{r}
 	endFirst()
-	put(1, RunSucceeded)
-	put(2, RunSucceeded)
+	put(1, model.RunSucceeded)
+	put(2, model.RunSucceeded)
 	for r, more := next(); more; r, more = next() {
 		got = append(got, r)
 	}
-	if len(got) != 3 || got[1].State != RunRunning {
+	if len(got) != 3 || got[1].State != model.RunRunning {
 		t.Fatalf("the second scan found %v, want the three that were active when it began", got)
 	}
 }
@@ -252,25 +252,25 @@ func TestRestoreLeavesNothingToUndo(t *testing.T) {
 	source := busy(t)
 	source.put(spec("a", 0))
 	backup := source.backedUp()
-	for name, jobs := range map[string][]PutJob{
+	for name, jobs := range map[string][]model.PutJob{
 		"refused":   {{Spec: spec("job-1", 0), Version: 999}, {Spec: spec("job-1", 0)}},
 		"unchanged": {{Spec: spec("a", 0)}},
 	} {
 		var digests []string
 		for _, fromSnapshot := range []bool{false, true} {
 			l := founded(t)
-			if l.mustRestore(backup, RestoreOptions{}); fromSnapshot {
+			if l.mustRestore(backup, model.RestoreOptions{}); fromSnapshot {
 				snapshot, _ := l.store.Snapshot()
 				if err := l.store.Restore(io.NopCloser(bytes.NewReader(snapshotBytes(t, snapshot)))); err != nil {
 					t.Fatal(err)
 				}
 			}
 			var batch Batch
-			l.actor = &Actor{Kind: ActorToken, Name: "ci", At: l.now}
+			l.actor = &model.Actor{Kind: model.ActorToken, Name: "ci", At: l.now}
 			for _, job := range jobs {
-				batch.Commands = append(batch.Commands, l.encode(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{job}}))
+				batch.Commands = append(batch.Commands, l.encode(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{job}}))
 			}
-			l.entry(Encode(OpBatch, batch))
+			l.entry(Encode(model.OpBatch, batch))
 			digests = append(digests, l.hash())
 		}
 		if digests[0] != digests[1] {

@@ -14,7 +14,7 @@ func TestEndings(t *testing.T) {
 	s := spec("j", 0,
 		task("a"), task("b", "a"), task("c", "b"), // c sees a
 		task("slow"), task("join", "a", "slow"), task("any", "join"), task("far", "any"))
-	s.Tasks[5].RunIf = RunIfAllDone // join may end without having waited for slow
+	s.Tasks[5].RunIf = model.RunIfAllDone // join may end without having waited for slow
 	e := model.NewEndings(&s, []string{"a", "slow", "c"})
 	for _, c := range []struct {
 		task, other string
@@ -35,7 +35,7 @@ func TestEndings(t *testing.T) {
 func TestEndingsAreSound(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		n := rapid.IntRange(2, 8).Draw(rt, "tasks")
-		var tasks []Task
+		var tasks []model.Task
 		var names []string
 		for i := range n {
 			tk := task(fmt.Sprint("t", i))
@@ -45,7 +45,7 @@ func TestEndingsAreSound(t *testing.T) {
 				}
 			}
 			if len(tk.DependsOn) > 0 {
-				tk.RunIf = rapid.SampledFrom([]string{"", RunIfAllDone, RunIfAnyFailed}).Draw(rt, "run_if")
+				tk.RunIf = rapid.SampledFrom([]string{"", model.RunIfAllDone, model.RunIfAnyFailed}).Draw(rt, "run_if")
 			}
 			tasks, names = append(tasks, tk), append(names, tk.Name)
 		}
@@ -58,12 +58,12 @@ func TestEndingsAreSound(t *testing.T) {
 		}
 		e := model.NewEndings(&s, names)
 		for range 3 * n {
-			var open []*Shard
+			var open []*model.Shard
 			for sh := range l.view().Shards("r") {
 				if !sh.State.Ended() {
 					open = append(open, sh)
 				}
-				if sh.State != ShardPending {
+				if sh.State != model.ShardPending {
 					continue
 				}
 				for _, other := range names {
@@ -76,11 +76,11 @@ func TestEndingsAreSound(t *testing.T) {
 				return
 			}
 			sh := open[rapid.IntRange(0, len(open)-1).Draw(rt, "which")]
-			if sh.State == ShardPending {
+			if sh.State == model.ShardPending {
 				l.took(l.arm(sh, "n1"))
 				sh = l.view().Shard("r", sh.Task, 0)
 			}
-			l.took(l.report(sh, ReportEnded, rapid.SampledFrom([]string{AttemptSucceeded, AttemptFailed}).Draw(rt, "outcome")))
+			l.took(l.report(sh, ReportEnded, rapid.SampledFrom([]string{model.AttemptSucceeded, model.AttemptFailed}).Draw(rt, "outcome")))
 		}
 	})
 }
@@ -90,7 +90,7 @@ func TestEndingsAreSound(t *testing.T) {
 func BenchmarkEndings(b *testing.B) {
 	s := spec("j", 0, task("t0"))
 	var about []string
-	for i := 1; i < MaxTasks; i++ {
+	for i := 1; i < model.MaxTasks; i++ {
 		s.Tasks = append(s.Tasks, task(fmt.Sprint("t", i), fmt.Sprint("t", i-1)))
 		about = append(about, fmt.Sprint("t", i/2))
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // describeRun has an event be about a run.
-func describeRun(e *Event, r *Run) {
+func describeRun(e *model.Event, r *model.Run) {
 	e.Namespace, e.Job, e.Version = r.Namespace, r.Job, r.Version
 	e.RunID, e.Trigger, e.State, e.Reason = r.ID, r.Trigger, r.State, r.Reason
 	e.ScheduledAt, e.StartedAt, e.EndedAt = r.FireTime(), r.StartedAt, r.EndedAt
@@ -21,8 +21,8 @@ func describeRun(e *Event, r *Run) {
 }
 
 // describeAttempt adds an attempt of one of its run's shards to an event.
-func (v *View) describeAttempt(e *Event, s *Shard, a *Attempt) {
-	e.EventAttempt = &EventAttempt{
+func (v *View) describeAttempt(e *model.Event, s *model.Shard, a *model.Attempt) {
+	e.EventAttempt = &model.EventAttempt{
 		Task: s.Task, Shard: s.Index, Attempt: a.Number, Node: a.Node,
 		ExitResult: a.ExitResult, Error: a.Error,
 	}
@@ -36,7 +36,7 @@ func (v *View) describeAttempt(e *Event, s *Shard, a *Attempt) {
 }
 
 // identifyEvent derives an event's ID from its name, its job and what it is about.
-func identifyEvent(e *Event, about string, numbers ...[]byte) {
+func identifyEvent(e *model.Event, about string, numbers ...[]byte) {
 	h := sha256.New()
 	for _, part := range append([][]byte{text(e.Name), jobKey(e.JobKey()), text(about)}, numbers...) {
 		h.Write(part)
@@ -48,35 +48,35 @@ func identifyEvent(e *Event, about string, numbers ...[]byte) {
 }
 
 // wanted reports whether a notify block of a job, or a receiver, gets an event.
-func (v *View) wanted(spec *JobSpec, event string) bool {
+func (v *View) wanted(spec *model.JobSpec, event string) bool {
 	return spec.Notifies(event) || v.subscribed(spec.Key(), event)
 }
 
 // notifyEnd notifies of a run that has succeeded or failed, before its job's counts have it. A failure names
 // the first attempt that brought it about.
-func notifyEnd(c *change, r *Run, at Time) {
+func notifyEnd(c *change, r *model.Run, at model.Time) {
 	failures := 0
 	if stats := c.Stats(r.JobKey()); stats != nil {
 		failures = stats.FailedInRow
 	}
-	name := EventFailure
+	name := model.EventFailure
 	switch r.State {
-	case RunSucceeded:
-		name = EventSuccess
-		recoverJob(c, r.JobKey(), func(e *Event) {
+	case model.RunSucceeded:
+		name = model.EventSuccess
+		recoverJob(c, r.JobKey(), func(e *model.Event) {
 			e.OccurredAt, e.FailedInRow = at, failures
 			describeRun(e, r)
 		})
-	case RunCancelled:
+	case model.RunCancelled:
 		return
 	}
 	spec := c.Spec(r)
 	if !c.wanted(spec, name) {
 		return
 	}
-	e := &Event{Name: name, OccurredAt: at, FailedInRow: failedInRow(failures, r)}
+	e := &model.Event{Name: name, OccurredAt: at, FailedInRow: failedInRow(failures, r)}
 	describeRun(e, r)
-	if s := c.Culprit(r); r.State == RunFailed && s != nil {
+	if s := c.Culprit(r); r.State == model.RunFailed && s != nil {
 		c.describeAttempt(e, s, s.LastAttempt())
 		if e.Reason == "" {
 			e.Reason = s.Reason
@@ -86,8 +86,8 @@ func notifyEnd(c *change, r *Run, at Time) {
 }
 
 // notifyDeleted ends the incidents of a job that is gone.
-func notifyDeleted(c *change, job *Job) {
-	recoverJob(c, job.Key(), func(e *Event) {
+func notifyDeleted(c *change, job *model.Job) {
+	recoverJob(c, job.Key(), func(e *model.Event) {
 		e.OccurredAt, e.Reason = job.DeletedAt, "the job was deleted"
 		e.Namespace, e.Job, e.Version = job.Namespace, job.Name, job.Version
 		identifyEvent(e, "deleted", number(job.CreateIndex))
@@ -96,21 +96,21 @@ func notifyDeleted(c *change, job *Job) {
 
 // Culprit returns the shard by which a run failed: the first that failed of the
 // task that failed first. It is nil if none did.
-func (v *View) Culprit(r *Run) *Shard {
-	var first *RunTask
+func (v *View) Culprit(r *model.Run) *model.Shard {
+	var first *model.RunTask
 	for t := range v.Tasks(r.ID) {
-		if t.State == TaskFailed && (first == nil || t.EndedAt < first.EndedAt) {
+		if t.State == model.TaskFailed && (first == nil || t.EndedAt < first.EndedAt) {
 			first = t
 		}
 	}
 	if first == nil {
 		return nil
 	}
-	return v.firstShard(first, ShardFailed)
+	return v.firstShard(first, model.ShardFailed)
 }
 
 // firstShard returns the first shard of a task that is in a state, or nil.
-func (v *View) firstShard(rt *RunTask, state ShardState) *Shard {
+func (v *View) firstShard(rt *model.RunTask, state model.ShardState) *model.Shard {
 	for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
 		if s.State == state {
 			return s
@@ -120,13 +120,13 @@ func (v *View) firstShard(rt *RunTask, state ShardState) *Shard {
 }
 
 // notifyAttempt notifies of an attempt that failed and is tried again, or was lost.
-func notifyAttempt(c *change, event string, s *Shard, a *Attempt, reason string, at Time) {
+func notifyAttempt(c *change, event string, s *model.Shard, a *model.Attempt, reason string, at model.Time) {
 	r := c.Run(s.RunID)
 	spec := c.Spec(r)
 	if !c.wanted(spec, event) {
 		return
 	}
-	e := &Event{Name: event, OccurredAt: at}
+	e := &model.Event{Name: event, OccurredAt: at}
 	describeRun(e, r)
 	e.Reason = reason
 	c.describeAttempt(e, s, a)
@@ -138,9 +138,9 @@ func notifyAttempt(c *change, event string, s *Shard, a *Attempt, reason string,
 // notifyBlocked notifies of a fire that was skipped because of another run: once for
 // each run that is in the way, however many fires it keeps from running. Under replace a
 // later run takes the place of an earlier one, as the owner wants it.
-func notifyBlocked(c *change, f *Fire, skipped *Run, at Time) {
+func notifyBlocked(c *change, f *model.Fire, skipped *model.Run, at model.Time) {
 	version := c.Version(f.JobKey(), f.Version)
-	if !c.supports(model.FeatureSkippedFireEvents) || version == nil || !c.wanted(version.Spec(), EventMissed) {
+	if !c.supports(model.FeatureSkippedFireEvents) || version == nil || !c.wanted(version.Spec(), model.EventMissed) {
 		return
 	}
 	if spec := version.Spec(); model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule])).Replaces {
@@ -161,7 +161,7 @@ func notifyBlocked(c *change, f *Fire, skipped *Run, at Time) {
 }
 
 // blockerOf returns the run that kept a fire from running; nil if it is forgotten.
-func blockerOf(c *change, f *Fire, skipped *Run) *Run {
+func blockerOf(c *change, f *model.Fire, skipped *model.Run) *model.Run {
 	if skipped != nil {
 		for _, id := range skipped.Condition {
 			if r := c.Run(id); r != nil && r.Opened && (r.EndedAt == 0 || r.EndedAt >= f.ScheduledAt) {
@@ -179,9 +179,9 @@ func blockerOf(c *change, f *Fire, skipped *Run) *Run {
 
 // notifyMissed notifies of a fire time for which nothing ran against the owner's will.
 // blocker is the run that was in the way, if one was.
-func notifyMissed(c *change, f *Fire, blocker *Run, at Time) {
+func notifyMissed(c *change, f *model.Fire, blocker *model.Run, at model.Time) {
 	version := c.Version(f.JobKey(), f.Version)
-	if c.Job(f.JobKey()) == nil || version == nil || !c.wanted(version.Spec(), EventMissed) {
+	if c.Job(f.JobKey()) == nil || version == nil || !c.wanted(version.Spec(), model.EventMissed) {
 		return
 	}
 	e := c.missedEvent(f, at)
@@ -193,15 +193,15 @@ func notifyMissed(c *change, f *Fire, blocker *Run, at Time) {
 
 // notifyPassed notifies receivers of a time that has passed while the cluster was out: a later one ran in its
 // place, or a backup lacks it.
-func notifyPassed(c *change, f *Fire, at Time) {
-	if c.subscribed(f.JobKey(), EventMissed) {
+func notifyPassed(c *change, f *model.Fire, at model.Time) {
+	if c.subscribed(f.JobKey(), model.EventMissed) {
 		notifyReceivers(c, c.missedEvent(f, at))
 	}
 }
 
-func (v *View) missedEvent(f *Fire, at Time) *Event {
-	e := &Event{
-		Name: EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,
+func (v *View) missedEvent(f *model.Fire, at model.Time) *model.Event {
+	e := &model.Event{
+		Name: model.EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,
 		ScheduledAt: f.ScheduledAt, Until: f.Until, Count: f.Count, Reason: f.Reason, Cause: f.Cause.String(),
 	}
 	identifyEvent(e, "fire", number(v.Job(f.JobKey()).CreateIndex), timeKey(f.ScheduledAt))
@@ -209,13 +209,13 @@ func (v *View) missedEvent(f *Fire, at Time) *Event {
 }
 
 // enqueue makes a notification of the event for each notify block and each receiver that gets it.
-func enqueue(c *change, spec *JobSpec, e *Event) {
+func enqueue(c *change, spec *model.JobSpec, e *model.Event) {
 	enqueueFor(c, spec, "", e)
 	notifyReceivers(c, e)
 }
 
 // enqueueFor makes a notification of the event for each notify block of a task that gets it; "" means those of the job.
-func enqueueFor(c *change, spec *JobSpec, task string, e *Event) {
+func enqueueFor(c *change, spec *model.JobSpec, task string, e *model.Event) {
 	forBlocks := *e
 	forBlocks.Cause, forBlocks.FailedInRow = "", 0 // nodes of older formats make the same rows
 	for i := range spec.Notify {
@@ -224,9 +224,9 @@ func enqueueFor(c *change, spec *JobSpec, task string, e *Event) {
 			if !c.supports(model.FeatureNoParsersInApply) {
 				to = n.ParsedTo()
 			}
-			addNotification(c, &Notification{
+			addNotification(c, &model.Notification{
 				Event: forBlocks, Block: i, Kind: n.Kind, To: to, Target: n,
-				Status: NotificationPending, NextAt: e.OccurredAt, Start: c.startOf(n, e.RunID),
+				Status: model.NotificationPending, NextAt: e.OccurredAt, Start: c.startOf(n, e.RunID),
 			})
 		}
 	}

@@ -4,14 +4,16 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestResultsAreCarriedWhole: what a node reports of an end stands in the attempt and in
 // the event, whether it ended by itself or was killed. Before format 3 nothing is kept of
 // what older programs do not know.
 func TestResultsAreCarriedWhole(t *testing.T) {
-	full := ExitResult{
-		Outcome: AttemptFailed, ExitCode: 7, Signal: "SIGKILL", OOM: true, OutputError: "no space left on device", Note: "left 2 processes behind",
+	full := model.ExitResult{
+		Outcome: model.AttemptFailed, ExitCode: 7, Signal: "SIGKILL", OOM: true, OutputError: "no space left on device", Note: "left 2 processes behind",
 	}
 	old := full
 	old.OutputError, old.Note = "", ""
@@ -21,23 +23,23 @@ func TestResultsAreCarriedWhole(t *testing.T) {
 		kind    ReportKind
 		event   string
 		outcome string
-		want    ExitResult
+		want    model.ExitResult
 	}{
-		{"ended", 3, ReportEnded, EventFailure, AttemptFailed, full},
-		{"killed", 3, ReportKilled, EventLost, AttemptKilled, full},
-		{"ended, of format 2", 2, ReportEnded, EventFailure, AttemptFailed, old},
-		{"killed, of format 2", 2, ReportKilled, EventLost, AttemptKilled, ExitResult{}},
+		{"ended", 3, ReportEnded, model.EventFailure, model.AttemptFailed, full},
+		{"killed", 3, ReportKilled, model.EventLost, model.AttemptKilled, full},
+		{"ended, of format 2", 2, ReportEnded, model.EventFailure, model.AttemptFailed, old},
+		{"killed, of format 2", 2, ReportKilled, model.EventLost, model.AttemptKilled, model.ExitResult{}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := emptyLab(t)
-			l.must(OpRaiseFormat, RaiseFormat{Format: c.format})
+			l.must(model.OpRaiseFormat, RaiseFormat{Format: c.format})
 			l.node("n1", 1)
 			s := spec("j", 0)
-			s.Notify = []Notify{{Kind: NotifyWebhook, On: []string{c.event}, URL: "http://127.0.0.1/"}}
+			s.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: []string{c.event}, URL: "http://127.0.0.1/"}}
 			l.put(s)
 			l.took(l.start("j", "r1"))
 			l.took(l.arm(l.view().Shard("r1", "main", 0), "n1"))
-			l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
 				AttemptRef: l.view().Shard("r1", "main", 0).Ref(), Kind: c.kind, ExitResult: full, Tail: []byte("the end"),
 			}}}))
 			shard := l.view().Shard("r1", "main", 0)

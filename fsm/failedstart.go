@@ -10,18 +10,18 @@ import (
 const maxFailedStarts = 50
 
 // failedStartPause is how long a shard waits that has no other node to go to. All its starts take about 3 minutes.
-var failedStartPause = Retry{Backoff: Duration(250 * time.Millisecond), MaxBackoff: Duration(4 * time.Second)}
+var failedStartPause = model.Retry{Backoff: model.Duration(250 * time.Millisecond), MaxBackoff: model.Duration(4 * time.Second)}
 
 // noteFault records what the end of an attempt shows about its node, and returns why it failed there.
-func noteFault(c *change, s *Shard, r *Report, at Time) string {
+func noteFault(c *change, s *model.Shard, r *Report, at model.Time) string {
 	if r.Fault == "" {
-		if r.Outcome == AttemptSucceeded || r.Outcome == AttemptFailed { // it could start
+		if r.Outcome == model.AttemptSucceeded || r.Outcome == model.AttemptFailed { // it could start
 			liftQuarantine(c, c.Quarantine(s.JobKey(), s.Version, s.Task), s.Current.Node, at)
 		}
 		return ""
 	}
-	reason := c.clip(r.Error, MaxErrorText)
-	if r.Outcome != AttemptStartFailed {
+	reason := c.clip(r.Error, model.MaxErrorText)
+	if r.Outcome != model.AttemptStartFailed {
 		reason = "the shell found no such program (exit code 127)"
 	}
 	if r.Fault == model.FaultOfNode {
@@ -34,10 +34,10 @@ func noteFault(c *change, s *Shard, r *Report, at Time) string {
 
 // startAgain returns a shard to pending whose start has failed by its node, and reports whether it did. Nothing of it
 // has run, so this uses up no try, and a gate leaves its run as it was: deadline, pause and overlap still decide.
-func startAgain(c *change, old *Shard, r *Report, reason string, at Time) bool {
+func startAgain(c *change, old *model.Shard, r *Report, reason string, at model.Time) bool {
 	moves := r.Fault == model.FaultOfNode || r.Fault == model.FaultOfTask && r.Elsewhere && !old.IsBound()
-	spent := old.FailedStarts >= maxFailedStarts && old.State != ShardRetracting // that one was not to start anyway
-	if !moves || spent || r.Outcome != AttemptStartFailed || old.Why == WhyCancel && old.State == ShardRunning {
+	spent := old.FailedStarts >= maxFailedStarts && old.State != model.ShardRetracting // that one was not to start anyway
+	if !moves || spent || r.Outcome != model.AttemptStartFailed || old.Why == model.WhyCancel && old.State == model.ShardRunning {
 		return false
 	}
 	s := *old
@@ -51,6 +51,6 @@ func startAgain(c *change, old *Shard, r *Report, reason string, at Time) bool {
 		cause.Kind = model.CauseNodeFaulty
 	}
 	noteWait(c, s.RunID, cause)
-	unstarted(c, &s, c.clip(cause.Text, MaxErrorText), at)
+	unstarted(c, &s, c.clip(cause.Text, model.MaxErrorText), at)
 	return true
 }

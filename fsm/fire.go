@@ -15,27 +15,27 @@ import (
 // DecideFires commits due instants. Each decision stands by itself: its answer
 // is one of the sentinels, or nil, at the same place in the result.
 type DecideFires struct {
-	At        Time           `codec:"at"`
+	At        model.Time     `codec:"at"`
 	Decisions []FireDecision `codec:"d"`
 }
 
 // FireDecision decides one instant of one schedule, and moves its cursor.
 type FireDecision struct {
-	Job      JobKey `codec:"j"`
-	Version  uint64 `codec:"v"`
-	Schedule int    `codec:"s,omitempty"`
+	Job      model.JobKey `codec:"j"`
+	Version  uint64       `codec:"v"`
+	Schedule int          `codec:"s,omitempty"`
 	// Instant must be the cursor's next one.
-	Instant Time `codec:"t"`
+	Instant model.Time `codec:"t"`
 	// Next is the instant that follows, unset if there is none.
-	Next Time `codec:"n"`
+	Next model.Time `codec:"n"`
 	// Skip is the reason to skip the instant; empty means run it.
 	Skip string `codec:"k,omitempty"`
 	// Until and Count make this one row for many instants.
-	Until Time `codec:"u,omitempty"`
-	Count int  `codec:"c,omitempty"`
+	Until model.Time `codec:"u,omitempty"`
+	Count int        `codec:"c,omitempty"`
 	// NotBefore is when the run may start, if that is later than Instant (a
 	// missed instant that is made up for). It must never be earlier.
-	NotBefore Time `codec:"nb,omitempty"`
+	NotBefore model.Time `codec:"nb,omitempty"`
 	// Arm places the gate at once, so that a fire costs one log entry. Its run
 	// and attempt are implied.
 	Arm *Placement `codec:"a,omitempty"`
@@ -48,7 +48,7 @@ type FireDecision struct {
 // was taken back and decided again, by a new version or after the job's deletion,
 // apart from its earlier self: a late report on an attempt of the one must never
 // be taken for the other's.
-func FireRunID(job JobKey, index uint64, instant Time) string {
+func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 	h := sha256.New()
 	h.Write(jobKey(job))
 	var n [16]byte
@@ -69,22 +69,22 @@ func applyDecideFires(c *change, cmd *DecideFires) (any, error) {
 	return results, nil
 }
 
-func decideFire(c *change, d *FireDecision, at Time) error {
+func decideFire(c *change, d *FireDecision, at model.Time) error {
 	job := c.Job(d.Job)
 	cur := c.cursor(d.Job, d.Schedule)
 	if job == nil || cur == nil || job.Version != d.Version || cur.Version != d.Version ||
 		d.Instant == 0 || cur.Next != d.Instant || d.Instant <= cur.Decided {
-		return ErrStale
+		return model.ErrStale
 	}
 	if job.Deleting {
-		return ErrDeleting
+		return model.ErrDeleting
 	}
 	if cur.Rewound {
 		return findAgain(c, cur, d)
 	}
 	last := max(d.Instant, d.Until)
 	if d.Count < 0 || (d.Next != 0 && d.Next <= last) || !c.knownSkip(d.Skip) {
-		return fmt.Errorf("%w: decision on job %s at %s", ErrInvalid, d.Job, d.Instant)
+		return fmt.Errorf("%w: decision on job %s at %s", model.ErrInvalid, d.Job, d.Instant)
 	}
 	moved := *cur
 	moved.Next, moved.Decided = d.Next, last
@@ -92,10 +92,10 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 	if old != nil && old.Outcome == "" && old.Version != d.Version {
 		// The fire of the version before is still being taken back. Until its
 		// node has answered it may have started: decide it later.
-		return ErrConflict
+		return model.ErrConflict
 	}
 	c.putCursor(&moved)
-	f := &Fire{
+	f := &model.Fire{
 		Namespace: d.Job.Namespace, Job: d.Job.Name, ScheduledAt: d.Instant,
 		Version: d.Version, Schedule: d.Schedule, Until: d.Until, Count: d.Count,
 	}
@@ -104,12 +104,12 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 	}
 	spec := c.Version(d.Job, d.Version).Spec()
 	if skip := reasonToSkip(c, job, spec, d, at); skip != "" {
-		f.Outcome, f.Reason = OutcomeSkipped, skip
+		f.Outcome, f.Reason = model.OutcomeSkipped, skip
 		if c.supports(model.FeatureCauses) {
 			f.Cause = d.Cause.Bounded()
 		}
 		settleFire(c, f, nil, at)
-		if skip == ReasonSuperseded && !f.Cause.Is(model.CauseRepeated) {
+		if skip == model.ReasonSuperseded && !f.Cause.Is(model.CauseRepeated) {
 			notifyPassed(c, f, at)
 		}
 		return nil
@@ -118,27 +118,27 @@ func decideFire(c *change, d *FireDecision, at Time) error {
 }
 
 // reasonToSkip returns why nothing is to run for a decision; "" if something is.
-func reasonToSkip(c *change, job *Job, spec *JobSpec, d *FireDecision, at Time) string {
+func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecision, at model.Time) string {
 	switch {
-	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && slices.Contains([]string{"", ReasonMissed, ReasonSuperseded, ReasonRestored}, d.Skip):
+	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, d.Skip):
 		return model.ReasonShadow // another scheduler did the work: nothing was missed
 	case d.Skip != "":
 		return d.Skip
 	case job.SkippedByPause(d.Instant):
-		return ReasonPaused
+		return model.ReasonPaused
 	case c.cameBefore(job, d.Instant):
-		return ReasonSuperseded
+		return model.ReasonSuperseded
 	case job.SkippedByRestore(d.Instant):
-		return ReasonRestored
+		return model.ReasonRestored
 	case queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at):
-		return ReasonOverlap
+		return model.ReasonOverlap
 	}
 	return ""
 }
 
 // standsForRest has a row that stands for many instants, the first of which another
 // schedule has decided already, stand for the others, and reports whether it can.
-func (v *View) standsForRest(f *Fire) bool {
+func (v *View) standsForRest(f *model.Fire) bool {
 	f.ScheduledAt++
 	f.Count--
 	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.Fire(f.JobKey(), f.ScheduledAt) == nil
@@ -147,7 +147,7 @@ func (v *View) standsForRest(f *Fire) bool {
 // knownSkip reports whether a decision may name this reason; none means to run.
 func (v *View) knownSkip(reason string) bool {
 	switch reason {
-	case "", ReasonOverlap, ReasonMissed, ReasonPaused, ReasonBlackout, ReasonSuperseded, ReasonRestored:
+	case "", model.ReasonOverlap, model.ReasonMissed, model.ReasonPaused, model.ReasonBlackout, model.ReasonSuperseded, model.ReasonRestored:
 		return true
 	case model.ReasonCalendar:
 		return v.supports(model.FeatureCalendarSkips)
@@ -156,12 +156,12 @@ func (v *View) knownSkip(reason string) bool {
 }
 
 // fireRun makes the run of a fire, and arms its gate where the decision says so.
-func fireRun(c *change, f *Fire, spec *JobSpec, d *FireDecision, at Time) error {
+func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at model.Time) error {
 	sched := &spec.Schedules[d.Schedule]
-	run := &Run{
+	run := &model.Run{
 		ID:        FireRunID(d.Job, c.index, d.Instant),
 		Namespace: d.Job.Namespace, Job: d.Job.Name, Version: d.Version,
-		Trigger: TriggerSchedule, ScheduledAt: d.Instant, CreatedAt: at,
+		Trigger: model.TriggerSchedule, ScheduledAt: d.Instant, CreatedAt: at,
 		NotBefore: max(d.Instant, d.NotBefore), Overlap: spec.OverlapOf(sched),
 	}
 	// A job with a schedule has a default for each.
@@ -169,7 +169,7 @@ func fireRun(c *change, f *Fire, spec *JobSpec, d *FireDecision, at Time) error 
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
 		// Runs that make up for missed fire times are committed together. They run one after
 		// the other: forbid would skip all but the first.
-		run.Overlap = OverlapQueue
+		run.Overlap = model.OverlapQueue
 	}
 	if sched.StartDeadline > 0 {
 		run.StartDeadline = d.Instant.Add(sched.StartDeadline)
@@ -180,20 +180,20 @@ func fireRun(c *change, f *Fire, spec *JobSpec, d *FireDecision, at Time) error 
 	run.Condition = condition(c, run)
 	f.RunID = run.ID
 	c.putFire(f)
-	createRun(c, run, spec, AttemptRef{})
+	createRun(c, run, spec, model.AttemptRef{})
 	if d.Arm == nil {
 		return nil
 	}
 	p := *d.Arm
 	p.RunID, p.Task, p.Shard, p.Attempt = run.ID, run.Gate, 0, 0
-	if err := arm(c, &p, at); err != nil && !errors.Is(err, ErrStale) {
+	if err := arm(c, &p, at); err != nil && !errors.Is(err, model.ErrStale) {
 		return err
 	}
 	return nil
 }
 
 // decideOutcome gives a run's fire its outcome, once.
-func decideOutcome(c *change, run *Run, outcome, reason string, at Time) {
+func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		return
 	}
@@ -203,7 +203,7 @@ func decideOutcome(c *change, run *Run, outcome, reason string, at Time) {
 	}
 	f := *old
 	f.Outcome, f.Reason = outcome, reason
-	if outcome == OutcomeSkipped {
+	if outcome == model.OutcomeSkipped {
 		f.RunID = ""
 	}
 	settleFire(c, &f, run, at)
@@ -211,7 +211,7 @@ func decideOutcome(c *change, run *Run, outcome, reason string, at Time) {
 
 // settleFire puts and counts an outcome, drops the oldest ones past the limit, and notifies of a
 // fire that came to nothing. run is the one that it had; nil if it had none.
-func settleFire(c *change, f *Fire, run *Run, at Time) {
+func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	job := f.JobKey()
 	stats := c.statsFor(job)
 	if c.supports(model.FeatureCauses) {
@@ -219,18 +219,18 @@ func settleFire(c *change, f *Fire, run *Run, at Time) {
 	}
 	c.putFire(f)
 	switch f.Reason {
-	case ReasonMissed:
+	case model.ReasonMissed:
 		notifyMissed(c, f, nil, at)
-	case ReasonOverlap:
+	case model.ReasonOverlap:
 		notifyBlocked(c, f, run, at)
-	case ReasonLost:
+	case model.ReasonLost:
 		if c.supports(model.FeatureSkippedFireEvents) {
 			notifyMissed(c, f, nil, at)
 		}
-	case ReasonRestored:
+	case model.ReasonRestored:
 		notifyPassed(c, f, at)
 	}
-	if f.Outcome == OutcomeRan {
+	if f.Outcome == model.OutcomeRan {
 		stats.Ran++
 	} else {
 		if stats.Skipped == nil {
@@ -244,21 +244,21 @@ func settleFire(c *change, f *Fire, run *Run, at Time) {
 }
 
 // describeFire adds the cause to an outcome that is being decided, and notes it in the job's counts.
-func describeFire(c *change, f *Fire, run *Run, stats *JobStats, at Time) {
+func describeFire(c *change, f *model.Fire, run *model.Run, stats *model.JobStats, at model.Time) {
 	switch {
-	case f.Outcome == OutcomeRan:
+	case f.Outcome == model.OutcomeRan:
 		f.StartedAt, f.Cause = run.StartedAt, run.Cause
 		stats.Late = f.Late()
 	case f.Cause == nil:
 		f.Cause = causeOfSkip(c, f, run, at)
 	}
-	if f.Reason == ReasonMissed {
+	if f.Reason == model.ReasonMissed {
 		stats.MissedAt = f.Last()
 	}
 }
 
 // keepResult copies into the ledger how a run has ended, or that it goes on again.
-func keepResult(c *change, r *Run) {
+func keepResult(c *change, r *model.Run) {
 	if r.FireTime() == 0 || !c.supports(model.FeatureFireResults) {
 		return
 	}

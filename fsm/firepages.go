@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // firePages is the storage of the ledger. Its one index has pages of rows. The key of a page is that of a fire of
@@ -20,14 +21,14 @@ func paged(l *layout) *layout {
 }
 
 // Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
-func (v *View) Pages(k JobKey) iter.Seq[*ledger.Page] {
+func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
 	return func(yield func(*ledger.Page) bool) {
 		v.rows.Ascend(primaryOf(tableFires), jobKey(k), jobKey(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
 	}
 }
 
 // splitFireKey returns the parts of what fireKey makes; false if key is less than that.
-func splitFireKey(key []byte) (job []byte, t Time, ok bool) {
+func splitFireKey(key []byte) (job []byte, t model.Time, ok bool) {
 	job = leadingTexts(key, 2)
 	if job == nil || len(key) != len(job)+numberSize {
 		return nil, 0, false
@@ -96,10 +97,10 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 	db.Touch(x.index.number, key)
 	p, at := pageFor(db.Draft(), key)
 	if after == nil {
-		x.replace(db, at, p, p.Without(before.(*Fire).ScheduledAt), changed)
+		x.replace(db, at, p, p.Without(before.(*model.Fire).ScheduledAt), changed)
 		return
 	}
-	f := after.(*Fire)
+	f := after.(*model.Fire)
 	if p == nil {
 		at = fireKey(f.JobKey(), math.MinInt64)
 	}

@@ -13,14 +13,14 @@ import (
 // must add a format as well.
 func TestEveryOpcodeHasAFormat(t *testing.T) {
 	for op, d := range dispatch {
-		if got := model.FormatOf(op); got > Format {
-			t.Errorf("opcode %d (%s) belongs to format %d, this program announces %d: raise Format", op, d.name, got, Format)
+		if got := model.FormatOf(op); got > model.Format {
+			t.Errorf("opcode %d (%s) belongs to format %d, this program announces %d: raise Format", op, d.name, got, model.Format)
 		}
 	}
-	if got := model.FormatOf(slices.Max(slices.Collect(maps.Keys(dispatch)))); got != Format {
-		t.Errorf("the last format with opcodes is %d, Format is %d", got, Format)
+	if got := model.FormatOf(slices.Max(slices.Collect(maps.Keys(dispatch)))); got != model.Format {
+		t.Errorf("the last format with opcodes is %d, Format is %d", got, model.Format)
 	}
-	for op, want := range map[Opcode]int{OpBatch: 1, OpRetryRun: 1, OpRetryRun + 1: 2, 27: 2, 28: 3, OpForgetNodes: 3, OpConfirmDead: 3, OpDeleteToken: 3, 49: 3, 50: 4} {
+	for op, want := range map[model.Opcode]int{model.OpBatch: 1, model.OpRetryRun: 1, model.OpRetryRun + 1: 2, 27: 2, 28: 3, model.OpForgetNodes: 3, model.OpConfirmDead: 3, model.OpDeleteToken: 3, 49: 3, 50: 4} {
 		if got := model.FormatOf(op); got != want {
 			t.Errorf("opcode %d: format %d, want %d", op, got, want)
 		}
@@ -30,13 +30,13 @@ func TestEveryOpcodeHasAFormat(t *testing.T) {
 // TestFormatOnlyRises, and a new cluster writes the base format.
 func TestFormatOnlyRises(t *testing.T) {
 	l := emptyLab(t)
-	if err := l.view().Settings().CheckFormat(27); !errors.Is(err, ErrFormat) {
+	if err := l.view().Settings().CheckFormat(27); !errors.Is(err, model.ErrFormat) {
 		t.Errorf("a new cluster takes opcode 27: %v", err)
 	}
-	l.must(OpRaiseFormat, RaiseFormat{Format: 2})
-	l.must(OpRaiseFormat, RaiseFormat{Format: 1})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: 2})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: 1})
 	s := l.view().Settings()
-	if s.Format != 2 || s.CheckFormat(27) != nil || s.CheckFormat(OpBatch) != nil {
+	if s.Format != 2 || s.CheckFormat(27) != nil || s.CheckFormat(model.OpBatch) != nil {
 		t.Errorf("settings %+v", s)
 	}
 }
@@ -44,16 +44,16 @@ func TestFormatOnlyRises(t *testing.T) {
 // TestConfinedTasksNeedFormat3: a program of format 2 would run them as if they asked for nothing.
 func TestConfinedTasksNeedFormat3(t *testing.T) {
 	for name, c := range map[string]struct {
-		task Task
+		task model.Task
 		want int
 	}{
-		"neither": {Task{}, 1}, "no_new_privs": {Task{NoNewPrivs: true}, 3}, "private_tmp": {Task{PrivateTmp: true}, 3},
+		"neither": {model.Task{}, 1}, "no_new_privs": {model.Task{NoNewPrivs: true}, 3}, "private_tmp": {model.Task{PrivateTmp: true}, 3},
 	} {
-		spec := JobSpec{Tasks: []Task{{}, c.task}}
+		spec := model.JobSpec{Tasks: []model.Task{{}, c.task}}
 		if got := spec.Format(); got != c.want {
 			t.Errorf("%s: format %d, want %d", name, got, c.want)
 		}
-		if err := (&Settings{Format: 2}).CheckSpec(&spec); errors.Is(err, ErrFormat) != (c.want > 2) {
+		if err := (&model.Settings{Format: 2}).CheckSpec(&spec); errors.Is(err, model.ErrFormat) != (c.want > 2) {
 			t.Errorf("%s, in a cluster of format 2: %v", name, err)
 		}
 	}
@@ -66,25 +66,25 @@ const releasedFormat = 2
 // a node that it does not know. So none may be in the log before every member knows it.
 func TestNewNamesNeedAFormat(t *testing.T) {
 	known := []string{
-		DriverExec, DriverShell, DriverHTTP, DriverNoop,
-		OverlapAllow, OverlapForbid, OverlapQueue, OverlapReplace,
-		string(NodeReady), string(NodeDraining), string(NodeMaintenance), string(NodeStandby), string(NodeSuspect), string(NodeDown), string(NodeLeft),
+		model.DriverExec, model.DriverShell, model.DriverHTTP, model.DriverNoop,
+		model.OverlapAllow, model.OverlapForbid, model.OverlapQueue, model.OverlapReplace,
+		string(model.NodeReady), string(model.NodeDraining), string(model.NodeMaintenance), string(model.NodeStandby), string(model.NodeSuspect), string(model.NodeDown), string(model.NodeLeft),
 	}
 	isNew := func(name string) bool { return !slices.Contains(known, name) }
 	for _, driver := range model.Drivers() {
-		if s := (JobSpec{Tasks: []Task{{Driver: driver}}}); isNew(driver) && s.Format() <= releasedFormat {
+		if s := (model.JobSpec{Tasks: []model.Task{{Driver: driver}}}); isNew(driver) && s.Format() <= releasedFormat {
 			t.Errorf("driver %s: JobSpec.Format must return the format that brings it", driver)
 		}
 	}
 	for _, policy := range model.OverlapPolicies() {
-		if s := (JobSpec{Schedules: []Schedule{{Overlap: policy}}}); isNew(policy) && s.Format() <= releasedFormat {
+		if s := (model.JobSpec{Schedules: []model.Schedule{{Overlap: policy}}}); isNew(policy) && s.Format() <= releasedFormat {
 			t.Errorf("overlap policy %s: JobSpec.Format must return the format that brings it", policy)
 		}
 	}
 	for _, status := range model.NodeStatuses() {
 		l := emptyLab(t)
 		l.node("n", 1)
-		err := l.apply(OpSetNodeStatus, SetNodeStatus{ID: "n", Status: status}).Err
+		err := l.apply(model.OpSetNodeStatus, SetNodeStatus{ID: "n", Status: status}).Err
 		if refused := err != nil; refused != isNew(string(status)) {
 			t.Errorf("status %s in the log of the first format: %v; a new one must be refused there", status, err)
 		}

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // samples are well-formed entries of every opcode: filled ones, and those that
@@ -38,7 +40,7 @@ func FuzzApply(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte{envelopeMagic, 1, 0, 0, 0, 99})
 	f.Add([]byte{envelopeMagic, 1, flagIgnorable, 0, 0, 99})
-	f.Add(EncodeBy(&Actor{Kind: ActorToken, Name: "ci"}, OpDeleteJob, DeleteJob{start, key("job-1")}))
+	f.Add(EncodeBy(&model.Actor{Kind: model.ActorToken, Name: "ci"}, model.OpDeleteJob, DeleteJob{start, key("job-1")}))
 	snap, err := busy(f).store.Snapshot()
 	if err != nil {
 		f.Fatal(err)
@@ -55,7 +57,7 @@ func FuzzApply(f *testing.F) {
 			results = BatchResult{answer.(Result)}
 		}
 		for _, r := range results {
-			if errors.Is(r.Err, ErrMalformed) || errors.Is(r.Err, ErrUnknownOpcode) {
+			if errors.Is(r.Err, ErrMalformed) || errors.Is(r.Err, model.ErrUnknownOpcode) {
 				fault = r.Err
 			}
 		}
@@ -124,10 +126,10 @@ func FuzzRestore(f *testing.F) {
 // TestFaultStopsTheReplica: after an entry that cannot be applied nothing more
 // is, and no snapshot hides it.
 func TestFaultStopsTheReplica(t *testing.T) {
-	put := Encode(OpPutJobs, PutJobs{At: start, Jobs: []PutJob{{Spec: spec("x", 0)}}})
+	put := Encode(model.OpPutJobs, model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: spec("x", 0)}}})
 	newer := bytes.Clone(put)
 	newer[1] = commandVersion + 1
-	newerBatch := Encode(OpBatch, Batch{[][]byte{put}})
+	newerBatch := Encode(model.OpBatch, Batch{[][]byte{put}})
 	newerBatch[1] = commandVersion + 1
 	for name, c := range map[string]struct {
 		entry []byte
@@ -136,13 +138,13 @@ func TestFaultStopsTheReplica(t *testing.T) {
 		"empty":                  {nil, ErrMalformed},
 		"no envelope":            {[]byte("put jobs please"), ErrMalformed},
 		"cut":                    {put[:len(put)-3], ErrMalformed},
-		"another type":           {Encode(OpPutJobs, 7), ErrMalformed},
-		"unknown opcode":         {Encode(9999, struct{}{}), ErrUnknownOpcode},
-		"newer version":          {newer, ErrUnknownOpcode},
-		"newer batch":            {newerBatch, ErrUnknownOpcode},
-		"batch of rubbish":       {Encode(OpBatch, Batch{[][]byte{[]byte("x"), put}}), ErrMalformed},
-		"batch in a batch":       {Encode(OpBatch, Batch{[][]byte{Encode(OpBatch, Batch{})}}), ErrUnknownOpcode},
-		"batch that is no batch": {Encode(OpBatch, "x"), ErrMalformed},
+		"another type":           {Encode(model.OpPutJobs, 7), ErrMalformed},
+		"unknown opcode":         {Encode(9999, struct{}{}), model.ErrUnknownOpcode},
+		"newer version":          {newer, model.ErrUnknownOpcode},
+		"newer batch":            {newerBatch, model.ErrUnknownOpcode},
+		"batch of rubbish":       {Encode(model.OpBatch, Batch{[][]byte{[]byte("x"), put}}), ErrMalformed},
+		"batch in a batch":       {Encode(model.OpBatch, Batch{[][]byte{Encode(model.OpBatch, Batch{})}}), model.ErrUnknownOpcode},
+		"batch that is no batch": {Encode(model.OpBatch, "x"), ErrMalformed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLab(t)

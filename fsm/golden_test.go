@@ -15,52 +15,52 @@ import (
 )
 
 // commandTypes holds the body of every opcode.
-var commandTypes = map[Opcode]func() any{
-	OpBatch:          func() any { return new(Batch) },
-	OpPutJobs:        func() any { return new(PutJobs) },
-	OpDeleteJob:      func() any { return new(DeleteJob) },
-	OpSetPaused:      func() any { return new(SetPaused) },
-	OpDecideFires:    func() any { return new(DecideFires) },
-	OpStartRun:       func() any { return new(StartRun) },
-	OpCancelRun:      func() any { return new(CancelRun) },
-	OpArmShards:      func() any { return new(ArmShards) },
-	OpReportAttempts: func() any { return new(ReportAttempts) },
-	OpDisplaceShards: func() any { return new(DisplaceShards) },
-	OpRegisterNode:   func() any { return new(RegisterNode) },
-	OpSetNodeStatus:  func() any { return new(SetNodeStatus) },
-	OpPruneHistory:   func() any { return new(PruneHistory) },
-	OpRaiseFormat:    func() any { return new(RaiseFormat) },
-	OpReplaceRuns:    func() any { return new(ReplaceRuns) },
-	OpTimeoutRuns:    func() any { return new(TimeoutRuns) },
-	OpRetryRun:       func() any { return new(RetryRun) },
+var commandTypes = map[model.Opcode]func() any{
+	model.OpBatch:          func() any { return new(Batch) },
+	model.OpPutJobs:        func() any { return new(model.PutJobs) },
+	model.OpDeleteJob:      func() any { return new(DeleteJob) },
+	model.OpSetPaused:      func() any { return new(SetPaused) },
+	model.OpDecideFires:    func() any { return new(DecideFires) },
+	model.OpStartRun:       func() any { return new(StartRun) },
+	model.OpCancelRun:      func() any { return new(CancelRun) },
+	model.OpArmShards:      func() any { return new(ArmShards) },
+	model.OpReportAttempts: func() any { return new(ReportAttempts) },
+	model.OpDisplaceShards: func() any { return new(DisplaceShards) },
+	model.OpRegisterNode:   func() any { return new(RegisterNode) },
+	model.OpSetNodeStatus:  func() any { return new(SetNodeStatus) },
+	model.OpPruneHistory:   func() any { return new(PruneHistory) },
+	model.OpRaiseFormat:    func() any { return new(RaiseFormat) },
+	model.OpReplaceRuns:    func() any { return new(ReplaceRuns) },
+	model.OpTimeoutRuns:    func() any { return new(TimeoutRuns) },
+	model.OpRetryRun:       func() any { return new(RetryRun) },
 
-	OpRecordDeliveries: func() any { return new(RecordDeliveries) },
-	OpNoteSlowRuns:     func() any { return new(NoteSlowRuns) },
-	OpApplyFile:        func() any { return new(ApplyFile) },
-	OpDeletePool:       func() any { return new(DeletePool) },
-	OpDrainNode:        func() any { return new(DrainNode) },
-	OpEvictShards:      func() any { return new(EvictShards) },
-	OpPutSettings:      func() any { return new(PutSettings) },
-	OpStartScaling:     func() any { return new(StartScaling) },
-	OpAdvanceScaling:   func() any { return new(AdvanceScaling) },
+	model.OpRecordDeliveries: func() any { return new(RecordDeliveries) },
+	model.OpNoteSlowRuns:     func() any { return new(NoteSlowRuns) },
+	model.OpApplyFile:        func() any { return new(model.ApplyFile) },
+	model.OpDeletePool:       func() any { return new(DeletePool) },
+	model.OpDrainNode:        func() any { return new(DrainNode) },
+	model.OpEvictShards:      func() any { return new(EvictShards) },
+	model.OpPutSettings:      func() any { return new(PutSettings) },
+	model.OpStartScaling:     func() any { return new(StartScaling) },
+	model.OpAdvanceScaling:   func() any { return new(AdvanceScaling) },
 
-	OpCutTasks:    func() any { return new(CutTasks) },
-	OpForgetNodes: func() any { return new(ForgetNodes) },
-	OpNameCluster: func() any { return new(NameCluster) },
-	OpSetClock:    func() any { return new(SetClock) },
-	OpCheckState:  func() any { return new(CheckState) },
+	model.OpCutTasks:    func() any { return new(CutTasks) },
+	model.OpForgetNodes: func() any { return new(ForgetNodes) },
+	model.OpNameCluster: func() any { return new(NameCluster) },
+	model.OpSetClock:    func() any { return new(SetClock) },
+	model.OpCheckState:  func() any { return new(CheckState) },
 
-	OpStageBackup:   func() any { return new(StageBackup) },
-	OpRestoreBackup: func() any { return new(RestoreBackup) },
+	model.OpStageBackup:   func() any { return new(StageBackup) },
+	model.OpRestoreBackup: func() any { return new(RestoreBackup) },
 
-	OpConfirmDead: func() any { return new(ConfirmDead) },
+	model.OpConfirmDead: func() any { return new(ConfirmDead) },
 
-	OpSecureCluster: func() any { return new(SecureCluster) },
-	OpKeepPublicKey: func() any { return new(KeepPublicKey) },
-	OpPutToken:      func() any { return new(PutToken) },
-	OpDeleteToken:   func() any { return new(DeleteToken) },
-	OpPutSecret:     func() any { return new(PutSecret) },
-	OpDeleteSecret:  func() any { return new(DeleteSecret) },
+	model.OpSecureCluster: func() any { return new(SecureCluster) },
+	model.OpKeepPublicKey: func() any { return new(KeepPublicKey) },
+	model.OpPutToken:      func() any { return new(PutToken) },
+	model.OpDeleteToken:   func() any { return new(DeleteToken) },
+	model.OpPutSecret:     func() any { return new(PutSecret) },
+	model.OpDeleteSecret:  func() any { return new(DeleteSecret) },
 
 	model.OpNoteOutage:      func() any { return new(NoteOutage) },
 	model.OpNoteWaits:       func() any { return new(NoteWaits) },
@@ -91,7 +91,7 @@ var commandTypes = map[Opcode]func() any{
 // field that is renamed, retyped or lost shows here before it does in a cluster
 // of two versions.
 func TestCommandEncodings(t *testing.T) {
-	names := map[Opcode]string{OpBatch: "batch"}
+	names := map[model.Opcode]string{model.OpBatch: "batch"}
 	for op, d := range dispatch {
 		names[op] = d.name
 	}
@@ -153,9 +153,9 @@ func checkDecodes(t *testing.T, body []byte, want, into any) {
 // TestEncodingIsCanonical: equal values are equal bytes, however their maps were
 // built.
 func TestEncodingIsCanonical(t *testing.T) {
-	want := model.Marshal(filled(new(Task)))
+	want := model.Marshal(filled(new(model.Task)))
 	for range 100 {
-		task := filled(new(Task)).(*Task)
+		task := filled(new(model.Task)).(*model.Task)
 		env := map[string]string{}
 		for k, v := range task.Env {
 			env[k] = v
@@ -185,7 +185,7 @@ func TestEncodingOmitsNothingThatIsSet(t *testing.T) {
 }
 
 // samePacked compares specs by what they say.
-var samePacked = cmp.Transformer("spec", func(v *JobVersion) any {
+var samePacked = cmp.Transformer("spec", func(v *model.JobVersion) any {
 	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt, v.DeletedBy, v.Source}
 })
 
@@ -199,36 +199,36 @@ func filled(v any) any {
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[Task]():          {"NoNewPrivs", "PrivateTmp", "Container"},
-	reflect.TypeFor[Node]():          {"Podman", "Fault", "RecoveredAt", "Relapses"},
-	reflect.TypeFor[RestoreBackup](): {"Pin"},
-	reflect.TypeFor[Fire]():          {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
-	reflect.TypeFor[Run]():           {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},
-	reflect.TypeFor[Job]():           {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
-	reflect.TypeFor[JobStats]():      {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
-	reflect.TypeFor[History]():       {"Outcomes"},
-	reflect.TypeFor[Settings]():      {"Outages", "Pauses"},
-	reflect.TypeFor[FireDecision]():  {"Cause"},
-	reflect.TypeFor[Report]():        {"NoRoom", "Fault", "Elsewhere", "Used"},
-	reflect.TypeFor[Placing]():       {"Strategy"},
-	reflect.TypeFor[PruneHistory]():  {"Forget", "Counts"},
-	reflect.TypeFor[JobVersion]():    {"By", "DeletedAt", "DeletedBy", "Source"},
-	reflect.TypeFor[PutJob]():        {"Source", "Shadow"},
-	reflect.TypeFor[JobSpec]():       {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
-	reflect.TypeFor[StartRun]():      {"Call", "Notified", "Upstream", "UpstreamAt"},
-	reflect.TypeFor[Token]():         {"Job"},
-	reflect.TypeFor[Schedule]():      {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar"},
-	reflect.TypeFor[Event]():         {"Subject", "Cause", "FailedInRow", "Resolves"},
-	reflect.TypeFor[Notification]():  {"Receiver", "Repeats", "Incident", "Since", "Start"},
-	reflect.TypeFor[NotifyStats]():   {"Merged", "Receivers", "ForReceivers"},
-	reflect.TypeFor[Shards]():        {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
-	reflect.TypeFor[Shard]():         {"Label", "Deferred", "FailedStarts"},
-	reflect.TypeFor[RunTask]():       {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
-	reflect.TypeFor[Notify]():        {"Task", "Job", "Params", "ParamsFrom"},
-	reflect.TypeFor[Autoscale]():     {"Hours", "MaxPerHour", "JoinWithin"},
-	reflect.TypeFor[Cut]():           {"LeftOut"},
-	reflect.TypeFor[Placement]():     {"Version"},
-	reflect.TypeFor[Follow]():        {"Days"},
+	reflect.TypeFor[model.Task]():         {"NoNewPrivs", "PrivateTmp", "Container"},
+	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses"},
+	reflect.TypeFor[RestoreBackup]():      {"Pin"},
+	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
+	reflect.TypeFor[model.Run]():          {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},
+	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
+	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
+	reflect.TypeFor[model.History]():      {"Outcomes"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses"},
+	reflect.TypeFor[FireDecision]():       {"Cause"},
+	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used"},
+	reflect.TypeFor[model.Placing]():      {"Strategy"},
+	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
+	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source"},
+	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow"},
+	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
+	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt"},
+	reflect.TypeFor[model.Token]():        {"Job"},
+	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar"},
+	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves"},
+	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start"},
+	reflect.TypeFor[NotifyStats]():        {"Merged", "Receivers", "ForReceivers"},
+	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
+	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred"},
+	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
+	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin"},
+	reflect.TypeFor[Cut]():                {"LeftOut"},
+	reflect.TypeFor[Placement]():          {"Version"},
+	reflect.TypeFor[Follow]():             {"Days"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.
@@ -250,29 +250,29 @@ func TestYoungerFields(t *testing.T) {
 }
 
 // specWith returns a job that has the value as a part; nil if jobs have no such part.
-func specWith(part any) *JobSpec {
+func specWith(part any) *model.JobSpec {
 	switch part := part.(type) {
-	case *JobSpec:
+	case *model.JobSpec:
 		return part
-	case *Schedule:
-		return &JobSpec{Schedules: []Schedule{*part}}
-	case *Placing:
-		return &JobSpec{Placing: *part}
-	case *Shards:
-		return &JobSpec{Tasks: []Task{{Shards: part}}}
-	case *Notify:
-		return &JobSpec{Notify: []Notify{*part}}
-	case *History:
-		return &JobSpec{History: *part}
-	case *Task:
-		return &JobSpec{Tasks: []Task{*part}}
+	case *model.Schedule:
+		return &model.JobSpec{Schedules: []model.Schedule{*part}}
+	case *model.Placing:
+		return &model.JobSpec{Placing: *part}
+	case *model.Shards:
+		return &model.JobSpec{Tasks: []model.Task{{Shards: part}}}
+	case *model.Notify:
+		return &model.JobSpec{Notify: []model.Notify{*part}}
+	case *model.History:
+		return &model.JobSpec{History: *part}
+	case *model.Task:
+		return &model.JobSpec{Tasks: []model.Task{*part}}
 	}
 	return nil
 }
 
 func fill(v reflect.Value, n *int) {
 	if p, ok := v.Addr().Interface().(*model.PackedSpec); ok {
-		var s JobSpec
+		var s model.JobSpec
 		fill(reflect.ValueOf(&s).Elem(), n)
 		p.Pack(&s)
 		return

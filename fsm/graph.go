@@ -12,17 +12,17 @@ const maxGraphTasks = 200_000
 // lately. Only Apply's goroutine uses it, and nothing that Apply decides depends
 // on what it holds.
 type graphs struct {
-	of    map[*JobVersion]*Graph
+	of    map[*model.JobVersion]*model.Graph
 	tasks int
 }
 
-func (g *graphs) get(v *JobVersion) *Graph {
+func (g *graphs) get(v *model.JobVersion) *model.Graph {
 	if found := g.of[v]; found != nil {
 		return found
 	}
 	spec := v.Spec()
 	if g.of == nil || g.tasks+len(spec.Tasks) > maxGraphTasks {
-		g.of, g.tasks = map[*JobVersion]*Graph{}, 0
+		g.of, g.tasks = map[*model.JobVersion]*model.Graph{}, 0
 	}
 	made := model.NewGraph(spec)
 	g.of[v] = made
@@ -31,7 +31,7 @@ func (g *graphs) get(v *JobVersion) *Graph {
 }
 
 // taskOf returns a task of an active run as the job describes it.
-func (c *change) taskOf(run *Run, name string) *Task {
+func (c *change) taskOf(run *model.Run, name string) *model.Task {
 	v := c.Version(run.JobKey(), run.Version)
 	if spec := v.Spec(); len(spec.Tasks) <= smallGraph {
 		return spec.Task(name)
@@ -40,7 +40,7 @@ func (c *change) taskOf(run *Run, name string) *Task {
 }
 
 // dependentsOf lists what depends on a task, in the order of the file.
-func (c *change) dependentsOf(run *Run, task string) []*Task {
+func (c *change) dependentsOf(run *model.Run, task string) []*model.Task {
 	v := c.Version(run.JobKey(), run.Version)
 	spec := v.Spec()
 	switch {
@@ -54,12 +54,12 @@ func (c *change) dependentsOf(run *Run, task string) []*Task {
 
 // releaseReady releases every task that waits for no other, which may end some
 // at once.
-func releaseReady(c *change, run *Run, at Time) {
+func releaseReady(c *change, run *model.Run, at model.Time) {
 	spec := c.Spec(run)
-	var ended []*RunTask
+	var ended []*model.RunTask
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
-		if rt := c.Task(run.ID, t.Name); rt.State != TaskWaiting || rt.Unmet > 0 {
+		if rt := c.Task(run.ID, t.Name); rt.State != model.TaskWaiting || rt.Unmet > 0 {
 			continue
 		}
 		if done := releaseTask(c, run, t, at); done != nil {
@@ -71,7 +71,7 @@ func releaseReady(c *change, run *Run, at Time) {
 
 // tasksEnded carries the ends of tasks to what depends on them, and ends the run
 // with its last task. It works through a queue: graphs may be deep.
-func tasksEnded(c *change, run *Run, queue []*RunTask, at Time) {
+func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time) {
 	if len(queue) == 0 {
 		return
 	}
@@ -97,52 +97,52 @@ func tasksEnded(c *change, run *Run, queue []*RunTask, at Time) {
 
 // settle tells a task that one of those that it depends on has ended, and returns
 // it if it ended by that.
-func settle(c *change, run *Run, dep *Task, t *RunTask, at Time) *RunTask {
+func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, dep.Name)
-	if rt.State != TaskWaiting {
+	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	end := func(state TaskState, reason string) *RunTask {
+	end := func(state model.TaskState, reason string) *model.RunTask {
 		rt.State, rt.Reason, rt.EndedAt = state, reason, at
 		c.putTask(&rt)
 		return &rt
 	}
 	// What has ended of a run that is timed out may have ended in time: then its graph goes
 	// on up to where something would start.
-	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != TaskCancelled
+	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != model.TaskCancelled
 	if run.Cancelling && !late {
-		return end(TaskCancelled, "")
+		return end(model.TaskCancelled, "")
 	}
 	if t.State.Failed() && rt.Upstream == "" {
 		rt.Upstream = failureBehind(t)
 	}
-	if dep.Condition() == RunIfAllSuccess {
+	if dep.Condition() == model.RunIfAllSuccess {
 		switch {
-		case t.State == TaskSkipped:
-			return end(TaskSkipped, "task "+t.Name+" was skipped")
-		case t.State == TaskUpstreamFailed:
-			return end(TaskUpstreamFailed, t.Reason)
+		case t.State == model.TaskSkipped:
+			return end(model.TaskSkipped, "task "+t.Name+" was skipped")
+		case t.State == model.TaskUpstreamFailed:
+			return end(model.TaskUpstreamFailed, t.Reason)
 		case t.State.Failed():
-			return end(TaskUpstreamFailed, "task "+t.Name+" "+string(t.State))
+			return end(model.TaskUpstreamFailed, "task "+t.Name+" "+string(t.State))
 		}
 	}
 	rt.Unmet--
-	if rt.Unmet == 0 && dep.Condition() == RunIfAnyFailed && rt.Upstream == "" {
-		return end(TaskSkipped, "nothing failed")
+	if rt.Unmet == 0 && dep.Condition() == model.RunIfAnyFailed && rt.Upstream == "" {
+		return end(model.TaskSkipped, "nothing failed")
 	}
 	c.putTask(&rt)
 	if rt.Unmet > 0 {
 		return nil
 	}
 	if run.Cancelling {
-		return end(TaskCancelled, "")
+		return end(model.TaskCancelled, "")
 	}
 	return releaseTask(c, run, dep, at)
 }
 
 // failureBehind returns the task to which the failure of a task goes back.
-func failureBehind(t *RunTask) string {
-	if t.State == TaskUpstreamFailed {
+func failureBehind(t *model.RunTask) string {
+	if t.State == model.TaskUpstreamFailed {
 		return t.Upstream
 	}
 	return t.Name

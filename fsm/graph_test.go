@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // finish runs a graph: it arms whatever is pending and ends it as the plan says,
@@ -17,9 +19,9 @@ func finish(l *lab, run string, plan map[string]string) []string {
 	l.t.Helper()
 	var order []string
 	for {
-		var next *Shard
+		var next *model.Shard
 		for s := range l.view().Shards(run) {
-			if s.State == ShardPending {
+			if s.State == model.ShardPending {
 				next = s
 				break
 			}
@@ -29,7 +31,7 @@ func finish(l *lab, run string, plan map[string]string) []string {
 		}
 		order = append(order, next.Task)
 		l.took(l.arm(next, "n1"))
-		outcome := AttemptSucceeded
+		outcome := model.AttemptSucceeded
 		if o := plan[next.Task]; o != "" {
 			outcome = o
 		}
@@ -39,26 +41,26 @@ func finish(l *lab, run string, plan map[string]string) []string {
 
 // TestGraphs: what runs, in which order, and how the run and its tasks end.
 func TestGraphs(t *testing.T) {
-	diamond := []Task{task("a"), task("b", "a"), task("c", "a"), task("d", "b", "c")}
+	diamond := []model.Task{task("a"), task("b", "a"), task("c", "a"), task("d", "b", "c")}
 	for _, c := range []struct {
 		name  string
-		tasks []Task
+		tasks []model.Task
 		plan  map[string]string
 		order string
-		state RunState
-		ends  map[string]TaskState
+		state model.RunState
+		ends  map[string]model.TaskState
 	}{
-		{"diamond", diamond, nil, "a b c d", RunSucceeded, nil},
-		{"diamond, one side fails", diamond, map[string]string{"b": AttemptFailed}, "a b c", RunFailed,
-			map[string]TaskState{"b": TaskFailed, "d": TaskUpstreamFailed}},
-		{"diamond, the top fails", diamond, map[string]string{"a": AttemptTimeout}, "a", RunFailed,
-			map[string]TaskState{"a": TaskFailed, "b": TaskUpstreamFailed, "c": TaskUpstreamFailed, "d": TaskUpstreamFailed}},
-		{"diamond, the end fails", diamond, map[string]string{"d": AttemptFailed}, "a b c d", RunFailed,
-			map[string]TaskState{"d": TaskFailed}},
-		{"two roots, the gate is the file's first", []Task{task("z"), task("a"), task("m", "a", "z")}, nil, "z a m", RunSucceeded, nil},
-		{"a root fails beside a branch", []Task{task("a"), task("b"), task("c", "b")}, map[string]string{"a": AttemptFailed}, "a b c", RunFailed,
-			map[string]TaskState{"a": TaskFailed}},
-		{"file order against the graph", []Task{task("c", "b"), task("b", "a"), task("a")}, nil, "a b c", RunSucceeded, nil},
+		{"diamond", diamond, nil, "a b c d", model.RunSucceeded, nil},
+		{"diamond, one side fails", diamond, map[string]string{"b": model.AttemptFailed}, "a b c", model.RunFailed,
+			map[string]model.TaskState{"b": model.TaskFailed, "d": model.TaskUpstreamFailed}},
+		{"diamond, the top fails", diamond, map[string]string{"a": model.AttemptTimeout}, "a", model.RunFailed,
+			map[string]model.TaskState{"a": model.TaskFailed, "b": model.TaskUpstreamFailed, "c": model.TaskUpstreamFailed, "d": model.TaskUpstreamFailed}},
+		{"diamond, the end fails", diamond, map[string]string{"d": model.AttemptFailed}, "a b c d", model.RunFailed,
+			map[string]model.TaskState{"d": model.TaskFailed}},
+		{"two roots, the gate is the file's first", []model.Task{task("z"), task("a"), task("m", "a", "z")}, nil, "z a m", model.RunSucceeded, nil},
+		{"a root fails beside a branch", []model.Task{task("a"), task("b"), task("c", "b")}, map[string]string{"a": model.AttemptFailed}, "a b c", model.RunFailed,
+			map[string]model.TaskState{"a": model.TaskFailed}},
+		{"file order against the graph", []model.Task{task("c", "b"), task("b", "a"), task("a")}, nil, "a b c", model.RunSucceeded, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
@@ -69,12 +71,12 @@ func TestGraphs(t *testing.T) {
 			if got := strings.Join(order, " "); got != c.order {
 				t.Errorf("ran %s, want %s", got, c.order)
 			}
-			want := map[string]TaskState{}
+			want := map[string]model.TaskState{}
 			for _, task := range c.tasks {
-				want[task.Name] = TaskSucceeded
+				want[task.Name] = model.TaskSucceeded
 			}
 			maps.Copy(want, c.ends)
-			got := map[string]TaskState{}
+			got := map[string]model.TaskState{}
 			for task := range l.view().Tasks(run.ID) {
 				got[task.Name] = task.State
 			}
@@ -92,8 +94,8 @@ func TestGraphs(t *testing.T) {
 // TestDeepGraph: ten thousand tasks in a row end at once when the first fails,
 // also when the file lists them in the worst order.
 func TestDeepGraph(t *testing.T) {
-	const depth = MaxTasks
-	tasks := []Task{task("t0")}
+	const depth = model.MaxTasks
+	tasks := []model.Task{task("t0")}
 	for i := 1; i < depth; i++ {
 		tasks = append(tasks, task(fmt.Sprint("t", i), fmt.Sprint("t", i-1)))
 	}
@@ -102,8 +104,8 @@ func TestDeepGraph(t *testing.T) {
 	l.node("n1", 1)
 	l.put(spec("j", 1, tasks...))
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptFailed))
-	if r := l.view().Run(run.ID); r.State != RunFailed || r.TasksDone != depth {
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptFailed))
+	if r := l.view().Run(run.ID); r.State != model.RunFailed || r.TasksDone != depth {
 		t.Errorf("run is %s with %d of %d tasks done", r.State, r.TasksDone, depth)
 	}
 }
@@ -114,12 +116,12 @@ func TestCancelWhileTheGraphRuns(t *testing.T) {
 	l.node("n1", 1)
 	l.put(spec("j", 1, task("a"), task("b", "a"), task("c", "a"), task("d", "a"), task("e", "b", "c", "d")))
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	l.took(l.report(l.armed(run.ID, "b", "n1"), ReportStarted, ""))
 	l.armed(run.ID, "c", "n1")
-	l.must(OpCancelRun, CancelRun{l.now, run.ID})
-	want := map[string]ShardState{"a": ShardSucceeded, "b": ShardRunning, "c": ShardRetracting, "d": ShardCancelled}
-	got := map[string]ShardState{}
+	l.must(model.OpCancelRun, CancelRun{l.now, run.ID})
+	want := map[string]model.ShardState{"a": model.ShardSucceeded, "b": model.ShardRunning, "c": model.ShardRetracting, "d": model.ShardCancelled}
+	got := map[string]model.ShardState{}
 	for s := range l.view().Shards(run.ID) {
 		got[s.Task] = s.State
 	}
@@ -128,11 +130,11 @@ func TestCancelWhileTheGraphRuns(t *testing.T) {
 	}
 	checkInvariants(t, l.view())
 	l.took(l.report(l.view().Shard(run.ID, "c", 0), ReportNever, ""))
-	l.took(l.report(l.view().Shard(run.ID, "b", 0), ReportEnded, AttemptCancelled))
-	if r := l.view().Run(run.ID); r.State != RunCancelled {
+	l.took(l.report(l.view().Shard(run.ID, "b", 0), ReportEnded, model.AttemptCancelled))
+	if r := l.view().Run(run.ID); r.State != model.RunCancelled {
 		t.Errorf("run is %s", r.State)
 	}
-	if err := l.apply(OpCancelRun, CancelRun{l.now, run.ID}).Err; !errors.Is(err, ErrEnded) {
+	if err := l.apply(model.OpCancelRun, CancelRun{l.now, run.ID}).Err; !errors.Is(err, model.ErrEnded) {
 		t.Errorf("cancelled again: %v", err)
 	}
 	checkInvariants(t, l.view())
@@ -144,23 +146,23 @@ func TestPutJobs(t *testing.T) {
 		before := l.hash()
 		bad := spec("b", 0)
 		bad.Tasks[0].DependsOn = []string{"nobody"}
-		r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec("a", 0)}, {Spec: bad}}})
-		if !errors.Is(r.Err, ErrInvalid) || l.hash() != before {
+		r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}, {Spec: bad}}})
+		if !errors.Is(r.Err, model.ErrInvalid) || l.hash() != before {
 			t.Errorf("answer %v, changed %v", r.Err, l.hash() != before)
 		}
 	})
 	t.Run("twice in one request", func(t *testing.T) {
 		l := newLab(t)
-		r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec("a", 0)}, {Spec: spec("a", 0)}}})
-		if !errors.Is(r.Err, ErrInvalid) || l.view().Job(key("a")) != nil {
+		r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}, {Spec: spec("a", 0)}}})
+		if !errors.Is(r.Err, model.ErrInvalid) || l.view().Job(key("a")) != nil {
 			t.Errorf("answer %v", r.Err)
 		}
 	})
 	t.Run("the same content makes no version", func(t *testing.T) {
 		l := newLab(t)
 		first, again := l.put(spec("a", 1)), l.put(spec("a", 1))
-		want := []PutResult{{Job: key("a"), Version: 1, Created: true, Changed: true}, {Job: key("a"), Version: 1, Created: false, Changed: false}}
-		if diff := cmp.Diff(want, []PutResult{first, again}); diff != "" {
+		want := []model.PutResult{{Job: key("a"), Version: 1, Created: true, Changed: true}, {Job: key("a"), Version: 1, Created: false, Changed: false}}
+		if diff := cmp.Diff(want, []model.PutResult{first, again}); diff != "" {
 			t.Error(diff)
 		}
 	})
@@ -169,8 +171,8 @@ func TestPutJobs(t *testing.T) {
 		l.put(spec("a", 0))
 		changed := spec("a", 0)
 		changed.Description = "new"
-		for version, want := range map[uint64]error{2: ErrConflict, 1: nil} {
-			r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: changed, Version: version}}})
+		for version, want := range map[uint64]error{2: model.ErrConflict, 1: nil} {
+			r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: changed, Version: version}}})
 			if !errors.Is(r.Err, want) || (r.Err == nil) != (want == nil) {
 				t.Errorf("version %d: %v", version, r.Err)
 			}
@@ -183,8 +185,8 @@ func TestPutJobs(t *testing.T) {
 	})
 	t.Run("first instants must lie ahead", func(t *testing.T) {
 		l := newLab(t)
-		for _, next := range [][]Time{nil, {l.now}, {l.now - 1}, {l.now + 1, l.now + 1}} {
-			if r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec("a", 1), Next: next}}}); !errors.Is(r.Err, ErrInvalid) {
+		for _, next := range [][]model.Time{nil, {l.now}, {l.now - 1}, {l.now + 1, l.now + 1}} {
+			if r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 1), Next: next}}}); !errors.Is(r.Err, model.ErrInvalid) {
 				t.Errorf("first instants %v: %v", next, r.Err)
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // checkInvariants checks what must hold of every state by itself.
@@ -18,8 +20,8 @@ func checkInvariants(t testing.TB, v *View) {
 type audit struct {
 	v        *View
 	problems []string
-	runs     map[string]*Run
-	jobs     map[JobKey]*Job
+	runs     map[string]*model.Run
+	jobs     map[model.JobKey]*model.Job
 }
 
 func (a *audit) require(ok bool, format string, args ...any) {
@@ -29,8 +31,8 @@ func (a *audit) require(ok bool, format string, args ...any) {
 }
 
 func invariants(v *View) []string {
-	a := &audit{v: v, runs: map[string]*Run{}, jobs: map[JobKey]*Job{}}
-	for j := range v.Jobs(JobKey{}) {
+	a := &audit{v: v, runs: map[string]*model.Run{}, jobs: map[model.JobKey]*model.Job{}}
+	for j := range v.Jobs(model.JobKey{}) {
 		a.jobs[j.Key()] = j
 	}
 	for r := range v.AllRuns("") {
@@ -66,29 +68,29 @@ func invariants(v *View) []string {
 // orphans: no row of any table belongs to a job or run that is not there.
 func (a *audit) orphans() {
 	owned := func(table table, namespace, name string) {
-		k := JobKey{Namespace: namespace, Name: name}
+		k := model.JobKey{Namespace: namespace, Name: name}
 		kept := a.v.DeletedJob(k) != nil && table != tableCursors && table != tableRuns
 		a.require((a.jobs[k] != nil) != kept, "%s of job %s/%s, which is gone", table, namespace, name)
 	}
-	for x := range scan[JobVersion](a.v, tableVersions, indexID, nil) {
+	for x := range scan[model.JobVersion](a.v, tableVersions, indexID, nil) {
 		owned(tableVersions, x.Namespace, x.Name)
 	}
-	for x := range scan[Cursor](a.v, tableCursors, indexID, nil) {
+	for x := range scan[model.Cursor](a.v, tableCursors, indexID, nil) {
 		owned(tableCursors, x.Namespace, x.Job)
 	}
-	for x := range scan[Fire](a.v, tableFires, indexID, nil) {
+	for x := range scan[model.Fire](a.v, tableFires, indexID, nil) {
 		owned(tableFires, x.Namespace, x.Job)
 	}
-	for x := range scan[JobStats](a.v, tableStats, indexID, nil) {
+	for x := range scan[model.JobStats](a.v, tableStats, indexID, nil) {
 		owned(tableStats, x.Namespace, x.Job)
 	}
 	for _, x := range a.runs {
 		owned(tableRuns, x.Namespace, x.Job)
 	}
-	for x := range scan[RunTask](a.v, tableTasks, indexID, nil) {
+	for x := range scan[model.RunTask](a.v, tableTasks, indexID, nil) {
 		a.require(a.runs[x.RunID] != nil, "task %s of run %s, which is gone", x.Name, x.RunID)
 	}
-	for x := range scan[Shard](a.v, tableShards, indexID, nil) {
+	for x := range scan[model.Shard](a.v, tableShards, indexID, nil) {
 		a.require(a.runs[x.RunID] != nil, "shard of run %s, which is gone", x.RunID)
 	}
 }
@@ -96,12 +98,12 @@ func (a *audit) orphans() {
 // indexes: the partial indexes hold what the states say.
 func (a *audit) indexes() {
 	var held, pending []string
-	for s := range scan[Shard](a.v, tableShards, indexID, nil) {
+	for s := range scan[model.Shard](a.v, tableShards, indexID, nil) {
 		switch {
 		case s.State.Held():
 			held = append(held, s.Ref().String())
 			a.require(a.v.Node(s.Current.Node) != nil && s.Current.Number > 0, "%s is held by nobody", s.Ref())
-		case s.State == ShardPending:
+		case s.State == model.ShardPending:
 			if !s.Deferred {
 				pending = append(pending, s.Ref().String())
 			}
@@ -109,11 +111,11 @@ func (a *audit) indexes() {
 		default:
 			a.require(s.State.Ended(), "%s has state %q", s.Ref(), s.State)
 		}
-		asked := s.State == ShardRetracting || s.State == ShardRunning && a.runs[s.RunID].Cancelling
-		evicted := s.State == ShardRunning && s.Why == WhyDrain
+		asked := s.State == model.ShardRetracting || s.State == model.ShardRunning && a.runs[s.RunID].Cancelling
+		evicted := s.State == model.ShardRunning && s.Why == model.WhyDrain
 		a.require(asked == (s.Why != "") || evicted, "%s is %s because %q", s.Ref(), s.State, s.Why)
 	}
-	refs := func(seq func(func(*Shard) bool)) []string {
+	refs := func(seq func(func(*model.Shard) bool)) []string {
 		var out []string
 		for s := range seq {
 			out = append(out, s.Ref().String())
@@ -147,8 +149,8 @@ func (a *audit) indexes() {
 	for _, r := range a.runs {
 		a.require(bounded[r.ID] == (r.Deadline != 0 && !r.Cancelling && !r.State.Ended()), "run %s and the index of deadlines", r.ID)
 		a.require(r.Slow || slow[r.ID] == (r.SlowAt != 0 && !r.State.Ended()), "run %s and the index of slow runs", r.ID)
-		a.require(!r.TimedOut || r.State == RunFailed || r.Cancelling, "run %s has timed out and is %s", r.ID, r.State)
-		a.require(r.State != RunRunning || r.StartedAt == 0 || a.v.Spec(r) == nil || a.v.Spec(r).Timeout == 0 || r.Deadline != 0, "run %s has no deadline", r.ID)
+		a.require(!r.TimedOut || r.State == model.RunFailed || r.Cancelling, "run %s has timed out and is %s", r.ID, r.State)
+		a.require(r.State != model.RunRunning || r.StartedAt == 0 || a.v.Spec(r) == nil || a.v.Spec(r).Timeout == 0 || r.Deadline != 0, "run %s has no deadline", r.ID)
 	}
 }
 
@@ -156,8 +158,8 @@ func (a *audit) indexes() {
 func (a *audit) deadlocks() {
 	const visiting, done = 1, 2
 	mark := map[string]int{}
-	var visit func(r *Run)
-	visit = func(r *Run) {
+	var visit func(r *model.Run)
+	visit = func(r *model.Run) {
 		if mark[r.ID] != 0 {
 			a.require(mark[r.ID] == done, "run %s waits for itself", r.ID)
 			return
@@ -183,12 +185,12 @@ func (a *audit) deadlocks() {
 // by others, as long as neither has begun.
 func (a *audit) lines() {
 	for _, r := range a.runs {
-		if r.State.Ended() || r.Opened || r.Overlap == OverlapAllow || len(r.WaitsFor) > 0 {
+		if r.State.Ended() || r.Opened || r.Overlap == model.OverlapAllow || len(r.WaitsFor) > 0 {
 			continue
 		}
 		ahead := a.v.waitedFor([]string{r.ID})
 		for other := range a.v.ActiveRuns(r.JobKey()) {
-			if other.ID == r.ID || other.Overlap == OverlapAllow || len(other.WaitsFor) > 0 || ahead[other.ID] {
+			if other.ID == r.ID || other.Overlap == model.OverlapAllow || len(other.WaitsFor) > 0 || ahead[other.ID] {
 				continue
 			}
 			a.require(a.v.waitedFor([]string{other.ID})[r.ID], "runs %s and %s (%s) of %s do not wait for each other", r.ID, other.ID, other.State, r.Job)
@@ -198,14 +200,14 @@ func (a *audit) lines() {
 
 // run: counters are the sums of what they count, and an active run has
 // something that will end it.
-func (a *audit) run(r *Run) {
+func (a *audit) run(r *model.Run) {
 	alive, ended, failed, total := 0, 0, 0, 0
 	for task := range a.v.Tasks(r.ID) {
 		total++
-		counts := map[ShardState]int{}
+		counts := map[model.ShardState]int{}
 		for s := range a.v.ShardsOfTask(r.ID, task.Name) {
 			// Of a task that is done over, what it did the last time does not count.
-			if s.Index < task.Made || task.Again == againRest && s.State == ShardSucceeded {
+			if s.Index < task.Made || task.Again == againRest && s.State == model.ShardSucceeded {
 				counts[s.State]++
 			}
 		}
@@ -215,16 +217,16 @@ func (a *audit) run(r *Run) {
 				failed++
 			}
 		}
-		open := counts[ShardPending] + counts[ShardArmed] + counts[ShardRetracting] + counts[ShardRunning]
+		open := counts[model.ShardPending] + counts[model.ShardArmed] + counts[model.ShardRetracting] + counts[model.ShardRunning]
 		alive += open
 		a.task(r, task, open)
 		a.require(open == 0 || !task.State.Ended(), "run %s: task %s is %s with live shards", r.ID, task.Name, task.State)
 		a.require(!r.State.Ended() || task.State.Ended(), "run %s is %s, its task %s %s", r.ID, r.State, task.Name, task.State)
 		if !task.State.Ended() {
-			a.require(task.Done == counts[ShardSucceeded] && task.Failed == counts[ShardFailed] && task.Cancelled == counts[ShardCancelled],
+			a.require(task.Done == counts[model.ShardSucceeded] && task.Failed == counts[model.ShardFailed] && task.Cancelled == counts[model.ShardCancelled],
 				"run %s: task %s counts %d/%d/%d, its shards %v", r.ID, task.Name, task.Done, task.Failed, task.Cancelled, counts)
 		}
-		a.require(task.State != TaskWaiting || open == 0, "run %s: waiting task %s has shards", r.ID, task.Name)
+		a.require(task.State != model.TaskWaiting || open == 0, "run %s: waiting task %s has shards", r.ID, task.Name)
 	}
 	a.require(total == r.TasksTotal && ended == r.TasksDone, "run %s: %d of %d tasks ended, it says %d of %d", r.ID, ended, total, r.TasksDone, r.TasksTotal)
 	a.require(failed == r.TasksFailed, "run %s: %d tasks failed, it says %d", r.ID, failed, r.TasksFailed)
@@ -239,20 +241,20 @@ func (a *audit) run(r *Run) {
 	a.require(len(r.WaitsFor) == 0 || alive == 0, "run %s waits for %v and has shards", r.ID, r.WaitsFor)
 	for _, id := range r.WaitsFor {
 		other := a.runs[id]
-		a.require(other != nil && a.v.Shard(id, other.Gate, 0).State == ShardRetracting, "run %s waits for %s, which is not asked back", r.ID, id)
+		a.require(other != nil && a.v.Shard(id, other.Gate, 0).State == model.ShardRetracting, "run %s waits for %s, which is not asked back", r.ID, id)
 	}
 	a.unopened(r)
 }
 
 // task: a task has put up as many shards as it may, and those that it must.
-func (a *audit) task(r *Run, task *RunTask, open int) {
+func (a *audit) task(r *model.Run, task *model.RunTask, open int) {
 	a.require(task.Live == open, "run %s: task %s has %d live shards, it says %d", r.ID, task.Name, open, task.Live)
 	a.require(task.Made <= task.Shards, "run %s: task %s has made %d of %d shards", r.ID, task.Name, task.Made, task.Shards)
 	if spec := a.v.Spec(r); spec != nil {
 		s := spec.Task(task.Name)
 		a.deferred(r, task)
 		admitted, limit := open-len(task.Deferred), parallelOf(s, task)
-		if r.Opened && !r.Cancelling && !r.State.Ended() && (task.State == TaskPending || task.State == TaskRunning) {
+		if r.Opened && !r.Cancelling && !r.State.Ended() && (task.State == model.TaskPending || task.State == model.TaskRunning) {
 			a.require(task.Made == task.Shards && len(task.Deferred) == 0 || admitted >= limit || a.v.uncut(s, task),
 				"run %s: task %s holds shards back: %d of %d made, %d live", r.ID, task.Name, task.Made, task.Shards, open)
 		}
@@ -268,13 +270,13 @@ func (a *audit) task(r *Run, task *RunTask, open int) {
 }
 
 // deferred: a task lists its deferred shards, which are pending, and all its live ones are of its run's version.
-func (a *audit) deferred(r *Run, task *RunTask) {
+func (a *audit) deferred(r *model.Run, task *model.RunTask) {
 	var indexes []int
 	for s := range a.v.ShardsOfTask(r.ID, task.Name) {
 		if s.Deferred {
 			indexes = append(indexes, s.Index)
 		}
-		a.require(!s.Deferred || s.State == ShardPending, "%s is deferred and %s", s.Ref(), s.State)
+		a.require(!s.Deferred || s.State == model.ShardPending, "%s is deferred and %s", s.Ref(), s.State)
 		a.require(s.State.Ended() || s.Version == r.Version, "%s is of version %d, its run of %d", s.Ref(), s.Version, r.Version)
 	}
 	a.require(slices.Equal(indexes, task.Deferred) || task.Again == againChosen, "run %s: task %s lists %v as deferred, not %v", r.ID, task.Name, task.Deferred, indexes)
@@ -300,14 +302,14 @@ func (a *audit) follows() {
 // delivered.
 func (a *audit) notifications() {
 	pending, kept := 0, 0
-	jobs := map[JobKey]int{}
+	jobs := map[model.JobKey]int{}
 	events := map[string]bool{}
 	for n := range a.v.Notifications(0) {
 		id := fmt.Sprint(n.ID, "/", n.Block)
 		a.require(!events[id] || n.Receiver != "", "event %s twice", id)
 		events[id] = events[id] || n.Receiver == ""
 		a.require(n.Seq <= a.v.NotifyStats().Seq, "notification %d, the latest is said to be %d", n.Seq, a.v.NotifyStats().Seq)
-		if n.Status != NotificationPending {
+		if n.Status != model.NotificationPending {
 			kept++
 			a.require(n.Target == nil && n.Tail == nil, "notification %d is %s and keeps what it needed", n.Seq, n.Status)
 			continue
@@ -329,7 +331,7 @@ func (a *audit) notifications() {
 }
 
 // unopened: a fire that has not started is undecided and sits in its gate alone.
-func (a *audit) unopened(r *Run) {
+func (a *audit) unopened(r *model.Run) {
 	if r.Opened || r.ScheduledAt == 0 {
 		return
 	}
@@ -338,13 +340,13 @@ func (a *audit) unopened(r *Run) {
 	for s := range a.v.Shards(r.ID) {
 		a.require(s.Task == r.Gate && s.Index == 0, "run %s has not started, but has shard %s", r.ID, s.Ref())
 		if a.jobs[r.JobKey()].Paused {
-			a.require(s.State == ShardRetracting, "job %s is paused and its fire %s is %s", r.Job, r.ID, s.State)
+			a.require(s.State == model.ShardRetracting, "job %s is paused and its fire %s is %s", r.Job, r.ID, s.State)
 		}
 	}
 }
 
 // job: what is kept of a job's past is within its bounds and counted right.
-func (a *audit) job(j *Job) {
+func (a *audit) job(j *model.Job) {
 	k := j.Key()
 	a.require(a.v.Version(k, j.Version) != nil, "job %s has no version %d", k, j.Version)
 	versions := 0
@@ -353,7 +355,7 @@ func (a *audit) job(j *Job) {
 	}
 	stats := a.v.Stats(k)
 	if stats == nil {
-		stats = &JobStats{}
+		stats = &model.JobStats{}
 	}
 	history := a.v.historyOf(k)
 	ended, decided, active, bytes := 0, 0, 0, 0
@@ -373,7 +375,7 @@ func (a *audit) job(j *Job) {
 		}
 	}
 	// A version that a run needed when the last one came stays until the next.
-	a.require(versions <= KeptVersions+active+20, "job %s keeps %d versions", k, versions)
+	a.require(versions <= model.KeptVersions+active+20, "job %s keeps %d versions", k, versions)
 	if j.Deleting {
 		a.require(active > 0, "job %s is being deleted and nothing is active", k)
 		return
@@ -386,8 +388,8 @@ func (a *audit) job(j *Job) {
 
 // largest returns the widest history among the kept versions: a bound that was
 // just lowered takes effect with the next end.
-func (a *audit) largest(k JobKey) History {
-	var h History
+func (a *audit) largest(k model.JobKey) model.History {
+	var h model.History
 	for v := range a.v.Versions(k) {
 		if v.History().KeepRuns() > h.Runs {
 			h.Runs = v.History().KeepRuns()
@@ -397,7 +399,7 @@ func (a *audit) largest(k JobKey) History {
 }
 
 // describe writes a run with its tasks and shards.
-func (a *audit) describe(r *Run) string {
+func (a *audit) describe(r *model.Run) string {
 	text := fmt.Sprintf("%+v", *r)
 	for task := range a.v.Tasks(r.ID) {
 		text += fmt.Sprintf("\n\t%+v", *task)

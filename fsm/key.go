@@ -3,6 +3,8 @@ package fsm
 import (
 	"bytes"
 	"encoding/binary"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Keys are texts ended by a zero byte, which no name may contain, and big-endian
@@ -22,11 +24,11 @@ func number(n uint64) []byte { return appendNumber(make([]byte, 0, numberSize), 
 func appendNumber(b []byte, n uint64) []byte { return binary.BigEndian.AppendUint64(b, n) }
 
 // timeNumber sorts times before 1970 first.
-func timeNumber(t Time) uint64 { return uint64(t) ^ 1<<63 }
+func timeNumber(t model.Time) uint64 { return uint64(t) ^ 1<<63 }
 
-func timeKey(t Time) []byte { return number(timeNumber(t)) }
+func timeKey(t model.Time) []byte { return number(timeNumber(t)) }
 
-func timeOfKey(key []byte) Time { return Time(binary.BigEndian.Uint64(key) ^ 1<<63) } //nolint:gosec // it was a Time
+func timeOfKey(key []byte) model.Time { return model.Time(binary.BigEndian.Uint64(key) ^ 1<<63) } //nolint:gosec // it was a Time
 
 // leadingTexts returns the first n texts of a key; nil if it has fewer.
 func leadingTexts(key []byte, n int) []byte {
@@ -41,20 +43,20 @@ func leadingTexts(key []byte, n int) []byte {
 	return key[:end]
 }
 
-func jobKey(k JobKey) []byte { return textsKey(k.Namespace, k.Name, 0) }
+func jobKey(k model.JobKey) []byte { return textsKey(k.Namespace, k.Name, 0) }
 
 // textsKey is two texts, and room for so much more.
 func textsKey(a, b string, room int) []byte {
 	return appendText(appendText(make([]byte, 0, len(a)+len(b)+2+room), a), b)
 }
 
-func versionKey(k JobKey, v uint64) []byte {
+func versionKey(k model.JobKey, v uint64) []byte {
 	return appendNumber(textsKey(k.Namespace, k.Name, numberSize), v)
 }
 
-func cursorKey(k JobKey, schedule int) []byte { return versionKey(k, uint64(schedule)) }
+func cursorKey(k model.JobKey, schedule int) []byte { return versionKey(k, uint64(schedule)) }
 
-func fireKey(k JobKey, t Time) []byte { return versionKey(k, timeNumber(t)) }
+func fireKey(k model.JobKey, t model.Time) []byte { return versionKey(k, timeNumber(t)) }
 
 func followKey(namespace, upstream, job string) []byte {
 	return appendText(textsKey(namespace, upstream, len(job)+1), job)
@@ -67,7 +69,7 @@ func shardKey(run, task string, i int) []byte {
 }
 
 // timed is a key behind an instant.
-func timed[K string | []byte](t Time, key K) []byte {
+func timed[K string | []byte](t model.Time, key K) []byte {
 	return append(appendNumber(make([]byte, 0, numberSize+len(key)), timeNumber(t)), key...)
 }
 
@@ -77,6 +79,6 @@ func heldKey(node string, shard []byte) []byte {
 }
 
 // entered is the key of a job's row behind the index at which it entered the log.
-func entered(k JobKey, index uint64, id string) []byte {
+func entered(k model.JobKey, index uint64, id string) []byte {
 	return append(appendNumber(textsKey(k.Namespace, k.Name, numberSize+len(id)), index), id...)
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -21,14 +23,14 @@ type lab struct {
 	t      testing.TB
 	store  *Store
 	index  uint64
-	now    Time
+	now    model.Time
 	faults []error
 	// actor is who asks for what is applied; nil: nobody.
-	actor *Actor
+	actor *model.Actor
 }
 
 const (
-	second = Time(1e9)
+	second = model.Time(1e9)
 	// start is when every lab begins; instants of jobs lie after it.
 	start = 1_000 * second
 )
@@ -36,7 +38,7 @@ const (
 // newLab is a lab whose cluster writes the newest format.
 func newLab(t testing.TB) *lab {
 	l := emptyLab(t)
-	l.must(OpRaiseFormat, RaiseFormat{Format: Format})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
 	return l
 }
 
@@ -48,13 +50,13 @@ func emptyLab(t testing.TB) *lab {
 }
 
 // apply applies one command in an entry of its own.
-func (l *lab) apply(op Opcode, command any) Result {
+func (l *lab) apply(op model.Opcode, command any) Result {
 	l.t.Helper()
 	return l.entry(l.encode(op, command)).(Result)
 }
 
 // encode writes a command as a leader does that has just read the clock.
-func (l *lab) encode(op Opcode, command any) []byte {
+func (l *lab) encode(op model.Opcode, command any) []byte {
 	entry := EncodeBy(l.actor, op, command)
 	Stamp(entry, l.store.Clock())
 	return entry
@@ -66,7 +68,7 @@ func (l *lab) entry(data []byte) any {
 }
 
 // must applies a command that has to be taken, and returns its answer.
-func (l *lab) must(op Opcode, command any) any {
+func (l *lab) must(op model.Opcode, command any) any {
 	l.t.Helper()
 	r := l.apply(op, command)
 	if r.Err != nil {
@@ -76,7 +78,7 @@ func (l *lab) must(op Opcode, command any) any {
 }
 
 // one applies a command of one item, and returns that item's answer.
-func (l *lab) one(op Opcode, command any) error {
+func (l *lab) one(op model.Opcode, command any) error {
 	l.t.Helper()
 	errs := l.must(op, command).([]error)
 	if len(errs) != 1 {
@@ -107,44 +109,46 @@ func (l *lab) hash() string {
 	return digest
 }
 
-func key(name string) JobKey { return JobKey{Namespace: DefaultNamespace, Name: name} }
+func key(name string) model.JobKey {
+	return model.JobKey{Namespace: model.DefaultNamespace, Name: name}
+}
 
 // spec makes a job whose tasks are given as "name" or "name<dep,dep".
-func spec(name string, schedules int, tasks ...Task) JobSpec {
-	s := JobSpec{Namespace: DefaultNamespace, Name: name, Tasks: tasks}
+func spec(name string, schedules int, tasks ...model.Task) model.JobSpec {
+	s := model.JobSpec{Namespace: model.DefaultNamespace, Name: name, Tasks: tasks}
 	for range schedules {
-		s.Schedules = append(s.Schedules, Schedule{Every: Duration(10 * second)})
+		s.Schedules = append(s.Schedules, model.Schedule{Every: model.Duration(10 * second)})
 	}
 	if len(tasks) == 0 {
-		s.Tasks = []Task{task("main")}
+		s.Tasks = []model.Task{task("main")}
 	}
 	return s
 }
 
-func task(name string, deps ...string) Task {
-	return Task{Name: name, Driver: DriverNoop, DependsOn: deps}
+func task(name string, deps ...string) model.Task {
+	return model.Task{Name: name, Driver: model.DriverNoop, DependsOn: deps}
 }
 
-func (l *lab) put(s JobSpec) PutResult {
+func (l *lab) put(s model.JobSpec) model.PutResult {
 	l.t.Helper()
-	next := make([]Time, len(s.Schedules))
+	next := make([]model.Time, len(s.Schedules))
 	for i := range next {
 		next[i] = l.now + 10*second
 	}
-	return l.must(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s, Next: next}}}).([]PutResult)[0]
+	return l.must(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s, Next: next}}}).([]model.PutResult)[0]
 }
 
 func (l *lab) node(id string, incarnation uint64) {
 	l.t.Helper()
-	l.must(OpRegisterNode, RegisterNode{At: l.now, Node: Node{ID: id, Name: id, Incarnation: incarnation, Capacity: 100}})
+	l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: id, Name: id, Incarnation: incarnation, Capacity: 100}})
 }
 
 // decide decides a job's next instant.
-func (l *lab) decide(job string, arm *Placement) (*Run, error) {
+func (l *lab) decide(job string, arm *Placement) (*model.Run, error) {
 	l.t.Helper()
 	k := key(job)
 	cur := l.view().cursor(k, 0)
-	err := l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
+	err := l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
 		Job: k, Version: cur.Version, Instant: cur.Next, Next: cur.Next + 10*second, Arm: arm,
 	}}})
 	if f := l.view().Fire(k, cur.Next); f != nil && f.RunID != "" {
@@ -154,7 +158,7 @@ func (l *lab) decide(job string, arm *Placement) (*Run, error) {
 }
 
 // fired decides a job's next instant, which has to make a run.
-func (l *lab) fired(job string, arm *Placement) *Run {
+func (l *lab) fired(job string, arm *Placement) *model.Run {
 	l.t.Helper()
 	run, err := l.decide(job, arm)
 	l.took(err)
@@ -166,43 +170,43 @@ func (l *lab) fired(job string, arm *Placement) *Run {
 
 func on(node string) *Placement { return &Placement{Node: node, Incarnation: 1} }
 
-func (l *lab) gate(run *Run) *Shard { return l.view().Shard(run.ID, run.Gate, 0) }
+func (l *lab) gate(run *model.Run) *model.Shard { return l.view().Shard(run.ID, run.Gate, 0) }
 
-func (l *lab) arm(s *Shard, node string) error {
+func (l *lab) arm(s *model.Shard, node string) error {
 	l.t.Helper()
-	return l.one(OpArmShards, ArmShards{At: l.now, Placements: []Placement{{AttemptRef: s.Ref(), Node: node, Incarnation: 1}}})
+	return l.one(model.OpArmShards, ArmShards{At: l.now, Placements: []Placement{{AttemptRef: s.Ref(), Node: node, Incarnation: 1}}})
 }
 
 // report sends a report of the shard's current attempt by the node that holds it.
-func (l *lab) report(s *Shard, kind ReportKind, outcome string) error {
+func (l *lab) report(s *model.Shard, kind ReportKind, outcome string) error {
 	l.t.Helper()
 	now := l.now.Add(-l.store.Clock().Correction)
-	return l.one(OpReportAttempts, ReportAttempts{
+	return l.one(model.OpReportAttempts, ReportAttempts{
 		At: l.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation,
-		Reports: []Report{{AttemptRef: s.Ref(), Kind: kind, StartedAt: now, EndedAt: now, ExitResult: ExitResult{Outcome: outcome}}},
+		Reports: []Report{{AttemptRef: s.Ref(), Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome}}},
 	})
 }
 
 // cut says for which nodes the task of an uncut shard is cut.
-func (l *lab) cut(s *Shard, nodes ...string) error {
+func (l *lab) cut(s *model.Shard, nodes ...string) error {
 	l.t.Helper()
-	return l.one(OpCutTasks, CutTasks{At: l.now, Cuts: []Cut{{AttemptRef: s.Ref(), Nodes: nodes}}})
+	return l.one(model.OpCutTasks, CutTasks{At: l.now, Cuts: []Cut{{AttemptRef: s.Ref(), Nodes: nodes}}})
 }
 
-func (l *lab) displace(s *Shard, kind DisplaceKind) error {
+func (l *lab) displace(s *model.Shard, kind DisplaceKind) error {
 	l.t.Helper()
-	return l.one(OpDisplaceShards, DisplaceShards{At: l.now, Kind: kind, Items: []AttemptRef{s.Ref()}, Reason: "node silent"})
+	return l.one(model.OpDisplaceShards, DisplaceShards{At: l.now, Kind: kind, Items: []model.AttemptRef{s.Ref()}, Reason: "node silent"})
 }
 
 func (l *lab) pause(job string, paused bool) {
 	l.t.Helper()
-	l.must(OpSetPaused, SetPaused{At: l.now, Job: key(job), Paused: paused})
+	l.must(model.OpSetPaused, SetPaused{At: l.now, Job: key(job), Paused: paused})
 }
 
 // start makes a manual run.
 func (l *lab) start(job, id string) error {
 	l.t.Helper()
-	return l.apply(OpStartRun, StartRun{At: l.now, ID: id, Job: key(job)}).Err
+	return l.apply(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key(job)}).Err
 }
 
 // snapshotBytes persists a snapshot into memory.
@@ -272,8 +276,8 @@ func sentinel(err error) string {
 		err  error
 		name string
 	}{
-		{ErrNotFound, "not_found"}, {ErrInvalid, "invalid"}, {ErrConflict, "conflict"}, {ErrStale, "stale"},
-		{ErrDeleting, "deleting"}, {ErrOverlap, "overlap"}, {ErrEnded, "ended"},
+		{model.ErrNotFound, "not_found"}, {model.ErrInvalid, "invalid"}, {model.ErrConflict, "conflict"}, {model.ErrStale, "stale"},
+		{model.ErrDeleting, "deleting"}, {model.ErrOverlap, "overlap"}, {model.ErrEnded, "ended"},
 	} {
 		if errors.Is(err, s.err) {
 			return s.name

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // layout is a table of the schema, and which of its rows belong together.
@@ -43,7 +44,7 @@ func tableOf(t table, name string, indexes ...*tableIndex) *layout {
 }
 
 // ofJob says that the rows belong to jobs.
-func ofJob[T any](l *layout, job func(*T) JobKey, indexes ...string) *layout {
+func ofJob[T any](l *layout, job func(*T) model.JobKey, indexes ...string) *layout {
 	l.family, l.texts, l.byFamily = func(obj any) []byte { return jobKey(job(obj.(*T))) }, 2, indexes
 	return l
 }

@@ -15,14 +15,14 @@ func (a *audit) catalog() {
 	if c == nil {
 		return
 	}
-	fires := slices.SortedFunc(scan[Fire](a.v, tableFires, indexID, nil), catalog.CompareFires)
+	fires := slices.SortedFunc(scan[model.Fire](a.v, tableFires, indexID, nil), catalog.CompareFires)
 	a.require(reflect.DeepEqual(fires, c.NewestFires(catalog.FireQuery{Range: model.Range{From: math.MinInt64}}, len(fires)+1)), "the catalog has other fires than the store")
 	runs := slices.SortedFunc(a.v.AllRuns(""), catalog.CompareRuns)
 	a.require(slices.Equal(runs, c.NewestRuns(catalog.RunQuery{}, len(runs)+1)), "the catalog has other runs than the store")
 	jobs := len(a.jobs) + count(a.v.DeletedJobs())
-	for j := range c.Jobs(model.Selector{}, JobKey{}) {
+	for j := range c.Jobs(model.Selector{}, model.JobKey{}) {
 		jobs--
-		var newest *JobVersion
+		var newest *model.JobVersion
 		for version := range a.v.Versions(j.Key) {
 			newest = version
 		}
@@ -44,7 +44,7 @@ func (a *audit) ledger() {
 			if r := a.runs[f.RunID]; r != nil && f.Result != "" {
 				a.require(f.Result == r.State, "run %s is %s, the ledger has %s", r.ID, r.State, f.Result)
 			}
-			a.require(f.Healed == 0 || f.Outcome == OutcomeSkipped, "fire %+v was healed", f)
+			a.require(f.Healed == 0 || f.Outcome == model.OutcomeSkipped, "fire %+v was healed", f)
 		}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // lifeItems is how many runs, or tasks of a run, begin in each entry of
@@ -22,7 +24,7 @@ func BenchmarkLife(b *testing.B) {
 	b.Run("fires with receivers", func(b *testing.B) { benchLife(b, new(alertedLife)) })
 	b.Run("runs", func(b *testing.B) { benchLife(b, new(runsLife)) })
 	b.Run("audited runs", func(b *testing.B) {
-		benchLife(b, &runsLife{actor: &Actor{Kind: ActorToken, Name: "ci", Address: "10.0.0.1", At: start}})
+		benchLife(b, &runsLife{actor: &model.Actor{Kind: model.ActorToken, Name: "ci", Address: "10.0.0.1", At: start}})
 	})
 	b.Run("tasks", func(b *testing.B) { benchLife(b, new(tasksLife)) })
 }
@@ -32,7 +34,7 @@ type life interface {
 	prepare(l *lab, rounds int)
 	// begin returns the commands that begin the items of a round, and their
 	// attempts.
-	begin(index uint64, round int) ([][]byte, []AttemptRef)
+	begin(index uint64, round int) ([][]byte, []model.AttemptRef)
 }
 
 func benchLife(b *testing.B, kind life) {
@@ -42,7 +44,7 @@ func benchLife(b *testing.B, kind life) {
 	}
 	kind.prepare(l, b.N)
 	entries := make([][]byte, b.N)
-	var running []AttemptRef
+	var running []model.AttemptRef
 	for round := range entries {
 		commands, begun := kind.begin(l.index+uint64(round)+1, round)
 		batch := Batch{Commands: commands}
@@ -51,12 +53,12 @@ func benchLife(b *testing.B, kind life) {
 			for i := n; i < len(running); i += 3 {
 				r.Reports = append(r.Reports, Report{
 					AttemptRef: running[i], Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now + 1,
-					ExitResult: ExitResult{Outcome: AttemptSucceeded}, Tail: []byte("one line of output\nand another\n"),
+					ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("one line of output\nand another\n"),
 				})
 			}
-			batch.Commands = append(batch.Commands, Encode(OpReportAttempts, r))
+			batch.Commands = append(batch.Commands, Encode(model.OpReportAttempts, r))
 		}
-		entries[round], running = Encode(OpBatch, batch), begun
+		entries[round], running = Encode(model.OpBatch, batch), begun
 	}
 	l.measure(b, entries, lifeItems, true)
 }
@@ -108,47 +110,47 @@ type firesLife struct{ jobs int }
 func (f *firesLife) prepare(l *lab, _ int) {
 	f.jobs = 40 * lifeItems
 	for i := range f.jobs {
-		l.must(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec(lifeJob(i), 1), Next: []Time{l.now + second}}}})
+		l.must(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec(lifeJob(i), 1), Next: []model.Time{l.now + second}}}})
 	}
 }
 
 func lifeJob(i int) string { return fmt.Sprintf("job-%06d", i) }
 
-func (f *firesLife) begin(index uint64, round int) ([][]byte, []AttemptRef) {
+func (f *firesLife) begin(index uint64, round int) ([][]byte, []model.AttemptRef) {
 	d := DecideFires{At: start}
-	var begun []AttemptRef
+	var begun []model.AttemptRef
 	for i := range lifeItems {
 		n := round*lifeItems + i
-		job, at := key(lifeJob(n%f.jobs)), start+second*Time(1+n/f.jobs)
+		job, at := key(lifeJob(n%f.jobs)), start+second*model.Time(1+n/f.jobs)
 		d.Decisions = append(d.Decisions, FireDecision{
 			Job: job, Version: 1, Instant: at, Next: at + second, Arm: on(lifeNode(i % 3)),
 		})
-		begun = append(begun, AttemptRef{RunID: FireRunID(job, index, at), Task: "main", Attempt: 1})
+		begun = append(begun, model.AttemptRef{RunID: FireRunID(job, index, at), Task: "main", Attempt: 1})
 	}
-	return [][]byte{Encode(OpDecideFires, d)}, begun
+	return [][]byte{Encode(model.OpDecideFires, d)}, begun
 }
 
 // runsLife makes runs of one job by hand, as many as its history keeps and more, and
 // arms those of the entry before.
 type runsLife struct {
-	made  []AttemptRef
-	actor *Actor
+	made  []model.AttemptRef
+	actor *model.Actor
 }
 
 func (r *runsLife) prepare(l *lab, _ int) { l.put(spec("j", 0)) }
 
-func (r *runsLife) begin(_ uint64, round int) ([][]byte, []AttemptRef) {
+func (r *runsLife) begin(_ uint64, round int) ([][]byte, []model.AttemptRef) {
 	arm := ArmShards{At: start}
 	for i, ref := range r.made {
 		arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: lifeNode(i % 3), Incarnation: 1, Reason: "best of 3 nodes; 9731 of 10000 free"})
 		r.made[i].Attempt = 1
 	}
-	commands, begun := [][]byte{Encode(OpArmShards, arm)}, r.made
+	commands, begun := [][]byte{Encode(model.OpArmShards, arm)}, r.made
 	r.made = nil
 	for i := range lifeItems {
 		id := lifeRun(round*lifeItems + i)
-		commands = append(commands, EncodeBy(r.actor, OpStartRun, StartRun{At: start, ID: id, Job: key("j")}))
-		r.made = append(r.made, AttemptRef{RunID: id, Task: "main"})
+		commands = append(commands, EncodeBy(r.actor, model.OpStartRun, StartRun{At: start, ID: id, Job: key("j")}))
+		r.made = append(r.made, model.AttemptRef{RunID: id, Task: "main"})
 	}
 	return commands, begun
 }
@@ -159,7 +161,7 @@ type tasksLife struct{}
 const lifeTasks = 2000 - 2000%lifeItems
 
 func (tasksLife) prepare(l *lab, rounds int) {
-	var tasks []Task
+	var tasks []model.Task
 	for i := range lifeTasks {
 		tasks = append(tasks, task(lifeTask(i)))
 	}
@@ -172,24 +174,24 @@ func (tasksLife) prepare(l *lab, rounds int) {
 func lifeTask(i int) string { return fmt.Sprintf("t-%04d", i) }
 func lifeRun(i int) string  { return fmt.Sprintf("run-%06d", i) }
 
-func (tasksLife) begin(_ uint64, round int) ([][]byte, []AttemptRef) {
+func (tasksLife) begin(_ uint64, round int) ([][]byte, []model.AttemptRef) {
 	arm := ArmShards{At: start}
-	var begun []AttemptRef
+	var begun []model.AttemptRef
 	for i := range lifeItems {
 		n := round*lifeItems + i
-		ref := AttemptRef{RunID: lifeRun(n / lifeTasks), Task: lifeTask(n % lifeTasks)}
+		ref := model.AttemptRef{RunID: lifeRun(n / lifeTasks), Task: lifeTask(n % lifeTasks)}
 		arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: lifeNode(i % 3), Incarnation: 1, Reason: "score 97: room 97; 3 of 3 nodes fit"})
 		ref.Attempt = 1
 		begun = append(begun, ref)
 	}
-	return [][]byte{Encode(OpArmShards, arm)}, begun
+	return [][]byte{Encode(model.OpArmShards, arm)}, begun
 }
 
 // BenchmarkPutOneByOne applies new jobs as sixteen clients send them: each in a command of its own, sixteen in an
 // entry. On the leader each entry has a reader, on a follower none.
 func BenchmarkPutOneByOne(b *testing.B) {
 	const clients = 16
-	actor := &Actor{Kind: ActorToken, Name: "ci", Address: "10.0.0.1", At: start}
+	actor := &model.Actor{Kind: model.ActorToken, Name: "ci", Address: "10.0.0.1", At: start}
 	for _, node := range []string{"leader", "follower"} {
 		b.Run(node, func(b *testing.B) {
 			l := newLab(b)
@@ -197,10 +199,10 @@ func BenchmarkPutOneByOne(b *testing.B) {
 			for round := range entries {
 				var batch Batch
 				for client := range clients {
-					job := PutJob{Spec: spec(lifeJob(client*b.N+round), 1), Next: []Time{l.now + second}}
-					batch.Commands = append(batch.Commands, EncodeBy(actor, OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{job}}))
+					job := model.PutJob{Spec: spec(lifeJob(client*b.N+round), 1), Next: []model.Time{l.now + second}}
+					batch.Commands = append(batch.Commands, EncodeBy(actor, model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{job}}))
 				}
-				entries[round] = Encode(OpBatch, batch)
+				entries[round] = Encode(model.OpBatch, batch)
 			}
 			l.measure(b, entries, clients, node == "leader")
 		})

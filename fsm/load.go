@@ -6,11 +6,12 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // load puts a row of a snapshot into a state that has no readers yet.
 func (st *state) load(table table, row any) {
-	if f, ok := row.(*Fire); ok {
+	if f, ok := row.(*model.Fire); ok {
 		st.fires.load(st.db, f)
 		return
 	}
@@ -36,12 +37,12 @@ type fireLoader struct {
 	// full are put into the database at the end. Keys that were made one by one, among the garbage of millions of
 	// rows, would each keep a piece of memory from going back to the system.
 	full []*ledger.Page
-	last *Fire
+	last *model.Fire
 	// flushed: further fires are written one by one.
 	flushed bool
 }
 
-func (l *fireLoader) load(db *memstore.DB, f *Fire) {
+func (l *fireLoader) load(db *memstore.DB, f *model.Fire) {
 	if l.last != nil && cmp.Or(catalog.CompareKeys(l.last.JobKey(), f.JobKey()), cmp.Compare(l.last.ScheduledAt, f.ScheduledAt)) >= 0 {
 		l.flush(db)
 	}

@@ -22,10 +22,10 @@ const (
 )
 
 // queueFor puts a notification at the end of a receiver's queue.
-func queueFor(c *change, key JobKey, n *Notification) {
+func queueFor(c *change, key model.JobKey, n *model.Notification) {
 	r := c.Receiver(key)
 	n.Receiver, n.Kind, n.To = key.Name, r.Spec.Kind, r.Spec.Destination()
-	n.Status, n.NextAt = NotificationPending, n.OccurredAt
+	n.Status, n.NextAt = model.NotificationPending, n.OccurredAt
 	grouped := r.Spec.Window() > 0
 	if grouped || model.ReceiverKindOf(r.Spec.Kind).Latest {
 		mergeInto(c, n)
@@ -55,7 +55,7 @@ func (v *View) aboveItsShare(r *model.Receiver) *model.Receiver {
 }
 
 // omit drops an old notification of a receiver, whose next message will mention that.
-func omit(c *change, key JobKey, why string) {
+func omit(c *change, key model.JobKey, why string) {
 	old := dispensable(c, key)
 	dropNotification(c, old, why)
 	c.changeReceiver(key, func(r *model.Receiver) { r.Omitted += 1 + old.Repeats })
@@ -63,11 +63,11 @@ func omit(c *change, key JobKey, why string) {
 
 // mergeInto has a new notification stand for the latest equal one too, if many of its job wait: a job that fails
 // each second through a quiet night takes a few rows.
-func mergeInto(c *change, n *Notification) {
+func mergeInto(c *change, n *model.Notification) {
 	sameEnd := func(a, b model.Resolved) bool { return a.Event == b.Event && a.Incident == b.Incident }
-	var equal *Notification
+	var equal *model.Notification
 	waiting := 0
-	for other := range scan[Notification](&c.View, tableNotifications, byLane, laneKey(n)) {
+	for other := range scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(n)) {
 		waiting++
 		if other.Name == n.Name && other.Incident == n.Incident && slices.EqualFunc(other.Resolves, n.Resolves, sameEnd) {
 			equal = other
@@ -82,9 +82,9 @@ func mergeInto(c *change, n *Notification) {
 }
 
 // dispensable returns the oldest notification of a receiver that ends no incident, if there is one among the first.
-func dispensable(c *change, key JobKey) *Notification {
+func dispensable(c *change, key model.JobKey) *model.Notification {
 	const looks = 64
-	var last *Notification
+	var last *model.Notification
 	seen := 0
 	for n := range c.NotificationsFor(key) {
 		last = n
@@ -97,13 +97,13 @@ func dispensable(c *change, key JobKey) *Notification {
 
 // RecordMessages logs the outcomes of tries to send messages to receivers; each answer stands at its place.
 type RecordMessages struct {
-	At       Time      `codec:"at"`
-	Messages []Message `codec:"m"`
+	At       model.Time `codec:"at"`
+	Messages []Message  `codec:"m"`
 }
 
 // Message is the outcome of one try.
 type Message struct {
-	Receiver JobKey `codec:"r"`
+	Receiver model.JobKey `codec:"r"`
 	// Seqs are the notifications that it stood for; none for a test, a heartbeat, or alerts that were repeated.
 	Seqs []uint64 `codec:"q,omitempty"`
 	// Try is that of the first of them, from 1. A try that was recorded already changes nothing.
@@ -113,8 +113,8 @@ type Message struct {
 	// Error is why it failed; empty means that it was delivered.
 	Error string `codec:"e,omitempty"`
 	// Pause is how long its notifications wait after a failure, Rest how long all of the receiver's do.
-	Pause Duration `codec:"p,omitempty"`
-	Rest  Duration `codec:"re,omitempty"`
+	Pause model.Duration `codec:"p,omitempty"`
+	Rest  model.Duration `codec:"re,omitempty"`
 	// Withheld is why a heartbeat was not tried.
 	Withheld string `codec:"w,omitempty"`
 }
@@ -127,13 +127,13 @@ func applyRecordMessages(c *change, cmd *RecordMessages) (any, error) {
 	return results, nil
 }
 
-func recordMessage(c *change, m *Message, at Time) error {
+func recordMessage(c *change, m *Message, at model.Time) error {
 	r, waiting := c.Receiver(m.Receiver), c.waitingOf(m)
 	switch {
 	case r == nil, len(m.Seqs) > 0 && len(waiting) == 0, len(m.Seqs) == 0 && at <= r.SentAt:
-		return ErrStale
+		return model.ErrStale
 	case m.Withheld != "":
-		c.changeReceiver(m.Receiver, func(r *model.Receiver) { r.Withheld = model.Clip(m.Withheld, MaxErrorText) })
+		c.changeReceiver(m.Receiver, func(r *model.Receiver) { r.Withheld = model.Clip(m.Withheld, model.MaxErrorText) })
 	case m.Error != "":
 		recordFailure(c, m, waiting, at)
 	default:
@@ -146,11 +146,11 @@ func recordMessage(c *change, m *Message, at Time) error {
 }
 
 // waitingOf returns the notifications of a message that still wait; none if its try was recorded.
-func (v *View) waitingOf(m *Message) (waiting []*Notification) {
+func (v *View) waitingOf(m *Message) (waiting []*model.Notification) {
 	var last uint64
 	for i, seq := range m.Seqs {
-		n := get[Notification](v, tableNotifications, number(seq))
-		if n == nil || seq <= last || n.Status != NotificationPending || n.ReceiverKey() != m.Receiver {
+		n := get[model.Notification](v, tableNotifications, number(seq))
+		if n == nil || seq <= last || n.Status != model.NotificationPending || n.ReceiverKey() != m.Receiver {
 			continue
 		}
 		if i == 0 && m.Try != n.Tries+1 {
@@ -161,7 +161,7 @@ func (v *View) waitingOf(m *Message) (waiting []*Notification) {
 	return waiting
 }
 
-func recordSuccess(c *change, m *Message, delivered []*Notification, at Time) {
+func recordSuccess(c *change, m *Message, delivered []*model.Notification, at model.Time) {
 	for _, n := range delivered {
 		c.remove(tableNotifications, n)
 		leaveQueue(c, n, func(s *NotifyStats) { s.Delivered++ })
@@ -175,13 +175,13 @@ func recordSuccess(c *change, m *Message, delivered []*Notification, at Time) {
 	})
 }
 
-func recordFailure(c *change, m *Message, waiting []*Notification, at Time) {
-	why := model.Clip(m.Error, MaxErrorText)
+func recordFailure(c *change, m *Message, waiting []*model.Notification, at model.Time) {
+	why := model.Clip(m.Error, model.MaxErrorText)
 	for _, old := range waiting {
 		n := *old
 		n.Tries, n.FirstTryAt, n.NextAt, n.LastError = n.Tries+1, cmp.Or(n.FirstTryAt, at), at.Add(m.Pause), why
 		if n.NextAt > n.FirstTryAt.Add(model.GiveUpAfter) {
-			giveUp(c, &n, NotificationFailed, why)
+			giveUp(c, &n, model.NotificationFailed, why)
 			continue
 		}
 		c.putNotification(&n)
@@ -194,11 +194,11 @@ func recordFailure(c *change, m *Message, waiting []*Notification, at Time) {
 }
 
 // NotificationsFor yields what waits for a receiver, the oldest first.
-func (v *View) NotificationsFor(receiver JobKey) iter.Seq[*Notification] {
-	return scan[Notification](v, tableNotifications, byReceiver, jobKey(receiver))
+func (v *View) NotificationsFor(receiver model.JobKey) iter.Seq[*model.Notification] {
+	return scan[model.Notification](v, tableNotifications, byReceiver, jobKey(receiver))
 }
 
 // laneKey is what the notifications share that a receiver has to get in their order: job, or subject.
-func laneKey(n *Notification) []byte {
+func laneKey(n *model.Notification) []byte {
 	return appendText(appendText(jobKey(n.ReceiverKey()), n.Job), n.Subject)
 }

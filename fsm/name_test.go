@@ -20,25 +20,25 @@ func TestNamesByFormat(t *testing.T) {
 	l := emptyLab(t)
 	commands := func(name string) map[string]error {
 		register := func(id, name string) error {
-			return l.apply(OpRegisterNode, RegisterNode{l.now, Node{ID: id, Name: name}}).Err
+			return l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: id, Name: name}}).Err
 		}
-		latency := ClusterSettings{RegionLatency: []RegionLatency{{Regions: [2]string{"a", name}, RTT: 1}}}
+		latency := model.ClusterSettings{RegionLatency: []model.RegionLatency{{Regions: [2]string{"a", name}, RTT: 1}}}
 		return map[string]error{
-			"job":    l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec(name, 0)}}}).Err,
+			"job":    l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec(name, 0)}}}).Err,
 			"node":   register("id", name),
-			"pool":   l.apply(OpApplyFile, ApplyFile{Pools: []PutPool{{Name: name, Limit: 1}}}).Err,
-			"region": l.apply(OpPutSettings, PutSettings{At: l.now, Settings: latency}).Err,
+			"pool":   l.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: name, Limit: 1}}}).Err,
+			"region": l.apply(model.OpPutSettings, PutSettings{At: l.now, Settings: latency}).Err,
 		}
 	}
 	for format := 1; format <= 2; format++ {
-		l.must(OpRaiseFormat, RaiseFormat{Format: format})
+		l.must(model.OpRaiseFormat, RaiseFormat{Format: format})
 		for what, err := range commands("数据备份") {
-			if want := what != "job"; err == nil || errors.Is(err, ErrFormat) != want {
+			if want := what != "job"; err == nil || errors.Is(err, model.ErrFormat) != want {
 				t.Errorf("format %d, %s: %v", format, what, err)
 			}
 		}
 	}
-	l.must(OpRaiseFormat, RaiseFormat{Format: 3})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: 3})
 	for _, name := range []string{"数据备份", unassigned} {
 		for what, err := range commands(name) {
 			if err != nil {
@@ -48,15 +48,15 @@ func TestNamesByFormat(t *testing.T) {
 	}
 	for _, name := range []string{"", "数/据", "数 据", ".数", "数\x00", "数\xff", strings.Repeat("数", 43)} {
 		for what, err := range commands(name) {
-			if !errors.Is(err, ErrInvalid) {
+			if !errors.Is(err, model.ErrInvalid) {
 				t.Errorf("%s %+q: %v", what, name, err)
 			}
 		}
 	}
-	if err := l.start("数据备份", "数据"); !errors.Is(err, ErrInvalid) {
+	if err := l.start("数据备份", "数据"); !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("run ID: %v", err)
 	}
-	if err := l.apply(OpRegisterNode, RegisterNode{l.now, Node{ID: "数据", Name: "n"}}).Err; !errors.Is(err, ErrInvalid) {
+	if err := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "数据", Name: "n"}}).Err; !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("node ID: %v", err)
 	}
 	if model.CheckName(unassigned) == nil {
@@ -68,23 +68,23 @@ func TestNamesByFormat(t *testing.T) {
 // the name stands.
 func TestWideNamesNeedTheirFormat(t *testing.T) {
 	wide := "数据"
-	for what, change := range map[string]func(*JobSpec){
-		"":           func(*JobSpec) {},
-		"namespace":  func(s *JobSpec) { s.Namespace = wide },
-		"name":       func(s *JobSpec) { s.Name = wide },
-		"region":     func(s *JobSpec) { s.Region = wide },
-		"after":      func(s *JobSpec) { s.After = []string{wide} },
-		"param":      func(s *JobSpec) { s.Params = []Param{{Name: wide}} },
-		"task":       func(s *JobSpec) { s.Tasks[0].Name = wide },
-		"pool":       func(s *JobSpec) { s.Tasks[0].Pools = []PoolUse{{Name: wide, Weight: 1}} },
-		"items_from": func(s *JobSpec) { s.Tasks[0].Shards = &Shards{ItemsFrom: wide} },
-		"reference":  func(s *JobSpec) { s.Tasks[0].Args = []string{"${node.labels." + wide + "}"} },
+	for what, change := range map[string]func(*model.JobSpec){
+		"":           func(*model.JobSpec) {},
+		"namespace":  func(s *model.JobSpec) { s.Namespace = wide },
+		"name":       func(s *model.JobSpec) { s.Name = wide },
+		"region":     func(s *model.JobSpec) { s.Region = wide },
+		"after":      func(s *model.JobSpec) { s.After = []string{wide} },
+		"param":      func(s *model.JobSpec) { s.Params = []model.Param{{Name: wide}} },
+		"task":       func(s *model.JobSpec) { s.Tasks[0].Name = wide },
+		"pool":       func(s *model.JobSpec) { s.Tasks[0].Pools = []model.PoolUse{{Name: wide, Weight: 1}} },
+		"items_from": func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{ItemsFrom: wide} },
+		"reference":  func(s *model.JobSpec) { s.Tasks[0].Args = []string{"${node.labels." + wide + "}"} },
 	} {
 		s := spec("j", 0, task("t"))
 		change(&s)
 		want := 3
 		if what == "" {
-			want = BaseFormat
+			want = model.BaseFormat
 		}
 		if got := s.Format(); got != want {
 			t.Errorf("%s: format %d, want %d", what, got, want)
@@ -93,17 +93,17 @@ func TestWideNamesNeedTheirFormat(t *testing.T) {
 }
 
 func TestNormaliseNames(t *testing.T) {
-	job := func(u string) JobSpec {
+	job := func(u string) model.JobSpec {
 		m := "M" + u + "ller"
 		first, second := task(m), task("b", m)
 		first.Args = []string{"Mu\u0308ller ${params." + m + "}"} // what is no name stays as it is
-		second.Shards = &Shards{ItemsFrom: m}
-		second.Pools = []PoolUse{{Name: m, Weight: 1}}
-		second.Spreads = []Spread{{Attribute: "label." + m}}
+		second.Shards = &model.Shards{ItemsFrom: m}
+		second.Pools = []model.PoolUse{{Name: m, Weight: 1}}
+		second.Spreads = []model.Spread{{Attribute: "label." + m}}
 		s := spec(m, 0, first, second)
-		s.Namespace, s.Region, s.After, s.Params = m, m, []string{m}, []Param{{Name: m}}
-		s.Constraints = []Constraint{{Attribute: "zone", Operator: OpIn, Values: []string{m}}}
-		s.Affinities = []Affinity{{Constraint: Constraint{Attribute: "zone", Value: m}}}
+		s.Namespace, s.Region, s.After, s.Params = m, m, []string{m}, []model.Param{{Name: m}}
+		s.Constraints = []model.Constraint{{Attribute: "zone", Operator: model.OpIn, Values: []string{m}}}
+		s.Affinities = []model.Affinity{{Constraint: model.Constraint{Attribute: "zone", Value: m}}}
 		return s
 	}
 	got := job("u\u0308")
@@ -122,12 +122,12 @@ func TestParamVariables(t *testing.T) {
 		}
 	}
 	s := spec("j", 0, task("t"))
-	s.Params = []Param{{Name: "日"}, {Name: "u65e5"}}
+	s.Params = []model.Param{{Name: "日"}, {Name: "u65e5"}}
 	if errs := s.Validate(); len(errs) != 1 || !strings.Contains(errs[0].Error(), "ROTA_PARAM_U65E5") {
 		t.Errorf("two params in one variable: %v", errs)
 	}
 	for _, name := range []string{"日.期", "日-期", "1日", "日 期", "a\u202eb"} {
-		s.Params = []Param{{Name: name}}
+		s.Params = []model.Param{{Name: name}}
 		if errs := s.Validate(); len(errs) != 1 {
 			t.Errorf("param %+q: %v", name, errs)
 		}

@@ -11,16 +11,16 @@ const DefaultCapacity = 100
 
 // RegisterNode records a node's first contact and each new incarnation.
 type RegisterNode struct {
-	At   Time `codec:"at"`
-	Node Node `codec:"n"`
+	At   model.Time `codec:"at"`
+	Node model.Node `codec:"n"`
 }
 
 // SetNodeStatus changes what an operator or the cluster says of a node.
 type SetNodeStatus struct {
-	At     Time       `codec:"at"`
-	ID     string     `codec:"id"`
-	Status NodeStatus `codec:"s"`
-	By     string     `codec:"by"`
+	At     model.Time       `codec:"at"`
+	ID     string           `codec:"id"`
+	Status model.NodeStatus `codec:"s"`
+	By     string           `codec:"by"`
 	// Seen, if not 0, is the node's ModifyIndex that the status follows from: what
 	// was said of the node since, by a person perhaps, stands.
 	Seen uint64 `codec:"se,omitempty"`
@@ -36,7 +36,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	}
 	old := c.Node(n.ID)
 	if old != nil && old.Incarnation > n.Incarnation {
-		return nil, fmt.Errorf("%w: node %s is known with incarnation %d, this is %d", ErrStale, n.Name, old.Incarnation, n.Incarnation)
+		return nil, fmt.Errorf("%w: node %s is known with incarnation %d, this is %d", model.ErrStale, n.Name, old.Incarnation, n.Incarnation)
 	}
 	for other := range c.Nodes() {
 		if other.Name == n.Name && other.ID != n.ID {
@@ -44,12 +44,12 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 		}
 	}
 	n.JoinedAt = cmd.At
-	n.Status, n.StatusSetBy, n.StatusSetAt, n.EvictAt, n.StatusLife = NodeReady, "", 0, 0, 0
+	n.Status, n.StatusSetBy, n.StatusSetAt, n.EvictAt, n.StatusLife = model.NodeReady, "", 0, 0, 0
 	n.DeadLife, n.DeadAt, n.DeadBy = 0, 0, ""
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
-		if old.Status != NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew
+		if old.Status != model.NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew
 			n.JoinedAt = old.JoinedAt
 		}
 		n.DeadLife, n.DeadAt, n.DeadBy = old.DeadLife, old.DeadAt, old.DeadBy
@@ -65,17 +65,17 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 }
 
 // statusHolds reports whether what was said of a node is still meant when it registers.
-func statusHolds(n *Node, incarnation uint64) bool {
+func statusHolds(n *model.Node, incarnation uint64) bool {
 	return !n.Status.ByCluster() && (n.StatusLife == 0 || n.StatusLife >= incarnation)
 }
 
 // retireNode handles a node whose name another identity has taken: it keeps its
 // row, so that what it may have started is still accounted for, under a name
 // that no one can type by accident.
-func retireNode(c *change, n *Node, at Time) {
+func retireNode(c *change, n *model.Node, at model.Time) {
 	gone := *n
 	gone.Name = n.Name + "." + n.ID[:min(8, len(n.ID))]
-	gone.Status = NodeLeft
+	gone.Status = model.NodeLeft
 	if c.supports(model.FeatureNodeRetirementTime) {
 		gone.StatusSetAt = at
 	}
@@ -85,29 +85,29 @@ func retireNode(c *change, n *Node, at Time) {
 // DrainNode takes a node out of use, like SetNodeStatus, and says what becomes of
 // the work that runs there.
 type DrainNode struct {
-	At     Time       `codec:"at"`
-	ID     string     `codec:"id"`
-	Status NodeStatus `codec:"s"`
-	By     string     `codec:"by"`
+	At     model.Time       `codec:"at"`
+	ID     string           `codec:"id"`
+	Status model.NodeStatus `codec:"s"`
+	By     string           `codec:"by"`
 	// EvictAt and Life become the node's EvictAt and StatusLife. One that comes
 	// after the end of that life is refused: nobody would undo it.
-	EvictAt Time   `codec:"ea,omitempty"`
-	Life    uint64 `codec:"li,omitempty"`
+	EvictAt model.Time `codec:"ea,omitempty"`
+	Life    uint64     `codec:"li,omitempty"`
 }
 
 func applySetNodeStatus(c *change, cmd *SetNodeStatus) (any, error) {
 	if n := c.Node(cmd.ID); n != nil && cmd.Seen != 0 && cmd.Seen != n.ModifyIndex {
-		return nil, fmt.Errorf("%w: node %s has changed since", ErrStale, n.Name)
+		return nil, fmt.Errorf("%w: node %s has changed since", model.ErrStale, n.Name)
 	}
 	if !cmd.Status.IsKnown() || cmd.Status == model.NodeFaulty { // that takes a proof: MarkFaulty
-		return nil, fmt.Errorf("%w: node status %q", ErrInvalid, cmd.Status)
+		return nil, fmt.Errorf("%w: node status %q", model.ErrInvalid, cmd.Status)
 	}
 	return nil, setStatus(c, &DrainNode{At: cmd.At, ID: cmd.ID, Status: cmd.Status, By: cmd.By})
 }
 
 func applyDrainNode(c *change, cmd *DrainNode) (any, error) {
 	if !cmd.Status.Drains() {
-		return nil, fmt.Errorf("%w: a node cannot be drained by the status %q", ErrInvalid, cmd.Status)
+		return nil, fmt.Errorf("%w: a node cannot be drained by the status %q", model.ErrInvalid, cmd.Status)
 	}
 	return nil, setStatus(c, cmd)
 }
@@ -116,19 +116,19 @@ func setStatus(c *change, cmd *DrainNode) error {
 	old := c.Node(cmd.ID)
 	switch {
 	case old == nil:
-		return fmt.Errorf("node %s: %w", cmd.ID, ErrNotFound)
+		return fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
 	case cmd.Life != 0 && cmd.Life < old.Incarnation:
-		return fmt.Errorf("%w: node %s is in its life %d, this is meant for %d", ErrStale, old.Name, old.Incarnation, cmd.Life)
+		return fmt.Errorf("%w: node %s is in its life %d, this is meant for %d", model.ErrStale, old.Name, old.Incarnation, cmd.Life)
 	}
 	n := *old
-	n.Status, n.StatusSetBy, n.StatusSetAt = cmd.Status, model.Clip(cmd.By, MaxStatusBy), cmd.At
+	n.Status, n.StatusSetBy, n.StatusSetAt = cmd.Status, model.Clip(cmd.By, model.MaxStatusBy), cmd.At
 	n.EvictAt, n.StatusLife = cmd.EvictAt, cmd.Life
-	if n.Status == NodeReady { // it may have been mended
+	if n.Status == model.NodeReady { // it may have been mended
 		endFault(&n, cmd.At)
 		liftQuarantines(c, n.ID, cmd.At)
 	}
 	c.putNode(&n)
-	if n.Status != NodeReady {
+	if n.Status != model.NodeReady {
 		askBack(c, n.ID)
 	}
 	startTriggeredOn(c, n.ID, cmd.At)
@@ -139,8 +139,8 @@ func setStatus(c *change, cmd *DrainNode) error {
 // goes on.
 func askBack(c *change, node string) {
 	for s := range c.HeldBy(node) {
-		if s.State == ShardArmed {
-			retract(c, s, WhyDrain)
+		if s.State == model.ShardArmed {
+			retract(c, s, model.WhyDrain)
 		}
 	}
 }
@@ -148,20 +148,20 @@ func askBack(c *change, node string) {
 // EvictShards has the nodes that run these attempts end them, so that their work
 // starts elsewhere: once a node has reported the end, and only then.
 type EvictShards struct {
-	At    Time         `codec:"at"`
-	Items []AttemptRef `codec:"i"`
+	At    model.Time         `codec:"at"`
+	Items []model.AttemptRef `codec:"i"`
 }
 
 func applyEvictShards(c *change, cmd *EvictShards) (any, error) {
 	results := make([]error, len(cmd.Items))
 	for i, ref := range cmd.Items {
 		old := c.Shard(ref.RunID, ref.Task, ref.Shard)
-		if old == nil || old.Current.Number != ref.Attempt || old.State != ShardRunning || old.Why != "" {
-			results[i] = ErrStale
+		if old == nil || old.Current.Number != ref.Attempt || old.State != model.ShardRunning || old.Why != "" {
+			results[i] = model.ErrStale
 			continue
 		}
 		s := *old
-		s.Why = WhyDrain
+		s.Why = model.WhyDrain
 		c.putShard(&s)
 	}
 	return results, nil
@@ -180,7 +180,7 @@ func applyForgetNodes(c *change, cmd *ForgetNodes) (any, error) {
 	for i, id := range cmd.IDs {
 		n := c.Node(id)
 		if n == nil || !n.Gone() || c.holdsAny(id) {
-			results[i] = ErrStale
+			results[i] = model.ErrStale
 			continue
 		}
 		c.remove(tableNodes, n)

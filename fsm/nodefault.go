@@ -12,8 +12,8 @@ const byCluster = "cluster"
 
 // MarkFaulty takes a ready node out of use whose starts and probes fail, while starts work on other nodes.
 type MarkFaulty struct {
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 	// Fault is the Index of the node's fault that the probe was made for.
 	Fault      uint64 `codec:"f"`
 	ProbeError string `codec:"p"`
@@ -24,14 +24,14 @@ type MarkFaulty struct {
 // ClearFault ends the fault of a node on which a probe has passed, or with which most nodes in use are faulty. If the
 // node is faulty, it becomes ready.
 type ClearFault struct {
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 	// Fault is the Index of the fault that the probe was made for.
 	Fault uint64 `codec:"f"`
 }
 
 // noteNodeFault adds a start that failed to the fault of its node, which begins with the first.
-func noteNodeFault(c *change, s *Shard, reason string, at Time) {
+func noteNodeFault(c *change, s *model.Shard, reason string, at model.Time) {
 	old := c.Node(s.Current.Node)
 	if old == nil || old.Fault != nil && len(old.Fault.Failed) >= model.MaxProof {
 		return
@@ -51,10 +51,10 @@ func noteNodeFault(c *change, s *Shard, reason string, at Time) {
 }
 
 // nodeWithFault returns the node if it still has that fault.
-func (v *View) nodeWithFault(id string, fault uint64) (*Node, error) {
+func (v *View) nodeWithFault(id string, fault uint64) (*model.Node, error) {
 	n := v.Node(id)
 	if n == nil || n.Fault == nil || n.Fault.Index != fault {
-		return nil, fmt.Errorf("%w: node %s does not have that fault any more", ErrStale, id)
+		return nil, fmt.Errorf("%w: node %s does not have that fault any more", model.ErrStale, id)
 	}
 	return n, nil
 }
@@ -65,7 +65,7 @@ func (v *View) MayBeFaulty(more int) bool {
 	for n := range v.Nodes() {
 		if n.Status == model.NodeFaulty {
 			faulty++
-		} else if n.Status == NodeReady {
+		} else if n.Status == model.NodeReady {
 			ready++
 		}
 	}
@@ -77,18 +77,18 @@ func applyMarkFaulty(c *change, cmd *MarkFaulty) (any, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case old.Status != NodeReady:
-		return nil, fmt.Errorf("%w: node %s is %s", ErrStale, old.Name, old.Status)
+	case old.Status != model.NodeReady:
+		return nil, fmt.Errorf("%w: node %s is %s", model.ErrStale, old.Name, old.Status)
 	case cmd.ProbeError == "" || len(cmd.Worked) == 0 || len(cmd.Worked) > model.MaxProof:
-		return nil, fmt.Errorf("%w: node %s: want a probe that failed, and 1 to %d starts that worked elsewhere", ErrInvalid, old.Name, model.MaxProof)
+		return nil, fmt.Errorf("%w: node %s: want a probe that failed, and 1 to %d starts that worked elsewhere", model.ErrInvalid, old.Name, model.MaxProof)
 	case !c.MayBeFaulty(1):
-		return nil, fmt.Errorf("%w: with node %s most nodes in use would be faulty", ErrConflict, old.Name)
+		return nil, fmt.Errorf("%w: with node %s most nodes in use would be faulty", model.ErrConflict, old.Name)
 	}
 	n, fault := *old, *old.Fault
 	if n.Relapses++; n.RecoveredAt == 0 || cmd.At > n.RecoveredAt.Add(model.RelapseWithin) {
 		n.Relapses = 0
 	}
-	fault.Worked, fault.ProbeError = cmd.Worked, c.clip(cmd.ProbeError, MaxErrorText)
+	fault.Worked, fault.ProbeError = cmd.Worked, c.clip(cmd.ProbeError, model.MaxErrorText)
 	fault.NotBefore = cmd.At.Add(model.FaultHold(n.Relapses))
 	n.Fault = &fault
 	c.putNode(&n)
@@ -106,11 +106,11 @@ func applyClearFault(c *change, cmd *ClearFault) (any, error) {
 	if n.Status != model.NodeFaulty {
 		return nil, nil // what an operator has set stays
 	}
-	return nil, setStatus(c, &DrainNode{At: cmd.At, ID: n.ID, Status: NodeReady, By: byCluster})
+	return nil, setStatus(c, &DrainNode{At: cmd.At, ID: n.ID, Status: model.NodeReady, By: byCluster})
 }
 
 // endFault takes the fault, if there is one, from a row that the caller puts.
-func endFault(n *Node, at Time) {
+func endFault(n *model.Node, at model.Time) {
 	if n.Fault != nil && n.Fault.ProbeError != "" {
 		n.RecoveredAt = at
 	}
@@ -118,7 +118,7 @@ func endFault(n *Node, at Time) {
 }
 
 // shiftFault moves the times of a node's fault, in a row that the caller puts.
-func shiftFault(n *Node, by Duration) {
+func shiftFault(n *model.Node, by model.Duration) {
 	shift(by, &n.RecoveredAt)
 	if n.Fault == nil {
 		return

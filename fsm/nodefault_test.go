@@ -8,21 +8,21 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func failedStart(at Time, s *Shard, fault model.Fault, elsewhere bool) ReportAttempts {
+func failedStart(at model.Time, s *model.Shard, fault model.Fault, elsewhere bool) ReportAttempts {
 	return ReportAttempts{At: at, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []Report{{
-		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptStartFailed, ExitCode: -1},
+		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
 		Error: "no space left on device", Fault: fault, Elsewhere: elsewhere,
 	}}}
 }
 
-func (l *lab) failStart(s *Shard, fault model.Fault, elsewhere bool) {
+func (l *lab) failStart(s *model.Shard, fault model.Fault, elsewhere bool) {
 	l.t.Helper()
-	l.took(l.one(OpReportAttempts, failedStart(l.now, s, fault, elsewhere)))
+	l.took(l.one(model.OpReportAttempts, failedStart(l.now, s, fault, elsewhere)))
 	checkInvariants(l.t, l.view())
 }
 
 // failOn has a start of a job of its own fail on a node.
-func (l *lab) failOn(node string, fault model.Fault) JobKey {
+func (l *lab) failOn(node string, fault model.Fault) model.JobKey {
 	l.t.Helper()
 	name := fmt.Sprint("hit-", l.index)
 	l.put(spec(name, 1))
@@ -56,7 +56,7 @@ func TestAStartThatFailsByItsNodeCostsNeitherFireNorTry(t *testing.T) {
 		run := l.fired("j", on("n1"))
 		l.failStart(l.gate(run), fault, true)
 		s := l.gate(run)
-		if s.State != ShardPending || s.Tries != 0 || s.NotBefore != 0 || s.Maybe || l.view().Run(run.ID).Opened || s.Past[0].Outcome != AttemptStartFailed {
+		if s.State != model.ShardPending || s.Tries != 0 || s.NotBefore != 0 || s.Maybe || l.view().Run(run.ID).Opened || s.Past[0].Outcome != model.AttemptStartFailed {
 			t.Fatalf("%s: %+v", fault, s)
 		}
 		if got := l.view().Node("n1").Fault != nil; got != (fault == model.FaultOfNode) {
@@ -66,8 +66,8 @@ func TestAStartThatFailsByItsNodeCostsNeitherFireNorTry(t *testing.T) {
 			t.Errorf("%s: the task is quarantined: %t", fault, got)
 		}
 		l.took(l.arm(s, "n2"))
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
-		if f := l.view().Fire(key("j"), run.ScheduledAt); f.Outcome != OutcomeRan || f.Result != RunSucceeded {
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
+		if f := l.view().Fire(key("j"), run.ScheduledAt); f.Outcome != model.OutcomeRan || f.Result != model.RunSucceeded {
 			t.Errorf("%s: %+v", fault, f)
 		}
 	}
@@ -78,7 +78,7 @@ func TestAFailedStartDoesNotEscapeAPause(t *testing.T) {
 	run := l.fired("j", on("n1"))
 	l.pause("j", true)
 	l.failStart(l.gate(run), model.FaultOfNode, true)
-	if f := l.view().Fire(key("j"), run.ScheduledAt); f.Reason != ReasonPaused {
+	if f := l.view().Fire(key("j"), run.ScheduledAt); f.Reason != model.ReasonPaused {
 		t.Errorf("%+v", f)
 	}
 }
@@ -94,7 +94,7 @@ func TestStartsThatFailEverywhereEnd(t *testing.T) {
 		l.took(l.arm(l.gate(run), "n1"))
 	}
 	l.failStart(l.gate(run), model.FaultOfNode, false)
-	if r := l.view().Run(run.ID); r.State != RunFailed || !r.Failure.Is(model.CauseStartFailed) || len(l.view().Node("n1").Fault.Failed) != model.MaxProof {
+	if r := l.view().Run(run.ID); r.State != model.RunFailed || !r.Failure.Is(model.CauseStartFailed) || len(l.view().Node("n1").Fault.Failed) != model.MaxProof {
 		t.Errorf("%+v", r)
 	}
 }
@@ -106,20 +106,22 @@ func TestAProgramThatIsMissingEverywhereFailsItsTask(t *testing.T) {
 	l.took(l.arm(l.gate(run), "n2"))
 	l.failStart(l.gate(run), model.FaultOfTask, false)
 	q := l.view().Quarantine(key("j"), 1, "main")
-	if l.view().Run(run.ID).State != RunFailed || !q.FailsEverywhere(l.now) || q.On("n1", l.now) != nil || l.view().Node("n1").Fault != nil {
+	if l.view().Run(run.ID).State != model.RunFailed || !q.FailsEverywhere(l.now) || q.On("n1", l.now) != nil || l.view().Node("n1").Fault != nil {
 		t.Fatalf("%+v", q)
 	}
-	l.took(l.report(l.gate(l.fired("j", on("n3"))), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(l.fired("j", on("n3"))), ReportEnded, model.AttemptSucceeded))
 	if q := l.view().Quarantine(key("j"), 1, "main"); q != nil {
 		t.Errorf("after a success: %+v", q)
 	}
 }
 
 func TestAQuarantineEnds(t *testing.T) {
-	for name, end := range map[string]func(*lab, JobKey){
-		"time":     func(l *lab, _ JobKey) { l.now = l.now.Add(model.QuarantineFor) },
-		"version":  func(l *lab, job JobKey) { l.put(spec(job.Name, 2)) },
-		"operator": func(l *lab, _ JobKey) { l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeReady}) },
+	for name, end := range map[string]func(*lab, model.JobKey){
+		"time":    func(l *lab, _ model.JobKey) { l.now = l.now.Add(model.QuarantineFor) },
+		"version": func(l *lab, job model.JobKey) { l.put(spec(job.Name, 2)) },
+		"operator": func(l *lab, _ model.JobKey) {
+			l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeReady})
+		},
 	} {
 		l := threeNodes(t)
 		holding := func() (n int) {
@@ -138,15 +140,15 @@ func TestAQuarantineEnds(t *testing.T) {
 
 func TestFaultsAreIgnoredBeforeTheirFormat(t *testing.T) {
 	l := emptyLab(t)
-	l.must(OpRaiseFormat, RaiseFormat{Format: model.ImportFormat})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.ImportFormat})
 	l.node("n1", 1)
 	l.put(spec("j", 1))
 	run := l.fired("j", on("n1"))
 	l.failStart(l.gate(run), model.FaultOfNode, true)
-	if l.view().Run(run.ID).State != RunFailed || l.view().Node("n1").Fault != nil {
+	if l.view().Run(run.ID).State != model.RunFailed || l.view().Node("n1").Fault != nil {
 		t.Errorf("%+v", l.view().Run(run.ID))
 	}
-	if err := l.view().Settings().CheckReceiver(&model.ReceiverSpec{On: []string{model.EventNodeFaulty}}); !errors.Is(err, ErrFormat) {
+	if err := l.view().Settings().CheckReceiver(&model.ReceiverSpec{On: []string{model.EventNodeFaulty}}); !errors.Is(err, model.ErrFormat) {
 		t.Errorf("a receiver of node_faulty: %v", err)
 	}
 }
@@ -157,7 +159,7 @@ func TestAFaultyNodeGivesBackWhatIsArmedAndKeepsWhatRuns(t *testing.T) {
 	armed, running := l.fired("j", on("n1")), l.fired("long", on("n1"))
 	l.took(l.report(l.gate(running), ReportStarted, ""))
 	l.took(l.markFaulty("n1"))
-	if a, r := l.gate(armed), l.gate(running); a.State != ShardRetracting || r.State != ShardRunning || r.Why != "" {
+	if a, r := l.gate(armed), l.gate(running); a.State != model.ShardRetracting || r.State != model.ShardRunning || r.Why != "" {
 		t.Errorf("armed: %+v\nrunning: %+v", a, r)
 	}
 }
@@ -165,28 +167,30 @@ func TestAFaultyNodeGivesBackWhatIsArmedAndKeepsWhatRuns(t *testing.T) {
 func TestNeverAMajorityIsFaulty(t *testing.T) {
 	l := threeNodes(t)
 	l.took(l.markFaulty("n1"))
-	if err := l.markFaulty("n2"); !errors.Is(err, ErrConflict) || l.view().Node("n2").Status != NodeReady {
+	if err := l.markFaulty("n2"); !errors.Is(err, model.ErrConflict) || l.view().Node("n2").Status != model.NodeReady {
 		t.Errorf("the second of three: %v", err)
 	}
-	if err := l.apply(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n2", Status: model.NodeFaulty}).Err; !errors.Is(err, ErrInvalid) {
+	if err := l.apply(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n2", Status: model.NodeFaulty}).Err; !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("set by hand: %v", err)
 	}
 }
 
 func TestWhatFollowsFaulty(t *testing.T) {
-	set := func(l *lab, s NodeStatus) { l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: s}) }
+	set := func(l *lab, s model.NodeStatus) {
+		l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: s})
+	}
 	for _, c := range []struct {
 		name   string
 		do     func(*lab)
-		status NodeStatus
+		status model.NodeStatus
 		fault  bool
 	}{
-		{"a probe", func(l *lab) { l.clearFault("n1") }, NodeReady, false},
+		{"a probe", func(l *lab) { l.clearFault("n1") }, model.NodeReady, false},
 		{"a probe of an earlier fault", func(l *lab) { l.apply(model.OpClearFault, ClearFault{l.now, "n1", 1}) }, model.NodeFaulty, true},
-		{"an operator", func(l *lab) { set(l, NodeReady) }, NodeReady, false},
+		{"an operator", func(l *lab) { set(l, model.NodeReady) }, model.NodeReady, false},
 		{"a restart", func(l *lab) { l.node("n1", 2) }, model.NodeFaulty, true},
-		{"down and back", func(l *lab) { set(l, NodeDown); l.node("n1", 2) }, NodeReady, true},
-		{"maintenance and a probe", func(l *lab) { set(l, NodeMaintenance); l.clearFault("n1") }, NodeMaintenance, false},
+		{"down and back", func(l *lab) { set(l, model.NodeDown); l.node("n1", 2) }, model.NodeReady, true},
+		{"maintenance and a probe", func(l *lab) { set(l, model.NodeMaintenance); l.clearFault("n1") }, model.NodeMaintenance, false},
 	} {
 		l := threeNodes(t)
 		l.took(l.markFaulty("n1"))
@@ -210,7 +214,7 @@ func TestATriggerWaitsForItsFaultyNode(t *testing.T) {
 
 func TestANodeThatFlapsStaysOutLonger(t *testing.T) {
 	l := threeNodes(t)
-	for i, want := range []Time{5, 10, 20, 5} {
+	for i, want := range []model.Time{5, 10, 20, 5} {
 		if i == 3 {
 			l.now = l.now.Add(model.RelapseWithin) + 1
 		}
@@ -230,8 +234,8 @@ func TestUseIsKeptOfTasksThatArePlacedByIt(t *testing.T) {
 	for _, job := range []string{"j", "measured"} {
 		for _, used := range []model.Use{{MilliCores: 2000, Memory: 100}, {MilliCores: 400, Memory: 300}} {
 			gate := l.gate(l.fired(job, on("n1")))
-			l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
-				AttemptRef: gate.Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptSucceeded}, Used: &used,
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+				AttemptRef: gate.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Used: &used,
 			}}}))
 		}
 	}

@@ -1,9 +1,13 @@
 package fsm
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // deliver records tries to deliver some of the notifications: most succeed.
-func (a *author) deliver(v *View) (Opcode, any) {
+func (a *author) deliver(v *View) (model.Opcode, any) {
 	cmd := RecordDeliveries{At: a.now}
 	for n := range v.DueNotifications() {
 		d := Delivery{Seq: n.Seq, Try: n.Tries + 1}
@@ -21,50 +25,50 @@ func (a *author) deliver(v *View) (Opcode, any) {
 			break
 		}
 	}
-	return OpRecordDeliveries, cmd
+	return model.OpRecordDeliveries, cmd
 }
 
 // nonsense is a command of legal bytes and absurd content.
-func (a *author) nonsense() (Opcode, any) {
+func (a *author) nonsense() (model.Opcode, any) {
 	odd := []string{"", "\x00", "forbid\x00", "n1", "m1", "a", strings.Repeat("long", 100)}
 	text := func() string { return odd[a.rng.IntN(len(odd))] }
 	number := func() int { return []int{-1 << 62, -1, 0, 1, 1 << 40, 1<<63 - 1}[a.rng.IntN(6)] }
-	k := JobKey{Namespace: text(), Name: text()}
-	ref := AttemptRef{RunID: text(), Task: text(), Shard: number(), Attempt: number()}
-	at := Time(number())
+	k := model.JobKey{Namespace: text(), Name: text()}
+	ref := model.AttemptRef{RunID: text(), Task: text(), Shard: number(), Attempt: number()}
+	at := model.Time(number())
 	switch a.rng.IntN(17) {
 	case 15:
-		return OpApplyFile, ApplyFile{Pools: []PutPool{{Name: text(), Limit: number()}, {}}, PutJobs: PutJobs{At: at}}
+		return model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: text(), Limit: number()}, {}}, PutJobs: model.PutJobs{At: at}}
 	case 13:
-		return OpRecordDeliveries, RecordDeliveries{at, []Delivery{{uint64(number()), number(), text(), Time(number())}, {}}}
+		return model.OpRecordDeliveries, RecordDeliveries{at, []Delivery{{uint64(number()), number(), text(), model.Time(number())}, {}}}
 	case 14:
-		return OpNoteSlowRuns, NoteSlowRuns{at, []string{text(), ""}}
+		return model.OpNoteSlowRuns, NoteSlowRuns{at, []string{text(), ""}}
 	case 11:
-		return OpTimeoutRuns, TimeoutRuns{at, []string{text(), ""}}
+		return model.OpTimeoutRuns, TimeoutRuns{at, []string{text(), ""}}
 	case 12:
-		return OpRetryRun, RetryRun{at, text(), number()}
+		return model.OpRetryRun, RetryRun{at, text(), number()}
 	case 0:
-		return OpDecideFires, DecideFires{at, []FireDecision{{Job: k, Version: uint64(number()), Schedule: number(), Instant: Time(number()), Count: number(), Arm: &Placement{}}}}
+		return model.OpDecideFires, DecideFires{at, []FireDecision{{Job: k, Version: uint64(number()), Schedule: number(), Instant: model.Time(number()), Count: number(), Arm: &Placement{}}}}
 	case 1:
-		return OpArmShards, ArmShards{at, []Placement{{AttemptRef: ref, Node: text()}, {}}}
+		return model.OpArmShards, ArmShards{at, []Placement{{AttemptRef: ref, Node: text()}, {}}}
 	case 2:
-		return OpReportAttempts, ReportAttempts{at, text(), uint64(a.rng.Int()), []Report{{AttemptRef: ref, Kind: ReportEnded}, {}}}
+		return model.OpReportAttempts, ReportAttempts{at, text(), uint64(a.rng.Int()), []Report{{AttemptRef: ref, Kind: ReportEnded}, {}}}
 	case 3:
-		return OpDisplaceShards, DisplaceShards{at, DisplaceKind(text()), []AttemptRef{ref, {}}, text()}
+		return model.OpDisplaceShards, DisplaceShards{at, DisplaceKind(text()), []model.AttemptRef{ref, {}}, text()}
 	case 4:
-		return OpStartRun, StartRun{At: at, ID: text(), Job: k}
+		return model.OpStartRun, StartRun{At: at, ID: text(), Job: k}
 	case 5:
-		return OpCancelRun, CancelRun{at, text()}
+		return model.OpCancelRun, CancelRun{at, text()}
 	case 6:
-		return OpDeleteJob, DeleteJob{at, k}
+		return model.OpDeleteJob, DeleteJob{at, k}
 	case 7:
-		return OpSetPaused, SetPaused{at, k, true}
+		return model.OpSetPaused, SetPaused{at, k, true}
 	case 8:
-		return OpPruneHistory, PruneHistory{At: at, Jobs: []JobKey{k, {}}}
+		return model.OpPruneHistory, PruneHistory{At: at, Jobs: []model.JobKey{k, {}}}
 	case 9:
-		return OpReplaceRuns, ReplaceRuns{at, text()}
+		return model.OpReplaceRuns, ReplaceRuns{at, text()}
 	case 10:
-		return OpRegisterNode, RegisterNode{at, Node{ID: text(), Name: text(), Capacity: number()}}
+		return model.OpRegisterNode, RegisterNode{at, model.Node{ID: text(), Name: text(), Capacity: number()}}
 	}
-	return OpPutJobs, PutJobs{At: at, Jobs: []PutJob{{Spec: JobSpec{Namespace: text(), Name: text(), Tasks: []Task{{}}, Schedules: make([]Schedule, 3)}, Next: []Time{at}}}}
+	return model.OpPutJobs, model.PutJobs{At: at, Jobs: []model.PutJob{{Spec: model.JobSpec{Namespace: text(), Name: text(), Tasks: []model.Task{{}}, Schedules: make([]model.Schedule, 3)}, Next: []model.Time{at}}}}
 }

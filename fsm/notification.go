@@ -43,7 +43,7 @@ type NotifyStats struct {
 // RecordDeliveries says what became of tries to deliver notifications; each
 // answer stands at its delivery's place.
 type RecordDeliveries struct {
-	At         Time       `codec:"at"`
+	At         model.Time `codec:"at"`
 	Deliveries []Delivery `codec:"d"`
 }
 
@@ -55,14 +55,14 @@ type Delivery struct {
 	// Error says why it failed; empty means that it was delivered.
 	Error string `codec:"e,omitempty"`
 	// Next is when to try again; unset: never.
-	Next Time `codec:"t,omitempty"`
+	Next model.Time `codec:"t,omitempty"`
 }
 
 // addNotification puts a notification at the end of the queue, and drops the
 // oldest ones that are too many: of its job, then of the cluster.
-func addNotification(c *change, n *Notification) {
+func addNotification(c *change, n *model.Notification) {
 	putPending(c, n)
-	waiting, oldest := 0, (*Notification)(nil)
+	waiting, oldest := 0, (*model.Notification)(nil)
 	for other := range c.notificationsOf(n.JobKey()) {
 		if waiting++; oldest == nil {
 			oldest = other
@@ -73,7 +73,7 @@ func addNotification(c *change, n *Notification) {
 		return
 	}
 	if stats := c.notifyStats(); stats.Pending-stats.ForReceivers > MaxNotifications {
-		for first := range scan[Notification](&c.View, tableNotifications, byPending, nil) {
+		for first := range scan[model.Notification](&c.View, tableNotifications, byPending, nil) {
 			dropNotification(c, first, fmt.Sprintf("more than %d notifications waited", MaxNotifications))
 			break
 		}
@@ -81,7 +81,7 @@ func addNotification(c *change, n *Notification) {
 }
 
 // putPending numbers a new notification, puts it and counts it.
-func putPending(c *change, n *Notification) {
+func putPending(c *change, n *model.Notification) {
 	n.Seq = c.notifyStats().Seq + 1
 	c.putNotification(n)
 	countPending(c, n, +1)
@@ -89,12 +89,12 @@ func putPending(c *change, n *Notification) {
 }
 
 // leaveQueue counts a notification that no longer waits. outcome counts why.
-func leaveQueue(c *change, n *Notification, outcome func(*NotifyStats)) {
+func leaveQueue(c *change, n *model.Notification, outcome func(*NotifyStats)) {
 	countPending(c, n, -1)
 	c.countNotifications(outcome)
 }
 
-func countPending(c *change, n *Notification, by int) {
+func countPending(c *change, n *model.Notification, by int) {
 	c.countNotifications(func(s *NotifyStats) {
 		if s.Pending += by; n.Receiver != "" {
 			s.ForReceivers += by
@@ -105,25 +105,25 @@ func countPending(c *change, n *Notification, by int) {
 	}
 }
 
-func dropNotification(c *change, n *Notification, why string) {
-	giveUp(c, n, NotificationDropped, why)
+func dropNotification(c *change, n *model.Notification, why string) {
+	giveUp(c, n, model.NotificationDropped, why)
 }
 
 // giveUp keeps a pending notification to be seen, less what is only needed to
 // deliver it. The oldest that are kept make room.
-func giveUp(c *change, old *Notification, status NotificationStatus, why string) {
+func giveUp(c *change, old *model.Notification, status model.NotificationStatus, why string) {
 	n := *old
-	n.Status, n.LastError, n.NextAt = status, model.Clip(why, MaxErrorText), 0
+	n.Status, n.LastError, n.NextAt = status, model.Clip(why, model.MaxErrorText), 0
 	n.Target, n.Tail, n.Start = nil, nil, nil
 	c.putNotification(&n)
 	countPending(c, old, -1)
 	stats := *c.notifyStats()
-	if stats.Kept++; status == NotificationDropped {
+	if stats.Kept++; status == model.NotificationDropped {
 		stats.Dropped++
 	} else {
 		stats.Failed++
 	}
-	for first := range scan[Notification](&c.View, tableNotifications, byKept, nil) {
+	for first := range scan[model.Notification](&c.View, tableNotifications, byKept, nil) {
 		if stats.Kept <= MaxKeptNotifications {
 			break
 		}
@@ -141,10 +141,10 @@ func applyRecordDeliveries(c *change, cmd *RecordDeliveries) (any, error) {
 	return results, nil
 }
 
-func recordDelivery(c *change, d *Delivery, at Time) error {
-	old := get[Notification](&c.View, tableNotifications, number(d.Seq))
-	if old == nil || old.Status != NotificationPending || old.Receiver != "" || d.Try != old.Tries+1 {
-		return ErrStale
+func recordDelivery(c *change, d *Delivery, at model.Time) error {
+	old := get[model.Notification](&c.View, tableNotifications, number(d.Seq))
+	if old == nil || old.Status != model.NotificationPending || old.Receiver != "" || d.Try != old.Tries+1 {
+		return model.ErrStale
 	}
 	n := *old
 	if n.Tries == 0 && c.supports(model.FeatureFirstDeliveryTime) {
@@ -156,16 +156,16 @@ func recordDelivery(c *change, d *Delivery, at Time) error {
 		c.remove(tableNotifications, old)
 		leaveQueue(c, old, func(s *NotifyStats) { s.Delivered++ })
 	case d.Next == 0:
-		giveUp(c, &n, NotificationFailed, d.Error)
+		giveUp(c, &n, model.NotificationFailed, d.Error)
 	default:
-		n.NextAt, n.LastError = d.Next, model.Clip(d.Error, MaxErrorText)
+		n.NextAt, n.LastError = d.Next, model.Clip(d.Error, model.MaxErrorText)
 		c.putNotification(&n)
 		c.countNotifications(func(s *NotifyStats) { s.Retried++ })
 	}
 	return nil
 }
 
-func (c *change) putNotification(n *Notification) {
+func (c *change) putNotification(n *model.Notification) {
 	n.ModifyIndex = c.index
 	c.put(tableNotifications, n)
 }
@@ -180,13 +180,13 @@ func (c *change) countNotifications(count func(*NotifyStats)) {
 }
 
 // pendingNotifications returns all that wait, for notify blocks and for receivers.
-func (v *View) pendingNotifications() []*Notification {
-	return slices.AppendSeq(slices.Collect(v.DueNotifications()), scan[Notification](v, tableNotifications, byReceiver, nil))
+func (v *View) pendingNotifications() []*model.Notification {
+	return slices.AppendSeq(slices.Collect(v.DueNotifications()), scan[model.Notification](v, tableNotifications, byReceiver, nil))
 }
 
 // notificationsOf yields a job's pending notifications, the oldest first.
-func (v *View) notificationsOf(k JobKey) iter.Seq[*Notification] {
-	return scan[Notification](v, tableNotifications, byJob, jobKey(k))
+func (v *View) notificationsOf(k model.JobKey) iter.Seq[*model.Notification] {
+	return scan[model.Notification](v, tableNotifications, byJob, jobKey(k))
 }
 
 // notifyStats returns the cluster's counts; it is never nil.
@@ -199,13 +199,13 @@ func (v *View) notifyStats() *NotifyStats {
 
 // Notifications yields the notifications that wait, have failed or were dropped,
 // the oldest first, beginning after the given number.
-func (v *View) Notifications(after uint64) iter.Seq[*Notification] {
-	return from[Notification](v, tableNotifications, indexID, number(after+1))
+func (v *View) Notifications(after uint64) iter.Seq[*model.Notification] {
+	return from[model.Notification](v, tableNotifications, indexID, number(after+1))
 }
 
 // DueNotifications yields the notifications that wait for notify blocks, the first one due first.
-func (v *View) DueNotifications() iter.Seq[*Notification] {
-	return scan[Notification](v, tableNotifications, byDue, nil)
+func (v *View) DueNotifications() iter.Seq[*model.Notification] {
+	return scan[model.Notification](v, tableNotifications, byDue, nil)
 }
 
 // NotifyStats returns the counts of the cluster's notifications; never nil.

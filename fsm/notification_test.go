@@ -8,17 +8,19 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // telling makes a job tell of every event.
-func telling(s JobSpec) JobSpec {
-	s.ExpectedDuration = Duration(5 * second)
-	s.Notify = []Notify{{Kind: NotifyWebhook, On: EventNames, URL: "https://user:pw@host:1/path?token=x", Secret: "s"}}
+func telling(s model.JobSpec) model.JobSpec {
+	s.ExpectedDuration = model.Duration(5 * second)
+	s.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: model.EventNames, URL: "https://user:pw@host:1/path?token=x", Secret: "s"}}
 	return s
 }
 
 // told returns the notifications that wait.
-func (l *lab) told() []*Notification { return slices.Collect(l.view().DueNotifications()) }
+func (l *lab) told() []*model.Notification { return slices.Collect(l.view().DueNotifications()) }
 
 // tellings returns the names of the events that wait, and empties the queue.
 func (l *lab) tellings() []string {
@@ -29,7 +31,7 @@ func (l *lab) tellings() []string {
 		names = append(names, n.Name)
 		cmd.Deliveries = append(cmd.Deliveries, Delivery{Seq: n.Seq, Try: n.Tries + 1})
 	}
-	for i, err := range l.must(OpRecordDeliveries, cmd).([]error) {
+	for i, err := range l.must(model.OpRecordDeliveries, cmd).([]error) {
 		if err != nil {
 			l.t.Fatalf("delivery %d: %v", i, err)
 		}
@@ -41,28 +43,28 @@ func (l *lab) tellings() []string {
 func TestEachEventIsTold(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		spec  func(*JobSpec)
+		spec  func(*model.JobSpec)
 		steps []func(*scene) error
 		want  string
 	}{
-		{"success", nil, []func(*scene) error{reports(ReportStarted, ""), reports(ReportEnded, AttemptSucceeded)}, "success"},
-		{"failure", nil, []func(*scene) error{reports(ReportEnded, AttemptFailed)}, "failure"},
-		{"timeout of the run", func(s *JobSpec) { s.Timeout = 1 }, []func(*scene) error{
-			reports(ReportStarted, ""), timesOut, reports(ReportEnded, AttemptCancelled),
+		{"success", nil, []func(*scene) error{reports(ReportStarted, ""), reports(ReportEnded, model.AttemptSucceeded)}, "success"},
+		{"failure", nil, []func(*scene) error{reports(ReportEnded, model.AttemptFailed)}, "failure"},
+		{"timeout of the run", func(s *model.JobSpec) { s.Timeout = 1 }, []func(*scene) error{
+			reports(ReportStarted, ""), timesOut, reports(ReportEnded, model.AttemptCancelled),
 		}, "failure"},
-		{"retry", func(s *JobSpec) { s.Tasks[0].Retry.Attempts = 2 }, []func(*scene) error{reports(ReportEnded, AttemptFailed)}, "retry"},
+		{"retry", func(s *model.JobSpec) { s.Tasks[0].Retry.Attempts = 2 }, []func(*scene) error{reports(ReportEnded, model.AttemptFailed)}, "retry"},
 		{"missed by its node", nil, []func(*scene) error{reports(ReportMissed, "")}, "missed"},
 		{"missed on no node", nil, []func(*scene) error{displaces(DisplaceMove), displaces(DisplaceMiss)}, "missed"},
 		{"lost and tried again", nil, []func(*scene) error{reports(ReportStarted, ""), displaces(DisplaceLose)}, "lost"},
 		{"killed", nil, []func(*scene) error{reports(ReportKilled, "")}, "lost"},
-		{"lost for good", func(s *JobSpec) { s.Tasks[0].OnNodeLoss = OnLossFail }, []func(*scene) error{reports(ReportStarted, ""), displaces(DisplaceLose)}, "lost failure"},
+		{"lost for good", func(s *model.JobSpec) { s.Tasks[0].OnNodeLoss = model.OnLossFail }, []func(*scene) error{reports(ReportStarted, ""), displaces(DisplaceLose)}, "lost failure"},
 		{"ended by a drain", nil, []func(*scene) error{reports(ReportStarted, ""), evicts, reports(ReportKilled, "")}, ""},
 		{"lost while drained", nil, []func(*scene) error{reports(ReportStarted, ""), evicts, displaces(DisplaceLose)}, "lost"},
 		{"lost while cancelled", nil, []func(*scene) error{reports(ReportStarted, ""), cancels, displaces(DisplaceLose)}, ""},
-		{"cancelled", nil, []func(*scene) error{reports(ReportStarted, ""), cancels, reports(ReportEnded, AttemptCancelled)}, ""},
+		{"cancelled", nil, []func(*scene) error{reports(ReportStarted, ""), cancels, reports(ReportEnded, model.AttemptCancelled)}, ""},
 		{"skipped", nil, []func(*scene) error{reports(ReportSkipped, "")}, "missed"},
 		{"paused", nil, []func(*scene) error{pauses, reports(ReportNever, "")}, ""},
-		{"deleted", nil, []func(*scene) error{reports(ReportStarted, ""), deletes, reports(ReportEnded, AttemptCancelled)}, ""},
+		{"deleted", nil, []func(*scene) error{reports(ReportStarted, ""), deletes, reports(ReportEnded, model.AttemptCancelled)}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
@@ -84,7 +86,7 @@ func TestEachEventIsTold(t *testing.T) {
 
 func timesOut(s *scene) error {
 	s.now += second
-	return s.one(OpTimeoutRuns, TimeoutRuns{At: s.now, IDs: []string{s.run.ID}})
+	return s.one(model.OpTimeoutRuns, TimeoutRuns{At: s.now, IDs: []string{s.run.ID}})
 }
 
 // TestMissedIsToldOnce: also where one row stands for many instants.
@@ -95,14 +97,14 @@ func TestMissedIsToldOnce(t *testing.T) {
 	l.now = cur.Next + 90*second
 	d := FireDecision{
 		Job: key("j"), Version: 1, Instant: cur.Next, Next: cur.Next + 100*second,
-		Skip: ReasonMissed, Until: cur.Next + 80*second, Count: 9,
+		Skip: model.ReasonMissed, Until: cur.Next + 80*second, Count: 9,
 	}
-	l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
-	if err := l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}); !errors.Is(err, ErrStale) {
+	l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}))
+	if err := l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{d}}); !errors.Is(err, model.ErrStale) {
 		t.Errorf("decided again: %v", err)
 	}
 	told := l.told()
-	if len(told) != 1 || told[0].Name != EventMissed || told[0].Count != 9 || told[0].Until != cur.Next+80*second || told[0].ScheduledAt != cur.Next {
+	if len(told) != 1 || told[0].Name != model.EventMissed || told[0].Count != 9 || told[0].Until != cur.Next+80*second || told[0].ScheduledAt != cur.Next {
 		t.Errorf("told %+v", told)
 	}
 }
@@ -120,12 +122,12 @@ func TestOverlapIsMissed(t *testing.T) {
 			l.now += 10 * second
 			l.took(l.report(l.gate(l.fired("j", on("n1"))), ReportSkipped, ""))
 			told := l.told()
-			if len(told) != 1 || told[0].Name != EventMissed || told[0].Reason != ReasonOverlap || told[0].BlockedBy != hung.ID {
+			if len(told) != 1 || told[0].Name != model.EventMissed || told[0].Reason != model.ReasonOverlap || told[0].BlockedBy != hung.ID {
 				t.Fatalf("after %d skipped fires: %+v, want one missed because of run %s", i+1, told, hung.ID)
 			}
 		}
 		l.tellings()
-		l.took(l.report(l.gate(hung), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(hung), ReportEnded, model.AttemptSucceeded))
 		l.tellings()
 	}
 }
@@ -143,7 +145,7 @@ func TestRetriedRunBlocks(t *testing.T) {
 		if told := l.told(); len(told) != 1 || told[0].BlockedBy != hung.ID {
 			t.Errorf("after %d retries: %+v, want one missed because of run %s", i, told, hung.ID)
 		}
-		l.took(l.report(l.gate(hung), ReportEnded, AttemptFailed))
+		l.took(l.report(l.gate(hung), ReportEnded, model.AttemptFailed))
 		l.took(l.retry(hung.ID, i+1))
 		l.took(l.arm(l.gate(hung), "n1"))
 		l.took(l.report(l.gate(hung), ReportStarted, ""))
@@ -157,27 +159,27 @@ func TestSlowIsToldOnce(t *testing.T) {
 	l.node("n1", 1)
 	l.put(telling(spec("j", 1)))
 	run := l.fired("j", on("n1"))
-	note := func() error { return l.one(OpNoteSlowRuns, NoteSlowRuns{At: l.now, IDs: []string{run.ID}}) }
-	if err := note(); !errors.Is(err, ErrStale) {
+	note := func() error { return l.one(model.OpNoteSlowRuns, NoteSlowRuns{At: l.now, IDs: []string{run.ID}}) }
+	if err := note(); !errors.Is(err, model.ErrStale) {
 		t.Errorf("before it has started: %v", err)
 	}
 	l.took(l.report(l.gate(run), ReportStarted, ""))
 	l.now += 4 * second
-	if err := note(); !errors.Is(err, ErrStale) {
+	if err := note(); !errors.Is(err, model.ErrStale) {
 		t.Errorf("before its time: %v", err)
 	}
 	l.now += second
 	l.took(note())
-	if err := note(); !errors.Is(err, ErrStale) {
+	if err := note(); !errors.Is(err, model.ErrStale) {
 		t.Errorf("a second time: %v", err)
 	}
-	if told := l.tellings(); !slices.Equal(told, []string{EventSlow}) {
+	if told := l.tellings(); !slices.Equal(told, []string{model.EventSlow}) {
 		t.Errorf("told %v", told)
 	}
 	if r := l.view().Run(run.ID); !r.Slow {
 		t.Errorf("run %+v", r)
 	}
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	l.tellings()
 	checkInvariants(t, l.view())
 }
@@ -189,19 +191,19 @@ func TestEventSaysWhatHappened(t *testing.T) {
 	s := telling(spec("j", 1, task("a"), task("b", "a"), task("c", "b")))
 	l.put(s)
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	b := l.view().Shard(run.ID, "b", 0)
 	l.took(l.arm(b, "n1"))
 	l.now += second
-	l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
-		AttemptRef: AttemptRef{RunID: run.ID, Task: "b", Shard: 0, Attempt: 1}, Kind: ReportEnded, StartedAt: l.now - second, EndedAt: l.now,
-		ExitResult: ExitResult{Outcome: AttemptFailed, ExitCode: 3}, Tail: []byte("no such day"),
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+		AttemptRef: model.AttemptRef{RunID: run.ID, Task: "b", Shard: 0, Attempt: 1}, Kind: ReportEnded, StartedAt: l.now - second, EndedAt: l.now,
+		ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 3}, Tail: []byte("no such day"),
 	}}}))
-	want := Event{
-		Name: EventFailure, OccurredAt: l.now, Namespace: DefaultNamespace, Job: "j", Version: 1,
-		RunID: run.ID, Trigger: TriggerSchedule, ScheduledAt: run.ScheduledAt, StartedAt: l.now - second, EndedAt: l.now,
-		State: RunFailed, Reason: "exit code 3",
-		EventAttempt: &EventAttempt{Task: "b", Attempt: 1, Node: "n1", ExitResult: ExitResult{Outcome: AttemptFailed, ExitCode: 3}},
+	want := model.Event{
+		Name: model.EventFailure, OccurredAt: l.now, Namespace: model.DefaultNamespace, Job: "j", Version: 1,
+		RunID: run.ID, Trigger: model.TriggerSchedule, ScheduledAt: run.ScheduledAt, StartedAt: l.now - second, EndedAt: l.now,
+		State: model.RunFailed, Reason: "exit code 3",
+		EventAttempt: &model.EventAttempt{Task: "b", Attempt: 1, Node: "n1", ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 3}},
 		Tail:         []byte("no such day"),
 	}
 	told := l.told()
@@ -222,20 +224,20 @@ func TestEventIDs(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
 	s := telling(spec("j", 1))
-	s.Notify = append(s.Notify, Notify{Kind: NotifyExec, On: []string{EventFailure, EventRetry, EventLost}, Command: "tell"})
+	s.Notify = append(s.Notify, model.Notify{Kind: model.NotifyExec, On: []string{model.EventFailure, model.EventRetry, model.EventLost}, Command: "tell"})
 	s.Tasks[0].Retry.Attempts = 2
 	l.put(s)
 	run := l.fired("j", on("n1"))
 	fail := func() {
 		l.now += second
-		l.took(l.report(l.gate(run), ReportEnded, AttemptFailed))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptFailed))
 	}
 	fail() // retry
 	l.took(l.arm(l.gate(run), "n1"))
 	l.took(l.displace(l.gate(run), DisplaceLose))
 	l.took(l.arm(l.gate(run), "n1"))
 	fail()
-	l.must(OpRetryRun, RetryRun{At: l.now, ID: run.ID, Number: 1})
+	l.must(model.OpRetryRun, RetryRun{At: l.now, ID: run.ID, Number: 1})
 	for range 2 {
 		l.took(l.arm(l.gate(run), "n1"))
 		fail()
@@ -261,9 +263,9 @@ func TestDeliveries(t *testing.T) {
 	l.node("n1", 1)
 	l.put(telling(spec("j", 1)))
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	record := func(d Delivery) error {
-		return l.one(OpRecordDeliveries, RecordDeliveries{At: l.now, Deliveries: []Delivery{d}})
+		return l.one(model.OpRecordDeliveries, RecordDeliveries{At: l.now, Deliveries: []Delivery{d}})
 	}
 	seq := l.told()[0].Seq
 	for i, c := range []struct {
@@ -287,7 +289,7 @@ func TestDeliveries(t *testing.T) {
 		t.Errorf("counts (-want +got):\n%s", diff)
 	}
 	for n := range l.view().Notifications(0) {
-		if n.Status != NotificationFailed || n.Tries != 2 || n.LastError != "gave up" || n.Target != nil {
+		if n.Status != model.NotificationFailed || n.Tries != 2 || n.LastError != "gave up" || n.Target != nil {
 			t.Errorf("kept as %+v", n)
 		}
 	}
@@ -303,9 +305,9 @@ func TestQueueIsBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.took(l.arm(l.view().Shard("q", "main", 0), "n1"))
-	l.took(l.report(l.view().Shard("q", "main", 0), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.view().Shard("q", "main", 0), ReportEnded, model.AttemptSucceeded))
 	loud := telling(spec("loud", 0))
-	loud.Tasks[0].Shards = &Shards{Count: MaxJobNotifications + 7}
+	loud.Tasks[0].Shards = &model.Shards{Count: MaxJobNotifications + 7}
 	loud.Tasks[0].Retry.Attempts = 2
 	l.put(loud)
 	if err := l.start("loud", "l"); err != nil {
@@ -313,7 +315,7 @@ func TestQueueIsBounded(t *testing.T) {
 	}
 	for i := range MaxJobNotifications + 7 {
 		l.took(l.arm(l.view().Shard("l", "main", i), "n1"))
-		l.took(l.report(l.view().Shard("l", "main", i), ReportEnded, AttemptFailed))
+		l.took(l.report(l.view().Shard("l", "main", i), ReportEnded, model.AttemptFailed))
 	}
 	checkInvariants(t, l.view())
 	stats := l.view().NotifyStats()
@@ -322,7 +324,7 @@ func TestQueueIsBounded(t *testing.T) {
 	}
 	var dropped []int
 	for n := range l.view().Notifications(0) {
-		if n.Status == NotificationDropped {
+		if n.Status == model.NotificationDropped {
 			dropped = append(dropped, n.Shard)
 		}
 	}
@@ -340,10 +342,10 @@ func TestClusterQueueIsBounded(t *testing.T) {
 		d := DecideFires{At: l.now}
 		cur := l.view().cursor(key(job), 0)
 		for i := range n {
-			at := cur.Next + second*Time(i)
-			d.Decisions = append(d.Decisions, FireDecision{Job: key(job), Version: 1, Instant: at, Next: at + second, Skip: ReasonMissed})
+			at := cur.Next + second*model.Time(i)
+			d.Decisions = append(d.Decisions, FireDecision{Job: key(job), Version: 1, Instant: at, Next: at + second, Skip: model.ReasonMissed})
 		}
-		for _, err := range l.must(OpDecideFires, d).([]error) {
+		for _, err := range l.must(model.OpDecideFires, d).([]error) {
 			l.took(err)
 		}
 	}
@@ -370,8 +372,8 @@ func TestNotificationsOutliveTheirJob(t *testing.T) {
 	l.node("n1", 1)
 	l.put(telling(spec("j", 1)))
 	run := l.fired("j", on("n1"))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptFailed))
-	l.must(OpDeleteJob, DeleteJob{At: l.now, Job: key("j")})
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptFailed))
+	l.must(model.OpDeleteJob, DeleteJob{At: l.now, Job: key("j")})
 	if l.view().Job(key("j")) != nil {
 		t.Fatal("the job is still there")
 	}
@@ -379,7 +381,7 @@ func TestNotificationsOutliveTheirJob(t *testing.T) {
 	if len(told) != 1 || told[0].Target.Secret.Reveal() != "s" {
 		t.Errorf("told %+v", told)
 	}
-	if got := l.tellings(); !slices.Equal(got, []string{EventFailure}) {
+	if got := l.tellings(); !slices.Equal(got, []string{model.EventFailure}) {
 		t.Errorf("delivered %v", got)
 	}
 }

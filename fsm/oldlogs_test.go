@@ -11,13 +11,15 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestOldLogs replays a log of each released format, as the program wrote it that
 // released the format: every replica must come to the state that it had then, from the
 // first entry on and from a snapshot of that time. The files never change.
 func TestOldLogs(t *testing.T) {
-	for format := 1; format < Format; format++ {
+	for format := 1; format < model.Format; format++ {
 		t.Run(fmt.Sprintf("format %d", format), func(t *testing.T) {
 			digest, snapshot, entries := readOldLog(t, format)
 			resumed := restored(t, snapshot)

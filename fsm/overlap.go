@@ -16,7 +16,7 @@ const MaxQueuedRuns = 100
 // queueFull reports whether a job has as many runs waiting as are kept. Under queue and
 // replace each active run but one waits; under allow, those that a schedule or other jobs have
 // made, that are due, and that nothing has begun of.
-func queueFull(c *change, job JobKey, policy *OverlapPolicy, at Time) bool {
+func queueFull(c *change, job model.JobKey, policy *model.OverlapPolicy, at model.Time) bool {
 	runs := c.ActiveRuns(job)
 	switch {
 	case policy.Skips || !policy.Exclusive && !c.supports(model.FeatureBoundedWaitingRuns):
@@ -38,8 +38,8 @@ func queueFull(c *change, job JobKey, policy *OverlapPolicy, at Time) bool {
 
 // Blockers yields the runs that a run waits for by its overlap policy: those of its
 // condition that have not ended, by the log.
-func (v *View) Blockers(r *Run) iter.Seq[*Run] {
-	return func(yield func(*Run) bool) {
+func (v *View) Blockers(r *model.Run) iter.Seq[*model.Run] {
+	return func(yield func(*model.Run) bool) {
 		for _, id := range r.Condition {
 			if other := v.Run(id); other != nil && !other.State.Ended() && !yield(other) {
 				return
@@ -50,7 +50,7 @@ func (v *View) Blockers(r *Run) iter.Seq[*Run] {
 
 // ConditionMet reports whether every run that this one must not overlap with has ended,
 // by the log.
-func (v *View) ConditionMet(r *Run) bool {
+func (v *View) ConditionMet(r *model.Run) bool {
 	for range v.Blockers(r) {
 		return false
 	}
@@ -62,12 +62,12 @@ func (v *View) ConditionMet(r *Run) bool {
 //
 // One that may start only later than this one, since a blackout holds it up, comes behind
 // it instead: a catch-up run that waits for Monday must not silence the weekend.
-func condition(c *change, run *Run) []string {
+func condition(c *change, run *model.Run) []string {
 	if !run.OverlapPolicy().Exclusive {
 		return nil
 	}
 	var ids []string
-	var later []*Run
+	var later []*model.Run
 	for other := range c.ActiveRuns(run.JobKey()) {
 		if c.supports(model.FeatureQueueInTimeOrder) && other.NotBefore > run.NotBefore && c.waitsUnplaced(other) {
 			later = append(later, other)
@@ -90,9 +90,9 @@ func condition(c *change, run *Run) []string {
 }
 
 // waitsUnplaced reports whether nothing of a run has been on a node.
-func (v *View) waitsUnplaced(r *Run) bool {
+func (v *View) waitsUnplaced(r *model.Run) bool {
 	gate := v.Shard(r.ID, r.Gate, 0)
-	return !r.Opened && gate != nil && gate.State == ShardPending && !gate.Maybe
+	return !r.Opened && gate != nil && gate.State == model.ShardPending && !gate.Maybe
 }
 
 // waitedFor returns the runs that some wait for, themselves or by others.
@@ -116,7 +116,7 @@ func (v *View) waitedFor(ids []string) map[string]bool {
 }
 
 // addCondition has a run wait for another one as well.
-func addCondition(c *change, run *Run, id string) {
+func addCondition(c *change, run *model.Run, id string) {
 	r := *run
 	r.Condition = slices.Clone(r.Condition)
 	if c.supports(model.FeaturePrunedConditions) { // it may wait for long, and for many
@@ -128,7 +128,7 @@ func addCondition(c *change, run *Run, id string) {
 
 // shrinkCondition forgets the runs that have ended, so that a condition does not
 // outlive the history that it names.
-func shrinkCondition(c *change, run *Run) {
+func shrinkCondition(c *change, run *model.Run) {
 	r := *run
 	r.Condition = nil
 	for other := range c.Blockers(run) {
@@ -142,17 +142,17 @@ func shrinkCondition(c *change, run *Run) {
 // ReplaceRuns makes way for a run whose overlap policy is replace: what its
 // condition names is cancelled, or, where it has not started, taken back.
 type ReplaceRuns struct {
-	At Time   `codec:"at"`
-	By string `codec:"by"`
+	At model.Time `codec:"at"`
+	By string     `codec:"by"`
 }
 
 func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 	by := c.Run(cmd.By)
 	if by == nil || by.Opened || by.Cancelling || by.State.Ended() || !by.OverlapPolicy().Replaces {
-		return nil, ErrStale
+		return nil, model.ErrStale
 	}
-	if gate := c.Shard(by.ID, by.Gate, 0); gate == nil || gate.State == ShardRetracting {
-		return nil, ErrStale // it may not happen itself: nothing is killed for it
+	if gate := c.Shard(by.ID, by.Gate, 0); gate == nil || gate.State == model.ShardRetracting {
+		return nil, model.ErrStale // it may not happen itself: nothing is killed for it
 	}
 	for run := range c.Blockers(by) {
 		replaceRun(c, run, by, cmd.At)
@@ -160,18 +160,18 @@ func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 	return nil, nil
 }
 
-func replaceRun(c *change, run, by *Run, at Time) {
+func replaceRun(c *change, run, by *model.Run, at model.Time) {
 	gate := c.Shard(run.ID, run.Gate, 0)
 	replaced := &model.Cause{Kind: model.CauseReplaced, Runs: []string{by.ID}, Text: "run " + by.ID + " took its place before it had started"}
 	switch {
 	case !run.Replaceable(gate):
 	case run.ScheduledAt == 0 || run.Opened || gate.Maybe:
 		cancelRun(c, run, "replaced by run "+by.ID, at)
-	case gate.State == ShardArmed:
+	case gate.State == model.ShardArmed:
 		noteWait(c, run.ID, replaced)
-		retract(c, gate, WhyReplace)
+		retract(c, gate, model.WhyReplace)
 	default:
 		noteWait(c, run.ID, replaced)
-		skipRun(c, c.Run(run.ID), ReasonOverlap, at)
+		skipRun(c, c.Run(run.ID), model.ReasonOverlap, at)
 	}
 }

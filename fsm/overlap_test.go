@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestOverlapOfJob: the policy of the whole job holds for runs that no schedule starts,
@@ -15,9 +17,9 @@ func TestOverlapOfJob(t *testing.T) {
 		waiting int // of them, for another run
 	}{
 		{"", 3, 0},
-		{OverlapAllow, 3, 0},
-		{OverlapForbid, 1, 0},
-		{OverlapQueue, 3, 2},
+		{model.OverlapAllow, 3, 0},
+		{model.OverlapForbid, 1, 0},
+		{model.OverlapQueue, 3, 2},
 	} {
 		t.Run(c.policy, func(t *testing.T) {
 			l := newLab(t)
@@ -39,7 +41,7 @@ func TestOverlapOfJob(t *testing.T) {
 			if len(runs) != c.runs || waiting != c.waiting {
 				t.Errorf("%d runs, %d of which wait for another; want %d and %d", len(runs), waiting, c.runs, c.waiting)
 			}
-			if c.policy != OverlapForbid {
+			if c.policy != model.OverlapForbid {
 				return
 			}
 			work(l, runs[0].ID, nil)
@@ -49,8 +51,8 @@ func TestOverlapOfJob(t *testing.T) {
 		})
 	}
 	s := spec("j", 2)
-	s.RunOverlap, s.Schedules[1].Overlap = OverlapQueue, OverlapReplace
-	if first, second := s.OverlapOf(&s.Schedules[0]), s.OverlapOf(&s.Schedules[1]); first != OverlapQueue || second != OverlapReplace {
+	s.RunOverlap, s.Schedules[1].Overlap = model.OverlapQueue, model.OverlapReplace
+	if first, second := s.OverlapOf(&s.Schedules[0]), s.OverlapOf(&s.Schedules[1]); first != model.OverlapQueue || second != model.OverlapReplace {
 		t.Errorf("the schedules have %q and %q", first, second)
 	}
 	if s.Format() != 3 {
@@ -63,7 +65,7 @@ func TestOverlapOfJob(t *testing.T) {
 func TestWaitingRunsAreBounded(t *testing.T) {
 	l := newLab(t)
 	s := spec("j", 1)
-	s.Schedules[0].Overlap = OverlapAllow
+	s.Schedules[0].Overlap = model.OverlapAllow
 	l.put(s)
 	for i := range MaxQueuedRuns + 20 { // what people start does not count
 		l.took(l.start("j", fmt.Sprint("m", i)))
@@ -74,7 +76,7 @@ func TestWaitingRunsAreBounded(t *testing.T) {
 		_, err := l.decide("j", nil)
 		l.took(err)
 	}
-	skipped := l.view().Stats(key("j")).Skipped[ReasonOverlap]
+	skipped := l.view().Stats(key("j")).Skipped[model.ReasonOverlap]
 	if runs := len(l.runsOf("j")) - byHand; runs != MaxQueuedRuns+1 || skipped != 19 {
 		t.Errorf("%d runs wait and %d fires were skipped, want %d and 19", runs, skipped, MaxQueuedRuns+1)
 	}
@@ -82,7 +84,7 @@ func TestWaitingRunsAreBounded(t *testing.T) {
 	waiting := func() int { return len(slices.Collect(l.view().waitingRuns(key("j")))) }
 	last := l.runsOf("j")[byHand+MaxQueuedRuns].ID
 	before := waiting()
-	l.must(OpCancelRun, CancelRun{l.now, last})
+	l.must(model.OpCancelRun, CancelRun{l.now, last})
 	l.took(l.retry(last, 1)) // by a person
 	if n := waiting(); n != before-1 {
 		t.Errorf("%d runs wait by themselves, want %d", n, before-1)

@@ -11,9 +11,9 @@ import (
 
 // RowCount is how many times a row stands for that no later row does.
 type RowCount struct {
-	Job   JobKey `codec:"j"`
-	Row   Time   `codec:"r"`
-	Times int    `codec:"t"`
+	Job   model.JobKey `codec:"j"`
+	Row   model.Time   `codec:"r"`
+	Times int          `codec:"t"`
 }
 
 func keepCounts(c *change, counts []RowCount) {
@@ -27,7 +27,7 @@ func keepCounts(c *change, counts []RowCount) {
 }
 
 // Uncounted reports whether Times of a row may be wrong.
-func (v *View) Uncounted(f *Fire) bool {
+func (v *View) Uncounted(f *model.Fire) bool {
 	if f.Until <= f.ScheduledAt || f.Own != nil {
 		return false
 	}
@@ -45,7 +45,7 @@ const maxCompared = 100_000
 
 // OwnTimes counts the times in a range that a row stands for and no later row does. timesOf returns the schedule of a
 // row, or nil if that is not known: then the number is estimated. It is not for Apply.
-func (v *View) OwnTimes(f *Fire, r model.Range, timesOf func(*Fire) Times) int {
+func (v *View) OwnTimes(f *model.Fire, r model.Range, timesOf func(*model.Fire) Times) int {
 	from, last := max(r.From, f.ScheduledAt), min(r.End()-1, f.Last())
 	if from == f.ScheduledAt && last == f.Last() && !v.Uncounted(f) {
 		return f.Times()
@@ -54,7 +54,7 @@ func (v *View) OwnTimes(f *Fire, r model.Range, timesOf func(*Fire) Times) int {
 	if own == nil {
 		return int(float64(f.Times()) * float64(last-from+1) / float64(f.Last()-f.ScheduledAt+1))
 	}
-	shared := map[Time]bool{}
+	shared := map[model.Time]bool{}
 	for other := range v.FiresFrom(f.JobKey(), f.ScheduledAt+1) {
 		if other.ScheduledAt > last {
 			break
@@ -70,13 +70,13 @@ func (v *View) OwnTimes(f *Fire, r model.Range, timesOf func(*Fire) Times) int {
 	return countTimes(own, from, last) - len(shared)
 }
 
-func countTimes(s Times, from, last Time) int {
+func countTimes(s Times, from, last model.Time) int {
 	_, n, _ := s.Between((from - 1).Time(), last.Time(), 0)
 	return n
 }
 
 // findShared asks the schedule that has more times about each of the other's.
-func findShared(a, b Times, from, last Time, shared map[Time]bool) {
+func findShared(a, b Times, from, last model.Time, shared map[model.Time]bool) {
 	if countTimes(a, from, last) > countTimes(b, from, last) {
 		a, b = b, a
 	}
@@ -89,7 +89,7 @@ func findShared(a, b Times, from, last Time, shared map[Time]bool) {
 }
 
 // ScheduleOf returns the block that made a row due; nil if its version is no longer kept.
-func (v *View) ScheduleOf(f *Fire) *Schedule {
+func (v *View) ScheduleOf(f *model.Fire) *model.Schedule {
 	version := v.Version(f.JobKey(), f.Version)
 	if version == nil || f.Schedule >= len(version.Spec().Schedules) {
 		return nil

@@ -18,15 +18,15 @@ import (
 func TestSpecsArePacked(t *testing.T) {
 	const jobs = model.MaxDecodedSpecs + 500
 	l := newLab(t)
-	put := PutJobs{At: l.now}
+	put := model.PutJobs{At: l.now}
 	for i := range jobs {
 		s := spec(fmt.Sprintf("job-%04d", i), 0)
 		s.History.Runs = 1 + i
-		put.Jobs = append(put.Jobs, PutJob{Spec: s})
+		put.Jobs = append(put.Jobs, model.PutJob{Spec: s})
 	}
-	l.must(OpPutJobs, put)
+	l.must(model.OpPutJobs, put)
 	open := func() (n int) {
-		for v := range scan[JobVersion](l.view(), tableVersions, indexID, nil) {
+		for v := range scan[model.JobVersion](l.view(), tableVersions, indexID, nil) {
 			if v.Content.Decoded() {
 				n++
 			}

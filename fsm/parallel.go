@@ -10,9 +10,9 @@ import (
 
 // SetParallel changes max_parallel of one task of an active run. Nothing that is on a node is stopped.
 type SetParallel struct {
-	At   Time   `codec:"at"`
-	ID   string `codec:"id"`
-	Task string `codec:"t"`
+	At   model.Time `codec:"at"`
+	ID   string     `codec:"id"`
+	Task string     `codec:"t"`
 	// Max is 1 to MaxShards, or 0 for what the job has.
 	Max int `codec:"m,omitempty"`
 }
@@ -22,12 +22,12 @@ func applySetParallel(c *change, cmd *SetParallel) (any, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case cmd.Max < 0 || cmd.Max > MaxShards:
-		return nil, fmt.Errorf("%w: max_parallel %d is outside 1 to %d; 0 goes back to that of the job", ErrInvalid, cmd.Max, MaxShards)
+	case cmd.Max < 0 || cmd.Max > model.MaxShards:
+		return nil, fmt.Errorf("%w: max_parallel %d is outside 1 to %d; 0 goes back to that of the job", model.ErrInvalid, cmd.Max, model.MaxShards)
 	case old.State.Ended():
-		return nil, fmt.Errorf("task %s of run %s is %s: %w", old.Name, run.ID, old.State, ErrEnded)
+		return nil, fmt.Errorf("task %s of run %s is %s: %w", old.Name, run.ID, old.State, model.ErrEnded)
 	case c.taskOf(run, old.Name).Shards == nil:
-		return nil, fmt.Errorf("%w: task %s has no shards", ErrInvalid, old.Name)
+		return nil, fmt.Errorf("%w: task %s has no shards", model.ErrInvalid, old.Name)
 	}
 	rt := *old
 	rt.MaxParallel = cmd.Max
@@ -38,19 +38,19 @@ func applySetParallel(c *change, cmd *SetParallel) (any, error) {
 }
 
 // runWithTask returns a run and one of its tasks, or ErrNotFound.
-func (v *View) runWithTask(id, task string) (*Run, *RunTask, error) {
+func (v *View) runWithTask(id, task string) (*model.Run, *model.RunTask, error) {
 	run, rt := v.Run(id), v.Task(id, task)
 	switch {
 	case run == nil:
-		return nil, nil, fmt.Errorf("run %s: %w", id, ErrNotFound)
+		return nil, nil, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
 	case rt == nil:
-		return nil, nil, fmt.Errorf("task %q of run %s: %w", model.Clip(task, MaxNameLength), id, ErrNotFound)
+		return nil, nil, fmt.Errorf("task %q of run %s: %w", model.Clip(task, model.MaxNameLength), id, model.ErrNotFound)
 	}
 	return run, rt, nil
 }
 
 // parallelOf returns how many shards of a task may be live and not deferred.
-func parallelOf(t *Task, rt *RunTask) int {
+func parallelOf(t *model.Task, rt *model.RunTask) int {
 	if t.Shards == nil {
 		return model.MaxLiveShards
 	}
@@ -58,7 +58,7 @@ func parallelOf(t *Task, rt *RunTask) int {
 }
 
 // fitParallel puts a task, with as many shards waiting for a node as its max_parallel allows.
-func fitParallel(c *change, run *Run, rt *RunTask, at Time) {
+func fitParallel(c *change, run *model.Run, rt *model.RunTask, at model.Time) {
 	if t := c.taskOf(run, rt.Name); rt.Live > 0 && run.Opened && !run.Cancelling {
 		deferSurplus(c, rt, parallelOf(t, rt))
 		makeShards(c, run, t, rt, at)
@@ -67,14 +67,14 @@ func fitParallel(c *change, run *Run, rt *RunTask, at Time) {
 }
 
 // deferSurplus defers the last of the pending shards that are beyond the limit.
-func deferSurplus(c *change, rt *RunTask, limit int) {
+func deferSurplus(c *change, rt *model.RunTask, limit int) {
 	surplus := rt.Live - len(rt.Deferred) - limit
 	if surplus <= 0 {
 		return
 	}
 	rt.Deferred = slices.Clone(rt.Deferred)
 	for _, old := range slices.Backward(slices.Collect(c.ShardsOfTask(rt.RunID, rt.Name))) {
-		if surplus > 0 && old.State == ShardPending && !old.Deferred {
+		if surplus > 0 && old.State == model.ShardPending && !old.Deferred {
 			s := *old
 			s.Deferred = true
 			c.putShard(&s)
@@ -86,7 +86,7 @@ func deferSurplus(c *change, rt *RunTask, limit int) {
 }
 
 // requeue puts a shard that has left its node and is pending again. It is deferred if max_parallel was lowered meanwhile.
-func requeue(c *change, s *Shard) {
+func requeue(c *change, s *model.Shard) {
 	if run := c.Run(s.RunID); c.supports(model.FeatureDeferredShards) && !run.Cancelling {
 		if rt := *c.Task(s.RunID, s.Task); rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) {
 			place, _ := slices.BinarySearch(rt.Deferred, s.Index)
@@ -98,7 +98,7 @@ func requeue(c *change, s *Shard) {
 }
 
 // admitDeferred lets deferred shards wait for a node, from that place in the queue, up to the limit.
-func admitDeferred(c *change, rt *RunTask, limit int, line Time) {
+func admitDeferred(c *change, rt *model.RunTask, limit int, line model.Time) {
 	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < limit {
 		s := *c.Shard(rt.RunID, rt.Name, rt.Deferred[0])
 		s.Deferred, s.Line = false, max(s.Line, line)

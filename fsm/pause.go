@@ -4,9 +4,9 @@ import "github.com/rota-scheduler/rota/fsm/model"
 
 // SetPaused pauses or resumes a job.
 type SetPaused struct {
-	At     Time   `codec:"at"`
-	Job    JobKey `codec:"j"`
-	Paused bool   `codec:"p"`
+	At     model.Time   `codec:"at"`
+	Job    model.JobKey `codec:"j"`
+	Paused bool         `codec:"p"`
 }
 
 func applySetPaused(c *change, cmd *SetPaused) (any, error) {
@@ -30,7 +30,7 @@ func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 
 // pauseAsDeclared pauses a job whose new version brings paused = true, and resumes one whose version drops it,
 // unless a pause of many jobs holds it.
-func pauseAsDeclared(c *change, version *JobVersion, was, is bool, at Time) {
+func pauseAsDeclared(c *change, version *model.JobVersion, was, is bool, at model.Time) {
 	if was == is {
 		return
 	}
@@ -51,7 +51,7 @@ func pauseAsDeclared(c *change, version *JobVersion, was, is bool, at Time) {
 }
 
 // pauseJob pauses a job that is not paused. The pause of that job alone has no ID.
-func pauseJob(c *change, old *Job, pause *model.Pause, at Time) {
+func pauseJob(c *change, old *model.Job, pause *model.Pause, at model.Time) {
 	job := *old
 	job.Paused, job.PausedAt, job.ResumedAt = true, at, 0
 	if c.supports(model.FeaturePauseOrigin) {
@@ -61,7 +61,7 @@ func pauseJob(c *change, old *Job, pause *model.Pause, at Time) {
 	pauseRuns(c, job.Key(), at)
 }
 
-func resumeJob(c *change, old *Job, at Time) {
+func resumeJob(c *change, old *model.Job, at model.Time) {
 	job := *old
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
 	c.putJob(&job)
@@ -73,7 +73,7 @@ func resumeJob(c *change, old *Job, at Time) {
 }
 
 // PauseCause returns the last pause of a job as the cause of what it skips.
-func (v *View) PauseCause(j *Job) *model.Cause {
+func (v *View) PauseCause(j *model.Job) *model.Cause {
 	text := "the job was paused" + model.By(j.PausedBy) + " at " + j.PausedAt.Seconds()
 	for _, p := range v.Settings().Pauses {
 		if p.ID == j.PauseID {
@@ -85,13 +85,13 @@ func (v *View) PauseCause(j *Job) *model.Cause {
 
 // pauseRuns takes back every run that has not started and that nobody asked for by
 // hand. Runs that have started go on, their retries and later tasks included.
-func pauseRuns(c *change, key JobKey, at Time) {
+func pauseRuns(c *change, key model.JobKey, at model.Time) {
 	for run := range c.ActiveRuns(key) {
 		if c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand() {
 			continue
 		}
 		if len(run.WaitsFor) > 0 { // a manual run, or one that is retried
-			cancelUnstarted(c, run, ReasonPaused, at)
+			cancelUnstarted(c, run, model.ReasonPaused, at)
 			continue
 		}
 		if run.Opened {
@@ -99,10 +99,10 @@ func pauseRuns(c *change, key JobKey, at Time) {
 		}
 		gate := c.Shard(run.ID, run.Gate, 0)
 		switch gate.State {
-		case ShardArmed, ShardRetracting:
-			retract(c, gate, WhyPause)
-		case ShardPending:
-			dropUnstarted(c, run, gate, ReasonPaused, at)
+		case model.ShardArmed, model.ShardRetracting:
+			retract(c, gate, model.WhyPause)
+		case model.ShardPending:
+			dropUnstarted(c, run, gate, model.ReasonPaused, at)
 		}
 	}
 }

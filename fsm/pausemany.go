@@ -14,10 +14,10 @@ const pauseBatch = 2000
 // PauseMany begins or ends the pause of a scope, for the next jobs behind After. It answers with a
 // PauseProgress, and is proposed until that is done. What was paused before stays so at the end.
 type PauseMany struct {
-	At     Time             `codec:"at"`
+	At     model.Time       `codec:"at"`
 	Scope  model.PauseScope `codec:"s"`
 	Paused bool             `codec:"p,omitempty"`
-	After  JobKey           `codec:"af"`
+	After  model.JobKey     `codec:"af"`
 }
 
 // PauseProgress is what a PauseMany has done.
@@ -25,7 +25,7 @@ type PauseProgress struct {
 	// Changed counts the jobs that it has paused or resumed, Held those that something else keeps paused.
 	Changed, Held int
 	// Next is After of the next command; empty if none is needed.
-	Next JobKey
+	Next model.JobKey
 }
 
 func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
@@ -34,7 +34,7 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 		return nil, err
 	}
 	progress, seen := PauseProgress{Next: cmd.After}, 0
-	if progress.Next == (JobKey{}) {
+	if progress.Next == (model.JobKey{}) {
 		progress.Next.Namespace = cmd.Scope.Namespace
 	}
 	for job := range c.Jobs(progress.Next) {
@@ -52,7 +52,7 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 		s.Pauses = slices.DeleteFunc(slices.Clone(s.Pauses), func(p model.Pause) bool { return p.ID == pause.ID })
 		c.putSettings(&s)
 	}
-	progress.Next = JobKey{}
+	progress.Next = model.JobKey{}
 	return progress, nil
 }
 
@@ -66,14 +66,14 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	switch {
 	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
 		return &s.Pauses[i], nil
-	case cmd.After != JobKey{}:
-		return nil, fmt.Errorf("%w: somebody else has changed the pause %s meanwhile: look again, and repeat the request", ErrConflict, cmd.Scope)
+	case cmd.After != model.JobKey{}:
+		return nil, fmt.Errorf("%w: somebody else has changed the pause %s meanwhile: look again, and repeat the request", model.ErrConflict, cmd.Scope)
 	case i >= 0:
 		s.Pauses[i].Ending = !cmd.Paused
 	case !cmd.Paused:
-		return nil, fmt.Errorf("%w: there is no pause %s; %s", ErrConflict, cmd.Scope, listPauses(s.Pauses))
+		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses))
 	case len(s.Pauses) >= model.MaxPauses:
-		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", ErrConflict, model.MaxPauses, listPauses(s.Pauses))
+		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses))
 	default:
 		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At}
 		if i = len(s.Pauses); i > 0 {
@@ -96,7 +96,7 @@ func listPauses(pauses []model.Pause) string {
 	return "these stand: " + strings.Join(scopes, "; ")
 }
 
-func pauseOneOfMany(c *change, job *Job, pause *model.Pause, at Time, progress *PauseProgress) {
+func pauseOneOfMany(c *change, job *model.Job, pause *model.Pause, at model.Time, progress *PauseProgress) {
 	version := c.Version(job.Key(), job.Version)
 	switch own := job.PauseID == pause.ID; {
 	case job.Deleting, own && !pause.Ending, !own && !pause.Has(version):
@@ -117,7 +117,7 @@ func pauseOneOfMany(c *change, job *Job, pause *model.Pause, at Time, progress *
 }
 
 // pauseOf returns a pause that stands and has a version of a job, but not the one before it, which may be nil.
-func (v *View) pauseOf(version, before *JobVersion) *model.Pause {
+func (v *View) pauseOf(version, before *model.JobVersion) *model.Pause {
 	pauses := v.Settings().Pauses
 	for i := range pauses {
 		if p := &pauses[i]; !p.Ending && p.Has(version) && (before == nil || !p.Has(before)) {
@@ -128,7 +128,7 @@ func (v *View) pauseOf(version, before *JobVersion) *model.Pause {
 }
 
 // joinPause pauses a job whose new version has brought it into the scope of a pause.
-func joinPause(c *change, version, before *JobVersion, at Time) {
+func joinPause(c *change, version, before *model.JobVersion, at model.Time) {
 	if pause := c.pauseOf(version, before); pause != nil && !c.Job(version.JobKey()).Paused {
 		pauseJob(c, c.Job(version.JobKey()), pause, at)
 	}

@@ -10,8 +10,8 @@ import (
 
 func (l *lab) pauseMany(paused bool, labels ...string) (changed, commands int) {
 	l.t.Helper()
-	cmd := PauseMany{At: l.now, Scope: model.PauseScope{Namespace: DefaultNamespace, Labels: labels}, Paused: paused}
-	for ; commands == 0 || cmd.After != (JobKey{}) && commands < 10; commands++ {
+	cmd := PauseMany{At: l.now, Scope: model.PauseScope{Namespace: model.DefaultNamespace, Labels: labels}, Paused: paused}
+	for ; commands == 0 || cmd.After != (model.JobKey{}) && commands < 10; commands++ {
 		progress := l.must(model.OpPauseMany, cmd).(PauseProgress)
 		changed, cmd.After = changed+progress.Changed, progress.Next
 	}
@@ -28,7 +28,7 @@ func TestResumeRestoresWhatWasPaused(t *testing.T) {
 	want := func(names string) {
 		t.Helper()
 		got := ""
-		for j := range l.view().Jobs(JobKey{}) {
+		for j := range l.view().Jobs(model.JobKey{}) {
 			if j.Paused {
 				got += j.Name
 			}
@@ -40,7 +40,7 @@ func TestResumeRestoresWhatWasPaused(t *testing.T) {
 	for _, name := range []string{"a", "b", "c", "d"} {
 		put(name, name)
 	}
-	l.put(JobSpec{Namespace: "other", Name: "x", Tasks: []Task{task("main")}})
+	l.put(model.JobSpec{Namespace: "other", Name: "x", Tasks: []model.Task{task("main")}})
 	l.pause("a", true) // before
 	l.pauseMany(true)
 	l.pause("b", true) // by its name since
@@ -54,18 +54,18 @@ func TestResumeRestoresWhatWasPaused(t *testing.T) {
 	put("c", "left")
 	l.pauseMany(false, "team=c")
 	want("ab")
-	if err := l.apply(model.OpPauseMany, PauseMany{At: l.now}).Err; !errors.Is(err, ErrConflict) {
+	if err := l.apply(model.OpPauseMany, PauseMany{At: l.now}).Err; !errors.Is(err, model.ErrConflict) {
 		t.Errorf("to resume what is not paused: %v", err)
 	}
 }
 
 func TestPauseOfMoreThanABatch(t *testing.T) {
 	l := newLab(t)
-	put := PutJobs{At: l.now}
+	put := model.PutJobs{At: l.now}
 	for i := range pauseBatch + 1 {
-		put.Jobs = append(put.Jobs, PutJob{Spec: spec(fmt.Sprint("j", i), 0)})
+		put.Jobs = append(put.Jobs, model.PutJob{Spec: spec(fmt.Sprint("j", i), 0)})
 	}
-	l.must(OpPutJobs, put)
+	l.must(model.OpPutJobs, put)
 	for _, paused := range []bool{true, false} {
 		if changed, commands := l.pauseMany(paused); changed != pauseBatch+1 || commands != 2 {
 			t.Errorf("paused %v: %d jobs by %d commands", paused, changed, commands)

@@ -7,14 +7,14 @@ import (
 )
 
 // uncut reports whether the leader has yet to say for which nodes a task is cut.
-func (v *View) uncut(t *Task, rt *RunTask) bool {
+func (v *View) uncut(t *model.Task, rt *model.RunTask) bool {
 	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supports(model.FeatureLeaderCutsPerNodeTasks)
 }
 
 func (v *View) readyNodes() []string {
 	var ids []string
 	for n := range v.Nodes() {
-		if n.Status == NodeReady && len(ids) < MaxShards {
+		if n.Status == model.NodeReady && len(ids) < model.MaxShards {
 			ids = append(ids, n.ID)
 		}
 	}
@@ -24,13 +24,13 @@ func (v *View) readyNodes() []string {
 // CutTasks names the nodes that tasks with per_node are cut for: those that may take them,
 // by rules that Apply cannot evaluate. Each answer stands at its cut's place.
 type CutTasks struct {
-	At   Time  `codec:"at"`
-	Cuts []Cut `codec:"c"`
+	At   model.Time `codec:"at"`
+	Cuts []Cut      `codec:"c"`
 }
 
 // Cut is about the first shard of a task, which waits for it.
 type Cut struct {
-	AttemptRef `codec:"r"`
+	model.AttemptRef `codec:"r"`
 	// Nodes are the IDs of the nodes, each once, at least one.
 	Nodes []string `codec:"n"`
 	// LeftOut names those that would have a shard if they could work.
@@ -45,20 +45,20 @@ func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
 	return results, nil
 }
 
-func cutForNodes(c *change, cut *Cut, at Time) error {
+func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	old := c.Shard(cut.RunID, cut.Task, cut.Shard)
-	if old == nil || !old.Uncut || old.State != ShardPending || old.Current.Number != cut.Attempt {
-		return ErrStale
+	if old == nil || !old.Uncut || old.State != model.ShardPending || old.Current.Number != cut.Attempt {
+		return model.ErrStale
 	}
 	seen := map[string]bool{}
 	for _, id := range cut.Nodes {
 		if c.Node(id) == nil || seen[id] {
-			return ErrStale // forgotten since the leader looked
+			return model.ErrStale // forgotten since the leader looked
 		}
 		seen[id] = true
 	}
-	if len(cut.Nodes) == 0 || len(cut.Nodes) > MaxShards {
-		return fmt.Errorf("%w: a task for %d nodes", ErrInvalid, len(cut.Nodes))
+	if len(cut.Nodes) == 0 || len(cut.Nodes) > model.MaxShards {
+		return fmt.Errorf("%w: a task for %d nodes", model.ErrInvalid, len(cut.Nodes))
 	}
 	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
 	t := c.taskOf(run, cut.Task)
@@ -68,9 +68,9 @@ func cutForNodes(c *change, cut *Cut, at Time) error {
 	}
 	if why := cutTask(c, run, t, &rt); why != "" {
 		if run.Opened {
-			finishShard(c, old, ShardFailed, why, at)
+			finishShard(c, old, model.ShardFailed, why, at)
 		} else {
-			decideOutcome(c, run, OutcomeRan, "", at)
+			decideOutcome(c, run, model.OutcomeRan, "", at)
 			failGate(c, run, old, why, at)
 		}
 		return nil
@@ -96,7 +96,7 @@ func cutForNodes(c *change, cut *Cut, at Time) error {
 }
 
 // bindGate gives the gate of a per_node task the node that it has started on.
-func bindGate(c *change, run *Run) {
+func bindGate(c *change, run *model.Run) {
 	rt := *c.Task(run.ID, run.Gate)
 	gate := *c.Shard(run.ID, run.Gate, 0)
 	if len(rt.Nodes) == 0 || gate.NodeID != "" {
@@ -117,7 +117,7 @@ func bindGate(c *change, run *Run) {
 
 // leaveNode decides about a shard of a per_node task whose node is away. Its part of a range or a list goes to another
 // node, unless the task wants each node.
-func leaveNode(c *change, old *Shard, t *Task, reason string, at Time) {
+func leaveNode(c *change, old *model.Shard, t *model.Task, reason string, at model.Time) {
 	switch {
 	case t.OnNodeLoss == model.OnLossSkip:
 		finishShard(c, old, model.ShardSkipped, reason, at)
@@ -126,6 +126,6 @@ func leaveNode(c *change, old *Shard, t *Task, reason string, at Time) {
 		s.NodeID, s.Reason = "", reason+": another node takes its part"
 		c.putShard(&s)
 	default:
-		finishShard(c, old, ShardFailed, reason, at)
+		finishShard(c, old, model.ShardFailed, reason, at)
 	}
 }

@@ -1,12 +1,16 @@
 package fsm
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // plainFires reads the usual rows of the ledger in a snapshot, those of fires that simply ran. They are nearly all
 // of a large one, and the library takes five times as long, with a copy of each text. Whatever else a row has,
 // in whatever form, is left to the library.
 type plainFires struct {
-	last Fire
+	last model.Fire
 	rest []byte
 	bad  bool
 }
@@ -22,13 +26,13 @@ const (
 )
 
 // read returns the row, or nil if it is not a plain one.
-func (p *plainFires) read(row []byte) *Fire {
+func (p *plainFires) read(row []byte) *model.Fire {
 	p.rest, p.bad = row, false
 	tag := p.take(1)[0]
 	if tag < fixMap || tag > fixMapMax {
 		return nil
 	}
-	var f Fire
+	var f model.Fire
 	for range tag - fixMap {
 		p.field(&f)
 	}
@@ -39,16 +43,16 @@ func (p *plainFires) read(row []byte) *Fire {
 	return new(f)
 }
 
-func (p *plainFires) field(f *Fire) {
+func (p *plainFires) field(f *model.Fire) {
 	switch string(p.text()) {
 	case "ns":
 		f.Namespace = sharedText(p.text(), p.last.Namespace)
 	case "j":
 		f.Job = sharedText(p.text(), p.last.Job)
 	case "o":
-		f.Outcome = sharedText(p.text(), OutcomeRan)
+		f.Outcome = sharedText(p.text(), model.OutcomeRan)
 	case "re":
-		f.Result = sharedText(p.text(), RunSucceeded)
+		f.Result = sharedText(p.text(), model.RunSucceeded)
 	case "id":
 		f.RunID = string(p.text())
 	case "v":
@@ -104,9 +108,9 @@ func (p *plainFires) small() uint8 {
 	return tag
 }
 
-func (p *plainFires) time() Time {
+func (p *plainFires) time() model.Time {
 	if p.take(1)[0] != tagInt64 {
 		p.bad = true
 	}
-	return Time(binary.BigEndian.Uint64(p.take(numberSize))) //nolint:gosec // it is signed
+	return model.Time(binary.BigEndian.Uint64(p.take(numberSize))) //nolint:gosec // it is signed
 }

@@ -26,11 +26,11 @@ func FuzzPlainFires(f *testing.F) {
 		f.Add(row)
 		f.Add(row[:len(row)-1])
 	}
-	f.Add(model.Marshal(&Fire{ScheduledAt: -start, Version: 1 << 20, Schedule: -1}))
-	f.Add(model.Marshal(filled(new(Fire))))
+	f.Add(model.Marshal(&model.Fire{ScheduledAt: -start, Version: 1 << 20, Schedule: -1}))
+	f.Add(model.Marshal(filled(new(model.Fire))))
 	f.Fuzz(func(t *testing.T, row []byte) {
 		got := new(plainFires).read(row)
-		if want := new(Fire); got != nil && (model.Unmarshal(row, want) != nil || !reflect.DeepEqual(got, want)) {
+		if want := new(model.Fire); got != nil && (model.Unmarshal(row, want) != nil || !reflect.DeepEqual(got, want)) {
 			t.Errorf("%+v, the library has %+v", got, want)
 		}
 	})

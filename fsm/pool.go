@@ -3,16 +3,18 @@ package fsm
 import (
 	"fmt"
 	"iter"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // DeletePool removes a pool that no job names.
 type DeletePool struct {
-	At   Time   `codec:"at"`
-	Name string `codec:"n"`
+	At   model.Time `codec:"at"`
+	Name string     `codec:"n"`
 }
 
-func applyApplyFile(c *change, cmd *ApplyFile) (any, error) {
-	var result ApplyResult
+func applyApplyFile(c *change, cmd *model.ApplyFile) (any, error) {
+	var result model.ApplyResult
 	seen := make(map[string]bool, len(cmd.Pools))
 	for i := range cmd.Pools {
 		p := &cmd.Pools[i]
@@ -20,25 +22,25 @@ func applyApplyFile(c *change, cmd *ApplyFile) (any, error) {
 			return nil, err
 		}
 		if seen[p.Name] {
-			return nil, fmt.Errorf("%w: pool %s stands twice in one request", ErrInvalid, p.Name)
+			return nil, fmt.Errorf("%w: pool %s stands twice in one request", model.ErrInvalid, p.Name)
 		}
 		seen[p.Name] = true
 		result.Pools = append(result.Pools, putPool(c, p))
 	}
-	if n := count(c.Pools()); n > MaxPools {
-		return nil, fmt.Errorf("%w: the cluster would have %d pools, at most %d", ErrInvalid, n, MaxPools)
+	if n := count(c.Pools()); n > model.MaxPools {
+		return nil, fmt.Errorf("%w: the cluster would have %d pools, at most %d", model.ErrInvalid, n, model.MaxPools)
 	}
 	jobs, err := applyPutJobs(c, &cmd.PutJobs)
 	if err != nil {
 		return nil, err
 	}
-	result.Jobs, _ = jobs.([]PutResult)
+	result.Jobs, _ = jobs.([]model.PutResult)
 	return result, nil
 }
 
-func putPool(c *change, p *PutPool) PoolResult {
-	result := PoolResult{Name: p.Name, Limit: p.Limit, Created: true, Changed: true}
-	pool := Pool{Name: p.Name}
+func putPool(c *change, p *model.PutPool) model.PoolResult {
+	result := model.PoolResult{Name: p.Name, Limit: p.Limit, Created: true, Changed: true}
+	pool := model.Pool{Name: p.Name}
 	if old := c.Pool(p.Name); old != nil {
 		pool, result.Created, result.Changed = *old, false, old.Limit != p.Limit
 	} else {
@@ -69,11 +71,11 @@ func applyDeletePool(c *change, cmd *DeletePool) (any, error) {
 	pool := c.Pool(cmd.Name)
 	switch {
 	case pool == nil:
-		return nil, fmt.Errorf("pool %s: %w", cmd.Name, ErrNotFound)
+		return nil, fmt.Errorf("pool %s: %w", cmd.Name, model.ErrNotFound)
 	case pool.Jobs > 0:
-		return nil, fmt.Errorf("%w: pool %s is named by %d jobs: change or delete them first", ErrConflict, cmd.Name, pool.Jobs)
+		return nil, fmt.Errorf("%w: pool %s is named by %d jobs: change or delete them first", model.ErrConflict, cmd.Name, pool.Jobs)
 	case pool.Used > 0:
-		return nil, fmt.Errorf("%w: pool %s is in use: wait until what runs in it has ended", ErrConflict, cmd.Name)
+		return nil, fmt.Errorf("%w: pool %s is in use: wait until what runs in it has ended", model.ErrConflict, cmd.Name)
 	}
 	c.remove(tablePools, pool)
 	return nil, nil
@@ -89,9 +91,9 @@ func (v *View) PoolLimit(name string) (limit int, known bool) {
 
 // recountPools keeps up in how many jobs each pool is named, when the current
 // version of one changes; nil stands for a job that is not there.
-func recountPools(c *change, before, after *JobSpec) {
+func recountPools(c *change, before, after *model.JobSpec) {
 	for _, step := range []struct {
-		spec *JobSpec
+		spec *model.JobSpec
 		by   int
 	}{{before, -1}, {after, +1}} {
 		for _, name := range step.spec.PoolNames() {
@@ -106,7 +108,7 @@ func recountPools(c *change, before, after *JobSpec) {
 
 // fitsPools reports whether each pool has room for an attempt. A pool that is gone
 // bounds nothing any more.
-func fitsPools(c *change, uses []PoolUse) bool {
+func fitsPools(c *change, uses []model.PoolUse) bool {
 	for _, use := range uses {
 		if pool := c.Pool(use.Name); pool != nil && pool.Used+use.Weight > pool.Limit {
 			return false
@@ -116,7 +118,7 @@ func fitsPools(c *change, uses []PoolUse) bool {
 }
 
 // usePools adds what an attempt takes of its pools, or gives it back.
-func usePools(c *change, uses []PoolUse, sign int) {
+func usePools(c *change, uses []model.PoolUse, sign int) {
 	for _, use := range uses {
 		if pool := c.Pool(use.Name); pool != nil {
 			used := *pool

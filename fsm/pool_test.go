@@ -8,19 +8,21 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // pooled puts a job without a schedule whose shards take of a pool.
-func (l *lab) pooled(name string, shards int, uses ...PoolUse) {
+func (l *lab) pooled(name string, shards int, uses ...model.PoolUse) {
 	l.t.Helper()
 	s := spec(name, 0)
-	s.Tasks[0].Shards, s.Tasks[0].Pools = &Shards{Count: shards}, uses
+	s.Tasks[0].Shards, s.Tasks[0].Pools = &model.Shards{Count: shards}, uses
 	l.put(s)
 }
 
-func (l *lab) pool(name string, limit int) PoolResult {
+func (l *lab) pool(name string, limit int) model.PoolResult {
 	l.t.Helper()
-	return l.must(OpApplyFile, ApplyFile{Pools: []PutPool{{Name: name, Limit: limit}}, PutJobs: PutJobs{At: l.now}}).(ApplyResult).Pools[0]
+	return l.must(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: name, Limit: limit}}, PutJobs: model.PutJobs{At: l.now}}).(model.ApplyResult).Pools[0]
 }
 
 // TestPoolIsNeverExceeded: whatever is armed by whomever, in whatever order, and
@@ -32,7 +34,7 @@ func TestPoolIsNeverExceeded(t *testing.T) {
 		l.node("n2", 1)
 		l.pool("db", 3)
 		for i := range 3 {
-			l.pooled(fmt.Sprint("j", i), 4, PoolUse{Name: "db", Weight: 1 + i%2})
+			l.pooled(fmt.Sprint("j", i), 4, model.PoolUse{Name: "db", Weight: 1 + i%2})
 			l.took(l.start(fmt.Sprint("j", i), fmt.Sprint("r", i)))
 		}
 		for range 60 {
@@ -42,7 +44,7 @@ func TestPoolIsNeverExceeded(t *testing.T) {
 			case 0:
 				_ = l.report(s, ReportStarted, "")
 			case 1:
-				_ = l.report(s, ReportEnded, AttemptSucceeded)
+				_ = l.report(s, ReportEnded, model.AttemptSucceeded)
 			case 2:
 				_ = l.displace(s, DisplaceLose)
 			case 3:
@@ -50,7 +52,7 @@ func TestPoolIsNeverExceeded(t *testing.T) {
 			default:
 				// Each plan is made of the state, and does not know of the others.
 				err := l.arm(s, "n1")
-				if s.State == ShardPending && (err == nil) != (used+s.Pools[0].Weight <= 3) {
+				if s.State == model.ShardPending && (err == nil) != (used+s.Pools[0].Weight <= 3) {
 					rt.Fatalf("%d of 3 used, arming %d more: %v", used, s.Pools[0].Weight, err)
 				}
 			}
@@ -67,29 +69,29 @@ func TestPoolIsNeverExceeded(t *testing.T) {
 
 func TestPoolRefusals(t *testing.T) {
 	l := newLab(t)
-	refused := func(what string, op Opcode, cmd any, want error) {
+	refused := func(what string, op model.Opcode, cmd any, want error) {
 		t.Helper()
 		if err := l.apply(op, cmd).Err; !errors.Is(err, want) {
 			t.Errorf("%s: %v, want %v", what, err, want)
 		}
 	}
 	s := spec("a", 0)
-	s.Tasks[0].Pools = []PoolUse{{Name: "db", Weight: 2}}
-	refused("an unknown pool", OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}}}, ErrInvalid)
-	refused("a pool that is too small", OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "db", Limit: 1}}, PutJobs: PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}}}}, ErrInvalid)
+	s.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: 2}}
+	refused("an unknown pool", model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}}}, model.ErrInvalid)
+	refused("a pool that is too small", model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 1}}, PutJobs: model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}}}}, model.ErrInvalid)
 	if l.view().Pool("db") != nil {
 		t.Error("a pool of a file that was refused is there")
 	}
-	refused("a pool twice", OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "db", Limit: 1}, {Name: "db", Limit: 2}}}, ErrInvalid)
-	refused("no limit", OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "db", Limit: 0}}}, ErrInvalid)
-	refused("deleting what is not there", OpDeletePool, DeletePool{l.now, "db"}, ErrNotFound)
+	refused("a pool twice", model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 1}, {Name: "db", Limit: 2}}}, model.ErrInvalid)
+	refused("no limit", model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 0}}}, model.ErrInvalid)
+	refused("deleting what is not there", model.OpDeletePool, DeletePool{l.now, "db"}, model.ErrNotFound)
 
-	got := l.must(OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "db", Limit: 2}}, PutJobs: PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}}}})
-	want := ApplyResult{Pools: []PoolResult{{Name: "db", Limit: 2, Created: true, Changed: true}}, Jobs: []PutResult{{Job: key("a"), Version: 1, Created: true, Changed: true}}}
+	got := l.must(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 2}}, PutJobs: model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}}}})
+	want := model.ApplyResult{Pools: []model.PoolResult{{Name: "db", Limit: 2, Created: true, Changed: true}}, Jobs: []model.PutResult{{Job: key("a"), Version: 1, Created: true, Changed: true}}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	refused("deleting what a job names", OpDeletePool, DeletePool{l.now, "db"}, ErrConflict)
+	refused("deleting what a job names", model.OpDeletePool, DeletePool{l.now, "db"}, model.ErrConflict)
 	if again := l.pool("db", 2); again.Changed || again.Created {
 		t.Errorf("the same again: %+v", again)
 	}
@@ -98,9 +100,9 @@ func TestPoolRefusals(t *testing.T) {
 	l.took(l.start("a", "r1"))
 	l.took(l.arm(l.view().Shard("r1", "main", 0), "n1"))
 	l.put(spec("a", 0)) // no longer names the pool; its run does
-	refused("deleting what is in use", OpDeletePool, DeletePool{l.now, "db"}, ErrConflict)
+	refused("deleting what is in use", model.OpDeletePool, DeletePool{l.now, "db"}, model.ErrConflict)
 	l.took(l.report(l.view().Shard("r1", "main", 0), ReportNever, ""))
-	l.must(OpDeletePool, DeletePool{l.now, "db"})
+	l.must(model.OpDeletePool, DeletePool{l.now, "db"})
 	l.took(l.arm(l.view().Shard("r1", "main", 0), "n1")) // bounded by nothing any more
 	l.pool("db", 5)
 	if p := l.view().Pool("db"); p.Used != 2 || p.Jobs != 0 {
@@ -116,16 +118,16 @@ func TestAGateTakesNothingOfAPoolBeforeItsTurn(t *testing.T) {
 	l.node("n1", 1)
 	l.pool("db", 5)
 	s := spec("a", 1)
-	s.Schedules[0].Overlap, s.Tasks[0].Pools = OverlapQueue, []PoolUse{{Name: "db", Weight: 1}}
+	s.Schedules[0].Overlap, s.Tasks[0].Pools = model.OverlapQueue, []model.PoolUse{{Name: "db", Weight: 1}}
 	l.put(s)
 	first, second := l.fired("a", on("n1")), l.fired("a", on("n1"))
-	if one, two := l.gate(first).State, l.gate(second).State; one != ShardArmed || two != ShardPending {
+	if one, two := l.gate(first).State, l.gate(second).State; one != model.ShardArmed || two != model.ShardPending {
 		t.Errorf("the gates are %s and %s", one, two)
 	}
-	if err := l.arm(l.gate(second), "n1"); !errors.Is(err, ErrStale) {
+	if err := l.arm(l.gate(second), "n1"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("armed before its turn: %v", err)
 	}
-	l.took(l.report(l.gate(first), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(first), ReportEnded, model.AttemptSucceeded))
 	l.took(l.arm(l.gate(second), "n1"))
 	checkInvariants(t, l.view())
 }
@@ -141,13 +143,13 @@ func TestPendingIsALine(t *testing.T) {
 		l.took(l.start("job-"+run, run))
 	}
 	start("e-old", nil)
-	l.now += Time(HeadStart)
+	l.now += model.Time(model.HeadStart)
 	start("d", nil)
 	start("c-more", new(51)) // as far ahead as the one that is older by that much
 	l.now++
 	start("b-most", new(100))
 	start("a-least", new(0))
-	l.now += Time(HeadStart)*100 + 1
+	l.now += model.Time(model.HeadStart)*100 + 1
 	start("a-late", new(100)) // behind all that waited for a hundred points
 	var got []string
 	for s := range l.view().Pending() {
@@ -166,7 +168,7 @@ func (a *audit) pools() {
 		for _, use := range s.Pools {
 			used[use.Name] += use.Weight
 		}
-		if run := a.v.Run(s.RunID); len(s.Pools) > 0 && s.State == ShardArmed {
+		if run := a.v.Run(s.RunID); len(s.Pools) > 0 && s.State == model.ShardArmed {
 			a.require(!slices.ContainsFunc(run.Condition, a.v.RunActive), "a shard of run %s holds pools while it waits for %v", run.ID, run.Condition)
 		}
 	}

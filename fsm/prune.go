@@ -9,11 +9,11 @@ import (
 // PruneHistory drops what is older than each job's history says, seen from At. It answers with how many of
 // Jobs, and then of Forget, it has done: the rest is for another command.
 type PruneHistory struct {
-	At   Time     `codec:"at"`
-	Jobs []JobKey `codec:"j"`
+	At   model.Time     `codec:"at"`
+	Jobs []model.JobKey `codec:"j"`
 	// Forget are deleted jobs of which nothing is to stay, since there are too many.
-	Forget []JobKey   `codec:"f,omitempty"`
-	Counts []RowCount `codec:"c,omitempty"`
+	Forget []model.JobKey `codec:"f,omitempty"`
+	Counts []RowCount     `codec:"c,omitempty"`
 }
 
 func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
@@ -33,7 +33,7 @@ func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
 	return len(cmd.Jobs) + len(cmd.Forget), nil
 }
 
-func pruneJob(c *change, key JobKey, now Time, history History) {
+func pruneJob(c *change, key model.JobKey, now model.Time, history model.History) {
 	stats := c.statsFor(key)
 	before := stats.Runs + stats.Fires + stats.Backfills
 	for r := range c.Runs(key) {
@@ -59,9 +59,9 @@ func pruneJob(c *change, key JobKey, now Time, history History) {
 
 // pruneFires drops the oldest rows. Those within one that stands for many times stay with it: it would be taken to
 // stand for theirs.
-func pruneFires(c *change, key JobKey, stats *JobStats, now Time, keep Duration) {
+func pruneFires(c *change, key model.JobKey, stats *model.JobStats, now model.Time, keep model.Duration) {
 	ahead := c.AheadOf(key, now) != nil // then those in between are the newest
-	var covered Time
+	var covered model.Time
 	for f := range c.Fires(key) {
 		old := c.Outlived(f.ScheduledAt, now, keep)
 		switch {
@@ -77,7 +77,7 @@ func pruneFires(c *change, key JobKey, stats *JobStats, now Time, keep Duration)
 
 // dropFire removes a decided row of the ledger, and counts it in the sums of stats, which the caller puts. One from
 // before cluster time was set back is not counted: its time is still to come.
-func dropFire(c *change, f *Fire, stats *JobStats, now Time) {
+func dropFire(c *change, f *model.Fire, stats *model.JobStats, now model.Time) {
 	c.deleteFire(f)
 	stats.Fires--
 	if c.supports(model.FeatureOutcomeSums) && f.Last() <= now.Add(committedAhead) {
@@ -86,7 +86,7 @@ func dropFire(c *change, f *Fire, stats *JobStats, now Time) {
 }
 
 // fireExpired reports whether a row is too old. One that stands for many times is as old as the last of them.
-func (v *View) fireExpired(f *Fire, now Time, keep Duration) bool {
+func (v *View) fireExpired(f *model.Fire, now model.Time, keep model.Duration) bool {
 	t := f.ScheduledAt
 	if v.supports(model.FeatureFireRangeRetention) {
 		t = f.Last()
@@ -95,12 +95,12 @@ func (v *View) fireExpired(f *Fire, now Time, keep Duration) bool {
 }
 
 // backfillExpired reports whether a request may be forgotten: not before the row that it has healed.
-func (v *View) backfillExpired(b *model.Backfill, now Time, h History) bool {
+func (v *View) backfillExpired(b *model.Backfill, now model.Time, h model.History) bool {
 	return !b.Queued && v.Outlived(max(b.RequestedAt, b.EndedAt), now, h.KeepOutcomesFor()) && !v.RunActive(b.RunID) && v.Fire(b.JobKey(), b.Row) == nil
 }
 
 // pruneDeleted drops the versions of a deleted job with its last outcomes, and the rest with its sums.
-func pruneDeleted(c *change, job *model.DeletedJob, now Time, forget bool) {
+func pruneDeleted(c *change, job *model.DeletedJob, now model.Time, forget bool) {
 	history := job.History
 	if forget {
 		history.Outcomes = 1
@@ -117,7 +117,7 @@ func pruneDeleted(c *change, job *model.DeletedJob, now Time, forget bool) {
 	}
 }
 
-func (v *View) deletedExpired(job *model.DeletedJob, now Time) (versions, all bool) {
+func (v *View) deletedExpired(job *model.DeletedJob, now model.Time) (versions, all bool) {
 	keep, stats := job.History.KeepOutcomesFor(), v.Stats(job.Key())
 	if !v.Outlived(job.DeletedAt, now, keep) || stats.Fires > 0 {
 		return false, false
@@ -127,7 +127,7 @@ func (v *View) deletedExpired(job *model.DeletedJob, now Time) (versions, all bo
 
 // Prunable reports whether PruneHistory would find something of the job that stats are of. It looks at the
 // oldest of each kind.
-func (v *View) Prunable(stats *JobStats, now Time) bool {
+func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 	key := stats.JobKey()
 	if deleted := v.DeletedJob(key); deleted != nil {
 		if versions, all := v.deletedExpired(deleted, now); versions || all {
@@ -138,7 +138,7 @@ func (v *View) Prunable(stats *JobStats, now Time) bool {
 		return false
 	}
 	history := v.historyOf(key)
-	for _, f := range []*Fire{firstOf(v.Fires(key)), v.AheadOf(key, now)} {
+	for _, f := range []*model.Fire{firstOf(v.Fires(key)), v.AheadOf(key, now)} {
 		if f != nil && v.fireExpired(f, now, history.KeepOutcomesFor()) {
 			return true
 		}

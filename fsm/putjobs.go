@@ -7,9 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
-	seen := make(map[JobKey]*JobSpec, len(cmd.Jobs))
-	versions := make([]*JobVersion, len(cmd.Jobs))
+func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
+	seen := make(map[model.JobKey]*model.JobSpec, len(cmd.Jobs))
+	versions := make([]*model.JobVersion, len(cmd.Jobs))
 	for i := range cmd.Jobs {
 		var err error
 		if versions[i], err = newVersion(c, &cmd.Jobs[i].Spec, cmd.At); err != nil {
@@ -20,7 +20,7 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 		}
 		key := cmd.Jobs[i].Spec.Key()
 		if seen[key] != nil {
-			return nil, fmt.Errorf("%w: job %s stands twice in one request", ErrInvalid, key)
+			return nil, fmt.Errorf("%w: job %s stands twice in one request", model.ErrInvalid, key)
 		}
 		seen[key] = &cmd.Jobs[i].Spec
 	}
@@ -31,7 +31,7 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 			}
 		}
 	}
-	results := make([]PutResult, len(cmd.Jobs))
+	results := make([]model.PutResult, len(cmd.Jobs))
 	for i := range cmd.Jobs {
 		results[i] = putJob(c, &cmd.Jobs[i], versions[i], cmd.At)
 		job := c.Job(results[i].Job)
@@ -44,8 +44,8 @@ func applyPutJobs(c *change, cmd *PutJobs) (any, error) {
 }
 
 // newVersion returns the version that a valid spec makes, without its number.
-func newVersion(c *change, spec *JobSpec, at Time) (*JobVersion, error) {
-	version := &JobVersion{Namespace: spec.Namespace, Name: spec.Name, CreatedAt: at}
+func newVersion(c *change, spec *model.JobSpec, at model.Time) (*model.JobVersion, error) {
+	version := &model.JobVersion{Namespace: spec.Namespace, Name: spec.Name, CreatedAt: at}
 	if errs := version.Content.PackLogged(spec, !c.supports(model.FeatureNoParsersInApply), c.checkName); len(errs) > 0 {
 		return nil, fmt.Errorf("job %s: %w", spec.Key(), errs[0])
 	}
@@ -53,14 +53,14 @@ func newVersion(c *change, spec *JobSpec, at Time) (*JobVersion, error) {
 	return version, nil
 }
 
-func checkPut(c *change, p *PutJob, at Time) error {
+func checkPut(c *change, p *model.PutJob, at model.Time) error {
 	key := p.Spec.Key()
 	if len(p.Next) != len(p.Spec.Schedules) {
-		return fmt.Errorf("%w: job %s: %d first instants for %d schedules", ErrInvalid, key, len(p.Next), len(p.Spec.Schedules))
+		return fmt.Errorf("%w: job %s: %d first instants for %d schedules", model.ErrInvalid, key, len(p.Next), len(p.Spec.Schedules))
 	}
 	for i, next := range p.Next {
 		if next != 0 && next <= at {
-			return fmt.Errorf("%w: job %s: first instant %s of schedule %d is not after %s", ErrInvalid, key, next, i, at)
+			return fmt.Errorf("%w: job %s: first instant %s of schedule %d is not after %s", model.ErrInvalid, key, next, i, at)
 		}
 	}
 	if err := cmp.Or(p.Spec.CheckPools(c.PoolLimit), c.checkReceivers(&p.Spec), c.checkCalendars(&p.Spec)); err != nil {
@@ -68,20 +68,20 @@ func checkPut(c *change, p *PutJob, at Time) error {
 	}
 	job := c.Job(key)
 	if job != nil && job.Deleting {
-		return fmt.Errorf("job %s: %w", key, ErrDeleting)
+		return fmt.Errorf("job %s: %w", key, model.ErrDeleting)
 	}
 	if p.Version != 0 && (job == nil || job.Version != p.Version) {
-		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", ErrConflict, key, p.Version)
+		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, p.Version)
 	}
 	return nil
 }
 
-func putJob(c *change, p *PutJob, version *JobVersion, at Time) PutResult {
+func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time) model.PutResult {
 	key := p.Spec.Key()
-	result := PutResult{Job: key, Created: true, Changed: true}
-	job := &Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
-	var replaced *JobSpec
-	var before *JobVersion
+	result := model.PutResult{Job: key, Created: true, Changed: true}
+	job := &model.Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
+	var replaced *model.JobSpec
+	var before *model.JobVersion
 	if old := c.Job(key); old != nil {
 		result.Created = false
 		before = c.Version(key, old.Version)
@@ -118,14 +118,14 @@ func putJob(c *change, p *PutJob, version *JobVersion, at Time) PutResult {
 }
 
 // resetCursors has the schedules of a job's new version begin at their first times.
-func resetCursors(c *change, job *Job, first []Time, at Time) {
+func resetCursors(c *change, job *model.Job, first []model.Time, at model.Time) {
 	key := job.Key()
 	for cur := range c.Cursors(key) {
 		supersede(c, cur, at)
 		c.deleteCursor(cur)
 	}
 	for i, next := range first {
-		c.putCursor(&Cursor{
+		c.putCursor(&model.Cursor{
 			Namespace: key.Namespace, Job: key.Name, Schedule: i,
 			Version: job.Version, Next: next, Decided: at,
 		})
@@ -133,8 +133,8 @@ func resetCursors(c *change, job *Job, first []Time, at Time) {
 }
 
 // dropOldVersions keeps the newest versions and those that active runs need.
-func dropOldVersions(c *change, job *Job) {
-	if job.Version <= KeptVersions {
+func dropOldVersions(c *change, job *model.Job) {
+	if job.Version <= model.KeptVersions {
 		return
 	}
 	needed := map[uint64]bool{}
@@ -142,7 +142,7 @@ func dropOldVersions(c *change, job *Job) {
 		needed[r.Version] = true
 	}
 	for v := range c.Versions(job.Key()) {
-		if v.Version+KeptVersions > job.Version {
+		if v.Version+model.KeptVersions > job.Version {
 			break
 		}
 		if !needed[v.Version] {
@@ -154,7 +154,7 @@ func dropOldVersions(c *change, job *Job) {
 // supersede records what an older version had due and nobody decided, which is
 // so only after an outage: no cursor leads there any more. How many instants the
 // row stands for is not known here.
-func supersede(c *change, cur *Cursor, at Time) {
+func supersede(c *change, cur *model.Cursor, at model.Time) {
 	key := cur.JobKey()
 	if cur.Next == 0 || cur.Next > at || cur.Rewound {
 		return
@@ -169,12 +169,12 @@ func supersede(c *change, cur *Cursor, at Time) {
 	if from > at || c.Fire(key, from) != nil {
 		return
 	}
-	f := &Fire{
+	f := &model.Fire{
 		Namespace: cur.Namespace, Job: cur.Job, ScheduledAt: from, Until: at,
-		Version: cur.Version, Schedule: cur.Schedule, Outcome: OutcomeSkipped, Reason: ReasonSuperseded,
+		Version: cur.Version, Schedule: cur.Schedule, Outcome: model.OutcomeSkipped, Reason: model.ReasonSuperseded,
 	}
 	if c.Job(key).SkippedByPause(from) {
-		f.Reason = ReasonPaused
+		f.Reason = model.ReasonPaused
 	} else if c.Job(key).SkippedByShadow(from) {
 		f.Reason = model.ReasonShadow
 	}
@@ -184,16 +184,16 @@ func supersede(c *change, cur *Cursor, at Time) {
 // withdrawFires takes back what an older version has committed ahead of its
 // time but not started: the new version decides those instants. Fires that are
 // due already stay: the new version decides only what comes after it.
-func withdrawFires(c *change, key JobKey, at Time) {
+func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	for run := range c.ActiveRuns(key) {
 		if run.Opened || run.ScheduledAt <= at {
 			continue // a manual run has no instant
 		}
 		gate := c.Shard(run.ID, run.Gate, 0)
 		switch {
-		case gate.State == ShardArmed, gate.State == ShardRetracting && (gate.Why == WhyManual || gate.Why == WhyDrain):
-			retract(c, gate, WhyVersion)
-		case gate.State == ShardPending:
+		case gate.State == model.ShardArmed, gate.State == model.ShardRetracting && (gate.Why == model.WhyManual || gate.Why == model.WhyDrain):
+			retract(c, gate, model.WhyVersion)
+		case gate.State == model.ShardPending:
 			withdrawRun(c, run, gate, at)
 		}
 	}
@@ -203,9 +203,9 @@ func withdrawFires(c *change, key JobKey, at Time) {
 // decided: the current version decides the instant anew. One that the current
 // version can no longer decide, because a still newer one was applied meanwhile,
 // keeps its fire, as skipped.
-func withdrawRun(c *change, run *Run, gate *Shard, at Time) {
+func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	if job := c.Job(run.JobKey()); gate.Maybe || run.ScheduledAt <= job.UpdatedAt {
-		dropUnstarted(c, run, gate, ReasonSuperseded, at)
+		dropUnstarted(c, run, gate, model.ReasonSuperseded, at)
 		return
 	}
 	if f := c.Fire(run.JobKey(), run.ScheduledAt); f != nil && f.Outcome == "" {
@@ -217,20 +217,20 @@ func withdrawRun(c *change, run *Run, gate *Shard, at Time) {
 
 // dropUnstarted ends a run whose gate is held by no node: skipped for the given
 // reason, or, where an attempt of it may have started, ran and lost.
-func dropUnstarted(c *change, run *Run, gate *Shard, reason string, at Time) {
+func dropUnstarted(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	if !gate.Maybe {
 		skipRun(c, run, reason, at)
 		return
 	}
-	decideOutcome(c, run, OutcomeRan, ReasonLost, at)
+	decideOutcome(c, run, model.OutcomeRan, model.ReasonLost, at)
 	failGate(c, run, gate, "may have started on a node that was lost", at)
 }
 
 // failGate gives up a run before its gate is known to have started: the gate
 // fails, and nothing else of the run ever starts.
-func failGate(c *change, run *Run, gate *Shard, reason string, at Time) {
+func failGate(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	r := *run
 	cancelWaiting(c, &r, at)
 	c.putRun(&r)
-	finishShard(c, gate, ShardFailed, reason, at)
+	finishShard(c, gate, model.ShardFailed, reason, at)
 }

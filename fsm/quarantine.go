@@ -12,7 +12,7 @@ import (
 const maxQuarantines = 1000
 
 // Quarantine returns the row of a task in one version of its job, or nil. It may have expired.
-func (v *View) Quarantine(job JobKey, version uint64, task string) *model.Quarantine {
+func (v *View) Quarantine(job model.JobKey, version uint64, task string) *model.Quarantine {
 	return get[model.Quarantine](v, tableQuarantines, quarantineKey(job, version, task))
 }
 
@@ -22,7 +22,7 @@ func (v *View) Quarantines() iter.Seq[*model.Quarantine] {
 }
 
 // QuarantinesOn yields those that hold on a node at a time, and are of the current version of their job.
-func (v *View) QuarantinesOn(node string, now Time) iter.Seq2[*model.Quarantine, *model.QuarantinedNode] {
+func (v *View) QuarantinesOn(node string, now model.Time) iter.Seq2[*model.Quarantine, *model.QuarantinedNode] {
 	return func(yield func(*model.Quarantine, *model.QuarantinedNode) bool) {
 		for q := range v.Quarantines() {
 			on := q.On(node, now)
@@ -36,13 +36,13 @@ func (v *View) QuarantinesOn(node string, now Time) iter.Seq2[*model.Quarantine,
 	}
 }
 
-func quarantineKey(job JobKey, version uint64, task string) []byte {
+func quarantineKey(job model.JobKey, version uint64, task string) []byte {
 	return appendText(versionKey(job, version), task)
 }
 
 // quarantine keeps a shard's task from the node of its current attempt. If no other node is left for it, the
 // mistake is the job's, and no node is singled out.
-func quarantine(c *change, s *Shard, reason string, elsewhere bool, at Time) {
+func quarantine(c *change, s *model.Shard, reason string, elsewhere bool, at model.Time) {
 	old := c.Quarantine(s.JobKey(), s.Version, s.Task)
 	if old.FailsEverywhere(at) {
 		return
@@ -59,7 +59,7 @@ func quarantine(c *change, s *Shard, reason string, elsewhere bool, at Time) {
 }
 
 // otherNodes returns the entries that still hold, but that of one node. q may be nil.
-func otherNodes(q *model.Quarantine, node string, now Time) []model.QuarantinedNode {
+func otherNodes(q *model.Quarantine, node string, now model.Time) []model.QuarantinedNode {
 	if q == nil {
 		return nil
 	}
@@ -67,7 +67,7 @@ func otherNodes(q *model.Quarantine, node string, now Time) []model.QuarantinedN
 }
 
 // pruneQuarantines removes those that have expired, and makes room for one more.
-func pruneQuarantines(c *change, now Time) {
+func pruneQuarantines(c *change, now model.Time) {
 	var first *model.Quarantine
 	kept := 0
 	for _, q := range slices.Collect(c.Quarantines()) {
@@ -83,7 +83,7 @@ func pruneQuarantines(c *change, now Time) {
 }
 
 // liftQuarantine takes a node out of a row, which may be nil. One that is left without nodes goes.
-func liftQuarantine(c *change, old *model.Quarantine, node string, at Time) {
+func liftQuarantine(c *change, old *model.Quarantine, node string, at model.Time) {
 	if old == nil {
 		return
 	}
@@ -97,14 +97,14 @@ func liftQuarantine(c *change, old *model.Quarantine, node string, at Time) {
 }
 
 // liftQuarantines lets every task try a node again.
-func liftQuarantines(c *change, node string, at Time) {
+func liftQuarantines(c *change, node string, at model.Time) {
 	for _, q := range slices.Collect(c.Quarantines()) {
 		liftQuarantine(c, q, node, at)
 	}
 }
 
 // shiftQuarantines has each last as long as it would have.
-func shiftQuarantines(c *change, by Duration) {
+func shiftQuarantines(c *change, by model.Duration) {
 	for _, old := range slices.Collect(c.Quarantines()) {
 		q := *old
 		q.Nodes = slices.Clone(old.Nodes)

@@ -32,8 +32,8 @@ func newAuthor(l *lab, seed uint64) *author {
 var authorNodes = []string{"n1", "n2", "n3"}
 
 // authorSpecs are the jobs of the random log; every one is changed now and then.
-func authorSpec(i, change int) JobSpec {
-	var s JobSpec
+func authorSpec(i, change int) model.JobSpec {
+	var s model.JobSpec
 	switch i {
 	case 0:
 		s = spec("forbid", 1)
@@ -43,56 +43,56 @@ func authorSpec(i, change int) JobSpec {
 		s = spec("twice", 2, task("x"), task("y"), task("z", "x", "y"))
 	case 3:
 		s = spec("allow", 1, task("a"), task("b", "a"))
-		s.Schedules[0].Overlap = OverlapAllow
+		s.Schedules[0].Overlap = model.OverlapAllow
 	case 4:
 		s = spec("queue", 1)
-		s.Schedules[0].Overlap = OverlapQueue
+		s.Schedules[0].Overlap = model.OverlapQueue
 		if change%3 > 1 {
-			s.Tasks[0].Pools = []PoolUse{{Name: "p1", Weight: 1}, {Name: "p2", Weight: 2}}
+			s.Tasks[0].Pools = []model.PoolUse{{Name: "p1", Weight: 1}, {Name: "p2", Weight: 2}}
 		}
 	case 5:
 		s = spec("replace", 1, task("a"), task("b", "a"))
-		s.Schedules[0].Overlap = OverlapReplace
+		s.Schedules[0].Overlap = model.OverlapReplace
 	case 6:
 		s = spec("manual", 0, task("a"), task("b"))
 	case 7:
 		s = spec("cut", 1, task("a"), task("done", "a"), task("failed", "a"), task("after", "failed", "a"))
-		s.Tasks[0].Shards = &Shards{Count: 4, MaxParallel: 2 + change%2}
-		s.Tasks[1].RunIf, s.Tasks[2].RunIf = RunIfAllDone, RunIfAnyFailed
-		s.Timeout = Duration(15 * second)
-		s.Tasks[0].Pools = []PoolUse{{Name: "p1", Weight: 1}}
+		s.Tasks[0].Shards = &model.Shards{Count: 4, MaxParallel: 2 + change%2}
+		s.Tasks[1].RunIf, s.Tasks[2].RunIf = model.RunIfAllDone, model.RunIfAnyFailed
+		s.Timeout = model.Duration(15 * second)
+		s.Tasks[0].Pools = []model.PoolUse{{Name: "p1", Weight: 1}}
 		s.Priority = new(change % 101)
 	case 8:
 		s = spec("nodes", change%2, task("each"), task("again", "each"))
-		s.Tasks[0].Shards = &Shards{PerNode: true}
-		s.Tasks[1].Shards = &Shards{Count: 3, Range: &[2]int64{-5, 5}}
-		s.Tasks[1].RunIf = RunIfAllDone
+		s.Tasks[0].Shards = &model.Shards{PerNode: true}
+		s.Tasks[1].Shards = &model.Shards{Count: 3, Range: &[2]int64{-5, 5}}
+		s.Tasks[1].RunIf = model.RunIfAllDone
 	default:
 		s = spec("list", 0, task("write"), task("read", "write"), task("end", "read"))
-		s.Tasks[0].Driver, s.Tasks[0].Command = DriverExec, "list"
-		s.Tasks[1].Shards = &Shards{ItemsFrom: "write", Count: change % 3}
-		s.Params = []Param{{Name: "p", Default: new("d")}}
+		s.Tasks[0].Driver, s.Tasks[0].Command = model.DriverExec, "list"
+		s.Tasks[1].Shards = &model.Shards{ItemsFrom: "write", Count: change % 3}
+		s.Params = []model.Param{{Name: "p", Default: new("d")}}
 		if change%3 > 0 {
 			s.After = []string{"manual", "allow"}[:change%3]
 			s.AfterWhen = []string{"", model.AfterAny, model.AfterSameDay}[change/4]
 		}
 	}
 	if i%2 == 0 || change%3 == 0 {
-		s.ExpectedDuration = Duration(5 * second)
-		s.Notify = []Notify{
-			{Kind: NotifyWebhook, On: EventNames, URL: "http://127.0.0.1/hook", Secret: "s"},
-			{Kind: NotifyExec, On: []string{EventFailure, EventMissed}, Command: "tell"},
-			{Kind: NotifyExec, On: model.TaskEvents, Command: "call", Task: s.Tasks[0].Name},
+		s.ExpectedDuration = model.Duration(5 * second)
+		s.Notify = []model.Notify{
+			{Kind: model.NotifyWebhook, On: model.EventNames, URL: "http://127.0.0.1/hook", Secret: "s"},
+			{Kind: model.NotifyExec, On: []string{model.EventFailure, model.EventMissed}, Command: "tell"},
+			{Kind: model.NotifyExec, On: model.TaskEvents, Command: "call", Task: s.Tasks[0].Name},
 		}
 	}
 	if i == 3 && change%2 == 1 {
-		s.LateAfter = Duration(2 * second)
-		s.Receivers = []model.Subscription{{Name: "chat", Add: []string{EventSuccess}, Mute: []string{EventMissed}, AfterFailures: 2}}
+		s.LateAfter = model.Duration(2 * second)
+		s.Receivers = []model.Subscription{{Name: "chat", Add: []string{model.EventSuccess}, Mute: []string{model.EventMissed}, AfterFailures: 2}}
 	}
-	s.History.Runs, s.History.Age = 3+change%3, Duration(20*second)
+	s.History.Runs, s.History.Age = 3+change%3, model.Duration(20*second)
 	s.Labels = map[string]string{"change": fmt.Sprint(change % 4), "a": "b", "c": "d"}
 	if len(s.Schedules) > 0 && change%2 == 0 {
-		s.Schedules[0].StartDeadline = Duration(30 * second)
+		s.Schedules[0].StartDeadline = model.Duration(30 * second)
 	}
 	return s
 }
@@ -110,27 +110,27 @@ var (
 )
 
 // stateOf names a shard's state as the coverage counts it.
-func stateOf(v *View, s *Shard) string {
+func stateOf(v *View, s *model.Shard) string {
 	name := string(s.State)
 	if s.Why != "" {
 		name += "_" + s.Why
 	}
 	switch {
 	case s.State.Ended():
-	case s.Known && s.State != ShardRunning:
+	case s.Known && s.State != model.ShardRunning:
 		name += "_retry"
-	case s.Maybe && s.State != ShardRunning:
+	case s.Maybe && s.State != model.ShardRunning:
 		name += "_maybe"
 	}
-	if r := v.Run(s.RunID); s.State == ShardPending && r.Trigger == TriggerManual {
+	if r := v.Run(s.RunID); s.State == model.ShardPending && r.Trigger == model.TriggerManual {
 		name += "_manual"
 	}
 	return name
 }
 
 // step writes the next command of the log.
-func (a *author) step() (Opcode, any) {
-	a.now += Time(a.rng.Int64N(int64(second / 10)))
+func (a *author) step() (model.Opcode, any) {
+	a.now += model.Time(a.rng.Int64N(int64(second / 10)))
 	v := a.view()
 	if s := a.crowd(v); s != nil {
 		return a.command(v, s, map[bool]string{true: "cancel", false: "succeeded"}[a.rng.IntN(3) == 0])
@@ -148,9 +148,9 @@ func (a *author) step() (Opcode, any) {
 	case n < 45:
 		return a.nonsense()
 	case n == 45 && a.rng.IntN(3) == 0:
-		return OpDeletePool, DeletePool{a.now, []string{"p1", "p2", "p3"}[a.rng.IntN(3)]}
+		return model.OpDeletePool, DeletePool{a.now, []string{"p1", "p2", "p3"}[a.rng.IntN(3)]}
 	case n < 46:
-		return OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(Format + 1)}
+		return model.OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(model.Format + 1)}
 	case n < 48:
 		return a.deliver(v)
 	case n == 93:
@@ -163,14 +163,14 @@ func (a *author) step() (Opcode, any) {
 		return a.alerting(v)
 	case n < 50:
 		if cuts := a.cuts(v); len(cuts) > 0 {
-			return OpCutTasks, CutTasks{a.now, cuts}
+			return model.OpCutTasks, CutTasks{a.now, cuts}
 		}
 		return a.stranger(v)
 	case n < 53:
 		return a.startRun(a.anyJob())
 	case n < 55:
 		for r := range v.Replacing() {
-			return OpReplaceRuns, ReplaceRuns{a.now, r.ID}
+			return model.OpReplaceRuns, ReplaceRuns{a.now, r.ID}
 		}
 	case n == 56 || n == 57:
 		return a.explainOrBackfill(v)
@@ -178,7 +178,7 @@ func (a *author) step() (Opcode, any) {
 		a.rare++
 		switch a.rare % 8 {
 		case 0, 3:
-			return OpStageBackup, StageBackup{fmt.Sprint("r", a.rng.IntN(2)), a.rng.IntN(3), []byte("piece")}
+			return model.OpStageBackup, StageBackup{fmt.Sprint("r", a.rng.IntN(2)), a.rng.IntN(3), []byte("piece")}
 		case 6:
 			return a.setClock()
 		}
@@ -191,8 +191,8 @@ func (a *author) step() (Opcode, any) {
 }
 
 // undrawn returns a command of an opcode that has no count, if some draws bring one; otherwise the given one.
-func (a *author) undrawn(counts map[Opcode]int, op Opcode, command any) (Opcode, any) {
-	defer func(now Time) { a.now = now }(a.now)
+func (a *author) undrawn(counts map[model.Opcode]int, op model.Opcode, command any) (model.Opcode, any) {
+	defer func(now model.Time) { a.now = now }(a.now)
 	for now, n := a.now, 0; n < 10; n++ {
 		a.now = now
 		if other, its := a.step(); counts[other] == 0 {
@@ -204,7 +204,7 @@ func (a *author) undrawn(counts map[Opcode]int, op Opcode, command any) (Opcode,
 
 // crowd returns a held shard if there are so many live ones that the states would
 // only grow wide.
-func (a *author) crowd(v *View) *Shard {
+func (a *author) crowd(v *View) *model.Shard {
 	live := slices.Collect(v.Held())
 	waiting := slices.Collect(v.Pending())
 	if len(live)+len(waiting) < 24 {
@@ -219,34 +219,34 @@ func (a *author) crowd(v *View) *Shard {
 	return nil
 }
 
-func (a *author) anyJob() JobKey { return authorSpecPtr(a.rng.IntN(authorJobs)).Key() }
+func (a *author) anyJob() model.JobKey { return authorSpecPtr(a.rng.IntN(authorJobs)).Key() }
 
-func authorSpecPtr(i int) *JobSpec { s := authorSpec(i, 0); return &s }
+func authorSpecPtr(i int) *model.JobSpec { s := authorSpec(i, 0); return &s }
 
-func (a *author) putJob(v *View) (Opcode, any) {
-	p := PutJobs{At: a.now}
+func (a *author) putJob(v *View) (model.Opcode, any) {
+	p := model.PutJobs{At: a.now}
 	i := a.rng.IntN(authorJobs)
 	s := authorSpec(i, a.rng.IntN(12))
-	j := PutJob{Spec: s}
+	j := model.PutJob{Spec: s}
 	for range s.Schedules {
 		// Whole seconds, so that versions and schedules meet at the same instants.
-		j.Next = append(j.Next, (a.now/second+1+Time(a.rng.IntN(3)))*second)
+		j.Next = append(j.Next, (a.now/second+1+model.Time(a.rng.IntN(3)))*second)
 	}
 	if job := v.Job(s.Key()); job != nil && a.rng.IntN(4) == 0 {
 		j.Version = job.Version - uint64(a.rng.IntN(2))
 	}
 	p.Jobs = append(p.Jobs, j)
 	if a.rng.IntN(10) == 0 {
-		p.Jobs = append(p.Jobs, PutJob{Spec: authorSpec(a.rng.IntN(authorJobs), 1)})
+		p.Jobs = append(p.Jobs, model.PutJob{Spec: authorSpec(a.rng.IntN(authorJobs), 1)})
 	}
 	if len(s.PoolNames()) == 0 || v.Pool("p1") != nil && a.rng.IntN(3) > 0 {
-		return OpPutJobs, p
+		return model.OpPutJobs, p
 	}
-	return OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "p1", Limit: 2 + a.rng.IntN(2)}, {Name: "p2", Limit: 2}}, PutJobs: p}
+	return model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "p1", Limit: 2 + a.rng.IntN(2)}, {Name: "p2", Limit: 2}}, PutJobs: p}
 }
 
 // decideDue decides some of the cursors, the earliest first.
-func (a *author) decideDue(v *View) (Opcode, any) {
+func (a *author) decideDue(v *View) (model.Opcode, any) {
 	d := DecideFires{At: a.now}
 	for cur := range v.Due() {
 		if len(d.Decisions) > a.rng.IntN(4) || cur.Next > a.now+6*second {
@@ -254,13 +254,13 @@ func (a *author) decideDue(v *View) (Opcode, any) {
 		}
 		x := FireDecision{
 			Job: cur.JobKey(), Version: cur.Version, Schedule: cur.Schedule, Instant: cur.Next,
-			Next: cur.Next + second*Time(1+a.rng.IntN(3)),
+			Next: cur.Next + second*model.Time(1+a.rng.IntN(3)),
 		}
 		switch a.rng.IntN(12) {
 		case 0:
-			x.Skip = []string{ReasonMissed, ReasonBlackout, ReasonSuperseded}[a.rng.IntN(3)]
+			x.Skip = []string{model.ReasonMissed, model.ReasonBlackout, model.ReasonSuperseded}[a.rng.IntN(3)]
 		case 1:
-			x.Skip, x.Until, x.Count = ReasonMissed, x.Next-second/2, 1+a.rng.IntN(9)
+			x.Skip, x.Until, x.Count = model.ReasonMissed, x.Next-second/2, 1+a.rng.IntN(9)
 		case 2:
 			x.Version--
 		case 3:
@@ -271,26 +271,26 @@ func (a *author) decideDue(v *View) (Opcode, any) {
 		}
 		d.Decisions = append(d.Decisions, x)
 	}
-	return OpDecideFires, d
+	return model.OpDecideFires, d
 }
 
-func (a *author) nodeEvent(v *View) (Opcode, any) {
+func (a *author) nodeEvent(v *View) (model.Opcode, any) {
 	n := v.Node(authorNodes[a.rng.IntN(3)])
 	switch a.rng.IntN(8) {
 	case 0, 1:
-		statuses := []NodeStatus{NodeReady, NodeReady, NodeDraining, NodeMaintenance, NodeDown, NodeLeft, "odd"}
-		return OpSetNodeStatus, SetNodeStatus{a.now, n.ID, statuses[a.rng.IntN(len(statuses))], "author", n.ModifyIndex * uint64(a.rng.IntN(2))}
+		statuses := []model.NodeStatus{model.NodeReady, model.NodeReady, model.NodeDraining, model.NodeMaintenance, model.NodeDown, model.NodeLeft, "odd"}
+		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, statuses[a.rng.IntN(len(statuses))], "author", n.ModifyIndex * uint64(a.rng.IntN(2))}
 	case 2, 3, 4:
-		return OpSetNodeStatus, SetNodeStatus{a.now, n.ID, NodeReady, "author", 0}
+		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeReady, "author", 0}
 	case 5:
-		statuses := []NodeStatus{NodeDraining, NodeStandby, NodeReady}
-		return OpDrainNode, DrainNode{a.now, n.ID, statuses[a.rng.IntN(3)], "author", a.now + second, n.Incarnation * uint64(a.rng.IntN(2))}
+		statuses := []model.NodeStatus{model.NodeDraining, model.NodeStandby, model.NodeReady}
+		return model.OpDrainNode, DrainNode{a.now, n.ID, statuses[a.rng.IntN(3)], "author", a.now + second, n.Incarnation * uint64(a.rng.IntN(2))}
 	}
-	next := Node{ID: n.ID, Name: n.Name, Incarnation: n.Incarnation + uint64(a.rng.IntN(2)), Capacity: a.rng.IntN(200), Labels: map[string]string{"x": "y", "a": "b"}}
+	next := model.Node{ID: n.ID, Name: n.Name, Incarnation: n.Incarnation + uint64(a.rng.IntN(2)), Capacity: a.rng.IntN(200), Labels: map[string]string{"x": "y", "a": "b"}}
 	if a.rng.IntN(5) == 0 {
 		next.Name = authorNodes[a.rng.IntN(3)]
 	}
-	return OpRegisterNode, RegisterNode{a.now, next}
+	return model.OpRegisterNode, RegisterNode{a.now, next}
 }
 
 // cuts says for which nodes the tasks that wait for it are cut; some of what it says is
@@ -307,100 +307,100 @@ func (a *author) cuts(v *View) (cuts []Cut) {
 }
 
 // stranger has a fourth node come, leave and be forgotten, and now and then the state compared.
-func (a *author) stranger(v *View) (Opcode, any) {
+func (a *author) stranger(v *View) (model.Opcode, any) {
 	switch n := v.Node("n4"); {
 	case n == nil:
-		return OpRegisterNode, RegisterNode{a.now, Node{ID: "n4", Name: "n4", Incarnation: 1, Capacity: 1}}
+		return model.OpRegisterNode, RegisterNode{a.now, model.Node{ID: "n4", Name: "n4", Incarnation: 1, Capacity: 1}}
 	case !n.Gone():
-		return OpSetNodeStatus, SetNodeStatus{a.now, n.ID, NodeLeft, "author", 0}
+		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeLeft, "author", 0}
 	}
 	if v.Settings().Cluster == "" {
-		return OpNameCluster, NameCluster{"author's"}
+		return model.OpNameCluster, NameCluster{"author's"}
 	}
 	if n := v.Node("n4"); n.DeadLife == 0 {
-		return OpConfirmDead, ConfirmDead{a.now, "n4", n.Incarnation, "author"}
+		return model.OpConfirmDead, ConfirmDead{a.now, "n4", n.Incarnation, "author"}
 	}
 	a.strange++
 	switch a.strange % 4 {
 	case 0:
-		return OpCheckState, CheckState{}
+		return model.OpCheckState, CheckState{}
 	case 1:
-		return OpSecureCluster, SecureCluster{a.now, "author", []string{"", "key"}[a.strange/4%2]}
+		return model.OpSecureCluster, SecureCluster{a.now, "author", []string{"", "key"}[a.strange/4%2]}
 	case 2:
-		return OpKeepPublicKey, KeepPublicKey{[]string{"pin", "other"}[a.strange/4%2], []byte("sealed"), v.Settings().Pin}
+		return model.OpKeepPublicKey, KeepPublicKey{[]string{"pin", "other"}[a.strange/4%2], []byte("sealed"), v.Settings().Pin}
 	}
-	return OpForgetNodes, ForgetNodes{[]string{"n4", "nobody"}}
+	return model.OpForgetNodes, ForgetNodes{[]string{"n4", "nobody"}}
 }
 
 // scale changes the settings, or begins or carries on a change of size.
-func (a *author) scale(v *View) (Opcode, any) {
-	var last *ScaleEvent
+func (a *author) scale(v *View) (model.Opcode, any) {
+	var last *model.ScaleEvent
 	for e := range v.ScaleEvents() {
 		last = e
 	}
 	switch n := a.rng.IntN(4); {
 	case n == 0:
-		s := ClusterSettings{Autoscale: Autoscale{Provider: ProviderStandby, Min: a.rng.IntN(2), Max: 3}}
-		s.RegionLatency = []RegionLatency{{Regions: [2]string{"b", "a"}, RTT: Duration(second)}, {Regions: [2]string{"a", "c"}, RTT: Duration(1 + a.rng.IntN(9))}}
-		return OpPutSettings, PutSettings{a.now, "author", v.Settings().ModifyIndex * uint64(a.rng.IntN(2)), s}
+		s := model.ClusterSettings{Autoscale: model.Autoscale{Provider: model.ProviderStandby, Min: a.rng.IntN(2), Max: 3}}
+		s.RegionLatency = []model.RegionLatency{{Regions: [2]string{"b", "a"}, RTT: model.Duration(second)}, {Regions: [2]string{"a", "c"}, RTT: model.Duration(1 + a.rng.IntN(9))}}
+		return model.OpPutSettings, PutSettings{a.now, "author", v.Settings().ModifyIndex * uint64(a.rng.IntN(2)), s}
 	case last == nil || last.Ended() || n == 1:
-		e := ScaleEvent{Kind: []string{ScaleUp, ScaleDown}[a.rng.IntN(2)], At: a.now, Load: 0.9, Steps: make([]ScaleStep, 1+a.rng.IntN(3))}
-		return OpStartScaling, StartScaling{e, v.Settings().ModifyIndex}
+		e := model.ScaleEvent{Kind: []string{model.ScaleUp, model.ScaleDown}[a.rng.IntN(2)], At: a.now, Load: 0.9, Steps: make([]model.ScaleStep, 1+a.rng.IntN(3))}
+		return model.OpStartScaling, StartScaling{e, v.Settings().ModifyIndex}
 	}
 	i := a.rng.IntN(len(last.Steps))
 	s := last.Steps[i]
-	s.State = []string{ScaleDraining, model.ScaleMissing, ScaleDone, ScaleFailed}[a.rng.IntN(4)]
-	return OpAdvanceScaling, AdvanceScaling{a.now, last.Index, i, last.Steps[i].State, last.Steps[i].Tries, s}
+	s.State = []string{model.ScaleDraining, model.ScaleMissing, model.ScaleDone, model.ScaleFailed}[a.rng.IntN(4)]
+	return model.OpAdvanceScaling, AdvanceScaling{a.now, last.Index, i, last.Steps[i].State, last.Steps[i].Tries, s}
 }
 
 // changeToken makes a token or revokes one, or does so with a secret.
-func (a *author) changeToken(v *View) (Opcode, any) {
+func (a *author) changeToken(v *View) (model.Opcode, any) {
 	id := fmt.Sprint("t", a.rng.IntN(6))
 	name := fmt.Sprint("token", a.rng.IntN(3))
 	if v.index%3 == 0 {
 		return a.changeSecret(v, id)
 	}
 	if a.rng.IntN(3) == 0 {
-		return OpDeleteToken, DeleteToken{a.now, "author", name}
+		return model.OpDeleteToken, DeleteToken{a.now, "author", name}
 	}
-	t := Token{ID: id, Name: name, Role: Roles[a.rng.IntN(3)], Digest: model.TokenDigest(id), ExpiresAt: (a.now + second) * Time(a.rng.IntN(2))}
-	if t.Role == RoleOperator {
-		t.Namespaces = []string{AllNamespaces, DefaultNamespace}[a.rng.IntN(2):]
+	t := model.Token{ID: id, Name: name, Role: model.Roles[a.rng.IntN(3)], Digest: model.TokenDigest(id), ExpiresAt: (a.now + second) * model.Time(a.rng.IntN(2))}
+	if t.Role == model.RoleOperator {
+		t.Namespaces = []string{model.AllNamespaces, model.DefaultNamespace}[a.rng.IntN(2):]
 	}
-	return OpPutToken, PutToken{a.now, t}
+	return model.OpPutToken, PutToken{a.now, t}
 }
 
 // changeSecret makes a secret, seals it anew or deletes it. It draws nothing: what follows in the log
 // would change.
-func (a *author) changeSecret(v *View, name string) (Opcode, any) {
-	put := PutSecret{At: a.now, By: "author", Namespace: DefaultNamespace, Name: name, Sealed: fmt.Append(nil, "sealed", v.index)}
-	old := v.Secret(DefaultNamespace, name)
+func (a *author) changeSecret(v *View, name string) (model.Opcode, any) {
+	put := PutSecret{At: a.now, By: "author", Namespace: model.DefaultNamespace, Name: name, Sealed: fmt.Append(nil, "sealed", v.index)}
+	old := v.Secret(model.DefaultNamespace, name)
 	switch a.secrets++; {
 	case old != nil && v.index%2 == 0, a.secrets%4 == 2:
-		return OpDeleteSecret, DeleteSecret{a.now, DefaultNamespace, name}
+		return model.OpDeleteSecret, DeleteSecret{a.now, model.DefaultNamespace, name}
 	case old != nil:
 		put.Was = old.Sealed
 	}
-	return OpPutSecret, put
+	return model.OpPutSecret, put
 }
 
-func (a *author) startRun(k JobKey) (Opcode, any) {
+func (a *author) startRun(k model.JobKey) (model.Opcode, any) {
 	a.runs++
 	id := fmt.Sprintf("m%d", a.runs-a.rng.IntN(2))
 	cmd := StartRun{At: a.now, ID: id, Job: k}
 	if k.Name == "list" {
 		cmd.Params = map[string]string{[]string{"p", "p", "p", "q"}[a.rng.IntN(4)]: "given"}
 	}
-	return OpStartRun, cmd
+	return model.OpStartRun, cmd
 }
 
 // anyEvent picks a live shard and what has been done least to shards in its
 // state. Now and then it picks a shard that has ended.
-func (a *author) anyEvent(v *View) (*Shard, string) {
-	var best *Shard
+func (a *author) anyEvent(v *View) (*model.Shard, string) {
+	var best *model.Shard
 	var event string
 	least := -1
-	consider := func(s *Shard) {
+	consider := func(s *model.Shard) {
 		state := stateOf(v, s)
 		for _, e := range allEvents {
 			if n := a.counts[state+"/"+e]*4 + a.rng.IntN(8); least < 0 || n < least {
@@ -409,7 +409,7 @@ func (a *author) anyEvent(v *View) (*Shard, string) {
 		}
 	}
 	ended := a.rng.IntN(12) == 0
-	for s := range scan[Shard](v, tableShards, indexID, nil) {
+	for s := range scan[model.Shard](v, tableShards, indexID, nil) {
 		if s.State.Ended() == ended {
 			consider(s)
 		}
@@ -419,14 +419,14 @@ func (a *author) anyEvent(v *View) (*Shard, string) {
 		return nil, ""
 	case best.State.Held() && a.rng.IntN(4) == 0: // so that graphs come to their ends
 		event = []string{"started", "succeeded"}[a.rng.IntN(2)]
-	case best.State == ShardPending && a.rng.IntN(3) == 0:
+	case best.State == model.ShardPending && a.rng.IntN(3) == 0:
 		event = "arm"
 	}
 	a.counts[stateOf(v, best)+"/"+event]++
 	return best, event
 }
 
-func (a *author) command(v *View, s *Shard, event string) (Opcode, any) {
+func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, any) {
 	job, ref := s.JobKey(), s.Ref()
 	node := v.Node(authorNodes[a.rng.IntN(3)])
 	switch event {
@@ -434,44 +434,44 @@ func (a *author) command(v *View, s *Shard, event string) (Opcode, any) {
 		if event == "stale_arm" {
 			ref.Attempt--
 		}
-		return OpArmShards, ArmShards{a.now, []Placement{{AttemptRef: ref, Node: node.ID, Incarnation: node.Incarnation}}}
+		return model.OpArmShards, ArmShards{a.now, []Placement{{AttemptRef: ref, Node: node.ID, Incarnation: node.Incarnation}}}
 	case "move", "lose", "strand":
-		return OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(event), []AttemptRef{ref}, "silent"}
+		return model.OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(event), []model.AttemptRef{ref}, "silent"}
 	case "evict":
-		return OpEvictShards, EvictShards{a.now, []AttemptRef{ref}}
+		return model.OpEvictShards, EvictShards{a.now, []model.AttemptRef{ref}}
 	case "leader_skip", "leader_miss":
-		return OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(strings.TrimPrefix(event, "leader_")), []AttemptRef{ref}, ""}
+		return model.OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(strings.TrimPrefix(event, "leader_")), []model.AttemptRef{ref}, ""}
 	case "pause", "resume":
-		return OpSetPaused, SetPaused{a.now, job, event == "pause"}
+		return model.OpSetPaused, SetPaused{a.now, job, event == "pause"}
 	case "new_version":
 		for i := range authorJobs {
 			if s := authorSpec(i, a.rng.IntN(12)); s.Key() == job {
-				p := PutJob{Spec: s}
+				p := model.PutJob{Spec: s}
 				for range s.Schedules {
 					p.Next = append(p.Next, (a.now/second+1)*second)
 				}
-				return OpPutJobs, PutJobs{At: a.now, Jobs: []PutJob{p}}
+				return model.OpPutJobs, model.PutJobs{At: a.now, Jobs: []model.PutJob{p}}
 			}
 		}
 	case "manual":
 		return a.startRun(job)
 	case "cancel":
-		return OpCancelRun, CancelRun{a.now, s.RunID}
+		return model.OpCancelRun, CancelRun{a.now, s.RunID}
 	case "delete":
-		return OpDeleteJob, DeleteJob{a.now, job}
+		return model.OpDeleteJob, DeleteJob{a.now, job}
 	case "retry":
 		// Of all ended runs: few shards that are looked at belong to one.
-		var ended []*Run
+		var ended []*model.Run
 		for r := range v.AllRuns("") {
-			if r.State == RunFailed || r.State == RunCancelled {
+			if r.State == model.RunFailed || r.State == model.RunCancelled {
 				ended = append(ended, r)
 			}
 		}
 		if len(ended) == 0 || a.rng.IntN(8) == 0 {
-			return OpRetryRun, RetryRun{a.now, s.RunID, 1}
+			return model.OpRetryRun, RetryRun{a.now, s.RunID, 1}
 		}
 		r := ended[a.rng.IntN(len(ended))]
-		return OpRetryRun, RetryRun{a.now, r.ID, r.Retries + a.rng.IntN(3)}
+		return model.OpRetryRun, RetryRun{a.now, r.ID, r.Retries + a.rng.IntN(3)}
 	case "timeout":
 		late := TimeoutRuns{At: a.now, IDs: []string{s.RunID}}
 		for r := range v.Deadlines() {
@@ -480,7 +480,7 @@ func (a *author) command(v *View, s *Shard, event string) (Opcode, any) {
 				late.IDs = append(late.IDs, r.ID)
 			}
 		}
-		return OpTimeoutRuns, late
+		return model.OpTimeoutRuns, late
 	case "slow":
 		slow := NoteSlowRuns{At: a.now, IDs: []string{s.RunID}}
 		for r := range v.SlowRuns() {
@@ -489,22 +489,22 @@ func (a *author) command(v *View, s *Shard, event string) (Opcode, any) {
 				slow.IDs = append(slow.IDs, r.ID, r.ID)
 			}
 		}
-		return OpNoteSlowRuns, slow
+		return model.OpNoteSlowRuns, slow
 	case "prune":
-		return OpPruneHistory, PruneHistory{At: a.now, Jobs: []JobKey{job}}
+		return model.OpPruneHistory, PruneHistory{At: a.now, Jobs: []model.JobKey{job}}
 	case "replace":
 		for r := range v.Replacing() {
 			if r.JobKey() == job || a.rng.IntN(4) > 0 {
-				return OpReplaceRuns, ReplaceRuns{a.now, r.ID}
+				return model.OpReplaceRuns, ReplaceRuns{a.now, r.ID}
 			}
 		}
-		return OpReplaceRuns, ReplaceRuns{a.now, s.RunID}
+		return model.OpReplaceRuns, ReplaceRuns{a.now, s.RunID}
 	}
-	return OpReportAttempts, a.reportOf(s, event)
+	return model.OpReportAttempts, a.reportOf(s, event)
 }
 
-func (a *author) reportOf(s *Shard, event string) ReportAttempts {
-	r := Report{AttemptRef: s.Ref(), StartedAt: a.now - second, EndedAt: a.now, Tail: []byte("tail"), ExitResult: ExitResult{ExitCode: a.rng.IntN(3)}}
+func (a *author) reportOf(s *model.Shard, event string) ReportAttempts {
+	r := Report{AttemptRef: s.Ref(), StartedAt: a.now - second, EndedAt: a.now, Tail: []byte("tail"), ExitResult: model.ExitResult{ExitCode: a.rng.IntN(3)}}
 	switch event {
 	case "succeeded", "failed", "cancelled":
 		r.Kind, r.Outcome = ReportEnded, event
@@ -528,7 +528,7 @@ func (a *author) reportOf(s *Shard, event string) ReportAttempts {
 }
 
 // explainOrBackfill notes a cause, pauses many jobs, or asks for past times of a job.
-func (a *author) explainOrBackfill(v *View) (Opcode, any) {
+func (a *author) explainOrBackfill(v *View) (model.Opcode, any) {
 	job := a.anyJob()
 	switch a.rng.IntN(7) {
 	case 3:
@@ -547,7 +547,7 @@ func (a *author) explainOrBackfill(v *View) (Opcode, any) {
 	case 2:
 		return model.OpCancelBackfills, CancelBackfills{a.now, job}
 	}
-	times := []BackfillTime{{Time: Time(a.rng.IntN(4)) * second}}
+	times := []BackfillTime{{Time: model.Time(a.rng.IntN(4)) * second}}
 	for f := range v.Fires(job) {
 		if a.rng.IntN(4) == 0 {
 			times = append(times, BackfillTime{f.Last(), f.ScheduledAt})

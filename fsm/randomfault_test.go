@@ -7,7 +7,7 @@ import (
 )
 
 // nodeFault draws a start that fails by its node, or what the leader makes of a probe.
-func (a *author) nodeFault(v *View) (Opcode, any) {
+func (a *author) nodeFault(v *View) (model.Opcode, any) {
 	n := v.Node(authorNodes[a.rng.IntN(3)])
 	fault := uint64(0)
 	if n.Fault != nil {
@@ -17,7 +17,7 @@ func (a *author) nodeFault(v *View) (Opcode, any) {
 		return model.OpClearFault, ClearFault{a.now, n.ID, fault}
 	} else if draw > 2 {
 		for s := range v.HeldBy(n.ID) {
-			return OpReportAttempts, failedStart(a.now, s, []model.Fault{model.FaultOfNode, model.FaultOfTask}[draw%2], a.rng.IntN(4) > 0)
+			return model.OpReportAttempts, failedStart(a.now, s, []model.Fault{model.FaultOfNode, model.FaultOfTask}[draw%2], a.rng.IntN(4) > 0)
 		}
 	}
 	return model.OpMarkFaulty, MarkFaulty{a.now, n.ID, fault, "no room", []model.StartRecord{{Node: "other"}}}
@@ -31,7 +31,7 @@ func (a *audit) faults() {
 		}
 		a.require(n.Fault != nil && len(n.Fault.Failed) > 0 && len(n.Fault.Worked) > 0, "node %s is faulty without a proof", n.Name)
 		for s := range a.v.HeldBy(n.ID) {
-			a.require(s.State != ShardArmed, "%s is armed on the faulty node %s", s.Ref(), n.Name)
+			a.require(s.State != model.ShardArmed, "%s is armed on the faulty node %s", s.Ref(), n.Name)
 		}
 	}
 	for q := range a.v.Quarantines() {

@@ -10,7 +10,7 @@ import (
 )
 
 // changeRun draws a change of one run, or dates the successes that wait for it.
-func (a *author) changeRun(v *View) (Opcode, any) {
+func (a *author) changeRun(v *View) (model.Opcode, any) {
 	runs := slices.Collect(v.AllRuns(""))
 	n := a.rng.IntN(4)
 	if n == 0 || len(runs) == 0 {
@@ -25,14 +25,14 @@ func (a *author) changeRun(v *View) (Opcode, any) {
 	return a.changeOf(v, runs[len(runs)-1-a.rng.IntN(min(len(runs), 20))], n)
 }
 
-func (a *author) changeOf(v *View, r *Run, kind int) (Opcode, any) {
+func (a *author) changeOf(v *View, r *model.Run, kind int) (model.Opcode, any) {
 	tasks := slices.Collect(v.Tasks(r.ID))
 	rt := tasks[a.rng.IntN(len(tasks))]
 	switch kind {
 	case 1:
 		return model.OpSetParallel, SetParallel{a.now, r.ID, rt.Name, a.rng.IntN(4)}
 	case 2:
-		if i := slices.IndexFunc(tasks, func(t *RunTask) bool { return t.Failed > 0 }); i >= 0 && a.rng.IntN(4) > 0 {
+		if i := slices.IndexFunc(tasks, func(t *model.RunTask) bool { return t.Failed > 0 }); i >= 0 && a.rng.IntN(4) > 0 {
 			rt = tasks[i]
 		}
 		return model.OpRetryShards, RetryShards{a.now, r.ID, rt.Name, []int{a.rng.IntN(3)}[:a.rng.IntN(2)], v.index}
@@ -41,7 +41,7 @@ func (a *author) changeOf(v *View, r *Run, kind int) (Opcode, any) {
 }
 
 // randomTask returns a task that depends on some of those with lower numbers.
-func randomTask(rng *rand.Rand, number int, before []Task) Task {
+func randomTask(rng *rand.Rand, number int, before []model.Task) model.Task {
 	t := task(fmt.Sprint("t", number))
 	for i := range before {
 		if rng.IntN(3) == 0 {
@@ -49,9 +49,9 @@ func randomTask(rng *rand.Rand, number int, before []Task) Task {
 		}
 	}
 	if len(t.DependsOn) > 0 {
-		t.RunIf = []string{"", "", RunIfAllDone, RunIfAnyFailed}[rng.IntN(4)]
+		t.RunIf = []string{"", "", model.RunIfAllDone, model.RunIfAnyFailed}[rng.IntN(4)]
 	}
-	t.Shards = []*Shards{nil, nil, {Count: 4}, {Count: 5, MaxParallel: 2}, {NoItems: true}, {PerNode: true}, {PerNode: true, Range: &[2]int64{0, 9}}}[rng.IntN(7)]
+	t.Shards = []*model.Shards{nil, nil, {Count: 4}, {Count: 5, MaxParallel: 2}, {NoItems: true}, {PerNode: true}, {PerNode: true, Range: &[2]int64{0, 9}}}[rng.IntN(7)]
 	if t.Shards != nil && !t.Shards.Divides() && t.Shards.PerNode && rng.IntN(2) == 0 {
 		t.OnNodeLoss = model.OnLossSkip
 	}
@@ -60,7 +60,7 @@ func randomTask(rng *rand.Rand, number int, before []Task) Task {
 }
 
 // changedGraph returns a graph in which about one task of five is another.
-func changedGraph(rng *rand.Rand, old JobSpec) JobSpec {
+func changedGraph(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 	s := old
 	s.Tasks = nil
 	for n := range 6 {
@@ -73,14 +73,14 @@ func changedGraph(rng *rand.Rand, old JobSpec) JobSpec {
 			s.Tasks = append(s.Tasks, randomTask(rng, n, s.Tasks))
 		}
 	}
-	s.Notify = []Notify{{Kind: NotifyExec, On: model.TaskEvents, Command: "call", Task: "t0"}}
+	s.Notify = []model.Notify{{Kind: model.NotifyExec, On: model.TaskEvents, Command: "call", Task: "t0"}}
 	return s
 }
 
 // TestGraphsThatChange: whatever is changed of a run and whenever, no task is live before its dependencies allow it, and
 // the run comes to an end.
 func TestGraphsThatChange(t *testing.T) {
-	seeds, taken := 400, map[Opcode]int{}
+	seeds, taken := 400, map[model.Opcode]int{}
 	if testing.Short() || slow {
 		seeds = 40
 	}
@@ -106,7 +106,7 @@ func TestGraphsThatChange(t *testing.T) {
 			}
 		}
 	}
-	for _, op := range []Opcode{model.OpRetryShards, model.OpSetParallel, model.OpUpdateRun} {
+	for _, op := range []model.Opcode{model.OpRetryShards, model.OpSetParallel, model.OpUpdateRun} {
 		if taken[op] < seeds/2 {
 			t.Errorf("only %d commands of opcode %d were taken", taken[op], op)
 		}
@@ -114,7 +114,7 @@ func TestGraphsThatChange(t *testing.T) {
 }
 
 // graphStep draws what happens next to the job of TestGraphsThatChange.
-func (a *author) graphStep(v *View) (Opcode, any) {
+func (a *author) graphStep(v *View) (model.Opcode, any) {
 	a.now += second / 2
 	runs := slices.Collect(v.AllRuns(""))
 	live := slices.Concat(slices.Collect(v.Held()), slices.Collect(v.Pending()))
@@ -123,7 +123,7 @@ func (a *author) graphStep(v *View) (Opcode, any) {
 	case n < 6 && len(runs) > 0:
 		return a.changeOf(v, runs[a.rng.IntN(len(runs))], 1+n/2)
 	case n == 6 && len(cuts) > 0, n == 7 && len(cuts) > 0:
-		return OpCutTasks, CutTasks{a.now, cuts}
+		return model.OpCutTasks, CutTasks{a.now, cuts}
 	case n == 6 && len(runs) < 4:
 		return a.decideDue(v)
 	case len(live) == 0:
@@ -131,7 +131,7 @@ func (a *author) graphStep(v *View) (Opcode, any) {
 	}
 	s := live[a.rng.IntN(len(live))]
 	events := []string{"succeeded", "succeeded", "succeeded", "failed", "failed", "started", "never", "lose"}
-	if s.State == ShardPending {
+	if s.State == model.ShardPending {
 		events = []string{"arm", "arm", "arm", "arm", "strand"}
 	}
 	if a.rng.IntN(25) == 0 {
@@ -149,7 +149,7 @@ func checkOrder(t *testing.T, v *View) {
 			switch {
 			case rt.Live > 0 && (unmet > 0 || blocked):
 				t.Errorf("run %s: task %s is live, with %d dependencies that have not ended; blocked: %v", r.ID, rt.Name, unmet, blocked)
-			case rt.State == TaskWaiting && (unmet != rt.Unmet || blocked):
+			case rt.State == model.TaskWaiting && (unmet != rt.Unmet || blocked):
 				t.Errorf("run %s: task %s waits for %d, and %d have not ended; blocked: %v", r.ID, rt.Name, rt.Unmet, unmet, blocked)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 // imported draws a command of the format that brings triggers, calendars, defaults and shadow mode.
-func (a *author) imported(v *View) (Opcode, any) {
+func (a *author) imported(v *View) (model.Opcode, any) {
 	name := []string{"watcher", "tried"}[a.rng.IntN(4)/3]
 	w := v.Watch(key(name))
 	switch n := a.rng.IntN(20); {
@@ -21,19 +21,19 @@ func (a *author) imported(v *View) (Opcode, any) {
 		return model.OpReleaseJob, ReleaseJob{a.now, key(name)}
 	case n < 7:
 		a.runs++
-		return OpStartRun, StartRun{At: a.now, ID: fmt.Sprint("call-", a.runs), Job: key(name), Call: true}
+		return model.OpStartRun, StartRun{At: a.now, ID: fmt.Sprint("call-", a.runs), Job: key(name), Call: true}
 	case n < 9:
-		return OpSetPaused, SetPaused{a.now, key(name), a.rng.IntN(4) == 0}
+		return model.OpSetPaused, SetPaused{a.now, key(name), a.rng.IntN(4) == 0}
 	}
 	node, trigger := authorNodes[a.rng.IntN(3)], w.Rules.Triggers[a.rng.IntN(len(w.Rules.Triggers))].String()
 	return model.OpNoteTrigger, model.NoteTrigger{
 		At: a.now, Job: key(name), Epoch: w.Epoch - uint64(a.rng.IntN(10)/9), Node: node, Trigger: trigger,
-		Was: w.Seen(node, trigger), Seen: fmt.Sprint(a.rng.IntN(20)), Event: a.rng.IntN(5) > 0, Age: Duration(a.rng.IntN(2)) * Duration(second),
+		Was: w.Seen(node, trigger), Seen: fmt.Sprint(a.rng.IntN(20)), Event: a.rng.IntN(5) > 0, Age: model.Duration(a.rng.IntN(2)) * model.Duration(second),
 	}
 }
 
 // declare applies a job with triggers, and the calendar that it may name.
-func (a *author) declare(v *View, name string) (Opcode, any) {
+func (a *author) declare(v *View, name string) (model.Opcode, any) {
 	s := spec(name, a.rng.IntN(2), task("a"), task("b"), task("c", "a"))
 	s.Triggers = []model.Trigger{{Kind: model.TriggerCall}, {Kind: model.TriggerBoot}, {Kind: model.TriggerPath, Path: "/in"}}[:2+a.rng.IntN(4)/2]
 	s.RunOverlap, s.Paused = model.OverlapPolicies()[a.rng.IntN(4)], a.rng.IntN(6) == 0
@@ -41,12 +41,12 @@ func (a *author) declare(v *View, name string) (Opcode, any) {
 		Calendars: []model.WorkCalendar{calendar("cn", fmt.Sprint("2026-10-0", 1+a.rng.IntN(8)/7)), calendar("spare")},
 		Defaults:  []model.NamespaceDefaults{{Namespace: "other", Defaults: model.Defaults{User: []string{"", "deploy"}[a.rng.IntN(2)]}}},
 	}
-	put := PutJob{Spec: s, Shadow: v.Job(key(name)) == nil && name == "tried"}
+	put := model.PutJob{Spec: s, Shadow: v.Job(key(name)) == nil && name == "tried"}
 	for i := range s.Schedules {
 		s.Schedules[i].OnlyOn, s.Schedules[i].Calendar = "cn.workdays", &cmd.Calendars[0]
 		put.Next = append(put.Next, (a.now/second+2)*second)
 	}
-	cmd.Rest.File.PutJobs = PutJobs{At: a.now, Jobs: []PutJob{put}}
+	cmd.Rest.File.PutJobs = model.PutJobs{At: a.now, Jobs: []model.PutJob{put}}
 	return model.OpApplyDeclared, cmd
 }
 

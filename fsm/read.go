@@ -4,18 +4,20 @@ import (
 	"fmt"
 	"iter"
 	"math"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Job returns the job, or nil.
-func (v *View) Job(k JobKey) *Job { return get[Job](v, tableJobs, jobKey(k)) }
+func (v *View) Job(k model.JobKey) *model.Job { return get[model.Job](v, tableJobs, jobKey(k)) }
 
 // liveJob returns a job that takes commands, or why it does not.
-func (v *View) liveJob(k JobKey) (*Job, error) {
+func (v *View) liveJob(k model.JobKey) (*model.Job, error) {
 	switch job := v.Job(k); {
 	case job == nil:
-		return nil, fmt.Errorf("job %s: %w", k, ErrNotFound)
+		return nil, fmt.Errorf("job %s: %w", k, model.ErrNotFound)
 	case job.Deleting:
-		return nil, fmt.Errorf("job %s: %w", k, ErrDeleting)
+		return nil, fmt.Errorf("job %s: %w", k, model.ErrDeleting)
 	default:
 		return job, nil
 	}
@@ -23,27 +25,27 @@ func (v *View) liveJob(k JobKey) (*Job, error) {
 
 // Jobs yields all jobs in the order of namespace and name, beginning after the
 // given key.
-func (v *View) Jobs(after JobKey) iter.Seq[*Job] {
+func (v *View) Jobs(after model.JobKey) iter.Seq[*model.Job] {
 	start := []byte(nil)
-	if after != (JobKey{}) {
+	if after != (model.JobKey{}) {
 		start = append(jobKey(after), 1)
 	}
-	return from[Job](v, tableJobs, indexID, start)
+	return from[model.Job](v, tableJobs, indexID, start)
 }
 
 // Version returns one version of a job, or nil if it is no longer kept.
-func (v *View) Version(k JobKey, n uint64) *JobVersion {
-	return get[JobVersion](v, tableVersions, versionKey(k, n))
+func (v *View) Version(k model.JobKey, n uint64) *model.JobVersion {
+	return get[model.JobVersion](v, tableVersions, versionKey(k, n))
 }
 
 // Versions yields the kept versions of a job, oldest first.
-func (v *View) Versions(k JobKey) iter.Seq[*JobVersion] {
-	return scan[JobVersion](v, tableVersions, indexID, jobKey(k))
+func (v *View) Versions(k model.JobKey) iter.Seq[*model.JobVersion] {
+	return scan[model.JobVersion](v, tableVersions, indexID, jobKey(k))
 }
 
 // Spec returns the content of the version that a run was made of, or nil if that
 // is no longer kept; an active run's always is.
-func (v *View) Spec(r *Run) *JobSpec {
+func (v *View) Spec(r *model.Run) *model.JobSpec {
 	version := v.Version(r.JobKey(), r.Version)
 	if version == nil {
 		return nil
@@ -52,71 +54,77 @@ func (v *View) Spec(r *Run) *JobSpec {
 }
 
 // historyOf returns the history bounds of the job's current version.
-func (v *View) historyOf(k JobKey) History {
+func (v *View) historyOf(k model.JobKey) model.History {
 	if job := v.Job(k); job != nil {
 		return v.Version(k, job.Version).History()
 	}
 	if deleted := v.DeletedJob(k); deleted != nil {
 		return deleted.History
 	}
-	return History{}
+	return model.History{}
 }
 
-func (v *View) cursor(k JobKey, schedule int) *Cursor {
-	return get[Cursor](v, tableCursors, cursorKey(k, schedule))
+func (v *View) cursor(k model.JobKey, schedule int) *model.Cursor {
+	return get[model.Cursor](v, tableCursors, cursorKey(k, schedule))
 }
 
 // Cursors yields how far each schedule of a job has been decided.
-func (v *View) Cursors(k JobKey) iter.Seq[*Cursor] {
-	return scan[Cursor](v, tableCursors, indexID, jobKey(k))
+func (v *View) Cursors(k model.JobKey) iter.Seq[*model.Cursor] {
+	return scan[model.Cursor](v, tableCursors, indexID, jobKey(k))
 }
 
 // Due yields every cursor that has a next instant, the earliest first.
-func (v *View) Due() iter.Seq[*Cursor] { return scan[Cursor](v, tableCursors, byDue, nil) }
+func (v *View) Due() iter.Seq[*model.Cursor] { return scan[model.Cursor](v, tableCursors, byDue, nil) }
 
 // Fire returns the fire of that key, or nil.
-func (v *View) Fire(k JobKey, t Time) *Fire { return get[Fire](v, tableFires, fireKey(k, t)) }
+func (v *View) Fire(k model.JobKey, t model.Time) *model.Fire {
+	return get[model.Fire](v, tableFires, fireKey(k, t))
+}
 
 // Fires yields the kept fires of a job, oldest first.
-func (v *View) Fires(k JobKey) iter.Seq[*Fire] { return scan[Fire](v, tableFires, indexID, jobKey(k)) }
+func (v *View) Fires(k model.JobKey) iter.Seq[*model.Fire] {
+	return scan[model.Fire](v, tableFires, indexID, jobKey(k))
+}
 
 // FiresFrom yields the kept fires of a job from t on, oldest first.
-func (v *View) FiresFrom(k JobKey, t Time) iter.Seq[*Fire] {
-	return scanFrom[Fire](v, tableFires, indexID, jobKey(k), fireKey(k, t))
+func (v *View) FiresFrom(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
+	return scanFrom[model.Fire](v, tableFires, indexID, jobKey(k), fireKey(k, t))
 }
 
 // FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
-func (v *View) FiresBack(k JobKey, t Time) iter.Seq[*Fire] {
-	return whileOf(k, backFrom[Fire](v, tableFires, indexID, fireKey(k, t)))
+func (v *View) FiresBack(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
+	return whileOf(k, backFrom[model.Fire](v, tableFires, indexID, fireKey(k, t)))
 }
 
 // RunsBack yields the kept runs of a job, newest first. They are not watched.
-func (v *View) RunsBack(k JobKey) iter.Seq[*Run] {
-	return whileOf(k, backFrom[Run](v, tableRuns, byJob, entered(k, math.MaxUint64, "")))
+func (v *View) RunsBack(k model.JobKey) iter.Seq[*model.Run] {
+	return whileOf(k, backFrom[model.Run](v, tableRuns, byJob, entered(k, math.MaxUint64, "")))
 }
 
 // Run returns the run, or nil.
-func (v *View) Run(id string) *Run { return get[Run](v, tableRuns, text(id)) }
+func (v *View) Run(id string) *model.Run { return get[model.Run](v, tableRuns, text(id)) }
 
 // Runs yields the kept runs of a job, oldest first.
-func (v *View) Runs(k JobKey) iter.Seq[*Run] { return scan[Run](v, tableRuns, byJob, jobKey(k)) }
+func (v *View) Runs(k model.JobKey) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byJob, jobKey(k))
+}
 
 // AllRuns yields the runs of every job in the order of their IDs, beginning
 // after the given one.
-func (v *View) AllRuns(after string) iter.Seq[*Run] {
+func (v *View) AllRuns(after string) iter.Seq[*model.Run] {
 	start := []byte(nil)
 	if after != "" {
 		start = append(text(after), 0)
 	}
-	return from[Run](v, tableRuns, indexID, start)
+	return from[model.Run](v, tableRuns, indexID, start)
 }
 
 // ActiveRuns yields a job's runs that have not ended, in the order of the log.
-func (v *View) ActiveRuns(k JobKey) iter.Seq[*Run] {
-	return scan[Run](v, tableRuns, byActive, jobKey(k))
+func (v *View) ActiveRuns(k model.JobKey) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byActive, jobKey(k))
 }
 
-func (v *View) hasActiveRuns(k JobKey) bool {
+func (v *View) hasActiveRuns(k model.JobKey) bool {
 	for range v.ActiveRuns(k) {
 		return true
 	}
@@ -125,16 +133,20 @@ func (v *View) hasActiveRuns(k JobKey) bool {
 
 // waitingRuns yields those of a job's runs that a schedule made, that have started nothing
 // and that wait for no other run.
-func (v *View) waitingRuns(k JobKey) iter.Seq[*Run] {
-	return scan[Run](v, tableRuns, byWaiting, jobKey(k))
+func (v *View) waitingRuns(k model.JobKey) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byWaiting, jobKey(k))
 }
 
 // AllActiveRuns yields every run that has not ended.
-func (v *View) AllActiveRuns() iter.Seq[*Run] { return scan[Run](v, tableRuns, byActive, nil) }
+func (v *View) AllActiveRuns() iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byActive, nil)
+}
 
 // Replacing yields the runs that have not started and whose policy is to replace
 // the runs that their condition names.
-func (v *View) Replacing() iter.Seq[*Run] { return scan[Run](v, tableRuns, byReplacing, nil) }
+func (v *View) Replacing() iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byReplacing, nil)
+}
 
 // RunActive reports whether the run is there and has not ended.
 func (v *View) RunActive(id string) bool {
@@ -143,44 +155,46 @@ func (v *View) RunActive(id string) bool {
 }
 
 // Tasks yields the tasks of a run in the order of their names.
-func (v *View) Tasks(run string) iter.Seq[*RunTask] {
-	return scan[RunTask](v, tableTasks, indexID, text(run))
+func (v *View) Tasks(run string) iter.Seq[*model.RunTask] {
+	return scan[model.RunTask](v, tableTasks, indexID, text(run))
 }
 
 // Task returns one task of a run, or nil.
-func (v *View) Task(run, name string) *RunTask {
-	return get[RunTask](v, tableTasks, taskKey(run, name))
+func (v *View) Task(run, name string) *model.RunTask {
+	return get[model.RunTask](v, tableTasks, taskKey(run, name))
 }
 
 // Shard returns one shard, or nil.
-func (v *View) Shard(run, task string, i int) *Shard {
-	return get[Shard](v, tableShards, shardKey(run, task, i))
+func (v *View) Shard(run, task string, i int) *model.Shard {
+	return get[model.Shard](v, tableShards, shardKey(run, task, i))
 }
 
 // Shards yields the shards of a run in the order of task and index.
-func (v *View) Shards(run string) iter.Seq[*Shard] {
-	return scan[Shard](v, tableShards, indexID, text(run))
+func (v *View) Shards(run string) iter.Seq[*model.Shard] {
+	return scan[model.Shard](v, tableShards, indexID, text(run))
 }
 
 // HeldBy yields the shards whose attempt is bound to a node.
-func (v *View) HeldBy(node string) iter.Seq[*Shard] {
-	return scan[Shard](v, tableShards, byNode, text(node))
+func (v *View) HeldBy(node string) iter.Seq[*model.Shard] {
+	return scan[model.Shard](v, tableShards, byNode, text(node))
 }
 
 // Held yields the shards whose attempt is bound to any node, node by node.
-func (v *View) Held() iter.Seq[*Shard] { return scan[Shard](v, tableShards, byNode, nil) }
+func (v *View) Held() iter.Seq[*model.Shard] { return scan[model.Shard](v, tableShards, byNode, nil) }
 
 // ShardsOfTask yields the shards of a task of a run in the order of their indexes.
-func (v *View) ShardsOfTask(run, task string) iter.Seq[*Shard] {
-	return scan[Shard](v, tableShards, indexID, taskKey(run, task))
+func (v *View) ShardsOfTask(run, task string) iter.Seq[*model.Shard] {
+	return scan[model.Shard](v, tableShards, indexID, taskKey(run, task))
 }
 
 // Pending yields the shards that wait for a place, in the order of the line that
 // they stand in.
-func (v *View) Pending() iter.Seq[*Shard] { return scan[Shard](v, tableShards, byPending, nil) }
+func (v *View) Pending() iter.Seq[*model.Shard] {
+	return scan[model.Shard](v, tableShards, byPending, nil)
+}
 
 // Node returns the node of that ID, or nil.
-func (v *View) Node(id string) *Node { return get[Node](v, tableNodes, text(id)) }
+func (v *View) Node(id string) *model.Node { return get[model.Node](v, tableNodes, text(id)) }
 
 // NodeName returns the name of a node; its ID if it is forgotten.
 func (v *View) NodeName(id string) string {
@@ -191,7 +205,7 @@ func (v *View) NodeName(id string) string {
 }
 
 // NodeByName returns the node of that name, or nil.
-func (v *View) NodeByName(name string) *Node {
+func (v *View) NodeByName(name string) *model.Node {
 	for n := range v.Nodes() {
 		if n.Name == name {
 			return n
@@ -201,27 +215,31 @@ func (v *View) NodeByName(name string) *Node {
 }
 
 // Nodes yields every node.
-func (v *View) Nodes() iter.Seq[*Node] { return scan[Node](v, tableNodes, indexID, nil) }
+func (v *View) Nodes() iter.Seq[*model.Node] { return scan[model.Node](v, tableNodes, indexID, nil) }
 
 // Pool returns the pool of that name, or nil.
-func (v *View) Pool(name string) *Pool { return get[Pool](v, tablePools, text(name)) }
+func (v *View) Pool(name string) *model.Pool { return get[model.Pool](v, tablePools, text(name)) }
 
 // Pools yields every pool in the order of their names.
-func (v *View) Pools() iter.Seq[*Pool] { return scan[Pool](v, tablePools, indexID, nil) }
+func (v *View) Pools() iter.Seq[*model.Pool] { return scan[model.Pool](v, tablePools, indexID, nil) }
 
 // Stats returns the counts of a job's fires, or nil.
-func (v *View) Stats(k JobKey) *JobStats { return get[JobStats](v, tableStats, jobKey(k)) }
+func (v *View) Stats(k model.JobKey) *model.JobStats {
+	return get[model.JobStats](v, tableStats, jobKey(k))
+}
 
 // AllStats yields the counts of every job that has had a fire decided or a run ended.
-func (v *View) AllStats() iter.Seq[*JobStats] { return scan[JobStats](v, tableStats, indexID, nil) }
+func (v *View) AllStats() iter.Seq[*model.JobStats] {
+	return scan[model.JobStats](v, tableStats, indexID, nil)
+}
 
 // Settings returns the cluster's own row; never nil.
-func (v *View) Settings() *Settings {
+func (v *View) Settings() *model.Settings {
 	if v.known != nil && v.watch == nil && (v.draft == nil || len(v.draft.tables[tableSettings].written) == 0) {
 		return v.known
 	}
-	if s := get[Settings](v, tableSettings, text("settings")); s != nil {
+	if s := get[model.Settings](v, tableSettings, text("settings")); s != nil {
 		return s
 	}
-	return &Settings{Format: BaseFormat}
+	return &model.Settings{Format: model.BaseFormat}
 }

@@ -10,16 +10,16 @@ import (
 
 // DeleteReceiver removes a receiver that no job names, with its alerts and what waits for it.
 type DeleteReceiver struct {
-	At       Time   `codec:"at"`
-	Receiver JobKey `codec:"r"`
+	At       model.Time   `codec:"at"`
+	Receiver model.JobKey `codec:"r"`
 }
 
 func applyApplyReceivers(c *change, cmd *model.ApplyReceivers) (any, error) {
 	if len(cmd.Receivers) > model.MaxReceivers {
-		return nil, fmt.Errorf("%w: %d receivers in one request, at most %d", ErrInvalid, len(cmd.Receivers), model.MaxReceivers)
+		return nil, fmt.Errorf("%w: %d receivers in one request, at most %d", model.ErrInvalid, len(cmd.Receivers), model.MaxReceivers)
 	}
 	results := make([]model.ReceiverResult, len(cmd.Receivers))
-	seen := make(map[JobKey]bool, len(cmd.Receivers))
+	seen := make(map[model.JobKey]bool, len(cmd.Receivers))
 	for i := range cmd.Receivers {
 		spec := &cmd.Receivers[i]
 		if err := c.Settings().CheckReceiver(spec); err != nil {
@@ -29,26 +29,26 @@ func applyApplyReceivers(c *change, cmd *model.ApplyReceivers) (any, error) {
 			return nil, fmt.Errorf("receiver %s: %w", spec.Key(), errs[0])
 		}
 		if seen[spec.Key()] {
-			return nil, fmt.Errorf("%w: receiver %s stands twice in one request", ErrInvalid, spec.Key())
+			return nil, fmt.Errorf("%w: receiver %s stands twice in one request", model.ErrInvalid, spec.Key())
 		}
 		seen[spec.Key()] = true
 		results[i] = putReceiver(c, spec, cmd.File.At)
 		if n := count(c.receiversOf(spec.Namespace)); n > model.MaxNamespaceReceivers || c.notifyStats().Receivers > model.MaxReceivers {
 			return nil, fmt.Errorf("%w: receiver %s is one too many: a namespace has at most %d, a cluster %d",
-				ErrInvalid, spec.Key(), model.MaxNamespaceReceivers, model.MaxReceivers)
+				model.ErrInvalid, spec.Key(), model.MaxNamespaceReceivers, model.MaxReceivers)
 		}
 	}
 	answer, err := applyApplyFile(c, &cmd.File)
 	if err != nil {
 		return nil, err
 	}
-	result, _ := answer.(ApplyResult)
+	result, _ := answer.(model.ApplyResult)
 	result.Receivers = results
 	return result, nil
 }
 
 // putReceiver makes a receiver or changes it. What waits for one that is changed is tried again at once.
-func putReceiver(c *change, spec *model.ReceiverSpec, at Time) model.ReceiverResult {
+func putReceiver(c *change, spec *model.ReceiverSpec, at model.Time) model.ReceiverResult {
 	result := model.ReceiverResult{Namespace: spec.Namespace, Name: spec.Name, Kind: spec.Kind, Created: true, Changed: true}
 	old := c.Receiver(spec.Key())
 	if old == nil {
@@ -71,7 +71,7 @@ func putReceiver(c *change, spec *model.ReceiverSpec, at Time) model.ReceiverRes
 }
 
 // retryNow ends the pauses of what waits for a receiver.
-func retryNow(c *change, spec *model.ReceiverSpec, at Time) {
+func retryNow(c *change, spec *model.ReceiverSpec, at model.Time) {
 	for old := range c.NotificationsFor(spec.Key()) {
 		n := *old
 		n.NextAt, n.To, n.LastError = min(n.NextAt, at), spec.Destination(), ""
@@ -80,7 +80,7 @@ func retryNow(c *change, spec *model.ReceiverSpec, at Time) {
 }
 
 // clearReceiver drops what waits for a receiver, and forgets its alerts.
-func clearReceiver(c *change, key JobKey, why string) {
+func clearReceiver(c *change, key model.JobKey, why string) {
 	for n := range c.NotificationsFor(key) {
 		dropNotification(c, n, why)
 	}
@@ -94,9 +94,9 @@ func applyDeleteReceiver(c *change, cmd *DeleteReceiver) (any, error) {
 	r := c.Receiver(cmd.Receiver)
 	switch {
 	case r == nil:
-		return nil, fmt.Errorf("receiver %s: %w", cmd.Receiver, ErrNotFound)
+		return nil, fmt.Errorf("receiver %s: %w", cmd.Receiver, model.ErrNotFound)
 	case r.Jobs > 0:
-		return nil, fmt.Errorf("%w: receiver %s is named by %d jobs: take its block out of them first", ErrConflict, cmd.Receiver, r.Jobs)
+		return nil, fmt.Errorf("%w: receiver %s is named by %d jobs: take its block out of them first", model.ErrConflict, cmd.Receiver, r.Jobs)
 	}
 	clearReceiver(c, cmd.Receiver, "its receiver was deleted")
 	c.remove(tableReceivers, r)
@@ -105,9 +105,9 @@ func applyDeleteReceiver(c *change, cmd *DeleteReceiver) (any, error) {
 }
 
 // checkReceivers refuses a job whose receiver blocks fit no receiver.
-func (v *View) checkReceivers(spec *JobSpec) error {
+func (v *View) checkReceivers(spec *model.JobSpec) error {
 	return spec.CheckReceivers(func(name string) *model.ReceiverSpec {
-		if r := v.Receiver(JobKey{Namespace: spec.Namespace, Name: name}); r != nil {
+		if r := v.Receiver(model.JobKey{Namespace: spec.Namespace, Name: name}); r != nil {
 			return &r.Spec
 		}
 		return nil
@@ -115,12 +115,12 @@ func (v *View) checkReceivers(spec *JobSpec) error {
 }
 
 // countReceivers adds to the number of jobs of each receiver that a job names. A nil spec names none.
-func countReceivers(c *change, spec *JobSpec, by int) {
+func countReceivers(c *change, spec *model.JobSpec, by int) {
 	if spec == nil {
 		return
 	}
 	for _, sub := range spec.Receivers {
-		c.changeReceiver(JobKey{Namespace: spec.Namespace, Name: sub.Name}, func(r *model.Receiver) { r.Jobs += by })
+		c.changeReceiver(model.JobKey{Namespace: spec.Namespace, Name: sub.Name}, func(r *model.Receiver) { r.Jobs += by })
 	}
 }
 
@@ -130,7 +130,7 @@ func (c *change) putReceiver(r *model.Receiver) {
 }
 
 // changeReceiver puts a changed copy of a receiver, if there is one.
-func (c *change) changeReceiver(key JobKey, change func(*model.Receiver)) {
+func (c *change) changeReceiver(key model.JobKey, change func(*model.Receiver)) {
 	if old := c.Receiver(key); old != nil {
 		r := *old
 		change(&r)
@@ -139,7 +139,7 @@ func (c *change) changeReceiver(key JobKey, change func(*model.Receiver)) {
 }
 
 // Receiver returns a receiver, or nil.
-func (v *View) Receiver(key JobKey) *model.Receiver {
+func (v *View) Receiver(key model.JobKey) *model.Receiver {
 	return get[model.Receiver](v, tableReceivers, jobKey(key))
 }
 

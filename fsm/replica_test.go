@@ -1,6 +1,10 @@
 package fsm
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // TestApplyAsksNoLibrary: two programs whose libraries read a URL in different ways come
 // to the same state. GODEBUG makes one program out of the other here.
@@ -11,13 +15,13 @@ func TestApplyAsksNoLibrary(t *testing.T) {
 		l := newLab(t)
 		l.node("n1", 1)
 		s := spec("j", 1)
-		s.Tasks[0] = Task{Name: "t", Driver: DriverHTTP, HTTP: &HTTPCall{URL: "http://localhost:80:80/"}}
-		s.Notify = hooks(Notify{URL: "http://u:p@localhost:80:80/secret"})
-		if r := l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s, Next: []Time{l.now + second}}}}); r.Err != nil {
+		s.Tasks[0] = model.Task{Name: "t", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://localhost:80:80/"}}
+		s.Notify = hooks(model.Notify{URL: "http://u:p@localhost:80:80/secret"})
+		if r := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s, Next: []model.Time{l.now + second}}}}); r.Err != nil {
 			t.Errorf("%s: %v", strict, r.Err)
 			continue
 		}
-		l.took(l.report(l.gate(l.fired("j", on("n1"))), ReportEnded, AttemptFailed))
+		l.took(l.report(l.gate(l.fired("j", on("n1"))), ReportEnded, model.AttemptFailed))
 		if told := l.told(); len(told) != 1 || told[0].To != "http://localhost:80:80" {
 			t.Errorf("%s: told %+v", strict, told)
 		}

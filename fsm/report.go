@@ -31,12 +31,12 @@ const (
 // Report is a node's word on one attempt. It is sent again until the log shows
 // it, so that applying it twice must change nothing the second time.
 type Report struct {
-	AttemptRef `codec:"r"`
-	Kind       ReportKind `codec:"k" json:"kind"`
+	model.AttemptRef `codec:"r"`
+	Kind             ReportKind `codec:"k" json:"kind"`
 	// StartedAt and EndedAt are cluster time without its correction.
-	StartedAt Time `codec:"sa,omitempty" json:"started_at"`
-	EndedAt   Time `codec:"ea,omitempty" json:"ended_at"`
-	ExitResult
+	StartedAt model.Time `codec:"sa,omitempty" json:"started_at"`
+	EndedAt   model.Time `codec:"ea,omitempty" json:"ended_at"`
+	model.ExitResult
 	Error     string `codec:"e,omitempty" json:"error,omitempty"`
 	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
@@ -59,10 +59,10 @@ type Report struct {
 
 // ReportAttempts carries the reports of one incarnation of one node.
 type ReportAttempts struct {
-	At          Time     `codec:"at"`
-	Node        string   `codec:"n" json:"node"`
-	Incarnation uint64   `codec:"i" json:"incarnation"`
-	Reports     []Report `codec:"r" json:"reports"`
+	At          model.Time `codec:"at"`
+	Node        string     `codec:"n" json:"node"`
+	Incarnation uint64     `codec:"i" json:"incarnation"`
+	Reports     []Report   `codec:"r" json:"reports"`
 }
 
 func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
@@ -76,7 +76,7 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
 	if s == nil || s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation {
-		return ErrStale
+		return model.ErrStale
 	}
 	r = c.inClusterTime(r)
 	if r.EndedAt == 0 || (r.StartedAt == 0 && r.Kind != ReportKilled) {
@@ -97,13 +97,13 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 			keepEnd(c, &killed.Current, r)
 			s = &killed
 		}
-		return loseAttempt(c, s, AttemptKilled, r.Error, r.EndedAt)
+		return loseAttempt(c, s, model.AttemptKilled, r.Error, r.EndedAt)
 	case ReportNever:
 		return releaseAttempt(c, s, cmd.At)
 	case ReportSkipped, ReportMissed:
 		return reportUnstarted(c, s, r, cmd.At)
 	}
-	return fmt.Errorf("%w: report kind %q", ErrInvalid, r.Kind)
+	return fmt.Errorf("%w: report kind %q", model.ErrInvalid, r.Kind)
 }
 
 // inClusterTime adds the correction to the times of a report. Its node leaves it out: a report
@@ -118,9 +118,9 @@ func (c *change) inClusterTime(r *Report) *Report {
 	return &corrected
 }
 
-func reportStarted(c *change, old *Shard, r *Report) error {
-	if old.State != ShardArmed && old.State != ShardRetracting {
-		return ErrStale
+func reportStarted(c *change, old *model.Shard, r *Report) error {
+	if old.State != model.ShardArmed && old.State != model.ShardRetracting {
+		return model.ErrStale
 	}
 	markStarted(c, old, r.StartedAt)
 	return nil
@@ -128,20 +128,20 @@ func reportStarted(c *change, old *Shard, r *Report) error {
 
 // markStarted moves an armed or retracting shard to running, with all that
 // follows for its run. It returns the shard as it is then.
-func markStarted(c *change, old *Shard, at Time) *Shard {
+func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	s := *old
-	if s.State == ShardRetracting {
+	if s.State == model.ShardRetracting {
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
-	s.State, s.Why, s.Known, s.Maybe = ShardRunning, "", true, true
+	s.State, s.Why, s.Known, s.Maybe = model.ShardRunning, "", true, true
 	if c.Run(s.RunID).Cancelling {
-		s.Why = WhyCancel
+		s.Why = model.WhyCancel
 	}
 	s.Current.StartedAt = at
 	c.putShard(&s)
 	rt := *c.Task(s.RunID, s.Task)
-	if rt.State == TaskPending {
-		rt.State, rt.StartedAt = TaskRunning, at
+	if rt.State == model.TaskPending {
+		rt.State, rt.StartedAt = model.TaskRunning, at
 		c.putTask(&rt)
 	}
 	addNode(c, c.Run(s.RunID), s.Current.Node)
@@ -149,14 +149,14 @@ func markStarted(c *change, old *Shard, at Time) *Shard {
 	return c.Shard(s.RunID, s.Task, s.Index)
 }
 
-func reportEnded(c *change, old *Shard, r *Report, at Time) error {
+func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	if !old.State.Held() {
-		return ErrStale
+		return model.ErrStale
 	}
 	if c.supports(model.FeatureNodeFaults) && startAgain(c, old, r, noteFault(c, old, r, at), at) {
 		return nil
 	}
-	if old.State != ShardRunning {
+	if old.State != model.ShardRunning {
 		old = markStarted(c, old, r.StartedAt)
 	}
 	s := *old
@@ -169,23 +169,23 @@ func reportEnded(c *change, old *Shard, r *Report, at Time) error {
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
-	case r.Outcome == AttemptSucceeded:
+	case r.Outcome == model.AttemptSucceeded:
 		keepOutput(c, &s, r)
-		finishShard(c, &s, ShardSucceeded, "", r.EndedAt)
-	case r.Outcome == AttemptCancelled || run.Cancelling && !inTime:
-		finishShard(c, &s, ShardCancelled, "", r.EndedAt)
+		finishShard(c, &s, model.ShardSucceeded, "", r.EndedAt)
+	case r.Outcome == model.AttemptCancelled || run.Cancelling && !inTime:
+		finishShard(c, &s, model.ShardCancelled, "", r.EndedAt)
 	case !inTime && retry(c, &s, c.taskOf(run, s.Task), at):
 	default:
 		if c.supports(model.FeatureFullAttemptReports) { // a task may run because this one failed
 			keepOutput(c, &s, r)
 		}
-		finishShard(c, &s, ShardFailed, a.Failure(), r.EndedAt)
+		finishShard(c, &s, model.ShardFailed, a.Failure(), r.EndedAt)
 	}
 	return nil
 }
 
 // keepOutput keeps what later tasks read of the shard's last attempt.
-func keepOutput(c *change, s *Shard, r *Report) {
+func keepOutput(c *change, s *model.Shard, r *Report) {
 	rt := *c.Task(s.RunID, s.Task)
 	fullReports := c.supports(model.FeatureFullAttemptReports)
 	stale := (rt.Output != "" || rt.Unread != "") && fullReports // that of an attempt before
@@ -194,9 +194,9 @@ func keepOutput(c *change, s *Shard, r *Report) {
 	}
 	rt.Output = c.clip(r.Output, c.MaxOutput())
 	if fullReports {
-		rt.Unread = c.clip(r.Unread, MaxErrorText)
+		rt.Unread = c.clip(r.Unread, model.MaxErrorText)
 	}
-	if size := model.TotalBytes(r.Items); r.Listed && len(r.Items) <= MaxItems && size <= MaxItemBytes {
+	if size := model.TotalBytes(r.Items); r.Listed && len(r.Items) <= model.MaxItems && size <= model.MaxItemBytes {
 		rt.Items, rt.Listed = r.Items, true
 	}
 	c.putTask(&rt)
@@ -204,14 +204,14 @@ func keepOutput(c *change, s *Shard, r *Report) {
 
 // reportUnstarted takes the decision of the node that held the gate: the fire
 // is skipped or missed, and its run never was.
-func reportUnstarted(c *change, s *Shard, r *Report, at Time) error {
+func reportUnstarted(c *change, s *model.Shard, r *Report, at model.Time) error {
 	run := c.Run(s.RunID)
-	if (s.State != ShardArmed && s.State != ShardRetracting) || run.Opened || s.Maybe {
-		return ErrStale
+	if (s.State != model.ShardArmed && s.State != model.ShardRetracting) || run.Opened || s.Maybe {
+		return model.ErrStale
 	}
-	reason := ReasonOverlap
+	reason := model.ReasonOverlap
 	if r.Kind == ReportMissed {
-		reason = ReasonMissed
+		reason = model.ReasonMissed
 	}
 	if node := c.NodeName(s.Current.Node); r.NoRoom && !run.Cause.Is(model.CauseCapacity) {
 		noteWait(c, run.ID, &model.Cause{Kind: model.CauseCapacity, Node: node, Text: fmt.Sprintf("node %s had no room for weight %d", node, s.Weight)})
@@ -222,12 +222,12 @@ func reportUnstarted(c *change, s *Shard, r *Report, at Time) error {
 
 // skipRun ends a run that never started: its fire is skipped for that reason.
 // A manual run that waited for the fire need wait no longer.
-func skipRun(c *change, run *Run, reason string, at Time) {
+func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		cancelUnstarted(c, run, reason, at)
 		return
 	}
-	decideOutcome(c, run, OutcomeSkipped, reason, at)
+	decideOutcome(c, run, model.OutcomeSkipped, reason, at)
 	freeManual(c, run.JobKey(), run.ID, at)
 	dropRun(c, run, at)
 }
@@ -242,20 +242,20 @@ func (c *change) clip(s string, n int) string {
 
 // tail bounds the end of an output in the same way.
 func tail(b []byte) []byte {
-	if len(b) > MaxTail {
-		return bytes.Clone(b[len(b)-MaxTail:])
+	if len(b) > model.MaxTail {
+		return bytes.Clone(b[len(b)-model.MaxTail:])
 	}
 	return b
 }
 
 // boundResult returns what the state keeps of a result. Programs that know only older
 // formats keep nothing of the newer fields.
-func boundResult(c *change, r ExitResult) ExitResult {
-	r.Outcome, r.Signal = c.clip(r.Outcome, MaxErrorText), c.clip(r.Signal, MaxErrorText)
+func boundResult(c *change, r model.ExitResult) model.ExitResult {
+	r.Outcome, r.Signal = c.clip(r.Outcome, model.MaxErrorText), c.clip(r.Signal, model.MaxErrorText)
 	if !c.supports(model.FeatureFullAttemptReports) {
 		r.OutputError, r.Note = "", ""
 	}
-	r.OutputError, r.Note = c.clip(r.OutputError, MaxErrorText), c.clip(r.Note, MaxErrorText)
+	r.OutputError, r.Note = c.clip(r.OutputError, model.MaxErrorText), c.clip(r.Note, model.MaxErrorText)
 	return r
 }
 
@@ -263,13 +263,13 @@ func boundResult(c *change, r ExitResult) ExitResult {
 // know only older formats cut it to MaxTail.
 func (v *View) MaxOutput() int {
 	if v.supports(model.FeatureLongOutput) {
-		return MaxOutput
+		return model.MaxOutput
 	}
-	return MaxTail
+	return model.MaxTail
 }
 
 // keepEnd puts into an attempt what its node reports of its end.
-func keepEnd(c *change, a *Attempt, r *Report) {
+func keepEnd(c *change, a *model.Attempt, r *Report) {
 	a.ExitResult = boundResult(c, r.ExitResult)
-	a.Error, a.Tail, a.Truncated = c.clip(r.Error, MaxErrorText), tail(r.Tail), r.Truncated
+	a.Error, a.Tail, a.Truncated = c.clip(r.Error, model.MaxErrorText), tail(r.Tail), r.Truncated
 }

@@ -12,13 +12,13 @@ import (
 // RestoreBackup replaces the state of the cluster by that of the backup that is staged. It
 // must be an entry by itself.
 type RestoreBackup struct {
-	At     Time   `codec:"at"`
-	ID     string `codec:"id"`
-	Pieces int    `codec:"p"`
+	At     model.Time `codec:"at"`
+	ID     string     `codec:"id"`
+	Pieces int        `codec:"p"`
 	// Pin names the key that people's connections saw in the cluster of the backup, if the key
 	// file here opens it. It is empty otherwise.
 	Pin string `codec:"pin,omitempty"`
-	RestoreOptions
+	model.RestoreOptions
 }
 
 // restoreGap is how far the index goes beyond that of the backup. The cluster of the backup
@@ -28,12 +28,12 @@ const restoreGap = 1 << 30
 // restoreIn opens an entry that restores a backup.
 func restoreIn(entry []byte) (e opened, ok bool) {
 	e, err := openEntry(entry)
-	return e, err == nil && e.op == OpRestoreBackup && e.version <= commandVersion
+	return e, err == nil && e.op == model.OpRestoreBackup && e.version <= commandVersion
 }
 
 // refuseRestore answers the command where it is not an entry by itself.
 func refuseRestore(*change, *RestoreBackup) (any, error) {
-	return nil, fmt.Errorf("%w: a restore must be an entry of its own", ErrInvalid)
+	return nil, fmt.Errorf("%w: a restore must be an entry of its own", model.ErrInvalid)
 }
 
 // restoreBackup applies the entry. The old state stays readable until the new one is whole.
@@ -44,7 +44,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 	}
 	v := st.view()
 	var next *state
-	var result *RestoreResult
+	var result *model.RestoreResult
 	data, err := v.stagedBackup(cmd.ID, cmd.Pieces)
 	if err = cmp.Or(v.checkStamp(e.stamp), err); err == nil {
 		next, result, err = restoredState(v, st.base+entry, &cmd, e.actor, data)
@@ -66,7 +66,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 //
 // Rows that contradict each other, which no rota writes, must never come to the log: there
 // they would end every node. So this is where they are found.
-func (s *Store) TryRestore(at Time, opt RestoreOptions, r io.Reader) (result *RestoreResult, err error) {
+func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader) (result *model.RestoreResult, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			result, err = nil, fmt.Errorf("%w: what is in it does not fit together: %v", ErrBackupDamaged, p)
@@ -79,7 +79,7 @@ func (s *Store) TryRestore(at Time, opt RestoreOptions, r io.Reader) (result *Re
 
 // restoredState makes the state that a backup becomes in the cluster of v. It is a function of
 // its arguments alone, so that every node comes to the same. index is that of the entry.
-func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io.Reader) (*state, *RestoreResult, error) {
+func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*state, *model.RestoreResult, error) {
 	replaced, err := v.mayRestore(cmd.Force)
 	if err != nil {
 		return nil, nil, err
@@ -90,7 +90,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 		return nil, nil, err
 	}
 	if own := v.Settings().Format; b.Format > own {
-		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", ErrFormat, b.Format, own)
+		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Format, own)
 	}
 	s.next.finishLoading()
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
@@ -108,7 +108,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *Actor, r io
 // jobs there are.
 func (v *View) mayRestore(force bool) (jobs int, err error) {
 	var names []string
-	for j := range v.Jobs(JobKey{}) {
+	for j := range v.Jobs(model.JobKey{}) {
 		if jobs++; len(names) < 5 {
 			names = append(names, j.Key().String())
 		}
@@ -119,14 +119,14 @@ func (v *View) mayRestore(force bool) (jobs int, err error) {
 	if jobs > 0 && !force {
 		return jobs, fmt.Errorf("%w: the cluster has %d jobs, which a restore would replace with all their runs and their history (%s): if that is meant, "+
 			"take every node out of use first (rota node drain NAME --force --wait), then restore with --force",
-			ErrConflict, jobs, strings.Join(names, ", "))
+			model.ErrConflict, jobs, strings.Join(names, ", "))
 	}
 	// What runs would be killed, but only once its node has applied the restore: until then a
 	// restored job could start elsewhere beside it.
 	for s := range v.Held() {
 		return jobs, fmt.Errorf("%w: nodes hold work of this cluster, such as run %s of job %s: "+
 			"take every node out of use first (rota node drain NAME --force --wait), and make them ready again after the restore",
-			ErrConflict, s.RunID, s.JobKey())
+			model.ErrConflict, s.RunID, s.JobKey())
 	}
 	return jobs, nil
 }

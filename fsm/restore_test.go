@@ -10,24 +10,26 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // restore stages a backup in pieces and restores it.
-func (l *lab) restore(data []byte, opt RestoreOptions) (*RestoreResult, error) {
+func (l *lab) restore(data []byte, opt model.RestoreOptions) (*model.RestoreResult, error) {
 	l.t.Helper()
 	tried, tryErr := l.store.TryRestore(l.now, opt, bytes.NewReader(data))
 	pieces := 0
 	for piece := range slices.Chunk(data, 1000) {
-		l.must(OpStageBackup, StageBackup{ID: "r", Piece: pieces, Data: piece})
+		l.must(model.OpStageBackup, StageBackup{ID: "r", Piece: pieces, Data: piece})
 		pieces++
 	}
 	cmd := RestoreBackup{At: l.now, ID: "r", Pieces: pieces, RestoreOptions: opt}
 	if tryErr == nil {
 		cmd.Pin = tried.Backup.Pin
 	}
-	r := l.apply(OpRestoreBackup, cmd)
-	result, _ := r.Value.(*RestoreResult)
-	if diff := cmp.Diff(tried, result, cmpopts.IgnoreFields(RestoreResult{}, "Tokens", "RestoredTokens")); diff != "" || fmt.Sprint(tryErr) != fmt.Sprint(r.Err) {
+	r := l.apply(model.OpRestoreBackup, cmd)
+	result, _ := r.Value.(*model.RestoreResult)
+	if diff := cmp.Diff(tried, result, cmpopts.IgnoreFields(model.RestoreResult{}, "Tokens", "RestoredTokens")); diff != "" || fmt.Sprint(tryErr) != fmt.Sprint(r.Err) {
 		l.t.Errorf("trying says %v, restoring %v:\n%s", tryErr, r.Err, diff)
 	}
 	if len(l.faults) > 0 {
@@ -37,7 +39,7 @@ func (l *lab) restore(data []byte, opt RestoreOptions) (*RestoreResult, error) {
 	return result, r.Err
 }
 
-func (l *lab) mustRestore(data []byte, opt RestoreOptions) *RestoreResult {
+func (l *lab) mustRestore(data []byte, opt model.RestoreOptions) *model.RestoreResult {
 	l.t.Helper()
 	r, err := l.restore(data, opt)
 	if err != nil {
@@ -50,14 +52,14 @@ func (l *lab) mustRestore(data []byte, opt RestoreOptions) *RestoreResult {
 func founded(t testing.TB) *lab {
 	l := newLab(t)
 	l.now += 3600 * second
-	l.must(OpRegisterNode, RegisterNode{At: l.now, Node: Node{ID: "new-identity", Name: "n1", Incarnation: 7, Capacity: 100}})
+	l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "new-identity", Name: "n1", Incarnation: 7, Capacity: 100}})
 	return l
 }
 
 // TestRestoreOldFormats: what every released program has written comes back, on all
 // nodes alike.
 func TestRestoreOldFormats(t *testing.T) {
-	for format := 1; format < Format; format++ {
+	for format := 1; format < model.Format; format++ {
 		t.Run(fmt.Sprintf("format %d", format), func(t *testing.T) {
 			_, _, entries := readOldLog(t, format)
 			old := emptyLab(t)
@@ -65,11 +67,11 @@ func TestRestoreOldFormats(t *testing.T) {
 				old.store.Apply(e)
 			}
 			data := old.backedUp()
-			for _, opt := range []RestoreOptions{{}, {CatchUp: true}, {NoHistory: true}, {NoHistory: true, CatchUp: true}} {
+			for _, opt := range []model.RestoreOptions{{}, {CatchUp: true}, {NoHistory: true}, {NoHistory: true, CatchUp: true}} {
 				l := founded(t)
 				r := l.mustRestore(data, opt)
 				v := l.view()
-				if r.Jobs == 0 || r.Jobs != count(v.Jobs(JobKey{})) || (r.Runs > 0) == opt.NoHistory || v.Settings().Format != Format {
+				if r.Jobs == 0 || r.Jobs != count(v.Jobs(model.JobKey{})) || (r.Runs > 0) == opt.NoHistory || v.Settings().Format != model.Format {
 					t.Errorf("%+v: restored %+v, the log format is %d", opt, r, v.Settings().Format)
 				}
 			}
@@ -87,14 +89,14 @@ func TestRestoreRandomStates(t *testing.T) {
 		if i%150 != 149 {
 			continue
 		}
-		for _, opt := range []RestoreOptions{{}, {CatchUp: true}, {NoHistory: true}} {
+		for _, opt := range []model.RestoreOptions{{}, {CatchUp: true}, {NoHistory: true}} {
 			l := founded(t)
 			l.mustRestore(a.backedUp(), opt)
 			v := l.view()
 			if n := count(v.AllActiveRuns()) + count(v.Held()) + count(v.Pending()) + count(v.DueNotifications()); n > 0 {
 				t.Errorf("step %d, %+v: %d runs, attempts or notifications are under way", i, opt, n)
 			}
-			for f := range scan[Fire](v, tableFires, indexID, nil) {
+			for f := range scan[model.Fire](v, tableFires, indexID, nil) {
 				if f.Outcome == "" {
 					t.Errorf("step %d, %+v: fire %s of %s has no outcome", i, opt, f.ScheduledAt, f.Job)
 				}
@@ -114,14 +116,14 @@ func lived(t testing.TB) *lab {
 	l.node("n1", 1)
 	l.node("n2", 1)
 	l.node("idle", 1)
-	l.must(OpPutSettings, PutSettings{At: l.now, By: "ann", Settings: ClusterSettings{RemoveDeadAfter: DefaultRemoveDeadAfter * 2}})
+	l.must(model.OpPutSettings, PutSettings{At: l.now, By: "ann", Settings: model.ClusterSettings{RemoveDeadAfter: model.DefaultRemoveDeadAfter * 2}})
 	for _, name := range []string{"done", "running", "ahead"} {
 		l.put(telling(spec(name, 1)))
 	}
 	l.pause("done", false)
 	done, running := l.fired("done", on("n1")), l.fired("running", on("n2"))
 	l.now += 10 * second // both are due now; what follows is not
-	l.took(l.report(l.gate(done), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(done), ReportEnded, model.AttemptSucceeded))
 	l.took(l.report(l.gate(running), ReportStarted, ""))
 	for range 2 {
 		l.fired("ahead", on("n1"))
@@ -136,12 +138,12 @@ func TestRestoreKeepsAndEnds(t *testing.T) {
 	before := old.view()
 	l := founded(t)
 	own := *l.view().Settings()
-	r := l.mustRestore(old.backedUp(), RestoreOptions{})
+	r := l.mustRestore(old.backedUp(), model.RestoreOptions{})
 	v := l.view()
 	if r.Jobs != 3 || r.Ended != 2 || r.Dropped == 0 {
 		t.Errorf("result %+v", r)
 	}
-	for job := range before.Jobs(JobKey{}) {
+	for job := range before.Jobs(model.JobKey{}) {
 		want := *job
 		want.RestoredAt = l.now
 		if diff := cmp.Diff(&want, v.Job(job.Key())); diff != "" {
@@ -157,30 +159,30 @@ func TestRestoreKeepsAndEnds(t *testing.T) {
 		}
 	}
 	for run := range v.Runs(key("running")) {
-		if run.State != RunCancelled || !strings.Contains(run.Reason, "backup of 1970-01-01T") || run.EndedAt != l.now {
+		if run.State != model.RunCancelled || !strings.Contains(run.Reason, "backup of 1970-01-01T") || run.EndedAt != l.now {
 			t.Errorf("the run that was active: %+v", run)
 		}
 	}
 	for f := range v.Fires(key("ahead")) {
 		// The first was due when the backup was made, so it may have started.
 		want := map[bool]string{true: "ran", false: "skipped"}[f.ScheduledAt <= r.CreatedAt]
-		if f.Outcome != want || f.Reason != ReasonRestored {
+		if f.Outcome != want || f.Reason != model.ReasonRestored {
 			t.Errorf("fire %s: %s, %s; want %s", f.ScheduledAt, f.Outcome, f.Reason, want)
 		}
 	}
 	for n := range v.Notifications(0) {
-		if n.Status != NotificationDropped || !strings.Contains(n.LastError, "backup") {
+		if n.Status != model.NotificationDropped || !strings.Contains(n.LastError, "backup") {
 			t.Errorf("notification %+v", n)
 		}
 	}
-	if s := v.Settings(); s.SetBy != "ann" || s.Format != own.Format || s.ClusterSettings.RemoveDeadAfter != 2*DefaultRemoveDeadAfter {
+	if s := v.Settings(); s.SetBy != "ann" || s.Format != own.Format || s.ClusterSettings.RemoveDeadAfter != 2*model.DefaultRemoveDeadAfter {
 		t.Errorf("settings %+v", s)
 	}
-	names := map[string]NodeStatus{}
+	names := map[string]model.NodeStatus{}
 	for n := range v.Nodes() {
 		names[n.Name] = n.Status
 	}
-	if diff := cmp.Diff(map[string]NodeStatus{"n1": NodeReady, "n1.n1": NodeLeft, "n2.n2": NodeLeft}, names); diff != "" {
+	if diff := cmp.Diff(map[string]model.NodeStatus{"n1": model.NodeReady, "n1.n1": model.NodeLeft, "n2.n2": model.NodeLeft}, names); diff != "" {
 		t.Errorf("nodes:\n%s", diff)
 	}
 }
@@ -188,12 +190,12 @@ func TestRestoreKeepsAndEnds(t *testing.T) {
 // TestRetryRestored: what a restore has cancelled can be retried.
 func TestRetryRestored(t *testing.T) {
 	l := founded(t)
-	l.mustRestore(lived(t).backedUp(), RestoreOptions{})
+	l.mustRestore(lived(t).backedUp(), model.RestoreOptions{})
 	for run := range l.view().Runs(key("running")) {
-		l.must(OpRetryRun, RetryRun{l.now, run.ID, 1})
-		l.took(l.one(OpArmShards, ArmShards{At: l.now, Placements: []Placement{{AttemptRef: l.gate(run).Ref(), Node: "new-identity", Incarnation: 7}}}))
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
-		if state := l.view().Run(run.ID).State; state != RunSucceeded {
+		l.must(model.OpRetryRun, RetryRun{l.now, run.ID, 1})
+		l.took(l.one(model.OpArmShards, ArmShards{At: l.now, Placements: []Placement{{AttemptRef: l.gate(run).Ref(), Node: "new-identity", Incarnation: 7}}}))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
+		if state := l.view().Run(run.ID).State; state != model.RunSucceeded {
 			t.Errorf("run %s is %s", run.ID, state)
 		}
 	}
@@ -203,9 +205,9 @@ func TestRetryRestored(t *testing.T) {
 // TestRestoredSettings: whatever the row of the cluster has beside what operators set, now
 // or later, is the new cluster's own.
 func TestRestoredSettings(t *testing.T) {
-	own, backup := filled(new(Settings)).(*Settings), &Settings{Format: 1, SetBy: "ann", SetAt: 5}
+	own, backup := filled(new(model.Settings)).(*model.Settings), &model.Settings{Format: 1, SetBy: "ann", SetAt: 5}
 	got := restoredSettings(own, backup, 7, 9)
-	if diff := cmp.Diff(own, got, cmpopts.IgnoreFields(Settings{}, "ClusterSettings", "SetBy", "SetAt", "ModifyIndex", "Clock")); diff != "" {
+	if diff := cmp.Diff(own, got, cmpopts.IgnoreFields(model.Settings{}, "ClusterSettings", "SetBy", "SetAt", "ModifyIndex", "Clock")); diff != "" {
 		t.Errorf("(-own +restored):\n%s", diff)
 	}
 	if diff := cmp.Diff(backup.ClusterSettings, got.ClusterSettings); diff != "" || got.SetBy != "ann" || got.SetAt != 5 || got.ModifyIndex != 9 {
@@ -220,13 +222,13 @@ func TestRestoredSettings(t *testing.T) {
 // result counts those that work, as one may have been revoked since the backup.
 func TestRestoreTokens(t *testing.T) {
 	old := newLab(t)
-	old.must(OpKeepPublicKey, KeepPublicKey{Pin: "old", Sealed: []byte("sealed")})
+	old.must(model.OpKeepPublicKey, KeepPublicKey{Pin: "old", Sealed: []byte("sealed")})
 	for _, name := range []string{"ci", "gone"} {
-		old.must(OpPutToken, PutToken{old.now, newToken(name, RoleViewer)})
+		old.must(model.OpPutToken, PutToken{old.now, newToken(name, model.RoleViewer)})
 	}
-	old.must(OpDeleteToken, DeleteToken{At: old.now, By: "ann", Name: "gone"})
+	old.must(model.OpDeleteToken, DeleteToken{At: old.now, By: "ann", Name: "gone"})
 	backup := old.backedUp()
-	old.must(OpDeleteToken, DeleteToken{At: old.now, By: "ann", Name: "ci"})
+	old.must(model.OpDeleteToken, DeleteToken{At: old.now, By: "ann", Name: "ci"})
 	for name, tt := range map[string]struct {
 		own     []string
 		revoked bool
@@ -240,16 +242,16 @@ func TestRestoreTokens(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := founded(t)
-			l.must(OpKeepPublicKey, KeepPublicKey{Pin: "new", Sealed: []byte("own")})
+			l.must(model.OpKeepPublicKey, KeepPublicKey{Pin: "new", Sealed: []byte("own")})
 			for _, token := range tt.own {
-				row := newToken(token, RoleAdmin)
+				row := newToken(token, model.RoleAdmin)
 				row.ID = "here-" + token
-				l.must(OpPutToken, PutToken{l.now, row})
+				l.must(model.OpPutToken, PutToken{l.now, row})
 				if tt.revoked {
-					l.must(OpDeleteToken, DeleteToken{At: l.now, Name: token})
+					l.must(model.OpDeleteToken, DeleteToken{At: l.now, Name: token})
 				}
 			}
-			r := l.mustRestore(backup, RestoreOptions{})
+			r := l.mustRestore(backup, model.RestoreOptions{})
 			v := l.view()
 			if s := v.Settings(); s.Pin != tt.pin || r.Tokens != tt.dropped || r.RestoredTokens != 1-tt.dropped || (v.Token("id-ci") == nil) != (tt.dropped > 0) {
 				t.Errorf("the cluster shows key %s, %d tokens dropped, %d restored, token %+v", s.Pin, r.Tokens, r.RestoredTokens, v.Token("id-ci"))
@@ -263,7 +265,7 @@ func TestRestoreCatchUp(t *testing.T) {
 	old := lived(t)
 	for _, noHistory := range []bool{false, true} {
 		l := founded(t)
-		r := l.mustRestore(old.backedUp(), RestoreOptions{CatchUp: true, NoHistory: noHistory})
+		r := l.mustRestore(old.backedUp(), model.RestoreOptions{CatchUp: true, NoHistory: noHistory})
 		cur := l.view().cursor(key("ahead"), 0)
 		if cur.Next <= r.CreatedAt || cur.Next > r.CreatedAt+10*second || cur.Decided >= cur.Next {
 			t.Errorf("backup of %s, cursor %+v", r.CreatedAt, cur)
@@ -283,7 +285,7 @@ func TestRestoreAtOnce(t *testing.T) {
 	old := lived(t)
 	l := founded(t)
 	l.now = old.now + 1
-	l.mustRestore(old.backedUp(), RestoreOptions{})
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
 	if cur := l.view().cursor(key("ahead"), 0); cur.Next <= l.now || cur.Next > l.now+10*second || l.view().Fire(key("ahead"), cur.Next) != nil {
 		t.Errorf("at %s the cursor is %+v", l.now, cur)
 	}
@@ -293,31 +295,31 @@ func TestRestoreBackupRefuses(t *testing.T) {
 	data := lived(t).backedUp()
 	l := founded(t)
 	l.put(spec("precious", 1))
-	_, err := l.restore(data, RestoreOptions{})
-	if !errors.Is(err, ErrConflict) || !strings.Contains(err.Error(), "1 jobs") || !strings.Contains(err.Error(), "precious") ||
+	_, err := l.restore(data, model.RestoreOptions{})
+	if !errors.Is(err, model.ErrConflict) || !strings.Contains(err.Error(), "1 jobs") || !strings.Contains(err.Error(), "precious") ||
 		!strings.Contains(err.Error(), "--force") || !strings.Contains(err.Error(), "rota node drain") {
 		t.Errorf("a cluster with jobs: %v", err)
 	}
 	gate := l.gate(l.fired("precious", &Placement{Node: "new-identity", Incarnation: 7}))
-	if _, err = l.restore(data, RestoreOptions{Force: true}); !errors.Is(err, ErrConflict) || !strings.Contains(err.Error(), "drain") {
+	if _, err = l.restore(data, model.RestoreOptions{Force: true}); !errors.Is(err, model.ErrConflict) || !strings.Contains(err.Error(), "drain") {
 		t.Errorf("a cluster at work: %v", err)
 	}
-	l.took(l.report(gate, ReportEnded, AttemptSucceeded))
-	if _, err = l.restore(data[:len(data)-1], RestoreOptions{Force: true}); !errors.Is(err, ErrBackupCut) {
+	l.took(l.report(gate, ReportEnded, model.AttemptSucceeded))
+	if _, err = l.restore(data[:len(data)-1], model.RestoreOptions{Force: true}); !errors.Is(err, ErrBackupCut) {
 		t.Errorf("half a backup: %v", err)
 	}
 	if l.view().Job(key("precious")) == nil {
 		t.Fatal("a restore that was refused has changed something")
 	}
-	if r := l.mustRestore(data, RestoreOptions{Force: true}); r.Replaced != 1 || l.view().Job(key("precious")) != nil {
+	if r := l.mustRestore(data, model.RestoreOptions{Force: true}); r.Replaced != 1 || l.view().Job(key("precious")) != nil {
 		t.Errorf("forced: %+v", r)
 	}
 	for _, missing := range []RestoreBackup{{ID: "r"}, {ID: "r", Pieces: 3}, {ID: "other", Pieces: 1}} {
-		if r := l.apply(OpRestoreBackup, missing); !errors.Is(r.Err, ErrStale) {
+		if r := l.apply(model.OpRestoreBackup, missing); !errors.Is(r.Err, model.ErrStale) {
 			t.Errorf("%+v: %v", missing, r.Err)
 		}
 	}
-	if answers := l.entry(Encode(OpBatch, Batch{[][]byte{Encode(OpRestoreBackup, RestoreBackup{})}})).(BatchResult); !errors.Is(answers[0].Err, ErrInvalid) {
+	if answers := l.entry(Encode(model.OpBatch, Batch{[][]byte{Encode(model.OpRestoreBackup, RestoreBackup{})}})).(BatchResult); !errors.Is(answers[0].Err, model.ErrInvalid) {
 		t.Errorf("among others: %v", answers[0].Err)
 	}
 }
@@ -325,13 +327,13 @@ func TestRestoreBackupRefuses(t *testing.T) {
 func TestStageBackup(t *testing.T) {
 	l := newLab(t)
 	piece := func(id string, n int, data string) error {
-		return l.apply(OpStageBackup, StageBackup{ID: id, Piece: n, Data: []byte(data)}).Err
+		return l.apply(model.OpStageBackup, StageBackup{ID: id, Piece: n, Data: []byte(data)}).Err
 	}
 	l.took(piece("a", 0, "x"))
 	l.took(piece("a", 1, "y"))
 	l.took(piece("a", 1, "y")) // sent again
 	for _, err := range []error{piece("a", 1, "z"), piece("a", 3, "z"), piece("b", 2, "z")} {
-		if !errors.Is(err, ErrStale) {
+		if !errors.Is(err, model.ErrStale) {
 			t.Errorf("a piece that does not follow: %v", err)
 		}
 	}
@@ -351,7 +353,7 @@ func TestIndexesAfterRestore(t *testing.T) {
 	old := busy(t)
 	l := founded(t)
 	replaced, entry := l.store.Replaced(), l.index
-	l.mustRestore(old.backedUp(), RestoreOptions{})
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
 	select {
 	case <-replaced:
 	default:

@@ -16,32 +16,32 @@ type restoration struct {
 	own     *View
 	cmd     *RestoreBackup
 	next    *state
-	result  RestoreResult
+	result  model.RestoreResult
 
-	settings *Settings
-	nodes    []*Node
+	settings *model.Settings
+	nodes    []*model.Node
 	// named are the nodes that attempts name, undecided the fires without an outcome.
 	named     map[string]bool
-	undecided []*Fire
-	tokens    []*Token
-	audit     []*AuditRow
-	secrets   []*StoredSecret
+	undecided []*model.Fire
+	tokens    []*model.Token
+	audit     []*model.AuditRow
+	secrets   []*model.StoredSecret
 }
 
 // take puts a row of the backup into the new state, or keeps it for finish.
 func (s *restoration) take(table table, obj any) error {
 	switch row := obj.(type) {
-	case *Settings:
+	case *model.Settings:
 		s.settings = row
-	case *Node:
+	case *model.Node:
 		s.nodes = append(s.nodes, row)
-	case *Token:
+	case *model.Token:
 		s.tokens = append(s.tokens, row)
 	case *auditPage:
 		s.audit = append(s.audit, row.Rows...)
-	case *StoredSecret:
+	case *model.StoredSecret:
 		s.secrets = append(s.secrets, row)
-	case *ScaleEvent, *model.Quarantine, *StagedPiece:
+	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
 		// They are about the machines of the other cluster, and about its restores.
 	default:
 		if s.adapt(obj); !s.cmd.NoHistory || !isHistory(table) {
@@ -54,28 +54,28 @@ func (s *restoration) take(table table, obj any) error {
 // adapt changes what a row of the backup cannot keep, and notes what finish needs of it.
 func (s *restoration) adapt(obj any) {
 	switch row := obj.(type) {
-	case *Job:
+	case *model.Job:
 		s.result.Jobs++
 		if !s.cmd.CatchUp {
 			row.RestoredAt = s.cmd.At
 		}
-	case *Fire:
+	case *model.Fire:
 		if row.Outcome == "" {
 			s.undecided = append(s.undecided, row)
 		}
-	case *Shard:
+	case *model.Shard:
 		s.note(row)
-	case *JobStats:
+	case *model.JobStats:
 		if s.cmd.NoHistory {
 			row.Runs, row.Fires, row.Bytes, row.Backfills, row.Sums = 0, 0, 0, 0, nil
 		}
 	case *model.Backfill:
 		if row.Queued { // it may have run since
-			row.Queued, row.Result = false, RunCancelled
+			row.Queued, row.Result = false, model.RunCancelled
 		}
 	case *model.Watch: // events since the backup may have had their runs
 		row.Epoch, row.Since, row.Marks = row.Epoch+1, s.cmd.At, nil
-	case *Pool:
+	case *model.Pool:
 		if s.cmd.NoHistory {
 			row.Used = 0
 		}
@@ -96,7 +96,7 @@ func isHistory(table table) bool {
 }
 
 // note remembers the nodes that a shard names.
-func (s *restoration) note(row *Shard) {
+func (s *restoration) note(row *model.Shard) {
 	if s.cmd.NoHistory {
 		return
 	}
@@ -157,7 +157,7 @@ func (s *restoration) goBack() {
 // restoredSettings is the row of a cluster after a restore. Everything that makes the
 // cluster what it is, its identity and its log format among it, stays its own, whatever
 // the backup says: only what operators set comes from there.
-func restoredSettings(own, backup *Settings, at Time, index uint64) *Settings {
+func restoredSettings(own, backup *model.Settings, at model.Time, index uint64) *model.Settings {
 	s := *own
 	if backup != nil {
 		s.ClusterSettings, s.SetBy, s.SetAt = backup.ClusterSettings, backup.SetBy, backup.SetAt
@@ -172,7 +172,7 @@ func restoredSettings(own, backup *Settings, at Time, index uint64) *Settings {
 
 // restoredClock keeps what this cluster adds to its time. What was decided by an earlier clock is
 // known of the backup's jobs alone, and no due time of theirs was passed over here.
-func restoredClock(own, backup Clock, at Time, index uint64) *Clock {
+func restoredClock(own, backup model.Clock, at model.Time, index uint64) *model.Clock {
 	own.From, own.To, own.Index = at, at, index
 	own.SetBy, own.Skip, own.Eras = "", false, backup.Eras
 	return &own
@@ -185,7 +185,7 @@ func (s *restoration) restoreNodes() {
 		member := *n
 		s.putNode(&member)
 	}
-	for e := range scan[ScaleEvent](s.own, tableScaling, indexID, nil) {
+	for e := range scan[model.ScaleEvent](s.own, tableScaling, indexID, nil) {
 		s.put(tableScaling, e)
 	}
 	for _, n := range s.nodes {
@@ -196,7 +196,7 @@ func (s *restoration) restoreNodes() {
 			retireNode(s.change, n, s.cmd.At)
 			continue
 		}
-		n.Status, n.StatusSetAt = NodeLeft, cmp.Or(n.StatusSetAt, s.cmd.At)
+		n.Status, n.StatusSetAt = model.NodeLeft, cmp.Or(n.StatusSetAt, s.cmd.At)
 		s.putNode(n)
 	}
 }
@@ -204,7 +204,7 @@ func (s *restoration) restoreNodes() {
 // restoreTokens keeps the tokens of this cluster as they are, so that none comes back that was
 // revoked since the backup, and adds those that only the backup knows. A token names the key that
 // the nodes show: in a cluster that has no tokens yet, that of the backup takes the place of its own.
-func (s *restoration) restoreTokens(settings *Settings) {
+func (s *restoration) restoreTokens(settings *model.Settings) {
 	n, live := 0, false
 	for t := range s.own.Tokens() {
 		own := *t
@@ -219,9 +219,9 @@ func (s *restoration) restoreTokens(settings *Settings) {
 	for _, t := range s.tokens {
 		switch {
 		case s.token(t.ID) != nil:
-		case t.Live(s.cmd.At) && (backup.Pin != settings.Pin || n >= MaxTokens || s.liveToken(t.Name, s.cmd.At) != nil):
+		case t.Live(s.cmd.At) && (backup.Pin != settings.Pin || n >= model.MaxTokens || s.liveToken(t.Name, s.cmd.At) != nil):
 			s.result.Tokens++
-		case n < MaxTokens:
+		case n < model.MaxTokens:
 			s.put(tableTokens, t)
 			n++
 			if t.Live(s.cmd.At) {
@@ -255,7 +255,7 @@ func (s *restoration) restoreAudit() {
 		s.addAudit(&next)
 	}
 	if s.actor != nil {
-		s.addAudit(&AuditRow{Index: s.index, Actor: *s.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
+		s.addAudit(&model.AuditRow{Index: s.index, Actor: *s.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
 	}
 }
 
@@ -273,17 +273,17 @@ func (s *restoration) settleFires() {
 			continue // without history
 		}
 		if s.mayHaveStarted(run) {
-			decideOutcome(s.change, run, OutcomeRan, ReasonRestored, s.cmd.At)
+			decideOutcome(s.change, run, model.OutcomeRan, model.ReasonRestored, s.cmd.At)
 			continue
 		}
-		decideOutcome(s.change, run, OutcomeSkipped, ReasonRestored, s.cmd.At)
+		decideOutcome(s.change, run, model.OutcomeSkipped, model.ReasonRestored, s.cmd.At)
 		s.deleteRun(run.ID)
 	}
 }
 
 // decideAgain forgets a fire and its run, and has the schedule come to it once more. It
 // reports whether there still is that schedule.
-func (s *restoration) decideAgain(f *Fire) bool {
+func (s *restoration) decideAgain(f *model.Fire) bool {
 	cur := s.cursor(f.JobKey(), f.Schedule)
 	if cur == nil || cur.Version != f.Version {
 		return false
@@ -303,7 +303,7 @@ func (s *restoration) decideAgain(f *Fire) bool {
 
 // mayHaveStarted reports whether something of a run may have started by the time of the
 // backup.
-func (s *restoration) mayHaveStarted(r *Run) bool {
+func (s *restoration) mayHaveStarted(r *model.Run) bool {
 	gate := s.Shard(r.ID, r.Gate, 0)
 	return r.Opened || gate != nil && (gate.Known || gate.Maybe || gate.State.Held() && r.NotBefore <= s.result.CreatedAt)
 }
@@ -315,7 +315,7 @@ func (s *restoration) endRuns() {
 		s.endRun(r, why)
 		s.result.Ended++
 	}
-	for j := range s.Jobs(JobKey{}) {
+	for j := range s.Jobs(model.JobKey{}) {
 		if j.Deleting {
 			removeJob(s.change, j)
 			s.result.Jobs--
@@ -325,9 +325,9 @@ func (s *restoration) endRuns() {
 
 // endRun cancels a run and what is left of it. Nothing follows from that, neither a
 // notification nor another run, as would from the end of a run that the cluster has seen.
-func (s *restoration) endRun(old *Run, why string) {
+func (s *restoration) endRun(old *model.Run, why string) {
 	r := *old
-	r.State, r.Reason, r.EndedAt = RunCancelled, why, s.cmd.At
+	r.State, r.Reason, r.EndedAt = model.RunCancelled, why, s.cmd.At
 	r.Cancelling, r.Condition, r.WaitsFor = true, nil, nil
 	for t := range s.Tasks(r.ID) {
 		if t.State.Ended() {
@@ -336,8 +336,8 @@ func (s *restoration) endRun(old *Run, why string) {
 		for shard := range s.ShardsOfTask(r.ID, t.Name) {
 			if shard.State.Held() {
 				lost := *shard
-				lost.State, lost.Why, lost.Reason = ShardCancelled, "", why
-				lost.Current.Outcome, lost.Current.EndedAt = AttemptLost, s.cmd.At
+				lost.State, lost.Why, lost.Reason = model.ShardCancelled, "", why
+				lost.Current.Outcome, lost.Current.EndedAt = model.AttemptLost, s.cmd.At
 				s.putShard(&lost)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 // retry puts a failed shard back for another try, if its task allows one, and
 // reports whether it did. The instant is decided here, so that it survives the
 // leader; the jitter is a hash, so that every replica comes to the same one.
-func retry(c *change, old *Shard, task *Task, at Time) bool {
+func retry(c *change, old *model.Shard, task *model.Task, at model.Time) bool {
 	if task == nil || old.Tries+1 >= task.Retry.Attempts {
 		return false
 	}
@@ -21,21 +21,21 @@ func retry(c *change, old *Shard, task *Task, at Time) bool {
 	s.NotBefore = at.Add(retryDelay(task.Retry, s.Tries, jitterOf(&s)))
 	s.Line = model.PlaceInLine(s.NotBefore, c.Spec(c.Run(s.RunID)).Rank())
 	endAttempt(&s)
-	s.State, s.Why = ShardPending, ""
+	s.State, s.Why = model.ShardPending, ""
 	requeue(c, &s)
-	notifyAttempt(c, EventRetry, &s, s.LastAttempt(), s.Reason, at)
+	notifyAttempt(c, model.EventRetry, &s, s.LastAttempt(), s.Reason, at)
 	return true
 }
 
 // retryDelay is the pause before the n-th retry: backoff, doubled with each, at most
 // max_backoff, less up to a quarter by jitter (0 to 255).
-func retryDelay(r Retry, n int, jitter byte) Duration {
+func retryDelay(r model.Retry, n int, jitter byte) model.Duration {
 	d, limit := r.Backoff, r.MaxBackoff
 	if d == 0 {
-		d = DefaultBackoff
+		d = model.DefaultBackoff
 	}
 	if limit == 0 {
-		limit = max(DefaultMaxBackoff, d)
+		limit = max(model.DefaultMaxBackoff, d)
 	}
 	for range n - 1 {
 		if d >= limit {
@@ -44,10 +44,10 @@ func retryDelay(r Retry, n int, jitter byte) Duration {
 		d *= 2
 	}
 	d = min(d, limit)
-	return d - d/4*Duration(jitter)/255
+	return d - d/4*model.Duration(jitter)/255
 }
 
-func jitterOf(s *Shard) byte {
+func jitterOf(s *model.Shard) byte {
 	h := fnv.New32a()
 	h.Write(shardKey(s.RunID, s.Task, s.Index))
 	var n [8]byte
@@ -59,8 +59,8 @@ func jitterOf(s *Shard) byte {
 // RetryRun takes an ended run up again: what did not succeed of it, and what
 // hangs on that.
 type RetryRun struct {
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 	// Number is how many retries of the run there are then. One that there has
 	// been already changes nothing.
 	Number int `codec:"n"`
@@ -69,7 +69,7 @@ type RetryRun struct {
 func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, ErrNotFound)
+		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if cmd.Number <= run.Retries {
 		return run, nil
@@ -93,10 +93,10 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 }
 
 // readmit puts a run that is retried before those that clearWay has found, and releases its tasks once it may.
-func readmit(c *change, r *Run, armed []*Shard, behind []*Run, at Time) {
+func readmit(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run, at model.Time) {
 	for _, gate := range armed {
 		r.WaitsFor = append(r.WaitsFor, gate.RunID)
-		retract(c, gate, WhyManual)
+		retract(c, gate, model.WhyManual)
 	}
 	for _, other := range behind {
 		addCondition(c, other, r.ID)
@@ -107,19 +107,19 @@ func readmit(c *change, r *Run, armed []*Shard, behind []*Run, at Time) {
 	}
 }
 
-func mayRetry(c *change, run *Run, at Time) error {
+func mayRetry(c *change, run *model.Run, at model.Time) error {
 	job := c.Job(run.JobKey())
 	switch {
 	case job.Deleting:
-		return fmt.Errorf("job %s: %w", run.JobKey(), ErrDeleting)
+		return fmt.Errorf("job %s: %w", run.JobKey(), model.ErrDeleting)
 	case !run.State.Ended():
-		return fmt.Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", ErrConflict, run.ID, run.State)
-	case run.State == RunSucceeded:
-		return fmt.Errorf("%w: run %s has succeeded: there is nothing to retry", ErrConflict, run.ID)
+		return fmt.Errorf("%w: run %s is %s: it can be retried once it has ended, and the failed shards of one task (--task) at any time", model.ErrConflict, run.ID, run.State)
+	case run.State == model.RunSucceeded:
+		return fmt.Errorf("%w: run %s has succeeded: there is nothing to retry", model.ErrConflict, run.ID)
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
-		return fmt.Errorf("%w: run %s was ended before it was due: it can be retried from %s on; a new run starts at once", ErrConflict, run.ID, run.NotBefore)
+		return fmt.Errorf("%w: run %s was ended before it was due: it can be retried from %s on; a new run starts at once", model.ErrConflict, run.ID, run.NotBefore)
 	case c.Version(run.JobKey(), run.Version) == nil:
-		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s was made of: start a new run", ErrConflict, run.JobKey(), run.Version, run.ID)
+		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s was made of: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ func mayRetry(c *change, run *Run, at Time) error {
 // clearWay returns what must make way for a run that is retried: fires
 // that are armed, to be asked back, and those that sit on no node and come after
 // it. It is ErrOverlap if something else is active and the policy minds.
-func clearWay(c *change, run *Run) (armed []*Shard, behind []*Run, err error) {
+func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.Run, err error) {
 	if !run.OverlapPolicy().Exclusive {
 		return nil, nil, nil
 	}
@@ -135,23 +135,23 @@ func clearWay(c *change, run *Run) (armed []*Shard, behind []*Run, err error) {
 		gate := c.Shard(other.ID, other.Gate, 0)
 		unstarted := other.ScheduledAt != 0 && !other.Opened && gate != nil && !gate.Maybe
 		switch {
-		case unstarted && gate.State == ShardPending:
+		case unstarted && gate.State == model.ShardPending:
 			behind = append(behind, other)
-		case unstarted && gate.State == ShardArmed && run.OverlapPolicy().Skips:
+		case unstarted && gate.State == model.ShardArmed && run.OverlapPolicy().Skips:
 			armed = append(armed, gate)
 		default:
-			return nil, nil, fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, ErrOverlap)
+			return nil, nil, fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
 		}
 	}
 	return armed, behind, nil
 }
 
 // reactivate makes an ended run active again, which the caller puts. Its tasks stay as they are.
-func reactivate(c *change, r *Run, at Time) {
-	r.FailedBefore = c.supports(model.FeatureConsecutiveFailures) && (r.FailedBefore || r.State == RunFailed)
-	r.State = RunRunning
+func reactivate(c *change, r *model.Run, at model.Time) {
+	r.FailedBefore = c.supports(model.FeatureConsecutiveFailures) && (r.FailedBefore || r.State == model.RunFailed)
+	r.State = model.RunRunning
 	if r.StartedAt == 0 {
-		r.State = RunPending
+		r.State = model.RunPending
 	} else {
 		setDeadline(r, c.Spec(r), at)
 	}
@@ -165,7 +165,7 @@ func reactivate(c *change, r *Run, at Time) {
 
 // reopen reactivates a run, and has its tasks wait that are to be done over. The shards that they have stay, so that
 // attempts count on.
-func reopen(c *change, r *Run, at Time) {
+func reopen(c *change, r *model.Run, at model.Time) {
 	reactivate(c, r, at)
 	r.TasksDone, r.TasksFailed = r.TasksTotal, 0
 	skipped := map[string]bool{}
@@ -177,7 +177,7 @@ func reopen(c *change, r *Run, at Time) {
 			if over[d] {
 				hangs++
 			}
-			skip = skip || skipped[d] && t.Condition() == RunIfAllSuccess
+			skip = skip || skipped[d] && t.Condition() == model.RunIfAllSuccess
 		}
 		switch {
 		case skip:
@@ -188,37 +188,37 @@ func reopen(c *change, r *Run, at Time) {
 			r.TasksDone--
 			redoTask(c, rt, hangs)
 		default:
-			skipped[t.Name] = rt.State == TaskSkipped
+			skipped[t.Name] = rt.State == model.TaskSkipped
 		}
 	}
 }
 
 // skipTask skips a task because one that it depends on stays skipped.
-func skipTask(c *change, old *RunTask, at Time) {
-	if old.State == TaskSkipped {
+func skipTask(c *change, old *model.RunTask, at model.Time) {
+	if old.State == model.TaskSkipped {
 		return
 	}
-	rt := RunTask{RunID: old.RunID, Name: old.Name, State: TaskSkipped, Shards: old.Shards, EndedAt: at}
+	rt := model.RunTask{RunID: old.RunID, Name: old.Name, State: model.TaskSkipped, Shards: old.Shards, EndedAt: at}
 	rt.Reason = "a task that it depends on was skipped"
 	c.putTask(&rt)
 }
 
 // redoTask has a task wait for as many others as are done over before it. If
 // there are none, only what did not succeed of it is.
-func redoTask(c *change, old *RunTask, hangs int) {
-	rt := RunTask{RunID: old.RunID, Name: old.Name, State: TaskWaiting, Unmet: hangs, Shards: old.Shards, Again: againAll, Base: old.Base, Bytes: old.Bytes}
+func redoTask(c *change, old *model.RunTask, hangs int) {
+	rt := model.RunTask{RunID: old.RunID, Name: old.Name, State: model.TaskWaiting, Unmet: hangs, Shards: old.Shards, Again: againAll, Base: old.Base, Bytes: old.Bytes}
 	rt.MaxParallel = old.MaxParallel
 	done := 0
 	for s := range c.ShardsOfTask(old.RunID, old.Name) {
 		rt.Base = max(rt.Base, s.Current.Number)
-		if old.Again == againAll && s.Index >= old.Made && s.State == ShardSucceeded {
+		if old.Again == againAll && s.Index >= old.Made && s.State == model.ShardSucceeded {
 			// It was to be done over, and its turn never came.
 			stale := *s
-			stale.State = ShardCancelled
+			stale.State = model.ShardCancelled
 			c.putShard(&stale)
 			continue
 		}
-		if s.State == ShardSucceeded {
+		if s.State == model.ShardSucceeded {
 			done++
 		}
 	}

@@ -10,9 +10,9 @@ import (
 // RetryShards runs failed shards of one task again, and then what depends on the task. The run is active, or has failed.
 // Its answer is how many shards those are.
 type RetryShards struct {
-	At   Time   `codec:"at"`
-	ID   string `codec:"id"`
-	Task string `codec:"t"`
+	At   model.Time `codec:"at"`
+	ID   string     `codec:"id"`
+	Task string     `codec:"t"`
 	// Shards are indexes; none means all that have failed.
 	Shards []int `codec:"s,omitempty"`
 	// Seen is the index of the state that the caller saw. What has failed since is left, so that a repeat changes nothing.
@@ -29,7 +29,7 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 		return nil, err
 	}
 	if run.Cancelling || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
-		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", ErrConflict, run.ID)
+		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
 	if rt.State.Ended() {
 		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)
@@ -41,15 +41,17 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 }
 
 // failedShards returns the indexes that a command chooses, in their order.
-func (v *View) failedShards(rt *RunTask, cmd *RetryShards) ([]int, error) {
-	failed := func(s *Shard) bool { return s.State == ShardFailed && s.Index < rt.Made && s.ModifyIndex <= cmd.Seen }
+func (v *View) failedShards(rt *model.RunTask, cmd *RetryShards) ([]int, error) {
+	failed := func(s *model.Shard) bool {
+		return s.State == model.ShardFailed && s.Index < rt.Made && s.ModifyIndex <= cmd.Seen
+	}
 	chosen := slices.Compact(slices.Sorted(slices.Values(cmd.Shards)))
 	for _, i := range chosen {
 		if i < 0 || i >= rt.Shards {
-			return nil, fmt.Errorf("shard %d of task %s, which has %d: %w", i, rt.Name, rt.Shards, ErrNotFound)
+			return nil, fmt.Errorf("shard %d of task %s, which has %d: %w", i, rt.Name, rt.Shards, model.ErrNotFound)
 		}
 		if s := v.Shard(rt.RunID, rt.Name, i); s == nil || !failed(s) {
-			return nil, fmt.Errorf("%w: shard %d of task %s has not failed", ErrConflict, i, rt.Name)
+			return nil, fmt.Errorf("%w: shard %d of task %s has not failed", model.ErrConflict, i, rt.Name)
 		}
 	}
 	if len(cmd.Shards) == 0 {
@@ -60,22 +62,22 @@ func (v *View) failedShards(rt *RunTask, cmd *RetryShards) ([]int, error) {
 		}
 	}
 	if len(chosen) == 0 {
-		return nil, fmt.Errorf("%w: task %s is %s, and none of its shards has failed", ErrConflict, rt.Name, rt.State)
+		return nil, fmt.Errorf("%w: task %s is %s, and none of its shards has failed", model.ErrConflict, rt.Name, rt.State)
 	}
 	return chosen, nil
 }
 
 // retryEnded has a task that has failed wait again, with what depends on it.
-func retryEnded(c *change, run *Run, old *RunTask, chosen []int, at Time) (err error) {
+func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at model.Time) (err error) {
 	r := *run
-	var armed []*Shard
-	var behind []*Run
+	var armed []*model.Shard
+	var behind []*model.Run
 	if run.State.Ended() {
 		if err := mayRetry(c, run, at); err != nil {
 			return err
 		}
 		if !run.Opened {
-			return fmt.Errorf("%w: run %s has not begun: retry all of it", ErrConflict, run.ID)
+			return fmt.Errorf("%w: run %s has not begun: retry all of it", model.ErrConflict, run.ID)
 		}
 		if armed, behind, err = clearWay(c, run); err != nil {
 			return err
@@ -84,7 +86,7 @@ func retryEnded(c *change, run *Run, old *RunTask, chosen []int, at Time) (err e
 		reactivate(c, &r, at)
 	}
 	rt := *old
-	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = TaskWaiting, againChosen, chosen, 0, 0
+	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, chosen, 0, 0
 	c.putTask(&rt)
 	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
 	if err := redoDependents(c, &r, rt.Name); err != nil {
@@ -96,7 +98,7 @@ func retryEnded(c *change, run *Run, old *RunTask, chosen []int, at Time) (err e
 
 // redoDependents has the tasks wait again that come after one which is done over, and counts that in the run. Those
 // stay that another failure keeps from running.
-func redoDependents(c *change, r *Run, task string) error {
+func redoDependents(c *change, r *model.Run, task string) error {
 	over := map[string]bool{task: true}
 	for _, t := range model.InOrder(c.Spec(r)) {
 		if !slices.ContainsFunc(t.DependsOn, func(d string) bool { return over[d] }) {
@@ -112,8 +114,8 @@ func redoDependents(c *change, r *Run, task string) error {
 			if r.TasksDone--; old.State.Failed() {
 				r.TasksFailed--
 			}
-		case old.State != TaskWaiting:
-			return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", ErrConflict, t.Name, task)
+		case old.State != model.TaskWaiting:
+			return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", model.ErrConflict, t.Name, task)
 		}
 		redoTask(c, old, unmet)
 		rt := *c.Task(r.ID, t.Name)
@@ -125,14 +127,14 @@ func redoDependents(c *change, r *Run, task string) error {
 
 // dependenciesOf returns how many dependencies of a task have not ended, the task to which the first failure among
 // the others goes back, and whether one of those keeps it from ever running.
-func (v *View) dependenciesOf(run string, t *Task) (unmet int, upstream string, blocked bool) {
+func (v *View) dependenciesOf(run string, t *model.Task) (unmet int, upstream string, blocked bool) {
 	for _, name := range t.DependsOn {
 		d := v.Task(run, name)
 		if !d.State.Ended() {
 			unmet++
 			continue
 		}
-		blocked = blocked || d.State != TaskSucceeded && t.Condition() == RunIfAllSuccess
+		blocked = blocked || d.State != model.TaskSucceeded && t.Condition() == model.RunIfAllSuccess
 		if upstream == "" && d.State.Failed() {
 			upstream = failureBehind(d)
 		}
@@ -141,14 +143,14 @@ func (v *View) dependenciesOf(run string, t *Task) (unmet int, upstream string, 
 }
 
 // redoChosen makes the chosen shards of a task live that is released.
-func redoChosen(c *change, run *Run, rt *RunTask) {
+func redoChosen(c *change, run *model.Run, rt *model.RunTask) {
 	chosen := rt.Deferred
 	rt.Again, rt.Deferred = againRest, nil
 	deferFailed(c, run, rt, chosen)
 }
 
 // deferFailed makes failed shards live again, with all their tries. They are deferred: makeShards lets them in.
-func deferFailed(c *change, run *Run, rt *RunTask, indexes []int) {
+func deferFailed(c *change, run *model.Run, rt *model.RunTask, indexes []int) {
 	t := c.taskOf(run, rt.Name)
 	for _, i := range indexes {
 		s := *c.Shard(rt.RunID, rt.Name, i)
@@ -156,7 +158,7 @@ func deferFailed(c *change, run *Run, rt *RunTask, indexes []int) {
 		if s.Current.Node != "" {
 			endAttempt(&s)
 		}
-		s.State, s.Reason, s.Deferred = ShardPending, "", true
+		s.State, s.Reason, s.Deferred = model.ShardPending, "", true
 		s.Tries, s.Losses, s.FailedStarts, s.NotBefore = 0, 0, 0, 0
 		s.Version, s.Weight, s.Pools = run.Version, t.Load(), t.Pools
 		c.putShard(&s)
@@ -167,7 +169,7 @@ func deferFailed(c *change, run *Run, rt *RunTask, indexes []int) {
 		if rt.Failed == 0 || rt.Reason != "" {
 			break
 		}
-		if s.State == ShardFailed && s.Index < rt.Made {
+		if s.State == model.ShardFailed && s.Index < rt.Made {
 			rt.Reason = s.Reason
 		}
 	}

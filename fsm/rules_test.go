@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestOneRunPerFire: however often and by whatever way an instant is decided, it
@@ -16,12 +18,12 @@ func TestOneRunPerFire(t *testing.T) {
 	l.put(spec("j", 2)) // both schedules are due at the same instants
 	cur := l.view().cursor(key("j"), 0)
 	decision := FireDecision{Job: key("j"), Version: 1, Instant: cur.Next, Next: cur.Next + second, Arm: on("n1")}
-	l.took(l.one(OpDecideFires, DecideFires{l.now, []FireDecision{decision}}))
-	if err := l.one(OpDecideFires, DecideFires{l.now, []FireDecision{decision}}); !errors.Is(err, ErrStale) {
+	l.took(l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{decision}}))
+	if err := l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{decision}}); !errors.Is(err, model.ErrStale) {
 		t.Errorf("the same decision again: %v", err)
 	}
 	decision.Schedule = 1
-	l.took(l.one(OpDecideFires, DecideFires{l.now, []FireDecision{decision}}))
+	l.took(l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{decision}}))
 	runs := slices.Collect(l.view().Runs(key("j")))
 	if len(runs) != 1 {
 		t.Errorf("%d runs of one instant", len(runs))
@@ -42,19 +44,19 @@ func TestDecisionsRefused(t *testing.T) {
 		change func(*FireDecision)
 		want   error
 	}{
-		{"another job", func(d *FireDecision) { d.Job.Name = "k" }, ErrStale},
-		{"zero bytes in the name", func(d *FireDecision) { d.Job.Name = "j\x00" }, ErrStale},
-		{"an older version", func(d *FireDecision) { d.Version = 0 }, ErrStale},
-		{"a newer version", func(d *FireDecision) { d.Version = 2 }, ErrStale},
-		{"no such schedule", func(d *FireDecision) { d.Schedule = 1 }, ErrStale},
-		{"a negative schedule", func(d *FireDecision) { d.Schedule = -1 }, ErrStale},
-		{"an instant before", func(d *FireDecision) { d.Instant -= second }, ErrStale},
-		{"an instant after", func(d *FireDecision) { d.Instant += second }, ErrStale},
-		{"no instant", func(d *FireDecision) { d.Instant = 0 }, ErrStale},
-		{"time that stands still", func(d *FireDecision) { d.Next = d.Instant }, ErrInvalid},
-		{"a next one within the summary", func(d *FireDecision) { d.Until = d.Next + second }, ErrInvalid},
-		{"a negative count", func(d *FireDecision) { d.Count = -1 }, ErrInvalid},
-		{"an unknown reason", func(d *FireDecision) { d.Skip = "boredom" }, ErrInvalid},
+		{"another job", func(d *FireDecision) { d.Job.Name = "k" }, model.ErrStale},
+		{"zero bytes in the name", func(d *FireDecision) { d.Job.Name = "j\x00" }, model.ErrStale},
+		{"an older version", func(d *FireDecision) { d.Version = 0 }, model.ErrStale},
+		{"a newer version", func(d *FireDecision) { d.Version = 2 }, model.ErrStale},
+		{"no such schedule", func(d *FireDecision) { d.Schedule = 1 }, model.ErrStale},
+		{"a negative schedule", func(d *FireDecision) { d.Schedule = -1 }, model.ErrStale},
+		{"an instant before", func(d *FireDecision) { d.Instant -= second }, model.ErrStale},
+		{"an instant after", func(d *FireDecision) { d.Instant += second }, model.ErrStale},
+		{"no instant", func(d *FireDecision) { d.Instant = 0 }, model.ErrStale},
+		{"time that stands still", func(d *FireDecision) { d.Next = d.Instant }, model.ErrInvalid},
+		{"a next one within the summary", func(d *FireDecision) { d.Until = d.Next + second }, model.ErrInvalid},
+		{"a negative count", func(d *FireDecision) { d.Count = -1 }, model.ErrInvalid},
+		{"an unknown reason", func(d *FireDecision) { d.Skip = "boredom" }, model.ErrInvalid},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
@@ -62,7 +64,7 @@ func TestDecisionsRefused(t *testing.T) {
 			d := good(l)
 			c.change(&d)
 			before := l.hash()
-			if err := l.one(OpDecideFires, DecideFires{l.now, []FireDecision{d}}); !errors.Is(err, c.want) {
+			if err := l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{d}}); !errors.Is(err, c.want) {
 				t.Errorf("answer %v, want %v", err, c.want)
 			}
 			if l.hash() != before {
@@ -76,9 +78,9 @@ func TestDecisionsRefused(t *testing.T) {
 func TestExhaustedScheduleDecidesNothing(t *testing.T) {
 	l := newLab(t)
 	l.now = -5
-	l.must(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: spec("j", 1), Next: []Time{0}}}})
-	err := l.one(OpDecideFires, DecideFires{l.now, []FireDecision{{Job: key("j"), Version: 1}}})
-	if !errors.Is(err, ErrStale) {
+	l.must(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("j", 1), Next: []model.Time{0}}}})
+	err := l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{{Job: key("j"), Version: 1}}})
+	if !errors.Is(err, model.ErrStale) {
 		t.Errorf("answer %v", err)
 	}
 }
@@ -93,13 +95,13 @@ func TestStaleReports(t *testing.T) {
 	}{
 		{"as it should be", func(*ReportAttempts) {}, nil},
 		{"a newer incarnation", func(r *ReportAttempts) { r.Incarnation++ }, nil},
-		{"an older incarnation", func(r *ReportAttempts) { r.Incarnation-- }, ErrStale},
-		{"another node", func(r *ReportAttempts) { r.Node = "n1" }, ErrStale},
-		{"an earlier attempt", func(r *ReportAttempts) { r.Reports[0].Attempt-- }, ErrStale},
-		{"a later attempt", func(r *ReportAttempts) { r.Reports[0].Attempt++ }, ErrStale},
-		{"another shard", func(r *ReportAttempts) { r.Reports[0].Shard++ }, ErrStale},
-		{"a negative shard", func(r *ReportAttempts) { r.Reports[0].Shard = -1 }, ErrStale},
-		{"another task", func(r *ReportAttempts) { r.Reports[0].Task = "then" }, ErrStale},
+		{"an older incarnation", func(r *ReportAttempts) { r.Incarnation-- }, model.ErrStale},
+		{"another node", func(r *ReportAttempts) { r.Node = "n1" }, model.ErrStale},
+		{"an earlier attempt", func(r *ReportAttempts) { r.Reports[0].Attempt-- }, model.ErrStale},
+		{"a later attempt", func(r *ReportAttempts) { r.Reports[0].Attempt++ }, model.ErrStale},
+		{"another shard", func(r *ReportAttempts) { r.Reports[0].Shard++ }, model.ErrStale},
+		{"a negative shard", func(r *ReportAttempts) { r.Reports[0].Shard = -1 }, model.ErrStale},
+		{"another task", func(r *ReportAttempts) { r.Reports[0].Task = "then" }, model.ErrStale},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newScene(t, true).then(displaces(DisplaceMove), arms)
@@ -107,7 +109,7 @@ func TestStaleReports(t *testing.T) {
 				{AttemptRef: s.shard().Ref(), Kind: ReportStarted, StartedAt: s.now}}}
 			c.change(&r)
 			before := s.hash()
-			if err := s.one(OpReportAttempts, r); !errors.Is(err, c.want) || (err == nil) != (c.want == nil) {
+			if err := s.one(model.OpReportAttempts, r); !errors.Is(err, c.want) || (err == nil) != (c.want == nil) {
 				t.Errorf("answer %v, want %v", err, c.want)
 			}
 			if c.want != nil && s.hash() != before {
@@ -125,21 +127,21 @@ func TestStalePlacements(t *testing.T) {
 		want   error
 	}{
 		{"as it should be", func(*scene, *Placement) {}, nil},
-		{"an earlier attempt", func(_ *scene, p *Placement) { p.Attempt-- }, ErrStale},
-		{"no such node", func(_ *scene, p *Placement) { p.Node = "n9" }, ErrStale},
-		{"an older incarnation", func(_ *scene, p *Placement) { p.Incarnation = 0 }, ErrStale},
-		{"a newer incarnation", func(_ *scene, p *Placement) { p.Incarnation = 2 }, ErrStale},
-		{"no such run", func(_ *scene, p *Placement) { p.RunID = "x" }, ErrStale},
+		{"an earlier attempt", func(_ *scene, p *Placement) { p.Attempt-- }, model.ErrStale},
+		{"no such node", func(_ *scene, p *Placement) { p.Node = "n9" }, model.ErrStale},
+		{"an older incarnation", func(_ *scene, p *Placement) { p.Incarnation = 0 }, model.ErrStale},
+		{"a newer incarnation", func(_ *scene, p *Placement) { p.Incarnation = 2 }, model.ErrStale},
+		{"no such run", func(_ *scene, p *Placement) { p.RunID = "x" }, model.ErrStale},
 		{"a node that drains", func(s *scene, _ *Placement) {
-			s.must(OpSetNodeStatus, SetNodeStatus{At: s.now, ID: "n2", Status: NodeDraining, By: "test"})
-		}, ErrStale},
+			s.must(model.OpSetNodeStatus, SetNodeStatus{At: s.now, ID: "n2", Status: model.NodeDraining, By: "test"})
+		}, model.ErrStale},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newScene(t, true).then(displaces(DisplaceMove))
 			p := Placement{AttemptRef: s.shard().Ref(), Node: "n2", Incarnation: 1}
 			c.change(s, &p)
 			before := s.hash()
-			if err := s.one(OpArmShards, ArmShards{s.now, []Placement{p}}); !errors.Is(err, c.want) || (err == nil) != (c.want == nil) {
+			if err := s.one(model.OpArmShards, ArmShards{s.now, []Placement{p}}); !errors.Is(err, c.want) || (err == nil) != (c.want == nil) {
 				t.Errorf("answer %v, want %v", err, c.want)
 			}
 			if c.want != nil && s.hash() != before {
@@ -161,7 +163,7 @@ func TestFireTakenBackAndDecidedAnew(t *testing.T) {
 	}
 	before := s.hash()
 	for _, kind := range []ReportKind{ReportNever, ReportStarted, ReportEnded, ReportSkipped} {
-		if err := s.report(old, kind, ""); !errors.Is(err, ErrStale) {
+		if err := s.report(old, kind, ""); !errors.Is(err, model.ErrStale) {
 			t.Errorf("late report %q on the old attempt: %v", kind, err)
 		}
 	}
@@ -174,7 +176,7 @@ func TestFireTakenBackAndDecidedAnew(t *testing.T) {
 // the new version does not decide the instant.
 func TestNewVersionWaitsForTheOldFire(t *testing.T) {
 	s := newScene(t, true).then(renews)
-	if _, err := s.decide("j", nil); !errors.Is(err, ErrConflict) {
+	if _, err := s.decide("j", nil); !errors.Is(err, model.ErrConflict) {
 		t.Errorf("decided while the old fire may still start: %v", err)
 	}
 	s.then(reports(ReportStarted, ""))
@@ -190,7 +192,7 @@ func TestNewVersionWaitsForTheOldFire(t *testing.T) {
 func TestNoFireVanishes(t *testing.T) {
 	t.Run("due and pending stays", func(t *testing.T) {
 		s := newScene(t, false).then(renewsLate)
-		if s.shard().State != ShardPending {
+		if s.shard().State != model.ShardPending {
 			t.Errorf("gate is %s", s.shard().State)
 		}
 	})
@@ -209,7 +211,7 @@ func TestNoFireVanishes(t *testing.T) {
 		changed.Description = "new"
 		l.put(changed)
 		f := l.view().Fire(key("j"), due)
-		if f == nil || f.Outcome != OutcomeSkipped || f.Reason != ReasonSuperseded || f.Until != l.now {
+		if f == nil || f.Outcome != model.OutcomeSkipped || f.Reason != model.ReasonSuperseded || f.Until != l.now {
 			t.Errorf("the fire is %+v", f)
 		}
 		checkInvariants(t, l.view())
@@ -228,7 +230,7 @@ func TestNoFireVanishes(t *testing.T) {
 		l.now = held + 10*second
 		l.put(newest)
 		f := l.view().Fire(key("j"), held+1)
-		if f == nil || f.Outcome != OutcomeSkipped || f.Reason != ReasonSuperseded || f.Until != l.now {
+		if f == nil || f.Outcome != model.OutcomeSkipped || f.Reason != model.ReasonSuperseded || f.Until != l.now {
 			t.Errorf("what was due after the held fire is %+v", f)
 		}
 		checkInvariants(t, l.view())
@@ -259,15 +261,15 @@ func TestPause(t *testing.T) {
 	})
 	t.Run("what a person has started goes on", func(t *testing.T) {
 		s := newScene(t, true).then(starts, pauses)
-		if m := s.view().Run("manual"); m.State != RunPending || len(m.WaitsFor) != 1 {
+		if m := s.view().Run("manual"); m.State != model.RunPending || len(m.WaitsFor) != 1 {
 			t.Errorf("manual run %s waits for %v", m.State, m.WaitsFor)
 		}
 		s.then(reports(ReportNever, ""))
-		if f := s.view().Fire(key("j"), s.run.ScheduledAt); f.Reason != ReasonPaused {
+		if f := s.view().Fire(key("j"), s.run.ScheduledAt); f.Reason != model.ReasonPaused {
 			t.Errorf("the fire that made way is %s %s", f.Outcome, f.Reason)
 		}
 		work(s.lab, "manual", nil)
-		if m := s.view().Run("manual"); m.State != RunSucceeded {
+		if m := s.view().Run("manual"); m.State != model.RunSucceeded {
 			t.Errorf("manual run %s: %s", m.State, m.Reason)
 		}
 	})
@@ -276,7 +278,7 @@ func TestPause(t *testing.T) {
 		s.then(cancels, starts, pauses)
 		s.took(s.arm(s.view().Shard("manual", "main", 0), "n1"))
 		s.took(s.displace(s.view().Shard("manual", "main", 0), DisplaceLose))
-		if m := s.view().Run("manual"); m.State != RunPending {
+		if m := s.view().Run("manual"); m.State != model.RunPending {
 			t.Errorf("manual run %s: %s", m.State, m.Reason)
 		}
 	})
@@ -294,7 +296,7 @@ func TestPause(t *testing.T) {
 func TestManualRunAgainstFires(t *testing.T) {
 	type world struct {
 		*lab
-		a, b, pending *Run
+		a, b, pending *model.Run
 	}
 	setup := func(t *testing.T) *world {
 		l := newLab(t)
@@ -323,10 +325,10 @@ func TestManualRunAgainstFires(t *testing.T) {
 		}
 		w.took(w.displace(w.gate(w.b), DisplaceMove))
 		m := w.view().Run("m")
-		if len(m.WaitsFor) != 0 || w.gate(m).State != ShardPending {
+		if len(m.WaitsFor) != 0 || w.gate(m).State != model.ShardPending {
 			t.Fatalf("the manual run waits for %v", m.WaitsFor)
 		}
-		for _, r := range []*Run{w.a, w.b} {
+		for _, r := range []*model.Run{w.a, w.b} {
 			if got := w.view().Run(r.ID).Condition; !slices.Contains(got, "m") {
 				t.Errorf("fire %s is not behind the manual run: %v", r.ID, got)
 			}
@@ -337,7 +339,7 @@ func TestManualRunAgainstFires(t *testing.T) {
 		w := setup(t)
 		w.took(w.report(w.gate(w.a), ReportNever, ""))
 		w.took(w.report(w.gate(w.b), ReportStarted, ""))
-		if m := w.view().Run("m"); m.State != RunCancelled || m.Reason != ReasonOverlap {
+		if m := w.view().Run("m"); m.State != model.RunCancelled || m.Reason != model.ReasonOverlap {
 			t.Errorf("the manual run is %s: %s", m.State, m.Reason)
 		}
 		checkInvariants(t, w.view())
@@ -356,10 +358,10 @@ func TestManualRunAgainstFires(t *testing.T) {
 	})
 	t.Run("cancelled", func(t *testing.T) {
 		w := setup(t)
-		w.must(OpCancelRun, CancelRun{w.now, "m"})
+		w.must(model.OpCancelRun, CancelRun{w.now, "m"})
 		w.took(w.report(w.gate(w.a), ReportNever, ""))
 		w.took(w.report(w.gate(w.b), ReportNever, ""))
-		if s := w.gate(w.a); s.State != ShardPending {
+		if s := w.gate(w.a); s.State != model.ShardPending {
 			t.Errorf("the fire given back is %s", s.State)
 		}
 		checkInvariants(t, w.view())
@@ -373,7 +375,7 @@ func TestManualRunAgainstFires(t *testing.T) {
 		}
 	})
 	t.Run("a second one", func(t *testing.T) {
-		if err := setup(t).start("j", "m2"); !errors.Is(err, ErrOverlap) {
+		if err := setup(t).start("j", "m2"); !errors.Is(err, model.ErrOverlap) {
 			t.Errorf("answer %v", err)
 		}
 	})

@@ -9,15 +9,15 @@ import (
 
 // createRun puts a new run, its tasks, and the shards that may be placed now. last is the
 // attempt that a run of the same ID had before, if there was one: numbers count on from it.
-func createRun(c *change, run *Run, spec *JobSpec, last AttemptRef) {
-	run.State = RunPending
+func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
+	run.State = model.RunPending
 	run.TasksTotal = len(spec.Tasks)
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
 		if len(t.DependsOn) == 0 && run.Gate == "" {
 			run.Gate = t.Name
 		}
-		rt := &RunTask{RunID: run.ID, Name: t.Name, State: TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}
+		rt := &model.RunTask{RunID: run.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}
 		if t.Name == last.Task {
 			rt.Base = last.Attempt
 		}
@@ -32,7 +32,7 @@ func createRun(c *change, run *Run, spec *JobSpec, last AttemptRef) {
 
 // admitRun releases what of a run may be placed: everything that waits for no
 // task once the run is opened, its gate before.
-func admitRun(c *change, run *Run, at Time) {
+func admitRun(c *change, run *model.Run, at model.Time) {
 	if run.Opened {
 		releaseReady(c, run, at)
 		return
@@ -41,19 +41,19 @@ func admitRun(c *change, run *Run, at Time) {
 }
 
 // openRun notes that the gate has started, and frees the other roots.
-func openRun(c *change, run *Run, at Time) {
-	if run.State == RunPending && c.supports(model.FeatureDelayCauses) {
+func openRun(c *change, run *model.Run, at model.Time) {
+	if run.State == model.RunPending && c.supports(model.FeatureDelayCauses) {
 		run = startedRun(c, run, at)
 	}
-	decideOutcome(c, run, OutcomeRan, "", at)
-	if run.Opened && run.State == RunRunning {
+	decideOutcome(c, run, model.OutcomeRan, "", at)
+	if run.Opened && run.State == model.RunRunning {
 		return
 	}
 	r := *run
 	opened := r.Opened
 	r.Opened = true
-	if r.State == RunPending {
-		r.State, r.StartedAt = RunRunning, at
+	if r.State == model.RunPending {
+		r.State, r.StartedAt = model.RunRunning, at
 		setDeadline(&r, c.Spec(&r), at)
 		notifyStart(c, &r, run.MayBeLate())
 	}
@@ -74,7 +74,7 @@ func openRun(c *change, run *Run, at Time) {
 
 // startedRun returns a run with the time of its start, and the cause if that is late. Its job is no longer
 // one that has missed its time.
-func startedRun(c *change, run *Run, at Time) *Run {
+func startedRun(c *change, run *model.Run, at model.Time) *model.Run {
 	r := *run
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
@@ -89,7 +89,7 @@ func startedRun(c *change, run *Run, at Time) *Run {
 }
 
 // addNode notes in a run that something of it has started on a node.
-func addNode(c *change, run *Run, id string) {
+func addNode(c *change, run *model.Run, id string) {
 	if !c.supports(model.FeatureRunNodes) || len(run.Nodes) >= model.MaxRunNodes {
 		return
 	}
@@ -102,7 +102,7 @@ func addNode(c *change, run *Run, id string) {
 
 // setDeadline bounds the run from the given instant, and says from when on it is
 // slow, if its job says so.
-func setDeadline(r *Run, spec *JobSpec, from Time) {
+func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 	r.Deadline, r.SlowAt, r.Slow = 0, 0, false
 	if spec.Timeout > 0 && from > 0 {
 		r.Deadline = from.Add(spec.Timeout)
@@ -113,7 +113,7 @@ func setDeadline(r *Run, spec *JobSpec, from Time) {
 }
 
 // endRun gives a run its final state and lets go of what waited for it.
-func endRun(c *change, run *Run, at Time) {
+func endRun(c *change, run *model.Run, at model.Time) {
 	r := *run
 	r.EndedAt = at
 	if r.TimedOut && c.endedInTime(&r) {
@@ -124,38 +124,38 @@ func endRun(c *change, run *Run, at Time) {
 	}
 	switch {
 	case r.TimedOut:
-		r.State = RunFailed
+		r.State = model.RunFailed
 	case r.Cancelling:
-		r.State = RunCancelled
+		r.State = model.RunCancelled
 	case r.TasksFailed > 0:
-		r.State = RunFailed
+		r.State = model.RunFailed
 	default:
-		r.State = RunSucceeded
+		r.State = model.RunSucceeded
 	}
 	if c.supports(model.FeatureCauses) {
 		r.Failure = causeOfFailure(c, &r)
 	}
 	c.putRun(&r)
-	if r.State == RunSucceeded {
+	if r.State == model.RunSucceeded {
 		dropItems(c, &r)
 	}
 	keepResult(c, &r)
-	decideOutcome(c, &r, OutcomeRan, "", at)
+	decideOutcome(c, &r, model.OutcomeRan, "", at)
 	notifyEnd(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
-	if r.State == RunSucceeded {
+	if r.State == model.RunSucceeded {
 		startFollowers(c, &r, at)
 	}
 }
 
 // endedInTime reports whether all of a run that the leader has timed out had ended by
 // its deadline, and only the words of its nodes came later.
-func (v *View) endedInTime(r *Run) bool {
+func (v *View) endedInTime(r *model.Run) bool {
 	if !v.supports(model.FeatureLateReports) {
 		return false
 	}
 	for t := range v.Tasks(r.ID) {
-		if t.State == TaskCancelled {
+		if t.State == model.TaskCancelled {
 			return false
 		}
 	}
@@ -170,7 +170,7 @@ func (v *View) endedInTime(r *Run) bool {
 // dropRun removes a run that never was: its fire was skipped, and keeps outcome and
 // reason. Kept, the run would push real ones out of the history, and be listed among them.
 // A client that saw its ID finds the reason in the fire.
-func dropRun(c *change, run *Run, at Time) {
+func dropRun(c *change, run *model.Run, at model.Time) {
 	c.deleteRun(run.ID)
 	afterRun(c, run.JobKey(), nil, at)
 }
@@ -178,7 +178,7 @@ func dropRun(c *change, run *Run, at Time) {
 // afterRun bounds the job's history and starts what waited for the end of a run. When
 // the job is being deleted, it removes it with its last active run. ended is the run
 // that has ended; nil if it never was.
-func afterRun(c *change, key JobKey, ended *Run, at Time) {
+func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	job := c.Job(key)
 	if job == nil {
 		return
@@ -201,22 +201,22 @@ func afterRun(c *change, key JobKey, ended *Run, at Time) {
 }
 
 // noteEnd keeps in a job's counts when its runs have ended.
-func noteEnd(stats *JobStats, r *Run) {
+func noteEnd(stats *model.JobStats, r *model.Run) {
 	stats.LastEndedAt = r.EndedAt
 	switch r.State {
-	case RunSucceeded:
+	case model.RunSucceeded:
 		stats.LastSuccessAt, stats.FailingSince = r.EndedAt, 0
-	case RunFailed:
+	case model.RunFailed:
 		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
 	}
 }
 
 // failedInRow returns how many runs have failed in a row once a run has ended.
-func failedInRow(before int, ended *Run) int {
+func failedInRow(before int, ended *model.Run) int {
 	switch {
-	case ended.State == RunSucceeded:
+	case ended.State == model.RunSucceeded:
 		return 0
-	case ended.State == RunFailed && (!ended.FailedBefore || before == 0): // a retry is no other run
+	case ended.State == model.RunFailed && (!ended.FailedBefore || before == 0): // a retry is no other run
 		return before + 1
 	}
 	return before
@@ -224,7 +224,7 @@ func failedInRow(before int, ended *Run) int {
 
 // boundRuns counts a run that has ended, and forgets the oldest ones that are too many
 // or take too much room.
-func boundRuns(c *change, key JobKey, ended *Run) {
+func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	stats := c.statsFor(key)
 	stats.Runs++
 	stats.Bytes += ended.Bytes
@@ -235,9 +235,9 @@ func boundRuns(c *change, key JobKey, ended *Run) {
 		noteEnd(stats, ended)
 	}
 	limit := c.historyOf(key).KeepRuns()
-	if stats.Runs > limit || stats.Bytes > MaxHistoryBytes {
+	if stats.Runs > limit || stats.Bytes > model.MaxHistoryBytes {
 		for old := range c.Runs(key) {
-			if stats.Runs <= limit && stats.Bytes <= MaxHistoryBytes {
+			if stats.Runs <= limit && stats.Bytes <= model.MaxHistoryBytes {
 				break
 			}
 			if old.State.Ended() && old.ID != ended.ID { // an old run may end anew, by a retry
@@ -250,7 +250,7 @@ func boundRuns(c *change, key JobKey, ended *Run) {
 }
 
 // bytesOf returns about how much memory a run that has ended takes.
-func (v *View) bytesOf(r *Run) int {
+func (v *View) bytesOf(r *model.Run) int {
 	if r.TasksTotal == 1 { // as most have: a scan costs more than a look
 		return v.Task(r.ID, r.Gate).Bytes
 	}

@@ -18,7 +18,7 @@ const (
 
 // shardEnded adds a shard's final state up into its task, and the task's into
 // the graph.
-func shardEnded(c *change, s *Shard, at Time) {
+func shardEnded(c *change, s *model.Shard, at model.Time) {
 	run := c.Run(s.RunID)
 	rt := *c.Task(s.RunID, s.Task)
 	rt.Live--
@@ -26,11 +26,11 @@ func shardEnded(c *change, s *Shard, at Time) {
 		rt.Bytes += sizeOfShard(s)
 	}
 	switch s.State {
-	case ShardSucceeded:
+	case model.ShardSucceeded:
 		rt.Done++
-	case ShardFailed:
+	case model.ShardFailed:
 		rt.Failed++
-	case ShardCancelled:
+	case model.ShardCancelled:
 		rt.Cancelled++
 	case model.ShardSkipped:
 		rt.Skipped++
@@ -38,7 +38,7 @@ func shardEnded(c *change, s *Shard, at Time) {
 	if rt.Reason == "" && s.State != model.ShardSkipped {
 		rt.Reason = s.Reason
 	}
-	if s.State == ShardSucceeded && s.Index == 0 && c.taskOf(run, s.Task).Shards.Empty() {
+	if s.State == model.ShardSucceeded && s.Index == 0 && c.taskOf(run, s.Task).Shards.Empty() {
 		c.removeShard(s) // it only opened the run
 		rt.Shards, rt.Made, rt.Done, rt.Reason = 0, 0, 0, model.ReasonEmpty
 	}
@@ -52,32 +52,32 @@ func shardEnded(c *change, s *Shard, at Time) {
 	}
 	if rt.Live == 0 {
 		endTask(&rt, at)
-		if rt.State == TaskSucceeded && rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks) {
-			rt.State = TaskCancelled // the rest of its shards is never made
+		if rt.State == model.TaskSucceeded && rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks) {
+			rt.State = model.TaskCancelled // the rest of its shards is never made
 		}
 	}
 	c.putTask(&rt)
 	if rt.Live == 0 {
 		notifyTask(c, run, &rt)
-		tasksEnded(c, run, []*RunTask{&rt}, at)
+		tasksEnded(c, run, []*model.RunTask{&rt}, at)
 	}
 }
 
 // endTask gives a task none of whose shards is live its final state.
-func endTask(rt *RunTask, at Time) {
+func endTask(rt *model.RunTask, at model.Time) {
 	rt.EndedAt = at
 	switch {
 	case rt.Failed > 0:
-		rt.State = TaskFailed
+		rt.State = model.TaskFailed
 	case rt.Cancelled > 0:
-		rt.State = TaskCancelled
+		rt.State = model.TaskCancelled
 	default:
-		rt.State = TaskSucceeded
+		rt.State = model.TaskSucceeded
 	}
 }
 
 // dropItems forgets the lists of a run that needs them no more.
-func dropItems(c *change, run *Run) {
+func dropItems(c *change, run *model.Run) {
 	spec := c.Spec(run)
 	for i := range spec.Tasks {
 		s := spec.Tasks[i].Shards
@@ -93,9 +93,9 @@ func dropItems(c *change, run *Run) {
 
 // releaseTask makes a task's shards: the leader may place them. It returns the
 // task if it ended by that: because there is nothing to do, or no telling what.
-func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
+func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, t.Name)
-	if rt.State != TaskWaiting {
+	if rt.State != model.TaskWaiting {
 		return nil
 	}
 	if rt.Again == againChosen {
@@ -106,7 +106,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 			rt.Nodes = c.readyNodes()
 		}
 		if err := cutTask(c, run, t, &rt); err != "" {
-			rt.State, rt.Reason, rt.EndedAt = TaskFailed, err, at
+			rt.State, rt.Reason, rt.EndedAt = model.TaskFailed, err, at
 			c.putTask(&rt)
 			notifyTask(c, run, &rt)
 			return &rt
@@ -115,7 +115,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 			removeSurplus(c, &rt)
 		}
 	}
-	rt.State = TaskPending
+	rt.State = model.TaskPending
 	makeShards(c, run, t, &rt, at)
 	if rt.Live > 0 {
 		c.putTask(&rt)
@@ -131,7 +131,7 @@ func releaseTask(c *change, run *Run, t *Task, at Time) *RunTask {
 }
 
 // removeSurplus removes what shards a task that is done over had more than it has now.
-func removeSurplus(c *change, rt *RunTask) {
+func removeSurplus(c *change, rt *model.RunTask) {
 	if rt.Again != againAll {
 		return
 	}
@@ -143,7 +143,7 @@ func removeSurplus(c *change, rt *RunTask) {
 }
 
 // cutTask decides how many shards a task has. It returns why that cannot be told.
-func cutTask(c *change, run *Run, t *Task, rt *RunTask) (why string) {
+func cutTask(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (why string) {
 	s := t.Shards
 	rt.Shards = 1
 	if s == nil {
@@ -189,7 +189,7 @@ const manyShards = 100
 
 // tooManyShards says what is wrong if a run has more shards than it may, with those
 // that a list has made of a task. The others are counted before the job is applied.
-func (v *View) tooManyShards(rt *RunTask) string {
+func (v *View) tooManyShards(rt *model.RunTask) string {
 	if rt.Shards < manyShards || !v.supports(model.FeatureRunShardLimit) {
 		return ""
 	}
@@ -199,15 +199,15 @@ func (v *View) tooManyShards(rt *RunTask) string {
 			sum += other.Shards
 		}
 	}
-	if sum <= MaxRunShards {
+	if sum <= model.MaxRunShards {
 		return ""
 	}
-	return fmt.Sprintf("with its %d shards the run would have %d, at most %d are allowed: set count in shards", rt.Shards, sum, MaxRunShards)
+	return fmt.Sprintf("with its %d shards the run would have %d, at most %d are allowed: set count in shards", rt.Shards, sum, model.MaxRunShards)
 }
 
 // makeShards puts up the next shards of a task, as many as may be live at a time;
 // the caller puts the task. Before the run is opened that is its gate alone.
-func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
+func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at model.Time) {
 	limit, end := parallelOf(t, rt), rt.Shards
 	uncut := c.uncut(t, rt)
 	if !run.Opened || uncut {
@@ -221,17 +221,17 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 	for rt.Made < end && rt.Live < limit {
 		i := rt.Made
 		rt.Made++
-		s := &Shard{
+		s := &model.Shard{
 			RunID: run.ID, Task: t.Name, Index: i,
 			Namespace: run.Namespace, Job: run.Job, Version: run.Version,
-			Weight: t.Load(), Pools: t.Pools, Line: line, Current: Attempt{Number: rt.Base},
+			Weight: t.Load(), Pools: t.Pools, Line: line, Current: model.Attempt{Number: rt.Base},
 		}
 		if rt.Shards > 1 {
 			s.Count = rt.Shards
 		}
 		if rt.Again != "" {
 			if old := c.Shard(run.ID, t.Name, i); old != nil {
-				if rt.Again == againRest && old.State == ShardSucceeded {
+				if rt.Again == againRest && old.State == model.ShardSucceeded {
 					continue // it is counted already
 				}
 				s.Current, s.Past = old.Current, old.Past
@@ -240,7 +240,7 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 				}
 			}
 		}
-		s.State, s.Uncut = ShardPending, uncut
+		s.State, s.Uncut = model.ShardPending, uncut
 		if run.Opened && i < len(rt.Nodes) {
 			s.NodeID = rt.Nodes[i]
 		} else if t.StaysAtOrigin(run) {
@@ -253,7 +253,7 @@ func makeShards(c *change, run *Run, t *Task, rt *RunTask, at Time) {
 }
 
 // labelOf returns the name of a shard of a task; "" if it has only its number, or waits for its node.
-func (v *View) labelOf(t *Task, s *Shard) string {
+func (v *View) labelOf(t *model.Task, s *model.Shard) string {
 	switch {
 	case t.Shards == nil || !v.supports(model.FeatureShardLabels):
 		return ""
@@ -269,19 +269,19 @@ func (v *View) labelOf(t *Task, s *Shard) string {
 type Slice = model.Slice
 
 // Slice returns what a shard of an active run has to do.
-func (v *View) Slice(s *Shard) Slice {
-	var t *Task
+func (v *View) Slice(s *model.Shard) Slice {
+	var t *model.Task
 	if version := v.Version(s.JobKey(), s.Version); version != nil {
 		t = version.Spec().Task(s.Task)
 	}
 	if t == nil {
-		t = &Task{}
+		t = &model.Task{}
 	}
 	return t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t))
 }
 
 // listFor returns the items that another task of the run has written for t; nil if there are none.
-func (v *View) listFor(run string, t *Task) []string {
+func (v *View) listFor(run string, t *model.Task) []string {
 	if t.Shards == nil || t.Shards.ItemsFrom == "" {
 		return nil
 	}

@@ -13,8 +13,8 @@ import (
 type Success struct {
 	RunID string `codec:"r"`
 	// For is the run's WorkTime, At when it ended.
-	For Time `codec:"f"`
-	At  Time `codec:"at"`
+	For model.Time `codec:"f"`
+	At  model.Time `codec:"at"`
 	// Day is that of For in the follower's zone, as 2026-03-01. Apply knows no zones: it is empty until the leader has set it.
 	Day string `codec:"d,omitempty"`
 }
@@ -46,13 +46,13 @@ func (f *Follow) undatedKey() []byte {
 // Undated yields the entries with a success that has no day yet.
 func (v *View) Undated() iter.Seq[*Follow] { return scan[Follow](v, tableFollows, byPending, nil) }
 
-func (v *View) followsByDay(key JobKey) bool {
+func (v *View) followsByDay(key model.JobKey) bool {
 	spec := v.currentSpec(key)
 	return spec != nil && spec.AfterWhen == model.AfterSameDay
 }
 
 // renoted returns an entry with its successes in the form that a new after_when or after_timezone needs.
-func (v *View) renoted(old *Follow, spec *JobSpec) *Follow {
+func (v *View) renoted(old *Follow, spec *model.JobSpec) *Follow {
 	f := &Follow{Namespace: old.Namespace, Upstream: old.Upstream, Job: old.Job}
 	successes := old.Days
 	if old.RunID != "" {
@@ -69,7 +69,7 @@ func (v *View) renoted(old *Follow, spec *JobSpec) *Follow {
 }
 
 // commonDay returns the latest success of the earliest day that all jobs of an after list have one for; nil if there is none.
-func (v *View) commonDay(spec *JobSpec) *Success {
+func (v *View) commonDay(spec *model.JobSpec) *Success {
 	if spec.AfterWhen != model.AfterSameDay {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (v *View) commonDay(spec *JobSpec) *Success {
 }
 
 // useDay forgets the successes of a day, and returns the entries as they were.
-func useDay(c *change, spec *JobSpec, day string) (before []*Follow) {
+func useDay(c *change, spec *model.JobSpec, day string) (before []*Follow) {
 	for _, name := range spec.After {
 		old := c.Follow(spec.Key(), name)
 		f := *old
@@ -107,7 +107,7 @@ func useDay(c *change, spec *JobSpec, day string) (before []*Follow) {
 
 // startDays starts a run for each day that all upstream jobs have succeeded for, the earliest first, until the
 // overlap policy allows no more.
-func startDays(c *change, job *Job, spec *JobSpec, at Time) {
+func startDays(c *change, job *model.Job, spec *model.JobSpec, at model.Time) {
 	for day := c.commonDay(spec); day != nil; day = c.commonDay(spec) {
 		before := useDay(c, spec, day.Day)
 		if job.Shadow || startFollower(c, job, spec, day, at) {
@@ -122,18 +122,18 @@ func startDays(c *change, job *Job, spec *JobSpec, at Time) {
 
 // DateSuccesses gives successes their days, and starts the followers for which a day is complete by that.
 type DateSuccesses struct {
-	At    Time   `codec:"at"`
-	Dates []Date `codec:"d"`
+	At    model.Time `codec:"at"`
+	Dates []Date     `codec:"d"`
 }
 
 // Date is the day of a time in the zone of a follower.
 type Date struct {
-	Job      JobKey `codec:"j"`
-	Upstream string `codec:"u"`
+	Job      model.JobKey `codec:"j"`
+	Upstream string       `codec:"u"`
 	// Zone is the follower's after_timezone that Day was found by.
-	Zone string `codec:"z,omitempty"`
-	For  Time   `codec:"f"`
-	Day  string `codec:"d"`
+	Zone string     `codec:"z,omitempty"`
+	For  model.Time `codec:"f"`
+	Day  string     `codec:"d"`
 }
 
 func applyDateSuccesses(c *change, cmd *DateSuccesses) (any, error) {

@@ -35,9 +35,9 @@ func (l *dayLab) succeedFor(job string, day int) {
 	l.t.Helper()
 	l.runs++
 	id := fmt.Sprint("m", l.runs)
-	l.now = Time(day) * 100 * second
+	l.now = model.Time(day) * 100 * second
 	l.took(l.start(job, id))
-	l.now = 2000*second + Time(l.runs)
+	l.now = 2000*second + model.Time(l.runs)
 	work(l.lab, id, nil)
 	l.date()
 }
@@ -67,7 +67,7 @@ func (l *dayLab) wantDays(want ...string) {
 }
 
 func TestAfterAny(t *testing.T) {
-	l := newDayLab(t, model.AfterAny, OverlapForbid)
+	l := newDayLab(t, model.AfterAny, model.OverlapForbid)
 	l.succeedFor("b", 1)
 	l.wantDays("")
 	l.succeedFor("a", 1)
@@ -95,7 +95,7 @@ func TestAfterSameDay(t *testing.T) {
 }
 
 func TestDaysWaitForTheFollower(t *testing.T) {
-	l := newDayLab(t, model.AfterSameDay, OverlapForbid)
+	l := newDayLab(t, model.AfterSameDay, model.OverlapForbid)
 	l.pause("c", true)
 	for _, day := range []int{3, 1, 2} {
 		l.succeedFor("a", day)

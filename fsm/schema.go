@@ -82,42 +82,42 @@ const (
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts, layoutOf, indexCount = numbered([]*layout{
-	tableOf(tableJobs, "jobs", index(indexID, func(j *Job) []byte { return jobKey(j.Key()) })),
+	tableOf(tableJobs, "jobs", index(indexID, func(j *model.Job) []byte { return jobKey(j.Key()) })),
 	tableOf(tableDeleted, "deleted",
 		index(indexID, func(j *model.DeletedJob) []byte { return jobKey(j.Key()) }),
 		index(byDue, func(j *model.DeletedJob) []byte { return timed(j.DeletedAt, jobKey(j.Key())) })),
-	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
-		(*JobVersion).JobKey, indexID),
+	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *model.JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
+		(*model.JobVersion).JobKey, indexID),
 	ofJob(tableOf(tableCursors, "cursors",
-		index(indexID, func(c *Cursor) []byte { return cursorKey(c.JobKey(), c.Schedule) }),
-		index(byDue, func(c *Cursor) []byte {
+		index(indexID, func(c *model.Cursor) []byte { return cursorKey(c.JobKey(), c.Schedule) }),
+		index(byDue, func(c *model.Cursor) []byte {
 			if c.Next == 0 {
 				return nil
 			}
 			return timed(c.Next, cursorKey(c.JobKey(), c.Schedule))
 		})),
-		(*Cursor).JobKey, indexID),
-	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
-		(*Fire).JobKey, indexID),
-	ofJob(tableOf(tableRuns, "runs", runIndexes()...), (*Run).JobKey, byJob, byActive, byWaiting),
-	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *RunTask) []byte { return taskKey(t.RunID, t.Name) })),
-		func(t *RunTask) string { return t.RunID }, indexID),
-	ofRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *Shard) string { return s.RunID }, indexID),
-	tableOf(tableNodes, "nodes", index(indexID, func(n *Node) []byte { return text(n.ID) })),
-	tableOf(tableStats, "stats", index(indexID, func(s *JobStats) []byte { return jobKey(s.JobKey()) })),
-	tableOf(tableSettings, "settings", index(indexID, func(*Settings) []byte { return text("settings") })),
-	tableOf(tablePools, "pools", index(indexID, func(p *Pool) []byte { return text(p.Name) })),
-	tableOf(tableScaling, "scaling", index(indexID, func(e *ScaleEvent) []byte { return number(e.Index) })),
+		(*model.Cursor).JobKey, indexID),
+	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *model.Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
+		(*model.Fire).JobKey, indexID),
+	ofJob(tableOf(tableRuns, "runs", runIndexes()...), (*model.Run).JobKey, byJob, byActive, byWaiting),
+	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *model.RunTask) []byte { return taskKey(t.RunID, t.Name) })),
+		func(t *model.RunTask) string { return t.RunID }, indexID),
+	ofRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
+	tableOf(tableNodes, "nodes", index(indexID, func(n *model.Node) []byte { return text(n.ID) })),
+	tableOf(tableStats, "stats", index(indexID, func(s *model.JobStats) []byte { return jobKey(s.JobKey()) })),
+	tableOf(tableSettings, "settings", index(indexID, func(*model.Settings) []byte { return text("settings") })),
+	tableOf(tablePools, "pools", index(indexID, func(p *model.Pool) []byte { return text(p.Name) })),
+	tableOf(tableScaling, "scaling", index(indexID, func(e *model.ScaleEvent) []byte { return number(e.Index) })),
 	tableOf(tableStaged, "staged", index(indexID, func(p *StagedPiece) []byte { return number(uint64(max(p.Piece, 0))) })),
 	ofJob(tableOf(tableFollows, "follows", index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
-		func(f *Follow) JobKey { return JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
-	ofJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*Notification).JobKey, byJob),
+		func(f *Follow) model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
+	ofJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*model.Notification).JobKey, byJob),
 	tableOf(tableNotifyStats, "notify_stats", index(indexID, func(*NotifyStats) []byte { return text("notifications") })),
 	tableOf(tableTokens, "tokens",
-		index(indexID, func(t *Token) []byte { return text(t.ID) }),
-		index(byName, func(t *Token) []byte { return textsKey(t.Name, t.ID, 0) })),
+		index(indexID, func(t *model.Token) []byte { return text(t.ID) }),
+		index(byName, func(t *model.Token) []byte { return textsKey(t.Name, t.ID, 0) })),
 	tableOf(tableAudit, "audit", index(indexID, func(p *auditPage) []byte { return number(p.Last) })),
-	tableOf(tableSecrets, "secrets", index(indexID, func(s *StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
+	tableOf(tableSecrets, "secrets", index(indexID, func(s *model.StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
 	ofJob(tableOf(tableBackfills, "backfills",
 		index(indexID, func(b *model.Backfill) []byte { return fireKey(b.JobKey(), b.Time) }),
 		index(byPending, func(b *model.Backfill) []byte {
@@ -139,39 +139,39 @@ var layouts, layoutOf, indexCount = numbered([]*layout{
 
 func runIndexes() []*tableIndex {
 	return []*tableIndex{
-		index(indexID, func(r *Run) []byte { return text(r.ID) }),
-		index(byJob, func(r *Run) []byte { return entered(r.JobKey(), r.CreateIndex, r.ID) }),
-		index(byActive, func(r *Run) []byte {
+		index(indexID, func(r *model.Run) []byte { return text(r.ID) }),
+		index(byJob, func(r *model.Run) []byte { return entered(r.JobKey(), r.CreateIndex, r.ID) }),
+		index(byActive, func(r *model.Run) []byte {
 			if r.State.Ended() {
 				return nil
 			}
 			return entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
-		index(byWaiting, func(r *Run) []byte {
-			if r.State != RunPending || r.OverlapPolicy().Exclusive || r.ByHand() {
+		index(byWaiting, func(r *model.Run) []byte {
+			if r.State != model.RunPending || r.OverlapPolicy().Exclusive || r.ByHand() {
 				return nil
 			}
 			return entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
-		index(byReplacing, func(r *Run) []byte {
+		index(byReplacing, func(r *model.Run) []byte {
 			if !r.OverlapPolicy().Replaces || r.Opened || r.State.Ended() || len(r.Condition) == 0 {
 				return nil
 			}
 			return text(r.ID)
 		}),
-		index(byDeadline, func(r *Run) []byte {
+		index(byDeadline, func(r *model.Run) []byte {
 			if r.Deadline == 0 || r.Cancelling || r.State.Ended() {
 				return nil
 			}
 			return timed(r.Deadline, r.ID)
 		}),
-		index(bySlow, func(r *Run) []byte {
+		index(bySlow, func(r *model.Run) []byte {
 			if r.SlowAt == 0 || r.Slow || r.State.Ended() {
 				return nil
 			}
 			return timed(r.SlowAt, r.ID)
 		}),
-		index(byLate, func(r *Run) []byte {
+		index(byLate, func(r *model.Run) []byte {
 			if !r.MayBeLate() {
 				return nil
 			}
@@ -182,15 +182,15 @@ func runIndexes() []*tableIndex {
 
 func shardIndexes() []*tableIndex {
 	return []*tableIndex{
-		index(indexID, func(s *Shard) []byte { return shardKey(s.RunID, s.Task, s.Index) }),
-		index(byNode, func(s *Shard) []byte {
+		index(indexID, func(s *model.Shard) []byte { return shardKey(s.RunID, s.Task, s.Index) }),
+		index(byNode, func(s *model.Shard) []byte {
 			if !s.State.Held() {
 				return nil
 			}
 			return heldKey(s.Current.Node, shardKey(s.RunID, s.Task, s.Index))
 		}),
-		index(byPending, func(s *Shard) []byte {
-			if s.State != ShardPending || s.Deferred {
+		index(byPending, func(s *model.Shard) []byte {
+			if s.State != model.ShardPending || s.Deferred {
 				return nil
 			}
 			return timed(s.Line, shardKey(s.RunID, s.Task, s.Index))
@@ -201,23 +201,23 @@ func shardIndexes() []*tableIndex {
 // notificationIndexes orders all notifications by their numbers. Those that wait for a notify block are also
 // ordered by job, by number and by the time of their next try; those that wait for a receiver by that.
 func notificationIndexes() []*tableIndex {
-	pending := func(forReceiver bool, key keyFunc[Notification]) keyFunc[Notification] {
-		return func(n *Notification) []byte {
-			if n.Status != NotificationPending || (n.Receiver != "") != forReceiver {
+	pending := func(forReceiver bool, key keyFunc[model.Notification]) keyFunc[model.Notification] {
+		return func(n *model.Notification) []byte {
+			if n.Status != model.NotificationPending || (n.Receiver != "") != forReceiver {
 				return nil
 			}
 			return key(n)
 		}
 	}
 	return []*tableIndex{
-		index(indexID, func(n *Notification) []byte { return number(n.Seq) }),
-		index(byPending, pending(false, func(n *Notification) []byte { return number(n.Seq) })),
-		index(byJob, pending(false, func(n *Notification) []byte { return entered(n.JobKey(), n.Seq, "") })),
-		index(byDue, pending(false, func(n *Notification) []byte { return timed(n.NextAt, number(n.Seq)) })),
-		index(byReceiver, pending(true, func(n *Notification) []byte { return entered(n.ReceiverKey(), n.Seq, "") })),
-		index(byLane, pending(true, func(n *Notification) []byte { return appendNumber(laneKey(n), n.Seq) })),
-		index(byKept, func(n *Notification) []byte {
-			if n.Status == NotificationPending {
+		index(indexID, func(n *model.Notification) []byte { return number(n.Seq) }),
+		index(byPending, pending(false, func(n *model.Notification) []byte { return number(n.Seq) })),
+		index(byJob, pending(false, func(n *model.Notification) []byte { return entered(n.JobKey(), n.Seq, "") })),
+		index(byDue, pending(false, func(n *model.Notification) []byte { return timed(n.NextAt, number(n.Seq)) })),
+		index(byReceiver, pending(true, func(n *model.Notification) []byte { return entered(n.ReceiverKey(), n.Seq, "") })),
+		index(byLane, pending(true, func(n *model.Notification) []byte { return appendNumber(laneKey(n), n.Seq) })),
+		index(byKept, func(n *model.Notification) []byte {
+			if n.Status == model.NotificationPending {
 				return nil
 			}
 			return number(n.Seq)

@@ -13,28 +13,28 @@ const sealBytes = 256
 
 // PutSecret makes a secret, or gives it another value.
 type PutSecret struct {
-	At        Time   `codec:"at"`
-	By        string `codec:"by,omitempty"`
-	Namespace string `codec:"ns"`
-	Name      string `codec:"n"`
-	Sealed    []byte `codec:"s"`
+	At        model.Time `codec:"at"`
+	By        string     `codec:"by,omitempty"`
+	Namespace string     `codec:"ns"`
+	Name      string     `codec:"n"`
+	Sealed    []byte     `codec:"s"`
 	// Was, if set, is what this takes the place of: the same value, sealed with another key.
 	Was []byte `codec:"w,omitempty"`
 }
 
 // DeleteSecret forgets a secret.
 type DeleteSecret struct {
-	At        Time   `codec:"at"`
-	Namespace string `codec:"ns"`
-	Name      string `codec:"n"`
+	At        model.Time `codec:"at"`
+	Namespace string     `codec:"ns"`
+	Name      string     `codec:"n"`
 }
 
 func applyPutSecret(c *change, cmd *PutSecret) (any, error) {
 	old := c.Secret(cmd.Namespace, cmd.Name)
-	next := &StoredSecret{Namespace: cmd.Namespace, Name: cmd.Name, Sealed: cmd.Sealed, SetAt: cmd.At, SetBy: model.Clip(cmd.By, MaxStatusBy)}
+	next := &model.StoredSecret{Namespace: cmd.Namespace, Name: cmd.Name, Sealed: cmd.Sealed, SetAt: cmd.At, SetBy: model.Clip(cmd.By, model.MaxStatusBy)}
 	if len(cmd.Was) > 0 {
 		if old == nil || !bytes.Equal(old.Sealed, cmd.Was) {
-			return nil, fmt.Errorf("%w: secret %s was changed meanwhile", ErrStale, cmd.Name)
+			return nil, fmt.Errorf("%w: secret %s was changed meanwhile", model.ErrStale, cmd.Name)
 		}
 		next.SetAt, next.SetBy = old.SetAt, old.SetBy
 	} else if err := c.checkSecret(next, old); err != nil {
@@ -47,14 +47,14 @@ func applyPutSecret(c *change, cmd *PutSecret) (any, error) {
 
 // checkSecret checks the names and the room for a secret that takes the place of old, if that is not
 // nil.
-func (c *change) checkSecret(s, old *StoredSecret) error {
+func (c *change) checkSecret(s, old *model.StoredSecret) error {
 	for _, name := range []string{s.Namespace, s.Name} {
 		if err := c.checkName(name); err != nil {
 			return fmt.Errorf("secret: %w", err)
 		}
 	}
-	if n := len(s.Sealed); n == 0 || n > MaxSecretBytes+sealBytes {
-		return fmt.Errorf("%w: secret %s: %d bytes, want 1 to %d", ErrInvalid, s.Name, n, MaxSecretBytes)
+	if n := len(s.Sealed); n == 0 || n > model.MaxSecretBytes+sealBytes {
+		return fmt.Errorf("%w: secret %s: %d bytes, want 1 to %d", model.ErrInvalid, s.Name, n, model.MaxSecretBytes)
 	}
 	n, size := 1, len(s.Sealed)
 	for other := range c.Secrets() {
@@ -63,9 +63,9 @@ func (c *change) checkSecret(s, old *StoredSecret) error {
 			size += len(other.Sealed)
 		}
 	}
-	if n > MaxSecrets || size > MaxAllSecretBytes {
+	if n > model.MaxSecrets || size > model.MaxAllSecretBytes {
 		return fmt.Errorf("%w: with secret %s there would be %d secrets of %d bytes in all, at most %d and %d are kept: delete some first",
-			ErrConflict, s.Name, n, size, MaxSecrets, MaxAllSecretBytes)
+			model.ErrConflict, s.Name, n, size, model.MaxSecrets, model.MaxAllSecretBytes)
 	}
 	return nil
 }
@@ -73,28 +73,28 @@ func (c *change) checkSecret(s, old *StoredSecret) error {
 func applyDeleteSecret(c *change, cmd *DeleteSecret) (any, error) {
 	old := c.Secret(cmd.Namespace, cmd.Name)
 	if old == nil {
-		return nil, fmt.Errorf("secret %s: %w", model.Clip(cmd.Name, MaxNameLength), ErrNotFound)
+		return nil, fmt.Errorf("secret %s: %w", model.Clip(cmd.Name, model.MaxNameLength), model.ErrNotFound)
 	}
 	c.remove(tableSecrets, old)
 	return old, nil
 }
 
 // Secret returns a secret, or nil.
-func (v *View) Secret(namespace, name string) *StoredSecret {
-	return get[StoredSecret](v, tableSecrets, textsKey(namespace, name, 0))
+func (v *View) Secret(namespace, name string) *model.StoredSecret {
+	return get[model.StoredSecret](v, tableSecrets, textsKey(namespace, name, 0))
 }
 
 // Secrets yields all secrets, by namespace and name.
-func (v *View) Secrets() iter.Seq[*StoredSecret] {
-	return scan[StoredSecret](v, tableSecrets, indexID, nil)
+func (v *View) Secrets() iter.Seq[*model.StoredSecret] {
+	return scan[model.StoredSecret](v, tableSecrets, indexID, nil)
 }
 
 // JobsWithSecret returns the names of the jobs that refer to a secret. It reads the content of each job
 // of the namespace: it is for questions that people ask.
 func (v *View) JobsWithSecret(namespace, name string) []string {
 	var jobs []string
-	reference := SecretOpen + name + "}"
-	for j := range scan[Job](v, tableJobs, indexID, text(namespace)) {
+	reference := model.SecretOpen + name + "}"
+	for j := range scan[model.Job](v, tableJobs, indexID, text(namespace)) {
 		kept := v.Version(j.Key(), j.Version)
 		if kept == nil || j.Deleting || !kept.Mentions(reference) {
 			continue

@@ -13,7 +13,7 @@ import (
 )
 
 func putSecret(l *lab, name, sealed string) error {
-	return l.apply(OpPutSecret, PutSecret{At: l.now, By: "ann", Namespace: "default", Name: name, Sealed: []byte(sealed)}).Err
+	return l.apply(model.OpPutSecret, PutSecret{At: l.now, By: "ann", Namespace: "default", Name: name, Sealed: []byte(sealed)}).Err
 }
 
 // TestSecretIsSealedAnew: only in the place of what was opened, and nobody has changed it then.
@@ -23,19 +23,19 @@ func TestSecretIsSealedAnew(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := PutSecret{At: l.now + second, By: "leader", Namespace: "default", Name: "db", Sealed: []byte("two"), Was: []byte("one")}
-	l.must(OpPutSecret, again)
+	l.must(model.OpPutSecret, again)
 	if s := l.view().Secret("default", "db"); string(s.Sealed) != "two" || s.SetBy != "ann" || s.SetAt != l.now {
 		t.Errorf("%+v", s)
 	}
-	if err := l.apply(OpPutSecret, again).Err; !errors.Is(err, ErrStale) {
+	if err := l.apply(model.OpPutSecret, again).Err; !errors.Is(err, model.ErrStale) {
 		t.Errorf("of a value that is gone: %v", err)
 	}
 	again.Name = "other"
-	if err := l.apply(OpPutSecret, again).Err; !errors.Is(err, ErrStale) {
+	if err := l.apply(model.OpPutSecret, again).Err; !errors.Is(err, model.ErrStale) {
 		t.Errorf("of a secret that is gone: %v", err)
 	}
-	l.must(OpDeleteSecret, DeleteSecret{l.now, "default", "db"})
-	if err := l.apply(OpDeleteSecret, DeleteSecret{l.now, "default", "db"}).Err; !errors.Is(err, ErrNotFound) {
+	l.must(model.OpDeleteSecret, DeleteSecret{l.now, "default", "db"})
+	if err := l.apply(model.OpDeleteSecret, DeleteSecret{l.now, "default", "db"}).Err; !errors.Is(err, model.ErrNotFound) {
 		t.Errorf("deleted twice: %v", err)
 	}
 }
@@ -43,21 +43,21 @@ func TestSecretIsSealedAnew(t *testing.T) {
 func TestSecretsAreBounded(t *testing.T) {
 	l := newLab(t)
 	st := l.store.state.Load()
-	size := MaxAllSecretBytes / MaxSecrets
-	for i := range MaxSecrets {
-		st.load(tableSecrets, &StoredSecret{Namespace: "default", Name: fmt.Sprint("s", i), Sealed: make([]byte, size)})
+	size := model.MaxAllSecretBytes / model.MaxSecrets
+	for i := range model.MaxSecrets {
+		st.load(tableSecrets, &model.StoredSecret{Namespace: "default", Name: fmt.Sprint("s", i), Sealed: make([]byte, size)})
 	}
 	st.finishLoading()
 	for name, c := range map[string]struct {
 		secret, value string
 		want          error
 	}{
-		"one more":            {"more", "x", ErrConflict},
+		"one more":            {"more", "x", model.ErrConflict},
 		"in place of another": {"s7", "x", nil},
-		"larger in all":       {"s8", strings.Repeat("x", MaxSecretBytes), ErrConflict},
-		"too large":           {"s7", strings.Repeat("x", MaxSecretBytes+sealBytes+1), ErrInvalid},
-		"nothing":             {"s7", "", ErrInvalid},
-		"of no name":          {"../x", "x", ErrInvalid},
+		"larger in all":       {"s8", strings.Repeat("x", model.MaxSecretBytes), model.ErrConflict},
+		"too large":           {"s7", strings.Repeat("x", model.MaxSecretBytes+sealBytes+1), model.ErrInvalid},
+		"nothing":             {"s7", "", model.ErrInvalid},
+		"of no name":          {"../x", "x", model.ErrInvalid},
 	} {
 		if err := putSecret(l, c.secret, c.value); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
@@ -68,11 +68,11 @@ func TestSecretsAreBounded(t *testing.T) {
 // TestAuditOfSecrets: the name is in it, never the value, sealed or not.
 func TestAuditOfSecrets(t *testing.T) {
 	l := newLab(t)
-	l.actor = &Actor{Kind: ActorToken, Name: "ci", At: l.now}
+	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ci", At: l.now}
 	if err := putSecret(l, "db", "sealed"); err != nil {
 		t.Fatal(err)
 	}
-	l.must(OpDeleteSecret, DeleteSecret{l.now, "default", "db"})
+	l.must(model.OpDeleteSecret, DeleteSecret{l.now, "default", "db"})
 	want := []string{"2 ci delete_secret: secret default/db", "1 ci put_secret: secret default/db"}
 	if diff := cmp.Diff(want, auditOf(l.view())); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -92,7 +92,7 @@ func TestRestoreSecrets(t *testing.T) {
 	if err := putSecret(other, "db", "new"); err != nil {
 		t.Fatal(err)
 	}
-	other.mustRestore(data, RestoreOptions{})
+	other.mustRestore(data, model.RestoreOptions{})
 	var got []string
 	for s := range other.view().Secrets() {
 		got = append(got, s.Name+"="+string(s.Sealed))
@@ -103,15 +103,15 @@ func TestRestoreSecrets(t *testing.T) {
 }
 
 // secretive returns a job that refers to secrets wherever it may.
-func secretive() JobSpec {
+func secretive() model.JobSpec {
 	s := spec("a", 0,
-		Task{Name: "run", Command: "/bin/true", Env: map[string]string{"DB": "postgres://u:${secrets.db}@host"}},
-		Task{Name: "call", Driver: DriverHTTP, HTTP: &HTTPCall{
+		model.Task{Name: "run", Command: "/bin/true", Env: map[string]string{"DB": "postgres://u:${secrets.db}@host"}},
+		model.Task{Name: "call", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{
 			URL: "https://host/${secrets.path}", Headers: map[string]string{"Authorization": "Bearer ${secrets.api}"}, Body: "${secrets.db}",
 		}})
-	s.Notify = []Notify{
-		{Kind: NotifyWebhook, On: []string{EventFailure}, URL: "${secrets.hook}", Secret: "${secrets.sign}"},
-		{Kind: NotifyExec, On: []string{EventFailure}, Command: "/bin/tell", Env: map[string]string{"KEY": "${secrets.pager}", "TEXT": "$${secrets.text} ${run.id}"}},
+	s.Notify = []model.Notify{
+		{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "${secrets.hook}", Secret: "${secrets.sign}"},
+		{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/tell", Env: map[string]string{"KEY": "${secrets.pager}", "TEXT": "$${secrets.text} ${run.id}"}},
 	}
 	return s
 }
@@ -142,13 +142,13 @@ func TestSecretsOfAJob(t *testing.T) {
 
 // TestSecretsOnlyWhereNobodyReadsThem: what stands on a command line is in the list of processes.
 func TestSecretsOnlyWhereNobodyReadsThem(t *testing.T) {
-	for name, spoil := range map[string]func(*JobSpec){
-		`task "run" command: ${secrets.x}`: func(s *JobSpec) { s.Tasks[0].Command = "/bin/${secrets.x}" },
-		`task "run" args: ${secrets.x}`:    func(s *JobSpec) { s.Tasks[0].Args = []string{"--password=${secrets.x}"} },
-		`task "run" dir: ${secrets.x}`:     func(s *JobSpec) { s.Tasks[0].Dir = "/${secrets.x}" },
-		`notify[1]: "-p=${secrets.x}"`:     func(s *JobSpec) { s.Notify[1].Args = []string{"-p=${secrets.x}"} },
-		`notify[1]: "${secrets.x": want`:   func(s *JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x"} },
-		`notify[1]: name "x/y"`:            func(s *JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x/y}"} },
+	for name, spoil := range map[string]func(*model.JobSpec){
+		`task "run" command: ${secrets.x}`: func(s *model.JobSpec) { s.Tasks[0].Command = "/bin/${secrets.x}" },
+		`task "run" args: ${secrets.x}`:    func(s *model.JobSpec) { s.Tasks[0].Args = []string{"--password=${secrets.x}"} },
+		`task "run" dir: ${secrets.x}`:     func(s *model.JobSpec) { s.Tasks[0].Dir = "/${secrets.x}" },
+		`notify[1]: "-p=${secrets.x}"`:     func(s *model.JobSpec) { s.Notify[1].Args = []string{"-p=${secrets.x}"} },
+		`notify[1]: "${secrets.x": want`:   func(s *model.JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x"} },
+		`notify[1]: name "x/y"`:            func(s *model.JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x/y}"} },
 	} {
 		s := secretive()
 		spoil(&s)
@@ -182,13 +182,13 @@ func TestJobsWithSecret(t *testing.T) {
 func TestOldFormatsKnowNoSecrets(t *testing.T) {
 	l := emptyLab(t)
 	put := func() error {
-		s := spec("a", 0, Task{Name: "run", Command: "/bin/true", Env: map[string]string{"DB": "${secrets.db}"}})
-		return l.apply(OpPutJobs, PutJobs{At: l.now, Jobs: []PutJob{{Spec: s}}}).Err
+		s := spec("a", 0, model.Task{Name: "run", Command: "/bin/true", Env: map[string]string{"DB": "${secrets.db}"}})
+		return l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: s}}}).Err
 	}
-	if err := put(); !errors.Is(err, ErrInvalid) {
+	if err := put(); !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("in a log of format 1: %v", err)
 	}
-	l.must(OpRaiseFormat, RaiseFormat{Format: 3})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: 3})
 	if err := put(); err != nil {
 		t.Error(err)
 	}

@@ -10,8 +10,8 @@ import (
 // SecureCluster has all nodes use TLS from here on, and refuse callers without a credential. It
 // cannot be taken back.
 type SecureCluster struct {
-	At Time   `codec:"at"`
-	By string `codec:"by"`
+	At model.Time `codec:"at"`
+	By string     `codec:"by"`
 	// Key names the keys that each node must have announced.
 	Key string `codec:"k,omitempty"`
 }
@@ -19,10 +19,10 @@ type SecureCluster struct {
 func applySecureCluster(c *change, cmd *SecureCluster) (any, error) {
 	if names := c.WithoutKey(cmd.Key); len(names) > 0 {
 		return nil, fmt.Errorf("%w: the key %s is not in use on %s: copy the key file there and reload the agent, or remove a node that is gone with \"rota node remove\"",
-			ErrConflict, cmd.Key, strings.Join(names, ", "))
+			model.ErrConflict, cmd.Key, strings.Join(names, ", "))
 	}
 	s := *c.Settings()
-	s.Secured, s.SetBy, s.SetAt, s.ModifyIndex = true, model.Clip(cmd.By, MaxStatusBy), cmd.At, c.index
+	s.Secured, s.SetBy, s.SetAt, s.ModifyIndex = true, model.Clip(cmd.By, model.MaxStatusBy), cmd.At, c.index
 	c.putSettings(&s)
 	return nil, nil
 }
@@ -32,7 +32,7 @@ func applySecureCluster(c *change, cmd *SecureCluster) (any, error) {
 func (v *View) WithoutKey(key string) []string {
 	var names []string
 	for n := range v.Nodes() {
-		if n.Status != NodeLeft && n.Key != key {
+		if n.Status != model.NodeLeft && n.Key != key {
 			names = append(names, n.Name)
 		}
 	}
@@ -50,7 +50,7 @@ type KeepPublicKey struct {
 func applyKeepPublicKey(c *change, cmd *KeepPublicKey) (any, error) {
 	s := *c.Settings()
 	if s.Pin != cmd.Was {
-		return nil, fmt.Errorf("%w: the cluster has the key %s by now, not %q", ErrStale, s.Pin, cmd.Was)
+		return nil, fmt.Errorf("%w: the cluster has the key %s by now, not %q", model.ErrStale, s.Pin, cmd.Was)
 	}
 	s.Pin, s.PublicKey = cmd.Pin, cmd.Sealed
 	c.putSettings(&s)

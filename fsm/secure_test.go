@@ -4,25 +4,27 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestSecureClusterWantsTheKeyOnEveryNode(t *testing.T) {
 	l := newLab(t)
 	register := func(name, key string) {
-		l.must(OpRegisterNode, RegisterNode{l.now, Node{ID: name, Name: name, Incarnation: 1, Capacity: 1, Key: key}})
+		l.must(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: name, Name: name, Incarnation: 1, Capacity: 1, Key: key}})
 	}
 	for _, n := range l.view().WithoutKey("a9c7") {
 		register(n, "a9c7")
 	}
 	register("late", "")
 	register("other", "4951")
-	secure := func() error { return l.apply(OpSecureCluster, SecureCluster{l.now, "ann", "a9c7"}).Err }
+	secure := func() error { return l.apply(model.OpSecureCluster, SecureCluster{l.now, "ann", "a9c7"}).Err }
 	err := secure()
-	if !errors.Is(err, ErrConflict) || !strings.Contains(err.Error(), "late, other") || l.view().Settings().Secured {
+	if !errors.Is(err, model.ErrConflict) || !strings.Contains(err.Error(), "late, other") || l.view().Settings().Secured {
 		t.Errorf("with nodes without the key: %v; %+v", err, l.view().Settings().Security)
 	}
 	register("late", "a9c7")
-	l.must(OpSetNodeStatus, SetNodeStatus{l.now, "other", NodeLeft, "ann", 0})
+	l.must(model.OpSetNodeStatus, SetNodeStatus{l.now, "other", model.NodeLeft, "ann", 0})
 	if err := secure(); err != nil || !l.view().Settings().Secured {
 		t.Errorf("%v; %+v", err, l.view().Settings().Security)
 	}
@@ -32,12 +34,12 @@ func TestSecureClusterWantsTheKeyOnEveryNode(t *testing.T) {
 func TestTheFirstPublicKeyStays(t *testing.T) {
 	l := newLab(t)
 	keep := func(pin, was, sealed string) error {
-		return l.apply(OpKeepPublicKey, KeepPublicKey{pin, []byte(sealed), was}).Err
+		return l.apply(model.OpKeepPublicKey, KeepPublicKey{pin, []byte(sealed), was}).Err
 	}
 	if err := keep("first", "", "1"); err != nil {
 		t.Fatal(err)
 	}
-	if err := keep("second", "", "2"); !errors.Is(err, ErrStale) {
+	if err := keep("second", "", "2"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("a second one: %v", err)
 	}
 	if err := keep("first", "first", "3"); err != nil {

@@ -9,23 +9,23 @@ import (
 // PutSettings replaces what operators may set. Index, if not 0, is the
 // ModifyIndex that they were read at.
 type PutSettings struct {
-	At       Time            `codec:"at"`
-	By       string          `codec:"by"`
-	Index    uint64          `codec:"i,omitempty"`
-	Settings ClusterSettings `codec:"s"`
+	At       model.Time            `codec:"at"`
+	By       string                `codec:"by"`
+	Index    uint64                `codec:"i,omitempty"`
+	Settings model.ClusterSettings `codec:"s"`
 }
 
 func applyPutSettings(c *change, cmd *PutSettings) (any, error) {
 	old := c.Settings()
 	if cmd.Index != 0 && cmd.Index != old.ModifyIndex {
-		return nil, fmt.Errorf("%w: the settings were changed meanwhile, at index %d: read them again and repeat the change", ErrConflict, old.ModifyIndex)
+		return nil, fmt.Errorf("%w: the settings were changed meanwhile, at index %d: read them again and repeat the change", model.ErrConflict, old.ModifyIndex)
 	}
 	next := cmd.Settings.Normalise()
 	if err := next.ValidateLogged(c.checkName); err != nil {
 		return nil, err
 	}
 	s := *old
-	s.ClusterSettings, s.SetBy, s.SetAt, s.ModifyIndex = next, model.Clip(cmd.By, MaxStatusBy), cmd.At, c.index
+	s.ClusterSettings, s.SetBy, s.SetAt, s.ModifyIndex = next, model.Clip(cmd.By, model.MaxStatusBy), cmd.At, c.index
 	c.putSettings(&s)
 	return nil, nil
 }
@@ -46,7 +46,7 @@ func applyNameCluster(c *change, cmd *NameCluster) (any, error) {
 }
 
 // dropRunOf counts an ended run that is forgotten, or taken up again.
-func dropRunOf(s *JobStats, r *Run) {
+func dropRunOf(s *model.JobStats, r *model.Run) {
 	s.Runs--
 	s.Bytes -= r.Bytes
 }

@@ -8,8 +8,8 @@ import (
 
 // ReleaseJob ends the shadow mode of a job. Repeated, it changes nothing.
 type ReleaseJob struct {
-	At  Time   `codec:"at"`
-	Job JobKey `codec:"j"`
+	At  model.Time   `codec:"at"`
+	Job model.JobKey `codec:"j"`
 }
 
 func applyReleaseJob(c *change, cmd *ReleaseJob) (any, error) {
@@ -27,6 +27,6 @@ func applyReleaseJob(c *change, cmd *ReleaseJob) (any, error) {
 var shadowCause = &model.Cause{Kind: model.CauseShadow, Text: "the job was in shadow mode, which starts nothing"}
 
 // inShadow is the refusal of what would start a job that is in shadow mode.
-func inShadow(job JobKey) error {
-	return fmt.Errorf("%w: job %s is in shadow mode: \"rota shadow release\" makes it real", ErrConflict, job)
+func inShadow(job model.JobKey) error {
+	return fmt.Errorf("%w: job %s is in shadow mode: \"rota shadow release\" makes it real", model.ErrConflict, job)
 }

@@ -7,9 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func (l *lab) putShadow(s JobSpec) PutResult {
+func (l *lab) putShadow(s model.JobSpec) model.PutResult {
 	l.t.Helper()
-	return l.must(model.OpApplyDeclared, l.declaring(nil, PutJob{Spec: s, Shadow: true})).(ApplyResult).Jobs[0]
+	return l.must(model.OpApplyDeclared, l.declaring(nil, model.PutJob{Spec: s, Shadow: true})).(model.ApplyResult).Jobs[0]
 }
 
 func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
@@ -20,19 +20,19 @@ func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
 	l.putShadow(s)
 	reasonOf := func(skip string) string {
 		cur := l.view().cursor(key("j"), 0)
-		l.took(l.one(OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
+		l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{{
 			Job: key("j"), Version: cur.Version, Instant: cur.Next, Next: cur.Next + 10*second, Skip: skip, Arm: on("n1"),
 		}}}))
 		return l.view().Fire(key("j"), cur.Next).Reason
 	}
-	for skip, want := range map[string]string{"": model.ReasonShadow, ReasonMissed: model.ReasonShadow, ReasonRestored: model.ReasonShadow, ReasonBlackout: ReasonBlackout} {
+	for skip, want := range map[string]string{"": model.ReasonShadow, model.ReasonMissed: model.ReasonShadow, model.ReasonRestored: model.ReasonShadow, model.ReasonBlackout: model.ReasonBlackout} {
 		if got := reasonOf(skip); got != want {
 			t.Errorf("a time that the leader skips as %q has the reason %q, want %q", skip, got, want)
 		}
 	}
-	l.took(l.report(l.gate(l.fired("first", on("n1"))), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(l.fired("first", on("n1"))), ReportEnded, model.AttemptSucceeded))
 	l.happens("j", "n1", inbox)
-	if err := l.view().CheckBackfill(key("j")); !errors.Is(err, ErrConflict) {
+	if err := l.view().CheckBackfill(key("j")); !errors.Is(err, model.ErrConflict) {
 		t.Errorf("a backfill: %v", err)
 	}
 	if s.Description = "changed"; !l.put(s).Shadow {

@@ -16,28 +16,28 @@ const (
 )
 
 // ParseAttemptRef reads what String wrote.
-func ParseAttemptRef(s string) (AttemptRef, error) {
+func ParseAttemptRef(s string) (model.AttemptRef, error) {
 	parts := strings.Split(s, "/")
 	if len(parts) != 4 {
-		return AttemptRef{}, fmt.Errorf("%w: attempt %q: want run/task/shard/attempt", ErrInvalid, s)
+		return model.AttemptRef{}, fmt.Errorf("%w: attempt %q: want run/task/shard/attempt", model.ErrInvalid, s)
 	}
 	shard, err := strconv.Atoi(parts[2])
 	if err != nil {
-		return AttemptRef{}, fmt.Errorf("%w: attempt %q: shard: %w", ErrInvalid, s, err)
+		return model.AttemptRef{}, fmt.Errorf("%w: attempt %q: shard: %w", model.ErrInvalid, s, err)
 	}
 	attempt, err := strconv.Atoi(parts[3])
 	if err != nil {
-		return AttemptRef{}, fmt.Errorf("%w: attempt %q: attempt: %w", ErrInvalid, s, err)
+		return model.AttemptRef{}, fmt.Errorf("%w: attempt %q: attempt: %w", model.ErrInvalid, s, err)
 	}
-	return AttemptRef{RunID: parts[0], Task: parts[1], Shard: shard, Attempt: attempt}, nil
+	return model.AttemptRef{RunID: parts[0], Task: parts[1], Shard: shard, Attempt: attempt}, nil
 }
 
 // Placement binds a pending shard to a node. Attempt is the number of the
 // attempt that the plan saw: a plan made of an older state is refused.
 type Placement struct {
-	AttemptRef  `codec:"r"`
-	Node        string `codec:"n"`
-	Incarnation uint64 `codec:"i"`
+	model.AttemptRef `codec:"r"`
+	Node             string `codec:"n"`
+	Incarnation      uint64 `codec:"i"`
 	// Reason says why this node, for people.
 	Reason string `codec:"y,omitempty"`
 	// Version, if set, is that of the job whose rules the node was found by.
@@ -46,7 +46,7 @@ type Placement struct {
 
 // ArmShards places pending shards; each answer stands at its placement's place.
 type ArmShards struct {
-	At         Time        `codec:"at"`
+	At         model.Time  `codec:"at"`
 	Placements []Placement `codec:"p"`
 }
 
@@ -58,37 +58,37 @@ func applyArmShards(c *change, cmd *ArmShards) (any, error) {
 	return results, nil
 }
 
-func arm(c *change, p *Placement, at Time) error {
+func arm(c *change, p *Placement, at model.Time) error {
 	old := c.Shard(p.RunID, p.Task, p.Shard)
 	node := c.Node(p.Node)
-	if old == nil || old.State != ShardPending || old.Current.Number != p.Attempt {
-		return ErrStale
+	if old == nil || old.State != model.ShardPending || old.Current.Number != p.Attempt {
+		return model.ErrStale
 	}
 	outdated := p.Version != 0 && p.Version != old.Version && c.supports(model.FeatureVersionedPlacements)
 	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
-		return ErrStale
+		return model.ErrStale
 	}
 	if !fitsPools(c, old.Pools) {
-		return ErrStale // other work took the room since the plan was made
+		return model.ErrStale // other work took the room since the plan was made
 	}
-	if node == nil || node.Status != NodeReady || node.Incarnation != p.Incarnation {
-		return ErrStale
+	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation {
+		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
 	if run.Cancelling || len(run.WaitsFor) > 0 {
-		return ErrStale
+		return model.ErrStale
 	}
 	if len(old.Pools) > 0 && !c.ConditionMet(run) {
-		return ErrStale // it would hold its pools while it waits for runs that may need them
+		return model.ErrStale // it would hold its pools while it waits for runs that may need them
 	}
 	if len(run.Condition) > 0 && !run.Opened {
 		shrinkCondition(c, run)
 	}
 	s := *old
-	s.State, s.Reason = ShardArmed, ""
-	s.Current = Attempt{
+	s.State, s.Reason = model.ShardArmed, ""
+	s.Current = model.Attempt{
 		Number: p.Attempt + 1, Node: p.Node, Incarnation: p.Incarnation,
-		Fence: nextFence(c, old), ArmedAt: at, Placed: c.clip(p.Reason, MaxErrorText),
+		Fence: nextFence(c, old), ArmedAt: at, Placed: c.clip(p.Reason, model.MaxErrorText),
 	}
 	c.putShard(&s)
 	return nil
@@ -96,7 +96,7 @@ func arm(c *change, p *Placement, at Time) error {
 
 // nextFence returns a number above that of every earlier attempt of the shard.
 // The index alone is not: one entry may hold several commands.
-func nextFence(c *change, s *Shard) uint64 {
+func nextFence(c *change, s *model.Shard) uint64 {
 	if n := len(s.Past); n > 0 {
 		return max(c.index, s.Past[n-1].Fence+1)
 	}
@@ -104,9 +104,9 @@ func nextFence(c *change, s *Shard) uint64 {
 }
 
 // retract asks an armed attempt back.
-func retract(c *change, old *Shard, why string) {
+func retract(c *change, old *model.Shard, why string) {
 	s := *old
-	s.State, s.Why = ShardRetracting, why
+	s.State, s.Why = model.ShardRetracting, why
 	c.putShard(&s)
 }
 
@@ -114,7 +114,7 @@ func retract(c *change, old *Shard, why string) {
 const shardBytes = 700
 
 // sizeOfShard returns about how many bytes of memory the shard takes.
-func sizeOfShard(s *Shard) int {
+func sizeOfShard(s *model.Shard) int {
 	sum := shardBytes + len(s.Label) + sizeOfAttempt(&s.Current)
 	for i := range s.Past {
 		sum += sizeOfAttempt(&s.Past[i])
@@ -122,22 +122,22 @@ func sizeOfShard(s *Shard) int {
 	return sum
 }
 
-func sizeOfAttempt(a *Attempt) int {
+func sizeOfAttempt(a *model.Attempt) int {
 	return len(a.Tail) + len(a.Error) + len(a.Placed) + len(a.OutputError) + len(a.Note)
 }
 
 // endAttempt moves the current attempt into the past, keeping its number, so
 // that the next one counts on from it.
-func endAttempt(s *Shard) {
-	s.Past = append(append([]Attempt(nil), s.Past...), s.Current)
+func endAttempt(s *model.Shard) {
+	s.Past = append(append([]model.Attempt(nil), s.Past...), s.Current)
 	if len(s.Past) > maxPastAttempts {
 		s.Past = s.Past[len(s.Past)-maxPastAttempts:]
 	}
-	s.Current = Attempt{Number: s.Current.Number}
+	s.Current = model.Attempt{Number: s.Current.Number}
 }
 
 // finishShard gives a shard its final state.
-func finishShard(c *change, old *Shard, state ShardState, reason string, at Time) {
+func finishShard(c *change, old *model.Shard, state model.ShardState, reason string, at model.Time) {
 	s := *old
 	s.State, s.Reason, s.Why, s.Deferred = state, reason, "", false
 	c.putShard(&s)

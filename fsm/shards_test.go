@@ -17,9 +17,9 @@ func work(l *lab, run string, fails map[string]bool) []string {
 	l.t.Helper()
 	var order []string
 	for {
-		var next *Shard
+		var next *model.Shard
 		for s := range l.view().Shards(run) {
-			if s.State == ShardPending && !s.Deferred {
+			if s.State == model.ShardPending && !s.Deferred {
 				next = s
 				break
 			}
@@ -38,9 +38,9 @@ func work(l *lab, run string, fails map[string]bool) []string {
 			node = next.NodeID
 		}
 		l.took(l.arm(next, node))
-		outcome := AttemptSucceeded
+		outcome := model.AttemptSucceeded
 		if fails[name] {
-			outcome = AttemptFailed
+			outcome = model.AttemptFailed
 		}
 		l.took(l.report(l.view().Shard(run, next.Task, next.Index), ReportEnded, outcome))
 		checkInvariants(l.t, l.view())
@@ -55,7 +55,7 @@ func states(l *lab, run string) string {
 	return strings.Join(parts, " ")
 }
 
-func conditional(name, runIf string, deps ...string) Task {
+func conditional(name, runIf string, deps ...string) model.Task {
 	t := task(name, deps...)
 	t.RunIf = runIf
 	return t
@@ -65,26 +65,26 @@ func conditional(name, runIf string, deps ...string) Task {
 func TestRunIf(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		tasks []Task
+		tasks []model.Task
 		fails []string
 		want  string
-		state RunState
+		state model.RunState
 		why   map[string]string
 	}{
-		{"all_done after a failure", []Task{task("a"), conditional("z", RunIfAllDone, "a")}, []string{"a"},
-			"a:failed z:succeeded", RunFailed, nil},
-		{"all_done waits for all", []Task{task("a"), task("b", "a"), conditional("z", RunIfAllDone, "a", "b")}, []string{"a"},
-			"a:failed b:upstream_failed z:succeeded", RunFailed, map[string]string{"b": "task a failed"}},
-		{"any_failed without a failure", []Task{task("a"), conditional("z", RunIfAnyFailed, "a")}, nil,
-			"a:succeeded z:skipped", RunSucceeded, map[string]string{"z": "nothing failed"}},
-		{"any_failed after a failure", []Task{task("a"), task("b"), conditional("z", RunIfAnyFailed, "a", "b")}, []string{"b"},
-			"a:succeeded b:failed z:succeeded", RunFailed, nil},
-		{"any_failed after something that could not run", []Task{task("a"), task("b", "a"), conditional("z", RunIfAnyFailed, "b")}, []string{"a"},
-			"a:failed b:upstream_failed z:succeeded", RunFailed, nil},
-		{"a skipped task skips what needs it", []Task{task("a"), conditional("b", RunIfAnyFailed, "a"), task("c", "b"), conditional("d", RunIfAllDone, "c")}, nil,
-			"a:succeeded b:skipped c:skipped d:succeeded", RunSucceeded, map[string]string{"c": "task b was skipped"}},
-		{"a failure names its origin through a chain", []Task{task("a"), task("b", "a"), task("c", "b"), task("d", "c")}, []string{"a"},
-			"a:failed b:upstream_failed c:upstream_failed d:upstream_failed", RunFailed, map[string]string{"d": "task a failed"}},
+		{"all_done after a failure", []model.Task{task("a"), conditional("z", model.RunIfAllDone, "a")}, []string{"a"},
+			"a:failed z:succeeded", model.RunFailed, nil},
+		{"all_done waits for all", []model.Task{task("a"), task("b", "a"), conditional("z", model.RunIfAllDone, "a", "b")}, []string{"a"},
+			"a:failed b:upstream_failed z:succeeded", model.RunFailed, map[string]string{"b": "task a failed"}},
+		{"any_failed without a failure", []model.Task{task("a"), conditional("z", model.RunIfAnyFailed, "a")}, nil,
+			"a:succeeded z:skipped", model.RunSucceeded, map[string]string{"z": "nothing failed"}},
+		{"any_failed after a failure", []model.Task{task("a"), task("b"), conditional("z", model.RunIfAnyFailed, "a", "b")}, []string{"b"},
+			"a:succeeded b:failed z:succeeded", model.RunFailed, nil},
+		{"any_failed after something that could not run", []model.Task{task("a"), task("b", "a"), conditional("z", model.RunIfAnyFailed, "b")}, []string{"a"},
+			"a:failed b:upstream_failed z:succeeded", model.RunFailed, nil},
+		{"a skipped task skips what needs it", []model.Task{task("a"), conditional("b", model.RunIfAnyFailed, "a"), task("c", "b"), conditional("d", model.RunIfAllDone, "c")}, nil,
+			"a:succeeded b:skipped c:skipped d:succeeded", model.RunSucceeded, map[string]string{"c": "task b was skipped"}},
+		{"a failure names its origin through a chain", []model.Task{task("a"), task("b", "a"), task("c", "b"), task("d", "c")}, []string{"a"},
+			"a:failed b:upstream_failed c:upstream_failed d:upstream_failed", model.RunFailed, map[string]string{"d": "task a failed"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
@@ -130,7 +130,7 @@ func TestSlices(t *testing.T) {
 		}
 		at := int64(0)
 		for i := range pieces {
-			slice := (&Shards{Range: &[2]int64{0, c.n}}).Slice(i, pieces, nil)
+			slice := (&model.Shards{Range: &[2]int64{0, c.n}}).Slice(i, pieces, nil)
 			start, end := slice.Start, slice.End
 			if start != at || end <= start {
 				t.Errorf("%d in %d: piece %d is [%d, %d) after %d", c.n, c.count, i, start, end, at)
@@ -143,7 +143,7 @@ func TestSlices(t *testing.T) {
 	}
 }
 
-func sharded(name string, s Shards, deps ...string) Task {
+func sharded(name string, s model.Shards, deps ...string) model.Task {
 	t := task(name, deps...)
 	t.Shards = &s
 	return t
@@ -153,23 +153,23 @@ func sharded(name string, s Shards, deps ...string) Task {
 func TestShardsOfATask(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		shards Shards
+		shards model.Shards
 		want   []string // start-end items
 	}{
-		{"count", Shards{Count: 3}, []string{"0-1", "1-2", "2-3"}},
-		{"range", Shards{Count: 2, Range: &[2]int64{-3, 4}}, []string{"-3-1", "1-4"}},
-		{"items", Shards{Items: []string{"a", "b", "c"}}, []string{"0-1 a", "1-2 b", "2-3 c"}},
-		{"items in few", Shards{Count: 2, Items: []string{"a", "b", "c"}}, []string{"0-2 a,b", "2-3 c"}},
-		{"fewer items than shards", Shards{Count: 9, Items: []string{"a", "b"}}, []string{"0-1 a", "1-2 b"}},
-		{"per node", Shards{PerNode: true}, []string{"0-1", "1-2", "2-3"}},
-		{"a range over the nodes", Shards{PerNode: true, Range: &[2]int64{0, 5}}, []string{"0-2", "2-4", "4-5"}},
+		{"count", model.Shards{Count: 3}, []string{"0-1", "1-2", "2-3"}},
+		{"range", model.Shards{Count: 2, Range: &[2]int64{-3, 4}}, []string{"-3-1", "1-4"}},
+		{"items", model.Shards{Items: []string{"a", "b", "c"}}, []string{"0-1 a", "1-2 b", "2-3 c"}},
+		{"items in few", model.Shards{Count: 2, Items: []string{"a", "b", "c"}}, []string{"0-2 a,b", "2-3 c"}},
+		{"fewer items than shards", model.Shards{Count: 9, Items: []string{"a", "b"}}, []string{"0-1 a", "1-2 b"}},
+		{"per node", model.Shards{PerNode: true}, []string{"0-1", "1-2", "2-3"}},
+		{"a range over the nodes", model.Shards{PerNode: true, Range: &[2]int64{0, 5}}, []string{"0-2", "2-4", "4-5"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
 			for _, n := range []string{"n1", "n2", "n3", "n4"} {
 				l.node(n, 1)
 			}
-			l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n4", Status: NodeDraining, By: "test"})
+			l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n4", Status: model.NodeDraining, By: "test"})
 			l.put(spec("j", 0, sharded("a", c.shards)))
 			if err := l.start("j", "m1"); err != nil {
 				t.Fatal(err)
@@ -195,7 +195,7 @@ func TestShardsOfATask(t *testing.T) {
 			if c.shards.PerNode != (len(nodes) == 3 && !nodes[""]) {
 				t.Errorf("bound to %v", nodes)
 			}
-			if n := len(work(l, "m1", nil)); n != len(c.want) || l.view().Run("m1").State != RunSucceeded {
+			if n := len(work(l, "m1", nil)); n != len(c.want) || l.view().Run("m1").State != model.RunSucceeded {
 				t.Errorf("%d shards ran, the run is %s", n, l.view().Run("m1").State)
 			}
 		})
@@ -207,16 +207,16 @@ func TestShardsOfATask(t *testing.T) {
 func TestSurplusOfShards(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
-	tasks := append(shardedTasks(4, MaxShards), task("list"), sharded("cut", Shards{ItemsFrom: "list"}, "list"))
-	tasks[4].Driver, tasks[4].Command = DriverExec, "list"
+	tasks := append(shardedTasks(4, model.MaxShards), task("list"), sharded("cut", model.Shards{ItemsFrom: "list"}, "list"))
+	tasks[4].Driver, tasks[4].Command = model.DriverExec, "list"
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
 	l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
 	s := l.view().Shard("m1", "list", 0)
-	l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
-		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptSucceeded}, StartedAt: l.now, EndedAt: l.now, Listed: true, Items: many("x", MaxItems),
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: l.now, EndedAt: l.now, Listed: true, Items: many("x", model.MaxItems),
 	}}}))
-	if rt := l.view().Task("m1", "cut"); rt.State != TaskFailed || !strings.Contains(rt.Reason, "the run would have 50001, at most 50000") {
+	if rt := l.view().Task("m1", "cut"); rt.State != model.TaskFailed || !strings.Contains(rt.Reason, "the run would have 50001, at most 50000") {
 		t.Errorf("the task is %s: %q", rt.State, rt.Reason)
 	}
 }
@@ -226,26 +226,26 @@ func TestSurplusOfShards(t *testing.T) {
 func TestRoomOfHistory(t *testing.T) {
 	const shards = 4000 // with 4 KiB of output each, a quarter of what a job may keep
 	l := newLab(t)
-	l.must(OpRegisterNode, RegisterNode{At: l.now, Node: Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: shards}})
-	l.put(spec("j", 0, sharded("a", Shards{Count: shards})))
+	l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: shards}})
+	l.put(spec("j", 0, sharded("a", model.Shards{Count: shards})))
 	for i := range 5 {
 		id := fmt.Sprint("r", i)
 		l.took(l.start("j", id))
-		for l.view().Run(id).State != RunSucceeded {
+		for l.view().Run(id).State != model.RunSucceeded {
 			arm, report := ArmShards{At: l.now}, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1}
 			for s := range l.view().Pending() {
 				arm.Placements = append(arm.Placements, Placement{AttemptRef: s.Ref(), Node: "n1", Incarnation: 1})
 				ref := s.Ref()
 				ref.Attempt++
-				report.Reports = append(report.Reports, Report{AttemptRef: ref, Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptSucceeded}, Tail: make([]byte, MaxTail)})
+				report.Reports = append(report.Reports, Report{AttemptRef: ref, Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: make([]byte, model.MaxTail)})
 			}
-			l.must(OpArmShards, arm)
-			l.must(OpReportAttempts, report)
+			l.must(model.OpArmShards, arm)
+			l.must(model.OpReportAttempts, report)
 		}
 	}
 	kept := l.runsOf("j")
 	stats := l.view().Stats(key("j"))
-	if len(kept) != 3 || kept[2].ID != "r4" || stats.Runs != 3 || stats.Bytes > MaxHistoryBytes || stats.Bytes < 3*shards*MaxTail {
+	if len(kept) != 3 || kept[2].ID != "r4" || stats.Runs != 3 || stats.Bytes > model.MaxHistoryBytes || stats.Bytes < 3*shards*model.MaxTail {
 		t.Errorf("%d runs are kept; counted are %d of %d bytes", len(kept), stats.Runs, stats.Bytes)
 	}
 	checkInvariants(t, l.view())
@@ -257,9 +257,9 @@ func TestGateOfASchedule(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
 	l.node("n2", 1)
-	l.put(spec("j", 1, sharded("a", Shards{PerNode: true}), sharded("b", Shards{Count: 4, MaxParallel: 2})))
+	l.put(spec("j", 1, sharded("a", model.Shards{PerNode: true}), sharded("b", model.Shards{Count: 4, MaxParallel: 2})))
 	run := l.fired("j", on("n2"))
-	if gate := l.gate(run); gate.State != ShardPending {
+	if gate := l.gate(run); gate.State != model.ShardPending {
 		t.Fatalf("the gate is %s before anybody has said for which nodes", gate.State)
 	}
 	l.took(l.cut(l.gate(run), "n1", "n2"))
@@ -280,21 +280,21 @@ func TestGateOfASchedule(t *testing.T) {
 	if a, b := l.view().Shard(run.ID, "a", 0).NodeID, l.view().Shard(run.ID, "a", 1).NodeID; a != "n2" || b != "n1" {
 		t.Errorf("bound to %q and %q", a, b)
 	}
-	if err := l.arm(l.view().Shard(run.ID, "a", 1), "n2"); !errors.Is(err, ErrStale) {
+	if err := l.arm(l.view().Shard(run.ID, "a", 1), "n2"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("armed on another node than its own: %v", err)
 	}
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	work(l, run.ID, nil)
-	if rt := l.view().Task(run.ID, "b"); rt.Done != 4 || l.view().Run(run.ID).State != RunSucceeded {
+	if rt := l.view().Task(run.ID, "b"); rt.Done != 4 || l.view().Run(run.ID).State != model.RunSucceeded {
 		t.Errorf("task %+v", rt)
 	}
 }
 
 // TestGateThatNeverStarts: a run of many shards whose gate is given up ends.
 func TestGateThatNeverStarts(t *testing.T) {
-	for name, end := range map[string]func(*lab, *Run){
-		"cancelled": func(l *lab, run *Run) { l.must(OpCancelRun, CancelRun{l.now, run.ID}) },
-		"lost for good": func(l *lab, run *Run) {
+	for name, end := range map[string]func(*lab, *model.Run){
+		"cancelled": func(l *lab, run *model.Run) { l.must(model.OpCancelRun, CancelRun{l.now, run.ID}) },
+		"lost for good": func(l *lab, run *model.Run) {
 			l.pause("j", true)
 			l.took(l.displace(l.gate(run), DisplaceLose))
 		},
@@ -302,7 +302,7 @@ func TestGateThatNeverStarts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l := newLab(t)
 			l.node("n1", 1)
-			l.put(spec("j", 1, sharded("a", Shards{Count: 5}), task("b")))
+			l.put(spec("j", 1, sharded("a", model.Shards{Count: 5}), task("b")))
 			run := l.fired("j", on("n1"))
 			end(l, run)
 			if s := l.gate(run); s != nil && s.State.Held() {
@@ -321,20 +321,20 @@ func TestGateThatNeverStarts(t *testing.T) {
 func TestStrand(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
-	l.put(spec("j", 0, sharded("a", Shards{PerNode: true})))
+	l.put(spec("j", 0, sharded("a", model.Shards{PerNode: true})))
 	if err := l.start("j", "m1"); err != nil {
 		t.Fatal(err)
 	}
 	l.took(l.cut(l.view().Shard("m1", "a", 0), "n1"))
 	l.took(l.displace(l.view().Shard("m1", "a", 0), DisplaceStrand))
-	if run := l.view().Run("m1"); run.State != RunFailed || l.view().Task("m1", "a").Reason == "" {
+	if run := l.view().Run("m1"); run.State != model.RunFailed || l.view().Task("m1", "a").Reason == "" {
 		t.Errorf("run %+v", run)
 	}
 	l.put(spec("k", 0))
 	if err := l.start("k", "m2"); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.displace(l.view().Shard("m2", "main", 0), DisplaceStrand); !errors.Is(err, ErrStale) {
+	if err := l.displace(l.view().Shard("m2", "main", 0), DisplaceStrand); !errors.Is(err, model.ErrStale) {
 		t.Errorf("a shard of no node: %v", err)
 	}
 }
@@ -351,23 +351,23 @@ func TestItemsFrom(t *testing.T) {
 		{"three", Report{Listed: true, Items: []string{"a", "b", "c"}}, "end:succeeded read:succeeded write:succeeded", ""},
 		{"none", Report{Listed: true}, "end:succeeded read:succeeded write:succeeded", model.ReasonEmpty},
 		{"no list", Report{Output: "x"}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
-		{"too many", Report{Listed: true, Items: make([]string, MaxItems+1)}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
+		{"too many", Report{Listed: true, Items: make([]string, model.MaxItems+1)}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
 			l.node("n1", 1)
 			writer := task("write")
-			writer.Driver, writer.Command = DriverExec, "list"
-			l.put(spec("j", 0, writer, sharded("read", Shards{ItemsFrom: "write"}, "write"), task("end", "read")))
+			writer.Driver, writer.Command = model.DriverExec, "list"
+			l.put(spec("j", 0, writer, sharded("read", model.Shards{ItemsFrom: "write"}, "write"), task("end", "read")))
 			if err := l.start("j", "m1"); err != nil {
 				t.Fatal(err)
 			}
-			if v := l.view().Version(key("j"), 1); cmp.Diff(Reads{Lists: []string{"write"}}, v.Reads) != "" {
+			if v := l.view().Version(key("j"), 1); cmp.Diff(model.Reads{Lists: []string{"write"}}, v.Reads) != "" {
 				t.Errorf("reads %+v", v.Reads)
 			}
 			s := l.armed("m1", "write", "n1")
-			c.report.AttemptRef, c.report.Kind, c.report.Outcome = s.Ref(), ReportEnded, AttemptSucceeded
-			l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{c.report}}))
+			c.report.AttemptRef, c.report.Kind, c.report.Outcome = s.Ref(), ReportEnded, model.AttemptSucceeded
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{c.report}}))
 			ran := work(l, "m1", nil)
 			if got := states(l, "m1"); got != c.want || l.view().Task("m1", "read").Reason != c.why {
 				t.Errorf("%s, because %q", got, l.view().Task("m1", "read").Reason)
@@ -375,7 +375,7 @@ func TestItemsFrom(t *testing.T) {
 			if c.name == "three" && len(ran) != 4 {
 				t.Errorf("ran %v", ran)
 			}
-			if run := l.view().Run("m1"); run.State == RunSucceeded && l.view().Task("m1", "write").Items != nil {
+			if run := l.view().Run("m1"); run.State == model.RunSucceeded && l.view().Task("m1", "write").Items != nil {
 				t.Error("the list outlives the run that succeeded")
 			}
 		})
@@ -386,15 +386,15 @@ func TestItemsFrom(t *testing.T) {
 func TestPerNodeOfAnEmptyList(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
-	tasks := []Task{task("list"), sharded("each", Shards{PerNode: true, ItemsFrom: "list"}, "list")}
-	tasks[0].Driver, tasks[0].Command = DriverExec, "list"
+	tasks := []model.Task{task("list"), sharded("each", model.Shards{PerNode: true, ItemsFrom: "list"}, "list")}
+	tasks[0].Driver, tasks[0].Command = model.DriverExec, "list"
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
 	l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
-	l.took(l.one(OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
-		AttemptRef: l.view().Shard("m1", "list", 0).Ref(), Kind: ReportEnded, ExitResult: ExitResult{Outcome: AttemptSucceeded}, Listed: true, Items: []string{},
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+		AttemptRef: l.view().Shard("m1", "list", 0).Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Listed: true, Items: []string{},
 	}}}))
-	if r, rt := l.view().Run("m1"), l.view().Task("m1", "each"); r.State != RunSucceeded || rt.Shards != 0 {
+	if r, rt := l.view().Run("m1"), l.view().Task("m1", "each"); r.State != model.RunSucceeded || rt.Shards != 0 {
 		t.Errorf("the run is %s, the task has %d shards", r.State, rt.Shards)
 	}
 }
@@ -405,18 +405,18 @@ func TestCut(t *testing.T) {
 	for _, n := range []string{"n1", "n2", "n3"} {
 		l.node(n, 1)
 	}
-	l.put(spec("j", 1, sharded("a", Shards{PerNode: true})))
+	l.put(spec("j", 1, sharded("a", model.Shards{PerNode: true})))
 	run := l.fired("j", nil)
 	for _, nodes := range [][]string{{"n1", "gone"}, {"n1", "n1"}} {
-		if err := l.cut(l.gate(run), nodes...); !errors.Is(err, ErrStale) {
+		if err := l.cut(l.gate(run), nodes...); !errors.Is(err, model.ErrStale) {
 			t.Errorf("cut for %v: %v", nodes, err)
 		}
 	}
 	l.took(l.cut(l.gate(run), "n1", "n2"))
-	if err := l.cut(l.gate(run), "n3"); !errors.Is(err, ErrStale) {
+	if err := l.cut(l.gate(run), "n3"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("cut a second time: %v", err)
 	}
-	if err := l.arm(l.gate(run), "n3"); !errors.Is(err, ErrStale) {
+	if err := l.arm(l.gate(run), "n3"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("the gate goes to a node that has no shard: %v", err)
 	}
 	l.took(l.arm(l.gate(run), "n2"))
@@ -435,11 +435,11 @@ func TestCutPastTheBound(t *testing.T) {
 		nodes = append(nodes, fmt.Sprintf("n%03d", i))
 		l.node(nodes[i], 1)
 	}
-	tasks := append(shardedTasks(5, MaxShards-2), sharded("each", Shards{PerNode: true, Items: many("x", 240)}))
+	tasks := append(shardedTasks(5, model.MaxShards-2), sharded("each", model.Shards{PerNode: true, Items: many("x", 240)}))
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
 	l.took(l.cut(l.view().Shard("m1", "each", 0), nodes...))
-	if rt := l.view().Task("m1", "each"); rt.State != TaskFailed || !strings.Contains(rt.Reason, "at most 50000") {
+	if rt := l.view().Task("m1", "each"); rt.State != model.TaskFailed || !strings.Contains(rt.Reason, "at most 50000") {
 		t.Errorf("the task is %s: %s", rt.State, rt.Reason)
 	}
 }

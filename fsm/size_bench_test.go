@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // atSizes runs a benchmark with a state of so many jobs. A million takes minutes to
@@ -31,12 +33,12 @@ const benchItems = 100
 func fireAll(l *lab, jobs, round int) []byte {
 	d := DecideFires{At: l.now}
 	for i := range benchItems {
-		at := l.now + second*Time(1+round)
+		at := l.now + second*model.Time(1+round)
 		d.Decisions = append(d.Decisions, FireDecision{
 			Job: key(fmt.Sprintf("job-%06d", i*(jobs/benchItems))), Version: 1, Instant: at, Next: at + second, Arm: on("n1"),
 		})
 	}
-	return Encode(OpDecideFires, d)
+	return Encode(model.OpDecideFires, d)
 }
 
 // BenchmarkFires is one entry of 100 fires, each armed at once; BenchmarkStarts and

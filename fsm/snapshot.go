@@ -30,7 +30,7 @@ const (
 	snapshotVersion = 1
 	// maxRowBytes bounds a row: a command makes none that is larger than itself,
 	// and a shard adds the tails of its attempts.
-	maxRowBytes = 2 * MaxCommandBytes
+	maxRowBytes = 2 * model.MaxCommandBytes
 )
 
 // rowType is one table's number in the snapshot, and how to read its rows.
@@ -42,25 +42,25 @@ type rowType struct {
 
 // rowTypes lists the tables in the order of the snapshot. Numbers are only added.
 var rowTypes = []rowType{
-	{1, tableSettings, func() any { return new(Settings) }},
-	{2, tableNodes, func() any { return new(Node) }},
-	{3, tableJobs, func() any { return new(Job) }},
-	{4, tableVersions, func() any { return new(JobVersion) }},
-	{5, tableCursors, func() any { return new(Cursor) }},
-	{6, tableStats, func() any { return new(JobStats) }},
-	{7, tableFires, func() any { return new(Fire) }},
-	{8, tableRuns, func() any { return new(Run) }},
-	{9, tableTasks, func() any { return new(RunTask) }},
-	{10, tableShards, func() any { return new(Shard) }},
+	{1, tableSettings, func() any { return new(model.Settings) }},
+	{2, tableNodes, func() any { return new(model.Node) }},
+	{3, tableJobs, func() any { return new(model.Job) }},
+	{4, tableVersions, func() any { return new(model.JobVersion) }},
+	{5, tableCursors, func() any { return new(model.Cursor) }},
+	{6, tableStats, func() any { return new(model.JobStats) }},
+	{7, tableFires, func() any { return new(model.Fire) }},
+	{8, tableRuns, func() any { return new(model.Run) }},
+	{9, tableTasks, func() any { return new(model.RunTask) }},
+	{10, tableShards, func() any { return new(model.Shard) }},
 	{11, tableFollows, func() any { return new(Follow) }},
-	{12, tableNotifications, func() any { return new(Notification) }},
+	{12, tableNotifications, func() any { return new(model.Notification) }},
 	{13, tableNotifyStats, func() any { return new(NotifyStats) }},
-	{21, tablePools, func() any { return new(Pool) }},
-	{22, tableScaling, func() any { return new(ScaleEvent) }},
+	{21, tablePools, func() any { return new(model.Pool) }},
+	{22, tableScaling, func() any { return new(model.ScaleEvent) }},
 	{40, tableStaged, func() any { return new(StagedPiece) }},
-	{41, tableTokens, func() any { return new(Token) }},
+	{41, tableTokens, func() any { return new(model.Token) }},
 	{42, tableAudit, func() any { return new(auditPage) }},
-	{43, tableSecrets, func() any { return new(StoredSecret) }},
+	{43, tableSecrets, func() any { return new(model.StoredSecret) }},
 	{50, tableDeleted, func() any { return new(model.DeletedJob) }},
 	{51, tableBackfills, func() any { return new(model.Backfill) }},
 	{60, tableReceivers, func() any { return new(model.Receiver) }},
@@ -120,7 +120,7 @@ func (w *rowWriter) write(obj any, numbers ...int) {
 }
 
 func writeState(w io.Writer, v *View, header snapshotHeader) error {
-	rows := &rowWriter{w: w, encoder: codec.NewEncoderBytes(nil, Msgpack)}
+	rows := &rowWriter{w: w, encoder: codec.NewEncoderBytes(nil, model.Msgpack)}
 	rows.write(header)
 	for _, t := range rowTypes {
 		l := layoutOf[t.table]

@@ -16,7 +16,7 @@ func busy(t testing.TB) *lab {
 	l := newLab(t)
 	l.node("n1", 1)
 	l.node("n2", 1)
-	l.must(OpRaiseFormat, RaiseFormat{Format: 2})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: 2})
 	for i := range 5 {
 		name := fmt.Sprint("job-", i)
 		l.put(telling(spec(name, 1, task("a"), task("b", "a"))))
@@ -25,40 +25,40 @@ func busy(t testing.TB) *lab {
 			l.took(l.report(l.gate(run), ReportStarted, ""))
 		}
 		if i > 1 {
-			l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+			l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 		}
 		if i > 2 {
 			l.took(l.displace(l.armed(run.ID, "b", "n2"), DisplaceLose))
 		}
 	}
-	l.must(OpApplyFile, ApplyFile{Pools: []PutPool{{Name: "db", Limit: 3}}})
-	l.must(OpStartScaling, StartScaling{Event: ScaleEvent{Kind: ScaleUp, Steps: make([]ScaleStep, 1)}})
-	l.must(OpStageBackup, StageBackup{ID: "restore", Data: []byte("piece")})
-	l.actor = &Actor{Kind: ActorToken, Name: "ann", At: l.now}
-	l.must(OpPutToken, PutToken{l.now, newToken("ci", RoleOperator, "default")})
+	l.must(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 3}}})
+	l.must(model.OpStartScaling, StartScaling{Event: model.ScaleEvent{Kind: model.ScaleUp, Steps: make([]model.ScaleStep, 1)}})
+	l.must(model.OpStageBackup, StageBackup{ID: "restore", Data: []byte("piece")})
+	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}
+	l.must(model.OpPutToken, PutToken{l.now, newToken("ci", model.RoleOperator, "default")})
 	l.actor = nil
-	l.must(OpPutSecret, PutSecret{At: l.now, Namespace: "default", Name: "db", Sealed: []byte("sealed")})
+	l.must(model.OpPutSecret, PutSecret{At: l.now, Namespace: "default", Name: "db", Sealed: []byte("sealed")})
 	follower := spec("follower", 0)
 	follower.After = []string{"job-1"}
 	l.put(follower)
 	return l
 }
 
-func (l *lab) armed(run, task, node string) *Shard {
+func (l *lab) armed(run, task, node string) *model.Shard {
 	l.took(l.arm(l.view().Shard(run, task, 0), node))
 	return l.view().Shard(run, task, 0)
 }
 
 func TestSnapshotRoundTrip(t *testing.T) {
 	l := busy(t)
-	l.must(OpDeleteJob, DeleteJob{l.now, key("follower")})
+	l.must(model.OpDeleteJob, DeleteJob{l.now, key("follower")})
 	l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: model.TriggerBackfill, Jobs: []BackfillJob{{key("job-1"), []BackfillTime{{Time: second}}}}})
 	follower := spec("another", 0)
 	follower.After = []string{"job-1"}
 	l.put(follower)
 	l.putReceivers(receiver("ops", model.ReceiverPagerDuty))
-	l.runTo("failing", AttemptFailed)
-	declared := l.declaring([]model.WorkCalendar{calendar("cn")}, PutJob{Spec: watching("watcher", "")})
+	l.runTo("failing", model.AttemptFailed)
+	declared := l.declaring([]model.WorkCalendar{calendar("cn")}, model.PutJob{Spec: watching("watcher", "")})
 	declared.Defaults = []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "deploy"}}}
 	l.must(model.OpApplyDeclared, declared)
 	l.happens("watcher", "n1", inbox)
@@ -95,7 +95,7 @@ func TestSnapshotIsOfItsMoment(t *testing.T) {
 	step := func(i int) {
 		l.put(spec(fmt.Sprint("new-", i), 1))
 		run := l.fired(fmt.Sprint("new-", i), on("n1"))
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 	}
 	step(0)
 	var data []byte
@@ -121,9 +121,9 @@ func TestHashWhileApplying(t *testing.T) {
 	ref := newLab(t)
 	entry := func(i int) []byte {
 		one := func(name string) []byte {
-			return Encode(OpPutJobs, PutJobs{At: start, Jobs: []PutJob{{Spec: spec(name, 0)}}})
+			return Encode(model.OpPutJobs, model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: spec(name, 0)}}})
 		}
-		return Encode(OpBatch, Batch{[][]byte{one(fmt.Sprint("a", i)), one(fmt.Sprint("b", i))}})
+		return Encode(model.OpBatch, Batch{[][]byte{one(fmt.Sprint("a", i)), one(fmt.Sprint("b", i))}})
 	}
 	for i := range jobs {
 		ref.entry(entry(i))
@@ -188,7 +188,7 @@ func TestRestoreRefuses(t *testing.T) {
 		"without end":   whole[:len(whole)-1],
 		"newer":         framed(snapshotHeader{Version: snapshotVersion + 1, Index: 7}, 0),
 		"no version":    framed(snapshotHeader{Index: 7}, 0),
-		"unknown table": with(append([]byte{99}, framed(Job{}, 0)...)...),
+		"unknown table": with(append([]byte{99}, framed(model.Job{}, 0)...)...),
 		"row of text":   with(append([]byte{3}, framed("job", 0)...)...),
 		"a huge row":    with(3, 0xff, 0xff, 0xff, 0xff, 0x7f),
 		"a cut row":     with(3, 100, 0x80),

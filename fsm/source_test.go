@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -13,7 +12,7 @@ import (
 func TestSourcesNeedTheirFormat(t *testing.T) {
 	for _, format := range []int{model.LedgerFormat - 1, model.LedgerFormat} {
 		s := fsmtest.NewOf(t, format)
-		s.Do(fsm.OpPutJobs, fsm.PutJobs{At: 1, Jobs: []fsm.PutJob{{Spec: fsmtest.Spec("a"), Source: &model.JobSource{File: "a.hcl"}}}})
+		s.Do(model.OpPutJobs, model.PutJobs{At: 1, Jobs: []model.PutJob{{Spec: fsmtest.Spec("a"), Source: &model.JobSource{File: "a.hcl"}}}})
 		if source := s.Store.Read().Version(fsmtest.Key("a"), 1).Source; (source != nil) != (format == model.LedgerFormat) {
 			t.Errorf("format %d keeps %v", format, source)
 		}
@@ -24,7 +23,7 @@ func TestSourcesFitTheirRoom(t *testing.T) {
 	long := strings.Repeat("é", model.MaxSourceText/2)
 	sources := []model.JobSource{{Text: long + "x"}, {File: long + "x", Text: long, RollbackOf: math.MaxUint64}, {File: "a", Text: "b"}}
 	for room, texts := range map[int]int{-1: 0, 40: 0, 300: 0, 1000: 1, len(long) + 300: 1, len(long) + 400: 2, 1 << 30: 2} {
-		put := fsm.PutJobs{Jobs: make([]fsm.PutJob, len(sources))}
+		put := model.PutJobs{Jobs: make([]model.PutJob, len(sources))}
 		bare := model.EntryBytes(put)
 		for i, s := range model.FitSources(sources, room) {
 			if texts -= min(len(s.Text), 1); s != (model.JobSource{}) {

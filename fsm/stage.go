@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"iter"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // A backup comes to the nodes through the log, in pieces, and takes effect by one last
@@ -48,12 +50,12 @@ func applyStageBackup(c *change, cmd *StageBackup) (any, error) {
 			return nil, nil
 		}
 	case last == nil || last.ID != cmd.ID || last.Piece+1 != cmd.Piece:
-		return nil, fmt.Errorf("%w: another restore has begun; nothing was changed by this one", ErrStale)
+		return nil, fmt.Errorf("%w: another restore has begun; nothing was changed by this one", model.ErrStale)
 	default:
 		next.End += last.End
 	}
 	if next.End > MaxBackupBytes {
-		return nil, fmt.Errorf("%w: the backup has more than %d bytes", ErrInvalid, MaxBackupBytes)
+		return nil, fmt.Errorf("%w: the backup has more than %d bytes", model.ErrInvalid, MaxBackupBytes)
 	}
 	c.put(tableStaged, next)
 	return nil, nil
@@ -87,7 +89,7 @@ func (v *View) stagedBackup(id string, pieces int) (io.Reader, error) {
 		}
 	}
 	if len(all) != pieces || pieces == 0 {
-		return nil, fmt.Errorf("%w: %d of %d pieces of the backup are there: repeat the restore", ErrStale, len(all), pieces)
+		return nil, fmt.Errorf("%w: %d of %d pieces of the backup are there: repeat the restore", model.ErrStale, len(all), pieces)
 	}
 	return io.MultiReader(all...), nil
 }

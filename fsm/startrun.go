@@ -10,9 +10,9 @@ import (
 
 // StartRun makes a manual run. Applied again with the same ID it changes nothing.
 type StartRun struct {
-	At  Time   `codec:"at"`
-	ID  string `codec:"id"`
-	Job JobKey `codec:"j"`
+	At  model.Time   `codec:"at"`
+	ID  string       `codec:"id"`
+	Job model.JobKey `codec:"j"`
 	// Params are the values that were given. They have been checked against the
 	// params of Version, if that is not zero; the run is refused if the job has
 	// another version by now.
@@ -22,15 +22,15 @@ type StartRun struct {
 	Call bool `codec:"c,omitempty"`
 	// Notified: a notify block starts it. Upstream is the run of the event, if it has one, and UpstreamAt its WorkTime.
 	// They need FleetFormat.
-	Notified   bool   `codec:"n,omitempty"`
-	Upstream   string `codec:"u,omitempty"`
-	UpstreamAt Time   `codec:"ua,omitempty"`
+	Notified   bool       `codec:"n,omitempty"`
+	Upstream   string     `codec:"u,omitempty"`
+	UpstreamAt model.Time `codec:"ua,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
 type CancelRun struct {
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 }
 
 func applyStartRun(c *change, cmd *StartRun) (any, error) {
@@ -47,16 +47,16 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	if cmd.Version != 0 && cmd.Version != job.Version {
-		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", ErrConflict, cmd.Job, cmd.Version)
+		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
 	params, err := spec.ResolveLoggedParams(cmd.Params)
 	if err != nil {
 		return nil, err
 	}
-	run := &Run{
+	run := &model.Run{
 		ID: cmd.ID, Namespace: cmd.Job.Namespace, Job: cmd.Job.Name, Version: job.Version,
-		Trigger: TriggerManual, CreatedAt: cmd.At, Overlap: spec.Overlap(), Params: params,
+		Trigger: model.TriggerManual, CreatedAt: cmd.At, Overlap: spec.Overlap(), Params: params,
 	}
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
@@ -67,7 +67,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if err := admitEventRun(c, run); err != nil {
 		return nil, err
 	}
-	var last AttemptRef
+	var last model.AttemptRef
 	if old != nil {
 		last = forgetRefused(c, old)
 	}
@@ -76,7 +76,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 }
 
 // setTrigger notes in a run what starts it if that is no person, and refuses it if the job is not to start so.
-func setTrigger(run *Run, cmd *StartRun, job *Job, spec *JobSpec) error {
+func setTrigger(run *model.Run, cmd *StartRun, job *model.Job, spec *model.JobSpec) error {
 	switch {
 	case cmd.Call:
 		run.Trigger = model.TriggerCall
@@ -89,7 +89,7 @@ func setTrigger(run *Run, cmd *StartRun, job *Job, spec *JobSpec) error {
 }
 
 // defaulted names the params that were not given.
-func defaulted(spec *JobSpec, given map[string]string) (names []string) {
+func defaulted(spec *model.JobSpec, given map[string]string) (names []string) {
 	for i := range spec.Params {
 		if _, ok := given[spec.Params[i].Name]; !ok {
 			names = append(names, spec.Params[i].Name)
@@ -99,20 +99,20 @@ func defaulted(spec *JobSpec, given map[string]string) (names []string) {
 }
 
 // newEventRun returns a run that a job starts by itself, but not by a schedule. Such a job has a default for each param.
-func newEventRun(job *Job, spec *JobSpec, trigger, id string, at Time) *Run {
-	run := &Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, Trigger: trigger, CreatedAt: at, Overlap: spec.Overlap()}
+func newEventRun(job *model.Job, spec *model.JobSpec, trigger, id string, at model.Time) *model.Run {
+	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, Trigger: trigger, CreatedAt: at, Overlap: spec.Overlap()}
 	run.Params, _ = spec.ResolveLoggedParams(nil)
 	return run
 }
 
 // admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps
 // ErrOverlap, nothing has changed.
-func admitEventRun(c *change, run *Run) error {
+func admitEventRun(c *change, run *model.Run) error {
 	if run.OverlapPolicy().Exclusive {
 		return makeWay(c, run)
 	}
 	if !run.ByHand() && queueFull(c, run.JobKey(), run.OverlapPolicy(), run.CreatedAt) {
-		return fmt.Errorf("job %s has more than %d runs that wait for a node: %w", run.JobKey(), MaxQueuedRuns, ErrOverlap)
+		return fmt.Errorf("job %s has more than %d runs that wait for a node: %w", run.JobKey(), MaxQueuedRuns, model.ErrOverlap)
 	}
 	run.Opened = true
 	return nil
@@ -120,7 +120,7 @@ func admitEventRun(c *change, run *Run) error {
 
 // forgetRefused removes a run that never started, and returns the last attempt of it: one
 // of its successor's must not be taken for it.
-func forgetRefused(c *change, run *Run) (last AttemptRef) {
+func forgetRefused(c *change, run *model.Run) (last model.AttemptRef) {
 	if gate := c.Shard(run.ID, run.Gate, 0); gate != nil {
 		last = gate.Ref()
 	}
@@ -137,21 +137,21 @@ func forgetRefused(c *change, run *Run) (last AttemptRef) {
 // anything else is active, it is ErrOverlap under forbid, and nothing has changed;
 // queue and replace put the run behind all that is active, the fires included: a run
 // in the middle of the line could end up waiting for one that waits for it.
-func makeWay(c *change, run *Run) error {
+func makeWay(c *change, run *model.Run) error {
 	var active []string
-	var armed []*Shard
-	var behind []*Run
+	var armed []*model.Shard
+	var behind []*model.Run
 	first := true
 	for other := range c.ActiveRuns(run.JobKey()) {
 		active = append(active, other.ID)
 		gate := c.Shard(other.ID, other.Gate, 0)
 		switch {
-		case other.ScheduledAt == 0 || other.Opened || gate == nil || gate.Maybe || gate.State == ShardRetracting:
+		case other.ScheduledAt == 0 || other.Opened || gate == nil || gate.Maybe || gate.State == model.ShardRetracting:
 			if run.OverlapPolicy().Skips {
-				return fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, ErrOverlap)
+				return fmt.Errorf("job %s, run %s: %w", run.JobKey(), other.ID, model.ErrOverlap)
 			}
 			first = false
-		case gate.State == ShardArmed:
+		case gate.State == model.ShardArmed:
 			armed = append(armed, gate)
 		default:
 			behind = append(behind, other)
@@ -159,14 +159,14 @@ func makeWay(c *change, run *Run) error {
 	}
 	if !first {
 		if len(active) >= MaxQueuedRuns {
-			return fmt.Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, ErrOverlap)
+			return fmt.Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, model.ErrOverlap)
 		}
 		run.Condition = active
 		return nil
 	}
 	for _, gate := range armed {
 		run.WaitsFor = append(run.WaitsFor, gate.RunID)
-		retract(c, gate, WhyManual)
+		retract(c, gate, model.WhyManual)
 	}
 	for _, other := range behind {
 		addCondition(c, other, run.ID)
@@ -175,7 +175,7 @@ func makeWay(c *change, run *Run) error {
 }
 
 // waitingManual returns the manual run that waits for the given run, if any.
-func waitingManual(c *change, job JobKey, runID string) *Run {
+func waitingManual(c *change, job model.JobKey, runID string) *model.Run {
 	for r := range c.ActiveRuns(job) {
 		if slices.Contains(r.WaitsFor, runID) {
 			return r
@@ -185,7 +185,7 @@ func waitingManual(c *change, job JobKey, runID string) *Run {
 }
 
 // yieldToManual puts a fire that was asked back behind the manual run.
-func yieldToManual(c *change, run *Run, at Time) {
+func yieldToManual(c *change, run *model.Run, at model.Time) {
 	if manual := waitingManual(c, run.JobKey(), run.ID); manual != nil {
 		addCondition(c, run, manual.ID)
 	}
@@ -194,7 +194,7 @@ func yieldToManual(c *change, run *Run, at Time) {
 
 // freeManual tells a waiting manual run that one fire will not start, and lets
 // it be placed after the last.
-func freeManual(c *change, job JobKey, runID string, at Time) {
+func freeManual(c *change, job model.JobKey, runID string, at model.Time) {
 	manual := waitingManual(c, job, runID)
 	if manual == nil {
 		return
@@ -212,12 +212,12 @@ func freeManual(c *change, job JobKey, runID string, at Time) {
 
 // refuseManual judges a waiting manual run because a fire that it had asked back
 // has started after all: under forbid it ends, otherwise it queues.
-func refuseManual(c *change, job JobKey, runID string, at Time) {
+func refuseManual(c *change, job model.JobKey, runID string, at model.Time) {
 	manual := waitingManual(c, job, runID)
 	switch {
 	case manual == nil:
 	case manual.OverlapPolicy().Skips:
-		cancelUnstarted(c, manual, ReasonOverlap, at)
+		cancelUnstarted(c, manual, model.ReasonOverlap, at)
 	default:
 		queueManual(c, manual, at)
 	}
@@ -225,7 +225,7 @@ func refuseManual(c *change, job JobKey, runID string, at Time) {
 
 // queueManual puts a manual run that was to go first at the end of the line: it
 // waits for all that was there before it, and none of that waits for it.
-func queueManual(c *change, manual *Run, at Time) {
+func queueManual(c *change, manual *model.Run, at model.Time) {
 	m := *manual
 	m.Condition, m.WaitsFor = nil, nil
 	for other := range c.ActiveRuns(m.JobKey()) {
@@ -244,7 +244,7 @@ func queueManual(c *change, manual *Run, at Time) {
 }
 
 // cancelUnstarted ends a run none of whose shards is held by a node.
-func cancelUnstarted(c *change, run *Run, reason string, at Time) {
+func cancelUnstarted(c *change, run *model.Run, reason string, at model.Time) {
 	r := *run
 	r.Cancelling, r.WaitsFor = true, nil
 	if r.Reason == "" {
@@ -257,7 +257,7 @@ func cancelUnstarted(c *change, run *Run, reason string, at Time) {
 			r.TasksFailed++
 		}
 	}
-	if reason == ReasonPaused || run.OverlapPolicy().Skips {
+	if reason == model.ReasonPaused || run.OverlapPolicy().Skips {
 		noteAgain(c, run, at)
 		triggerAgain(c, run, reason)
 	}
@@ -266,9 +266,9 @@ func cancelUnstarted(c *change, run *Run, reason string, at Time) {
 
 // cancelWaiting ends the tasks that have not begun, and counts them in the run,
 // which the caller puts.
-func cancelWaiting(c *change, run *Run, at Time) {
+func cancelWaiting(c *change, run *model.Run, at model.Time) {
 	for t := range c.Tasks(run.ID) {
-		if t.State == TaskWaiting {
+		if t.State == model.TaskWaiting {
 			cancelTask(c, t, at)
 			run.TasksDone++
 			run.TasksFailed++
@@ -277,14 +277,14 @@ func cancelWaiting(c *change, run *Run, at Time) {
 }
 
 // cancelTask ends a task of which nothing runs.
-func cancelTask(c *change, t *RunTask, at Time) {
+func cancelTask(c *change, t *model.RunTask, at model.Time) {
 	rt := *t
-	rt.State, rt.EndedAt, rt.Live, rt.Deferred = TaskCancelled, at, 0, nil
+	rt.State, rt.EndedAt, rt.Live, rt.Deferred = model.TaskCancelled, at, 0, nil
 	c.putTask(&rt)
 	for s := range c.ShardsOfTask(t.RunID, t.Name) {
 		if !s.State.Ended() {
 			gone := *s
-			gone.State, gone.Why, gone.Deferred = ShardCancelled, "", false
+			gone.State, gone.Why, gone.Deferred = model.ShardCancelled, "", false
 			c.putShard(&gone)
 		}
 	}
@@ -303,10 +303,10 @@ func (v *View) anyBegun(run string) bool {
 func applyCancelRun(c *change, cmd *CancelRun) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, ErrNotFound)
+		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if run.State.Ended() {
-		return nil, fmt.Errorf("run %s is %s: %w", cmd.ID, run.State, ErrEnded)
+		return nil, fmt.Errorf("run %s is %s: %w", cmd.ID, run.State, model.ErrEnded)
 	}
 	cancelRun(c, run, "cancelled on request", cmd.At)
 	return nil, nil
@@ -314,7 +314,7 @@ func applyCancelRun(c *change, cmd *CancelRun) (any, error) {
 
 // cancelRun ends what has not started, asks armed attempts back, and leaves
 // running ones to be killed by their nodes, which watch Cancelling.
-func cancelRun(c *change, run *Run, reason string, at Time) {
+func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.Cancelling {
 		return
 	}
@@ -330,16 +330,16 @@ func cancelRun(c *change, run *Run, reason string, at Time) {
 	held := false
 	for s := range c.Shards(r.ID) {
 		switch s.State {
-		case ShardPending:
-			finishShard(c, s, ShardCancelled, "", at)
-		case ShardArmed:
-			retract(c, s, WhyCancel)
+		case model.ShardPending:
+			finishShard(c, s, model.ShardCancelled, "", at)
+		case model.ShardArmed:
+			retract(c, s, model.WhyCancel)
 			held = true
-		case ShardRetracting:
+		case model.ShardRetracting:
 			held = true
-		case ShardRunning:
+		case model.ShardRunning:
 			running := *s
-			running.Why = WhyCancel // its node watches what it holds, not the run
+			running.Why = model.WhyCancel // its node watches what it holds, not the run
 			c.putShard(&running)
 			held = true
 		}

@@ -1,6 +1,10 @@
 package fsm
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // TestKeyOfARefusedRun: the ID of a run that could not start, which a client's key makes,
 // is free for the next try; that of one that a person cancelled is not.
@@ -11,17 +15,17 @@ func TestKeyOfARefusedRun(t *testing.T) {
 		l.put(spec("j", 1))
 		run := l.fired("j", on("n1"))
 		l.took(l.start("j", "key"))
-		l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded)) // it had started after all, and is over
+		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded)) // it had started after all, and is over
 		if r := l.view().Run("key"); !r.Refused() {
 			t.Fatalf("the run is %s (%s)", r.State, r.Reason)
 		}
 		l.took(l.start("j", "key"))
-		if r := l.view().Run("key"); r.State != RunPending {
+		if r := l.view().Run("key"); r.State != model.RunPending {
 			t.Errorf("asked again, the run is %s (%s)", r.State, r.Reason)
 		}
 		work(l, "key", nil)
 		l.took(l.start("j", "key"))
-		if r := l.view().Run("key"); r.State != RunSucceeded {
+		if r := l.view().Run("key"); r.State != model.RunSucceeded {
 			t.Errorf("a repeat after the end makes the run %s", r.State)
 		}
 		if n := l.view().Stats(key("j")).Runs; n != 2 {
@@ -39,7 +43,7 @@ func TestKeyOfARefusedRun(t *testing.T) {
 		if r := l.view().Run("key"); !r.Refused() {
 			t.Fatalf("the run is %s (%s)", r.State, r.Reason)
 		}
-		l.must(OpRaiseFormat, RaiseFormat{Format: Format})
+		l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
 		l.took(l.start("j", "key"))
 		// Attempt 1 belongs to the first run of this ID: its node knows it still.
 		if a := l.view().Shard("key", "main", 0).Current.Number; a != 1 {
@@ -50,9 +54,9 @@ func TestKeyOfARefusedRun(t *testing.T) {
 		l := newLab(t)
 		l.put(spec("j", 1))
 		l.took(l.start("j", "key"))
-		l.must(OpCancelRun, CancelRun{l.now, "key"})
+		l.must(model.OpCancelRun, CancelRun{l.now, "key"})
 		l.took(l.start("j", "key"))
-		if r := l.view().Run("key"); r.State != RunCancelled {
+		if r := l.view().Run("key"); r.State != model.RunCancelled {
 			t.Errorf("a repeat makes the run %s", r.State)
 		}
 	})

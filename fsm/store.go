@@ -38,7 +38,7 @@ type state struct {
 	// index of the last entry applied.
 	index atomic.Uint64
 	// settings are those after the last entry, for those who ask often; never nil.
-	settings atomic.Pointer[Settings]
+	settings atomic.Pointer[model.Settings]
 	// base is how far index is ahead of raft's own: a restored backup takes its indexes
 	// with it, and what comes after it must have greater ones. It never changes.
 	base uint64
@@ -69,7 +69,7 @@ func NewStore(fatal func(error)) *Store {
 func newState() *state {
 	st := &state{db: memstore.New(indexCount), cataloger: catalog.NewWriter(), abandoned: make(chan struct{})}
 	st.draft, st.ring.more = newDraft(st.db.Draft()), make(chan struct{})
-	st.settings.Store(&Settings{Format: BaseFormat})
+	st.settings.Store(&model.Settings{Format: model.BaseFormat})
 	return st
 }
 
@@ -78,13 +78,13 @@ func (s *Store) Index() uint64 { return s.state.Load().index.Load() }
 
 // Clock returns what was made of cluster time by the last applied entry. Any goroutine may
 // call it; it does not wait.
-func (s *Store) Clock() Clock {
+func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
 
 // Appended returns when a leader took the last entry that this process has applied, by that leader's wall
 // clock; unset if there was none. Any goroutine may call it.
-func (s *Store) Appended() Time { return Time(s.appended.Load()) }
+func (s *Store) Appended() model.Time { return model.Time(s.appended.Load()) }
 
 // IndexOf returns the index under which the store shows an entry that has this index in
 // raft. Both are the same until a backup has been restored.
@@ -200,7 +200,7 @@ func (s *Store) applyData(st *state, index uint64, data []byte) any {
 	if err != nil {
 		return s.fail(index, err)
 	}
-	if e.op != OpBatch || e.version > commandVersion {
+	if e.op != model.OpBatch || e.version > commandVersion {
 		return s.applyOne(st, index, data)
 	}
 	var batch Batch
@@ -220,7 +220,7 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 		return Result{Err: s.fault} // an earlier command of the same batch
 	}
 	value, err := execute(st.change(index), command)
-	if errors.Is(err, ErrMalformed) || errors.Is(err, ErrUnknownOpcode) {
+	if errors.Is(err, ErrMalformed) || errors.Is(err, model.ErrUnknownOpcode) {
 		return s.fail(index, err)
 	}
 	return Result{Value: value, Err: err}
@@ -237,7 +237,7 @@ func execute(c *change, command []byte) (any, error) {
 		if e.ignorable {
 			return nil, nil
 		}
-		return nil, fmt.Errorf("%w: opcode %d version %d; install the version of rota that wrote it", ErrUnknownOpcode, e.op, e.version)
+		return nil, fmt.Errorf("%w: opcode %d version %d; install the version of rota that wrote it", model.ErrUnknownOpcode, e.op, e.version)
 	}
 	if err := c.checkStamp(e.stamp); err != nil {
 		return nil, err

@@ -2,13 +2,15 @@ package fsm
 
 import (
 	"iter"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TimeoutRuns ends runs whose deadline has passed; each answer stands at its
 // run's place.
 type TimeoutRuns struct {
-	At  Time     `codec:"at"`
-	IDs []string `codec:"ids"`
+	At  model.Time `codec:"at"`
+	IDs []string   `codec:"ids"`
 }
 
 // ReasonTimedOut is the reason of a run that its job's timeout has ended.
@@ -19,7 +21,7 @@ func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
 	for i, id := range cmd.IDs {
 		run := c.Run(id)
 		if run == nil || run.State.Ended() || run.Cancelling || run.Deadline == 0 || cmd.At < run.Deadline {
-			results[i] = ErrStale
+			results[i] = model.ErrStale
 			continue
 		}
 		late := *run
@@ -32,13 +34,15 @@ func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
 
 // Deadlines yields the active runs that have a deadline and are not being ended
 // yet, the earliest deadline first.
-func (v *View) Deadlines() iter.Seq[*Run] { return scan[Run](v, tableRuns, byDeadline, nil) }
+func (v *View) Deadlines() iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byDeadline, nil)
+}
 
 // NoteSlowRuns notes that runs still run after the expected duration of their
 // job; each answer stands at its run's place. A run is noted once.
 type NoteSlowRuns struct {
-	At  Time     `codec:"at"`
-	IDs []string `codec:"ids"`
+	At  model.Time `codec:"at"`
+	IDs []string   `codec:"ids"`
 }
 
 func applyNoteSlowRuns(c *change, cmd *NoteSlowRuns) (any, error) {
@@ -46,7 +50,7 @@ func applyNoteSlowRuns(c *change, cmd *NoteSlowRuns) (any, error) {
 	for i, id := range cmd.IDs {
 		run := c.Run(id)
 		if run == nil || run.State.Ended() || run.Slow || run.SlowAt == 0 || cmd.At < run.SlowAt {
-			results[i] = ErrStale
+			results[i] = model.ErrStale
 			continue
 		}
 		slow := *run
@@ -57,12 +61,12 @@ func applyNoteSlowRuns(c *change, cmd *NoteSlowRuns) (any, error) {
 	return results, nil
 }
 
-func notifySlow(c *change, r *Run, at Time) {
+func notifySlow(c *change, r *model.Run, at model.Time) {
 	spec := c.Spec(r)
-	if !c.wanted(spec, EventSlow) {
+	if !c.wanted(spec, model.EventSlow) {
 		return
 	}
-	e := &Event{Name: EventSlow, OccurredAt: at}
+	e := &model.Event{Name: model.EventSlow, OccurredAt: at}
 	describeRun(e, r)
 	e.Reason = "still running after " + spec.ExpectedDuration.String()
 	enqueue(c, spec, e)
@@ -70,4 +74,4 @@ func notifySlow(c *change, r *Run, at Time) {
 
 // SlowRuns yields the active runs that are to be noted as slow when their time
 // comes, the earliest first.
-func (v *View) SlowRuns() iter.Seq[*Run] { return scan[Run](v, tableRuns, bySlow, nil) }
+func (v *View) SlowRuns() iter.Seq[*model.Run] { return scan[model.Run](v, tableRuns, bySlow, nil) }

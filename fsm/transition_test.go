@@ -6,13 +6,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // scene is a job "j" with one fire, brought to some state. Its second task waits
 // for the gate.
 type scene struct {
 	*lab
-	run *Run
+	run *model.Run
 }
 
 func newScene(t testing.TB, arm bool) *scene {
@@ -26,7 +28,7 @@ func newScene(t testing.TB, arm bool) *scene {
 	return &scene{l, l.fired("j", nil)}
 }
 
-func (s *scene) shard() *Shard { return s.gate(s.run) }
+func (s *scene) shard() *model.Shard { return s.gate(s.run) }
 
 // then applies steps that have to be taken.
 func (s *scene) then(steps ...func(*scene) error) *scene {
@@ -48,21 +50,21 @@ func displaces(kind DisplaceKind) func(*scene) error {
 }
 
 // shardOrGhost is the gate, or its name with attempt 1 if the run is gone.
-func (s *scene) shardOrGhost() *Shard {
+func (s *scene) shardOrGhost() *model.Shard {
 	if sh := s.shard(); sh != nil {
 		return sh
 	}
-	return &Shard{RunID: s.run.ID, Task: s.run.Gate, Current: Attempt{Number: 1, Node: "n1", Incarnation: 1}}
+	return &model.Shard{RunID: s.run.ID, Task: s.run.Gate, Current: model.Attempt{Number: 1, Node: "n1", Incarnation: 1}}
 }
 
 func arms(s *scene) error { return s.arm(s.shardOrGhost(), "n2") }
 
-func pauses(s *scene) error { return s.apply(OpSetPaused, SetPaused{s.now, key("j"), true}).Err }
+func pauses(s *scene) error { return s.apply(model.OpSetPaused, SetPaused{s.now, key("j"), true}).Err }
 
 func renews(s *scene) error {
 	sp := spec("j", 1, task("main"), task("then", "main"))
 	sp.Description = fmt.Sprint("version at index ", s.index)
-	return s.apply(OpPutJobs, PutJobs{At: s.now, Jobs: []PutJob{{Spec: sp, Next: []Time{s.run.ScheduledAt}}}}).Err
+	return s.apply(model.OpPutJobs, model.PutJobs{At: s.now, Jobs: []model.PutJob{{Spec: sp, Next: []model.Time{s.run.ScheduledAt}}}}).Err
 }
 
 // renewsLate is a new version once the fire is due.
@@ -70,20 +72,20 @@ func renewsLate(s *scene) error {
 	s.now = s.run.ScheduledAt + second
 	sp := spec("j", 1, task("main"), task("then", "main"))
 	sp.Description = "late"
-	return s.apply(OpPutJobs, PutJobs{At: s.now, Jobs: []PutJob{{Spec: sp, Next: []Time{s.now + second}}}}).Err
+	return s.apply(model.OpPutJobs, model.PutJobs{At: s.now, Jobs: []model.PutJob{{Spec: sp, Next: []model.Time{s.now + second}}}}).Err
 }
 
 func starts(s *scene) error { return s.start("j", "manual") }
 
 func cancels(s *scene) error {
-	return s.apply(OpCancelRun, CancelRun{s.now, s.run.ID}).Err
+	return s.apply(model.OpCancelRun, CancelRun{s.now, s.run.ID}).Err
 }
 
 func evicts(s *scene) error {
-	return s.one(OpEvictShards, EvictShards{s.now, []AttemptRef{s.shardOrGhost().Ref()}})
+	return s.one(model.OpEvictShards, EvictShards{s.now, []model.AttemptRef{s.shardOrGhost().Ref()}})
 }
 
-func deletes(s *scene) error { return s.apply(OpDeleteJob, DeleteJob{s.now, key("j")}).Err }
+func deletes(s *scene) error { return s.apply(model.OpDeleteJob, DeleteJob{s.now, key("j")}).Err }
 
 // origins brings a scene to each state that a gate can be in.
 func origins() []struct {
@@ -116,9 +118,9 @@ func origins() []struct {
 		from("running_cancelling", started, cancels),
 		from("running_paused", started, pauses),
 		from("running_drain", started, evicts),
-		from("succeeded", started, reports(ReportEnded, AttemptSucceeded)),
-		from("failed", started, reports(ReportEnded, AttemptFailed)),
-		from("cancelled", started, cancels, reports(ReportEnded, AttemptCancelled)),
+		from("succeeded", started, reports(ReportEnded, model.AttemptSucceeded)),
+		from("failed", started, reports(ReportEnded, model.AttemptFailed)),
+		from("cancelled", started, cancels, reports(ReportEnded, model.AttemptCancelled)),
 		from("skipped", reports(ReportSkipped, "")),
 	}
 }
@@ -129,9 +131,9 @@ var events = []struct {
 }{
 	{"arm", arms},
 	{"report_started", reports(ReportStarted, "")},
-	{"report_succeeded", reports(ReportEnded, AttemptSucceeded)},
-	{"report_failed", reports(ReportEnded, AttemptFailed)},
-	{"report_cancelled", reports(ReportEnded, AttemptCancelled)},
+	{"report_succeeded", reports(ReportEnded, model.AttemptSucceeded)},
+	{"report_failed", reports(ReportEnded, model.AttemptFailed)},
+	{"report_cancelled", reports(ReportEnded, model.AttemptCancelled)},
 	{"report_killed", reports(ReportKilled, "")},
 	{"report_never", reports(ReportNever, "")},
 	{"report_skipped", reports(ReportSkipped, "")},

@@ -12,7 +12,9 @@ import (
 const maxSeen = 128
 
 // Watch returns the row of a job with boot or path triggers, or nil.
-func (v *View) Watch(job JobKey) *model.Watch { return get[model.Watch](v, tableWatches, jobKey(job)) }
+func (v *View) Watch(job model.JobKey) *model.Watch {
+	return get[model.Watch](v, tableWatches, jobKey(job))
+}
 
 // Watches yields them all.
 func (v *View) Watches() iter.Seq[*model.Watch] {
@@ -20,7 +22,7 @@ func (v *View) Watches() iter.Seq[*model.Watch] {
 }
 
 // putWatch brings the row of a job in line with its rules; nil means that it has none.
-func putWatch(c *change, job JobKey, rules *model.WatchRules, at Time) {
+func putWatch(c *change, job model.JobKey, rules *model.WatchRules, at model.Time) {
 	old := c.Watch(job)
 	switch {
 	case rules == nil && old != nil:
@@ -52,9 +54,9 @@ func hasTrigger(rules *model.WatchRules, name string) bool {
 }
 
 // checkWatches refuses a command that has brought too many jobs with boot or path triggers.
-func checkWatches(c *change, jobs []PutJob) error {
-	if slices.ContainsFunc(jobs, func(p PutJob) bool { return len(p.Spec.Triggers) > 0 }) && count(c.Watches()) > model.MaxWatchedJobs {
-		return fmt.Errorf("%w: at most %d jobs of a cluster may have a boot or path trigger", ErrInvalid, model.MaxWatchedJobs)
+func checkWatches(c *change, jobs []model.PutJob) error {
+	if slices.ContainsFunc(jobs, func(p model.PutJob) bool { return len(p.Spec.Triggers) > 0 }) && count(c.Watches()) > model.MaxWatchedJobs {
+		return fmt.Errorf("%w: at most %d jobs of a cluster may have a boot or path trigger", model.ErrInvalid, model.MaxWatchedJobs)
 	}
 	return nil
 }
@@ -62,10 +64,10 @@ func checkWatches(c *change, jobs []PutJob) error {
 func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 	old := c.Watch(cmd.Job)
 	if old == nil || old.Epoch != cmd.Epoch || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was || c.Node(cmd.Node) == nil {
-		return nil, ErrStale
+		return nil, model.ErrStale
 	}
 	if cmd.Seen == "" || cmd.Seen == cmd.Was || len(cmd.Seen) > maxSeen || !hasTrigger(&old.Rules, cmd.Trigger) {
-		return nil, fmt.Errorf("%w: report on a trigger of job %s", ErrInvalid, cmd.Job)
+		return nil, fmt.Errorf("%w: report on a trigger of job %s", model.ErrInvalid, cmd.Job)
 	}
 	w := *old
 	w.Marks = slices.DeleteFunc(slices.Clone(old.Marks), func(m model.Mark) bool { return c.Node(m.Node) == nil })
@@ -86,7 +88,7 @@ func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 // startTriggered starts a run for each mark that is due, unless its last one is active or its node is not ready.
 // What cannot start now stays due: this is called again when the job is resumed, at the end of each of its runs, and
 // when a node becomes ready.
-func startTriggered(c *change, job *Job, at Time) {
+func startTriggered(c *change, job *model.Job, at model.Time) {
 	w := c.Watch(job.Key())
 	if w == nil || job.Deleting || job.Paused {
 		return
@@ -104,17 +106,17 @@ func startTriggered(c *change, job *Job, at Time) {
 		}
 		m.Due, m.RunID = false, run.ID
 		putMark(c, job.Key(), i, m)
-		createRun(c, run, spec, AttemptRef{})
+		createRun(c, run, spec, model.AttemptRef{})
 	}
 }
 
 func (v *View) isReady(node string) bool {
 	n := v.Node(node)
-	return n != nil && n.Status == NodeReady
+	return n != nil && n.Status == model.NodeReady
 }
 
 // startTriggeredOn starts what has waited for a node to be ready.
-func startTriggeredOn(c *change, node string, at Time) {
+func startTriggeredOn(c *change, node string, at model.Time) {
 	for _, w := range slices.Collect(c.Watches()) {
 		if slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && m.Node == node }) {
 			startTriggered(c, c.Job(w.JobKey()), at)
@@ -122,7 +124,7 @@ func startTriggeredOn(c *change, node string, at Time) {
 	}
 }
 
-func putMark(c *change, job JobKey, i int, m model.Mark) {
+func putMark(c *change, job model.JobKey, i int, m model.Mark) {
 	w := *c.Watch(job)
 	w.Marks = slices.Clone(w.Marks)
 	w.Marks[i] = m
@@ -130,9 +132,9 @@ func putMark(c *change, job JobKey, i int, m model.Mark) {
 }
 
 // triggerAgain makes the mark of a run due again that could not start after all.
-func triggerAgain(c *change, run *Run, reason string) {
+func triggerAgain(c *change, run *model.Run, reason string) {
 	w := c.Watch(run.JobKey())
-	if w == nil || run.Retries > 0 || reason == ReasonPaused && run.Trigger == model.TriggerBoot {
+	if w == nil || run.Retries > 0 || reason == model.ReasonPaused && run.Trigger == model.TriggerBoot {
 		return
 	}
 	for i, m := range w.Marks {
@@ -144,12 +146,12 @@ func triggerAgain(c *change, run *Run, reason string) {
 }
 
 // checkNotIdle refuses the start of a job that only a person may start now.
-func checkNotIdle(job *Job) error {
+func checkNotIdle(job *model.Job) error {
 	switch {
 	case job.Shadow:
 		return inShadow(job.Key())
 	case job.Paused:
-		return fmt.Errorf("%w: job %s is paused", ErrConflict, job.Key())
+		return fmt.Errorf("%w: job %s is paused", model.ErrConflict, job.Key())
 	}
 	return nil
 }

@@ -18,19 +18,19 @@ func labWithNodes(t *testing.T) *lab {
 	return l
 }
 
-func watching(name, overlap string, tasks ...Task) JobSpec {
+func watching(name, overlap string, tasks ...model.Task) model.JobSpec {
 	s := spec(name, 0, tasks...)
 	s.RunOverlap, s.Triggers = overlap, []model.Trigger{{Kind: model.TriggerBoot}, {Kind: model.TriggerPath, Path: "/in"}, {Kind: model.TriggerCall}}
 	return s
 }
 
 // event is a node's report of something that has happened so long ago, a second from now.
-func (l *lab) event(job, node, trigger string, age Time) model.NoteTrigger {
+func (l *lab) event(job, node, trigger string, age model.Time) model.NoteTrigger {
 	l.now += second
 	w := l.view().Watch(key(job))
 	return model.NoteTrigger{
 		At: l.now, Job: key(job), Epoch: w.Epoch, Node: node, Trigger: trigger,
-		Was: w.Seen(node, trigger), Seen: fmt.Sprint("state ", l.index), Event: true, Age: Duration(age),
+		Was: w.Seen(node, trigger), Seen: fmt.Sprint("state ", l.index), Event: true, Age: model.Duration(age),
 	}
 }
 
@@ -40,7 +40,7 @@ func (l *lab) happens(job, node, trigger string) {
 }
 
 // wantActive compares the active runs of a job, each as "trigger on node", and returns them.
-func (l *lab) wantActive(job string, want ...string) []*Run {
+func (l *lab) wantActive(job string, want ...string) []*model.Run {
 	l.t.Helper()
 	runs, got := slices.Collect(l.view().ActiveRuns(key(job))), []string(nil)
 	for _, r := range runs {
@@ -52,10 +52,10 @@ func (l *lab) wantActive(job string, want ...string) []*Run {
 	return runs
 }
 
-func (l *lab) succeedAtOrigin(run *Run) {
+func (l *lab) succeedAtOrigin(run *model.Run) {
 	l.t.Helper()
 	l.took(l.arm(l.gate(run), run.Origin))
-	l.took(l.report(l.gate(run), ReportEnded, AttemptSucceeded))
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
 }
 
 func TestEventsFromBeforeTheJobStartNothing(t *testing.T) {
@@ -75,7 +75,7 @@ func TestAReportCountsOnce(t *testing.T) {
 	first := l.event("j", "n1", inbox, 0)
 	l.must(model.OpNoteTrigger, first)
 	l.succeedAtOrigin(l.wantActive("j", "path on n1")[0])
-	if err := l.apply(model.OpNoteTrigger, first).Err; !errors.Is(err, ErrStale) {
+	if err := l.apply(model.OpNoteTrigger, first).Err; !errors.Is(err, model.ErrStale) {
 		t.Errorf("a repeated report: %v", err)
 	}
 	l.wantActive("j")
@@ -98,7 +98,7 @@ func TestChangesDuringARunMakeOneMore(t *testing.T) {
 
 func TestForbidHoldsBackTheEventOfAnotherNode(t *testing.T) {
 	l := labWithNodes(t)
-	l.put(watching("j", OverlapForbid))
+	l.put(watching("j", model.OverlapForbid))
 	l.happens("j", "n1", "boot")
 	l.happens("j", "n2", "boot")
 	l.succeedAtOrigin(l.wantActive("j", "boot on n1")[0])
@@ -107,7 +107,7 @@ func TestForbidHoldsBackTheEventOfAnotherNode(t *testing.T) {
 
 func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
 	l := labWithNodes(t)
-	l.put(watching("j", OverlapQueue))
+	l.put(watching("j", model.OverlapQueue))
 	l.happens("j", "n1", inbox)
 	l.happens("j", "n1", "boot")
 	l.pause("j", true) // neither has started
@@ -120,9 +120,9 @@ func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
 
 func TestWhichTasksStayAtTheOrigin(t *testing.T) {
 	l := labWithNodes(t)
-	elsewhere := []Constraint{{Attribute: "name", Value: "n2"}}
+	elsewhere := []model.Constraint{{Attribute: "name", Value: "n2"}}
 	s := watching("j", "", task("gate"), task("plain"), task("own"), task("cut"))
-	s.Tasks[0].Constraints, s.Tasks[2].Constraints, s.Tasks[3].Shards = []Constraint{{Attribute: "name", Value: "n1"}}, elsewhere, &Shards{Count: 2}
+	s.Tasks[0].Constraints, s.Tasks[2].Constraints, s.Tasks[3].Shards = []model.Constraint{{Attribute: "name", Value: "n1"}}, elsewhere, &model.Shards{Count: 2}
 	l.put(s)
 	l.happens("j", "n1", inbox)
 	run := l.wantActive("j", "path on n1")[0]
@@ -142,18 +142,18 @@ func TestARunOfABootIsNotRestarted(t *testing.T) {
 	l.took(l.report(l.gate(run), ReportStarted, ""))
 	l.happens("j", "n1", "boot")
 	l.took(l.displace(l.gate(run), DisplaceLose))
-	if next := l.wantActive("j", "boot on n1")[0]; next.ID == run.ID || l.view().Run(run.ID).State != RunFailed {
+	if next := l.wantActive("j", "boot on n1")[0]; next.ID == run.ID || l.view().Run(run.ID).State != model.RunFailed {
 		t.Errorf("the run of the first boot is %s", l.view().Run(run.ID).State)
 	}
 }
 
 func TestARunThatItsOriginCannotTakeFails(t *testing.T) {
 	l := labWithNodes(t)
-	l.put(watching("j", OverlapForbid, task("a"), task("b")))
+	l.put(watching("j", model.OverlapForbid, task("a"), task("b")))
 	l.happens("j", "n1", inbox)
 	run := l.wantActive("j", "path on n1")[0]
 	l.took(l.displace(l.gate(run), DisplaceStrand))
-	if state := l.view().Run(run.ID).State; state != RunFailed {
+	if state := l.view().Run(run.ID).State; state != model.RunFailed {
 		t.Errorf("it is %s", state)
 	}
 	l.wantActive("j") // the node is ready, and another run would fail in the same way
@@ -161,20 +161,20 @@ func TestARunThatItsOriginCannotTakeFails(t *testing.T) {
 
 // TestAnEventWaitsForItsNode: a machine that comes back reports its boot before the cluster counts it as ready.
 func TestAnEventWaitsForItsNode(t *testing.T) {
-	for _, status := range []NodeStatus{NodeDown, NodeDraining} {
+	for _, status := range []model.NodeStatus{model.NodeDown, model.NodeDraining} {
 		l := labWithNodes(t)
-		l.put(watching("j", OverlapForbid))
-		l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: status})
+		l.put(watching("j", model.OverlapForbid))
+		l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: status})
 		l.happens("j", "n1", "boot")
 		l.happens("j", "n2", "boot")
 		l.succeedAtOrigin(l.wantActive("j", "boot on n2")[0])
-		if l.node("n1", 2); status == NodeDraining {
+		if l.node("n1", 2); status == model.NodeDraining {
 			l.wantActive("j")
-			l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeReady})
+			l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeReady})
 		}
 		run := l.wantActive("j", "boot on n1")[0]
 
-		l.must(OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: NodeDown}) // before it has started
+		l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeDown}) // before it has started
 		l.took(l.displace(l.gate(run), DisplaceStrand))
 		l.wantActive("j")
 		l.node("n1", 3)
@@ -208,7 +208,7 @@ func TestNewRulesBeginAnew(t *testing.T) {
 	s.Region = "east"
 	l.put(s)
 	l.pause("j", false)
-	if err := l.apply(model.OpNoteTrigger, late).Err; !errors.Is(err, ErrStale) {
+	if err := l.apply(model.OpNoteTrigger, late).Err; !errors.Is(err, model.ErrStale) {
 		t.Errorf("a report under the old rules: %v", err)
 	}
 	l.must(model.OpNoteTrigger, l.event("j", "n1", "boot", 60*second))
@@ -218,14 +218,14 @@ func TestNewRulesBeginAnew(t *testing.T) {
 func TestCalls(t *testing.T) {
 	l := labWithNodes(t)
 	call := func(job string) error {
-		return l.apply(OpStartRun, StartRun{At: l.now, ID: fmt.Sprint("c", l.index), Job: key(job), Call: true}).Err
+		return l.apply(model.OpStartRun, StartRun{At: l.now, ID: fmt.Sprint("c", l.index), Job: key(job), Call: true}).Err
 	}
 	l.put(spec("plain", 0))
 	l.put(watching("paused", ""))
 	l.pause("paused", true)
 	l.putShadow(watching("tried", ""))
 	for _, job := range []string{"plain", "paused", "tried"} {
-		if err := call(job); !errors.Is(err, ErrConflict) {
+		if err := call(job); !errors.Is(err, model.ErrConflict) {
 			t.Errorf("a call of %s: %v", job, err)
 		}
 	}
@@ -233,7 +233,7 @@ func TestCalls(t *testing.T) {
 	for range MaxQueuedRuns + 1 {
 		l.took(call("j"))
 	}
-	if err := call("j"); !errors.Is(err, ErrOverlap) {
+	if err := call("j"); !errors.Is(err, model.ErrOverlap) {
 		t.Errorf("a call too many: %v", err)
 	}
 }

@@ -12,8 +12,8 @@ import (
 // UpdateRun has an active run go on with the current version of its job. Tasks that have not begun may be added, changed
 // and removed; what has happened stays.
 type UpdateRun struct {
-	At Time   `codec:"at"`
-	ID string `codec:"id"`
+	At model.Time `codec:"at"`
+	ID string     `codec:"id"`
 	// Version is the job's current one, against whose patterns the run's params were checked.
 	Version uint64 `codec:"v"`
 }
@@ -35,7 +35,7 @@ const (
 func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
-		return nil, fmt.Errorf("run %s: %w", cmd.ID, ErrNotFound)
+		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if run.Version == cmd.Version {
 		return nil, nil
@@ -46,7 +46,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)
 	spec, stand := now.Spec(), c.progressOf(run, old.Spec())
 	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand)); why != "" {
-		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", ErrConflict, run.ID, cmd.Version, why)
+		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
 	}
 	r := *run
 	var err error
@@ -70,29 +70,29 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	return nil, nil
 }
 
-func (v *View) mayUpdate(run *Run, version uint64) error {
+func (v *View) mayUpdate(run *model.Run, version uint64) error {
 	job := v.Job(run.JobKey())
 	switch {
 	case run.State.Ended() || run.Cancelling:
-		return fmt.Errorf("run %s: %w", run.ID, ErrEnded)
+		return fmt.Errorf("run %s: %w", run.ID, model.ErrEnded)
 	case job.Deleting:
-		return fmt.Errorf("job %s: %w", run.JobKey(), ErrDeleting)
+		return fmt.Errorf("job %s: %w", run.JobKey(), model.ErrDeleting)
 	case job.Version != version:
-		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", ErrConflict, run.JobKey(), version)
+		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, run.JobKey(), version)
 	case len(run.WaitsFor) > 0:
-		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", ErrConflict, run.ID)
+		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", model.ErrConflict, run.ID)
 	}
 	return nil
 }
 
 // progressOf returns that of each task of a run.
-func (v *View) progressOf(run *Run, spec *JobSpec) map[string]progress {
+func (v *View) progressOf(run *model.Run, spec *model.JobSpec) map[string]progress {
 	stand := make(map[string]progress, len(spec.Tasks))
 	followed := map[string]bool{} // by a task that has begun
 	for _, t := range slices.Backward(model.InOrder(spec)) {
 		rt := v.Task(run.ID, t.Name)
 		p := v.progressOfShards(rt)
-		if passedOver := rt.State == TaskSkipped || rt.State == TaskUpstreamFailed; rt.State.Ended() && (!passedOver || followed[t.Name]) {
+		if passedOver := rt.State == model.TaskSkipped || rt.State == model.TaskUpstreamFailed; rt.State.Ended() && (!passedOver || followed[t.Name]) {
 			p = begun
 		}
 		for _, d := range t.DependsOn {
@@ -103,7 +103,7 @@ func (v *View) progressOf(run *Run, spec *JobSpec) map[string]progress {
 	return stand
 }
 
-func (v *View) progressOfShards(rt *RunTask) progress {
+func (v *View) progressOfShards(rt *model.RunTask) progress {
 	p := untouched
 	if rt.Base > 0 { // the shards of those attempts may be gone
 		p = placed
@@ -122,7 +122,7 @@ func (v *View) progressOfShards(rt *RunTask) progress {
 }
 
 // whyNotGate returns what the rules of overlap have against a new version; "" if nothing.
-func (v *View) whyNotGate(run *Run, spec *JobSpec) string {
+func (v *View) whyNotGate(run *model.Run, spec *model.JobSpec) string {
 	if t := spec.Task(run.Gate); !run.Opened && (t == nil || len(t.DependsOn) > 0) {
 		return fmt.Sprintf("it begins with task %s, which has to stay and to depend on nothing", run.Gate)
 	}
@@ -134,7 +134,7 @@ func (v *View) whyNotGate(run *Run, spec *JobSpec) string {
 }
 
 // whyNotTasks returns the first change of a task that has come too far for it; "" if there is none.
-func whyNotTasks(old, now *JobVersion, stand map[string]progress) string {
+func whyNotTasks(old, now *model.JobVersion, stand map[string]progress) string {
 	before, after := old.Spec(), model.NewGraph(now.Spec()).Tasks
 	for i := range before.Tasks {
 		was := &before.Tasks[i]
@@ -155,7 +155,7 @@ func whyNotTasks(old, now *JobVersion, stand map[string]progress) string {
 }
 
 // contentOfTask encodes a task without max_parallel, which may change at any time.
-func contentOfTask(t *Task) []byte {
+func contentOfTask(t *model.Task) []byte {
 	content := *t
 	if t.Shards != nil {
 		cut := *t.Shards
@@ -165,12 +165,12 @@ func contentOfTask(t *Task) []byte {
 }
 
 // shapeOf encodes a task's place in the graph, and how it is cut.
-func shapeOf(t *Task) []byte {
-	return contentOfTask(&Task{DependsOn: slices.Sorted(slices.Values(t.DependsOn)), RunIf: t.Condition(), Shards: t.Shards})
+func shapeOf(t *model.Task) []byte {
+	return contentOfTask(&model.Task{DependsOn: slices.Sorted(slices.Values(t.DependsOn)), RunIf: t.Condition(), Shards: t.Shards})
 }
 
 // readsMore reports whether a version reads something of a task's output that the old one does not.
-func readsMore(old, now *JobVersion, task string) bool {
+func readsMore(old, now *model.JobVersion, task string) bool {
 	_, hadLine := slices.BinarySearch(old.Reads.Lines, task)
 	_, line := slices.BinarySearch(now.Reads.Lines, task)
 	_, list := slices.BinarySearch(now.Reads.Lists, task)
@@ -178,7 +178,7 @@ func readsMore(old, now *JobVersion, task string) bool {
 }
 
 // movedLimit returns when a new duration of a run is over: from the same beginning as the old one, if there was one.
-func movedLimit(limit Time, old, now Duration, at Time) Time {
+func movedLimit(limit model.Time, old, now model.Duration, at model.Time) model.Time {
 	switch {
 	case now == 0:
 		return 0
@@ -190,7 +190,7 @@ func movedLimit(limit Time, old, now Duration, at Time) Time {
 
 // replaceTasks gives a run the tasks of its new version, and returns those that have ended. All that have not begun
 // wait for each of their dependencies.
-func replaceTasks(c *change, r *Run, stand map[string]progress, at Time) (ended []*RunTask) {
+func replaceTasks(c *change, r *model.Run, stand map[string]progress, at model.Time) (ended []*model.RunTask) {
 	spec := c.Spec(r)
 	kept := model.NewGraph(spec).Tasks
 	for _, rt := range slices.Collect(c.Tasks(r.ID)) {
@@ -206,7 +206,7 @@ func replaceTasks(c *change, r *Run, stand map[string]progress, at Time) (ended 
 		t := &spec.Tasks[i]
 		switch rt := c.Task(r.ID, t.Name); {
 		case rt == nil:
-			c.putTask(&RunTask{RunID: r.ID, Name: t.Name, State: TaskWaiting, Unmet: len(t.DependsOn), Shards: 1})
+			c.putTask(&model.RunTask{RunID: r.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1})
 		case stand[t.Name] < begun:
 			resetTask(c, rt, t)
 		case rt.State.Ended():
@@ -220,8 +220,8 @@ func replaceTasks(c *change, r *Run, stand map[string]progress, at Time) (ended 
 
 // resetTask has a task wait that has not begun. Its shards are made anew when it is released; those that were on a node
 // stay until then, so that their attempts count on.
-func resetTask(c *change, old *RunTask, t *Task) {
-	rt := RunTask{RunID: old.RunID, Name: old.Name, State: TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Again: againAll}
+func resetTask(c *change, old *model.RunTask, t *model.Task) {
+	rt := model.RunTask{RunID: old.RunID, Name: old.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Again: againAll}
 	rt.Base, rt.Bytes, rt.MaxParallel = old.Base, old.Bytes, old.MaxParallel
 	for _, s := range slices.Collect(c.ShardsOfTask(old.RunID, old.Name)) {
 		rt.Base = max(rt.Base, s.Current.Number)
@@ -229,7 +229,7 @@ func resetTask(c *change, old *RunTask, t *Task) {
 			c.removeShard(s)
 		} else if !s.State.Ended() {
 			gone := *s
-			gone.State, gone.Deferred = ShardCancelled, false
+			gone.State, gone.Deferred = model.ShardCancelled, false
 			c.putShard(&gone)
 		}
 	}
@@ -237,7 +237,7 @@ func resetTask(c *change, old *RunTask, t *Task) {
 }
 
 // carryOn gives the live shards of a task that has begun the run's version.
-func carryOn(c *change, r *Run, rt RunTask, t *Task, at Time) {
+func carryOn(c *change, r *model.Run, rt model.RunTask, t *model.Task, at model.Time) {
 	for _, old := range slices.Collect(c.ShardsOfTask(r.ID, rt.Name)) {
 		if !old.State.Ended() {
 			s := *old

@@ -7,7 +7,7 @@ import (
 )
 
 // noteUse adds what an attempt has used to the counts of its job, if its task is placed by that.
-func noteUse(c *change, run *Run, task string, used *model.Use) {
+func noteUse(c *change, run *model.Run, task string, used *model.Use) {
 	if used == nil || !c.supports(model.FeatureResourceUsage) {
 		return
 	}

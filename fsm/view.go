@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/memstore"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // View is one consistent state of the store. What it returns is shared and must
@@ -18,7 +19,7 @@ type View struct {
 	// draft has what the entry that is being applied has written; nil otherwise.
 	draft *draft
 	// known are the settings of rows; nil: they are looked up.
-	known *Settings
+	known *model.Settings
 	// format is that of the log, once somebody has asked.
 	format  int
 	catalog *catalog.Catalog
@@ -88,7 +89,7 @@ func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[
 }
 
 // whileOf yields rows as long as they are of one job.
-func whileOf[T interface{ JobKey() JobKey }](k JobKey, rows iter.Seq[T]) iter.Seq[T] {
+func whileOf[T interface{ JobKey() model.JobKey }](k model.JobKey, rows iter.Seq[T]) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		for row := range rows {
 			if row.JobKey() != k || !yield(row) {

@@ -5,6 +5,8 @@ import (
 	"io"
 	"iter"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func drain[T any](seq iter.Seq[T]) {
@@ -24,9 +26,9 @@ func TestWatch(t *testing.T) {
 		{"a job, changed", func(v *View) { v.Job(key("j")) }, func(l *lab) { l.pause("j", true) }, true},
 		{"a job, another changed", func(v *View) { v.Job(key("j")) }, func(l *lab) { l.pause("k", true) }, false},
 		{"a job that is not there, made", func(v *View) { v.Job(key("new")) }, func(l *lab) { l.put(spec("new", 1)) }, true},
-		{"all jobs, one made", func(v *View) { drain(v.Jobs(JobKey{})) }, func(l *lab) { l.put(spec("new", 1)) }, true},
+		{"all jobs, one made", func(v *View) { drain(v.Jobs(model.JobKey{})) }, func(l *lab) { l.put(spec("new", 1)) }, true},
 		{"jobs from a page on, one made", func(v *View) { drain(v.Jobs(key("j"))) }, func(l *lab) { l.put(spec("z", 1)) }, true},
-		{"all jobs, a node changed", func(v *View) { drain(v.Jobs(JobKey{})) }, func(l *lab) { l.node("n1", 2) }, false},
+		{"all jobs, a node changed", func(v *View) { drain(v.Jobs(model.JobKey{})) }, func(l *lab) { l.node("n1", 2) }, false},
 		{"all runs, one made", func(v *View) { drain(v.AllRuns("")) }, func(l *lab) { l.fired("j", nil) }, true},
 		{"due, decided", func(v *View) { drain(v.Due()) }, func(l *lab) { l.fired("j", nil) }, true},
 		{"pending, made", func(v *View) { drain(v.Pending()) }, func(l *lab) { l.fired("j", nil) }, true},
@@ -35,8 +37,8 @@ func TestWatch(t *testing.T) {
 		{"fires of a job", func(v *View) { drain(v.Fires(key("j"))) }, func(l *lab) { l.fired("j", nil) }, true},
 		{"fires of a job, another's", func(v *View) { drain(v.Fires(key("j"))) }, func(l *lab) { l.fired("k", nil) }, false},
 		{"a fire that is not there, made", func(v *View) { v.Fire(key("j"), (&View{rows: v.rows}).cursor(key("j"), 0).Next) }, func(l *lab) { l.fired("j", nil) }, true},
-		{"a refused command", func(v *View) { drain(v.Jobs(JobKey{})); drain(v.AllRuns("")) },
-			func(l *lab) { l.apply(OpCancelRun, CancelRun{At: l.now, ID: "nobody"}) }, false},
+		{"a refused command", func(v *View) { drain(v.Jobs(model.JobKey{})); drain(v.AllRuns("")) },
+			func(l *lab) { l.apply(model.OpCancelRun, CancelRun{At: l.now, ID: "nobody"}) }, false},
 		{"the same job again", func(v *View) { v.Job(key("j")); drain(v.Cursors(key("j"))) }, func(l *lab) { l.put(spec("j", 1)) }, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

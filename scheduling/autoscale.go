@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // LoadSample is how busy the nodes in use were at one moment, in weights.
 type LoadSample struct {
-	At               fsm.Time
+	At               model.Time
 	Nodes            int
 	Running, Waiting int
 	Capacity         int
@@ -26,13 +26,13 @@ func (s *LoadSample) load() float64 {
 
 // ScaleInput is all that a decision on the size of the cluster depends on.
 type ScaleInput struct {
-	Now      fsm.Time
-	Settings fsm.Autoscale
+	Now      model.Time
+	Settings model.Autoscale
 	// Samples are in the order of their instants; the last one is of now.
 	Samples []LoadSample
 	// LastChange is when the last change of size ended or, if it is under way,
 	// began; 0 if there was none.
-	LastChange fsm.Time
+	LastChange model.Time
 }
 
 // ScaleDecision is by how many nodes to change; 0 means not at all.
@@ -55,8 +55,8 @@ func DecideScale(in ScaleInput) ScaleDecision {
 	nodes := in.Samples[len(in.Samples)-1].Nodes
 	load, whole := averageLoad(in.Samples, in.Now.Add(-s.Window))
 	d := ScaleDecision{Load: load}
-	since := fsm.Duration(in.Now.Sub(in.LastChange))
-	cooled := func(cooldown fsm.Duration) bool { return in.LastChange == 0 || since >= cooldown }
+	since := model.Duration(in.Now.Sub(in.LastChange))
+	cooled := func(cooldown model.Duration) bool { return in.LastChange == 0 || since >= cooldown }
 	switch {
 	case nodes < s.Min && !cooled(s.UpCooldown):
 		d.Reason = fmt.Sprintf("%d nodes are in use, fewer than min; the last change was %s ago", nodes, since)
@@ -82,7 +82,7 @@ func DecideScale(in ScaleInput) ScaleDecision {
 
 // averageLoad weighs each sample by the time until the next one. whole says
 // whether the samples reach back to since.
-func averageLoad(samples []LoadSample, since fsm.Time) (load float64, whole bool) {
+func averageLoad(samples []LoadSample, since model.Time) (load float64, whole bool) {
 	var sum, span float64
 	for i := range samples[:len(samples)-1] {
 		from, to := max(samples[i].At, since), samples[i+1].At
@@ -100,7 +100,7 @@ func averageLoad(samples []LoadSample, since fsm.Time) (load float64, whole bool
 func stepOf(nodes int, step float64) int { return max(1, int(math.Round(float64(nodes)*step))) }
 
 // sparable is how many nodes can be given up.
-func sparable(nodes int, load float64, s fsm.Autoscale) int {
+func sparable(nodes int, load float64, s model.Autoscale) int {
 	n := max(0, min(stepOf(nodes, s.Step), nodes-s.Min))
 	for n > 0 && load*float64(nodes)/float64(nodes-n) >= (s.UpAt+s.DownAt)/2 {
 		n--

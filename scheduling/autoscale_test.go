@@ -13,24 +13,25 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-const noon = fsm.Time(43_200e9)
+const noon = model.Time(43_200e9)
 
-func scaling(lo, hi int) fsm.Autoscale {
-	return fsm.Autoscale{Provider: fsm.ProviderExec, Min: lo, Max: hi, Command: []string{"x"}}
+func scaling(lo, hi int) model.Autoscale {
+	return model.Autoscale{Provider: model.ProviderExec, Min: lo, Max: hi, Command: []string{"x"}}
 }
 
 // steady is a whole window of one load, in percent, on that many nodes of 100.
-func steady(s fsm.Autoscale, nodes, percent int) ScaleInput {
-	at := func(t fsm.Time) LoadSample {
+func steady(s model.Autoscale, nodes, percent int) ScaleInput {
+	at := func(t model.Time) LoadSample {
 		return LoadSample{At: t, Nodes: nodes, Running: nodes * percent, Capacity: nodes * 100}
 	}
 	return ScaleInput{Now: noon, Settings: s, Samples: []LoadSample{at(noon.Add(-s.WithDefaults().Window)), at(noon)}}
 }
 
 func TestDecideScale(t *testing.T) {
-	minute := fsm.Duration(time.Minute)
+	minute := model.Duration(time.Minute)
 	for name, tt := range map[string]struct {
 		in   ScaleInput
 		want int
@@ -45,7 +46,7 @@ func TestDecideScale(t *testing.T) {
 		"in between":                       {steady(scaling(1, 50), 8, 50), 0},
 		"below min, at any load":           {steady(scaling(3, 9), 1, 10), 2},
 		"above max, at any load":           {steady(scaling(1, 3), 5, 100), -2},
-		"no more than leaves the load low": {steady(fsm.Autoscale{Provider: "x", Min: 1, Max: 9, UpAt: 0.6, DownAt: 0.4, Step: 0.75}, 4, 36), -1},
+		"no more than leaves the load low": {steady(model.Autoscale{Provider: "x", Min: 1, Max: 9, UpAt: 0.6, DownAt: 0.4, Step: 0.75}, 4, 36), -1},
 		"what waits counts":                {ScaleInput{Now: noon, Settings: scaling(1, 9), Samples: []LoadSample{{At: noon - 1e15, Nodes: 4, Capacity: 400, Waiting: 350}, {At: noon, Nodes: 4, Capacity: 400}}}, 1},
 		"before a whole window":            {ScaleInput{Now: noon, Settings: scaling(1, 9), Samples: []LoadSample{{At: noon - 1e9, Nodes: 4, Capacity: 400, Running: 400}, {At: noon, Nodes: 4, Capacity: 400, Running: 400}}}, 0},
 		"nothing known":                    {ScaleInput{Now: noon, Settings: scaling(1, 9)}, 0},
@@ -60,7 +61,7 @@ func TestDecideScale(t *testing.T) {
 	}
 }
 
-func withChange(in ScaleInput, ago fsm.Duration) ScaleInput {
+func withChange(in ScaleInput, ago model.Duration) ScaleInput {
 	in.LastChange = in.Now.Add(-ago)
 	return in
 }
@@ -104,9 +105,9 @@ func TestNoFlapping(t *testing.T) {
 		s := scaling(2, 20)
 		nodes := 4
 		in := ScaleInput{Settings: s}
-		var changes []fsm.Time
+		var changes []model.Time
 		var deltas []int
-		for at := fsm.Time(0); at < fsm.Time(2*time.Hour); at += fsm.Time(2 * time.Second) {
+		for at := model.Time(0); at < model.Time(2*time.Hour); at += model.Time(2 * time.Second) {
 			weight := 20
 			if (time.Duration(at)/half)%2 == 0 {
 				weight = 400
@@ -122,11 +123,11 @@ func TestNoFlapping(t *testing.T) {
 				t.Fatalf("%d nodes", nodes)
 			}
 		}
-		grown := -fsm.Time(time.Hour)
+		grown := -model.Time(time.Hour)
 		for i, at := range changes {
 			if deltas[i] > 0 {
 				grown = at
-			} else if at-grown < fsm.Time(10*time.Minute) {
+			} else if at-grown < model.Time(10*time.Minute) {
 				t.Errorf("half a period of %s: grown at %s and shrunk again at %s", half, time.Duration(grown), time.Duration(at))
 			}
 		}
@@ -141,20 +142,20 @@ func TestPickRemovals(t *testing.T) {
 		regions  map[string]string
 		want     string
 	}{
-		"the least loaded without a vote": {1, "", fsm.ProviderExec, nil, "m5"},
-		"then at most one with a vote":    {4, "", fsm.ProviderExec, nil, "m5 m4 v3"},
-		"none while one is down already":  {4, "v3", fsm.ProviderExec, nil, "m5 m4"},
-		"parked nodes go on voting":       {4, "v3", fsm.ProviderStandby, nil, "v2 m5 m4"},
-		"never the leader":                {9, "", fsm.ProviderStandby, nil, "v3 v2 m5 m4"},
-		"never the last of a region":      {9, "", fsm.ProviderStandby, map[string]string{"m4": "us", "m5": "us", "v2": "cn"}, "v3 m5"},
+		"the least loaded without a vote": {1, "", model.ProviderExec, nil, "m5"},
+		"then at most one with a vote":    {4, "", model.ProviderExec, nil, "m5 m4 v3"},
+		"none while one is down already":  {4, "v3", model.ProviderExec, nil, "m5 m4"},
+		"parked nodes go on voting":       {4, "v3", model.ProviderStandby, nil, "v2 m5 m4"},
+		"never the leader":                {9, "", model.ProviderStandby, nil, "v3 v2 m5 m4"},
+		"never the last of a region":      {9, "", model.ProviderStandby, map[string]string{"m4": "us", "m5": "us", "v2": "cn"}, "v3 m5"},
 	} {
 		bubble(t, func(w *world) {
 			var loops []func(context.Context) error
 			for id, held := range map[string]int{"n1": 0, "v2": 1, "v3": 0, "m4": 50, "m5": 9} {
-				w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Region: tt.regions[id]}})
+				w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Region: tt.regions[id]}})
 				if held > 0 {
 					w.heavy(held, id)
-					w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
+					w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
 				}
 				if id != tt.down {
 					loops = append(loops, w.beating(id))
@@ -165,7 +166,7 @@ func TestPickRemovals(t *testing.T) {
 			w.after(time.Minute)
 			l, p := w.leader(), &ScalePlan{}
 			l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "v2": true, "v3": true} }
-			l.planRemovals(p, w.store.Read(), &fsm.Autoscale{Provider: tt.provider}, tt.n)
+			l.planRemovals(p, w.store.Read(), &model.Autoscale{Provider: tt.provider}, tt.n)
 			var got []string
 			for _, step := range p.Steps {
 				got = append(got, step.Name)
@@ -206,19 +207,19 @@ func (p *fakeProvider) Add(ctx context.Context, request string) error {
 	return err
 }
 
-func (p *fakeProvider) Remove(_ context.Context, request string, n *fsm.Node) error {
+func (p *fakeProvider) Remove(_ context.Context, request string, n *model.Node) error {
 	return p.call("remove "+n.Name, request)
 }
 
 // scaled is a world whose leader scales it.
-func scaled(w *world, s fsm.Autoscale, p *fakeProvider) *Leader {
-	w.apply(fsm.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: fsm.ClusterSettings{Autoscale: s}})
+func scaled(w *world, s model.Autoscale, p *fakeProvider) *Leader {
+	w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: s}})
 	l := w.leader()
-	l.Provider = func(*fsm.Autoscale) (NodeProvider, error) { return p, nil }
+	l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
 	return l
 }
 
-func (w *world) lastScale() *fsm.ScaleEvent { return lastScaling(w.store.Read()) }
+func (w *world) lastScale() *model.ScaleEvent { return lastScaling(w.store.Read()) }
 
 // TestScaleUpSurvivesFailover: a provider that does not answer is asked again, by
 // the next leader too, with the same names; each step is recorded once.
@@ -240,15 +241,15 @@ func TestScaleUpSurvivesFailover(t *testing.T) {
 		w.register("n3", 1, 100)
 		w.after(10 * time.Second)
 		e := w.lastScale()
-		if !e.Ended() || e.Steps[0].Name != "n2" || e.Steps[1].Name != "n3" || e.Steps[0].State != fsm.ScaleDone || e.Steps[1].State != fsm.ScaleDone {
+		if !e.Ended() || e.Steps[0].Name != "n2" || e.Steps[1].Name != "n3" || e.Steps[0].State != model.ScaleDone || e.Steps[1].State != model.ScaleDone {
 			t.Fatalf("%+v", e)
 		}
 		seen := map[string]int{}
 		for _, r := range p.requests {
 			seen[r]++
 		}
-		if len(seen) != 2 || len(p.requests) != 5 || w.proposed(fsm.OpStartScaling) != 1 {
-			t.Errorf("requests %v, %d decisions", p.requests, w.proposed(fsm.OpStartScaling))
+		if len(seen) != 2 || len(p.requests) != 5 || w.proposed(model.OpStartScaling) != 1 {
+			t.Errorf("requests %v, %d decisions", p.requests, w.proposed(model.OpStartScaling))
 		}
 	})
 }
@@ -256,7 +257,7 @@ func TestScaleUpSurvivesFailover(t *testing.T) {
 // scaled2 is another leader of a world that has its settings.
 func scaled2(w *world, p *fakeProvider) *Leader {
 	l := w.leader()
-	l.Provider = func(*fsm.Autoscale) (NodeProvider, error) { return p, nil }
+	l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
 	return l
 }
 
@@ -271,17 +272,17 @@ func TestScaleDown(t *testing.T) {
 		w.open("n1", "n2", "n3")
 		w.heavy(1, "work")
 		ref := w.gate("work").Ref()
-		w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n2", Incarnation: 1}}})
+		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n2", Incarnation: 1}}})
 		ref.Attempt++
 		w.report("n2", fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted})
 		w.heavy(5, "more") // so that n3 holds more than n2
 		more := w.gate("more").Ref()
-		w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: more, Node: "n3", Incarnation: 1}}})
+		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: more, Node: "n3", Incarnation: 1}}})
 		more.Attempt++
 		w.report("n3", fsm.Report{AttemptRef: more, Kind: fsm.ReportStarted})
 		p := &fakeProvider{}
 		s := scaling(1, 3)
-		s.Window = fsm.Duration(10 * time.Second)
+		s.Window = model.Duration(10 * time.Second)
 		l := scaled(w, s, p)
 		beatN2 := func(outer context.Context) error {
 			both, cancel := context.WithCancel(outer)
@@ -291,19 +292,19 @@ func TestScaleDown(t *testing.T) {
 		}
 		defer w.lead(l.autoscale, w.beating("n1"), beatN2, w.beating("n3"))()
 		w.after(30 * time.Second)
-		n2 := func() *fsm.Node { return w.store.Read().Node("n2") }
-		if n := n2(); n.Status != fsm.NodeDraining || n.StatusSetBy != scaler || n.EvictAt == 0 || len(p.requests) != 0 {
+		n2 := func() *model.Node { return w.store.Read().Node("n2") }
+		if n := n2(); n.Status != model.NodeDraining || n.StatusSetBy != scaler || n.EvictAt == 0 || len(p.requests) != 0 {
 			t.Fatalf("%+v, asked %v", n, p.requests)
 		}
-		w.report("n2", fsm.Report{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+		w.report("n2", fsm.Report{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		w.after(10 * time.Second)
-		if n := n2(); n.Status != fsm.NodeDraining || len(p.requests) != 1 {
+		if n := n2(); n.Status != model.NodeDraining || len(p.requests) != 1 {
 			t.Fatalf("%s while it beats, asked %v", n.Status, p.requests)
 		}
 		silence()
 		w.after(time.Minute)
 		e := w.lastScale()
-		if n := n2(); n.Status != fsm.NodeLeft || !e.Ended() || e.Steps[0].State != fsm.ScaleDone || len(p.requests) != 1 {
+		if n := n2(); n.Status != model.NodeLeft || !e.Ended() || e.Steps[0].State != model.ScaleDone || len(p.requests) != 1 {
 			t.Errorf("%s, %+v, asked %v", n.Status, e, p.requests)
 		}
 	})
@@ -320,11 +321,11 @@ func TestScaleDownTakenBack(t *testing.T) {
 		l := scaled(w, scaling(1, 1), p)
 		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
 		w.after(5 * time.Second)
-		w.apply(fsm.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: fsm.ClusterSettings{Autoscale: scaling(1, 2)}})
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: fsm.NodeReady, By: "ann@ops"})
+		w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: scaling(1, 2)}})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeReady, By: "ann@ops"})
 		w.after(10 * time.Second)
 		e := w.lastScale()
-		if n := w.store.Read().Node("n2"); n.Status != fsm.NodeReady || e == nil || e.Steps[0].State != fsm.ScaleFailed || e.Steps[0].Error != errTakenBack.Error() {
+		if n := w.store.Read().Node("n2"); n.Status != model.NodeReady || e == nil || e.Steps[0].State != model.ScaleFailed || e.Steps[0].Error != errTakenBack.Error() {
 			t.Errorf("%s %+v", n.Status, e)
 		}
 	})
@@ -339,15 +340,15 @@ func TestStandby(t *testing.T) {
 			w.register(id, 1, 100)
 			beats = append(beats, w.beating(id))
 			if i >= 2 {
-				w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: id, Status: fsm.NodeStandby, By: "ann"})
+				w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: id, Status: model.NodeStandby, By: "ann"})
 			}
 		}
 		w.open("n1", "n2", "n3", "n4", "n5")
-		s := fsm.Autoscale{Provider: fsm.ProviderStandby, Min: 4, Max: 9}
+		s := model.Autoscale{Provider: model.ProviderStandby, Min: 4, Max: 9}
 		defer w.lead(append(beats, scaled(w, s, nil).autoscale)...)()
 		used := func() (n int) {
 			for node := range w.store.Read().Nodes() {
-				if node.Status == fsm.NodeReady {
+				if node.Status == model.NodeReady {
 					n++
 				}
 			}
@@ -358,9 +359,9 @@ func TestStandby(t *testing.T) {
 			t.Fatalf("%d nodes are used, want 4", got)
 		}
 		s.Min, s.Max = 1, 1
-		w.apply(fsm.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: fsm.ClusterSettings{Autoscale: s}})
+		w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: s}})
 		w.after(20 * time.Second)
-		if got := used(); got != 1 || w.store.Read().Node("n1").Status != fsm.NodeReady {
+		if got := used(); got != 1 || w.store.Read().Node("n1").Status != model.NodeReady {
 			t.Errorf("%d nodes are used; the leader is %s", got, w.store.Read().Node("n1").Status)
 		}
 	})

@@ -19,7 +19,7 @@ func (p *fakeProvider) bought() int {
 }
 
 // overloaded is a world of one node, whose load stays far above its capacity.
-func overloaded(w *world, s fsm.Autoscale, p *fakeProvider) (l *Leader, stop func()) {
+func overloaded(w *world, s model.Autoscale, p *fakeProvider) (l *Leader, stop func()) {
 	w.register("n1", 1, 100)
 	w.open("n1")
 	w.heavy(100, "a", "b", "c", "d", "e", "f")
@@ -37,8 +37,8 @@ func TestMachinesThatDoNotJoinStopTheBuying(t *testing.T) {
 			if plan := l.Plan(scaling(1, 50)); p.bought() != 1 || e.Steps[0].State != model.ScaleMissing || !strings.Contains(plan.Reason, "have not joined") {
 				t.Fatalf("%d were bought: %+v; %q", p.bought(), e, plan.Explanation)
 			}
-			off := fsm.AdvanceScaling{At: w.now(), Index: e.Index, From: model.ScaleMissing, Tries: e.Steps[0].Tries, To: fsm.ScaleStep{State: model.ScaleWrittenOff}}
-			w.apply(fsm.OpAdvanceScaling, off)
+			off := fsm.AdvanceScaling{At: w.now(), Index: e.Index, From: model.ScaleMissing, Tries: e.Steps[0].Tries, To: model.ScaleStep{State: model.ScaleWrittenOff}}
+			w.apply(model.OpAdvanceScaling, off)
 			if w.after(time.Hour); p.bought() != 2 {
 				t.Fatalf("%d were bought after the first was written off", p.bought())
 			}
@@ -66,13 +66,13 @@ func TestBoundsOfBuying(t *testing.T) {
 		bubble(t, func(w *world) {
 			p := &fakeProvider{}
 			w.register("n2", 1, 100)
-			w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: fsm.NodeDown, By: "cluster"})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeDown, By: "cluster"})
 			_, stop := overloaded(w, scaling(1, 2), p)
 			defer stop()
 			if w.after(20 * time.Minute); p.bought() != 0 {
 				t.Errorf("%d were bought beside two", p.bought())
 			}
-			w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: fsm.NodeLeft, By: "ann"})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: "ann"})
 			if w.after(time.Minute); p.bought() != 1 {
 				t.Errorf("%d were bought in the place of one that has left", p.bought())
 			}
@@ -99,16 +99,16 @@ func TestStandbyForWhatWaits(t *testing.T) {
 	for label, want := range map[string]string{"b": "s2", "used": ""} {
 		bubble(t, func(w *world) {
 			for id, has := range map[string]string{"n1": "used", "s1": "a", "s2": "b"} {
-				w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: id, Name: id, Incarnation: 1, Capacity: 1, Labels: map[string]string{"kind": has}}})
+				w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 1, Labels: map[string]string{"kind": has}}})
 				if id != "n1" {
-					w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: id, Status: fsm.NodeStandby, By: "ann"})
+					w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: id, Status: model.NodeStandby, By: "ann"})
 				}
 			}
 			job := specOf("j")
-			job.Constraints = []fsm.Constraint{{Attribute: "label.kind", Value: label}}
+			job.Constraints = []model.Constraint{{Attribute: "label.kind", Value: label}}
 			w.put(job)
-			w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: job.Key()})
-			if p := w.leader().Plan(fsm.Autoscale{Provider: fsm.ProviderStandby, Min: 1, Max: 3}); strings.Join(p.Names(), "") != want {
+			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: job.Key()})
+			if p := w.leader().Plan(model.Autoscale{Provider: model.ProviderStandby, Min: 1, Max: 3}); strings.Join(p.Names(), "") != want {
 				t.Errorf("for %s: %q", label, p.Explanation)
 			}
 		})
@@ -120,14 +120,14 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 	for want, meanwhile := range map[string]func(w *world, cutOffN3 func()){
 		"the quorum needs its vote": func(_ *world, cutOffN3 func()) { cutOffN3() },
 		"autoscaling was turned off": func(w *world, _ func()) {
-			w.apply(fsm.OpPutSettings, fsm.PutSettings{At: w.now()})
+			w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now()})
 		},
 	} {
 		bubble(t, func(w *world) {
 			for _, id := range []string{"n1", "n2", "n3"} {
 				w.register(id, 1, 100)
 				w.heavy(1, id)
-				w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
+				w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
 				w.report(id, fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted})
 			}
 			w.open("n1", "n2", "n3")
@@ -141,7 +141,7 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 			meanwhile(w, cutOff)
 			w.after(5 * time.Second)
 			step := slices.Collect(w.store.Read().ScaleEvents())[0].Steps[0]
-			if n := w.store.Read().Node("n2"); n.Status != fsm.NodeReady || step.Node != "n2" || !strings.Contains(step.Error, want) || p.bought() != 0 {
+			if n := w.store.Read().Node("n2"); n.Status != model.NodeReady || step.Node != "n2" || !strings.Contains(step.Error, want) || p.bought() != 0 {
 				t.Errorf("n2 is %s: %+v", n.Status, step)
 			}
 		})

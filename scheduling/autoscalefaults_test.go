@@ -16,7 +16,7 @@ func TestAMachineThatComesBackHasJoined(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n2", 1, 100)
 		leave := func() {
-			w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: fsm.NodeLeft, By: scaler})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: scaler})
 		}
 		leave()
 		_, stop := overloaded(w, scaling(1, 2), &fakeProvider{})
@@ -25,7 +25,7 @@ func TestAMachineThatComesBackHasJoined(t *testing.T) {
 			w.after(5 * time.Minute)
 			w.register("n2", life+2, 100)
 			w.after(10 * time.Second)
-			if step := w.lastScale().Steps[0]; step.State != fsm.ScaleDone || step.Name != "n2" || w.proposed(fsm.OpStartScaling) != int(life)+1 {
+			if step := w.lastScale().Steps[0]; step.State != model.ScaleDone || step.Name != "n2" || w.proposed(model.OpStartScaling) != int(life)+1 {
 				t.Fatalf("life %d: %+v", life+2, step)
 			}
 			leave()
@@ -36,7 +36,7 @@ func TestAMachineThatComesBackHasJoined(t *testing.T) {
 func TestTheHourlyBoundOutlastsAHundredDecisions(t *testing.T) {
 	bubble(t, func(w *world) {
 		s, p := scaling(2, 500), &fakeProvider{failing: 1 << 30}
-		s.MaxPerHour, s.UpCooldown = 105, fsm.Duration(time.Second)
+		s.MaxPerHour, s.UpCooldown = 105, model.Duration(time.Second)
 		_, stop := overloaded(w, s, p)
 		defer stop()
 		if w.after(59 * time.Minute); p.bought() != 105 {
@@ -61,7 +61,7 @@ func TestAnyCallWithoutAnAnswerMayHaveBought(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.open("n1")
 		l, p := scaled(w, scaling(2, 50), nil), &hangsOnce{}
-		l.Provider = func(*fsm.Autoscale) (NodeProvider, error) { return p, nil }
+		l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
 		defer w.lead(l.autoscale, w.beating("n1"))()
 		if w.after(time.Hour); p.bought() != 1 || w.lastScale().Steps[0].State != model.ScaleMissing {
 			t.Errorf("%d were asked for: %+v", p.bought(), w.lastScale())
@@ -82,8 +82,8 @@ func TestANodeThatWasNotGivenUpRestsForTheCooldown(t *testing.T) {
 	bubble(t, func(w *world) {
 		l, _ := oneTooMany(w)
 		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
-		if w.after(15 * time.Minute); w.proposed(fsm.OpDrainNode) != 2 {
-			t.Errorf("drained %d times", w.proposed(fsm.OpDrainNode))
+		if w.after(15 * time.Minute); w.proposed(model.OpDrainNode) != 2 {
+			t.Errorf("drained %d times", w.proposed(model.OpDrainNode))
 		}
 	})
 }
@@ -95,14 +95,14 @@ func TestANewLeaderDoesNotGiveItselfUp(t *testing.T) {
 		stop := w.lead(l.autoscale)
 		w.after(11 * time.Second)
 		stop()
-		if step := w.lastScale().Steps[0]; step.State != fsm.ScaleRemoving || step.Tries == 0 {
+		if step := w.lastScale().Steps[0]; step.State != model.ScaleRemoving || step.Tries == 0 {
 			t.Fatalf("%+v", step)
 		}
 		p.failing, p.requests = 0, nil
 		next := scaled2(w, p)
 		next.Self = "n2"
 		defer w.lead(next.autoscale)()
-		if w.after(3 * time.Second); p.bought() != 0 || w.status("n2") != fsm.NodeReady {
+		if w.after(3 * time.Second); p.bought() != 0 || w.status("n2") != model.NodeReady {
 			t.Errorf("n2 is %s, asked %v", w.status("n2"), p.requests)
 		}
 	})
@@ -113,7 +113,7 @@ func TestANodeThatAPersonHasJustDrainedIsKept(t *testing.T) {
 		l, p := oneTooMany(w)
 		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
 		w.after(3 * time.Second)
-		w.apply(fsm.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n2", Status: fsm.NodeDraining, By: "ann"})
+		w.apply(model.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n2", Status: model.NodeDraining, By: "ann"})
 		if w.after(time.Minute); p.bought() != 0 || w.store.Read().Node("n2").StatusSetBy != "ann" {
 			t.Errorf("%+v, asked %v", w.lastScale(), p.requests)
 		}
@@ -126,8 +126,8 @@ type refusesOnce struct {
 	refused bool
 }
 
-func (r *refusesOnce) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
-	if op == fsm.OpSetNodeStatus && !r.refused {
+func (r *refusesOnce) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
+	if op == model.OpSetNodeStatus && !r.refused {
 		r.refused = true
 		return nil, 0, errors.New("timed out")
 	}
@@ -140,7 +140,7 @@ func TestNoNodeIsLeftDraining(t *testing.T) {
 		l.Proposer = &refusesOnce{world: w}
 		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Minute)
-		if first := slices.Collect(w.store.Read().ScaleEvents())[0]; !first.Ended() || w.status("n2") != fsm.NodeReady {
+		if first := slices.Collect(w.store.Read().ScaleEvents())[0]; !first.Ended() || w.status("n2") != model.NodeReady {
 			t.Errorf("n2 is %s: %+v", w.status("n2"), first)
 		}
 	})
@@ -153,7 +153,7 @@ func TestWhatWaitsCountsWhenNoNodeIsOnStandby(t *testing.T) {
 		w.register("n2", 1, 100)
 		w.open("n1", "n2")
 		w.heavy(100, "a", "b", "c")
-		if p := w.leader().Plan(fsm.Autoscale{Provider: fsm.ProviderStandby, Min: 1, Max: 3}); len(p.Steps) > 0 || p.Waiting != 300 {
+		if p := w.leader().Plan(model.Autoscale{Provider: model.ProviderStandby, Min: 1, Max: 3}); len(p.Steps) > 0 || p.Waiting != 300 {
 			t.Errorf("%q", p.Explanation)
 		}
 	})

@@ -13,7 +13,7 @@ import (
 
 // ScalePlan is a change of size with the way to it. Without steps nothing is to change.
 type ScalePlan struct {
-	fsm.ScaleEvent
+	model.ScaleEvent
 	// Explanation has a sentence for each thing that was looked at, in that order.
 	Explanation []string
 	// hindrance is what has made the change smaller than the load asks for, if something has.
@@ -41,14 +41,14 @@ func (p *ScalePlan) Names() (names []string) {
 
 // Plan is what the autoscaler would do if the load of now lasted, once its cooldown is over: for people who try
 // settings out. It may be called concurrently.
-func (l *Leader) Plan(s fsm.Autoscale) *ScalePlan {
+func (l *Leader) Plan(s model.Autoscale) *ScalePlan {
 	v := l.Store.Read()
 	now, s := l.Clock.NowIn(v), s.WithDefaults()
 	sample := l.sample(v, &s, now)
 	early := sample
 	early.At = now.Add(-s.Window)
 	p := l.planScaling(v, s, []LoadSample{early, sample}, 0)
-	cooldown := map[string]fsm.Duration{fsm.ScaleUp: s.UpCooldown, fsm.ScaleDown: s.DownCooldown}[p.Kind]
+	cooldown := map[string]model.Duration{model.ScaleUp: s.UpCooldown, model.ScaleDown: s.DownCooldown}[p.Kind]
 	switch last := lastScaling(v); {
 	case last != nil && !last.Ended():
 		p.explain("the change from %d to %d nodes is under way, so this would be decided only after its end", last.Nodes, last.Want)
@@ -59,10 +59,10 @@ func (l *Leader) Plan(s fsm.Autoscale) *ScalePlan {
 }
 
 // planScaling goes from the load, the last sample of which is of now, to the steps of a change.
-func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample, last fsm.Time) *ScalePlan {
+func (l *Leader) planScaling(v *fsm.View, s model.Autoscale, samples []LoadSample, last model.Time) *ScalePlan {
 	now := &samples[len(samples)-1]
-	p := &ScalePlan{ScaleEvent: fsm.ScaleEvent{
-		Kind: fsm.ScaleUp, At: now.At, Nodes: now.Nodes, Want: now.Nodes, Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity,
+	p := &ScalePlan{ScaleEvent: model.ScaleEvent{
+		Kind: model.ScaleUp, At: now.At, Nodes: now.Nodes, Want: now.Nodes, Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity,
 	}}
 	p.explain("%d nodes are in use: by weight, %d of their %d run, and %d waits", now.Nodes, now.Running, now.Capacity, now.Waiting)
 	if now.Uncounted > 0 {
@@ -84,7 +84,7 @@ func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample,
 		p.Want += len(p.Steps)
 	case d.Delta < 0:
 		p.explain("%s: that asks for %d fewer", d.Reason, -d.Delta)
-		p.Kind = fsm.ScaleDown
+		p.Kind = model.ScaleDown
 		l.planRemovals(p, v, &s, -d.Delta)
 		p.Want -= len(p.Steps)
 	case d.Load >= s.UpAt && now.Nodes == s.Max, d.Load <= s.DownAt && now.Nodes == s.Min:
@@ -101,7 +101,7 @@ func (l *Leader) planScaling(v *fsm.View, s fsm.Autoscale, samples []LoadSample,
 }
 
 // hoursAt returns the first of the hours that a time lies in, or nil. Those of a zone that this machine lacks never hold.
-func hoursAt(s *fsm.Autoscale, at fsm.Time) *model.ScaleHours {
+func hoursAt(s *model.Autoscale, at model.Time) *model.ScaleHours {
 	for i := range s.Hours {
 		if zone, err := cron.LoadZone(s.Hours[i].Timezone); err == nil && s.Hours[i].Covers(at.Time().In(zone)) {
 			return &s.Hours[i]
@@ -112,13 +112,13 @@ func hoursAt(s *fsm.Autoscale, at fsm.Time) *model.ScaleHours {
 
 // planAdditions makes the steps of growing by n, as far as the bounds allow. Of the nodes on standby, those that are wanted
 // come first.
-func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int, wanted map[string]bool) {
+func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int, wanted map[string]bool) {
 	if asked, most := askedInHour(v, p.At), perHour(s); n > most-asked {
 		n = max(most-asked, 0)
 		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
 	}
 	if s.Buys() {
-		if p.Steps = make([]fsm.ScaleStep, affordable(p, v, s, n)); len(p.Steps) > 0 {
+		if p.Steps = make([]model.ScaleStep, affordable(p, v, s, n)); len(p.Steps) > 0 {
 			p.explain("the provider %s is asked for %d, and each has %s to join", s.Provider, len(p.Steps), s.JoinWithin)
 		}
 		return
@@ -127,15 +127,15 @@ func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n in
 	if len(nodes) < n {
 		p.hinder("%d nodes are on standby and in order", len(nodes))
 	}
-	slices.SortStableFunc(nodes, func(a, b *fsm.Node) int { return compareBools(wanted[b.ID], wanted[a.ID]) })
+	slices.SortStableFunc(nodes, func(a, b *model.Node) int { return compareBools(wanted[b.ID], wanted[a.ID]) })
 	for _, node := range nodes[:min(n, len(nodes))] {
-		p.Steps = append(p.Steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
+		p.Steps = append(p.Steps, model.ScaleStep{Node: node.ID, Name: node.Name})
 		p.explain("%s is taken from standby", node.Name)
 	}
 }
 
 // perHour returns how many nodes may be added in an hour. Nodes on standby cost nothing more.
-func perHour(s *fsm.Autoscale) int {
+func perHour(s *model.Autoscale) int {
 	if s.Buys() {
 		return cmp.Or(s.MaxPerHour, s.Max)
 	}
@@ -143,7 +143,7 @@ func perHour(s *fsm.Autoscale) int {
 }
 
 // askedInHour counts the nodes that were asked for within the last hour, whatever came of it.
-func askedInHour(v *fsm.View, now fsm.Time) (n int) {
+func askedInHour(v *fsm.View, now model.Time) (n int) {
 	for e := range v.ScaleEvents() {
 		if e.CountsForHour(now) {
 			n += len(e.Steps)
@@ -153,14 +153,14 @@ func askedInHour(v *fsm.View, now fsm.Time) (n int) {
 }
 
 // affordable returns how many of n machines may be bought beside those that exist.
-func affordable(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) int {
+func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	if missing := v.MissingMachines(); len(missing) > 0 {
 		p.hinder("nothing is bought while machines that were asked for have not joined (%d): see rota autoscale resume", len(missing))
 		return 0
 	}
 	machines := 0
 	for node := range v.Nodes() {
-		if node.Status != fsm.NodeLeft {
+		if node.Status != model.NodeLeft {
 			machines++
 		}
 	}
@@ -172,10 +172,10 @@ func affordable(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) int {
 
 // planRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
 // before those with one.
-func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int) {
+func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) {
 	// Above max no cooldown holds: the same node would be drained again at once.
-	if last := lastScaling(v); last != nil && last.Kind == fsm.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
-		slices.ContainsFunc(last.Steps, func(s fsm.ScaleStep) bool { return s.State == fsm.ScaleFailed }) {
+	if last := lastScaling(v); last != nil && last.Kind == model.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
+		slices.ContainsFunc(last.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleFailed }) {
 		p.hinder("a node of the last change was not given up, and the next try is at %s", last.EndedAt.Add(s.DownCooldown).Seconds())
 		return
 	}
@@ -183,7 +183,7 @@ func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int
 	for h := range v.Held() {
 		held[h.Current.Node] += h.Weight
 	}
-	slices.SortFunc(nodes, func(a, b *fsm.Node) int {
+	slices.SortFunc(nodes, func(a, b *model.Node) int {
 		return cmp.Or(compareBools(needs.voters[a.ID], needs.voters[b.ID]), cmp.Compare(held[a.ID], held[b.ID]), strings.Compare(a.ID, b.ID))
 	})
 	for _, node := range nodes {
@@ -195,7 +195,7 @@ func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *fsm.Autoscale, n int
 			continue
 		}
 		needs.gone[node.ID] = true
-		p.Steps = append(p.Steps, fsm.ScaleStep{Node: node.ID, Name: node.Name})
+		p.Steps = append(p.Steps, model.ScaleStep{Node: node.ID, Name: node.Name})
 		p.explain("%s holds %d: it is drained for up to %s, then handed to the provider %s", node.Name, held[node.ID], s.DrainFor, s.Provider)
 	}
 	if len(p.Steps) < n {
@@ -217,14 +217,14 @@ func compareBools(a, b bool) int {
 // nodeNeeds is what the cluster needs its nodes for, beside their capacity.
 type nodeNeeds struct {
 	leader string
-	inUse  []*fsm.Node
+	inUse  []*model.Node
 	// voters has all that vote, live those of them that are in touch. Both are empty where nodes that are given up go on voting.
 	voters, live map[string]bool
 	// gone are the nodes that count as given up.
 	gone map[string]bool
 }
 
-func (l *Leader) needs(v *fsm.View, s *fsm.Autoscale, gone map[string]bool) *nodeNeeds {
+func (l *Leader) needs(v *fsm.View, s *model.Autoscale, gone map[string]bool) *nodeNeeds {
 	needs := &nodeNeeds{leader: l.Self, inUse: l.inUse(v), live: map[string]bool{}, gone: gone}
 	if l.Voters != nil && s.Buys() {
 		needs.voters = l.Voters()
@@ -236,8 +236,8 @@ func (l *Leader) needs(v *fsm.View, s *fsm.Autoscale, gone map[string]bool) *nod
 }
 
 // whyKeep returns why a node may not be given up; "" if it may.
-func (needs *nodeNeeds) whyKeep(n *fsm.Node) string {
-	beside := func(other *fsm.Node) bool {
+func (needs *nodeNeeds) whyKeep(n *model.Node) string {
+	beside := func(other *model.Node) bool {
 		return other.ID != n.ID && other.Region == n.Region && !needs.gone[other.ID]
 	}
 	others, leaving := 0, false

@@ -16,7 +16,7 @@ type NodeProvider interface {
 	// Add has one node more join the cluster. It need not wait for that.
 	Add(ctx context.Context, request string) error
 	// Remove stops a node for good. Nothing runs there any more.
-	Remove(ctx context.Context, request string, node *fsm.Node) error
+	Remove(ctx context.Context, request string, node *model.Node) error
 }
 
 // scaleEvery is how many heartbeats lie between two looks.
@@ -25,7 +25,7 @@ const scaleEvery = 4
 // autoscale grows and shrinks the cluster.
 func (l *Leader) autoscale(ctx context.Context) error {
 	var samples []LoadSample
-	var correction fsm.Duration
+	var correction model.Duration
 	hindrance := ""
 	for tick.Wait(ctx, scaleEvery*l.Timing.Heartbeat) {
 		v := l.Store.Read()
@@ -54,14 +54,14 @@ func (l *Leader) autoscale(ctx context.Context) error {
 }
 
 // trimSamples keeps what lies within the window, and the last one before it.
-func trimSamples(samples []LoadSample, since fsm.Time) []LoadSample {
+func trimSamples(samples []LoadSample, since model.Time) []LoadSample {
 	for len(samples) > 1 && samples[1].At <= since {
 		samples = samples[1:]
 	}
 	return samples
 }
 
-func lastScaling(v *fsm.View) (last *fsm.ScaleEvent) {
+func lastScaling(v *fsm.View) (last *model.ScaleEvent) {
 	for e := range v.ScaleEvents() {
 		last = e
 	}
@@ -69,14 +69,14 @@ func lastScaling(v *fsm.View) (last *fsm.ScaleEvent) {
 }
 
 // sample counts what runs, and what waits for nothing but room on a machine.
-func (l *Leader) sample(v *fsm.View, settings *fsm.Autoscale, now fsm.Time) LoadSample {
+func (l *Leader) sample(v *fsm.View, settings *model.Autoscale, now model.Time) LoadSample {
 	s := LoadSample{At: now}
 	for _, n := range l.inUse(v) {
 		s.Nodes++
 		s.Capacity += n.Capacity
 	}
 	for h := range v.Held() {
-		if h.State == fsm.ShardRunning {
+		if h.State == model.ShardRunning {
 			s.Running += h.Weight
 		}
 	}
@@ -94,7 +94,7 @@ func (l *Leader) sample(v *fsm.View, settings *fsm.Autoscale, now fsm.Time) Load
 
 // newMachines lists what one more node is taken to be like. It is one on standby; or like those that the provider has
 // made before, else like those in use, under another name.
-func (l *Leader) newMachines(v *fsm.View, s *fsm.Autoscale) (like []*fsm.Node) {
+func (l *Leader) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Node) {
 	if !s.Buys() {
 		if like = l.onStandby(v); len(like) == 0 {
 			return l.inUse(v) // or one would be parked, and be taken again for what waits
@@ -114,9 +114,9 @@ func (l *Leader) newMachines(v *fsm.View, s *fsm.Autoscale) (like []*fsm.Node) {
 }
 
 // inUse lists the nodes that are ready and in touch.
-func (l *Leader) inUse(v *fsm.View) (nodes []*fsm.Node) {
+func (l *Leader) inUse(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
-		if n.Status == fsm.NodeReady && l.Health(n.ID) != model.HealthDown {
+		if n.Status == model.NodeReady && l.Health(n.ID) != model.HealthDown {
 			nodes = append(nodes, n)
 		}
 	}
@@ -124,9 +124,9 @@ func (l *Leader) inUse(v *fsm.View) (nodes []*fsm.Node) {
 }
 
 // onStandby lists the nodes that could be put into use.
-func (l *Leader) onStandby(v *fsm.View) (nodes []*fsm.Node) {
+func (l *Leader) onStandby(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
-		if n.Status == fsm.NodeStandby && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
+		if n.Status == model.NodeStandby && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
 			nodes = append(nodes, n)
 		}
 	}
@@ -142,12 +142,12 @@ func (l *Leader) startScaling(ctx context.Context, v *fsm.View, samples []LoadSa
 		return p.hindrance
 	}
 	l.Logger.Info("changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
-	l.commit(ctx, fsm.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
+	l.commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
 	return ""
 }
 
 // lastChange returns when the last change of size ended or, if it is under way, began; 0 if there was none.
-func lastChange(v *fsm.View) fsm.Time {
+func lastChange(v *fsm.View) model.Time {
 	if last := lastScaling(v); last != nil {
 		return max(last.At, last.EndedAt)
 	}

@@ -24,7 +24,7 @@ const (
 )
 
 // leaveWithin is how long a node that was given up may still be heard of.
-const leaveWithin = fsm.Duration(10 * time.Minute)
+const leaveWithin = model.Duration(10 * time.Minute)
 
 var (
 	errNoStandby = errors.New(model.ScaleCalledOff + "the node is not on standby any more")
@@ -37,7 +37,7 @@ var (
 
 // carryOut takes each step that is not done one further. All of it is in the log,
 // so that another leader goes on with the same requests.
-func (l *Leader) carryOut(ctx context.Context, e *fsm.ScaleEvent) {
+func (l *Leader) carryOut(ctx context.Context, e *model.ScaleEvent) {
 	var g errgroup.Group
 	g.SetLimit(maxScaleCalls)
 	for i := range e.Steps {
@@ -53,7 +53,7 @@ func (l *Leader) carryOut(ctx context.Context, e *fsm.ScaleEvent) {
 }
 
 // advance takes one step further, and records what came of it.
-func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i int) {
+func (l *Leader) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, i int) {
 	from := e.Steps[i]
 	next, err := l.takeStep(ctx, v, e, &from)
 	if next == from.State && err == nil {
@@ -73,12 +73,12 @@ func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i 
 		to.Error = err.Error()
 		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
 		if to.Tries >= maxScaleTries || isFinal(err) {
-			to.State = fsm.ScaleFailed
+			to.State = model.ScaleFailed
 			if !l.giveBack(ctx, v, e, &from) {
 				return // the step is taken again
 			}
 		}
-		if to.State == fsm.ScaleFailed && next == model.ScaleJoining && unanswered(&to) {
+		if to.State == model.ScaleFailed && next == model.ScaleJoining && unanswered(&to) {
 			to.State = next // a provider that did not answer may have made the machine
 		}
 	}
@@ -86,23 +86,25 @@ func (l *Leader) advance(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, i 
 }
 
 // unanswered reports whether a call for the step has timed out.
-func unanswered(step *fsm.ScaleStep) bool { return strings.HasPrefix(step.Error, errNoAnswer.Error()) }
+func unanswered(step *model.ScaleStep) bool {
+	return strings.HasPrefix(step.Error, errNoAnswer.Error())
+}
 
 func isFinal(err error) bool {
 	return slices.ContainsFunc([]error{errTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
 }
 
-func (l *Leader) recordStep(ctx context.Context, e *fsm.ScaleEvent, i int, to fsm.ScaleStep) {
+func (l *Leader) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) {
 	from := &e.Steps[i]
-	l.commit(ctx, fsm.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
+	l.commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
 		"a step was not recorded; it is taken again", "request", from.Request)
 }
 
 // boughtNodes returns the nodes that have joined for a request, as far as they are known still.
-func boughtNodes(v *fsm.View) (nodes []*fsm.Node) {
+func boughtNodes(v *fsm.View) (nodes []*model.Node) {
 	for e := range v.ScaleEvents() {
 		for i := range e.Steps {
-			if n := v.Node(e.Steps[i].Node); n != nil && e.Kind == fsm.ScaleUp && n.JoinedAt >= e.At {
+			if n := v.Node(e.Steps[i].Node); n != nil && e.Kind == model.ScaleUp && n.JoinedAt >= e.At {
 				nodes = append(nodes, n)
 			}
 		}
@@ -114,14 +116,14 @@ func boughtNodes(v *fsm.View) (nodes []*fsm.Node) {
 // there was one. A node does not know its request: any new one counts.
 func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 	for e := range v.ScaleEvents() {
-		i := slices.IndexFunc(e.Steps, func(s fsm.ScaleStep) bool { return s.State == model.ScaleJoining || s.State == model.ScaleMissing })
+		i := slices.IndexFunc(e.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleJoining || s.State == model.ScaleMissing })
 		if i < 0 {
 			continue
 		}
 		for n := range v.Nodes() {
-			if n.JoinedAt >= e.At && !slices.ContainsFunc(e.Steps, func(s fsm.ScaleStep) bool { return s.Node == n.ID }) {
+			if n.JoinedAt >= e.At && !slices.ContainsFunc(e.Steps, func(s model.ScaleStep) bool { return s.Node == n.ID }) {
 				to := e.Steps[i]
-				to.State, to.Node, to.Name, to.Error = fsm.ScaleDone, n.ID, n.Name, ""
+				to.State, to.Node, to.Name, to.Error = model.ScaleDone, n.ID, n.Name, ""
 				l.recordStep(ctx, e, i, to)
 				return true
 			}
@@ -131,7 +133,7 @@ func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 }
 
 // grow does what comes next for a node that is added.
-func (l *Leader) grow(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) (next string, err error) {
+func (l *Leader) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (next string, err error) {
 	s := v.Settings().Autoscale.WithDefaults()
 	switch {
 	case step.State == model.ScaleJoining && l.Clock.NowIn(v) > step.Since.Add(s.JoinWithin):
@@ -144,23 +146,23 @@ func (l *Leader) grow(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) (ne
 	case s.Buys() && v.Settings().Supports(model.FeatureScalingAwaitsJoin):
 		return model.ScaleJoining, l.addNode(ctx, v, step)
 	}
-	return fsm.ScaleDone, l.addNode(ctx, v, step)
+	return model.ScaleDone, l.addNode(ctx, v, step)
 }
 
 // takeStep does what comes next, and returns the state that it leads to.
-func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, step *fsm.ScaleStep) (next string, err error) {
-	if e.Kind == fsm.ScaleUp {
+func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (next string, err error) {
+	if e.Kind == model.ScaleUp {
 		return l.grow(ctx, v, step)
 	}
 	n := v.Node(step.Node)
-	if n == nil || n.Status == fsm.NodeLeft || (n.Status == fsm.NodeStandby && n.StatusSetBy == scaler) {
-		return fsm.ScaleDone, nil // it has gone by itself, or an earlier leader was as far
+	if n == nil || n.Status == model.NodeLeft || (n.Status == model.NodeStandby && n.StatusSetBy == scaler) {
+		return model.ScaleDone, nil // it has gone by itself, or an earlier leader was as far
 	}
-	untouched := step.State == fsm.ScalePending && n.Status == fsm.NodeReady
-	if !untouched && (n.Status != fsm.NodeDraining || n.StatusSetBy != scaler) {
+	untouched := step.State == model.ScalePending && n.Status == model.NodeReady
+	if !untouched && (n.Status != model.NodeDraining || n.StatusSetBy != scaler) {
 		return "", errTakenBack
 	}
-	if settings := &v.Settings().Autoscale; step.State != fsm.ScaleLeaving { // the provider has not taken it yet
+	if settings := &v.Settings().Autoscale; step.State != model.ScaleLeaving { // the provider has not taken it yet
 		if !settings.On() {
 			return "", errTurnedOff
 		}
@@ -169,20 +171,20 @@ func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 		}
 	}
 	switch step.State {
-	case fsm.ScalePending:
-		return fsm.ScaleDraining, l.drainNode(ctx, v, step)
-	case fsm.ScaleDraining:
+	case model.ScalePending:
+		return model.ScaleDraining, l.drainNode(ctx, v, step)
+	case model.ScaleDraining:
 		if !drained(v, step.Node) {
 			return step.State, nil
 		}
-		return fsm.ScaleRemoving, nil
-	case fsm.ScaleRemoving:
+		return model.ScaleRemoving, nil
+	case model.ScaleRemoving:
 		return l.removeNode(ctx, v, n, step)
 	}
 	// It is left only once it is silent: its heartbeat would bring it back.
 	switch {
 	case l.Health(n.ID) == model.HealthDown:
-		return fsm.ScaleDone, l.setStatus(ctx, n.ID, fsm.NodeLeft)
+		return model.ScaleDone, l.setStatus(ctx, n.ID, model.NodeLeft)
 	case l.Clock.NowIn(v) > step.Since.Add(leaveWithin):
 		return "", errStillHere
 	}
@@ -190,38 +192,38 @@ func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, s
 }
 
 // goneBefore returns the IDs of the nodes of an event that count as given up when a step is checked.
-func goneBefore(e *fsm.ScaleEvent, step *fsm.ScaleStep) map[string]bool {
+func goneBefore(e *model.ScaleEvent, step *model.ScaleStep) map[string]bool {
 	gone, earlier := map[string]bool{}, true
 	for i := range e.Steps {
 		other := &e.Steps[i]
 		earlier = earlier && other.Request != step.Request
-		gone[other.Node] = earlier && other.State != fsm.ScaleFailed || other.State == fsm.ScaleLeaving
+		gone[other.Node] = earlier && other.State != model.ScaleFailed || other.State == model.ScaleLeaving
 	}
 	return gone
 }
 
-func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) error {
+func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
 	s := v.Settings().Autoscale.WithDefaults()
-	if s.Provider == fsm.ProviderStandby {
+	if s.Provider == model.ProviderStandby {
 		n := v.Node(step.Node)
 		switch {
-		case n != nil && n.Status == fsm.NodeReady && n.StatusSetBy == scaler:
+		case n != nil && n.Status == model.NodeReady && n.StatusSetBy == scaler:
 			return nil // an earlier leader was as far
-		case n == nil || n.Status != fsm.NodeStandby:
+		case n == nil || n.Status != model.NodeStandby:
 			return fmt.Errorf("%w: %s", errNoStandby, step.Name)
 		}
-		return l.setStatus(ctx, n.ID, fsm.NodeReady)
+		return l.setStatus(ctx, n.ID, model.NodeReady)
 	}
 	return l.ask(ctx, &s, func(ctx context.Context, p NodeProvider) error { return p.Add(ctx, step.Request) })
 }
 
 // ask makes one call of the provider, within its time.
-func (l *Leader) ask(ctx context.Context, s *fsm.Autoscale, call func(context.Context, NodeProvider) error) error {
+func (l *Leader) ask(ctx context.Context, s *model.Autoscale, call func(context.Context, NodeProvider) error) error {
 	if !s.On() {
 		return errTurnedOff
 	}
 	if l.Provider == nil {
-		return fmt.Errorf("%w: this node has no provider of nodes", fsm.ErrInvalid)
+		return fmt.Errorf("%w: this node has no provider of nodes", model.ErrInvalid)
 	}
 	p, err := l.Provider(s)
 	if err != nil {
@@ -236,11 +238,11 @@ func (l *Leader) ask(ctx context.Context, s *fsm.Autoscale, call func(context.Co
 }
 
 // drainNode has a node start nothing more, and end what still runs after a while.
-func (l *Leader) drainNode(ctx context.Context, v *fsm.View, step *fsm.ScaleStep) error {
+func (l *Leader) drainNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
 	s := v.Settings().Autoscale.WithDefaults()
 	now := l.Clock.Now()
-	_, _, err := l.Proposer.Propose(ctx, fsm.OpDrainNode, fsm.DrainNode{
-		At: now, ID: step.Node, Status: fsm.NodeDraining, By: scaler, EvictAt: now.Add(s.DrainFor),
+	_, _, err := l.Proposer.Propose(ctx, model.OpDrainNode, fsm.DrainNode{
+		At: now, ID: step.Node, Status: model.NodeDraining, By: scaler, EvictAt: now.Add(s.DrainFor),
 	})
 	return err
 }
@@ -254,28 +256,28 @@ func drained(v *fsm.View, node string) bool {
 }
 
 // removeNode gives up a node that is empty and drains.
-func (l *Leader) removeNode(ctx context.Context, v *fsm.View, n *fsm.Node, step *fsm.ScaleStep) (next string, err error) {
+func (l *Leader) removeNode(ctx context.Context, v *fsm.View, n *model.Node, step *model.ScaleStep) (next string, err error) {
 	s := v.Settings().Autoscale.WithDefaults()
-	if s.Provider == fsm.ProviderStandby {
-		return fsm.ScaleDone, l.setStatus(ctx, n.ID, fsm.NodeStandby)
+	if s.Provider == model.ProviderStandby {
+		return model.ScaleDone, l.setStatus(ctx, n.ID, model.NodeStandby)
 	}
-	return fsm.ScaleLeaving, l.ask(ctx, &s, func(ctx context.Context, p NodeProvider) error { return p.Remove(ctx, step.Request, n) })
+	return model.ScaleLeaving, l.ask(ctx, &s, func(ctx context.Context, p NodeProvider) error { return p.Remove(ctx, step.Request, n) })
 }
 
 // giveBack uses a node again that could not be given up, and reports whether nothing is left to undo.
-func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *fsm.ScaleEvent, step *fsm.ScaleStep) (ok bool) {
+func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (ok bool) {
 	n := v.Node(step.Node)
-	if e.Kind != fsm.ScaleDown || n == nil || n.Status != fsm.NodeDraining || n.StatusSetBy != scaler {
+	if e.Kind != model.ScaleDown || n == nil || n.Status != model.NodeDraining || n.StatusSetBy != scaler {
 		return true
 	}
-	err := l.setStatus(ctx, n.ID, fsm.NodeReady)
+	err := l.setStatus(ctx, n.ID, model.NodeReady)
 	if err != nil && ctx.Err() == nil {
 		l.Logger.Warn("a node that could not be given up still drains; trying again", "peer", n.Name, "error", err)
 	}
 	return err == nil
 }
 
-func (l *Leader) setStatus(ctx context.Context, node string, status fsm.NodeStatus) error {
-	_, _, err := l.Proposer.Propose(ctx, fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: scaler})
+func (l *Leader) setStatus(ctx context.Context, node string, status model.NodeStatus) error {
+	_, _, err := l.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: scaler})
 	return err
 }

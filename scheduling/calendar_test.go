@@ -13,7 +13,7 @@ import (
 
 // The epoch is a Saturday, and the Monday after it a holiday.
 func onWorkdays(t *testing.T, expr string) *timetable {
-	s := &fsm.Schedule{Cron: expr, OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{
+	s := &model.Schedule{Cron: expr, OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{
 		Namespace: "default", Name: "c", Holidays: []model.DaySpan{{From: "2000-01-03", Name: "New Year"}},
 	}}
 	return &timetable{Schedule: s, compiled: compiled(t, s)}
@@ -39,7 +39,7 @@ func TestExcludedDaysAreNotMissed(t *testing.T) {
 }
 
 func TestSummaryOfExcludedDays(t *testing.T) {
-	for first, want := range map[fsm.Time]string{epoch: model.ReasonCalendar, epoch.Add(-model.Day): fsm.ReasonMissed} {
+	for first, want := range map[model.Time]string{epoch: model.ReasonCalendar, epoch.Add(-model.Day): model.ReasonMissed} {
 		decided, err := onWorkdays(t, "* * * * *").decideMissed(first, epoch.Add(2*model.Day), 10)
 		if err != nil || decided[0].skip != want || decided[0].count < 1000 {
 			t.Errorf("from %s: %+v, %v", first, decided[0], err)
@@ -48,11 +48,11 @@ func TestSummaryOfExcludedDays(t *testing.T) {
 }
 
 func TestReasonCalendarWaitsForItsFormat(t *testing.T) {
-	for format, want := range map[int]error{model.AlertFormat: fsm.ErrInvalid, model.ImportFormat: nil} {
+	for format, want := range map[int]error{model.AlertFormat: model.ErrInvalid, model.ImportFormat: nil} {
 		s := fsmtest.NewOf(t, format)
-		s.Put(epoch, fsmtest.Spec("a", fsm.Schedule{Every: model.Day}))
+		s.Put(epoch, fsmtest.Spec("a", model.Schedule{Every: model.Day}))
 		due := epoch.Add(model.Day)
-		results := s.Do(fsm.OpDecideFires, fsm.DecideFires{At: due, Decisions: []fsm.FireDecision{{Job: fsmtest.Key("a"), Version: 1, Instant: due, Skip: model.ReasonCalendar}}})
+		results := s.Do(model.OpDecideFires, fsm.DecideFires{At: due, Decisions: []fsm.FireDecision{{Job: fsmtest.Key("a"), Version: 1, Instant: due, Skip: model.ReasonCalendar}}})
 		if err := results.([]error)[0]; !errors.Is(err, want) {
 			t.Errorf("format %d: %v, want %v", format, err, want)
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // slewRate bounds how fast a leader's time approaches its wall clock: half a
@@ -34,7 +35,7 @@ type Clock struct {
 	wall func() time.Time
 	mono func() int64
 	// correction is read from the log; everything below leaves it out.
-	correction func() fsm.Duration
+	correction func() model.Duration
 
 	mu      sync.Mutex
 	base    int64 // cluster time at mono at
@@ -47,27 +48,27 @@ type Clock struct {
 
 // NewClock returns a clock over a wall clock and a monotonic one (nanoseconds).
 func NewClock(wall func() time.Time, mono func() int64) *Clock {
-	return &Clock{wall: wall, mono: mono, correction: func() fsm.Duration { return 0 }, base: wall().UnixNano(), at: mono()}
+	return &Clock{wall: wall, mono: mono, correction: func() model.Duration { return 0 }, base: wall().UnixNano(), at: mono()}
 }
 
 // CorrectBy has the clock add what the log says. It must be called before all others.
-func (c *Clock) CorrectBy(correction func() fsm.Duration) { c.correction = correction }
+func (c *Clock) CorrectBy(correction func() model.Duration) { c.correction = correction }
 
 // Now returns cluster time.
-func (c *Clock) Now() fsm.Time {
+func (c *Clock) Now() model.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return fsm.Time(c.advance(c.mono())).Add(c.correction())
+	return model.Time(c.advance(c.mono())).Add(c.correction())
 }
 
 // Latest returns the latest that cluster time can be, to within the error that is
 // tolerated: deadlines are kept by it, and what another node has surely not started
 // is told by it. It differs from Now on a node that has heard only answers that were
 // long on their way.
-func (c *Clock) Latest() fsm.Time {
+func (c *Clock) Latest() model.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return fsm.Time(c.advance(c.mono()) + c.doubt).Add(c.correction())
+	return model.Time(c.advance(c.mono()) + c.doubt).Add(c.correction())
 }
 
 // Mono returns the monotonic clock, in nanoseconds from an arbitrary start.
@@ -92,7 +93,7 @@ func (c *Clock) advance(now int64) int64 {
 // at the given mono instants. A leading clock ignores it. The answer was half of
 // the round trip on its way, but of a slow one nobody knows which half was: no
 // more than is tolerated counts, so that the clock is late rather than early.
-func (c *Clock) Sample(leader fsm.Time, sent, received int64) {
+func (c *Clock) Sample(leader model.Time, sent, received int64) {
 	rtt := received - sent
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -126,7 +127,7 @@ func (c *Clock) Restore(offset, doubt int64) {
 
 // Begin has a cluster that is being founded start from this machine's wall clock as it is now,
 // plus what that is behind. It counts as a sample; one that there is already counts for more.
-func (c *Clock) Begin(ahead fsm.Duration) {
+func (c *Clock) Begin(ahead model.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.leading || c.sampled != 0 {
@@ -177,17 +178,17 @@ type Uncorrected struct{ *Clock }
 func (c *Clock) Uncorrected() Uncorrected { return Uncorrected{c} }
 
 // Now returns cluster time less its correction.
-func (u Uncorrected) Now() fsm.Time {
+func (u Uncorrected) Now() model.Time {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return fsm.Time(u.advance(u.mono()))
+	return model.Time(u.advance(u.mono()))
 }
 
 // Latest returns the latest that Now can be.
-func (u Uncorrected) Latest() fsm.Time {
+func (u Uncorrected) Latest() model.Time {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return fsm.Time(u.advance(u.mono()) + u.doubt)
+	return model.Time(u.advance(u.mono()) + u.doubt)
 }
 
 // WallOffset returns how far this machine's wall clock is from Now.
@@ -199,4 +200,4 @@ func (u Uncorrected) WallOffset() time.Duration {
 
 // NowIn returns cluster time by the correction that a view shows, for what is compared with
 // the times in it.
-func (c *Clock) NowIn(v *fsm.View) fsm.Time { return c.Uncorrected().Now().Add(v.Correction()) }
+func (c *Clock) NowIn(v *fsm.View) model.Time { return c.Uncorrected().Now().Add(v.Correction()) }

@@ -6,7 +6,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -85,7 +84,7 @@ func TestClockCarriesOnOverLeaders(t *testing.T) {
 }
 
 func TestSample(t *testing.T) {
-	const far = fsm.Time(someday + 3600e9)
+	const far = model.Time(someday + 3600e9)
 	type sample struct{ sent, received time.Duration }
 	for _, tt := range []struct {
 		name    string
@@ -108,13 +107,13 @@ func TestSample(t *testing.T) {
 				c.Lead()
 			}
 			for _, s := range tt.before {
-				c.Sample(fsm.Time(someday), 1+int64(s.sent), 1+int64(s.received))
+				c.Sample(model.Time(someday), 1+int64(s.sent), 1+int64(s.received))
 			}
 			m.pass(tt.received)
 			c.Sample(far, 1+int64(tt.sent), 1+int64(tt.received))
-			want := fsm.Time(m.wall)
+			want := model.Time(m.wall)
 			if tt.taken {
-				want = far + fsm.Time(min(tt.received-tt.sent, 100*time.Millisecond))/2
+				want = far + model.Time(min(tt.received-tt.sent, 100*time.Millisecond))/2
 			}
 			if got := c.Now(); got != want {
 				t.Errorf("%s, want %s", got, want)
@@ -165,7 +164,7 @@ func TestALeaderThatWasKeepsItsTime(t *testing.T) {
 	asked, sent := c.Now(), m.mono
 	m.pass(920 * time.Millisecond)
 	c.Sample(asked, sent, m.mono)
-	if late := fsm.Time(m.wall).Sub(c.Now()); late != 0 {
+	if late := model.Time(m.wall).Sub(c.Now()); late != 0 {
 		t.Errorf("the clock is %s late", late)
 	}
 }
@@ -186,13 +185,13 @@ func TestLatest(t *testing.T) {
 	}
 	expect("by the wall clock", 0)
 	m.pass(time.Second)
-	c.Sample(fsm.Time(someday), 1, m.mono)
+	c.Sample(model.Time(someday), 1, m.mono)
 	expect("after a slow answer", 900*time.Millisecond)
-	if late := fsm.Time(m.wall) - c.Latest(); late > fsm.Time(50*time.Millisecond) {
+	if late := model.Time(m.wall) - c.Latest(); late > model.Time(50*time.Millisecond) {
 		t.Errorf("the latest it can be is %d ns before it", late)
 	}
 	m.pass(150 * time.Millisecond)
-	c.Sample(fsm.Time(m.wall-int64(150*time.Millisecond)), m.mono-int64(150*time.Millisecond), m.mono)
+	c.Sample(model.Time(m.wall-int64(150*time.Millisecond)), m.mono-int64(150*time.Millisecond), m.mono)
 	expect("after a better answer", 50*time.Millisecond)
 	again := m.clock()
 	again.Restore(c.Offset())
@@ -207,8 +206,8 @@ func TestLatest(t *testing.T) {
 	expect("after it has led for long", 0)
 	c.Follow()
 	m.pass(400 * time.Second)
-	c.Sample(fsm.Time(m.wall), m.mono-int64(500*time.Millisecond), m.mono)
+	c.Sample(model.Time(m.wall), m.mono-int64(500*time.Millisecond), m.mono)
 	expect("after a slow answer that follows a long silence", 400*time.Millisecond)
-	c.Sample(fsm.Time(m.wall), m.mono, m.mono)
+	c.Sample(model.Time(m.wall), m.mono, m.mono)
 	expect("after a quick answer", 0)
 }

@@ -27,22 +27,22 @@ type ClockPlan struct {
 // ClockJob is one job that is affected: its first due times, how many there are in all, and
 // how many runs they make.
 type ClockJob struct {
-	Key            fsm.JobKey
-	First          []fsm.Time
+	Key            model.JobKey
+	First          []model.Time
 	DueTimes, Runs int
 }
 
 // PlanClock says what it would do to set cluster time from now to another. It reads the log
 // only, and may be called on any node.
-func PlanClock(v *fsm.View, now, to fsm.Time, skip, repeat bool) ClockPlan {
+func PlanClock(v *fsm.View, now, to model.Time, skip, repeat bool) ClockPlan {
 	var plan ClockPlan
 	checked := 0
-	for job := range v.Jobs(fsm.JobKey{}) {
+	for job := range v.Jobs(model.JobKey{}) {
 		if checked++; checked > maxCheckedJobs {
 			plan.Unchecked++
 			continue
 		}
-		j := planJob(v, job, fsm.Clock{From: now, To: to, Skip: skip}, repeat)
+		j := planJob(v, job, model.Clock{From: now, To: to, Skip: skip}, repeat)
 		if j.DueTimes == 0 {
 			continue
 		}
@@ -58,7 +58,7 @@ func PlanClock(v *fsm.View, now, to fsm.Time, skip, repeat bool) ClockPlan {
 }
 
 // planJob leaves out schedules that cannot be evaluated: they do not fire either way.
-func planJob(v *fsm.View, job *fsm.Job, clock fsm.Clock, repeat bool) ClockJob {
+func planJob(v *fsm.View, job *model.Job, clock model.Clock, repeat bool) ClockJob {
 	j := ClockJob{Key: job.Key()}
 	version := v.Version(j.Key, job.Version)
 	if job.Deleting || version == nil {
@@ -92,7 +92,7 @@ func planJob(v *fsm.View, job *fsm.Job, clock fsm.Clock, repeat bool) ClockJob {
 }
 
 // runs counts what of so many due times makes a run.
-func (s *timetable) runs(cur *fsm.Cursor, dueTimes int, repeat bool) int {
+func (s *timetable) runs(cur *model.Cursor, dueTimes int, repeat bool) int {
 	switch {
 	case s.clock.To < s.clock.From && repeat:
 		return dueTimes

@@ -14,24 +14,24 @@ import (
 // TestPerNodeWhereItMay: a per_node task has shards for the nodes that may take it, and
 // none that waits for ever for one that may not.
 func TestPerNodeWhereItMay(t *testing.T) {
-	for name, ask := range map[string]func(*fsm.JobSpec){
-		"constraint": func(s *fsm.JobSpec) { s.Constraints = []fsm.Constraint{{Attribute: "label.disk", Value: "ssd"}} },
-		"expression": func(s *fsm.JobSpec) {
-			s.Tasks[0].Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpRegexp, Value: "^n1$"}}
+	for name, ask := range map[string]func(*model.JobSpec){
+		"constraint": func(s *model.JobSpec) { s.Constraints = []model.Constraint{{Attribute: "label.disk", Value: "ssd"}} },
+		"expression": func(s *model.JobSpec) {
+			s.Tasks[0].Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpRegexp, Value: "^n1$"}}
 		},
-		"weight": func(s *fsm.JobSpec) { s.Tasks[0].Weight = 5 },
-		"region": func(s *fsm.JobSpec) { s.Region, s.RegionPolicy = "eu", fsm.RegionRequire },
+		"weight": func(s *model.JobSpec) { s.Tasks[0].Weight = 5 },
+		"region": func(s *model.JobSpec) { s.Region, s.RegionPolicy = "eu", model.RegionRequire },
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n2", 1, 2)
-				w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{
+				w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{
 					ID: "n1", Name: "n1", Incarnation: 1, Capacity: 100, Region: "eu", Labels: map[string]string{"disk": "ssd"},
 				}})
 				w.open("n1", "n2")
 				s := specOf("pn", every(time.Minute))
 				s.Schedules[0].Overlap = ""
-				s.Tasks[0].Shards = &fsm.Shards{PerNode: true}
+				s.Tasks[0].Shards = &model.Shards{PerNode: true}
 				ask(&s)
 				w.put(s)
 				l := w.leader()
@@ -58,14 +58,14 @@ func TestPerNodeOfNoNode(t *testing.T) {
 		w.open("n1")
 		l := w.leader()
 		defer w.lead(l.place, w.beating("n1"), w.beating("n2"), w.node("n1"), w.node("n2"))()
-		w.sharded("heavy", fsm.Shards{PerNode: true}, 50)
+		w.sharded("heavy", model.Shards{PerNode: true}, 50)
 		w.after(time.Minute)
-		if r := w.store.Read().Run("heavy-1"); r.State != fsm.RunRunning && r.State != fsm.RunPending {
+		if r := w.store.Read().Run("heavy-1"); r.State != model.RunRunning && r.State != model.RunPending {
 			t.Errorf("the run is %s (%s)", r.State, r.Reason)
 		}
 		w.register("n2", 1, 100)
 		w.after(5 * time.Second)
-		if r := w.store.Read().Run("heavy-1"); r.State != fsm.RunSucceeded {
+		if r := w.store.Read().Run("heavy-1"); r.State != model.RunSucceeded {
 			t.Errorf("with a node that may take it the run is %s", r.State)
 		}
 	})
@@ -79,12 +79,12 @@ func TestStrandedByItsLabels(t *testing.T) {
 		w.open()
 		defer w.lead(w.leader().place, w.beating("n1"))()
 		w.leases.Close() // it is cut for its node, and cannot be placed there before that is back
-		w.sharded("j", fsm.Shards{PerNode: true}, 50)
+		w.sharded("j", model.Shards{PerNode: true}, 50)
 		w.after(2 * time.Second)
 		w.register("n1", 2, 10)
 		w.open("n1")
 		w.after(2 * time.Second)
-		if r := w.store.Read().Run("j-1"); r.State != fsm.RunFailed {
+		if r := w.store.Read().Run("j-1"); r.State != model.RunFailed {
 			t.Errorf("the run is %s", r.State)
 		}
 	})
@@ -93,37 +93,37 @@ func TestStrandedByItsLabels(t *testing.T) {
 // TestWhatMoreMachinesHelp: the autoscaler counts only work that one more machine could
 // take.
 func TestWhatMoreMachinesHelp(t *testing.T) {
-	one := func(change func(*fsm.JobSpec)) fsm.JobSpec {
+	one := func(change func(*model.JobSpec)) model.JobSpec {
 		s := specOf("j")
-		s.Tasks[0].Shards = &fsm.Shards{Count: 50}
+		s.Tasks[0].Shards = &model.Shards{Count: 50}
 		change(&s)
 		return s
 	}
 	for name, c := range map[string]struct {
-		spec fsm.JobSpec
+		spec model.JobSpec
 		want int
 	}{
-		"room":                       {one(func(s *fsm.JobSpec) {}), 50},
-		"max_per_node":               {one(func(s *fsm.JobSpec) { s.Tasks[0].MaxPerNode = 1 }), 50},
-		"a pool with room for three": {one(func(s *fsm.JobSpec) { s.Tasks[0].Pools = []fsm.PoolUse{{Name: "db", Weight: 2}} }), 3},
-		"a machine that nobody has":  {one(func(s *fsm.JobSpec) { s.Constraints = []fsm.Constraint{{Attribute: "label.gpu", Value: "yes"}} }), 0},
-		"more than any machine has":  {one(func(s *fsm.JobSpec) { s.Tasks[0].Weight = 11 }), 0},
-		"one node by its name":       {one(func(s *fsm.JobSpec) { s.Constraints = []fsm.Constraint{{Attribute: "name", Value: "n1"}} }), 0},
-		"a pattern of names": {one(func(s *fsm.JobSpec) {
-			s.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpRegexp, Value: `^n\d+$`}}
+		"room":                       {one(func(s *model.JobSpec) {}), 50},
+		"max_per_node":               {one(func(s *model.JobSpec) { s.Tasks[0].MaxPerNode = 1 }), 50},
+		"a pool with room for three": {one(func(s *model.JobSpec) { s.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: 2}} }), 3},
+		"a machine that nobody has":  {one(func(s *model.JobSpec) { s.Constraints = []model.Constraint{{Attribute: "label.gpu", Value: "yes"}} }), 0},
+		"more than any machine has":  {one(func(s *model.JobSpec) { s.Tasks[0].Weight = 11 }), 0},
+		"one node by its name":       {one(func(s *model.JobSpec) { s.Constraints = []model.Constraint{{Attribute: "name", Value: "n1"}} }), 0},
+		"a pattern of names": {one(func(s *model.JobSpec) {
+			s.Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpRegexp, Value: `^n\d+$`}}
 		}), 50},
-		"its own node": {one(func(s *fsm.JobSpec) { s.Tasks[0].Shards = &fsm.Shards{PerNode: true} }), 0},
+		"its own node": {one(func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{PerNode: true} }), 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 10)
 				w.register("n2", 1, 10)
 				w.open("n1", "n2")
-				w.apply(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 7}}, PutJobs: fsm.PutJobs{At: w.now(), Jobs: []fsm.PutJob{{Spec: c.spec}}}})
-				w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: key("j")})
+				w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 7}}, PutJobs: model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: c.spec}}}})
+				w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: key("j")})
 				if c.spec.Tasks[0].Shards.PerNode {
 					s := w.store.Read().Shard("r1", "main", 0)
-					w.apply(fsm.OpCutTasks, fsm.CutTasks{At: w.now(), Cuts: []fsm.Cut{{AttemptRef: s.Ref(), Nodes: []string{"n1", "n2"}}}})
+					w.apply(model.OpCutTasks, fsm.CutTasks{At: w.now(), Cuts: []fsm.Cut{{AttemptRef: s.Ref(), Nodes: []string{"n1", "n2"}}}})
 				}
 				l := w.leader()
 				if s := l.sample(w.store.Read(), new(scaling(1, 9)), w.now()); s.Waiting != c.want {
@@ -145,14 +145,14 @@ func TestManyPerNodeTasks(t *testing.T) {
 		s := specOf("wide")
 		s.Tasks = nil
 		for i := range tasks {
-			s.Tasks = append(s.Tasks, fsm.Task{Name: fmt.Sprint("t", i), Driver: fsm.DriverNoop, Shards: &fsm.Shards{PerNode: true}})
+			s.Tasks = append(s.Tasks, model.Task{Name: fmt.Sprint("t", i), Driver: model.DriverNoop, Shards: &model.Shards{PerNode: true}})
 		}
 		w.put(s)
-		w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
 		stop := w.lead(w.leader().place)
 		w.after(time.Second)
 		stop()
-		if n := w.proposed(fsm.OpCutTasks); n != tasks*nodes/placement.MaxPlacements {
+		if n := w.proposed(model.OpCutTasks); n != tasks*nodes/placement.MaxPlacements {
 			t.Errorf("%d entries", n)
 		}
 		for rt := range w.store.Read().Tasks("r1") {
@@ -175,7 +175,7 @@ func TestPerNodeWithoutADeadNode(t *testing.T) {
 			w.register("n2", 1, 100)
 			w.open("n1", "n2")
 			s := specOf("pn", every(time.Minute))
-			s.Tasks[0].Shards = &fsm.Shards{PerNode: true, AbsentNodes: rule}
+			s.Tasks[0].Shards = &model.Shards{PerNode: true, AbsentNodes: rule}
 			w.put(s)
 			l := w.leader()
 			stop := w.lead(l.fire, l.place, l.reassign, w.beating("n1"), w.node("n1"))
@@ -205,7 +205,7 @@ func TestPerNodeWhileANodeIsSuspect(t *testing.T) {
 			w.open("n1", "n2")
 			defer w.lead(w.leader().place, w.beating("n1"))()
 			w.after(2 * time.Second)
-			w.sharded("each", fsm.Shards{PerNode: true}, 1)
+			w.sharded("each", model.Shards{PerNode: true}, 1)
 			w.after(back)
 			defer w.lead(w.beating("n2"))()
 			w.after(2 * time.Second)
@@ -222,7 +222,7 @@ func TestAnEmptyTaskNeedsNoNodeOfItsKind(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.open("n1")
 		s := specOf("none", every(time.Minute))
-		s.Tasks[0].Shards, s.Constraints = &fsm.Shards{NoItems: true}, []fsm.Constraint{{Attribute: "label.gpu", Value: "yes"}}
+		s.Tasks[0].Shards, s.Constraints = &model.Shards{NoItems: true}, []model.Constraint{{Attribute: "label.gpu", Value: "yes"}}
 		w.put(s)
 		l := w.leader()
 		defer w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))()
@@ -234,11 +234,11 @@ func TestAnEmptyTaskNeedsNoNodeOfItsKind(t *testing.T) {
 
 func TestAnUnknownRegionIsAWarning(t *testing.T) {
 	bubble(t, func(w *world) {
-		w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1, Region: "asia"}})
+		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1, Region: "asia"}})
 		for region, want := range map[string]int{"asia": 0, "aisa": 1} {
 			s := specOf("j")
 			s.Region = region
-			if got := placement.Warnings(w.store.Read(), []fsm.PutJob{{Spec: s}}); len(got) != want {
+			if got := placement.Warnings(w.store.Read(), []model.PutJob{{Spec: s}}); len(got) != want {
 				t.Errorf("region %s: %q", region, got)
 			}
 		}

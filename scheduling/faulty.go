@@ -14,7 +14,7 @@ import (
 
 const (
 	// proofWithin is how long before a node's first failure a start elsewhere may have been, to count as proof.
-	proofWithin = fsm.Duration(time.Minute)
+	proofWithin = model.Duration(time.Minute)
 	// maxProofRuns and maxProofShards bound the search for such starts.
 	maxProofRuns   = 100
 	maxProofShards = 1000
@@ -34,7 +34,7 @@ func (l *Leader) watchFaults(ctx context.Context) error {
 }
 
 // reconcileFault acts on a node's probe. A probe has nothing of any job, so no mistake of a job makes it fail.
-func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
+func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *model.Node) {
 	load, heard := l.Load(n.ID)
 	probe, now := n.Probed(&load), l.Clock.NowIn(v)
 	switch {
@@ -48,7 +48,7 @@ func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
 		}
 		l.Logger.Info("starts work on a node again", "peer", n.Name)
 		l.clearFault(ctx, n, now)
-	case n.Status == fsm.NodeReady && v.MayBeFaulty(1):
+	case n.Status == model.NodeReady && v.MayBeFaulty(1):
 		worked := startsElsewhere(v, n.Fault)
 		if len(worked) == 0 {
 			return
@@ -59,7 +59,7 @@ func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *fsm.Node) {
 	}
 }
 
-func (l *Leader) clearFault(ctx context.Context, n *fsm.Node, now fsm.Time) {
+func (l *Leader) clearFault(ctx context.Context, n *model.Node, now model.Time) {
 	l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "a node's fault was not cleared; trying again", "peer", n.Name)
 }
 
@@ -72,7 +72,7 @@ func startsElsewhere(v *fsm.View, fault *model.NodeFault) []model.StartRecord {
 	return startsAmong(v, v.Held(), fault) // a large run has used up the search with its oldest shards
 }
 
-func startsAmong(v *fsm.View, shards iter.Seq[*fsm.Shard], fault *model.NodeFault) (found []model.StartRecord) {
+func startsAmong(v *fsm.View, shards iter.Seq[*model.Shard], fault *model.NodeFault) (found []model.StartRecord) {
 	seen := 0
 	for s := range shards {
 		if seen++; seen > maxProofShards || len(found) == model.MaxProof {
@@ -85,18 +85,18 @@ func startsAmong(v *fsm.View, shards iter.Seq[*fsm.Shard], fault *model.NodeFaul
 	return found
 }
 
-func shardsOfRecentRuns(v *fsm.View, fault *model.NodeFault) iter.Seq[*fsm.Shard] {
-	var runs []*fsm.Run
+func shardsOfRecentRuns(v *fsm.View, fault *model.NodeFault) iter.Seq[*model.Shard] {
+	var runs []*model.Run
 	for i := range fault.Failed {
 		if run := v.Run(fault.Failed[i].RunID); run != nil {
 			runs = append(runs, run)
 		}
 	}
-	started := catalog.RunQuery{States: []fsm.RunState{fsm.RunRunning, fsm.RunSucceeded, fsm.RunFailed}}
+	started := catalog.RunQuery{States: []model.RunState{model.RunRunning, model.RunSucceeded, model.RunFailed}}
 	runs = append(runs, v.Catalog().NewestRuns(started, maxProofRuns)...)
-	return func(yield func(*fsm.Shard) bool) {
+	return func(yield func(*model.Shard) bool) {
 		for i, run := range runs {
-			if slices.ContainsFunc(runs[:i], func(other *fsm.Run) bool { return other.ID == run.ID }) {
+			if slices.ContainsFunc(runs[:i], func(other *model.Run) bool { return other.ID == run.ID }) {
 				continue
 			}
 			for s := range v.Shards(run.ID) {
@@ -109,9 +109,9 @@ func shardsOfRecentRuns(v *fsm.View, fault *model.NodeFault) iter.Seq[*fsm.Shard
 }
 
 // hasStarted reports whether a shard's current attempt has had a process, on a node without a fault.
-func hasStarted(v *fsm.View, s *fsm.Shard) bool {
+func hasStarted(v *fsm.View, s *model.Shard) bool {
 	n, spec := v.Node(s.Current.Node), v.Spec(v.Run(s.RunID))
-	if n == nil || n.Fault != nil || spec == nil || s.Current.StartedAt == 0 || s.Current.Outcome == fsm.AttemptStartFailed {
+	if n == nil || n.Fault != nil || spec == nil || s.Current.StartedAt == 0 || s.Current.Outcome == model.AttemptStartFailed {
 		return false
 	}
 	t := spec.Task(s.Task)

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -51,12 +52,12 @@ func (l *Leader) fence(ctx context.Context) error {
 
 // lostNodes returns the nodes whose lease has lapsed and that hold what may still run; none if
 // those that are silent are no minority.
-func (l *Leader) lostNodes(v *fsm.View) []*fsm.Node {
-	var lost []*fsm.Node
+func (l *Leader) lostNodes(v *fsm.View) []*model.Node {
+	var lost []*model.Node
 	silent, all := 0, 0
 	for n := range v.Nodes() {
 		holds := mayStillRun(v, n)
-		if n.Status == fsm.NodeLeft || n.Gone() && !holds {
+		if n.Status == model.NodeLeft || n.Gone() && !holds {
 			continue
 		}
 		all++
@@ -75,7 +76,7 @@ func (l *Leader) lostNodes(v *fsm.View) []*fsm.Node {
 }
 
 // mayStillRun reports whether a node holds work, and nothing proves that its machine was ended since.
-func mayStillRun(v *fsm.View, n *fsm.Node) bool {
+func mayStillRun(v *fsm.View, n *model.Node) bool {
 	for s := range v.HeldBy(n.ID) {
 		if s.Current.Incarnation > n.DeadLife {
 			return true
@@ -85,7 +86,7 @@ func mayStillRun(v *fsm.View, n *fsm.Node) bool {
 }
 
 // successor returns the name of a node that works at the address of a lost one; "" if none does.
-func (l *Leader) successor(n *fsm.Node) string {
+func (l *Leader) successor(n *model.Node) string {
 	for other := range l.Store.Read().Nodes() {
 		if other.ID != n.ID && other.HTTPAddr == n.HTTPAddr && !other.Gone() && !l.isSilent(other.ID) {
 			return other.Name
@@ -101,7 +102,7 @@ func (l *Leader) isSilent(node string) bool {
 
 // fenceNode ends one machine. A fence that fails, or a node that answers all the same, proves
 // nothing.
-func (l *Leader) fenceNode(ctx context.Context, n *fsm.Node, life uint64) error {
+func (l *Leader) fenceNode(ctx context.Context, n *model.Node, life uint64) error {
 	if by := l.Heard(ctx, n.ID); by != "" {
 		return fmt.Errorf("%w: %s", errHeard, by)
 	}
@@ -120,7 +121,7 @@ func (l *Leader) fenceNode(ctx context.Context, n *fsm.Node, life uint64) error 
 		return errors.New("the fence says that it has ended it, and it was heard of meanwhile")
 	}
 	at := l.Clock.Latest()
-	if _, _, err := l.Proposer.Propose(ctx, fsm.OpConfirmDead, fsm.ConfirmDead{At: at, ID: n.ID, Life: life, By: "its fence"}); err != nil {
+	if _, _, err := l.Proposer.Propose(ctx, model.OpConfirmDead, fsm.ConfirmDead{At: at, ID: n.ID, Life: life, By: "its fence"}); err != nil {
 		return err
 	}
 	l.Logger.Warn("a lost node was fenced; its work goes elsewhere", "peer", n.Name)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestFence: what a lost node holds is done elsewhere as soon as its machine is surely off. A fence
@@ -21,20 +22,20 @@ func TestFence(t *testing.T) {
 		"ends the machine": {calls: 1, proves: true},
 		"fails": {calls: 3, change: func(_ *world, l *Leader) {
 			fence := l.Fence
-			l.Fence = func(ctx context.Context, n *fsm.Node) error { return errors.Join(fence(ctx, n), errNoQuorum) }
+			l.Fence = func(ctx context.Context, n *model.Node) error { return errors.Join(fence(ctx, n), errNoQuorum) }
 		}},
 		"another node hears it": {change: func(_ *world, l *Leader) {
 			l.Heard = func(context.Context, string) string { return "n2" }
 		}},
 		"its address belongs to another node": {change: func(w *world, _ *Leader) {
-			w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: fsm.Node{ID: "n3", Name: "n3", Incarnation: 1, HTTPAddr: "n1:7700"}})
+			w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: "n3", Name: "n3", Incarnation: 1, HTTPAddr: "n1:7700"}})
 		}},
 		"this node leads no more": {change: func(_ *world, l *Leader) {
 			l.Verify = func(context.Context) error { return errNoQuorum }
 		}},
 		"it answers all the same": {calls: 3, change: func(w *world, l *Leader) {
 			fence := l.Fence
-			l.Fence = func(ctx context.Context, n *fsm.Node) error {
+			l.Fence = func(ctx context.Context, n *model.Node) error {
 				w.beat("n1")
 				return fence(ctx, n)
 			}
@@ -48,7 +49,7 @@ func TestFence(t *testing.T) {
 				l := w.leader()
 				var calls atomic.Int32
 				l.Heard = func(context.Context, string) string { return "" }
-				l.Fence = func(_ context.Context, n *fsm.Node) error {
+				l.Fence = func(_ context.Context, n *model.Node) error {
 					calls.Add(1)
 					if n.Name != "n1" {
 						t.Errorf("%s is fenced", n.Name)
@@ -78,7 +79,7 @@ func TestNobodyFencesTheMajority(t *testing.T) {
 		newEnsemble(w)
 		l := w.leader()
 		l.Heard = func(context.Context, string) string { return "" }
-		l.Fence = func(context.Context, *fsm.Node) error { t.Error("it did"); return nil }
+		l.Fence = func(context.Context, *model.Node) error { t.Error("it did"); return nil }
 		defer w.lead(l.fence, w.beating("n2"))()
 		w.after(2 * loss)
 	})
@@ -88,18 +89,18 @@ func TestNobodyFencesTheMajority(t *testing.T) {
 func TestAProofIsOfOneLife(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
-		w.apply(fsm.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 6, By: "ann"})
+		w.apply(model.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 6, By: "ann"})
 		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Second)
 		if e.lost(e.running) {
 			t.Error("the proof of a former life condemns this one's work")
 		}
-		w.apply(fsm.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 7, By: "ann"})
+		w.apply(model.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 7, By: "ann"})
 		w.after(looks)
 		if !e.lost(e.running) {
 			t.Error("the proof changes nothing")
 		}
-		if s := e.store.Read().Shard(e.armed[9].RunID, e.armed[9].Task, 0); s.State != fsm.ShardPending || s.Maybe {
+		if s := e.store.Read().Shard(e.armed[9].RunID, e.armed[9].Task, 0); s.State != model.ShardPending || s.Maybe {
 			t.Errorf("what was due after the end of the machine is %s, may have started: %t", s.State, s.Maybe)
 		}
 	})
@@ -114,14 +115,14 @@ func TestFenceIsTriedOn(t *testing.T) {
 		}
 		w.open("n1", "n2", "n3")
 		night := specOf("night")
-		night.Tasks[0].StopAfter = fsm.Duration(6 * time.Hour)
+		night.Tasks[0].StopAfter = model.Duration(6 * time.Hour)
 		w.put(night)
-		w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: night.Key()})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: night.Key()})
 		ref := w.store.Read().Shard("r", "main", 0).Ref()
-		w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
+		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 		l, began := w.leader(), time.Now()
 		l.Heard = func(context.Context, string) string { return "" }
-		l.Fence = func(context.Context, *fsm.Node) error {
+		l.Fence = func(context.Context, *model.Node) error {
 			if time.Since(began) < 2*l.Timing.goneAfter() {
 				return errNoQuorum
 			}
@@ -129,7 +130,7 @@ func TestFenceIsTriedOn(t *testing.T) {
 		}
 		defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
 		w.after(3 * l.Timing.goneAfter())
-		if s := w.store.Read().Shard("r", "main", 0); s.State != fsm.ShardPending {
+		if s := w.store.Read().Shard("r", "main", 0); s.State != model.ShardPending {
 			t.Errorf("the run is %s on a node that is %s", s.State, w.store.Read().Node("n1").Status)
 		}
 	})

@@ -26,17 +26,17 @@ const (
 type firer struct {
 	*Leader
 	// broken holds schedules that failed, and when to try them again.
-	broken map[scheduleKey]fsm.Time
+	broken map[scheduleKey]model.Time
 	// later holds cursors whose decision was refused for now.
-	later map[scheduleKey]fsm.Time
+	later map[scheduleKey]model.Time
 	// correction is that of the clock that both go by.
-	correction fsm.Duration
+	correction model.Duration
 }
 
 // fire commits due instants a horizon ahead. Its cost follows the number of due
 // instants: the store orders cursors by their next one.
 func (l *Leader) fire(ctx context.Context) error {
-	f := &firer{Leader: l, broken: map[scheduleKey]fsm.Time{}, later: map[scheduleKey]fsm.Time{}}
+	f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		decisions, wake := f.collect(v)
@@ -51,7 +51,7 @@ func (l *Leader) fire(ctx context.Context) error {
 
 // collect decides what is due within the horizon, up to the bound of one entry,
 // and returns when to look again if nothing is.
-func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, fsm.Time) {
+func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	now := f.Clock.NowIn(v)
 	if f.correction != v.Correction() {
 		f.correction = v.Correction()
@@ -62,17 +62,17 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, fsm.Time) {
 	forget(f.later, now)
 	var decisions []fsm.FireDecision
 	var plan *firePlan
-	ahead := now.Add(fsm.Duration(f.Timing.Horizon))
-	wake := fsm.Time(0)
-	sooner := func(t fsm.Time) {
+	ahead := now.Add(model.Duration(f.Timing.Horizon))
+	wake := model.Time(0)
+	sooner := func(t model.Time) {
 		if wake == 0 || t < wake {
 			wake = t
 		}
 	}
-	until := ahead.Add(fsm.Duration(gather))
+	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
 		if cur.Next > until {
-			sooner(cur.Next.Add(-fsm.Duration(f.Timing.Horizon)))
+			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break
 		}
 		if t := f.postponed(cur, v, now); t != 0 {
@@ -98,16 +98,16 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, fsm.Time) {
 	return decisions, wake
 }
 
-func keyOf(cur *fsm.Cursor) scheduleKey {
+func keyOf(cur *model.Cursor) scheduleKey {
 	return scheduleKey{cur.JobKey(), cur.Version, cur.Schedule}
 }
 
 // postponed returns when to look at a cursor again, or 0 if it can be decided.
 // The times of a job that is paused or in shadow mode are decided when they come, so that its return does
 // not find the next seconds already skipped.
-func (f *firer) postponed(cur *fsm.Cursor, v *fsm.View, now fsm.Time) fsm.Time {
+func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.Time {
 	key := keyOf(cur)
-	for _, m := range []map[scheduleKey]fsm.Time{f.broken, f.later} {
+	for _, m := range []map[scheduleKey]model.Time{f.broken, f.later} {
 		if t, ok := m[key]; ok {
 			if t > now {
 				return t
@@ -117,7 +117,7 @@ func (f *firer) postponed(cur *fsm.Cursor, v *fsm.View, now fsm.Time) fsm.Time {
 	}
 	job := v.Job(cur.JobKey())
 	if job.Deleting {
-		return now.Add(fsm.Duration(time.Hour)) // it goes away with its last run
+		return now.Add(model.Duration(time.Hour)) // it goes away with its last run
 	}
 	if job.Idle() && cur.Next > now {
 		return cur.Next
@@ -125,16 +125,16 @@ func (f *firer) postponed(cur *fsm.Cursor, v *fsm.View, now fsm.Time) fsm.Time {
 	if f := v.Fire(cur.JobKey(), cur.Next); f != nil && f.Outcome == "" && f.Version != cur.Version {
 		// The version before has not been taken back there yet. That changes
 		// the fire, which v watches.
-		return now.Add(fsm.Duration(brokenPause))
+		return now.Add(model.Duration(brokenPause))
 	}
 	return 0
 }
 
 // forget drops what is past from a map of postponed cursors: jobs go away, and
 // with them the visits that would drop it one by one.
-func forget(m map[scheduleKey]fsm.Time, now fsm.Time) {
+func forget(m map[scheduleKey]model.Time, now model.Time) {
 	if len(m) > maxPostponed {
-		maps.DeleteFunc(m, func(_ scheduleKey, t fsm.Time) bool { return t <= now })
+		maps.DeleteFunc(m, func(_ scheduleKey, t model.Time) bool { return t <= now })
 	}
 }
 
@@ -143,32 +143,32 @@ type firePlan struct {
 	view    *fsm.View
 	cluster *placement.Cluster
 	rules   *placement.RuleBook
-	now     fsm.Time
+	now     model.Time
 	// until is up to when instants are decided.
-	until fsm.Time
+	until model.Time
 	// decided are the jobs that this pass has looked at.
-	decided map[fsm.JobKey]bool
+	decided map[model.JobKey]bool
 	// with remembers where this pass has put a job that runs one at a time, and ran
 	// that it has made a run of it.
-	with map[fsm.JobKey]string
-	ran  map[fsm.JobKey]bool
+	with map[model.JobKey]string
+	ran  map[model.JobKey]bool
 }
 
 // newPlan takes a snapshot in which what waits already has the room that it will be
 // given: what is due in some seconds must not take it away.
-func (f *firer) newPlan(quiet *fsm.View, now, until fsm.Time) *firePlan {
+func (f *firer) newPlan(quiet *fsm.View, now, until model.Time) *firePlan {
 	cluster := placement.NewCluster(quiet, f.facts(), now)
 	f.planner().Plan(quiet, quiet, cluster)
 	return &firePlan{
 		view: quiet, cluster: cluster, rules: f.rules, now: now, until: until,
-		decided: map[fsm.JobKey]bool{}, with: map[fsm.JobKey]string{}, ran: map[fsm.JobKey]bool{},
+		decided: map[model.JobKey]bool{}, with: map[model.JobKey]string{}, ran: map[model.JobKey]bool{},
 	}
 }
 
 // decide says what becomes of the next instants of a job: of all its schedules that are
 // due, since an instant that several of them share has one outcome. Schedules that
 // cannot be evaluated are left alone for a while.
-func (f *firer) decide(p *firePlan, key fsm.JobKey) []fsm.FireDecision {
+func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
 	for cur := range p.view.Cursors(key) {
 		if cur.Next == 0 || cur.Next > p.until || f.postponed(cur, p.view, p.now) != 0 {
@@ -178,7 +178,7 @@ func (f *firer) decide(p *firePlan, key fsm.JobKey) []fsm.FireDecision {
 		switch {
 		case err != nil:
 			f.Logger.Error("schedule cannot be evaluated; it does not fire", "job", key, "schedule", cur.Schedule, "error", err)
-			f.broken[keyOf(cur)] = p.now.Add(fsm.Duration(brokenPause))
+			f.broken[keyOf(cur)] = p.now.Add(model.Duration(brokenPause))
 		case s != nil:
 			schedules = append(schedules, *s)
 		}
@@ -192,7 +192,7 @@ func (f *firer) decide(p *firePlan, key fsm.JobKey) []fsm.FireDecision {
 		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant
-		if first && d.skip == "" && start <= p.now.Add(fsm.Duration(f.Timing.Horizon+gather)) {
+		if first && d.skip == "" && start <= p.now.Add(model.Duration(f.Timing.Horizon+gather)) {
 			decisions[i].Arm = p.placeGate(d.version, d.sched, start)
 		}
 	}
@@ -201,7 +201,7 @@ func (f *firer) decide(p *firePlan, key fsm.JobKey) []fsm.FireDecision {
 
 // evaluate decides the next instants of one schedule by itself. It returns nil if a newer
 // version of the job came between two reads.
-func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error) {
+func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, error) {
 	key := cur.JobKey()
 	version := p.view.Version(key, cur.Version)
 	if version == nil {
@@ -224,14 +224,14 @@ func (f *firer) evaluate(p *firePlan, cur *fsm.Cursor) (*decidedSchedule, error)
 // time goes where its active run sits: there the condition can be judged even
 // while no leader answers (rule 23). No place is no error: the placing loop
 // tries again.
-func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start fsm.Time) *fsm.Placement {
+func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
 	job, gate := spec.Key(), spec.Gate()
 	if gate.Shards.ForEachNode() {
 		return nil // the placing loop finds out first for which nodes it is cut
 	}
 	req := &placement.Request{
-		Ref: fsm.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
+		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
 		Weight: gate.Load(), Pools: gate.Pools, Line: model.PlaceInLine(start, spec.Rank()), Start: start,
 	}
 	exclusive := model.OverlapPolicyOf(spec.OverlapOf(sched)).Exclusive
@@ -254,7 +254,7 @@ func (p *firePlan) placeGate(version *fsm.JobVersion, sched *fsm.Schedule, start
 }
 
 // holderOf returns the node that holds the gate of the job's newest active run.
-func holderOf(v *fsm.View, job fsm.JobKey) string {
+func holderOf(v *fsm.View, job model.JobKey) string {
 	node := ""
 	for run := range v.ActiveRuns(job) {
 		if s := v.Shard(run.ID, run.Gate, 0); s != nil && s.State.Held() {
@@ -264,7 +264,7 @@ func holderOf(v *fsm.View, job fsm.JobKey) string {
 	return node
 }
 
-func hasActive(v *fsm.View, job fsm.JobKey) bool {
+func hasActive(v *fsm.View, job model.JobKey) bool {
 	for range v.ActiveRuns(job) {
 		return true
 	}
@@ -274,7 +274,7 @@ func hasActive(v *fsm.View, job fsm.JobKey) bool {
 // propose commits decisions, and remembers those that were refused for now.
 func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 	now := f.Clock.Now()
-	value, ok := f.commit(ctx, fsm.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "fires were not committed; trying again", "fires", len(decisions))
+	value, ok := f.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "fires were not committed; trying again", "fires", len(decisions))
 	if !ok {
 		return
 	}
@@ -284,6 +284,6 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 		}
 		d := &decisions[i]
 		f.Logger.Debug("fire refused", "job", d.Job, "instant", d.Instant, "error", err)
-		f.later[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(fsm.Duration(retryPause))
+		f.later[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(model.Duration(retryPause))
 	}
 }

@@ -10,25 +10,26 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
 const day = 24 * time.Hour
 
 // mixed are jobs with schedules of every kind.
-func mixed(w *world) []fsm.JobSpec {
-	allow := fsm.OverlapAllow
+func mixed(w *world) []model.JobSpec {
+	allow := model.OverlapAllow
 	start := w.now()
-	return []fsm.JobSpec{
+	return []model.JobSpec{
 		specOf("every-minute", every(time.Minute)),
-		specOf("cron", fsm.Schedule{Cron: "*/15 * * * *", Overlap: allow}),
-		specOf("seconds", fsm.Schedule{Cron: "30 */10 * * * *", Overlap: allow}),
-		specOf("zoned", fsm.Schedule{Cron: "30 2 * * *", Timezone: "Europe/Berlin", Overlap: allow}),
-		specOf("jitter", fsm.Schedule{Cron: "0 * * * *", Jitter: fsm.Duration(5 * time.Minute), Overlap: allow}),
-		specOf("once", fsm.Schedule{At: []fsm.Time{start.Add(fsm.Duration(time.Hour)), start.Add(fsm.Duration(30 * time.Hour))}, Overlap: allow}),
-		specOf("bounded", fsm.Schedule{Every: fsm.Duration(time.Hour), NotBefore: start.Add(fsm.Duration(5 * time.Hour)), NotAfter: start.Add(fsm.Duration(9 * time.Hour)), Overlap: allow}),
-		specOf("blackout", fsm.Schedule{Cron: "*/30 * * * *", Overlap: allow, Blackout: []fsm.Blackout{{Cron: "0 3 * * *", Duration: fsm.Duration(2 * time.Hour)}}}),
-		specOf("two", fsm.Schedule{Cron: "0 */2 * * *", Overlap: allow}, fsm.Schedule{Cron: "0 */3 * * *", Overlap: allow}),
+		specOf("cron", model.Schedule{Cron: "*/15 * * * *", Overlap: allow}),
+		specOf("seconds", model.Schedule{Cron: "30 */10 * * * *", Overlap: allow}),
+		specOf("zoned", model.Schedule{Cron: "30 2 * * *", Timezone: "Europe/Berlin", Overlap: allow}),
+		specOf("jitter", model.Schedule{Cron: "0 * * * *", Jitter: model.Duration(5 * time.Minute), Overlap: allow}),
+		specOf("once", model.Schedule{At: []model.Time{start.Add(model.Duration(time.Hour)), start.Add(model.Duration(30 * time.Hour))}, Overlap: allow}),
+		specOf("bounded", model.Schedule{Every: model.Duration(time.Hour), NotBefore: start.Add(model.Duration(5 * time.Hour)), NotAfter: start.Add(model.Duration(9 * time.Hour)), Overlap: allow}),
+		specOf("blackout", model.Schedule{Cron: "*/30 * * * *", Overlap: allow, Blackout: []model.Blackout{{Cron: "0 3 * * *", Duration: model.Duration(2 * time.Hour)}}}),
+		specOf("two", model.Schedule{Cron: "0 */2 * * *", Overlap: allow}, model.Schedule{Cron: "0 */3 * * *", Overlap: allow}),
 	}
 }
 
@@ -61,13 +62,13 @@ func TestEveryInstantFiresOnceAHorizonAhead(t *testing.T) {
 		stop()
 		total := 0
 		for i := range jobs {
-			total += w.checkFires(&jobs[i], began, began.Add(fsm.Duration(2*day)))
+			total += w.checkFires(&jobs[i], began, began.Add(model.Duration(2*day)))
 			w.checkAhead(&jobs[i], began)
 		}
 		if total < 3500 {
 			t.Errorf("only %d instants", total)
 		}
-		blacked := w.store.Read().Stats(key("blackout")).Skipped[fsm.ReasonBlackout]
+		blacked := w.store.Read().Stats(key("blackout")).Skipped[model.ReasonBlackout]
 		if blacked != 8 {
 			t.Errorf("%d instants fell into a blackout, want 8", blacked)
 		}
@@ -75,9 +76,9 @@ func TestEveryInstantFiresOnceAHorizonAhead(t *testing.T) {
 }
 
 // checkAhead checks that runs were committed in order, and a horizon before.
-func (w *world) checkAhead(spec *fsm.JobSpec, began fsm.Time) {
+func (w *world) checkAhead(spec *model.JobSpec, began model.Time) {
 	w.t.Helper()
-	last := fsm.Time(0)
+	last := model.Time(0)
 	for r := range w.store.Read().Runs(spec.Key()) {
 		if r.CreatedAt < last {
 			w.t.Errorf("%s: %s was committed before an earlier one", spec.Name, r.ScheduledAt)
@@ -96,7 +97,7 @@ func TestFiringThroughFailuresAndNewLeaders(t *testing.T) {
 			bubble(t, func(w *world) {
 				defer w.nodes()()
 				rnd := rand.New(rand.NewPCG(seed, 1))
-				w.fault = func(fsm.Opcode) fault {
+				w.fault = func(model.Opcode) fault {
 					if rnd.IntN(3) > 0 {
 						return works
 					}
@@ -105,7 +106,7 @@ func TestFiringThroughFailuresAndNewLeaders(t *testing.T) {
 				jobs := mixed(w)
 				w.put(jobs...)
 				began := w.now()
-				end := began.Add(fsm.Duration(10 * time.Hour))
+				end := began.Add(model.Duration(10 * time.Hour))
 				// Leaders come and go, with the clocks of their machines set wrong.
 				for w.now() < end {
 					stop := w.firing()
@@ -138,9 +139,9 @@ func TestPauseVersionAndDeleteWhileArmed(t *testing.T) {
 			w.after(time.Duration(300+37*i) * time.Millisecond)
 			switch i % 4 {
 			case 0:
-				w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key(), Paused: true})
+				w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key(), Paused: true})
 			case 1:
-				w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key()})
+				w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key()})
 			case 2:
 				spec.Description = fmt.Sprint("version ", i)
 				w.put(spec)
@@ -150,16 +151,16 @@ func TestPauseVersionAndDeleteWhileArmed(t *testing.T) {
 			}
 		}
 		w.after(20 * time.Second)
-		until := w.now().Add(-fsm.Duration(10 * time.Second))
+		until := w.now().Add(-model.Duration(10 * time.Second))
 		if n := w.checkFires(&spec, began, until); n < 300 {
 			t.Errorf("only %d instants", n)
 		}
 		w.checkFires(&other, began, until)
 		stats := w.store.Read().Stats(spec.Key())
-		if stats.Ran == 0 || stats.Skipped[fsm.ReasonPaused] == 0 {
+		if stats.Ran == 0 || stats.Skipped[model.ReasonPaused] == 0 {
 			t.Errorf("nothing ran, or nothing was paused: %+v", stats)
 		}
-		w.apply(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now(), Job: spec.Key()})
+		w.apply(model.OpDeleteJob, fsm.DeleteJob{At: w.now(), Job: spec.Key()})
 		w.after(10 * time.Second)
 		if w.store.Read().Job(spec.Key()) != nil {
 			t.Error("the deleted job is still there")
@@ -176,7 +177,7 @@ func TestAResumedJobRunsWhatComesNext(t *testing.T) {
 		began := w.now()
 		defer w.firing()()
 		pause := func(paused bool) {
-			w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key(), Paused: paused})
+			w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now(), Job: spec.Key(), Paused: paused})
 		}
 		w.after(11 * time.Second)
 		pause(true)
@@ -184,7 +185,7 @@ func TestAResumedJobRunsWhatComesNext(t *testing.T) {
 		pause(false)
 		w.after(10 * time.Second)
 		for i, want := range []string{"ran ", "skipped paused", "ran "} {
-			f := w.store.Read().Fire(spec.Key(), began.Add(fsm.Duration(10*(i+1))*1e9))
+			f := w.store.Read().Fire(spec.Key(), began.Add(model.Duration(10*(i+1))*1e9))
 			if got := f.Outcome + " " + f.Reason; got != want {
 				t.Errorf("fire %d: %q, want %q", i, got, want)
 			}
@@ -204,12 +205,12 @@ func TestWaitsForARetractedFireWithoutProposing(t *testing.T) {
 		w.after(time.Hour - time.Second)
 		spec.Description = "another"
 		w.put(spec)
-		before := w.proposed(fsm.OpDecideFires)
+		before := w.proposed(model.OpDecideFires)
 		w.after(10 * time.Minute)
-		if n := w.proposed(fsm.OpDecideFires) - before; n > 12 {
+		if n := w.proposed(model.OpDecideFires) - before; n > 12 {
 			t.Errorf("%d proposals in ten minutes of waiting", n)
 		}
-		var gate *fsm.Shard
+		var gate *model.Shard
 		for s := range w.store.Read().Held() {
 			gate = s
 		}
@@ -229,7 +230,7 @@ func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 		w.register("n1", 1, 100)
 		const far = 5_000
 		for n := range far / 1000 {
-			var specs []fsm.JobSpec
+			var specs []model.JobSpec
 			for i := range 1000 {
 				specs = append(specs, specOf(fmt.Sprintf("far-%d-%d", n, i), every(1000*time.Hour)))
 			}
@@ -240,7 +241,7 @@ func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 		w.leases = NewLeases(w.mono, w.timing)
 		w.open("n1")
 		l := w.leader()
-		f := &firer{Leader: l, broken: map[scheduleKey]fsm.Time{}, later: map[scheduleKey]fsm.Time{}}
+		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 		w.after(6 * time.Second)
 		v := w.store.Watch()
 		decisions, _ := f.collect(v)
@@ -256,26 +257,26 @@ func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 func TestAScheduleThatCannotBeEvaluatedStopsAlone(t *testing.T) {
 	bubble(t, func(w *world) {
 		defer w.nodes()()
-		bad := specOf("bad", fsm.Schedule{Cron: "no schedule", Overlap: fsm.OverlapAllow})
-		w.apply(fsm.OpPutJobs, fsm.PutJobs{At: w.now(), Jobs: []fsm.PutJob{{Spec: bad, Next: []fsm.Time{w.now() + 1e9}}}})
+		bad := specOf("bad", model.Schedule{Cron: "no schedule", Overlap: model.OverlapAllow})
+		w.apply(model.OpPutJobs, model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: bad, Next: []model.Time{w.now() + 1e9}}}})
 		good := specOf("good", every(time.Second))
 		w.put(good)
 		began := w.now()
 		stop := w.firing()
 		w.after(time.Minute)
 		stop()
-		w.checkFires(&good, began, began.Add(fsm.Duration(time.Minute-time.Second)))
+		w.checkFires(&good, began, began.Add(model.Duration(time.Minute-time.Second)))
 	})
 }
 
 // stubborn refuses every fire for good.
 type stubborn struct{ *world }
 
-func (s stubborn) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (s stubborn) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	if _, _, err := s.world.Propose(ctx, op, command); err != nil && !errors.Is(err, errNoQuorum) {
 		return nil, 0, err
 	}
-	return []error{fsm.ErrStale}, 0, nil
+	return []error{model.ErrStale}, 0, nil
 }
 
 func TestFiringDoesNotSpinOnFailures(t *testing.T) {
@@ -288,12 +289,12 @@ func TestFiringDoesNotSpinOnFailures(t *testing.T) {
 				w.register("n1", 1, 100)
 				w.put(specOf("a", every(time.Second)))
 				w.open("n1")
-				w.fault = func(fsm.Opcode) fault { return refused }
+				w.fault = func(model.Opcode) fault { return refused }
 				l := w.leader()
 				l.Proposer = proposer(w)
 				defer w.lead(l.fire)()
 				w.after(10 * time.Second)
-				if n := w.proposed(fsm.OpDecideFires); n < 10 || n > 10*int(time.Second/retryPause)+1 {
+				if n := w.proposed(model.OpDecideFires); n < 10 || n > 10*int(time.Second/retryPause)+1 {
 					t.Errorf("%d proposals in ten seconds", n)
 				}
 			})
@@ -309,7 +310,7 @@ func TestNewClusterCountsWhatIsHeld(t *testing.T) {
 		w.put(s)
 		w.after(6e9)
 		w.open("n1")
-		f := &firer{Leader: w.leader(), broken: map[scheduleKey]fsm.Time{}, later: map[scheduleKey]fsm.Time{}}
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 		decisions, _ := f.collect(w.store.Watch())
 		if len(decisions) != 1 || decisions[0].Arm == nil {
 			t.Fatalf("decided %+v", decisions)
@@ -319,7 +320,7 @@ func TestNewClusterCountsWhatIsHeld(t *testing.T) {
 		cluster := func() *placement.Cluster {
 			return placement.NewCluster(w.store.Read(), placement.Facts{Ready: w.leases.Ready}, w.now())
 		}
-		full := func(at fsm.Time) string { return cluster().WhyNot(&placement.Request{Weight: 100, Start: at}) }
+		full := func(at model.Time) string { return cluster().WhyNot(&placement.Request{Weight: 100, Start: at}) }
 		if now, then := full(w.now()), full(due); now != "" || then != "needs weight 100; the freest of 1 node has 60" {
 			t.Errorf("no room now because %q, at the fire time because %q", now, then)
 		}

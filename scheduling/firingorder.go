@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -14,9 +13,9 @@ const maxJobInstants = 2 * maxMissedRows
 
 // decidedSchedule is one schedule of a job with what it says of its next instants.
 type decidedSchedule struct {
-	cur      *fsm.Cursor
-	version  *fsm.JobVersion
-	sched    *fsm.Schedule
+	cur      *model.Cursor
+	version  *model.JobVersion
+	sched    *model.Schedule
 	instants []due
 }
 
@@ -33,7 +32,7 @@ type decidedInstant struct {
 // It ends where one of the schedules has not been asked yet: what is due there is decided
 // once all have been, by another pass.
 func inOrder(schedules []decidedSchedule) []decidedInstant {
-	end := fsm.Time(math.MaxInt64)
+	end := model.Time(math.MaxInt64)
 	for i := range schedules {
 		if last := schedules[i].instants[len(schedules[i].instants)-1]; last.next != 0 {
 			end = min(end, last.next)
@@ -55,5 +54,5 @@ func inOrder(schedules []decidedSchedule) []decidedInstant {
 
 // wish orders what schedules say of one instant, the one that counts first.
 func wish(skip string) int {
-	return slices.Index([]string{"", fsm.ReasonMissed, fsm.ReasonSuperseded, fsm.ReasonPaused, fsm.ReasonBlackout, model.ReasonCalendar, fsm.ReasonRestored}, skip)
+	return slices.Index([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonPaused, model.ReasonBlackout, model.ReasonCalendar, model.ReasonRestored}, skip)
 }

@@ -8,10 +8,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // outcomes returns what became of a job's instants, by their distance from base.
-func (w *world) outcomes(job string, base fsm.Time) map[time.Duration]string {
+func (w *world) outcomes(job string, base model.Time) map[time.Duration]string {
 	out := map[time.Duration]string{}
 	for f := range w.store.Read().Fires(key(job)) {
 		out[f.ScheduledAt.Sub(base)] = f.Outcome + f.Reason
@@ -36,11 +37,11 @@ func TestSharedInstant(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
 				w.open("n1")
-				base := w.now() - w.now()%fsm.Time(10*time.Second)
+				base := w.now() - w.now()%model.Time(10*time.Second)
 				frequent := every(10 * time.Second)
-				frequent.Blackout = []fsm.Blackout{{From: base.Add(20e9), To: base.Add(60e9)}}
-				special := fsm.Schedule{At: []fsm.Time{base.Add(30e9)}, Overlap: fsm.OverlapAllow}
-				both := []fsm.Schedule{frequent, special}
+				frequent.Blackout = []model.Blackout{{From: base.Add(20e9), To: base.Add(60e9)}}
+				special := model.Schedule{At: []model.Time{base.Add(30e9)}, Overlap: model.OverlapAllow}
+				both := []model.Schedule{frequent, special}
 				w.put(specOf("sync", both[order[0]], both[order[1]]))
 				l := w.leader()
 				stop := w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))
@@ -64,7 +65,7 @@ func TestSharedInstantMissed(t *testing.T) {
 		w.register("n1", 1, 100)
 		base := w.now()
 		minutely := every(time.Minute)
-		minutely.Misfire = fsm.MisfireSkip
+		minutely.Misfire = model.MisfireSkip
 		w.put(specOf("j", minutely, every(time.Hour)))
 		w.after(62 * time.Minute) // nobody leads
 		w.leadFor(20 * time.Second)
@@ -87,14 +88,14 @@ func TestRowOfManyBesideARun(t *testing.T) {
 		w.register("n1", 1, 100)
 		base := w.now()
 		secondly := every(time.Second)
-		secondly.Misfire = fsm.MisfireSkip
-		w.put(specOf("j", secondly, fsm.Schedule{At: []fsm.Time{base.Add(1e9)}}))
+		secondly.Misfire = model.MisfireSkip
+		w.put(specOf("j", secondly, model.Schedule{At: []model.Time{base.Add(1e9)}}))
 		w.after(3000 * time.Second) // nobody leads
 		w.leadFor(2 * time.Second)
 		if got := w.outcomes("j", base)[time.Second]; got != "ran" {
 			t.Errorf("the instant that both share: %q", got)
 		}
-		missed := w.store.Read().Stats(key("j")).Skipped[fsm.ReasonMissed]
+		missed := w.store.Read().Stats(key("j")).Skipped[model.ReasonMissed]
 		if missed != 2999 {
 			t.Errorf("%d instants were missed, want 2999", missed)
 		}
@@ -112,9 +113,9 @@ func TestCatchUpWaitsForABlackout(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
 				base := w.now()
-				s := fsm.Schedule{At: []fsm.Time{base.Add(55 * 60e9)}, StartDeadline: fsm.Duration(c.deadline)}
+				s := model.Schedule{At: []model.Time{base.Add(55 * 60e9)}, StartDeadline: model.Duration(c.deadline)}
 				end := base.Add(180 * 60e9)
-				s.Blackout = []fsm.Blackout{{From: base.Add(60 * 60e9), To: base.Add(120 * 60e9)}, {From: base.Add(110 * 60e9), To: end}}
+				s.Blackout = []model.Blackout{{From: base.Add(60 * 60e9), To: base.Add(120 * 60e9)}, {From: base.Add(110 * 60e9), To: end}}
 				w.put(specOf("j", s))
 				w.after(90 * time.Minute) // nobody leads
 				w.leadFor(91 * time.Minute)
@@ -139,11 +140,11 @@ func TestPauseThroughAnOutage(t *testing.T) {
 		w.open("n1")
 		base := w.now()
 		sch := every(time.Minute)
-		sch.StartDeadline = fsm.Duration(20 * time.Second)
+		sch.StartDeadline = model.Duration(20 * time.Second)
 		s := specOf("p", sch)
-		s.Notify = []fsm.Notify{{Kind: fsm.NotifyWebhook, On: []string{fsm.EventMissed}, URL: "http://127.0.0.1:1/"}}
+		s.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: []string{model.EventMissed}, URL: "http://127.0.0.1:1/"}}
 		w.put(s)
-		w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now(), Job: key("p"), Paused: true})
+		w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now(), Job: key("p"), Paused: true})
 		w.after(2*time.Minute + 30*time.Second) // nobody leads
 		w.leadFor(5 * time.Second)
 		want := map[time.Duration]string{time.Minute: "skippedpaused", 2 * time.Minute: "skippedpaused"}
@@ -164,10 +165,10 @@ func TestSharedInstantInABlackout(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
 				base := w.now()
-				free := fsm.Schedule{At: []fsm.Time{base.Add(60e9)}}
+				free := model.Schedule{At: []model.Time{base.Add(60e9)}}
 				dark := free
-				dark.Blackout = []fsm.Blackout{{From: base.Add(120e9), To: base.Add(36_000e9)}}
-				both := []fsm.Schedule{dark, free}
+				dark.Blackout = []model.Blackout{{From: base.Add(120e9), To: base.Add(36_000e9)}}
+				both := []model.Schedule{dark, free}
 				w.put(specOf("j", both[order[0]], both[order[1]]))
 				w.after(5 * time.Minute) // nobody leads
 				w.leadFor(10 * time.Second)
@@ -183,11 +184,11 @@ func TestSharedInstantInABlackout(t *testing.T) {
 // pass, also behind many instants.
 func TestInOrder(t *testing.T) {
 	schedule := func(index int, instants ...due) decidedSchedule {
-		return decidedSchedule{cur: &fsm.Cursor{Schedule: index}, instants: instants}
+		return decidedSchedule{cur: &model.Cursor{Schedule: index}, instants: instants}
 	}
 	got := inOrder([]decidedSchedule{
 		schedule(0, due{instant: 10, next: 20}),
-		schedule(1, due{instant: 5, next: 10, skip: fsm.ReasonBlackout}, due{instant: 10, next: 15, skip: fsm.ReasonMissed}, due{instant: 15, next: 20}),
+		schedule(1, due{instant: 5, next: 10, skip: model.ReasonBlackout}, due{instant: 10, next: 15, skip: model.ReasonMissed}, due{instant: 15, next: 20}),
 		schedule(2, due{instant: 12, next: 13}),
 	})
 	var list []string
@@ -202,15 +203,15 @@ func TestInOrder(t *testing.T) {
 // TestPausesAreJudgedByApply: an instant that is due now may lie behind a resume that this
 // view does not show. What an outage has missed is summed up as paused.
 func TestPausesAreJudgedByApply(t *testing.T) {
-	sched := fsm.Schedule{Every: fsm.Duration(time.Second)}
-	s := timetable{Schedule: &sched, compiled: compiled(t, &sched), job: &fsm.Job{Paused: true}}
+	sched := model.Schedule{Every: model.Duration(time.Second)}
+	s := timetable{Schedule: &sched, compiled: compiled(t, &sched), job: &model.Job{Paused: true}}
 	next := epoch.Add(1e9)
-	now, err := s.decideInstant(&fsm.Cursor{Next: next}, next, DefaultTiming())
+	now, err := s.decideInstant(&model.Cursor{Next: next}, next, DefaultTiming())
 	if err != nil || now[0].skip != "" {
 		t.Errorf("due now: %+v, %v", now, err)
 	}
-	missed, err := s.decideInstant(&fsm.Cursor{Next: next}, next.Add(3600e9), DefaultTiming())
-	if err != nil || missed[0].count == 0 || missed[0].skip != fsm.ReasonPaused || missed[1].skip != fsm.ReasonPaused {
+	missed, err := s.decideInstant(&model.Cursor{Next: next}, next.Add(3600e9), DefaultTiming())
+	if err != nil || missed[0].count == 0 || missed[0].skip != model.ReasonPaused || missed[1].skip != model.ReasonPaused {
 		t.Errorf("after an hour: %+v, %v", missed[:2], err)
 	}
 }

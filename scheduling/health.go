@@ -75,7 +75,7 @@ func (l *Leader) gossip(node string) model.Gossip {
 func classifyHealth(quiet time.Duration, refused bool, gossip model.Gossip, t Timing) model.Health {
 	missing := quiet >= t.suspectAfter()
 	switch {
-	case quiet >= t.fenceAfter(&fsm.Task{}), refused && missing, gossip == model.GossipLeft && missing:
+	case quiet >= t.fenceAfter(&model.Task{}), refused && missing, gossip == model.GossipLeft && missing:
 		return model.HealthDown
 	case missing, refused, gossip == model.GossipFailed:
 		return model.HealthSuspect
@@ -103,20 +103,20 @@ func (l *Leader) ready(node string) (incarnation uint64, ok bool) {
 // markGone gives up on a node that has left, or one that has been silent for
 // long, unless a person has taken it out of use. The status that an agent sets itself
 // when it stops does not count as that: it may never be back.
-func (l *Leader) markGone(ctx context.Context, n *fsm.Node) {
+func (l *Leader) markGone(ctx context.Context, n *model.Node) {
 	answered, ok := l.Leases.Contact(n.ID)
-	if !ok || n.Status == fsm.NodeLeft {
+	if !ok || n.Status == model.NodeLeft {
 		return
 	}
 	quiet := time.Duration(l.Clock.Mono() - answered)
-	status := fsm.NodeDown
+	status := model.NodeDown
 	switch {
 	case l.gossip(n.ID) == model.GossipLeft && quiet >= l.Timing.leaseExpiry():
-		status = fsm.NodeLeft
-	case n.Status != fsm.NodeReady && n.Status != model.NodeFaulty && n.StatusLife == 0, quiet < l.Timing.goneAfter():
+		status = model.NodeLeft
+	case n.Status != model.NodeReady && n.Status != model.NodeFaulty && n.StatusLife == 0, quiet < l.Timing.goneAfter():
 		return
 	}
 	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", quiet)
-	l.commit(ctx, fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: n.ID, Status: status, By: "cluster", Seen: n.ModifyIndex},
+	l.commit(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: n.ID, Status: status, By: "cluster", Seen: n.ModifyIndex},
 		"a node's status was not changed; trying again", "peer", n.Name)
 }

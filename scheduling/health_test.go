@@ -10,7 +10,7 @@ import (
 
 func TestJudgeHealth(t *testing.T) {
 	timing := DefaultTiming()
-	fenced := timing.fenceAfter(&fsm.Task{})
+	fenced := timing.fenceAfter(&model.Task{})
 	for _, tt := range []struct {
 		name    string
 		quiet   time.Duration
@@ -42,15 +42,15 @@ func TestEvicts(t *testing.T) {
 		why := func() string {
 			return w.store.Read().Shard(e.running.RunID, e.running.Task, 0).Why
 		}
-		w.apply(fsm.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n1", Status: fsm.NodeDraining, EvictAt: w.now() + 1e9})
+		w.apply(model.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n1", Status: model.NodeDraining, EvictAt: w.now() + 1e9})
 		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Second - time.Millisecond)
 		if why() != "" {
 			t.Fatal("evicted before the deadline")
 		}
 		w.after(time.Second)
-		if why() != fsm.WhyDrain || w.proposed(fsm.OpEvictShards) != 1 {
-			t.Errorf("running because %q after %d proposals", why(), w.proposed(fsm.OpEvictShards))
+		if why() != model.WhyDrain || w.proposed(model.OpEvictShards) != 1 {
+			t.Errorf("running because %q after %d proposals", why(), w.proposed(model.OpEvictShards))
 		}
 	})
 }
@@ -62,7 +62,7 @@ func TestLeft(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.register("n2", 1, 100)
 		w.open("n1", "n2")
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeDraining})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeDraining})
 		l := w.leader()
 		l.Gossip = func(id string) model.Gossip {
 			if id == "n1" {
@@ -72,14 +72,14 @@ func TestLeft(t *testing.T) {
 		}
 		defer w.lead(l.reassign, w.beating("n2"))()
 		w.after(quiet - time.Millisecond)
-		if s := w.store.Read().Node("n1").Status; s != fsm.NodeDraining {
+		if s := w.store.Read().Node("n1").Status; s != model.NodeDraining {
 			t.Errorf("%s while it may have a lease", s)
 		}
 		w.after(looks)
-		if s := w.store.Read().Node("n1").Status; s != fsm.NodeLeft {
+		if s := w.store.Read().Node("n1").Status; s != model.NodeLeft {
 			t.Errorf("%s after its lease", s)
 		}
-		if s := w.store.Read().Node("n2").Status; s != fsm.NodeReady {
+		if s := w.store.Read().Node("n2").Status; s != model.NodeReady {
 			t.Errorf("the other one is %s", s)
 		}
 	})

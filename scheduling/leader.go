@@ -19,7 +19,7 @@ import (
 // An error that is neither a refusal of fsm nor model.ErrUnknownFate means that the
 // command is surely not in the log.
 type Proposer interface {
-	Propose(ctx context.Context, op fsm.Opcode, command any) (value any, index uint64, err error)
+	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
 }
 
 // Refusal is what is known of a node whose connection was lost and whose host,
@@ -50,18 +50,18 @@ type Config struct {
 	Voters func() map[string]bool
 	// Provider makes the provider of nodes that settings name, other than standby.
 	// It may be nil.
-	Provider func(*fsm.Autoscale) (NodeProvider, error)
+	Provider func(*model.Autoscale) (NodeProvider, error)
 	// Regions makes the table of round trips between regions. It may be nil.
 	Regions func() *placement.Regions
 	// Fence ends a node's machine, and returns nil only if that is surely off. nil: none is set.
-	Fence func(ctx context.Context, n *fsm.Node) error
+	Fence func(ctx context.Context, n *model.Node) error
 	// Heard returns the name of a node that is still in touch with another; "" if none is.
 	// Required with Fence.
 	Heard func(ctx context.Context, node string) string
 	// Gossip returns what this node's gossip believes of another. It may be nil.
 	Gossip func(node string) model.Gossip
 	// Load returns what a node said of its machine lately, if anything.
-	Load   func(node string) (fsm.NodeLoad, bool)
+	Load   func(node string) (model.NodeLoad, bool)
 	Logger *slog.Logger
 }
 
@@ -123,7 +123,7 @@ func (l *Leader) verify(ctx context.Context) error {
 // commit puts a command into the log, and returns its answer. If that fails it warns in the
 // words of failure, pauses, so that no loop spins on it, and returns false: the caller's next
 // look at the state tries again.
-func (l *Leader) commit(ctx context.Context, op fsm.Opcode, command any, failure string, args ...any) (value any, ok bool) {
+func (l *Leader) commit(ctx context.Context, op model.Opcode, command any, failure string, args ...any) (value any, ok bool) {
 	value, _, err := l.Proposer.Propose(ctx, op, command)
 	if err == nil {
 		return value, true
@@ -140,7 +140,7 @@ const retryPause = 50 * time.Millisecond
 
 // wait returns when the view's data changes, at the given cluster time (unset:
 // never), when one of the channels closes, or when ctx ends.
-func (l *Leader) wait(ctx context.Context, v *fsm.View, until fsm.Time, also ...<-chan struct{}) {
+func (l *Leader) wait(ctx context.Context, v *fsm.View, until model.Time, also ...<-chan struct{}) {
 	v.Settings() // they hold the clock that until is counted by
 	if until != 0 {
 		var cancel context.CancelFunc

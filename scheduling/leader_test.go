@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Whole terms, one after another on one store, while nodes beat and one of them
@@ -46,7 +46,7 @@ func TestTerms(t *testing.T) {
 		w.after(10 * time.Second)
 		stop()
 		beats()
-		if n := w.checkFires(&spec, began, w.now().Add(-fsm.Duration(5*time.Second))); n < 120 {
+		if n := w.checkFires(&spec, began, w.now().Add(-model.Duration(5*time.Second))); n < 120 {
 			t.Errorf("only %d instants", n)
 		}
 	})
@@ -80,7 +80,7 @@ func TestPruning(t *testing.T) {
 	bubble(t, func(w *world) {
 		defer w.nodes()()
 		spec := specOf("a", every(10*time.Minute))
-		spec.History.Age = fsm.Duration(time.Hour)
+		spec.History.Age = model.Duration(time.Hour)
 		w.put(spec)
 		stop := w.firing()
 		w.after(5 * time.Hour)
@@ -97,9 +97,9 @@ func TestPruning(t *testing.T) {
 		if n < 5 || n > 8 {
 			t.Errorf("%d runs are kept", n)
 		}
-		before := w.proposed(fsm.OpPruneHistory)
+		before := w.proposed(model.OpPruneHistory)
 		w.after(5 * pruneEvery)
-		if got := w.proposed(fsm.OpPruneHistory) - before; got > 1 {
+		if got := w.proposed(model.OpPruneHistory) - before; got > 1 {
 			t.Errorf("%d proposals to prune nothing", got)
 		}
 	})

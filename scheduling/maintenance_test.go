@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
@@ -35,8 +36,8 @@ func (w *world) running(node string, weight int) {
 	s := specOf("on-" + node)
 	s.Tasks[0].Weight = weight
 	w.put(s)
-	w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "run-" + node, Job: s.Key()})
-	w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("run-" + node).Ref(), Node: node, Incarnation: 1}}})
+	w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "run-" + node, Job: s.Key()})
+	w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("run-" + node).Ref(), Node: node, Incarnation: 1}}})
 	w.report(node, fsm.Report{AttemptRef: w.gate("run-" + node).Ref(), Kind: fsm.ReportStarted})
 }
 
@@ -44,10 +45,10 @@ func TestANodeInMaintenanceGetsNothing(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 1000)
 		w.register("n2", 1, 10)
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeMaintenance})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
 		w.open("n1", "n2")
 		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
-		w.sharded("many", fsm.Shards{Count: 30}, 1)
+		w.sharded("many", model.Shards{Count: 30}, 1)
 		w.after(5e9)
 		placed := map[string]int{}
 		for s := range w.store.Read().Held() {
@@ -56,9 +57,9 @@ func TestANodeInMaintenanceGetsNothing(t *testing.T) {
 		if diff := cmp.Diff(map[string]int{"n2": 10}, placed); diff != "" {
 			t.Error(diff)
 		}
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeReady})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeReady})
 		w.after(1e6)
-		if got := w.shards("many-1"); got[fsm.ShardArmed] != 30 {
+		if got := w.shards("many-1"); got[model.ShardArmed] != 30 {
 			t.Errorf("after maintenance: %v", got)
 		}
 	})

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
@@ -28,29 +27,29 @@ const (
 
 // due is one instant of a schedule, ready to be decided.
 type due struct {
-	instant, next fsm.Time
+	instant, next model.Time
 	skip          string
-	until         fsm.Time
+	until         model.Time
 	count         int
-	notBefore     fsm.Time
+	notBefore     model.Time
 	cause         *model.Cause
 }
 
 // timetable is one schedule of a job, ready to be decided.
 type timetable struct {
-	*fsm.Schedule
+	*model.Schedule
 	compiled *cron.Schedule
 	// job is the row of its job: a pause skips instants. nil stands for no pause.
-	job *fsm.Job
+	job *model.Job
 	// clock is what was made of cluster time.
-	clock fsm.Clock
+	clock model.Clock
 }
 
 // decideInstant says what is to become of a cursor's next instant: usually that
 // one instant runs. When the cluster has missed it, the answer covers every
 // instant up to now, by the schedule's misfire policy. It never returns an
 // instant that is not after the cursor's decided one.
-func (s *timetable) decideInstant(cur *fsm.Cursor, now fsm.Time, timing Timing) ([]due, error) {
+func (s *timetable) decideInstant(cur *model.Cursor, now model.Time, timing Timing) ([]due, error) {
 	if s.job != nil && s.job.SkippedByRestore(cur.Next) && !cur.Rewound {
 		return s.decideRestored(cur.Next, min(now, s.job.RestoredAt))
 	}
@@ -59,7 +58,7 @@ func (s *timetable) decideInstant(cur *fsm.Cursor, now fsm.Time, timing Timing) 
 		return nil, err
 	}
 	if cur.Rewound { // it stands on no due time, and only next counts
-		return []due{{instant: cur.Next, next: next, skip: fsm.ReasonSuperseded}}, nil
+		return []due{{instant: cur.Next, next: next, skip: model.ReasonSuperseded}}, nil
 	}
 	if s.passed(cur.Next) && (s.clock.Skip || now.Sub(cur.Next) > timing.Misfire) {
 		return s.decideMissed(cur.Next, s.clock.To, max(maxPassedRows, s.MisfireLimit))
@@ -71,17 +70,17 @@ func (s *timetable) decideInstant(cur *fsm.Cursor, now fsm.Time, timing Timing) 
 }
 
 // passed reports whether the last change of cluster time has passed over an instant.
-func (s *timetable) passed(t fsm.Time) bool { return t > s.clock.From && t <= s.clock.To }
+func (s *timetable) passed(t model.Time) bool { return t > s.clock.From && t <= s.clock.To }
 
 // decideRestored accounts by one row for what was due between a backup and its restore: it
 // was the business of another cluster, and nobody wants a run for it.
-func (s *timetable) decideRestored(first, until fsm.Time) ([]due, error) {
-	return s.oneRow(first, until, fsm.ReasonRestored)
+func (s *timetable) decideRestored(first, until model.Time) ([]due, error) {
+	return s.oneRow(first, until, model.ReasonRestored)
 }
 
 // oneRow skips the times in [first, until] by one row. A pause that holds them all comes before other reasons than
 // the calendar.
-func (s *timetable) oneRow(first, until fsm.Time, reason string) ([]due, error) {
+func (s *timetable) oneRow(first, until model.Time, reason string) ([]due, error) {
 	row := due{instant: first, skip: reason}
 	last := first
 	if t, ok, err := s.compiled.Latest(first.Time(), until.Time()); err != nil {
@@ -95,7 +94,7 @@ func (s *timetable) oneRow(first, until fsm.Time, reason string) ([]due, error) 
 		row.until, row.count = last, more+1
 	}
 	if reason != model.ReasonCalendar && s.paused(first) && s.paused(last) {
-		row.skip = fsm.ReasonPaused
+		row.skip = model.ReasonPaused
 	}
 	var err error
 	row.next, err = nextInstant(s.compiled, last)
@@ -104,24 +103,24 @@ func (s *timetable) oneRow(first, until fsm.Time, reason string) ([]due, error) 
 
 // unwanted returns why the owner of the job wants nothing to run for an instant; "" if
 // something is to run.
-func (s *timetable) unwanted(t fsm.Time) string {
+func (s *timetable) unwanted(t model.Time) string {
 	reason := s.dark(t)
 	if reason != model.ReasonCalendar && s.paused(t) {
-		return fsm.ReasonPaused
+		return model.ReasonPaused
 	}
 	return reason
 }
 
-func (s *timetable) paused(t fsm.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
+func (s *timetable) paused(t model.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
 
 // dark returns the reason to skip a time that its calendar excludes or a blackout holds. The calendar
 // comes first, since heal makes up for the other reasons.
-func (s *timetable) dark(t fsm.Time) string {
+func (s *timetable) dark(t model.Time) string {
 	if _, excluded := s.compiled.Excluded(t.Time()); excluded {
 		return model.ReasonCalendar
 	}
 	if _, ok := s.compiled.Blackout(t.Time()); ok {
-		return fsm.ReasonBlackout
+		return model.ReasonBlackout
 	}
 	return ""
 }
@@ -129,7 +128,7 @@ func (s *timetable) dark(t fsm.Time) string {
 // causeOf returns that of a skip which the schedule asks for; nil for others, whose causes the log knows.
 func (s *timetable) causeOf(d *due) *model.Cause {
 	switch d.skip {
-	case fsm.ReasonBlackout:
+	case model.ReasonBlackout:
 		return s.causeOfBlackout(d.instant)
 	case model.ReasonCalendar:
 		return cronspec.CalendarCause(s.compiled, s.CalendarName(), d.instant.Time())
@@ -138,7 +137,7 @@ func (s *timetable) causeOf(d *due) *model.Cause {
 }
 
 // causeOfBlackout names the blackout that holds a time.
-func (s *timetable) causeOfBlackout(t fsm.Time) *model.Cause {
+func (s *timetable) causeOfBlackout(t model.Time) *model.Cause {
 	w, _ := s.compiled.Blackout(t.Time())
 	cause := &model.Cause{Kind: model.CauseBlackout, From: model.At(w.From), Until: model.At(w.To)}
 	if w.Cron != "" {
@@ -151,7 +150,7 @@ func (s *timetable) causeOfBlackout(t fsm.Time) *model.Cause {
 
 // decideMissed accounts for every instant in [first, now]. The oldest that do
 // not fit into so many rows of the ledger become one.
-func (s *timetable) decideMissed(first, now fsm.Time, rows int) ([]due, error) {
+func (s *timetable) decideMissed(first, now model.Time, rows int) ([]due, error) {
 	_, more, err := s.compiled.Between((first - 1).Time(), now.Time(), 0)
 	if err != nil {
 		return nil, err
@@ -172,14 +171,14 @@ func (s *timetable) decideMissed(first, now fsm.Time, rows int) ([]due, error) {
 		}
 	}
 	if err == nil && limit == 0 && until < now {
-		return s.oneRow(first, until, fsm.ReasonMissed)
+		return s.oneRow(first, until, model.ReasonMissed)
 	}
 	decided, failed := s.decideRows(first, until, now, rows, limit)
 	return decided, cmp.Or(err, failed)
 }
 
 // endOfDays reports whether the calendar excludes the day of first, and returns until when that stays so, now at most.
-func (s *timetable) endOfDays(first, now fsm.Time) (until fsm.Time, excluded bool) {
+func (s *timetable) endOfDays(first, now model.Time) (until model.Time, excluded bool) {
 	start, end, ok := s.compiled.NextExcluded(first.Time(), now.Time())
 	switch {
 	case !ok:
@@ -197,7 +196,7 @@ func (s *timetable) endOfDays(first, now fsm.Time) (until fsm.Time, excluded boo
 }
 
 // decideRows accounts for every time in [first, until], and makes up for the newest of them, at most limit.
-func (s *timetable) decideRows(first, until, now fsm.Time, rows, limit int) ([]due, error) {
+func (s *timetable) decideRows(first, until, now model.Time, rows, limit int) ([]due, error) {
 	var decided []due
 	c := s.compiled
 	start := first - 1
@@ -211,7 +210,7 @@ func (s *timetable) decideRows(first, until, now fsm.Time, rows, limit int) ([]d
 			return nil, err
 		}
 		if row := &decided[0]; s.paused(row.instant) && s.paused(row.until) {
-			row.skip = fsm.ReasonPaused
+			row.skip = model.ReasonPaused
 		}
 	} else if len(missed) == 0 || model.At(missed[0]) != first {
 		// The cursor stands on an instant that the schedule no longer has: the
@@ -234,7 +233,7 @@ func (s *timetable) decideRows(first, until, now fsm.Time, rows, limit int) ([]d
 
 // summarise makes one row of the oldest instants in [first, now], so that
 // so many remain.
-func summarise(c *cron.Schedule, first, now fsm.Time, more, rows int) ([]due, []time.Time, error) {
+func summarise(c *cron.Schedule, first, now model.Time, more, rows int) ([]due, []time.Time, error) {
 	low, high := first, now // the last instant of the summary lies in [low, high)
 	for high-low > 1 {
 		mid := low + (high-low)/2
@@ -258,17 +257,17 @@ func summarise(c *cron.Schedule, first, now fsm.Time, more, rows int) ([]due, []
 	}
 	row := due{
 		instant: first, until: model.At(last), next: model.At(rest[0]),
-		skip: fsm.ReasonMissed, count: more + rows - len(rest),
+		skip: model.ReasonMissed, count: more + rows - len(rest),
 	}
 	return []due{row}, rest, nil
 }
 
 // runLimit returns how many of the times that were missed from first on are made up for.
-func (s *timetable) runLimit(first fsm.Time) int {
+func (s *timetable) runLimit(first model.Time) int {
 	switch {
-	case s.Misfire == fsm.MisfireSkip, s.clock.Skip && s.passed(first):
+	case s.Misfire == model.MisfireSkip, s.clock.Skip && s.passed(first):
 		return 0
-	case s.Misfire == fsm.MisfireAll:
+	case s.Misfire == model.MisfireAll:
 		return cmp.Or(s.MisfireLimit, defaultMisfireLimit)
 	}
 	return 1
@@ -277,7 +276,7 @@ func (s *timetable) runLimit(first fsm.Time) int {
 // applyMisfire marks which missed times run. Those that a calendar, a blackout or a
 // pause covers were not missed: they would not have run. What is made up for waits for the end
 // of a blackout, as long as its deadline allows.
-func (s *timetable) applyMisfire(decided []due, now fsm.Time, limit int) {
+func (s *timetable) applyMisfire(decided []due, now model.Time, limit int) {
 	from := model.At(s.compiled.FreeFrom(now.Time()))
 	var run []int
 	for i := len(decided) - 1; i >= 0; i-- {
@@ -286,13 +285,13 @@ func (s *timetable) applyMisfire(decided []due, now fsm.Time, limit int) {
 			continue
 		}
 		if s.StartDeadline > 0 && from > d.instant.Add(s.StartDeadline) {
-			d.skip = fsm.ReasonMissed
+			d.skip = model.ReasonMissed
 			continue
 		}
 		if len(run) == limit {
-			d.skip = fsm.ReasonSuperseded
+			d.skip = model.ReasonSuperseded
 			if s.runLimit(decided[0].instant) == 0 {
-				d.skip = fsm.ReasonMissed
+				d.skip = model.ReasonMissed
 			}
 			continue
 		}
@@ -300,6 +299,6 @@ func (s *timetable) applyMisfire(decided []due, now fsm.Time, limit int) {
 	}
 	for n := range run {
 		i := run[len(run)-1-n] // oldest first
-		decided[i].notBefore = from.Add(fsm.Duration(n) * fsm.Duration(misfireSpacing))
+		decided[i].notBefore = from.Add(model.Duration(n) * model.Duration(misfireSpacing))
 	}
 }

@@ -7,14 +7,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 )
 
 // epoch is a round instant that schedules of these tests count from.
-const epoch = fsm.Time(946_684_800e9) // 2000-01-01
+const epoch = model.Time(946_684_800e9) // 2000-01-01
 
-func compiled(t interface{ Fatal(...any) }, s *fsm.Schedule) *cron.Schedule {
+func compiled(t interface{ Fatal(...any) }, s *model.Schedule) *cron.Schedule {
 	c, err := CompileSchedule(key("a"), s)
 	if err != nil {
 		t.Fatal(err)
@@ -25,13 +25,13 @@ func compiled(t interface{ Fatal(...any) }, s *fsm.Schedule) *cron.Schedule {
 // verdict is what a decision says, without the plumbing.
 type verdict struct {
 	Skip      string
-	NotBefore fsm.Time
+	NotBefore model.Time
 }
 
 // naive decides every missed instant by reading the rules one after the other.
-func naive(s *fsm.Schedule, c *cron.Schedule, instants []fsm.Time, now fsm.Time) map[fsm.Time]verdict {
-	limit := map[string]int{fsm.MisfireSkip: 0, fsm.MisfireLast: 1, "": 1, fsm.MisfireAll: s.MisfireLimit}[s.Misfire]
-	if s.Misfire == fsm.MisfireAll && limit == 0 {
+func naive(s *model.Schedule, c *cron.Schedule, instants []model.Time, now model.Time) map[model.Time]verdict {
+	limit := map[string]int{model.MisfireSkip: 0, model.MisfireLast: 1, "": 1, model.MisfireAll: s.MisfireLimit}[s.Misfire]
+	if s.Misfire == model.MisfireAll && limit == 0 {
 		limit = 10
 	}
 	free := now
@@ -40,15 +40,15 @@ func naive(s *fsm.Schedule, c *cron.Schedule, instants []fsm.Time, now fsm.Time)
 			free = b.To
 		}
 	}
-	out := map[fsm.Time]verdict{}
-	var run []fsm.Time
+	out := map[model.Time]verdict{}
+	var run []model.Time
 	for _, at := range instants {
 		_, black := c.Blackout(at.Time())
 		switch {
 		case black:
-			out[at] = verdict{Skip: fsm.ReasonBlackout}
+			out[at] = verdict{Skip: model.ReasonBlackout}
 		case s.StartDeadline > 0 && free > at.Add(s.StartDeadline):
-			out[at] = verdict{Skip: fsm.ReasonMissed}
+			out[at] = verdict{Skip: model.ReasonMissed}
 		default:
 			run = append(run, at)
 		}
@@ -56,11 +56,11 @@ func naive(s *fsm.Schedule, c *cron.Schedule, instants []fsm.Time, now fsm.Time)
 	for i, at := range run {
 		switch made := i - (len(run) - min(limit, len(run))); {
 		case made >= 0:
-			out[at] = verdict{NotBefore: free.Add(fsm.Duration(made) * 1e9)}
-		case s.Misfire == fsm.MisfireSkip:
-			out[at] = verdict{Skip: fsm.ReasonMissed}
+			out[at] = verdict{NotBefore: free.Add(model.Duration(made) * 1e9)}
+		case s.Misfire == model.MisfireSkip:
+			out[at] = verdict{Skip: model.ReasonMissed}
 		default:
-			out[at] = verdict{Skip: fsm.ReasonSuperseded}
+			out[at] = verdict{Skip: model.ReasonSuperseded}
 		}
 	}
 	return out
@@ -68,7 +68,7 @@ func naive(s *fsm.Schedule, c *cron.Schedule, instants []fsm.Time, now fsm.Time)
 
 // checkChain checks that each decision leads to the next, and the last one out
 // of what was missed.
-func checkChain(t *rapid.T, c *cron.Schedule, first fsm.Time, decided []due) {
+func checkChain(t *rapid.T, c *cron.Schedule, first model.Time, decided []due) {
 	if decided[0].instant != first {
 		t.Fatalf("begins at %s, the cursor stands at %s", decided[0].instant, first)
 	}
@@ -88,28 +88,28 @@ func checkChain(t *rapid.T, c *cron.Schedule, first fsm.Time, decided []due) {
 
 func TestMisfireAgainstNaiveEnumeration(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := &fsm.Schedule{
-			Every:   fsm.Duration(rapid.IntRange(1, 90).Draw(t, "every")) * 1e9,
-			Misfire: rapid.SampledFrom([]string{"", fsm.MisfireSkip, fsm.MisfireLast, fsm.MisfireAll}).Draw(t, "misfire"),
+		s := &model.Schedule{
+			Every:   model.Duration(rapid.IntRange(1, 90).Draw(t, "every")) * 1e9,
+			Misfire: rapid.SampledFrom([]string{"", model.MisfireSkip, model.MisfireLast, model.MisfireAll}).Draw(t, "misfire"),
 		}
-		if s.Misfire == fsm.MisfireAll {
+		if s.Misfire == model.MisfireAll {
 			s.MisfireLimit = rapid.IntRange(0, 30).Draw(t, "limit")
 		}
 		if rapid.Bool().Draw(t, "has a deadline") {
-			s.StartDeadline = fsm.Duration(rapid.IntRange(1, 3600).Draw(t, "deadline")) * 1e9
+			s.StartDeadline = model.Duration(rapid.IntRange(1, 3600).Draw(t, "deadline")) * 1e9
 		}
 		if rapid.Bool().Draw(t, "has a blackout") {
-			from := epoch + fsm.Time(rapid.IntRange(0, 3600).Draw(t, "blackout"))*1e9
-			s.Blackout = []fsm.Blackout{{From: from, To: from.Add(600e9)}}
+			from := epoch + model.Time(rapid.IntRange(0, 3600).Draw(t, "blackout"))*1e9
+			s.Blackout = []model.Blackout{{From: from, To: from.Add(600e9)}}
 		}
 		c := compiled(t, s)
-		first, err := nextInstant(c, epoch+fsm.Time(rapid.IntRange(0, 100).Draw(t, "begin"))*1e9)
+		first, err := nextInstant(c, epoch+model.Time(rapid.IntRange(0, 100).Draw(t, "begin"))*1e9)
 		if err != nil {
 			t.Fatal(err)
 		}
 		late := time.Duration(rapid.IntRange(0, 50_000).Draw(t, "late")) * time.Second
-		now := first.Add(fsm.Duration(late) + fsm.Duration(rapid.IntRange(-1, 1).Draw(t, "ns")))
-		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&fsm.Cursor{Next: first}, now, DefaultTiming())
+		now := first.Add(model.Duration(late) + model.Duration(rapid.IntRange(-1, 1).Draw(t, "ns")))
+		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: first}, now, DefaultTiming())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -125,20 +125,20 @@ func TestMisfireAgainstNaiveEnumeration(t *testing.T) {
 	})
 }
 
-func checkMissed(t *rapid.T, s *fsm.Schedule, c *cron.Schedule, first, now fsm.Time, decided []due) {
-	var instants []fsm.Time
+func checkMissed(t *rapid.T, s *model.Schedule, c *cron.Schedule, first, now model.Time, decided []due) {
+	var instants []model.Time
 	for at := first; at != 0 && at <= now; {
 		instants = append(instants, at)
 		at, _ = nextInstant(c, at)
 	}
 	if extra := len(instants) - maxMissedRows; extra > 0 {
-		row := due{instant: first, until: instants[extra-1], next: instants[extra], skip: fsm.ReasonMissed, count: extra}
+		row := due{instant: first, until: instants[extra-1], next: instants[extra], skip: model.ReasonMissed, count: extra}
 		if decided[0] != row {
 			t.Fatalf("summary %+v, want %+v", decided[0], row)
 		}
 		decided, instants = decided[1:], instants[extra:]
 	}
-	got := map[fsm.Time]verdict{}
+	got := map[model.Time]verdict{}
 	for _, d := range decided {
 		got[d.instant] = verdict{d.skip, d.notBefore}
 	}
@@ -148,10 +148,10 @@ func checkMissed(t *rapid.T, s *fsm.Schedule, c *cron.Schedule, first, now fsm.T
 }
 
 func TestMisfireOfAYearOfSeconds(t *testing.T) {
-	s := &fsm.Schedule{Every: 1e9}
+	s := &model.Schedule{Every: 1e9}
 	c := compiled(t, s)
 	const year = 366 * 86_400
-	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&fsm.Cursor{Next: epoch}, epoch+(year-1)*1e9, DefaultTiming())
+	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: epoch}, epoch+(year-1)*1e9, DefaultTiming())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -167,11 +167,11 @@ func TestMisfireOfAYearOfSeconds(t *testing.T) {
 // The rules of a zone change between two versions of the program, and the
 // instant that the cursor stands on is none any more: it is decided all the same.
 func TestMisfireOfAnInstantThatIsNoneAnyMore(t *testing.T) {
-	s := &fsm.Schedule{Cron: "0 * * * *"}
+	s := &model.Schedule{Cron: "0 * * * *"}
 	c := compiled(t, s)
 	odd := epoch + 90e9
-	for _, late := range []fsm.Duration{600e9, 2 * 3600e9, 2000 * 3600e9} {
-		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&fsm.Cursor{Next: odd}, odd.Add(late), DefaultTiming())
+	for _, late := range []model.Duration{600e9, 2 * 3600e9, 2000 * 3600e9} {
+		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: odd}, odd.Add(late), DefaultTiming())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -185,14 +185,14 @@ func TestMisfireOfAnInstantThatIsNoneAnyMore(t *testing.T) {
 }
 
 func TestMisfireOfAScheduleThatHasEnded(t *testing.T) {
-	s := &fsm.Schedule{At: []fsm.Time{epoch, epoch + 60e9}}
+	s := &model.Schedule{At: []model.Time{epoch, epoch + 60e9}}
 	c := compiled(t, s)
-	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&fsm.Cursor{Next: epoch}, epoch+3600e9, DefaultTiming())
+	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: epoch}, epoch+3600e9, DefaultTiming())
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []due{
-		{instant: epoch, next: epoch + 60e9, skip: fsm.ReasonSuperseded},
+		{instant: epoch, next: epoch + 60e9, skip: model.ReasonSuperseded},
 		{instant: epoch + 60e9, notBefore: epoch + 3600e9},
 	}
 	if diff := cmp.Diff(want, decided, cmp.AllowUnexported(due{})); diff != "" {
@@ -205,8 +205,8 @@ func TestMisfireOfAScheduleThatHasEnded(t *testing.T) {
 func TestFiringAfterAnOutage(t *testing.T) {
 	bubble(t, func(w *world) {
 		defer w.nodes()()
-		jobs := []fsm.JobSpec{specOf("last", every(30*time.Second)), specOf("all", every(time.Minute)), specOf("many", every(3*time.Second))}
-		jobs[1].Schedules[0].Misfire = fsm.MisfireAll
+		jobs := []model.JobSpec{specOf("last", every(30*time.Second)), specOf("all", every(time.Minute)), specOf("many", every(3*time.Second))}
+		jobs[1].Schedules[0].Misfire = model.MisfireAll
 		w.put(jobs...)
 		began := w.now()
 		stop := w.firing()
@@ -230,7 +230,7 @@ func TestFiringAfterAnOutage(t *testing.T) {
 			t.Errorf("%d missed runs were made up for", spread)
 		}
 		stats := w.store.Read().Stats(jobs[2].Key())
-		if total := stats.Ran + stats.Skipped[fsm.ReasonMissed] + stats.Skipped[fsm.ReasonSuperseded]; total < 2420 || total > 2422 {
+		if total := stats.Ran + stats.Skipped[model.ReasonMissed] + stats.Skipped[model.ReasonSuperseded]; total < 2420 || total > 2422 {
 			t.Errorf("%d outcomes for 2420 instants: %+v", total, stats)
 		}
 	})
@@ -239,23 +239,23 @@ func TestFiringAfterAnOutage(t *testing.T) {
 // TestRestoredGap: what was due between a backup and its restore is one row, and the first
 // instant after it is decided as ever.
 func TestRestoredGap(t *testing.T) {
-	s := &fsm.Schedule{Every: 60e9, Misfire: fsm.MisfireAll}
+	s := &model.Schedule{Every: 60e9, Misfire: model.MisfireAll}
 	restored := epoch + 3600e9 + 1
 	for _, tt := range []struct {
 		name        string
-		job         fsm.Job
-		first       fsm.Time
-		until, next fsm.Time
+		job         model.Job
+		first       model.Time
+		until, next model.Time
 		count       int
 		skip        string
 	}{
-		{"an hour", fsm.Job{RestoredAt: restored}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, fsm.ReasonRestored},
-		{"one instant", fsm.Job{RestoredAt: restored}, epoch + 3600e9, 0, epoch + 3660e9, 0, fsm.ReasonRestored},
-		{"paused", fsm.Job{RestoredAt: restored, Paused: true}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, fsm.ReasonPaused},
-		{"after it", fsm.Job{RestoredAt: restored}, epoch + 3660e9, 0, epoch + 3720e9, 0, ""},
+		{"an hour", model.Job{RestoredAt: restored}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonRestored},
+		{"one instant", model.Job{RestoredAt: restored}, epoch + 3600e9, 0, epoch + 3660e9, 0, model.ReasonRestored},
+		{"paused", model.Job{RestoredAt: restored, Paused: true}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonPaused},
+		{"after it", model.Job{RestoredAt: restored}, epoch + 3660e9, 0, epoch + 3720e9, 0, ""},
 	} {
 		table := timetable{Schedule: s, compiled: compiled(t, s), job: &tt.job}
-		got, err := table.decideInstant(&fsm.Cursor{Next: tt.first}, restored+60e9, DefaultTiming())
+		got, err := table.decideInstant(&model.Cursor{Next: tt.first}, restored+60e9, DefaultTiming())
 		want := []due{{instant: tt.first, until: tt.until, next: tt.next, count: tt.count, skip: tt.skip}}
 		if diff := cmp.Diff(want, got, cmp.AllowUnexported(due{})); diff != "" || err != nil {
 			t.Errorf("%s: %v\n%s", tt.name, err, diff)

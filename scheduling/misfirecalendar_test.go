@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
@@ -18,35 +17,35 @@ func TestLongOutageOverExcludedDays(t *testing.T) {
 		from, to, misfire    string
 		runs, lost, excluded int
 	}{
-		{"03-19 23:00", "03-21 12:00", fsm.MisfireLast, 1, 59, 2161},
-		{"03-19 23:00", "03-21 12:00", fsm.MisfireSkip, 0, 60, 2161},
-		{"03-19 23:00", "03-22 00:03", fsm.MisfireAll, 10, 54, 2880},
-		{"03-18 00:00", "03-23 00:00", fsm.MisfireLast, 1, 4320, 2880},
-		{"03-27 10:00", "03-28 22:00", fsm.MisfireLast, 0, 0, 2101},
+		{"03-19 23:00", "03-21 12:00", model.MisfireLast, 1, 59, 2161},
+		{"03-19 23:00", "03-21 12:00", model.MisfireSkip, 0, 60, 2161},
+		{"03-19 23:00", "03-22 00:03", model.MisfireAll, 10, 54, 2880},
+		{"03-18 00:00", "03-23 00:00", model.MisfireLast, 1, 4320, 2880},
+		{"03-27 10:00", "03-28 22:00", model.MisfireLast, 0, 0, 2101},
 	} {
 		t.Run(fmt.Sprint(c), func(t *testing.T) {
-			block := &fsm.Schedule{Cron: "* * * * *", Timezone: "Europe/Berlin", Misfire: c.misfire, OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{Namespace: "default", Name: "c"}}
-			compiled, err := cronspec.Compile(fsm.JobKey{}, block)
+			block := &model.Schedule{Cron: "* * * * *", Timezone: "Europe/Berlin", Misfire: c.misfire, OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{Namespace: "default", Name: "c"}}
+			compiled, err := cronspec.Compile(model.JobKey{}, block)
 			if err != nil {
 				t.Fatal(err)
 			}
 			zone, _ := time.LoadLocation(block.Timezone)
 			from, _ := time.ParseInLocation("2006-01-02 15:04", "2027-"+c.from, zone)
 			to, _ := time.ParseInLocation("2006-01-02 15:04", "2027-"+c.to, zone)
-			got := map[string]int{"": 0, fsm.ReasonMissed: 0, model.ReasonCalendar: 0}
+			got := map[string]int{"": 0, model.ReasonMissed: 0, model.ReasonCalendar: 0}
 			for next, passes := model.At(from), 0; next <= model.At(to); passes++ {
 				decided, err := (&timetable{Schedule: block, compiled: compiled}).decideMissed(next, model.At(to), maxMissedRows)
 				if err != nil || passes > 3 {
 					t.Fatalf("pass %d: %v", passes, err)
 				}
 				for _, d := range decided {
-					if next = d.next; d.skip == fsm.ReasonSuperseded {
-						d.skip = fsm.ReasonMissed
+					if next = d.next; d.skip == model.ReasonSuperseded {
+						d.skip = model.ReasonMissed
 					}
 					got[d.skip] += max(d.count, 1)
 				}
 			}
-			if want := (map[string]int{"": c.runs, fsm.ReasonMissed: c.lost, model.ReasonCalendar: c.excluded}); !maps.Equal(got, want) {
+			if want := (map[string]int{"": c.runs, model.ReasonMissed: c.lost, model.ReasonCalendar: c.excluded}); !maps.Equal(got, want) {
 				t.Errorf("got %v, want %v", got, want)
 			}
 		})

@@ -28,7 +28,7 @@ func (l *Leader) place(ctx context.Context) error {
 			l.commitPlan(ctx, plan)
 		case plan.Waiting:
 			watchRoom(v)
-			l.wait(ctx, v, model.Earliest(plan.Wake, l.Clock.Now().Add(fsm.Duration(placePoll))), ready)
+			l.wait(ctx, v, model.Earliest(plan.Wake, l.Clock.Now().Add(model.Duration(placePoll))), ready)
 		default:
 			l.wait(ctx, v, plan.Wake)
 		}
@@ -39,7 +39,7 @@ func (l *Leader) place(ctx context.Context) error {
 
 // planner plans for what waits for a place.
 func (l *Leader) planner() *placement.Planner {
-	return &placement.Planner{Rules: l.rules, Horizon: fsm.Duration(l.Timing.Horizon)}
+	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
 }
 
 // facts are what this leader knows of the nodes beyond the log.
@@ -94,13 +94,13 @@ func watchRoom(v *fsm.View) {
 func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	now := l.Clock.Now()
 	refused := false
-	commit := func(op fsm.Opcode, command any) {
+	commit := func(op model.Opcode, command any) {
 		value, _ := l.commit(ctx, op, command, "placement was not committed; trying again")
 		refused = refused || slices.ContainsFunc(itemErrors(value), func(err error) bool { return err != nil })
 	}
-	displace := func(kind fsm.DisplaceKind, items []fsm.AttemptRef, reason string) {
+	displace := func(kind fsm.DisplaceKind, items []model.AttemptRef, reason string) {
 		if len(items) > 0 {
-			commit(fsm.OpDisplaceShards, fsm.DisplaceShards{At: now, Kind: kind, Items: items, Reason: reason})
+			commit(model.OpDisplaceShards, fsm.DisplaceShards{At: now, Kind: kind, Items: items, Reason: reason})
 		}
 	}
 	displace(fsm.DisplaceSkip, p.Skip, "")
@@ -110,10 +110,10 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 		displace(fsm.DisplaceStrand, items, why)
 	}
 	if len(p.Cuts) > 0 {
-		commit(fsm.OpCutTasks, fsm.CutTasks{At: now, Cuts: p.Cuts})
+		commit(model.OpCutTasks, fsm.CutTasks{At: now, Cuts: p.Cuts})
 	}
 	if len(p.Placements) > 0 {
-		commit(fsm.OpArmShards, fsm.ArmShards{At: now, Placements: p.Placements})
+		commit(model.OpArmShards, fsm.ArmShards{At: now, Placements: p.Placements})
 	}
 	if refused {
 		l.pause(ctx) // the state has moved on: do not spin on it

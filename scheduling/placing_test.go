@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // heavy puts a job without a schedule whose runs fill a node, and starts runs.
@@ -15,13 +16,13 @@ func (w *world) heavy(weight int, ids ...string) {
 	s.Tasks[0].Weight = weight
 	w.put(s)
 	for _, id := range ids {
-		w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: s.Key()})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: s.Key()})
 	}
 }
 
-func (w *world) gate(run string) *fsm.Shard { return w.store.Read().Shard(run, "main", 0) }
+func (w *world) gate(run string) *model.Shard { return w.store.Read().Shard(run, "main", 0) }
 
-func (w *world) wantState(run string, want fsm.ShardState) {
+func (w *world) wantState(run string, want model.ShardState) {
 	w.t.Helper()
 	if s := w.gate(run); s == nil || s.State != want {
 		w.t.Errorf("run %s: %+v, want %s", run, s, want)
@@ -36,16 +37,16 @@ func TestWhatDoesNotFitWaits(t *testing.T) {
 		w.heavy(60, "r1")
 		w.heavy(60, "r2")
 		w.after(time.Second)
-		w.wantState("r1", fsm.ShardArmed)
-		w.wantState("r2", fsm.ShardPending)
-		before := w.proposed(fsm.OpArmShards)
+		w.wantState("r1", model.ShardArmed)
+		w.wantState("r2", model.ShardPending)
+		before := w.proposed(model.OpArmShards)
 		w.after(time.Hour)
-		if n := w.proposed(fsm.OpArmShards) - before; n != 0 {
+		if n := w.proposed(model.OpArmShards) - before; n != 0 {
 			t.Errorf("%d proposals for what does not fit", n)
 		}
-		w.report("n1", fsm.Report{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+		w.report("n1", fsm.Report{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		w.after(time.Millisecond)
-		w.wantState("r2", fsm.ShardArmed)
+		w.wantState("r2", model.ShardArmed)
 	})
 }
 
@@ -53,21 +54,21 @@ func TestANodeThatBecomesReadyIsUsedAtOnce(t *testing.T) {
 	for name, arrive := range map[string]func(w *world){
 		"a new one": func(w *world) { w.register("n2", 1, 100); synctest.Wait(); w.beat("n2") },
 		"one that is put back": func(w *world) {
-			w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeReady})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeReady})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
-				w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeMaintenance})
+				w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
 				w.open("n1")
 				defer w.lead(w.leader().place, w.beating("n1"))()
 				w.heavy(1, "r1")
 				w.after(10*time.Second + 300*time.Millisecond)
-				w.wantState("r1", fsm.ShardPending)
+				w.wantState("r1", model.ShardPending)
 				arrive(w)
 				w.after(time.Millisecond)
-				w.wantState("r1", fsm.ShardArmed)
+				w.wantState("r1", model.ShardArmed)
 			})
 		})
 	}
@@ -81,24 +82,24 @@ func TestPlacingDoesNotSpinOnFailures(t *testing.T) {
 			w.open("n1")
 			defer w.lead(w.leader().place, w.beating("n1"))()
 			w.mu.Lock()
-			w.fault = func(fsm.Opcode) fault { return fate }
+			w.fault = func(model.Opcode) fault { return fate }
 			w.mu.Unlock()
 			w.heavy(1, "r1")
 			w.after(10 * time.Second)
-			if n := w.proposed(fsm.OpArmShards); n < 10 || n > 10*int(time.Second/retryPause)+1 {
+			if n := w.proposed(model.OpArmShards); n < 10 || n > 10*int(time.Second/retryPause)+1 {
 				t.Errorf("%d proposals in ten seconds", n)
 			}
 			w.mu.Lock()
 			w.fault = nil
 			w.mu.Unlock()
 			w.after(time.Second)
-			w.wantState("r1", fsm.ShardArmed)
+			w.wantState("r1", model.ShardArmed)
 		})
 	}
 }
 
 func TestFiresThatSitOnNoNode(t *testing.T) {
-	outcome := func(w *world, s fsm.JobSpec, at fsm.Time) string {
+	outcome := func(w *world, s model.JobSpec, at model.Time) string {
 		f := w.store.Read().Fire(s.Key(), at)
 		if f == nil {
 			return "none"
@@ -111,26 +112,26 @@ func TestFiresThatSitOnNoNode(t *testing.T) {
 		after   time.Duration
 		want    string
 	}{
-		{"missed after its deadline", fsm.OverlapAllow, 2 * time.Second, "skipped missed"},
-		{"not before", fsm.OverlapAllow, 2*time.Second - time.Millisecond, " "},
-		{"not skipped before its instant", fsm.OverlapForbid, -time.Second, " "},
-		{"skipped while the one before it is active", fsm.OverlapForbid, placePoll, "skipped overlap"},
+		{"missed after its deadline", model.OverlapAllow, 2 * time.Second, "skipped missed"},
+		{"not before", model.OverlapAllow, 2*time.Second - time.Millisecond, " "},
+		{"not skipped before its instant", model.OverlapForbid, -time.Second, " "},
+		{"skipped while the one before it is active", model.OverlapForbid, placePoll, "skipped overlap"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
-				s := specOf("a", fsm.Schedule{Every: fsm.Duration(10 * time.Second), Overlap: tt.overlap, StartDeadline: fsm.Duration(2 * time.Second)})
+				s := specOf("a", model.Schedule{Every: model.Duration(10 * time.Second), Overlap: tt.overlap, StartDeadline: model.Duration(2 * time.Second)})
 				w.put(s)
 				stop := w.firing()
 				defer func() { stop() }()
-				at := w.now().Add(fsm.Duration(10 * time.Second))
-				if tt.overlap == fsm.OverlapForbid { // the first runs and does not end
+				at := w.now().Add(model.Duration(10 * time.Second))
+				if tt.overlap == model.OverlapForbid { // the first runs and does not end
 					w.after(10 * time.Second)
 					gate := w.gate(w.store.Read().Fire(s.Key(), at).RunID)
 					w.report("n1", fsm.Report{AttemptRef: gate.Ref(), Kind: fsm.ReportStarted})
-					at = at.Add(fsm.Duration(10 * time.Second))
+					at = at.Add(model.Duration(10 * time.Second))
 				}
-				w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeMaintenance})
+				w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
 				w.after(10*time.Second + tt.after + time.Millisecond/2)
 				if got := outcome(w, s, at); got != tt.want {
 					t.Errorf("%q, want %q", got, tt.want)
@@ -144,22 +145,22 @@ func TestFiresThatSitOnNoNode(t *testing.T) {
 func TestWhatMayHaveStartedIsNotSkipped(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
-		s := specOf("a", fsm.Schedule{Every: fsm.Duration(10 * time.Second), StartDeadline: fsm.Duration(2 * time.Second)})
+		s := specOf("a", model.Schedule{Every: model.Duration(10 * time.Second), StartDeadline: model.Duration(2 * time.Second)})
 		w.put(s)
 		defer w.firing()()
-		at := w.now().Add(fsm.Duration(10 * time.Second))
+		at := w.now().Add(model.Duration(10 * time.Second))
 		w.after(10 * time.Second)
 		run := w.store.Read().Fire(s.Key(), at).RunID
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeMaintenance})
-		w.apply(fsm.OpDisplaceShards, fsm.DisplaceShards{At: w.now(), Kind: fsm.DisplaceLose, Items: []fsm.AttemptRef{w.gate(run).Ref()}})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
+		w.apply(model.OpDisplaceShards, fsm.DisplaceShards{At: w.now(), Kind: fsm.DisplaceLose, Items: []model.AttemptRef{w.gate(run).Ref()}})
 		w.after(time.Minute)
-		w.wantState(run, fsm.ShardPending)
+		w.wantState(run, model.ShardPending)
 		if f := w.store.Read().Fire(s.Key(), at); f.Outcome != "" {
 			t.Errorf("outcome %s %s", f.Outcome, f.Reason)
 		}
-		w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: fsm.NodeReady})
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeReady})
 		w.after(time.Millisecond)
-		w.wantState(run, fsm.ShardArmed)
+		w.wantState(run, model.ShardArmed)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
@@ -21,7 +22,7 @@ func (w *world) heavyNow(name string, waited time.Duration) {
 	s := specOf(name)
 	s.Tasks[0].Weight = 60
 	w.put(s)
-	w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now().Add(-fsm.Duration(waited)), ID: name + "-1", Job: s.Key()})
+	w.apply(model.OpStartRun, fsm.StartRun{At: w.now().Add(-model.Duration(waited)), ID: name + "-1", Job: s.Key()})
 }
 
 // TestAFullClusterHidesNoGate: when nothing has room, what waits is not looked at one
@@ -32,12 +33,12 @@ func TestAFullClusterHidesNoGate(t *testing.T) {
 		w.open("n1")
 		w.heavyNow("first", time.Minute)
 		late := every(10 * time.Second)
-		late.StartDeadline = fsm.Duration(time.Second)
+		late.StartDeadline = model.Duration(time.Second)
 		s := specOf("late", late)
 		s.Tasks[0].Weight = 60
 		w.put(s)
 		cur := cursorOf(w, s.Key())
-		w.apply(fsm.OpDecideFires, fsm.DecideFires{At: w.now(), Decisions: []fsm.FireDecision{{Job: s.Key(), Version: 1, Instant: cur.Next, Next: cur.Next + 10e9}}})
+		w.apply(model.OpDecideFires, fsm.DecideFires{At: w.now(), Decisions: []fsm.FireDecision{{Job: s.Key(), Version: 1, Instant: cur.Next, Next: cur.Next + 10e9}}})
 		w.after(cur.Next.Sub(w.now()) + 2*time.Second)
 		w.beat("n1")
 		if p, _ := w.plan(); len(p.Miss) != 1 || !p.Waiting {
@@ -46,7 +47,7 @@ func TestAFullClusterHidesNoGate(t *testing.T) {
 	})
 }
 
-func cursorOf(w *world, job fsm.JobKey) *fsm.Cursor {
+func cursorOf(w *world, job model.JobKey) *model.Cursor {
 	for cur := range w.store.Read().Cursors(job) {
 		return cur
 	}
@@ -67,7 +68,7 @@ func TestAFullClusterKeepsRoomForEachThatIsOverdue(t *testing.T) {
 				w.heavyNow(id, 0)
 			}
 			p, _ := w.plan()
-			w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: p.Placements})
+			w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: p.Placements})
 			w.heavyNow("d", waited+time.Second)
 			w.heavyNow("e", waited)
 			_, cluster := w.plan()

@@ -11,6 +11,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
@@ -28,21 +29,21 @@ type mill struct {
 func (m *mill) pass() {
 	v := m.store.Read()
 	busy := 0
-	var due []*fsm.Shard
+	var due []*model.Shard
 	for _, s := range slices.Collect(v.HeldBy(m.id)) {
 		run := v.Run(s.RunID)
 		switch {
-		case s.State == fsm.ShardRetracting:
+		case s.State == model.ShardRetracting:
 			m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
-		case s.State == fsm.ShardRunning && m.now().Sub(s.Current.StartedAt) >= m.takes:
-			m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
-		case s.State == fsm.ShardRunning:
+		case s.State == model.ShardRunning && m.now().Sub(s.Current.StartedAt) >= m.takes:
+			m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		case s.State == model.ShardRunning:
 			busy += s.Weight
 		case run.NotBefore <= m.now():
 			due = append(due, s)
 		}
 	}
-	slices.SortFunc(due, func(a, b *fsm.Shard) int { return cmp.Compare(a.Line, b.Line) })
+	slices.SortFunc(due, func(a, b *model.Shard) int { return cmp.Compare(a.Line, b.Line) })
 	for _, s := range due {
 		if busy+s.Weight > m.capacity {
 			continue // armed ahead of its instant, and others have not ended: it waits here
@@ -62,7 +63,7 @@ func (m *mill) turn() {
 }
 
 // job puts a job without a schedule.
-func (w *world) job(name string, priority, weight int, change ...func(*fsm.Task)) {
+func (w *world) job(name string, priority, weight int, change ...func(*model.Task)) {
 	s := specOf(name)
 	s.Priority, s.Tasks[0].Weight = &priority, weight
 	for _, c := range change {
@@ -72,7 +73,7 @@ func (w *world) job(name string, priority, weight int, change ...func(*fsm.Task)
 }
 
 func (w *world) startJob(name, run string) {
-	w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: run, Job: key(name)})
+	w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: run, Job: key(name)})
 }
 
 func TestHigherPrioritiesGoFirst(t *testing.T) {
@@ -105,29 +106,29 @@ func TestHigherPrioritiesGoFirst(t *testing.T) {
 // head start, only what stands before it by then goes first. Not long before, or the
 // priority would count for nothing.
 func TestNothingStarves(t *testing.T) {
-	promised := time.Duration(fsm.MaxPriority) * time.Duration(fsm.HeadStart)
+	promised := time.Duration(model.MaxPriority) * time.Duration(model.HeadStart)
 	const takes, waiting = 30 * time.Second, 20
-	pooled := func(n int) func(*fsm.Task) {
-		return func(t *fsm.Task) { t.Pools = []fsm.PoolUse{{Name: "db", Weight: n}} }
+	pooled := func(n int) func(*model.Task) {
+		return func(t *model.Task) { t.Pools = []model.PoolUse{{Name: "db", Weight: n}} }
 	}
 	for name, tt := range map[string]struct {
 		weight int
-		low    func(*fsm.Task)
-		load   func(*fsm.Task)
+		low    func(*model.Task)
+		load   func(*model.Task)
 		slots  int // how much of the load is at work at once
 	}{
-		"little room":  {1, func(*fsm.Task) {}, func(*fsm.Task) {}, 10},
-		"a whole node": {10, func(*fsm.Task) {}, func(*fsm.Task) {}, 10},
+		"little room":  {1, func(*model.Task) {}, func(*model.Task) {}, 10},
+		"a whole node": {10, func(*model.Task) {}, func(*model.Task) {}, 10},
 		"a whole pool": {1, pooled(4), pooled(1), 4},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 10)
 				w.open("n1")
-				w.apply(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 4}}})
+				w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 4}}})
 				w.job("load", 100, 1, tt.load)
 				w.job("low", 0, tt.weight, tt.low)
-				fires := specOf("fires", fsm.Schedule{Every: fsm.Duration(10e9), Overlap: fsm.OverlapAllow})
+				fires := specOf("fires", model.Schedule{Every: model.Duration(10e9), Overlap: model.OverlapAllow})
 				fires.Priority = new(100)
 				tt.load(&fires.Tasks[0])
 				w.put(fires)
@@ -161,7 +162,7 @@ func TestNothingStarves(t *testing.T) {
 	}
 }
 
-func count(seq func(func(*fsm.Shard) bool)) int {
+func count(seq func(func(*model.Shard) bool)) int {
 	n := 0
 	for range seq {
 		n++
@@ -176,11 +177,11 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.register("n2", 1, 100)
 		w.open("n1", "n2")
-		w.apply(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 3}}})
+		w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 3}}})
 		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
 		for _, name := range []string{"a", "b"} {
 			s := specOf(name)
-			s.Tasks[0].Shards, s.Tasks[0].Pools = &fsm.Shards{Count: 5}, []fsm.PoolUse{{Name: "db", Weight: 1}}
+			s.Tasks[0].Shards, s.Tasks[0].Pools = &model.Shards{Count: 5}, []model.PoolUse{{Name: "db", Weight: 1}}
 			w.put(s)
 			w.startJob(name, name+"-1")
 		}
@@ -196,7 +197,7 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 					t.Fatalf("%s waits because %q", s.Ref(), why)
 				}
 			}
-			w.report(held[0].Current.Node, fsm.Report{AttemptRef: held[0].Ref(), Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+			w.report(held[0].Current.Node, fsm.Report{AttemptRef: held[0].Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		}
 	})
 }
@@ -208,18 +209,18 @@ func TestExplainer(t *testing.T) {
 		w.register("n2", 1, 20)
 		w.running("n1", 8)
 		w.running("n2", 15)
-		ssd := func(t *fsm.Task) { t.Constraints = []fsm.Constraint{{Attribute: "label.disk", Value: "ssd"}} }
-		named := func(t *fsm.Task) { t.Constraints = []fsm.Constraint{{Attribute: "name", Value: "n1"}} }
+		ssd := func(t *model.Task) { t.Constraints = []model.Constraint{{Attribute: "label.disk", Value: "ssd"}} }
+		named := func(t *model.Task) { t.Constraints = []model.Constraint{{Attribute: "name", Value: "n1"}} }
 		for name, tt := range map[string]struct {
 			weight int
-			change func(*fsm.Task)
+			change func(*model.Task)
 			want   string
 		}{
-			"room":       {6, func(*fsm.Task) {}, "needs weight 6; the freest of 2 nodes has 5; held by on-n1 (run run-n1)"},
-			"too large":  {21, func(*fsm.Task) {}, "needs weight 21, and the largest node that may take it has a capacity of 20: it will never fit"},
+			"room":       {6, func(*model.Task) {}, "needs weight 6; the freest of 2 nodes has 5; held by on-n1 (run run-n1)"},
+			"too large":  {21, func(*model.Task) {}, "needs weight 21, and the largest node that may take it has a capacity of 20: it will never fit"},
 			"constraint": {1, ssd, "2 nodes: not label.disk = ssd"},
 			"both":       {3, named, "1 node: not name = n1; needs weight 3; the freest of 1 node has 2; held by on-n1 (run run-n1)"},
-			"soon":       {1, func(*fsm.Task) {}, "waits for the leader to place it"},
+			"soon":       {1, func(*model.Task) {}, "waits for the leader to place it"},
 		} {
 			w.job(strings.ReplaceAll(name, " ", "-"), 50, tt.weight, tt.change)
 			w.startJob(strings.ReplaceAll(name, " ", "-"), strings.ReplaceAll(name, " ", "-"))
@@ -245,16 +246,16 @@ func TestIdempotentWorkInAPoolIsFenced(t *testing.T) {
 	for _, pooled := range []bool{false, true} {
 		bubble(t, func(w *world) {
 			w.register("n1", 1, 100)
-			w.apply(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 1}}})
+			w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 1}}})
 			w.open("n1")
 			s := specOf("a")
 			s.Tasks[0].Idempotent = true
 			if pooled {
-				s.Tasks[0].Pools = []fsm.PoolUse{{Name: "db", Weight: 1}}
+				s.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: 1}}
 			}
 			w.put(s)
 			w.startJob("a", "r")
-			w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("r").Ref(), Node: "n1", Incarnation: 1}}})
+			w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("r").Ref(), Node: "n1", Incarnation: 1}}})
 			w.report("n1", fsm.Report{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted})
 			w.after(w.timing.idempotentAfter() + time.Second)
 			l := w.leader()

@@ -37,10 +37,10 @@ func (l *Leader) prune(ctx context.Context) error {
 
 // overdue returns the jobs whose oldest outcome or ended run is past its time. It
 // looks only at jobs that have any: most may never have run.
-func (l *Leader) overdue() []fsm.JobKey {
+func (l *Leader) overdue() []model.JobKey {
 	v := l.Store.Read()
 	now := l.Clock.NowIn(v)
-	var jobs []fsm.JobKey
+	var jobs []model.JobKey
 	for stats := range v.AllStats() {
 		if v.Prunable(stats, now) {
 			jobs = append(jobs, stats.JobKey())
@@ -51,7 +51,7 @@ func (l *Leader) overdue() []fsm.JobKey {
 
 // forgetDeleted drops the history of the jobs that were deleted first, if too many have one.
 func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
-	var jobs []fsm.JobKey
+	var jobs []model.JobKey
 	for job := range l.Store.Read().DeletedJobs() {
 		jobs = append(jobs, job.Key())
 	}
@@ -62,13 +62,13 @@ func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
 }
 
 // pruneJobs proposes until the last job is done. Each command finishes a job, or drops thousands of rows.
-func (l *Leader) pruneJobs(ctx context.Context, jobs []fsm.JobKey, forget bool) {
+func (l *Leader) pruneJobs(ctx context.Context, jobs []model.JobKey, forget bool) {
 	for len(jobs) > 0 && ctx.Err() == nil {
 		cmd := fsm.PruneHistory{At: l.Clock.Now(), Jobs: jobs[:min(len(jobs), pruneBatch)]}
 		if forget {
 			cmd.Jobs, cmd.Forget = nil, cmd.Jobs
 		}
-		value, _ := l.commit(ctx, fsm.OpPruneHistory, cmd, "history was not pruned; trying again in a minute")
+		value, _ := l.commit(ctx, model.OpPruneHistory, cmd, "history was not pruned; trying again in a minute")
 		done, ok := value.(int)
 		if !ok {
 			return
@@ -83,7 +83,7 @@ func (l *Leader) countRows(ctx context.Context) {
 	if !v.Settings().Supports(model.FeatureFireRangeCounts) {
 		return
 	}
-	timesOf := func(f *fsm.Fire) fsm.Times {
+	timesOf := func(f *model.Fire) fsm.Times {
 		if block := v.ScheduleOf(f); block != nil {
 			if s, err := CompileSchedule(f.JobKey(), block); err == nil {
 				return s
@@ -98,12 +98,12 @@ func (l *Leader) countRows(ctx context.Context) {
 		}
 	}
 	for some := range slices.Chunk(counts, pruneBatch) {
-		l.commit(ctx, fsm.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "rows of the ledger were not counted; trying again in a minute")
+		l.commit(ctx, model.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "rows of the ledger were not counted; trying again in a minute")
 	}
 }
 
 // decidedPast reports whether each schedule of a row's job is past its last time.
-func decidedPast(v *fsm.View, f *fsm.Fire) bool {
+func decidedPast(v *fsm.View, f *model.Fire) bool {
 	for cur := range v.Cursors(f.JobKey()) {
 		if cur.Next != 0 && cur.Next <= f.Until {
 			return false
@@ -121,7 +121,7 @@ const (
 )
 
 // nodeRows is the state of the loop that forgets nodes.
-type nodeRows struct{ searched fsm.Time }
+type nodeRows struct{ searched model.Time }
 
 // forgetNodes removes the rows of machines that have been gone for long. One that a kept
 // run names stays: without its row nobody could say any more where that was.
@@ -129,7 +129,7 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 	v := l.Store.Read()
 	now := l.Clock.NowIn(v)
 	gone := l.longGone(v, now)
-	if len(gone) == 0 || (now >= rows.searched && now < rows.searched.Add(fsm.Duration(searchEvery))) || v.Settings().CheckFormat(fsm.OpForgetNodes) != nil {
+	if len(gone) == 0 || (now >= rows.searched && now < rows.searched.Add(model.Duration(searchEvery))) || v.Settings().CheckFormat(model.OpForgetNodes) != nil {
 		return
 	}
 	rows.searched = now
@@ -144,20 +144,20 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 	if len(forget.IDs) == 0 {
 		return
 	}
-	l.commit(ctx, fsm.OpForgetNodes, forget, "nodes were not forgotten; trying again in an hour", "nodes", len(forget.IDs))
+	l.commit(ctx, model.OpForgetNodes, forget, "nodes were not forgotten; trying again in an hour", "nodes", len(forget.IDs))
 }
 
 // longGone lists the nodes whose time in the list is over. A voter stays for as long as
 // it is one: it counts for what the cluster may write.
-func (l *Leader) longGone(v *fsm.View, now fsm.Time) []*fsm.Node {
+func (l *Leader) longGone(v *fsm.View, now model.Time) []*model.Node {
 	var voters map[string]bool
 	if l.Voters != nil {
 		voters = l.Voters()
 	}
-	var gone []*fsm.Node
+	var gone []*model.Node
 	for n := range v.Nodes() {
 		since := max(n.StatusSetAt, n.JoinedAt)
-		if n.Gone() && !voters[n.ID] && now > since.Add(fsm.Duration(keepNodeFor)) {
+		if n.Gone() && !voters[n.ID] && now > since.Add(model.Duration(keepNodeFor)) {
 			gone = append(gone, n)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestMachinesThatComeAndGo: their rows do not pile up, and one that a kept run names
@@ -22,15 +23,15 @@ func TestMachinesThatComeAndGo(t *testing.T) {
 		l := w.leader()
 		l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "voter": true} }
 		s := specOf("j")
-		s.Constraints = []fsm.Constraint{{Attribute: "name", Value: "worker"}}
-		s.History = fsm.History{Age: fsm.Duration(20 * 24 * time.Hour)}
+		s.Constraints = []model.Constraint{{Attribute: "name", Value: "worker"}}
+		s.History = model.History{Age: model.Duration(20 * 24 * time.Hour)}
 		w.put(s)
-		w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
 		stop := w.lead(l.place, w.beating("worker"), w.node("worker"))
 		w.after(time.Second)
 		stop()
 		left := func(id string) {
-			w.apply(fsm.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: id, Status: fsm.NodeLeft, By: "cluster"})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: id, Status: model.NodeLeft, By: "cluster"})
 		}
 		left("worker")
 		left("voter")

@@ -14,14 +14,14 @@ import (
 
 // TestPruneGoesOnToTheEnd: more rows than one command drops, and one whose number only the leader knows.
 func TestPruneGoesOnToTheEnd(t *testing.T) {
-	const rows, undecided, step = 6000, 10, fsm.Time(time.Second)
-	state, spec := fsmtest.New(t), fsmtest.Spec("a", fsm.Schedule{Every: fsm.Duration(step)})
+	const rows, undecided, step = 6000, 10, model.Time(time.Second)
+	state, spec := fsmtest.New(t), fsmtest.Spec("a", model.Schedule{Every: model.Duration(step)})
 	state.Put(step, spec)
 	var decide fsm.DecideFires
-	for i := range fsm.Time(rows) {
-		decide.Decisions = append(decide.Decisions, fsm.FireDecision{Job: spec.Key(), Version: 1, Instant: (i + 2) * step, Next: (i + 3) * step, Skip: fsm.ReasonBlackout})
+	for i := range model.Time(rows) {
+		decide.Decisions = append(decide.Decisions, fsm.FireDecision{Job: spec.Key(), Version: 1, Instant: (i + 2) * step, Next: (i + 3) * step, Skip: model.ReasonBlackout})
 	}
-	state.Do(fsm.OpDecideFires, decide)
+	state.Do(model.OpDecideFires, decide)
 	state.Put((1+rows+undecided)*step, fsmtest.Spec("a"), fsmtest.Spec("b"))
 	bubble(t, func(w *world) {
 		l := NewLeader(Config{Store: state.Store, Proposer: directly{state}, Clock: w.clock, Logger: slog.New(slog.DiscardHandler)})
@@ -34,7 +34,7 @@ func TestPruneGoesOnToTheEnd(t *testing.T) {
 			t.Errorf("%d times are summed, by %d commands", sum, commands)
 		}
 		for i, name := range []string{"b", "a"} {
-			state.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now() + fsm.Time(i), Job: fsmtest.Key(name)})
+			state.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now() + model.Time(i), Job: fsmtest.Key(name)})
 		}
 		l.forgetDeleted(t.Context(), 1)
 		if left := slices.Collect(state.Store.Read().DeletedJobs()); len(left) != 1 || left[0].Name != "a" {
@@ -45,7 +45,7 @@ func TestPruneGoesOnToTheEnd(t *testing.T) {
 
 type directly struct{ *fsmtest.State }
 
-func (d directly) Propose(_ context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (d directly) Propose(_ context.Context, op model.Opcode, command any) (any, uint64, error) {
 	result, index := d.Entry(op, command)
 	return result.Value, index, result.Err
 }

@@ -31,7 +31,7 @@ func (l *Leader) reassign(ctx context.Context) error {
 
 // reassignFrom decides, with the node held without a lease, what has surely not
 // started there and what has surely ended there (rules 5, 16, 17, 19).
-func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *fsm.Node) {
+func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	if l.classify(v, n).empty() {
 		return
 	}
@@ -41,13 +41,13 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *fsm.Node) {
 	index, known := uint64(0), true
 	for _, d := range []struct {
 		kind  fsm.DisplaceKind
-		items []fsm.AttemptRef
+		items []model.AttemptRef
 	}{{fsm.DisplaceMove, out.move}, {fsm.DisplaceLose, out.lose}} {
 		if len(d.items) == 0 {
 			continue
 		}
 		l.Logger.Warn("taking work from a node", "peer", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
-		_, at, err := l.Proposer.Propose(ctx, fsm.OpDisplaceShards, fsm.DisplaceShards{
+		_, at, err := l.Proposer.Propose(ctx, model.OpDisplaceShards, fsm.DisplaceShards{
 			At: l.Clock.Now(), Kind: d.kind, Items: d.items, Reason: out.reason,
 		})
 		index = max(index, at)
@@ -58,7 +58,7 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *fsm.Node) {
 
 // nodeVerdict is what the leader may conclude about a node's attempts.
 type nodeVerdict struct {
-	move, lose []fsm.AttemptRef
+	move, lose []model.AttemptRef
 	reason     string
 }
 
@@ -66,7 +66,7 @@ func (v nodeVerdict) empty() bool { return len(v.move)+len(v.lose) == 0 }
 
 // classify sorts what a node holds: attempts that never started there, attempts
 // that surely run no more or may run twice, and the rest, which must wait.
-func (l *Leader) classify(v *fsm.View, n *fsm.Node) nodeVerdict {
+func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	answered, ok := l.Leases.Contact(n.ID)
 	if !ok {
 		return nodeVerdict{}
@@ -88,7 +88,7 @@ func (l *Leader) classify(v *fsm.View, n *fsm.Node) nodeVerdict {
 	if n.DeadLife >= n.Incarnation {
 		out.reason = fmt.Sprintf("the machine of node %s was ended, says %s", n.Name, n.DeadBy)
 	}
-	instant := func(at int64) fsm.Time { return latest - fsm.Time(mono-at) }
+	instant := func(at int64) model.Time { return latest - model.Time(mono-at) }
 	lapse := answered + int64(l.Timing.leaseExpiry())
 	for s := range v.HeldBy(n.ID) {
 		run := v.Run(s.RunID)
@@ -96,16 +96,16 @@ func (l *Leader) classify(v *fsm.View, n *fsm.Node) nodeVerdict {
 			continue // its run is gone, and it with it by the next look
 		}
 		task := v.Spec(run).Task(s.Task)
-		early := max(s.Current.ArmedAt, run.StartFrom(s)).Add(-fsm.Duration(l.Timing.Skew))
+		early := max(s.Current.ArmedAt, run.StartFrom(s)).Add(-model.Duration(l.Timing.Skew))
 		dead := s.Current.Incarnation <= n.DeadLife // rule 31
 		switch {
-		case dead && s.State != fsm.ShardRunning && early > n.DeadAt:
+		case dead && s.State != model.ShardRunning && early > n.DeadAt:
 			out.move = append(out.move, s.Ref())
 		case dead:
 			out.lose = append(out.lose, s.Ref())
 		case quiet >= l.Timing.fenceAfter(task), mayDouble(task) && quiet >= l.restartAfter(s):
 			out.lose = append(out.lose, s.Ref())
-		case s.State == fsm.ShardRunning:
+		case s.State == model.ShardRunning:
 		case mono >= lapse && early >= instant(lapse),
 			refused && s.Current.Incarnation <= note.Incarnation && early > instant(note.At):
 			out.move = append(out.move, s.Ref())
@@ -116,13 +116,13 @@ func (l *Leader) classify(v *fsm.View, n *fsm.Node) nodeVerdict {
 
 // mayDouble reports whether a second attempt may run beside one that may be alive. One
 // that takes of a pool must not: both would be at work in it.
-func mayDouble(task *fsm.Task) bool { return task.Idempotent && len(task.Pools) == 0 }
+func mayDouble(task *model.Task) bool { return task.Idempotent && len(task.Pools) == 0 }
 
 // restartAfter is how long work that may run twice is waited for. What is known to
 // run cannot start once more; what is only armed can, for as long as its node may
 // believe in its lease.
-func (l *Leader) restartAfter(s *fsm.Shard) time.Duration {
-	if s.State == fsm.ShardRunning {
+func (l *Leader) restartAfter(s *model.Shard) time.Duration {
+	if s.State == model.ShardRunning {
 		return l.Timing.idempotentAfter()
 	}
 	return l.Timing.leaseExpiry()

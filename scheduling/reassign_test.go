@@ -13,9 +13,9 @@ import (
 // ones, due each second from now on.
 type ensemble struct {
 	*world
-	running fsm.AttemptRef
-	armed   []fsm.AttemptRef // due at 1s, 2s, ... after since
-	since   fsm.Time
+	running model.AttemptRef
+	armed   []model.AttemptRef // due at 1s, 2s, ... after since
+	since   model.Time
 }
 
 const (
@@ -29,8 +29,8 @@ func newEnsemble(w *world) *ensemble {
 	w.register("n2", 1, 1000)
 	w.open("n1", "n2")
 	w.heavy(1, "running")
-	arm := func(ref fsm.AttemptRef) fsm.AttemptRef {
-		w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 7}}})
+	arm := func(ref model.AttemptRef) model.AttemptRef {
+		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 7}}})
 		ref.Attempt++
 		return ref
 	}
@@ -39,8 +39,8 @@ func newEnsemble(w *world) *ensemble {
 	s := specOf("a", every(time.Second))
 	w.put(s)
 	for i := range ahead {
-		at := e.since + fsm.Time(i+1)*1e9
-		w.apply(fsm.OpDecideFires, fsm.DecideFires{At: e.since, Decisions: []fsm.FireDecision{{
+		at := e.since + model.Time(i+1)*1e9
+		w.apply(model.OpDecideFires, fsm.DecideFires{At: e.since, Decisions: []fsm.FireDecision{{
 			Job: s.Key(), Version: 1, Instant: at, Next: at + 1e9, Arm: &fsm.Placement{Node: "n1", Incarnation: 7},
 		}}})
 		e.armed = append(e.armed, w.gate(w.store.Read().Fire(s.Key(), at).RunID).Ref())
@@ -55,7 +55,7 @@ func (e *ensemble) moved() int {
 	from := ahead + 1
 	for i, ref := range e.armed {
 		s := e.store.Read().Shard(ref.RunID, ref.Task, 0)
-		gone := s.State == fsm.ShardPending
+		gone := s.State == model.ShardPending
 		if gone && s.Maybe {
 			e.t.Errorf("second %d was lost, not moved", i+1)
 		}
@@ -69,9 +69,9 @@ func (e *ensemble) moved() int {
 	return from
 }
 
-func (e *ensemble) lost(ref fsm.AttemptRef) bool {
+func (e *ensemble) lost(ref model.AttemptRef) bool {
 	s := e.store.Read().Shard(ref.RunID, ref.Task, 0)
-	return s.State == fsm.ShardPending && s.Maybe
+	return s.State == model.ShardPending && s.Maybe
 }
 
 func TestASilentNode(t *testing.T) {
@@ -94,10 +94,10 @@ func TestASilentNode(t *testing.T) {
 		if !e.lost(e.running) || !e.lost(e.armed[0]) {
 			t.Error("not lost although the node has surely been fenced")
 		}
-		if s := e.gate("running"); s.Past[0].Outcome != fsm.AttemptLost {
+		if s := e.gate("running"); s.Past[0].Outcome != model.AttemptLost {
 			t.Errorf("%s", s.Past[0].Outcome)
 		}
-		if n := w.proposed(fsm.OpDisplaceShards); n > 5 {
+		if n := w.proposed(model.OpDisplaceShards); n > 5 {
 			t.Errorf("%d proposals", n)
 		}
 	})
@@ -162,7 +162,7 @@ func TestADecisionHoldsTheLease(t *testing.T) {
 				var during model.Grant
 				w.after(quiet)
 				p := &holdProbe{world: w, during: &during}
-				w.fault = func(fsm.Opcode) fault { return tt.fate }
+				w.fault = func(model.Opcode) fault { return tt.fate }
 				l := w.leader()
 				l.Proposer = p
 				l.reassignFrom(context.Background(), w.store.Read(), w.store.Read().Node("n1"))
@@ -187,7 +187,7 @@ type holdProbe struct {
 	during *model.Grant
 }
 
-func (p *holdProbe) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (p *holdProbe) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	*p.during = p.beat("n1")
 	return p.world.Propose(ctx, op, command)
 }
@@ -211,11 +211,11 @@ func TestJudgesAfterTheHold(t *testing.T) {
 func TestMarkGone(t *testing.T) {
 	for name, tc := range map[string]struct {
 		drain *fsm.DrainNode
-		want  fsm.NodeStatus
+		want  model.NodeStatus
 	}{
-		"in use":              {nil, fsm.NodeDown},
-		"drained by itself":   {&fsm.DrainNode{Status: fsm.NodeDraining, Life: 1}, fsm.NodeDown},
-		"drained by a person": {&fsm.DrainNode{Status: fsm.NodeDraining}, fsm.NodeDraining},
+		"in use":              {nil, model.NodeDown},
+		"drained by itself":   {&fsm.DrainNode{Status: model.NodeDraining, Life: 1}, model.NodeDown},
+		"drained by a person": {&fsm.DrainNode{Status: model.NodeDraining}, model.NodeDraining},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
@@ -224,7 +224,7 @@ func TestMarkGone(t *testing.T) {
 				w.open("n1", "n2")
 				if tc.drain != nil {
 					tc.drain.ID = "n2"
-					w.apply(fsm.OpDrainNode, *tc.drain)
+					w.apply(model.OpDrainNode, *tc.drain)
 				}
 				before := w.status("n2")
 				stop := w.lead(w.leader().reassign, w.beating("n1"))
@@ -237,7 +237,7 @@ func TestMarkGone(t *testing.T) {
 				if got := w.status("n2"); got != tc.want {
 					t.Errorf("it is %s, want %s", got, tc.want)
 				}
-				if got := w.status("n1"); got != fsm.NodeReady {
+				if got := w.status("n1"); got != model.NodeReady {
 					t.Errorf("the other is %s", got)
 				}
 			})
@@ -245,4 +245,4 @@ func TestMarkGone(t *testing.T) {
 	}
 }
 
-func (w *world) status(id string) fsm.NodeStatus { return w.store.Read().Node(id).Status }
+func (w *world) status(id string) model.NodeStatus { return w.store.Read().Node(id).Status }

@@ -20,7 +20,7 @@ func (l *Leader) replace(ctx context.Context) error {
 		v := l.Store.Watch()
 		due, wake := l.replacing(v)
 		for _, id := range due {
-			l.commit(ctx, fsm.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id}, "runs were not replaced; trying again", "run", id)
+			l.commit(ctx, model.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id}, "runs were not replaced; trying again", "run", id)
 		}
 		l.wait(ctx, v, wake)
 	}
@@ -29,7 +29,7 @@ func (l *Leader) replace(ctx context.Context) error {
 
 // replacing returns the runs that have something to replace now, and when to
 // look again.
-func (l *Leader) replacing(v *fsm.View) (due []string, wake fsm.Time) {
+func (l *Leader) replacing(v *fsm.View) (due []string, wake model.Time) {
 	now := l.Clock.NowIn(v)
 	quiet := l.Store.Read()
 	for run := range v.Replacing() {
@@ -40,7 +40,7 @@ func (l *Leader) replacing(v *fsm.View) (due []string, wake fsm.Time) {
 		if quiet.ConditionMet(run) {
 			continue
 		}
-		wake = model.Earliest(wake, now.Add(fsm.Duration(replacePoll)))
+		wake = model.Earliest(wake, now.Add(model.Duration(replacePoll)))
 		if len(run.WaitsFor) == 0 && !retracting(quiet, run) && hasReplaceable(quiet, run) {
 			due = append(due, run.ID)
 		}
@@ -49,12 +49,12 @@ func (l *Leader) replacing(v *fsm.View) (due []string, wake fsm.Time) {
 }
 
 // retracting reports whether a run is being taken back: then it replaces nothing.
-func retracting(v *fsm.View, run *fsm.Run) bool {
+func retracting(v *fsm.View, run *model.Run) bool {
 	gate := v.Shard(run.ID, run.Gate, 0)
-	return gate == nil || gate.State == fsm.ShardRetracting
+	return gate == nil || gate.State == model.ShardRetracting
 }
 
-func hasReplaceable(v *fsm.View, run *fsm.Run) bool {
+func hasReplaceable(v *fsm.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if other.Replaceable(v.Shard(other.ID, other.Gate, 0)) {
 			return true

@@ -3,14 +3,13 @@ package scheduling
 import (
 	"fmt"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // CompileSchedule makes a schedule block of a job ready to be evaluated.
-func CompileSchedule(job fsm.JobKey, s *fsm.Schedule) (*cron.Schedule, error) {
+func CompileSchedule(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 	compiled, err := cronspec.Compile(job, s)
 	if err != nil {
 		return nil, fmt.Errorf("job %s: %w", job, err)
@@ -20,8 +19,8 @@ func CompileSchedule(job fsm.JobKey, s *fsm.Schedule) (*cron.Schedule, error) {
 
 // FirstInstants returns the first instant after the given time of each of a
 // job's schedules; unset for one that has none left.
-func FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
-	next := make([]fsm.Time, len(spec.Schedules))
+func FirstInstants(spec *model.JobSpec, after model.Time) ([]model.Time, error) {
+	next := make([]model.Time, len(spec.Schedules))
 	for i := range spec.Schedules {
 		s, err := CompileSchedule(spec.Key(), &spec.Schedules[i])
 		if err != nil {
@@ -34,7 +33,7 @@ func FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
 	return next, nil
 }
 
-func nextInstant(s *cron.Schedule, after fsm.Time) (fsm.Time, error) {
+func nextInstant(s *cron.Schedule, after model.Time) (model.Time, error) {
 	t, ok, err := s.Next(after.Time())
 	if err != nil || !ok {
 		return 0, err
@@ -51,12 +50,12 @@ type schedules struct {
 // compiledSchedule is a schedule with what it was compiled from: a job that was
 // deleted, forgotten and applied again counts its versions anew.
 type compiledSchedule struct {
-	from *fsm.JobSpec
+	from *model.JobSpec
 	s    *cron.Schedule
 }
 
 type scheduleKey struct {
-	job     fsm.JobKey
+	job     model.JobKey
 	version uint64
 	index   int
 }
@@ -66,7 +65,7 @@ const maxCompiled = 20_000
 
 func newSchedules() *schedules { return &schedules{compiled: map[scheduleKey]compiledSchedule{}} }
 
-func (c *schedules) get(job fsm.JobKey, version uint64, index int, spec *fsm.JobSpec) (*cron.Schedule, error) {
+func (c *schedules) get(job model.JobKey, version uint64, index int, spec *model.JobSpec) (*cron.Schedule, error) {
 	key := scheduleKey{job, version, index}
 	if known, ok := c.compiled[key]; ok && known.from == spec {
 		return known.s, nil

@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -13,7 +12,7 @@ import (
 func TestCompiledSchedulesFollowTheSpec(t *testing.T) {
 	cache, midnight := newSchedules(), time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	for expr, want := range map[string]time.Duration{"0 2 * * *": 2 * time.Hour, "0 5 * * *": 5 * time.Hour} {
-		spec := fsmtest.Spec("job", fsm.Schedule{Cron: expr})
+		spec := fsmtest.Spec("job", model.Schedule{Cron: expr})
 		s, err := cache.get(spec.Key(), 1, 0, &spec)
 		if err != nil {
 			t.Fatal(err)

@@ -11,41 +11,41 @@ import (
 )
 
 // errBusy: cluster time cannot be set in this moment.
-var errBusy = fmt.Errorf("%w: try again in some seconds", fsm.ErrConflict)
+var errBusy = fmt.Errorf("%w: try again in some seconds", model.ErrConflict)
 
 // SetClock changes the correction of cluster time as cmd says; the leader fills in At. No node
 // may start anything by the old time once the change is in the log, or by the new one before:
 // so all leases have lapsed when it is proposed, and the next ones count from its index on.
 // That takes some seconds, in which nothing starts and everything that runs goes on.
-func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (fsm.Clock, uint64, error) {
+func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, uint64, error) {
 	settings := l.Store.Read().Settings()
-	if err := settings.CheckFormat(fsm.OpSetClock); err != nil {
-		return fsm.Clock{}, 0, err
+	if err := settings.CheckFormat(model.OpSetClock); err != nil {
+		return model.Clock{}, 0, err
 	}
 	term, err := l.Leases.Freeze()
 	if err != nil {
-		return fsm.Clock{}, 0, err
+		return model.Clock{}, 0, err
 	}
 	select {
 	case <-ctx.Done():
 		l.Leases.Thaw(term, 0)
-		return fsm.Clock{}, 0, fmt.Errorf("waiting for the nodes' leases to lapse; cluster time was not changed: %w", ctx.Err())
+		return model.Clock{}, 0, fmt.Errorf("waiting for the nodes' leases to lapse; cluster time was not changed: %w", ctx.Err())
 	case <-time.After(l.Timing.leaseExpiry()):
 	}
 	if !l.Leases.isFrozen(term) { // the leader's loops have begun anew, and granted leases
-		return fsm.Clock{}, 0, fmt.Errorf("%w: the leadership has changed meanwhile; cluster time was not changed", errBusy)
+		return model.Clock{}, 0, fmt.Errorf("%w: the leadership has changed meanwhile; cluster time was not changed", errBusy)
 	}
 	cmd.At = l.Clock.Now()
-	value, index, err := l.Proposer.Propose(ctx, fsm.OpSetClock, cmd)
+	value, index, err := l.Proposer.Propose(ctx, model.OpSetClock, cmd)
 	if errors.Is(err, model.ErrUnknownFate) {
 		l.giveUpTerm(ctx) // no lease may count that does not know which time holds
-		return fsm.Clock{}, 0, err
+		return model.Clock{}, 0, err
 	}
 	l.Leases.Thaw(term, index)
 	if err != nil {
-		return fsm.Clock{}, 0, err
+		return model.Clock{}, 0, err
 	}
-	clock, _ := value.(fsm.Clock)
+	clock, _ := value.(model.Clock)
 	l.Logger.Warn("cluster time was set", "from", clock.From, "to", clock.To, "by", clock.SetBy)
 	return clock, index, nil
 }

@@ -21,7 +21,7 @@ func TestSetClockTakesEveryLeaseFirst(t *testing.T) {
 		l := w.leader()
 		done := make(chan uint64, 1)
 		go func() {
-			_, index, err := l.SetClock(context.Background(), fsm.SetClock{Correction: fsm.Duration(time.Hour)})
+			_, index, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour)})
 			if err != nil {
 				t.Error(err)
 			}
@@ -30,10 +30,10 @@ func TestSetClockTakesEveryLeaseFirst(t *testing.T) {
 		w.after(w.timing.leaseExpiry() - time.Millisecond)
 		g := w.beat("n1")
 		answered, _ := w.leases.Contact("n1")
-		if _, ready := w.leases.Ready("n1"); g.OK || !g.Contact || ready || answered != w.mono() || w.proposed(fsm.OpSetClock) != 0 {
+		if _, ready := w.leases.Ready("n1"); g.OK || !g.Contact || ready || answered != w.mono() || w.proposed(model.OpSetClock) != 0 {
 			t.Errorf("before the leases have lapsed: grant %+v, ready %v, contact %s ago", g, ready, time.Duration(w.mono()-answered))
 		}
-		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{}); !errors.Is(err, fsm.ErrConflict) {
+		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{}); !errors.Is(err, model.ErrConflict) {
 			t.Errorf("a second change at the same time: %v", err)
 		}
 		index := <-done
@@ -56,7 +56,7 @@ func TestSetClockEndsWithItsTerm(t *testing.T) {
 		w.open("n1")
 		time.AfterFunc(w.timing.leaseExpiry()/2, func() { w.open("n1") })
 		_, _, err := w.leader().SetClock(context.Background(), fsm.SetClock{Correction: 1})
-		if !errors.Is(err, fsm.ErrConflict) || w.proposed(fsm.OpSetClock) != 0 {
+		if !errors.Is(err, model.ErrConflict) || w.proposed(model.OpSetClock) != 0 {
 			t.Errorf("cluster time is set while a node has a lease: %v", err)
 		}
 	})
@@ -68,7 +68,7 @@ func TestSetClockOfUnknownFate(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		w.open("n1")
-		w.fault = func(fsm.Opcode) fault { return unknownDropped }
+		w.fault = func(model.Opcode) fault { return unknownDropped }
 		l := w.leader()
 		handed := 0
 		l.StepDown = func(context.Context) error {
@@ -99,8 +99,8 @@ func TestPassedDueTimes(t *testing.T) {
 			w.open("n1")
 			l := w.leader()
 			defer w.lead(l.fire, l.place, w.node("n1"), w.beating("n1"))()
-			var specs []fsm.JobSpec
-			for _, policy := range []string{fsm.MisfireSkip, fsm.MisfireAll, ""} {
+			var specs []model.JobSpec
+			for _, policy := range []string{model.MisfireSkip, model.MisfireAll, ""} {
 				s := every(time.Minute)
 				s.Misfire = policy
 				specs = append(specs, specOf("policy-"+policy, s))
@@ -117,8 +117,8 @@ func TestPassedDueTimes(t *testing.T) {
 				return n
 			}
 			before := ran()
-			plan := PlanClock(w.store.Read(), w.now(), w.now().Add(fsm.Duration(time.Hour)), skip, false)
-			if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: fsm.Duration(time.Hour), Skip: skip}); err != nil {
+			plan := PlanClock(w.store.Read(), w.now(), w.now().Add(model.Duration(time.Hour)), skip, false)
+			if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour), Skip: skip}); err != nil {
 				t.Fatal(err)
 			}
 			w.after(15 * time.Second)
@@ -144,7 +144,7 @@ func TestPlanOfAStepBack(t *testing.T) {
 		w.put(specOf("young", every(time.Minute)), specOf("rare", every(24*time.Hour)))
 		w.after(5 * time.Minute)
 		for repeat, runs := range map[bool]int{false: 0, true: 20} {
-			plan := PlanClock(w.store.Read(), w.now(), w.now().Add(-fsm.Duration(2*time.Hour)), false, repeat)
+			plan := PlanClock(w.store.Read(), w.now(), w.now().Add(-model.Duration(2*time.Hour)), false, repeat)
 			if plan.DueTimes != 20 || plan.Runs != runs || len(plan.Jobs) != 2 || len(plan.Jobs[0].First) != maxPlannedTimes {
 				t.Errorf("repeat %v: %+v", repeat, plan)
 			}
@@ -157,10 +157,10 @@ func TestPlanOfAStepBack(t *testing.T) {
 func TestLoopsForgetTheClockBefore(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.put(specOf("j", every(time.Second)))
-		f := &firer{Leader: w.leader(), broken: map[scheduleKey]fsm.Time{}, later: map[scheduleKey]fsm.Time{}}
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 		k := scheduleKey{key("j"), 1, 0}
-		f.broken[k] = w.now().Add(fsm.Duration(brokenPause))
-		w.apply(fsm.OpSetClock, fsm.SetClock{At: w.now(), Correction: -fsm.Duration(10 * 365 * 24 * time.Hour)})
+		f.broken[k] = w.now().Add(model.Duration(brokenPause))
+		w.apply(model.OpSetClock, fsm.SetClock{At: w.now(), Correction: -model.Duration(10 * 365 * 24 * time.Hour)})
 		if decisions, _ := f.collect(w.store.Watch()); len(decisions) != 1 {
 			t.Errorf("decided %+v", decisions)
 		}
@@ -172,10 +172,10 @@ func TestLoopsForgetTheClockBefore(t *testing.T) {
 func TestCorrectedClock(t *testing.T) {
 	m := &machine{someday, 1}
 	c := m.clock()
-	correction := fsm.Duration(0)
-	c.CorrectBy(func() fsm.Duration { return correction })
+	correction := model.Duration(0)
+	c.CorrectBy(func() model.Duration { return correction })
 	c.Lead()
-	correction = fsm.Duration(time.Hour)
+	correction = model.Duration(time.Hour)
 	m.wall += int64(time.Hour)
 	for range 10 {
 		m.pass(time.Second)
@@ -185,7 +185,7 @@ func TestCorrectedClock(t *testing.T) {
 		t.Errorf("off by %s, without the correction by %s", c.WallOffset(), c.Uncorrected().WallOffset())
 	}
 	fresh := m.clock() // of a machine that was restarted, and leads before it hears anybody
-	fresh.CorrectBy(func() fsm.Duration { return correction })
+	fresh.CorrectBy(func() model.Duration { return correction })
 	fresh.Lead()
 	if int64(fresh.Now()) != m.wall {
 		t.Errorf("after a restart it is off by %s", fresh.WallOffset())
@@ -200,10 +200,10 @@ func TestClockOfAFounder(t *testing.T) {
 		c := m.clock()
 		m.pass(time.Second)
 		if heard {
-			c.Sample(fsm.Time(m.wall), m.mono, m.mono)
+			c.Sample(model.Time(m.wall), m.mono, m.mono)
 		}
 		m.wall += int64(time.Minute) // it is being synchronised
-		c.Begin(fsm.Duration(time.Hour))
+		c.Begin(model.Duration(time.Hour))
 		c.Lead()
 		want := map[bool]time.Duration{false: time.Hour, true: -time.Minute}[heard]
 		if ahead := -c.WallOffset(); ahead != want {
@@ -229,7 +229,7 @@ func TestLeaderWarnsOfClusterTime(t *testing.T) {
 		if !l.warnOfTime(false) {
 			t.Error("not by two")
 		}
-		w.apply(fsm.OpSetClock, fsm.SetClock{At: w.now(), Correction: fsm.Duration(time.Hour)})
+		w.apply(model.OpSetClock, fsm.SetClock{At: w.now(), Correction: model.Duration(time.Hour)})
 		if l.warnOfTime(true) {
 			t.Error("still, once it was put right")
 		}

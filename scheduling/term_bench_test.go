@@ -13,21 +13,21 @@ import (
 
 // idleStore holds jobs of which the first hundred are due at once and the others
 // in a day, and a node.
-func idleStore(b *testing.B, jobs int, now fsm.Time) *fsm.Store {
+func idleStore(b *testing.B, jobs int, now model.Time) *fsm.Store {
 	b.Helper()
 	state := fsmtest.New(b)
-	state.Do(fsm.OpRegisterNode, fsm.RegisterNode{Node: fsm.Node{ID: "node", Name: "node", Incarnation: 1, Capacity: 1000}})
+	state.Do(model.OpRegisterNode, fsm.RegisterNode{Node: model.Node{ID: "node", Name: "node", Incarnation: 1, Capacity: 1000}})
 	for first := 0; first < jobs; first += 500 {
-		put := fsm.PutJobs{At: now}
+		put := model.PutJobs{At: now}
 		for i := first; i < first+500; i++ {
-			next := now.Add(fsm.Duration(24 * time.Hour))
+			next := now.Add(model.Duration(24 * time.Hour))
 			if i < 100 {
 				next = now + 1
 			}
-			spec := specOf(fmt.Sprintf("job-%07d", i), fsm.Schedule{Cron: "0 3 * * *"})
-			put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: []fsm.Time{next}})
+			spec := specOf(fmt.Sprintf("job-%07d", i), model.Schedule{Cron: "0 3 * * *"})
+			put.Jobs = append(put.Jobs, model.PutJob{Spec: spec, Next: []model.Time{next}})
 		}
-		state.Do(fsm.OpPutJobs, put)
+		state.Do(model.OpPutJobs, put)
 	}
 	return state.Store
 }
@@ -36,7 +36,7 @@ func idleStore(b *testing.B, jobs int, now fsm.Time) *fsm.Store {
 // decides and places a hundred that are due. What is not due should cost nothing.
 func BenchmarkTerm(b *testing.B) {
 	benchTerm(b, func(l *Leader) int {
-		f := &firer{Leader: l, broken: map[scheduleKey]fsm.Time{}, later: map[scheduleKey]fsm.Time{}}
+		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 		decisions, _ := f.collect(l.Store.Watch())
 		return len(decisions)
 	}, 100)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // maxTimedRuns bounds one entry of the log.
@@ -12,7 +13,7 @@ const maxTimedRuns = 500
 // timeout ends the runs whose job bounds them and whose time is up.
 func (l *Leader) timeout(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.overdueRuns, func(ids []string) {
-		l.commit(ctx, fsm.OpTimeoutRuns, fsm.TimeoutRuns{At: l.Clock.Now(), IDs: ids}, "runs were not timed out; trying again", "runs", len(ids))
+		l.commit(ctx, model.OpTimeoutRuns, fsm.TimeoutRuns{At: l.Clock.Now(), IDs: ids}, "runs were not timed out; trying again", "runs", len(ids))
 	})
 }
 
@@ -20,14 +21,14 @@ func (l *Leader) timeout(ctx context.Context) error {
 // those who want to be notified.
 func (l *Leader) noteSlow(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.slowRuns, func(ids []string) {
-		l.commit(ctx, fsm.OpNoteSlowRuns, fsm.NoteSlowRuns{At: l.Clock.Now(), IDs: ids}, "slow runs were not noted; trying again", "runs", len(ids))
+		l.commit(ctx, model.OpNoteSlowRuns, fsm.NoteSlowRuns{At: l.Clock.Now(), IDs: ids}, "slow runs were not noted; trying again", "runs", len(ids))
 	})
 }
 
 // atTheirTime handles runs when their time comes, until ctx ends. find returns those whose
 // time has come and, if there are none, when the next one's does. The store orders them, so
 // that a look costs what is due.
-func (l *Leader) atTheirTime(ctx context.Context, find func(*fsm.View) ([]string, fsm.Time), handle func(ids []string)) error {
+func (l *Leader) atTheirTime(ctx context.Context, find func(*fsm.View) ([]string, model.Time), handle func(ids []string)) error {
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		if due, wake := find(v); len(due) > 0 {
@@ -41,7 +42,7 @@ func (l *Leader) atTheirTime(ctx context.Context, find func(*fsm.View) ([]string
 
 // overdueRuns returns the runs whose deadline has passed, and when the next one
 // does.
-func (l *Leader) overdueRuns(v *fsm.View) (due []string, wake fsm.Time) {
+func (l *Leader) overdueRuns(v *fsm.View) (due []string, wake model.Time) {
 	now := l.Clock.NowIn(v)
 	for run := range v.Deadlines() {
 		if run.Deadline > now {
@@ -55,8 +56,8 @@ func (l *Leader) overdueRuns(v *fsm.View) (due []string, wake fsm.Time) {
 }
 
 // slowRuns returns the runs that are slow by now, and when the next one is.
-func (l *Leader) slowRuns(v *fsm.View) (due []string, wake fsm.Time) {
-	if v.Settings().CheckFormat(fsm.OpNoteSlowRuns) != nil {
+func (l *Leader) slowRuns(v *fsm.View) (due []string, wake model.Time) {
+	if v.Settings().CheckFormat(model.OpNoteSlowRuns) != nil {
 		return nil, 0 // the settings are watched
 	}
 	now := l.Clock.NowIn(v)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Timing holds the protocol's durations. Every node of a cluster must use the
@@ -56,7 +57,7 @@ func (t Timing) idempotentAfter() time.Duration { return t.Lease * 2 / 3 }
 // fenceAfter is how long after the last answer the processes of a task are surely
 // dead: its node's own supervisor has killed them. By default 40.5 s: StopAfter, ten
 // seconds of kill_grace, and Margin.
-func (t Timing) fenceAfter(task *fsm.Task) time.Duration {
+func (t Timing) fenceAfter(task *model.Task) time.Duration {
 	stopAfter := t.StopAfter
 	if task.StopAfter != 0 {
 		stopAfter = time.Duration(task.StopAfter)
@@ -72,8 +73,8 @@ func (t Timing) goneAfter() time.Duration { return 600 * t.Heartbeat }
 // Fence returns how long after its last contact a node has surely ended whatever it may run of
 // the cluster's jobs, and the job that takes longest, if one takes longer than others.
 func (t Timing) Fence(v *fsm.View) (longest time.Duration, job string) {
-	longest = t.fenceAfter(&fsm.Task{})
-	look := func(spec *fsm.JobSpec) {
+	longest = t.fenceAfter(&model.Task{})
+	look := func(spec *model.JobSpec) {
 		if spec == nil {
 			return
 		}
@@ -83,7 +84,7 @@ func (t Timing) Fence(v *fsm.View) (longest time.Duration, job string) {
 			}
 		}
 	}
-	for j := range v.Jobs(fsm.JobKey{}) {
+	for j := range v.Jobs(model.JobKey{}) {
 		if version := v.Version(j.Key(), j.Version); version != nil {
 			look(version.Spec())
 		}

@@ -23,7 +23,7 @@ const (
 // explainWaits is the loop that puts into the log what late runs wait for, once for each kind of cause. If there
 // are too many for one look, the next goes on behind them.
 func (l *Leader) explainWaits(ctx context.Context) error {
-	late := catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}}
+	late := catalog.RunQuery{States: []model.RunState{model.RunPending}}
 	for tick.Wait(ctx, time.Duration(waitLook)) {
 		v := l.Store.Read()
 		l.noteDisks(v)
@@ -38,10 +38,10 @@ func (l *Leader) explainWaits(ctx context.Context) error {
 }
 
 // explainMisses notes what gates wait for that are about to be given up.
-func (l *Leader) explainMisses(ctx context.Context, gates []fsm.AttemptRef) {
+func (l *Leader) explainMisses(ctx context.Context, gates []model.AttemptRef) {
 	for some := range slices.Chunk(gates, maxWaits) {
 		v := l.Store.Read()
-		var runs []*fsm.Run
+		var runs []*model.Run
 		for _, gate := range some {
 			if r := v.Run(gate.RunID); r != nil {
 				runs = append(runs, r)
@@ -52,7 +52,7 @@ func (l *Leader) explainMisses(ctx context.Context, gates []fsm.AttemptRef) {
 }
 
 // noteWaits commits the causes of runs that differ from those that the log has.
-func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*fsm.Run, differs func(was, is *model.Cause) bool) {
+func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*model.Run, differs func(was, is *model.Cause) bool) {
 	if len(runs) == 0 || v.Settings().CheckFormat(model.OpNoteWaits) != nil {
 		return
 	}
@@ -61,7 +61,7 @@ func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*fsm.Run, di
 	var note fsm.NoteWaits
 	for _, r := range runs {
 		gate := v.Shard(r.ID, r.Gate, 0)
-		if gate == nil || gate.State != fsm.ShardPending && gate.State != fsm.ShardArmed || r.NotBefore > now {
+		if gate == nil || gate.State != model.ShardPending && gate.State != model.ShardArmed || r.NotBefore > now {
 			continue
 		}
 		if cause := explainer.Cause(r, gate); cause != nil && differs(r.Cause, cause) {
@@ -100,6 +100,6 @@ func (l *Leader) fault(node string) *model.Cause {
 	if off < 0 {
 		where = "behind"
 	}
-	return &model.Cause{Kind: model.CauseClockOff, Offset: fsm.Duration(off),
+	return &model.Cause{Kind: model.CauseClockOff, Offset: model.Duration(off),
 		Text: fmt.Sprintf("out of use, as its clock is %s %s the others", off.Abs().Round(100*time.Millisecond), where)}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -14,7 +13,7 @@ const (
 	ClockWarn = 100 * time.Millisecond
 	// clockLimit: a wall clock this far from most others keeps new work off its
 	// node: jobs read the wall clock, whatever time the cluster keeps.
-	clockLimit = time.Duration(fsm.ClocksAgree)
+	clockLimit = time.Duration(model.ClocksAgree)
 	// clockQuorum: among fewer clocks nobody can say which one is wrong.
 	clockQuorum = 3
 	// clockOffHeartbeats is for how many heartbeats the leader's own clock may be the
@@ -75,7 +74,7 @@ func (l *Leases) mostClocks() mostClocks {
 	if now < l.clocks.until {
 		return l.clocks
 	}
-	var offsets []fsm.Duration
+	var offsets []model.Duration
 	inTouch, until := 0, now+int64(l.timing.Lease)
 	for _, n := range l.nodes {
 		lapse := max(n.answered, n.heard) + int64(l.timing.Lease)
@@ -84,7 +83,7 @@ func (l *Leases) mostClocks() mostClocks {
 		}
 		inTouch, until = inTouch+1, min(until, lapse)
 		if n.observed {
-			offsets = append(offsets, fsm.Duration(n.offset))
+			offsets = append(offsets, model.Duration(n.offset))
 		}
 	}
 	median, agreed := model.MostClocks(offsets, inTouch)
@@ -105,7 +104,7 @@ func (l *Leader) WallClocks() (offset time.Duration, agreed bool) {
 // machines say it is: it follows them too slowly to get there.
 func (l *Leader) warnOfTime(said bool) bool {
 	offset, agreed := l.WallClocks()
-	off := agreed && offset.Abs() > time.Duration(fsm.ClockWrong)
+	off := agreed && offset.Abs() > time.Duration(model.ClockWrong)
 	switch {
 	case off && !said:
 		l.Logger.Warn("cluster time is far from the wall clocks of most nodes, and jobs start by it; see rota clock, and put it right with rota clock set", "clocks_ahead_by", offset)

@@ -38,7 +38,7 @@ func (w *warnings) list() []string {
 // now: first what the jobs themselves show, then what pools with a new limit hold up, then
 // which tasks no node could take, each in the order of the jobs. That is no error: a node
 // that can may be on its way.
-func Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string {
+func Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) []string {
 	var w warnings
 	w.ofJobs(jobs)
 	w.ofPools(v, jobs, pools)
@@ -50,23 +50,23 @@ func Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string {
 	return w.list()
 }
 
-func (w *warnings) ofJobs(jobs []fsm.PutJob) {
+func (w *warnings) ofJobs(jobs []model.PutJob) {
 	for i := range jobs {
 		job := &jobs[i]
 		for _, text := range job.Spec.Warnings() {
 			w.addf("%s", text)
 		}
-		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t fsm.Time) bool { return t != 0 }) {
+		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
 		}
 	}
 }
 
 // ofTriggers: a boot or a path that no node watches starts nothing, and nothing would show that.
-func (w *warnings) ofTriggers(v *fsm.View, jobs []fsm.PutJob) {
+func (w *warnings) ofTriggers(v *fsm.View, jobs []model.PutJob) {
 	for i := range jobs {
 		rules := jobs[i].Spec.WatchRules()
-		if rules != nil && !slices.ContainsFunc(slices.Collect(v.Nodes()), func(n *fsm.Node) bool { return !n.Gone() && trigger.Watches(n, rules) }) {
+		if rules != nil && !slices.ContainsFunc(slices.Collect(v.Nodes()), func(n *model.Node) bool { return !n.Gone() && trigger.Watches(n, rules) }) {
 			w.addf("job %s: no node watches its triggers: none is in its region and meets its constraints", jobs[i].Spec.Key())
 		}
 	}
@@ -74,7 +74,7 @@ func (w *warnings) ofTriggers(v *fsm.View, jobs []fsm.PutJob) {
 
 // ofPools: apply checks the jobs that come with it against the pools, and leaves
 // those that there are alone. They wait, and nobody would know why.
-func (w *warnings) ofPools(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) {
+func (w *warnings) ofPools(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) {
 	limits := map[string]int{}
 	for _, result := range pools {
 		if !result.Changed || result.Created {
@@ -95,18 +95,18 @@ func (w *warnings) ofPools(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResul
 	if len(limits) == 0 {
 		return
 	}
-	applied := map[fsm.JobKey]bool{}
+	applied := map[model.JobKey]bool{}
 	for i := range jobs {
 		applied[jobs[i].Spec.Key()] = true
 	}
-	for job := range v.Jobs(fsm.JobKey{}) {
+	for job := range v.Jobs(model.JobKey{}) {
 		if version := v.Version(job.Key(), job.Version); version != nil && !applied[job.Key()] && !job.Deleting {
 			w.ofPoolUses(version.Spec(), limits)
 		}
 	}
 }
 
-func (w *warnings) ofPoolUses(spec *fsm.JobSpec, limits map[string]int) {
+func (w *warnings) ofPoolUses(spec *model.JobSpec, limits map[string]int) {
 	for i := range spec.Tasks {
 		for _, use := range spec.Tasks[i].Pools {
 			if limit, changed := limits[use.Name]; changed && use.Weight > limit {
@@ -118,7 +118,7 @@ func (w *warnings) ofPoolUses(spec *fsm.JobSpec, limits map[string]int) {
 }
 
 // ofSecrets: one that is missing may be put later, or is another namespace's.
-func (w *warnings) ofSecrets(v *fsm.View, jobs []fsm.PutJob) {
+func (w *warnings) ofSecrets(v *fsm.View, jobs []model.PutJob) {
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		for _, name := range spec.Secrets() {

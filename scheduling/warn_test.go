@@ -18,12 +18,12 @@ func TestWarningsOfPools(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		w.open("n1")
-		w.apply(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 5}}})
+		w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 5}}})
 		defer w.lead(w.leader().place, w.beating("n1"))()
 		for weight, name := range []string{"", "a", "b", "c"} {
 			if weight > 0 {
 				s := specOf(name)
-				s.Tasks[0].Pools = []fsm.PoolUse{{Name: "db", Weight: weight}}
+				s.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: weight}}
 				w.put(s)
 			}
 		}
@@ -32,7 +32,7 @@ func TestWarningsOfPools(t *testing.T) {
 		w.after(time.Second)
 		changed := specOf("c")
 		warn := func(limit int, changes bool) []string {
-			return Warnings(w.store.Read(), []fsm.PutJob{{Spec: changed}}, []fsm.PoolResult{{Name: "db", Limit: limit, Changed: changes}})
+			return Warnings(w.store.Read(), []model.PutJob{{Spec: changed}}, []model.PoolResult{{Name: "db", Limit: limit, Changed: changes}})
 		}
 		if got := warn(5, true); got != nil {
 			t.Errorf("of a limit that is enough: %q", got)
@@ -54,11 +54,11 @@ func TestWarningsOfPools(t *testing.T) {
 func TestWarningsOfNodes(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
-		var jobs []fsm.PutJob
+		var jobs []model.PutJob
 		for i := range maxWarnings + 3 {
 			s := specOf(fmt.Sprintf("j%02d", i))
 			s.Tasks[0].Weight = 101
-			jobs = append(jobs, fsm.PutJob{Spec: s})
+			jobs = append(jobs, model.PutJob{Spec: s})
 		}
 		got := Warnings(w.store.Read(), jobs, nil)
 		if len(got) != maxWarnings+1 || got[maxWarnings] != "and 3 more" || !strings.Contains(got[0], "capacity of 100") {
@@ -71,14 +71,14 @@ func TestWarningsOfNodes(t *testing.T) {
 func TestWarningsOfJobs(t *testing.T) {
 	bubble(t, func(w *world) {
 		past := specOf("past")
-		past.Schedules = []fsm.Schedule{{At: []fsm.Time{1}}}
+		past.Schedules = []model.Schedule{{At: []model.Time{1}}}
 		next, err := FirstInstants(&past, w.now())
 		if err != nil {
 			t.Fatal(err)
 		}
 		odd := specOf("odd")
-		odd.Schedules = []fsm.Schedule{{Cron: "* */15 * * * *"}}
-		got := Warnings(w.store.Read(), []fsm.PutJob{{Spec: odd, Next: []fsm.Time{2}}, {Spec: past, Next: next}, {Spec: specOf("by-hand")}}, nil)
+		odd.Schedules = []model.Schedule{{Cron: "* */15 * * * *"}}
+		got := Warnings(w.store.Read(), []model.PutJob{{Spec: odd, Next: []model.Time{2}}, {Spec: past, Next: next}, {Spec: specOf("by-hand")}}, nil)
 		if len(got) != 2 || !strings.Contains(got[0], "job odd: cron") || !strings.Contains(got[1], "job past: no time") {
 			t.Errorf("%q", got)
 		}
@@ -88,7 +88,7 @@ func TestWarningsOfJobs(t *testing.T) {
 // TestWarningsOfSecrets: one that is missing, or is of another namespace, is named with what to do.
 func TestWarningsOfSecrets(t *testing.T) {
 	bubble(t, func(w *world) {
-		w.apply(fsm.OpPutSecret, fsm.PutSecret{At: w.now(), Namespace: fsm.DefaultNamespace, Name: "db", Sealed: []byte("sealed")})
+		w.apply(model.OpPutSecret, fsm.PutSecret{At: w.now(), Namespace: model.DefaultNamespace, Name: "db", Sealed: []byte("sealed")})
 		ours := specOf("a")
 		ours.Tasks[0].Env = map[string]string{"DB": "${secrets.db}", "API": "${secrets.api}"}
 		theirs := ours
@@ -98,7 +98,7 @@ func TestWarningsOfSecrets(t *testing.T) {
 			`job ops/a: what uses it fails: secret api: not found in the namespace ops: make it with "rota secret put --namespace ops api"`,
 			`job ops/a: what uses it fails: secret db: not found in the namespace ops: make it with "rota secret put --namespace ops db"`,
 		}
-		if diff := cmp.Diff(want, Warnings(w.store.Read(), []fsm.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
+		if diff := cmp.Diff(want, Warnings(w.store.Read(), []model.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	})
@@ -110,7 +110,7 @@ func TestWarningsOfTriggers(t *testing.T) {
 		here, nowhere := specOf("here"), specOf("nowhere")
 		here.Triggers = []model.Trigger{{Kind: model.TriggerBoot}}
 		nowhere.Triggers, nowhere.Region = here.Triggers, "mars"
-		got := strings.Join(Warnings(w.store.Read(), []fsm.PutJob{{Spec: here}, {Spec: nowhere}}, nil), "\n")
+		got := strings.Join(Warnings(w.store.Read(), []model.PutJob{{Spec: here}, {Spec: nowhere}}, nil), "\n")
 		if !strings.Contains(got, "job nowhere: no node watches") || strings.Contains(got, "job here") {
 			t.Error(got)
 		}

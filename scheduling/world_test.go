@@ -42,13 +42,13 @@ type world struct {
 	timing Timing
 	began  time.Time
 	// fault decides the fate of each proposal; it is called under the lock.
-	fault func(op fsm.Opcode) fault
+	fault func(op model.Opcode) fault
 	// refusals are this node's notes on its peers.
 	refusals map[string]Refusal
 
 	mu    sync.Mutex
 	shift time.Duration
-	calls map[fsm.Opcode]int
+	calls map[model.Opcode]int
 	// starts counts what the nodes started, by job and instant.
 	starts map[string]int
 }
@@ -56,12 +56,12 @@ type world struct {
 func newWorld(t *testing.T) *world {
 	w := &world{
 		t: t, began: time.Now(), timing: DefaultTiming(), refusals: map[string]Refusal{},
-		calls: map[fsm.Opcode]int{}, starts: map[string]int{},
+		calls: map[model.Opcode]int{}, starts: map[string]int{},
 	}
 	w.state = fsmtest.New(t)
 	w.store = w.state.Store
 	w.clock = NewClock(w.wall, w.mono)
-	w.clock.CorrectBy(func() fsm.Duration { return w.store.Clock().Correction })
+	w.clock.CorrectBy(func() model.Duration { return w.store.Clock().Correction })
 	w.leases = NewLeases(w.mono, w.timing)
 	return w
 }
@@ -86,7 +86,7 @@ func (w *world) step(d time.Duration) {
 
 func (w *world) mono() int64 { return int64(time.Since(w.began)) + 1e12 }
 
-func (w *world) now() fsm.Time { return w.clock.Now() }
+func (w *world) now() model.Time { return w.clock.Now() }
 
 func (w *world) after(d time.Duration) {
 	timer := time.NewTimer(d)
@@ -119,7 +119,7 @@ func (w *world) lead(loops ...func(context.Context) error) (stop func()) {
 }
 
 // Propose implements Proposer.
-func (w *world) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (w *world) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, 0, err
 	}
@@ -143,17 +143,17 @@ func (w *world) Propose(ctx context.Context, op fsm.Opcode, command any) (any, u
 	return res.Value, index, res.Err
 }
 
-func (w *world) proposed(op fsm.Opcode) int {
+func (w *world) proposed(op model.Opcode) int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.calls[op]
 }
 
-func (w *world) entry(op fsm.Opcode, command any) (fsm.Result, uint64) {
+func (w *world) entry(op model.Opcode, command any) (fsm.Result, uint64) {
 	return w.state.Entry(op, command)
 }
 
-func (w *world) apply(op fsm.Opcode, command any) any {
+func (w *world) apply(op model.Opcode, command any) any {
 	w.t.Helper()
 	return w.state.Do(op, command)
 }
@@ -196,33 +196,33 @@ func (w *world) register(id string, incarnation uint64, capacity int) {
 	w.state.Register(w.now(), id, incarnation, capacity)
 }
 
-func key(name string) fsm.JobKey { return fsmtest.Key(name) }
+func key(name string) model.JobKey { return fsmtest.Key(name) }
 
-func specOf(name string, schedules ...fsm.Schedule) fsm.JobSpec {
+func specOf(name string, schedules ...model.Schedule) model.JobSpec {
 	return fsmtest.Spec(name, schedules...)
 }
 
-func (w *world) put(specs ...fsm.JobSpec) {
+func (w *world) put(specs ...model.JobSpec) {
 	w.t.Helper()
-	cmd := fsm.PutJobs{At: w.now()}
+	cmd := model.PutJobs{At: w.now()}
 	for _, s := range specs {
 		next, err := FirstInstants(&s, cmd.At)
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		cmd.Jobs = append(cmd.Jobs, fsm.PutJob{Spec: s, Next: next})
+		cmd.Jobs = append(cmd.Jobs, model.PutJob{Spec: s, Next: next})
 	}
-	w.apply(fsm.OpPutJobs, cmd)
+	w.apply(model.OpPutJobs, cmd)
 }
 
-func every(d time.Duration) fsm.Schedule {
-	return fsm.Schedule{Every: fsm.Duration(d), Overlap: fsm.OverlapAllow}
+func every(d time.Duration) model.Schedule {
+	return model.Schedule{Every: model.Duration(d), Overlap: model.OverlapAllow}
 }
 
 func (w *world) report(node string, r fsm.Report) {
 	n := w.store.Read().Node(node)
 	r.EndedAt = w.now()
-	w.apply(fsm.OpReportAttempts, fsm.ReportAttempts{At: w.now(), Node: node, Incarnation: n.Incarnation, Reports: []fsm.Report{r}})
+	w.apply(model.OpReportAttempts, fsm.ReportAttempts{At: w.now(), Node: node, Incarnation: n.Incarnation, Reports: []fsm.Report{r}})
 }
 
 // works runs a node: what it holds succeeds at its instant, in no time.
@@ -243,18 +243,18 @@ func (w *world) node(id string) func(context.Context) error {
 	}
 }
 
-func (w *world) nodePass(v *fsm.View, id string) (next fsm.Time) {
-	var held []*fsm.Shard
+func (w *world) nodePass(v *fsm.View, id string) (next model.Time) {
+	var held []*model.Shard
 	for s := range v.HeldBy(id) {
 		held = append(held, s)
 	}
 	for _, s := range held {
 		run := w.store.Read().Run(s.RunID)
-		r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, StartedAt: w.now()}
+		r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now()}
 		switch {
 		case run == nil:
 			continue
-		case s.State == fsm.ShardRetracting:
+		case s.State == model.ShardRetracting:
 			r.Kind = fsm.ReportNever
 		case !run.Opened && w.now() < run.NotBefore:
 			next = model.Earliest(next, run.NotBefore)
@@ -271,9 +271,9 @@ func (w *world) nodePass(v *fsm.View, id string) (next fsm.Time) {
 
 // checkFires compares a job's ledger in (after, until] with its schedule, and
 // returns how many instants there were.
-func (w *world) checkFires(spec *fsm.JobSpec, after, until fsm.Time) int {
+func (w *world) checkFires(spec *model.JobSpec, after, until model.Time) int {
 	w.t.Helper()
-	want := map[fsm.Time]bool{}
+	want := map[model.Time]bool{}
 	for i := range spec.Schedules {
 		c, err := CompileSchedule(spec.Key(), &spec.Schedules[i])
 		if err != nil {
@@ -299,7 +299,7 @@ func (w *world) checkFires(spec *fsm.JobSpec, after, until fsm.Time) int {
 		if f.Outcome == "" {
 			w.t.Errorf("%s: no outcome of %s", spec.Name, f.ScheduledAt)
 		}
-		if got := w.starts[spec.Name+"@"+f.ScheduledAt.String()]; got != map[bool]int{true: 1}[f.Outcome == fsm.OutcomeRan] {
+		if got := w.starts[spec.Name+"@"+f.ScheduledAt.String()]; got != map[bool]int{true: 1}[f.Outcome == model.OutcomeRan] {
 			w.t.Errorf("%s: %s was started %d times, its outcome is %s %s", spec.Name, f.ScheduledAt, got, f.Outcome, f.Reason)
 		}
 	}

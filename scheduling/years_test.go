@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestTwoYearsOfDaylightSaving runs the firing loop through two whole years, the
@@ -17,14 +17,14 @@ func TestTwoYearsOfDaylightSaving(t *testing.T) {
 	}
 	bubble(t, func(w *world) {
 		defer w.nodes()()
-		var jobs []fsm.JobSpec
+		var jobs []model.JobSpec
 		for _, zone := range []string{
 			"America/New_York", "Europe/Berlin", "Australia/Lord_Howe", "America/Santiago", "America/Havana", "Africa/Cairo",
 		} {
 			short := zone[len(zone)-4:]
 			for name, expr := range map[string]string{"fixed-": "30 2 * * *", "midnight-": "0 0 * * *", "wild-": "15 */12 * * *"} {
-				spec := specOf(name+short, fsm.Schedule{Cron: expr, Timezone: zone, Overlap: fsm.OverlapAllow})
-				spec.History = fsm.History{Runs: 1000, Age: fsm.Duration(3 * 365 * day)}
+				spec := specOf(name+short, model.Schedule{Cron: expr, Timezone: zone, Overlap: model.OverlapAllow})
+				spec.History = model.History{Runs: 1000, Age: model.Duration(3 * 365 * day)}
 				jobs = append(jobs, spec)
 			}
 		}
@@ -35,7 +35,7 @@ func TestTwoYearsOfDaylightSaving(t *testing.T) {
 		stop()
 		total := 0
 		for i := range jobs {
-			total += w.checkFires(&jobs[i], began, began.Add(fsm.Duration(length)))
+			total += w.checkFires(&jobs[i], began, began.Add(model.Duration(length)))
 		}
 		if total < least {
 			t.Errorf("only %d instants, want at least %d", total, least)

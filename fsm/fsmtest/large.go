@@ -32,11 +32,11 @@ type Size struct{ Jobs, Days, Runs int }
 // Large returns a state of jobs that are named job-0000000 and so on.
 // They have one of 100 values of the label team. One time in fifty was missed, and one failed. None was due
 // in the last minute, or is in the next half hour. It is read as a snapshot: commands would take minutes.
-func Large(tb testing.TB, size Size, now fsm.Time) *fsm.Store {
+func Large(tb testing.TB, size Size, now model.Time) *fsm.Store {
 	tb.Helper()
 	var s snapshot
 	s.put(map[string]int{"v": 1, "i": size.Jobs + 1})
-	s.row(tableSettings, &fsm.Settings{Format: fsm.Format})
+	s.row(tableSettings, &model.Settings{Format: model.Format})
 	for i := range size.Jobs {
 		s.job(i, size, model.At(now.Time().Truncate(time.Minute).Add(time.Duration(31+i%1400)*time.Minute)))
 	}
@@ -61,27 +61,27 @@ func (s *snapshot) row(table byte, v any) {
 	s.put(v)
 }
 
-func (s *snapshot) job(i int, size Size, next fsm.Time) {
-	const ns = fsm.DefaultNamespace
-	name, created := fmt.Sprintf("job-%07d", i), next.Add(-fsm.Duration(size.Days)*model.Day-1)
-	spec := Spec(name, fsm.Schedule{Cron: next.Time().Format("4 15 * * *")})
-	spec.Labels, spec.History = map[string]string{"team": fmt.Sprint("t", i%100)}, fsm.History{Outcomes: 400 * model.Day}
-	version := &fsm.JobVersion{Namespace: ns, Name: name, Version: 1, CreatedAt: created}
+func (s *snapshot) job(i int, size Size, next model.Time) {
+	const ns = model.DefaultNamespace
+	name, created := fmt.Sprintf("job-%07d", i), next.Add(-model.Duration(size.Days)*model.Day-1)
+	spec := Spec(name, model.Schedule{Cron: next.Time().Format("4 15 * * *")})
+	spec.Labels, spec.History = map[string]string{"team": fmt.Sprint("t", i%100)}, model.History{Outcomes: 400 * model.Day}
+	version := &model.JobVersion{Namespace: ns, Name: name, Version: 1, CreatedAt: created}
 	version.SetSpec(&spec)
 	s.row(tableVersions, version)
-	s.row(tableJobs, &fsm.Job{Namespace: ns, Name: name, Version: 1, CreatedAt: created, UpdatedAt: created})
-	s.row(tableCursors, &fsm.Cursor{Namespace: ns, Job: name, Version: 1, Next: next, Decided: next.Add(-model.Day)})
-	var f *fsm.Fire
-	stats := &fsm.JobStats{Namespace: ns, Job: name, Fires: size.Days}
+	s.row(tableJobs, &model.Job{Namespace: ns, Name: name, Version: 1, CreatedAt: created, UpdatedAt: created})
+	s.row(tableCursors, &model.Cursor{Namespace: ns, Job: name, Version: 1, Next: next, Decided: next.Add(-model.Day)})
+	var f *model.Fire
+	stats := &model.JobStats{Namespace: ns, Job: name, Fires: size.Days}
 	for day := size.Days; day > 0; day-- {
-		f = outcome(name, next.Add(-fsm.Duration(day)*model.Day), i+day)
+		f = outcome(name, next.Add(-model.Duration(day)*model.Day), i+day)
 		s.row(tableFires, f)
 		if f.RunID != "" && day <= size.Runs {
 			s.run(f, uint64(i+1), fmt.Sprint("n", i%3+1))
 			stats.Runs++
 		}
 	}
-	if stats.LastEndedAt = f.EndedAt; f.Result == fsm.RunFailed {
+	if stats.LastEndedAt = f.EndedAt; f.Result == model.RunFailed {
 		stats.FailedInRow, stats.FailingSince = 1, f.EndedAt
 	}
 	if f.RunID == "" {
@@ -91,31 +91,31 @@ func (s *snapshot) job(i int, size Size, next fsm.Time) {
 }
 
 // run writes the run of a fire with its task and its shard, which has written a line.
-func (s *snapshot) run(f *fsm.Fire, index uint64, node string) {
-	s.row(tableRuns, &fsm.Run{
-		ID: f.RunID, Namespace: f.Namespace, Job: f.Job, Version: 1, State: f.Result, Trigger: fsm.TriggerSchedule, Failure: f.Failure, Opened: true,
+func (s *snapshot) run(f *model.Fire, index uint64, node string) {
+	s.row(tableRuns, &model.Run{
+		ID: f.RunID, Namespace: f.Namespace, Job: f.Job, Version: 1, State: f.Result, Trigger: model.TriggerSchedule, Failure: f.Failure, Opened: true,
 		ScheduledAt: f.ScheduledAt, StartedAt: f.StartedAt, EndedAt: f.EndedAt, CreateIndex: index, Nodes: []string{node},
-		Overlap: fsm.OverlapForbid, Gate: "main", TasksTotal: 1, TasksDone: 1,
+		Overlap: model.OverlapForbid, Gate: "main", TasksTotal: 1, TasksDone: 1,
 	})
-	s.row(tableTasks, &fsm.RunTask{RunID: f.RunID, Name: "main", State: fsm.TaskState(f.Result), Shards: 1, Done: 1, StartedAt: f.StartedAt, EndedAt: f.EndedAt})
-	s.row(tableShards, &fsm.Shard{
-		RunID: f.RunID, Task: "main", Namespace: f.Namespace, Job: f.Job, Version: 1, State: fsm.ShardState(f.Result), Weight: 1, Known: true,
-		Current: fsm.Attempt{
+	s.row(tableTasks, &model.RunTask{RunID: f.RunID, Name: "main", State: model.TaskState(f.Result), Shards: 1, Done: 1, StartedAt: f.StartedAt, EndedAt: f.EndedAt})
+	s.row(tableShards, &model.Shard{
+		RunID: f.RunID, Task: "main", Namespace: f.Namespace, Job: f.Job, Version: 1, State: model.ShardState(f.Result), Weight: 1, Known: true,
+		Current: model.Attempt{
 			Number: 1, Node: "00000000-0000-4000-8000-0000000000" + node, Incarnation: 1, Fence: index, StartedAt: f.StartedAt, EndedAt: f.EndedAt,
-			ExitResult: fsm.ExitResult{Outcome: string(f.Result)}, Tail: []byte("read 48,213 rows, wrote 48,213 rows\n"),
+			ExitResult: model.ExitResult{Outcome: string(f.Result)}, Tail: []byte("read 48,213 rows, wrote 48,213 rows\n"),
 		},
 	})
 }
 
-func outcome(job string, at fsm.Time, draw int) *fsm.Fire {
-	f := &fsm.Fire{Namespace: fsm.DefaultNamespace, Job: job, ScheduledAt: at, Version: 1}
+func outcome(job string, at model.Time, draw int) *model.Fire {
+	f := &model.Fire{Namespace: model.DefaultNamespace, Job: job, ScheduledAt: at, Version: 1}
 	if draw%50 == 0 {
-		f.Outcome, f.Reason, f.Cause = fsm.OutcomeSkipped, fsm.ReasonMissed, model.Outage{From: at, Until: at + 60e9}.Cause()
+		f.Outcome, f.Reason, f.Cause = model.OutcomeSkipped, model.ReasonMissed, model.Outage{From: at, Until: at + 60e9}.Cause()
 		return f
 	}
-	f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = fsm.OutcomeRan, fsm.FireRunID(f.JobKey(), 1, at), fsm.RunSucceeded, at+3e6, at+5e9
+	f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = model.OutcomeRan, fsm.FireRunID(f.JobKey(), 1, at), model.RunSucceeded, at+3e6, at+5e9
 	if draw%50 == 25 {
-		f.Result, f.Failure = fsm.RunFailed, &model.Cause{Kind: model.CauseExit, Text: "task main on n1: exit code 1", Task: "main", Node: "n1", ExitCode: 1}
+		f.Result, f.Failure = model.RunFailed, &model.Cause{Kind: model.CauseExit, Text: "task main on n1: exit code 1", Task: "main", Node: "n1", ExitCode: 1}
 	}
 	return f
 }

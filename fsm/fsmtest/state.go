@@ -21,17 +21,17 @@ type State struct {
 }
 
 // New returns an empty state of the newest log format.
-func New(tb testing.TB) *State { return NewOf(tb, fsm.Format) }
+func New(tb testing.TB) *State { return NewOf(tb, model.Format) }
 
 // NewOf returns an empty state of a log format.
 func NewOf(tb testing.TB, format int) *State {
 	s := &State{tb: tb, Store: fsm.NewStore(func(err error) { tb.Errorf("the store stopped: %v", err) })}
-	s.Do(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: format})
+	s.Do(model.OpRaiseFormat, fsm.RaiseFormat{Format: format})
 	return s
 }
 
 // Entry puts a command into the log, and returns its answer and its index.
-func (s *State) Entry(op fsm.Opcode, command any) (fsm.Result, uint64) {
+func (s *State) Entry(op model.Opcode, command any) (fsm.Result, uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.index++
@@ -41,7 +41,7 @@ func (s *State) Entry(op fsm.Opcode, command any) (fsm.Result, uint64) {
 }
 
 // Do puts a command into the log that must not be refused, and returns its value.
-func (s *State) Do(op fsm.Opcode, command any) any {
+func (s *State) Do(op model.Opcode, command any) any {
 	s.tb.Helper()
 	result, _ := s.Entry(op, command)
 	if result.Err != nil {
@@ -51,29 +51,29 @@ func (s *State) Do(op fsm.Opcode, command any) any {
 }
 
 // Register makes a node whose name is its ID.
-func (s *State) Register(at fsm.Time, id string, incarnation uint64, capacity int) {
+func (s *State) Register(at model.Time, id string, incarnation uint64, capacity int) {
 	s.tb.Helper()
-	s.Do(fsm.OpRegisterNode, fsm.RegisterNode{At: at, Node: fsm.Node{
+	s.Do(model.OpRegisterNode, fsm.RegisterNode{At: at, Node: model.Node{
 		ID: id, Name: id, HTTPAddr: id + ":7700", Incarnation: incarnation, Capacity: capacity,
 	}})
 }
 
 // Put applies jobs. Their schedules have the form every.
-func (s *State) Put(at fsm.Time, specs ...fsm.JobSpec) {
+func (s *State) Put(at model.Time, specs ...model.JobSpec) {
 	s.tb.Helper()
-	put := fsm.PutJobs{At: at}
+	put := model.PutJobs{At: at}
 	for _, spec := range specs {
-		next := make([]fsm.Time, len(spec.Schedules))
+		next := make([]model.Time, len(spec.Schedules))
 		for i := range next {
 			next[i] = at.Add(spec.Schedules[i].Every)
 		}
-		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
+		put.Jobs = append(put.Jobs, model.PutJob{Spec: spec, Next: next})
 	}
 	s.PutJobs(put)
 }
 
 // PutJobs applies the command, and before it the calendars of which its jobs have copies.
-func (s *State) PutJobs(put fsm.PutJobs) {
+func (s *State) PutJobs(put model.PutJobs) {
 	s.tb.Helper()
 	for _, job := range put.Jobs {
 		for _, schedule := range job.Spec.Schedules {
@@ -82,16 +82,18 @@ func (s *State) PutJobs(put fsm.PutJobs) {
 			}
 		}
 	}
-	s.Do(fsm.OpPutJobs, put)
+	s.Do(model.OpPutJobs, put)
 }
 
 // Key returns the key of a job of the default namespace.
-func Key(name string) fsm.JobKey { return fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: name} }
+func Key(name string) model.JobKey {
+	return model.JobKey{Namespace: model.DefaultNamespace, Name: name}
+}
 
 // Spec returns a job of one task, "main", which has no process.
-func Spec(name string, schedules ...fsm.Schedule) fsm.JobSpec {
-	return fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: name, Schedules: schedules, History: fsm.History{Runs: 10_000},
-		Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}},
+func Spec(name string, schedules ...model.Schedule) model.JobSpec {
+	return model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: name, Schedules: schedules, History: model.History{Runs: 10_000},
+		Tasks: []model.Task{{Name: "main", Driver: model.DriverNoop}},
 	}
 }

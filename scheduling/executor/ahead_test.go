@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -23,7 +24,7 @@ func TestAheadIsPassedOver(t *testing.T) {
 		if len(r.ahead) != 2 {
 			t.Fatalf("%d attempts are known to be ahead, want 2", len(r.ahead))
 		}
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: goes.key(), Paused: true})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: goes.key(), Paused: true})
 		r.after(100 * time.Millisecond)
 		if !r.reported(b, fsm.ReportNever) {
 			t.Error("what is to be retracted waits for its time")
@@ -62,7 +63,7 @@ func TestAheadIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		for range 2 * maxStaleAhead {
-			r.ahead[new(fsm.Shard)] = 1
+			r.ahead[new(model.Shard)] = 1
 		}
 		r.reconcile(context.Background(), r.store.Watch())
 		if n := len(r.ahead); n > maxStaleAhead {
@@ -82,7 +83,7 @@ func BenchmarkPass(b *testing.B) {
 			r.arm(j, self, incarnation)
 		}
 	}
-	r.cfg.Clock = still{r.clock.Now() - fsm.Time(time.Hour)}
+	r.cfg.Clock = still{r.clock.Now() - model.Time(time.Hour)}
 	b.ReportAllocs()
 	for b.Loop() {
 		r.reconcile(b.Context(), r.store.Watch())
@@ -90,8 +91,8 @@ func BenchmarkPass(b *testing.B) {
 }
 
 // still is a clock that stands.
-type still struct{ at fsm.Time }
+type still struct{ at model.Time }
 
-func (s still) Now() fsm.Time    { return s.at }
-func (s still) Latest() fsm.Time { return s.at }
-func (s still) Mono() int64      { return 1e12 }
+func (s still) Now() model.Time    { return s.at }
+func (s still) Latest() model.Time { return s.at }
+func (s still) Mono() int64        { return 1e12 }

@@ -18,7 +18,7 @@ const defaultCallTimeout = 5 * time.Minute
 // fence it: a call that was begun counts as made. So that a later life of the
 // agent knows that it may have been, the process manager keeps a note before it
 // begins.
-func (e *Executor) startCall(ctx context.Context, ref fsm.AttemptRef, a *attempt, task *fsm.Task, shownURL string, confidential bool, expiry int64) {
+func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attempt, task *model.Task, shownURL string, confidential bool, expiry int64) {
 	call := httpcall.Call{
 		Method: task.HTTP.Method, URL: task.HTTP.URL, ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
 		ExpectedStatus: task.HTTP.ExpectedStatus, Timeout: time.Duration(task.Timeout),
@@ -53,7 +53,7 @@ func holdsSecret(text string) bool {
 }
 
 // shownURL returns what errors call the URL of a call that holds secrets; "" for one without.
-func (sc *scope) shownURL(call *fsm.HTTPCall) string {
+func (sc *scope) shownURL(call *model.HTTPCall) string {
 	if !holdsSecret(call.URL) {
 		return ""
 	}
@@ -66,7 +66,7 @@ func (sc *scope) shownURL(call *fsm.HTTPCall) string {
 
 // endCall takes the answer of a call. One that was cut off because the agent
 // stops is left to the note.
-func (e *Executor) endCall(ctx context.Context, ref fsm.AttemptRef, began int64, answer httpcall.Result) {
+func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int64, answer httpcall.Result) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	killed := a != nil && a.killed

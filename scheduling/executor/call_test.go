@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestUmask(t *testing.T) {
@@ -18,7 +18,7 @@ func TestUmask(t *testing.T) {
 }
 
 func TestACallThatMayHaveBeenMadeIsNotRepeated(t *testing.T) {
-	task := fsm.Task{Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{URL: "http://127.0.0.1/"}}
+	task := model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1/"}}
 	if task.RestartOnLoss() {
 		t.Error("a call is repeated although it may have been made")
 	}
@@ -30,13 +30,13 @@ func TestACallThatMayHaveBeenMadeIsNotRepeated(t *testing.T) {
 
 func TestACallPastItsExpiryGivesItsRoomBack(t *testing.T) {
 	bubble(t, func(r *rig) {
-		ref := fsm.AttemptRef{RunID: "x", Task: "a", Attempt: 1}
+		ref := model.AttemptRef{RunID: "x", Task: "a", Attempt: 1}
 		a := &attempt{state: starting, weight: 7}
 		r.Executor.mu.Lock()
 		r.attempts[ref] = a
 		r.busy += 7
 		r.Executor.mu.Unlock()
-		task := &fsm.Task{Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{URL: "http://127.0.0.1:1/"}}
+		task := &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1:1/"}}
 		r.startCall(context.Background(), ref, a, task, "", false, r.clock.Mono()-1)
 		r.after(5 * time.Second)
 		if r.Load() != 0 {

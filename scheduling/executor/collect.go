@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -39,7 +40,7 @@ func (e *Executor) collectEnded() {
 // line, since a task may run because it did. An output that is not what it must be makes
 // the attempt a failure: it may be retried, and nothing runs on half a list.
 func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
-	if r.Kind != fsm.ReportEnded || r.Outcome == fsm.AttemptCancelled || r.Outcome == fsm.AttemptStartFailed {
+	if r.Kind != fsm.ReportEnded || r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptStartFailed {
 		return
 	}
 	version := e.versionOf(r.RunID)
@@ -48,7 +49,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
 	}
 	_, line := slices.BinarySearch(version.Reads.Lines, r.Task)
 	_, list := slices.BinarySearch(version.Reads.Lists, r.Task)
-	succeeded := r.Outcome == fsm.AttemptSucceeded
+	succeeded := r.Outcome == model.AttemptSucceeded
 	list = list && succeeded
 	if !line && !list {
 		return
@@ -72,12 +73,12 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
 	}
 	r.Items, r.Unread = nil, err.Error()
 	if succeeded {
-		r.Outcome, r.Error = fsm.AttemptFailed, err.Error()
+		r.Outcome, r.Error = model.AttemptFailed, err.Error()
 	}
 }
 
 // versionOf returns the version of its job that a run was made of; nil if it is gone.
-func (e *Executor) versionOf(runID string) *fsm.JobVersion {
+func (e *Executor) versionOf(runID string) *model.JobVersion {
 	v := e.cfg.Store.Read()
 	run := v.Run(runID)
 	if run == nil {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestJobUser: the node's user is that of tasks which name none, and of commands.
@@ -17,7 +17,7 @@ func TestJobUser(t *testing.T) {
 	} {
 		bubble(t, func(r *rig) {
 			r.cfg.JobUser = c.node
-			ref := r.fire(job{name: "a", task: fsm.Task{User: c.of}})
+			ref := r.fire(job{name: "a", task: model.Task{User: c.of}})
 			r.after(time.Second + step)
 			if got, ok := r.procs.requests[ref.String()]; !ok || got.User != c.want {
 				t.Errorf("%+v: started %v as %q", c, ok, got.User)
@@ -48,13 +48,13 @@ func TestConfinedTask(t *testing.T) {
 	agents := t.TempDir()
 	t.Setenv("TMPDIR", agents)
 	for _, c := range []struct {
-		task   fsm.Task
+		task   model.Task
 		tmpDir []string
 	}{
-		{fsm.Task{}, []string{"TMPDIR=" + agents}},
-		{fsm.Task{NoNewPrivs: true}, []string{"TMPDIR=" + agents}},
-		{fsm.Task{PrivateTmp: true}, nil},
-		{fsm.Task{PrivateTmp: true, Env: map[string]string{"TMPDIR": "/data"}}, []string{"TMPDIR=/data"}},
+		{model.Task{}, []string{"TMPDIR=" + agents}},
+		{model.Task{NoNewPrivs: true}, []string{"TMPDIR=" + agents}},
+		{model.Task{PrivateTmp: true}, nil},
+		{model.Task{PrivateTmp: true, Env: map[string]string{"TMPDIR": "/data"}}, []string{"TMPDIR=/data"}},
 	} {
 		bubble(t, func(r *rig) {
 			ref := r.fire(job{name: "a", task: c.task})

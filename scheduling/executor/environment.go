@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -31,7 +30,7 @@ func inheritedEnvironment() map[string]string {
 
 // environment returns an attempt's complete environment, sorted. The task's own
 // variables win over the agent's, and ours over both.
-func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
+func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	env := maps.Clone(e.inherited)
 	if task.Container != nil {
 		clear(env) // the image has its own
@@ -65,7 +64,7 @@ func (e *Executor) environment(sc *scope, task *fsm.Task) ([]string, error) {
 }
 
 // shardEnvironment adds which slice of its task an attempt has to do.
-func (sc *scope) shardEnvironment(env map[string]string, task *fsm.Task) error {
+func (sc *scope) shardEnvironment(env map[string]string, task *model.Task) error {
 	env["ROTA_SHARD_INDEX"] = strconv.Itoa(sc.slice.Index)
 	env["ROTA_SHARD_COUNT"] = strconv.Itoa(sc.slice.Count)
 	if task.Shards == nil {

@@ -22,9 +22,9 @@ import (
 // that leases and the processes' expiries are counted in (nanoseconds). Reconciling adds
 // the correction of the view that it decides by; Apply adds it to what is reported.
 type Clock interface {
-	Now() fsm.Time
+	Now() model.Time
 	// Latest is the latest that cluster time can be: deadlines are kept by it.
-	Latest() fsm.Time
+	Latest() model.Time
 	Mono() int64
 }
 
@@ -64,7 +64,7 @@ type Executor struct {
 
 	// ahead is when what is armed ahead of its time is due. round counts the reconciles.
 	// Only the reconciler uses them.
-	ahead map[*fsm.Shard]fsm.Time
+	ahead map[*model.Shard]model.Time
 	round uint64
 
 	unforgotten unforgotten
@@ -77,7 +77,7 @@ type Executor struct {
 
 	mu       sync.Mutex
 	wake     chan struct{} // closed, and replaced, when something other than the store changed
-	attempts map[fsm.AttemptRef]*attempt
+	attempts map[model.AttemptRef]*attempt
 	busy     int // weight of what is starting or live
 	// warnedAt is the monotonic time of the last warning of output that was not stored.
 	warnedAt int64
@@ -109,7 +109,7 @@ type attempt struct {
 	// report is what the leader must hear, nil if the log shows it already.
 	report *fsm.Report
 	// startedAt is what was reported as the start; 0: nothing was.
-	startedAt fsm.Time
+	startedAt model.Time
 	// sentAt is the monotonic time at which report went out last; 0: not yet.
 	sentAt int64
 	// alone: nothing of the run waits to hear that this has started.
@@ -130,9 +130,9 @@ type attempt struct {
 // New returns an executor that does nothing before Run.
 func New(cfg Config) *Executor {
 	return &Executor{
-		cfg: cfg, attempts: map[fsm.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
+		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
-		ahead: map[*fsm.Shard]fsm.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
+		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }
 
@@ -179,7 +179,7 @@ func (e *Executor) adopt(ctx context.Context) error {
 
 // adoptOne takes over one attempt. Its result may have to be read from a
 // disk, which no lock may wait for.
-func (e *Executor) adoptOne(ref fsm.AttemptRef, st *proc.Status) {
+func (e *Executor) adoptOne(ref model.AttemptRef, st *proc.Status) {
 	e.mu.Lock()
 	known := e.attempts[ref] != nil // it ended since the list was made, say
 	e.mu.Unlock()
@@ -195,7 +195,7 @@ func (e *Executor) adoptOne(ref fsm.AttemptRef, st *proc.Status) {
 }
 
 // adopted returns an attempt as the process manager has it.
-func (e *Executor) adopted(ref fsm.AttemptRef, st *proc.Status) *attempt {
+func (e *Executor) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 	switch {
 	case st.State == proc.Tombstoned:
 		return &attempt{state: tombstoned, report: &fsm.Report{AttemptRef: ref, Kind: fsm.ReportKind(st.Note)}}
@@ -222,7 +222,7 @@ func (e *Executor) Ended(r proc.Result) {
 }
 
 // end notes that an attempt is over, and what the leader must hear of it.
-func (e *Executor) end(ref fsm.AttemptRef, report *fsm.Report) {
+func (e *Executor) end(ref model.AttemptRef, report *fsm.Report) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	if a == nil {
@@ -264,15 +264,15 @@ func wake(ch chan struct{}) {
 
 // clusterTime converts a monotonic time. One that lies ahead is of an earlier run of
 // the machine, and counts as now.
-func (e *Executor) clusterTime(mono int64) fsm.Time {
+func (e *Executor) clusterTime(mono int64) model.Time {
 	if mono == 0 {
 		return 0
 	}
-	return e.cfg.Clock.Now() - fsm.Time(max(e.cfg.Clock.Mono()-mono, 0))
+	return e.cfg.Clock.Now() - model.Time(max(e.cfg.Clock.Mono()-mono, 0))
 }
 
 // endReport returns the report of how a process ended.
-func (e *Executor) endReport(ref fsm.AttemptRef, r *proc.Result) *fsm.Report {
+func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.Report {
 	tail := r.Tail
 	if int64(len(tail)) < r.OutputBytes { // it may begin in the middle of a character
 		tail = model.WholeRunes(tail)
@@ -284,7 +284,7 @@ func (e *Executor) endReport(ref fsm.AttemptRef, r *proc.Result) *fsm.Report {
 	// From the end, so that no sample of the clock in between makes it negative.
 	rep.StartedAt = rep.EndedAt
 	if r.StartedMono != 0 { // a program that could not be started has no start
-		rep.StartedAt -= fsm.Time(max(r.EndedMono-r.StartedMono, 0))
+		rep.StartedAt -= model.Time(max(r.EndedMono-r.StartedMono, 0))
 	}
 	if e.knowsFaults() {
 		rep.Fault = e.faultOf(ref, r)
@@ -344,7 +344,7 @@ func reconcileGap(took time.Duration) time.Duration {
 }
 
 // throttle waits until a gap lies behind the last reconcile, or the next start is due.
-func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration, next fsm.Time) {
+func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration, next model.Time) {
 	gap -= time.Duration(e.cfg.Clock.Mono() - since)
 	if next != 0 {
 		gap = min(gap, next.Sub(e.cfg.Clock.Now()))
@@ -359,7 +359,7 @@ func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration,
 }
 
 // wait returns when the store, the process manager or the clock asks for a reconcile.
-func (e *Executor) wait(ctx context.Context, v *fsm.View, next fsm.Time, also ...<-chan struct{}) {
+func (e *Executor) wait(ctx context.Context, v *fsm.View, next model.Time, also ...<-chan struct{}) {
 	if next != 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, max(next.Sub(e.cfg.Clock.Now()), 0))

@@ -22,17 +22,17 @@ const (
 // scope is what an attempt's references can mean.
 type scope struct {
 	view  *fsm.View
-	run   *fsm.Run
-	shard *fsm.Shard
+	run   *model.Run
+	shard *model.Shard
 	slice fsm.Slice
-	node  fsm.Node
+	node  model.Node
 	// secret opens a secret of the run's namespace.
 	secret func(name string) (string, error)
 }
 
 // scopeOf gathers what an attempt on this node knows.
-func (e *Executor) scopeOf(v *fsm.View, run *fsm.Run, s *fsm.Shard) *scope {
-	sc := &scope{view: v, run: run, shard: s, slice: v.Slice(s), node: fsm.Node{ID: e.cfg.NodeID, Name: e.cfg.NodeName}}
+func (e *Executor) scopeOf(v *fsm.View, run *model.Run, s *model.Shard) *scope {
+	sc := &scope{view: v, run: run, shard: s, slice: v.Slice(s), node: model.Node{ID: e.cfg.NodeID, Name: e.cfg.NodeName}}
 	sc.secret = func(name string) (string, error) { return e.cfg.Secret(v, run.Namespace, name) }
 	if n := v.Node(e.cfg.NodeID); n != nil {
 		sc.node = *n
@@ -130,7 +130,7 @@ func (sc *scope) items() (string, error) {
 
 // expandTask returns the task with every reference in its texts replaced. The
 // error says which text is at fault.
-func expandTask(t *fsm.Task, value func(name string) (string, error)) (*fsm.Task, error) {
+func expandTask(t *model.Task, value func(name string) (string, error)) (*model.Task, error) {
 	left := maxExpanded
 	return t.MapTexts(func(field, text string) (string, error) {
 		out, err := model.ExpandText(text, value, left)

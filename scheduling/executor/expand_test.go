@@ -16,10 +16,10 @@ import (
 func testScope() *scope {
 	return &scope{
 		view:  fsm.NewStore(nil).Read(),
-		run:   &fsm.Run{ID: "R", Job: "j", Namespace: "ns", Version: 3, ScheduledAt: 1e9, Trigger: "after", UpstreamRunID: "U", Params: map[string]string{"day": "${run.id}"}},
-		shard: &fsm.Shard{RunID: "R", Task: "t", Index: 1, Current: fsm.Attempt{Number: 4}},
+		run:   &model.Run{ID: "R", Job: "j", Namespace: "ns", Version: 3, ScheduledAt: 1e9, Trigger: "after", UpstreamRunID: "U", Params: map[string]string{"day": "${run.id}"}},
+		shard: &model.Shard{RunID: "R", Task: "t", Index: 1, Current: model.Attempt{Number: 4}},
 		slice: fsm.Slice{Index: 1, Count: 3, Start: -5, End: 7, Items: []string{"a", `b"`}},
-		node:  fsm.Node{ID: "id", Name: "n1", Region: "cn", Zone: "z", Labels: map[string]string{"disk.type": "ssd"}},
+		node:  model.Node{ID: "id", Name: "n1", Region: "cn", Zone: "z", Labels: map[string]string{"disk.type": "ssd"}},
 	}
 }
 
@@ -75,10 +75,10 @@ func TestExpand(t *testing.T) {
 func TestExpandIsBounded(t *testing.T) {
 	long := strings.Repeat("x", maxExpanded/2)
 	value := func(string) (string, error) { return long, nil }
-	if _, err := expandTask(&fsm.Task{Args: []string{"${run.id}", "${run.id}"}}, value); err != nil {
+	if _, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}}, value); err != nil {
 		t.Errorf("at the bound: %v", err)
 	}
-	_, err := expandTask(&fsm.Task{Args: []string{"${run.id}", "${run.id}"}, Env: map[string]string{"A": "y"}}, value)
+	_, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}, Env: map[string]string{"A": "y"}}, value)
 	if err == nil || !strings.Contains(err.Error(), "env: ") {
 		t.Errorf("past the bound: %v", err)
 	}
@@ -92,9 +92,9 @@ func TestExpandIsBounded(t *testing.T) {
 
 // TestExpandTaskLeavesTheSpecAlone: the task belongs to the replicated state.
 func TestExpandTaskLeavesTheSpecAlone(t *testing.T) {
-	task := &fsm.Task{
+	task := &model.Task{
 		Command: "${run.id}", Args: []string{"${run.id}"}, Env: map[string]string{"A": "${run.id}"}, Dir: "${run.id}",
-		HTTP: &fsm.HTTPCall{URL: "${run.id}", Headers: map[string]string{"H": "${run.id}"}, Body: "${run.id}"},
+		HTTP: &model.HTTPCall{URL: "${run.id}", Headers: map[string]string{"H": "${run.id}"}, Body: "${run.id}"},
 	}
 	before := fmt.Sprintf("%+v %+v", *task, *task.HTTP)
 	got, err := expandTask(task, testScope().value)
@@ -104,9 +104,9 @@ func TestExpandTaskLeavesTheSpecAlone(t *testing.T) {
 	if after := fmt.Sprintf("%+v %+v", *task, *task.HTTP); after != before {
 		t.Errorf("the spec changed: %s", after)
 	}
-	want := &fsm.Task{
+	want := &model.Task{
 		Command: "R", Args: []string{"R"}, Env: map[string]string{"A": "R"}, Dir: "R",
-		HTTP: &fsm.HTTPCall{URL: "R", Headers: map[string]string{"H": "R"}, Body: "R"},
+		HTTP: &model.HTTPCall{URL: "R", Headers: map[string]string{"H": "R"}, Body: "R"},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
@@ -155,7 +155,7 @@ func TestParseItems(t *testing.T) {
 		`{"a":1}`:            "want one JSON array",
 		`["a"] ["b"]`:        "want one JSON array",
 		`loading` + "\n[]":   "want one JSON array",
-		"[" + strings.Repeat("1,", fsm.MaxItems) + "1]": "10001 items",
+		"[" + strings.Repeat("1,", model.MaxItems) + "1]": "10001 items",
 	} {
 		if _, err := parseItems([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40s: %v, want %q", in, err, want)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -38,7 +37,7 @@ func isNodeRefusal(err error) bool {
 
 // giveBack takes a refusal of that kind. Once they have lasted it ends the attempt, which surely has not started
 // (rule 11), and reports true: the leader places the work anew.
-func (e *Executor) giveBack(ref fsm.AttemptRef, err error) bool {
+func (e *Executor) giveBack(ref model.AttemptRef, err error) bool {
 	now := e.cfg.Clock.Mono()
 	e.refusedSince.CompareAndSwap(0, now)
 	if since := e.refusedSince.Load(); since == 0 || now-since < int64(refusalTimeout) || !e.knowsFaults() {
@@ -58,7 +57,7 @@ func refusalText(id string, err error) string {
 
 // faultOf classifies a result of the process manager. Whatever keeps that from starting a program may be otherwise on
 // another node.
-func (e *Executor) faultOf(ref fsm.AttemptRef, r *proc.Result) model.Fault {
+func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 	switch {
 	case r.LacksGroup():
 		return model.FaultOfNode
@@ -99,7 +98,7 @@ func (e *Executor) probeLoop(ctx context.Context) error {
 			e.probed.Store(nil)
 			e.wait(ctx, v, 0)
 		case last != nil && last.Fault == n.Fault.Index && now < due:
-			e.wait(ctx, v, e.cfg.Clock.Now().Add(fsm.Duration(due-now)))
+			e.wait(ctx, v, e.cfg.Clock.Now().Add(model.Duration(due-now)))
 		default:
 			if pause = min(2*pause, maxProbePause); last == nil || last.Fault != n.Fault.Index {
 				pause = firstProbePause

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -23,12 +22,12 @@ func TestFaultsAreClassified(t *testing.T) {
 		result proc.Result
 		want   model.Fault
 	}{
-		{fsm.DriverExec, failedStart(noGroup), model.FaultOfNode},
-		{fsm.DriverExec, failedStart(`program "make control group" is not in PATH`), model.FaultOfTask},
-		{fsm.DriverExec, failedStart("cannot limit memory: limit cannot be enforced on this host"), model.FaultOfTask},
-		{fsm.DriverExec, failedStart("make control group: write /sys/fs/cgroup/cpu/rota/1/cpu.cfs_quota_us: invalid argument"), model.FaultOfTask},
-		{fsm.DriverShell, notFound, model.FaultOfTask},
-		{fsm.DriverExec, notFound, ""},
+		{model.DriverExec, failedStart(noGroup), model.FaultOfNode},
+		{model.DriverExec, failedStart(`program "make control group" is not in PATH`), model.FaultOfTask},
+		{model.DriverExec, failedStart("cannot limit memory: limit cannot be enforced on this host"), model.FaultOfTask},
+		{model.DriverExec, failedStart("make control group: write /sys/fs/cgroup/cpu/rota/1/cpu.cfs_quota_us: invalid argument"), model.FaultOfTask},
+		{model.DriverShell, notFound, model.FaultOfTask},
+		{model.DriverExec, notFound, ""},
 	} {
 		bubble(t, func(r *rig) {
 			if got := r.faultOf(r.fire(job{name: "a", driver: c.driver}), &c.result); got != c.want {
@@ -41,7 +40,7 @@ func TestFaultsAreClassified(t *testing.T) {
 // TestAProbeIsOfTheKindThatFailed, and falls back on a plain start where the node does not offer that kind.
 func TestAProbeIsOfTheKindThatFailed(t *testing.T) {
 	bubble(t, func(r *rig) {
-		ref := r.fire(job{name: "a", task: fsm.Task{Memory: 1 << 30}})
+		ref := r.fire(job{name: "a", task: model.Task{Memory: 1 << 30}})
 		r.after(time.Second + step)
 		r.procs.endWith(ref, failedStart(noGroup))
 		end := func(name string, memory int64, result proc.Result) {

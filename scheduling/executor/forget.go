@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // forgetAgain is how long after a failure the process manager is asked again to forget:
@@ -46,11 +46,11 @@ func (e *Executor) forget(ctx context.Context, ended []string, rc *reconciliatio
 			e.cfg.Logger.Warn("cannot forget ended attempts; trying again", "attempts", len(u.ids), "after", forgetAgain, "error", err)
 		}
 	}
-	rc.wakeAt(rc.now.Add(fsm.Duration(u.notBefore - now)))
+	rc.wakeAt(rc.now.Add(model.Duration(u.notBefore - now)))
 }
 
 // toForget reports whether an earlier attempt of this name is still to be forgotten.
-func (e *Executor) toForget(ref fsm.AttemptRef) bool {
+func (e *Executor) toForget(ref model.AttemptRef) bool {
 	if len(e.unforgotten.ids) == 0 {
 		return false
 	}

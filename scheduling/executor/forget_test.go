@@ -79,12 +79,12 @@ func TestForgettingIsRepeated(t *testing.T) {
 // once the process manager has forgotten that, too.
 func TestAResultIsNotTakenForTheNextRun(t *testing.T) {
 	onFullDisk(t, func(r *rig, disk *fullDisk) {
-		spec := fsm.JobSpec{Name: "j", History: fsm.History{Age: fsm.Duration(time.Second)}, Tasks: []fsm.Task{{Name: "t", Command: "x"}}}
-		ref := fsm.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		spec := model.JobSpec{Name: "j", History: model.History{Age: model.Duration(time.Second)}, Tasks: []model.Task{{Name: "t", Command: "x"}}}
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		r.runHere(spec, nil)
 		r.procs.end(ref, model.AttemptSucceeded)
 		r.after(5 * time.Second)
-		r.apply(fsm.OpPruneHistory, fsm.PruneHistory{At: r.clock.Now(), Jobs: []fsm.JobKey{{Namespace: fsm.DefaultNamespace, Name: "j"}}})
+		r.apply(model.OpPruneHistory, fsm.PruneHistory{At: r.clock.Now(), Jobs: []model.JobKey{{Namespace: model.DefaultNamespace, Name: "j"}}})
 		r.grant()
 		r.runHere(spec, nil)
 		r.after(time.Second)

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
@@ -78,16 +77,16 @@ func invalidAt(text []byte) int {
 
 // items reads the list that a task wrote, in an items_format.
 func (o output) items(format string) ([]string, error) {
-	all, err := o.read(proc.Stdout, fsm.MaxItemBytes)
+	all, err := o.read(proc.Stdout, model.MaxItemBytes)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("reading its output: %w", err)
-	case all.Offset > 0 && all.Offset+int64(len(all.Data)) <= fsm.MaxItemBytes:
+	case all.Offset > 0 && all.Offset+int64(len(all.Data)) <= model.MaxItemBytes:
 		return nil, fmt.Errorf("its output is no whole list of items: its node keeps only the last %d of %d bytes: raise output_limit",
 			len(all.Data), all.Offset+int64(len(all.Data)))
 	case all.Offset > 0:
 		return nil, fmt.Errorf("its output is no list of items: it wrote %d bytes, at most %d are allowed",
-			all.Offset+int64(len(all.Data)), fsm.MaxItemBytes)
+			all.Offset+int64(len(all.Data)), model.MaxItemBytes)
 	}
 	return parseList(all.Data, format)
 }
@@ -119,14 +118,14 @@ func parseLines(text string) ([]string, error) {
 			items = append(items, item)
 		}
 	}
-	if len(items) > fsm.MaxItems {
+	if len(items) > model.MaxItems {
 		return nil, tooManyItems(len(items))
 	}
 	return items, nil
 }
 
 func tooManyItems(n int) error {
-	return fmt.Errorf("its output is a list of %d items, at most %d are allowed", n, fsm.MaxItems)
+	return fmt.Errorf("its output is a list of %d items, at most %d are allowed", n, model.MaxItems)
 }
 
 // parseItems takes strings as they are and everything else as its JSON.
@@ -141,7 +140,7 @@ func parseItems(b []byte) ([]string, error) {
 	if list == nil {
 		return nil, errors.New("its output is no list of items: want one JSON array on the standard output, found null")
 	}
-	if len(list) > fsm.MaxItems {
+	if len(list) > model.MaxItems {
 		return nil, tooManyItems(len(list))
 	}
 	items := make([]string, len(list))

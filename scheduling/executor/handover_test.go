@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -27,7 +26,7 @@ func sequence(n int) string {
 // TestOutputIsHandedOverWhole or the attempt fails and says why, and no task runs on a part
 // of it: neither one that needs the success nor one that runs after a failure as well.
 func TestOutputIsHandedOverWhole(t *testing.T) {
-	full := strings.Repeat("x", fsm.MaxOutput)
+	full := strings.Repeat("x", model.MaxOutput)
 	for name, c := range map[string]struct {
 		output, stored string // stored: why it could not be
 		format         int
@@ -45,17 +44,17 @@ func TestOutputIsHandedOverWhole(t *testing.T) {
 		"before older nodes went": {output: sequence(1200), format: 2, error: "at most 4096 are handed over"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubbleOf(t, cmp.Or(c.format, fsm.Format), func(r *rig) {
-				r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{
+			bubbleOf(t, cmp.Or(c.format, model.Format), func(r *rig) {
+				r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
 					{Name: "list", Command: "x"},
-					{Name: "use", Command: "x", DependsOn: []string{"list"}, RunIf: fsm.RunIfAllDone, Env: map[string]string{"LIST": "${tasks.list.output}"}},
+					{Name: "use", Command: "x", DependsOn: []string{"list"}, RunIf: model.RunIfAllDone, Env: map[string]string{"LIST": "${tasks.list.output}"}},
 				}}, nil)
-				ref := fsm.AttemptRef{RunID: "run", Task: "list", Attempt: 1}
+				ref := model.AttemptRef{RunID: "run", Task: "list", Attempt: 1}
 				r.print(r.outputDir(ref), c.output)
 				r.procs.endWith(ref, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded, OutputError: c.stored}})
 				r.after(step)
 				list := r.store.Read().Task("run", "list")
-				if list.Output != c.want || !strings.Contains(list.Reason, c.error) || (list.State == fsm.TaskSucceeded) != (c.error == "") {
+				if list.Output != c.want || !strings.Contains(list.Reason, c.error) || (list.State == model.TaskSucceeded) != (c.error == "") {
 					t.Fatalf("%s with %d bytes, want %d: %s", list.State, len(list.Output), len(c.want), list.Reason)
 				}
 				r.armPending()
@@ -72,7 +71,7 @@ func TestTailBeginsWithACharacter(t *testing.T) {
 	bubble(t, func(r *rig) {
 		end := []byte("科隆")[1:]
 		for printed, want := range map[int64]string{int64(len(end)): string(end), 5000: "隆"} {
-			if rep := r.endReport(fsm.AttemptRef{}, &proc.Result{Tail: end, OutputBytes: printed}); string(rep.Tail) != want {
+			if rep := r.endReport(model.AttemptRef{}, &proc.Result{Tail: end, OutputBytes: printed}); string(rep.Tail) != want {
 				t.Errorf("the end of %d bytes is %q, want %q", printed, rep.Tail, want)
 			}
 		}
@@ -84,7 +83,7 @@ func TestTailBeginsWithACharacter(t *testing.T) {
 func TestAnOutputIsReadOnceTheLogIsThere(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		ref := fsm.AttemptRef{RunID: "run", Task: "a", Attempt: 1}
+		ref := model.AttemptRef{RunID: "run", Task: "a", Attempt: 1}
 		dir := r.outputDir(ref)
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			t.Fatal(err)
@@ -99,13 +98,13 @@ func TestAnOutputIsReadOnceTheLogIsThere(t *testing.T) {
 		r.run()
 		defer r.end()
 		// replay
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
 			{Name: "a", Command: "x"}, {Name: "b", Command: "y", Args: []string{"${tasks.a.output}"}, DependsOn: []string{"a"}},
 		}}, nil)
 		r.listen(false, false)
 		r.after(3 * time.Second)
 		rt := r.store.Read().Task("run", "a")
-		if rt.State != fsm.TaskSucceeded || rt.Output != "hello" {
+		if rt.State != model.TaskSucceeded || rt.Output != "hello" {
 			t.Errorf("task a is %s with output %q", rt.State, rt.Output)
 		}
 	})
@@ -115,7 +114,7 @@ func TestAResultOfAnEarlierBootIsNotOfTheFuture(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		old := r.clock.Mono() + int64(1000*time.Hour)
-		rep := r.endReport(fsm.AttemptRef{RunID: "x", Task: "a", Attempt: 1}, &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: old, EndedMono: old + 5})
+		rep := r.endReport(model.AttemptRef{RunID: "x", Task: "a", Attempt: 1}, &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: old, EndedMono: old + 5})
 		if rep.StartedAt > r.clock.Now() {
 			t.Errorf("started %s, ended %s in the future, now %s", rep.StartedAt, rep.EndedAt, r.clock.Now())
 		}

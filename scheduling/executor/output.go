@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -83,16 +83,16 @@ func (e *Executor) liveDirs() func(dir string) bool {
 // the run was made is part of its name: a run that was started with an idempotency key
 // has the ID of an earlier one that had the same key and was forgotten, and must not be
 // taken for it.
-func (e *Executor) runOutputDir(run *fsm.Run, ref fsm.AttemptRef) string {
+func (e *Executor) runOutputDir(run *model.Run, ref model.AttemptRef) string {
 	return e.attemptDir(run.ID+"."+strconv.FormatUint(run.CreateIndex, 10), ref)
 }
 
-func (e *Executor) attemptDir(run string, ref fsm.AttemptRef) string {
+func (e *Executor) attemptDir(run string, ref model.AttemptRef) string {
 	return filepath.Join(e.cfg.OutputDir, run, ref.Task, strconv.Itoa(ref.Shard), strconv.Itoa(ref.Attempt))
 }
 
 // outputDir returns the folder that holds, or would hold, the output of an attempt.
-func (e *Executor) outputDir(ref fsm.AttemptRef) string {
+func (e *Executor) outputDir(ref model.AttemptRef) string {
 	e.mu.Lock()
 	if a := e.attempts[ref]; a != nil && a.dir != "" {
 		defer e.mu.Unlock()
@@ -122,7 +122,7 @@ const clockTolerance = time.Minute
 // or "both"; tail, if not negative, begins that many bytes before the end; follow
 // goes on until the attempt has ended here. The reader must be closed. It is
 // ErrNoLog if this node knows nothing of the attempt.
-func (e *Executor) Output(ctx context.Context, ref fsm.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
+func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	files, err := e.Stored(ref)
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (e *Executor) Output(ctx context.Context, ref fsm.AttemptRef, stream string
 		streams = streams[1:]
 	case "", "both":
 	default:
-		return nil, fmt.Errorf("%w: stream %q: want stdout, stderr or both", fsm.ErrInvalid, stream)
+		return nil, fmt.Errorf("%w: stream %q: want stdout, stderr or both", model.ErrInvalid, stream)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	r, w := io.Pipe()
@@ -146,7 +146,7 @@ func (e *Executor) Output(ctx context.Context, ref fsm.AttemptRef, stream string
 }
 
 // Stored returns what this node holds of an attempt's output. Errors as of Output.
-func (e *Executor) Stored(ref fsm.AttemptRef) (proc.Logs, error) {
+func (e *Executor) Stored(ref model.AttemptRef) (proc.Logs, error) {
 	logs := proc.OpenLogs(e.outputDir(ref))
 	if !e.Running(ref) && isEmpty(logs) {
 		return proc.Logs{}, fmt.Errorf("%w: %s", ErrNoLog, ref)
@@ -170,7 +170,7 @@ func isEmpty(logs proc.Logs) bool {
 const warnEvery = time.Minute
 
 // warnUnstored logs why the output of an attempt could not be stored, if so.
-func (e *Executor) warnUnstored(ref fsm.AttemptRef, why string) {
+func (e *Executor) warnUnstored(ref model.AttemptRef, why string) {
 	if why == "" {
 		return
 	}
@@ -192,7 +192,7 @@ const unstoredTimeout = time.Second
 
 // Unstored returns why output of an attempt that runs here is missing so far; "" if all is
 // there, or the process manager does not say.
-func (e *Executor) Unstored(ctx context.Context, ref fsm.AttemptRef) string {
+func (e *Executor) Unstored(ctx context.Context, ref model.AttemptRef) string {
 	if !e.Running(ref) {
 		return ""
 	}
@@ -223,14 +223,14 @@ func (r *outputReader) Close() error {
 }
 
 // Running reports whether a process of the attempt may still write output here.
-func (e *Executor) Running(ref fsm.AttemptRef) bool {
+func (e *Executor) Running(ref model.AttemptRef) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	a := e.attempts[ref]
 	return a != nil && (a.state == starting || a.state == live)
 }
 
-func (e *Executor) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref fsm.AttemptRef, follow bool, tail int64, w io.Writer) error {
+func (e *Executor) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref model.AttemptRef, follow bool, tail int64, w io.Writer) error {
 	if !follow {
 		for _, s := range streams {
 			if err := copyStream(logs, s, tail, w); err != nil {

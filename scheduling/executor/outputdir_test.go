@@ -21,7 +21,7 @@ func (r *rig) print(dir, text string) {
 	}
 }
 
-func (r *rig) read(ref fsm.AttemptRef) string {
+func (r *rig) read(ref model.AttemptRef) string {
 	r.t.Helper()
 	out, err := r.Output(r.t.Context(), ref, "stdout", false, -1)
 	if err != nil {
@@ -38,8 +38,8 @@ func (r *rig) read(ref fsm.AttemptRef) string {
 // earlier one that was forgotten, and the output of that may still be there.
 func TestARunDoesNotReadItsPredecessor(t *testing.T) {
 	bubble(t, func(r *rig) {
-		spec := fsm.JobSpec{Name: "j", History: fsm.History{Age: fsm.Duration(time.Minute)}, Tasks: []fsm.Task{{Name: "t", Command: "x"}}}
-		ref := fsm.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		spec := model.JobSpec{Name: "j", History: model.History{Age: model.Duration(time.Minute)}, Tasks: []model.Task{{Name: "t", Command: "x"}}}
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		r.runHere(spec, nil)
 		first := r.request("t", 0).OutputDir
 		r.print(first, "old")
@@ -49,7 +49,7 @@ func TestARunDoesNotReadItsPredecessor(t *testing.T) {
 			t.Errorf("the first run printed %q", got)
 		}
 		r.after(time.Hour)
-		r.apply(fsm.OpPruneHistory, fsm.PruneHistory{At: r.clock.Now(), Jobs: []fsm.JobKey{{Namespace: fsm.DefaultNamespace, Name: "j"}}})
+		r.apply(model.OpPruneHistory, fsm.PruneHistory{At: r.clock.Now(), Jobs: []model.JobKey{{Namespace: model.DefaultNamespace, Name: "j"}}})
 		if r.store.Read().Run("run") != nil {
 			t.Fatal("the first run is not forgotten")
 		}
@@ -70,8 +70,8 @@ func TestARunDoesNotReadItsPredecessor(t *testing.T) {
 // an earlier run.
 func TestOutputOfAnEarlierVersion(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}}}, nil)
-		ref := fsm.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}}}, nil)
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		r.after(time.Second)
 		dir := r.attemptDir(ref.RunID, ref)
 		r.print(dir, "kept")
@@ -92,8 +92,8 @@ func TestOutputOfAnEarlierVersion(t *testing.T) {
 // to come.
 func TestUnstoredOutputIsExplained(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{{Name: "t", Command: "x"}}}, nil)
-		ref := fsm.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		if why := r.Unstored(r.t.Context(), ref); why != "" {
 			t.Errorf("nothing is missing because of %q", why)
 		}
@@ -115,8 +115,8 @@ func TestUnstoredOutputIsExplained(t *testing.T) {
 // That is no log of an attempt that printed nothing: the end that the cluster keeps is shown.
 func TestNothingStoredIsNoLog(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{{Name: "t", Command: "x"}}}, nil)
-		ref := fsm.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		r.print(r.request("t", 0).OutputDir, "")
 		if _, err := r.Stored(ref); err != nil {
 			t.Errorf("while it runs: %v", err)

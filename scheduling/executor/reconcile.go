@@ -15,17 +15,17 @@ import (
 type reconciliation struct {
 	// now is when it began: the clock is read once for all attempts. What is due a
 	// moment later is left to the next one.
-	now  fsm.Time
-	next fsm.Time
+	now  model.Time
+	next model.Time
 	// correction is what the snapshot adds to the clock.
-	correction fsm.Duration
+	correction model.Duration
 	// leaseless: something is due and only the lease is missing.
 	leaseless bool
 	// ahead counts what waits for its time.
 	ahead int
 }
 
-func (rc *reconciliation) wakeAt(t fsm.Time) {
+func (rc *reconciliation) wakeAt(t model.Time) {
 	if rc.next == 0 || t < rc.next {
 		rc.next = t
 	}
@@ -68,10 +68,10 @@ func (e *Executor) reconcile(ctx context.Context, v *fsm.View) reconciliation {
 }
 
 // now returns cluster time by the correction of the snapshot that decides.
-func (e *Executor) now(rc *reconciliation) fsm.Time { return e.cfg.Clock.Now().Add(rc.correction) }
+func (e *Executor) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
 
 // reconcileNew decides about an attempt of which this node knows nothing yet.
-func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, s *fsm.Shard, rc *reconciliation) {
+func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, s *model.Shard, rc *reconciliation) {
 	ref := s.Ref()
 	run := snapshot.Run(s.RunID)
 	switch {
@@ -85,11 +85,11 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, 
 		return // impossible: as above
 	case s.Current.Incarnation < e.cfg.Incarnation && !e.cfg.Lease.CaughtUp(snapshot.Index()):
 		rc.leaseless = true // a log that is being replayed shows what was, not what is
-	case s.State == fsm.ShardRunning:
+	case s.State == model.ShardRunning:
 		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its process is gone from its node"})
 	case e.beforeBoot(run, s, rc):
 		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its machine was restarted; it may have started before"})
-	case s.State == fsm.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
+	case s.State == model.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
 		e.tombstone(ctx, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
 	case s.Current.Incarnation > e.cfg.Incarnation:
 		return // armed for a life of this agent that has not begun: impossible here
@@ -105,22 +105,22 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, 
 }
 
 // bootTolerance is how far the time of this machine's start may be off.
-const bootTolerance = fsm.Duration(time.Second)
+const bootTolerance = model.Duration(time.Second)
 
 // beforeBoot reports whether an attempt could have started before this machine did.
 // Start records survive the death of processes, not that of the machine: without
 // one, such an attempt may have started all the same.
-func (e *Executor) beforeBoot(run *fsm.Run, s *fsm.Shard, rc *reconciliation) bool {
+func (e *Executor) beforeBoot(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	if s.Current.Incarnation >= e.cfg.Incarnation {
 		return false
 	}
-	boot := e.now(rc) - fsm.Time(e.cfg.Clock.Mono()) // mono counts from the start of the machine
+	boot := e.now(rc) - model.Time(e.cfg.Clock.Mono()) // mono counts from the start of the machine
 	due := max(s.Current.ArmedAt, run.StartFrom(s))
 	return s.Current.ArmedAt < boot && due < boot.Add(bootTolerance)
 }
 
 // reconcileGate decides about the shard by which its run happens or not (rule 8).
-func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View, run *fsm.Run, s *fsm.Shard, rc *reconciliation) {
+func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
 		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
@@ -138,7 +138,7 @@ func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View,
 }
 
 // watchCondition wakes the reconciler when one of the runs ends.
-func watchCondition(watch *fsm.View, run *fsm.Run) {
+func watchCondition(watch *fsm.View, run *model.Run) {
 	for _, id := range run.Condition {
 		watch.Run(id)
 	}
@@ -146,7 +146,7 @@ func watchCondition(watch *fsm.View, run *fsm.Run) {
 
 // conditionMet reports whether every run that this one must not overlap with has
 // ended, as far as this node can know (rule 23). Not knowing counts as running.
-func (e *Executor) conditionMet(v *fsm.View, run *fsm.Run) bool {
+func (e *Executor) conditionMet(v *fsm.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if !e.endedHere(v, other) {
 			return false
@@ -158,7 +158,7 @@ func (e *Executor) conditionMet(v *fsm.View, run *fsm.Run) bool {
 // endedHere: the run is one shard, its attempt is this node's, and it ended in
 // a way after which no other can follow. One that failed may be tried again
 // elsewhere, so it does not count.
-func (e *Executor) endedHere(v *fsm.View, run *fsm.Run) bool {
+func (e *Executor) endedHere(v *fsm.View, run *model.Run) bool {
 	if run.TasksTotal != 1 {
 		return false
 	}
@@ -176,13 +176,13 @@ func (e *Executor) endedHere(v *fsm.View, run *fsm.Run) bool {
 	case fsm.ReportSkipped, fsm.ReportMissed:
 		return true
 	case fsm.ReportEnded:
-		return a.report.Outcome == fsm.AttemptSucceeded
+		return a.report.Outcome == model.AttemptSucceeded
 	}
 	return false
 }
 
 // tryStart starts an attempt if the lease and this node's room allow it.
-func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.Shard, rc *reconciliation) {
+func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	bounded := run.StartDeadline != 0 && !run.Opened && !s.Maybe
 	if bounded {
 		rc.wakeAt(run.StartDeadline + 1)
@@ -191,7 +191,7 @@ func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *fsm.Run, s *f
 	if !ok {
 		rc.leaseless = true
 		if e.cfg.Lease.Behind(e.cfg.Clock.Mono(), v.Index()) {
-			rc.wakeAt(e.now(rc).Add(fsm.Duration(floorPoll)))
+			rc.wakeAt(e.now(rc).Add(model.Duration(floorPoll)))
 		}
 		return
 	}
@@ -207,7 +207,7 @@ func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *fsm.Run, s *f
 	e.start(ctx, v, run, s, base, expiry)
 }
 
-func (e *Executor) hasRoom(s *fsm.Shard) bool {
+func (e *Executor) hasRoom(s *model.Shard) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.busy+s.Weight <= e.cfg.Capacity || e.busy == 0
@@ -230,7 +230,7 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 	if err != nil {
 		if ctx.Err() == nil {
 			e.cfg.Logger.Error("cannot record a decision; trying again", "attempt", ref, "decision", kind, "error", err)
-			rc.wakeAt(e.now(rc).Add(fsm.Duration(time.Second)))
+			rc.wakeAt(e.now(rc).Add(model.Duration(time.Second)))
 		}
 		return
 	}
@@ -238,7 +238,7 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 }
 
 // queueReport notes what the leader must hear of an attempt.
-func (e *Executor) queueReport(ref fsm.AttemptRef, state attemptState, r fsm.Report) {
+func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.Report) {
 	e.mu.Lock()
 	if old := e.attempts[ref]; old != nil && (old.state == starting || old.state == live) {
 		e.busy -= old.weight
@@ -249,7 +249,7 @@ func (e *Executor) queueReport(ref fsm.AttemptRef, state attemptState, r fsm.Rep
 }
 
 // reconcileKnown keeps a known attempt in step with the log.
-func (e *Executor) reconcileKnown(ctx context.Context, s *fsm.Shard, a *attempt, rc *reconciliation) {
+func (e *Executor) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt, rc *reconciliation) {
 	e.mu.Lock()
 	kill, reason := false, ""
 	if a.state == live && !a.killed {
@@ -260,7 +260,7 @@ func (e *Executor) reconcileKnown(ctx context.Context, s *fsm.Shard, a *attempt,
 		a.weight = s.Weight
 		e.busy += s.Weight
 	}
-	if a.state == live && s.State == fsm.ShardRunning {
+	if a.state == live && s.State == model.ShardRunning {
 		a.report = nil // the log shows it
 	}
 	e.mu.Unlock()
@@ -274,17 +274,17 @@ const reasonDrained = "drained"
 
 // toKill reports whether the log wants an attempt ended, and why. A call of the http
 // driver is not cut off for a drain: it may have had its effect, and is over soon.
-func toKill(s *fsm.Shard, a *attempt) (kill bool, reason string) {
+func toKill(s *model.Shard, a *attempt) (kill bool, reason string) {
 	switch {
-	case s.Why == fsm.WhyCancel:
+	case s.Why == model.WhyCancel:
 		return true, proc.ReasonCancelled
-	case s.State == fsm.ShardRunning && s.Why == fsm.WhyDrain && a.cancel == nil:
+	case s.State == model.ShardRunning && s.Why == model.WhyDrain && a.cancel == nil:
 		return true, reasonDrained
 	}
 	return false, ""
 }
 
-func (e *Executor) kill(ctx context.Context, ref fsm.AttemptRef, reason string, rc *reconciliation) {
+func (e *Executor) kill(ctx context.Context, ref model.AttemptRef, reason string, rc *reconciliation) {
 	e.mu.Lock()
 	if a := e.attempts[ref]; a != nil && a.cancel != nil {
 		a.cancel()
@@ -297,7 +297,7 @@ func (e *Executor) kill(ctx context.Context, ref fsm.AttemptRef, reason string, 
 		return
 	}
 	e.cfg.Logger.Error("cannot kill an attempt; trying again", "attempt", ref, "reason", reason, "error", err)
-	rc.wakeAt(e.now(rc).Add(fsm.Duration(time.Second)))
+	rc.wakeAt(e.now(rc).Add(model.Duration(time.Second)))
 	e.mu.Lock()
 	if a := e.attempts[ref]; a != nil {
 		a.killed = false // the next reconcile tries again
@@ -312,7 +312,7 @@ func (e *Executor) release(ctx context.Context, v *fsm.View, rc *reconciliation)
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
 		return nil
 	}
-	var kill []fsm.AttemptRef
+	var kill []model.AttemptRef
 	e.mu.Lock()
 	for ref, a := range e.attempts {
 		if a.heldRound == e.round || e.holds(v, ref) { // one that is ahead or new has an older round
@@ -342,7 +342,7 @@ const maxStaleAhead = 256
 // stillAhead reports whether an earlier reconcile has found that this very object waits for
 // a time that has not come. An object of the store never changes: to retract an attempt or
 // to arm it again makes another one.
-func (e *Executor) stillAhead(s *fsm.Shard, rc *reconciliation) bool {
+func (e *Executor) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	due, known := e.ahead[s]
 	if !known {
 		return false
@@ -358,9 +358,9 @@ func (e *Executor) stillAhead(s *fsm.Shard, rc *reconciliation) bool {
 
 // waits reports whether an attempt that this life of the agent may start, and that
 // is not to be retracted, is armed ahead of its time: a fire, or a retry.
-func (e *Executor) waits(run *fsm.Run, s *fsm.Shard, rc *reconciliation) bool {
+func (e *Executor) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	due := run.StartFrom(s)
-	if s.State != fsm.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || rc.now >= due || e.cfg.Lease.Dropped() {
+	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || rc.now >= due || e.cfg.Lease.Dropped() {
 		return false
 	}
 	e.ahead[s] = due
@@ -370,7 +370,7 @@ func (e *Executor) waits(run *fsm.Run, s *fsm.Shard, rc *reconciliation) bool {
 }
 
 // holds reports whether the log binds an attempt to this node.
-func (e *Executor) holds(v *fsm.View, ref fsm.AttemptRef) bool {
+func (e *Executor) holds(v *fsm.View, ref model.AttemptRef) bool {
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State.Held() && s.Current.Node == e.cfg.NodeID && s.Ref() == ref
 }

@@ -24,7 +24,7 @@ func TestForbidSkipsWhileAnotherRunIsActive(t *testing.T) {
 		if r.procs.state(ref) != "" && r.procs.state(ref) != proc.Tombstoned {
 			t.Errorf("%s", r.procs.state(ref))
 		}
-		if o, why := r.outcome(j); o != fsm.OutcomeSkipped || why != fsm.ReasonOverlap {
+		if o, why := r.outcome(j); o != model.OutcomeSkipped || why != model.ReasonOverlap {
 			t.Errorf("outcome %s %s", o, why)
 		}
 	})
@@ -34,13 +34,13 @@ func TestForbidSkipsWhileAnotherRunIsActive(t *testing.T) {
 func TestConditionByLocalKnowledge(t *testing.T) {
 	for _, tt := range []struct {
 		name  string
-		first func(r *rig, ref fsm.AttemptRef)
+		first func(r *rig, ref model.AttemptRef)
 		start bool
 	}{
-		{"succeeded here", func(r *rig, ref fsm.AttemptRef) { r.procs.end(ref, model.AttemptSucceeded) }, true},
-		{"failed here, may be tried elsewhere", func(r *rig, ref fsm.AttemptRef) { r.procs.end(ref, model.AttemptFailed) }, false},
-		{"killed here, may be tried elsewhere", func(r *rig, ref fsm.AttemptRef) { r.procs.end(ref, model.AttemptKilled) }, false},
-		{"runs", func(*rig, fsm.AttemptRef) {}, false},
+		{"succeeded here", func(r *rig, ref model.AttemptRef) { r.procs.end(ref, model.AttemptSucceeded) }, true},
+		{"failed here, may be tried elsewhere", func(r *rig, ref model.AttemptRef) { r.procs.end(ref, model.AttemptFailed) }, false},
+		{"killed here, may be tried elsewhere", func(r *rig, ref model.AttemptRef) { r.procs.end(ref, model.AttemptKilled) }, false},
+		{"runs", func(*rig, model.AttemptRef) {}, false},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			bubble(t, func(r *rig) {
@@ -69,12 +69,12 @@ func TestConditionAfterALoss(t *testing.T) {
 		first, second := r.arm(j, elsewhere, 1), r.arm(j, elsewhere, 1)
 		started := fsm.ReportAttempts{Node: elsewhere, Incarnation: 1}
 		lost := fsm.DisplaceShards{Kind: fsm.DisplaceLose}
-		for _, ref := range []fsm.AttemptRef{first, second} {
+		for _, ref := range []model.AttemptRef{first, second} {
 			started.Reports = append(started.Reports, fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted})
 			lost.Items = append(lost.Items, ref)
 		}
-		r.apply(fsm.OpReportAttempts, started)
-		r.apply(fsm.OpDisplaceShards, lost)
+		r.apply(model.OpReportAttempts, started)
+		r.apply(model.OpDisplaceShards, lost)
 		r.armPending()
 		again := r.shard(first.RunID).Ref()
 		if _, started := r.procs.started(again); !started {
@@ -102,8 +102,8 @@ func TestASkippedRunHereIsNoLongerWaitedFor(t *testing.T) {
 			t.Fatal("the second run was not skipped")
 		}
 		r.grant()
-		ended := fsm.Report{AttemptRef: blocking, Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}}
-		r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{ended}})
+		ended := fsm.Report{AttemptRef: blocking, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{ended}})
 		r.after(time.Second)
 		r.wantStarted(last, time.Now())
 	})
@@ -114,12 +114,12 @@ func TestRetraction(t *testing.T) {
 		j := job{name: "a"}
 		ref := r.fire(j)
 		r.after(time.Second / 2)
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
 		synctest.Wait()
 		if !r.reported(ref, fsm.ReportNever) {
 			t.Errorf("reported %v", r.kinds(ref))
 		}
-		if o, why := r.outcome(j); o != fsm.OutcomeSkipped || why != fsm.ReasonPaused {
+		if o, why := r.outcome(j); o != model.OutcomeSkipped || why != model.ReasonPaused {
 			t.Errorf("outcome %s %s", o, why)
 		}
 		r.after(time.Second)
@@ -133,10 +133,10 @@ func TestARetractionThatComesTooLate(t *testing.T) {
 		ref := r.fire(j)
 		r.listen(true, false)
 		r.after(time.Second)
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
 		r.listen(false, false)
 		r.after(resendAfter)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardRunning {
+		if s := r.shard(ref.RunID); s.State != model.ShardRunning {
 			t.Errorf("the log shows %s", s.State)
 		}
 		if r.reported(ref, fsm.ReportNever) {
@@ -151,7 +151,7 @@ func TestADecisionIsKeptBeforeItIsTold(t *testing.T) {
 		j := job{name: "a"}
 		ref := r.fire(j)
 		r.procs.fail(true)
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
 		r.after(time.Second / 2)
 		if kinds := r.kinds(ref); len(kinds) != 0 {
 			t.Errorf("reported %v", kinds)
@@ -169,7 +169,7 @@ func TestADecisionWhoseAnswerWasLost(t *testing.T) {
 		j := job{name: "a"}
 		ref := r.fire(j)
 		r.procs.hide = true
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.clock.Now(), Job: j.key(), Paused: true})
 		r.after(3 * time.Second)
 		if !r.reported(ref, fsm.ReportNever) {
 			t.Error("the decision was not learned of")
@@ -211,11 +211,11 @@ func TestReplayDecidesNothing(t *testing.T) {
 		r.run()
 		defer r.end()
 		r.after(step)
-		r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
 		r.after(step)
 		r.grant()
 		r.after(step)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardPending || !s.Maybe {
+		if s := r.shard(ref.RunID); s.State != model.ShardPending || !s.Maybe {
 			t.Errorf("%s, may have started: %v; want it lost and pending", s.State, s.Maybe)
 		}
 	})
@@ -225,13 +225,13 @@ func TestAdoption(t *testing.T) {
 	for _, tt := range []struct {
 		name   string
 		status proc.Status
-		state  fsm.ShardState
+		state  model.ShardState
 		fire   string
 	}{
-		{"live", proc.Status{State: proc.Running}, fsm.ShardRunning, fsm.OutcomeRan},
-		{"ended", proc.Status{State: proc.Ended, Result: &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}}, fsm.ShardSucceeded, fsm.OutcomeRan},
-		{"killed", proc.Status{State: proc.Ended, Result: &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptKilled}, Reason: proc.ReasonRestarted}}, fsm.ShardPending, ""},
-		{"tombstoned", proc.Status{State: proc.Tombstoned, Note: []byte(fsm.ReportMissed)}, "", fsm.OutcomeSkipped},
+		{"live", proc.Status{State: proc.Running}, model.ShardRunning, model.OutcomeRan},
+		{"ended", proc.Status{State: proc.Ended, Result: &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}}, model.ShardSucceeded, model.OutcomeRan},
+		{"killed", proc.Status{State: proc.Ended, Result: &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptKilled}, Reason: proc.ReasonRestarted}}, model.ShardPending, ""},
+		{"tombstoned", proc.Status{State: proc.Tombstoned, Note: []byte(fsm.ReportMissed)}, "", model.OutcomeSkipped},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -270,11 +270,11 @@ func TestARunningAttemptThatNobodyKnowsOf(t *testing.T) {
 		j := job{name: "a"}
 		r.put(j)
 		ref := r.arm(j, self, incarnation)
-		r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
 		r.grant()
 		r.run()
 		defer r.end()
-		if s := r.shard(ref.RunID); s.State != fsm.ShardPending || !s.Maybe {
+		if s := r.shard(ref.RunID); s.State != model.ShardPending || !s.Maybe {
 			t.Errorf("%s, may have started: %v", s.State, s.Maybe)
 		}
 	})
@@ -284,14 +284,14 @@ func TestCancelKills(t *testing.T) {
 	bubble(t, func(r *rig) {
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second)
-		r.apply(fsm.OpCancelRun, fsm.CancelRun{At: r.clock.Now(), ID: ref.RunID})
+		r.apply(model.OpCancelRun, fsm.CancelRun{At: r.clock.Now(), ID: ref.RunID})
 		r.after(reconcileGap(0))
 		if got := r.procs.killReason(ref); got != proc.ReasonCancelled {
 			t.Errorf("killed for %q", got)
 		}
 		r.procs.end(ref, model.AttemptCancelled)
 		synctest.Wait()
-		if s := r.shard(ref.RunID); s.State != fsm.ShardCancelled {
+		if s := r.shard(ref.RunID); s.State != model.ShardCancelled {
 			t.Errorf("%s", s.State)
 		}
 	})
@@ -308,7 +308,7 @@ func TestAKillThatFailsIsTriedAgain(t *testing.T) {
 			r.procs.failing = failing
 		}
 		fail(true)
-		r.apply(fsm.OpCancelRun, fsm.CancelRun{At: r.clock.Now(), ID: ref.RunID})
+		r.apply(model.OpCancelRun, fsm.CancelRun{At: r.clock.Now(), ID: ref.RunID})
 		r.after(time.Second / 2)
 		fail(false)
 		r.after(time.Second)
@@ -323,18 +323,18 @@ func TestEvictionKills(t *testing.T) {
 	bubble(t, func(r *rig) {
 		ref := r.fire(job{name: "a"})
 		r.after(2 * time.Second)
-		r.apply(fsm.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []fsm.AttemptRef{ref}})
+		r.apply(model.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []model.AttemptRef{ref}})
 		r.after(reconcileGap(0))
 		if got := r.procs.killReason(ref); got != reasonDrained {
 			t.Errorf("killed for %q", got)
 		}
 		r.after(time.Second)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardRunning {
+		if s := r.shard(ref.RunID); s.State != model.ShardRunning {
 			t.Fatalf("%s before its end is known", s.State)
 		}
 		r.procs.end(ref, model.AttemptKilled)
 		r.after(step)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardPending || s.Losses != 0 {
+		if s := r.shard(ref.RunID); s.State != model.ShardPending || s.Losses != 0 {
 			t.Errorf("%s with %d losses", s.State, s.Losses)
 		}
 	})
@@ -347,7 +347,7 @@ func TestSupersededIsKilledOnceCaughtUp(t *testing.T) {
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second)
 		r.lease.Renew(r.clock.Mono(), model.Grant{OK: true, Floor: r.store.Index() + 2})
-		r.apply(fsm.OpDisplaceShards, fsm.DisplaceShards{Kind: fsm.DisplaceLose, Items: []fsm.AttemptRef{ref}})
+		r.apply(model.OpDisplaceShards, fsm.DisplaceShards{Kind: fsm.DisplaceLose, Items: []model.AttemptRef{ref}})
 		r.after(step)
 		if got := r.procs.killReason(ref); got != "" {
 			t.Fatalf("killed for %q by a log that is behind", got)

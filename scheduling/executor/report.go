@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -201,7 +202,7 @@ func (e *Executor) Retract(ctx context.Context) {
 
 func (e *Executor) holdsUnstarted() bool {
 	for s := range e.cfg.Store.Read().HeldBy(e.cfg.NodeID) {
-		if s.State != fsm.ShardRunning {
+		if s.State != model.ShardRunning {
 			return true
 		}
 	}

@@ -33,7 +33,7 @@ func TestReportsAreSentUntilTheLogShowsThem(t *testing.T) {
 				}
 				r.listen(false, false)
 				r.after(2 * resendAfter)
-				if s := r.shard(ref.RunID); s.State != fsm.ShardSucceeded {
+				if s := r.shard(ref.RunID); s.State != model.ShardSucceeded {
 					t.Errorf("the log shows %s", s.State)
 				}
 				n = len(r.kinds(ref))
@@ -58,7 +58,7 @@ func TestAnEndWithoutItsStartBeingKnown(t *testing.T) {
 		r.procs.end(ref, model.AttemptFailed)
 		r.listen(false, false)
 		r.after(2 * resendAfter)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardFailed {
+		if s := r.shard(ref.RunID); s.State != model.ShardFailed {
 			t.Errorf("the log shows %s", s.State)
 		}
 	})
@@ -106,7 +106,7 @@ func TestReportsGather(t *testing.T) {
 		defer r.end()
 		const n = maxReports + 50
 		for i := range n {
-			r.put(job{name: fmt.Sprintf("j%d", i), driver: fsm.DriverNoop})
+			r.put(job{name: fmt.Sprintf("j%d", i), driver: model.DriverNoop})
 		}
 		for i := range n {
 			r.arm(job{name: fmt.Sprintf("j%d", i)}, self, incarnation)
@@ -116,7 +116,7 @@ func TestReportsGather(t *testing.T) {
 		r.listen(false, false)
 		r.after(2 * resendAfter)
 		for i := range n {
-			if o, _ := r.outcome(job{name: fmt.Sprintf("j%d", i)}); o != fsm.OutcomeRan {
+			if o, _ := r.outcome(job{name: fmt.Sprintf("j%d", i)}); o != model.OutcomeRan {
 				t.Fatalf("fire %d: %q", i, o)
 			}
 		}
@@ -140,7 +140,7 @@ func TestFlush(t *testing.T) {
 		if took := time.Since(began); took < 2*time.Second || took > 4*time.Second {
 			t.Errorf("flushed after %v", took)
 		}
-		if s := r.shard(ref.RunID); s.State != fsm.ShardSucceeded {
+		if s := r.shard(ref.RunID); s.State != model.ShardSucceeded {
 			t.Errorf("the log shows %s", s.State)
 		}
 	})

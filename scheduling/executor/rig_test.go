@@ -36,9 +36,9 @@ var (
 // clock counts the bubble's virtual time.
 type clock struct{ began time.Time }
 
-func (c clock) Now() fsm.Time    { return model.At(time.Now()) }
-func (c clock) Latest() fsm.Time { return c.Now() }
-func (c clock) Mono() int64      { return int64(time.Since(c.began)) + 1e12 }
+func (c clock) Now() model.Time    { return model.At(time.Now()) }
+func (c clock) Latest() model.Time { return c.Now() }
+func (c clock) Mono() int64        { return int64(time.Since(c.began)) + 1e12 }
 
 // processes is a process manager without processes.
 type processes struct {
@@ -147,7 +147,7 @@ func (p *processes) Forget(_ context.Context, ids ...string) error {
 	return nil
 }
 
-func (p *processes) delay(ref fsm.AttemptRef, until chan struct{}) {
+func (p *processes) delay(ref model.AttemptRef, until chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.slow == nil {
@@ -163,12 +163,12 @@ func (p *processes) fail(failing bool) {
 }
 
 // end ends a process.
-func (p *processes) end(ref fsm.AttemptRef, outcome string) {
+func (p *processes) end(ref model.AttemptRef, outcome string) {
 	p.endWith(ref, proc.Result{ExitResult: model.ExitResult{Outcome: outcome}})
 }
 
 // endWith ends a process with a result, by default at once.
-func (p *processes) endWith(ref fsm.AttemptRef, r proc.Result) {
+func (p *processes) endWith(ref model.AttemptRef, r proc.Result) {
 	r.ID = ref.String()
 	if r.EndedMono == 0 {
 		r.StartedMono, r.EndedMono = p.clock.Mono(), p.clock.Mono()
@@ -184,14 +184,14 @@ func (p *processes) endWith(ref fsm.AttemptRef, r proc.Result) {
 }
 
 // started returns when an attempt started.
-func (p *processes) started(ref fsm.AttemptRef) (time.Time, bool) {
+func (p *processes) started(ref model.AttemptRef) (time.Time, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	at, ok := p.startsAt[ref.String()]
 	return at, ok
 }
 
-func (p *processes) state(ref fsm.AttemptRef) proc.State {
+func (p *processes) state(ref model.AttemptRef) proc.State {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if s := p.known[ref.String()]; s != nil {
@@ -200,7 +200,7 @@ func (p *processes) state(ref fsm.AttemptRef) proc.State {
 	return ""
 }
 
-func (p *processes) killReason(ref fsm.AttemptRef) string {
+func (p *processes) killReason(ref model.AttemptRef) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.killed[ref.String()]
@@ -231,7 +231,7 @@ type rig struct {
 }
 
 // newRig makes a node that does not run yet. Call it inside a bubble.
-func newRig(t testing.TB) *rig { return newRigOf(t, fsm.Format) }
+func newRig(t testing.TB) *rig { return newRigOf(t, model.Format) }
 
 // newRigOf is newRig in a cluster that writes that log format.
 func newRigOf(t testing.TB, format int) *rig {
@@ -259,7 +259,7 @@ func newRigOf(t testing.TB, format int) *rig {
 }
 
 // bubble runs a test in virtual time with a node that runs and holds a lease.
-func bubble(t *testing.T, test func(r *rig)) { bubbleOf(t, fsm.Format, test) }
+func bubble(t *testing.T, test func(r *rig)) { bubbleOf(t, model.Format, test) }
 
 func bubbleOf(t *testing.T, format int, test func(r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
@@ -309,7 +309,7 @@ func (r *rig) report(_ context.Context, reports []fsm.Report) error {
 		return errRefused
 	}
 	if !deaf {
-		r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: self, Incarnation: incarnation, Reports: reports})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: self, Incarnation: incarnation, Reports: reports})
 	}
 	return nil
 }
@@ -321,7 +321,7 @@ func (r *rig) listen(deaf, failing bool) {
 }
 
 // kinds returns what was reported of an attempt, repeats included.
-func (r *rig) kinds(ref fsm.AttemptRef) []fsm.ReportKind {
+func (r *rig) kinds(ref model.AttemptRef) []fsm.ReportKind {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var kinds []fsm.ReportKind
@@ -333,17 +333,17 @@ func (r *rig) kinds(ref fsm.AttemptRef) []fsm.ReportKind {
 	return kinds
 }
 
-func (r *rig) reported(ref fsm.AttemptRef, kind fsm.ReportKind) bool {
+func (r *rig) reported(ref model.AttemptRef, kind fsm.ReportKind) bool {
 	return slices.Contains(r.kinds(ref), kind)
 }
 
-func (r *rig) apply(op fsm.Opcode, command any) any {
+func (r *rig) apply(op model.Opcode, command any) any {
 	r.t.Helper()
 	return r.state.Do(op, command)
 }
 
 func (r *rig) register(id string, inc uint64) {
-	r.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: r.clock.Now(), Node: fsm.Node{ID: id, Name: id, Incarnation: inc, Capacity: 100}})
+	r.apply(model.OpRegisterNode, fsm.RegisterNode{At: r.clock.Now(), Node: model.Node{ID: id, Name: id, Incarnation: inc, Capacity: 100}})
 }
 
 // job describes a job of one task, or two.
@@ -353,44 +353,44 @@ type job struct {
 	weight   int
 	overlap  string
 	deadline time.Duration
-	pair     bool     // a second task waits for the first
-	task     fsm.Task // what else its task says
+	pair     bool       // a second task waits for the first
+	task     model.Task // what else its task says
 }
 
-func (j job) key() fsm.JobKey { return fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: j.name} }
+func (j job) key() model.JobKey { return model.JobKey{Namespace: model.DefaultNamespace, Name: j.name} }
 
 // put applies a job whose first fire time is a second from now.
 func (r *rig) put(j job) {
 	if j.driver == "" {
-		j.driver = fsm.DriverExec
+		j.driver = model.DriverExec
 	}
 	task := j.task
 	task.Name, task.Driver, task.Weight = "main", j.driver, j.weight
-	if j.driver != fsm.DriverNoop {
+	if j.driver != model.DriverNoop {
 		task.Command = "/bin/true"
 	}
-	tasks := []fsm.Task{task}
+	tasks := []model.Task{task}
 	if j.pair {
-		tasks = append(tasks, fsm.Task{Name: "then", Driver: fsm.DriverNoop, DependsOn: []string{task.Name}})
+		tasks = append(tasks, model.Task{Name: "then", Driver: model.DriverNoop, DependsOn: []string{task.Name}})
 	}
-	r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.clock.Now(), Jobs: []fsm.PutJob{{
-		Spec: fsm.JobSpec{
-			Namespace: fsm.DefaultNamespace, Name: j.name, Tasks: tasks,
-			Schedules: []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: j.overlap, StartDeadline: fsm.Duration(j.deadline)}},
+	r.apply(model.OpPutJobs, model.PutJobs{At: r.clock.Now(), Jobs: []model.PutJob{{
+		Spec: model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: j.name, Tasks: tasks,
+			Schedules: []model.Schedule{{Every: model.Duration(time.Second), Overlap: j.overlap, StartDeadline: model.Duration(j.deadline)}},
 		},
-		Next: []fsm.Time{r.clock.Now().Add(fsm.Duration(time.Second))},
+		Next: []model.Time{r.clock.Now().Add(model.Duration(time.Second))},
 	}}})
 }
 
 // arm commits a job's next fire, armed on a node, and returns its attempt.
-func (r *rig) arm(j job, node string, inc uint64) fsm.AttemptRef {
+func (r *rig) arm(j job, node string, inc uint64) model.AttemptRef {
 	r.t.Helper()
-	var cur *fsm.Cursor
+	var cur *model.Cursor
 	for c := range r.store.Read().Cursors(j.key()) {
 		cur = c
 	}
-	r.apply(fsm.OpDecideFires, fsm.DecideFires{At: r.clock.Now(), Decisions: []fsm.FireDecision{{
-		Job: j.key(), Version: cur.Version, Instant: cur.Next, Next: cur.Next.Add(fsm.Duration(time.Second)),
+	r.apply(model.OpDecideFires, fsm.DecideFires{At: r.clock.Now(), Decisions: []fsm.FireDecision{{
+		Job: j.key(), Version: cur.Version, Instant: cur.Next, Next: cur.Next.Add(model.Duration(time.Second)),
 		Arm: &fsm.Placement{Node: node, Incarnation: inc},
 	}}})
 	f := r.store.Read().Fire(j.key(), cur.Next)
@@ -401,10 +401,10 @@ func (r *rig) arm(j job, node string, inc uint64) fsm.AttemptRef {
 }
 
 // fire puts a job and arms its first fire here, a second from now.
-func (r *rig) fire(j job) fsm.AttemptRef {
+func (r *rig) fire(j job) model.AttemptRef {
 	r.t.Helper()
 	r.put(j)
 	return r.arm(j, self, incarnation)
 }
 
-func (r *rig) shard(run string) *fsm.Shard { return r.store.Read().Shard(run, "main", 0) }
+func (r *rig) shard(run string) *model.Shard { return r.store.Read().Shard(run, "main", 0) }

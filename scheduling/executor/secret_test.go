@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 )
@@ -19,7 +18,7 @@ import (
 // TestSecretInTheEnvironment: of the job's own namespace.
 func TestSecretInTheEnvironment(t *testing.T) {
 	bubble(t, func(r *rig) {
-		ref := r.fire(job{name: "a", task: fsm.Task{Env: map[string]string{"DB": "pass=${secrets.db}"}}})
+		ref := r.fire(job{name: "a", task: model.Task{Env: map[string]string{"DB": "pass=${secrets.db}"}}})
 		r.after(2 * time.Second)
 		r.procs.mu.Lock()
 		defer r.procs.mu.Unlock()
@@ -32,7 +31,7 @@ func TestSecretInTheEnvironment(t *testing.T) {
 // TestSecretOfAContainer: podman has it neither as an argument nor among its own variables.
 func TestSecretOfAContainer(t *testing.T) {
 	bubble(t, func(r *rig) {
-		task := fsm.Task{Env: map[string]string{"DB": "${secrets.db}"}, Container: &model.Container{Image: "alpine"}}
+		task := model.Task{Env: map[string]string{"DB": "${secrets.db}"}, Container: &model.Container{Image: "alpine"}}
 		ref := r.fire(job{name: "a", driver: model.DriverPodman, task: task})
 		r.after(2 * time.Second)
 		r.procs.mu.Lock()
@@ -47,11 +46,11 @@ func TestSecretOfAContainer(t *testing.T) {
 // TestASecretThatIsMissing fails the attempt, with the reason, and takes the pauses of its retries.
 func TestASecretThatIsMissing(t *testing.T) {
 	bubble(t, func(r *rig) {
-		ref := r.fire(job{name: "a", task: fsm.Task{Env: map[string]string{"DB": "${secrets.none}"}, Retry: fsm.Retry{Attempts: 1000}}})
+		ref := r.fire(job{name: "a", task: model.Task{Env: map[string]string{"DB": "${secrets.none}"}, Retry: model.Retry{Attempts: 1000}}})
 		r.after(2 * time.Second)
 		r.wantIdle(ref)
 		s := r.shard(ref.RunID)
-		if s.State != fsm.ShardPending || s.Tries != 1 || s.NotBefore <= r.clock.Now() {
+		if s.State != model.ShardPending || s.Tries != 1 || s.NotBefore <= r.clock.Now() {
 			t.Errorf("%s after %d tries, the next at %s", s.State, s.Tries, s.NotBefore)
 		}
 		if len(s.Past) != 1 || s.Past[0].Error != "env: "+errNoSecret.Error() {
@@ -71,8 +70,8 @@ func TestErrorsDoNotShowSecrets(t *testing.T) {
 	defer server.Close()
 	sc := testScope()
 	sc.secret = func(name string) (string, error) { return "s3cret-" + name, nil }
-	call := &fsm.HTTPCall{URL: server.URL + "/${run.id}/${secrets.path}?${secrets.q}"}
-	task, err := expandTask(&fsm.Task{HTTP: call}, sc.value)
+	call := &model.HTTPCall{URL: server.URL + "/${run.id}/${secrets.path}?${secrets.q}"}
+	task, err := expandTask(&model.Task{HTTP: call}, sc.value)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +80,7 @@ func TestErrorsDoNotShowSecrets(t *testing.T) {
 	if answer.Error != want {
 		t.Errorf("%q, want %q", answer.Error, want)
 	}
-	if got := sc.shownURL(&fsm.HTTPCall{URL: "http://host/${run.id}"}); got != "" {
+	if got := sc.shownURL(&model.HTTPCall{URL: "http://host/${run.id}"}); got != "" {
 		t.Errorf("a URL without secrets is shown as %q", got)
 	}
 }

@@ -16,11 +16,11 @@ import (
 )
 
 // runHere starts a run of a job and arms everything that is pending here.
-func (r *rig) runHere(s fsm.JobSpec, params map[string]string) {
+func (r *rig) runHere(s model.JobSpec, params map[string]string) {
 	r.t.Helper()
-	s.Namespace = fsm.DefaultNamespace
-	r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.clock.Now(), Jobs: []fsm.PutJob{{Spec: s}}})
-	r.apply(fsm.OpStartRun, fsm.StartRun{At: r.clock.Now(), ID: "run", Job: s.Key(), Params: params})
+	s.Namespace = model.DefaultNamespace
+	r.apply(model.OpPutJobs, model.PutJobs{At: r.clock.Now(), Jobs: []model.PutJob{{Spec: s}}})
+	r.apply(model.OpStartRun, fsm.StartRun{At: r.clock.Now(), ID: "run", Job: s.Key(), Params: params})
 	r.armPending()
 }
 
@@ -29,7 +29,7 @@ func (r *rig) armPending() {
 	for s := range r.store.Read().Pending() {
 		arm.Placements = append(arm.Placements, fsm.Placement{AttemptRef: s.Ref(), Node: self, Incarnation: incarnation})
 	}
-	r.apply(fsm.OpArmShards, arm)
+	r.apply(model.OpArmShards, arm)
 	r.grant()
 	r.after(step)
 }
@@ -44,11 +44,11 @@ func (r *rig) request(task string, shard int) proc.StartRequest {
 // its run.
 func TestEnvironmentOfAShard(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{
-			Name: "j", Params: []fsm.Param{{Name: "day"}, {Name: "Mode_2", Default: new("x=y")}},
-			Tasks: []fsm.Task{{
+		r.runHere(model.JobSpec{
+			Name: "j", Params: []model.Param{{Name: "day"}, {Name: "Mode_2", Default: new("x=y")}},
+			Tasks: []model.Task{{
 				Name: "t", Command: "/bin/${params.Mode_2}", Args: []string{"${shard.start}:${shard.end}", "$${x}"}, Env: map[string]string{"A": "${params.day}"},
-				Shards: &fsm.Shards{Count: 2, Items: []string{"a", "b", "c"}},
+				Shards: &model.Shards{Count: 2, Items: []string{"a", "b", "c"}},
 			}},
 		}, map[string]string{"day": "mon"})
 		req := r.request("t", 1)
@@ -70,11 +70,11 @@ func TestEnvironmentOfAShard(t *testing.T) {
 // fails with one.
 func TestItemsThatFitNoEnvironment(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{{
-			Name: "t", Command: "x", Shards: &fsm.Shards{Count: 1, Items: slices.Repeat([]string{strings.Repeat("x", 1000)}, 200)},
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{
+			Name: "t", Command: "x", Shards: &model.Shards{Count: 1, Items: slices.Repeat([]string{strings.Repeat("x", 1000)}, 200)},
 		}}}, nil)
 		s := r.store.Read().Shard("run", "t", 0)
-		if s.State != fsm.ShardFailed || s.Current.Outcome != fsm.AttemptStartFailed || !strings.Contains(s.Reason, "ROTA_SHARD_ITEMS") {
+		if s.State != model.ShardFailed || s.Current.Outcome != model.AttemptStartFailed || !strings.Contains(s.Reason, "ROTA_SHARD_ITEMS") {
 			t.Errorf("%s: %s", s.State, s.Reason)
 		}
 		if r.procs.tries() != 0 || r.Load() != 0 {
@@ -95,16 +95,16 @@ func TestHarvest(t *testing.T) {
 		"an empty":   {"[]\n\n", "succeeded", "", "[]", 0, 0},
 		"no list":    {"hello\n", "failed", "want one JSON array", "", 0, 0},
 		"no output":  {"", "failed", "want one JSON array", "", 0, 0},
-		"a long one": {"[\"" + strings.Repeat("x", fsm.MaxItemBytes) + "\"]", "failed", "at most 1048576 are allowed", "", 0, 0},
+		"a long one": {"[\"" + strings.Repeat("x", model.MaxItemBytes) + "\"]", "failed", "at most 1048576 are allowed", "", 0, 0},
 		"an end":     {",2]", "failed", "only the last 3 of 103 bytes: raise output_limit", "", 0, 100},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(r *rig) {
-				r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{
+				r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
 					{Name: "list", Command: "x"},
-					{Name: "each", Command: "x", DependsOn: []string{"list"}, Shards: &fsm.Shards{ItemsFrom: "list"}, Args: []string{"${tasks.list.output}"}},
+					{Name: "each", Command: "x", DependsOn: []string{"list"}, Shards: &model.Shards{ItemsFrom: "list"}, Args: []string{"${tasks.list.output}"}},
 				}}, nil)
-				ref := fsm.AttemptRef{RunID: "run", Task: "list", Attempt: 1}
+				ref := model.AttemptRef{RunID: "run", Task: "list", Attempt: 1}
 				dir := r.outputDir(ref)
 				if err := os.MkdirAll(dir, 0o755); err != nil {
 					t.Fatal(err)
@@ -118,7 +118,7 @@ func TestHarvest(t *testing.T) {
 				if string(rt.State) != c.state || !strings.Contains(rt.Reason, c.reason) || len(rt.Reason) > 0 && c.reason == "" {
 					t.Errorf("%s: %s", rt.State, rt.Reason)
 				}
-				if rt.State == fsm.TaskSucceeded && (rt.Output != c.last || !rt.Listed || r.store.Read().Task("run", "each").Shards != c.items) {
+				if rt.State == model.TaskSucceeded && (rt.Output != c.last || !rt.Listed || r.store.Read().Task("run", "each").Shards != c.items) {
 					t.Errorf("task %+v", rt)
 				}
 			})
@@ -129,11 +129,11 @@ func TestHarvest(t *testing.T) {
 // TestOutputOfAFailure: a task that runs because another one failed reads its last line.
 func TestOutputOfAFailure(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
 			{Name: "work", Command: "x"},
-			{Name: "clean", Command: "x", DependsOn: []string{"work"}, RunIf: fsm.RunIfAllDone, Args: []string{"${tasks.work.output}"}},
+			{Name: "clean", Command: "x", DependsOn: []string{"work"}, RunIf: model.RunIfAllDone, Args: []string{"${tasks.work.output}"}},
 		}}, nil)
-		ref := fsm.AttemptRef{RunID: "run", Task: "work", Attempt: 1}
+		ref := model.AttemptRef{RunID: "run", Task: "work", Attempt: 1}
 		dir := r.outputDir(ref)
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			t.Fatal(err)
@@ -153,12 +153,12 @@ func TestOutputOfAFailure(t *testing.T) {
 // TestOutputOfACall is the last line of the answer.
 func TestOutputOfACall(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.runHere(fsm.JobSpec{Name: "j", Tasks: []fsm.Task{
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
 			{Name: "wait", Command: "x"},
-			{Name: "ask", Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{URL: "http://127.0.0.1/"}, DependsOn: []string{"wait"}},
+			{Name: "ask", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1/"}, DependsOn: []string{"wait"}},
 			{Name: "use", Command: "x", DependsOn: []string{"ask"}, Args: []string{"${tasks.ask.output}"}},
 		}}, nil)
-		long := strings.Repeat("x", fsm.MaxOutput)
+		long := strings.Repeat("x", model.MaxOutput)
 		for _, c := range []struct {
 			answer        httpcall.Result
 			output, error string
@@ -169,10 +169,10 @@ func TestOutputOfACall(t *testing.T) {
 			{httpcall.Result{Body: []byte("x"), Cut: true}, "", "has more than 262144 bytes"},
 		} {
 			report := fsm.Report{
-				AttemptRef: fsm.AttemptRef{RunID: "run", Task: "ask", Attempt: 1}, Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded},
+				AttemptRef: model.AttemptRef{RunID: "run", Task: "ask", Attempt: 1}, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 			}
 			r.collectOutput(&report, &c.answer)
-			if report.Output != c.output || !strings.Contains(report.Error, c.error) || (report.Outcome == fsm.AttemptSucceeded) != (c.error == "") {
+			if report.Output != c.output || !strings.Contains(report.Error, c.error) || (report.Outcome == model.AttemptSucceeded) != (c.error == "") {
 				t.Errorf("%s with the output %.99q: %s", report.Outcome, report.Output, report.Error)
 			}
 		}
@@ -185,14 +185,14 @@ func TestARunOfSeveralShardsHasNotEndedWithOne(t *testing.T) {
 	for count, want := range map[int]bool{1: true, 2: false} {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			bubble(t, func(r *rig) {
-				j := job{name: "a", overlap: fsm.OverlapQueue}
-				r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.clock.Now(), Jobs: []fsm.PutJob{{
-					Spec: fsm.JobSpec{
-						Namespace: fsm.DefaultNamespace, Name: j.name,
-						Tasks:     []fsm.Task{{Name: "main", Command: "x", Shards: &fsm.Shards{Count: count}}},
-						Schedules: []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: j.overlap}},
+				j := job{name: "a", overlap: model.OverlapQueue}
+				r.apply(model.OpPutJobs, model.PutJobs{At: r.clock.Now(), Jobs: []model.PutJob{{
+					Spec: model.JobSpec{
+						Namespace: model.DefaultNamespace, Name: j.name,
+						Tasks:     []model.Task{{Name: "main", Command: "x", Shards: &model.Shards{Count: count}}},
+						Schedules: []model.Schedule{{Every: model.Duration(time.Second), Overlap: j.overlap}},
 					},
-					Next: []fsm.Time{r.clock.Now().Add(fsm.Duration(time.Second))},
+					Next: []model.Time{r.clock.Now().Add(model.Duration(time.Second))},
 				}}})
 				first := r.arm(j, self, incarnation)
 				r.grant()

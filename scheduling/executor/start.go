@@ -15,7 +15,7 @@ import (
 
 // start hands an attempt to the process manager on a goroutine of its own: a fork
 // must not hold up the decisions about the others.
-func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.Shard, base, expiry int64) {
+func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *model.Shard, base, expiry int64) {
 	task := v.Spec(run).Task(s.Task)
 	ref := s.Ref()
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1, dir: e.runOutputDir(run, ref)}
@@ -23,7 +23,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 	e.attempts[ref] = a
 	e.busy += s.Weight
 	e.mu.Unlock()
-	if task.DriverName() == fsm.DriverNoop || task.Shards.Empty() {
+	if task.DriverName() == model.DriverNoop || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
 	}
@@ -34,7 +34,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 		e.failStart(ref, err)
 		return
 	}
-	if task.DriverName() == fsm.DriverHTTP {
+	if task.DriverName() == model.DriverHTTP {
 		e.startCall(ctx, ref, a, task, sc.shownURL(written.HTTP), holdsSecret(written.HTTP.Body), expiry)
 		return
 	}
@@ -63,7 +63,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *fsm.Run, s *fsm.
 }
 
 // prepare replaces what the task's texts refer to, and gathers its environment.
-func (e *Executor) prepare(sc *scope, task *fsm.Task) (*fsm.Task, []string, error) {
+func (e *Executor) prepare(sc *scope, task *model.Task) (*model.Task, []string, error) {
 	task, err := expandTask(task, sc.value)
 	if err != nil {
 		return nil, nil, err
@@ -84,7 +84,7 @@ func (e *Executor) prepare(sc *scope, task *fsm.Task) (*fsm.Task, []string, erro
 }
 
 // started takes the answer to a start.
-func (e *Executor) started(ctx context.Context, ref fsm.AttemptRef, a *attempt, err error) {
+func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
 		e.refusedSince.Store(0)
@@ -136,10 +136,10 @@ func (e *Executor) started(ctx context.Context, ref fsm.AttemptRef, a *attempt, 
 }
 
 // failStart ends an attempt that can never be started as it is.
-func (e *Executor) failStart(ref fsm.AttemptRef, err error) { e.endUnstarted(ref, err.Error(), "") }
+func (e *Executor) failStart(ref model.AttemptRef, err error) { e.endUnstarted(ref, err.Error(), "") }
 
 // endUnstarted ends an attempt of which the process manager has no result.
-func (e *Executor) endUnstarted(ref fsm.AttemptRef, why string, fault model.Fault) {
+func (e *Executor) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	now := e.cfg.Clock.Now()
 	report := &fsm.Report{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
@@ -152,7 +152,7 @@ func (e *Executor) endUnstarted(ref fsm.AttemptRef, why string, fault model.Faul
 }
 
 // endNoop ends an attempt that has no process.
-func (e *Executor) endNoop(ref fsm.AttemptRef) {
+func (e *Executor) endNoop(ref model.AttemptRef) {
 	now := e.cfg.Clock.Mono()
 	e.Ended(proc.Result{ID: ref.String(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: now, EndedMono: now})
 }
@@ -169,7 +169,7 @@ func umask(s string) *int {
 	return &mask
 }
 
-func argv(t *fsm.Task) []string {
+func argv(t *model.Task) []string {
 	if t.DriverKind().Script {
 		return []string{"/bin/sh", "-c", t.Command}
 	}

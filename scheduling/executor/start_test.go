@@ -11,14 +11,14 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-func (r *rig) wantStarted(ref fsm.AttemptRef, at time.Time) {
+func (r *rig) wantStarted(ref model.AttemptRef, at time.Time) {
 	r.t.Helper()
 	if got, ok := r.procs.started(ref); !ok || !got.Equal(at) {
 		r.t.Errorf("started at %v (%v), want %v", got, ok, at)
 	}
 }
 
-func (r *rig) wantIdle(ref fsm.AttemptRef) {
+func (r *rig) wantIdle(ref model.AttemptRef) {
 	r.t.Helper()
 	if at, ok := r.procs.started(ref); ok {
 		r.t.Errorf("started at %v, want no start", at)
@@ -36,7 +36,7 @@ func TestStartsAtItsInstantAndNotBefore(t *testing.T) {
 		r.after(1)
 		r.wantStarted(ref, due)
 		r.after(startedHold)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardRunning {
+		if s := r.shard(ref.RunID); s.State != model.ShardRunning {
 			t.Errorf("the log shows %s", s.State)
 		}
 	})
@@ -61,7 +61,7 @@ func TestLeaseThatLapsesBeforeTheInstant(t *testing.T) {
 		granted := r.clock.Mono()
 		r.put(job{name: "a"})
 		first := r.arm(job{name: "a"}, self, incarnation)
-		var last fsm.AttemptRef
+		var last model.AttemptRef
 		for range 2 { // the third is due when the lease has just lapsed
 			last = r.arm(job{name: "a"}, self, incarnation)
 		}
@@ -102,7 +102,7 @@ func TestJudgesTheStateThatTheLeaseCountsFor(t *testing.T) {
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second)
 		v := r.store.Watch()
-		r.apply(fsm.OpDisplaceShards, fsm.DisplaceShards{At: r.clock.Now(), Kind: fsm.DisplaceMove, Items: []fsm.AttemptRef{ref}})
+		r.apply(model.OpDisplaceShards, fsm.DisplaceShards{At: r.clock.Now(), Kind: fsm.DisplaceMove, Items: []model.AttemptRef{ref}})
 		r.grant()
 		r.reconcile(context.Background(), v)
 		r.starts.Wait()
@@ -127,7 +127,7 @@ func TestDeadline(t *testing.T) {
 		if r.procs.state(ref) != proc.Tombstoned {
 			t.Error("the decision was not kept")
 		}
-		if o, why := r.outcome(j); o != fsm.OutcomeSkipped || why != fsm.ReasonMissed {
+		if o, why := r.outcome(j); o != model.OutcomeSkipped || why != model.ReasonMissed {
 			t.Errorf("outcome %s %s", o, why)
 		}
 		r.grant()
@@ -157,8 +157,8 @@ func TestADroppedLeaseStartsNothingAndGivesBack(t *testing.T) {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
 		r.Retract(ctx)
-		for _, ref := range []fsm.AttemptRef{ref, other} {
-			if s := r.shard(ref.RunID); s.State != fsm.ShardPending || s.Maybe {
+		for _, ref := range []model.AttemptRef{ref, other} {
+			if s := r.shard(ref.RunID); s.State != model.ShardPending || s.Maybe {
 				t.Errorf("%s; want it retracted", s.State)
 			}
 		}
@@ -229,7 +229,7 @@ func TestAStartThatCanNeverBe(t *testing.T) {
 		r.procs.refuse = []error{proc.ErrInvalid}
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardFailed || s.Current.Outcome != fsm.AttemptStartFailed {
+		if s := r.shard(ref.RunID); s.State != model.ShardFailed || s.Current.Outcome != model.AttemptStartFailed {
 			t.Errorf("%s, %s", s.State, s.Current.Outcome)
 		}
 	})
@@ -241,7 +241,7 @@ func TestAStartWhoseAnswerWasLost(t *testing.T) {
 		r.procs.hide = true
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second + retryStart + step)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardRunning {
+		if s := r.shard(ref.RunID); s.State != model.ShardRunning {
 			t.Errorf("the log shows %s", s.State)
 		}
 		r.after(time.Second)
@@ -256,9 +256,9 @@ func TestAStartWhoseAnswerWasLost(t *testing.T) {
 
 func TestNoop(t *testing.T) {
 	bubble(t, func(r *rig) {
-		ref := r.fire(job{name: "a", driver: fsm.DriverNoop})
+		ref := r.fire(job{name: "a", driver: model.DriverNoop})
 		r.after(time.Second)
-		if s := r.shard(ref.RunID); s.State != fsm.ShardSucceeded {
+		if s := r.shard(ref.RunID); s.State != model.ShardSucceeded {
 			t.Errorf("%s", s.State)
 		}
 		if r.procs.tries() != 0 || r.Load() != 0 {
@@ -270,17 +270,17 @@ func TestNoop(t *testing.T) {
 // doubtful is a clock that may be late.
 type doubtful struct {
 	clock
-	by fsm.Duration
+	by model.Duration
 }
 
-func (c doubtful) Latest() fsm.Time { return c.Now().Add(c.by) }
+func (c doubtful) Latest() model.Time { return c.Now().Add(c.by) }
 
 // TestADeadlineIsKeptByTheLatestThatItCanBe: what may be past its deadline is missed
 // rather than started.
 func TestADeadlineIsKeptByTheLatestThatItCanBe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		r.cfg.Clock = doubtful{r.clock, fsm.Duration(700 * time.Millisecond)}
+		r.cfg.Clock = doubtful{r.clock, model.Duration(700 * time.Millisecond)}
 		r.run()
 		defer r.end()
 		r.grant()
@@ -288,7 +288,7 @@ func TestADeadlineIsKeptByTheLatestThatItCanBe(t *testing.T) {
 		r.fire(soon)
 		ref := r.fire(later)
 		r.after(time.Second + step)
-		if o, why := r.outcome(soon); o != fsm.OutcomeSkipped || why != fsm.ReasonMissed {
+		if o, why := r.outcome(soon); o != model.OutcomeSkipped || why != model.ReasonMissed {
 			t.Errorf("due with half a second to start in: outcome %s %s", o, why)
 		}
 		want := r.clock.Mono() - int64(step) + int64(300*time.Millisecond) + 1
@@ -301,7 +301,7 @@ func TestADeadlineIsKeptByTheLatestThatItCanBe(t *testing.T) {
 func TestAProgramThatCouldNotBeStartedEndedWhenItFailed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		rep := r.endReport(fsm.AttemptRef{RunID: "x", Task: "a", Attempt: 1}, &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, EndedMono: r.clock.Mono()})
+		rep := r.endReport(model.AttemptRef{RunID: "x", Task: "a", Attempt: 1}, &proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, EndedMono: r.clock.Mono()})
 		if rep.StartedAt != r.clock.Now() || rep.EndedAt != r.clock.Now() {
 			t.Errorf("from %s to %s, now is %s", rep.StartedAt, rep.EndedAt, r.clock.Now())
 		}

@@ -18,13 +18,13 @@ import (
 func TestFromFirstToLast(t *testing.T) {
 	for _, others := range []int{0, maxRivals} {
 		l := newLab(t)
-		l.fill(others, func(i int) fsm.JobSpec { return fsmtest.Spec(fmt.Sprint("z", i), fsm.Schedule{Cron: "@yearly"}) })
+		l.fill(others, func(i int) model.JobSpec { return fsmtest.Spec(fmt.Sprint("z", i), model.Schedule{Cron: "@yearly"}) })
 		for _, name := range strings.Fields("a b c d e") {
-			l.put([]fsm.JobSpec{fsmtest.Spec(name, fsm.Schedule{Every: 10 * minute, Overlap: "forbid"})})
+			l.put([]model.JobSpec{fsmtest.Spec(name, model.Schedule{Every: 10 * minute, Overlap: "forbid"})})
 		}
 		l.run("a b c e", noon, 15*minute, 0)
-		l.decide("d", fsm.FireDecision{Instant: noon, Skip: fsm.ReasonMissed})
-		l.decide("a b e", fsm.FireDecision{Instant: noon.Add(10 * minute), Skip: fsm.ReasonOverlap})
+		l.decide("d", fsm.FireDecision{Instant: noon, Skip: model.ReasonMissed})
+		l.decide("a b e", fsm.FireDecision{Instant: noon.Add(10 * minute), Skip: model.ReasonOverlap})
 		l.run("c", noon.Add(10*minute), minute, 1)
 		l.query.Now, l.query.Range = noon.Add(19*minute), model.Range{From: noon, To: noon.Add(2 * hour)}
 		l.query.Step, l.query.Group = 30*minute, "job"

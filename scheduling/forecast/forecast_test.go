@@ -39,7 +39,7 @@ func newLab(tb testing.TB) *lab {
 		l.Register(noon, n, 1, 10)
 		l.query.Voters[n] = true
 	}
-	l.Do(fsm.OpApplyFile, fsm.ApplyFile{Pools: []fsm.PutPool{{Name: "db", Limit: 1}}})
+	l.Do(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 1}}})
 	return l
 }
 
@@ -54,14 +54,14 @@ func (l *lab) apply(file string) {
 	l.put(content.Jobs)
 }
 
-func (l *lab) put(specs []fsm.JobSpec) {
-	put := fsm.PutJobs{At: noon - 1}
+func (l *lab) put(specs []model.JobSpec) {
+	put := model.PutJobs{At: noon - 1}
 	for _, spec := range specs {
 		next, err := scheduling.FirstInstants(&spec, put.At)
 		if err != nil {
 			l.tb.Fatal(err)
 		}
-		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
+		put.Jobs = append(put.Jobs, model.PutJob{Spec: spec, Next: next})
 	}
 	l.PutJobs(put)
 }
@@ -73,14 +73,14 @@ func (l *lab) run(jobs string, at model.Time, lasts model.Duration, code int) {
 	for s := range v.Held() {
 		r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: at}
 		if lasts > 0 {
-			r.Kind, r.EndedAt, r.Outcome, r.ExitCode = fsm.ReportEnded, at.Add(lasts), fsm.AttemptSucceeded, code
+			r.Kind, r.EndedAt, r.Outcome, r.ExitCode = fsm.ReportEnded, at.Add(lasts), model.AttemptSucceeded, code
 		}
 		if code != 0 {
-			r.Outcome = fsm.AttemptFailed
+			r.Outcome = model.AttemptFailed
 		}
 		reports.Reports = append(reports.Reports, r)
 	}
-	l.Do(fsm.OpReportAttempts, reports)
+	l.Do(model.OpReportAttempts, reports)
 }
 
 func (l *lab) decide(jobs string, d fsm.FireDecision) {
@@ -89,7 +89,7 @@ func (l *lab) decide(jobs string, d fsm.FireDecision) {
 		d.Job, d.Version, d.Next = fsmtest.Key(job), 1, d.Instant.Add(10*minute)
 		cmd.Decisions = append(cmd.Decisions, d)
 	}
-	l.Do(fsm.OpDecideFires, cmd)
+	l.Do(model.OpDecideFires, cmd)
 }
 
 func (l *lab) forecast() *model.Forecast {
@@ -133,7 +133,7 @@ var futures = map[string]struct {
 	"one job, to its next time": {`job "a" { schedule { cron = "@yearly" } TASK } }`,
 		func(l *lab) { l.query.Jobs = model.Selector{Namespace: "default", Name: "a"} }, []string{"a runs 1/1 00:00"}},
 	"coinciding schedules": {`job "a" { ` + tenMinutes + ` schedule { every = "15m" } TASK } }`, nil, []string{"a runs 8/8"}},
-	"paused": {plainJob, func(l *lab) { l.Do(fsm.OpSetPaused, fsm.SetPaused{At: noon, Job: fsmtest.Key("a"), Paused: true}) },
+	"paused": {plainJob, func(l *lab) { l.Do(model.OpSetPaused, fsm.SetPaused{At: noon, Job: fsmtest.Key("a"), Paused: true}) },
 		[]string{"a skipped 6/6 12:00 the job was paused"}},
 	"every second for a year, with blackouts": {`job "a" { schedule { every = "1s"
 		blackout { cron = "0 3 * * *"; duration = "1h" } blackout { cron = "30 3 * * *"; duration = "1h" } } TASK } }`,
@@ -198,34 +198,34 @@ func TestPast(t *testing.T) {
 		l.run("bad", at, second, 3*(i/2))
 	}
 	l.query.Now, l.query.From, l.query.To = noon.Add(hour), noon.Add(5*minute), noon.Add(30*minute)
-	l.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: l.query.Now, Job: fsmtest.Key("bad")})
-	l.Do(fsm.OpDecideFires, fsm.DecideFires{At: l.query.Now, Decisions: []fsm.FireDecision{
-		{Job: fsmtest.Key("missed"), Version: 1, Instant: noon, Until: noon.Add(50 * minute), Count: 6, Next: l.query.Now, Skip: fsm.ReasonMissed},
+	l.Do(model.OpDeleteJob, fsm.DeleteJob{At: l.query.Now, Job: fsmtest.Key("bad")})
+	l.Do(model.OpDecideFires, fsm.DecideFires{At: l.query.Now, Decisions: []fsm.FireDecision{
+		{Job: fsmtest.Key("missed"), Version: 1, Instant: noon, Until: noon.Add(50 * minute), Count: 6, Next: l.query.Now, Skip: model.ReasonMissed},
 	}})
 	wantRows(t, l.forecast().Past, "missed skipped 2/2 12:10", "bad failed 1/2 12:20 .*3", "silent unrecorded 2/2", "good succeeded 2/2")
 }
 
 // mixed returns jobs with about 1,500 distinct schedules, a tenth of them with jitter.
-func mixed(i int) fsm.JobSpec {
-	s := fsm.Schedule{Cron: fmt.Sprintf("%d %d * * *", i/10%60, i/600%24), Timezone: "Europe/Berlin"}
+func mixed(i int) model.JobSpec {
+	s := model.Schedule{Cron: fmt.Sprintf("%d %d * * *", i/10%60, i/600%24), Timezone: "Europe/Berlin"}
 	switch i % 10 {
 	case 0:
-		s = fsm.Schedule{Cron: "@hourly", Jitter: 30 * minute}
+		s = model.Schedule{Cron: "@hourly", Jitter: 30 * minute}
 	case 1, 2:
-		s = fsm.Schedule{Cron: fmt.Sprintf("%d * * * *", i/10%60)}
+		s = model.Schedule{Cron: fmt.Sprintf("%d * * * *", i/10%60)}
 	case 3:
-		s = fsm.Schedule{Every: model.Duration(1+i/10%60) * second}
+		s = model.Schedule{Every: model.Duration(1+i/10%60) * second}
 	}
 	spec := fsmtest.Spec(fmt.Sprint("job-", i), s)
 	spec.Labels = map[string]string{"team": fmt.Sprint(i % 7)}
 	if i%9 == 0 {
-		spec.ExpectedDuration, spec.Constraints = 20*second, []fsm.Constraint{{Attribute: "name", Value: fmt.Sprint("n", 1+i/9%3)}}
+		spec.ExpectedDuration, spec.Constraints = 20*second, []model.Constraint{{Attribute: "name", Value: fmt.Sprint("n", 1+i/9%3)}}
 	}
 	return spec
 }
 
-func (l *lab) fill(n int, job func(int) fsm.JobSpec) {
-	specs := make([]fsm.JobSpec, n)
+func (l *lab) fill(n int, job func(int) model.JobSpec) {
+	specs := make([]model.JobSpec, n)
 	for i := range specs {
 		specs[i] = job(i)
 	}
@@ -266,8 +266,8 @@ func TestBinsAreThoseOfTheScheduler(t *testing.T) {
 
 func TestBounds(t *testing.T) {
 	l := newLab(t)
-	l.fill(300, func(i int) fsm.JobSpec {
-		return fsmtest.Spec(fmt.Sprint("j", i), fsm.Schedule{Every: second, Jitter: second, Blackout: []fsm.Blackout{{Cron: "* * * * *", Duration: second}}})
+	l.fill(300, func(i int) model.JobSpec {
+		return fsmtest.Spec(fmt.Sprint("j", i), model.Schedule{Every: second, Jitter: second, Blackout: []model.Blackout{{Cron: "* * * * *", Duration: second}}})
 	})
 	l.query.To, l.query.Step = noon.Add(maxRange), hour
 	f, sum := l.forecast(), 0
@@ -287,13 +287,13 @@ func TestBounds(t *testing.T) {
 
 // BenchmarkForecast: nothing is kept between calls, so each is like the first after a restart.
 func BenchmarkForecast(b *testing.B) {
-	kinds := map[string]func(int) fsm.JobSpec{
+	kinds := map[string]func(int) model.JobSpec{
 		"mixed": mixed,
-		"distinct": func(i int) fsm.JobSpec {
-			return fsmtest.Spec(fmt.Sprint("job-", i), fsm.Schedule{Cron: fmt.Sprintf("%d %d %d * * *", i%60, i/60%60, i/3600%24)})
+		"distinct": func(i int) model.JobSpec {
+			return fsmtest.Spec(fmt.Sprint("job-", i), model.Schedule{Cron: fmt.Sprintf("%d %d %d * * *", i%60, i/60%60, i/3600%24)})
 		},
-		"jitter": func(i int) fsm.JobSpec {
-			return fsmtest.Spec(fmt.Sprint("job-", i), fsm.Schedule{Every: minute, Jitter: minute})
+		"jitter": func(i int) model.JobSpec {
+			return fsmtest.Spec(fmt.Sprint("job-", i), model.Schedule{Every: minute, Jitter: minute})
 		},
 	}
 	for _, kind := range slices.Sorted(maps.Keys(kinds)) {
@@ -315,7 +315,9 @@ func BenchmarkWithHistory(b *testing.B) {
 	for _, n := range []int{10_000, 100_000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			l := newLab(b)
-			l.fill(n, func(i int) fsm.JobSpec { return fsmtest.Spec(fmt.Sprint("job-", i), fsm.Schedule{Every: 10 * minute}) })
+			l.fill(n, func(i int) model.JobSpec {
+				return fsmtest.Spec(fmt.Sprint("job-", i), model.Schedule{Every: 10 * minute})
+			})
 			l.query.Now = noon.Add(100 * minute)
 			for batch := range n / 200 {
 				var jobs strings.Builder
@@ -324,7 +326,7 @@ func BenchmarkWithHistory(b *testing.B) {
 				}
 				l.run(jobs.String(), noon, 2*second, 0)
 				for t := noon.Add(10 * minute); t < l.query.Now; t = t.Add(10 * minute) {
-					l.decide(jobs.String(), fsm.FireDecision{Instant: t, Skip: fsm.ReasonBlackout})
+					l.decide(jobs.String(), fsm.FireDecision{Instant: t, Skip: model.ReasonBlackout})
 				}
 			}
 			b.Run("future", l.measure)

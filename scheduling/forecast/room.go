@@ -44,7 +44,7 @@ func (f *forecaster) newRoom() *room {
 		view: f.view, why: map[string]string{}, demands: map[model.Needs]*demand{},
 		pools: map[string]*resource{}, capacities: map[string]*resource{},
 	}
-	var ready, absent []*fsm.Node
+	var ready, absent []*model.Node
 	for n := range f.view.Nodes() {
 		switch {
 		case n.Gone():
@@ -123,7 +123,7 @@ func (r *room) noNode(job *model.JobNeeds, task model.TaskNeeds, why string) *mo
 }
 
 // capacityOf returns the capacity of some nodes as one resource.
-func (r *room) capacityOf(nodes []*fsm.Node) *resource {
+func (r *room) capacityOf(nodes []*model.Node) *resource {
 	res := &resource{}
 	for _, n := range nodes {
 		res.nodes, res.limit = append(res.nodes, n.ID), res.limit+n.Capacity

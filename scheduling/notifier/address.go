@@ -6,22 +6,23 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // addresses finds the receivers of notifications in one view. To look at the content
 // of a job takes decoding it, so each is looked at once.
 type addresses struct {
 	v      *fsm.View
-	blocks map[version][]fsm.Notify
+	blocks map[version][]model.Notify
 }
 
 type version struct {
-	job    fsm.JobKey
+	job    model.JobKey
 	number uint64
 }
 
 func newAddresses(v *fsm.View) *addresses {
-	return &addresses{v: v, blocks: map[version][]fsm.Notify{}}
+	return &addresses{v: v, blocks: map[version][]model.Notify{}}
 }
 
 // of returns a notification as it is to be delivered now: to the receiver that its
@@ -31,7 +32,7 @@ func newAddresses(v *fsm.View) *addresses {
 // changed; one that is gone, or of another kind, or tells of other events, is
 // another one, and so is any block of a job that is gone, or one that stood in the
 // event's version already.
-func (a *addresses) of(n *fsm.Notification) *fsm.Notification {
+func (a *addresses) of(n *model.Notification) *model.Notification {
 	job := a.v.Job(n.JobKey())
 	if job == nil || job.Deleting || job.Version <= n.Version || n.Target == nil {
 		return n
@@ -55,12 +56,12 @@ func (a *addresses) of(n *fsm.Notification) *fsm.Notification {
 	return &corrected
 }
 
-func contains(blocks []fsm.Notify, block *fsm.Notify) bool {
-	return slices.ContainsFunc(blocks, func(b fsm.Notify) bool { return reflect.DeepEqual(b, *block) })
+func contains(blocks []model.Notify, block *model.Notify) bool {
+	return slices.ContainsFunc(blocks, func(b model.Notify) bool { return reflect.DeepEqual(b, *block) })
 }
 
 // blocksOf returns the notify blocks of a version, none if that is not kept.
-func (a *addresses) blocksOf(of version) []fsm.Notify {
+func (a *addresses) blocksOf(of version) []model.Notify {
 	blocks, known := a.blocks[of]
 	if known {
 		return blocks

@@ -4,22 +4,22 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestCorrected: what waits follows a block that was changed, and no other.
 func TestCorrected(t *testing.T) {
-	old := fsm.Notify{URL: "http://old/"}
+	old := model.Notify{URL: "http://old/"}
 	tests := []struct {
 		name string
-		now  []fsm.Notify
+		now  []model.Notify
 		want string // the host that gets the event
 	}{
-		{"corrected", []fsm.Notify{{URL: "http://new/"}}, "new"},
-		{"as it was", []fsm.Notify{old, {URL: "http://new/"}}, "old"},
-		{"moved", []fsm.Notify{{URL: "http://new/"}, old}, "old"},
+		{"corrected", []model.Notify{{URL: "http://new/"}}, "new"},
+		{"as it was", []model.Notify{old, {URL: "http://new/"}}, "old"},
+		{"moved", []model.Notify{{URL: "http://new/"}, old}, "old"},
 		{"gone", nil, "old"},
-		{"of another kind", []fsm.Notify{{Kind: fsm.NotifyExec, Command: "/bin/page"}}, "old"},
+		{"of another kind", []model.Notify{{Kind: model.NotifyExec, Command: "/bin/page"}}, "old"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -52,8 +52,8 @@ func TestCorrected(t *testing.T) {
 func TestRemovedBeforeAnother(t *testing.T) {
 	bubble(t, func(r *rig) {
 		first, second := r.receiver("first", nil), r.receiver("second", nil)
-		stays := fsm.Notify{URL: "http://second/"}
-		r.job("j", fsm.Notify{URL: "http://first/"}, stays)
+		stays := model.Notify{URL: "http://second/"}
+		r.job("j", model.Notify{URL: "http://first/"}, stays)
 		r.end("j")
 		r.job("j", stays)
 		defer r.lead()()
@@ -68,13 +68,13 @@ func TestRemovedBeforeAnother(t *testing.T) {
 func TestCorrectedForOtherEvents(t *testing.T) {
 	bubble(t, func(r *rig) {
 		was := r.receiver("old", nil)
-		r.job("j", fsm.Notify{URL: "http://old/"})
+		r.job("j", model.Notify{URL: "http://old/"})
 		r.end("j")
-		spec := fsm.JobSpec{
-			Namespace: fsm.DefaultNamespace, Name: "j", Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}},
-			Notify: []fsm.Notify{{Kind: fsm.NotifyWebhook, URL: "http://new/", On: []string{fsm.EventMissed}}},
+		spec := model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: "j", Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}},
+			Notify: []model.Notify{{Kind: model.NotifyWebhook, URL: "http://new/", On: []string{model.EventMissed}}},
 		}
-		r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Spec: spec}}})
+		r.apply(model.OpPutJobs, model.PutJobs{At: r.now(), Jobs: []model.PutJob{{Spec: spec}}})
 		defer r.lead()()
 		r.after(time.Second)
 		if n := len(was.requests()); n != 1 {

@@ -1,7 +1,6 @@
 package notifier
 
 import (
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -10,22 +9,22 @@ type receiver struct {
 	busy   int
 	failed bool // the last try
 	// rests is until when it has asked to be left alone.
-	rests fsm.Time
+	rests model.Time
 }
 
 // restsUntil is the end of the pause that the receiver of n has asked for, if that
 // is to come.
-func (c *courier) restsUntil(n *fsm.Notification, now fsm.Time) fsm.Time {
+func (c *courier) restsUntil(n *model.Notification, now model.Time) model.Time {
 	if r := c.receivers[receiverOf(n)]; r != nil && r.rests > now {
 		return r.rests
 	}
 	return 0
 }
 
-func (c *courier) hasRoom(n *fsm.Notification) bool {
+func (c *courier) hasRoom(n *model.Notification) bool {
 	r := c.receivers[receiverOf(n)]
 	switch {
-	case n.Kind == fsm.NotifyExec:
+	case n.Kind == model.NotifyExec:
 		return c.running < commands && (r == nil || r.busy == 0)
 	case c.hosts[n.To] >= perHost:
 		return false
@@ -38,7 +37,7 @@ func (c *courier) hasRoom(n *fsm.Notification) bool {
 }
 
 // take books a try of a notification, or with -1 gives its place back.
-func (c *courier) take(n *fsm.Notification, d int) {
+func (c *courier) take(n *model.Notification, d int) {
 	key := receiverOf(n)
 	r := c.receivers[key]
 	if r == nil {
@@ -46,7 +45,7 @@ func (c *courier) take(n *fsm.Notification, d int) {
 		c.receivers[key] = r
 	}
 	r.busy += d
-	if n.Kind == fsm.NotifyExec {
+	if n.Kind == model.NotifyExec {
 		c.running += d
 		return
 	}
@@ -55,8 +54,8 @@ func (c *courier) take(n *fsm.Notification, d int) {
 	}
 }
 
-func receiverOf(n *fsm.Notification) string {
-	if n.Kind == fsm.NotifyExec {
+func receiverOf(n *model.Notification) string {
+	if n.Kind == model.NotifyExec {
 		return "exec " + n.Namespace + "/" + n.Job
 	}
 	if n.Kind == model.NotifyJob {

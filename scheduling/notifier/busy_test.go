@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestBadReceiversDelayNobody: one that hangs, one that refuses, one that is down,
@@ -17,10 +17,10 @@ func TestBadReceiversDelayNobody(t *testing.T) {
 		good := r.receiver("good", nil)
 		r.receiver("hanging", hang)
 		r.receiver("broken", answers(http.StatusInternalServerError, "no"))
-		r.job("good", fsm.Notify{URL: "http://good/"})
+		r.job("good", model.Notify{URL: "http://good/"})
 		for i := range 20 { // many bad receivers, some of them of one host
 			host := []string{"hanging", "broken", "down"}[i%3]
-			r.job(fmt.Sprint("bad", i), fsm.Notify{URL: fmt.Sprintf("http://%s/%d", host, i)})
+			r.job(fmt.Sprint("bad", i), model.Notify{URL: fmt.Sprintf("http://%s/%d", host, i)})
 		}
 		defer r.lead()()
 		for i := range 400 {
@@ -53,7 +53,7 @@ func TestRoom(t *testing.T) {
 				w.WriteHeader(http.StatusServiceUnavailable)
 			}
 		})
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		for range 20 {
 			r.end("j")
 		}
@@ -84,7 +84,7 @@ func TestRoomOfAHost(t *testing.T) {
 		w := r.receiver("host", func(http.ResponseWriter, *http.Request) { <-time.After(time.Second) })
 		for i := range 20 {
 			name := fmt.Sprint("j", i)
-			r.job(name, fsm.Notify{URL: "http://host/" + name})
+			r.job(name, model.Notify{URL: "http://host/" + name})
 			r.end(name)
 			r.end(name)
 		}

@@ -1,9 +1,12 @@
 package notifier
 
-import "github.com/rota-scheduler/rota/fsm"
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // followClock forgets the rests of receivers that were counted by another clock.
-func (c *courier) followClock(correction fsm.Duration) {
+func (c *courier) followClock(correction model.Duration) {
 	if c.correction == correction {
 		return
 	}
@@ -26,7 +29,7 @@ func (c *courier) inClusterTime(o outcome) outcome {
 }
 
 // delay moves the times of a command that was refused because cluster time was set.
-func delay(cmd *fsm.RecordDeliveries, by fsm.Duration) {
+func delay(cmd *fsm.RecordDeliveries, by model.Duration) {
 	cmd.At = cmd.At.Add(by)
 	for i := range cmd.Deliveries {
 		if d := &cmd.Deliveries[i]; d.Next != 0 {

@@ -7,18 +7,19 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestClockIsSetMeanwhile by ten years, during a try and then right before that is recorded: the
 // next tries come as soon as they would have, and nothing is given up.
 func TestClockIsSetMeanwhile(t *testing.T) {
-	const tenYears = fsm.Duration(87_660 * time.Hour)
-	for _, by := range []fsm.Duration{tenYears, -tenYears} {
+	const tenYears = model.Duration(87_660 * time.Hour)
+	for _, by := range []model.Duration{tenYears, -tenYears} {
 		bubble(t, func(r *rig) {
 			r.after(time.Second)
 			setClock := func() {
 				was := r.store.Clock().Correction
-				r.apply(fsm.OpSetClock, fsm.SetClock{At: r.now(), Was: was, Correction: was + by})
+				r.apply(model.OpSetClock, fsm.SetClock{At: r.now(), Was: was, Correction: was + by})
 				by = -by
 			}
 			calls := 0
@@ -37,7 +38,7 @@ func TestClockIsSetMeanwhile(t *testing.T) {
 					once.Do(setClock)
 				}
 			}
-			r.job("j", fsm.Notify{URL: "http://host/"})
+			r.job("j", model.Notify{URL: "http://host/"})
 			defer r.lead()()
 			r.end("j")
 			r.after(time.Minute)

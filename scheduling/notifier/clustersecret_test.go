@@ -16,7 +16,7 @@ import (
 )
 
 func (r *rig) secret(name, value string) {
-	r.apply(fsm.OpPutSecret, fsm.PutSecret{At: r.now(), Namespace: fsm.DefaultNamespace, Name: name, Sealed: []byte(value)})
+	r.apply(model.OpPutSecret, fsm.PutSecret{At: r.now(), Namespace: model.DefaultNamespace, Name: name, Sealed: []byte(value)})
 }
 
 // lastErrors returns what the API and the log say of the notifications that wait.
@@ -38,7 +38,7 @@ func TestSecretsOfTheCluster(t *testing.T) {
 				http.Error(w, strings.Repeat("-", maxShown-20)+" no "+req.URL.Path+" here", http.StatusNotFound)
 			}
 		})
-		r.job("j", fsm.Notify{URL: "${secrets.hook}", Secret: "${secrets.sign}"})
+		r.job("j", model.Notify{URL: "${secrets.hook}", Secret: "${secrets.sign}"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Second)
@@ -70,7 +70,7 @@ func TestSecretsOfACommand(t *testing.T) {
 			got = c
 			return errors.New("exit code 1: no such key s3cret")
 		}
-		r.job("j", fsm.Notify{Kind: fsm.NotifyExec, Command: "/bin/page", Env: map[string]string{"KEY": "k-${secrets.pager}"}})
+		r.job("j", model.Notify{Kind: model.NotifyExec, Command: "/bin/page", Env: map[string]string{"KEY": "k-${secrets.pager}"}})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Millisecond)
@@ -87,7 +87,7 @@ func TestSecretsOfACommand(t *testing.T) {
 func TestASecretThatIsNoURL(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.secret("hook", "http://host:s3cret/")
-		r.job("j", fsm.Notify{URL: "${secrets.hook}"})
+		r.job("j", model.Notify{URL: "${secrets.hook}"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Millisecond)

@@ -14,10 +14,10 @@ import (
 
 // outcome is what a try came to.
 type outcome struct {
-	n   *fsm.Notification
+	n   *model.Notification
 	err error
 	// correction is that of the clock that the times in n are of.
-	correction fsm.Duration
+	correction model.Duration
 }
 
 // courier is the state of the deliveries to notify blocks in one term. Only its goroutine touches it; the tries send
@@ -29,7 +29,7 @@ type courier struct {
 	receivers map[string]*receiver
 	running   int // commands
 	// correction is that of the clock that the receivers' rests are counted by.
-	correction fsm.Duration
+	correction model.Duration
 	outcomes   chan outcome
 	tries      sync.WaitGroup
 }
@@ -51,8 +51,8 @@ func (n *Notifier) deliver(ctx context.Context) {
 
 // begin starts the tries that are due and have room, and returns when the next is
 // due; unset if none is.
-func (c *courier) begin(ctx context.Context, v *fsm.View) (wake fsm.Time) {
-	if v.Settings().CheckFormat(fsm.OpRecordDeliveries) != nil {
+func (c *courier) begin(ctx context.Context, v *fsm.View) (wake model.Time) {
+	if v.Settings().CheckFormat(model.OpRecordDeliveries) != nil {
 		return 0 // nothing could be recorded yet; the settings are watched
 	}
 	c.followClock(v.Correction())
@@ -90,7 +90,7 @@ func (c *courier) record(ctx context.Context, ended []outcome) {
 	for _, o := range ended {
 		cmd.Deliveries = append(cmd.Deliveries, c.deliveryOf(c.inClusterTime(o), cmd.At))
 	}
-	c.commit(ctx, fsm.OpRecordDeliveries, cmd, func() { delay(cmd, fsm.Duration(c.cfg.Now()-cmd.At)) })
+	c.commit(ctx, model.OpRecordDeliveries, cmd, func() { delay(cmd, model.Duration(c.cfg.Now()-cmd.At)) })
 	for _, o := range ended {
 		delete(c.busy, o.n.Seq)
 		c.take(o.n, -1)
@@ -103,7 +103,7 @@ func (c *courier) record(ctx context.Context, ended []outcome) {
 }
 
 // deliveryOf decides what follows from a try.
-func (c *courier) deliveryOf(o outcome, now fsm.Time) fsm.Delivery {
+func (c *courier) deliveryOf(o outcome, now model.Time) fsm.Delivery {
 	d := fsm.Delivery{Seq: o.n.Seq, Try: o.n.Tries + 1}
 	if o.err == nil {
 		return d
@@ -114,10 +114,10 @@ func (c *courier) deliveryOf(o outcome, now fsm.Time) fsm.Delivery {
 	if busy, ok := errors.AsType[*send.BusyError](o.err); ok {
 		asked := busy.After
 		r := c.receivers[receiverOf(o.n)]
-		r.rests = max(r.rests, now.Add(fsm.Duration(asked)))
+		r.rests = max(r.rests, now.Add(model.Duration(asked)))
 		pause = max(pause, asked)
 	}
-	next := now.Add(fsm.Duration(pause))
+	next := now.Add(model.Duration(pause))
 	if next > firstTry(o.n, now).Add(model.GiveUpAfter) || errors.Is(o.err, errForGood) {
 		log.Error("a notification could not be delivered; giving up")
 		return d
@@ -133,7 +133,7 @@ func (c *courier) deliveryOf(o outcome, now fsm.Time) fsm.Delivery {
 
 // firstTry returns when a notification was first tried: now, if it never was before. The
 // cluster may have been off since the event.
-func firstTry(n *fsm.Notification, now fsm.Time) fsm.Time {
+func firstTry(n *model.Notification, now model.Time) model.Time {
 	switch {
 	case n.FirstTryAt != 0:
 		return n.FirstTryAt

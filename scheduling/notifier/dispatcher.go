@@ -22,7 +22,7 @@ const maxRest = 8 * time.Second
 // lane is what is sent one message after the other: all of a receiver that groups, else what is about one job or
 // subject.
 type lane struct {
-	receiver     fsm.JobKey
+	receiver     model.JobKey
 	job, subject string
 }
 
@@ -30,7 +30,7 @@ type lane struct {
 type message struct {
 	lane     lane
 	receiver *model.Receiver
-	items    []*fsm.Notification
+	items    []*model.Notification
 	// queued: the items are rows of the queue, and not a heartbeat or alerts that are repeated.
 	queued bool
 	// withheld is why a heartbeat is not tried.
@@ -43,14 +43,14 @@ type message struct {
 type dispatcher struct {
 	*Notifier
 	lanes   map[lane]bool
-	busy    map[fsm.JobKey]int
+	busy    map[model.JobKey]int
 	running int // commands
 	// ticked is when a heartbeat, or the repetition of alerts, was last due, by the clock with that correction.
-	ticked     map[fsm.JobKey]fsm.Time
-	correction fsm.Duration
+	ticked     map[model.JobKey]model.Time
+	correction model.Duration
 	// turns numbers the tries; turnOf has the latest of each receiver.
 	turns    uint64
-	turnOf   map[fsm.JobKey]uint64
+	turnOf   map[model.JobKey]uint64
 	zones    zones
 	outcomes chan *message
 	tries    sync.WaitGroup
@@ -59,8 +59,8 @@ type dispatcher struct {
 // dispatch delivers to receivers until ctx ends.
 func (n *Notifier) dispatch(ctx context.Context) {
 	d := &dispatcher{
-		Notifier: n, lanes: map[lane]bool{}, busy: map[fsm.JobKey]int{}, ticked: map[fsm.JobKey]fsm.Time{}, zones: zones{},
-		turnOf:   map[fsm.JobKey]uint64{},
+		Notifier: n, lanes: map[lane]bool{}, busy: map[model.JobKey]int{}, ticked: map[model.JobKey]model.Time{}, zones: zones{},
+		turnOf:   map[model.JobKey]uint64{},
 		outcomes: make(chan *message, inFlight+1), // each try has a place, and the heartbeat
 	}
 	defer d.tries.Wait()
@@ -74,7 +74,7 @@ func (n *Notifier) dispatch(ctx context.Context) {
 
 // begin starts the tries that are due and have room, and returns when the next is due; unset if none is. Every
 // change of a queue changes the row of its receiver, so only those are watched.
-func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake fsm.Time) {
+func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake model.Time) {
 	receivers := slices.Collect(watched.Receivers())
 	v, now := d.cfg.Store.Read(), d.cfg.Now()
 	if len(d.turnOf)+len(d.ticked) > 4*model.MaxReceivers || d.correction != v.Correction() { // some are gone, or of another clock
@@ -85,7 +85,7 @@ func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake fsm.Tim
 	// Where there is not room for all, that which has had none for longest comes first.
 	slices.SortStableFunc(receivers, func(a, b *model.Receiver) int { return cmp.Compare(d.turnOf[a.Spec.Key()], d.turnOf[b.Spec.Key()]) })
 	for _, r := range receivers {
-		var next fsm.Time
+		var next model.Time
 		switch {
 		case r.Spec.IsHeartbeat():
 			next = d.beginHeartbeat(ctx, v, r, now)
@@ -100,7 +100,7 @@ func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake fsm.Tim
 }
 
 // beginQueued starts the messages that wait for a receiver, and returns when to look again.
-func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Receiver, now fsm.Time) (wake fsm.Time) {
+func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) (wake model.Time) {
 	if r.Pending == 0 || !d.hasRoom(r) {
 		return 0
 	}
@@ -114,7 +114,7 @@ func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Rece
 }
 
 // beginGroup starts one message for all that waits. The oldest notification decides when.
-func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now fsm.Time) fsm.Time {
+func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
 	key := r.Spec.Key()
 	for oldest := range v.NotificationsFor(key) {
 		if due := max(oldest.NextAt, r.WindowFrom.Add(r.Spec.Window())); due > now {
@@ -128,16 +128,16 @@ func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Recei
 
 // beginEach starts a message for the oldest notification of each lane, those first that have been due longest: the
 // retries of messages that are refused take turns with new ones.
-func (d *dispatcher) beginEach(ctx context.Context, v *fsm.View, r *model.Receiver, now fsm.Time) fsm.Time {
-	laneOf := func(n *fsm.Notification) lane { return lane{n.ReceiverKey(), n.Job, n.Subject} }
-	var heads []*fsm.Notification
+func (d *dispatcher) beginEach(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
+	laneOf := func(n *model.Notification) lane { return lane{n.ReceiverKey(), n.Job, n.Subject} }
+	var heads []*model.Notification
 	seen := map[lane]bool{}
 	for n := range v.NotificationsFor(r.Spec.Key()) {
 		if l := laneOf(n); !seen[l] && !d.lanes[l] {
 			seen[l], heads = true, append(heads, n)
 		}
 	}
-	slices.SortStableFunc(heads, func(a, b *fsm.Notification) int { return cmp.Compare(a.NextAt, b.NextAt) })
+	slices.SortStableFunc(heads, func(a, b *model.Notification) int { return cmp.Compare(a.NextAt, b.NextAt) })
 	for _, n := range heads {
 		if !d.hasRoom(r) {
 			break
@@ -145,14 +145,14 @@ func (d *dispatcher) beginEach(ctx context.Context, v *fsm.View, r *model.Receiv
 		if n.NextAt > now {
 			return n.NextAt
 		}
-		d.start(ctx, &message{lane: laneOf(n), receiver: r, items: []*fsm.Notification{n}, queued: true})
+		d.start(ctx, &message{lane: laneOf(n), receiver: r, items: []*model.Notification{n}, queued: true})
 	}
 	return 0
 }
 
 // beginRepeat sends the open alerts again to a service that would end them otherwise, and returns when that is
 // due next.
-func (d *dispatcher) beginRepeat(ctx context.Context, v *fsm.View, r *model.Receiver, now fsm.Time) fsm.Time {
+func (d *dispatcher) beginRepeat(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
 	key, every := r.Spec.Key(), r.Spec.RepeatEvery()
 	if every == 0 || r.Open == 0 {
 		delete(d.ticked, key)
@@ -169,7 +169,7 @@ func (d *dispatcher) beginRepeat(ctx context.Context, v *fsm.View, r *model.Rece
 	}
 	m := &message{lane: lane{receiver: key}, receiver: r}
 	for a := range v.AlertsOf(key) {
-		m.items = append(m.items, &fsm.Notification{Event: a.Event, Receiver: a.Receiver, Since: a.Since, Incident: a.Incident})
+		m.items = append(m.items, &model.Notification{Event: a.Event, Receiver: a.Receiver, Since: a.Since, Incident: a.Incident})
 	}
 	if d.ticked[key] = now; len(m.items) > 0 {
 		d.start(ctx, m)
@@ -218,7 +218,7 @@ func (d *dispatcher) book(m *message, by int) {
 }
 
 // batch is a first try of some notifications.
-func (n *Notifier) batch(spec *model.ReceiverSpec, items ...*fsm.Notification) *send.Batch {
+func (n *Notifier) batch(spec *model.ReceiverSpec, items ...*model.Notification) *send.Batch {
 	return &send.Batch{Receiver: spec, Items: n.shown(spec, items), Cluster: n.cfg.Store.Read().Settings().Cluster, Base: n.cfg.Address(), Try: 1}
 }
 
@@ -260,7 +260,7 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		rest = max(rest, leastPause(&r.Spec, m.err))
 	}
 	pause := max(pauseAfter(out.Try, rand.Float64()), leastPause(&r.Spec, m.err)) //nolint:gosec // jitter
-	out.Error, out.Pause, out.Rest = model.Clip(m.err.Error(), model.MaxErrorText), fsm.Duration(pause), fsm.Duration(rest)
+	out.Error, out.Pause, out.Rest = model.Clip(m.err.Error(), model.MaxErrorText), model.Duration(pause), model.Duration(rest)
 	d.logFailure(m, &out)
 	return out
 }

@@ -42,7 +42,7 @@ func (r *rig) service(name, kind string, change func(*model.ReceiverSpec)) *serv
 	if change != nil {
 		change(&s.spec)
 	}
-	s.spec.Complete(fsm.DefaultNamespace)
+	s.spec.Complete(model.DefaultNamespace)
 	r.putReceiver(s.spec)
 	return s
 }
@@ -92,7 +92,7 @@ func TestBurstIsAHandfulOfMessages(t *testing.T) {
 			t.Errorf("after an hour %d events and %d incidents, want 6 at most and 4; %d alerts, want 500", len(pager.Messages()), len(pager.Open()), len(manager.Open()))
 		}
 		for i := range 500 {
-			r.finish(fmt.Sprint("j", i), fsm.AttemptSucceeded)
+			r.finish(fmt.Sprint("j", i), model.AttemptSucceeded)
 			synctest.Wait()
 		}
 		r.after(61 * time.Second)
@@ -114,7 +114,7 @@ func TestRobotsLimitIsNotReached(t *testing.T) {
 			for i := range 600 {
 				r.job(fmt.Sprint("j", i))
 				r.end(fmt.Sprint("j", i))
-				r.finish(fmt.Sprint("j", max(i-30, 0)), fsm.AttemptSucceeded)
+				r.finish(fmt.Sprint("j", max(i-30, 0)), model.AttemptSucceeded)
 				if r.after(200 * time.Millisecond); i%7 == 0 { // a new leader keeps to it too
 					stop()
 					stop = r.lead()
@@ -159,7 +159,7 @@ func TestReceiverIsLeftAloneAsItAsks(t *testing.T) {
 			w.Header().Set("Retry-After", "120")
 			w.WriteHeader(http.StatusTooManyRequests)
 		})
-		r.putReceiver(model.ReceiverSpec{Namespace: fsm.DefaultNamespace, Name: "busy", Kind: model.ReceiverWebhook, URL: "http://busy.test/", On: []string{fsm.EventFailure}})
+		r.putReceiver(model.ReceiverSpec{Namespace: model.DefaultNamespace, Name: "busy", Kind: model.ReceiverWebhook, URL: "http://busy.test/", On: []string{model.EventFailure}})
 		r.job("a")
 		r.job("b")
 		stop := r.lead()
@@ -194,12 +194,12 @@ func TestOrderOfEachJob(t *testing.T) {
 			}
 			got <- e.Job + " " + e.Event
 		})
-		r.putReceiver(model.ReceiverSpec{Namespace: fsm.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://hook.test/", On: []string{fsm.EventFailure, model.EventRecovered}})
+		r.putReceiver(model.ReceiverSpec{Namespace: model.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://hook.test/", On: []string{model.EventFailure, model.EventRecovered}})
 		defer r.lead()()
 		for _, job := range []string{"odd", "even"} {
 			r.job(job)
 			r.end(job)
-			r.finish(job, fsm.AttemptSucceeded)
+			r.finish(job, model.AttemptSucceeded)
 			r.after(time.Minute)
 		}
 		refuse.Store(false)
@@ -223,7 +223,7 @@ func TestFrequentJobHoldsUpNoOtherCheck(t *testing.T) {
 		r.job("frequent")
 		r.job("nightly")
 		for range 300 {
-			r.finish("frequent", fsm.AttemptSucceeded)
+			r.finish("frequent", model.AttemptSucceeded)
 			r.after(time.Second)
 		}
 		r.end("frequent")
@@ -284,7 +284,7 @@ func TestGroupingGoesOnWhenTheClockIsSet(t *testing.T) {
 			r.end("a")
 			r.after(time.Second)
 			r.end("a")
-			r.apply(fsm.OpSetClock, fsm.SetClock{At: r.now(), Correction: fsm.Duration(by)})
+			r.apply(model.OpSetClock, fsm.SetClock{At: r.now(), Correction: model.Duration(by)})
 			r.after(58 * time.Second)
 			r.wantTexts(chat, "a failed")
 			r.after(2 * time.Second)
@@ -298,7 +298,7 @@ func TestGroupingGoesOnWhenTheClockIsSet(t *testing.T) {
 
 func TestAlertmanagerRepeatsByGroupFor(t *testing.T) {
 	bubble(t, func(r *rig) {
-		s := r.service("am", model.ReceiverAlertmanager, func(s *model.ReceiverSpec) { s.GroupFor = fsm.Duration(time.Hour) })
+		s := r.service("am", model.ReceiverAlertmanager, func(s *model.ReceiverSpec) { s.GroupFor = model.Duration(time.Hour) })
 		defer r.lead()()
 		r.job("a")
 		r.end("a")
@@ -313,7 +313,7 @@ func TestCorrectionDuringATry(t *testing.T) {
 	bubble(t, func(r *rig) {
 		old := r.receiver("old.test", hang)
 		good := r.receiver("new.test", nil)
-		spec := model.ReceiverSpec{Namespace: fsm.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://old.test/", On: []string{fsm.EventFailure}}
+		spec := model.ReceiverSpec{Namespace: model.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://old.test/", On: []string{model.EventFailure}}
 		r.putReceiver(spec)
 		defer r.lead()()
 		r.job("a")

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -25,7 +24,7 @@ func TestRefusedJobsStarveNoOther(t *testing.T) {
 			}
 			got.Add(1)
 		})
-		r.putReceiver(model.ReceiverSpec{Namespace: fsm.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://hook.test/", On: []string{fsm.EventFailure}})
+		r.putReceiver(model.ReceiverSpec{Namespace: model.DefaultNamespace, Name: "hook", Kind: model.ReceiverWebhook, URL: "http://hook.test/", On: []string{model.EventFailure}})
 		defer r.lead()()
 		for i := range 80 {
 			r.job(fmt.Sprint("j", i))
@@ -57,10 +56,10 @@ func TestBacklogOfCommandsStopsNoOther(t *testing.T) {
 			}
 			return nil
 		}
-		ns := fsm.DefaultNamespace
-		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "archive", Kind: model.ReceiverCommand, Command: "/log", On: []string{fsm.EventFailure}})
-		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "pager", Kind: model.ReceiverCommand, Command: "/page", On: []string{fsm.EventFailure}})
-		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "heartbeat", Kind: model.ReceiverCommand, Command: "/beat", Every: fsm.Duration(time.Minute)})
+		ns := model.DefaultNamespace
+		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "archive", Kind: model.ReceiverCommand, Command: "/log", On: []string{model.EventFailure}})
+		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "pager", Kind: model.ReceiverCommand, Command: "/page", On: []string{model.EventFailure}})
+		r.putReceiver(model.ReceiverSpec{Namespace: ns, Name: "heartbeat", Kind: model.ReceiverCommand, Command: "/beat", Every: model.Duration(time.Minute)})
 		for i := range 500 {
 			r.job(fmt.Sprint("j", i))
 			r.end(fmt.Sprint("j", i))
@@ -76,7 +75,7 @@ func TestBacklogOfCommandsStopsNoOther(t *testing.T) {
 func TestHangingReceiverHoldsUpNoOther(t *testing.T) {
 	bubble(t, func(r *rig) {
 		hanging := r.receiver("hangs.test", hang)
-		r.putReceiver(model.ReceiverSpec{Namespace: fsm.DefaultNamespace, Name: "a-hangs", Kind: model.ReceiverWebhook, URL: "http://hangs.test/", On: []string{fsm.EventFailure}})
+		r.putReceiver(model.ReceiverSpec{Namespace: model.DefaultNamespace, Name: "a-hangs", Kind: model.ReceiverWebhook, URL: "http://hangs.test/", On: []string{model.EventFailure}})
 		for i := range 100 {
 			r.job(fmt.Sprint("j", i))
 			r.end(fmt.Sprint("j", i))

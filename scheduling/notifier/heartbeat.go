@@ -11,13 +11,13 @@ import (
 
 const (
 	// accountWithin is how long after its time a fire has an outcome or a known wait, when all is well.
-	accountWithin = fsm.Duration(10e9)
+	accountWithin = model.Duration(10e9)
 	// heartbeatRetry is how soon a heartbeat that failed or was withheld is looked at again.
-	heartbeatRetry = fsm.Duration(10e9)
+	heartbeatRetry = model.Duration(10e9)
 )
 
 // beginHeartbeat sends the cluster's heartbeat if it is due and deserved, and returns when it is due next.
-func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.Receiver, now fsm.Time) fsm.Time {
+func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
 	key, every := r.Spec.Key(), r.Spec.Every
 	last, known := d.ticked[key]
 	if !known {
@@ -36,7 +36,7 @@ func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.R
 	m := &message{lane: lane{receiver: key}, receiver: r, withheld: unaccounted(v, now)}
 	switch m.withheld {
 	case "":
-		m.items = []*fsm.Notification{notice(&r.Spec, model.EventHeartbeat, "every due time has an outcome, or a known wait", now)}
+		m.items = []*model.Notification{notice(&r.Spec, model.EventHeartbeat, "every due time has an outcome, or a known wait", now)}
 	case r.Withheld:
 		return now.Add(every)
 	default:
@@ -48,7 +48,7 @@ func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.R
 
 // unaccounted names a due time that has neither an outcome nor a known wait within its deadline; "" if there is
 // none.
-func unaccounted(v *fsm.View, now fsm.Time) string {
+func unaccounted(v *fsm.View, now model.Time) string {
 	before := now.Add(-accountWithin)
 	for cur := range v.Due() {
 		if cur.Next >= before {
@@ -58,7 +58,7 @@ func unaccounted(v *fsm.View, now fsm.Time) string {
 			return fmt.Sprintf("job %s was due at %s, and that is not decided", cur.JobKey(), cur.Next.Seconds())
 		}
 	}
-	waiting := catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}, Triggers: []string{fsm.TriggerSchedule}, Range: model.Range{To: before}}
+	waiting := catalog.RunQuery{States: []model.RunState{model.RunPending}, Triggers: []string{model.TriggerSchedule}, Range: model.Range{To: before}}
 	for entry := range v.Catalog().Runs(waiting) {
 		r := entry.Row
 		switch fire := v.Fire(r.JobKey(), r.ScheduledAt); {
@@ -73,6 +73,6 @@ func unaccounted(v *fsm.View, now fsm.Time) string {
 }
 
 // notice is a notification that is in no queue, and about no job.
-func notice(spec *model.ReceiverSpec, event, text string, now fsm.Time) *fsm.Notification {
-	return &fsm.Notification{Event: fsm.ConditionEvent(spec.Namespace, &model.Condition{Event: event, Text: text}, now), Receiver: spec.Name, Since: now}
+func notice(spec *model.ReceiverSpec, event, text string, now model.Time) *model.Notification {
+	return &model.Notification{Event: fsm.ConditionEvent(spec.Namespace, &model.Condition{Event: event, Text: text}, now), Receiver: spec.Name, Since: now}
 }

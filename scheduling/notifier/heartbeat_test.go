@@ -11,7 +11,7 @@ import (
 
 func TestHeartbeatStopsWhenTimesAreNotAccountedFor(t *testing.T) {
 	bubble(t, func(r *rig) {
-		beat := r.service(model.HeartbeatName, model.ReceiverHealthchecks, func(spec *model.ReceiverSpec) { spec.Every = fsm.Duration(time.Minute) })
+		beat := r.service(model.HeartbeatName, model.ReceiverHealthchecks, func(spec *model.ReceiverSpec) { spec.Every = model.Duration(time.Minute) })
 		want := func(after time.Duration, pings int, withheld string) {
 			r.t.Helper()
 			before := len(beat.Messages())
@@ -25,19 +25,19 @@ func TestHeartbeatStopsWhenTimesAreNotAccountedFor(t *testing.T) {
 		stop()
 		defer r.lead()()
 		want(29*time.Second, 0, "") // a new leader keeps the period
-		key, due := fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "a"}, r.now().Add(fsm.Duration(2*time.Second))
-		r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Next: []fsm.Time{due}, Spec: fsm.JobSpec{
-			Namespace: key.Namespace, Name: key.Name, Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}},
-			Schedules: []fsm.Schedule{{Every: model.Day, StartDeadline: fsm.Duration(20 * time.Minute)}},
+		key, due := model.JobKey{Namespace: model.DefaultNamespace, Name: "a"}, r.now().Add(model.Duration(2*time.Second))
+		r.apply(model.OpPutJobs, model.PutJobs{At: r.now(), Jobs: []model.PutJob{{Next: []model.Time{due}, Spec: model.JobSpec{
+			Namespace: key.Namespace, Name: key.Name, Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}},
+			Schedules: []model.Schedule{{Every: model.Day, StartDeadline: model.Duration(20 * time.Minute)}},
 		}}}})
 		want(5*time.Minute, 1, "not decided")
-		r.apply(fsm.OpDecideFires, fsm.DecideFires{At: due, Decisions: []fsm.FireDecision{{Job: key, Version: 1, Instant: due, Next: due.Add(model.Day)}}})
+		r.apply(model.OpDecideFires, fsm.DecideFires{At: due, Decisions: []fsm.FireDecision{{Job: key, Version: 1, Instant: due, Next: due.Add(model.Day)}}})
 		want(5*time.Minute, 0, "no known reason")
 		run := r.store.Read().Fire(key, due).RunID
 		r.apply(model.OpNoteWaits, fsm.NoteWaits{Waits: []fsm.Wait{{RunID: run, Cause: model.Cause{Kind: model.CauseBehind, Text: "no room"}}}})
 		want(10*time.Minute, 10, "")
 		want(5*time.Minute, 1, "after its start deadline")
-		r.apply(fsm.OpCancelRun, fsm.CancelRun{At: r.now(), ID: run})
+		r.apply(model.OpCancelRun, fsm.CancelRun{At: r.now(), ID: run})
 		want(time.Minute, 1, "")
 	})
 }

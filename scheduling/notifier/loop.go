@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // What the loops of this package share.
@@ -17,7 +18,7 @@ const recordPause = 50 * time.Millisecond
 const never = time.Duration(-1)
 
 // until returns how long it is until a time; never if that is unset.
-func (n *Notifier) until(t fsm.Time) time.Duration {
+func (n *Notifier) until(t model.Time) time.Duration {
 	if t == 0 {
 		return never
 	}
@@ -25,7 +26,7 @@ func (n *Notifier) until(t fsm.Time) time.Duration {
 }
 
 // earliest of two times, each of which may be unset.
-func earliest(a, b fsm.Time) fsm.Time {
+func earliest(a, b model.Time) model.Time {
 	if a == 0 || b == 0 {
 		return max(a, b)
 	}
@@ -65,7 +66,7 @@ func await[T any](ctx context.Context, v *fsm.View, outcomes <-chan T, wait time
 
 // commit proposes a command until it is in the log or ctx has ended. clockSet corrects its times after it was
 // refused because cluster time was set.
-func (n *Notifier) commit(ctx context.Context, op fsm.Opcode, command any, clockSet func()) {
+func (n *Notifier) commit(ctx context.Context, op model.Opcode, command any, clockSet func()) {
 	for ctx.Err() == nil {
 		_, _, err := n.cfg.Propose(ctx, op, command)
 		switch {

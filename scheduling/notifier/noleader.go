@@ -36,10 +36,10 @@ type absence struct {
 	*Notifier
 	// began and back are by this process's clock; back is unset while no leader is known.
 	began, back time.Time
-	since       fsm.Time
+	since       model.Time
 	// text is set once this node has found that it is the one to send.
 	text       string
-	deliveries map[fsm.JobKey]*delivery
+	deliveries map[model.JobKey]*delivery
 	zones      zones
 }
 
@@ -75,8 +75,8 @@ func (n *Notifier) WatchLeader(ctx context.Context, l Leadership) error {
 func (a *absence) ended() bool { return !a.back.IsZero() && time.Since(a.back) >= leaderSettles }
 
 // unfinished returns new deliveries for the receivers that have yet to hear that an absence is over.
-func (a *absence) unfinished() map[fsm.JobKey]*delivery {
-	left := map[fsm.JobKey]*delivery{}
+func (a *absence) unfinished() map[model.JobKey]*delivery {
+	left := map[model.JobKey]*delivery{}
 	if a != nil {
 		for key, d := range a.deliveries {
 			left[key] = &delivery{spec: d.spec, tried: d.tried}
@@ -101,8 +101,8 @@ func (a *absence) announce(ctx context.Context, l Leadership) {
 			a.deliveries[key] = &delivery{spec: &r.Spec}
 		}
 	}
-	a.sendDue(ctx, func(spec *model.ReceiverSpec) *fsm.Notification {
-		return &fsm.Notification{
+	a.sendDue(ctx, func(spec *model.ReceiverSpec) *model.Notification {
+		return &model.Notification{
 			Event: fsm.ConditionEvent(spec.Namespace, cond, a.since), Receiver: spec.Name, Since: a.since, Incident: model.IncidentOf(cond.Event, ""),
 		}
 	})
@@ -125,16 +125,16 @@ func (a *absence) resolve(ctx context.Context) bool {
 			*d = delivery{spec: d.spec, tried: true, ending: true}
 		}
 	}
-	a.sendDue(ctx, func(spec *model.ReceiverSpec) *fsm.Notification {
+	a.sendDue(ctx, func(spec *model.ReceiverSpec) *model.Notification {
 		text := "node " + a.cfg.Node + " is in touch with a leader again"
-		return &fsm.Notification{Event: fsm.LeaderBack(spec.Namespace, text, a.since, a.since.Add(fsm.Duration(a.back.Sub(a.began)))), Receiver: spec.Name}
+		return &model.Notification{Event: fsm.LeaderBack(spec.Namespace, text, a.since, a.since.Add(model.Duration(a.back.Sub(a.began)))), Receiver: spec.Name}
 	})
-	maps.DeleteFunc(a.deliveries, func(_ fsm.JobKey, d *delivery) bool { return d.sent || d.failures >= maxEndTries })
+	maps.DeleteFunc(a.deliveries, func(_ model.JobKey, d *delivery) bool { return d.sent || d.failures >= maxEndTries })
 	return len(a.deliveries) == 0
 }
 
 // sendDue makes the tries that are due, and waits for them.
-func (a *absence) sendDue(ctx context.Context, item func(*model.ReceiverSpec) *fsm.Notification) {
+func (a *absence) sendDue(ctx context.Context, item func(*model.ReceiverSpec) *model.Notification) {
 	var tries errgroup.Group
 	tries.SetLimit(directSends)
 	for _, d := range a.deliveries {

@@ -32,9 +32,9 @@ type DialFunc = send.DialFunc
 type Config struct {
 	Store *fsm.Store
 	// Propose puts a command into the log and returns what applying it answered.
-	Propose func(ctx context.Context, op fsm.Opcode, command any) (value any, index uint64, err error)
+	Propose func(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
 	// Now is cluster time, Wall the machine's clock.
-	Now  func() fsm.Time
+	Now  func() model.Time
 	Wall func() time.Time
 	// Exec runs a command on this node and waits for its end. It returns an error
 	// unless it has exited with 0. It ends the command after its timeout, also if

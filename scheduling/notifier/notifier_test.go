@@ -25,7 +25,7 @@ import (
 func TestMessage(t *testing.T) {
 	bubble(t, func(r *rig) {
 		w := r.receiver("host", nil)
-		r.job("j", fsm.Notify{URL: "http://host/hook?team=data", Secret: "s3cret"})
+		r.job("j", model.Notify{URL: "http://host/hook?team=data", Secret: "s3cret"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Second)
@@ -67,7 +67,7 @@ func TestTriesAgain(t *testing.T) {
 				w.WriteHeader(http.StatusInternalServerError)
 			}
 		})
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Minute)
@@ -93,7 +93,7 @@ func TestTriesAgain(t *testing.T) {
 // TestGivesUp: after a day, and says so where people look.
 func TestGivesUp(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.job("j", fsm.Notify{URL: "http://user:pw@nobody/secret-path"})
+		r.job("j", model.Notify{URL: "http://user:pw@nobody/secret-path"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Duration(model.GiveUpAfter) + time.Hour)
@@ -102,7 +102,7 @@ func TestGivesUp(t *testing.T) {
 			t.Errorf("counts %+v", s)
 		}
 		for n := range r.store.Read().Notifications(0) {
-			if n.Status != fsm.NotificationFailed || !strings.Contains(n.LastError, "refused") {
+			if n.Status != model.NotificationFailed || !strings.Contains(n.LastError, "refused") {
 				t.Errorf("kept as %s: %s", n.Status, n.LastError)
 			}
 			for _, secret := range []string{"pw", "secret-path"} {
@@ -118,7 +118,7 @@ func TestGivesUp(t *testing.T) {
 // gives up no sooner than it would have otherwise.
 func TestAfterAWeekendOff(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		r.end("j")
 		r.after(62 * time.Hour) // nobody leads
 		defer r.lead()()
@@ -156,7 +156,7 @@ func TestRecordsOnlyWhatArrived(t *testing.T) {
 				}
 			}
 		}
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		for range 50 {
 			r.end("j")
@@ -173,7 +173,7 @@ func TestRecordsOnlyWhatArrived(t *testing.T) {
 func TestNextLeaderGoesOn(t *testing.T) {
 	bubble(t, func(r *rig) {
 		w := r.receiver("host", nil)
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		stop := r.lead()
 		first := r.end("j")
 		r.after(time.Second)
@@ -205,7 +205,7 @@ func TestNextLeaderGoesOn(t *testing.T) {
 func TestUnknownFate(t *testing.T) {
 	bubble(t, func(r *rig) {
 		w := r.receiver("host", nil)
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		r.set(false, true)
 		r.end("j")
@@ -254,7 +254,7 @@ func TestAnswers(t *testing.T) {
 				}
 				r.receiver(host, c.answer)
 				other := r.receiver("other", nil)
-				r.job("j", fsm.Notify{URL: "http://" + host + "/", Timeout: fsm.Duration(2 * time.Second)})
+				r.job("j", model.Notify{URL: "http://" + host + "/", Timeout: model.Duration(2 * time.Second)})
 				stop := r.lead()
 				r.end("j")
 				r.after(2100 * time.Millisecond)
@@ -281,7 +281,7 @@ func TestSecretFile(t *testing.T) {
 	t.Setenv("HTTP_PROXY", "http://nowhere:1/") // not used
 	bubble(t, func(r *rig) {
 		w := r.receiver("host", nil)
-		r.job("j", fsm.Notify{URL: "http://host/", SecretFile: path})
+		r.job("j", model.Notify{URL: "http://host/", SecretFile: path})
 		defer r.lead()()
 		r.end("j")
 		r.after(100 * time.Millisecond)
@@ -335,7 +335,7 @@ func TestCommands(t *testing.T) {
 			return nil
 		}
 		for i := range 6 {
-			r.job(fmt.Sprint("j", i), fsm.Notify{Kind: fsm.NotifyExec, Command: "/bin/page", Args: []string{"-v"}, Env: map[string]string{"TEAM": "data", "ROTA_JOB": "x"}, User: "nobody"})
+			r.job(fmt.Sprint("j", i), model.Notify{Kind: model.NotifyExec, Command: "/bin/page", Args: []string{"-v"}, Env: map[string]string{"TEAM": "data", "ROTA_JOB": "x"}, User: "nobody"})
 		}
 		defer r.lead()()
 		r.end("j0")
@@ -371,16 +371,16 @@ func TestWaitsForTheFormat(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.store = fsm.NewStore(func(err error) { t.Error(err) })
 		r.index = 0
-		r.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: fsm.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1}})
+		r.apply(model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1}})
 		w := r.receiver("host", nil)
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Hour)
 		if n := len(w.requests()); n > 0 {
 			t.Errorf("%d requests", n)
 		}
-		r.apply(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
+		r.apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 		r.after(time.Second)
 		if n := len(w.requests()); n != 1 {
 			t.Errorf("%d requests once it may", n)

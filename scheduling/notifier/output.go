@@ -10,7 +10,7 @@ import (
 
 // shown returns the items with their output as a receiver may have it: not at all, or without the secrets of their
 // jobs. It leaves the cluster, for readers who have no token.
-func (n *Notifier) shown(spec *model.ReceiverSpec, items []*fsm.Notification) []*fsm.Notification {
+func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) []*model.Notification {
 	v := n.cfg.Store.Read()
 	items = slices.Clone(items)
 	for i, item := range items {
@@ -27,7 +27,7 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*fsm.Notification) []
 }
 
 // secretsOf returns the values that the secrets of a job have now, and each of their lines.
-func (n *Notifier) secretsOf(v *fsm.View, job *fsm.JobSpec) (values []string) {
+func (n *Notifier) secretsOf(v *fsm.View, job *model.JobSpec) (values []string) {
 	for _, name := range job.Secrets() {
 		value, err := n.cfg.Secret(v, job.Namespace, name)
 		if err != nil {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestRetryAfter: a receiver that is busy is asked again when it says, within the
@@ -42,7 +42,7 @@ func TestRetryAfter(t *testing.T) {
 						w.WriteHeader(tt.code)
 					}
 				})
-				r.job("j", fsm.Notify{URL: "http://host/"})
+				r.job("j", model.Notify{URL: "http://host/"})
 				defer r.lead()()
 				r.end("j")
 				r.after(time.Millisecond)
@@ -83,7 +83,7 @@ func TestRetryAfterAmongSuccesses(t *testing.T) {
 				w.WriteHeader(http.StatusTooManyRequests)
 			}
 		})
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		for range 3 {
 			r.end("j")
 		}

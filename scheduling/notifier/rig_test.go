@@ -53,16 +53,16 @@ func bubble(t *testing.T, test func(r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &rig{t: t, net: newNetwork()}
 		r.store = fsm.NewStore(func(err error) { t.Error(err) })
-		r.apply(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
-		r.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: fsm.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1e6}})
+		r.apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+		r.apply(model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1e6}})
 		test(r)
 	})
 }
 
-func (r *rig) now() fsm.Time { return model.At(time.Now()).Add(r.store.Clock().Correction) }
+func (r *rig) now() model.Time { return model.At(time.Now()).Add(r.store.Clock().Correction) }
 
 // entry applies a command that was made by the given clock.
-func (r *rig) entry(clock fsm.Clock, op fsm.Opcode, command any) fsm.Result {
+func (r *rig) entry(clock model.Clock, op model.Opcode, command any) fsm.Result {
 	data := fsm.Encode(op, command)
 	fsm.Stamp(data, clock)
 	r.mu.Lock()
@@ -71,7 +71,7 @@ func (r *rig) entry(clock fsm.Clock, op fsm.Opcode, command any) fsm.Result {
 	return r.store.Apply(&raft.Log{Index: r.index, Type: raft.LogCommand, Data: data}).(fsm.Result)
 }
 
-func (r *rig) apply(op fsm.Opcode, command any) any {
+func (r *rig) apply(op model.Opcode, command any) any {
 	r.t.Helper()
 	res := r.entry(r.store.Clock(), op, command)
 	if res.Err != nil {
@@ -80,7 +80,7 @@ func (r *rig) apply(op fsm.Opcode, command any) any {
 	return res.Value
 }
 
-func (r *rig) propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (r *rig) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	if ctx.Err() != nil {
 		return nil, 0, ctx.Err()
 	}
@@ -144,21 +144,21 @@ func (r *rig) lead() (stop func()) {
 }
 
 // job applies a job that tells of every end.
-func (r *rig) job(name string, blocks ...fsm.Notify) {
+func (r *rig) job(name string, blocks ...model.Notify) {
 	r.t.Helper()
-	spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}}}
+	spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: name, Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}}}
 	for _, b := range blocks {
 		if b.Kind == "" {
-			b.Kind = fsm.NotifyWebhook
+			b.Kind = model.NotifyWebhook
 		}
-		b.On = []string{fsm.EventSuccess, fsm.EventFailure}
+		b.On = []string{model.EventSuccess, model.EventFailure}
 		spec.Notify = append(spec.Notify, b)
 	}
-	r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Spec: spec}}})
+	r.apply(model.OpPutJobs, model.PutJobs{At: r.now(), Jobs: []model.PutJob{{Spec: spec}}})
 }
 
 // end has a run of the job fail, and returns its ID.
-func (r *rig) end(job string) string { return r.finish(job, fsm.AttemptFailed) }
+func (r *rig) end(job string) string { return r.finish(job, model.AttemptFailed) }
 
 // finish has a run of the job end with an outcome, and returns its ID.
 func (r *rig) finish(job, outcome string) string {
@@ -166,12 +166,12 @@ func (r *rig) finish(job, outcome string) string {
 	r.runs++
 	id := fmt.Sprintf("run-%d", r.runs)
 	now := r.now()
-	r.apply(fsm.OpStartRun, fsm.StartRun{At: now, ID: id, Job: fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}})
-	ref := fsm.AttemptRef{RunID: id, Task: "t"}
-	r.apply(fsm.OpArmShards, fsm.ArmShards{At: now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
+	r.apply(model.OpStartRun, fsm.StartRun{At: now, ID: id, Job: model.JobKey{Namespace: model.DefaultNamespace, Name: job}})
+	ref := model.AttemptRef{RunID: id, Task: "t"}
+	r.apply(model.OpArmShards, fsm.ArmShards{At: now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref.Attempt = 1
-	r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
-		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: fsm.ExitResult{Outcome: outcome, ExitCode: 7}, Tail: []byte("disk\x00 full\xff\n"),
+	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome, ExitCode: 7}, Tail: []byte("disk\x00 full\xff\n"),
 	}}})
 	return id
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestAnAnswerThatBreaksOff: the status says that the event was taken.
@@ -17,7 +17,7 @@ func TestAnAnswerThatBreaksOff(t *testing.T) {
 			_ = http.NewResponseController(w).Flush()
 			panic(http.ErrAbortHandler)
 		})
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Minute)

@@ -19,7 +19,7 @@ import (
 var errForGood = errors.New("the job is not started")
 
 // try makes one try for a notify block.
-func (n *Notifier) try(ctx context.Context, to *fsm.Notification) error {
+func (n *Notifier) try(ctx context.Context, to *model.Notification) error {
 	if to.Kind != model.NotifyJob {
 		return n.sender.Notify(ctx, to)
 	}
@@ -30,17 +30,17 @@ func (n *Notifier) try(ctx context.Context, to *fsm.Notification) error {
 
 // startJob starts the job of a notify block. Each try of a notification has the same ID for the run, so that the log
 // makes it once.
-func (n *Notifier) startJob(ctx context.Context, to *fsm.Notification) error {
+func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 	v := n.cfg.Store.Read()
 	cmd := &fsm.StartRun{
-		At: n.cfg.Now(), ID: runIDOf(to), Job: fsm.JobKey{Namespace: to.Namespace, Name: to.Target.Job},
+		At: n.cfg.Now(), ID: runIDOf(to), Job: model.JobKey{Namespace: to.Namespace, Name: to.Target.Job},
 		Notified: true, Upstream: to.RunID, UpstreamAt: to.Start.For,
 	}
 	if run := v.Run(cmd.ID); run == nil || run.Refused() {
 		if err := giveParams(v, cmd, to); err != nil {
 			return err
 		}
-		if _, _, err := n.cfg.Propose(ctx, fsm.OpStartRun, cmd); err != nil {
+		if _, _, err := n.cfg.Propose(ctx, model.OpStartRun, cmd); err != nil {
 			return err
 		}
 	}
@@ -48,7 +48,7 @@ func (n *Notifier) startJob(ctx context.Context, to *fsm.Notification) error {
 }
 
 // runIDOf derives the ID of the run that a notification starts.
-func runIDOf(to *fsm.Notification) string {
+func runIDOf(to *model.Notification) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", to.ID, to.Block))
 	id, _ := ulid.Parse(to.ID) // for its time
 	copy(id[6:], sum[:])
@@ -57,13 +57,13 @@ func runIDOf(to *fsm.Notification) string {
 
 // giveParams gives a command its params, and the version of its job that they were checked against. They are checked as an
 // operator's are: what a program has printed must not become code in another job.
-func giveParams(v *fsm.View, cmd *fsm.StartRun, to *fsm.Notification) (err error) {
+func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err error) {
 	job := v.Job(cmd.Job)
 	switch {
 	case to.Start.Problem != "":
 		return fmt.Errorf("%w: %s", errForGood, to.Start.Problem)
 	case job == nil:
-		return fmt.Errorf("job %s: %w", cmd.Job, fsm.ErrNotFound)
+		return fmt.Errorf("job %s: %w", cmd.Job, model.ErrNotFound)
 	case job.Shadow:
 		return fmt.Errorf("%w: job %s is in shadow mode", errForGood, cmd.Job)
 	}
@@ -85,7 +85,7 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *fsm.Notification) (err error
 }
 
 // paramsIn takes the params of a job from a JSON object. Other fields are passed over, and so is null.
-func paramsIn(line string, spec *fsm.JobSpec) (map[string]string, error) {
+func paramsIn(line string, spec *model.JobSpec) (map[string]string, error) {
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(line), &fields); err != nil || fields == nil {
 		return nil, errors.New(`is no JSON object such as {"day": "2026-03-01"}`)

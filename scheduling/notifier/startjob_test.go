@@ -11,34 +11,34 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var started = fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "started"}
+var started = model.JobKey{Namespace: model.DefaultNamespace, Name: "started"}
 
 // handOver has a task print a line and succeed, whose block starts a job that puts its param p into a script.
-func (r *rig) handOver(block fsm.Notify, line string) {
+func (r *rig) handOver(block model.Notify, line string) {
 	r.t.Helper()
-	block.Kind, block.Job, block.Task, block.On = model.NotifyJob, started.Name, "t", []string{fsm.EventSuccess}
-	first := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "first", Tasks: []fsm.Task{{Name: "t", Command: "t"}}, Notify: []fsm.Notify{block}}
-	second := fsm.JobSpec{
-		Namespace: started.Namespace, Name: started.Name, Tasks: []fsm.Task{{Name: "t", Command: "t", Args: []string{"${params.p}"}}},
-		Params: []fsm.Param{{Name: "p", Default: new("none")}, {Name: "n", Type: fsm.ParamNumber, Default: new("0")}},
+	block.Kind, block.Job, block.Task, block.On = model.NotifyJob, started.Name, "t", []string{model.EventSuccess}
+	first := model.JobSpec{Namespace: model.DefaultNamespace, Name: "first", Tasks: []model.Task{{Name: "t", Command: "t"}}, Notify: []model.Notify{block}}
+	second := model.JobSpec{
+		Namespace: started.Namespace, Name: started.Name, Tasks: []model.Task{{Name: "t", Command: "t", Args: []string{"${params.p}"}}},
+		Params: []model.Param{{Name: "p", Default: new("none")}, {Name: "n", Type: model.ParamNumber, Default: new("0")}},
 	}
-	r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Spec: first}, {Spec: second}}})
-	ref := fsm.AttemptRef{RunID: "one", Task: "t"}
-	r.apply(fsm.OpStartRun, fsm.StartRun{At: r.now(), ID: ref.RunID, Job: first.Key()})
-	r.apply(fsm.OpArmShards, fsm.ArmShards{At: r.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
+	r.apply(model.OpPutJobs, model.PutJobs{At: r.now(), Jobs: []model.PutJob{{Spec: first}, {Spec: second}}})
+	ref := model.AttemptRef{RunID: "one", Task: "t"}
+	r.apply(model.OpStartRun, fsm.StartRun{At: r.now(), ID: ref.RunID, Job: first.Key()})
+	r.apply(model.OpArmShards, fsm.ArmShards{At: r.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref.Attempt = 1
-	r.apply(fsm.OpReportAttempts, fsm.ReportAttempts{At: r.now(), Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
-		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, Output: line,
+	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.now(), Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Output: line,
 	}}})
 }
 
-func (r *rig) startedRuns() []*fsm.Run { return slices.Collect(r.store.Read().Runs(started)) }
+func (r *rig) startedRuns() []*model.Run { return slices.Collect(r.store.Read().Runs(started)) }
 
 func TestStartsAJob(t *testing.T) {
-	output, object := fsm.Notify{Params: map[string]string{"p": "${run.id}-${tasks.t.output}"}}, fsm.Notify{ParamsFrom: "t"}
-	both := fsm.Notify{ParamsFrom: "t", Params: map[string]string{"p": "given"}}
+	output, object := model.Notify{Params: map[string]string{"p": "${run.id}-${tasks.t.output}"}}, model.Notify{ParamsFrom: "t"}
+	both := model.Notify{ParamsFrom: "t", Params: map[string]string{"p": "given"}}
 	for _, c := range []struct {
-		block      fsm.Notify
+		block      model.Notify
 		line, want string
 	}{
 		{output, "a.sql", "notify one map[n:0 p:one-a.sql]"},
@@ -70,14 +70,14 @@ func TestStartsAJob(t *testing.T) {
 // The job is paused at first. Then its start is applied, and the leader does not learn of that.
 func TestStartsAJobOnce(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.handOver(fsm.Notify{}, "")
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started, Paused: true})
+		r.handOver(model.Notify{}, "")
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started, Paused: true})
 		stop := r.lead()
 		if r.after(10 * time.Second); len(r.startedRuns()) != 0 {
 			t.Error("a job that is paused was started")
 		}
 		r.set(false, true)
-		r.apply(fsm.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started})
+		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started})
 		r.after(time.Minute)
 		stop()
 		r.set(false, false)
@@ -91,13 +91,13 @@ func TestStartsAJobOnce(t *testing.T) {
 // The values were taken by the block as it was: they are not for another job that has its place now.
 func TestAStartKeepsItsBlock(t *testing.T) {
 	bubble(t, func(r *rig) {
-		r.handOver(fsm.Notify{Params: map[string]string{"p": "${tasks.t.output}"}}, "a.sql")
-		tasks := []fsm.Task{{Name: "t", Command: "t"}}
-		other := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "other", Tasks: tasks, Params: []fsm.Param{{Name: "p"}}}
-		first := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "first", Tasks: tasks, Notify: []fsm.Notify{{
-			Kind: model.NotifyJob, Job: other.Name, Task: "t", On: []string{fsm.EventSuccess}, Params: map[string]string{"p": "tmp"},
+		r.handOver(model.Notify{Params: map[string]string{"p": "${tasks.t.output}"}}, "a.sql")
+		tasks := []model.Task{{Name: "t", Command: "t"}}
+		other := model.JobSpec{Namespace: model.DefaultNamespace, Name: "other", Tasks: tasks, Params: []model.Param{{Name: "p"}}}
+		first := model.JobSpec{Namespace: model.DefaultNamespace, Name: "first", Tasks: tasks, Notify: []model.Notify{{
+			Kind: model.NotifyJob, Job: other.Name, Task: "t", On: []string{model.EventSuccess}, Params: map[string]string{"p": "tmp"},
 		}}}
-		r.apply(fsm.OpPutJobs, fsm.PutJobs{At: r.now(), Jobs: []fsm.PutJob{{Spec: first}, {Spec: other}}})
+		r.apply(model.OpPutJobs, model.PutJobs{At: r.now(), Jobs: []model.PutJob{{Spec: first}, {Spec: other}}})
 		defer r.lead()()
 		r.after(time.Minute)
 		for run := range r.store.Read().Runs(other.Key()) {

@@ -130,7 +130,7 @@ func endOf(t topic, reports bool) string {
 }
 
 // failingReceivers returns a condition for each receiver whose tries have failed for model.ReceiverFailingFor.
-func failingReceivers(receivers []*model.Receiver, now fsm.Time) (found []model.Condition) {
+func failingReceivers(receivers []*model.Receiver, now model.Time) (found []model.Condition) {
 	for _, r := range receivers {
 		// Its rest begins with its latest try: one that is not tried, in its quiet hours, does not go on failing.
 		if r.Failures > 0 && min(now, r.RestsUntil) >= r.FailingSince.Add(model.ReceiverFailingFor) {

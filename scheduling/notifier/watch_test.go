@@ -21,7 +21,7 @@ func TestConditionsLastBeforeTheyAreSent(t *testing.T) {
 	lost := model.Condition{Event: model.EventNodeLost, Subject: "n1", Text: "node n1 is down"}
 	full := model.Condition{Event: model.EventDiskFull, Subject: "n1", Text: "the disk of node n1 is nearly full"}
 	bubble(t, func(r *rig) {
-		chat := r.service("chat", model.ReceiverSlack, func(spec *model.ReceiverSpec) { spec.GroupFor = fsm.Duration(time.Second) })
+		chat := r.service("chat", model.ReceiverSlack, func(spec *model.ReceiverSpec) { spec.GroupFor = model.Duration(time.Second) })
 		stop := r.lead()
 		for range 5 { // restarts of an agent
 			r.hold(27*time.Second, lost)
@@ -48,7 +48,7 @@ func TestRunThatDoesNotStartIsLate(t *testing.T) {
 		chat := r.service("chat", model.ReceiverSlack, nil)
 		defer r.lead()()
 		r.job("a")
-		r.apply(fsm.OpStartRun, fsm.StartRun{At: r.now(), ID: "waits", Job: fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "a"}})
+		r.apply(model.OpStartRun, fsm.StartRun{At: r.now(), ID: "waits", Job: model.JobKey{Namespace: model.DefaultNamespace, Name: "a"}})
 		r.apply(model.OpNoteWaits, fsm.NoteWaits{Waits: []fsm.Wait{{RunID: "waits", Cause: model.Cause{Kind: model.CauseBehind, Text: "no node has a GPU"}}}})
 		r.after(59 * time.Second)
 		r.wantTexts(chat)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
 )
 
@@ -22,7 +22,7 @@ func TestOneRequestForEachTry(t *testing.T) {
 				panic(http.ErrAbortHandler) // closes the connection
 			}
 		})
-		r.job("j", fsm.Notify{URL: "http://host/"})
+		r.job("j", model.Notify{URL: "http://host/"})
 		defer r.lead()()
 		for range 2 {
 			r.end("j")

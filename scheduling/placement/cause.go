@@ -14,7 +14,7 @@ import (
 const maxHolders = 3
 
 // Cause returns what keeps a shard from starting that is due and pending or armed; nil if nothing is seen to.
-func (e *Explainer) Cause(run *fsm.Run, s *fsm.Shard) *model.Cause {
+func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
 		cause := e.absence(n)
 		cause.Text = "it was given to node " + n.Name + ", which is " + cause.Text
@@ -32,13 +32,13 @@ func (e *Explainer) Cause(run *fsm.Run, s *fsm.Shard) *model.Cause {
 	return e.causeNoPlace(run, s)
 }
 
-func (e *Explainer) inTouch(n *fsm.Node) bool {
+func (e *Explainer) inTouch(n *model.Node) bool {
 	_, ok := e.facts.Ready(n.ID)
 	return ok && (e.facts.Suspect == nil || !e.facts.Suspect(n.ID))
 }
 
 // causeNoPlace is WhyNot with who takes the room, and with the nodes that would do if they were in use.
-func (e *Explainer) causeNoPlace(run *fsm.Run, s *fsm.Shard) *model.Cause {
+func (e *Explainer) causeNoPlace(run *model.Run, s *model.Shard) *model.Cause {
 	if e.cluster == nil {
 		e.cluster = NewCluster(e.view, e.facts, e.now)
 		e.reserveRoom()
@@ -49,8 +49,8 @@ func (e *Explainer) causeNoPlace(run *fsm.Run, s *fsm.Shard) *model.Cause {
 	case cause == nil:
 		return nil
 	case cause.Kind == model.CausePool:
-		return e.usageOf("pool "+cause.Pool, e.view.Held(), func(s *fsm.Shard) bool {
-			return slices.ContainsFunc(s.Pools, func(use fsm.PoolUse) bool { return use.Name == cause.Pool })
+		return e.usageOf("pool "+cause.Pool, e.view.Held(), func(s *model.Shard) bool {
+			return slices.ContainsFunc(s.Pools, func(use model.PoolUse) bool { return use.Name == cause.Pool })
 		}).addTo(cause)
 	case full != nil:
 		e.usageOfNode(full.node.ID).addTo(cause)
@@ -63,7 +63,7 @@ func (e *Explainer) causeNoPlace(run *fsm.Run, s *fsm.Shard) *model.Cause {
 func (e *Explainer) addAbsent(cause *model.Cause, r *Request, first bool) {
 	var groups nodeGroups
 	for n := range e.view.Nodes() {
-		if e.cluster.byID[n.ID] != nil || n.Status == fsm.NodeLeft || !mayEverTake(n, r.Rules, r.Weight) || !bound.pass(nil, &candidate{node: n}, r) {
+		if e.cluster.byID[n.ID] != nil || n.Status == model.NodeLeft || !mayEverTake(n, r.Rules, r.Weight) || !bound.pass(nil, &candidate{node: n}, r) {
 			continue
 		}
 		why := e.absence(n)
@@ -92,7 +92,7 @@ func absentText(g *model.NodeGroup) string {
 }
 
 // absence returns why a node gets no work, in words that follow "the node is".
-func (e *Explainer) absence(n *fsm.Node) model.Cause {
+func (e *Explainer) absence(n *model.Node) model.Cause {
 	cause := model.Cause{Kind: model.CauseNodeLost, Text: "out of reach"}
 	if n.Status.Drains() {
 		cause = model.Cause{Kind: model.CauseDrained, By: n.StatusSetBy, Text: "set to " + string(n.Status) + model.By(n.StatusSetBy)}
@@ -108,7 +108,7 @@ func (e *Explainer) absence(n *fsm.Node) model.Cause {
 }
 
 // causeOnNode returns that the node of an armed shard has no room for it, or nil.
-func (e *Explainer) causeOnNode(s *fsm.Shard) *model.Cause {
+func (e *Explainer) causeOnNode(s *model.Shard) *model.Cause {
 	n, used := e.view.Node(s.Current.Node), e.usageOfNode(s.Current.Node)
 	if n == nil || used.weight+s.Weight <= n.Capacity {
 		return nil
@@ -121,16 +121,16 @@ func (e *Explainer) causeOnNode(s *fsm.Shard) *model.Cause {
 type usage struct {
 	weight int
 	// first has a shard of each of the first runs.
-	first []*fsm.Shard
+	first []*model.Shard
 	more  bool
 }
 
 func (e *Explainer) usageOfNode(id string) *usage {
-	return e.usageOf("node "+id, e.view.HeldBy(id), func(s *fsm.Shard) bool { return s.State == fsm.ShardRunning })
+	return e.usageOf("node "+id, e.view.HeldBy(id), func(s *model.Shard) bool { return s.State == model.ShardRunning })
 }
 
 // usageOf looks at the shards once for each name.
-func (e *Explainer) usageOf(name string, shards iter.Seq[*fsm.Shard], takes func(*fsm.Shard) bool) *usage {
+func (e *Explainer) usageOf(name string, shards iter.Seq[*model.Shard], takes func(*model.Shard) bool) *usage {
 	if u := e.usages[name]; u != nil {
 		return u
 	}
@@ -141,7 +141,7 @@ func (e *Explainer) usageOf(name string, shards iter.Seq[*fsm.Shard], takes func
 		}
 		u.weight += s.Weight
 		switch {
-		case slices.ContainsFunc(u.first, func(other *fsm.Shard) bool { return other.RunID == s.RunID }):
+		case slices.ContainsFunc(u.first, func(other *model.Shard) bool { return other.RunID == s.RunID }):
 		case len(u.first) < maxHolders:
 			u.first = append(u.first, s)
 		default:
@@ -170,7 +170,7 @@ func (u *usage) addTo(cause *model.Cause) *model.Cause {
 // nodeGroups counts nodes by what keeps them from some work.
 type nodeGroups []model.NodeGroup
 
-func (groups *nodeGroups) add(kind, reason string, n *fsm.Node) {
+func (groups *nodeGroups) add(kind, reason string, n *model.Node) {
 	i := slices.IndexFunc(*groups, func(g model.NodeGroup) bool { return g.Reason == reason })
 	if i < 0 {
 		i, *groups = len(*groups), append(*groups, model.NodeGroup{Kind: kind, Reason: reason})

@@ -14,7 +14,7 @@ type Cluster struct {
 	view    *fsm.View
 	nodes   []*candidate // in the order of their IDs
 	byID    map[string]*candidate
-	now     fsm.Time
+	now     model.Time
 	latency Latency
 	facts   Facts
 	// What was found out for this snapshot.
@@ -29,25 +29,25 @@ type Cluster struct {
 
 // candidate is a node that may be given work.
 type candidate struct {
-	node        *fsm.Node
+	node        *model.Node
 	place       int // in the snapshot's list
 	incarnation uint64
 	// busy is the weight that runs, or is due and will start at once.
 	busy int
 	// booked is the weight that is armed for an instant to come. It takes
 	// capacity at that instant, not before.
-	booked map[fsm.Time]int
+	booked map[model.Time]int
 	total  int
-	// utilisation is how hard its machine works, by its own word; see [fsm.NodeLoad].
+	// utilisation is how hard its machine works, by its own word; see [model.NodeLoad].
 	utilisation int
 	// load is what it has measured; inUse adds what does not show there yet, once some work has asked for that.
-	load  fsm.NodeLoad
+	load  model.NodeLoad
 	inUse *model.Use
 	// suspect: its heartbeats are missing, though its lease has not lapsed.
 	suspect bool
 	// reserved: its room is for work that has waited for long, and for what stands
 	// before that in the queue.
-	reserved *fsm.Time
+	reserved *model.Time
 }
 
 // Readiness returns which incarnation of a node work may be armed for.
@@ -62,7 +62,7 @@ type Facts struct {
 	Ready   Readiness
 	Latency Latency
 	// Load is what a node said of its machine lately.
-	Load func(node string) (fsm.NodeLoad, bool)
+	Load func(node string) (model.NodeLoad, bool)
 	// Suspect reports that a node is to get work only where no other can take it.
 	Suspect func(node string) bool
 	// Fault returns what is wrong with a node that is not Ready, if more is known than that.
@@ -74,7 +74,7 @@ type Facts struct {
 }
 
 // NewCluster gathers the nodes that are ready and in touch, and their load.
-func NewCluster(v *fsm.View, facts Facts, now fsm.Time) *Cluster {
+func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
 	c := readyNodes(v, facts.Ready, now)
 	c.latency, c.facts = facts.Latency, facts
 	for _, n := range c.nodes {
@@ -93,10 +93,10 @@ func NewCluster(v *fsm.View, facts Facts, now fsm.Time) *Cluster {
 }
 
 // readyNodes returns a snapshot of the nodes that are ready and in touch, without what they hold.
-func readyNodes(v *fsm.View, ready Readiness, now fsm.Time) *Cluster {
+func readyNodes(v *fsm.View, ready Readiness, now model.Time) *Cluster {
 	c := emptyCluster(v, now)
 	for n := range v.Nodes() {
-		if n.Status != fsm.NodeReady {
+		if n.Status != model.NodeReady {
 			continue
 		}
 		if inc, ok := ready(n.ID); ok && inc == n.Incarnation {
@@ -111,20 +111,20 @@ func readyNodes(v *fsm.View, ready Readiness, now fsm.Time) *Cluster {
 	return c
 }
 
-func emptyCluster(v *fsm.View, now fsm.Time) *Cluster {
+func emptyCluster(v *fsm.View, now model.Time) *Cluster {
 	return &Cluster{
 		view: v, now: now, byID: map[string]*candidate{}, eligible: map[*Rules]*eligible{},
 		tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{}, uses: map[ruleKey]model.Use{},
 	}
 }
 
-func (c *Cluster) add(n *fsm.Node) {
-	cand := &candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation, booked: map[fsm.Time]int{}}
+func (c *Cluster) add(n *model.Node) {
+	cand := &candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation, booked: map[model.Time]int{}}
 	c.nodes = append(c.nodes, cand)
 	c.byID[n.ID] = cand
 }
 
-func (c *candidate) take(at fsm.Time, weight int, now fsm.Time) {
+func (c *candidate) take(at model.Time, weight int, now model.Time) {
 	c.total += weight
 	if at <= now {
 		c.busy += weight
@@ -134,4 +134,4 @@ func (c *candidate) take(at fsm.Time, weight int, now fsm.Time) {
 }
 
 // free returns the capacity left at an instant.
-func (c *candidate) free(at fsm.Time) int { return c.node.Capacity - c.busy - c.booked[at] }
+func (c *candidate) free(at model.Time) int { return c.node.Capacity - c.busy - c.booked[at] }

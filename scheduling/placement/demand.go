@@ -2,18 +2,19 @@ package placement
 
 import (
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Demand finds which of the work that waits one more machine could take. It is for one
 // count, and not safe for concurrent use.
 type Demand struct {
 	view  *fsm.View
-	now   fsm.Time
+	now   model.Time
 	rules *RuleBook
 	// pools are what is left of them, less what was counted before.
 	pools *Cluster
 	// nodes are what a new machine is taken to be like.
-	nodes []*fsm.Node
+	nodes []*model.Node
 	fits  map[fitKey]bool
 	// Wanted are the IDs of those nodes that may take some of the work that waits for room.
 	Wanted map[string]bool
@@ -25,14 +26,14 @@ type fitKey struct {
 }
 
 // NewDemand returns the demand for machines such as the given nodes.
-func NewDemand(v *fsm.View, rules *RuleBook, nodes []*fsm.Node, now fsm.Time) *Demand {
+func NewDemand(v *fsm.View, rules *RuleBook, nodes []*model.Node, now model.Time) *Demand {
 	return &Demand{view: v, now: now, rules: rules, pools: emptyCluster(v, now), nodes: nodes, fits: map[fitKey]bool{}, Wanted: map[string]bool{}}
 }
 
 // Helps reports whether a pending shard would start if there were more machines. What
 // waits for its time, another run, a pool or a node of its own would not, and neither
 // would what asks for more than any machine has.
-func (d *Demand) Helps(s *fsm.Shard) bool {
+func (d *Demand) Helps(s *model.Shard) bool {
 	run := d.view.Run(s.RunID)
 	start, waits := readiness(d.view, run, s, d.now)
 	switch {

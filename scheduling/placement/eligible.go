@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // mayEverTake reports whether a node meets what a task asks of it, whatever it holds now:
 // its region, the constraints, and a capacity that is not less than the task's weight.
-func mayEverTake(n *fsm.Node, rules *Rules, weight int) bool {
+func mayEverTake(n *model.Node, rules *Rules, weight int) bool {
 	if weight > n.Capacity {
 		return false
 	}
@@ -48,7 +49,7 @@ func (c *Cluster) eligibleFor(rules *Rules) *eligible {
 
 // Warnings returns what keeps tasks of the jobs from any node that is in the cluster, a
 // sentence for each.
-func Warnings(v *fsm.View, jobs []fsm.PutJob) []string {
+func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 	c := emptyCluster(v, 0)
 	for n := range v.Nodes() {
 		if !n.Gone() {
@@ -62,7 +63,7 @@ func Warnings(v *fsm.View, jobs []fsm.PutJob) []string {
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		inRegion := func(n *candidate) bool { return n.node.Region == spec.Region }
-		if spec.Region != "" && spec.RegionPolicy != fsm.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
+		if spec.Region != "" && spec.RegionPolicy != model.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
 			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
 		}
 		for t := range spec.Tasks {
@@ -75,7 +76,7 @@ func Warnings(v *fsm.View, jobs []fsm.PutJob) []string {
 }
 
 // warning returns what keeps a task from every node of the cluster; "" if nothing does.
-func (c *Cluster) warning(spec *fsm.JobSpec, t *fsm.Task) string {
+func (c *Cluster) warning(spec *model.JobSpec, t *model.Task) string {
 	rules := compileRules(spec, t)
 	may := c.nodes
 	if rules != nil {

@@ -17,23 +17,23 @@ import (
 type Explainer struct {
 	view    *fsm.View
 	facts   Facts
-	now     fsm.Time
+	now     model.Time
 	rules   *RuleBook
 	cluster *Cluster // made for the first that needs it
 	usages  map[string]*usage
 }
 
 // NewExplainer returns an explainer of the state that v shows.
-func NewExplainer(v *fsm.View, facts Facts, now fsm.Time) *Explainer {
+func NewExplainer(v *fsm.View, facts Facts, now model.Time) *Explainer {
 	return &Explainer{view: v, facts: facts, now: now, rules: NewRuleBook(), usages: map[string]*usage{}}
 }
 
 // WhyPending returns what a pending shard waits for; "" if it does not wait.
-func (e *Explainer) WhyPending(s *fsm.Shard) string {
+func (e *Explainer) WhyPending(s *model.Shard) string {
 	run := e.view.Run(s.RunID)
 	start, waits := readiness(e.view, run, s, e.now)
 	switch {
-	case s.State != fsm.ShardPending || waits == runEnds:
+	case s.State != model.ShardPending || waits == runEnds:
 		return ""
 	case s.Deferred:
 		return "waits for its turn: max_parallel shards of its task are at work"
@@ -70,7 +70,7 @@ func (e *Explainer) reserveRoom() {
 	}
 }
 
-func (e *Explainer) request(run *fsm.Run, s *fsm.Shard, start fsm.Time) *Request {
+func (e *Explainer) request(run *model.Run, s *model.Shard, start model.Time) *Request {
 	return requestFor(e.view, run, s, e.rules.Of(e.view, s.JobKey(), s.Version, s.Task), start)
 }
 

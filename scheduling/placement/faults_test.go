@@ -15,12 +15,12 @@ import (
 // site is a state with the nodes a, b and c, which the test leads.
 type site struct {
 	*fsmtest.State
-	now   fsm.Time
-	loads map[string]fsm.NodeLoad
+	now   model.Time
+	loads map[string]model.NodeLoad
 	runs  int
 }
 
-func newSite(t *testing.T, capacity int, specs ...fsm.JobSpec) *site {
+func newSite(t *testing.T, capacity int, specs ...model.JobSpec) *site {
 	s := &site{State: fsmtest.New(t), now: noon}
 	for _, id := range []string{"a", "b", "c"} {
 		s.Register(noon, id, 1, capacity)
@@ -32,13 +32,13 @@ func newSite(t *testing.T, capacity int, specs ...fsm.JobSpec) *site {
 func inFirstLife(string) (uint64, bool) { return 1, true }
 
 func (s *site) facts() Facts {
-	return Facts{Ready: inFirstLife, Load: func(id string) (fsm.NodeLoad, bool) { return s.loads[id], true }}
+	return Facts{Ready: inFirstLife, Load: func(id string) (model.NodeLoad, bool) { return s.loads[id], true }}
 }
 
 func (s *site) start(job string) string {
 	s.runs++
 	id := fmt.Sprintf("run-%02d", s.runs)
-	s.Do(fsm.OpStartRun, fsm.StartRun{At: s.now, ID: id, Job: fsmtest.Key(job)})
+	s.Do(model.OpStartRun, fsm.StartRun{At: s.now, ID: id, Job: fsmtest.Key(job)})
 	return id
 }
 
@@ -46,7 +46,7 @@ func (s *site) start(job string) string {
 func (s *site) place() []fsm.Placement {
 	v := s.Store.Read()
 	plan := (&Planner{Rules: NewRuleBook()}).Plan(v, v, NewCluster(v, s.facts(), s.now))
-	s.Do(fsm.OpArmShards, fsm.ArmShards{At: s.now, Placements: plan.Placements})
+	s.Do(model.OpArmShards, fsm.ArmShards{At: s.now, Placements: plan.Placements})
 	return plan.Placements
 }
 
@@ -55,16 +55,16 @@ func (s *site) end(p fsm.Placement, r fsm.Report) {
 	r.Attempt++
 	batch := fsm.ReportAttempts{At: s.now, Node: p.Node, Incarnation: 1, Reports: []fsm.Report{r}}
 	FindAlternatives(s.Store.Read(), inFirstLife, &batch)
-	s.Do(fsm.OpReportAttempts, batch)
+	s.Do(model.OpReportAttempts, batch)
 }
 
 func (s *site) fail(p fsm.Placement, fault model.Fault) {
-	s.end(p, fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptStartFailed}, Error: "no such file", Fault: fault})
+	s.end(p, fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, Error: "no such file", Fault: fault})
 }
 
-func overlapping(name string) fsm.JobSpec {
+func overlapping(name string) model.JobSpec {
 	spec := fsmtest.Spec(name)
-	spec.RunOverlap, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.OverlapAllow, fsm.DriverExec, "/bin/work"
+	spec.RunOverlap, spec.Tasks[0].Driver, spec.Tasks[0].Command = model.OverlapAllow, model.DriverExec, "/bin/work"
 	return spec
 }
 
@@ -93,7 +93,7 @@ func TestWorkWaitsRatherThanGoWhereItFails(t *testing.T) {
 
 func TestAQuarantineLeavesItsNodeToTasksWithTheSameRules(t *testing.T) {
 	first, second := overlapping("j"), overlapping("other")
-	first.Tasks[0].Shards, second.Tasks[0].Shards = &fsm.Shards{Count: 5}, &fsm.Shards{Count: 2}
+	first.Tasks[0].Shards, second.Tasks[0].Shards = &model.Shards{Count: 5}, &model.Shards{Count: 2}
 	s := newSite(t, 1, first, second)
 	for _, job := range []string{"j", "other"} { // a run has its other shards once the gate has started
 		s.now++
@@ -101,7 +101,7 @@ func TestAQuarantineLeavesItsNodeToTasksWithTheSameRules(t *testing.T) {
 	}
 	for _, gate := range s.place() {
 		s.now++
-		s.end(gate, fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+		s.end(gate, fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	}
 	s.fail(s.place()[0], model.FaultOfTask)
 	if placed := s.place(); len(placed) != 1 || placed[0].RunID != "run-02" {
@@ -126,8 +126,8 @@ func TestATaskTriesEachNodeOnceAndThenNoneTwice(t *testing.T) {
 
 func TestTheLeastLoadedNode(t *testing.T) {
 	const gib = 1 << 30
-	load := func(average float64, free int64) fsm.NodeLoad {
-		return fsm.NodeLoad{Average: average, Cores: 8, MemoryTotal: 16 * gib, MemoryAvailable: free * gib}
+	load := func(average float64, free int64) model.NodeLoad {
+		return model.NodeLoad{Average: average, Cores: 8, MemoryTotal: 16 * gib, MemoryAvailable: free * gib}
 	}
 	for _, c := range []struct {
 		name, strategy string
@@ -143,10 +143,10 @@ func TestTheLeastLoadedNode(t *testing.T) {
 			spec := overlapping("j")
 			spec.Tasks[0].Strategy = c.strategy
 			s := newSite(t, 100, spec)
-			s.loads = map[string]fsm.NodeLoad{"a": load(7, 15), "b": load(3.2, 15), "c": load(0.5, 8)}
+			s.loads = map[string]model.NodeLoad{"a": load(7, 15), "b": load(3.2, 15), "c": load(0.5, 8)}
 			if c.past != nil {
 				s.start("j")
-				s.end(s.place()[0], fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, Used: c.past})
+				s.end(s.place()[0], fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Used: c.past})
 			}
 			got := map[string]int{}
 			for range 6 / batch {
@@ -169,10 +169,10 @@ func TestTheLeastLoadedNode(t *testing.T) {
 // TestAQuarantineCostsNoSearchForEachShard: a plan is made at every end of one.
 func TestAQuarantineCostsNoSearchForEachShard(t *testing.T) {
 	spec := overlapping("j")
-	spec.Tasks[0].Shards = &fsm.Shards{Count: 1000}
+	spec.Tasks[0].Shards = &model.Shards{Count: 1000}
 	s := newSite(t, 1, spec)
 	s.start("j")
-	s.end(s.place()[0], fsm.Report{ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}})
+	s.end(s.place()[0], fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	s.fail(s.place()[0], model.FaultOfTask)
 	v, planner := s.Store.Read(), Planner{Rules: NewRuleBook()}
 	if made := testing.AllocsPerRun(1, func() { planner.Plan(v, v, NewCluster(v, s.facts(), s.now)) }); made > 200 {
@@ -182,8 +182,8 @@ func TestAQuarantineCostsNoSearchForEachShard(t *testing.T) {
 
 func TestANodeWithAFaultGetsItsOwnWorkWhileOthersAreFull(t *testing.T) {
 	anywhere, there := overlapping("j"), overlapping("there")
-	anywhere.Tasks[0].Shards = &fsm.Shards{Count: 5}
-	there.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpIn, Values: []string{"a"}}}
+	anywhere.Tasks[0].Shards = &model.Shards{Count: 5}
+	there.Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpIn, Values: []string{"a"}}}
 	s := newSite(t, 1, anywhere, there)
 	s.start("j")
 	s.fail(s.place()[0], model.FaultOfNode)

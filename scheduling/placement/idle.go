@@ -6,7 +6,7 @@ import (
 )
 
 // NewIdleCluster returns a snapshot of these nodes as if they held nothing.
-func NewIdleCluster(v *fsm.View, nodes []*fsm.Node) *Cluster {
+func NewIdleCluster(v *fsm.View, nodes []*model.Node) *Cluster {
 	c := emptyCluster(v, 0)
 	for _, n := range nodes {
 		c.add(n)
@@ -15,12 +15,12 @@ func NewIdleCluster(v *fsm.View, nodes []*fsm.Node) *Cluster {
 }
 
 // Feasible returns the nodes that meet what a task needs, pools aside; if there are none, the reason.
-func (c *Cluster) Feasible(job *model.JobNeeds, task *model.TaskNeeds) (found []*fsm.Node, whyNot string) {
-	spec := fsm.JobSpec{Region: job.Region, Placing: fsm.Placing{Constraints: job.Constraints}}
+func (c *Cluster) Feasible(job *model.JobNeeds, task *model.TaskNeeds) (found []*model.Node, whyNot string) {
+	spec := model.JobSpec{Region: job.Region, Placing: model.Placing{Constraints: job.Constraints}}
 	if job.Region != "" {
-		spec.RegionPolicy = fsm.RegionRequire
+		spec.RegionPolicy = model.RegionRequire
 	}
-	rules := compileRules(&spec, &fsm.Task{Driver: task.Driver, Placing: fsm.Placing{Constraints: task.Constraints}})
+	rules := compileRules(&spec, &model.Task{Driver: task.Driver, Placing: model.Placing{Constraints: task.Constraints}})
 	for _, n := range c.nodes {
 		if mayEverTake(n.node, rules, task.Weight) {
 			found = append(found, n.node)

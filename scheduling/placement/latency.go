@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Regions holds the round trips between regions. It is immutable.
@@ -25,7 +25,7 @@ type RegionTrip struct {
 // NewRegions makes the table of a cluster's nodes. measured is the estimate
 // between two nodes, by ID; nodes that are down count: what is near a region is
 // asked when all of it is.
-func NewRegions(nodes []*fsm.Node, measured func(a, b string) (time.Duration, bool), declared []fsm.RegionLatency) *Regions {
+func NewRegions(nodes []*model.Node, measured func(a, b string) (time.Duration, bool), declared []model.RegionLatency) *Regions {
 	samples := map[[2]string][]time.Duration{}
 	for i, a := range nodes {
 		for _, b := range nodes[:i] {

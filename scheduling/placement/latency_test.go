@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestRegions(t *testing.T) {
-	node := func(id, region string) *fsm.Node { return &fsm.Node{ID: id, Name: id, Region: region} }
-	nodes := []*fsm.Node{node("a1", "a"), node("a2", "a"), node("b1", "b"), node("b2", "b"), node("c1", "c"), node("x", "")}
+	node := func(id, region string) *model.Node { return &model.Node{ID: id, Name: id, Region: region} }
+	nodes := []*model.Node{node("a1", "a"), node("a2", "a"), node("b1", "b"), node("b2", "b"), node("c1", "c"), node("x", "")}
 	ms := func(n int) time.Duration { return time.Duration(n) * time.Millisecond }
 	measured := map[[2]string]time.Duration{
 		{"a1", "b1"}: ms(5), {"a1", "b2"}: ms(6), {"a2", "b1"}: ms(7), {"a2", "b2"}: ms(900), // one is off
@@ -19,7 +19,7 @@ func TestRegions(t *testing.T) {
 		d, known := measured[pairOf(a, b)]
 		return d, known
 	}
-	r := NewRegions(nodes, rtt, []fsm.RegionLatency{{Regions: [2]string{"a", "c"}, RTT: fsm.Duration(ms(3))}, {Regions: [2]string{"b", "z"}, RTT: fsm.Duration(ms(8))}})
+	r := NewRegions(nodes, rtt, []model.RegionLatency{{Regions: [2]string{"a", "c"}, RTT: model.Duration(ms(3))}, {Regions: [2]string{"b", "z"}, RTT: model.Duration(ms(8))}})
 	for _, tt := range []struct {
 		from, to string
 		want     time.Duration

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -54,7 +53,7 @@ func (c *Cluster) inUse(n *candidate) model.Use {
 	for s := range c.view.HeldBy(n.node.ID) {
 		const whole = int64(measuredAfter / time.Second)
 		left := whole
-		if s.State == fsm.ShardRunning {
+		if s.State == model.ShardRunning {
 			left -= max(int64(c.now.Sub(s.Current.StartedAt)/time.Second), 0)
 		}
 		if left > 0 {
@@ -90,7 +89,7 @@ func (c *Cluster) expected(task ruleKey) model.Use {
 	return use
 }
 
-func guessedUse(t *fsm.Task) model.Use {
+func guessedUse(t *model.Task) model.Use {
 	use := model.Use{MilliCores: int64(t.CPU * 1000), Memory: t.Memory}.Bounded()
 	if t.CPU == 0 && t.DriverKind().Process {
 		use.MilliCores = guessedMilliCores

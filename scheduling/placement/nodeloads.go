@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // nodeLoad is what one node holds, as far as it counts for capacity.
@@ -15,7 +16,7 @@ type nodeLoad struct {
 
 // timedLoad is the weight of an attempt that takes room from a time on.
 type timedLoad struct {
-	at     fsm.Time
+	at     model.Time
 	weight int
 	// run is set where the attempt may have to wait for other runs.
 	run string
@@ -23,9 +24,9 @@ type timedLoad struct {
 
 // loadOf returns what an attempt takes: from its time on for the gate of a
 // scheduled run, otherwise at once. run is its run; nil if that is gone.
-func loadOf(s *fsm.Shard, run *fsm.Run) timedLoad {
+func loadOf(s *model.Shard, run *model.Run) timedLoad {
 	l := timedLoad{weight: s.Weight}
-	if s.State == fsm.ShardRunning {
+	if s.State == model.ShardRunning {
 		return l
 	}
 	if run == nil {
@@ -42,7 +43,7 @@ func loadOf(s *fsm.Shard, run *fsm.Run) timedLoad {
 // start returns from when on the load takes room. An attempt whose time has come
 // and that still waits for another run takes none: its node starts it when there is
 // room, and that run may need the room to end.
-func (l timedLoad) start(v *fsm.View, now fsm.Time) (at fsm.Time, ok bool) {
+func (l timedLoad) start(v *fsm.View, now model.Time) (at model.Time, ok bool) {
 	at = max(l.at, now)
 	if l.run == "" || at > now {
 		return at, true
@@ -54,7 +55,7 @@ func (l timedLoad) start(v *fsm.View, now fsm.Time) (at fsm.Time, ok bool) {
 // loads remembers what attempts take that do not run yet. An object of the store never
 // changes, and neither does the part of its run that counts: a run that is opened has
 // a new gate. To read the run of each attempt would be most of what a node load costs.
-type loads map[*fsm.Shard]timedLoad
+type loads map[*model.Shard]timedLoad
 
 // maxStaleLoads is how many entries may be of objects that the log has replaced.
 const maxStaleLoads = 256
@@ -63,10 +64,10 @@ const maxStaleLoads = 256
 // attempts that are not in known.
 func readNodeLoad(v, snapshot *fsm.View, node string, known loads) *nodeLoad {
 	a := &nodeLoad{}
-	var run *fsm.Run // that of the shard before: they come run by run
+	var run *model.Run // that of the shard before: they come run by run
 	waiting := 0
 	for s := range v.HeldBy(node) {
-		if s.State == fsm.ShardRunning {
+		if s.State == model.ShardRunning {
 			a.steady += s.Weight
 			continue
 		}
@@ -92,7 +93,7 @@ func readNodeLoad(v, snapshot *fsm.View, node string, known loads) *nodeLoad {
 }
 
 // loadOn adds the load to a node of a snapshot.
-func (a *nodeLoad) loadOn(c *candidate, v *fsm.View, now fsm.Time) {
+func (a *nodeLoad) loadOn(c *candidate, v *fsm.View, now model.Time) {
 	c.take(now, a.steady, now)
 	for _, l := range a.others {
 		if at, ok := l.start(v, now); ok {

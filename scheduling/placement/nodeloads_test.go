@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestTheLedgerIsUpToDate: whatever happens to attempts, a snapshot with the NodeLoads
@@ -18,13 +19,13 @@ func TestTheLedgerIsUpToDate(t *testing.T) {
 		state := fsmtest.New(t)
 		state.Register(noon, "n1", 1, 1000)
 		state.Register(noon, "n2", 1, 1000)
-		queued := fsmtest.Spec("queued", fsm.Schedule{Every: fsm.Duration(1e9), Overlap: fsm.OverlapQueue})
+		queued := fsmtest.Spec("queued", model.Schedule{Every: model.Duration(1e9), Overlap: model.OverlapQueue})
 		queued.Tasks[0].Weight = 7
 		state.Put(noon, queued)
 		s := fsmtest.Spec("a")
-		s.Tasks[0].Shards, s.Tasks[0].Retry = &fsm.Shards{Count: 6}, fsm.Retry{Attempts: 9, Backoff: 3e9}
+		s.Tasks[0].Shards, s.Tasks[0].Retry = &model.Shards{Count: 6}, model.Retry{Attempts: 9, Backoff: 3e9}
 		state.Put(noon, s)
-		state.Do(fsm.OpStartRun, fsm.StartRun{At: noon, ID: "r", Job: s.Key()})
+		state.Do(model.OpStartRun, fsm.StartRun{At: noon, ID: "r", Job: s.Key()})
 		loads, at := NewNodeLoads(state.Store), noon
 		for range 40 {
 			v := state.Store.Read()
@@ -35,30 +36,30 @@ func TestTheLedgerIsUpToDate(t *testing.T) {
 			sh := shards[rapid.IntRange(0, len(shards)-1).Draw(rt, "shard")]
 			node := rapid.SampledFrom([]string{"n1", "n2"}).Draw(rt, "node")
 			report := func(kind fsm.ReportKind, outcome string) {
-				r := fsm.Report{AttemptRef: sh.Ref(), Kind: kind, ExitResult: fsm.ExitResult{Outcome: outcome}, StartedAt: at, EndedAt: at}
-				state.Entry(fsm.OpReportAttempts, fsm.ReportAttempts{At: at, Node: sh.Current.Node, Incarnation: 1, Reports: []fsm.Report{r}})
+				r := fsm.Report{AttemptRef: sh.Ref(), Kind: kind, ExitResult: model.ExitResult{Outcome: outcome}, StartedAt: at, EndedAt: at}
+				state.Entry(model.OpReportAttempts, fsm.ReportAttempts{At: at, Node: sh.Current.Node, Incarnation: 1, Reports: []fsm.Report{r}})
 			}
 			switch rapid.IntRange(0, 8).Draw(rt, "event") {
 			case 0:
 				report(fsm.ReportStarted, "")
 			case 1:
-				report(fsm.ReportEnded, fsm.AttemptSucceeded)
+				report(fsm.ReportEnded, model.AttemptSucceeded)
 			case 2:
-				report(fsm.ReportEnded, fsm.AttemptFailed)
+				report(fsm.ReportEnded, model.AttemptFailed)
 			case 3:
 				report(fsm.ReportNever, "")
 			case 4:
 				at += 1e9
 			case 5:
 				at++ // what it runs behind, or asks back, is fixed later than by the armings
-				state.Entry(fsm.OpStartRun, fsm.StartRun{At: at, ID: fmt.Sprint("manual", at), Job: queued.Key()})
+				state.Entry(model.OpStartRun, fsm.StartRun{At: at, ID: fmt.Sprint("manual", at), Job: queued.Key()})
 			case 6:
 				cur := slices.Collect(v.Cursors(queued.Key()))[0]
-				state.Entry(fsm.OpDecideFires, fsm.DecideFires{At: at, Decisions: []fsm.FireDecision{{
+				state.Entry(model.OpDecideFires, fsm.DecideFires{At: at, Decisions: []fsm.FireDecision{{
 					Job: queued.Key(), Version: cur.Version, Instant: cur.Next, Next: cur.Next + 1e9, Arm: &fsm.Placement{Node: node, Incarnation: 1},
 				}}})
 			default:
-				state.Entry(fsm.OpArmShards, fsm.ArmShards{At: at, Placements: []fsm.Placement{{AttemptRef: sh.Ref(), Node: node, Incarnation: 1}}})
+				state.Entry(model.OpArmShards, fsm.ArmShards{At: at, Placements: []fsm.Placement{{AttemptRef: sh.Ref(), Node: node, Incarnation: 1}}})
 			}
 			shows := func(l *NodeLoads) string {
 				c := NewCluster(state.Store.Read(), Facts{Ready: allReady, NodeLoads: l}, at)

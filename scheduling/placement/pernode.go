@@ -15,17 +15,17 @@ const leftOutAfter = 5 * time.Second
 // cutFor returns the nodes that the per_node task of a shard is cut for; none while no node that may take it can work.
 // Nodes that have left, or that a person has taken out of use, never count. A node that is only suspect holds up the
 // cut until it is back or left out, for at most leftOutAfter past the shard's time.
-func (c *Cluster) cutFor(s *fsm.Shard, rules *Rules) fsm.Cut {
+func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	cut, working := fsm.Cut{AttemptRef: s.Ref()}, 0
 	rule, rank := c.shardsOf(s)
 	skips := rule == nil || rule.SkipsAbsent()
-	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-fsm.Duration(leftOutAfter)), rank)
+	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	for n := range c.view.Nodes() {
 		byPerson := n.Status.Drains() && n.StatusLife == 0
-		if n.Status == fsm.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) || len(cut.Nodes) == fsm.MaxShards {
+		if n.Status == model.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) || len(cut.Nodes) == model.MaxShards {
 			continue
 		}
-		switch works := n.Status == fsm.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n); {
+		switch works := n.Status == model.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n); {
 		case works && mayWait && c.facts.Suspect != nil && c.facts.Suspect(n.ID):
 			return fsm.Cut{}
 		case works:
@@ -42,19 +42,19 @@ func (c *Cluster) cutFor(s *fsm.Shard, rules *Rules) fsm.Cut {
 	return cut
 }
 
-func (c *Cluster) lastContact(n *fsm.Node) time.Duration {
+func (c *Cluster) lastContact(n *model.Node) time.Duration {
 	if c.facts.LastContact == nil {
 		return 0
 	}
 	return c.facts.LastContact(n.ID)
 }
 
-func (c *Cluster) clockIsOff(n *fsm.Node) bool {
+func (c *Cluster) clockIsOff(n *model.Node) bool {
 	return c.byID[n.ID] == nil && c.facts.Fault != nil && c.facts.Fault(n.ID).Is(model.CauseClockOff)
 }
 
 // shardsOf returns how the task of a shard is cut, nil if it is not, and the priority of its job.
-func (c *Cluster) shardsOf(s *fsm.Shard) (*fsm.Shards, int) {
+func (c *Cluster) shardsOf(s *model.Shard) (*model.Shards, int) {
 	if version := c.view.Version(s.JobKey(), s.Version); version != nil {
 		if t := version.Spec().Task(s.Task); t != nil {
 			return t.Shards, version.Spec().Rank()
@@ -64,12 +64,12 @@ func (c *Cluster) shardsOf(s *fsm.Shard) (*fsm.Shards, int) {
 }
 
 // orphaned returns why a shard that is bound to a node is not to wait for it any longer; "" if it is.
-func (c *Cluster) orphaned(s *fsm.Shard, rules *Rules) string {
+func (c *Cluster) orphaned(s *model.Shard, rules *Rules) string {
 	if s.NodeID == "" {
 		return ""
 	}
 	n := c.view.Node(s.NodeID)
-	if n != nil && c.byID[n.ID] == nil && n.Status != fsm.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
+	if n != nil && c.byID[n.ID] == nil && n.Status != model.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
 		if rule, _ := c.shardsOf(s); rule != nil && rule.AbsentNodes == model.AbsentWait {
 			return ""
 		} else if why := c.away(n); rule != nil && why != "" {
@@ -86,11 +86,11 @@ func (c *Cluster) orphaned(s *fsm.Shard, rules *Rules) string {
 }
 
 // away returns why a node has not been able to work for model.AbsentAfter, in words that follow "the node is"; "" if that is not so.
-func (c *Cluster) away(n *fsm.Node) string {
+func (c *Cluster) away(n *model.Node) string {
 	switch {
 	case n.Gone(), c.lastContact(n) >= time.Duration(model.AbsentAfter):
 		return "out of reach"
-	case n.Status != fsm.NodeReady && n.StatusSetAt.Add(model.AbsentAfter) <= c.now:
+	case n.Status != model.NodeReady && n.StatusSetAt.Add(model.AbsentAfter) <= c.now:
 		return "set to " + string(n.Status)
 	case c.clockIsOff(n):
 		return "out of use, as its clock is off"

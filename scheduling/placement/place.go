@@ -7,24 +7,25 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Request asks for a place.
 type Request struct {
-	Ref fsm.AttemptRef
-	Job fsm.JobKey
+	Ref model.AttemptRef
+	Job model.JobKey
 	// Version is that of the job.
 	Version uint64
 	// Rules is what the task asks of its nodes.
 	Rules  *Rules
 	Weight int
 	// Pools are what the attempt takes of the cluster's pools.
-	Pools []fsm.PoolUse
+	Pools []model.PoolUse
 	// Line is the place in the queue of what waits.
-	Line fsm.Time
+	Line model.Time
 	// Start is the instant from which the capacity is needed; now or earlier
 	// for work that starts at once.
-	Start fsm.Time
+	Start model.Time
 	// With is a node to prefer before all others, if the work fits there: the
 	// one that decides what this work waits for.
 	With string
@@ -160,12 +161,12 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 }
 
 // requestFor returns the request of a pending shard.
-func requestFor(v *fsm.View, run *fsm.Run, s *fsm.Shard, rules *Rules, start fsm.Time) *Request {
+func requestFor(v *fsm.View, run *model.Run, s *model.Shard, rules *Rules, start model.Time) *Request {
 	r := &Request{
 		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Pools: s.Pools, Line: s.Line,
 		Start: start, Only: s.NodeID, Among: s.Among,
 	}
-	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != fsm.AttemptNever {
+	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != model.AttemptNever {
 		r.Avoid = s.Past[n-1].Node
 	}
 	if !run.Opened {

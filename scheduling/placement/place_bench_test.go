@@ -7,15 +7,16 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // benchStore holds nodes with a lot of room, and a run of so many pending shards
 // of which the first are held already.
-func benchStore(b *testing.B, nodes, pending, held int, change func(*fsm.JobSpec)) *fsm.Store {
+func benchStore(b *testing.B, nodes, pending, held int, change func(*model.JobSpec)) *fsm.Store {
 	b.Helper()
 	state := fsmtest.New(b)
 	for i := range nodes {
-		state.Do(fsm.OpRegisterNode, fsm.RegisterNode{Node: fsm.Node{
+		state.Do(model.OpRegisterNode, fsm.RegisterNode{Node: model.Node{
 			ID: fmt.Sprintf("node-%02d", i), Name: fmt.Sprintf("node-%02d", i), Incarnation: 1, Capacity: 1000,
 			Zone: fmt.Sprint("zone-", i%3), Labels: map[string]string{"disk": []string{"ssd", "hdd"}[i%2], "v": fmt.Sprintf("1.%d", i)},
 		}})
@@ -24,20 +25,20 @@ func benchStore(b *testing.B, nodes, pending, held int, change func(*fsm.JobSpec
 	spec := fsmtest.Spec("big")
 	spec.Tasks = nil
 	for left, i := pending+held, 0; left > 0; i++ {
-		spec.Tasks = append(spec.Tasks, fsm.Task{Name: fmt.Sprint("t", i), Driver: fsm.DriverNoop, Shards: &fsm.Shards{Count: min(left, 2000)}})
+		spec.Tasks = append(spec.Tasks, model.Task{Name: fmt.Sprint("t", i), Driver: model.DriverNoop, Shards: &model.Shards{Count: min(left, 2000)}})
 		left -= 2000
 	}
 	if change != nil {
 		change(&spec)
 	}
-	state.Do(fsm.OpPutJobs, fsm.PutJobs{At: 1, Jobs: []fsm.PutJob{{Spec: spec}}})
-	state.Do(fsm.OpStartRun, fsm.StartRun{At: 1, ID: "RUN", Job: spec.Key()})
+	state.Do(model.OpPutJobs, model.PutJobs{At: 1, Jobs: []model.PutJob{{Spec: spec}}})
+	state.Do(model.OpStartRun, fsm.StartRun{At: 1, ID: "RUN", Job: spec.Key()})
 	n := 0
 	for s := range state.Store.Read().Pending() {
 		if n++; n > held {
 			break
 		}
-		state.Do(fsm.OpArmShards, fsm.ArmShards{At: 1, Placements: []fsm.Placement{{AttemptRef: s.Ref(), Node: fmt.Sprintf("node-%02d", n%nodes), Incarnation: 1}}})
+		state.Do(model.OpArmShards, fsm.ArmShards{At: 1, Placements: []fsm.Placement{{AttemptRef: s.Ref(), Node: fmt.Sprintf("node-%02d", n%nodes), Incarnation: 1}}})
 	}
 	return state.Store
 }
@@ -62,17 +63,17 @@ func allReady(string) (uint64, bool) { return 1, true }
 // the snapshots and the decisions, without the log. Its result should grow in
 // proportion to the shards, and slower than the nodes.
 func BenchmarkPlace(b *testing.B) {
-	rules := func(s *fsm.JobSpec) {
-		s.Constraints = []fsm.Constraint{{Attribute: "label.v", Operator: fsm.OpVersion, Value: ">= 1.0"}, {Attribute: "name", Operator: fsm.OpRegexp, Value: "^node-[0-9]+$"}}
-		s.Affinities = []fsm.Affinity{{Constraint: fsm.Constraint{Attribute: "label.disk", Value: "ssd"}}}
-		s.Spreads = []fsm.Spread{{Attribute: "zone"}, {Attribute: "name"}}
+	rules := func(s *model.JobSpec) {
+		s.Constraints = []model.Constraint{{Attribute: "label.v", Operator: model.OpVersion, Value: ">= 1.0"}, {Attribute: "name", Operator: model.OpRegexp, Value: "^node-[0-9]+$"}}
+		s.Affinities = []model.Affinity{{Constraint: model.Constraint{Attribute: "label.disk", Value: "ssd"}}}
+		s.Spreads = []model.Spread{{Attribute: "zone"}, {Attribute: "name"}}
 		for i := range s.Tasks {
 			s.Tasks[i].MaxPerNode = 1000
 		}
 	}
 	for _, nodes := range []int{5, 50, 200} {
 		for _, shards := range []int{1_000, 10_000} {
-			for name, change := range map[string]func(*fsm.JobSpec){"plain": nil, "rules": rules} {
+			for name, change := range map[string]func(*model.JobSpec){"plain": nil, "rules": rules} {
 				b.Run(fmt.Sprintf("nodes=%d/shards=%d/%s", nodes, shards, name), func(b *testing.B) {
 					if shards > nodes*1000 {
 						b.Skip("more than fit")

@@ -9,15 +9,16 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-const noon = fsm.Time(43_200e9)
+const noon = model.Time(43_200e9)
 
 // farm makes a cluster of nodes with the given capacities.
 func farm(capacities ...int) *Cluster {
 	c := emptyCluster(nil, noon)
 	for i, capacity := range capacities {
-		c.add(&fsm.Node{ID: fmt.Sprintf("n%02d", i), Incarnation: uint64(i + 1), Capacity: capacity})
+		c.add(&model.Node{ID: fmt.Sprintf("n%02d", i), Incarnation: uint64(i + 1), Capacity: capacity})
 	}
 	return c
 }
@@ -32,7 +33,7 @@ func drawRequests(t *rapid.T, nodes int) []Request {
 	})
 	return rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Request {
 		return Request{
-			Weight: rapid.IntRange(1, 60).Draw(t, "weight"), Start: noon + fsm.Time(rapid.IntRange(-1, 3).Draw(t, "start"))*1e9,
+			Weight: rapid.IntRange(1, 60).Draw(t, "weight"), Start: noon + model.Time(rapid.IntRange(-1, 3).Draw(t, "start"))*1e9,
 			With: anyNode.Draw(t, "with"), Avoid: anyNode.Draw(t, "avoid"),
 		}
 	}), 1, 60).Draw(t, "requests")
@@ -110,7 +111,7 @@ func TestPlacementSpreads(t *testing.T) {
 		c := farm(capacities...)
 		for i := range n {
 			// At one instant, or each at its own.
-			c.Place(&Request{Weight: 1, Start: noon + fsm.Time(i%instants)*1e9})
+			c.Place(&Request{Weight: 1, Start: noon + model.Time(i%instants)*1e9})
 		}
 		least, most := n, 0
 		for _, cand := range c.nodes {
@@ -164,7 +165,7 @@ func TestNewClusterTakesEligibleNodes(t *testing.T) {
 	for _, id := range []string{"good", "draining", "silent", "reborn"} {
 		state.Register(noon, id, 2, 100)
 	}
-	state.Do(fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: "draining", Status: fsm.NodeDraining})
+	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "draining", Status: model.NodeDraining})
 	ready := func(id string) (uint64, bool) {
 		switch id {
 		case "silent":

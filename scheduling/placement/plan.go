@@ -13,13 +13,13 @@ type Plan struct {
 	Placements []fsm.Placement
 	// Skip and Miss are gates that will not start, by their run's overlap policy or past
 	// its deadline.
-	Skip, Miss []fsm.AttemptRef
+	Skip, Miss []model.AttemptRef
 	// Cuts name the nodes that tasks are cut for.
 	Cuts []fsm.Cut
 	// Orphaned are shards that are bound to a node that will never take them, by why.
-	Orphaned map[string][]fsm.AttemptRef
+	Orphaned map[string][]model.AttemptRef
 	// Wake is when to plan again if nothing changes; 0 if there is no such time.
-	Wake fsm.Time
+	Wake model.Time
 	// Waiting: a shard found no place.
 	Waiting bool
 
@@ -35,17 +35,17 @@ func (p *Plan) Empty() bool {
 type Planner struct {
 	Rules *RuleBook
 	// Horizon is how far ahead of its time a shard is placed.
-	Horizon fsm.Duration
+	Horizon model.Duration
 }
 
 // Plan looks at every pending shard of v once, in the order of the queue, and places on
 // the cluster what it can. What is read through v wakes who watches it, so everything else
 // is read through snapshot, a later or equal state.
 func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
-	p := &Plan{Orphaned: map[string][]fsm.AttemptRef{}}
+	p := &Plan{Orphaned: map[string][]model.AttemptRef{}}
 	now := cluster.now
 	full, quarantined := noRoom{}, map[ruleKey]noRoom{} // other tasks with its rules may go where such a one may not
-	var run *fsm.Run                                    // that of the shard before: they come run by run
+	var run *model.Run                                  // that of the shard before: they come run by run
 	for s := range v.Pending() {
 		if len(p.Placements) == MaxPlacements {
 			break
@@ -108,7 +108,7 @@ func (p *Plan) cut(cut fsm.Cut) {
 // startOf returns when a pending shard is to start, now or within the horizon. One that
 // is not ready to be placed is noted in the plan: when to look at it again, that it waits,
 // or its outcome.
-func (p *Plan) startOf(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time, horizon fsm.Duration) (start fsm.Time, ready bool) {
+func (p *Plan) startOf(v *fsm.View, run *model.Run, s *model.Shard, now model.Time, horizon model.Duration) (start model.Time, ready bool) {
 	start, waits := readiness(v, run, s, now)
 	if waits == runEnds || waits == firesRetract || p.settle(v, run, s, now) {
 		return 0, false
@@ -128,7 +128,7 @@ func (p *Plan) startOf(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time, ho
 }
 
 // settle notes the outcome of a gate that will not start, and reports whether it has one.
-func (p *Plan) settle(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time) bool {
+func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) bool {
 	switch outcomeUnplaced(v, run, s, now) {
 	case fsm.ReportMissed:
 		p.Miss = append(p.Miss, s.Ref())
@@ -148,7 +148,7 @@ func (p *Plan) settle(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time) boo
 // the cluster for each of them at every end of one.
 type noRoom map[*Rules]int
 
-func (n noRoom) note(run *fsm.Run, r *Request, now fsm.Time) {
+func (n noRoom) note(run *model.Run, r *Request, now model.Time) {
 	if !run.Opened || r.Only != "" || r.Start > now || len(r.Pools) > 0 {
 		return
 	}
@@ -160,7 +160,7 @@ func (n noRoom) note(run *fsm.Run, r *Request, now fsm.Time) {
 // now reports whether a shard that could start at once surely finds no place. A gate is
 // looked at in any case: it may be past its deadline. So is the first shard of what
 // has waited for long: room may have to be reserved for it.
-func (n noRoom) now(run *fsm.Run, s *fsm.Shard, rules *Rules, now fsm.Time) bool {
+func (n noRoom) now(run *model.Run, s *model.Shard, rules *Rules, now model.Time) bool {
 	least, known := n[rules]
 	if !known || s.Weight < least || s.NotBefore > now || s.NodeID != "" {
 		return false

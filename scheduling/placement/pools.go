@@ -3,7 +3,7 @@ package placement
 import (
 	"fmt"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // poolRoom is what is left of a pool.
@@ -11,7 +11,7 @@ type poolRoom struct {
 	limit, free int
 	// reserved: what is left is for work that has waited for long, and for what stands
 	// before that in the line.
-	reserved *fsm.Time
+	reserved *model.Time
 	// gone: there is no such pool any more, and it bounds nothing.
 	gone bool
 }
@@ -30,7 +30,7 @@ func (c *Cluster) pool(name string) *poolRoom {
 	return p
 }
 
-func (p *poolRoom) fits(use fsm.PoolUse, line fsm.Time) bool {
+func (p *poolRoom) fits(use model.PoolUse, line model.Time) bool {
 	return p.gone || use.Weight <= p.free && (p.reserved == nil || line <= *p.reserved)
 }
 

@@ -9,42 +9,43 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // drawNode makes a node of few values, so that rules meet and miss it.
-func drawNode(t *rapid.T, i int) *fsm.Node {
+func drawNode(t *rapid.T, i int) *model.Node {
 	value := func(name string, of ...string) string { return rapid.SampledFrom(of).Draw(t, name) }
-	return &fsm.Node{
-		ID: fmt.Sprintf("n%02d", i), Name: fmt.Sprintf("n%02d", i), Incarnation: uint64(i + 1), Status: fsm.NodeReady,
+	return &model.Node{
+		ID: fmt.Sprintf("n%02d", i), Name: fmt.Sprintf("n%02d", i), Incarnation: uint64(i + 1), Status: model.NodeReady,
 		Zone: value("zone", "a", "b", ""), Arch: value("arch", "amd64", "arm64"), Labels: map[string]string{"v": value("v", "1.0", "2.0", "x")},
 		Capacity: rapid.IntRange(1, 20).Draw(t, "capacity"),
 	}
 }
 
-func drawPlacing(t *rapid.T) fsm.Placing {
-	constraint := rapid.Custom(func(t *rapid.T) fsm.Constraint {
-		return rapid.SampledFrom([]fsm.Constraint{
+func drawPlacing(t *rapid.T) model.Placing {
+	constraint := rapid.Custom(func(t *rapid.T) model.Constraint {
+		return rapid.SampledFrom([]model.Constraint{
 			{Attribute: "zone", Value: "a"},
-			{Attribute: "zone", Operator: fsm.OpNotEqual, Value: "b"},
-			{Attribute: "zone", Operator: fsm.OpIn, Values: []string{"a", "b"}},
-			{Attribute: "name", Operator: fsm.OpRegexp, Value: "n0[0-3]"},
-			{Attribute: "label.v", Operator: fsm.OpVersion, Value: ">= 1.5"},
+			{Attribute: "zone", Operator: model.OpNotEqual, Value: "b"},
+			{Attribute: "zone", Operator: model.OpIn, Values: []string{"a", "b"}},
+			{Attribute: "name", Operator: model.OpRegexp, Value: "n0[0-3]"},
+			{Attribute: "label.v", Operator: model.OpVersion, Value: ">= 1.5"},
 		}).Draw(t, "constraint")
 	})
-	p := fsm.Placing{Constraints: rapid.SliceOfN(constraint, 0, 2).Draw(t, "constraints")}
+	p := model.Placing{Constraints: rapid.SliceOfN(constraint, 0, 2).Draw(t, "constraints")}
 	for _, c := range rapid.SliceOfN(constraint, 0, 2).Draw(t, "affinities") {
-		p.Affinities = append(p.Affinities, fsm.Affinity{Constraint: c, Weight: rapid.IntRange(-100, 100).Draw(t, "weight")})
+		p.Affinities = append(p.Affinities, model.Affinity{Constraint: c, Weight: rapid.IntRange(-100, 100).Draw(t, "weight")})
 	}
 	for _, a := range rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"zone", "name", "label.v"}), 0, 2, rapid.ID).Draw(t, "spreads") {
-		p.Spreads = append(p.Spreads, fsm.Spread{Attribute: a})
+		p.Spreads = append(p.Spreads, model.Spread{Attribute: a})
 	}
 	return p
 }
 
 // scene is a cluster and what is to be placed in it.
 type scene struct {
-	nodes    []*fsm.Node
-	tasks    []*fsm.Task
+	nodes    []*model.Node
+	tasks    []*model.Task
 	rules    []*Rules
 	requests []int // the task of each
 	limit    int   // of the pool
@@ -55,14 +56,14 @@ func drawScene(t *rapid.T) *scene {
 	for i := range rapid.IntRange(0, 6).Draw(t, "nodes") {
 		s.nodes = append(s.nodes, drawNode(t, i))
 	}
-	job := &fsm.JobSpec{Placing: fsm.Placing{}}
+	job := &model.JobSpec{Placing: model.Placing{}}
 	for i := range rapid.IntRange(1, 3).Draw(t, "tasks") {
-		task := &fsm.Task{
+		task := &model.Task{
 			Name: fmt.Sprint("t", i), Weight: rapid.IntRange(1, 8).Draw(t, "weight"),
 			Placing: drawPlacing(t), MaxPerNode: rapid.IntRange(0, 3).Draw(t, "max_per_node"),
 		}
 		if rapid.Bool().Draw(t, "pooled") {
-			task.Pools = []fsm.PoolUse{{Name: "p", Weight: rapid.IntRange(1, 2).Draw(t, "use")}}
+			task.Pools = []model.PoolUse{{Name: "p", Weight: rapid.IntRange(1, 2).Draw(t, "use")}}
 		}
 		s.tasks = append(s.tasks, task)
 		s.rules = append(s.rules, compileRules(job, task))
@@ -71,7 +72,7 @@ func drawScene(t *rapid.T) *scene {
 	return s
 }
 
-func (s *scene) cluster(nodes ...*fsm.Node) *Cluster {
+func (s *scene) cluster(nodes ...*model.Node) *Cluster {
 	c := emptyCluster(nil, noon)
 	for _, n := range nodes {
 		c.add(n)
@@ -83,7 +84,7 @@ func (s *scene) cluster(nodes ...*fsm.Node) *Cluster {
 func (s *scene) request(i int) *Request {
 	t := s.tasks[s.requests[i]]
 	return &Request{
-		Ref: fsm.AttemptRef{RunID: "r", Task: t.Name, Shard: i}, Rules: s.rules[s.requests[i]],
+		Ref: model.AttemptRef{RunID: "r", Task: t.Name, Shard: i}, Rules: s.rules[s.requests[i]],
 		Weight: t.Load(), Pools: t.Pools, Start: noon,
 	}
 }
@@ -98,20 +99,20 @@ func (s *scene) place(c *Cluster) []*fsm.Placement {
 }
 
 // mayTake reports in the plainest words whether a node may take a task.
-func mayTake(n *fsm.Node, t *fsm.Task) bool {
+func mayTake(n *model.Node, t *model.Task) bool {
 	for _, c := range t.Constraints {
 		got := n.Attribute(c.Attribute)
 		ok := false
 		switch c.Test() {
-		case fsm.OpEqual:
+		case model.OpEqual:
 			ok = got == c.Value
-		case fsm.OpNotEqual:
+		case model.OpNotEqual:
 			ok = got != c.Value
-		case fsm.OpIn:
+		case model.OpIn:
 			ok = strings.Contains(strings.Join(c.Values, ",")+",", got+",") && got != ""
-		case fsm.OpRegexp:
+		case model.OpRegexp:
 			ok = got < "n04"
-		case fsm.OpVersion:
+		case model.OpVersion:
 			ok = got == "2.0"
 		}
 		if !ok {
@@ -138,7 +139,7 @@ func TestPlansKeepTheRules(t *testing.T) {
 			for _, use := range task.Pools {
 				takes += use.Weight
 			}
-			fits := func(n *fsm.Node) bool {
+			fits := func(n *model.Node) bool {
 				return mayTake(n, task) && used[n.ID]+task.Load() <= n.Capacity && pool+takes <= s.limit &&
 					(task.MaxPerNode == 0 || on[n.ID+task.Name] < task.MaxPerNode)
 			}
@@ -150,7 +151,7 @@ func TestPlansKeepTheRules(t *testing.T) {
 				}
 				continue
 			}
-			var node *fsm.Node
+			var node *model.Node
 			for _, n := range s.nodes {
 				if n.ID == p.Node {
 					node = n
@@ -221,12 +222,12 @@ func TestWhyNotSaysWhy(t *testing.T) {
 
 // TestPreferences: what the scores are for.
 func TestPreferences(t *testing.T) {
-	ssd := fsm.Constraint{Attribute: "label.disk", Value: "ssd"}
+	ssd := model.Constraint{Attribute: "label.disk", Value: "ssd"}
 	zones := []string{"a", "a", "b", ""}
-	place := func(p fsm.Placing, n int, busy ...int) map[string]int {
+	place := func(p model.Placing, n int, busy ...int) map[string]int {
 		c := emptyCluster(nil, noon)
 		for i, zone := range zones {
-			node := &fsm.Node{ID: fmt.Sprint("n", i), Zone: zone, Capacity: 100, Labels: map[string]string{}}
+			node := &model.Node{ID: fmt.Sprint("n", i), Zone: zone, Capacity: 100, Labels: map[string]string{}}
 			if i == 2 {
 				node.Labels["disk"] = "ssd"
 			}
@@ -235,27 +236,27 @@ func TestPreferences(t *testing.T) {
 		for i, b := range busy {
 			c.nodes[i].take(noon, b, noon)
 		}
-		rules := compileRules(&fsm.JobSpec{Placing: p}, &fsm.Task{Name: "t"})
+		rules := compileRules(&model.JobSpec{Placing: p}, &model.Task{Name: "t"})
 		got := map[string]int{}
 		for range n {
-			if p := c.Place(&Request{Ref: fsm.AttemptRef{Task: "t"}, Rules: rules, Weight: 1, Start: noon}); p != nil {
+			if p := c.Place(&Request{Ref: model.AttemptRef{Task: "t"}, Rules: rules, Weight: 1, Start: noon}); p != nil {
 				got[p.Node]++
 			}
 		}
 		return got
 	}
 	for name, tt := range map[string]struct {
-		placing fsm.Placing
+		placing model.Placing
 		n       int
 		busy    []int
 		want    map[string]int
 	}{
-		"affinity":          {fsm.Placing{Affinities: []fsm.Affinity{{Constraint: ssd}}}, 3, []int{0, 0, 60}, map[string]int{"n2": 3}},
-		"affinity too weak": {fsm.Placing{Affinities: []fsm.Affinity{{Constraint: ssd, Weight: 5}}}, 1, []int{50, 50, 90}, map[string]int{"n3": 1}},
-		"aversion":          {fsm.Placing{Affinities: []fsm.Affinity{{Constraint: ssd, Weight: -50}}}, 3, []int{30, 30, 0, 30}, map[string]int{"n0": 1, "n1": 1, "n3": 1}},
-		"spread over zones": {fsm.Placing{Spreads: []fsm.Spread{{Attribute: "zone"}}}, 4, nil, map[string]int{"n0": 1, "n1": 1, "n2": 2}},
-		"spread over none":  {fsm.Placing{Spreads: []fsm.Spread{{Attribute: "label.none"}}}, 4, []int{20}, map[string]int{"n1": 2, "n2": 1, "n3": 1}},
-		"a must":            {fsm.Placing{Constraints: []fsm.Constraint{ssd}}, 101, nil, map[string]int{"n2": 100}},
+		"affinity":          {model.Placing{Affinities: []model.Affinity{{Constraint: ssd}}}, 3, []int{0, 0, 60}, map[string]int{"n2": 3}},
+		"affinity too weak": {model.Placing{Affinities: []model.Affinity{{Constraint: ssd, Weight: 5}}}, 1, []int{50, 50, 90}, map[string]int{"n3": 1}},
+		"aversion":          {model.Placing{Affinities: []model.Affinity{{Constraint: ssd, Weight: -50}}}, 3, []int{30, 30, 0, 30}, map[string]int{"n0": 1, "n1": 1, "n3": 1}},
+		"spread over zones": {model.Placing{Spreads: []model.Spread{{Attribute: "zone"}}}, 4, nil, map[string]int{"n0": 1, "n1": 1, "n2": 2}},
+		"spread over none":  {model.Placing{Spreads: []model.Spread{{Attribute: "label.none"}}}, 4, []int{20}, map[string]int{"n1": 2, "n2": 1, "n3": 1}},
+		"a must":            {model.Placing{Constraints: []model.Constraint{ssd}}, 101, nil, map[string]int{"n2": 100}},
 	} {
 		if diff := cmp.Diff(tt.want, place(tt.placing, tt.n, tt.busy...)); diff != "" {
 			t.Errorf("%s: %s", name, diff)

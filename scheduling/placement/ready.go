@@ -1,6 +1,9 @@
 package placement
 
-import "github.com/rota-scheduler/rota/fsm"
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // obstacle is what a pending shard waits for besides its time and room on a node.
 type obstacle int
@@ -19,7 +22,7 @@ const (
 
 // readiness returns the time from which on a pending shard of a run may start, now or
 // later, and what it waits for besides. run may be nil.
-func readiness(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time) (start fsm.Time, what obstacle) {
+func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (start model.Time, what obstacle) {
 	if run == nil || run.Cancelling {
 		return 0, runEnds
 	}
@@ -37,7 +40,7 @@ func readiness(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time) (start fsm
 // outcomeUnplaced returns how a gate that no node holds ends without a start: missed, past
 // its start deadline; skipped, by the overlap policy; "" if it may still start. What may
 // have started before is neither (rule 20).
-func outcomeUnplaced(v *fsm.View, run *fsm.Run, s *fsm.Shard, now fsm.Time) fsm.ReportKind {
+func outcomeUnplaced(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) fsm.ReportKind {
 	switch {
 	case run.Opened || s.Maybe:
 		return ""

@@ -5,7 +5,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -15,8 +14,8 @@ type region struct {
 	required bool
 }
 
-func regionOf(spec *fsm.JobSpec) region {
-	return region{spec.Region, spec.RegionPolicy == fsm.RegionRequire}
+func regionOf(spec *model.JobSpec) region {
+	return region{spec.Region, spec.RegionPolicy == model.RegionRequire}
 }
 
 // inRegion: work whose region is required goes nowhere else.

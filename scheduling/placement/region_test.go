@@ -8,14 +8,14 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // world of regions: a is preferred; b is 5 ms away, c 50 ms, and nothing is known of d.
 func regionFarm(regions ...string) *Cluster {
 	c := emptyCluster(nil, noon)
 	for i, region := range regions {
-		c.add(&fsm.Node{ID: fmt.Sprintf("n%02d", i), Incarnation: 1, Capacity: 100, Region: region})
+		c.add(&model.Node{ID: fmt.Sprintf("n%02d", i), Incarnation: 1, Capacity: 100, Region: region})
 	}
 	c.latency = func(from, to string) (time.Duration, bool) {
 		rtt := map[string]time.Duration{"ab": 5 * time.Millisecond, "ac": 50 * time.Millisecond}[from+to]

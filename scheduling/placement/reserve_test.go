@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -19,7 +18,7 @@ func TestKeepingGrows(t *testing.T) {
 		for i, n := range c.nodes {
 			n.take(noon, min(i, 2), noon) // the first has most room
 		}
-		old := &Request{Weight: 10, Start: noon, Line: model.PlaceInLine(noon.Add(-fsm.Duration(waited)), 0)}
+		old := &Request{Weight: 10, Start: noon, Line: model.PlaceInLine(noon.Add(-model.Duration(waited)), 0)}
 		c.nodes[0].take(noon, 1, noon)
 		if c.Place(old) != nil {
 			t.Fatal("there is room")

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/match"
 )
 
@@ -13,7 +14,7 @@ import (
 type Rules struct {
 	constraints []*match.Rule
 	affinities  []affinity
-	spreads     []fsm.Spread
+	spreads     []model.Spread
 	maxPerNode  int
 	region      region
 	podman      bool // the node must run containers
@@ -29,12 +30,12 @@ type affinity struct {
 
 // compileRules returns what a task of a job asks of its nodes. What the job asks
 // holds for each of its tasks, but for one that has nothing to do.
-func compileRules(spec *fsm.JobSpec, task *fsm.Task) *Rules {
+func compileRules(spec *model.JobSpec, task *model.Task) *Rules {
 	if task.Shards.Empty() {
 		return nil
 	}
 	r := &Rules{maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
-	for _, p := range []*fsm.Placing{&spec.Placing, &task.Placing} {
+	for _, p := range []*model.Placing{&spec.Placing, &task.Placing} {
 		for i := range p.Constraints {
 			r.constraints = append(r.constraints, r.compile(&p.Constraints[i]))
 		}
@@ -50,7 +51,7 @@ func compileRules(spec *fsm.JobSpec, task *fsm.Task) *Rules {
 	return r
 }
 
-func (r *Rules) compile(c *fsm.Constraint) *match.Rule {
+func (r *Rules) compile(c *model.Constraint) *match.Rule {
 	rule, err := match.Compile(c)
 	if err != nil { // the API checks it: another version of rota has let it in
 		r.broken = err.Error()
@@ -73,18 +74,18 @@ type RuleBook struct {
 	// of a run, and their shards, come one after the other.
 	last        versionKey
 	lastIndex   uint64
-	lastContent *fsm.JobVersion
+	lastContent *model.JobVersion
 }
 
 // compiledRules are rules with what they were compiled from: a job that was
 // deleted, forgotten and applied again counts its versions anew.
 type compiledRules struct {
-	from  *fsm.JobVersion
+	from  *model.JobVersion
 	rules *Rules
 }
 
 type versionKey struct {
-	job     fsm.JobKey
+	job     model.JobKey
 	version uint64
 }
 
@@ -99,7 +100,7 @@ func NewRuleBook() *RuleBook { return &RuleBook{compiled: map[ruleKey]compiledRu
 
 // Of returns the rules of a task in one version of its job. Tasks that ask nothing by
 // themselves share those of their job, and so what was found out about them.
-func (b *RuleBook) Of(v *fsm.View, job fsm.JobKey, version uint64, task string) *Rules {
+func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string) *Rules {
 	key := ruleKey{versionKey{job, version}, task}
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -124,7 +125,7 @@ func (b *RuleBook) Of(v *fsm.View, job fsm.JobKey, version uint64, task string) 
 }
 
 // compile makes the rules of a task, or finds those of its job.
-func (b *RuleBook) compile(key ruleKey, content *fsm.JobVersion, spec *fsm.JobSpec, t *fsm.Task) *Rules {
+func (b *RuleBook) compile(key ruleKey, content *model.JobVersion, spec *model.JobSpec, t *model.Task) *Rules {
 	if asks(t) {
 		return compileRules(spec, t)
 	}
@@ -138,7 +139,7 @@ func (b *RuleBook) compile(key ruleKey, content *fsm.JobVersion, spec *fsm.JobSp
 }
 
 // asks reports whether a task asks more of its nodes than its job does.
-func asks(t *fsm.Task) bool {
+func asks(t *model.Task) bool {
 	return t.MaxPerNode > 0 || t.DriverKind().Image || t.Strategy != "" || len(t.Constraints)+len(t.Affinities)+len(t.Spreads) > 0
 }
 

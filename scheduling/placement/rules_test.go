@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // A job that is deleted, forgotten and applied again counts its versions anew: its rules are
@@ -14,7 +15,7 @@ func TestRulesOfAJobThatIsAppliedAnew(t *testing.T) {
 	book := NewRuleBook()
 	for _, region := range []string{"east", "west"} {
 		s := fsmtest.Spec("a")
-		s.Constraints = []fsm.Constraint{{Attribute: "region", Value: region}}
+		s.Constraints = []model.Constraint{{Attribute: "region", Value: region}}
 		state.Put(noon, s)
 		for range 2 {
 			rules := book.Of(state.Store.Read(), s.Key(), 1, "main")
@@ -22,8 +23,8 @@ func TestRulesOfAJobThatIsAppliedAnew(t *testing.T) {
 				t.Errorf("%s, want region = %s", got, region)
 			}
 		}
-		state.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: noon, Job: s.Key()})
-		state.Do(fsm.OpPruneHistory, fsm.PruneHistory{At: noon, Forget: []fsm.JobKey{s.Key()}})
+		state.Do(model.OpDeleteJob, fsm.DeleteJob{At: noon, Job: s.Key()})
+		state.Do(model.OpPruneHistory, fsm.PruneHistory{At: noon, Forget: []model.JobKey{s.Key()}})
 	}
 }
 
@@ -31,23 +32,23 @@ func TestRulesOfAJobThatIsAppliedAnew(t *testing.T) {
 // nodes and spread over different attributes.
 func TestVersionsSpreadByTheirOwnRules(t *testing.T) {
 	c := emptyCluster(nil, noon)
-	for _, n := range []*fsm.Node{
+	for _, n := range []*model.Node{
 		{ID: "n1", Labels: map[string]string{"disk": "ssd"}},
 		{ID: "n2", Zone: "a"}, {ID: "n3", Zone: "a"}, {ID: "n4", Zone: "b"},
 	} {
 		n.Capacity = 100
 		c.add(n)
 	}
-	rules := func(constraints ...fsm.Constraint) *Rules {
+	rules := func(constraints ...model.Constraint) *Rules {
 		s := fsmtest.Spec("a")
 		s.Constraints = constraints
-		s.Spreads = []fsm.Spread{{Attribute: "zone", Weight: 100}}
+		s.Spreads = []model.Spread{{Attribute: "zone", Weight: 100}}
 		return compileRules(&s, &s.Tasks[0])
 	}
-	older, newer := rules(fsm.Constraint{Attribute: "label.disk", Value: "ssd"}), rules()
+	older, newer := rules(model.Constraint{Attribute: "label.disk", Value: "ssd"}), rules()
 	place := func(r *Rules) string {
 		t.Helper()
-		p := c.Place(&Request{Ref: fsm.AttemptRef{Task: "main"}, Job: fsmtest.Key("a"), Rules: r, Weight: 1, Start: noon})
+		p := c.Place(&Request{Ref: model.AttemptRef{Task: "main"}, Job: fsmtest.Key("a"), Rules: r, Weight: 1, Start: noon})
 		if p == nil {
 			t.Fatal("no place")
 		}
@@ -70,9 +71,9 @@ func TestVersionsSpreadByTheirOwnRules(t *testing.T) {
 func TestTasksShareTheRulesOfTheirJob(t *testing.T) {
 	state := fsmtest.New(t)
 	s := fsmtest.Spec("j")
-	s.Constraints = []fsm.Constraint{{Attribute: "zone", Value: "a"}}
-	own := fsm.Task{Name: "own", Driver: fsm.DriverNoop, MaxPerNode: 1}
-	s.Tasks = []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}, {Name: "other", Driver: fsm.DriverNoop}, own}
+	s.Constraints = []model.Constraint{{Attribute: "zone", Value: "a"}}
+	own := model.Task{Name: "own", Driver: model.DriverNoop, MaxPerNode: 1}
+	s.Tasks = []model.Task{{Name: "main", Driver: model.DriverNoop}, {Name: "other", Driver: model.DriverNoop}, own}
 	state.Put(noon, s)
 	s.Constraints[0].Value = "b"
 	state.Put(noon, s)

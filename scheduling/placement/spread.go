@@ -3,12 +3,12 @@ package placement
 import (
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // taskKey names a task of a job, whatever the run and the version.
 type taskKey struct {
-	job  fsm.JobKey
+	job  model.JobKey
 	task string
 }
 
@@ -85,7 +85,7 @@ func (c *Cluster) attemptsOf(key taskKey) map[string]int {
 
 // spreadLoad counts by the values that the nodes have which may take the task: a
 // value that none of them has is nothing to spread over.
-func (c *Cluster) spreadLoad(s *fsm.Spread, may []*candidate, held map[string]int) spreadLoad {
+func (c *Cluster) spreadLoad(s *model.Spread, may []*candidate, held map[string]int) spreadLoad {
 	l := spreadLoad{attribute: s.Attribute, points: s.Points(), values: make([]int, len(c.nodes))}
 	numbers := map[string]int{}
 	for _, n := range may {
@@ -117,7 +117,7 @@ func (c *Cluster) spreadLoad(s *fsm.Spread, may []*candidate, held map[string]in
 }
 
 // nodeOf returns a node, ready or not; nil if there is none of that ID any more.
-func (c *Cluster) nodeOf(id string) *fsm.Node {
+func (c *Cluster) nodeOf(id string) *model.Node {
 	if cand := c.byID[id]; cand != nil {
 		return cand.node
 	}

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Actions of a request.
@@ -57,11 +57,11 @@ type nodeInfo struct {
 }
 
 // New returns the provider that settings name.
-func New(s *fsm.Autoscale) (*Provider, error) {
+func New(s *model.Autoscale) (*Provider, error) {
 	switch s.Provider {
-	case fsm.ProviderExec:
+	case model.ProviderExec:
 		return &Provider{func(ctx context.Context, r request) error { return runCommand(ctx, s.Command, r) }}, nil
-	case fsm.ProviderWebhook:
+	case model.ProviderWebhook:
 		return &Provider{func(ctx context.Context, r request) error { return post(ctx, s.URL, r) }}, nil
 	}
 	return nil, fmt.Errorf("%w: %q", errUnknown, s.Provider)
@@ -73,7 +73,7 @@ func (p *Provider) Add(ctx context.Context, name string) error {
 }
 
 // Remove asks for a node to be stopped for good.
-func (p *Provider) Remove(ctx context.Context, name string, n *fsm.Node) error {
+func (p *Provider) Remove(ctx context.Context, name string, n *model.Node) error {
 	return p.send(ctx, request{Action: actionRemove, Request: name, Node: &nodeInfo{n.ID, n.Name, n.HTTPAddr}})
 }
 
@@ -87,7 +87,7 @@ func runCommand(ctx context.Context, argv []string, r request) error {
 
 // Fence has a command end the machine of a node, which it finds in its environment. It returns nil
 // only if the command says so, by its exit status 0, before ctx ends.
-func Fence(ctx context.Context, argv []string, n *fsm.Node) error {
+func Fence(ctx context.Context, argv []string, n *model.Node) error {
 	host, _, err := net.SplitHostPort(n.HTTPAddr)
 	if err != nil {
 		return fmt.Errorf("address of node %s: %w", n.Name, err)

@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var node = &fsm.Node{ID: "id-7", Name: "n7", HTTPAddr: "192.0.2.7:7700"}
+var node = &model.Node{ID: "id-7", Name: "n7", HTTPAddr: "192.0.2.7:7700"}
 
 func command(t *testing.T, script string) *Provider {
 	t.Helper()
-	p, err := New(&fsm.Autoscale{Provider: fsm.ProviderExec, Command: []string{"/bin/sh", "-c", script}})
+	p, err := New(&model.Autoscale{Provider: model.ProviderExec, Command: []string{"/bin/sh", "-c", script}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,14 +54,14 @@ func TestExecFailures(t *testing.T) {
 	if !errors.Is(err, context.DeadlineExceeded) || time.Since(began) > 30*time.Second {
 		t.Errorf("after %s: %v", time.Since(began), err)
 	}
-	p, err := New(&fsm.Autoscale{Provider: fsm.ProviderExec, Command: []string{"/no/such/program"}})
+	p, err := New(&model.Autoscale{Provider: model.ProviderExec, Command: []string{"/no/such/program"}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := p.Add(t.Context(), "r"); !errors.Is(err, ErrRefused) {
 		t.Error(err)
 	}
-	if _, err := New(&fsm.Autoscale{Provider: "magic"}); !errors.Is(err, errUnknown) {
+	if _, err := New(&model.Autoscale{Provider: "magic"}); !errors.Is(err, errUnknown) {
 		t.Error(err)
 	}
 }
@@ -80,7 +80,7 @@ func TestWebhook(t *testing.T) {
 		_, _ = w.Write([]byte("no more machines"))
 	}))
 	defer server.Close()
-	p, err := New(&fsm.Autoscale{Provider: fsm.ProviderWebhook, URL: server.URL})
+	p, err := New(&model.Autoscale{Provider: model.ProviderWebhook, URL: server.URL})
 	if err != nil {
 		t.Fatal(err)
 	}

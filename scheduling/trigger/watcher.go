@@ -34,7 +34,7 @@ type Watcher struct {
 
 // watchKey names a trigger under the rules of one epoch.
 type watchKey struct {
-	job     fsm.JobKey
+	job     model.JobKey
 	epoch   uint64
 	trigger string
 }
@@ -82,7 +82,7 @@ func (w *Watcher) wanted(v *fsm.View) map[watchKey]model.Trigger {
 }
 
 // Watches reports whether a node watches the triggers of a job.
-func Watches(node *fsm.Node, rules *model.WatchRules) bool {
+func Watches(node *model.Node, rules *model.WatchRules) bool {
 	unmet := func(c model.Constraint) bool {
 		rule, err := match.Compile(&c)
 		return err != nil || !rule.Holds(node)

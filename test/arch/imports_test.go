@@ -68,7 +68,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/failpoint":              {},
 	"scheduling/forecast":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/ledger", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
 	"scheduling/trigger":                         {"fsm", "fsm/model", "scheduling/match"},
-	"scheduling/provider":                        {"fsm"},
+	"scheduling/provider":                        {"fsm/model"},
 	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
 	"scheduling/cronspec":                        {"fsm/model", "scheduling/cron", "scheduling/workdays"},
 	"scheduling/workdays":                        {"fsm/model", "fsm/input"},

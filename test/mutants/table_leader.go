@@ -33,7 +33,7 @@ var leaderMutants = []mutant{
 	{
 		name: "skew", breaks: "clocks of two nodes are taken for equal when work is moved.",
 		promise: "one attempt at a time (rules 16, 17).",
-		edits:   []edit{{"scheduling/reassign.go", `.Add(-fsm.Duration(l.Timing.Skew))`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", `.Add(-model.Duration(l.Timing.Skew))`, ``}},
 		test:    "^(TestASilentNode|TestANodeThatIsKnownDead)$", in: "./scheduling",
 	},
 	{

@@ -41,7 +41,7 @@ var startMutants = []mutant{
 		name: "deadline", breaks: "a start deadline is not looked at.",
 		promise: "never past its deadline (P4, rule 8).",
 		edits: []edit{
-			{"scheduling/executor/reconcile.go", `> run.StartDeadline`, `> run.StartDeadline.Add(fsm.Duration(time.Hour))`},
+			{"scheduling/executor/reconcile.go", `> run.StartDeadline`, `> run.StartDeadline.Add(model.Duration(time.Hour))`},
 			{"scheduling/executor/reconcile.go", `bounded := run.StartDeadline != 0 && !run.Opened && !s.Maybe`, `bounded := false`},
 		},
 		test: "^(TestDeadline|TestExpiryIsTheEarlierOfLeaseAndDeadline)$", in: "./scheduling/executor",
@@ -64,7 +64,7 @@ var startMutants = []mutant{
 	{
 		name: "condition-final", breaks: "a run whose attempt failed here counts as ended, although it is tried again.",
 		promise: "overlap (rule 23).",
-		edits:   []edit{{"scheduling/executor/reconcile.go", `return a.report.Outcome == fsm.AttemptSucceeded`, `return true`}},
+		edits:   []edit{{"scheduling/executor/reconcile.go", `return a.report.Outcome == model.AttemptSucceeded`, `return true`}},
 		test:    "^TestConditionByLocalKnowledge$", in: "./scheduling/executor",
 	},
 	{

@@ -14,7 +14,7 @@ var stateMutants = []mutant{
 	{
 		name: "stale-plan", breaks: "a placement is taken although its shard has had another attempt since.",
 		promise: "one attempt at a time: apply refuses what was decided on an older state.",
-		edits:   []edit{{"fsm/shard.go", `old.State != ShardPending || old.Current.Number != p.Attempt`, `old.State != ShardPending && old.State != ShardArmed`}},
+		edits:   []edit{{"fsm/shard.go", `old.State != model.ShardPending || old.Current.Number != p.Attempt`, `old.State != model.ShardPending && old.State != model.ShardArmed`}},
 		test:    "^TestStalePlacements$", in: "./fsm",
 	},
 	{
@@ -37,7 +37,7 @@ var stateMutants = []mutant{
 	{
 		name: "one-decider", breaks: "the leader decides on a fire that a node holds.",
 		promise: "one outcome a fire, skipped means not started (rule 25).",
-		edits:   []edit{{"fsm/displace.go", `s.State != ShardPending || run.Opened`, `run.Opened`}},
+		edits:   []edit{{"fsm/displace.go", `s.State != model.ShardPending || run.Opened`, `run.Opened`}},
 		test:    "^TestTransitions$", in: "./fsm",
 	},
 	{

@@ -11,7 +11,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -77,10 +76,10 @@ func forbidden(format string, args ...any) error {
 
 // caller is who makes a request.
 type caller struct {
-	fsm.Actor
+	model.Actor
 	role role
 	// token holds the limits of an operator; nil: there are none.
-	token *fsm.Token
+	token *model.Token
 	// credential: the caller has shown one.
 	credential bool
 }
@@ -101,7 +100,7 @@ func callerOf(r *http.Request) *caller {
 }
 
 // ActorOf returns who asks for the change that a context belongs to; nil: nobody does.
-func ActorOf(ctx context.Context) *fsm.Actor {
+func ActorOf(ctx context.Context) *model.Actor {
 	if c, ok := ctx.Value(callerKey{}).(*caller); ok {
 		return &c.Actor
 	}
@@ -133,11 +132,11 @@ func (a *API) admit(r *http.Request, need role) (*http.Request, error) {
 // identify finds out who makes a request. In an open cluster everybody may do everything, but
 // for tokens that it knows, so that people can try them.
 func (a *API) identify(r *http.Request) (*caller, error) {
-	c := &caller{role: admins, Actor: fsm.Actor{Kind: fsm.ActorAnonymous, Address: a.addressOf(r), At: a.cfg.Clock()}}
+	c := &caller{role: admins, Actor: model.Actor{Kind: model.ActorAnonymous, Address: a.addressOf(r), At: a.cfg.Clock()}}
 	c.claim(r.Header.Get(api.HeaderUser))
 	credential := credentialOf(r)
 	if credential != "" && a.access.IsAdmin(credential) {
-		c.Kind, c.credential = fsm.ActorKeyFile, true
+		c.Kind, c.credential = model.ActorKeyFile, true
 		return c, nil
 	}
 	required := a.access.Required()
@@ -156,19 +155,19 @@ func (a *API) identify(r *http.Request) (*caller, error) {
 }
 
 // present gives a caller the rights of its token: none for a role of a later version.
-func (c *caller) present(t *fsm.Token, claimed bool) {
-	c.Kind, c.Name, c.Claimed, c.credential = fsm.ActorToken, t.Name, claimed, true
+func (c *caller) present(t *model.Token, claimed bool) {
+	c.Kind, c.Name, c.Claimed, c.credential = model.ActorToken, t.Name, claimed, true
 	c.role = anybody
 	switch {
-	case t.Role == fsm.RoleAdmin:
+	case t.Role == model.RoleAdmin:
 		c.role = admins
 	case t.Role == model.RoleCaller && t.Job != nil:
 		c.role = callers
-	case t.Role == fsm.RoleViewer:
+	case t.Role == model.RoleViewer:
 		c.role = viewers
-	case t.Role == fsm.RoleOperator && len(t.Users) > 0:
+	case t.Role == model.RoleOperator && len(t.Users) > 0:
 		c.role = appliers
-	case t.Role == fsm.RoleOperator:
+	case t.Role == model.RoleOperator:
 		c.role = operators
 	}
 	c.token = t
@@ -198,7 +197,7 @@ func credentialOf(r *http.Request) string {
 }
 
 // tokenOf returns the token of a request, or nil if the cluster knows none such.
-func (a *API) tokenOf(r *http.Request, credential string, required bool) (*fsm.Token, error) {
+func (a *API) tokenOf(r *http.Request, credential string, required bool) (*model.Token, error) {
 	id := r.Header.Get(tokenHeader)
 	if credential == "" {
 		if required || id == "" {
@@ -229,7 +228,7 @@ func (a *API) tokenOf(r *http.Request, credential string, required bool) (*fsm.T
 const tokenLag = 500 * time.Millisecond
 
 // awaitToken waits a moment for a token, if not too many requests do.
-func (a *API) awaitToken(ctx context.Context, id string) *fsm.Token {
+func (a *API) awaitToken(ctx context.Context, id string) *model.Token {
 	release, err := a.limits.strangers.take()
 	if err != nil {
 		return nil
@@ -246,7 +245,7 @@ func (a *API) awaitToken(ctx context.Context, id string) *fsm.Token {
 }
 
 // checkLive refuses a token that cannot be used any more. Only a caller who has its secret learns that.
-func checkLive(t *fsm.Token, now fsm.Time) error {
+func checkLive(t *model.Token, now model.Time) error {
 	switch {
 	case t.RevokedAt != 0:
 		return unauthorized("this token was revoked (%s, on %s): an admin makes another with \"rota token create\"", t.Name, day(t.RevokedAt))
@@ -256,7 +255,7 @@ func checkLive(t *fsm.Token, now fsm.Time) error {
 	return nil
 }
 
-func day(t fsm.Time) string { return t.Time().UTC().Format(time.DateOnly) }
+func day(t model.Time) string { return t.Time().UTC().Format(time.DateOnly) }
 
 func noCredential(credential string) error {
 	if credential != "" {
@@ -288,7 +287,7 @@ func (c *caller) lacks(r *http.Request, need role) error {
 }
 
 func roleWithArticle(role string) string {
-	if role == fsm.RoleOperator || role == fsm.RoleAdmin {
+	if role == model.RoleOperator || role == model.RoleAdmin {
 		return "an " + role
 	}
 	return "a " + role

@@ -45,12 +45,12 @@ func (w *world) lock(required bool) *fakeAccess {
 // secured is a world that wants a credential, with tokens of each kind.
 func secured(t testing.TB) (*world, *fakeAccess) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
-	for _, tok := range []fsm.Token{
-		{Name: "viewer", Role: fsm.RoleViewer},
-		{Name: "operator", Role: fsm.RoleOperator, Namespaces: []string{"default"}},
-		{Name: "applier", Role: fsm.RoleOperator, Namespaces: []string{"default"}, Users: []string{"www"}},
-		{Name: "admin", Role: fsm.RoleAdmin},
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	for _, tok := range []model.Token{
+		{Name: "viewer", Role: model.RoleViewer},
+		{Name: "operator", Role: model.RoleOperator, Namespaces: []string{"default"}},
+		{Name: "applier", Role: model.RoleOperator, Namespaces: []string{"default"}, Users: []string{"www"}},
+		{Name: "admin", Role: model.RoleAdmin},
 	} {
 		w.token(tok)
 	}
@@ -58,21 +58,21 @@ func secured(t testing.TB) (*world, *fakeAccess) {
 }
 
 // token puts a token into the log; text is what its owner holds.
-func (w *world) token(t fsm.Token) {
+func (w *world) token(t model.Token) {
 	w.t.Helper()
 	text, err := model.ParseToken(tokenText(t.Name))
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	t.ID, t.Digest = text.ID, model.TokenDigest(text.Secret)
-	w.must(fsm.OpPutToken, &fsm.PutToken{At: start, Token: t})
+	w.must(model.OpPutToken, &fsm.PutToken{At: start, Token: t})
 }
 
 func tokenText(name string) string {
 	part := func(n int) string {
 		return model.TokenPart([]byte((name + strings.Repeat(".", 40))[:n]))
 	}
-	return fsm.TokenText{Pin: strings.Repeat("p", 26), ID: part(fsm.TokenIDBytes), Secret: part(fsm.TokenSecretBytes)}.String()
+	return model.TokenText{Pin: strings.Repeat("p", 26), ID: part(model.TokenIDBytes), Secret: part(model.TokenSecretBytes)}.String()
 }
 
 // as calls with the token of that name.
@@ -163,10 +163,10 @@ func TestCredentials(t *testing.T) {
 		return r.Header.Get("Authorization")
 	}
 	viewer := tokenText("viewer")
-	w.token(fsm.Token{Name: "old", Role: fsm.RoleViewer, ExpiresAt: start + 1})
-	w.token(fsm.Token{Name: "gone", Role: fsm.RoleViewer})
-	w.must(fsm.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "gone"})
-	w.api.cfg.Clock = func() fsm.Time { return start + 1 }
+	w.token(model.Token{Name: "old", Role: model.RoleViewer, ExpiresAt: start + 1})
+	w.token(model.Token{Name: "gone", Role: model.RoleViewer})
+	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "gone"})
+	w.api.cfg.Clock = func() model.Time { return start + 1 }
 	for _, c := range []struct {
 		name, header   string
 		secured, open  int
@@ -209,7 +209,7 @@ func TestOpenClusterHoldsTokens(t *testing.T) {
 // TestUnknownRoleHasNoRights: it may be one of a later version.
 func TestUnknownRoleHasNoRights(t *testing.T) {
 	c := &caller{role: admins}
-	c.present(&fsm.Token{Name: "x", Role: "auditor"}, false)
+	c.present(&model.Token{Name: "x", Role: "auditor"}, false)
 	if c.role >= viewers {
 		t.Errorf("it has role %d", c.role)
 	}
@@ -226,8 +226,8 @@ func TestOperatorKeepsToItsNamespaces(t *testing.T) {
 		w.putJob(s, 0)
 	}
 	const other, own = "01JN0000000000000000000001", "01JN0000000000000000000002"
-	w.must(fsm.OpStartRun, &fsm.StartRun{At: start, ID: other, Job: fsm.JobKey{Namespace: "ops", Name: "a"}})
-	w.must(fsm.OpStartRun, &fsm.StartRun{At: start, ID: own, Job: key("a")})
+	w.must(model.OpStartRun, &fsm.StartRun{At: start, ID: other, Job: model.JobKey{Namespace: "ops", Name: "a"}})
+	w.must(model.OpStartRun, &fsm.StartRun{At: start, ID: own, Job: key("a")})
 	for _, call := range []string{
 		"POST /v1/jobs/a/run?namespace=ops", "POST /v1/jobs/a/pause?namespace=ops", "POST /v1/jobs/a/resume?namespace=ops",
 		"DELETE /v1/jobs/a?namespace=ops", "POST /v1/runs/" + other + "/cancel", "POST /v1/runs/" + other + "/retry",
@@ -247,13 +247,13 @@ func TestOperatorKeepsToItsNamespaces(t *testing.T) {
 // user.
 func TestApplierKeepsToItsUsers(t *testing.T) {
 	w, _ := secured(t)
-	job := func(user string) fsm.JobSpec {
+	job := func(user string) model.JobSpec {
 		s := spec("a")
-		s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true", User: user}
+		s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "/bin/true", User: user}
 		return s
 	}
 	hook := job("www")
-	hook.Notify = []fsm.Notify{{Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/true"}}
+	hook.Notify = []model.Notify{{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/true"}}
 	elsewhere := job("www")
 	elsewhere.Namespace = "ops"
 	w.putJob(job("root"), 0)
@@ -261,12 +261,12 @@ func TestApplierKeepsToItsUsers(t *testing.T) {
 		body any
 		want string
 	}{
-		"no user":            {api.PutJobs{Jobs: []fsm.JobSpec{job("")}}, `task "main" names no user`},
-		"a change of root's": {api.PutJobs{Jobs: []fsm.JobSpec{job("root")}}, `task "main" runs as root`},
-		"a hook":             {api.PutJobs{Jobs: []fsm.JobSpec{hook}}, "notify[0]"},
-		"another namespace":  {api.PutJobs{Jobs: []fsm.JobSpec{elsewhere}}, "not for ops"},
-		"one of two":         {api.PutJobs{Jobs: []fsm.JobSpec{job("www"), elsewhere}}, "not for ops"},
-		"a pool":             {api.PutJobs{Jobs: []fsm.JobSpec{job("www")}, Pools: []fsm.PutPool{{Name: "db", Limit: 1}}}, "pools are an admin's"},
+		"no user":            {api.PutJobs{Jobs: []model.JobSpec{job("")}}, `task "main" names no user`},
+		"a change of root's": {api.PutJobs{Jobs: []model.JobSpec{job("root")}}, `task "main" runs as root`},
+		"a hook":             {api.PutJobs{Jobs: []model.JobSpec{hook}}, "notify[0]"},
+		"another namespace":  {api.PutJobs{Jobs: []model.JobSpec{elsewhere}}, "not for ops"},
+		"one of two":         {api.PutJobs{Jobs: []model.JobSpec{job("www"), elsewhere}}, "not for ops"},
+		"a pool":             {api.PutJobs{Jobs: []model.JobSpec{job("www")}, Pools: []model.PutPool{{Name: "db", Limit: 1}}}, "pools are an admin's"},
 	} {
 		for _, path := range []string{"/v1/jobs", "/v1/jobs?dry_run"} {
 			if rec := w.as("applier", "PUT", path, c.body); rec.Code != 403 || !strings.Contains(rec.Body.String(), strings.ReplaceAll(c.want, `"`, `\"`)) {
@@ -274,7 +274,7 @@ func TestApplierKeepsToItsUsers(t *testing.T) {
 			}
 		}
 	}
-	if rec := w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{job("www")}}); rec.Code != 200 {
+	if rec := w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{job("www")}}); rec.Code != 200 {
 		t.Errorf("its own user: %d %s", rec.Code, rec.Body)
 	}
 }
@@ -283,8 +283,8 @@ func TestApplierKeepsToItsUsers(t *testing.T) {
 func TestParamsAreNoCommands(t *testing.T) {
 	w, _ := secured(t)
 	s := spec("a")
-	s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "greet ${params.who}"}
-	s.Params = []fsm.Param{{Name: "who", Default: new("ann")}}
+	s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverShell, Command: "greet ${params.who}"}
+	s.Params = []model.Param{{Name: "who", Default: new("ann")}}
 	w.putJob(s, 0)
 	given := `{"params": {"who": "x; id"}}`
 	for _, who := range []string{"operator", "applier"} {
@@ -324,7 +324,7 @@ func TestForwardedCredentials(t *testing.T) {
 		if len(rows) == 0 || rows[0].Name != "operator" || rows[0].Claimed == required || rows[0].Address != "192.0.2.1" {
 			t.Errorf("secured %t: the audit says %+v", required, rows)
 		}
-		leader.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a")})
+		leader.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a")})
 	}
 }
 
@@ -349,5 +349,5 @@ func TestForwardedForIsHearsay(t *testing.T) {
 // pin gives the cluster the key that people's connections see.
 func (w *world) pin(pin string) {
 	w.t.Helper()
-	w.must(fsm.OpKeepPublicKey, &fsm.KeepPublicKey{Pin: pin, Sealed: []byte("sealed")})
+	w.must(model.OpKeepPublicKey, &fsm.KeepPublicKey{Pin: pin, Sealed: []byte("sealed")})
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -43,7 +44,7 @@ func (a *API) loss(ctx context.Context, c *caller, closing <-chan struct{}) erro
 }
 
 // until returns a context that ends at a cluster time; 0: never.
-func (a *API) until(ctx context.Context, t fsm.Time) (context.Context, context.CancelFunc) {
+func (a *API) until(ctx context.Context, t model.Time) (context.Context, context.CancelFunc) {
 	if t == 0 {
 		return context.WithCancel(ctx)
 	}
@@ -52,7 +53,7 @@ func (a *API) until(ctx context.Context, t fsm.Time) (context.Context, context.C
 
 // hasAccess reads, of a view, what the access of a caller hangs on, and returns until when it
 // lasts.
-func (a *API) hasAccess(v *fsm.View, c *caller) (expires fsm.Time, err error) {
+func (a *API) hasAccess(v *fsm.View, c *caller) (expires model.Time, err error) {
 	if c.token != nil {
 		now := v.Token(c.token.ID)
 		if now == nil {

@@ -11,12 +11,13 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestLongRequestsEndWithTheirToken, and those of nobody when the cluster is secured.
 func TestLongRequestsEndWithTheirToken(t *testing.T) {
 	revoke := func(w *world, _ *fakeAccess) {
-		w.must(fsm.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "viewer"})
+		w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "viewer"})
 	}
 	expire := func(*world, *fakeAccess) {} // by itself
 	for name, c := range map[string]struct {
@@ -39,9 +40,9 @@ func TestLongRequestsEndWithTheirToken(t *testing.T) {
 			}
 			var now atomic.Int64
 			now.Store(int64(start))
-			w.api.cfg.Clock = func() fsm.Time { return fsm.Time(now.Load()) }
+			w.api.cfg.Clock = func() model.Time { return model.Time(now.Load()) }
 			if name == "expired" {
-				w.token(fsm.Token{Name: "short", Role: fsm.RoleViewer, ExpiresAt: start.Add(fsm.Duration(50 * time.Millisecond))})
+				w.token(model.Token{Name: "short", Role: model.RoleViewer, ExpiresAt: start.Add(model.Duration(50 * time.Millisecond))})
 				header = "Bearer " + tokenText("short")
 			}
 			server := httptest.NewServer(w.api)
@@ -62,7 +63,7 @@ func TestLongRequestsEndWithTheirToken(t *testing.T) {
 			}()
 			until(t, "it waits", func() bool { return len(w.api.limits.blocked)+len(w.api.limits.events) == 1 })
 			if name == "expired" {
-				now.Store(int64(start.Add(fsm.Duration(time.Second))))
+				now.Store(int64(start.Add(model.Duration(time.Second))))
 			} else {
 				c.end(w, access)
 			}
@@ -110,5 +111,5 @@ func TestHeldLogEndsWhenTheClusterIsSecured(t *testing.T) {
 }
 
 func (w *world) putSettings() {
-	w.must(fsm.OpPutSettings, &fsm.PutSettings{At: start, By: "ann"})
+	w.must(model.OpPutSettings, &fsm.PutSettings{At: start, By: "ann"})
 }

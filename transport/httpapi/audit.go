@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -31,12 +30,12 @@ func (a *API) listAudit(r *http.Request) (reader, error) {
 	}
 	principal, subject := q.Get("principal"), q.Get("subject")
 	kind := strings.ReplaceAll(principal, " ", "_") // as people read it
-	matches := func(row *fsm.AuditRow) bool {
+	matches := func(row *model.AuditRow) bool {
 		return row.Seq < before && row.At >= since && strings.Contains(row.Subject, subject) &&
 			(principal == "" || row.Name == principal || row.Kind == kind)
 	}
 	return func(v views) (reply, error) {
-		var rows []fsm.AuditRow
+		var rows []model.AuditRow
 		for row := range v.watch.Audit() {
 			if len(rows) > p.size {
 				break
@@ -49,13 +48,13 @@ func (a *API) listAudit(r *http.Request) (reader, error) {
 		if len(rows) > 0 {
 			newest = rows[0].Index
 		}
-		list := listOf(rows, p, v.index(), func(row *fsm.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
+		list := listOf(rows, p, v.index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
 		return reply{body: list, newest: newest, dated: true}, nil
 	}, nil
 }
 
 // sinceOf reads ?since=: a time, or how long ago.
-func (a *API) sinceOf(q url.Values) (fsm.Time, error) {
+func (a *API) sinceOf(q url.Values) (model.Time, error) {
 	text := q.Get("since")
 	if text == "" {
 		return 0, nil
@@ -67,5 +66,5 @@ func (a *API) sinceOf(q url.Values) (fsm.Time, error) {
 	if err != nil {
 		return 0, badRequest("since: %s; or a time such as 2026-03-01T12:00:00Z", err)
 	}
-	return a.cfg.Clock().Add(-fsm.Duration(ago)), nil
+	return a.cfg.Clock().Add(-model.Duration(ago)), nil
 }

@@ -24,7 +24,7 @@ func (a *API) getAutoscale(*http.Request) (reader, error) {
 }
 
 func autoscaleOf(v *fsm.View, index uint64) api.Autoscale {
-	events := []fsm.ScaleEvent{}
+	events := []model.ScaleEvent{}
 	for e := range v.ScaleEvents() {
 		events = append(events, *e)
 	}
@@ -44,7 +44,7 @@ func (a *API) resumeAutoscale(w http.ResponseWriter, r *http.Request) error {
 			}
 			cmd := &fsm.AdvanceScaling{At: a.cfg.Clock(), Index: e.Index, Step: i, From: step.State, Tries: step.Tries, To: step}
 			cmd.To.State = model.ScaleWrittenOff
-			if _, _, err := a.propose(r, fsm.OpAdvanceScaling, cmd); err != nil && !errors.Is(err, fsm.ErrStale) { // it has just joined
+			if _, _, err := a.propose(r, model.OpAdvanceScaling, cmd); err != nil && !errors.Is(err, model.ErrStale) { // it has just joined
 				return err
 			}
 		}
@@ -55,10 +55,10 @@ func (a *API) resumeAutoscale(w http.ResponseWriter, r *http.Request) error {
 }
 
 // checkZones refuses hours in a zone that is not known.
-func checkZones(s *fsm.Autoscale) error {
+func checkZones(s *model.Autoscale) error {
 	for i, h := range s.Hours {
 		if _, err := time.LoadLocation(h.Timezone); err != nil || h.Timezone == "Local" {
-			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: want an IANA name such as Europe/Berlin", fsm.ErrInvalid, i, h.Timezone)
+			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: want an IANA name such as Europe/Berlin", model.ErrInvalid, i, h.Timezone)
 		}
 	}
 	return nil
@@ -66,7 +66,7 @@ func checkZones(s *fsm.Autoscale) error {
 
 // decodeScaling puts the settings of a body in the place of s. Only a body without provider, min or max takes from s what
 // it leaves out. The lists of s, which are the replica's, are not written to.
-func decodeScaling(r *http.Request, s *fsm.Autoscale) error {
+func decodeScaling(r *http.Request, s *model.Autoscale) error {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return bodyError(err)
@@ -74,7 +74,7 @@ func decodeScaling(r *http.Request, s *fsm.Autoscale) error {
 	if len(bytes.TrimSpace(body)) == 0 {
 		return nil
 	}
-	var given fsm.Autoscale
+	var given model.Autoscale
 	if err := decodeJSON(body, &given); err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (a *API) planAutoscale(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if !settings.Autoscale.On() {
-		return fmt.Errorf("%w: autoscale: no provider is set", fsm.ErrInvalid)
+		return fmt.Errorf("%w: autoscale: no provider is set", model.ErrInvalid)
 	}
 	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
 		return err

@@ -84,7 +84,7 @@ func (a *API) backfill(w http.ResponseWriter, r *http.Request) error {
 
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.
 func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*query.PastTimes) error {
-	queued := map[fsm.JobKey]int{}
+	queued := map[model.JobKey]int{}
 	for _, batch := range batchesOf(jobs) {
 		req.command.Jobs = batch
 		counts, err := a.queueBatch(r, req)
@@ -144,7 +144,7 @@ func listBackfills(r *http.Request, s *query.State) (any, error) {
 		return nil, badToken(r.URL.Query().Get("page_token"))
 	}
 	var rows []model.Backfill
-	for b := range s.Backfills(job.Key, fsm.Time(after+1)) {
+	for b := range s.Backfills(job.Key, model.Time(after+1)) {
 		if rows = append(rows, *b); len(rows) > p.size {
 			break
 		}

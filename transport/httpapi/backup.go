@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -22,11 +23,11 @@ type Backups interface {
 	// Backup returns a state that shows every write that was acknowledged before the call,
 	// and what to say of it. If stale it is what this node has, whatever the others do. An
 	// error wraps transport.ErrNoLeader or ctx's.
-	Backup(ctx context.Context, stale bool) (*fsm.View, fsm.BackupHeader, error)
+	Backup(ctx context.Context, stale bool) (*fsm.View, model.BackupHeader, error)
 	// Restore is called on the leader. It returns what was done and the index from which on a
 	// replica shows it. An error wraps a refusal of fsm, or one of transport's about the
 	// leader.
-	Restore(ctx context.Context, backup io.Reader, opt fsm.RestoreOptions) (*fsm.RestoreResult, uint64, error)
+	Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error)
 }
 
 // errOldState: what the node shows may lie far back, and nobody would see it in the backup.
@@ -79,7 +80,7 @@ func (a *API) restore(w http.ResponseWriter, r *http.Request) error {
 	if a.cfg.Backups == nil {
 		return noSuchPath(w, r)
 	}
-	var opt fsm.RestoreOptions
+	var opt model.RestoreOptions
 	for name, flag := range map[string]*bool{"force": &opt.Force, "no_history": &opt.NoHistory, "catch_up": &opt.CatchUp} {
 		var err error
 		if *flag, err = flagOf(r.URL.Query(), name); err != nil {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -19,25 +20,25 @@ import (
 // fakeBackups tries what it is given to restore, and restores nothing.
 type fakeBackups struct {
 	store *fsm.Store
-	opt   fsm.RestoreOptions
+	opt   model.RestoreOptions
 	size  int64
 }
 
-func (b *fakeBackups) Backup(_ context.Context, stale bool) (*fsm.View, fsm.BackupHeader, error) {
+func (b *fakeBackups) Backup(_ context.Context, stale bool) (*fsm.View, model.BackupHeader, error) {
 	if !stale {
-		return nil, fsm.BackupHeader{}, transport.ErrNoLeader
+		return nil, model.BackupHeader{}, transport.ErrNoLeader
 	}
-	return b.store.Read(), fsm.BackupHeader{Node: "n1"}, nil
+	return b.store.Read(), model.BackupHeader{Node: "n1"}, nil
 }
 
-func (b *fakeBackups) Restore(_ context.Context, r io.Reader, opt fsm.RestoreOptions) (*fsm.RestoreResult, uint64, error) {
+func (b *fakeBackups) Restore(_ context.Context, r io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error) {
 	b.opt = opt
 	if b.size > 0 {
 		n, err := io.Copy(io.Discard, r)
 		if err == nil && n != b.size {
 			err = fmt.Errorf("%d bytes", n)
 		}
-		return &fsm.RestoreResult{}, 1, err
+		return &model.RestoreResult{}, 1, err
 	}
 	result, err := b.store.TryRestore(start, opt, r)
 	return result, 42, err
@@ -65,9 +66,9 @@ func TestBackupRoutes(t *testing.T) {
 	}
 	wantError(t, w.call("POST", api.RestorePath+"?force", backup[1:]), 422, api.CodeInvalid, "no backup of rota")
 	wantError(t, w.call("POST", api.RestorePath+"?forse", backup), 400, api.CodeBadRequest, "force")
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	rec = w.call("POST", api.RestorePath+"?force&no_history=true&catch_up", backup)
-	if r := answer[fsm.RestoreResult](t, rec, 200); r.Replaced != 1 || backups.opt != (fsm.RestoreOptions{Force: true, NoHistory: true, CatchUp: true}) {
+	if r := answer[model.RestoreResult](t, rec, 200); r.Replaced != 1 || backups.opt != (model.RestoreOptions{Force: true, NoHistory: true, CatchUp: true}) {
 		t.Errorf("%+v with %+v", r, backups.opt)
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -73,7 +72,7 @@ func (a *API) getCalendar(r *http.Request, s *query.State) (any, error) {
 		return nil, err
 	}
 	if job.Row == nil {
-		return nil, fmt.Errorf("job %s: %w", job.Key, fsm.ErrNotFound)
+		return nil, fmt.Errorf("job %s: %w", job.Key, model.ErrNotFound)
 	}
 	q, zone := r.URL.Query(), cmp.Or(query.ZoneOf(job), time.UTC)
 	if q.Get("tz") != "" {

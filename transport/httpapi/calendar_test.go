@@ -14,13 +14,13 @@ import (
 // zonedWorld has the jobs plain, night in Berlin, and gone, which was in Tokyo and is deleted.
 func zonedWorld(t *testing.T) *world {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	night, gone := spec("night"), spec("gone")
-	night.Schedules = []fsm.Schedule{{Cron: "@yearly"}, {Cron: "30 2 * * *", Timezone: "Europe/Berlin"}, {Cron: "@yearly", Timezone: "Asia/Tokyo"}}
+	night.Schedules = []model.Schedule{{Cron: "@yearly"}, {Cron: "30 2 * * *", Timezone: "Europe/Berlin"}, {Cron: "@yearly", Timezone: "Asia/Tokyo"}}
 	gone.Schedules = night.Schedules[2:]
-	next := []fsm.Time{start + 1e9, start + 1e9, start + 1e9}
-	w.must(fsm.OpPutJobs, &fsm.PutJobs{At: start, Jobs: []fsm.PutJob{{Spec: spec("plain")}, {Spec: night, Next: next}, {Spec: gone, Next: next[2:]}}})
-	w.must(fsm.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("gone")})
+	next := []model.Time{start + 1e9, start + 1e9, start + 1e9}
+	w.must(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: spec("plain")}, {Spec: night, Next: next}, {Spec: gone, Next: next[2:]}}})
+	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("gone")})
 	return w
 }
 

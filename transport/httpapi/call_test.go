@@ -15,12 +15,12 @@ func callable(t *testing.T) *world {
 	w, _ := secured(t)
 	for _, name := range []string{"deploy", "other"} {
 		s := spec(name)
-		s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "deploy ${params.code}"}
-		s.Params = []fsm.Param{{Name: "ref", Default: new("main")}, {Name: "force", Default: new("no")}, {Name: "code", Default: new("x")}}
+		s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverShell, Command: "deploy ${params.code}"}
+		s.Params = []model.Param{{Name: "ref", Default: new("main")}, {Name: "force", Default: new("no")}, {Name: "code", Default: new("x")}}
 		s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"ref", "code"}}}
 		w.putJob(s, 0)
 	}
-	w.token(fsm.Token{Name: "hook", Role: model.RoleCaller, Job: new(key("deploy"))})
+	w.token(model.Token{Name: "hook", Role: model.RoleCaller, Job: new(key("deploy"))})
 	return w
 }
 
@@ -75,7 +75,7 @@ func TestARepeatedCallIsOneRun(t *testing.T) {
 	if first, again := call(), call(); first != again || first == byHand {
 		t.Errorf("the runs are %s and %s, that of a person is %s", first, again, byHand)
 	}
-	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("deploy"), Paused: true})
+	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("deploy"), Paused: true})
 	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "is paused")
 	w.putJob(spec("deploy"), 0)
 	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "takes no calls")

@@ -11,7 +11,7 @@ import (
 )
 
 // runChange returns the command for a request about a run, as v shows it.
-type runChange func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error)
+type runChange func(v *fsm.View, run *model.Run) (model.Opcode, any, error)
 
 // changeRun decodes a request into body, proposes its command, and returns the run's ID with the index of that.
 func (a *API) changeRun(r *http.Request, body any, change runChange) (id string, index uint64, err error) {
@@ -49,7 +49,7 @@ func (a *API) serveRetry(w http.ResponseWriter, r *http.Request, body any, chang
 		return err
 	}
 	v := a.cfg.Store.Read()
-	if run := v.Run(id); run != nil && run.State == fsm.RunCancelled && run.Reason == fsm.ReasonOverlap {
+	if run := v.Run(id); run != nil && run.State == model.RunCancelled && run.Reason == model.ReasonOverlap {
 		return overlapping(v, run)
 	}
 	return answerChanged(w, v, id, index)
@@ -58,31 +58,31 @@ func (a *API) serveRetry(w http.ResponseWriter, r *http.Request, body any, chang
 func answerChanged(w http.ResponseWriter, v *fsm.View, id string, index uint64) error {
 	run := v.Run(id)
 	if run == nil {
-		return fmt.Errorf("run %s: %w", id, fsm.ErrNotFound)
+		return fmt.Errorf("run %s: %w", id, model.ErrNotFound)
 	}
 	return answerRun(w, v, run, http.StatusOK, index)
 }
 
 // cancelRun serves POST /v1/runs/{id}/cancel.
 func (a *API) cancelRun(w http.ResponseWriter, r *http.Request) error {
-	return a.serveChange(w, r, &struct{}{}, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
-		return fsm.OpCancelRun, &fsm.CancelRun{At: a.cfg.Clock(), ID: run.ID}, nil
+	return a.serveChange(w, r, &struct{}{}, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
+		return model.OpCancelRun, &fsm.CancelRun{At: a.cfg.Clock(), ID: run.ID}, nil
 	})
 }
 
 // retryRun serves POST /v1/runs/{id}/retry.
 func (a *API) retryRun(w http.ResponseWriter, r *http.Request) error {
-	return a.serveRetry(w, r, &struct{}{}, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
-		return fsm.OpRetryRun, &fsm.RetryRun{At: a.cfg.Clock(), ID: run.ID, Number: run.Retries + 1}, nil
+	return a.serveRetry(w, r, &struct{}{}, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
+		return model.OpRetryRun, &fsm.RetryRun{At: a.cfg.Clock(), ID: run.ID, Number: run.Retries + 1}, nil
 	})
 }
 
 // retryShards serves POST /v1/runs/{id}/tasks/{task}/retry.
 func (a *API) retryShards(w http.ResponseWriter, r *http.Request) error {
 	var body api.RetryShards
-	return a.serveRetry(w, r, &body, func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
-		if len(body.Shards) > fsm.MaxShards {
-			return 0, nil, badRequest("shards has %d numbers; a task has at most %d", len(body.Shards), fsm.MaxShards)
+	return a.serveRetry(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
+		if len(body.Shards) > model.MaxShards {
+			return 0, nil, badRequest("shards has %d numbers; a task has at most %d", len(body.Shards), model.MaxShards)
 		}
 		return model.OpRetryShards, &fsm.RetryShards{At: a.cfg.Clock(), ID: run.ID, Task: taskOf(r), Shards: body.Shards, Seen: v.Index()}, nil
 	})
@@ -91,9 +91,9 @@ func (a *API) retryShards(w http.ResponseWriter, r *http.Request) error {
 // setParallel serves PUT /v1/runs/{id}/tasks/{task}/max-parallel.
 func (a *API) setParallel(w http.ResponseWriter, r *http.Request) error {
 	body := api.SetParallel{MaxParallel: -1}
-	return a.serveChange(w, r, &body, func(_ *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+	return a.serveChange(w, r, &body, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		if body.MaxParallel < 0 {
-			return 0, nil, badRequest(`want {"max_parallel": N} with 1 to %d, or 0 for what the job has`, fsm.MaxShards)
+			return 0, nil, badRequest(`want {"max_parallel": N} with 1 to %d, or 0 for what the job has`, model.MaxShards)
 		}
 		return model.OpSetParallel, &fsm.SetParallel{At: a.cfg.Clock(), ID: run.ID, Task: taskOf(r), Max: body.MaxParallel}, nil
 	})
@@ -104,7 +104,7 @@ func taskOf(r *http.Request) string { return input.Name(r.PathValue("task")) }
 // updateRun serves POST /v1/runs/{id}/update. The run's params are checked as if they were given to the new version: it
 // may use them where the old one did not.
 func (a *API) updateRun(w http.ResponseWriter, r *http.Request) error {
-	return a.serveChange(w, r, &struct{}{}, func(v *fsm.View, run *fsm.Run) (fsm.Opcode, any, error) {
+	return a.serveChange(w, r, &struct{}{}, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		version := v.Job(run.JobKey()).Version
 		cmd := &fsm.UpdateRun{At: a.cfg.Clock(), ID: run.ID, Version: version}
 		if version == run.Version {

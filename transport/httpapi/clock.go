@@ -20,7 +20,7 @@ func (a *API) getClock(w http.ResponseWriter, r *http.Request) error {
 	if set := v.Settings().Clock; set != nil && set.SetBy != "" {
 		answer.LastSet = set
 	}
-	var ahead []fsm.Duration
+	var ahead []model.Duration
 	for n := range v.Nodes() {
 		if load, heard := loads[n.ID]; heard {
 			answer.Nodes = append(answer.Nodes, api.NodeClock{Node: n.Name, Time: answer.Time.Add(load.ClockOffset), Offset: load.ClockOffset})
@@ -30,7 +30,7 @@ func (a *API) getClock(w http.ResponseWriter, r *http.Request) error {
 	slices.SortFunc(answer.Nodes, func(a, b api.NodeClock) int { return cmp.Compare(a.Node, b.Node) })
 	if offset, agreed := model.MostClocks(ahead, len(ahead)); agreed {
 		answer.Offset = &offset
-		answer.Wrong = max(offset, -offset) > fsm.ClockWrong
+		answer.Wrong = max(offset, -offset) > model.ClockWrong
 	}
 	return writeJSON(w, http.StatusOK, answer)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -16,7 +17,7 @@ func TestClock(t *testing.T) {
 	if now.Time != w.api.cfg.Clock() || len(now.Nodes) != 1 || now.Nodes[0].Node != "n1" || now.Wrong || now.Offset == nil || now.LastSet != nil {
 		t.Errorf("%+v", now)
 	}
-	w.must(fsm.OpSetClock, &fsm.SetClock{At: start, By: "ann", Correction: fsm.Duration(time.Hour)})
+	w.must(model.OpSetClock, &fsm.SetClock{At: start, By: "ann", Correction: model.Duration(time.Hour)})
 	if now = answer[api.Clock](t, w.call("GET", "/v1/clock", nil), 200); now.LastSet == nil || now.LastSet.SetBy != "ann" {
 		t.Errorf("once it was set: %+v", now)
 	}

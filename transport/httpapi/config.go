@@ -33,10 +33,10 @@ type Config struct {
 	// [ForwardError], and its Wait short: the caller waits for the fallback.
 	ForwardNode http.Handler
 	// Clock returns cluster time; it is put into commands.
-	Clock func() fsm.Time
+	Clock func() model.Time
 	// Waiting says what a shard that does not get on waits for; empty if it does
 	// get on, or nobody knows. It may be nil.
-	Waiting func(v *fsm.View) func(s *fsm.Shard) string
+	Waiting func(v *fsm.View) func(s *model.Shard) string
 	// NodeID and NodeName are this node's.
 	NodeID, NodeName string
 	// Version is the program's.
@@ -97,8 +97,8 @@ type Cluster interface {
 	// Voters holds the IDs of the nodes that vote.
 	Voters() map[string]bool
 	// ConfirmDead is called on the leader: it takes the word of the person that by names that a node's
-	// machine is off. An error wraps fsm.ErrConflict if some node is in touch with it.
-	ConfirmDead(ctx context.Context, n *fsm.Node, by string) (index uint64, err error)
+	// machine is off. An error wraps model.ErrConflict if some node is in touch with it.
+	ConfirmDead(ctx context.Context, n *model.Node, by string) (index uint64, err error)
 	// Gossip holds, by node ID, what this node's gossip says of each:
 	// "alive", "suspect", "failed" or "left".
 	Gossip() map[string]model.Gossip
@@ -119,7 +119,7 @@ type Cluster interface {
 	RTT() api.RTT
 	// PlanScale is called on the leader: what the settings would do right now. An
 	// error wraps transport.ErrNoLeader.
-	PlanScale(fsm.Autoscale) (api.ScalePlan, error)
+	PlanScale(model.Autoscale) (api.ScalePlan, error)
 	// SetClock is called on the leader. It returns the log index of the change, or 0 for a dry
 	// run. An error is like those of Proposer.
 	SetClock(ctx context.Context, s api.SetClock) (change api.ClockChange, index uint64, err error)
@@ -140,10 +140,10 @@ type Proposer interface {
 	// of its entry; the store of this node then shows it. An error wraps the
 	// sentinel of fsm that Apply refused it with, transport.ErrNoLeader (surely
 	// not in the log) or model.ErrUnknownFate. It may be called concurrently.
-	Propose(ctx context.Context, op fsm.Opcode, command any) (value any, index uint64, err error)
+	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
 	// Try returns what Propose would, and changes nothing. The index is that of the
 	// state that the command was tried on.
-	Try(op fsm.Opcode, command any) (value any, index uint64, err error)
+	Try(op model.Opcode, command any) (value any, index uint64, err error)
 }
 
 // Streams of an attempt's output.
@@ -165,23 +165,23 @@ type LogSource interface {
 	// Open returns the output of a stream from its beginning, or its last tail
 	// bytes if tail is not negative. With follow the reader blocks for more until
 	// the attempt has ended; ctx's end makes a blocked Read return. An error
-	// wraps fsm.ErrNotFound if there is no output of the attempt here.
-	Open(ctx context.Context, ref fsm.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error)
+	// wraps model.ErrNotFound if there is no output of the attempt here.
+	Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error)
 }
 
 // ChunkSource is a LogSource that knows where in its stream each piece of output
 // stands, so that a client whose connection broke can go on from there.
 type ChunkSource interface {
 	// Chunks returns what copies the output of an attempt, or an error that wraps
-	// fsm.ErrNotFound if there is none here. With follow it goes on until the attempt
+	// model.ErrNotFound if there is none here. With follow it goes on until the attempt
 	// has ended.
-	Chunks(ref fsm.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error)
+	Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error)
 }
 
 // UnstoredSource is a LogSource that can say why output of an attempt that runs here is
 // missing so far; "" if none is.
 type UnstoredSource interface {
-	Unstored(ctx context.Context, ref fsm.AttemptRef) string
+	Unstored(ctx context.Context, ref model.AttemptRef) string
 }
 
 // ChunkCopier calls send with one piece after the other, never with two at a time. It

@@ -40,7 +40,7 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 
 // withDefaults returns the jobs of a request with the defaults of their namespaces, of which the request may bring new
 // ones. The notify blocks among them are an admin's, so the caller's rights are checked before those are added.
-func withDefaults(c *caller, v *fsm.View, put *api.PutJobs) ([]fsm.JobSpec, error) {
+func withDefaults(c *caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpec, error) {
 	jobs := slices.Clone(put.Jobs)
 	for i := range jobs {
 		d := v.Defaults(jobs[i].Namespace)
@@ -63,7 +63,7 @@ func withDefaults(c *caller, v *fsm.View, put *api.PutJobs) ([]fsm.JobSpec, erro
 }
 
 // withoutInherited returns a stored job without the notify blocks that it would get from its namespace.
-func withoutInherited(v *fsm.View, stored *fsm.JobSpec) *fsm.JobSpec {
+func withoutInherited(v *fsm.View, stored *model.JobSpec) *model.JobSpec {
 	bare, filled := *stored, *stored
 	bare.Notify = stored.NotifyOf(true)
 	if d := v.Defaults(stored.Namespace); d != nil {
@@ -76,7 +76,7 @@ func withoutInherited(v *fsm.View, stored *fsm.JobSpec) *fsm.JobSpec {
 }
 
 // withCalendars gives each schedule of the jobs a copy of the calendar that it names. It changes no list that they had.
-func withCalendars(v *fsm.View, jobs []fsm.JobSpec, brought []model.WorkCalendar) error {
+func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalendar) error {
 	var wrong []api.Diagnostic
 	sizes, total := map[*model.WorkCalendar]int{}, 0
 	for i := range jobs {
@@ -87,7 +87,7 @@ func withCalendars(v *fsm.View, jobs []fsm.JobSpec, brought []model.WorkCalendar
 			if s.Calendar = nil; s.CalendarName() == "" {
 				continue
 			}
-			key := fsm.JobKey{Namespace: job.Namespace, Name: s.CalendarName()}
+			key := model.JobKey{Namespace: job.Namespace, Name: s.CalendarName()}
 			if at := slices.IndexFunc(brought, func(c model.WorkCalendar) bool { return c.Key() == key }); at >= 0 {
 				s.Calendar = &brought[at]
 			} else if s.Calendar = v.Calendar(key); s.Calendar == nil {
@@ -111,11 +111,11 @@ func withCalendars(v *fsm.View, jobs []fsm.JobSpec, brought []model.WorkCalendar
 }
 
 // dependents returns the current versions of the jobs that name a calendar which the request changes, and are not in it.
-func dependents(v *fsm.View, put *api.PutJobs) (found []*fsm.JobVersion) {
+func dependents(v *fsm.View, put *api.PutJobs) (found []*model.JobVersion) {
 	if len(put.Calendars) == 0 {
 		return nil
 	}
-	have := make(map[fsm.JobKey]bool, len(put.Jobs))
+	have := make(map[model.JobKey]bool, len(put.Jobs))
 	for i := range put.Jobs {
 		have[put.Jobs[i].Key()] = true
 	}
@@ -134,7 +134,7 @@ func dependents(v *fsm.View, put *api.PutJobs) (found []*fsm.JobVersion) {
 }
 
 // completedSpecs returns, without their secrets, the jobs of a command that are not as they were sent.
-func completedSpecs(sent []fsm.JobSpec, command *fsm.PutJobs) (specs []fsm.JobSpec) {
+func completedSpecs(sent []model.JobSpec, command *model.PutJobs) (specs []model.JobSpec) {
 	for i := range command.Jobs {
 		if spec := &command.Jobs[i].Spec; i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(&sent[i])) {
 			specs = append(specs, *spec.Redacted())
@@ -144,7 +144,7 @@ func completedSpecs(sent []fsm.JobSpec, command *fsm.PutJobs) (specs []fsm.JobSp
 }
 
 // declaredWarnings returns what is hardly meant about the calendars, the defaults and the shadow mode of a request.
-func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *fsm.PutJobs, results fsm.ApplyResult) (found []string) {
+func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJobs, results model.ApplyResult) (found []string) {
 	for _, c := range calendarsOf(put, jobs) {
 		if text := a.cfg.Jobs.CalendarWarning(c, jobs.At.Time()); text != "" {
 			found = append(found, text)
@@ -168,7 +168,7 @@ func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *fsm.PutJobs,
 }
 
 // calendarsOf returns those that a request brings or its jobs name, each once.
-func calendarsOf(put *api.PutJobs, jobs *fsm.PutJobs) (all []*model.WorkCalendar) {
+func calendarsOf(put *api.PutJobs, jobs *model.PutJobs) (all []*model.WorkCalendar) {
 	for i := range put.Calendars {
 		all = append(all, &put.Calendars[i])
 	}
@@ -184,11 +184,11 @@ func calendarsOf(put *api.PutJobs, jobs *fsm.PutJobs) (all []*model.WorkCalendar
 
 // hasOthers reports whether a namespace has a job that is not in the request.
 func hasOthers(v *fsm.View, namespace string, put *api.PutJobs) bool {
-	have := make(map[fsm.JobKey]bool, len(put.Jobs))
+	have := make(map[model.JobKey]bool, len(put.Jobs))
 	for i := range put.Jobs {
 		have[put.Jobs[i].Key()] = true
 	}
-	for j := range v.Catalog().Jobs(model.Selector{Namespace: namespace}, fsm.JobKey{}) {
+	for j := range v.Catalog().Jobs(model.Selector{Namespace: namespace}, model.JobKey{}) {
 		if j.Row != nil && !have[j.Key] {
 			return true
 		}

@@ -26,19 +26,19 @@ func calendarWith(holiday string) []model.WorkCalendar {
 	return []model.WorkCalendar{{Name: "cn", Holidays: []model.DaySpan{{From: holiday}}}}
 }
 
-func onWorkdays(name string) fsm.JobSpec {
+func onWorkdays(name string) model.JobSpec {
 	s := spec(name)
-	s.Schedules = []fsm.Schedule{{Every: model.Day, OnlyOn: "cn.workdays"}}
+	s.Schedules = []model.Schedule{{Every: model.Day, OnlyOn: "cn.workdays"}}
 	return s
 }
 
 func (w *world) put(who, query string, body api.PutJobs) api.PutAnswer {
 	w.t.Helper()
-	body.Jobs = append([]fsm.JobSpec{}, body.Jobs...)
+	body.Jobs = append([]model.JobSpec{}, body.Jobs...)
 	return answer[api.PutAnswer](w.t, w.as(who, "PUT", "/v1/jobs"+query, body), 200)
 }
 
-func (w *world) current(job string) *fsm.JobVersion {
+func (w *world) current(job string) *model.JobVersion {
 	v := w.store.Read()
 	return v.Version(key(job), v.Job(key(job)).Version)
 }
@@ -51,11 +51,11 @@ func TestJobsFollowTheirCalendar(t *testing.T) {
 			t.Fatalf("job %s is at version %d with %+v", job, v.Version, v.Spec().Schedules[0].Calendar)
 		}
 	}
-	if rec := w.as("admin", "PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{onWorkdays("a")}}); rec.Code != 422 || !strings.Contains(rec.Body.String(), "there is no calendar") {
+	if rec := w.as("admin", "PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{onWorkdays("a")}}); rec.Code != 422 || !strings.Contains(rec.Body.String(), "there is no calendar") {
 		t.Errorf("without the calendar: %d %s", rec.Code, rec.Body)
 	}
 	w.put("admin", "", api.PutJobs{Calendars: calendarWith("2026-10-01")})
-	w.put("admin", "", api.PutJobs{Jobs: []fsm.JobSpec{onWorkdays("a"), spec("other")}})
+	w.put("admin", "", api.PutJobs{Jobs: []model.JobSpec{onWorkdays("a"), spec("other")}})
 	want("a", 1, "2026-10-01")
 
 	next := api.PutJobs{Calendars: calendarWith("2027-10-01")}
@@ -93,15 +93,15 @@ func TestCopiesOfACalendarAreBounded(t *testing.T) {
 
 func TestDefaultsOfANamespace(t *testing.T) {
 	w, _ := secured(t)
-	job := func(name string) []fsm.JobSpec {
+	job := func(name string) []model.JobSpec {
 		s := spec(name)
-		s.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true"}
-		return []fsm.JobSpec{s}
+		s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "/bin/true"}
+		return []model.JobSpec{s}
 	}
 	w.put("admin", "", api.PutJobs{Jobs: job("old")})
-	d := []model.NamespaceDefaults{{Defaults: model.Defaults{User: "www", Notify: []fsm.Notify{
-		{Kind: fsm.NotifyWebhook, On: []string{fsm.EventFailure}, URL: "https://host/", Secret: "hidden-value"},
-		{Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/page", User: "root"},
+	d := []model.NamespaceDefaults{{Defaults: model.Defaults{User: "www", Notify: []model.Notify{
+		{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "https://host/", Secret: "hidden-value"},
+		{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/page", User: "root"},
 	}}}}
 	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Defaults: d}), 403, api.CodeForbidden, "an admin's")
 	body := `{"jobs": [], "defaults": [{"user": "www", "notify": [{"kind": "webhook", "on": ["failure"], "url": "https://host/", "secret": "hidden-value"},
@@ -129,12 +129,12 @@ func TestDefaultsOfANamespace(t *testing.T) {
 
 func TestShadowIsForNewJobs(t *testing.T) {
 	w, _ := secured(t)
-	w.put("admin", "", api.PutJobs{Jobs: []fsm.JobSpec{spec("real")}})
-	got := w.put("admin", "?shadow", api.PutJobs{Jobs: []fsm.JobSpec{spec("real"), spec("new")}})
+	w.put("admin", "", api.PutJobs{Jobs: []model.JobSpec{spec("real")}})
+	got := w.put("admin", "?shadow", api.PutJobs{Jobs: []model.JobSpec{spec("real"), spec("new")}})
 	if got.Items[0].Shadow || !got.Items[1].Shadow || len(got.Warnings) != 1 || !strings.HasSuffix(got.Warnings[0], "go on starting: real") {
 		t.Errorf("%+v", got)
 	}
-	w.must(fsm.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("new")})
+	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("new")})
 	if back := answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/new/rollback", nil), 200); !back.Shadow {
 		t.Errorf("it has come back real: %+v", back)
 	}
@@ -146,12 +146,12 @@ func TestShadowIsForNewJobs(t *testing.T) {
 // TestWhatOlderNodesWouldLeaveOut: they would start a job that is meant to be in shadow mode.
 func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.ImportFormat - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.ImportFormat - 1})
 	paused, called, home := spec("a"), spec("a"), spec("a")
 	paused.Paused, called.Triggers, home.Tasks[0].Dir = true, []model.Trigger{{Kind: model.TriggerCall}}, "~"
 	for _, body := range []api.PutJobs{
-		{Jobs: []fsm.JobSpec{spec("a")}, Shadow: true}, {Calendars: calendarWith("2026-10-01")}, {Defaults: []model.NamespaceDefaults{{}}},
-		{Jobs: []fsm.JobSpec{paused}}, {Jobs: []fsm.JobSpec{called}}, {Jobs: []fsm.JobSpec{home}},
+		{Jobs: []model.JobSpec{spec("a")}, Shadow: true}, {Calendars: calendarWith("2026-10-01")}, {Defaults: []model.NamespaceDefaults{{}}},
+		{Jobs: []model.JobSpec{paused}}, {Jobs: []model.JobSpec{called}}, {Jobs: []model.JobSpec{home}},
 	} {
 		wantError(t, w.call("PUT", "/v1/jobs", body), 409, api.CodeUpgrading, "log format 6")
 	}

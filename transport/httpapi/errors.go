@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -61,15 +60,15 @@ var table = []row{
 	{transport.ErrPlain, http.StatusForbidden, api.CodeTLSRequired,
 		"use https with a token, which an admin makes with \"rota token create\": the rota program takes it from $ROTA_TOKEN, and uses TLS by itself", false},
 	{model.ErrTooLarge, http.StatusRequestEntityTooLarge, api.CodeTooLarge, "send less at once", false},
-	{fsm.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
-	{fsm.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
-	{fsm.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel", false},
-	{fsm.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
-	{fsm.ErrConflict, http.StatusConflict, api.CodeConflict, "", false},
-	{fsm.ErrStale, http.StatusConflict, api.CodeConflict, "read it again and repeat the change", false},
+	{model.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
+	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
+	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel", false},
+	{model.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
+	{model.ErrConflict, http.StatusConflict, api.CodeConflict, "", false},
+	{model.ErrStale, http.StatusConflict, api.CodeConflict, "read it again and repeat the change", false},
 	{errNoNode, http.StatusNotFound, api.CodeNotFound, "\"rota nodes\" lists the names", false},
-	{fsm.ErrNotFound, http.StatusNotFound, api.CodeNotFound, "check the name and the namespace", false},
-	{fsm.ErrInvalid, http.StatusUnprocessableEntity, api.CodeInvalid, "correct it and send it again", false},
+	{model.ErrNotFound, http.StatusNotFound, api.CodeNotFound, "check the name and the namespace", false},
+	{model.ErrInvalid, http.StatusUnprocessableEntity, api.CodeInvalid, "correct it and send it again", false},
 	{errBusy, http.StatusServiceUnavailable, CodeBusy, "try again in a moment, or ask another node", false},
 	{errStopped, http.StatusServiceUnavailable, api.CodeUnreachable, "ask another node", false},
 	{errNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again when the node is back, see GET /v1/nodes", false},

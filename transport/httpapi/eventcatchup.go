@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -22,7 +23,7 @@ func changedSince(v *fsm.View, since uint64) []api.Event {
 	for n := range v.Nodes() {
 		add(n.ModifyIndex, api.Event{Kind: api.EventNode, Node: n})
 	}
-	for j := range v.Jobs(fsm.JobKey{}) {
+	for j := range v.Jobs(model.JobKey{}) {
 		add(j.ModifyIndex, api.Event{Kind: api.EventJob, Job: j})
 	}
 	for r := range v.AllRuns("") {
@@ -46,7 +47,7 @@ func changes(before, now *fsm.View) []api.Event {
 			events = append(events, api.Event{Index: r.ModifyIndex, Kind: api.EventRun, Run: r})
 		}
 	}
-	for j := range now.Jobs(fsm.JobKey{}) {
+	for j := range now.Jobs(model.JobKey{}) {
 		key := j.Key()
 		if before.Job(key) != j {
 			events = append(events, api.Event{Index: j.ModifyIndex, Kind: api.EventJob, Job: j})
@@ -55,7 +56,7 @@ func changes(before, now *fsm.View) []api.Event {
 			events = append(events, settled(before, now, key)...)
 		}
 	}
-	for j := range before.Jobs(fsm.JobKey{}) {
+	for j := range before.Jobs(model.JobKey{}) {
 		if now.Job(j.Key()) == nil {
 			events = append(events, api.Event{Index: now.Index(), Kind: api.EventJob, Job: j, Deleted: true})
 		}
@@ -64,7 +65,7 @@ func changes(before, now *fsm.View) []api.Event {
 }
 
 // settled lists the runs of a job that ended and its fires that got an outcome.
-func settled(before, now *fsm.View, key fsm.JobKey) []api.Event {
+func settled(before, now *fsm.View, key model.JobKey) []api.Event {
 	var events []api.Event
 	for r := range now.Runs(key) {
 		if r.State.Ended() && before.Run(r.ID) != r {

@@ -45,29 +45,29 @@ func eventFilterOf(q url.Values, v *fsm.View) (f eventFilter, err error) {
 // subject names the row that an event is about.
 type subject struct {
 	kind string
-	job  fsm.JobKey
+	job  model.JobKey
 	run  string
 	// The rest of its key is one of these.
 	name string
-	at   fsm.Time
+	at   model.Time
 	seq  uint64
 }
 
 func eventOf(c fsm.RowChange) (e api.Event, s subject) {
 	switch row := c.Row.(type) {
-	case *fsm.Run:
+	case *model.Run:
 		e.Run, s = row, subject{kind: api.EventRun, job: row.JobKey(), run: row.ID}
-	case *fsm.Fire:
+	case *model.Fire:
 		e.Fire, s = row, subject{kind: api.EventFire, job: row.JobKey(), run: row.RunID, at: row.ScheduledAt}
-	case *fsm.Job:
+	case *model.Job:
 		e.Job, s = row, subject{kind: api.EventJob, job: row.Key()}
-	case *fsm.Node:
+	case *model.Node:
 		e.Node, s = row, subject{kind: api.EventNode, name: row.ID}
-	case *fsm.Pool:
+	case *model.Pool:
 		e.Pool, s = row, subject{kind: api.EventPool, name: row.Name}
-	case *fsm.Notification:
+	case *model.Notification:
 		e.Notification, s = row, subject{kind: api.EventNotification, job: row.JobKey(), run: row.RunID, seq: row.Seq}
-	case *fsm.AuditRow:
+	case *model.AuditRow:
 		e.Audit, s = row, subject{kind: api.EventAudit, seq: row.Seq}
 	}
 	e.Index, e.Kind, e.Deleted = c.Index, s.kind, c.Removed
@@ -78,7 +78,7 @@ func (f *eventFilter) wants(s subject, deleted bool) bool {
 	switch {
 	case !slices.Contains(f.kinds, s.kind), f.plain && deleted && s.kind != api.EventJob:
 		return false
-	case s.job == fsm.JobKey{}:
+	case s.job == model.JobKey{}:
 		return true
 	}
 	return (f.namespace == "" || f.namespace == s.job.Namespace) && (f.job == "" || f.job == s.job.Name) && (f.run == "" || f.run == s.run)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -32,7 +32,7 @@ func TestEventsFiltered(t *testing.T) {
 	w := healthyWorld(t)
 	other := spec("a")
 	other.Namespace = "other"
-	answer[any](t, w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{other}, Pools: []fsm.PutPool{{Name: "db", Limit: 1}}}), 200)
+	answer[any](t, w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{other}, Pools: []model.PutPool{{Name: "db", Limit: 1}}}), 200)
 	w.putJob(spec("a"), time.Minute)
 	run := w.fire("a", 1)
 	w.started(run)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // BenchmarkEventDelay measures the time from a change to its event, among 100,000 jobs. Each change
@@ -17,11 +18,11 @@ import (
 func BenchmarkEventDelay(b *testing.B) {
 	w := newWorld(b)
 	for batch := range 100 {
-		put := &fsm.PutJobs{At: start}
+		put := &model.PutJobs{At: start}
 		for i := range 1000 {
-			put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec(fmt.Sprintf("j%d-%d", batch, i))})
+			put.Jobs = append(put.Jobs, model.PutJob{Spec: spec(fmt.Sprintf("j%d-%d", batch, i))})
 		}
-		w.must(fsm.OpPutJobs, put)
+		w.must(model.OpPutJobs, put)
 	}
 	server := httptest.NewServer(New(w.api.cfg))
 	defer server.Close()
@@ -34,7 +35,7 @@ func BenchmarkEventDelay(b *testing.B) {
 	var delays []time.Duration
 	for b.Loop() {
 		began := time.Now()
-		w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("j0-0"), Paused: len(delays)%2 == 0})
+		w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("j0-0"), Paused: len(delays)%2 == 0})
 		for lines.Scan() && !strings.HasPrefix(lines.Text(), "data:") {
 		}
 		delays = append(delays, time.Since(began))

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -101,11 +102,11 @@ func TestEvents(t *testing.T) {
 	expect("run a running", "fire a ran ")
 	w.ended(run)
 	expect("run a succeeded")
-	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
+	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
 	expect("job a paused=true")
 	w.putJob(spec("gone"), time.Minute)
 	expect("job gone paused=false")
-	w.must(fsm.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("gone")})
+	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("gone")})
 	expect("job gone deleted")
 	// A run that comes and goes between two looks is not lost.
 	w.putJob(spec("b"), 0)

@@ -68,11 +68,11 @@ func (c fakeCluster) Voters() map[string]bool {
 	return map[string]bool{"id-1": true}
 }
 
-func (c fakeCluster) ConfirmDead(ctx context.Context, n *fsm.Node, by string) (uint64, error) {
+func (c fakeCluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (uint64, error) {
 	if n.ID == "id-1" {
-		return 0, fmt.Errorf("%w: node n1 is not dead", fsm.ErrConflict)
+		return 0, fmt.Errorf("%w: node n1 is not dead", model.ErrConflict)
 	}
-	c.w.must(fsm.OpConfirmDead, &fsm.ConfirmDead{At: start, ID: n.ID, Life: 1, By: by})
+	c.w.must(model.OpConfirmDead, &fsm.ConfirmDead{At: start, ID: n.ID, Life: 1, By: by})
 	return c.w.store.Index(), nil
 }
 
@@ -103,7 +103,7 @@ func (c fakeCluster) Survey(context.Context) (peers []query.Peer) {
 	return peers
 }
 
-func (c fakeCluster) PlanScale(s fsm.Autoscale) (api.ScalePlan, error) {
+func (c fakeCluster) PlanScale(s model.Autoscale) (api.ScalePlan, error) {
 	return api.ScalePlan{Nodes: 1, Delta: s.Min - 1}, nil
 }
 
@@ -122,7 +122,7 @@ func (c fakeCluster) RTT() api.RTT {
 type fakeCompiler struct{ JobCompiler }
 
 func (fakeCompiler) Parse(_ *fsm.View, name string, body []byte, ns string) (api.PutJobs, []api.Diagnostic) {
-	var specs []fsm.JobSpec
+	var specs []model.JobSpec
 	for i, line := range strings.Fields(string(body)) {
 		if line == "bad" {
 			return api.PutJobs{}, []api.Diagnostic{{Summary: "no such thing", Detail: "want another", File: name, Line: i + 1, Column: 1}}
@@ -134,22 +134,22 @@ func (fakeCompiler) Parse(_ *fsm.View, name string, body []byte, ns string) (api
 	return api.PutJobs{Jobs: specs}, nil
 }
 
-func (fakeCompiler) Check(s *fsm.JobSpec) []*fsm.FieldError {
+func (fakeCompiler) Check(s *model.JobSpec) []*model.FieldError {
 	if len(s.Constraints) > 0 && s.Constraints[0].Value == "(" {
-		return []*fsm.FieldError{{Path: "constraint[0] value", Message: "no regular expression"}}
+		return []*model.FieldError{{Path: "constraint[0] value", Message: "no regular expression"}}
 	}
 	return nil
 }
 
-func (fakeCompiler) Warnings(_ *fsm.View, jobs []fsm.PutJob, _ []fsm.PoolResult) []string {
+func (fakeCompiler) Warnings(_ *fsm.View, jobs []model.PutJob, _ []model.PoolResult) []string {
 	if len(jobs) > 0 && jobs[0].Spec.Description == "warn" {
 		return []string{"no node can take it"}
 	}
 	return nil
 }
 
-func (fakeCompiler) FirstInstants(s *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
-	var next []fsm.Time
+func (fakeCompiler) FirstInstants(s *model.JobSpec, after model.Time) ([]model.Time, error) {
+	var next []model.Time
 	for _, sched := range s.Schedules {
 		if sched.Cron == "never" {
 			return nil, errors.New(`schedule[0] cron "never": want five fields`)
@@ -167,16 +167,16 @@ type fakeLogs struct {
 }
 
 type logOpen struct {
-	Ref    fsm.AttemptRef
+	Ref    model.AttemptRef
 	Stream string
 	Follow bool
 	Tail   int64
 }
 
-func (f *fakeLogs) Open(ctx context.Context, ref fsm.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
+func (f *fakeLogs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	f.opened.Store(&logOpen{ref, stream, follow, tail})
 	if f.text == "" {
-		return nil, fmt.Errorf("log of %s: %w", ref, fsm.ErrNotFound)
+		return nil, fmt.Errorf("log of %s: %w", ref, model.ErrNotFound)
 	}
 	if !follow {
 		return io.NopCloser(strings.NewReader(f.text)), nil

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -33,16 +32,16 @@ func selectorOf(q url.Values) (model.Selector, error) {
 }
 
 // fullKeyOf reads the value of a parameter that names a job as namespace/name.
-func fullKeyOf(parameter, text string) (fsm.JobKey, error) {
+func fullKeyOf(parameter, text string) (model.JobKey, error) {
 	namespace, name, _ := strings.Cut(text, "/")
 	if namespace == "" || name == "" {
-		return fsm.JobKey{}, badRequest("%s=%.64s: want namespace/name, such as default/backup", parameter, text)
+		return model.JobKey{}, badRequest("%s=%.64s: want namespace/name, such as default/backup", parameter, text)
 	}
-	return fsm.JobKey{Namespace: namespace, Name: name}, nil
+	return model.JobKey{Namespace: namespace, Name: name}, nil
 }
 
 // boundsOf reads ?first= and ?last=; the empty key for one that is missing.
-func boundsOf(q url.Values) (first, last fsm.JobKey, err error) {
+func boundsOf(q url.Values) (first, last model.JobKey, err error) {
 	if text := q.Get("first"); text != "" {
 		if first, err = fullKeyOf("first", text); err != nil {
 			return first, last, err
@@ -57,7 +56,7 @@ func boundsOf(q url.Values) (first, last fsm.JobKey, err error) {
 }
 
 // timeOf reads a parameter that is a time; unset if it is missing.
-func timeOf(q url.Values, name string, now fsm.Time, dir input.Direction) (fsm.Time, error) {
+func timeOf(q url.Values, name string, now model.Time, dir input.Direction) (model.Time, error) {
 	text := q.Get(name)
 	if text == "" {
 		return 0, nil
@@ -73,7 +72,7 @@ func timeOf(q url.Values, name string, now fsm.Time, dir input.Direction) (fsm.T
 }
 
 // rangeOf reads ?from= and ?to=.
-func rangeOf(q url.Values, now fsm.Time, dir input.Direction) (r model.Range, err error) {
+func rangeOf(q url.Values, now model.Time, dir input.Direction) (r model.Range, err error) {
 	if q.Has("since") && q.Get("from") == "" { // as the commands and the audit call it
 		q = url.Values{"from": q["since"], "to": q["to"]}
 		dir = input.Past

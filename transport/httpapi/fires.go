@@ -34,7 +34,7 @@ func (a *API) listJobFires(r *http.Request) (reader, error) {
 
 func (a *API) firesOf(q url.Values, jobs model.Selector) (reader, error) {
 	key, parts := oneJob(jobs), 3
-	if key != (fsm.JobKey{}) {
+	if key != (model.JobKey{}) {
 		parts = 1 // the time is enough
 	}
 	p, err := pageOf(q, parts)
@@ -50,7 +50,7 @@ func (a *API) firesOf(q url.Values, jobs model.Selector) (reader, error) {
 		if err := a.checkNamed(v.now, jobs); err != nil {
 			return reply{}, err
 		}
-		return reply{body: listOf(values(newestFires(v.now, chosen, p.size+1)), p, v.index(), func(f *fsm.Fire) []string {
+		return reply{body: listOf(values(newestFires(v.now, chosen, p.size+1)), p, v.index(), func(f *model.Fire) []string {
 			return []string{strconv.FormatInt(int64(f.ScheduledAt), 10), f.Namespace, f.Job}[:parts]
 		})}, nil
 	}, nil
@@ -67,7 +67,7 @@ func (a *API) fireQueryOf(q url.Values, jobs model.Selector, p page) (chosen cat
 			return chosen, badToken(q.Get("page_token"))
 		}
 		key := append(slices.Clone(p.after[1:]), jobs.Namespace, jobs.Name)
-		chosen.After = &fsm.Fire{ScheduledAt: fsm.Time(at), Namespace: key[0], Job: key[1]}
+		chosen.After = &model.Fire{ScheduledAt: model.Time(at), Namespace: key[0], Job: key[1]}
 	}
 	outcomes, err := choicesOf(q, "outcome", api.FireOutcomes()...)
 	if err != nil {
@@ -85,9 +85,9 @@ func (a *API) fireQueryOf(q url.Values, jobs model.Selector, p page) (chosen cat
 const maxOwnRows = 20_000
 
 // newestFires returns the first n of the chosen rows.
-func newestFires(v *fsm.View, q catalog.FireQuery, n int) (rows []*fsm.Fire) {
+func newestFires(v *fsm.View, q catalog.FireQuery, n int) (rows []*model.Fire) {
 	key, start := oneJob(q.Jobs), q.End()
-	if key == (fsm.JobKey{}) {
+	if key == (model.JobKey{}) {
 		return v.Catalog().NewestFires(q, n)
 	}
 	if q.After != nil {
@@ -109,8 +109,8 @@ func newestFires(v *fsm.View, q catalog.FireQuery, n int) (rows []*fsm.Fire) {
 
 // watchFires watches the ledger of a job, or of all for the empty key: a row is made as a schedule moves on, and
 // changes with a run.
-func watchFires(v *fsm.View, key fsm.JobKey) {
-	if key == (fsm.JobKey{}) {
+func watchFires(v *fsm.View, key model.JobKey) {
+	if key == (model.JobKey{}) {
 		watchSchedules(v)
 		watchRuns(v, key)
 		return

@@ -14,7 +14,7 @@ import (
 // healthyWorld has one node, and a log that keeps causes.
 func healthyWorld(t testing.TB) *world {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.node(1)
 	return w
 }
@@ -36,7 +36,7 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 		w.putJob(spec(name), time.Minute)
 		w.failed(w.fire(name, 1))
 	}
-	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("j0"), Paused: true})
+	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("j0"), Paused: true})
 	if f := w.wantHealth("", api.HealthDegraded, "11 jobs are failing; job j1 failed").Findings[0]; len(f.Problems) != 5 || f.Problems[4].Cause.ExitCode != 1 {
 		t.Errorf("%+v", f)
 	}
@@ -47,9 +47,9 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 	w.must(model.OpPauseMany, &fsm.PauseMany{At: start})
 	w.node(3)
 	w.wantHealth("", api.HealthDegraded, "node n3 is down, last heartbeat 1m0s ago; also: failing")
-	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-3", Status: fsm.NodeMaintenance})
+	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-3", Status: model.NodeMaintenance})
 	w.wantHealth("skip=failing", api.HealthOK, "")
-	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-1", Status: fsm.NodeDraining})
+	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-1", Status: model.NodeDraining})
 	w.wantHealth("", api.HealthDegraded, "no node is ready for work; n1: draining; n3: maintenance")
 	w.replaying.Store(true)
 	w.wantHealth("", api.HealthDegraded, "has not caught up")
@@ -73,8 +73,8 @@ func TestHealthFindsAStalledRun(t *testing.T) {
 	run := w.manual("a", 1)
 	w.arm(run, 1)
 	w.ended(run)
-	w.api.cfg.Clock = func() fsm.Time { return start.Add(fsm.Duration(6 * time.Minute)) }
-	w.api.cfg.Waiting = func(*fsm.View) func(*fsm.Shard) string { return (*fsm.Shard).Name }
+	w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(6 * time.Minute)) }
+	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string { return (*model.Shard).Name }
 	w.wantHealth("", api.HealthDegraded, "job a has waited for 6m0s: task second")
 	w.wantHealth("overdue=7m", api.HealthOK, "")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -28,7 +29,7 @@ func (a *API) getJob(r *http.Request) (reader, error) {
 			break
 		}
 		if job == nil {
-			return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+			return reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 		}
 		row := a.jobOf(v.watch, job, a.cfg.Clock())
 		for f := range v.watch.Followers(key) {
@@ -40,7 +41,7 @@ func (a *API) getJob(r *http.Request) (reader, error) {
 		}
 		kept := v.watch.Version(key, n)
 		if kept == nil {
-			return reply{}, fmt.Errorf("version %d of job %s: %w", n, key, fsm.ErrNotFound)
+			return reply{}, fmt.Errorf("version %d of job %s: %w", n, key, model.ErrNotFound)
 		}
 		if n != job.Version {
 			showOlder(&row, kept)
@@ -51,7 +52,7 @@ func (a *API) getJob(r *http.Request) (reader, error) {
 }
 
 // showOlder makes a row one of an older version of its job.
-func showOlder(row *api.Job, version *fsm.JobVersion) {
+func showOlder(row *api.Job, version *model.JobVersion) {
 	row.CurrentVersion = row.Version
 	row.Version, row.UpdatedAt, row.Next = version.Version, version.CreatedAt, 0
 	showSpec(row, version.Spec())
@@ -59,7 +60,7 @@ func showOlder(row *api.Job, version *fsm.JobVersion) {
 
 func jobNewest(j *api.Job) uint64 {
 	newest := j.ModifyIndex
-	for _, run := range []*fsm.Run{j.LastRun, j.LastEnded} {
+	for _, run := range []*model.Run{j.LastRun, j.LastEnded} {
 		if run != nil {
 			newest = max(newest, run.ModifyIndex)
 		}
@@ -68,21 +69,21 @@ func jobNewest(j *api.Job) uint64 {
 }
 
 // jobOf gathers what there is to see of a job.
-func (a *API) jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
+func (a *API) jobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 	key := job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key)}
 	for run := range v.Runs(key) {
 		if row.LastRun == nil || catalog.CompareRuns(run, row.LastRun) < 0 {
 			row.LastRun = run
 		}
-		if run.State == fsm.RunRunning {
+		if run.State == model.RunRunning {
 			row.Running++
 		}
 		if run.Overdue(now) {
 			row.Waiting++
 		}
 		wanted := !run.State.Ended() && !run.Cancelling && run.Version == job.Version
-		if run.Trigger == fsm.TriggerSchedule && wanted && run.ScheduledAt > now {
+		if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
 			row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
 		}
 		if run.State.Ended() && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
@@ -102,7 +103,7 @@ func (a *API) jobOf(v *fsm.View, job *fsm.Job, now fsm.Time) api.Job {
 }
 
 // sooner returns the earlier of two times, of which 0 is none.
-func sooner(a, b fsm.Time) fsm.Time {
+func sooner(a, b model.Time) model.Time {
 	if a == 0 || b != 0 && b < a {
 		return b
 	}
@@ -110,7 +111,7 @@ func sooner(a, b fsm.Time) fsm.Time {
 }
 
 // showSpec puts into a row what a person wants to see of a job's content at a glance.
-func showSpec(row *api.Job, spec *fsm.JobSpec) {
+func showSpec(row *api.Job, spec *model.JobSpec) {
 	row.Description, row.Labels, row.After, row.Schedules = spec.Description, spec.Labels, spec.After, make([]string, len(spec.Schedules))
 	for i := range spec.Schedules {
 		row.Schedules[i] = spec.Schedules[i].Describe()

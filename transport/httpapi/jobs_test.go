@@ -11,15 +11,16 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func TestPutJobs(t *testing.T) {
 	w := newWorld(t)
-	rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{spec("a"), {Name: "b", Tasks: spec("").Tasks}}})
-	got := answer[api.List[fsm.PutResult]](t, rec, 200)
-	want := api.List[fsm.PutResult]{Index: 1, Items: []fsm.PutResult{
+	rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("a"), {Name: "b", Tasks: spec("").Tasks}}})
+	got := answer[api.List[model.PutResult]](t, rec, 200)
+	want := api.List[model.PutResult]{Index: 1, Items: []model.PutResult{
 		{Job: key("a"), Version: 1, Created: true, Changed: true},
 		{Job: key("b"), Version: 1, Created: true, Changed: true},
 	}}
@@ -36,8 +37,8 @@ func TestPutJobs(t *testing.T) {
 	changed.Description = "other"
 	for _, dry := range []bool{true, false} {
 		path := fmt.Sprintf("/v1/jobs?dry_run=%t", dry)
-		got = answer[api.List[fsm.PutResult]](t, w.call("PUT", path, api.PutJobs{Jobs: []fsm.JobSpec{changed, spec("b"), spec("c")}}), 200)
-		want := []fsm.PutResult{
+		got = answer[api.List[model.PutResult]](t, w.call("PUT", path, api.PutJobs{Jobs: []model.JobSpec{changed, spec("b"), spec("c")}}), 200)
+		want := []model.PutResult{
 			{Job: key("a"), Version: 2, Changed: true},
 			{Job: key("b"), Version: 1},
 			{Job: key("c"), Version: 1, Created: true, Changed: true},
@@ -53,8 +54,8 @@ func TestPutJobs(t *testing.T) {
 
 func TestPutJobFile(t *testing.T) {
 	w := newWorld(t)
-	answer[api.List[fsm.PutResult]](t, w.call("PUT", "/v1/jobs?namespace=team", "x y"), 200)
-	if w.store.Read().Job(fsm.JobKey{Namespace: "team", Name: "y"}) == nil {
+	answer[api.List[model.PutResult]](t, w.call("PUT", "/v1/jobs?namespace=team", "x y"), 200)
+	if w.store.Read().Job(model.JobKey{Namespace: "team", Name: "y"}) == nil {
 		t.Error("the job of the file is not there")
 	}
 	rec := w.call("PUT", "/v1/jobs", "x bad", FilenameHeader, "night%20jobs.hcl")
@@ -70,7 +71,7 @@ func TestPutJobsRefuses(t *testing.T) {
 	json := []string{"Content-Type", "application/json; charset=utf-8"}
 	var large []string
 	for i := range 9 {
-		large = append(large, fmt.Sprintf(`{"name":"j%d","tasks":[{"name":"t","driver":"shell","command":"%s"}]}`, i, strings.Repeat("x", fsm.MaxSpecBytes-1000)))
+		large = append(large, fmt.Sprintf(`{"name":"j%d","tasks":[{"name":"t","driver":"shell","command":"%s"}]}`, i, strings.Repeat("x", model.MaxSpecBytes-1000)))
 	}
 	many := `{"jobs":[` + strings.Join(large, ",") + `]}`
 	for _, tt := range []struct {
@@ -174,13 +175,13 @@ func TestGetJob(t *testing.T) {
 	if diff := cmp.Diff([]string{"every 1m0s"}, got.Schedules); diff != "" {
 		t.Error(diff)
 	}
-	if want := start.Add(fsm.Duration(2 * time.Minute)); got.Next != want { // decided ahead, and still to come
+	if want := start.Add(model.Duration(2 * time.Minute)); got.Next != want { // decided ahead, and still to come
 		t.Errorf("next %s, want %s", got.Next, want)
 	}
 	if got.LastRun == nil || got.LastRun.ID != run {
 		t.Errorf("last run %+v, want %s", got.LastRun, run)
 	}
-	if got.Stats == nil || got.Stats.Skipped[fsm.ReasonMissed] != 1 {
+	if got.Stats == nil || got.Stats.Skipped[model.ReasonMissed] != 1 {
 		t.Errorf("stats %+v", got.Stats)
 	}
 	got = get[api.Job](w, "/v1/jobs/a?version=1")
@@ -197,7 +198,7 @@ func TestGetJob(t *testing.T) {
 // the next time of its job any more.
 func TestNextIsNotWhatIsRetracted(t *testing.T) {
 	for name, retract := range map[string]func(w *world, run string){
-		"cancelled": func(w *world, run string) { w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: run}) },
+		"cancelled": func(w *world, run string) { w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run}) },
 		"changed":   func(w *world, _ string) { w.putJob(spec("a"), time.Hour) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -218,7 +219,7 @@ func TestNextIsNotWhatIsRetracted(t *testing.T) {
 // of it stands beside that.
 func TestLastEnded(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.putJob(spec("a"), time.Minute)
 	w.node(1)
 	var run string
@@ -251,16 +252,16 @@ func TestFires(t *testing.T) {
 	}
 	run := w.fire("a", 1)
 	w.started(run)
-	var got []fsm.Fire
+	var got []model.Fire
 	token := ""
 	for {
-		list := get[api.List[fsm.Fire]](w, "/v1/jobs/a/fires?per_page=2&page_token="+token)
+		list := get[api.List[model.Fire]](w, "/v1/jobs/a/fires?per_page=2&page_token="+token)
 		got = append(got, list.Items...)
 		if token = list.NextPageToken; token == "" {
 			break
 		}
 	}
-	if len(got) != 5 || got[0].Outcome != fsm.OutcomeRan || got[0].RunID != run || got[4].Reason != fsm.ReasonMissed {
+	if len(got) != 5 || got[0].Outcome != model.OutcomeRan || got[0].RunID != run || got[4].Reason != model.ReasonMissed {
 		t.Fatalf("fires %+v", got)
 	}
 	for i := range got[1:] {
@@ -279,7 +280,7 @@ func TestPauseWaitsForRetraction(t *testing.T) {
 	run := w.fire("a", 1)
 	done := w.background("POST", "/v1/jobs/a/pause")
 	w.blocked(1)
-	if s := w.store.Read().Shard(run, "main", 0); s.State != fsm.ShardRetracting {
+	if s := w.store.Read().Shard(run, "main", 0); s.State != model.ShardRetracting {
 		t.Fatalf("the gate is %s", s.State)
 	}
 	wantError(t, w.call("POST", "/v1/jobs/a/pause?wait=1ms", nil), 504, api.CodeTimeout, run, "retracting", "id-1")

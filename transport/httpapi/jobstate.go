@@ -16,7 +16,7 @@ const maxNamed = 5
 
 // keyAndWait is the job that a request is about, and how long it waits for the
 // cluster to settle.
-func keyAndWait(r *http.Request) (fsm.JobKey, time.Duration, error) {
+func keyAndWait(r *http.Request) (model.JobKey, time.Duration, error) {
 	key, err := jobKeyOf(r)
 	if err != nil {
 		return key, 0, err
@@ -32,7 +32,7 @@ func (a *API) pauseJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.propose(r, fsm.OpSetPaused, &fsm.SetPaused{At: a.cfg.Clock(), Job: key, Paused: true})
+	_, index, err := a.propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.cfg.Clock(), Job: key, Paused: true})
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (a *API) resumeJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.propose(r, fsm.OpSetPaused, &fsm.SetPaused{At: a.cfg.Clock(), Job: key})
+	_, index, err := a.propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.cfg.Clock(), Job: key})
 	if err != nil {
 		return err
 	}
@@ -72,11 +72,11 @@ func (a *API) releaseJob(w http.ResponseWriter, r *http.Request) error {
 	return a.answerJob(w, key, index)
 }
 
-func (a *API) answerJob(w http.ResponseWriter, key fsm.JobKey, index uint64) error {
+func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) error {
 	v := a.cfg.Store.Read()
 	job := v.Job(key)
 	if job == nil {
-		return fmt.Errorf("job %s: %w", key, fsm.ErrNotFound) // deleted meanwhile
+		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
 	}
 	setIndex(w, max(index, v.Index()))
 	return writeJSON(w, http.StatusOK, a.jobOf(v, job, a.cfg.Clock()))
@@ -89,7 +89,7 @@ func (a *API) deleteJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.propose(r, fsm.OpDeleteJob, &fsm.DeleteJob{At: a.cfg.Clock(), Job: key})
+	_, index, err := a.propose(r, model.OpDeleteJob, &fsm.DeleteJob{At: a.cfg.Clock(), Job: key})
 	if err != nil {
 		return err
 	}
@@ -111,14 +111,14 @@ func (a *API) deleteJob(w http.ResponseWriter, r *http.Request) error {
 // outstanding returns the gates of a job that a node may still start for a schedule. A
 // run that is known to have started goes on through a pause, and so does what a person
 // has asked for.
-func outstanding(v *fsm.View, key fsm.JobKey) []*fsm.Shard {
-	var gates []*fsm.Shard
+func outstanding(v *fsm.View, key model.JobKey) []*model.Shard {
+	var gates []*model.Shard
 	for run := range v.ActiveRuns(key) {
 		if run.Opened {
 			continue
 		}
 		gate := v.Shard(run.ID, run.Gate, 0)
-		stays := run.ByHand() && gate != nil && gate.State == fsm.ShardArmed
+		stays := run.ByHand() && gate != nil && gate.State == model.ShardArmed
 		if gate != nil && startable(gate) && !stays {
 			gates = append(gates, gate)
 		}
@@ -127,8 +127,8 @@ func outstanding(v *fsm.View, key fsm.JobKey) []*fsm.Shard {
 }
 
 // retracting returns every shard of a job that a node may still start.
-func retracting(v *fsm.View, key fsm.JobKey) []*fsm.Shard {
-	var shards []*fsm.Shard
+func retracting(v *fsm.View, key model.JobKey) []*model.Shard {
+	var shards []*model.Shard
 	for run := range v.ActiveRuns(key) {
 		for s := range v.Shards(run.ID) {
 			if startable(s) {
@@ -140,12 +140,12 @@ func retracting(v *fsm.View, key fsm.JobKey) []*fsm.Shard {
 }
 
 // startable: a node holds it and has not said that it never started it.
-func startable(s *fsm.Shard) bool {
-	return s.State == fsm.ShardArmed || s.State == fsm.ShardRetracting
+func startable(s *model.Shard) bool {
+	return s.State == model.ShardArmed || s.State == model.ShardRetracting
 }
 
 // unsettled says what a pause or a delete still waits for.
-func unsettled(what string, key fsm.JobKey, left []*fsm.Shard) error {
+func unsettled(what string, key model.JobKey, left []*model.Shard) error {
 	var names []string
 	for _, s := range left[:min(len(left), maxNamed)] {
 		names = append(names, fmt.Sprintf("run %s task %s (%s on node %s)", s.RunID, s.Task, s.State, s.Current.Node))

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -53,7 +52,7 @@ func (l *jobListing) find(s *query.State) (jobs []*catalog.Job, total *int) {
 		}
 		return jobs, nil
 	}
-	jobs = slices.Collect(s.JobsIn(l.jobs, l.states, fsm.JobKey{}))
+	jobs = slices.Collect(s.JobsIn(l.jobs, l.states, model.JobKey{}))
 	if l.page.after == nil {
 		total = new(len(jobs))
 	}
@@ -82,7 +81,7 @@ func (a *API) listJobs(r *http.Request) (reader, error) {
 	}
 	return func(v views) (reply, error) {
 		watchJobs(v.watch)
-		watchRuns(v.watch, fsm.JobKey{})
+		watchRuns(v.watch, model.JobKey{})
 		watchSchedules(v.watch)
 		s := a.state(v.now)
 		jobs, total := l.find(s)

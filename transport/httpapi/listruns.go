@@ -25,7 +25,7 @@ func (a *API) runQueryOf(q url.Values, p page) (catalog.RunQuery, error) {
 		if err != nil {
 			return chosen, badToken(q.Get("page_token"))
 		}
-		chosen.After = &fsm.Run{CreateIndex: index, ID: p.after[1]}
+		chosen.After = &model.Run{CreateIndex: index, ID: p.after[1]}
 	}
 	return chosen, cmp.Or(badJobs, badRange, badBy, badState, badTrigger)
 }
@@ -43,19 +43,19 @@ func (a *API) listRuns(r *http.Request) (reader, error) {
 	return func(v views) (reply, error) {
 		key := oneJob(chosen.Jobs)
 		watchRuns(v.watch, key)
-		if key != (fsm.JobKey{}) && v.watch.Job(key) == nil {
-			return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+		if key != (model.JobKey{}) && v.watch.Job(key) == nil {
+			return reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 		}
 		chosen.Node = v.now.NodeName(chosen.Node)
 		runs := newestRuns(v.now, chosen, p.size+1)
 		if len(runs) == 0 && chosen.Node != "" && v.now.NodeByName(chosen.Node) == nil {
-			return reply{}, fmt.Errorf("node %.64s: %w", chosen.Node, fsm.ErrNotFound)
+			return reply{}, fmt.Errorf("node %.64s: %w", chosen.Node, model.ErrNotFound)
 		}
 		var newest uint64
 		for _, run := range runs {
 			newest = max(newest, run.ModifyIndex)
 		}
-		list := listOf(values(runs), p, v.index(), func(run *fsm.Run) []string {
+		list := listOf(values(runs), p, v.index(), func(run *model.Run) []string {
 			return []string{strconv.FormatUint(run.CreateIndex, 10), run.ID}
 		})
 		return reply{body: list, newest: newest}, nil
@@ -63,9 +63,9 @@ func (a *API) listRuns(r *http.Request) (reader, error) {
 }
 
 // newestRuns returns the first n of the chosen runs.
-func newestRuns(v *fsm.View, q catalog.RunQuery, n int) (runs []*fsm.Run) {
+func newestRuns(v *fsm.View, q catalog.RunQuery, n int) (runs []*model.Run) {
 	key := oneJob(q.Jobs)
-	if key == (fsm.JobKey{}) {
+	if key == (model.JobKey{}) {
 		return v.Catalog().NewestRuns(q, n)
 	}
 	for run := range v.RunsBack(key) {

@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"strconv"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -42,10 +41,10 @@ func Target(r *http.Request) (addr string, ok bool) {
 }
 
 // forwardLog asks the node that holds the log. The error is errNodeGone or
-// fsm.ErrNotFound if nothing was answered yet.
-func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref fsm.AttemptRef, l logQuery, nodeID string) error {
+// model.ErrNotFound if nothing was answered yet.
+func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery, nodeID string) error {
 	node := a.cfg.Store.Read().Node(nodeID)
-	if node == nil || node.Status == fsm.NodeDown || node.Status == fsm.NodeLeft {
+	if node == nil || node.Status == model.NodeDown || node.Status == model.NodeLeft {
 		return errNodeGone
 	}
 	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
@@ -62,7 +61,7 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref fsm.Attempt
 
 // passTo has another node answer a request for a log that it holds, by a path between nodes.
 // The error is as that of forwardLog.
-func (a *API) passTo(w http.ResponseWriter, r *http.Request, limit slots, node *fsm.Node, held *url.URL) error {
+func (a *API) passTo(w http.ResponseWriter, r *http.Request, limit slots, node *model.Node, held *url.URL) error {
 	release, err := limit.take()
 	if err != nil {
 		return err
@@ -84,7 +83,7 @@ func (a *API) passTo(w http.ResponseWriter, r *http.Request, limit slots, node *
 		return errNodeGone
 	}
 	if answer.missed {
-		return fsm.ErrNotFound
+		return model.ErrNotFound
 	}
 	return nil
 }
@@ -95,7 +94,7 @@ func (a *API) heldLogs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	ref := fsm.AttemptRef{RunID: r.PathValue("run"), Task: r.PathValue("task")}
+	ref := model.AttemptRef{RunID: r.PathValue("run"), Task: r.PathValue("task")}
 	// They become parts of a file's path.
 	if err := model.CheckID(ref.RunID); err != nil {
 		return badRequest("run: %s", err)

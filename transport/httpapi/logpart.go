@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -22,7 +22,7 @@ const (
 // PartSource is a LogSource that reads at any offset.
 type PartSource interface {
 	// Part returns at most limit bytes of a stream, up to a gap in it. Its errors are those of Open.
-	Part(ref fsm.AttemptRef, from StreamStart, limit int64) (LogPart, error)
+	Part(ref model.AttemptRef, from StreamStart, limit int64) (LogPart, error)
 }
 
 // LogPart is some bytes of a stream. Next is not set.
@@ -30,14 +30,14 @@ type LogPart struct {
 	api.LogRange
 	Data []byte
 	// TimeOf returns by when the byte at an offset had been printed.
-	TimeOf func(offset int64) fsm.Time
+	TimeOf func(offset int64) model.Time
 }
 
 // readParts reads up to limit bytes of each stream that is wanted.
-func (a *API) readParts(ref fsm.AttemptRef, l *logQuery, limit int64) (parts []LogPart, err error) {
+func (a *API) readParts(ref model.AttemptRef, l *logQuery, limit int64) (parts []LogPart, err error) {
 	source, ok := a.cfg.Logs.(PartSource)
 	if !ok {
-		return nil, fsm.ErrNotFound
+		return nil, model.ErrNotFound
 	}
 	for _, start := range l.starts() {
 		part, err := source.Part(ref, start, limit)
@@ -50,7 +50,7 @@ func (a *API) readParts(ref fsm.AttemptRef, l *logQuery, limit int64) (parts []L
 }
 
 // servePart answers with a part of a log of this node.
-func (a *API) servePart(w http.ResponseWriter, r *http.Request, ref fsm.AttemptRef, l *logQuery) error {
+func (a *API) servePart(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l *logQuery) error {
 	parts, err := a.readParts(ref, l, l.limit+utf8.UTFMax) // lines end with a whole character
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (p *LogPart) addLines(to *api.LogLines, limit int) {
 	from, r := nextRune(p.Data, 0), p.LogRange
 	r.Offset += int64(from)
 	r.Next = r.Offset
-	var at fsm.Time
+	var at model.Time
 	full := len(to.Lines) + maxLogLines
 	for line := range bytes.Lines(p.Data[from:nextRune(p.Data, limit)]) {
 		if len(to.Lines) == full {

@@ -5,18 +5,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // partLogs has the same text in each stream.
 type partLogs struct{ fakeLogs }
 
-func (l *partLogs) Part(_ fsm.AttemptRef, from StreamStart, limit int64) (LogPart, error) {
+func (l *partLogs) Part(_ model.AttemptRef, from StreamStart, limit int64) (LogPart, error) {
 	size, offset := int64(len(l.text)), max(from.Offset, 0)
 	return LogPart{
 		LogRange: api.LogRange{Stream: from.Stream, Offset: offset, Size: size},
-		Data:     []byte(l.text[offset:min(offset+limit, size)]), TimeOf: func(offset int64) fsm.Time { return start - fsm.Time(offset) },
+		Data:     []byte(l.text[offset:min(offset+limit, size)]), TimeOf: func(offset int64) model.Time { return start - model.Time(offset) },
 	}, nil
 }
 

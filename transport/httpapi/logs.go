@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -46,25 +47,25 @@ func (a *API) runLogs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	ref := fsm.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: attempt.Number}
+	ref := model.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: attempt.Number}
 	nameAttempt(w, ref) // here, as an older node that holds the log does not
 	if attempt.Node == a.cfg.NodeID {
 		err = a.serveLog(w, r, ref, l)
 	} else {
 		err = a.forwardLog(w, r, ref, l, attempt.Node)
 	}
-	if errors.Is(err, fsm.ErrNotFound) {
+	if errors.Is(err, model.ErrNotFound) {
 		// The node has no file: the attempt has written nothing, or was swept. It
 		// forgets an attempt when its log shows the end; this one's may lag.
 		attempt = a.endOf(r, id, l, attempt)
 	}
-	if errors.Is(err, fsm.ErrNotFound) || errors.Is(err, errNodeGone) {
+	if errors.Is(err, model.ErrNotFound) || errors.Is(err, errNodeGone) {
 		return serveTail(w, attempt, l, err)
 	}
 	return err
 }
 
-func nameAttempt(w http.ResponseWriter, ref fsm.AttemptRef) {
+func nameAttempt(w http.ResponseWriter, ref model.AttemptRef) {
 	w.Header().Set(api.HeaderLogAttempt, strconv.Itoa(ref.Attempt))
 }
 
@@ -73,7 +74,7 @@ const endLag = 2 * time.Second
 
 // endOf waits a moment for an attempt's end to show here, and returns the attempt
 // as it is then.
-func (a *API) endOf(r *http.Request, run string, l logQuery, attempt *fsm.Attempt) *fsm.Attempt {
+func (a *API) endOf(r *http.Request, run string, l logQuery, attempt *model.Attempt) *model.Attempt {
 	l.attempt = attempt.Number
 	_, _ = a.holds(r, endLag, func(v *fsm.View) bool {
 		now, err := findAttempt(v, run, &l)
@@ -103,8 +104,8 @@ func onlyTask(v *fsm.View, run string) (string, error) {
 
 // startedAttempt returns the attempt that is asked for. With follow it waits for
 // the start.
-func (a *API) startedAttempt(r *http.Request, run string, l *logQuery) (*fsm.Attempt, error) {
-	look := func(v *fsm.View) (*fsm.Attempt, error) { return findAttempt(v, run, l) }
+func (a *API) startedAttempt(r *http.Request, run string, l *logQuery) (*model.Attempt, error) {
+	look := func(v *fsm.View) (*model.Attempt, error) { return findAttempt(v, run, l) }
 	attempt, err := look(a.cfg.Store.Read())
 	if !errors.Is(err, errNotStarted) {
 		return attempt, err
@@ -122,27 +123,27 @@ func (a *API) startedAttempt(r *http.Request, run string, l *logQuery) (*fsm.Att
 
 var (
 	// errNotStarted is a kind of not found that time may mend.
-	errNotStarted = fmt.Errorf("%w: it has not started yet", fsm.ErrNotFound)
+	errNotStarted = fmt.Errorf("%w: it has not started yet", model.ErrNotFound)
 	// errNodeGone: the node that holds a log cannot be asked.
 	errNodeGone = errors.New("the node that holds the log is gone")
 )
 
-func findAttempt(v *fsm.View, run string, l *logQuery) (*fsm.Attempt, error) {
-	index := slices.IndexFunc(slices.Collect(v.Tasks(run)), func(t *fsm.RunTask) bool { return t.Name == l.task })
+func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
+	index := slices.IndexFunc(slices.Collect(v.Tasks(run)), func(t *model.RunTask) bool { return t.Name == l.task })
 	if index < 0 {
-		return nil, fmt.Errorf("task %.128s of run %s: %w", l.task, run, fsm.ErrNotFound)
+		return nil, fmt.Errorf("task %.128s of run %s: %w", l.task, run, model.ErrNotFound)
 	}
 	s := v.Shard(run, l.task, l.shard)
 	if s == nil && l.shard == 0 {
 		return nil, fmt.Errorf("task %s of run %s: %w", l.task, run, errNotStarted)
 	}
 	if s == nil {
-		return nil, fmt.Errorf("shard %d of task %s of run %s: %w", l.shard, l.task, run, fsm.ErrNotFound)
+		return nil, fmt.Errorf("shard %d of task %s of run %s: %w", l.shard, l.task, run, model.ErrNotFound)
 	}
 	where := fmt.Sprintf("task %s shard %d of run %s, which is %s", l.task, l.shard, run, s.State)
 	attempts := append(slices.Clone(s.Past), s.Current)
 	for i := len(attempts) - 1; i >= 0; i-- {
-		if at := &attempts[i]; at.Node != "" && at.Outcome != fsm.AttemptNever &&
+		if at := &attempts[i]; at.Node != "" && at.Outcome != model.AttemptNever &&
 			(l.attempt == 0 || at.Number == l.attempt) && (at.StartedAt != 0 || at.EndedAt != 0) {
 			return at, nil
 		}
@@ -150,11 +151,11 @@ func findAttempt(v *fsm.View, run string, l *logQuery) (*fsm.Attempt, error) {
 	if l.attempt == 0 || l.attempt >= s.Current.Number {
 		return nil, fmt.Errorf("%s: %w", where, errNotStarted)
 	}
-	return nil, fmt.Errorf("attempt %d of %s: %w", l.attempt, where, fsm.ErrNotFound)
+	return nil, fmt.Errorf("attempt %d of %s: %w", l.attempt, where, model.ErrNotFound)
 }
 
 // serveLog streams a log of this node. What ends before the log does is cut off.
-func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref fsm.AttemptRef, l logQuery) error {
+func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) error {
 	release, err := a.limits.logs.take()
 	if err != nil {
 		return err
@@ -190,7 +191,7 @@ func ended(ctx context.Context, r *http.Request, err error) error {
 	}
 }
 
-func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref fsm.AttemptRef, l logQuery, missing string) error {
+func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
 	log, err := a.cfg.Logs.Open(ctx, ref, l.stream, l.follow, l.tail)
 	if err != nil {
 		return err
@@ -208,7 +209,7 @@ func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref fsm.Attem
 // output does not begin by tail again, behind what was written meanwhile.
 // The last one says why some of the output is missing, if so: of an attempt that runs it
 // is not known before.
-func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref fsm.AttemptRef, l logQuery, missing func() string) error {
+func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, l logQuery, missing func() string) error {
 	starts := l.starts()
 	for i := range starts {
 		if err := fixStart(ctx, source, ref, &starts[i]); err != nil {
@@ -250,7 +251,7 @@ var errFound = errors.New("found")
 
 // fixStart gives a start by tail the offset that it stands for: that of the first piece
 // from there, or 0 where nothing has been written.
-func fixStart(ctx context.Context, source ChunkSource, ref fsm.AttemptRef, start *StreamStart) error {
+func fixStart(ctx context.Context, source ChunkSource, ref model.AttemptRef, start *StreamStart) error {
 	if start.Offset >= 0 {
 		return nil
 	}
@@ -279,7 +280,7 @@ func fixStart(ctx context.Context, source ChunkSource, ref fsm.AttemptRef, start
 
 // logFailure is the error of a log that has begun. It does not wrap err: it is too late
 // for another answer.
-func logFailure(ref fsm.AttemptRef, err error) error {
+func logFailure(ref model.AttemptRef, err error) error {
 	if err == nil {
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -44,7 +45,7 @@ func TestLogOfThisNode(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "hello\n"
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logSourceNode, "hello\n")
-	ref := fsm.AttemptRef{RunID: run, Task: "main", Attempt: 1}
+	ref := model.AttemptRef{RunID: run, Task: "main", Attempt: 1}
 	if diff := cmp.Diff(&logOpen{ref, StreamBoth, false, -1}, w.logs.opened.Load()); diff != "" {
 		t.Error(diff)
 	}
@@ -125,7 +126,7 @@ func TestFollowWaitsForTheStart(t *testing.T) {
 	never := w.manual("a", 2)
 	done = w.background("GET", "/v1/runs/"+never+"/logs?follow")
 	w.blocked(1)
-	w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: never})
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: never})
 	wantError(t, within(t, "the end of what never started", done), 404, api.CodeNotFound, "cancelled")
 }
 
@@ -159,7 +160,7 @@ func TestLogFallsBackToTheTail(t *testing.T) {
 func TestLogOfANodeThatIsDown(t *testing.T) {
 	w, run := withRun(t, 2)
 	w.ended(run)
-	w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-2", Status: fsm.NodeDown, By: "test"})
+	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-2", Status: model.NodeDown, By: "test"})
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logSourceTail, "the end\n")
 }
 
@@ -182,7 +183,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 	holder.api.cfg.NodeID, holder.api.cfg.NodeName = "id-2", "n2"
 	server := httptest.NewServer(holder.api)
 	addr := server.Listener.Addr().String()
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: "id-2", Name: "n2", Incarnation: 2, HTTPAddr: addr, Capacity: 100,
 	}})
 	path := "/v1/runs/" + run + "/logs?stream=stdout&tail=100"
@@ -194,7 +195,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 	if got := rec.Header().Values(transport.NodeHeader); cmp.Diff([]string{"n2"}, got) != "" {
 		t.Errorf("answered by %v", got)
 	}
-	want := &logOpen{fsm.AttemptRef{RunID: run, Task: "main", Attempt: 1}, StreamStdout, false, 100}
+	want := &logOpen{model.AttemptRef{RunID: run, Task: "main", Attempt: 1}, StreamStdout, false, 100}
 	if diff := cmp.Diff(want, holder.logs.opened.Load()); diff != "" {
 		t.Error(diff)
 	}
@@ -210,7 +211,7 @@ func TestFollowThroughAnotherNode(t *testing.T) {
 	holder.logs = fakeLogs{text: "one\n", more: make(chan string)}
 	there := httptest.NewServer(holder.api)
 	defer there.Close()
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: "id-2", Name: "n2", Incarnation: 2, HTTPAddr: there.Listener.Addr().String(), Capacity: 100,
 	}})
 	here := httptest.NewServer(w.api)
@@ -259,13 +260,13 @@ func TestHeldLogPathIsChecked(t *testing.T) {
 // brokenLog fails after its first piece.
 type brokenLog struct{}
 
-func (*brokenLog) Open(context.Context, fsm.AttemptRef, string, bool, int64) (io.ReadCloser, error) {
+func (*brokenLog) Open(context.Context, model.AttemptRef, string, bool, int64) (io.ReadCloser, error) {
 	return io.NopCloser(io.MultiReader(strings.NewReader("half"), brokenReader{})), nil
 }
 
 type brokenReader struct{}
 
-func (brokenReader) Read([]byte) (int, error) { return 0, errors.Join(fsm.ErrNotFound) }
+func (brokenReader) Read([]byte) (int, error) { return 0, errors.Join(model.ErrNotFound) }
 
 func TestBrokenLogIsCutOff(t *testing.T) {
 	w, run := withRun(t, 1)
@@ -314,7 +315,7 @@ func TestChunksSayWhereStreamsBegin(t *testing.T) {
 // shortLogs are those of an attempt that runs and finds no room.
 type shortLogs struct{ fakeLogs }
 
-func (*shortLogs) Unstored(context.Context, fsm.AttemptRef) string { return "disk full" }
+func (*shortLogs) Unstored(context.Context, model.AttemptRef) string { return "disk full" }
 
 // TestLogOfARunThatFindsNoRoom says why some is missing before the end is known.
 func TestLogOfARunThatFindsNoRoom(t *testing.T) {
@@ -337,16 +338,16 @@ func TestLogThatCouldNotBeStored(t *testing.T) {
 		body   string
 	}{
 		"a part":                      {&chunkLogs{}, "x", "", `"data":"","missing":"its node could not store all of it: disk full"}`},
-		"nothing":                     {&fakeLogs{}, strings.Repeat("x", fsm.MaxTail), "its node could not store all of it: disk full", "xxx"},
+		"nothing":                     {&fakeLogs{}, strings.Repeat("x", model.MaxTail), "its node could not store all of it: disk full", "xxx"},
 		"nothing, and the end is all": {&fakeLogs{}, "x", "", "x"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, run := withRun(t, 1)
-			w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+			w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 			w.api.cfg.Logs = c.source
 			w.report(run, fsm.Report{
 				Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, Tail: []byte(c.output),
-				ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded, OutputError: "disk full"},
+				ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded, OutputError: "disk full"},
 			})
 			here := httptest.NewServer(w.api)
 			defer here.Close()

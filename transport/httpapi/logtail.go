@@ -7,13 +7,13 @@ import (
 	"net/http"
 	"unicode/utf8"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // missing returns why this node could not store all the output of an attempt; "" if it
 // could. With follow it waits a moment for the end to show here.
-func (a *API) missing(r *http.Request, ref fsm.AttemptRef, follow bool) string {
+func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
 	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
 	attempt, err := findAttempt(a.cfg.Store.Read(), ref.RunID, &l)
 	if err != nil {
@@ -29,7 +29,7 @@ func (a *API) missing(r *http.Request, ref fsm.AttemptRef, follow bool) string {
 }
 
 // unstored says why the output of an attempt is not whole on its node; "" if it is.
-func unstored(attempt *fsm.Attempt) string { return notStored(attempt.OutputError) }
+func unstored(attempt *model.Attempt) string { return notStored(attempt.OutputError) }
 
 func notStored(why string) string {
 	if why == "" {
@@ -40,14 +40,14 @@ func notStored(why string) string {
 
 // serveTail answers with the end of the output that came with the result, as the node that
 // holds the log has failed with cause.
-func serveTail(w http.ResponseWriter, attempt *fsm.Attempt, l logQuery, cause error) error {
-	lost := attempt.EndedAt == 0 || attempt.Outcome == fsm.AttemptLost
+func serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
+	lost := attempt.EndedAt == 0 || attempt.Outcome == model.AttemptLost
 	if lost && len(attempt.Tail) == 0 {
 		return fmt.Errorf("node %s holds the log and cannot be asked: %w", attempt.Node, errNoLog)
 	}
-	if len(attempt.Tail) > fsm.MaxTail-utf8.UTFMax { // it begins with a whole character
+	if len(attempt.Tail) > model.MaxTail-utf8.UTFMax { // it begins with a whole character
 		why := "the node that holds the rest cannot be asked"
-		if errors.Is(cause, fsm.ErrNotFound) {
+		if errors.Is(cause, model.ErrNotFound) {
 			why = "its node no longer has the rest"
 		}
 		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), why))
@@ -63,12 +63,12 @@ func serveTail(w http.ResponseWriter, attempt *fsm.Attempt, l logQuery, cause er
 }
 
 // tailPart returns what is wanted of the end of the output. That is one stream, with offsets of its own.
-func tailPart(attempt *fsm.Attempt, l *logQuery) LogPart {
+func tailPart(attempt *model.Attempt, l *logQuery) LogPart {
 	r := api.LogRange{Stream: StreamBoth, Size: int64(len(attempt.Tail))}
 	if offset := l.starts()[0].Offset; l.part && offset >= 0 {
 		r.Offset = min(offset, r.Size)
 	} else if l.tail >= 0 {
 		r.Offset = max(0, r.Size-l.tail)
 	}
-	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) fsm.Time { return attempt.EndedAt }}
+	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) model.Time { return attempt.EndedAt }}
 }

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -43,7 +43,7 @@ func (a *API) monitor(w http.ResponseWriter, r *http.Request) error {
 	switch {
 	case errors.Is(err, errNodeGone):
 		return unreachable("node %s cannot be reached for its log: ask an agent that reaches it, or read the log on its machine", node.Name)
-	case errors.Is(err, fsm.ErrNotFound):
+	case errors.Is(err, model.ErrNotFound):
 		return unreachable("node %s has a version that does not send its log: upgrade it, or read the log on its machine", node.Name)
 	}
 	return err

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -102,11 +103,11 @@ func TestMonitorAsJSON(t *testing.T) {
 		done <- w.callWith(ctx, "GET", api.MonitorPath+"?log_level=error", nil, "Accept", api.ChunkType)
 	}()
 	until(t, "it is followed", func() bool { return w.log.followed() == 1 })
-	w.log.write("took", time.Second, "error", errors.New("no"), "ref", fsm.AttemptRef{RunID: "r", Task: "t"}, "n", 3)
+	w.log.write("took", time.Second, "error", errors.New("no"), "ref", model.AttemptRef{RunID: "r", Task: "t"}, "n", 3)
 	time.AfterFunc(50*time.Millisecond, cancel)
 	got := answer[map[string]any](t, within(t, "the end", done), http.StatusOK)
 	delete(got, "time")
-	want := map[string]any{"level": "ERROR", "msg": "x", "node": "n1", "took": "1s", "error": "no", "ref": fsm.AttemptRef{RunID: "r", Task: "t"}.String(), "n": 3.0}
+	want := map[string]any{"level": "ERROR", "msg": "x", "node": "n1", "took": "1s", "error": "no", "ref": model.AttemptRef{RunID: "r", Task: "t"}.String(), "n": 3.0}
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("%v, want %v", got, want)
 	}
@@ -183,7 +184,7 @@ func TestMonitorEndsWithItsToken(t *testing.T) {
 			holder.log.write("a", 1)
 			lines := bufio.NewReader(resp.Body)
 			wantLines(t, lines, "level=WARN msg=x node="+node+" a=1", "level=ERROR msg=x node="+node+" a=1")
-			w.must(fsm.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "admin"})
+			w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "admin"})
 			timeout := time.AfterFunc(testTimeout, func() { t.Error("it goes on"); here.CloseClientConnections() })
 			defer timeout.Stop()
 			if rest, err := io.ReadAll(lines); err == nil || len(rest) > 0 {
@@ -203,7 +204,7 @@ func (w *world) neighbour() *world {
 	other.api.cfg.NodeID, other.api.cfg.NodeName = "id-2", "n2"
 	server := httptest.NewServer(other.api)
 	w.t.Cleanup(server.Close)
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: "id-2", Name: "n2", Incarnation: 2, HTTPAddr: server.Listener.Addr().String(), Capacity: 100,
 	}})
 	return other
@@ -213,7 +214,7 @@ func TestMonitorOfANodeThatCannotAnswer(t *testing.T) {
 	w := newWorld(t)
 	w.forwarder()
 	old := httptest.NewServer(http.NotFoundHandler())
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: "id-2", Name: "n2", Incarnation: 2, HTTPAddr: old.Listener.Addr().String(), Capacity: 100,
 	}})
 	wantError(t, w.call("GET", api.MonitorPath+"?node=n2", nil), 503, api.CodeUnreachable, "upgrade")

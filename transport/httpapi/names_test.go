@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -23,15 +24,15 @@ func TestNamesInEitherForm(t *testing.T) {
 	w := newWorld(t)
 	w.api.cfg.NodeName = composed
 	job := spec(decomposed)
-	job.Namespace, job.Params = decomposed, []fsm.Param{{Name: decomposed}}
-	put := api.PutJobs{Jobs: []fsm.JobSpec{job}, Pools: []fsm.PutPool{{Name: decomposed, Limit: 1}}}
+	job.Namespace, job.Params = decomposed, []model.Param{{Name: decomposed}}
+	put := api.PutJobs{Jobs: []model.JobSpec{job}, Pools: []model.PutPool{{Name: decomposed, Limit: 1}}}
 	wantError(t, w.call("PUT", "/v1/jobs", put), http.StatusConflict, api.CodeUpgrading, "log format 3")
 	wantError(t, w.call("PUT", "/v1/jobs", api.PutJobs{Pools: put.Pools}), http.StatusConflict, api.CodeUpgrading, "log format 3")
 
-	w.must(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
 	rec := w.call("PUT", "/v1/jobs", put)
 	result := answer[api.PutAnswer](t, rec, http.StatusOK)
-	if got := result.Items[0].Job; got != (fsm.JobKey{Namespace: composed, Name: composed}) || result.Pools[0].Name != composed {
+	if got := result.Items[0].Job; got != (model.JobKey{Namespace: composed, Name: composed}) || result.Pools[0].Name != composed {
 		t.Errorf("put %+v, pools %+v", got, result.Pools)
 	}
 	if got := rec.Header().Get(transport.NodeHeader); got != "M%C3%BCller" {
@@ -42,13 +43,13 @@ func TestNamesInEitherForm(t *testing.T) {
 		answer[api.Job](t, w.call("GET", path+query, nil), http.StatusOK)
 		answer[api.Job](t, w.call("GET", path+"?namespace="+name, nil), http.StatusOK)
 		answer[api.Run](t, w.call("POST", path+"/run"+query, `{"params": {"`+name+`": 1}}`), http.StatusCreated)
-		if runs := answer[api.List[fsm.Run]](t, w.call("GET", "/v1/runs"+query+"&job="+url.QueryEscape(name), nil), http.StatusOK); len(runs.Items) == 0 {
+		if runs := answer[api.List[model.Run]](t, w.call("GET", "/v1/runs"+query+"&job="+url.QueryEscape(name), nil), http.StatusOK); len(runs.Items) == 0 {
 			t.Errorf("no runs of %+q", name)
 		}
 	}
-	latency := fsm.RegionLatency{Regions: [2]string{"a", decomposed}, RTT: 1}
-	settings := api.PutSettings{ClusterSettings: fsm.ClusterSettings{RegionLatency: []fsm.RegionLatency{latency}}}
-	if got := answer[fsm.Settings](t, w.call("PUT", "/v1/settings", settings), http.StatusOK).RegionLatency[0].Regions[0]; got != composed {
+	latency := model.RegionLatency{Regions: [2]string{"a", decomposed}, RTT: 1}
+	settings := api.PutSettings{ClusterSettings: model.ClusterSettings{RegionLatency: []model.RegionLatency{latency}}}
+	if got := answer[model.Settings](t, w.call("PUT", "/v1/settings", settings), http.StatusOK).RegionLatency[0].Regions[0]; got != composed {
 		t.Errorf("region %+q", got)
 	}
 }
@@ -56,8 +57,8 @@ func TestNamesInEitherForm(t *testing.T) {
 // TestPoolNamesAreChecked: Apply looks at bytes alone.
 func TestPoolNamesAreChecked(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
-	put := api.PutJobs{Pools: []fsm.PutPool{{Name: "a\u202eb", Limit: 1}}}
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
+	put := api.PutJobs{Pools: []model.PutPool{{Name: "a\u202eb", Limit: 1}}}
 	wantError(t, w.call("PUT", "/v1/jobs", put), http.StatusUnprocessableEntity, api.CodeInvalid, "any script")
 }
 
@@ -65,10 +66,10 @@ func TestPoolNamesAreChecked(t *testing.T) {
 // stay where they were, and come first.
 func TestPagesOfWideNames(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: 3})
 	want := []string{"B", "a", "z", "ä", "я", "数"}
 	for _, name := range want {
-		answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{spec(name)}}), http.StatusOK)
+		answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec(name)}}), http.StatusOK)
 	}
 	var got []string
 	for token := ""; len(got) < len(want); {

@@ -26,7 +26,7 @@ type cluster struct {
 	health   map[string]model.Health
 	loads    map[string]api.NodeLoad
 	contacts map[string]api.NodeContact
-	now      fsm.Time
+	now      model.Time
 }
 
 func (a *API) cluster(ctx context.Context) cluster {
@@ -47,7 +47,7 @@ func (a *API) clusterFromHere() cluster {
 
 // members returns the nodes that have not left, in the order of their names.
 func (c *cluster) members(v *fsm.View) []api.Node {
-	return slices.DeleteFunc(c.nodesOf(v), func(n api.Node) bool { return n.SetStatus == fsm.NodeLeft })
+	return slices.DeleteFunc(c.nodesOf(v), func(n api.Node) bool { return n.SetStatus == model.NodeLeft })
 }
 
 // nodesOf returns all nodes, in the order of their names.
@@ -83,7 +83,7 @@ func (a *API) listNodes(r *http.Request) (reader, error) {
 	}, nil
 }
 
-func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
+func (c *cluster) nodeOf(v *fsm.View, node *model.Node) api.Node {
 	row := api.Node{
 		Node: *node, Leader: node.ID == c.leader, Voter: c.voters[node.ID], Gossip: string(c.gossip[node.ID]), Namesakes: c.same[node.ID],
 		SetStatus: node.Status, Health: string(cmp.Or(c.health[node.ID], model.HealthOK)), NodeContact: c.contacts[node.ID],
@@ -93,7 +93,7 @@ func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
 	}
 	row.Status = statusNow(node.Status, model.Health(row.Health))
 	for s := range v.HeldBy(node.ID) {
-		if s.State == fsm.ShardRunning {
+		if s.State == model.ShardRunning {
 			row.Running++
 			row.Load += s.Weight
 			row.Jobs = withJob(row.Jobs, s)
@@ -108,12 +108,12 @@ func (c *cluster) nodeOf(v *fsm.View, node *fsm.Node) api.Node {
 }
 
 // withJob adds the job of a shard to the few that a node's row names.
-func withJob(jobs []string, s *fsm.Shard) []string {
+func withJob(jobs []string, s *model.Shard) []string {
 	if len(jobs) == api.MaxNodeJobs {
 		return jobs
 	}
 	name := s.Job
-	if s.Namespace != fsm.DefaultNamespace {
+	if s.Namespace != model.DefaultNamespace {
 		name = s.Namespace + "/" + s.Job
 	}
 	if slices.Contains(jobs, name) {
@@ -125,14 +125,14 @@ func withJob(jobs []string, s *fsm.Shard) []string {
 // statusNow is what a node is right now. That a node in use is out of reach comes
 // before what was said of it; one that was taken out of use may well be switched
 // off.
-func statusNow(set fsm.NodeStatus, health model.Health) fsm.NodeStatus {
+func statusNow(set model.NodeStatus, health model.Health) model.NodeStatus {
 	switch {
-	case health == model.HealthOK, set != fsm.NodeReady && set != fsm.NodeDraining && set != model.NodeFaulty:
+	case health == model.HealthOK, set != model.NodeReady && set != model.NodeDraining && set != model.NodeFaulty:
 		return set
 	case health == model.HealthDown:
-		return fsm.NodeDown
+		return model.NodeDown
 	}
-	return fsm.NodeSuspect
+	return model.NodeSuspect
 }
 
 // setNodeStatus serves PUT /v1/nodes/{name}/status.
@@ -148,9 +148,9 @@ func (a *API) setNodeStatus(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if node.Status == fsm.NodeLeft && a.cfg.Cluster.Gossip()[node.ID] != model.GossipAlive {
+	if node.Status == model.NodeLeft && a.cfg.Cluster.Gossip()[node.ID] != model.GossipAlive {
 		return fmt.Errorf("%w: node %s has left the cluster and is not in contact, so it stays as it is: "+
-			"start the agent on its machine, and it joins again by itself", fsm.ErrConflict, node.Name)
+			"start the agent on its machine, and it joins again by itself", model.ErrConflict, node.Name)
 	}
 	op, command := a.statusCommand(node.ID, &body)
 	_, index, err := a.propose(r, op, command)
@@ -181,7 +181,7 @@ func (a *API) confirmDead(w http.ResponseWriter, r *http.Request) error {
 }
 
 // nodeNamed returns the node that a request is about, by its name or ID.
-func (a *API) nodeNamed(r *http.Request) (*fsm.Node, error) {
+func (a *API) nodeNamed(r *http.Request) (*model.Node, error) {
 	name, v := r.PathValue("name"), a.cfg.Store.Read()
 	node := cmp.Or(v.NodeByName(name), v.Node(name))
 	if node == nil {
@@ -191,7 +191,7 @@ func (a *API) nodeNamed(r *http.Request) (*fsm.Node, error) {
 }
 
 // answerNode writes what a node is after a change.
-func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *fsm.Node, index uint64) error {
+func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *model.Node, index uint64) error {
 	v := a.cfg.Store.Read()
 	now := v.Node(node.ID)
 	if now == nil {
@@ -203,22 +203,22 @@ func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *fsm.Node,
 }
 
 // statusCommand is what puts a checked body into the log.
-func (a *API) statusCommand(id string, body *api.NodeStatus) (fsm.Opcode, any) {
+func (a *API) statusCommand(id string, body *api.NodeStatus) (model.Opcode, any) {
 	now, by := a.cfg.Clock(), cmp.Or(body.By, operator)
 	if body.Deadline == 0 && !body.Force {
-		return fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: now, ID: id, Status: body.Status, By: by}
+		return model.OpSetNodeStatus, &fsm.SetNodeStatus{At: now, ID: id, Status: body.Status, By: by}
 	}
-	return fsm.OpDrainNode, &fsm.DrainNode{
+	return model.OpDrainNode, &fsm.DrainNode{
 		At: now, ID: id, Status: body.Status, By: by, EvictAt: now.Add(body.Deadline),
 	}
 }
 
 // maxDrain bounds the deadline of a drain.
-const maxDrain = fsm.Duration(30 * 24 * time.Hour)
+const maxDrain = model.Duration(30 * 24 * time.Hour)
 
 func checkNodeStatus(body *api.NodeStatus) error {
-	if body.Status != fsm.NodeReady && !body.Status.Drains() {
-		want := string(fsm.NodeReady)
+	if body.Status != model.NodeReady && !body.Status.Drains() {
+		want := string(model.NodeReady)
 		for _, status := range model.NodeStatuses() {
 			if status.Drains() {
 				want += ", " + string(status)
@@ -234,7 +234,7 @@ func checkNodeStatus(body *api.NodeStatus) error {
 		return badRequest("deadline %s: want a span from 0 to %s", body.Deadline, maxDrain)
 	case body.Force && body.Deadline != 0:
 		return badRequest("force and deadline: want one of them; force ends what runs at once")
-	case body.Status == fsm.NodeReady && (body.Force || body.Deadline != 0):
+	case body.Status == model.NodeReady && (body.Force || body.Deadline != 0):
 		return badRequest("status ready takes neither deadline nor force: nothing is to end")
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -17,10 +18,10 @@ func TestNodeStatusNow(t *testing.T) {
 	for n := 1; n <= 4; n++ { // the fake cluster says that n3 is down and n4 suspect
 		w.node(n)
 	}
-	set := func(n string, status fsm.NodeStatus) {
-		w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: n, Status: status, By: "ann@ops"})
+	set := func(n string, status model.NodeStatus) {
+		w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: n, Status: status, By: "ann@ops"})
 	}
-	want := func(n int, status, set fsm.NodeStatus, health string) {
+	want := func(n int, status, set model.NodeStatus, health string) {
 		t.Helper()
 		var list api.List[api.Node]
 		if err := json.Unmarshal(w.call("GET", "/v1/nodes", nil).Body.Bytes(), &list); err != nil {
@@ -30,26 +31,26 @@ func TestNodeStatusNow(t *testing.T) {
 			t.Errorf("n%d is %s, set to %s, %s; want %s, %s, %s", n, got.Status, got.SetStatus, got.Health, status, set, health)
 		}
 	}
-	want(1, fsm.NodeReady, fsm.NodeReady, "ok")
+	want(1, model.NodeReady, model.NodeReady, "ok")
 	if body := w.call("GET", "/v1/nodes", nil).Body.String(); strings.Count(body, `"namesakes":["127.0.0.1:99"]`) != 1 {
 		t.Errorf("the namesake of n2 is not listed once: %s", body)
 	}
-	want(3, fsm.NodeDown, fsm.NodeReady, "down")
-	want(4, fsm.NodeSuspect, fsm.NodeReady, "suspect")
-	set("id-3", fsm.NodeDraining)
-	want(3, fsm.NodeDown, fsm.NodeDraining, "down")
-	set("id-3", fsm.NodeMaintenance) // it may well be switched off
-	want(3, fsm.NodeMaintenance, fsm.NodeMaintenance, "down")
+	want(3, model.NodeDown, model.NodeReady, "down")
+	want(4, model.NodeSuspect, model.NodeReady, "suspect")
+	set("id-3", model.NodeDraining)
+	want(3, model.NodeDown, model.NodeDraining, "down")
+	set("id-3", model.NodeMaintenance) // it may well be switched off
+	want(3, model.NodeMaintenance, model.NodeMaintenance, "down")
 }
 
 func TestDrainRequests(t *testing.T) {
 	w := newWorld(t)
 	w.node(1)
-	for body, want := range map[string]fsm.Node{
-		`{"status":"draining","by":"ann@ops"}`:           {Status: fsm.NodeDraining, StatusSetBy: "ann@ops"},
-		`{"status":"draining","deadline":"10m"}`:         {Status: fsm.NodeDraining, StatusSetBy: operator, EvictAt: start.Add(fsm.Duration(10 * time.Minute))},
-		`{"status":"maintenance","by":"x","force":true}`: {Status: fsm.NodeMaintenance, StatusSetBy: "x", EvictAt: start},
-		`{"status":"ready","by":"ann@ops"}`:              {Status: fsm.NodeReady, StatusSetBy: "ann@ops"},
+	for body, want := range map[string]model.Node{
+		`{"status":"draining","by":"ann@ops"}`:           {Status: model.NodeDraining, StatusSetBy: "ann@ops"},
+		`{"status":"draining","deadline":"10m"}`:         {Status: model.NodeDraining, StatusSetBy: operator, EvictAt: start.Add(model.Duration(10 * time.Minute))},
+		`{"status":"maintenance","by":"x","force":true}`: {Status: model.NodeMaintenance, StatusSetBy: "x", EvictAt: start},
+		`{"status":"ready","by":"ann@ops"}`:              {Status: model.NodeReady, StatusSetBy: "ann@ops"},
 	} {
 		if rec := w.call("PUT", "/v1/nodes/n1/status", json.RawMessage(body)); rec.Code != 200 {
 			t.Errorf("%s: %d %s", body, rec.Code, rec.Body)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // listNotifications serves GET /v1/notifications, the newest first: what waits to
@@ -26,19 +27,19 @@ func (a *API) listNotifications(r *http.Request) (reader, error) {
 			return nil, badToken(q.Get("page_token"))
 		}
 	}
-	status := fsm.NotificationStatus(q.Get("status"))
+	status := model.NotificationStatus(q.Get("status"))
 	switch status {
-	case "", fsm.NotificationPending, fsm.NotificationFailed, fsm.NotificationDropped:
+	case "", model.NotificationPending, model.NotificationFailed, model.NotificationDropped:
 	default:
 		return nil, badRequest("status=%s: want one of pending, failed, dropped", status)
 	}
 	job := q.Get("job")
-	matches := func(n *fsm.Notification) bool {
+	matches := func(n *model.Notification) bool {
 		return n.Seq < before && (ns == everyNamespace || n.Namespace == ns) && (job == "" || n.Job == job) && (status == "" || n.Status == status)
 	}
 	return func(v views) (reply, error) {
 		v.watch.NotifyStats() // every change of the queue changes them
-		newest := first[fsm.Notification]{n: p.size + 1, compare: func(a, b fsm.Notification) int { return cmp.Compare(b.Seq, a.Seq) }}
+		newest := first[model.Notification]{n: p.size + 1, compare: func(a, b model.Notification) int { return cmp.Compare(b.Seq, a.Seq) }}
 		var changed uint64
 		for n := range v.now.Notifications(0) {
 			if matches(n) {
@@ -46,16 +47,16 @@ func (a *API) listNotifications(r *http.Request) (reader, error) {
 				changed = max(changed, n.ModifyIndex)
 			}
 		}
-		return reply{newest: changed, body: listOf(newest.sorted(), p, v.index(), func(n *fsm.Notification) []string {
+		return reply{newest: changed, body: listOf(newest.sorted(), p, v.index(), func(n *model.Notification) []string {
 			return []string{strconv.FormatUint(n.Seq, 10)}
 		})}, nil
 	}, nil
 }
 
 // asItStands returns a notification with what its receiver holds it up by: its group, or the failure of another.
-func asItStands(v *fsm.View, n *fsm.Notification) fsm.Notification {
+func asItStands(v *fsm.View, n *model.Notification) model.Notification {
 	out := *n
-	if r := v.Receiver(n.ReceiverKey()); r != nil && n.Status == fsm.NotificationPending {
+	if r := v.Receiver(n.ReceiverKey()); r != nil && n.Status == model.NotificationPending {
 		out.NextAt, out.LastError = max(n.NextAt, r.RestsUntil, r.WindowFrom.Add(r.Spec.Window())), cmp.Or(n.LastError, r.LastError)
 	}
 	return out

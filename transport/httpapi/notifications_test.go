@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -18,28 +19,28 @@ const hookSecret = "hunter2"
 func (w *world) tell(name string, n int) {
 	w.t.Helper()
 	s := spec(name)
-	s.Schedules = []fsm.Schedule{{Every: 1e9}}
-	s.Notify = []fsm.Notify{{Kind: fsm.NotifyWebhook, On: []string{fsm.EventMissed}, URL: "https://u:" + hookSecret + "@host/" + hookSecret, Secret: hookSecret}}
-	w.must(fsm.OpPutJobs, fsm.PutJobs{At: start, Jobs: []fsm.PutJob{{Spec: s, Next: []fsm.Time{start + 1}}}})
-	d := fsm.DecideFires{At: start + fsm.Time(n) + 1}
+	s.Schedules = []model.Schedule{{Every: 1e9}}
+	s.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: []string{model.EventMissed}, URL: "https://u:" + hookSecret + "@host/" + hookSecret, Secret: hookSecret}}
+	w.must(model.OpPutJobs, model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: s, Next: []model.Time{start + 1}}}})
+	d := fsm.DecideFires{At: start + model.Time(n) + 1}
 	for i := range n {
-		at := start + fsm.Time(i) + 1
-		d.Decisions = append(d.Decisions, fsm.FireDecision{Job: key(name), Version: 1, Instant: at, Next: at + 1, Skip: fsm.ReasonMissed})
+		at := start + model.Time(i) + 1
+		d.Decisions = append(d.Decisions, fsm.FireDecision{Job: key(name), Version: 1, Instant: at, Next: at + 1, Skip: model.ReasonMissed})
 	}
-	w.must(fsm.OpDecideFires, d)
+	w.must(model.OpDecideFires, d)
 }
 
 func TestListNotifications(t *testing.T) {
 	w := newWorld(t)
 	w.tell("a", 3)
 	w.tell("b", 2)
-	w.must(fsm.OpRecordDeliveries, fsm.RecordDeliveries{At: start, Deliveries: []fsm.Delivery{{Seq: 1, Try: 1}, {Seq: 2, Try: 1, Error: "gave up"}, {Seq: 3, Try: 1, Error: "later", Next: start + 5}}})
+	w.must(model.OpRecordDeliveries, fsm.RecordDeliveries{At: start, Deliveries: []fsm.Delivery{{Seq: 1, Try: 1}, {Seq: 2, Try: 1, Error: "gave up"}, {Seq: 3, Try: 1, Error: "later", Next: start + 5}}})
 	list := func(query string) []string {
 		t.Helper()
 		var out []string
 		token := ""
 		for {
-			got := answer[api.List[fsm.Notification]](t, w.call("GET", "/v1/notifications?per_page=2&"+query+"&page_token="+token, nil), 200)
+			got := answer[api.List[model.Notification]](t, w.call("GET", "/v1/notifications?per_page=2&"+query+"&page_token="+token, nil), 200)
 			for _, n := range got.Items {
 				out = append(out, fmt.Sprintf("%d %s %s %s %d", n.Seq, n.Job, n.Status, n.To, n.Tries))
 			}
@@ -67,13 +68,13 @@ func TestListNotifications(t *testing.T) {
 // it is asked for.
 func TestSecretsAreNotServed(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 	w.tell("a", 3)
-	w.must(fsm.OpRecordDeliveries, fsm.RecordDeliveries{At: start, Deliveries: []fsm.Delivery{{Seq: 1, Try: 1, Error: "no"}}})
+	w.must(model.OpRecordDeliveries, fsm.RecordDeliveries{At: start, Deliveries: []fsm.Delivery{{Seq: 1, Try: 1, Error: "no"}}})
 	for _, path := range []string{"/v1/jobs", "/v1/jobs/a", "/v1/jobs/a?version=1", "/v1/jobs/a/fires", "/v1/runs", "/v1/notifications"} {
 		rec := w.call("GET", path, nil)
 		body := rec.Body.String()
-		if path == "/v1/jobs/a" && !strings.Contains(body, fsm.RedactedSecret) {
+		if path == "/v1/jobs/a" && !strings.Contains(body, model.RedactedSecret) {
 			t.Errorf("%s does not say that there is a secret: %s", path, body)
 		}
 		body = strings.Replace(body, `"url":"https://u:`+hookSecret+"@host/"+hookSecret, "", 1) // the URL belongs to the spec
@@ -82,7 +83,7 @@ func TestSecretsAreNotServed(t *testing.T) {
 		}
 	}
 	got := answer[api.Job](t, w.call("GET", "/v1/jobs/a", nil), 200)
-	rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{*got.Spec}})
+	rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{*got.Spec}})
 	wantError(t, rec, 422, api.CodeInvalid, "give the secret itself")
 }
 
@@ -91,11 +92,11 @@ func TestSecretsAreNotServed(t *testing.T) {
 func TestNotificationsWaitForTheFormat(t *testing.T) {
 	w := newWorld(t)
 	s := spec("a")
-	s.Notify = []fsm.Notify{{Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/true"}}
+	s.Notify = []model.Notify{{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/true"}}
 	put := func() *httptest.ResponseRecorder {
-		return w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{s}})
+		return w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{s}})
 	}
 	wantError(t, put(), 409, api.CodeUpgrading, "job a", "log format 2")
-	w.must(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
-	answer[api.List[fsm.PutResult]](t, put(), 200)
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+	answer[api.List[model.PutResult]](t, put(), 200)
 }

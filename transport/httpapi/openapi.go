@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -193,11 +192,11 @@ func securityFor(needs role) []map[string][]string {
 	case callers:
 		name = model.RoleCaller
 	case viewers:
-		name = fsm.RoleViewer
+		name = model.RoleViewer
 	case operators, appliers:
-		name = fsm.RoleOperator
+		name = model.RoleOperator
 	default:
-		name = fsm.RoleAdmin
+		name = model.RoleAdmin
 	}
 	return []map[string][]string{{"bearer": {name}}, {"basic": {name}}}
 }

@@ -64,7 +64,7 @@ func exchange(t testing.TB, checker *openapitest.Checker, h http.Handler, r *htt
 // TestEveryRouteIsAsDescribed has every public route succeed once.
 func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w, run := withRun(t, 1)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.api.cfg.TestReceiver = func(context.Context, *model.ReceiverSpec) error { return nil }
 	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: model.Outage{From: start - 60e9, Until: start}})
 	w.failed(run)
@@ -108,10 +108,10 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"POST", "/v1/runs/" + run + "/retry", nil},
 		{"POST", "/v1/runs/" + run + "/cancel", nil},
 		{"PUT", "/v1/jobs", api.PutJobs{
-			Jobs: []fsm.JobSpec{spec("b")}, Pools: []fsm.PutPool{{Name: "db", Limit: 3}}, Receivers: []model.ReceiverSpec{{Name: "ops", Kind: "slack", URL: "https://host/"}},
+			Jobs: []model.JobSpec{spec("b")}, Pools: []model.PutPool{{Name: "db", Limit: 3}}, Receivers: []model.ReceiverSpec{{Name: "ops", Kind: "slack", URL: "https://host/"}},
 		}},
 		{"PUT", "/v1/jobs", api.PutJobs{
-			Jobs: []fsm.JobSpec{called}, Shadow: true, Calendars: calendarWith("2026-10-01"), Defaults: []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "www"}}},
+			Jobs: []model.JobSpec{called}, Shadow: true, Calendars: calendarWith("2026-10-01"), Defaults: []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "www"}}},
 		}},
 		{"POST", "/v1/jobs/called/release", nil},
 		{"POST", "/v1/jobs/called/call", map[string]any{"other": 1}},
@@ -132,8 +132,8 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"POST", "/v1/pause?namespace=*&label=team", nil},
 		{"POST", "/v1/resume?namespace=*&label=team", nil},
 		{"PUT", "/v1/secrets/key", api.PutSecret{Value: "s3cret"}},
-		{"POST", "/v1/tokens", api.CreateToken{Name: "ci", Role: fsm.RoleViewer, Digest: model.TokenDigest("s")}},
-		{"PUT", "/v1/nodes/n2/status", api.NodeStatus{Status: fsm.NodeDraining}},
+		{"POST", "/v1/tokens", api.CreateToken{Name: "ci", Role: model.RoleViewer, Digest: model.TokenDigest("s")}},
+		{"PUT", "/v1/nodes/n2/status", api.NodeStatus{Status: model.NodeDraining}},
 	} {
 		succeed(c.method, c.path, c.body)
 	}
@@ -156,7 +156,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	for n := range w.store.Read().Nodes() {
 		n := *n
 		n.Key = keys.ID()
-		w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: n})
+		w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: n})
 	}
 	succeed("POST", "/v1/secure", nil)
 	if left := checker.Unchecked(); len(left) > 0 {
@@ -180,7 +180,7 @@ func TestRoutesWithoutDescription(t *testing.T) {
 		"and answers":                {summary: "x", takes: none()},
 		`does not describe "colour"`: {summary: "x", parameters: "namespace colour", takes: none(), answers: none()},
 		"has no JSON Schema":         {summary: "x", takes: none(), answers: jsonBody[chan int]()},
-		"the same name":              {summary: "x", takes: jsonBody[fsm.PutJobs](), answers: jsonBody[api.PutJobs]()},
+		"the same name":              {summary: "x", takes: jsonBody[model.PutJobs](), answers: jsonBody[api.PutJobs]()},
 	} {
 		_, err := newDocument("", []route{{method: "GET", path: "/v1/x", needs: viewers, about: r}})
 		if err == nil || !strings.Contains(err.Error(), says) {

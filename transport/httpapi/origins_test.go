@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -54,8 +53,8 @@ func TestPagesOfOtherSites(t *testing.T) {
 func TestTokens(t *testing.T) {
 	w, _ := secured(t)
 	body := api.CreateToken{
-		Name: "ci", Role: fsm.RoleOperator, Namespaces: []string{"ops"}, Users: []string{"www"},
-		ExpiresIn: fsm.Duration(1e9), Digest: model.TokenDigest("s"),
+		Name: "ci", Role: model.RoleOperator, Namespaces: []string{"ops"}, Users: []string{"www"},
+		ExpiresIn: model.Duration(1e9), Digest: model.TokenDigest("s"),
 	}
 	wantError(t, w.as("admin", "POST", "/v1/tokens", body), 409, api.CodeConflict, "rota keygen")
 	w.pin(strings.Repeat("p", 26))
@@ -66,10 +65,10 @@ func TestTokens(t *testing.T) {
 	wantError(t, w.as("admin", "POST", "/v1/tokens", body), 409, api.CodeConflict, "there is a token ci")
 	body.Role = "root"
 	wantError(t, w.as("admin", "POST", "/v1/tokens", body), 422, api.CodeInvalid, "want one of viewer, operator, admin")
-	body.Role, body.ExpiresIn = fsm.RoleOperator, -1
+	body.Role, body.ExpiresIn = model.RoleOperator, -1
 	wantError(t, w.as("admin", "POST", "/v1/tokens", body), 400, api.CodeBadRequest, "expires_in")
-	page := answer[api.List[fsm.Token]](t, w.as("admin", "GET", "/v1/tokens?per_page=3", nil), 200)
-	rest := answer[api.List[fsm.Token]](t, w.as("admin", "GET", "/v1/tokens?per_page=3&page_token="+page.NextPageToken, nil), 200)
+	page := answer[api.List[model.Token]](t, w.as("admin", "GET", "/v1/tokens?per_page=3", nil), 200)
+	rest := answer[api.List[model.Token]](t, w.as("admin", "GET", "/v1/tokens?per_page=3&page_token="+page.NextPageToken, nil), 200)
 	var names []string
 	for _, tok := range append(page.Items, rest.Items...) {
 		names = append(names, tok.Name)
@@ -80,7 +79,7 @@ func TestTokens(t *testing.T) {
 	if rec := w.as("admin", "GET", "/v1/tokens", nil); strings.Contains(rec.Body.String(), "igest") {
 		t.Error("the digests are shown")
 	}
-	if got := answer[fsm.Token](t, w.as("admin", "DELETE", "/v1/tokens/ci", nil), 200); got.RevokedBy != "admin" || got.RevokedAt != start {
+	if got := answer[model.Token](t, w.as("admin", "DELETE", "/v1/tokens/ci", nil), 200); got.RevokedBy != "admin" || got.RevokedAt != start {
 		t.Errorf("revoked %+v", got)
 	}
 	wantError(t, w.as("admin", "DELETE", "/v1/tokens/ci", nil), 404, api.CodeNotFound, "token ci")
@@ -90,7 +89,7 @@ func TestAudit(t *testing.T) {
 	w, _ := secured(t)
 	w.putJob(spec("a"), 0)
 	w.as("operator", "POST", "/v1/jobs/a/pause", nil)
-	w.api.cfg.Clock = func() fsm.Time { return start.Add(fsm.Duration(3600e9)) }
+	w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(3600e9)) }
 	w.call("POST", "/v1/jobs/a/resume", nil, "Authorization", "Bearer key", api.HeaderUser, "ann%40ops1")
 	for query, want := range map[string]string{
 		"":                                "key_file ann@ops1 true set_paused job a: resume; token operator false set_paused job a: pause; ",
@@ -103,7 +102,7 @@ func TestAudit(t *testing.T) {
 		"?subject=nightly":                "",
 	} {
 		got := ""
-		for _, row := range answer[api.List[fsm.AuditRow]](t, w.as("viewer", "GET", "/v1/audit"+query, nil), 200).Items {
+		for _, row := range answer[api.List[model.AuditRow]](t, w.as("viewer", "GET", "/v1/audit"+query, nil), 200).Items {
 			got += strings.Join([]string{row.Kind, row.Name, map[bool]string{true: "true", false: "false"}[row.Claimed], row.Command, row.Subject}, " ") + "; "
 		}
 		if got != want {

@@ -5,7 +5,6 @@ import (
 	"math"
 	"net/http"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -26,15 +25,15 @@ func (a *API) getSummary(r *http.Request, s *query.State) (any, error) {
 		return nil, err
 	}
 	window, err := input.Duration(cmp.Or(q.Get("window"), "1h"))
-	if err != nil || window <= 0 || fsm.Duration(window) > model.MaxDuration {
+	if err != nil || window <= 0 || model.Duration(window) > model.MaxDuration {
 		return nil, badRequest("window=%.64s: want a duration of up to ten years, such as 1h", q.Get("window"))
 	}
-	sum, unhealthy := s.Summary(jobs, fsm.Duration(window)), a.cfg.Cluster.Health()
+	sum, unhealthy := s.Summary(jobs, model.Duration(window)), a.cfg.Cluster.Health()
 	for n := range s.Nodes() {
-		if n.Status != fsm.NodeLeft {
+		if n.Status != model.NodeLeft {
 			sum.Nodes++
 		}
-		if n.Status == fsm.NodeReady && unhealthy[n.ID] == "" {
+		if n.Status == model.NodeReady && unhealthy[n.ID] == "" {
 			sum.NodesReady++
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -45,11 +45,11 @@ func pageOf(q url.Values, n int) (page, error) {
 }
 
 // afterJob returns the key of a listing of jobs; the empty one for its first page.
-func (p page) afterJob() fsm.JobKey {
+func (p page) afterJob() model.JobKey {
 	if p.after == nil {
-		return fsm.JobKey{}
+		return model.JobKey{}
 	}
-	return fsm.JobKey{Namespace: p.after[0], Name: p.after[1]}
+	return model.JobKey{Namespace: p.after[0], Name: p.after[1]}
 }
 
 // values copies rows of the store for an answer.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // parameter is what there is to say of a parameter, whichever requests have it.
@@ -84,10 +84,10 @@ var parameters = map[string]parameter{
 	"stale":         {false, "what the answering node knows, without a leader too"},
 	"state":         {"", "pending, running, succeeded, failed or cancelled; several with commas"},
 	"state:job":     {"", "active, paused, failing, late or missed; several with commas"},
-	"status":        {fsm.NotificationStatus(""), "the status of the notifications"},
+	"status":        {model.NotificationStatus(""), "the status of the notifications"},
 	"stderr_offset": {int64(0), "where to go on in stderr, in bytes"},
 	"stdout_offset": {int64(0), "where to go on in stdout, in bytes"},
-	"step":          {fsm.Duration(0), "count the times to come in bins of this width, at most 10,000 bins"},
+	"step":          {model.Duration(0), "count the times to come in bins of this width, at most 10,000 bins"},
 	"stream":        {"", "stdout, stderr or both"},
 	"subject":       {"", "a part of what was changed, such as the name of a job"},
 	"tail":          {int64(0), "how many bytes before the end to begin"},
@@ -100,10 +100,10 @@ var parameters = map[string]parameter{
 	"tz:days":       {"", "the zone whose days are counted, or an offset such as -05:00; if it is missing, the zone that the job names, or UTC"},
 	"version":       {uint64(0), "an older version of the job"},
 	"shadow":        {false, "the jobs that are new begin in shadow mode"},
-	"wait":          {fsm.Duration(0), "how long to wait at most: 30s if it is missing, 10m at most"},
-	"window":        {fsm.Duration(0), "how far to look back: 1h if it is missing"},
+	"wait":          {model.Duration(0), "how long to wait at most: 30s if it is missing, 10m at most"},
+	"window":        {model.Duration(0), "how far to look back: 1h if it is missing"},
 	"with_body":     {false, "also answer the body with which PUT /v1/jobs applies the plan"},
-	"within":        {fsm.Duration(0), "the length of the range, in place of to: 1h if both are missing, at most 400d"},
+	"within":        {model.Duration(0), "the length of the range, in place of to: 1h if both are missing, at most 400d"},
 	"without":       {"", "the name or the ID of a node that is taken to be down; may be repeated"},
 	"year":          {0, "a year from 1971 to 2198; the current one, if it is missing"},
 	dryRun:          {false, "change nothing, and answer what would be"},

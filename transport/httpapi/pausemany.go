@@ -51,7 +51,7 @@ func (a *API) pauseMany(paused bool) handler {
 			return err
 		}
 		s := a.state(a.cfg.Store.Read())
-		change.Active, change.Pauses = s.CountRuns(jobs, fsm.RunPending, fsm.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
+		change.Active, change.Pauses = s.CountRuns(jobs, model.RunPending, model.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
 		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
 		setIndex(w, s.Index())
 		return writeJSON(w, http.StatusOK, change)
@@ -68,7 +68,7 @@ func (a *API) proposePause(r *http.Request, cmd fsm.PauseMany) (change api.Pause
 		}
 		progress, _ := value.(fsm.PauseProgress)
 		change.Changed, change.Held = change.Changed+progress.Changed, change.Held+progress.Held
-		if cmd.After = progress.Next; cmd.After == (fsm.JobKey{}) {
+		if cmd.After = progress.Next; cmd.After == (model.JobKey{}) {
 			return change, err
 		}
 	}
@@ -76,8 +76,8 @@ func (a *API) proposePause(r *http.Request, cmd fsm.PauseMany) (change api.Pause
 
 // awaitStill returns once no node may start a fire of the jobs.
 func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duration) error {
-	var left []fsm.JobKey
-	for run := range a.cfg.Store.Read().Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []fsm.RunState{fsm.RunPending}}) {
+	var left []model.JobKey
+	for run := range a.cfg.Store.Read().Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}}) {
 		left = append(left, run.Row.JobKey())
 	}
 	still, err := a.holds(r, wait, func(v *fsm.View) bool {
@@ -93,9 +93,9 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 }
 
 // skippedByPause counts the fires that waited in one state and are skipped for a pause in the other.
-func skippedByPause(before, after *query.State, jobs model.Selector) (n int, first fsm.Time) {
-	for run := range before.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []fsm.RunState{fsm.RunPending}, Range: model.Range{To: before.Now}}) {
-		if f := after.Fire(run.Row.JobKey(), run.Row.ScheduledAt); f != nil && f.Reason == fsm.ReasonPaused {
+func skippedByPause(before, after *query.State, jobs model.Selector) (n int, first model.Time) {
+	for run := range before.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}, Range: model.Range{To: before.Now}}) {
+		if f := after.Fire(run.Row.JobKey(), run.Row.ScheduledAt); f != nil && f.Reason == model.ReasonPaused {
 			n, first = n+1, model.Earliest(first, f.ScheduledAt)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"net/http"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 )
@@ -31,7 +31,7 @@ func (a *API) planJobs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	v, tried := a.cfg.Store.Read(), a.answerPut(w, command, &put, results, index, true)
-	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.cfg.Jobs.NextTimes, Current: func(key fsm.JobKey) (*fsm.JobSpec, error) {
+	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.cfg.Jobs.NextTimes, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
 			return v.Version(key, job.Version).Spec(), nil
 		}
@@ -65,7 +65,7 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 		return put, refused(diagnostics)
 	}
 	if put.Jobs == nil {
-		put.Jobs = []fsm.JobSpec{}
+		put.Jobs = []model.JobSpec{}
 	}
 	put.Shadow = files.Shadow
 	return put, nil
@@ -85,7 +85,7 @@ func (a *API) getCron(w http.ResponseWriter, r *http.Request) error {
 	}
 	answer, err := a.cfg.Jobs.Cron(api.CronQuery{
 		Expr: q.Get("expr"), Timezone: q.Get("tz"), Language: q.Get("lang"), After: cmp.Or(after, now).Time(), Count: int(n),
-		Job: fsm.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), fsm.DefaultNamespace)), Name: input.Name(q.Get("job"))},
+		Job: model.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), model.DefaultNamespace)), Name: input.Name(q.Get("job"))},
 	})
 	if err != nil {
 		return badRequest("%s", err)

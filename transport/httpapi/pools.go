@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // listPools serves GET /v1/pools, in the order of their names.
@@ -13,7 +14,7 @@ func (a *API) listPools(r *http.Request) (reader, error) {
 		return nil, err
 	}
 	return func(v views) (reply, error) {
-		rows := []fsm.Pool{}
+		rows := []model.Pool{}
 		var newest uint64
 		for pool := range v.watch.Pools() {
 			if p.after == nil || pool.Name > p.after[0] {
@@ -22,14 +23,14 @@ func (a *API) listPools(r *http.Request) (reader, error) {
 			}
 		}
 		rows = rows[:min(len(rows), p.size+1)]
-		list := listOf(rows, p, v.index(), func(pool *fsm.Pool) []string { return []string{pool.Name} })
+		list := listOf(rows, p, v.index(), func(pool *model.Pool) []string { return []string{pool.Name} })
 		return reply{body: list, newest: newest}, nil
 	}, nil
 }
 
 // deletePool serves DELETE /v1/pools/{name}: a pool that no job names.
 func (a *API) deletePool(w http.ResponseWriter, r *http.Request) error {
-	_, index, err := a.propose(r, fsm.OpDeletePool, &fsm.DeletePool{At: a.cfg.Clock(), Name: r.PathValue("name")})
+	_, index, err := a.propose(r, model.OpDeletePool, &fsm.DeletePool{At: a.cfg.Clock(), Name: r.PathValue("name")})
 	if err != nil {
 		return err
 	}
@@ -39,7 +40,7 @@ func (a *API) deletePool(w http.ResponseWriter, r *http.Request) error {
 }
 
 // checkPools checks pools that are about to enter the cluster.
-func checkPools(pools []fsm.PutPool) error {
+func checkPools(pools []model.PutPool) error {
 	for i := range pools {
 		if err := pools[i].Validate(); err != nil {
 			return err

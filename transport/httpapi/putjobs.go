@@ -46,7 +46,7 @@ func (a *API) putJobs(w http.ResponseWriter, r *http.Request) error {
 }
 
 // preparePut checks a request, and that the caller may apply it, and returns the command for its jobs.
-func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*fsm.PutJobs, error) {
+func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*model.PutJobs, error) {
 	v := a.cfg.Store.Read()
 	if err := callerOf(r).mayDeclare(put); err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*fsm.PutJobs, error
 }
 
 // commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.
-func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*fsm.PutJobs, error) {
+func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*model.PutJobs, error) {
 	if err := withCalendars(v, put.Jobs, put.Calendars); err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*fsm.P
 const actorRoom = 4 * fsm.MaxActorText
 
 // attachSources gives the jobs their sources, masked, within so many bytes.
-func (a *API) attachSources(jobs []fsm.PutJob, sources []model.JobSource, room int) {
+func (a *API) attachSources(jobs []model.PutJob, sources []model.JobSource, room int) {
 	sources = model.FitSources(sources, room)
 	for i := range sources {
 		if s := &sources[i]; s.Text != "" {
@@ -117,29 +117,29 @@ func (a *API) attachSources(jobs []fsm.PutJob, sources []model.JobSource, room i
 }
 
 // commitPut writes the jobs, with all else that put has; a dry run only tries to.
-func (a *API) commitPut(r *http.Request, jobs *fsm.PutJobs, put *api.PutJobs, dry bool) (fsm.ApplyResult, uint64, error) {
+func (a *API) commitPut(r *http.Request, jobs *model.PutJobs, put *api.PutJobs, dry bool) (model.ApplyResult, uint64, error) {
 	op, command := put.Command(jobs)
 	commit := a.propose
 	if dry {
-		commit = func(_ *http.Request, op fsm.Opcode, command any) (any, uint64, error) {
+		commit = func(_ *http.Request, op model.Opcode, command any) (any, uint64, error) {
 			return a.cfg.Proposer.Try(op, command)
 		}
 	}
 	value, index, err := commit(r, op, command)
 	if err != nil {
-		return fsm.ApplyResult{}, 0, err
+		return model.ApplyResult{}, 0, err
 	}
 	switch results := value.(type) {
-	case []fsm.PutResult:
-		return fsm.ApplyResult{Jobs: results}, index, nil
-	case fsm.ApplyResult:
+	case []model.PutResult:
+		return model.ApplyResult{Jobs: results}, index, nil
+	case model.ApplyResult:
 		return results, index, nil
 	}
-	return fsm.ApplyResult{}, 0, fmt.Errorf("opcode %d answered %T", op, value)
+	return model.ApplyResult{}, 0, fmt.Errorf("opcode %d answered %T", op, value)
 }
 
 // answerPut sets the index of the answer, and returns its body.
-func (a *API) answerPut(w http.ResponseWriter, jobs *fsm.PutJobs, put *api.PutJobs, results fsm.ApplyResult, index uint64, dry bool) api.PutAnswer {
+func (a *API) answerPut(w http.ResponseWriter, jobs *model.PutJobs, put *api.PutJobs, results model.ApplyResult, index uint64, dry bool) api.PutAnswer {
 	setIndex(w, index)
 	v := a.cfg.Store.Read()
 	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
@@ -225,9 +225,9 @@ func filenameOf(r *http.Request) string {
 }
 
 // compile checks the specs and computes what the command needs.
-func (a *API) compile(r *http.Request, specs []fsm.JobSpec) (*fsm.PutJobs, error) {
+func (a *API) compile(r *http.Request, specs []model.JobSpec) (*model.PutJobs, error) {
 	var wrong []api.Diagnostic
-	command := &fsm.PutJobs{At: a.cfg.Clock(), Jobs: make([]fsm.PutJob, len(specs))}
+	command := &model.PutJobs{At: a.cfg.Clock(), Jobs: make([]model.PutJob, len(specs))}
 	settings := a.cfg.Store.Read().Settings()
 	for i := range specs {
 		spec := &specs[i]
@@ -249,7 +249,7 @@ func (a *API) compile(r *http.Request, specs []fsm.JobSpec) (*fsm.PutJobs, error
 			wrong = append(wrong, api.Diagnostic{Summary: err.Error()}) // it names the job
 			continue
 		}
-		command.Jobs[i] = fsm.PutJob{Spec: *spec, Next: next}
+		command.Jobs[i] = model.PutJob{Spec: *spec, Next: next}
 	}
 	if len(wrong) > 0 {
 		return nil, refused(wrong)

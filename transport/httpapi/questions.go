@@ -17,11 +17,11 @@ import (
 func (a *API) state(v *fsm.View) *query.State {
 	s := &query.State{View: v, Now: a.cfg.Clock(), Compile: a.cfg.Schedule}
 	if since := a.cfg.Cluster.NoLeader().Since; !since.IsZero() {
-		s.NoLeaderSince = s.Now.Add(-fsm.Duration(time.Since(since)))
+		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}
 	if a.cfg.Waiting != nil {
-		waiting := sync.OnceValue(func() func(*fsm.Shard) string { return a.cfg.Waiting(v) })
-		s.Waiting = func(shard *fsm.Shard) string { return waiting()(shard) }
+		waiting := sync.OnceValue(func() func(*model.Shard) string { return a.cfg.Waiting(v) })
+		s.Waiting = func(shard *model.Shard) string { return waiting()(shard) }
 	}
 	return s
 }
@@ -46,16 +46,16 @@ func knownJob(r *http.Request, s *query.State) (*catalog.Job, error) {
 }
 
 // oneJob returns the job if a selector is nothing but its name, or the empty key.
-func oneJob(s model.Selector) fsm.JobKey {
+func oneJob(s model.Selector) model.JobKey {
 	if s.Namespace == "" || s.Name == "" || s.Text != "" || len(s.Labels) > 0 {
-		return fsm.JobKey{}
+		return model.JobKey{}
 	}
-	return fsm.JobKey{Namespace: s.Namespace, Name: s.Name}
+	return model.JobKey{Namespace: s.Namespace, Name: s.Name}
 }
 
 // checkNamed refuses a selector that names a job of which nothing is known.
 func (a *API) checkNamed(v *fsm.View, s model.Selector) (err error) {
-	if key := oneJob(s); key != (fsm.JobKey{}) {
+	if key := oneJob(s); key != (model.JobKey{}) {
 		_, err = a.state(v).Known(key)
 	}
 	return err

@@ -15,14 +15,14 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
-func realSchedule(job fsm.JobKey, s *fsm.Schedule) (query.Schedule, error) {
+func realSchedule(job model.JobKey, s *model.Schedule) (query.Schedule, error) {
 	return cronspec.Compile(job, s)
 }
 
 // ledgerWorld has the jobs a, b and c, due in the order c, b, a. b has a label and has failed on n2; a has succeeded.
 func ledgerWorld(t *testing.T) *world {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.node(1)
 	w.node(2)
 	b := spec("b")
@@ -147,7 +147,7 @@ func TestOutages(t *testing.T) {
 func TestOperatorsChangeManyJobsOfTheirOwn(t *testing.T) {
 	w := ledgerWorld(t)
 	w.lock(true)
-	w.token(fsm.Token{Name: "ops", Role: fsm.RoleOperator, Namespaces: []string{"own"}})
+	w.token(model.Token{Name: "ops", Role: model.RoleOperator, Namespaces: []string{"own"}})
 	for _, path := range []string{"pause?", "resume?", "heal?from=1h&"} {
 		for namespace, want := range map[string]int{"own": 200, "default": 403, "*": 403} {
 			if rec := w.as("ops", "POST", "/v1/"+path+"namespace="+namespace, nil); rec.Code != want {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -210,16 +211,16 @@ func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 // The tables that listings watch.
 
 func watchJobs(v *fsm.View) {
-	for range v.Jobs(fsm.JobKey{}) {
+	for range v.Jobs(model.JobKey{}) {
 		return
 	}
 }
 
 // watchRuns watches the active runs of a job, or of all for the empty key: a run
 // changes only while it is active, and the end of it counts.
-func watchRuns(v *fsm.View, job fsm.JobKey) {
+func watchRuns(v *fsm.View, job model.JobKey) {
 	runs := v.AllActiveRuns()
-	if job != (fsm.JobKey{}) {
+	if job != (model.JobKey{}) {
 		runs = v.ActiveRuns(job)
 	}
 	for range runs {

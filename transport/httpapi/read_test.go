@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -20,12 +21,12 @@ func TestBlockingReads(t *testing.T) {
 		change func(w *world, run string)
 	}{
 		"job paused": {"/v1/jobs/a", func(w *world, _ string) {
-			w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
+			w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
 		}},
 		"job fires": {"/v1/jobs/a", func(w *world, _ string) { w.fire("a", 0) }},
 		"jobs, new": {"/v1/jobs", func(w *world, _ string) { w.putJob(spec("b"), 0) }},
 		"jobs, paused": {"/v1/jobs?namespace=*", func(w *world, _ string) {
-			w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
+			w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
 		}},
 		"jobs, skipped": {"/v1/jobs", func(w *world, _ string) { w.fire("a", 0) }},
 		"fires":         {"/v1/jobs/a/fires", func(w *world, _ string) { w.fire("a", 0) }},
@@ -83,14 +84,14 @@ func TestBlockingReadIsNotWokenByOthers(t *testing.T) {
 	done := w.background("GET", fmt.Sprintf("/v1/runs/%s?index=%d&wait=10m", run, at))
 	w.blocked(1)
 	other := w.manual("a", 2)
-	w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: other})
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: other})
 	select {
 	case rec := <-done:
 		t.Errorf("woken by another run: %s", rec.Body)
 	default:
 	}
-	w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
-	if got := answer[api.Run](t, within(t, "its own change", done), 200); got.State != fsm.RunCancelled {
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
+	if got := answer[api.Run](t, within(t, "its own change", done), 200); got.State != model.RunCancelled {
 		t.Errorf("run is %s", got.State)
 	}
 }

@@ -50,7 +50,7 @@ func (a *API) receiverOf(r *http.Request) (*model.ReceiverSpec, error) {
 	}
 	found := a.cfg.Store.Read().Receiver(key)
 	if found == nil {
-		return nil, fmt.Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, fsm.ErrNotFound, key.Namespace)
+		return nil, fmt.Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
 	}
 	return &found.Spec, callerOf(r).mayUse(&found.Spec)
 }
@@ -87,7 +87,7 @@ func (a *API) testReceiver(w http.ResponseWriter, r *http.Request) error {
 // checkReceivers refuses receivers that are about to enter the cluster and break a rule.
 func (a *API) checkReceivers(specs []model.ReceiverSpec) error {
 	if len(specs) > model.MaxReceivers {
-		return fmt.Errorf("%w: %d receivers in one request, at most %d", fsm.ErrInvalid, len(specs), model.MaxReceivers)
+		return fmt.Errorf("%w: %d receivers in one request, at most %d", model.ErrInvalid, len(specs), model.MaxReceivers)
 	}
 	var wrong []api.Diagnostic
 	for i := range specs {
@@ -118,7 +118,7 @@ func receiverWarnings(v *fsm.View, specs []model.ReceiverSpec) (warnings []strin
 
 // unwatched names the namespaces that get a new job and have no receiver, in a cluster that has some: their owner
 // may believe that those hear of all jobs.
-func unwatched(v *fsm.View, put *api.PutJobs, results []fsm.PutResult) (warnings []string) {
+func unwatched(v *fsm.View, put *api.PutJobs, results []model.PutResult) (warnings []string) {
 	watched := map[string]bool{}
 	for r := range v.Receivers() {
 		if !r.Spec.IsHeartbeat() {

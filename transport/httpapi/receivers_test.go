@@ -12,10 +12,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-func (fakeCompiler) CheckReceiver(spec *model.ReceiverSpec) []*fsm.FieldError { return spec.Validate() }
+func (fakeCompiler) CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
+	return spec.Validate()
+}
 
 func receivers(specs ...model.ReceiverSpec) api.PutJobs {
-	return api.PutJobs{Jobs: []fsm.JobSpec{}, Receivers: specs}
+	return api.PutJobs{Jobs: []model.JobSpec{}, Receivers: specs}
 }
 
 func TestSecretsOfReceiversDoNotShow(t *testing.T) {
@@ -48,7 +50,7 @@ func TestSecretsOfReceiversDoNotShow(t *testing.T) {
 	if got := answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", put), 200); len(got.Warnings) != 1 || !strings.Contains(got.Warnings[0], "rota secret put token") {
 		t.Errorf("warnings of a secret that is missing: %q", got.Warnings)
 	}
-	w.must(fsm.OpPutSecret, &fsm.PutSecret{Namespace: "default", Name: "token", Sealed: []byte("sealed")})
+	w.must(model.OpPutSecret, &fsm.PutSecret{Namespace: "default", Name: "token", Sealed: []byte("sealed")})
 	wantError(t, w.as("admin", "DELETE", "/v1/secrets/token", nil), 409, api.CodeConflict, "receiver a")
 }
 
@@ -79,9 +81,9 @@ func TestOperatorsKeepToTheirReceivers(t *testing.T) {
 
 func TestWarningOfANamespaceWithoutReceivers(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	put := receivers(model.ReceiverSpec{Name: "ops", Kind: "slack", URL: "https://host/"})
-	put.Jobs = []fsm.JobSpec{spec("watched"), spec("a"), spec("b")}
+	put.Jobs = []model.JobSpec{spec("watched"), spec("a"), spec("b")}
 	put.Jobs[1].Namespace, put.Jobs[2].Namespace = "web", "web"
 	for _, want := range []int{1, 0} { // only while they are new
 		got := answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200).Warnings
@@ -93,11 +95,11 @@ func TestWarningOfANamespaceWithoutReceivers(t *testing.T) {
 
 func TestNotificationsShowWhatHoldsThemUp(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", receivers(model.ReceiverSpec{Name: "ops", Kind: "slack", URL: "https://host/"})), 200)
-	w.must(model.OpRecordMessages, &fsm.RecordMessages{At: start, Messages: []fsm.Message{{Receiver: fsm.JobKey{Namespace: "default", Name: "ops"}, Error: "refused", Rest: 60e9}}})
+	w.must(model.OpRecordMessages, &fsm.RecordMessages{At: start, Messages: []fsm.Message{{Receiver: model.JobKey{Namespace: "default", Name: "ops"}, Error: "refused", Rest: 60e9}}})
 	w.must(model.OpNoteConditions, &fsm.NoteConditions{At: start, Raised: []model.Condition{{Event: model.EventNodeLost, Subject: "n2"}}})
-	got := answer[api.List[fsm.Notification]](t, w.call("GET", "/v1/notifications", nil), 200).Items
+	got := answer[api.List[model.Notification]](t, w.call("GET", "/v1/notifications", nil), 200).Items
 	if len(got) != 1 || got[0].LastError != "refused" || got[0].NextAt != start.Add(60e9) {
 		t.Errorf("listed %+v", got)
 	}

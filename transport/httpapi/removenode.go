@@ -28,13 +28,13 @@ func (a *API) removeNode(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	index := uint64(0)
-	if node.Status != fsm.NodeLeft {
+	if node.Status != model.NodeLeft {
 		c := a.cluster(r.Context())
 		if err := c.mayRemove(node); err != nil {
 			return err
 		}
-		if _, index, err = a.propose(r, fsm.OpSetNodeStatus, &fsm.SetNodeStatus{
-			At: a.cfg.Clock(), ID: node.ID, Status: fsm.NodeLeft, By: cmp.Or(body.By, operator), Seen: node.ModifyIndex,
+		if _, index, err = a.propose(r, model.OpSetNodeStatus, &fsm.SetNodeStatus{
+			At: a.cfg.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, operator), Seen: node.ModifyIndex,
 		}); err != nil {
 			return err
 		}
@@ -63,10 +63,10 @@ func (a *API) awaitVoteless(ctx context.Context, id string) {
 
 // mayRemove refuses a node that is in contact, and one without which no majority of the
 // voters would be left.
-func (c *cluster) mayRemove(node *fsm.Node) error {
+func (c *cluster) mayRemove(node *model.Node) error {
 	if c.gossip[node.ID] == model.GossipAlive || c.health[node.ID] == "" {
 		return fmt.Errorf("%w: node %s is in contact with the cluster, and only one that is gone is removed: "+
-			"empty it (rota node drain %s --wait), stop its agent for good, and repeat this a few seconds later", fsm.ErrConflict, node.Name, node.Name)
+			"empty it (rota node drain %s --wait), stop its agent for good, and repeat this a few seconds later", model.ErrConflict, node.Name, node.Name)
 	}
 	if !c.voters[node.ID] {
 		return nil
@@ -79,7 +79,7 @@ func (c *cluster) mayRemove(node *fsm.Node) error {
 	}
 	if alive <= left/2 {
 		return fmt.Errorf("%w: without node %s the cluster would have %d voters, of which %d are in contact, and that is no majority: "+
-			"bring another voter back first", fsm.ErrConflict, node.Name, left, alive)
+			"bring another voter back first", model.ErrConflict, node.Name, left, alive)
 	}
 	return nil
 }

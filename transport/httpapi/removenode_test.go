@@ -26,10 +26,10 @@ func TestRemoveNode(t *testing.T) {
 			t.Errorf("the refusal does not say what to do: %s", rec.Body)
 		}
 	}
-	if n := w.store.Read().Node("id-3"); n.Status != fsm.NodeLeft || n.StatusSetBy != operator {
+	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft || n.StatusSetBy != operator {
 		t.Errorf("n3 is %s, set by %s", n.Status, n.StatusSetBy)
 	}
-	if n := w.store.Read().Node("id-1"); n.Status != fsm.NodeReady {
+	if n := w.store.Read().Node("id-1"); n.Status != model.NodeReady {
 		t.Errorf("n1, which was refused, is %s", n.Status)
 	}
 }
@@ -39,13 +39,13 @@ func TestRemovalStands(t *testing.T) {
 	w := newWorld(t)
 	for n := 3; n <= 5; n++ { // n5 is in contact
 		w.node(n)
-		w.must(fsm.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: fmt.Sprint("id-", n), Status: fsm.NodeLeft})
+		w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: fmt.Sprint("id-", n), Status: model.NodeLeft})
 	}
 	for _, status := range []string{"ready", "draining"} {
 		body := json.RawMessage(`{"status":"` + status + `"}`)
 		wantError(t, w.call("PUT", "/v1/nodes/n3/status", body), 409, api.CodeConflict, "start the agent")
 	}
-	if n := w.store.Read().Node("id-3"); n.Status != fsm.NodeLeft {
+	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft {
 		t.Errorf("n3 is %s", n.Status)
 	}
 	if rec := w.call("PUT", "/v1/nodes/n5/status", json.RawMessage(`{"status":"ready"}`)); rec.Code != 200 {
@@ -70,7 +70,7 @@ func TestRemoveNeedsAMajority(t *testing.T) {
 		for _, id := range test.alive {
 			c.gossip[id] = model.GossipAlive
 		}
-		if err := c.mayRemove(&fsm.Node{ID: "d", Name: "d"}); (err != nil) != test.refuse {
+		if err := c.mayRemove(&model.Node{ID: "d", Name: "d"}); (err != nil) != test.refuse {
 			t.Errorf("with %v beside the leader: %v", test.alive, err)
 		}
 	}

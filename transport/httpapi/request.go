@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -29,7 +28,7 @@ const (
 func namespaceOf(q url.Values) (string, error) {
 	ns := q.Get("namespace")
 	if ns == "" {
-		return fsm.DefaultNamespace, nil
+		return model.DefaultNamespace, nil
 	}
 	if err := model.CheckName(ns); err != nil {
 		return "", badRequest("namespace: %s", err)
@@ -56,9 +55,9 @@ func clusterSelectorOf(q url.Values) (model.Selector, error) {
 }
 
 // jobKeyOf names the job of a path.
-func jobKeyOf(r *http.Request) (fsm.JobKey, error) {
+func jobKeyOf(r *http.Request) (model.JobKey, error) {
 	ns, err := namespaceOf(r.URL.Query())
-	return fsm.JobKey{Namespace: ns, Name: r.PathValue("name")}, err
+	return model.JobKey{Namespace: ns, Name: r.PathValue("name")}, err
 }
 
 // flagOf reads a parameter that is true when it stands there alone.

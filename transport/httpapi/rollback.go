@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
@@ -56,8 +55,8 @@ func (a *API) rollbackJob(w http.ResponseWriter, r *http.Request) error {
 }
 
 // rollbackTo returns the request that applies a version again.
-func rollbackTo(v *fsm.JobVersion) *api.PutJobs {
+func rollbackTo(v *model.JobVersion) *api.PutJobs {
 	source := *cmp.Or(v.Source, &model.JobSource{})
 	source.RollbackOf = v.Version
-	return &api.PutJobs{Jobs: []fsm.JobSpec{*v.Spec()}, Sources: []model.JobSource{source}}
+	return &api.PutJobs{Jobs: []model.JobSpec{*v.Spec()}, Sources: []model.JobSource{source}}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -59,7 +58,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/events", viewers, a.events,
 			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
 		{"GET", "/v1/audit", viewers, a.read(a.listAudit),
-			about{"List what people have changed, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[fsm.AuditRow]]()}},
+			about{"List what people have changed, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[model.AuditRow]]()}},
 
 		{"GET", "/v1/jobs", viewers, a.read(a.listJobs),
 			about{"List jobs", listParameters + selectParameters + "state:job sort offset:row brief:job", none(), jsonBody[api.JobList]()}},
@@ -71,7 +70,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"DELETE", "/v1/jobs/{name}", appliers, a.write(ofJob(a.deleteJob)),
 			about{"Delete a job and cancel its runs", "namespace wait", none(), jsonBody[api.Empty]()}},
 		{"GET", "/v1/jobs/{name}/fires", viewers, a.read(a.listJobFires),
-			about{"List the outcomes of a job's due times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[fsm.Fire]]()}},
+			about{"List the outcomes of a job's due times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
 		{"POST", "/v1/jobs/{name}/run", operators, a.writeOften(ofJob(a.startRun)),
 			about{"Start a run", "namespace " + IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
 		{"POST", "/v1/jobs/{name}/call", callers, a.writeOften(a.callJob),
@@ -113,7 +112,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"A cron expression in words, and its next times", "expr tz after n lang job:cron namespace", none(), jsonBody[api.CronTimes]()}},
 
 		{"GET", "/v1/fires", viewers, a.read(a.listFires),
-			about{"List the outcomes of due times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[fsm.Fire]]()}},
+			about{"List the outcomes of due times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
 		{"GET", "/v1/jobs/{name}/why", viewers, a.question(whyJob),
 			about{"Why a job did not run, waits or failed", "consistent namespace at tz:asker", none(), jsonBody[api.Why]()}},
 		{"GET", "/v1/runs/{id}/why", viewers, a.question(whyRun),
@@ -138,7 +137,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Drop those of them that have no run yet", "namespace", none(), jsonBody[api.Unqueued]()}},
 
 		{"GET", "/v1/runs", viewers, a.read(a.listRuns),
-			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run", none(), jsonBody[api.List[fsm.Run]]()}},
+			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run", none(), jsonBody[api.List[model.Run]]()}},
 		{"GET", "/v1/runs/{id}", viewers, a.read(a.getRun),
 			about{"A run with its tasks and attempts", readParameters + "brief no_output", none(), jsonBody[api.Run]()}},
 		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
@@ -155,7 +154,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"PUT", "/v1/runs/{id}/tasks/{task}/max-parallel", operators, a.write(a.ofRun(a.setParallel)),
 			about{"Change how many shards of a task run at once", "", jsonBody[api.SetParallel](), jsonBody[api.Run]()}},
 		{"GET", "/v1/notifications", viewers, a.read(a.listNotifications),
-			about{"List notifications that were not delivered, newest first", listParameters + "namespace job status", none(), jsonBody[api.List[fsm.Notification]]()}},
+			about{"List notifications that were not delivered, newest first", listParameters + "namespace job status", none(), jsonBody[api.List[model.Notification]]()}},
 
 		{"GET", api.MonitorPath, admins, a.monitor,
 			about{"What a node logs from now on", "log_level node", none(), raw("text/plain").or(stream[map[string]any](api.ChunkType))}},
@@ -190,13 +189,13 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/defaults", viewers, a.read(a.listDefaults),
 			about{"List the defaults of namespaces, without their secrets", listParameters, none(), jsonBody[api.List[model.NamespaceDefaults]]()}},
 		{"GET", "/v1/pools", viewers, a.read(a.listPools),
-			about{"List pools", listParameters, none(), jsonBody[api.List[fsm.Pool]]()}},
+			about{"List pools", listParameters, none(), jsonBody[api.List[model.Pool]]()}},
 		{"DELETE", "/v1/pools/{name}", admins, a.write(a.deletePool),
 			about{"Delete a pool that no job names", "", none(), none()}},
 		{"GET", "/v1/settings", viewers, a.read(a.getSettings),
-			about{"The cluster's settings", readParameters, none(), jsonBody[fsm.Settings]()}},
+			about{"The cluster's settings", readParameters, none(), jsonBody[model.Settings]()}},
 		{"PUT", "/v1/settings", admins, a.write(a.putSettings),
-			about{"Replace the cluster's settings", "", jsonBody[api.PutSettings](), jsonBody[fsm.Settings]()}},
+			about{"Replace the cluster's settings", "", jsonBody[api.PutSettings](), jsonBody[model.Settings]()}},
 		{"GET", "/v1/clock", viewers, a.getClock,
 			about{"Cluster time, and the clocks of the nodes", "", none(), jsonBody[api.Clock]()}},
 		{"PUT", "/v1/clock", admins, a.write(a.setClock),
@@ -206,22 +205,22 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/autoscale/resume", admins, a.write(a.resumeAutoscale),
 			about{"Write off the machines that have not joined, and buy again", "", none(), jsonBody[api.Autoscale]()}},
 		{"POST", "/v1/autoscale/plan", admins, a.write(a.planAutoscale),
-			about{"What the autoscaler would do now", "", optional[fsm.Autoscale](), jsonBody[api.ScalePlan]()}},
+			about{"What the autoscaler would do now", "", optional[model.Autoscale](), jsonBody[api.ScalePlan]()}},
 		{"GET", api.BackupPath, admins, a.getBackup,
 			about{"Back up the state of the cluster", "stale", none(), raw(backupMedia)}},
 		{"POST", api.RestorePath, admins, a.write(a.restore),
-			about{"Replace the state by a backup", "force no_history catch_up", raw(backupMedia), jsonBody[fsm.RestoreResult]()}},
+			about{"Replace the state by a backup", "force no_history catch_up", raw(backupMedia), jsonBody[model.RestoreResult]()}},
 
 		{"GET", "/v1/secure", viewers, a.getSecurity,
 			about{"Whether the cluster is secured, and what is missing", "", none(), jsonBody[api.Security]()}},
 		{"POST", "/v1/secure", admins, a.write(a.postSecurity),
 			about{"Secure the cluster, for good", "", optional[api.SecureCluster](), jsonBody[api.Security]()}},
 		{"GET", "/v1/tokens", admins, a.read(a.listTokens),
-			about{"List tokens", listParameters, none(), jsonBody[api.List[fsm.Token]]()}},
+			about{"List tokens", listParameters, none(), jsonBody[api.List[model.Token]]()}},
 		{"POST", "/v1/tokens", admins, a.write(a.createToken),
 			about{"Create a token", "", jsonBody[api.CreateToken](), created[api.NewToken]()}},
 		{"DELETE", "/v1/tokens/{name}", admins, a.write(a.revokeToken),
-			about{"Revoke a token", "", none(), jsonBody[fsm.Token]()}},
+			about{"Revoke a token", "", none(), jsonBody[model.Token]()}},
 
 		{"GET", "/v1/secrets", viewers, a.read(a.listSecrets),
 			about{"List secrets, without their values", listParameters + "namespace", none(), jsonBody[api.List[api.Secret]]()}},

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -55,15 +54,15 @@ func TestErrorTable(t *testing.T) {
 		status int
 		code   string
 	}{
-		{fsm.ErrNotFound, 404, api.CodeNotFound},
-		{fsm.ErrInvalid, 422, api.CodeInvalid},
-		{&fsm.FieldError{Path: "name", Message: "x"}, 422, api.CodeInvalid},
-		{fsm.ErrConflict, 409, api.CodeConflict},
-		{fsm.ErrStale, 409, api.CodeConflict},
-		{fsm.ErrDeleting, 409, api.CodeDeleting},
-		{fsm.ErrOverlap, 409, api.CodeOverlap},
-		{fsm.ErrEnded, 409, api.CodeEnded},
-		{fsm.ErrFormat, 409, api.CodeUpgrading},
+		{model.ErrNotFound, 404, api.CodeNotFound},
+		{model.ErrInvalid, 422, api.CodeInvalid},
+		{&model.FieldError{Path: "name", Message: "x"}, 422, api.CodeInvalid},
+		{model.ErrConflict, 409, api.CodeConflict},
+		{model.ErrStale, 409, api.CodeConflict},
+		{model.ErrDeleting, 409, api.CodeDeleting},
+		{model.ErrOverlap, 409, api.CodeOverlap},
+		{model.ErrEnded, 409, api.CodeEnded},
+		{model.ErrFormat, 409, api.CodeUpgrading},
 		{model.ErrTooLarge, 413, api.CodeTooLarge},
 		{&http.MaxBytesError{Limit: 5}, 413, api.CodeTooLarge},
 		{transport.ErrNoLeader, 503, api.CodeNoLeader},
@@ -310,19 +309,19 @@ func TestNodeStatus(t *testing.T) {
 	w := newWorld(t)
 	w.node(1)
 	for _, name := range []string{"n1", "id-1"} {
-		got := answer[api.Node](t, w.call("PUT", "/v1/nodes/"+name+"/status", api.NodeStatus{Status: fsm.NodeDraining}), 200)
-		if got.Status != fsm.NodeDraining || got.StatusSetBy != operator || got.StatusSetAt != start {
+		got := answer[api.Node](t, w.call("PUT", "/v1/nodes/"+name+"/status", api.NodeStatus{Status: model.NodeDraining}), 200)
+		if got.Status != model.NodeDraining || got.StatusSetBy != operator || got.StatusSetAt != start {
 			t.Errorf("node %+v", got)
 		}
 	}
-	wantError(t, w.call("PUT", "/v1/nodes/n1/status", api.NodeStatus{Status: fsm.NodeDown}), 400, api.CodeBadRequest, "standby")
+	wantError(t, w.call("PUT", "/v1/nodes/n1/status", api.NodeStatus{Status: model.NodeDown}), 400, api.CodeBadRequest, "standby")
 	wantError(t, w.call("PUT", "/v1/nodes/n1/status", ""), 400, api.CodeBadRequest, "standby")
 	wantError(t, w.call("PUT", "/v1/nodes/n1/status", `{"state":"ready"}`), 400, api.CodeBadRequest, `"state"`)
-	wantError(t, w.call("PUT", "/v1/nodes/n9/status", api.NodeStatus{Status: fsm.NodeReady}), 404, api.CodeNotFound, "n9")
+	wantError(t, w.call("PUT", "/v1/nodes/n9/status", api.NodeStatus{Status: model.NodeReady}), 404, api.CodeNotFound, "n9")
 }
 
 func FuzzPutJobs(f *testing.F) {
-	good, err := json.Marshal(api.PutJobs{Jobs: []fsm.JobSpec{spec("a", "x", "y"), spec("b")}})
+	good, err := json.Marshal(api.PutJobs{Jobs: []model.JobSpec{spec("a", "x", "y"), spec("b")}})
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -27,7 +28,7 @@ func (a *API) getRun(r *http.Request) (reader, error) {
 	return func(v views) (reply, error) {
 		run := v.watch.Run(id)
 		if run == nil {
-			return reply{}, fmt.Errorf("run %s: %w", id, fsm.ErrNotFound)
+			return reply{}, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
 		}
 		row, newest := runOf(v.watch, v.now, run, brief)
 		a.explain(v.now, &row)
@@ -76,7 +77,7 @@ func findRun(v *fsm.View, text string) (string, error) {
 		found = run.ID
 	}
 	if found == "" {
-		return "", fmt.Errorf("run %.40q: %w", text, fsm.ErrNotFound)
+		return "", fmt.Errorf("run %.40q: %w", text, model.ErrNotFound)
 	}
 	return found, nil
 }
@@ -108,14 +109,14 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 // runOf gathers a run with its tasks and shards, and the index of its newest
 // change. What changes with the run is read from watch, the rest from now. A
 // brief one has no shards, and is as new as its run alone.
-func runOf(watch, now *fsm.View, run *fsm.Run, brief bool) (api.Run, uint64) {
+func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	row := api.Run{Run: *run}
 	newest := run.ModifyIndex
 	shards := map[string][]api.Shard{}
 	running := map[string]int{}
 	source := watch.Shards(run.ID)
 	if brief {
-		source = func(func(*fsm.Shard) bool) {}
+		source = func(func(*model.Shard) bool) {}
 	}
 	for s := range source {
 		newest = max(newest, s.ModifyIndex)
@@ -124,11 +125,11 @@ func runOf(watch, now *fsm.View, run *fsm.Run, brief bool) (api.Run, uint64) {
 			item.NodeName = node.Name
 		}
 		shards[s.Task] = append(shards[s.Task], item)
-		if s.State == fsm.ShardRunning {
+		if s.State == model.ShardRunning {
 			running[s.Task]++
 		}
 	}
-	tasks := map[string]*fsm.RunTask{}
+	tasks := map[string]*model.RunTask{}
 	var names []string
 	for t := range watch.Tasks(run.ID) {
 		tasks[t.Name] = t

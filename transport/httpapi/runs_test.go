@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -37,7 +38,7 @@ func TestListRuns(t *testing.T) {
 	list := func(query string) (ids []string) {
 		token := ""
 		for {
-			page := get[api.List[fsm.Run]](w, "/v1/runs?"+query+"&page_token="+token)
+			page := get[api.List[model.Run]](w, "/v1/runs?"+query+"&page_token="+token)
 			for _, r := range page.Items {
 				ids = append(ids, r.ID)
 			}
@@ -89,14 +90,14 @@ func TestGetRun(t *testing.T) {
 	w.arm(id, 1)
 	w.started(id)
 	got := get[api.Run](w, "/v1/runs/"+id)
-	if got.State != fsm.RunRunning || len(got.Tasks) != 2 {
+	if got.State != model.RunRunning || len(got.Tasks) != 2 {
 		t.Fatalf("run %+v", got)
 	}
 	extract, crunch := got.Tasks[0], got.Tasks[1]
 	if extract.Name != "extract" || len(extract.Items) != 1 || extract.Items[0].NodeName != "n1" {
 		t.Errorf("extract %+v", extract)
 	}
-	if crunch.Name != "crunch" || crunch.State != fsm.TaskWaiting || len(crunch.Items) != 0 ||
+	if crunch.Name != "crunch" || crunch.State != model.TaskWaiting || len(crunch.Items) != 0 ||
 		cmp.Diff([]string{"extract"}, crunch.DependsOn) != "" {
 		t.Errorf("crunch %+v", crunch)
 	}
@@ -115,14 +116,14 @@ func TestRunByUniquePrefix(t *testing.T) {
 	w.putJob(spec("a"), 0)
 	ids := []string{"01AAAAAAAAAAAAAAAAAAAAAAAA", "01BBBBBBAAAAAAAAAAAAAAAAAA", "01BBBBBCAAAAAAAAAAAAAAAAAA", "01BBBBBDAAAAAAAAAAAAAAAAAA"}
 	for _, id := range ids {
-		w.must(fsm.OpStartRun, &fsm.StartRun{At: start, ID: id, Job: key("a")})
+		w.must(model.OpStartRun, &fsm.StartRun{At: start, ID: id, Job: key("a")})
 	}
 	for _, id := range ids {
 		if got := get[api.Run](w, "/v1/runs/"+id[:8]); got.ID != id {
 			t.Errorf("%s finds %s", id[:8], got.ID)
 		}
 	}
-	if got := answer[api.Run](t, w.call("POST", "/v1/runs/01bbbbbc/cancel", nil), 200); got.ID != ids[2] || got.State != fsm.RunCancelled {
+	if got := answer[api.Run](t, w.call("POST", "/v1/runs/01bbbbbc/cancel", nil), 200); got.ID != ids[2] || got.State != model.RunCancelled {
 		t.Errorf("cancelled %s, which is %s", got.ID, got.State)
 	}
 	wantError(t, w.call("POST", "/v1/runs/01bbbbbc/cancel", nil), 409, api.CodeEnded, "nothing left")
@@ -156,7 +157,7 @@ func TestStartRun(t *testing.T) {
 	w.putJob(spec("a"), 0)
 	first := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", nil), 201)
 	second := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", "{}"), 201)
-	if first.ID == second.ID || len(first.ID) != 26 || first.Trigger != fsm.TriggerManual || len(first.Tasks) != 1 {
+	if first.ID == second.ID || len(first.ID) != 26 || first.Trigger != model.TriggerManual || len(first.Tasks) != 1 {
 		t.Errorf("runs %+v, %s", first, second.ID)
 	}
 	if !strings.HasPrefix(first.ID, second.ID[:10]) {
@@ -182,7 +183,7 @@ func TestIdempotencyKey(t *testing.T) {
 	if len(first) != 26 || first == run("a", "k2") || first == run("b", "k1") {
 		t.Errorf("%s is not of its job and key alone", first)
 	}
-	if n := len(get[api.List[fsm.Run]](w, "/v1/runs").Items); n != 3 {
+	if n := len(get[api.List[model.Run]](w, "/v1/runs").Items); n != 3 {
 		t.Errorf("%d runs, want 3", n)
 	}
 	wantError(t, w.call("POST", "/v1/jobs/a/run", nil, IdempotencyHeader, strings.Repeat("k", 257)), 400, api.CodeBadRequest, "256")
@@ -195,7 +196,7 @@ type racing struct {
 	before func()
 }
 
-func (p *racing) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (p *racing) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	p.once.Do(p.before)
 	return p.world.Propose(ctx, op, command)
 }
@@ -204,18 +205,18 @@ func (p *racing) Propose(ctx context.Context, op fsm.Opcode, command any) (any, 
 // request and the log, no run begins with params that its sender may not give.
 func TestParamsAreCheckedForWhatRuns(t *testing.T) {
 	script := spec("a")
-	script.Tasks[0] = fsm.Task{Name: "main", Driver: fsm.DriverShell, User: "root", Command: "echo ${params.who}"}
-	script.Params = []fsm.Param{{Name: "who", Pattern: ".+"}}
-	script.History, script.RunOverlap = fsm.History{Runs: 1}, fsm.OverlapAllow
+	script.Tasks[0] = model.Task{Name: "main", Driver: model.DriverShell, User: "root", Command: "echo ${params.who}"}
+	script.Params = []model.Param{{Name: "who", Pattern: ".+"}}
+	script.History, script.RunOverlap = model.History{Runs: 1}, model.OverlapAllow
 	data := script
-	data.Tasks = []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}}
+	data.Tasks = []model.Task{{Name: "main", Driver: model.DriverNoop}}
 	for name, c := range map[string]struct {
-		job    *fsm.JobSpec
+		job    *model.JobSpec
 		before func(w *world, first, second string)
 	}{
 		"a repeat whose run was forgotten": {&script, func(w *world, first, second string) {
 			for _, id := range []string{first, second} { // the first one is forgotten for the second
-				w.must(fsm.OpCancelRun, &fsm.CancelRun{At: start, ID: id})
+				w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: id})
 			}
 		}},
 		"the job was changed": {&data, func(w *world, _, _ string) { w.putJob(script, 0) }},
@@ -282,7 +283,7 @@ func TestStartRunAsksArmedFiresBack(t *testing.T) {
 				wantError(t, w.call("POST", "/v1/jobs/a/run", nil), 409, api.CodeOverlap, fire)
 				return
 			}
-			if run := answer[api.Run](t, rec, 201); len(run.WaitsFor) != 0 || run.State != fsm.RunPending {
+			if run := answer[api.Run](t, rec, 201); len(run.WaitsFor) != 0 || run.State != model.RunPending {
 				t.Errorf("run %+v", run)
 			}
 			answer[api.Run](t, again, 201)
@@ -297,7 +298,7 @@ func TestStartRunThatIsPausedMeanwhile(t *testing.T) {
 	w.fire("a", 1)
 	done := w.background("POST", "/v1/jobs/a/run")
 	w.blocked(1)
-	w.must(fsm.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
+	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("a"), Paused: true})
 	wantError(t, within(t, "run answers", done), 409, api.CodeConflict, "paused")
 }
 
@@ -317,12 +318,12 @@ func TestStartRunWithParams(t *testing.T) {
 	w := newWorld(t)
 	s := spec("a")
 	day := "today"
-	s.Params = []fsm.Param{
-		{Name: "count", Type: fsm.ParamNumber},
+	s.Params = []model.Param{
+		{Name: "count", Type: model.ParamNumber},
 		{Name: "day", Default: &day, Pattern: "[a-z]+"},
-		{Name: "dry", Type: fsm.ParamBool, Default: new("false")},
+		{Name: "dry", Type: model.ParamBool, Default: new("false")},
 	}
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.putJob(s, 0)
 	run := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", `{"params":{"count":1.50,"dry":true}}`), 201)
 	if !slices.Equal(run.Defaulted, []string{"day"}) {
@@ -365,15 +366,15 @@ func TestBriefRun(t *testing.T) {
 	w.arm(id, 1)
 	w.started(id)
 	got := get[api.Run](w, "/v1/runs/"+id+"?brief=true")
-	if len(got.Tasks) != 1 || len(got.Tasks[0].Items) != 0 || got.Tasks[0].State != fsm.TaskRunning {
+	if len(got.Tasks) != 1 || len(got.Tasks[0].Items) != 0 || got.Tasks[0].State != model.TaskRunning {
 		t.Errorf("tasks %+v", got.Tasks)
 	}
 }
 
 func TestRunWithoutOutput(t *testing.T) {
 	w, id := withRun(t, 1)
-	w.report(id, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptFailed, ExitCode: 1}, Tail: []byte("first\n")})
-	w.must(fsm.OpRetryRun, &fsm.RetryRun{At: start + 2, ID: id, Number: 1})
+	w.report(id, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte("first\n")})
+	w.must(model.OpRetryRun, &fsm.RetryRun{At: start + 2, ID: id, Number: 1})
 	w.arm(id, 1)
 	w.started(id)
 	w.ended(id)

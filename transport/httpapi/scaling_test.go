@@ -12,13 +12,13 @@ import (
 
 func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
 	w := healthyWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
-	answer[fsm.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["x"],"min":1,"max":5}}`)), 200)
-	w.must(fsm.OpStartScaling, &fsm.StartScaling{
-		Event: fsm.ScaleEvent{Kind: fsm.ScaleUp, At: start, Steps: make([]fsm.ScaleStep, 1)}, Settings: w.store.Read().Settings().ModifyIndex,
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["x"],"min":1,"max":5}}`)), 200)
+	w.must(model.OpStartScaling, &fsm.StartScaling{
+		Event: model.ScaleEvent{Kind: model.ScaleUp, At: start, Steps: make([]model.ScaleStep, 1)}, Settings: w.store.Read().Settings().ModifyIndex,
 	})
 	e := get[api.Autoscale](w, "/v1/autoscale").Events[0]
-	w.must(fsm.OpAdvanceScaling, &fsm.AdvanceScaling{At: start, Index: e.Index, From: fsm.ScalePending, To: fsm.ScaleStep{State: model.ScaleMissing}})
+	w.must(model.OpAdvanceScaling, &fsm.AdvanceScaling{At: start, Index: e.Index, From: model.ScalePending, To: model.ScaleStep{State: model.ScaleMissing}})
 	stuck := func() bool {
 		found, _ := w.api.Conditions(t.Context())
 		return slices.ContainsFunc(found, func(c model.Condition) bool { return c.Event == model.EventScalingStuck })
@@ -34,12 +34,12 @@ func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
 
 func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
 	put := func(more string) *json.RawMessage {
 		return new(json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,` + more + `}}`))
 	}
 	wantError(t, w.call("PUT", "/v1/settings", put(`"max_per_hour":2`)), 409, api.CodeUpgrading, "log format 7")
-	if s := answer[fsm.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
+	if s := answer[model.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
 		t.Errorf("older nodes would leave out %s", s.Autoscale.JoinWithin)
 	}
 	if rec := w.call("PUT", "/v1/settings", put(`"hours":[{"from":"08:00","to":"09:00","timezone":"Mars","min":1,"max":2}]`)); rec.Code == 200 || rec.Code == 409 {
@@ -49,8 +49,8 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 
 func TestADryRunOfScalingChangesNothing(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
-	answer[fsm.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["real"],"min":1,"max":5}}`)), 200)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["real"],"min":1,"max":5}}`)), 200)
 	for body, want := range map[string]int{
 		`{"command":["tried"]}`:                  200,
 		`{"provider":"standby","min":1,"max":5}`: 200, // without the command that is stored

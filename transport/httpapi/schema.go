@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -34,7 +33,7 @@ func newSchemas() *schemas {
 // of returns the schema of a type, null included where it may be that.
 func (s *schemas) of(t reflect.Type) object {
 	schema := s.value(t)
-	if t.Kind() != reflect.Pointer && t != reflect.TypeFor[fsm.Time]() {
+	if t.Kind() != reflect.Pointer && t != reflect.TypeFor[model.Time]() {
 		return schema
 	}
 	if kind, plain := schema["type"].(string); plain {
@@ -82,9 +81,9 @@ func (s *schemas) value(t reflect.Type) object {
 // marshaller returns the schema of a type that does not look in JSON as it does in Go.
 func marshaller(t reflect.Type) object {
 	switch t {
-	case reflect.TypeFor[fsm.Time](), reflect.TypeFor[time.Time]():
+	case reflect.TypeFor[model.Time](), reflect.TypeFor[time.Time]():
 		return object{"type": "string", "format": "date-time"}
-	case reflect.TypeFor[fsm.Duration]():
+	case reflect.TypeFor[model.Duration]():
 		return object{"type": "string", "description": "a duration with a unit, such as 1m30s"}
 	case reflect.TypeFor[[]byte]():
 		return object{"type": "string", "contentEncoding": "base64"}
@@ -120,15 +119,15 @@ func (s *schemas) fail(format string, args ...any) {
 // the log's part alone is its record.
 func componentName(t reflect.Type) string {
 	switch t {
-	case reflect.TypeFor[fsm.Job](), reflect.TypeFor[fsm.Run](), reflect.TypeFor[fsm.Node]():
+	case reflect.TypeFor[model.Job](), reflect.TypeFor[model.Run](), reflect.TypeFor[model.Node]():
 		return t.Name() + "Record"
-	case reflect.TypeFor[fsm.Task]():
+	case reflect.TypeFor[model.Task]():
 		return "TaskSpec"
 	case reflect.TypeFor[api.NodeStatus]():
 		return "SetNodeStatus"
-	case reflect.TypeFor[fsm.Clock]():
+	case reflect.TypeFor[model.Clock]():
 		return "ClockSetting"
-	case reflect.TypeFor[fsm.Autoscale]():
+	case reflect.TypeFor[model.Autoscale]():
 		return "AutoscaleSettings"
 	}
 	if strings.HasPrefix(t.Name(), "List[") {
@@ -184,18 +183,18 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 // knownValues lists the values of a text that has few; nil: it may be any.
 func knownValues(t reflect.Type) any {
 	switch t {
-	case reflect.TypeFor[fsm.RunState]():
+	case reflect.TypeFor[model.RunState]():
 		return model.RunStates()
-	case reflect.TypeFor[fsm.TaskState]():
-		return []fsm.TaskState{
-			fsm.TaskWaiting, fsm.TaskPending, fsm.TaskRunning, fsm.TaskSucceeded, fsm.TaskFailed, fsm.TaskCancelled, fsm.TaskUpstreamFailed, fsm.TaskSkipped,
+	case reflect.TypeFor[model.TaskState]():
+		return []model.TaskState{
+			model.TaskWaiting, model.TaskPending, model.TaskRunning, model.TaskSucceeded, model.TaskFailed, model.TaskCancelled, model.TaskUpstreamFailed, model.TaskSkipped,
 		}
-	case reflect.TypeFor[fsm.ShardState]():
+	case reflect.TypeFor[model.ShardState]():
 		return model.ShardStates()
-	case reflect.TypeFor[fsm.NodeStatus]():
+	case reflect.TypeFor[model.NodeStatus]():
 		return model.NodeStatuses()
-	case reflect.TypeFor[fsm.NotificationStatus]():
-		return []fsm.NotificationStatus{fsm.NotificationPending, fsm.NotificationFailed, fsm.NotificationDropped}
+	case reflect.TypeFor[model.NotificationStatus]():
+		return []model.NotificationStatus{model.NotificationPending, model.NotificationFailed, model.NotificationDropped}
 	}
 	return nil
 }

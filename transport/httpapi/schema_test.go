@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Inner is embedded, and one of its fields is hidden.
@@ -28,9 +28,9 @@ type tree struct {
 	Below   []tree              `json:"below"`
 	Up      *tree               `json:"up"`
 	Left    *tree               `json:"left,omitempty"`
-	At      fsm.Time            `json:"at"`
-	Until   fsm.Time            `json:"until,omitempty"`
-	Took    fsm.Duration        `json:"took,omitzero"`
+	At      model.Time          `json:"at"`
+	Until   model.Time          `json:"until,omitempty"`
+	Took    model.Duration      `json:"took,omitzero"`
 	Data    []byte              `json:"data,omitempty"`
 	Sums    map[string]*float64 `json:"sums,omitempty"`
 	Pair    [2]bool             `json:"pair,omitempty"`

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -48,7 +47,7 @@ func (a *API) ofRun(h handler) handler {
 // mayApplyJob refuses a job that an operator may not apply: of another namespace, or one that would
 // run something as another user. The whole of each new version is looked at, so that nothing of
 // an older one stays.
-func (c *caller) mayApplyJob(spec *fsm.JobSpec) error {
+func (c *caller) mayApplyJob(spec *model.JobSpec) error {
 	if c.role >= admins {
 		return nil
 	}
@@ -96,7 +95,7 @@ func (c *caller) mayUse(r *model.ReceiverSpec) error {
 }
 
 // mayCall keeps a job's call trigger to the tokens of that job, and to those that could run it by hand.
-func (c *caller) mayCall(r *http.Request, job fsm.JobKey) error {
+func (c *caller) mayCall(r *http.Request, job model.JobKey) error {
 	switch {
 	case c.role == callers && *c.token.Job == job:
 		return nil
@@ -107,7 +106,7 @@ func (c *caller) mayCall(r *http.Request, job fsm.JobKey) error {
 }
 
 // mayGive refuses values for a run's params that an operator could slip commands in with.
-func (c *caller) mayGive(spec *fsm.JobSpec, params map[string]string) error {
+func (c *caller) mayGive(spec *model.JobSpec, params map[string]string) error {
 	if c.role >= admins {
 		return nil
 	}

@@ -38,11 +38,11 @@ func (a *API) listSecrets(r *http.Request) (reader, error) {
 	}, nil
 }
 
-func isBehind(s *fsm.StoredSecret, after []string) bool {
+func isBehind(s *model.StoredSecret, after []string) bool {
 	return s.Namespace > after[0] || s.Namespace == after[0] && s.Name > after[1]
 }
 
-func secretOf(s *fsm.StoredSecret) api.Secret {
+func secretOf(s *model.StoredSecret) api.Secret {
 	return api.Secret{StoredSecret: *s, Key: clusterkey.SealedWith(s.Sealed)}
 }
 
@@ -51,7 +51,7 @@ func (a *API) writeUnread(h handler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		switch {
 		case a.cfg.Security == nil || a.cfg.Security.Key() == "":
-			return fmt.Errorf("%w: %s has no key file to seal a secret with: %s", fsm.ErrConflict, a.cfg.NodeName, needsKey)
+			return fmt.Errorf("%w: %s has no key file to seal a secret with: %s", model.ErrConflict, a.cfg.NodeName, needsKey)
 		case r.TLS == nil:
 			return &answerError{http.StatusForbidden, api.ErrorBody{
 				Code: api.CodeTLSRequired, Message: "a secret is not taken over a connection that others can read: use https; " +
@@ -62,7 +62,7 @@ func (a *API) writeUnread(h handler) handler {
 		case !a.cfg.Cluster.IsLeader():
 			leader, _ := a.cfg.Cluster.Leader()
 			return fmt.Errorf("%w: the connections between the nodes are plain until the cluster is secured, and %s would send the secret over one: "+
-				"ask the leader itself (--addr https://%s), or run \"rota secure --yes\" first", fsm.ErrConflict, a.cfg.NodeName, leader.HTTP)
+				"ask the leader itself (--addr https://%s), or run \"rota secure --yes\" first", model.ErrConflict, a.cfg.NodeName, leader.HTTP)
 		}
 		return h(w, r)
 	}
@@ -81,20 +81,20 @@ func (a *API) putSecret(w http.ResponseWriter, r *http.Request) error {
 	if err := decodeBody(r, &body); err != nil {
 		return err
 	}
-	if n := len(body.Value); n == 0 || n > fsm.MaxSecretBytes {
-		return fmt.Errorf("%w: the value of secret %s has %d bytes, want 1 to %d", fsm.ErrInvalid, key.Name, n, fsm.MaxSecretBytes)
+	if n := len(body.Value); n == 0 || n > model.MaxSecretBytes {
+		return fmt.Errorf("%w: the value of secret %s has %d bytes, want 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
 	}
 	sealed, err := a.cfg.Security.Seal(key.Namespace, key.Name, body.Value)
 	if err != nil {
 		return fmt.Errorf("sealing secret %s: %w", key.Name, err)
 	}
-	value, index, err := a.propose(r, fsm.OpPutSecret, &fsm.PutSecret{
+	value, index, err := a.propose(r, model.OpPutSecret, &fsm.PutSecret{
 		At: a.cfg.Clock(), By: callerOf(r).name(), Namespace: key.Namespace, Name: key.Name, Sealed: sealed,
 	})
 	if err != nil {
 		return err
 	}
-	made, _ := value.(*fsm.StoredSecret)
+	made, _ := value.(*model.StoredSecret)
 	setIndex(w, index)
 	return writeJSON(w, http.StatusOK, secretOf(made))
 }
@@ -112,14 +112,14 @@ func (a *API) deleteSecret(w http.ResponseWriter, r *http.Request) error {
 	if v := a.cfg.Store.Read(); !force && v.Secret(key.Namespace, key.Name) != nil {
 		if receivers := v.ReceiversWithSecret(key.Namespace, key.Name); len(receivers) > 0 {
 			return fmt.Errorf("%w: secret %s is used by the receiver %s: change that first, or force it (\"rota secret delete --force\"): its messages fail then",
-				fsm.ErrConflict, key.Name, few(receivers))
+				model.ErrConflict, key.Name, few(receivers))
 		}
 		if jobs := v.JobsWithSecret(key.Namespace, key.Name); len(jobs) > 0 {
 			return fmt.Errorf("%w: secret %s is used by %s: change them first, or force it (\"rota secret delete --force\"): their next runs fail then",
-				fsm.ErrConflict, key.Name, few(jobs))
+				model.ErrConflict, key.Name, few(jobs))
 		}
 	}
-	_, index, err := a.propose(r, fsm.OpDeleteSecret, &fsm.DeleteSecret{At: a.cfg.Clock(), Namespace: key.Namespace, Name: key.Name})
+	_, index, err := a.propose(r, model.OpDeleteSecret, &fsm.DeleteSecret{At: a.cfg.Clock(), Namespace: key.Namespace, Name: key.Name})
 	if err != nil {
 		return err
 	}

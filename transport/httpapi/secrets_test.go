@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -113,7 +112,7 @@ func TestDeleteSecret(t *testing.T) {
 	w.putSecret("/v1/secrets/db", api.PutSecret{Value: "s3cret"}, true)
 	s := spec("report")
 	s.Tasks[0].Env = map[string]string{"DB": "${secrets.db}"}
-	w.must(fsm.OpPutJobs, &fsm.PutJobs{At: start, Jobs: []fsm.PutJob{{Spec: s}}})
+	w.must(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: s}}})
 	if rec := w.as("admin", "DELETE", "/v1/secrets/db", nil); rec.Code != http.StatusConflict || !strings.Contains(rec.Body.String(), "is used by report") {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}

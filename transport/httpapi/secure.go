@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -38,7 +39,7 @@ func (a *API) security(ctx context.Context) api.Security {
 	settings := v.Settings()
 	s := api.Security{Secured: settings.Secured || a.access.Required(), Pin: settings.Pin, Nodes: []api.NodeKey{}, Callers: []api.Caller{}}
 	for n := range v.Nodes() {
-		if n.Status != fsm.NodeLeft {
+		if n.Status != model.NodeLeft {
 			s.Nodes = append(s.Nodes, api.NodeKey{Name: n.Name, Key: n.Key, Status: n.Status})
 		}
 	}
@@ -68,9 +69,9 @@ func (a *API) postSecurity(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if a.cfg.Security == nil || a.cfg.Security.Key() == "" {
-		return fmt.Errorf("%w: %s has no key file: %s", fsm.ErrConflict, a.cfg.NodeName, needsKey)
+		return fmt.Errorf("%w: %s has no key file: %s", model.ErrConflict, a.cfg.NodeName, needsKey)
 	}
-	_, index, err := a.propose(r, fsm.OpSecureCluster, &fsm.SecureCluster{
+	_, index, err := a.propose(r, model.OpSecureCluster, &fsm.SecureCluster{
 		At: a.cfg.Clock(), By: cmp.Or(body.By, operator), Key: a.cfg.Security.Key(),
 	})
 	if err != nil {

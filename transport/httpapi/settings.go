@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -32,7 +33,7 @@ func (a *API) putSettings(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale), a.cfg.Store.Read().Settings().AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
-	_, index, err := a.propose(r, fsm.OpPutSettings, &fsm.PutSettings{
+	_, index, err := a.propose(r, model.OpPutSettings, &fsm.PutSettings{
 		At: a.cfg.Clock(), By: cmp.Or(body.By, operator), Index: body.IfIndex, Settings: next,
 	})
 	if err != nil {
@@ -44,8 +45,8 @@ func (a *API) putSettings(w http.ResponseWriter, r *http.Request) error {
 
 // checkBy bounds the name of who asks.
 func checkBy(by string) error {
-	if len(by) > fsm.MaxStatusBy || strings.ContainsFunc(by, unicode.IsControl) {
-		return badRequest("by: want at most %d bytes without control characters", fsm.MaxStatusBy)
+	if len(by) > model.MaxStatusBy || strings.ContainsFunc(by, unicode.IsControl) {
+		return badRequest("by: want at most %d bytes without control characters", model.MaxStatusBy)
 	}
 	return nil
 }

@@ -5,14 +5,15 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func TestSettings(t *testing.T) {
 	w := newWorld(t)
-	put := func(body string) (int, fsm.Settings) {
+	put := func(body string) (int, model.Settings) {
 		t.Helper()
-		var s fsm.Settings
+		var s model.Settings
 		rec := w.call("PUT", "/v1/settings", json.RawMessage(body))
 		_ = json.Unmarshal(rec.Body.Bytes(), &s)
 		return rec.Code, s
@@ -21,7 +22,7 @@ func TestSettings(t *testing.T) {
 	if code != 200 || len(s.RegionLatency) != 1 || s.RegionLatency[0].Regions != [2]string{"cn", "us"} || s.SetBy != "ann@ops" || s.ModifyIndex == 0 {
 		t.Fatalf("%d %+v", code, s)
 	}
-	var got fsm.Settings
+	var got model.Settings
 	if err := json.Unmarshal(w.call("GET", "/v1/settings", nil).Body.Bytes(), &got); err != nil || got.ModifyIndex != s.ModifyIndex || got.RemoveDeadAfter != s.RemoveDeadAfter {
 		t.Errorf("%+v %v", got, err)
 	}
@@ -51,12 +52,12 @@ func TestAutoscale(t *testing.T) {
 	}
 	w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"standby","min":3,"max":5}}`))
 	for range 2 {
-		w.must(fsm.OpStartScaling, &fsm.StartScaling{Settings: w.store.Read().Settings().ModifyIndex, Event: fsm.ScaleEvent{Kind: fsm.ScaleUp, Steps: make([]fsm.ScaleStep, 1)}})
-		var last *fsm.ScaleEvent
+		w.must(model.OpStartScaling, &fsm.StartScaling{Settings: w.store.Read().Settings().ModifyIndex, Event: model.ScaleEvent{Kind: model.ScaleUp, Steps: make([]model.ScaleStep, 1)}})
+		var last *model.ScaleEvent
 		for e := range w.store.Read().ScaleEvents() {
 			last = e
 		}
-		w.must(fsm.OpAdvanceScaling, &fsm.AdvanceScaling{At: start, Index: last.Index, From: fsm.ScalePending, To: fsm.ScaleStep{State: fsm.ScaleDone}})
+		w.must(model.OpAdvanceScaling, &fsm.AdvanceScaling{At: start, Index: last.Index, From: model.ScalePending, To: model.ScaleStep{State: model.ScaleDone}})
 	}
 	var got api.Autoscale
 	if err := json.Unmarshal(w.call("GET", "/v1/autoscale", nil).Body.Bytes(), &got); err != nil {

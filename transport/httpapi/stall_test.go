@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -285,7 +286,7 @@ type chunkLogs struct {
 	from []StreamStart
 }
 
-func (c *chunkLogs) Chunks(_ fsm.AttemptRef, from []StreamStart, _ bool) (ChunkCopier, error) {
+func (c *chunkLogs) Chunks(_ model.AttemptRef, from []StreamStart, _ bool) (ChunkCopier, error) {
 	c.from = from
 	return func(_ context.Context, send func(api.LogChunk) error) error {
 		const first, text = 7, "text\n"
@@ -315,7 +316,7 @@ func TestLogInChunks(t *testing.T) {
 	holder.api.cfg.Logs = source
 	there := httptest.NewServer(holder.api)
 	defer there.Close()
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: "id-2", Name: "n2", Incarnation: 2, HTTPAddr: there.Listener.Addr().String(), Capacity: 100,
 	}})
 	here := httptest.NewServer(w.api)

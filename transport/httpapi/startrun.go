@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -38,7 +39,7 @@ func (a *API) startRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	run, index, err := a.awaitRun(r, key, false, func(*fsm.JobSpec) (map[string]string, error) { return given, nil })
+	run, index, err := a.awaitRun(r, key, false, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
@@ -46,10 +47,10 @@ func (a *API) startRun(w http.ResponseWriter, r *http.Request) error {
 }
 
 // paramSource returns the values that a request gives to a version of its job.
-type paramSource func(*fsm.JobSpec) (map[string]string, error)
+type paramSource func(*model.JobSpec) (map[string]string, error)
 
 // awaitRun starts a run, by hand or by a call, and returns it once it is known not to be refused.
-func (a *API) awaitRun(r *http.Request, key fsm.JobKey, call bool, params paramSource) (*fsm.Run, uint64, error) {
+func (a *API) awaitRun(r *http.Request, key model.JobKey, call bool, params paramSource) (*model.Run, uint64, error) {
 	id, index, err := a.proposeRun(r, key, call, params)
 	if err != nil {
 		return nil, 0, err
@@ -60,7 +61,7 @@ func (a *API) awaitRun(r *http.Request, key fsm.JobKey, call bool, params paramS
 	v := a.cfg.Store.Read()
 	run := v.Run(id)
 	if run == nil {
-		return nil, 0, fmt.Errorf("run %s: %w", id, fsm.ErrNotFound) // its job was deleted meanwhile
+		return nil, 0, fmt.Errorf("run %s: %w", id, model.ErrNotFound) // its job was deleted meanwhile
 	}
 	return run, index, refusal(v, run)
 }
@@ -107,7 +108,7 @@ const (
 
 // proposeRun checks a run's params, patterns included, which Apply leaves out,
 // and proposes it for the version that they were checked against.
-func (a *API) proposeRun(r *http.Request, key fsm.JobKey, call bool, params paramSource) (string, uint64, error) {
+func (a *API) proposeRun(r *http.Request, key model.JobKey, call bool, params paramSource) (string, uint64, error) {
 	at := a.cfg.Clock()
 	for range versionRaces {
 		v := a.cfg.Store.Read()
@@ -119,12 +120,12 @@ func (a *API) proposeRun(r *http.Request, key fsm.JobKey, call bool, params para
 		if err := checkRun(callerOf(r), v, cmd, params); err != nil {
 			return "", 0, err
 		}
-		_, index, err := a.propose(r, fsm.OpStartRun, cmd)
-		if job := a.cfg.Store.Read().Job(key); !errors.Is(err, fsm.ErrConflict) || job != nil && job.Version == cmd.Version {
+		_, index, err := a.propose(r, model.OpStartRun, cmd)
+		if job := a.cfg.Store.Read().Job(key); !errors.Is(err, model.ErrConflict) || job != nil && job.Version == cmd.Version {
 			return id, index, err
 		}
 	}
-	return "", 0, fmt.Errorf("%w: job %s was changed again and again while its run was to begin: repeat the request", fsm.ErrConflict, key)
+	return "", 0, fmt.Errorf("%w: job %s was changed again and again while its run was to begin: repeat the request", model.ErrConflict, key)
 }
 
 // checkRun gives a command its params, having checked them, and the version of its job that they were checked against.
@@ -162,26 +163,26 @@ func (a *API) awaitRelease(r *http.Request, id string) error {
 
 // overlapping is the error for a run that could not start because of another one, which it
 // names.
-func overlapping(v *fsm.View, refused *fsm.Run) error {
+func overlapping(v *fsm.View, refused *model.Run) error {
 	for other := range v.ActiveRuns(refused.JobKey()) {
 		if other.Opened {
-			return fmt.Errorf("job %s, run %s: %w", refused.JobKey(), other.ID, fsm.ErrOverlap)
+			return fmt.Errorf("job %s, run %s: %w", refused.JobKey(), other.ID, model.ErrOverlap)
 		}
 	}
-	return fmt.Errorf("job %s: %w", refused.JobKey(), fsm.ErrOverlap)
+	return fmt.Errorf("job %s: %w", refused.JobKey(), model.ErrOverlap)
 }
 
 // refusal tells a run that was accepted and then could not start from one that
 // did.
-func refusal(v *fsm.View, run *fsm.Run) error {
-	if run.State != fsm.RunCancelled || run.Opened {
+func refusal(v *fsm.View, run *model.Run) error {
+	if run.State != model.RunCancelled || run.Opened {
 		return nil
 	}
 	switch run.Reason {
-	case fsm.ReasonOverlap:
+	case model.ReasonOverlap:
 		return overlapping(v, run)
-	case fsm.ReasonPaused:
-		return fmt.Errorf("%w: job %s was paused before run %s could start", fsm.ErrConflict, run.JobKey(), run.ID)
+	case model.ReasonPaused:
+		return fmt.Errorf("%w: job %s was paused before run %s could start", model.ErrConflict, run.JobKey(), run.ID)
 	}
 	return nil
 }
@@ -191,7 +192,7 @@ func refusal(v *fsm.View, run *fsm.Run) error {
 // refuses to make it twice, and of the job's making: a job that was deleted and
 // applied anew has forgotten its runs, and none of the new ones may be taken for
 // an old one, by a report that comes late or by an attempt's key.
-func manualRunID(job *fsm.Job, key string, call bool, at fsm.Time) (string, error) {
+func manualRunID(job *model.Job, key string, call bool, at model.Time) (string, error) {
 	if len(key) > maxIdempotencyKey {
 		return "", badRequest("%s has %d bytes; at most %d", IdempotencyHeader, len(key), maxIdempotencyKey)
 	}
@@ -213,7 +214,7 @@ func manualRunID(job *fsm.Job, key string, call bool, at fsm.Time) (string, erro
 	return id.String(), nil
 }
 
-func answerRun(w http.ResponseWriter, v *fsm.View, run *fsm.Run, status int, index uint64) error {
+func answerRun(w http.ResponseWriter, v *fsm.View, run *model.Run, status int, index uint64) error {
 	var row api.Run
 	row, _ = runOf(v, v, run, false)
 	setIndex(w, max(index, v.Index()))

@@ -15,7 +15,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -32,10 +31,10 @@ var (
 )
 
 var tablesTemplate = sync.OnceValues(func() (*template.Template, error) {
-	return template.New("tables").Funcs(template.FuncMap{"when": timeInUTC, "name": fsm.JobKey.String, "join": strings.Join}).Parse(tablesHTML)
+	return template.New("tables").Funcs(template.FuncMap{"when": timeInUTC, "name": model.JobKey.String, "join": strings.Join}).Parse(tablesHTML)
 })
 
-func timeInUTC(t fsm.Time) string {
+func timeInUTC(t model.Time) string {
 	if t == 0 {
 		return ""
 	}
@@ -51,10 +50,10 @@ type tables struct {
 	// Replayed: the node has caught up since it started. Until then it has none of the rest.
 	Replayed bool
 	Index    uint64
-	Now      fsm.Time
+	Now      model.Time
 	Nodes    []api.Node
 	Jobs     []api.Job
-	Runs     []*fsm.Run
+	Runs     []*model.Run
 }
 
 // root serves GET /. Browsers are sent to the page; checks of load balancers rely on 200.
@@ -123,7 +122,7 @@ func (a *API) readTables(ctx context.Context) *tables {
 	s := a.state(v)
 	t.Index, t.Now = v.Index(), s.Now
 	t.Nodes, t.Runs = group.nodesOf(v), newestRuns(v, catalog.RunQuery{}, tableRows)
-	for job := range s.JobsIn(model.Selector{}, nil, fsm.JobKey{}) {
+	for job := range s.JobsIn(model.Selector{}, nil, model.JobKey{}) {
 		if t.Jobs = append(t.Jobs, a.jobOf(v, job.Row, s.Now)); len(t.Jobs) == tableRows {
 			break
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestRootSendsBrowsersToThePage(t *testing.T) {
@@ -59,7 +60,7 @@ func TestTables(t *testing.T) {
 		w.manual(s.Name, i)
 	}
 	w.report(w.fire("a", 1), fsm.Report{
-		Kind: fsm.ReportEnded, EndedAt: start, Error: "<script>alert(1)</script>", ExitResult: fsm.ExitResult{Outcome: fsm.AttemptStartFailed},
+		Kind: fsm.ReportEnded, EndedAt: start, Error: "<script>alert(1)</script>", ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed},
 	})
 	rec := w.call("GET", "/ui/tables", nil)
 	page, policy := rec.Body.String(), rec.Header().Get("Content-Security-Policy")

@@ -23,9 +23,9 @@ func (a *API) createToken(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	now := a.cfg.Clock()
-	id := make([]byte, fsm.TokenIDBytes)
+	id := make([]byte, model.TokenIDBytes)
 	_, _ = rand.Read(id) // it never fails
-	token := fsm.Token{
+	token := model.Token{
 		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
 		Digest: body.Digest, CreatedBy: callerOf(r).name(),
 	}
@@ -42,24 +42,24 @@ func (a *API) createToken(w http.ResponseWriter, r *http.Request) error {
 	if pin == "" {
 		return errNoPin
 	}
-	value, index, err := a.propose(r, fsm.OpPutToken, &fsm.PutToken{At: now, Token: token})
+	value, index, err := a.propose(r, model.OpPutToken, &fsm.PutToken{At: now, Token: token})
 	if err != nil {
 		return err
 	}
-	made, _ := value.(*fsm.Token)
+	made, _ := value.(*model.Token)
 	setIndex(w, index)
 	return writeJSON(w, http.StatusCreated, api.NewToken{Token: *made, Pin: pin})
 }
 
 // checkCalled refuses a token for a job that takes no calls; job may be nil. One that does is of the format that such
 // tokens need.
-func checkCalled(v *fsm.View, job *fsm.JobKey) error {
+func checkCalled(v *fsm.View, job *model.JobKey) error {
 	if job == nil {
 		return nil
 	}
 	row := v.Job(*job)
 	if row == nil {
-		return fmt.Errorf("job %s: %w: apply it first", job, fsm.ErrNotFound)
+		return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
 	}
 	return v.Version(*job, row.Version).Spec().CheckCallable()
 }
@@ -69,7 +69,7 @@ func (c *caller) name() string { return cmp.Or(c.Name, c.Kind, operator) }
 
 // revokeToken serves DELETE /v1/tokens/{name}.
 func (a *API) revokeToken(w http.ResponseWriter, r *http.Request) error {
-	value, index, err := a.propose(r, fsm.OpDeleteToken, &fsm.DeleteToken{
+	value, index, err := a.propose(r, model.OpDeleteToken, &fsm.DeleteToken{
 		At: a.cfg.Clock(), By: callerOf(r).name(), Name: r.PathValue("name"),
 	})
 	if err != nil {
@@ -85,17 +85,17 @@ func (a *API) listTokens(r *http.Request) (reader, error) {
 	if err != nil {
 		return nil, err
 	}
-	compare := func(a, b fsm.Token) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) }
+	compare := func(a, b model.Token) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) }
 	return func(v views) (reply, error) {
-		rows := first[fsm.Token]{n: p.size + 1, compare: compare}
+		rows := first[model.Token]{n: p.size + 1, compare: compare}
 		var newest uint64
 		for t := range v.watch.Tokens() {
-			if p.after == nil || compare(*t, fsm.Token{Name: p.after[0], ID: p.after[1]}) > 0 {
+			if p.after == nil || compare(*t, model.Token{Name: p.after[0], ID: p.after[1]}) > 0 {
 				rows.add(*t)
 				newest = max(newest, t.ModifyIndex)
 			}
 		}
-		list := listOf(rows.sorted(), p, v.index(), func(t *fsm.Token) []string { return []string{t.Name, t.ID} })
+		list := listOf(rows.sorted(), p, v.index(), func(t *model.Token) []string { return []string{t.Name, t.ID} })
 		return reply{body: list, newest: newest}, nil
 	}, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
@@ -24,7 +25,7 @@ func (a *API) top(r *http.Request) (reader, error) {
 		return nil, err
 	}
 	return func(v views) (reply, error) {
-		watchRuns(v.watch, fsm.JobKey{})
+		watchRuns(v.watch, model.JobKey{})
 		t := query.Top{View: v.now, Now: a.cfg.Clock(), Waiting: a.waitingIn(v.now), Jobs: jobs, Limit: int(limit)}
 		if name := input.Name(q.Get("node")); name != "" {
 			node := cmp.Or(v.now.NodeByName(name), v.now.Node(name))
@@ -44,16 +45,16 @@ func (a *API) readyTasks(r *http.Request) (reader, error) {
 	jobs, err := clusterSelectorOf(r.URL.Query())
 	limit, badLimit := numberOf(r.URL.Query(), "limit", api.DefaultTopRows, api.MaxTopRows)
 	return func(v views) (reply, error) {
-		watchRuns(v.watch, fsm.JobKey{})
+		watchRuns(v.watch, model.JobKey{})
 		t := query.Top{View: v.now, Now: a.cfg.Clock(), Waiting: a.waitingIn(v.now), Jobs: jobs, Limit: int(limit)}
 		return reply{body: t.Ready()}, nil
 	}, cmp.Or(err, badLimit)
 }
 
 // waitingIn returns what explains the wait of a shard; never nil.
-func (a *API) waitingIn(v *fsm.View) func(*fsm.Shard) string {
+func (a *API) waitingIn(v *fsm.View) func(*model.Shard) string {
 	if a.cfg.Waiting == nil {
-		return func(*fsm.Shard) string { return "" }
+		return func(*model.Shard) string { return "" }
 	}
 	return a.cfg.Waiting(v)
 }

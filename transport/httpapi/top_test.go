@@ -14,8 +14,8 @@ import (
 func TestTop(t *testing.T) {
 	w := healthyWorld(t)
 	w.node(2)
-	w.api.cfg.Clock = func() fsm.Time { return start + 20e9 }
-	for i, second := range []fsm.Time{5, 3, 9, 4, 1, 8, 2, 0, 0, 0} { // when it starts, if it does
+	w.api.cfg.Clock = func() model.Time { return start + 20e9 }
+	for i, second := range []model.Time{5, 3, 9, 4, 1, 8, 2, 0, 0, 0} { // when it starts, if it does
 		w.putJob(spec(fmt.Sprint("j", i)), 0)
 		if run := w.manual(fmt.Sprint("j", i), i); second != 0 {
 			w.arm(run, 1+i%2)
@@ -48,17 +48,17 @@ func TestTop(t *testing.T) {
 
 func TestReady(t *testing.T) {
 	w := healthyWorld(t)
-	w.api.cfg.Waiting = func(*fsm.View) func(*fsm.Shard) string {
-		return func(s *fsm.Shard) string {
+	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string {
+		return func(s *model.Shard) string {
 			return map[string]string{"full": "no room", "free": model.WaitsForLeader}[s.Job]
 		}
 	}
 	graph, queue, follower := spec("graph", "a", "b"), spec("queue"), spec("follower")
-	graph.Tasks[0].Shards, graph.Tasks[1].DependsOn = &fsm.Shards{Count: 5, MaxParallel: 2}, []string{"a"}
+	graph.Tasks[0].Shards, graph.Tasks[1].DependsOn = &model.Shards{Count: 5, MaxParallel: 2}, []string{"a"}
 	free := spec("free")
-	free.Tasks[0].Shards = &fsm.Shards{Count: 9, MaxParallel: 1}
-	queue.RunOverlap, follower.After = fsm.OverlapQueue, []string{"done", "graph"}
-	for _, s := range []fsm.JobSpec{graph, queue, spec("full"), free, spec("done"), follower} {
+	free.Tasks[0].Shards = &model.Shards{Count: 9, MaxParallel: 1}
+	queue.RunOverlap, follower.After = model.OverlapQueue, []string{"done", "graph"}
+	for _, s := range []model.JobSpec{graph, queue, spec("full"), free, spec("done"), follower} {
 		w.putJob(s, 0)
 	}
 	for i, job := range []string{"graph", "queue", "done"} {

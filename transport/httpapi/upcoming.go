@@ -22,11 +22,11 @@ func (a *API) getUpcoming(r *http.Request) (reader, error) {
 	q, err := forecastQueryOf(r.URL.Query(), a.cfg.Clock())
 	return func(v views) (reply, error) {
 		watchJobs(v.watch)
-		key := fsm.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}
+		key := model.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}
 		if key.Namespace != "" && key.Name != "" && v.now.Job(key) == nil {
 			deleted := v.now.DeletedJob(key)
 			if deleted == nil {
-				return reply{}, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+				return reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 			}
 			if q.From >= q.Now {
 				return reply{}, notKept("job %s was deleted%s at %s; see \"rota history\"", key, model.By(deleted.DeletedBy), deleted.DeletedAt.Seconds())
@@ -46,7 +46,7 @@ func (a *API) getUpcoming(r *http.Request) (reader, error) {
 	}, err
 }
 
-func forecastQueryOf(q url.Values, now fsm.Time) (model.ForecastQuery, error) {
+func forecastQueryOf(q url.Values, now model.Time) (model.ForecastQuery, error) {
 	jobs, badJobs := selectorOf(q)
 	first, last, badBounds := boundsOf(q)
 	jobs.First, jobs.Last = first, last
@@ -74,7 +74,7 @@ func forecastQueryOf(q url.Values, now fsm.Time) (model.ForecastQuery, error) {
 }
 
 // lengthOf reads a parameter that is a positive duration; 0 if it is missing.
-func lengthOf(q url.Values, name string) (fsm.Duration, error) {
+func lengthOf(q url.Values, name string) (model.Duration, error) {
 	if q.Get(name) == "" {
 		return 0, nil
 	}
@@ -82,7 +82,7 @@ func lengthOf(q url.Values, name string) (fsm.Duration, error) {
 	if err != nil || d <= 0 {
 		return 0, badRequest("%s=%.64s: want a duration above 0, such as 90s or 2h", name, q.Get(name))
 	}
-	return fsm.Duration(d), nil
+	return model.Duration(d), nil
 }
 
 // forecastNodes tells a query which nodes vote, are down, and are taken to be.

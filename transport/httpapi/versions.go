@@ -19,19 +19,19 @@ import (
 
 // jobHistory is a job, deleted or not, with the versions that are kept of it, oldest first.
 type jobHistory struct {
-	job      *fsm.Job
+	job      *model.Job
 	deleted  bool
-	versions []*fsm.JobVersion
+	versions []*model.JobVersion
 }
 
-func jobHistoryOf(v *fsm.View, key fsm.JobKey) (*jobHistory, error) {
+func jobHistoryOf(v *fsm.View, key model.JobKey) (*jobHistory, error) {
 	h := &jobHistory{job: v.Job(key), versions: slices.Collect(v.Versions(key))}
 	if deleted := v.DeletedJob(key); deleted != nil {
 		h.job, h.deleted = &deleted.Job, true
 	}
 	switch {
 	case h.job == nil:
-		return nil, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 	case len(h.versions) == 0:
 		return nil, notKept("job %s was deleted%s at %s, and its versions are no longer kept; apply its file",
 			key, model.By(h.job.DeletedBy), h.job.DeletedAt.Seconds())
@@ -44,7 +44,7 @@ func notKept(format string, args ...any) error {
 }
 
 // version returns the one of that number; the newest for 0.
-func (h *jobHistory) version(n uint64) (*fsm.JobVersion, error) {
+func (h *jobHistory) version(n uint64) (*model.JobVersion, error) {
 	for _, v := range h.versions {
 		if v.Version == cmp.Or(n, h.job.Version) {
 			return v, nil
@@ -55,7 +55,7 @@ func (h *jobHistory) version(n uint64) (*fsm.JobVersion, error) {
 }
 
 // versionOrBefore returns the one of that number; for 0, the one before another.
-func (h *jobHistory) versionOrBefore(n uint64, other *fsm.JobVersion) (*fsm.JobVersion, error) {
+func (h *jobHistory) versionOrBefore(n uint64, other *model.JobVersion) (*model.JobVersion, error) {
 	if n == 0 && other.Version == 1 {
 		return nil, notKept("job %s has no version before 1; \"rota history --source\" shows that one", h.job.Key())
 	}
@@ -63,7 +63,7 @@ func (h *jobHistory) versionOrBefore(n uint64, other *fsm.JobVersion) (*fsm.JobV
 }
 
 // row describes a version, without its summary.
-func (h *jobHistory) row(v *fsm.JobVersion) api.JobVersion {
+func (h *jobHistory) row(v *model.JobVersion) api.JobVersion {
 	row := api.JobVersion{Version: v.Version, CreatedAt: v.CreatedAt, By: v.By, DeletedAt: v.DeletedAt, DeletedBy: v.DeletedBy}
 	if v.Source != nil {
 		row.File, row.RollbackOf = v.Source.File, v.Source.RollbackOf
@@ -142,7 +142,7 @@ func (a *API) getSource(r *http.Request) (reader, error) {
 
 // appliedBlock returns the block of a version, if it has one that its spec does not contradict. That is
 // checked here: an apply of thousands of jobs would take seconds for it.
-func (a *API) appliedBlock(v *fsm.JobVersion) (source api.VersionSource, ok bool) {
+func (a *API) appliedBlock(v *model.JobVersion) (source api.VersionSource, ok bool) {
 	if v.Source != nil && v.Source.Text != "" {
 		source = api.VersionSource{Form: api.FormBlock, Text: v.Source.Text}
 		ok, source.Verified = a.cfg.Jobs.CheckSource(source.Text, v.Spec())
@@ -150,12 +150,12 @@ func (a *API) appliedBlock(v *fsm.JobVersion) (source api.VersionSource, ok bool
 	return source, ok
 }
 
-func printedSpec(v *fsm.JobVersion) (api.VersionSource, error) {
+func printedSpec(v *model.JobVersion) (api.VersionSource, error) {
 	var text strings.Builder
 	enc := json.NewEncoder(&text)
 	enc.SetIndent("", "  ")
 	enc.SetEscapeHTML(false)
-	err := enc.Encode(api.PutJobs{Jobs: []fsm.JobSpec{*v.Spec().Redacted()}})
+	err := enc.Encode(api.PutJobs{Jobs: []model.JobSpec{*v.Spec().Redacted()}})
 	return api.VersionSource{Form: api.FormSpec, Text: text.String(), Verified: true}, err
 }
 
@@ -186,7 +186,7 @@ func (a *API) getDiff(r *http.Request) (reader, error) {
 
 // unifiedDiff compares the blocks of two versions. It compares their specs if one has no block, or if the
 // blocks are equal: then the change came from a variable.
-func (a *API) unifiedDiff(before, after *fsm.JobVersion) (text string, verified bool, err error) {
+func (a *API) unifiedDiff(before, after *model.JobVersion) (text string, verified bool, err error) {
 	old, hasOld := a.appliedBlock(before)
 	now, hasNew := a.appliedBlock(after)
 	if !hasOld || !hasNew || old.Text == now.Text {

@@ -16,18 +16,18 @@ import (
 )
 
 func (c fakeCompiler) ParseFiles(*fsm.View, *api.PlanRequest, string) (api.PutJobs, []api.Diagnostic) {
-	return api.PutJobs{Jobs: []fsm.JobSpec{spec("told", "other")}}, nil
+	return api.PutJobs{Jobs: []model.JobSpec{spec("told", "other")}}, nil
 }
 
-func (fakeCompiler) NextTimes(s *fsm.JobSpec, after time.Time, n int) ([]time.Time, error) {
+func (fakeCompiler) NextTimes(s *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
 	return jobspec.Upcoming(s, after, n)
 }
 
-func (fakeCompiler) MaskSource(text string, s *fsm.JobSpec) string {
+func (fakeCompiler) MaskSource(text string, s *model.JobSpec) string {
 	return jobspec.MaskSource(text, s)
 }
 
-func (fakeCompiler) CheckSource(text string, s *fsm.JobSpec) (plausible, verified bool) {
+func (fakeCompiler) CheckSource(text string, s *model.JobSpec) (plausible, verified bool) {
 	return jobspec.CheckSource(text, s)
 }
 
@@ -43,26 +43,26 @@ func (fakeCompiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecas
 	return forecast.Make(v, q)
 }
 
-func (fakeCompiler) Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
+func (fakeCompiler) Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
 	return forecast.Calendar(job, schedules, year, zone)
 }
 
 // changeAndRollBack gives the job "told" more versions, and adds one that is due.
 func changeAndRollBack(succeed func(method, path string, body any) *httptest.ResponseRecorder) {
 	due := spec("due")
-	due.Schedules = []fsm.Schedule{{Every: fsm.Duration(time.Minute)}}
+	due.Schedules = []model.Schedule{{Every: model.Duration(time.Minute)}}
 	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{}}})
-	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []fsm.JobSpec{spec("told", "other"), due}})
+	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("told", "other"), due}})
 	succeed("POST", "/v1/jobs/told/rollback", nil)
 	succeed("GET", "/v1/upcoming?step=10m&group=job", nil)
 }
 
 func TestSourcesAreMaskedBeforeTheyAreStored(t *testing.T) {
 	w := newWorld(t)
-	w.must(fsm.OpRaiseFormat, &fsm.RaiseFormat{Format: fsm.Format})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	job := spec("a")
-	job.Notify = []fsm.Notify{{Kind: model.NotifyWebhook, On: []string{"failure"}, URL: "http://127.0.0.1/", Secret: "hunter2"}}
-	put := api.PutJobs{Jobs: []fsm.JobSpec{job}, Sources: []model.JobSource{{Text: "job \"a\" {\n notify \"webhook\" { secret = \"hunter2\" }\n}\n"}}}
+	job.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: []string{"failure"}, URL: "http://127.0.0.1/", Secret: "hunter2"}}
+	put := api.PutJobs{Jobs: []model.JobSpec{job}, Sources: []model.JobSource{{Text: "job \"a\" {\n notify \"webhook\" { secret = \"hunter2\" }\n}\n"}}}
 	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), http.StatusOK)
 	if text := w.store.Read().Version(key("a"), 1).Source.Text; !strings.Contains(text, `secret = "(redacted)" }`) {
 		t.Errorf("stored: %s", text)
@@ -76,10 +76,10 @@ func TestSourcesAreMaskedBeforeTheyAreStored(t *testing.T) {
 
 func TestVersionsFromBeforeTheirFormat(t *testing.T) {
 	w := newWorld(t)
-	for i := range fsm.KeptVersions + 2 {
+	for i := range model.KeptVersions + 2 {
 		w.putJob(spec("a", fmt.Sprint("t", i)), time.Minute)
 	}
-	if list := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items; len(list) != fsm.KeptVersions || list[0].Version != 12 {
+	if list := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items; len(list) != model.KeptVersions || list[0].Version != 12 {
 		t.Errorf("%+v", list)
 	}
 	if diff := get[api.JobDiff](w, "/v1/jobs/a/diff?to=5"); diff.From.Version != 4 || !strings.Contains(diff.Unified, `"t3"`) {

@@ -60,7 +60,7 @@ func newWorld(t testing.TB) *world {
 	w.api = New(Config{
 		Store: w.store, Cluster: fakeCluster{w}, Proposer: w, Jobs: fakeCompiler{}, Logs: &w.logs, Log: &w.log,
 		Forward: nowhere{}, ForwardNode: nowhere{}, Schedule: realSchedule,
-		Clock:  func() fsm.Time { return start },
+		Clock:  func() model.Time { return start },
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
 		Logger: slog.New(slog.DiscardHandler),
 	})
@@ -73,11 +73,11 @@ func newWorld(t testing.TB) *world {
 type nowhere struct{}
 
 // apply commits a command and returns what it answered.
-func (w *world) apply(op fsm.Opcode, command any) (any, uint64, error) {
+func (w *world) apply(op model.Opcode, command any) (any, uint64, error) {
 	return w.applyBy(nil, op, command)
 }
 
-func (w *world) applyBy(actor *fsm.Actor, op fsm.Opcode, command any) (any, uint64, error) {
+func (w *world) applyBy(actor *model.Actor, op model.Opcode, command any) (any, uint64, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.index++
@@ -86,7 +86,7 @@ func (w *world) applyBy(actor *fsm.Actor, op fsm.Opcode, command any) (any, uint
 	return result.Value, w.index, result.Err
 }
 
-func (w *world) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (w *world) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	w.proposed.Add(1)
 	if err := w.proposeErr.Load(); err != nil {
 		return nil, 0, *err
@@ -94,13 +94,13 @@ func (w *world) Propose(ctx context.Context, op fsm.Opcode, command any) (any, u
 	return w.applyBy(ActorOf(ctx), op, command)
 }
 
-func (w *world) Try(op fsm.Opcode, command any) (any, uint64, error) {
+func (w *world) Try(op model.Opcode, command any) (any, uint64, error) {
 	result, index := w.store.Try(fsm.Encode(op, command))
 	return result.Value, index, result.Err
 }
 
 // must applies a command that is not refused.
-func (w *world) must(op fsm.Opcode, command any) {
+func (w *world) must(op model.Opcode, command any) {
 	w.t.Helper()
 	value, _, err := w.apply(op, command)
 	if err != nil {
@@ -113,30 +113,30 @@ func (w *world) must(op fsm.Opcode, command any) {
 	}
 }
 
-func key(name string) fsm.JobKey { return fsm.JobKey{Namespace: "default", Name: name} }
+func key(name string) model.JobKey { return model.JobKey{Namespace: "default", Name: name} }
 
-func spec(name string, tasks ...string) fsm.JobSpec {
-	s := fsm.JobSpec{Namespace: "default", Name: name}
+func spec(name string, tasks ...string) model.JobSpec {
+	s := model.JobSpec{Namespace: "default", Name: name}
 	for _, t := range append(tasks, "main")[:max(1, len(tasks))] {
-		s.Tasks = append(s.Tasks, fsm.Task{Name: t, Driver: fsm.DriverNoop})
+		s.Tasks = append(s.Tasks, model.Task{Name: t, Driver: model.DriverNoop})
 	}
 	return s
 }
 
 // putJob applies a job; every gives it a schedule.
-func (w *world) putJob(s fsm.JobSpec, every time.Duration) {
+func (w *world) putJob(s model.JobSpec, every time.Duration) {
 	w.t.Helper()
-	p := fsm.PutJob{Spec: s}
+	p := model.PutJob{Spec: s}
 	if every > 0 {
-		p.Spec.Schedules = []fsm.Schedule{{Every: fsm.Duration(every)}}
-		p.Next = []fsm.Time{start.Add(fsm.Duration(every))}
+		p.Spec.Schedules = []model.Schedule{{Every: model.Duration(every)}}
+		p.Next = []model.Time{start.Add(model.Duration(every))}
 	}
-	w.must(fsm.OpPutJobs, &fsm.PutJobs{At: start, Jobs: []fsm.PutJob{p}})
+	w.must(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{p}})
 }
 
 func (w *world) node(n int) {
 	w.t.Helper()
-	w.must(fsm.OpRegisterNode, &fsm.RegisterNode{At: start, Node: fsm.Node{
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
 		ID: fmt.Sprintf("id-%d", n), Name: fmt.Sprintf("n%d", n), Incarnation: 1,
 		HTTPAddr: fmt.Sprintf("127.0.0.1:%d", 7700+n), Capacity: 100,
 	}})
@@ -145,20 +145,20 @@ func (w *world) node(n int) {
 // fire decides the next instant of a job, armed on the node or, for 0, skipped.
 func (w *world) fire(job string, node int) string {
 	w.t.Helper()
-	var cursor *fsm.Cursor
+	var cursor *model.Cursor
 	for c := range w.store.Read().Cursors(key(job)) {
 		cursor = c
 	}
 	row := w.store.Read().Job(key(job))
 	d := fsm.FireDecision{
-		Job: key(job), Version: row.Version, Instant: cursor.Next, Next: cursor.Next.Add(fsm.Duration(time.Minute)),
+		Job: key(job), Version: row.Version, Instant: cursor.Next, Next: cursor.Next.Add(model.Duration(time.Minute)),
 	}
 	if node == 0 {
-		d.Skip = fsm.ReasonMissed
+		d.Skip = model.ReasonMissed
 	} else {
 		d.Arm = &fsm.Placement{Node: fmt.Sprintf("id-%d", node), Incarnation: 1}
 	}
-	w.must(fsm.OpDecideFires, &fsm.DecideFires{At: start, Decisions: []fsm.FireDecision{d}})
+	w.must(model.OpDecideFires, &fsm.DecideFires{At: start, Decisions: []fsm.FireDecision{d}})
 	return w.store.Read().Fire(key(job), d.Instant).RunID
 }
 
@@ -171,7 +171,7 @@ func (w *world) arm(run string, node int) {
 			AttemptRef: s.Ref(), Node: fmt.Sprintf("id-%d", node), Incarnation: 1,
 		})
 	}
-	w.must(fsm.OpArmShards, cmd)
+	w.must(model.OpArmShards, cmd)
 }
 
 // report has the node that holds a run's shards say something of all of them.
@@ -179,7 +179,7 @@ func (w *world) report(run string, r fsm.Report) {
 	w.t.Helper()
 	for s := range w.store.Read().Shards(run) {
 		r.AttemptRef = s.Ref()
-		w.must(fsm.OpReportAttempts, &fsm.ReportAttempts{
+		w.must(model.OpReportAttempts, &fsm.ReportAttempts{
 			At: start, Node: s.Current.Node, Incarnation: 1, Reports: []fsm.Report{r},
 		})
 	}
@@ -194,20 +194,20 @@ func (w *world) ended(run string) {
 	w.t.Helper()
 	w.report(run, fsm.Report{
 		Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1,
-		ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, Tail: []byte("the end\n"),
+		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("the end\n"),
 	})
 }
 
 func (w *world) failed(run string) {
 	w.t.Helper()
-	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptFailed, ExitCode: 1}})
+	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}})
 }
 
 // manual makes a run of a job without going through the API.
 func (w *world) manual(job string, n int) string {
 	w.t.Helper()
 	id := fmt.Sprintf("01JN0000000000000000000%03d", n)
-	w.must(fsm.OpStartRun, &fsm.StartRun{At: start, ID: id, Job: key(job)})
+	w.must(model.OpStartRun, &fsm.StartRun{At: start, ID: id, Job: key(job)})
 	return id
 }
 

@@ -93,7 +93,7 @@ func (w *forwardWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // propose commits a command. A client that goes away does not stop it: it would
 // not know what became of it either way.
-func (a *API) propose(r *http.Request, op fsm.Opcode, command any) (any, uint64, error) {
+func (a *API) propose(r *http.Request, op model.Opcode, command any) (any, uint64, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), a.limits.propose)
 	defer cancel()
 	value, index, err := a.cfg.Proposer.Propose(ctx, op, command)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -37,7 +38,7 @@ type Seams struct {
 	Isolation string
 	// Podman: the process manager can run containers.
 	Podman bool
-	// Format is the log format that the node announces; fsm.Format if zero.
+	// Format is the log format that the node announces; model.Format if zero.
 	Format int
 	Logger *slog.Logger // required
 	// Wall and Mono are the machine's clocks; Mono counts nanoseconds.
@@ -91,7 +92,7 @@ func (s *Seams) complete() {
 		s.Timing = &timing
 	}
 	s.Pace = max(s.Pace, 1)
-	s.Format = cmp.Or(s.Format, fsm.Format)
+	s.Format = cmp.Or(s.Format, model.Format)
 	s.CompareEvery = cmp.Or(s.CompareEvery, compareEvery)
 	if s.Listen == nil {
 		s.Listen = func(addr string) (net.Listener, error) { return net.Listen("tcp", addr) }
@@ -157,7 +158,7 @@ func Start(ctx context.Context, cfg Config, seams Seams) (*Agent, error) {
 		clock: scheduling.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
 		leases: scheduling.NewLeases(seams.Mono, *seams.Timing),
 	}
-	a.clock.CorrectBy(func() fsm.Duration { return a.store.Clock().Correction })
+	a.clock.CorrectBy(func() model.Duration { return a.store.Clock().Correction })
 	if err := a.open(ctx); err != nil {
 		return nil, errors.Join(err, a.Stop(context.WithoutCancel(ctx)))
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // safe is a node that backs up to a folder, in virtual time.
@@ -37,7 +38,7 @@ func newSafe(dir string) *safe {
 			if s.fails.Load() {
 				return errors.New("the cluster has no leader")
 			}
-			return fsm.NewStore(func(error) {}).Read().WriteBackup(w, fsm.BackupHeader{})
+			return fsm.NewStore(func(error) {}).Read().WriteBackup(w, model.BackupHeader{})
 		},
 	}
 	return s

@@ -33,7 +33,7 @@ const (
 	restartTimeout = 10 * time.Second
 )
 
-var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its end", fsm.ErrConflict)
+var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its end", model.ErrConflict)
 
 // backups reads the state of the cluster for a backup, and restores one. It implements httpapi.Backups.
 type backups struct {
@@ -46,19 +46,19 @@ type backups struct {
 
 // Backup returns a state to back up. This node reads it, whichever leads: that costs the
 // leader, which has fires to decide, next to nothing.
-func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, fsm.BackupHeader, error) {
+func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, model.BackupHeader, error) {
 	if !stale {
 		index, err := b.freshIndex(ctx)
 		if err == nil {
 			err = b.WaitApplied(ctx, index)
 		}
 		if err != nil {
-			return nil, fsm.BackupHeader{}, fmt.Errorf("finding the newest state: %w", err)
+			return nil, model.BackupHeader{}, fmt.Errorf("finding the newest state: %w", err)
 		}
 	}
 	v := b.store.Read()
 	// The time comes after the state: what is due later had surely not started in it.
-	return v, fsm.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}, nil
+	return v, model.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}, nil
 }
 
 // freshIndex returns an index that has every write which was acknowledged before the call.
@@ -83,12 +83,12 @@ func (b *backups) freshIndex(ctx context.Context) (uint64, error) {
 
 // Restore replaces the state of the cluster by a backup. The leader tries it first; then
 // the backup goes through the log in pieces, and one last entry has each node restore it.
-func (b *backups) Restore(ctx context.Context, backup io.Reader, opt fsm.RestoreOptions) (*fsm.RestoreResult, uint64, error) {
+func (b *backups) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (*model.RestoreResult, uint64, error) {
 	if !b.restores.TryLock() {
 		return nil, 0, errRestoring
 	}
 	defer b.restores.Unlock()
-	if err := b.formats.mayWrite(fsm.OpRestoreBackup); err != nil {
+	if err := b.formats.mayWrite(model.OpRestoreBackup); err != nil {
 		return nil, 0, err
 	}
 	pieces, err := piecesOf(backup)
@@ -107,7 +107,7 @@ func (b *backups) Restore(ctx context.Context, backup io.Reader, opt fsm.Restore
 	if err := b.stage(ctx, id, pieces); err != nil {
 		return nil, 0, err
 	}
-	last := fsm.EncodeBy(httpapi.ActorOf(ctx), fsm.OpRestoreBackup, fsm.RestoreBackup{
+	last := fsm.EncodeBy(httpapi.ActorOf(ctx), model.OpRestoreBackup, fsm.RestoreBackup{
 		At: now, ID: id, Pieces: len(pieces), Pin: b.security.opensPin(&tried.Backup), RestoreOptions: opt,
 	})
 	fsm.Stamp(last, clock)
@@ -145,7 +145,7 @@ func (p pieces) reader() io.Reader {
 // stage puts the pieces into the log. Whatever its error, nothing has been restored.
 func (b *backups) stage(ctx context.Context, id string, all pieces) error {
 	for i, piece := range all {
-		_, _, err := b.proposer.Propose(ctx, fsm.OpStageBackup, fsm.StageBackup{ID: id, Piece: i, Data: piece})
+		_, _, err := b.proposer.Propose(ctx, model.OpStageBackup, fsm.StageBackup{ID: id, Piece: i, Data: piece})
 		if errors.Is(err, model.ErrUnknownFate) {
 			err = fmt.Errorf("%w: the leader has changed", transport.ErrNoLeader)
 		}
@@ -163,14 +163,14 @@ func (b *backups) dropStaged(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
 	defer cancel()
-	if _, _, err := b.proposer.Propose(ctx, fsm.OpStageBackup, fsm.StageBackup{}); err != nil && ctx.Err() == nil {
+	if _, _, err := b.proposer.Propose(ctx, model.OpStageBackup, fsm.StageBackup{}); err != nil && ctx.Err() == nil {
 		b.logger.Warn("what a restore has left in memory stays there until the leader changes or a backup is restored", "error", err)
 	}
 }
 
 // restoreStaged writes the entry that restores, and returns once the cluster takes writes
 // again. A client that goes away does not stop it.
-func (b *backups) restoreStaged(ctx context.Context, last []byte) (*fsm.RestoreResult, uint64, error) {
+func (b *backups) restoreStaged(ctx context.Context, last []byte) (*model.RestoreResult, uint64, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), restoreTimeout)
 	defer cancel()
 	before := b.term.Load()
@@ -182,7 +182,7 @@ func (b *backups) restoreStaged(ctx context.Context, last []byte) (*fsm.RestoreR
 		return nil, 0, fmt.Errorf("%w: %w", transport.ErrNoLeader, err)
 	}
 	answer, _ := applied.Response.(fsm.Result)
-	result, _ := answer.Value.(*fsm.RestoreResult)
+	result, _ := answer.Value.(*model.RestoreResult)
 	if answer.Err != nil || result == nil {
 		return nil, 0, answer.Err
 	}

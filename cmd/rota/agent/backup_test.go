@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 )
 
@@ -24,7 +25,7 @@ func restoring(t *testing.T, before func(entry []byte)) *backups {
 	c.clock = scheduling.NewClock(time.Now, func() int64 { return 0 })
 	a := &backups{cluster: c, formats: &formats{c}, security: &security{cluster: c}}
 	index := uint64(0)
-	a.proposer = newProposer(a.store, func() bool { return true }, func(fsm.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
+	a.proposer = newProposer(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)
 		index++
 		return raftnode.Applied{Index: index, Response: a.store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil
@@ -58,21 +59,21 @@ func TestDropStaged(t *testing.T) {
 func TestRefusedRestoreLeavesNothing(t *testing.T) {
 	var a *backups
 	a = restoring(t, func(entry []byte) {
-		if binary.BigEndian.Uint16(entry[4:]) == uint16(fsm.OpRestoreBackup) {
-			set := fsm.Encode(fsm.OpSetClock, fsm.SetClock{At: a.clock.Now(), Correction: 1})
+		if binary.BigEndian.Uint16(entry[4:]) == uint16(model.OpRestoreBackup) {
+			set := fsm.Encode(model.OpSetClock, fsm.SetClock{At: a.clock.Now(), Correction: 1})
 			if r := a.store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: set}).(fsm.Result); r.Err != nil {
 				t.Error(r.Err)
 			}
 		}
 	})
-	if _, _, err := a.proposer.Propose(t.Context(), fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format}); err != nil {
+	if _, _, err := a.proposer.Propose(t.Context(), model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format}); err != nil {
 		t.Fatal(err)
 	}
 	var backup bytes.Buffer
-	if err := a.store.Read().WriteBackup(&backup, fsm.BackupHeader{CreatedAt: a.clock.Now()}); err != nil {
+	if err := a.store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: a.clock.Now()}); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := a.Restore(t.Context(), &backup, fsm.RestoreOptions{}); !errors.Is(err, fsm.ErrClockSet) {
+	if _, _, err := a.Restore(t.Context(), &backup, model.RestoreOptions{}); !errors.Is(err, fsm.ErrClockSet) {
 		t.Errorf("it ended with %v", err)
 	}
 	if a.store.Read().Staging() {

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
 
@@ -62,7 +63,7 @@ func (b *bootstrapper) nameCluster(ctx context.Context) error {
 		if settings.Cluster != "" {
 			return nil
 		}
-		if settings.CheckFormat(fsm.OpNameCluster) == nil {
+		if settings.CheckFormat(model.OpNameCluster) == nil {
 			if err := b.proposeName(ctx); err != nil && ctx.Err() == nil {
 				b.logger.Warn("the cluster has no name yet; trying again", "error", err)
 			}
@@ -79,7 +80,7 @@ func (b *bootstrapper) proposeName(ctx context.Context) error {
 	if name == "" {
 		name = clusterOf(b.raft.Servers())
 	}
-	_, _, err := b.proposer.Propose(ctx, fsm.OpNameCluster, fsm.NameCluster{Cluster: name})
+	_, _, err := b.proposer.Propose(ctx, model.OpNameCluster, fsm.NameCluster{Cluster: name})
 	return err
 }
 

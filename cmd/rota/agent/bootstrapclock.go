@@ -8,7 +8,6 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
@@ -38,8 +37,8 @@ func KernelSynchronised() bool {
 
 // wallClock is a node's clock as the others see it.
 type wallClock struct {
-	Now          fsm.Time `json:"now"`
-	Synchronised bool     `json:"synchronised"`
+	Now          model.Time `json:"now"`
+	Synchronised bool       `json:"synchronised"`
 	// Machine names the machine and its uptime: nodes on one share its clock.
 	Machine string `json:"machine"`
 }
@@ -97,7 +96,7 @@ func (b *bootstrapper) awaitSync(ctx context.Context) {
 
 // peerClock is how far the clock of another voter is ahead of this machine's.
 type peerClock struct {
-	ahead fsm.Duration
+	ahead model.Duration
 	wallClock
 }
 
@@ -116,7 +115,7 @@ func (b *bootstrapper) askClocks(ctx context.Context, voters []raft.Server) []pe
 		sent := b.wall()
 		c, err := fetch[wallClock](ctx, b.cluster, m, pathClock)
 		middle := model.At(sent.Add(b.wall().Sub(sent) / 2))
-		return peerClock{fsm.Duration(c.Now - middle), c}, err
+		return peerClock{model.Duration(c.Now - middle), c}, err
 	}) {
 		if a.err == nil {
 			clocks = append(clocks, a.value)
@@ -137,9 +136,9 @@ func sameMachine(own wallClock, others []peerClock) bool {
 // aheadOf returns how far the time to begin with is ahead of this machine's clock; 0 where that
 // is as good as any. Where some clocks are synchronised only those count. With two that differ
 // and are worth the same it is uncertain which one is wrong.
-func aheadOf(synchronised bool, others []peerClock) fsm.Duration {
+func aheadOf(synchronised bool, others []peerClock) model.Duration {
 	best := synchronised || slices.ContainsFunc(others, func(c peerClock) bool { return c.Synchronised })
-	var count []fsm.Duration
+	var count []model.Duration
 	for _, c := range others {
 		if c.Synchronised == best {
 			count = append(count, c.ahead)
@@ -150,7 +149,7 @@ func aheadOf(synchronised bool, others []peerClock) fsm.Duration {
 		count = append(count, 0)
 	}
 	median, agreed := model.MostClocks(count, len(count))
-	if !agreed || max(median, -median) <= fsm.ClocksAgree || (own && len(count) < 3) {
+	if !agreed || max(median, -median) <= model.ClocksAgree || (own && len(count) < 3) {
 		return 0
 	}
 	return median

@@ -4,21 +4,21 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestTimeToBeginWith: an operator trusts what is synchronised, then what most clocks say, and
 // otherwise leaves things as they are.
 func TestTimeToBeginWith(t *testing.T) {
-	const hour = fsm.Duration(time.Hour)
+	const hour = model.Duration(time.Hour)
 	synced, free := true, false
-	clock := func(synchronised bool, ahead fsm.Duration) peerClock {
+	clock := func(synchronised bool, ahead model.Duration) peerClock {
 		return peerClock{ahead, wallClock{Synchronised: synchronised}}
 	}
 	for name, tt := range map[string]struct {
 		synchronised bool
 		others       []peerClock
-		want         fsm.Duration
+		want         model.Duration
 	}{
 		"alone":                               {free, nil, 0},
 		"all agree":                           {free, []peerClock{clock(free, 100e6), clock(free, -100e6)}, 0},

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // AutoCapacity, as Config.Capacity, stands for what follows from the machine.
@@ -25,7 +25,7 @@ func autoCapacity(cores int, memory int64) int {
 	if memory > 0 {
 		capacity = min(capacity, memory>>20*capacityPerEightGiB/(8<<10))
 	}
-	return int(min(max(capacity, 1), fsm.MaxWeight))
+	return int(min(max(capacity, 1), model.MaxWeight))
 }
 
 // capacityFlag is --capacity: a number, or auto.
@@ -45,8 +45,8 @@ func (f capacityFlag) Set(s string) error {
 		return nil
 	}
 	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 || n > fsm.MaxWeight {
-		return fmt.Errorf("%q: want 1 to %d, or auto", s, fsm.MaxWeight)
+	if err != nil || n < 1 || n > model.MaxWeight {
+		return fmt.Errorf("%q: want 1 to %d, or auto", s, model.MaxWeight)
 	}
 	*f.n = n
 	return nil

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 )
 
@@ -26,7 +26,7 @@ func TestAFarNodeKeepsItsTimeOverARestart(t *testing.T) {
 	beats := func(a *clockKeeper, n int, rtt time.Duration) {
 		for range n {
 			pass(500*time.Millisecond - rtt)
-			leader, sent := fsm.Time(wall+ahead), mono
+			leader, sent := model.Time(wall+ahead), mono
 			pass(rtt)
 			a.clock.Sample(leader, sent, mono)
 			a.save()
@@ -45,7 +45,7 @@ func TestAFarNodeKeepsItsTimeOverARestart(t *testing.T) {
 		t.Errorf("before the restart it is %s, after it %s", before, after)
 	}
 	beats(b, 60, 150*time.Millisecond)
-	if early := time.Duration(b.clock.Now() - fsm.Time(wall+ahead)); early > 50*time.Millisecond {
+	if early := time.Duration(b.clock.Now() - model.Time(wall+ahead)); early > 50*time.Millisecond {
 		t.Errorf("it is %s ahead of the leader", early)
 	}
 }

@@ -28,7 +28,7 @@ import (
 // who leads and is healthy. It implements httpapi.Cluster. Its methods may be called concurrently as soon
 // as the node is open.
 type cluster struct {
-	self   fsm.Node
+	self   model.Node
 	timing scheduling.Timing
 	pace   time.Duration // see Seams
 	logger *slog.Logger

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
 
@@ -46,7 +47,7 @@ func (c *comparer) run(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
-		if c.store.Index() == compared || c.store.Read().Settings().CheckFormat(fsm.OpCheckState) != nil {
+		if c.store.Index() == compared || c.store.Read().Settings().CheckFormat(model.OpCheckState) != nil {
 			continue // nothing has changed, or an older node could not take part
 		}
 		index, err := c.once(ctx)
@@ -63,7 +64,7 @@ func (c *comparer) once(ctx context.Context) (uint64, error) {
 	if len(nodes) < 2 {
 		return 0, nil
 	}
-	_, index, err := c.proposer.Propose(ctx, fsm.OpCheckState, fsm.CheckState{})
+	_, index, err := c.proposer.Propose(ctx, model.OpCheckState, fsm.CheckState{})
 	if err != nil {
 		return 0, err
 	}

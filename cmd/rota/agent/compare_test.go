@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 )
 
@@ -50,7 +51,7 @@ func TestQuarantine(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "raft")
 	failed := make(chan error, 1)
 	c := &comparer{
-		cluster: &cluster{self: fsm.Node{ID: "a"}, logger: slog.New(slog.DiscardHandler), store: fsm.NewStore(nil)},
+		cluster: &cluster{self: model.Node{ID: "a"}, logger: slog.New(slog.DiscardHandler), store: fsm.NewStore(nil)},
 		raftDir: dir, fail: func(err error) { failed <- err },
 	}
 	if err := errors.Join(os.Mkdir(dir, 0o700), checkQuarantine(dir)); err != nil {

@@ -58,9 +58,9 @@ func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.
 }
 
 // Check finds what validation leaves out: what takes a compiler.
-func (compiler) Check(spec *fsm.JobSpec) []*fsm.FieldError { return jobspec.CheckJob(spec) }
+func (compiler) Check(spec *model.JobSpec) []*model.FieldError { return jobspec.CheckJob(spec) }
 
-func (compiler) CheckReceiver(spec *model.ReceiverSpec) []*fsm.FieldError {
+func (compiler) CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 	return jobspec.CheckReceiver(spec)
 }
 
@@ -72,23 +72,23 @@ func (compiler) CalendarWarning(c *model.WorkCalendar, now time.Time) string {
 	return cronspec.CalendarWarning(c, now)
 }
 
-func (compiler) Warnings(v *fsm.View, jobs []fsm.PutJob, pools []fsm.PoolResult) []string {
+func (compiler) Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) []string {
 	return scheduling.Warnings(v, jobs, pools)
 }
 
-func (compiler) FirstInstants(spec *fsm.JobSpec, after fsm.Time) ([]fsm.Time, error) {
+func (compiler) FirstInstants(spec *model.JobSpec, after model.Time) ([]model.Time, error) {
 	return scheduling.FirstInstants(spec, after)
 }
 
-func (compiler) NextTimes(spec *fsm.JobSpec, after time.Time, n int) ([]time.Time, error) {
+func (compiler) NextTimes(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
 	return jobspec.Upcoming(spec, after, n)
 }
 
-func (compiler) MaskSource(text string, spec *fsm.JobSpec) string {
+func (compiler) MaskSource(text string, spec *model.JobSpec) string {
 	return jobspec.MaskSource(text, spec)
 }
 
-func (compiler) CheckSource(text string, spec *fsm.JobSpec) (plausible, verified bool) {
+func (compiler) CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	return jobspec.CheckSource(text, spec)
 }
 
@@ -123,7 +123,7 @@ func (compiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, e
 	return forecast.Make(v, q)
 }
 
-func (compiler) Calendar(job fsm.JobKey, schedules []fsm.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
+func (compiler) Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
 	return forecast.Calendar(job, schedules, year, zone)
 }
 

@@ -126,8 +126,8 @@ func (c *Config) complete() error {
 		total, _ := memory()
 		c.Capacity = autoCapacity(runtime.NumCPU(), total)
 	}
-	if c.Capacity < 1 || c.Capacity > fsm.MaxWeight {
-		return fmt.Errorf("%w: --capacity %d: want 1 to %d", ErrBadConfig, c.Capacity, fsm.MaxWeight)
+	if c.Capacity < 1 || c.Capacity > model.MaxWeight {
+		return fmt.Errorf("%w: --capacity %d: want 1 to %d", ErrBadConfig, c.Capacity, model.MaxWeight)
 	}
 	return c.checkWords()
 }
@@ -264,12 +264,12 @@ func (c *Config) httpAddr() string { return c.address(c.Advertise, c.HTTPPort) }
 func (c *Config) raftAddr() string { return c.address(c.Advertise, c.RPCPort) }
 
 // node returns what this node says of itself to the cluster.
-func (c *Config) node(id string, incarnation uint64, version string) fsm.Node {
-	return fsm.Node{
+func (c *Config) node(id string, incarnation uint64, version string) model.Node {
+	return model.Node{
 		ID: id, Name: c.Name, Incarnation: incarnation, HTTPAddr: c.httpAddr(), RaftAddr: c.raftAddr(),
 		Region: c.Region, Zone: c.Zone, Labels: c.Labels, Capacity: c.Capacity,
 		OS: runtime.GOOS, Arch: runtime.GOARCH,
-		Version: version, Status: fsm.NodeReady,
+		Version: version, Status: model.NodeReady,
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -59,7 +60,7 @@ func TestConfigErrors(t *testing.T) {
 		{"output kept for less than no time", func(c *Config) { c.OutputMaxAge = -1 }, []string{"--output-max-age"}},
 		{"no room for output", func(c *Config) { c.OutputMaxSize = 1 << 10 }, []string{"--output-max-size", "1024"}},
 		{"negative capacity", func(c *Config) { c.Capacity = -1 }, []string{"--capacity", "-1"}},
-		{"too much capacity", func(c *Config) { c.Capacity = fsm.MaxWeight + 1 }, []string{"--capacity"}},
+		{"too much capacity", func(c *Config) { c.Capacity = model.MaxWeight + 1 }, []string{"--capacity"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			c := valid()

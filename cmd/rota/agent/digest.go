@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -34,7 +34,7 @@ func (c *comparer) digestAt(ctx context.Context, index uint64) (replica, error) 
 	}
 	v := c.store.TakeChecked(index)
 	if v == nil {
-		return replica{}, fmt.Errorf("%w: the state at log index %d is not kept here", fsm.ErrConflict, index)
+		return replica{}, fmt.Errorf("%w: the state at log index %d is not kept here", model.ErrConflict, index)
 	}
 	digest, err := v.Digest(throttled(ctx))
 	return replica{index, digest}, err

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -114,7 +114,7 @@ func (d *disk) warn(m *mark, used float64, of string, free int64) {
 func partInUse(part float64) string { return fmt.Sprintf("%.0f%%", 100*part) }
 
 // report adds the disk to the load that the node reports of its machine.
-func (d *disk) report(l *fsm.NodeLoad) {
+func (d *disk) report(l *model.NodeLoad) {
 	s := d.state.Load()
 	if s == nil {
 		return

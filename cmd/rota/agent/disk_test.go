@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // smallDisk mounts a file system in memory, of 100 MiB and 1,000 inodes.
@@ -84,7 +84,7 @@ func TestDiskWarnings(t *testing.T) {
 				if said := log.String(); (step.said == "") != (said == "") || !strings.Contains(said, step.said) || strings.Count(said, "\n") > 1 {
 					t.Errorf("at %d%%: said %q, want %q", step.percent, said, step.said)
 				}
-				var l fsm.NodeLoad
+				var l model.NodeLoad
 				d.report(&l)
 				if l.DiskNearlyFull != step.nearlyFull || l.OutputCut != step.cut || l.DiskTotal != 100<<20 || l.InodesTotal != 1000 {
 					t.Errorf("at %d%%: reported %+v", step.percent, l)

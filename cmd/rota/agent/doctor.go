@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -81,7 +81,7 @@ func (s *nodeService) dialBack() http.HandlerFunc {
 		answerJSON(w, r, &q, func() (any, error) {
 			answer, err := dialer.Try(r.Context(), r.RemoteAddr, q)
 			if errors.Is(err, transport.ErrDialBack) {
-				err = fmt.Errorf("%w: %w", fsm.ErrInvalid, err)
+				err = fmt.Errorf("%w: %w", model.ErrInvalid, err)
 			}
 			answer.Node, answer.Zones = s.self.Name, cron.ZoneRelease()
 			return answer, err

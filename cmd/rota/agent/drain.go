@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -86,7 +86,7 @@ func (a *Agent) askForNoWork(ctx context.Context) error {
 	for {
 		err := a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
 		var refused *transport.APIError
-		if err == nil || errors.Is(err, fsm.ErrFormat) || (errors.As(err, &refused) && refused.Status == http.StatusConflict) {
+		if err == nil || errors.Is(err, model.ErrFormat) || (errors.As(err, &refused) && refused.Status == http.StatusConflict) {
 			return err
 		}
 		if a.executor.Load() == 0 {

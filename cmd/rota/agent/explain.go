@@ -12,7 +12,7 @@ import (
 // waiting returns what says what a shard of a snapshot that does not get on waits
 // for, as far as this node can tell: it may not lead, and then knows of the others'
 // health by gossip only.
-func (c *cluster) waiting(v *fsm.View) func(s *fsm.Shard) string {
+func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 	alive := map[string]bool{}
 	unhealthy := c.Health()
 	for _, m := range c.gossip.Members() {
@@ -23,7 +23,7 @@ func (c *cluster) waiting(v *fsm.View) func(s *fsm.Shard) string {
 		return n.Incarnation, alive[id]
 	}
 	explainer := placement.NewExplainer(v, placement.Facts{Ready: ready, Latency: placement.LatencyOf(c.regions)}, c.clock.Now())
-	return func(s *fsm.Shard) string {
+	return func(s *model.Shard) string {
 		if !s.State.Held() {
 			return explainer.WhyPending(s)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/provider"
 )
@@ -53,12 +54,12 @@ func (b *fenceBlock) read() (FenceConfig, error) {
 }
 
 // fencer returns what the leader's loops fence nodes with; nil if nothing is set.
-func (a *Agent) fencer() func(context.Context, *fsm.Node) error {
+func (a *Agent) fencer() func(context.Context, *model.Node) error {
 	cfg := a.cfg.Fence
 	if len(cfg.Command) == 0 {
 		return nil
 	}
-	return func(ctx context.Context, n *fsm.Node) error {
+	return func(ctx context.Context, n *model.Node) error {
 		ctx, cancel := context.WithTimeout(ctx, cfg.Timeout)
 		defer cancel()
 		return provider.Fence(ctx, cfg.Command, n)
@@ -92,14 +93,14 @@ func (c *cluster) heardBy(ctx context.Context, node string) []string {
 }
 
 // ConfirmDead takes a person's word that a machine is off, unless some node is in touch with it.
-func (c *cluster) ConfirmDead(ctx context.Context, n *fsm.Node, by string) (index uint64, err error) {
+func (c *cluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (index uint64, err error) {
 	if n.ID == c.self.ID {
-		return 0, fmt.Errorf("%w: node %s is not dead, it answers this request", fsm.ErrConflict, n.Name)
+		return 0, fmt.Errorf("%w: node %s is not dead, it answers this request", model.ErrConflict, n.Name)
 	}
 	life := c.store.Read().LatestLife(n)
 	if names := c.heardBy(ctx, n.ID); len(names) > 0 {
-		return 0, fmt.Errorf("%w: node %s is not dead, it is in touch with %s: stop the machine, then repeat this after 10 s", fsm.ErrConflict, n.Name, strings.Join(names, ", "))
+		return 0, fmt.Errorf("%w: node %s is not dead, it is in touch with %s: stop the machine, then repeat this after 10 s", model.ErrConflict, n.Name, strings.Join(names, ", "))
 	}
-	_, index, err = c.proposer.Propose(ctx, fsm.OpConfirmDead, fsm.ConfirmDead{At: c.clock.Latest(), ID: n.ID, Life: life, By: by})
+	_, index, err = c.proposer.Propose(ctx, model.OpConfirmDead, fsm.ConfirmDead{At: c.clock.Latest(), ID: n.ID, Life: life, By: by})
 	return index, err
 }

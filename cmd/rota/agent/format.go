@@ -49,7 +49,7 @@ func (f *formats) raise(ctx context.Context) error {
 }
 
 func (f *formats) propose(ctx context.Context, from, to int) {
-	if _, _, err := f.proposer.Propose(ctx, fsm.OpRaiseFormat, fsm.RaiseFormat{Format: to}); err != nil {
+	if _, _, err := f.proposer.Propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: to}); err != nil {
 		if ctx.Err() == nil {
 			f.logger.Warn("the log format was not raised; trying again", "error", err)
 		}
@@ -68,7 +68,7 @@ func (f *formats) common(want int) (known int, older []string) {
 // without, and every live member that is about to be added. One that is out of
 // reach counts by what it said last: it comes back to the same log. One that
 // the log does not have counts as the oldest.
-func commonFormat(servers []raft.Server, members []membership.Member, node func(id string) *fsm.Node, want int) (int, []string) {
+func commonFormat(servers []raft.Server, members []membership.Member, node func(id string) *model.Node, want int) (int, []string) {
 	known := want
 	var older []string
 	note := func(name string, format int) {
@@ -98,8 +98,8 @@ func commonFormat(servers []raft.Server, members []membership.Member, node func(
 }
 
 // mayWrite refuses a command that some member could not apply, and names those.
-func (f *formats) mayWrite(op fsm.Opcode) error {
-	if model.FormatOf(op) <= fsm.BaseFormat {
+func (f *formats) mayWrite(op model.Opcode) error {
+	if model.FormatOf(op) <= model.BaseFormat {
 		return nil // most commands, and every one whose cost counts
 	}
 	err := f.store.Read().Settings().CheckFormat(op)

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
 
@@ -27,7 +28,7 @@ func TestCommonFormat(t *testing.T) {
 		return membership.Member{ID: id, Name: id, Status: status, Attributes: membership.Attributes{FormatVersion: format}}
 	}
 	alive, failed, left := membership.StatusAlive, membership.StatusFailed, membership.StatusLeft
-	rows := map[string]*fsm.Node{"row": {ID: "row", Name: "row", Format: 2}}
+	rows := map[string]*model.Node{"row": {ID: "row", Name: "row", Format: 2}}
 	for name, tt := range map[string]struct {
 		servers []raft.Server
 		members []membership.Member
@@ -44,7 +45,7 @@ func TestCommonFormat(t *testing.T) {
 		"nobody remembers it":   {servers("a", "ghost"), []membership.Member{member("a", alive, 2)}, 0, []string{"ghost"}},
 		"announces none at all": {servers("a", "b"), []membership.Member{member("a", alive, 2), member("b", alive, 0)}, 0, []string{"b"}},
 	} {
-		known, older := commonFormat(tt.servers, tt.members, func(id string) *fsm.Node { return rows[id] }, 2)
+		known, older := commonFormat(tt.servers, tt.members, func(id string) *model.Node { return rows[id] }, 2)
 		if known != tt.known || !slices.Equal(older, tt.older) {
 			t.Errorf("%s: format %d, older %v; want %d, %v", name, known, older, tt.known, tt.older)
 		}
@@ -55,11 +56,11 @@ func TestCommonFormat(t *testing.T) {
 func TestNewerCommandsWaitForTheFormat(t *testing.T) {
 	onBench(t, func(t *testing.T, b *bench) {
 		ctx := context.Background()
-		const newer = fsm.OpRetryRun + 1
-		if a := <-b.propose(ctx, newer, struct{}{}); !errors.Is(a.err, fsm.ErrFormat) || b.written() != 0 {
+		const newer = model.OpRetryRun + 1
+		if a := <-b.propose(ctx, newer, struct{}{}); !errors.Is(a.err, model.ErrFormat) || b.written() != 0 {
 			t.Fatalf("%+v, %d entries written", a, b.written())
 		}
-		raised := b.propose(ctx, fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
+		raised := b.propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 		b.release <- nil
 		if a := <-raised; a.err != nil {
 			t.Fatal(a.err)
@@ -67,7 +68,7 @@ func TestNewerCommandsWaitForTheFormat(t *testing.T) {
 		if err := b.allowed(newer); err != nil {
 			t.Error(err)
 		}
-		if err := b.allowed(10_000); !errors.Is(err, fsm.ErrFormat) {
+		if err := b.allowed(10_000); !errors.Is(err, model.ErrFormat) {
 			t.Errorf("an opcode that nobody knows: %v", err)
 		}
 	})

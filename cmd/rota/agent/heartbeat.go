@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -33,10 +32,10 @@ const (
 
 // heartbeat is what an agent reports to the leader.
 type heartbeat struct {
-	Node    fsm.Node     `json:"node"`
-	Process string       `json:"process,omitempty"` // see transport.Life
-	Applied uint64       `json:"applied"`
-	Load    fsm.NodeLoad `json:"measured"`
+	Node    model.Node     `json:"node"`
+	Process string         `json:"process,omitempty"` // see transport.Life
+	Applied uint64         `json:"applied"`
+	Load    model.NodeLoad `json:"measured"`
 	// Stopping: the node has given its lease up and starts nothing more.
 	Stopping bool `json:"stopping,omitempty"`
 	// Offset is how far the node's wall clock is from cluster time without its correction.
@@ -46,7 +45,7 @@ type heartbeat struct {
 // heartbeatAnswer is what the leader grants it and reports back.
 type heartbeatAnswer struct {
 	// Now is cluster time without its correction.
-	Now fsm.Time `json:"now"`
+	Now model.Time `json:"now"`
 	model.Grant
 	// Unhealthy holds the nodes, by ID, that are not well by the leader's contact.
 	Unhealthy map[string]model.Health `json:"ailing,omitempty"`
@@ -113,7 +112,7 @@ func refusalOf(err error) string {
 	if answer, ok := errors.AsType[*transport.APIError](err); ok && (answer.Status == http.StatusConflict || answer.Status == http.StatusMisdirectedRequest) {
 		return answer.Message
 	}
-	if errors.Is(err, fsm.ErrFormat) {
+	if errors.Is(err, model.ErrFormat) {
 		return err.Error()
 	}
 	return ""

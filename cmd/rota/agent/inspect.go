@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // What a simulation looks at from outside.
@@ -17,10 +18,10 @@ func (a *Agent) ID() string { return a.self.ID }
 func (a *Agent) Store() *fsm.Store { return a.store }
 
 // Now returns cluster time as this node has it.
-func (a *Agent) Now() fsm.Time { return a.clock.Now() }
+func (a *Agent) Now() model.Time { return a.clock.Now() }
 
 // Propose has this node, as the leader, change the state.
-func (a *Agent) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (a *Agent) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	return a.proposer.Propose(ctx, op, command)
 }
 

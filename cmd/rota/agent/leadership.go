@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/provider"
 )
@@ -83,7 +83,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.refusal,
 		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
-		Load: func(node string) (fsm.NodeLoad, bool) { return a.loads.of(node, a.clock.Mono()) },
+		Load: func(node string) (model.NodeLoad, bool) { return a.loads.of(node, a.clock.Mono()) },
 	})
 	a.term.Store(leader)
 	defer a.term.Store(nil)
@@ -98,4 +98,4 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 }
 
 // nodeProvider makes what the autoscaler asks for machines.
-func nodeProvider(s *fsm.Autoscale) (scheduling.NodeProvider, error) { return provider.New(s) }
+func nodeProvider(s *model.Autoscale) (scheduling.NodeProvider, error) { return provider.New(s) }

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -31,11 +31,11 @@ const pathLoads = "/v1/internal/loads"
 type meter struct {
 	mu   sync.Mutex
 	at   int64
-	load fsm.NodeLoad
+	load model.NodeLoad
 }
 
 // read returns the load of the machine as of at most two seconds ago.
-func (m *meter) read(mono int64) fsm.NodeLoad {
+func (m *meter) read(mono int64) model.NodeLoad {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.at == 0 || mono-m.at >= int64(measureEvery) {
@@ -45,8 +45,8 @@ func (m *meter) read(mono int64) fsm.NodeLoad {
 }
 
 // measure reads the machine's load; what the system does not tell stays 0.
-func measure() fsm.NodeLoad {
-	l := fsm.NodeLoad{Cores: runtime.NumCPU()}
+func measure() model.NodeLoad {
+	l := model.NodeLoad{Cores: runtime.NumCPU()}
 	if text, err := os.ReadFile("/proc/loadavg"); err == nil {
 		first, _, _ := strings.Cut(string(text), " ")
 		l.Average, _ = strconv.ParseFloat(first, 64)
@@ -86,14 +86,14 @@ type loads struct {
 }
 
 type heardLoad struct {
-	fsm.NodeLoad
+	model.NodeLoad
 	at int64
 }
 
 // forgetLoad is how long a node's word on its load counts.
 const forgetLoad = 10 * time.Second
 
-func (l *loads) note(node string, load fsm.NodeLoad, mono int64) {
+func (l *loads) note(node string, load model.NodeLoad, mono int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.nodes == nil {
@@ -102,7 +102,7 @@ func (l *loads) note(node string, load fsm.NodeLoad, mono int64) {
 	l.nodes[node] = heardLoad{load, mono}
 }
 
-func (l *loads) of(node string, mono int64) (fsm.NodeLoad, bool) {
+func (l *loads) of(node string, mono int64) (model.NodeLoad, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	heard, ok := l.nodes[node]
@@ -110,10 +110,10 @@ func (l *loads) of(node string, mono int64) (fsm.NodeLoad, bool) {
 }
 
 // all returns every load that counts, and forgets the others.
-func (l *loads) all(mono int64) map[string]fsm.NodeLoad {
+func (l *loads) all(mono int64) map[string]model.NodeLoad {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	found := map[string]fsm.NodeLoad{}
+	found := map[string]model.NodeLoad{}
 	for id, heard := range l.nodes {
 		if mono-heard.at >= int64(forgetLoad) {
 			delete(l.nodes, id)
@@ -125,7 +125,7 @@ func (l *loads) all(mono int64) map[string]fsm.NodeLoad {
 }
 
 // heardLoads holds, on the leader, the loads that count.
-func (c *cluster) heardLoads() map[string]fsm.NodeLoad {
+func (c *cluster) heardLoads() map[string]model.NodeLoad {
 	found := c.loads.all(c.clock.Mono())
 	for id, load := range found {
 		load.ClockOffset -= c.store.Clock().Correction
@@ -136,7 +136,7 @@ func (c *cluster) heardLoads() map[string]fsm.NodeLoad {
 
 // Loads holds, by node ID, the loads that the leader has heard of. It is empty when
 // there is no leader to ask.
-func (c *cluster) Loads(ctx context.Context) map[string]fsm.NodeLoad {
+func (c *cluster) Loads(ctx context.Context) map[string]model.NodeLoad {
 	return fromLeader(ctx, c, pathLoads, c.heardLoads)
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestAutoCapacity(t *testing.T) {
@@ -20,7 +21,7 @@ func TestAutoCapacity(t *testing.T) {
 		{64, 8 * gib, 100}, // memory does
 		{1, 0, 25},         // memory is not known
 		{1, gib / 64, 1},
-		{1 << 40, 0, fsm.MaxWeight},
+		{1 << 40, 0, model.MaxWeight},
 	} {
 		if got := autoCapacity(tt.cores, tt.memory); got != tt.want {
 			t.Errorf("%d cores, %d bytes: %d, want %d", tt.cores, tt.memory, got, tt.want)
@@ -36,7 +37,7 @@ func TestMeasure(t *testing.T) {
 	if runtime.GOOS == "linux" && (l.MemoryTotal < 1<<20 || l.MemoryAvailable == 0) {
 		t.Errorf("no memory: %+v", l)
 	}
-	m := meter{at: 1, load: fsm.NodeLoad{Cores: -1}}
+	m := meter{at: 1, load: model.NodeLoad{Cores: -1}}
 	if m.read(int64(measureEvery)).Cores != -1 || m.read(1+int64(measureEvery)).Cores != runtime.NumCPU() {
 		t.Error("measured too often, or not again")
 	}
@@ -44,7 +45,7 @@ func TestMeasure(t *testing.T) {
 
 func TestLoadsAreForgotten(t *testing.T) {
 	var l loads
-	l.note("n1", fsm.NodeLoad{Average: 1.5}, 0)
+	l.note("n1", model.NodeLoad{Average: 1.5}, 0)
 	if got, ok := l.of("n1", int64(forgetLoad)-1); !ok || got.Average != 1.5 || len(l.all(int64(forgetLoad)-1)) != 1 {
 		t.Errorf("%+v %v", got, ok)
 	}

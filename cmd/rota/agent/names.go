@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // nameOf returns the name of a node by the log, "" if it has none.
@@ -18,7 +18,7 @@ func (c *cluster) nameOf(id raft.ServerID) string {
 
 // keepsName reports whether a node that is away keeps its name while another one wants
 // it: for as long as it is a server of Raft, unless the other runs at its address.
-func (c *cluster) keepsName(holder, other *fsm.Node) bool {
+func (c *cluster) keepsName(holder, other *model.Node) bool {
 	if holder.RaftAddr == other.RaftAddr {
 		return false
 	}

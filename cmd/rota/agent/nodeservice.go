@@ -85,7 +85,7 @@ func post[In any](mux *http.ServeMux, path string, answer func(context.Context, 
 func answerJSON(w http.ResponseWriter, r *http.Request, in any, answer func() (any, error)) {
 	if in != nil {
 		if err := json.NewDecoder(r.Body).Decode(in); err != nil {
-			httpapi.WriteError(w, r, fmt.Errorf("%w: body: %w", fsm.ErrInvalid, err))
+			httpapi.WriteError(w, r, fmt.Errorf("%w: body: %w", model.ErrInvalid, err))
 			return
 		}
 	}
@@ -114,7 +114,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 		return heartbeatAnswer{}, err
 	}
 	s.registrar.see(hb.Node)
-	hb.Load.ClockOffset = fsm.Duration(hb.Offset)
+	hb.Load.ClockOffset = model.Duration(hb.Offset)
 	s.loads.note(hb.Node.ID, hb.Load, s.clock.Mono())
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
@@ -142,31 +142,31 @@ var ErrNameTaken = errors.New("node name is taken")
 // nameIsFree refuses a node whose name a live node has: the two would retire
 // each other for ever. A node that lost its disk gets its name back as soon as
 // its old self has no lease any more; an election counts as contact with all.
-func (s *nodeService) nameIsFree(n fsm.Node) error {
+func (s *nodeService) nameIsFree(n model.Node) error {
 	holder := s.store.Read().NodeByName(n.Name)
 	if holder == nil || holder.ID == n.ID {
 		return nil
 	}
 	answered, ok := s.leases.Contact(holder.ID)
 	if !ok || s.clock.Mono()-answered < int64(s.timing.Lease+s.timing.Margin) || s.keepsName(holder, &n) {
-		return fmt.Errorf("%w: %w: %s belongs to the node at %s: start this one with another --name", fsm.ErrConflict, ErrNameTaken, n.Name, holder.HTTPAddr)
+		return fmt.Errorf("%w: %w: %s belongs to the node at %s: start this one with another --name", model.ErrConflict, ErrNameTaken, n.Name, holder.HTTPAddr)
 	}
 	return nil
 }
 
 // notCopied refuses the heartbeats of a copied data dir, whose original runs.
-func (s *nodeService) notCopied(n fsm.Node, process string) error {
+func (s *nodeService) notCopied(n model.Node, process string) error {
 	if s.identity.incarnations.elsewhere(n.ID, process) {
-		return fmt.Errorf("%w: %w: node %s runs already, in another place: empty this one's data dir before it starts", fsm.ErrConflict, transport.ErrCopied, n.Name)
+		return fmt.Errorf("%w: %w: node %s runs already, in another place: empty this one's data dir before it starts", model.ErrConflict, transport.ErrCopied, n.Name)
 	}
 	return nil
 }
 
 // checkFormat refuses a node that could not apply what the log may hold.
-func (s *nodeService) checkFormat(n fsm.Node) error {
+func (s *nodeService) checkFormat(n model.Node) error {
 	if written := s.store.Read().Settings().Format; n.Format < written {
 		return fmt.Errorf("%w: node %s (version %s) knows log format %d, the cluster writes %d: install the version of the other nodes there",
-			fsm.ErrConflict, n.Name, n.Version, n.Format, written)
+			model.ErrConflict, n.Name, n.Version, n.Format, written)
 	}
 	return nil
 }
@@ -189,7 +189,7 @@ func (s *nodeService) takeReports(ctx context.Context, batch fsm.ReportAttempts)
 	batch.At = s.clock.Now()
 	placement.FindAlternatives(s.store.Read(), s.leases.Ready, &batch)
 	failpoint.Hit(failpoint.ReportSent)
-	_, _, err := s.proposer.Propose(ctx, fsm.OpReportAttempts, batch)
+	_, _, err := s.proposer.Propose(ctx, model.OpReportAttempts, batch)
 	return err
 }
 
@@ -201,16 +201,16 @@ func (s *nodeService) answerDrain(ctx context.Context, r drainRequest) error {
 	}
 	n := s.store.Read().Node(r.Node)
 	if n == nil {
-		return fmt.Errorf("node %s: %w", r.Node, fsm.ErrNotFound)
+		return fmt.Errorf("node %s: %w", r.Node, model.ErrNotFound)
 	}
 	if n.Incarnation > r.Incarnation {
-		return fmt.Errorf("%w: node %s is in a later life than the one that asks to be drained", fsm.ErrStale, n.Name)
+		return fmt.Errorf("%w: node %s is in a later life than the one that asks to be drained", model.ErrStale, n.Name)
 	}
-	if n.Status != fsm.NodeReady {
+	if n.Status != model.NodeReady {
 		return nil
 	}
-	_, _, err := s.proposer.Propose(ctx, fsm.OpDrainNode, fsm.DrainNode{
-		At: s.clock.Now(), ID: n.ID, Status: fsm.NodeDraining, By: n.Name + " itself", Life: r.Incarnation,
+	_, _, err := s.proposer.Propose(ctx, model.OpDrainNode, fsm.DrainNode{
+		At: s.clock.Now(), ID: n.ID, Status: model.NodeDraining, By: n.Name + " itself", Life: r.Incarnation,
 	})
 	return err
 }

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -281,7 +281,7 @@ func (a *Agent) openGossip() error {
 		},
 		Gone: func(id raft.ServerID) bool {
 			n := a.store.Read().Node(string(id))
-			return n != nil && n.Status == fsm.NodeLeft
+			return n != nil && n.Status == model.NodeLeft
 		},
 		NameOf: a.nameOf,
 	})

@@ -15,14 +15,14 @@ func (c *cluster) outage() (o model.Outage, lapsed bool) {
 	o.Until = c.clock.Now()
 	granted, _, _ := c.lease.Check(0, 0)
 	if o.Restarted = granted == 0; !o.Restarted {
-		o.From = o.Until - fsm.Time(c.clock.Mono()-granted)
+		o.From = o.Until - model.Time(c.clock.Mono()-granted)
 	}
 	if appended := c.store.Appended(); appended != 0 {
-		o.From = max(o.From, o.Until.Add(-fsm.Duration(time.Since(appended.Time()))))
+		o.From = max(o.From, o.Until.Add(-model.Duration(time.Since(appended.Time()))))
 	}
 	if o.From == 0 { // all is in a snapshot; a leader would have decided what is due first
 		for cur := range c.store.Read().Due() {
-			o.From = cur.Next.Add(-fsm.Duration(c.timing.Horizon))
+			o.From = cur.Next.Add(-model.Duration(c.timing.Horizon))
 			break
 		}
 	}

@@ -12,7 +12,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -29,13 +28,13 @@ var (
 	_ httpapi.UnstoredSource = logs{}
 )
 
-func (l logs) Open(ctx context.Context, ref fsm.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
+func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	r, err := l.executor.Output(ctx, ref, stream, follow, tail)
 	return r, noLog(err)
 }
 
 // Unstored implements httpapi.UnstoredSource.
-func (l logs) Unstored(ctx context.Context, ref fsm.AttemptRef) string {
+func (l logs) Unstored(ctx context.Context, ref model.AttemptRef) string {
 	return l.executor.Unstored(ctx, ref)
 }
 
@@ -46,13 +45,13 @@ var unreadable = []error{syscall.ENOTDIR, syscall.EACCES, syscall.EIO}
 // not found: the end of it, which is replicated, can still be shown.
 func noLog(err error) error {
 	if errors.Is(err, executor.ErrNoLog) || slices.ContainsFunc(unreadable, func(kind error) bool { return errors.Is(err, kind) }) {
-		return fmt.Errorf("%w: %w", fsm.ErrNotFound, err)
+		return fmt.Errorf("%w: %w", model.ErrNotFound, err)
 	}
 	return err
 }
 
 // Chunks implements httpapi.ChunkSource.
-func (l logs) Chunks(ref fsm.AttemptRef, from []httpapi.StreamStart, follow bool) (httpapi.ChunkCopier, error) {
+func (l logs) Chunks(ref model.AttemptRef, from []httpapi.StreamStart, follow bool) (httpapi.ChunkCopier, error) {
 	files, err := l.executor.Stored(ref)
 	if err != nil {
 		return nil, noLog(err)
@@ -94,7 +93,7 @@ func startOf(files proc.Logs, start httpapi.StreamStart) (int64, error) {
 }
 
 // Part implements httpapi.PartSource.
-func (l logs) Part(ref fsm.AttemptRef, from httpapi.StreamStart, limit int64) (p httpapi.LogPart, err error) {
+func (l logs) Part(ref model.AttemptRef, from httpapi.StreamStart, limit int64) (p httpapi.LogPart, err error) {
 	files, err := l.executor.Stored(ref)
 	p.Stream = from.Stream
 	if err == nil && limit > 0 {
@@ -118,7 +117,7 @@ func readPart(files proc.Logs, from httpapi.StreamStart, limit int, p *httpapi.L
 	}
 	marks, err := files.Marks(proc.Stream(from.Stream), c.Offset, c.Offset+int64(len(c.Data)))
 	p.Offset, p.Data = c.Offset, c.Data
-	p.TimeOf = func(offset int64) fsm.Time {
+	p.TimeOf = func(offset int64) model.Time {
 		if i := sort.Search(len(marks), func(i int) bool { return marks[i].End > offset }); i < len(marks) {
 			return model.At(marks[i].Time)
 		}

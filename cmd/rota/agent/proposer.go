@@ -37,7 +37,7 @@ type proposer struct {
 	apply func(ctx context.Context, entry []byte) (raftnode.Applied, error)
 	leads func() bool
 	// allowed refuses a command that other nodes could not apply.
-	allowed func(fsm.Opcode) error
+	allowed func(model.Opcode) error
 	store   *fsm.Store
 	queue   chan *proposal
 }
@@ -56,15 +56,15 @@ type outcome struct {
 }
 
 func newProposer(
-	store *fsm.Store, leads func() bool, allowed func(fsm.Opcode) error, apply func(context.Context, []byte) (raftnode.Applied, error),
+	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, apply func(context.Context, []byte) (raftnode.Applied, error),
 ) *proposer {
 	return &proposer{store: store, apply: apply, leads: leads, allowed: allowed, queue: make(chan *proposal, maxQueued)}
 }
 
 // Propose commits a command, and returns the answer to it and the index from which this node's store
-// shows it. The error is a refusal of fsm (fsm.ErrFormat: nothing was written), transport.ErrNoLeader (the
+// shows it. The error is a refusal of fsm (model.ErrFormat: nothing was written), transport.ErrNoLeader (the
 // command is surely not in the log), or model.ErrUnknownFate.
-func (p *proposer) Propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (p *proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	value, index, err := p.propose(ctx, op, command)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = fmt.Errorf("no answer from the cluster in time: %w", err)
@@ -74,7 +74,7 @@ func (p *proposer) Propose(ctx context.Context, op fsm.Opcode, command any) (any
 
 // Try returns what the answer to a command would be, and the index of the state that it
 // was decided on. Nothing is written.
-func (p *proposer) Try(op fsm.Opcode, command any) (any, uint64, error) {
+func (p *proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 	entry, err := p.encode(nil, op, command)
 	if err != nil {
 		return nil, 0, err
@@ -83,7 +83,7 @@ func (p *proposer) Try(op fsm.Opcode, command any) (any, uint64, error) {
 	return result.Value, index, result.Err
 }
 
-func (p *proposer) propose(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+func (p *proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	entry, err := p.encode(p.actorOf(ctx), op, command)
 	if err != nil {
 		return nil, 0, err
@@ -107,16 +107,16 @@ func (p *proposer) propose(ctx context.Context, op fsm.Opcode, command any) (any
 
 // actorOf returns who has asked for a change, if that may stand in the log: older nodes, which
 // do not know commands of tokens, could not read the entry.
-func (p *proposer) actorOf(ctx context.Context) *fsm.Actor {
+func (p *proposer) actorOf(ctx context.Context) *model.Actor {
 	actor := httpapi.ActorOf(ctx)
-	if actor == nil || p.allowed(fsm.OpPutToken) != nil {
+	if actor == nil || p.allowed(model.OpPutToken) != nil {
 		return nil
 	}
 	return actor
 }
 
 // encode makes a command an entry of the log, or refuses it. The actor may be nil.
-func (p *proposer) encode(actor *fsm.Actor, op fsm.Opcode, command any) ([]byte, error) {
+func (p *proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]byte, error) {
 	if !p.leads() {
 		return nil, transport.ErrNoLeader
 	}
@@ -125,8 +125,8 @@ func (p *proposer) encode(actor *fsm.Actor, op fsm.Opcode, command any) ([]byte,
 	}
 	entry := fsm.EncodeBy(actor, op, command)
 	fsm.Stamp(entry, p.store.Clock())
-	if len(entry) > fsm.MaxCommandBytes {
-		return nil, fmt.Errorf("%w for one entry of the log: %d bytes, at most %d; split it", model.ErrTooLarge, len(entry), fsm.MaxCommandBytes)
+	if len(entry) > model.MaxCommandBytes {
+		return nil, fmt.Errorf("%w for one entry of the log: %d bytes, at most %d; split it", model.ErrTooLarge, len(entry), model.MaxCommandBytes)
 	}
 	return entry, nil
 }
@@ -252,7 +252,7 @@ func (p *proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 		for i, prop := range batch {
 			commands[i] = prop.entry
 		}
-		entry = fsm.Encode(fsm.OpBatch, fsm.Batch{Commands: commands})
+		entry = fsm.Encode(model.OpBatch, fsm.Batch{Commands: commands})
 	}
 	applied, err := p.apply(ctx, entry)
 	switch {

@@ -41,7 +41,7 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, leads: true, done: make(chan struct{}), release: make(chan error)}
 	b.store = fsm.NewStore(func(err error) { t.Error(err) })
-	b.proposer = newProposer(b.store, func() bool { return b.leads }, func(op fsm.Opcode) error { return b.store.Read().Settings().CheckFormat(op) }, b.write)
+	b.proposer = newProposer(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) }, b.write)
 	ctx, cancel := context.WithCancel(context.Background())
 	b.stop = cancel
 	go func() {
@@ -91,7 +91,7 @@ type answer struct {
 }
 
 // propose proposes on a goroutine of its own, so that the test may go on.
-func (b *bench) propose(ctx context.Context, op fsm.Opcode, command any) <-chan answer {
+func (b *bench) propose(ctx context.Context, op model.Opcode, command any) <-chan answer {
 	ch := make(chan answer, 1)
 	go func() {
 		value, index, err := b.Propose(ctx, op, command)
@@ -102,7 +102,7 @@ func (b *bench) propose(ctx context.Context, op fsm.Opcode, command any) <-chan 
 }
 
 func (b *bench) register(ctx context.Context, id string) <-chan answer {
-	return b.propose(ctx, fsm.OpRegisterNode, fsm.RegisterNode{Node: fsm.Node{ID: id, Name: id}})
+	return b.propose(ctx, model.OpRegisterNode, fsm.RegisterNode{Node: model.Node{ID: id, Name: id}})
 }
 
 func (b *bench) written() int {
@@ -127,7 +127,7 @@ func TestCommandsInFlightShareAnEntry(t *testing.T) {
 		for i := range 51 {
 			rest = append(rest, b.register(ctx, fmt.Sprintf("n%d", i+1)))
 		}
-		bad := b.propose(ctx, fsm.OpCancelRun, fsm.CancelRun{ID: "none"})
+		bad := b.propose(ctx, model.OpCancelRun, fsm.CancelRun{ID: "none"})
 		if n := b.written(); n != 1 {
 			t.Fatalf("%d entries are under way, want one", n)
 		}
@@ -143,7 +143,7 @@ func TestCommandsInFlightShareAnEntry(t *testing.T) {
 				t.Errorf("answer %d: %+v", i, a)
 			}
 		}
-		if a := <-bad; !errors.Is(a.err, fsm.ErrNotFound) { // a refusal touches no other
+		if a := <-bad; !errors.Is(a.err, model.ErrNotFound) { // a refusal touches no other
 			t.Errorf("refusal: %+v", a)
 		}
 		if n := b.written(); n != 2 || b.most != 1 {
@@ -201,7 +201,7 @@ func TestAnEntryWaitsForTheClientsOfTheLast(t *testing.T) {
 	onBench(t, func(t *testing.T, b *bench) {
 		ask := func(clients int) {
 			for range clients {
-				entry := fsm.Encode(fsm.OpCancelRun, fsm.CancelRun{ID: "none"})
+				entry := fsm.Encode(model.OpCancelRun, fsm.CancelRun{ID: "none"})
 				b.queue <- &proposal{ctx: t.Context(), entry: entry, client: true, done: make(chan outcome, 1)}
 			}
 			synctest.Wait()
@@ -238,7 +238,7 @@ func TestEntriesAreBounded(t *testing.T) {
 		b.register(ctx, "n0")
 		const n = 2*maxBatch + 10
 		for i := range n {
-			go b.Propose(ctx, fsm.OpRegisterNode, fsm.RegisterNode{Node: fsm.Node{ID: fmt.Sprintf("n%d", i), Name: fmt.Sprintf("n%d", i)}})
+			go b.Propose(ctx, model.OpRegisterNode, fsm.RegisterNode{Node: model.Node{ID: fmt.Sprintf("n%d", i), Name: fmt.Sprintf("n%d", i)}})
 		}
 		synctest.Wait()
 		for range 1 + 3 {
@@ -253,8 +253,8 @@ func TestEntriesAreBounded(t *testing.T) {
 
 func TestALargeCommand(t *testing.T) {
 	onBench(t, func(t *testing.T, b *bench) {
-		big := fsm.RegisterNode{Node: fsm.Node{ID: "n1", Name: "n1", Version: string(make([]byte, fsm.MaxCommandBytes))}}
-		if a := <-b.propose(context.Background(), fsm.OpRegisterNode, big); !errors.Is(a.err, model.ErrTooLarge) {
+		big := fsm.RegisterNode{Node: model.Node{ID: "n1", Name: "n1", Version: string(make([]byte, model.MaxCommandBytes))}}
+		if a := <-b.propose(context.Background(), model.OpRegisterNode, big); !errors.Is(a.err, model.ErrTooLarge) {
 			t.Errorf("%+v", a)
 		}
 		if b.written() != 0 {
@@ -333,13 +333,13 @@ func TestTheQueueIsBounded(t *testing.T) {
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
 		b.register(ctx, "n0")
-		command := fsm.RegisterNode{Node: fsm.Node{ID: "n1", Name: "n1"}}
+		command := fsm.RegisterNode{Node: model.Node{ID: "n1", Name: "n1"}}
 		for range maxQueued {
-			go b.Propose(ctx, fsm.OpRegisterNode, command)
+			go b.Propose(ctx, model.OpRegisterNode, command)
 		}
 		synctest.Wait()
 		late, giveUp := context.WithCancel(ctx)
-		ch := b.propose(late, fsm.OpRegisterNode, command)
+		ch := b.propose(late, model.OpRegisterNode, command)
 		giveUp()
 		if a := <-ch; !errors.Is(a.err, transport.ErrNoLeader) || errors.Is(a.err, model.ErrUnknownFate) {
 			t.Errorf("%+v", a)

@@ -107,8 +107,8 @@ func (n *stoppedNode) read(logger *slog.Logger) (err error) {
 	if err != nil {
 		return fmt.Errorf("reading the state of the node: %w", err)
 	}
-	if format := n.store.Read().Settings().Format; format > fsm.Format {
-		return fmt.Errorf("the state in %s has log format %d, this program knows %d: use the version of rota that ran there", n.dir, format, fsm.Format)
+	if format := n.store.Read().Settings().Format; format > model.Format {
+		return fmt.Errorf("the state in %s has log format %d, this program knows %d: use the version of rota that ran there", n.dir, format, model.Format)
 	}
 	return nil
 }

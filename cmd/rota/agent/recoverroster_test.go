@@ -113,8 +113,8 @@ func TestRecoveryWaitsForTheFence(t *testing.T) {
 		if took, err := wait(t.Context(), &recovery{}); took != 40500*time.Millisecond || err != nil {
 			t.Errorf("waited %s, %v", took, err)
 		}
-		n.store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: fsm.Encode(fsm.OpPutJobs, fsm.PutJobs{At: model.At(time.Now()), Jobs: []fsm.PutJob{{Spec: fsm.JobSpec{
-			Namespace: fsm.DefaultNamespace, Name: "long", Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: "x", StopAfter: fsm.Duration(time.Hour)}},
+		n.store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: fsm.Encode(model.OpPutJobs, model.PutJobs{At: model.At(time.Now()), Jobs: []model.PutJob{{Spec: model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: "long", Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "x", StopAfter: model.Duration(time.Hour)}},
 		}}}})})
 		if took, err := wait(t.Context(), &recovery{}); took != time.Hour+10500*time.Millisecond || err != nil {
 			t.Errorf("with a job that may go on for an hour: waited %s, %v", took, err)

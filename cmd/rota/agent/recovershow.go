@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // say prints a text for people, or v as JSON.
@@ -38,7 +38,7 @@ func (r *recovery) show(n *stoppedNode, who *roster, refusal error) error {
 }
 
 func (n *stoppedNode) jobs() (count int) {
-	for range n.store.Read().Jobs(fsm.JobKey{}) {
+	for range n.store.Read().Jobs(model.JobKey{}) {
 		count++
 	}
 	return count

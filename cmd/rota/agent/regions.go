@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -20,14 +21,14 @@ func (c *cluster) regions() *placement.Regions {
 }
 
 // knownNodes lists the nodes that have not left, by name.
-func knownNodes(v *fsm.View) []*fsm.Node {
-	var nodes []*fsm.Node
+func knownNodes(v *fsm.View) []*model.Node {
+	var nodes []*model.Node
 	for n := range v.Nodes() {
-		if n.Status != fsm.NodeLeft {
+		if n.Status != model.NodeLeft {
 			nodes = append(nodes, n)
 		}
 	}
-	slices.SortFunc(nodes, func(a, b *fsm.Node) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(nodes, func(a, b *model.Node) int { return cmp.Compare(a.Name, b.Name) })
 	return nodes
 }
 
@@ -58,7 +59,7 @@ func (c *cluster) RTT() api.RTT {
 }
 
 // PlanScale is what settings of the autoscaler would do right now.
-func (c *cluster) PlanScale(s fsm.Autoscale) (api.ScalePlan, error) {
+func (c *cluster) PlanScale(s model.Autoscale) (api.ScalePlan, error) {
 	term := c.term.Load()
 	if term == nil || !c.IsLeader() {
 		return api.ScalePlan{}, transport.ErrNoLeader

@@ -15,10 +15,10 @@ import (
 // of themselves in heartbeats. It works only on the leader.
 type registrar struct {
 	store   *fsm.Store
-	propose func(ctx context.Context, op fsm.Opcode, command any) (any, uint64, error)
-	now     func() fsm.Time
+	propose func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+	now     func() model.Time
 	logger  *slog.Logger
-	queue   chan fsm.Node
+	queue   chan model.Node
 
 	mu     sync.Mutex
 	queued map[string]bool
@@ -30,15 +30,15 @@ const registerTimeout = 5 * time.Second
 // maxRegistrations bounds the queue: a cluster has fifty nodes.
 const maxRegistrations = 256
 
-func newRegistrar(store *fsm.Store, now func() fsm.Time, logger *slog.Logger, p *proposer) *registrar {
+func newRegistrar(store *fsm.Store, now func() model.Time, logger *slog.Logger, p *proposer) *registrar {
 	return &registrar{
 		store: store, propose: p.Propose, now: now, logger: logger,
-		queue: make(chan fsm.Node, maxRegistrations), queued: map[string]bool{},
+		queue: make(chan model.Node, maxRegistrations), queued: map[string]bool{},
 	}
 }
 
 // see takes a node's word on itself. It does not block.
-func (r *registrar) see(n fsm.Node) {
+func (r *registrar) see(n model.Node) {
 	v := r.store.Read()
 	if !v.Settings().Supports(model.FeatureNodeKeys) {
 		n.Key = "" // older programs would drop it
@@ -60,7 +60,7 @@ func (r *registrar) see(n fsm.Node) {
 }
 
 // sameNode compares what a node says of itself, not what the cluster says of it.
-func sameNode(a, b *fsm.Node) bool {
+func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
 		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
@@ -79,10 +79,10 @@ func (r *registrar) run(ctx context.Context) error {
 	}
 }
 
-func (r *registrar) register(ctx context.Context, n fsm.Node) {
+func (r *registrar) register(ctx context.Context, n model.Node) {
 	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
 	defer cancel()
-	if _, _, err := r.propose(ctx, fsm.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: n}); err != nil {
+	if _, _, err := r.propose(ctx, model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: n}); err != nil {
 		r.logger.Warn("node was not registered; its next heartbeat tries again", "peer", n.Name, "error", err)
 	} else {
 		r.logger.Info("node registered", "peer", n.Name, "id", n.ID, "incarnation", n.Incarnation, "http", n.HTTPAddr)

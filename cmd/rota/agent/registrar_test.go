@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // desk is a registrar over a log in memory.
@@ -25,8 +26,8 @@ type desk struct {
 func atDesk(t *testing.T, test func(t *testing.T, d *desk)) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &desk{store: fsm.NewStore(func(err error) { t.Error(err) })}
-		d.registrar = newRegistrar(d.store, func() fsm.Time { return 1 }, slog.New(slog.DiscardHandler), &proposer{})
-		d.propose = func(_ context.Context, op fsm.Opcode, command any) (any, uint64, error) {
+		d.registrar = newRegistrar(d.store, func() model.Time { return 1 }, slog.New(slog.DiscardHandler), &proposer{})
+		d.propose = func(_ context.Context, op model.Opcode, command any) (any, uint64, error) {
 			d.tries.Add(1)
 			if d.refuse.Load() {
 				return nil, 0, errors.New("no leader")
@@ -51,7 +52,7 @@ func atDesk(t *testing.T, test func(t *testing.T, d *desk)) {
 
 func TestANodeIsRegisteredOnceForEachChange(t *testing.T) {
 	atDesk(t, func(t *testing.T, d *desk) {
-		n := fsm.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100, Status: fsm.NodeReady}
+		n := model.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100, Status: model.NodeReady}
 		want := int32(0)
 		for name, change := range map[string]func(){
 			"incarnation": func() { n.Incarnation++ },
@@ -77,14 +78,14 @@ func TestANodeIsRegisteredOnceForEachChange(t *testing.T) {
 
 func TestWhatTheClusterSaidOfANodeEndsWhenItIsHeardOf(t *testing.T) {
 	atDesk(t, func(t *testing.T, d *desk) {
-		n := fsm.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100, Status: fsm.NodeReady}
-		for status, want := range map[fsm.NodeStatus]fsm.NodeStatus{
-			fsm.NodeLeft: fsm.NodeReady, fsm.NodeDown: fsm.NodeReady,
-			fsm.NodeDraining: fsm.NodeDraining, fsm.NodeMaintenance: fsm.NodeMaintenance,
+		n := model.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100, Status: model.NodeReady}
+		for status, want := range map[model.NodeStatus]model.NodeStatus{
+			model.NodeLeft: model.NodeReady, model.NodeDown: model.NodeReady,
+			model.NodeDraining: model.NodeDraining, model.NodeMaintenance: model.NodeMaintenance,
 		} {
 			d.see(n)
 			synctest.Wait()
-			if _, _, err := d.propose(context.Background(), fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: status}); err != nil {
+			if _, _, err := d.propose(context.Background(), model.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: status}); err != nil {
 				t.Fatal(err)
 			}
 			d.see(n)
@@ -92,14 +93,14 @@ func TestWhatTheClusterSaidOfANodeEndsWhenItIsHeardOf(t *testing.T) {
 			if got := d.store.Read().Node(n.ID).Status; got != want {
 				t.Errorf("%s became %s, want %s", status, got, want)
 			}
-			_, _, _ = d.propose(context.Background(), fsm.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: fsm.NodeReady})
+			_, _, _ = d.propose(context.Background(), model.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: model.NodeReady})
 		}
 	})
 }
 
 func TestARegistrationThatFailsIsTriedAgain(t *testing.T) {
 	atDesk(t, func(t *testing.T, d *desk) {
-		n := fsm.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100}
+		n := model.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100}
 		d.refuse.Store(true)
 		d.see(n)
 		synctest.Wait()

@@ -60,10 +60,10 @@ func (s *security) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost 
 			return lost, errors.Join(err, group.Wait())
 		}
 		group.Go(func() error {
-			_, _, err := s.proposer.Propose(ctx, fsm.OpPutSecret, fsm.PutSecret{
+			_, _, err := s.proposer.Propose(ctx, model.OpPutSecret, fsm.PutSecret{
 				At: s.clock.Now(), Namespace: secret.Namespace, Name: secret.Name, Sealed: sealed, Was: secret.Sealed,
 			})
-			if errors.Is(err, fsm.ErrStale) {
+			if errors.Is(err, model.ErrStale) {
 				return nil // somebody has put or deleted it meanwhile
 			}
 			return err

@@ -169,7 +169,7 @@ func (s *security) awaitCall(ctx context.Context, v *fsm.View, limit time.Durati
 }
 
 // showPeople shows people's connections the key of the log.
-func (s *security) showPeople(logged *fsm.Security) error {
+func (s *security) showPeople(logged *model.Security) error {
 	key, err := openPublicKey(s.keys, logged)
 	if err == nil {
 		s.link.ShowPeople(key)
@@ -177,7 +177,7 @@ func (s *security) showPeople(logged *fsm.Security) error {
 	return err
 }
 
-func openPublicKey(keys *clusterkey.Ring, s *fsm.Security) (*clusterkey.PublicKey, error) {
+func openPublicKey(keys *clusterkey.Ring, s *model.Security) (*clusterkey.PublicKey, error) {
 	raw, err := keys.Open(publicKeyPurpose, s.PublicKey)
 	if err != nil {
 		return nil, fmt.Errorf("the key that people's connections see %w: put the missing line back into the key file, and reload this agent", err)
@@ -186,7 +186,7 @@ func openPublicKey(keys *clusterkey.Ring, s *fsm.Security) (*clusterkey.PublicKe
 }
 
 // opensPin returns the pin of a backup's cluster if this node's key file opens the key behind it.
-func (s *security) opensPin(backup *fsm.Security) string {
+func (s *security) opensPin(backup *model.Security) string {
 	if s.keys == nil || backup.Pin == "" {
 		return ""
 	}
@@ -227,7 +227,7 @@ func (s *security) tend(ctx context.Context) error {
 			err := s.tendPublicKey(ctx, &settings.Security)
 			if err == nil && s.link.RefusesPlain() && !settings.Secured {
 				// It was bootstrapped with the key. The others could not have joined without.
-				_, _, err = s.proposer.Propose(ctx, fsm.OpSecureCluster, fsm.SecureCluster{At: s.clock.Now(), By: s.self.Name, Key: s.self.Key})
+				_, _, err = s.proposer.Propose(ctx, model.OpSecureCluster, fsm.SecureCluster{At: s.clock.Now(), By: s.self.Name, Key: s.self.Key})
 			}
 			var sealing error
 			lost, sealing = s.tendSecrets(ctx, v, lost)
@@ -243,7 +243,7 @@ func (s *security) tend(ctx context.Context) error {
 }
 
 // tendPublicKey makes the key that people see, or reseals it after the key file has changed.
-func (s *security) tendPublicKey(ctx context.Context, logged *fsm.Security) error {
+func (s *security) tendPublicKey(ctx context.Context, logged *model.Security) error {
 	if logged.Pin != "" && s.keys.Fresh(logged.PublicKey) {
 		return nil
 	}
@@ -265,7 +265,7 @@ func (s *security) tendPublicKey(ctx context.Context, logged *fsm.Security) erro
 	if err != nil {
 		return err
 	}
-	_, _, err = s.proposer.Propose(ctx, fsm.OpKeepPublicKey, fsm.KeepPublicKey{Pin: key.Pin(), Sealed: sealed, Was: logged.Pin})
+	_, _, err = s.proposer.Propose(ctx, model.OpKeepPublicKey, fsm.KeepPublicKey{Pin: key.Pin(), Sealed: sealed, Was: logged.Pin})
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -38,15 +39,15 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 
 // clockShift is how far cluster time has to move to be the one that was asked for, or that of
 // most wall clocks.
-func clockShift(term *scheduling.Leader, now, to fsm.Time) (fsm.Duration, error) {
+func clockShift(term *scheduling.Leader, now, to model.Time) (model.Duration, error) {
 	if to != 0 {
-		return fsm.Duration(to - now), nil
+		return model.Duration(to - now), nil
 	}
 	offset, agreed := term.WallClocks()
 	if !agreed {
-		return 0, fmt.Errorf("%w: the wall clocks of the nodes disagree: see to their time synchronisation, or name the time that is right", fsm.ErrConflict)
+		return 0, fmt.Errorf("%w: the wall clocks of the nodes disagree: see to their time synchronisation, or name the time that is right", model.ErrConflict)
 	}
-	return fsm.Duration(offset), fsm.CheckClock(now.Add(fsm.Duration(offset)))
+	return model.Duration(offset), fsm.CheckClock(now.Add(model.Duration(offset)))
 }
 
 func clockChange(p scheduling.ClockPlan) api.ClockChange {

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -211,7 +211,7 @@ func withStatus(err error) error {
 	for _, lasting := range []error{
 		ErrDataDirInUse, ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
 		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, ErrOldCopy, ErrNoKey,
-		raftnode.ErrCorrupt, raftnode.ErrLocked, fsm.ErrUnknownOpcode, ErrStateDiffers,
+		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, ErrStateDiffers,
 	} {
 		if errors.Is(err, lasting) {
 			return &statusError{err, supervisor.StatusRefused}

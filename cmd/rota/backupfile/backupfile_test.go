@@ -12,11 +12,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // empty writes a backup of a state without anything.
 func empty(w io.Writer) error {
-	return fsm.NewStore(func(error) {}).Read().WriteBackup(w, fsm.BackupHeader{Node: "n1"})
+	return fsm.NewStore(func(error) {}).Read().WriteBackup(w, model.BackupHeader{Node: "n1"})
 }
 
 func names(t *testing.T, dir string) (names []string) {

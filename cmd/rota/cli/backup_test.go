@@ -21,7 +21,7 @@ import (
 func someBackup(t *testing.T) string {
 	t.Helper()
 	store := fsm.NewStore(func(err error) { t.Error(err) })
-	store.Apply(&raft.Log{Index: 7, Type: raft.LogCommand, Data: fsm.Encode(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: 2})})
+	store.Apply(&raft.Log{Index: 7, Type: raft.LogCommand, Data: fsm.Encode(model.OpRaiseFormat, fsm.RaiseFormat{Format: 2})})
 	var b strings.Builder
 	if err := store.Read().WriteBackup(&b, model.BackupHeader{CreatedAt: at(-2 * time.Hour), Node: "n1", RotaVersion: "1.2.3"}); err != nil {
 		t.Fatal(err)

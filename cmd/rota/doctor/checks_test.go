@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -50,18 +50,18 @@ func TestClock(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	node := func(id, name, health string, status fsm.NodeStatus) api.Node {
-		return api.Node{Node: fsm.Node{ID: id, Name: name, HTTPAddr: "192.0.2.12:7700", Status: status}, Health: health}
+	node := func(id, name, health string, status model.NodeStatus) api.Node {
+		return api.Node{Node: model.Node{ID: id, Name: name, HTTPAddr: "192.0.2.12:7700", Status: status}, Health: health}
 	}
 	for name, c := range map[string]struct {
 		other api.Node
 		r     Result
 		text  string
 	}{
-		"free":                {node("b", "n2", "ok", fsm.NodeReady), OK, "n1"},
-		"taken":               {node("b", "n1", "ok", fsm.NodeReady), Fail, "192.0.2.12:7700"},
-		"its own":             {node("a", "n1", "ok", fsm.NodeReady), OK, "n1"},
-		"of one that is gone": {node("b", "n1", "down", fsm.NodeDown), OK, "takes the place"},
+		"free":                {node("b", "n2", "ok", model.NodeReady), OK, "n1"},
+		"taken":               {node("b", "n1", "ok", model.NodeReady), Fail, "192.0.2.12:7700"},
+		"its own":             {node("a", "n1", "ok", model.NodeReady), OK, "n1"},
+		"of one that is gone": {node("b", "n1", "down", model.NodeDown), OK, "takes the place"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{id: "a", cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{c.other}}}
@@ -72,7 +72,7 @@ func TestNames(t *testing.T) {
 
 // TestReplacedNode: what the cluster has at this machine's address is no other node.
 func TestReplacedNode(t *testing.T) {
-	old := api.Node{Node: fsm.Node{ID: "old", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: fsm.NodeReady}, Health: "ok"}
+	old := api.Node{Node: model.Node{ID: "old", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: model.NodeReady}, Health: "ok"}
 	for _, id := range []string{"", "new"} {
 		m := &machine{id: id, cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{old}}}
 		want(t, named("name", checkName(t.Context(), m)), "name", OK, "at this address before")
@@ -173,7 +173,7 @@ func TestLimits(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{system: healthy(), unit: c.unit, running: c.agent != "", id: "a"}
-			m.cluster.nodes = []api.Node{{Node: fsm.Node{ID: "a", Limits: c.agent}}}
+			m.cluster.nodes = []api.Node{{Node: model.Node{ID: "a", Limits: c.agent}}}
 			m.controllers = func() ([]string, bool, error) { return c.there, c.systemd, nil }
 			want(t, named("limits", checkLimits(t.Context(), m)), "limits", c.r, c.text)
 		})
@@ -200,7 +200,7 @@ func TestNameWithoutAddress(t *testing.T) {
 
 // TestAgent: what the cluster says of a node that runs.
 func TestAgent(t *testing.T) {
-	self := api.Node{Node: fsm.Node{ID: "a", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: fsm.NodeReady}, Health: "ok"}
+	self := api.Node{Node: model.Node{ID: "a", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: model.NodeReady}, Health: "ok"}
 	ill, moved := self, self
 	ill.Health, moved.HTTPAddr = "suspect", "192.0.2.99:7700"
 	for name, c := range map[string]struct {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 )
@@ -32,8 +32,8 @@ func checkClock(_ context.Context, m *machine) []Finding {
 		way = "behind"
 	}
 	switch {
-	case off > time.Duration(fsm.ClocksAgree):
-		return []Finding{fail(cure, "it is %s %s those of the other nodes: from %s on a node gets no work", render.Span(ahead.Abs()), way, render.Span(time.Duration(fsm.ClocksAgree)))}
+	case off > time.Duration(model.ClocksAgree):
+		return []Finding{fail(cure, "it is %s %s those of the other nodes: from %s on a node gets no work", render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
 	case off > scheduling.ClockWarn:
 		return []Finding{warn(cure, "it is %s %s those of the other nodes", render.Span(ahead.Abs()), way)}
 	case !synchronised:

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -154,7 +154,7 @@ func (m *machine) learnPeers() {
 	for i := range m.cluster.nodes {
 		n := &m.cluster.nodes[i]
 		host, _, err := net.SplitHostPort(n.HTTPAddr)
-		if err != nil || n.Status == fsm.NodeLeft || m.isSelf(n) || m.isHTTP(n.HTTPAddr) {
+		if err != nil || n.Status == model.NodeLeft || m.isSelf(n) || m.isHTTP(n.HTTPAddr) {
 			continue
 		}
 		found := peer{name: n.Name, host: host, http: n.HTTPAddr, raft: n.RaftAddr, gossip: joinPort(host, m.cfg.GossipPort)}

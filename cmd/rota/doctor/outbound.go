@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -76,7 +76,7 @@ func checkOthers(ctx context.Context, m *machine) []Finding {
 // nodeAt returns the node that the cluster has at an address; nil if it knows none.
 func (m *machine) nodeAt(addr string) *api.Node {
 	for i := range m.cluster.nodes {
-		if n := &m.cluster.nodes[i]; n.HTTPAddr == addr && n.Status != fsm.NodeLeft {
+		if n := &m.cluster.nodes[i]; n.HTTPAddr == addr && n.Status != model.NodeLeft {
 			return n
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -16,7 +15,7 @@ const (
 	checkBudget = 20_000
 	jobCost     = 30
 	// decidedWithin is how long after its time a fire has its row, while there is a leader.
-	decidedWithin = fsm.Duration(2e9)
+	decidedWithin = model.Duration(2e9)
 	// maxGapTimes is up to how many times in a row without an outcome are told apart across schedules.
 	maxGapTimes = 1000
 )
@@ -28,26 +27,26 @@ func (c counts) add(class model.Class, n int) { c[class] += n }
 
 func (c counts) tally(unaccounted int) api.Tally {
 	t := api.Tally{Due: unaccounted, Unaccounted: unaccounted, Healed: c[model.ClassHealed], Skipped: map[string]int{}}
-	results := map[fsm.RunState]int{}
+	results := map[model.RunState]int{}
 	for class, n := range c {
 		switch {
 		case class == model.ClassHealed || n == 0:
 			continue
-		case class.Outcome() == fsm.OutcomeRan:
+		case class.Outcome() == model.OutcomeRan:
 			t.Ran += n
 			results[class.Result()] += n
-		case class.Outcome() == fsm.OutcomeSkipped:
+		case class.Outcome() == model.OutcomeSkipped:
 			t.Skipped[class.Reason()] += n
 		default:
 			t.Waiting += n
 		}
 		t.Due += n
 	}
-	t.Succeeded, t.Failed, t.Cancelled = results[fsm.RunSucceeded], results[fsm.RunFailed], results[fsm.RunCancelled]
+	t.Succeeded, t.Failed, t.Cancelled = results[model.RunSucceeded], results[model.RunFailed], results[model.RunCancelled]
 	return t
 }
 
-func (s *State) countRow(c counts, f *fsm.Fire, r model.Range) {
+func (s *State) countRow(c counts, f *model.Fire, r model.Range) {
 	n := s.ownTimes(f, r)
 	c.add(f.Class(), n)
 	c.add(model.ClassHealed, min(f.Healed, n))
@@ -57,7 +56,7 @@ func (s *State) countRow(c counts, f *fsm.Fire, r model.Range) {
 // for as many jobs as it can afford, first for those whose schedules are behind.
 func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 	var a api.Account
-	chosen := slices.Collect(s.Catalog().Jobs(jobs, fsm.JobKey{}))
+	chosen := slices.Collect(s.Catalog().Jobs(jobs, model.JobKey{}))
 	a.Range, a.WidenedBy = s.countable(slices.Values(chosen), r)
 	c := counts{}
 	class, plain := model.Class(0), 0 // most entries are of the class of the one before
@@ -87,8 +86,8 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 }
 
 // JobAccounts returns the account of each of the jobs behind after: at most n, fewer if they have many rows.
-func (s *State) JobAccounts(jobs model.Selector, r model.Range, after fsm.JobKey, n int) (all []api.JobAccount, more bool) {
-	r, _ = s.countable(s.Catalog().Jobs(jobs, fsm.JobKey{}), r)
+func (s *State) JobAccounts(jobs model.Selector, r model.Range, after model.JobKey, n int) (all []api.JobAccount, more bool) {
+	r, _ = s.countable(s.Catalog().Jobs(jobs, model.JobKey{}), r)
 	budget := checkBudget
 	for j := range s.Catalog().Jobs(jobs, after) {
 		if len(all) == n || budget < 0 {
@@ -127,8 +126,8 @@ func (s *State) behind() map[catalog.ID]bool {
 }
 
 // countable ends a range now, and widens it where it would cut a day of which some job has only the sum.
-func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r model.Range, widenedBy *fsm.JobKey) {
-	const day = fsm.Time(model.Day)
+func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r model.Range, widenedBy *model.JobKey) {
+	const day = model.Time(model.Day)
 	asked.To = min(asked.End(), s.Now)
 	r = asked
 	for j := range jobs {
@@ -148,7 +147,7 @@ func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r mod
 
 // unaccounted counts the times in a range that the kept versions of a job had due and that nothing stands for,
 // and returns the first. What lies between the first and the last time of its sums is taken as counted there.
-func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first fsm.Time) {
+func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first model.Time) {
 	r.To = min(r.To, s.Now.Add(-decidedWithin))
 	parts := []model.Range{r}
 	if sums := j.Sums(); sums != nil {
@@ -169,9 +168,9 @@ func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first fsm.Tim
 }
 
 // gaps counts the times of a version in a range that have no row, and returns the first.
-func (s *State) gaps(v *fsm.JobVersion, r model.Range) (n int, first fsm.Time) {
+func (s *State) gaps(v *model.JobVersion, r model.Range) (n int, first model.Time) {
 	table, from := s.timetable(v), r.From
-	upTo := func(to fsm.Time) {
+	upTo := func(to model.Time) {
 		limit := 1
 		if len(table) > 1 {
 			limit = maxGapTimes

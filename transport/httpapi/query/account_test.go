@@ -13,7 +13,7 @@ import (
 func (w *world) tally(r model.Range) api.Tally {
 	w.t.Helper()
 	total := w.state().Account(model.Selector{}, r)
-	jobs, _ := w.state().JobAccounts(model.Selector{}, r, fsm.JobKey{}, 10)
+	jobs, _ := w.state().JobAccounts(model.Selector{}, r, model.JobKey{}, 10)
 	same(w.t, "the job beside the total", jobs[0].Tally, total.Tally)
 	return total.Tally
 }
@@ -24,11 +24,11 @@ func TestAccountBalances(t *testing.T) {
 	spec.History.Runs = 2
 	w := newWorld(t, spec)
 	for range 24 {
-		w.run("a", fsm.AttemptSucceeded, 1)
-		w.run("a", fsm.AttemptFailed, 1)
-		w.skip("a", fsm.ReasonBlackout, 1)
+		w.run("a", model.AttemptSucceeded, 1)
+		w.run("a", model.AttemptFailed, 1)
+		w.skip("a", model.ReasonBlackout, 1)
 	}
-	w.skip("a", fsm.ReasonMissed, 60)
+	w.skip("a", model.ReasonMissed, 60)
 	check := func(when string) {
 		t.Helper()
 		same(t, when, w.tally(model.Range{}), api.Tally{Due: 132, Ran: 48, Succeeded: 24, Failed: 24, Skipped: map[string]int{"blackout": 24, "missed": 60}})
@@ -42,7 +42,7 @@ func TestAccountBalances(t *testing.T) {
 	if cut.WidenedBy == nil || cut.From != midnight+day || cut.Due != 24 {
 		t.Errorf("an hour of a day that is a sum: %+v", cut)
 	}
-	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: spec.Key()})
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: spec.Key()})
 	check("deleted")
 	w.now += 30 * day
 	w.prune("a")
@@ -53,10 +53,10 @@ func TestAccountBalances(t *testing.T) {
 
 func TestAccountFindsWhatIsLacking(t *testing.T) {
 	w := newWorld(t, hourly("a"))
-	w.Do(fsm.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{ // a leader that passes over two times
-		{Job: fsmtest.Key("a"), Version: 1, Instant: midnight + hour, Next: midnight + 4*hour, Skip: fsm.ReasonMissed},
+	w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{ // a leader that passes over two times
+		{Job: fsmtest.Key("a"), Version: 1, Instant: midnight + hour, Next: midnight + 4*hour, Skip: model.ReasonMissed},
 	}})
-	w.run("a", fsm.AttemptSucceeded, 1)
+	w.run("a", model.AttemptSucceeded, 1)
 	same(t, "a hole", w.tally(model.Range{}), api.Tally{Due: 4, Ran: 1, Succeeded: 1, Unaccounted: 2, Skipped: map[string]int{"missed": 1}})
 	w.now += 3 * hour
 	same(t, "and no leader since", w.tally(model.Range{}).Unaccounted, 5)
@@ -70,7 +70,7 @@ func TestAccountOfManyJobs(t *testing.T) {
 	if total.Due != 1400 || total.Failed != 28 || total.Unaccounted != 0 || total.Checked == 0 || total.Checked >= total.Jobs {
 		t.Errorf("%+v", total)
 	}
-	some, more := s.JobAccounts(model.Selector{}, model.Range{}, fsm.JobKey{}, 10_000)
+	some, more := s.JobAccounts(model.Selector{}, model.Range{}, model.JobKey{}, 10_000)
 	rest, beyond := s.JobAccounts(model.Selector{}, model.Range{}, some[len(some)-1].JobKey, 10_000)
 	if !more || beyond || len(some)+len(rest) != total.Jobs {
 		t.Errorf("pages of %d and %d jobs", len(some), len(rest))
@@ -80,12 +80,12 @@ func TestAccountOfManyJobs(t *testing.T) {
 func TestAccountOfAJobDeletedRightAfterAnOutage(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.now += 3 * hour
-	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("a")})
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("a")})
 	same(t, "the account", w.tally(model.Range{}), api.Tally{Due: 3, Skipped: map[string]int{"superseded": 3}})
 }
 
 func TestAccountOfSchedulesThatShareTimes(t *testing.T) {
-	w := newWorld(t, fsmtest.Spec("a", fsm.Schedule{Every: fsm.Duration(hour)}, fsm.Schedule{Every: fsm.Duration(2 * hour)}))
+	w := newWorld(t, fsmtest.Spec("a", model.Schedule{Every: model.Duration(hour)}, model.Schedule{Every: model.Duration(2 * hour)}))
 	w.now += 10*hour + hour/3
 	w.Put(w.now, fsmtest.Spec("a"))
 	same(t, "all", w.tally(model.Range{}).Due, 10)
@@ -97,10 +97,10 @@ func TestAccountOfSchedulesThatShareTimes(t *testing.T) {
 // TestSumsOutlastAWrongClock: rows of a time that is years ahead are dropped after the clock is put right.
 func TestSumsOutlastAWrongClock(t *testing.T) {
 	w := newWorld(t, hourly("a"))
-	w.run("a", fsm.AttemptSucceeded, 1)
+	w.run("a", model.AttemptSucceeded, 1)
 	w.now += 800 * day
 	w.Put(w.now, fsmtest.Spec("a"))
-	w.Do(fsm.OpSetClock, fsm.SetClock{At: w.now, Correction: -800 * model.Day})
+	w.Do(model.OpSetClock, fsm.SetClock{At: w.now, Correction: -800 * model.Day})
 	w.now -= 790 * day
 	w.prune("a")
 	same(t, "what ran before", w.tally(model.Range{}).Ran, 1)

@@ -22,17 +22,17 @@ type PastTimes struct {
 // maxTimes bounds one request.
 const maxTimes = 100_000
 
-var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", fsm.ErrInvalid, maxTimes)
+var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", model.ErrInvalid, maxTimes)
 
 // ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
 // takes all but restored and shadow, since such a time may have run elsewhere, and calendar.
 func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
 	skipped := func(c model.Class) bool {
-		return c.Outcome() == fsm.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) ||
-			len(reasons) == 0 && !slices.Contains([]string{fsm.ReasonRestored, model.ReasonShadow, model.ReasonCalendar}, c.Reason()))
+		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) ||
+			len(reasons) == 0 && !slices.Contains([]string{model.ReasonRestored, model.ReasonShadow, model.ReasonCalendar}, c.Reason()))
 	}
-	byJob, room := map[fsm.JobKey]*PastTimes{}, maxTimes
-	of := func(key fsm.JobKey) *PastTimes {
+	byJob, room := map[model.JobKey]*PastTimes{}, maxTimes
+	of := func(key model.JobKey) *PastTimes {
 		if byJob[key] == nil {
 			byJob[key] = &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 		}
@@ -56,7 +56,7 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
 		}
 	}
-	for j := range s.Catalog().Jobs(jobs, fsm.JobKey{}) {
+	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
 		j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
 			if j.Row != nil && skipped(c) {
 				of(j.Key).Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so what was skipped then is not healed"
@@ -91,16 +91,16 @@ func (s *State) finish(p *PastTimes) {
 
 // ToBackfill returns the times that a job's schedules, as they are now and without their bounds, have in a past
 // range, on days that only_on allows. Without again it leaves out those of which it is not known whether they ran.
-func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
+func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
 	if err := s.CheckBackfill(key); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
 	switch spec := j.Version.Spec(); {
 	case len(spec.Schedules) == 0:
-		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, fsm.ErrInvalid, key)
+		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, model.ErrInvalid, key)
 	case parallel > 1 && spec.Exclusive():
-		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, fsm.ErrInvalid, parallel, key)
+		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, key)
 	}
 	for cur := range s.Cursors(key) {
 		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
@@ -115,7 +115,7 @@ func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bo
 	rows, wasDue := s.rowsFor(key, r, times), s.wasDue(j)
 	for i, t := range times {
 		switch f := rows[i]; {
-		case !again && (f == nil && wasDue(t) || f != nil && f.Reason == fsm.ReasonRestored):
+		case !again && (f == nil && wasDue(t) || f != nil && f.Reason == model.ReasonRestored):
 			p.LeftOut++
 		case f != nil:
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt})
@@ -128,8 +128,8 @@ func (s *State) ToBackfill(key fsm.JobKey, r model.Range, parallel int, again bo
 }
 
 // rowsFor returns the row for each of some sorted times of a range; nil where there is none.
-func (s *State) rowsFor(key fsm.JobKey, r model.Range, times []fsm.Time) []*fsm.Fire {
-	rows := make([]*fsm.Fire, len(times))
+func (s *State) rowsFor(key model.JobKey, r model.Range, times []model.Time) []*model.Fire {
+	rows := make([]*model.Fire, len(times))
 	for f := range s.rows(key, r) {
 		for i, _ := slices.BinarySearch(times, f.ScheduledAt); i < len(times) && f.Covers(times[i]); i++ {
 			rows[i] = f
@@ -139,15 +139,15 @@ func (s *State) rowsFor(key fsm.JobKey, r model.Range, times []fsm.Time) []*fsm.
 }
 
 // wasDue returns the test of whether a job had a time due, or may have by a version that is forgotten.
-func (s *State) wasDue(j *catalog.Job) func(fsm.Time) bool {
+func (s *State) wasDue(j *catalog.Job) func(model.Time) bool {
 	tenures := s.tenures(j)
 	tables := make([]timetable, len(tenures))
 	for i, t := range tenures {
 		tables[i] = s.timetable(t.version)
 	}
-	return func(at fsm.Time) bool {
+	return func(at model.Time) bool {
 		if i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(at) }); i >= 0 {
-			slack := fsm.Duration(0)
+			slack := model.Duration(0)
 			if then, now := jitterOf(tenures[i].version), jitterOf(j.Version); then != now {
 				slack = max(then, now) // it is the same time, moved
 			}

@@ -22,19 +22,19 @@ func (w *world) queue(trigger string, p *PastTimes) (hours []int) {
 
 func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	w := newWorld(t, hourly("a"))
-	w.run("a", fsm.AttemptFailed, 1)
-	w.skip("a", fsm.ReasonMissed, 4)
-	w.skip("a", fsm.ReasonPaused, 1)
-	w.skip("a", fsm.ReasonRestored, 1)
+	w.run("a", model.AttemptFailed, 1)
+	w.skip("a", model.ReasonMissed, 4)
+	w.skip("a", model.ReasonPaused, 1)
+	w.skip("a", model.ReasonRestored, 1)
 	w.now += hour // not decided yet
-	heal := func(from fsm.Time, reasons ...string) []int {
+	heal := func(from model.Time, reasons ...string) []int {
 		jobs, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight + from*hour, To: w.now + 1}, reasons)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return w.queue(model.TriggerHeal, jobs[0])
 	}
-	same(t, "a part of a row", heal(4, fsm.ReasonMissed), []int{4, 5})
+	same(t, "a part of a row", heal(4, model.ReasonMissed), []int{4, 5})
 	same(t, "any reason", heal(3), []int{3, 4, 5, 6})
 	p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false)
 	if err != nil {
@@ -45,8 +45,8 @@ func TestWhichTimesAreMadeUpFor(t *testing.T) {
 
 func TestBackfillOfForgottenTimes(t *testing.T) {
 	w := newWorld(t, hourly("a"))
-	w.run("a", fsm.AttemptSucceeded, 1)
-	w.skip("a", fsm.ReasonMissed, 1)
+	w.run("a", model.AttemptSucceeded, 1)
+	w.skip("a", model.ReasonMissed, 1)
 	r := model.Range{From: midnight + 1, To: w.now + 1}
 	w.now += 8 * day
 	w.prune("a")
@@ -75,9 +75,9 @@ func TestBackfillIsRefused(t *testing.T) {
 func TestBackfillAfterAChangeOfJitter(t *testing.T) {
 	spec := hourly("a")
 	w := newWorld(t, spec)
-	w.run("a", fsm.AttemptSucceeded, 1)
+	w.run("a", model.AttemptSucceeded, 1)
 	w.now += hour / 2
-	spec.Schedules[0].Jitter = fsm.Duration(hour / 12)
+	spec.Schedules[0].Jitter = model.Duration(hour / 12)
 	w.Put(w.now, spec)
 	if p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
 		t.Errorf("%+v, %v", p, err)
@@ -86,10 +86,10 @@ func TestBackfillAfterAChangeOfJitter(t *testing.T) {
 
 // TestRowWithinAnotherStays: without it, heal would take its time for one that was missed.
 func TestRowWithinAnotherStays(t *testing.T) {
-	spec := fsmtest.Spec("a", fsm.Schedule{Every: fsm.Duration(hour)}, fsm.Schedule{Every: model.Day})
+	spec := fsmtest.Spec("a", model.Schedule{Every: model.Duration(hour)}, model.Schedule{Every: model.Day})
 	w := newWorld(t, spec)
-	w.skip("a", fsm.ReasonMissed, 40)
-	w.Do(fsm.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{Job: spec.Key(), Version: 1, Schedule: 1, Instant: midnight + day, Skip: fsm.ReasonBlackout}}})
+	w.skip("a", model.ReasonMissed, 40)
+	w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{Job: spec.Key(), Version: 1, Schedule: 1, Instant: midnight + day, Skip: model.ReasonBlackout}}})
 	same(t, "due", w.tally(model.Range{}).Due, 40)
 	w.now = midnight + 8*day + hour
 	if w.prune("a"); w.Store.Read().Fire(spec.Key(), midnight+day) == nil {
@@ -103,10 +103,10 @@ func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
 		Namespace: "default", Name: "c", Weekend: []string{model.NoWeekend}, Holidays: []model.DaySpan{{From: (midnight + day).Time().Format(time.DateOnly)}},
 	}
 	w := newWorld(t, spec)
-	w.skip("a", fsm.ReasonMissed, 25) // the last two on the holiday
+	w.skip("a", model.ReasonMissed, 25) // the last two on the holiday
 	w.skip("a", model.ReasonCalendar, 1)
 	r := model.Range{From: midnight + 22*hour, To: w.now + 1}
-	for want, reasons := range map[int][]string{2: nil, 1: {model.ReasonCalendar}, 5: {fsm.ReasonMissed, model.ReasonCalendar}} {
+	for want, reasons := range map[int][]string{2: nil, 1: {model.ReasonCalendar}, 5: {model.ReasonMissed, model.ReasonCalendar}} {
 		if jobs, err := w.state().ToHeal(model.Selector{}, r, reasons); err != nil || len(jobs) != 1 || len(jobs[0].Times) != want {
 			t.Errorf("heal for %v: %+v, %v", reasons, jobs, err)
 		}

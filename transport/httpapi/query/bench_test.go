@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -38,11 +37,11 @@ func BenchmarkQuestions(b *testing.B) {
 }
 
 func questions(s *State) map[string]func() {
-	all, team, day := model.Selector{Namespace: fsm.DefaultNamespace}, model.Selector{Labels: []string{"team=t7"}}, model.Range{From: s.Now.Add(-model.Day), To: s.Now}
-	missed := func(c model.Class) bool { return c.Reason() == fsm.ReasonMissed }
+	all, team, day := model.Selector{Namespace: model.DefaultNamespace}, model.Selector{Labels: []string{"team=t7"}}, model.Range{From: s.Now.Add(-model.Day), To: s.Now}
+	missed := func(c model.Class) bool { return c.Reason() == model.ReasonMissed }
 	return map[string]func(){
 		"floor": func() {
-			for j := range s.Jobs(fsm.JobKey{}) {
+			for j := range s.Jobs(model.JobKey{}) {
 				_ = slices.Collect(s.Fires(j.Key()))
 			}
 		},
@@ -53,11 +52,11 @@ func questions(s *State) map[string]func() {
 		},
 		"fires-label": func() { s.Catalog().NewestFires(catalog.FireQuery{Jobs: team}, 100) },
 		"runs": func() {
-			s.Catalog().NewestRuns(catalog.RunQuery{Range: day, Node: "n2", States: []fsm.RunState{fsm.RunFailed}}, 100)
+			s.Catalog().NewestRuns(catalog.RunQuery{Range: day, Node: "n2", States: []model.RunState{model.RunFailed}}, 100)
 		},
-		"jobs":    func() { _ = slices.Collect(s.JobsIn(all, []string{"failing"}, fsm.JobKey{})) },
+		"jobs":    func() { _ = slices.Collect(s.JobsIn(all, []string{"failing"}, model.JobKey{})) },
 		"account": func() { s.Account(all, model.Range{}) },
-		"summary": func() { s.Summary(all, fsm.Duration(time.Hour)) },
+		"summary": func() { s.Summary(all, model.Duration(time.Hour)) },
 		"timeline": func() {
 			_, _ = s.Timeline(TimelineQuery{Jobs: all, Range: day, Group: "label:team", Limit: 100, Bins: 500})
 		},
@@ -81,7 +80,7 @@ func BenchmarkOutcomes(b *testing.B) {
 		runtime.GC()
 		runtime.ReadMemStats(&after)
 		var backup bytes.Buffer
-		if err := v.WriteBackup(&backup, fsm.BackupHeader{}); err != nil {
+		if err := v.WriteBackup(&backup, model.BackupHeader{}); err != nil {
 			b.Fatal(err)
 		}
 		b.ReportMetric(float64(after.HeapAlloc-before.HeapAlloc)/(jobs*days), "B/outcome")

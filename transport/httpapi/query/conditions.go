@@ -1,7 +1,6 @@
 package query
 
 import (
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -15,7 +14,7 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		}
 	}
 	add(model.EventNodeLost, wording{}.ofNodes(h.Nodes, func(n *api.Node) string {
-		if n.Status != fsm.NodeDown && n.Status != fsm.NodeSuspect {
+		if n.Status != model.NodeDown && n.Status != model.NodeSuspect {
 			return ""
 		}
 		return h.nodeProblem(n)

@@ -17,7 +17,7 @@ const maxProblems = 5
 // Health is what the health of a cluster is judged by.
 type Health struct {
 	View *fsm.View
-	Now  fsm.Time
+	Now  model.Time
 	// Self and Leader are names of nodes. Leader is empty if none is known.
 	Self, Leader string
 	// Leaderless is for how long none has been known. Outside is why this node is in no cluster, if so.
@@ -28,7 +28,7 @@ type Health struct {
 	Nodes  []api.Node
 	Peers  []Peer
 	// Waiting returns what a shard waits for.
-	Waiting func(*fsm.Shard) string
+	Waiting func(*model.Shard) string
 	// CalendarWarning returns what a calendar lacks; "" if nothing.
 	CalendarWarning func(*model.WorkCalendar, time.Time) string
 
@@ -53,7 +53,7 @@ type Peer struct {
 type PeerBackups struct {
 	Configured bool `json:"configured"`
 	// Last is the time of its newest good one.
-	Last fsm.Time `json:"last,omitzero"`
+	Last model.Time `json:"last,omitzero"`
 }
 
 // Check makes the checks for which there are facts.
@@ -132,4 +132,4 @@ func (w wording) finding(problems []api.Problem, count int) api.Finding {
 }
 
 // age returns how long ago a time was, in whole seconds.
-func (h *Health) age(t fsm.Time) time.Duration { return max(h.Now.Sub(t), 0).Round(time.Second) }
+func (h *Health) age(t model.Time) time.Duration { return max(h.Now.Sub(t), 0).Round(time.Second) }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -48,9 +48,9 @@ func (h *Health) checkCalendars() api.Finding {
 
 // troubledJobs counts the jobs that are in trouble, and describes those whose trouble is newest. A job that is
 // paused has been seen to.
-func (h *Health) troubledJobs(trouble func(*fsm.JobStats) (fsm.Time, bool), describe func(*catalog.Job) api.Problem) (found []api.Problem, count int) {
+func (h *Health) troubledJobs(trouble func(*model.JobStats) (model.Time, bool), describe func(*catalog.Job) api.Problem) (found []api.Problem, count int) {
 	newest := shortlist[*catalog.Job]{size: maxProblems}
-	for j := range h.View.Catalog().Jobs(h.Jobs, fsm.JobKey{}) {
+	for j := range h.View.Catalog().Jobs(h.Jobs, model.JobKey{}) {
 		if j.Row == nil || j.Stats == nil {
 			continue
 		}
@@ -70,7 +70,7 @@ func (h *Health) troubledJobs(trouble func(*fsm.JobStats) (fsm.Time, bool), desc
 }
 
 func (h *Health) checkFailing() api.Finding {
-	failing := func(s *fsm.JobStats) (fsm.Time, bool) { return s.FailingSince, s.FailedInRow > 0 }
+	failing := func(s *model.JobStats) (model.Time, bool) { return s.FailingSince, s.FailedInRow > 0 }
 	return wording{ok: "no job is failing", many: "jobs are failing", advice: "see rota why JOB and rota logs JOB"}.
 		finding(h.troubledJobs(failing, h.describeFailing))
 }
@@ -81,7 +81,7 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 		p.Text += fmt.Sprintf(" %d times in a row", n)
 	}
 	for r := range h.View.RunsBack(j.Key) {
-		if r.State == fsm.RunFailed {
+		if r.State == model.RunFailed {
 			p.Text += fmt.Sprintf(", %s ago", h.age(r.EndedAt))
 			p.RunID, p.Cause = r.ID, r.Failure
 			break
@@ -91,7 +91,7 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 }
 
 func (h *Health) checkMissed() api.Finding {
-	missed := func(s *fsm.JobStats) (fsm.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
+	missed := func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
 	return wording{ok: "no job has missed its latest time", many: "jobs have missed a time", advice: "see rota why JOB; rota heal runs what was missed"}.
 		finding(h.troubledJobs(missed, h.describeMissed))
 }
@@ -108,9 +108,9 @@ func (h *Health) describeMissed(j *catalog.Job) api.Problem {
 }
 
 func (h *Health) checkWaiting() api.Finding {
-	before := h.Now.Add(-fsm.Duration(h.Overdue))
-	longest := shortlist[*fsm.Run]{size: maxProblems}
-	for r := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []fsm.RunState{fsm.RunPending}}) {
+	before := h.Now.Add(-model.Duration(h.Overdue))
+	longest := shortlist[*model.Run]{size: maxProblems}
+	for r := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []model.RunState{model.RunPending}}) {
 		if since := max(r.Row.CreatedAt, r.Row.NotBefore); since < before && r.Row.Retries == 0 {
 			longest.add(since, r.Row)
 		}
@@ -129,8 +129,8 @@ func (h *Health) checkWaiting() api.Finding {
 
 // addStalled adds the runs that have started or were retried, and have had a shard in the queue since before
 // a time. It returns those shards by the ID of their run.
-func (h *Health) addStalled(runs *shortlist[*fsm.Run], before fsm.Time) map[string]*fsm.Shard {
-	first, chosen, seen := map[string]*fsm.Shard{}, jobChooser(h.View, h.Jobs), 0
+func (h *Health) addStalled(runs *shortlist[*model.Run], before model.Time) map[string]*model.Shard {
+	first, chosen, seen := map[string]*model.Shard{}, jobChooser(h.View, h.Jobs), 0
 	for s := range h.View.Pending() {
 		if seen++; s.Line >= before || seen > maxStalledShards || len(first) == maxStalledRuns {
 			break
@@ -138,7 +138,7 @@ func (h *Health) addStalled(runs *shortlist[*fsm.Run], before fsm.Time) map[stri
 		if first[s.RunID] != nil || !chosen(s.JobKey()) {
 			continue
 		}
-		if r := h.View.Run(s.RunID); r.State == fsm.RunRunning || r.Retries > 0 {
+		if r := h.View.Run(s.RunID); r.State == model.RunRunning || r.Retries > 0 {
 			first[r.ID] = s
 			if since := queuedSince(h.View, r, s); since < before {
 				runs.add(since, r)

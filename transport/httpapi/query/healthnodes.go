@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -31,7 +30,7 @@ func (w wording) ofNodes(nodes []api.Node, problem func(*api.Node) string) api.F
 func (h *Health) checkNodes() api.Finding {
 	ready, unused := 0, ""
 	for i := range h.Nodes {
-		if n := &h.Nodes[i]; n.Status == fsm.NodeReady {
+		if n := &h.Nodes[i]; n.Status == model.NodeReady {
 			ready++
 		} else if n.Status.Drains() || n.Status == model.NodeFaulty {
 			unused += fmt.Sprintf("; %s: %s", n.Name, n.Status)
@@ -53,9 +52,9 @@ func (h *Health) nodeProblem(n *api.Node) string {
 		contact = fmt.Sprintf(", last heartbeat %s ago", h.age(n.LastContact))
 	}
 	switch {
-	case n.Status == fsm.NodeDown:
+	case n.Status == model.NodeDown:
 		return "node " + n.Name + " is down" + contact
-	case n.Status == fsm.NodeSuspect:
+	case n.Status == model.NodeSuspect:
 		return "node " + n.Name + " is out of reach" + contact
 	case len(n.Namesakes) > 0:
 		return "the name of node " + n.Name + " is also used at " + strings.Join(n.Namesakes, ", ")
@@ -103,7 +102,7 @@ func (h *Health) checkState() api.Finding {
 // checkClocks compares each wall clock with most others, as the leader does, and those with cluster time.
 func (h *Health) checkClocks() api.Finding {
 	nodes := h.measured()
-	offsets := make([]fsm.Duration, len(nodes))
+	offsets := make([]model.Duration, len(nodes))
 	for i := range nodes {
 		offsets[i] = nodes[i].Measured.ClockOffset
 	}
@@ -128,7 +127,7 @@ func (h *Health) checkClocks() api.Finding {
 	})
 }
 
-func aheadOrBehind(ahead fsm.Duration) string {
+func aheadOrBehind(ahead model.Duration) string {
 	text := time.Duration(ahead).Abs().Round(100 * time.Millisecond).String()
 	if ahead > 0 {
 		return text + " ahead of"
@@ -168,7 +167,7 @@ func (h *Health) checkBackups() api.Finding {
 		return f
 	}
 	f.Status, f.Text = api.HealthInfo, "none is configured on the nodes that report it"
-	var newest fsm.Time
+	var newest model.Time
 	for _, p := range h.Peers {
 		switch b := p.Backups; {
 		case b == nil || !b.Configured:

@@ -25,7 +25,7 @@ func TestHealthOfWhatNodesReport(t *testing.T) {
 		{api.NodeLoad{DiskNearlyFull: true, DiskTotal: 9, DiskAvailable: 8, InodesTotal: 90, InodesAvailable: 4}, api.HealthDegraded, "4 of 90 inodes free"},
 	} {
 		h := Health{View: state.Store.Read(), Now: 100e9, Leader: "n1", Nodes: []api.Node{
-			{Node: fsm.Node{Name: "n1", Status: fsm.NodeReady}, Measured: &api.NodeLoad{}}, {Node: fsm.Node{Name: "n2"}, Measured: &tt.load},
+			{Node: model.Node{Name: "n1", Status: model.NodeReady}, Measured: &api.NodeLoad{}}, {Node: model.Node{Name: "n2"}, Measured: &tt.load},
 		}, Peers: []Peer{{Name: "n2", Backups: &PeerBackups{true, 90e9}}, {Name: "n1", Backups: &PeerBackups{true, 50e9}}}}
 		if got := h.Check(); got.Status != tt.status || !slices.ContainsFunc(got.Findings, func(f api.Finding) bool { return strings.Contains(f.Text, tt.text) }) {
 			t.Errorf("want %s with %q, got %+v", tt.status, tt.text, got)

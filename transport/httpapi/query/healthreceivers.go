@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -17,12 +17,12 @@ const undeliveredFor = 48 * time.Hour
 // show that it has recovered.
 func (h *Health) checkReceivers() api.Finding {
 	found := h.failingReceivers()
-	var lost *fsm.Notification
+	var lost *model.Notification
 	chosen, named := jobChooser(h.View, h.Jobs), map[[2]string]bool{}
 	for n := range h.View.Notifications(0) {
 		switch block := [2]string{n.Kind, n.To}; {
 		case n.LastError == "" || n.Job == "" || !chosen(n.JobKey()):
-		case n.Status != fsm.NotificationPending:
+		case n.Status != model.NotificationPending:
 			lost = n
 		case n.Receiver == "" && !named[block]:
 			named[block] = true

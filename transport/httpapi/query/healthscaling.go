@@ -5,13 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // failedScalingFor is how long a step that has failed is a problem if no later change succeeds.
-const failedScalingFor = fsm.Duration(time.Hour)
+const failedScalingFor = model.Duration(time.Hour)
 
 // checkScaling finds machines that have not joined, and a provider that has failed.
 func (h *Health) checkScaling() api.Finding {
@@ -38,10 +37,10 @@ func (h *Health) failedScaling() (text string) {
 			text = ""
 		}
 		for _, s := range e.Steps {
-			if s.Error != "" && (s.State == fsm.ScalePending || s.State == fsm.ScaleRemoving) {
+			if s.Error != "" && (s.State == model.ScalePending || s.State == model.ScaleRemoving) {
 				text = fmt.Sprintf("the provider fails, request %s: %s", s.Request, s.Error)
 			}
-			if s.State == fsm.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
+			if s.State == model.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
 				text = fmt.Sprintf("scaling %s has failed, request %s: %s", e.Kind, s.Request, s.Error)
 			}
 		}

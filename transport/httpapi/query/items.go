@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -14,12 +13,12 @@ import (
 // item is what stands on an axis of time: a fire or a run. To count it, its row need not be read.
 type item struct {
 	job                   catalog.ID
-	due                   fsm.Time
+	due                   model.Time
 	failed, skipped, many bool
 	asPlanned             bool
 	// fire is set unless run is.
 	fire ledger.Entry
-	run  *fsm.Run
+	run  *model.Run
 }
 
 // items yields the runs that were active in a range. With fires, those stand for the runs that were due in it.
@@ -41,23 +40,23 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 	return func(yield func(item) bool) {
 		for f := range rows {
 			asPlanned := f.Class.Reason() == model.ReasonShadow || f.Class.Reason() == model.ReasonCalendar
-			if !yield(item{f.Job, f.At, f.Class.Result() == fsm.RunFailed, f.Class.Outcome() == fsm.OutcomeSkipped, f.Many, asPlanned, f.Entry, nil}) {
+			if !yield(item{f.Job, f.At, f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped, f.Many, asPlanned, f.Entry, nil}) {
 				return
 			}
 		}
 		for e := range runs {
 			due := e.Times[catalog.Scheduled]
-			if due >= r.To || max(due, cmp.Or(e.Times[catalog.Ended], s.Now)) < r.From || fires && due >= r.From && e.Trigger() == fsm.TriggerSchedule {
+			if due >= r.To || max(due, cmp.Or(e.Times[catalog.Ended], s.Now)) < r.From || fires && due >= r.From && e.Trigger() == model.TriggerSchedule {
 				continue
 			}
-			if !yield(item{job: e.Job, due: due, failed: e.State() == fsm.RunFailed, run: e.Row}) {
+			if !yield(item{job: e.Job, due: due, failed: e.State() == model.RunFailed, run: e.Row}) {
 				return
 			}
 		}
 	}
 }
 
-func (it item) jobKey() fsm.JobKey {
+func (it item) jobKey() model.JobKey {
 	if it.run == nil {
 		return it.fire.JobKey()
 	}
@@ -66,9 +65,9 @@ func (it item) jobKey() fsm.JobKey {
 
 // record is the row of a fire or of a run, and when it was due.
 type record struct {
-	due  fsm.Time
-	fire *fsm.Fire
-	run  *fsm.Run
+	due  model.Time
+	fire *model.Fire
+	run  *model.Run
 }
 
 func (it item) record() record {
@@ -96,15 +95,15 @@ func newBins(n int) api.Bins {
 
 // countIn adds the item to the bins of a range. Many times are spread evenly.
 func (it item) countIn(bins *api.Bins, r model.Range) {
-	width := (r.To-r.From-1)/fsm.Time(len(bins.All)) + 1
+	width := (r.To-r.From-1)/model.Time(len(bins.All)) + 1
 	first := max(it.due-r.From, 0) / width
 	if !it.many {
 		it.add(bins, int(first), 1)
 		return
 	}
 	f := it.fire.Row()
-	step := max((f.Last()-f.ScheduledAt)/fsm.Time(max(f.Times()-1, 1)), 1)
-	before := func(t fsm.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
+	step := max((f.Last()-f.ScheduledAt)/model.Time(max(f.Times()-1, 1)), 1)
+	before := func(t model.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
 	for i := first; i <= (min(f.Last(), r.To-1)-r.From)/width; i++ {
 		from := r.From + i*width
 		it.add(bins, int(i), before(from+min(width, r.To-from))-before(from))

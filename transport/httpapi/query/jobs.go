@@ -5,7 +5,6 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -30,14 +29,14 @@ func hasState(j *catalog.Job, state string, waiting map[catalog.ID]int) bool {
 // waiting counts, by job, the runs that are late and have not started.
 func (s *State) waiting() map[catalog.ID]int {
 	jobs := map[catalog.ID]int{}
-	for r := range s.Catalog().Runs(catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}, Range: model.Range{To: s.Now.Add(-model.LateAfter)}}) {
+	for r := range s.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunPending}, Range: model.Range{To: s.Now.Add(-model.LateAfter)}}) {
 		jobs[r.Job]++
 	}
 	return jobs
 }
 
 // JobsIn yields the chosen jobs behind after that are not deleted and have one of the states, if any are given.
-func (s *State) JobsIn(jobs model.Selector, states []string, after fsm.JobKey) iter.Seq[*catalog.Job] {
+func (s *State) JobsIn(jobs model.Selector, states []string, after model.JobKey) iter.Seq[*catalog.Job] {
 	return func(yield func(*catalog.Job) bool) {
 		var waiting map[catalog.ID]int
 		if len(states) > 0 {
@@ -54,13 +53,13 @@ func (s *State) JobsIn(jobs model.Selector, states []string, after fsm.JobKey) i
 
 // ByLastEnd orders jobs by the end of their latest run, the newest first.
 func ByLastEnd(jobs []*catalog.Job) []*catalog.Job {
-	return newestBy(jobs, func(stats *fsm.JobStats) fsm.Time { return stats.LastEndedAt })
+	return newestBy(jobs, func(stats *model.JobStats) model.Time { return stats.LastEndedAt })
 }
 
 // newestBy orders jobs by a time of their counts. Equal ones keep their order.
-func newestBy(jobs []*catalog.Job, timeOf func(*fsm.JobStats) fsm.Time) []*catalog.Job {
+func newestBy(jobs []*catalog.Job, timeOf func(*model.JobStats) model.Time) []*catalog.Job {
 	type keyed struct {
-		at    fsm.Time
+		at    model.Time
 		place int
 	}
 	keys := make([]keyed, len(jobs))
@@ -79,7 +78,7 @@ func newestBy(jobs []*catalog.Job, timeOf func(*fsm.JobStats) fsm.Time) []*catal
 
 // ByNext returns the first n of some jobs by when they are due next. Those that are paused, or never due, come last.
 func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
-	left := make(map[fsm.JobKey]*catalog.Job, len(jobs))
+	left := make(map[model.JobKey]*catalog.Job, len(jobs))
 	for _, j := range jobs {
 		left[j.Key] = j
 	}
@@ -101,8 +100,8 @@ func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
 }
 
 // dueNext yields a job for each fire that is committed ahead, and then for each schedule, the earliest first.
-func (s *State) dueNext(yield func(fsm.JobKey) bool) {
-	ahead := s.Catalog().Runs(catalog.RunQuery{States: []fsm.RunState{fsm.RunPending}, Range: model.Range{From: s.Now + 1}})
+func (s *State) dueNext(yield func(model.JobKey) bool) {
+	ahead := s.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunPending}, Range: model.Range{From: s.Now + 1}})
 	for _, r := range slices.SortedStableFunc(ahead, func(a, b catalog.Run) int { return cmp.Compare(a.Times[catalog.Scheduled], b.Times[catalog.Scheduled]) }) {
 		if !yield(r.Row.JobKey()) {
 			return

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -21,7 +20,7 @@ var waitOrder = []string{api.WaitsNothing, api.WaitsPlace, api.WaitsTurn, api.Wa
 type unstarted struct {
 	count int
 	// first is the one that may start first.
-	first *fsm.Shard
+	first *model.Shard
 }
 
 // Ready returns what could start now, and what the other tasks wait for. Fires whose time has not come are left out.
@@ -57,9 +56,9 @@ func (t *Top) Ready() api.Ready {
 // unstartedShards returns them by run and task.
 func (t *Top) unstartedShards() map[[2]string]unstarted {
 	all := map[[2]string]unstarted{}
-	for _, shards := range []iter.Seq[*fsm.Shard]{t.View.Held(), t.View.Pending()} {
+	for _, shards := range []iter.Seq[*model.Shard]{t.View.Held(), t.View.Pending()} {
 		for s := range shards {
-			if s.State == fsm.ShardRunning {
+			if s.State == model.ShardRunning {
 				continue
 			}
 			u := all[[2]string{s.RunID, s.Task}]
@@ -74,10 +73,10 @@ func (t *Top) unstartedShards() map[[2]string]unstarted {
 
 // rowsOf returns the rows of a task: none if all of it has started, and one of their own for the shards that max_parallel
 // holds back.
-func (t *Top) rowsOf(r *fsm.Run, task *fsm.Task, u unstarted) (rows []api.ReadyTask) {
+func (t *Top) rowsOf(r *model.Run, task *model.Task, u unstarted) (rows []api.ReadyTask) {
 	rt := t.View.Task(r.ID, task.Name)
 	row := api.ReadyTask{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Task: task.Name}
-	if rt.State == fsm.TaskWaiting {
+	if rt.State == model.TaskWaiting {
 		row.WaitsFor, row.Reason = t.whyTaskWaits(r, task)
 		return []api.ReadyTask{row}
 	}
@@ -96,7 +95,7 @@ func (t *Top) rowsOf(r *fsm.Run, task *fsm.Task, u unstarted) (rows []api.ReadyT
 	return rows
 }
 
-func (t *Top) whyTaskWaits(r *fsm.Run, task *fsm.Task) (kind, reason string) {
+func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string) {
 	const named = 5
 	unmet := slices.DeleteFunc(slices.Clone(task.DependsOn), func(name string) bool { return t.View.Task(r.ID, name).State.Ended() })
 	switch {
@@ -108,7 +107,7 @@ func (t *Top) whyTaskWaits(r *fsm.Run, task *fsm.Task) (kind, reason string) {
 	return api.WaitsTask, "waits for " + strings.Join(unmet, ", ")
 }
 
-func (t *Top) whyShardWaits(r *fsm.Run, s *fsm.Shard) (kind, reason string) {
+func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
 	for blocker := range t.View.Blockers(r) {
 		return api.WaitsRun, "waits for run " + blocker.ID + " of its job to end"
 	}
@@ -124,7 +123,7 @@ func (t *Top) whyShardWaits(r *fsm.Run, s *fsm.Shard) (kind, reason string) {
 	return api.WaitsNothing, "a node has room for it"
 }
 
-func (t *Top) whyFollowerWaits(key fsm.JobKey) string {
+func (t *Top) whyFollowerWaits(key model.JobKey) string {
 	job := t.View.Job(key)
 	spec := t.View.Version(key, job.Version).Spec()
 	switch jobs, day := t.View.Awaited(spec); {

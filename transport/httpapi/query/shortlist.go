@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // shortlist counts items, and keeps the size earliest. Those of one time stay in the order in which they came.
@@ -17,11 +17,11 @@ type shortlist[T any] struct {
 }
 
 type shortlisted[T any] struct {
-	at   fsm.Time
+	at   model.Time
 	item T
 }
 
-func (l *shortlist[T]) add(at fsm.Time, item T) {
+func (l *shortlist[T]) add(at model.Time, item T) {
 	if l.total++; l.size == 0 || l.full && at >= l.items[l.size-1].at {
 		return
 	}
@@ -36,9 +36,9 @@ func (l *shortlist[T]) trim() {
 }
 
 // all yields what is kept, the earliest first.
-func (l *shortlist[T]) all() iter.Seq2[fsm.Time, T] {
+func (l *shortlist[T]) all() iter.Seq2[model.Time, T] {
 	l.trim()
-	return func(yield func(fsm.Time, T) bool) {
+	return func(yield func(model.Time, T) bool) {
 		for _, e := range l.items {
 			if !yield(e.at, e.item) {
 				return

@@ -13,27 +13,27 @@ import (
 type State struct {
 	// View is from Store.Read.
 	*fsm.View
-	Now     fsm.Time
+	Now     model.Time
 	Compile Compiler
 	// Waiting returns what a shard that does not get on waits for, or "". It may be nil.
-	Waiting func(*fsm.Shard) string
+	Waiting func(*model.Shard) string
 	// NoLeaderSince is unset while the answering node knows a leader.
-	NoLeaderSince fsm.Time
+	NoLeaderSince model.Time
 }
 
-// Known returns a job, which may be deleted. The error wraps fsm.ErrNotFound.
-func (s *State) Known(key fsm.JobKey) (*catalog.Job, error) {
+// Known returns a job, which may be deleted. The error wraps model.ErrNotFound.
+func (s *State) Known(key model.JobKey) (*catalog.Job, error) {
 	if j := s.Catalog().Job(key); j != nil {
 		return j, nil
 	}
-	return nil, fmt.Errorf("job %s: %w", key, fsm.ErrNotFound)
+	return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 }
 
 // maxNested is how many rows of a job's other schedules may lie within one that stands for many times.
 const maxNested = 2000
 
 // rows yields the rows of a job's ledger that have a time in a range, oldest first.
-func (s *State) rows(key fsm.JobKey, r model.Range) iter.Seq[*fsm.Fire] {
+func (s *State) rows(key model.JobKey, r model.Range) iter.Seq[*model.Fire] {
 	start, seen := r.From, 0
 	for f := range s.FiresBack(key, r.From) {
 		if f.Last() >= r.From {
@@ -43,7 +43,7 @@ func (s *State) rows(key fsm.JobKey, r model.Range) iter.Seq[*fsm.Fire] {
 			break
 		}
 	}
-	return func(yield func(*fsm.Fire) bool) {
+	return func(yield func(*model.Fire) bool) {
 		for f := range s.FiresFrom(key, start) {
 			if f.ScheduledAt >= r.End() || f.Last() >= r.From && !yield(f) {
 				return
@@ -53,7 +53,7 @@ func (s *State) rows(key fsm.JobKey, r model.Range) iter.Seq[*fsm.Fire] {
 }
 
 // stateOf returns the state of a fire's run, or the outcome if there is none that is known.
-func (s *State) stateOf(f *fsm.Fire) string {
+func (s *State) stateOf(f *model.Fire) string {
 	if f.Result != "" {
 		return string(f.Result)
 	}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -53,7 +52,7 @@ type placed struct {
 	item
 }
 
-// Timeline returns what happened in a range, row by row. The error wraps fsm.ErrInvalid.
+// Timeline returns what happened in a range, row by row. The error wraps model.ErrInvalid.
 func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 	t := &timeline{State: s, TimelineQuery: q, answer: api.Timeline{Range: q.Range, Rows: []api.TimelineRow{}}, byJob: map[catalog.ID]int{}}
 	if err := t.makeRows(); err != nil {
@@ -70,7 +69,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 }
 
 func (t *timeline) makeRows() error {
-	jobs := t.Catalog().Jobs(t.TimelineQuery.Jobs, fsm.JobKey{})
+	jobs := t.Catalog().Jobs(t.TimelineQuery.Jobs, model.JobKey{})
 	switch label, labelled := strings.CutPrefix(t.Group, "label:"); {
 	case t.Group == "job":
 		t.rowsOfJobs(jobs)
@@ -86,12 +85,12 @@ func (t *timeline) makeRows() error {
 			return value
 		})
 	default:
-		return fmt.Errorf("%w: group=%.64s: want job, ns, label:KEY, node or all", fsm.ErrInvalid, t.Group)
+		return fmt.Errorf("%w: group=%.64s: want job, ns, label:KEY, node or all", model.ErrInvalid, t.Group)
 	}
 	return nil
 }
 
-func fullName(k fsm.JobKey) string { return k.Namespace + "/" + k.Name }
+func fullName(k model.JobKey) string { return k.Namespace + "/" + k.Name }
 
 // countRow counts one more row, and reports whether it is asked for.
 func (t *timeline) countRow() bool {
@@ -150,7 +149,7 @@ func (t *timeline) assign(j *catalog.Job, row int) {
 }
 
 // firesKeptFrom returns from when on a job has all its fires; unset if it has lost none.
-func firesKeptFrom(j *catalog.Job) fsm.Time {
+func firesKeptFrom(j *catalog.Job) model.Time {
 	if sums := j.Sums(); sums != nil {
 		return sums.Until + 1
 	}
@@ -164,7 +163,7 @@ func (t *timeline) rowsOfNodes(jobs iter.Seq[*catalog.Job]) {
 		names[n.Name] = true
 	}
 	t.byNode = t.addRows(names)
-	var keptFrom fsm.Time
+	var keptFrom model.Time
 	for j := range jobs {
 		keptFrom = max(keptFrom, t.runsKeptFrom(j))
 	}
@@ -174,7 +173,7 @@ func (t *timeline) rowsOfNodes(jobs iter.Seq[*catalog.Job]) {
 }
 
 // runsKeptFrom returns from when on a job surely has all its runs; unset if it has lost none.
-func (s *State) runsKeptFrom(j *catalog.Job) fsm.Time {
+func (s *State) runsKeptFrom(j *catalog.Job) model.Time {
 	if j.Row == nil {
 		return j.Deleted.DeletedAt
 	}

@@ -16,10 +16,10 @@ func night(t *testing.T) *State {
 	a := hourly("a")
 	a.Labels = map[string]string{"team": "data"}
 	w := newWorld(t, a, hourly("b"), fsmtest.Spec("c"))
-	w.run("b", fsm.AttemptSucceeded, 9)
-	w.run("a", fsm.AttemptFailed, 5)
-	w.skip("a", fsm.ReasonMissed, 4)
-	w.Do(fsm.OpStartRun, fsm.StartRun{At: w.now + 1, ID: "manual", Job: a.Key()})
+	w.run("b", model.AttemptSucceeded, 9)
+	w.run("a", model.AttemptFailed, 5)
+	w.skip("a", model.ReasonMissed, 4)
+	w.Do(model.OpStartRun, fsm.StartRun{At: w.now + 1, ID: "manual", Job: a.Key()})
 	return w.state()
 }
 
@@ -65,18 +65,18 @@ func TestTimelineReadsFewJobsAlike(t *testing.T) {
 	}
 	for i := range 20 {
 		name := fmt.Sprintf("j%02d", i)
-		w.run(name, fsm.AttemptFailed, 5000)
-		w.skip(name, fsm.ReasonMissed, 1+i%4)
-		w.run(name, fsm.AttemptSucceeded, fsm.Time(1+i*400))
+		w.run(name, model.AttemptFailed, 5000)
+		w.skip(name, model.ReasonMissed, 1+i%4)
+		w.run(name, model.AttemptSucceeded, model.Time(1+i*400))
 		for n := range i % 4 { // runs of one time, in several states
 			id := fmt.Sprint(name, "-", n)
-			w.Do(fsm.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key(name)})
+			w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key(name)})
 			if n != 1 {
-				w.Do(fsm.OpCancelRun, fsm.CancelRun{At: w.now + hour, ID: id})
+				w.Do(model.OpCancelRun, fsm.CancelRun{At: w.now + hour, ID: id})
 			}
 		}
 	}
-	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j04")})
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j04")})
 	s := w.state()
 	if c := s.Catalog(); !c.Few(1) || c.Few(20) {
 		t.Fatal("both are read in the same way")
@@ -123,7 +123,7 @@ func TestTimelineOfAll(t *testing.T) {
 }
 
 func TestSummary(t *testing.T) {
-	sum := night(t).Summary(model.Selector{}, fsm.Duration(60*hour))
+	sum := night(t).Summary(model.Selector{}, model.Duration(60*hour))
 	same(t, "jobs", sum.Jobs, map[string]int{"active": 3, "paused": 0, "shadow": 0, "failing": 1, "missed": 1, "late": 1})
 	same(t, "the last hours", [][]int{sum.Bins.All[54:], sum.Bins.Skipped[54:]}, [][]int{{0, 2, 1, 1, 1, 2}, {0, 0, 1, 1, 1, 1}})
 	if sum.Waiting != 1 || len(sum.Attention) != 1 || sum.Attention[0].Job.Name != "a" {

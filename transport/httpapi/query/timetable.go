@@ -20,12 +20,12 @@ type Schedule interface {
 }
 
 // Compiler makes a schedule block of a job ready to be asked.
-type Compiler func(fsm.JobKey, *fsm.Schedule) (Schedule, error)
+type Compiler func(model.JobKey, *model.Schedule) (Schedule, error)
 
 // timetable is the times of some schedules. One that cannot be evaluated has none, as it does not fire.
 type timetable []Schedule
 
-func (s *State) timetableOf(key fsm.JobKey, blocks []fsm.Schedule) (t timetable) {
+func (s *State) timetableOf(key model.JobKey, blocks []model.Schedule) (t timetable) {
 	for i := range blocks {
 		if compiled, err := s.Compile(key, &blocks[i]); err == nil {
 			t = append(t, compiled)
@@ -35,7 +35,7 @@ func (s *State) timetableOf(key fsm.JobKey, blocks []fsm.Schedule) (t timetable)
 }
 
 // timetable returns the times of a version, as they would be after the changes to each schedule.
-func (s *State) timetable(v *fsm.JobVersion, changes ...func(*fsm.Schedule)) timetable {
+func (s *State) timetable(v *model.JobVersion, changes ...func(*model.Schedule)) timetable {
 	blocks := slices.Clone(v.Spec().Schedules)
 	for i := range blocks {
 		for _, change := range changes {
@@ -46,19 +46,19 @@ func (s *State) timetable(v *fsm.JobVersion, changes ...func(*fsm.Schedule)) tim
 }
 
 // DueTimes returns the first n times that some schedules of a job have in a range, and how many there are.
-func (s *State) DueTimes(key fsm.JobKey, blocks []fsm.Schedule, r model.Range, n int) api.DueTimes {
+func (s *State) DueTimes(key model.JobKey, blocks []model.Schedule, r model.Range, n int) api.DueTimes {
 	times, count := s.timetableOf(key, blocks).times(r, n)
-	return api.DueTimes{Times: append([]fsm.Time{}, times...), Count: count}
+	return api.DueTimes{Times: append([]model.Time{}, times...), Count: count}
 }
 
-func unbounded(s *fsm.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
+func unbounded(s *model.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
 
-func runInGap(s *fsm.Schedule) { s.DSTGap = "" }
+func runInGap(s *model.Schedule) { s.DSTGap = "" }
 
-func unmoved(s *fsm.Schedule) { s.Otherwise = "" }
+func unmoved(s *model.Schedule) { s.Otherwise = "" }
 
 // excludes reports whether each of the schedules that has one of their times excludes its day.
-func (t timetable) excludes(at fsm.Time) (excluded bool) {
+func (t timetable) excludes(at model.Time) (excluded bool) {
 	for i, s := range t {
 		if _, off := s.Excluded(at.Time()); off {
 			excluded = true
@@ -71,7 +71,7 @@ func (t timetable) excludes(at fsm.Time) (excluded bool) {
 
 // times returns the first times of a range, and how many it has. Beyond the limit, a time that several
 // schedules share counts for each.
-func (t timetable) times(r model.Range, limit int) (times []fsm.Time, count int) {
+func (t timetable) times(r model.Range, limit int) (times []model.Time, count int) {
 	if r.From >= r.To {
 		return nil, 0
 	}
@@ -88,7 +88,7 @@ func (t timetable) times(r model.Range, limit int) (times []fsm.Time, count int)
 }
 
 // first returns the first time of a range; unset if it has none.
-func (t timetable) first(r model.Range) fsm.Time {
+func (t timetable) first(r model.Range) model.Time {
 	if times, _ := t.times(r, 1); len(times) > 0 {
 		return times[0]
 	}
@@ -96,7 +96,7 @@ func (t timetable) first(r model.Range) fsm.Time {
 }
 
 // last returns the last time of a range; unset if it has none.
-func (t timetable) last(r model.Range) (last fsm.Time) {
+func (t timetable) last(r model.Range) (last model.Time) {
 	for _, s := range t {
 		if at, ok, _ := s.Latest((r.From - 1).Time(), (r.To - 1).Time()); ok {
 			last = max(last, model.At(at))
@@ -113,7 +113,7 @@ func within(a, b model.Range) model.Range {
 // tenure is the times that a version of a job has decided, or will.
 type tenure struct {
 	model.Range
-	version *fsm.JobVersion
+	version *model.JobVersion
 }
 
 // tenures returns those of the versions that are kept with the one after them, oldest first.
@@ -137,16 +137,16 @@ func (s *State) tenures(j *catalog.Job) (all []tenure) {
 }
 
 // timetableOfRow returns the schedule that made a row due; none if that is not known.
-func (s *State) timetableOfRow(f *fsm.Fire) timetable {
+func (s *State) timetableOfRow(f *model.Fire) timetable {
 	if block := s.ScheduleOf(f); block != nil {
-		return s.timetableOf(f.JobKey(), []fsm.Schedule{*block})
+		return s.timetableOf(f.JobKey(), []model.Schedule{*block})
 	}
 	return nil
 }
 
 // ownTimes counts the times in a range that a row stands for, and no other.
-func (s *State) ownTimes(f *fsm.Fire, r model.Range) int {
-	return s.OwnTimes(f, r, func(f *fsm.Fire) fsm.Times {
+func (s *State) ownTimes(f *model.Fire, r model.Range) int {
+	return s.OwnTimes(f, r, func(f *model.Fire) fsm.Times {
 		if table := s.timetableOfRow(f); table != nil {
 			return table[0]
 		}
@@ -156,9 +156,9 @@ func (s *State) ownTimes(f *fsm.Fire, r model.Range) int {
 
 // timesOf returns the first of the times in a range that a row covers, and how many there are. Without its
 // version the times are not known, and their number is estimated.
-func (s *State) timesOf(f *fsm.Fire, r model.Range, limit int) (times []fsm.Time, count int) {
+func (s *State) timesOf(f *model.Fire, r model.Range, limit int) (times []model.Time, count int) {
 	if f.Last() == f.ScheduledAt {
-		return []fsm.Time{f.ScheduledAt}, 1
+		return []model.Time{f.ScheduledAt}, 1
 	}
 	if table := s.timetableOfRow(f); table != nil {
 		return table.times(within(r, model.Range{From: f.ScheduledAt, To: f.Last() + 1}), limit)
@@ -167,7 +167,7 @@ func (s *State) timesOf(f *fsm.Fire, r model.Range, limit int) (times []fsm.Time
 }
 
 // jitterOf returns the largest jitter of a version, which may be nil.
-func jitterOf(v *fsm.JobVersion) (jitter fsm.Duration) {
+func jitterOf(v *model.JobVersion) (jitter model.Duration) {
 	if v != nil {
 		for _, block := range v.Spec().Schedules {
 			jitter = max(jitter, block.Jitter)
@@ -178,8 +178,8 @@ func jitterOf(v *fsm.JobVersion) (jitter fsm.Duration) {
 
 // NextOnAllowedDay returns the next time that the schedules of a job do not skip, unset if there is none, and reports
 // whether one of them has a calendar. For such a job the time that its cursors stand on may be a holiday.
-func (s *State) NextOnAllowedDay(spec *fsm.JobSpec) (next fsm.Time, hasCalendar bool) {
-	if !slices.ContainsFunc(spec.Schedules, func(s fsm.Schedule) bool { return s.OnlyOn != "" }) {
+func (s *State) NextOnAllowedDay(spec *model.JobSpec) (next model.Time, hasCalendar bool) {
+	if !slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" }) {
 		return 0, false
 	}
 	for _, schedule := range s.timetableOf(spec.Key(), spec.Schedules) {

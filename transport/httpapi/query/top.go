@@ -15,9 +15,9 @@ const maxTopWaiting = 20_000
 // Top asks what runs where now, and what waits.
 type Top struct {
 	View *fsm.View
-	Now  fsm.Time
+	Now  model.Time
 	// Waiting returns what a shard waits for.
-	Waiting func(*fsm.Shard) string
+	Waiting func(*model.Shard) string
 	Jobs    model.Selector
 	// NodeID is empty for all nodes.
 	NodeID string
@@ -28,16 +28,16 @@ type Top struct {
 // Shards returns the answer without its nodes.
 func (t *Top) Shards() api.Top {
 	top := api.Top{Time: t.Now, Running: []api.TopShard{}, Waiting: []api.TopShard{}}
-	sources := []iter.Seq[*fsm.Shard]{t.View.Pending(), t.View.Held()}
+	sources := []iter.Seq[*model.Shard]{t.View.Pending(), t.View.Held()}
 	if t.NodeID != "" {
-		sources = []iter.Seq[*fsm.Shard]{t.View.HeldBy(t.NodeID)}
+		sources = []iter.Seq[*model.Shard]{t.View.HeldBy(t.NodeID)}
 	}
-	chosen, running, unstarted := jobChooser(t.View, t.Jobs), shortlist[*fsm.Shard]{size: t.Limit}, 0
+	chosen, running, unstarted := jobChooser(t.View, t.Jobs), shortlist[*model.Shard]{size: t.Limit}, 0
 	for _, shards := range sources {
 		for s := range shards {
 			switch {
 			case !chosen(s.JobKey()):
-			case s.State == fsm.ShardRunning:
+			case s.State == model.ShardRunning:
 				running.add(s.Current.StartedAt, s)
 			case unstarted == maxTopWaiting:
 				top.Truncated = true
@@ -45,7 +45,7 @@ func (t *Top) Shards() api.Top {
 				unstarted++
 				t.addWaiting(&top, s)
 			}
-			if top.Truncated && s.State == fsm.ShardPending {
+			if top.Truncated && s.State == model.ShardPending {
 				break
 			}
 		}
@@ -58,7 +58,7 @@ func (t *Top) Shards() api.Top {
 }
 
 // addWaiting adds a shard that has not started, if its run is due.
-func (t *Top) addWaiting(top *api.Top, s *fsm.Shard) {
+func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 	r := t.View.Run(s.RunID)
 	if r.DueAt().Add(model.LateAfter) > t.Now {
 		return
@@ -73,7 +73,7 @@ func (t *Top) addWaiting(top *api.Top, s *fsm.Shard) {
 	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting)))
 }
 
-func (t *Top) row(s *fsm.Shard, since fsm.Time, waiting string) api.TopShard {
+func (t *Top) row(s *model.Shard, since model.Time, waiting string) api.TopShard {
 	row := api.TopShard{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Shards: max(s.Count, 1), Weight: s.Weight, Since: since, Waiting: waiting}
 	if s.State.Held() {
 		row.Node = t.View.NodeName(s.Current.Node)
@@ -82,12 +82,12 @@ func (t *Top) row(s *fsm.Shard, since fsm.Time, waiting string) api.TopShard {
 }
 
 // queuedSince returns from when a shard could have started. It decodes the spec.
-func queuedSince(v *fsm.View, r *fsm.Run, s *fsm.Shard) fsm.Time {
-	return max(s.Line.Add(model.HeadStart*fsm.Duration(v.Spec(r).Rank())), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
+func queuedSince(v *fsm.View, r *model.Run, s *model.Shard) model.Time {
+	return max(s.Line.Add(model.HeadStart*model.Duration(v.Spec(r).Rank())), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
 }
 
 // shardWaitsFor returns what keeps a shard of a run from starting; "" if that is not known. The shard may be nil.
-func shardWaitsFor(v *fsm.View, r *fsm.Run, s *fsm.Shard, waiting func(*fsm.Shard) string) string {
+func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*model.Shard) string) string {
 	why := ""
 	if s != nil {
 		why = waiting(s)
@@ -104,14 +104,14 @@ func shardWaitsFor(v *fsm.View, r *fsm.Run, s *fsm.Shard, waiting func(*fsm.Shar
 }
 
 // jobChooser returns the test of whether a selector chooses a job.
-func jobChooser(v *fsm.View, s model.Selector) func(fsm.JobKey) bool {
-	return func(k fsm.JobKey) bool {
+func jobChooser(v *fsm.View, s model.Selector) func(model.JobKey) bool {
+	return func(k model.JobKey) bool {
 		one := s
 		one.Namespace, one.Name = cmp.Or(s.Namespace, k.Namespace), cmp.Or(s.Name, k.Name)
 		if named := one.Namespace == k.Namespace && one.Name == k.Name; !named || s.Text == "" && len(s.Labels) == 0 {
 			return named
 		}
-		for range v.Catalog().Jobs(one, fsm.JobKey{}) {
+		for range v.Catalog().Jobs(one, model.JobKey{}) {
 			return true
 		}
 		return false

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -118,14 +117,14 @@ func (e *explanation) suggest(format string, args ...any) {
 
 // argument returns how commands name the job.
 func (e *explanation) argument() string {
-	if e.job.Key.Namespace == fsm.DefaultNamespace {
+	if e.job.Key.Namespace == model.DefaultNamespace {
 		return e.job.Key.Name
 	}
 	return e.job.Key.Name + " --namespace " + e.job.Key.Namespace
 }
 
 // when writes a time in UTC, as causes have it, and what other clocks showed.
-func (e *explanation) when(t fsm.Time) string {
+func (e *explanation) when(t model.Time) string {
 	const form = "15:04"
 	var others []string
 	shown := t.Time().Format(form)
@@ -143,7 +142,7 @@ func (e *explanation) when(t fsm.Time) string {
 }
 
 // lasted returns the time from one to the other, as exact as people care for.
-func lasted(from, until fsm.Time) string {
+func lasted(from, until model.Time) string {
 	d := max(until.Sub(from), 0)
 	switch {
 	case d < time.Second:
@@ -176,10 +175,10 @@ func (e *explanation) leaderless() {
 }
 
 // receivers adds the job's latest notification that could not be delivered, if it is of that time or later.
-func (e *explanation) receivers(since fsm.Time) {
-	var last *fsm.Notification
+func (e *explanation) receivers(since model.Time) {
+	var last *model.Notification
 	for n := range e.Notifications(0) {
-		if n.JobKey() == e.job.Key && n.LastError != "" && (n.Status == fsm.NotificationPending || n.OccurredAt >= since) {
+		if n.JobKey() == e.job.Key && n.LastError != "" && (n.Status == model.NotificationPending || n.OccurredAt >= since) {
 			last = n
 		}
 	}
@@ -190,7 +189,7 @@ func (e *explanation) receivers(since fsm.Time) {
 }
 
 // applied returns a version as the cause of what is different since.
-func applied(v *fsm.JobVersion, rest string) *model.Cause {
+func applied(v *model.JobVersion, rest string) *model.Cause {
 	return &model.Cause{Kind: model.CauseChanged, By: v.By.String(), From: v.CreatedAt,
 		Text: fmt.Sprintf("version %d was applied%s at %s%s", v.Version, model.By(v.By.String()), v.CreatedAt.Seconds(), rest)}
 }

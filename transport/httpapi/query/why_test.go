@@ -28,20 +28,20 @@ func (w *world) why(job, at, want string) {
 // TestWhyOverTime asks about the same time while less and less is kept of it.
 func TestWhyOverTime(t *testing.T) {
 	spec := hourly("a")
-	spec.History = fsm.History{Runs: 1, Outcomes: 30 * model.Day}
+	spec.History = model.History{Runs: 1, Outcomes: 30 * model.Day}
 	w, at := newWorld(t, spec), (midnight + hour).String()
 	w.why("a", "", "^a has not run.*Next due at "+at)
 	w.why("a", at, "^a is due at")
 	w.now += hour
 	w.why("a", "", "no leader has decided it yet")
-	w.run("a", fsm.AttemptFailed, 1)
+	w.run("a", model.AttemptFailed, 1)
 	w.why("a", "01:00", "^a failed after 1s.*exit code 7")
 	w.why("a", "00:30", "not due.*Due at "+at+": failed")
 	for range 20 {
-		w.run("a", fsm.AttemptSucceeded, 2)
+		w.run("a", model.AttemptSucceeded, 2)
 	}
 	w.why("a", "", "^a succeeded.*Before that, failed for "+at)
-	w.run("a", fsm.AttemptSucceeded, 50)
+	w.run("a", model.AttemptSucceeded, 50)
 	w.why("a", "", "Slow: it usually takes 2s")
 	w.now += 20 * day
 	w.prune("a")
@@ -52,19 +52,19 @@ func TestWhyOverTime(t *testing.T) {
 }
 
 func TestWhyFollowsAChain(t *testing.T) {
-	specs := []fsm.JobSpec{hourly("j0")}
+	specs := []model.JobSpec{hourly("j0")}
 	for i := range 20 {
 		spec := fsmtest.Spec(fmt.Sprint("j", i+1))
 		spec.After = []string{fmt.Sprint("j", i)}
 		specs = append(specs, spec)
 	}
 	w := newWorld(t, specs...)
-	w.run("j0", fsm.AttemptFailed, 1)
+	w.run("j0", model.AttemptFailed, 1)
 	w.why("j2", "", "^j2 waits for a success of j1. j1 waits for a success of j0. j0 failed.*exit code 7")
 	w.why("j20", "", "j17 waits for a success of j16.$")
-	w.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j0")})
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j0")})
 	w.why("j1", "", "j0 does not run any more")
-	w.Do(fsm.OpPruneHistory, fsm.PruneHistory{Forget: []fsm.JobKey{fsmtest.Key("j0")}})
+	w.Do(model.OpPruneHistory, fsm.PruneHistory{Forget: []model.JobKey{fsmtest.Key("j0")}})
 	w.why("j1", "", "There is no job j0")
 }
 
@@ -72,8 +72,8 @@ func TestWhyInAGap(t *testing.T) {
 	w := newWorld(t)
 	for zone, date := range map[string]string{"Europe/Berlin": "2025-03-30", "America/New_York": "2025-03-09"} {
 		for rule, want := range map[string]string{"run": "is due at .*03:00 " + zone, "skip": `dst_gap = "skip"`} {
-			spec := fsmtest.Spec("a", fsm.Schedule{Cron: "30 2 * * *", Timezone: zone, DSTGap: rule})
-			w.Do(fsm.OpPutJobs, fsm.PutJobs{At: w.now, Jobs: []fsm.PutJob{{Spec: spec, Next: []fsm.Time{w.now + day}}}})
+			spec := fsmtest.Spec("a", model.Schedule{Cron: "30 2 * * *", Timezone: zone, DSTGap: rule})
+			w.Do(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: []model.Time{w.now + day}}}})
 			w.why("a", date+" 02:30", "^There was no "+date+" 02:30.* to 03:00.*"+want)
 		}
 	}

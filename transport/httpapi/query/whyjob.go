@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -43,7 +42,7 @@ func (e *explanation) explainJob() {
 	}
 }
 
-func (e *explanation) deleted(job *fsm.Job) {
+func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "does not run any more")
 	e.because(&model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt, Text: "it was deleted" + model.By(job.DeletedBy) + " at " + job.DeletedAt.Seconds()})
 	if e.job.Version != nil {
@@ -51,7 +50,7 @@ func (e *explanation) deleted(job *fsm.Job) {
 	}
 }
 
-func (e *explanation) paused(job *fsm.Job) {
+func (e *explanation) paused(job *model.Job) {
 	e.verdict(statePaused, "is paused: its times are skipped")
 	e.because(e.PauseCause(job))
 	for _, p := range e.Settings().Pauses {
@@ -70,7 +69,7 @@ func (e *explanation) explainLive() {
 			return
 		}
 	}
-	latest, since := e.latest(e.job, 1), fsm.Time(0)
+	latest, since := e.latest(e.job, 1), model.Time(0)
 	if len(latest) > 0 {
 		since = latest[0].due
 	}
@@ -89,7 +88,7 @@ func (e *explanation) explainLive() {
 }
 
 // passedBy explains a time since the latest outcome at which a person would have expected another.
-func (e *explanation) passedBy(since fsm.Time) {
+func (e *explanation) passedBy(since model.Time) {
 	v := e.job.Version
 	r := model.Range{From: max(since, v.CreatedAt, e.Now.Add(-v.History().KeepOutcomesFor())) + 1, To: e.Now.Add(-decidedWithin)}
 	expected := e.timetable(v, runInGap, unbounded).last(r)
@@ -120,12 +119,12 @@ func (e *explanation) causeOfRest() *model.Cause {
 
 // upstream explains which jobs of the after list have not succeeded since the job's latest run. It is a detail
 // unless it has never run, or one of them is in trouble.
-func (e *explanation) upstream(since fsm.Time) {
+func (e *explanation) upstream(since model.Time) {
 	spec := e.job.Version.Spec()
 	unmet, day := e.Awaited(spec)
 	var chain *explanation
 	for i, name := range unmet {
-		j := e.Catalog().Job(fsm.JobKey{Namespace: e.job.Key.Namespace, Name: name})
+		j := e.Catalog().Job(model.JobKey{Namespace: e.job.Key.Namespace, Name: name})
 		if j != nil && e.depth < maxChain && i < maxChain && (chain == nil || !chain.troubled()) {
 			chain = e.about(j)
 			chain.explainJob()
@@ -148,7 +147,7 @@ func (e *explanation) upstream(since fsm.Time) {
 }
 
 func (e *explanation) troubled() bool {
-	return e.answer.State != string(fsm.RunSucceeded) && e.answer.Cause != nil
+	return e.answer.State != string(model.RunSucceeded) && e.answer.Cause != nil
 }
 
 // troubleBefore adds the latest thing that went wrong before what is explained, if that is well itself.
@@ -158,7 +157,7 @@ func (e *explanation) troubleBefore() {
 	}
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
-		if !slices.Contains([]string{fsm.OutcomeSkipped, string(fsm.RunFailed), string(fsm.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
+		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
@@ -170,7 +169,7 @@ func (e *explanation) troubleBefore() {
 
 // next adds when the job is due next.
 func (e *explanation) next() {
-	var times []fsm.Time
+	var times []model.Time
 	if f := first(e.FiresFrom(e.job.Key, e.Now+1)); f != nil {
 		times = append(times, f.ScheduledAt)
 	}
@@ -181,7 +180,7 @@ func (e *explanation) next() {
 	}
 	spec := e.job.Version.Spec()
 	if next, hasCalendar := e.NextOnAllowedDay(spec); hasCalendar && next != 0 {
-		times = []fsm.Time{next}
+		times = []model.Time{next}
 	}
 	switch {
 	case len(times) > 0 && slices.Min(times) > e.Now:
@@ -222,7 +221,7 @@ func (e *explanation) watched() {
 }
 
 // schedulesOf puts the schedules of a job into a few words.
-func schedulesOf(spec *fsm.JobSpec) string {
+func schedulesOf(spec *model.JobSpec) string {
 	texts := make([]string, min(len(spec.Schedules), model.MaxCauseItems))
 	for i := range texts {
 		s := &spec.Schedules[i]

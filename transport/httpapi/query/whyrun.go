@@ -25,7 +25,7 @@ const (
 )
 
 // WhyRun explains a run that is kept.
-func (s *State) WhyRun(r *fsm.Run, asker *time.Location) api.Why {
+func (s *State) WhyRun(r *model.Run, asker *time.Location) api.Why {
 	e := s.explanationOf(s.Catalog().Job(r.JobKey()), asker)
 	if !r.State.Ended() {
 		e.leaderless()
@@ -35,20 +35,20 @@ func (s *State) WhyRun(r *fsm.Run, asker *time.Location) api.Why {
 	return e.finish()
 }
 
-func (e *explanation) explainRun(r *fsm.Run) {
+func (e *explanation) explainRun(r *model.Run) {
 	if e.answer.State == "" {
 		e.answer.RunID, e.answer.ScheduledAt = r.ID, r.FireTime()
 	}
 	state, name := string(r.State), e.nameRun(r)
 	switch {
-	case r.State == fsm.RunPending && r.DueAt() > e.Now:
+	case r.State == model.RunPending && r.DueAt() > e.Now:
 		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
-	case r.State == fsm.RunPending:
+	case r.State == model.RunPending:
 		e.verdict(state, "has waited for %s: %s", lasted(r.DueAt(), e.Now), name)
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
-	case r.State == fsm.RunRunning:
+	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
 		e.causeLine("Held up", e.heldUp(r))
 	case r.StartedAt == 0:
@@ -65,13 +65,13 @@ func (e *explanation) explainRun(r *fsm.Run) {
 }
 
 func pastOf(state string) string {
-	if state == string(fsm.RunCancelled) {
+	if state == string(model.RunCancelled) {
 		return "was " + state
 	}
 	return state
 }
 
-func (e *explanation) nameRun(r *fsm.Run) string {
+func (e *explanation) nameRun(r *model.Run) string {
 	switch {
 	case r.ScheduledAt != 0:
 		return fmt.Sprintf("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
@@ -87,7 +87,7 @@ func (e *explanation) nameRun(r *fsm.Run) string {
 
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
 // have changed since.
-func (e *explanation) causeOfWait(r *fsm.Run) *model.Cause {
+func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if r.NotBefore > e.Now {
 		return causef(causeWaiting, "it makes up for a missed time, and is held until %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
@@ -101,7 +101,7 @@ func (e *explanation) causeOfWait(r *fsm.Run) *model.Cause {
 }
 
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
-func (e *explanation) heldUp(r *fsm.Run) *model.Cause {
+func (e *explanation) heldUp(r *model.Run) *model.Cause {
 	if r.Cancelling {
 		return causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
 	}
@@ -140,10 +140,10 @@ func (e *explanation) blocker(cause *model.Cause) {
 }
 
 // failure explains a run that has ended without success.
-func (e *explanation) failure(r *fsm.Run) {
+func (e *explanation) failure(r *model.Run) {
 	s := e.Culprit(r)
 	switch {
-	case r.State == fsm.RunSucceeded:
+	case r.State == model.RunSucceeded:
 	case r.Failure != nil:
 		e.because(r.Failure)
 	case s != nil: // from before causes were kept
@@ -151,7 +151,7 @@ func (e *explanation) failure(r *fsm.Run) {
 	case r.Reason != "":
 		e.line("Cause: %s", r.Reason)
 	}
-	if r.State != fsm.RunFailed {
+	if r.State != model.RunFailed {
 		return
 	}
 	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
@@ -168,7 +168,7 @@ func (e *explanation) failure(r *fsm.Run) {
 	e.suggest("Its output: rota logs %s. To try again: rota retry %s", r.ID, r.ID)
 }
 
-func (e *explanation) lastOutput(a *fsm.Attempt) {
+func (e *explanation) lastOutput(a *model.Attempt) {
 	if tail := bytes.TrimSpace(a.Tail); len(tail) > 0 {
 		line := tail[bytes.LastIndexAny(tail, "\r\n")+1:]
 		e.detail("Last output: %s", model.ClipWhole(strings.ToValidUTF8(string(line), "?"), maxOutput))
@@ -176,13 +176,13 @@ func (e *explanation) lastOutput(a *fsm.Attempt) {
 }
 
 // slow returns by what a run takes too long, or nil.
-func (e *explanation) slow(r *fsm.Run) *model.Cause {
+func (e *explanation) slow(r *model.Run) *model.Cause {
 	if r.StartedAt == 0 || r.Retries > 0 {
 		return nil
 	}
-	var usual []fsm.Time
+	var usual []model.Time
 	for _, it := range e.latest(e.job, lookBack) {
-		if c := e.describe(it); c.State == string(fsm.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
+		if c := e.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
 			usual = append(usual, c.EndedAt-c.StartedAt)
 		}
 	}
@@ -196,8 +196,8 @@ func (e *explanation) slow(r *fsm.Run) *model.Cause {
 	return nil
 }
 
-func (e *explanation) longestTask(r *fsm.Run) (text string) {
-	var longest fsm.Time
+func (e *explanation) longestTask(r *model.Run) (text string) {
+	var longest model.Time
 	for t := range e.Tasks(r.ID) {
 		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
 			longest, text = took, fmt.Sprintf("; task %s has taken %s", t.Name, lasted(0, took))
@@ -206,7 +206,7 @@ func (e *explanation) longestTask(r *fsm.Run) (text string) {
 	return text
 }
 
-func (e *explanation) lateStart(due, started fsm.Time, cause *model.Cause) {
+func (e *explanation) lateStart(due, started model.Time, cause *model.Cause) {
 	if started > due.Add(model.LateAfter) {
 		unknown := causef(model.CauseNodeLate, "no cause was noted; its node may have been busy")
 		e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
@@ -214,10 +214,10 @@ func (e *explanation) lateStart(due, started fsm.Time, cause *model.Cause) {
 }
 
 // places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
-func (e *explanation) places(r *fsm.Run) {
-	var open, done []*fsm.Shard
+func (e *explanation) places(r *model.Run) {
+	var open, done []*model.Shard
 	for s := range e.Shards(r.ID) {
-		plain := s.State == fsm.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
+		plain := s.State == model.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
 		switch {
 		case s.LastAttempt().Node == "":
 		case plain && len(done) < maxPlaces:

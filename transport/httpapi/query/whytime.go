@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -14,13 +13,13 @@ import (
 )
 
 // WhyAt explains what a job did at a time, which is written as for input.Time: in the zone that the job names, or
-// else in the asker's. The error wraps fsm.ErrInvalid.
+// else in the asker's. The error wraps model.ErrInvalid.
 func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Why, error) {
 	e := s.explanationOf(j, asker)
 	now := s.Now.Time().In(cmp.Or(e.zone, asker))
 	at, err := input.Time(text, now, input.Past)
 	if err != nil {
-		return api.Why{}, fmt.Errorf("%w: at: %w", fsm.ErrInvalid, err)
+		return api.Why{}, fmt.Errorf("%w: at: %w", model.ErrInvalid, err)
 	}
 	e.leaderless()
 	if wall, ok := input.WallTime(text, now, input.Past); ok && !input.SameClock(at, time.UTC).Equal(wall) {
@@ -42,7 +41,7 @@ func (e *explanation) around(at time.Time) model.Range {
 		exact = time.Minute
 	}
 	from := max(model.At(at), 1)
-	return model.Range{From: from, To: from.Add(max(fsm.Duration(exact), jitterOf(e.job.Version)+1))}
+	return model.Range{From: from, To: from.Add(max(model.Duration(exact), jitterOf(e.job.Version)+1))}
 }
 
 func (e *explanation) explainTime(r model.Range, zone *time.Location) {
@@ -63,7 +62,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	if b := first(e.Backfills(e.job.Key, r.From)); b != nil && r.Has(b.Time) {
 		e.madeUp(b)
 	}
-	for _, f := range []*fsm.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
+	for _, f := range []*model.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
 		if f != nil {
 			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.stateOf(f))
 		}
@@ -71,13 +70,13 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 }
 
 // explainFire explains one of the times of a row.
-func (e *explanation) explainFire(f *fsm.Fire, at fsm.Time) {
+func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	if run := e.Run(f.RunID); run != nil {
 		e.explainRun(run)
 		return
 	}
 	e.answer.ScheduledAt = cmp.Or(e.answer.ScheduledAt, at)
-	if f.Outcome == fsm.OutcomeRan {
+	if f.Outcome == model.OutcomeRan {
 		e.answer.RunID = f.RunID
 		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", pastOf(e.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
@@ -94,22 +93,22 @@ func (e *explanation) explainFire(f *fsm.Fire, at fsm.Time) {
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
 	} else if f.Healable() && f.Reason != model.ReasonShadow && e.job.Row != nil && at <= e.Now {
-		e.suggest("To run it now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(fsm.Duration(time.Second)).Seconds())
+		e.suggest("To run it now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds())
 	}
 }
 
 // ruleOfSkip adds what in the job file has turned the cause into a skip.
-func (e *explanation) ruleOfSkip(f *fsm.Fire) {
+func (e *explanation) ruleOfSkip(f *model.Fire) {
 	switch s := e.ScheduleOf(f); {
 	case s == nil:
 	case f.Cause == nil:
 		e.detail("Its cause was not kept: the cluster had nodes of an older version then.")
-	case f.Reason == fsm.ReasonOverlap:
+	case f.Reason == model.ReasonOverlap:
 		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
-	case f.Reason == fsm.ReasonMissed && s.StartDeadline > 0:
+	case f.Reason == model.ReasonMissed && s.StartDeadline > 0:
 		e.detail("The schedule has start_deadline = %q.", s.StartDeadline)
 	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
-		e.detail("The schedule has misfire = %q.", cmp.Or(s.Misfire, fsm.MisfireLast))
+		e.detail("The schedule has misfire = %q.", cmp.Or(s.Misfire, model.MisfireLast))
 	}
 }
 
@@ -151,7 +150,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 	}
 }
 
-func (e *explanation) notKept(at fsm.Time) {
+func (e *explanation) notKept(at model.Time) {
 	e.verdict(stateUnknown, "keeps no outcome for %s", e.when(at))
 	if sums := e.job.Sums(); sums.Covers(at) {
 		e.line("Up to %s only daily sums are kept: rota account %s", sums.Until.Seconds(), e.argument())
@@ -160,7 +159,7 @@ func (e *explanation) notKept(at fsm.Time) {
 }
 
 // explainNoVersion explains a time for which no version of the job is known.
-func (e *explanation) explainNoVersion(at fsm.Time, tenures []tenure) {
+func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 	next := slices.IndexFunc(tenures, func(t tenure) bool { return t.From > at })
 	switch {
 	case e.job.Deleted != nil && at > e.job.Deleted.DeletedAt:

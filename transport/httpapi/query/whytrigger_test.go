@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -36,8 +35,8 @@ func TestWhyOfATrigger(t *testing.T) {
 
 // TestNextIsOnAnAllowedDay: the world begins on Friday, 2024-10-04.
 func TestNextIsOnAnAllowedDay(t *testing.T) {
-	calendar := &model.WorkCalendar{Namespace: fsm.DefaultNamespace, Name: "cn", Holidays: []model.DaySpan{{From: "2024-10-01", To: "2024-10-07"}}}
-	w := newWorld(t, fsmtest.Spec("j", fsm.Schedule{Every: fsm.Duration(hour), OnlyOn: "cn.workdays", Calendar: calendar}))
+	calendar := &model.WorkCalendar{Namespace: model.DefaultNamespace, Name: "cn", Holidays: []model.DaySpan{{From: "2024-10-01", To: "2024-10-07"}}}
+	w := newWorld(t, fsmtest.Spec("j", model.Schedule{Every: model.Duration(hour), OnlyOn: "cn.workdays", Calendar: calendar}))
 	w.whySays("j", "Next due at 2024-10-08T00:00:00Z")
 	s := w.state()
 	if why, err := s.WhyAt(s.Catalog().Job(fsmtest.Key("j")), "2024-10-07T09:00:00Z", time.UTC); err != nil || !why.Cause.Is(model.CauseCalendar) {

@@ -9,7 +9,6 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -27,7 +26,7 @@ func BenchmarkScrape(b *testing.B) {
 		store := fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: 3, Runs: 1}, now)
 		for _, leader := range []bool{true, false} {
 			b.Run(fmt.Sprintf("jobs=%d/leader=%v", jobs, leader), func(b *testing.B) {
-				n := newNode(b, store, func() fsm.Time { return now }, Settings{DefaultMaxJobs, "team"})
+				n := newNode(b, store, func() model.Time { return now }, Settings{DefaultMaxJobs, "team"})
 				n.leading.Store(leader)
 				series, before := len(n.scrape()), processorTime()
 				for b.Loop() {

@@ -3,7 +3,6 @@ package metrics
 import (
 	"iter"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -50,16 +49,16 @@ func exportStarts(p Page, nodes []api.Node) {
 }
 
 // exportNotifyBlocks adds one series for all of them: they have no names.
-func exportNotifyBlocks(p Page, notifications iter.Seq[*fsm.Notification]) {
+func exportNotifyBlocks(p Page, notifications iter.Seq[*model.Notification]) {
 	failing := 0.0
 	for n := range notifications {
-		failing += Bool(n.Receiver == "" && n.Status == fsm.NotificationPending && n.LastError != "")
+		failing += Bool(n.Receiver == "" && n.Status == model.NotificationPending && n.LastError != "")
 	}
 	p.Gauge("rota_notify_block_notifications_failing", "Notifications of notify blocks that wait after a failed try.", failing)
 }
 
 // exportReceivers adds how deliveries stand. Addresses and errors stay out: they may hold credentials.
-func exportReceivers(p Page, receivers iter.Seq[*model.Receiver], now fsm.Time) {
+func exportReceivers(p Page, receivers iter.Seq[*model.Receiver], now model.Time) {
 	names := []string{"namespace", "receiver", "kind"}
 	failing := p.Gauges("rota_receiver_failing", "1 if the latest try to reach the receiver has failed, except in its quiet hours.", names...)
 	pending := p.Gauges("rota_receiver_notifications_pending", "Notifications that wait for the receiver.", names...)

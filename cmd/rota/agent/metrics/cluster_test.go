@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -44,7 +43,7 @@ func TestReceivers(t *testing.T) {
 func TestHealthByRole(t *testing.T) {
 	l := newLab(t)
 	n := l.node(byJob)
-	wiped := api.Node{Node: fsm.Node{Name: "n2", Status: fsm.NodeDown}}
+	wiped := api.Node{Node: model.Node{Name: "n2", Status: model.NodeDown}}
 	n.cfg.Health = func(context.Context) *query.Health {
 		return &query.Health{
 			View: l.Store.Read(), Leaderless: time.Minute, Nodes: []api.Node{wiped, wiped},

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // countEvery is the least time between two reads of the store's changes, so that a busy leader reads many at once.
@@ -63,9 +64,9 @@ func (e *Exporter) countChanges() (*fsm.View, <-chan struct{}) {
 	jobs := changes.View.Catalog()
 	for _, change := range changes.Rows {
 		switch row := change.Row.(type) {
-		case *fsm.Fire:
+		case *model.Fire:
 			e.tallies.update(jobs.Job(row.JobKey()), func(t *tally) { t.addFire(row) })
-		case *fsm.Run:
+		case *model.Run:
 			if change.Ended {
 				e.tallies.update(jobs.Job(row.JobKey()), func(t *tally) { t.addRun(row) })
 			}

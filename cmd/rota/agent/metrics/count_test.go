@@ -19,8 +19,8 @@ const (
 
 var byJob = Settings{MaxJobs: DefaultMaxJobs}
 
-func hourly(name string) fsm.JobSpec {
-	return fsmtest.Spec(name, fsm.Schedule{Every: fsm.Duration(time.Hour), Overlap: "allow"})
+func hourly(name string) model.JobSpec {
+	return fsmtest.Spec(name, model.Schedule{Every: model.Duration(time.Hour), Overlap: "allow"})
 }
 
 func TestSeriesOfAJob(t *testing.T) {
@@ -32,7 +32,7 @@ func TestSeriesOfAJob(t *testing.T) {
 		n.scrape().lacks(t, "rota_job_last_success_timestamp_seconds")
 
 		run := l.fire("a", "")
-		l.now = l.now.Add(fsm.Duration(2 * time.Second))
+		l.now = l.now.Add(model.Duration(2 * time.Second))
 		n.scrape().want(t, 1, "rota_job_runs_waiting", `rota_job="a"`, `namespace="default"`)
 		l.start(run)
 		n.scrape().want(t, 1, "rota_job_runs_active")
@@ -56,7 +56,7 @@ func TestSeriesOfAJob(t *testing.T) {
 		}
 		p.want(t, 1, "rota_health_problems", `check="missed"`)
 
-		l.Do(fsm.OpSetPaused, fsm.SetPaused{At: l.now, Job: fsmtest.Key("a"), Paused: true})
+		l.Do(model.OpSetPaused, fsm.SetPaused{At: l.now, Job: fsmtest.Key("a"), Paused: true})
 		p = n.scrape()
 		p.want(t, 1, "rota_job_paused")
 		p.want(t, 0, "rota_job_missed")
@@ -143,9 +143,9 @@ func TestModes(t *testing.T) {
 				p.want(t, 1, fires, missed, `group="web"`)
 			}
 
-			l.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: l.now, Job: fsmtest.Key("b")})
+			l.Do(model.OpDeleteJob, fsm.DeleteJob{At: l.now, Job: fsmtest.Key("b")})
 			n.scrape().want(t, 1, fires, missed)
-			l.Do(fsm.OpDeleteJob, fsm.DeleteJob{At: l.now, Job: fsmtest.Key("c")})
+			l.Do(model.OpDeleteJob, fsm.DeleteJob{At: l.now, Job: fsmtest.Key("c")})
 			n.scrape().want(t, 1, "rota_job_metrics_mode", `mode="job"`)
 			n.scrape().want(t, 0, fires, missed)
 		})
@@ -157,7 +157,7 @@ func TestGroupsAreBounded(t *testing.T) {
 		l := newLab(t)
 		n := l.node(Settings{MaxJobs: 1, GroupLabel: "id"})
 		n.lead()
-		specs := make([]fsm.JobSpec, maxGroups+20)
+		specs := make([]model.JobSpec, maxGroups+20)
 		for i := range specs {
 			specs[i] = hourly(fmt.Sprintf("j%04d", i))
 			specs[i].Labels = map[string]string{"id": specs[i].Name}

@@ -22,14 +22,14 @@ const (
 // dueTimes evaluates the schedules of jobs for one scrape. It decodes no spec.
 type dueTimes struct {
 	view       *fsm.View
-	now        fsm.Time
+	now        model.Time
 	timetables map[model.Timetable]*timetable
 }
 
 // of returns a job's next fire time, and for how long its success has been overdue; either may be zero. A success
 // is due at the second fire time after the last one. If a run is active then, it gets the time that it needs,
 // unless one has failed since.
-func (d *dueTimes) of(j *catalog.Job, active bool) (next fsm.Time, overdue time.Duration) {
+func (d *dueTimes) of(j *catalog.Job, active bool) (next model.Time, overdue time.Duration) {
 	if j.Version == nil {
 		return 0, 0
 	}
@@ -55,9 +55,9 @@ func (d *dueTimes) of(j *catalog.Job, active bool) (next fsm.Time, overdue time.
 
 // countsFrom returns the time after which a job's fire times count. Times from before cluster time was set by
 // much say nothing of how long ago they are.
-func (d *dueTimes) countsFrom(j *catalog.Job) (since fsm.Time) {
+func (d *dueTimes) countsFrom(j *catalog.Job) (since model.Time) {
 	const much = time.Minute
-	var success, set fsm.Time
+	var success, set model.Time
 	if j.Stats != nil {
 		success = j.Stats.LastSuccessAt
 	}
@@ -66,7 +66,7 @@ func (d *dueTimes) countsFrom(j *catalog.Job) (since fsm.Time) {
 			since = set
 		}
 	}
-	for _, t := range [...]fsm.Time{j.Row.CreatedAt, j.Row.ResumedAt, j.Row.RestoredAt, success} {
+	for _, t := range [...]model.Time{j.Row.CreatedAt, j.Row.ResumedAt, j.Row.RestoredAt, success} {
 		if t.Sub(d.now) > much {
 			t = cmp.Or(set, d.now)
 		}
@@ -76,7 +76,7 @@ func (d *dueTimes) countsFrom(j *catalog.Job) (since fsm.Time) {
 }
 
 // rescheduledAt returns when the job got the schedules that it has; unset if all its known versions have them.
-func (d *dueTimes) rescheduledAt(j *catalog.Job) fsm.Time {
+func (d *dueTimes) rescheduledAt(j *catalog.Job) model.Time {
 	for newer := j.Version; ; {
 		older := d.view.Version(j.Key, newer.Version-1)
 		if older == nil {
@@ -90,10 +90,10 @@ func (d *dueTimes) rescheduledAt(j *catalog.Job) fsm.Time {
 }
 
 // lastDuration returns how long the job's last successful run took; 0 if that is not known.
-func (d *dueTimes) lastDuration(key fsm.JobKey) time.Duration {
+func (d *dueTimes) lastDuration(key model.JobKey) time.Duration {
 	seen := 0
 	for r := range d.view.RunsBack(key) {
-		if r.State == fsm.RunSucceeded && r.StartedAt != 0 && r.Retries == 0 {
+		if r.State == model.RunSucceeded && r.StartedAt != 0 && r.Retries == 0 {
 			return r.EndedAt.Sub(r.StartedAt)
 		}
 		if seen++; seen == maxRunsBack {
@@ -106,7 +106,7 @@ func (d *dueTimes) lastDuration(key fsm.JobKey) time.Duration {
 // timetable is the compiled schedules of all jobs that have the same ones, or with H or ~ of one job.
 type timetable struct {
 	schedules []*cron.Schedule
-	jitters   []fsm.Duration
+	jitters   []model.Duration
 }
 
 // timetableOf returns a job's schedules. They are valid until the next call.
@@ -133,7 +133,7 @@ func (d *dueTimes) timetableOf(j *catalog.Job) *timetable {
 }
 
 // next returns the first fire time after a time that no blackout or calendar skips; unset if there is none, or after is unset.
-func (t *timetable) next(after fsm.Time) (first fsm.Time) {
+func (t *timetable) next(after model.Time) (first model.Time) {
 	if after == 0 {
 		return 0
 	}

@@ -13,7 +13,7 @@ import (
 
 // TestTwoPeriods: a job is applied on Monday, 2 March, at 00:30. Its success is overdue after a time, and not before.
 func TestTwoPeriods(t *testing.T) {
-	type schedules = []fsm.Schedule
+	type schedules = []model.Schedule
 	succeed := func(start string, took time.Duration) func(*lab) {
 		return func(l *lab) {
 			l.now = at(start)
@@ -23,17 +23,17 @@ func TestTwoPeriods(t *testing.T) {
 	hang := func(l *lab) { l.start(l.request("a")) }
 	pause := func(when string, paused bool) func(*lab) {
 		return func(l *lab) {
-			l.Do(fsm.OpSetPaused, fsm.SetPaused{At: at(when), Job: fsmtest.Key("a"), Paused: paused})
+			l.Do(model.OpSetPaused, fsm.SetPaused{At: at(when), Job: fsmtest.Key("a"), Paused: paused})
 		}
 	}
 	apply := func(when, cron string, expected time.Duration) func(*lab) {
 		return func(l *lab) {
-			spec := fsmtest.Spec("a", fsm.Schedule{Cron: cron})
-			l.now, spec.Description, spec.ExpectedDuration = at(when), when, fsm.Duration(expected)
+			spec := fsmtest.Spec("a", model.Schedule{Cron: cron})
+			l.now, spec.Description, spec.ExpectedDuration = at(when), when, model.Duration(expected)
 			l.put(spec)
 		}
 	}
-	setClock := func(by fsm.Duration) func(*lab) {
+	setClock := func(by model.Duration) func(*lab) {
 		return func(l *lab) { l.Do(model.OpSetClock, fsm.SetClock{At: l.now, Correction: by}) }
 	}
 	fail := func(l *lab) {
@@ -55,7 +55,7 @@ func TestTwoPeriods(t *testing.T) {
 		"a long run":      {everyHour, steps{succeed("03-02 01:00", 150*time.Minute), hang}, "03-02 10:00"},
 		"no run":          {everyHour, steps{succeed("03-02 01:00", 150*time.Minute)}, "03-02 05:00"},
 		"expected":        {everyHour, steps{apply("03-02 00:40", "0 * * * *", 3*time.Hour), hang}, "03-02 05:00"},
-		"blackout":        {schedules{{Cron: "0 2 * * *", Blackout: []fsm.Blackout{{From: at("03-03 00:00"), To: at("03-20 00:00")}}}}, nil, "03-20 02:00"},
+		"blackout":        {schedules{{Cron: "0 2 * * *", Blackout: []model.Blackout{{From: at("03-03 00:00"), To: at("03-20 00:00")}}}}, nil, "03-20 02:00"},
 		"holidays": {
 			schedules{{Cron: "0 9 * * *", OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{
 				Namespace: "default", Name: "c", Holidays: []model.DaySpan{{From: "2026-03-09", To: "2026-03-10"}},
@@ -63,7 +63,7 @@ func TestTwoPeriods(t *testing.T) {
 			steps{succeed("03-06 09:00", time.Second)}, "03-12 09:00",
 		},
 		"weekends off": {
-			schedules{{Cron: "* * * * *", Blackout: []fsm.Blackout{{Cron: "0 0 * * 6", Duration: 2 * model.Day}}}},
+			schedules{{Cron: "* * * * *", Blackout: []model.Blackout{{Cron: "0 0 * * 6", Duration: 2 * model.Day}}}},
 			steps{succeed("03-06 23:59", time.Second)}, "03-09 00:01",
 		},
 		"resumed":        {daily, steps{pause("03-02 01:00", true), pause("03-10 12:00", false)}, "03-12 02:00"},
@@ -74,7 +74,7 @@ func TestTwoPeriods(t *testing.T) {
 		"failed since":   {everyHour, steps{apply("03-02 00:40", "0 * * * *", 3*time.Hour), fail, hang}, "03-02 02:00"},
 		"paused":         {daily, steps{pause("03-02 01:00", true)}, ""},
 		"no schedule":    {nil, nil, ""},
-		"once":           {schedules{{At: []fsm.Time{at("03-03 00:00")}}}, nil, ""},
+		"once":           {schedules{{At: []model.Time{at("03-03 00:00")}}}, nil, ""},
 	} {
 		for mode, settings := range map[string]Settings{"by job": byJob, "grouped": {}} {
 			t.Run(name+" "+mode, func(t *testing.T) {
@@ -86,7 +86,7 @@ func TestTwoPeriods(t *testing.T) {
 				n := l.node(settings)
 				n.leading.Store(true)
 				if l.now = at("12-31 00:00"); c.after != "" {
-					l.now = at(c.after).Add(fsm.Duration(time.Minute))
+					l.now = at(c.after).Add(model.Duration(time.Minute))
 					p := n.scrape()
 					p.want(t, 1, "rota_job_success_overdue")
 					p.want(t, 60, "rota_job_success_overdue_seconds")
@@ -104,7 +104,7 @@ func TestSuccessJustAheadOfNow(t *testing.T) {
 	l.put(hourly("a"))
 	l.now = at("03-09 00:30")
 	l.end(l.start(l.request("a")), time.Second, model.AttemptSucceeded)
-	l.now = l.now.Add(-fsm.Duration(6 * time.Second))
+	l.now = l.now.Add(-model.Duration(6 * time.Second))
 	n := l.node(byJob)
 	n.leading.Store(true)
 	n.scrape().want(t, 0, "rota_job_success_overdue")
@@ -112,7 +112,7 @@ func TestSuccessJustAheadOfNow(t *testing.T) {
 
 func TestJobsKeepTheirOwnHashedTimes(t *testing.T) {
 	l := newLab(t)
-	schedule := fsm.Schedule{Cron: "H 2 * * *"}
+	schedule := model.Schedule{Cron: "H 2 * * *"}
 	l.put(fsmtest.Spec("a", schedule), fsmtest.Spec("b", schedule))
 	n := l.node(byJob)
 	n.leading.Store(true)
@@ -130,13 +130,13 @@ func TestJobsKeepTheirOwnHashedTimes(t *testing.T) {
 // TestJitter: jobs with the same schedule keep their own times.
 func TestJitter(t *testing.T) {
 	l := newLab(t)
-	schedule := fsm.Schedule{Cron: "0 2 * * *", Jitter: fsm.Duration(time.Hour)}
+	schedule := model.Schedule{Cron: "0 2 * * *", Jitter: model.Duration(time.Hour)}
 	l.put(fsmtest.Spec("a", schedule), fsmtest.Spec("b", schedule))
 	n := l.node(byJob)
 	n.leading.Store(true)
 	p := n.scrape()
 	for _, name := range []string{"a", "b"} {
-		want := at("03-02 02:00").Add(fsm.Duration(cronspec.Offset(fsmtest.Key(name), schedule.Jitter)))
+		want := at("03-02 02:00").Add(model.Duration(cronspec.Offset(fsmtest.Key(name), schedule.Jitter)))
 		p.want(t, timestamp(want), "rota_job_next_due_timestamp_seconds", fmt.Sprintf("rota_job=%q", name))
 	}
 }

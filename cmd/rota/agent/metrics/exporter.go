@@ -11,6 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -32,7 +33,7 @@ type Config struct {
 	Settings
 	Store *fsm.Store
 	// Now returns cluster time.
-	Now  func() fsm.Time
+	Now  func() model.Time
 	Role func() Role
 	// Health gathers the facts of health, and returns by the end of ctx.
 	Health func(ctx context.Context) *query.Health

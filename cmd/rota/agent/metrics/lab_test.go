@@ -26,7 +26,7 @@ import (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // at returns a time of 2026, given as "01-31 15:04". 2 March is a Monday.
-func at(text string) fsm.Time {
+func at(text string) model.Time {
 	t, err := time.Parse("2006-01-02 15:04", "2026-"+text)
 	if err != nil {
 		panic(err)
@@ -38,7 +38,7 @@ func at(text string) fsm.Time {
 type lab struct {
 	*fsmtest.State
 	t    testing.TB
-	now  fsm.Time
+	now  model.Time
 	runs int
 }
 
@@ -48,15 +48,15 @@ func newLab(t testing.TB) *lab {
 	return l
 }
 
-func (l *lab) put(specs ...fsm.JobSpec) {
+func (l *lab) put(specs ...model.JobSpec) {
 	l.t.Helper()
-	put := fsm.PutJobs{At: l.now}
+	put := model.PutJobs{At: l.now}
 	for _, spec := range specs {
 		next, err := scheduling.FirstInstants(&spec, l.now)
 		if err != nil {
 			l.t.Fatal(err)
 		}
-		put.Jobs = append(put.Jobs, fsm.PutJob{Spec: spec, Next: next})
+		put.Jobs = append(put.Jobs, model.PutJob{Spec: spec, Next: next})
 	}
 	l.PutJobs(put)
 }
@@ -68,7 +68,7 @@ func (l *lab) fire(job, skip string) (run string) {
 	for c := range v.Cursors(key) {
 		l.now = c.Next
 		next := c.Next.Add(v.Version(key, c.Version).Spec().Schedules[0].Every)
-		l.Do(fsm.OpDecideFires, fsm.DecideFires{At: l.now, Decisions: []fsm.FireDecision{{Job: key, Version: c.Version, Instant: c.Next, Next: next, Skip: skip}}})
+		l.Do(model.OpDecideFires, fsm.DecideFires{At: l.now, Decisions: []fsm.FireDecision{{Job: key, Version: c.Version, Instant: c.Next, Next: next, Skip: skip}}})
 	}
 	return l.Store.Read().Fire(key, l.now).RunID
 }
@@ -77,16 +77,16 @@ func (l *lab) fire(job, skip string) (run string) {
 func (l *lab) request(job string) (run string) {
 	l.runs++
 	run = fmt.Sprintf("%026d", l.runs)
-	l.Do(fsm.OpStartRun, fsm.StartRun{At: l.now, ID: run, Job: fsmtest.Key(job)})
+	l.Do(model.OpStartRun, fsm.StartRun{At: l.now, ID: run, Job: fsmtest.Key(job)})
 	return run
 }
 
-func attemptOf(run string) fsm.AttemptRef {
-	return fsm.AttemptRef{RunID: run, Task: "main", Attempt: 1}
+func attemptOf(run string) model.AttemptRef {
+	return model.AttemptRef{RunID: run, Task: "main", Attempt: 1}
 }
 
 func (l *lab) start(run string) string {
-	l.Do(fsm.OpArmShards, fsm.ArmShards{At: l.now, Placements: []fsm.Placement{{AttemptRef: fsm.AttemptRef{RunID: run, Task: "main"}, Node: "n1", Incarnation: 1}}})
+	l.Do(model.OpArmShards, fsm.ArmShards{At: l.now, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run, Task: "main"}, Node: "n1", Incarnation: 1}}})
 	l.report(fsm.Report{AttemptRef: attemptOf(run), Kind: fsm.ReportStarted, StartedAt: l.now})
 	return run
 }
@@ -94,7 +94,7 @@ func (l *lab) start(run string) string {
 // end ends a run after a time, with an outcome.
 func (l *lab) end(run string, after time.Duration, outcome string) {
 	l.t.Helper()
-	r := fsm.Report{AttemptRef: attemptOf(run), Kind: fsm.ReportEnded, StartedAt: l.now, EndedAt: l.now.Add(fsm.Duration(after))}
+	r := fsm.Report{AttemptRef: attemptOf(run), Kind: fsm.ReportEnded, StartedAt: l.now, EndedAt: l.now.Add(model.Duration(after))}
 	r.Outcome, l.now = outcome, r.EndedAt
 	l.report(r)
 	if state := l.Store.Read().Run(run).State; !state.Ended() {
@@ -103,7 +103,7 @@ func (l *lab) end(run string, after time.Duration, outcome string) {
 }
 
 func (l *lab) report(r fsm.Report) {
-	l.Do(fsm.OpReportAttempts, fsm.ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{r}})
+	l.Do(model.OpReportAttempts, fsm.ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{r}})
 }
 
 // node is the exporter of a voter.
@@ -114,16 +114,16 @@ type node struct {
 }
 
 func (l *lab) node(s Settings) *node {
-	return newNode(l.t, l.Store, func() fsm.Time { return l.now }, s)
+	return newNode(l.t, l.Store, func() model.Time { return l.now }, s)
 }
 
-func newNode(tb testing.TB, store *fsm.Store, now func() fsm.Time, s Settings) *node {
+func newNode(tb testing.TB, store *fsm.Store, now func() model.Time, s Settings) *node {
 	n := &node{tb: tb}
 	n.Exporter = New(Config{
 		Settings: s, Store: store, Now: now, Node: func(context.Context, Page) {},
 		Role: func() Role { return Role{Leader: n.leading.Load(), Voter: true, KnowsLeader: true} },
 		Health: func(context.Context) *query.Health {
-			return &query.Health{CalendarWarning: cronspec.CalendarWarning, View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*fsm.Shard) string { return "" }}
+			return &query.Health{CalendarWarning: cronspec.CalendarWarning, View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*model.Shard) string { return "" }}
 		},
 		Logger: slog.New(slog.NewTextHandler(failer{tb}, nil)),
 	})

@@ -3,7 +3,7 @@ package metrics
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Page takes the metrics of one scrape.
@@ -51,4 +51,4 @@ func Bool(b bool) float64 {
 }
 
 // timestamp returns seconds since 1970.
-func timestamp(t fsm.Time) float64 { return float64(t.Time().UnixMilli()) / 1000 }
+func timestamp(t model.Time) float64 { return float64(t.Time().UnixMilli()) / 1000 }

@@ -3,7 +3,6 @@ package metrics
 import (
 	"maps"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -128,7 +127,7 @@ func (ts *tallies) arrange(c *catalog.Catalog) {
 	for _, t := range all {
 		t.jobs = 0
 	}
-	for j := range c.Jobs(model.Selector{}, fsm.JobKey{}) {
+	for j := range c.Jobs(model.Selector{}, model.JobKey{}) {
 		if j.Row != nil {
 			tallyIn(all, place(j)).jobs++
 		}
@@ -137,7 +136,7 @@ func (ts *tallies) arrange(c *catalog.Catalog) {
 }
 
 func hasMoreJobs(c *catalog.Catalog, limit int) bool {
-	for j := range c.Jobs(model.Selector{}, fsm.JobKey{}) {
+	for j := range c.Jobs(model.Selector{}, model.JobKey{}) {
 		if j.Row == nil {
 			continue
 		}

@@ -14,7 +14,7 @@ type state struct {
 	jobs, paused, failing, missed, overdue int
 	activeRuns
 	// lastSuccess and nextDue are the earliest of the jobs that have one. overdueFor is the longest.
-	lastSuccess, nextDue fsm.Time
+	lastSuccess, nextDue model.Time
 	overdueFor           time.Duration
 }
 
@@ -22,10 +22,10 @@ type state struct {
 type activeRuns struct{ running, waiting, slow int }
 
 // readStates returns the state of each series, or the error of ctx.
-func readStates(ctx context.Context, v *fsm.View, now fsm.Time, ts *tallies) (map[series]*state, error) {
+func readStates(ctx context.Context, v *fsm.View, now model.Time, ts *tallies) (map[series]*state, error) {
 	states, active := map[series]*state{}, activeRunsByJob(v.Catalog(), now)
 	due := dueTimes{view: v, now: now, timetables: map[model.Timetable]*timetable{}}
-	for j := range v.Catalog().Jobs(model.Selector{}, fsm.JobKey{}) {
+	for j := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -43,12 +43,12 @@ func readStates(ctx context.Context, v *fsm.View, now fsm.Time, ts *tallies) (ma
 	return states, nil
 }
 
-func activeRunsByJob(c *catalog.Catalog, now fsm.Time) map[catalog.ID]activeRuns {
+func activeRunsByJob(c *catalog.Catalog, now model.Time) map[catalog.ID]activeRuns {
 	all := map[catalog.ID]activeRuns{}
-	for r := range c.Runs(catalog.RunQuery{States: []fsm.RunState{fsm.RunPending, fsm.RunRunning}}) {
+	for r := range c.Runs(catalog.RunQuery{States: []model.RunState{model.RunPending, model.RunRunning}}) {
 		a := all[r.Job]
 		switch {
-		case r.State() == fsm.RunRunning:
+		case r.State() == model.RunRunning:
 			a.running++
 		case r.Row.Overdue(now):
 			a.waiting++
@@ -93,7 +93,7 @@ func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 }
 
 // earliest returns the earlier of two times, of which each may be unset.
-func earliest(a, b fsm.Time) fsm.Time {
+func earliest(a, b model.Time) model.Time {
 	if a == 0 || b != 0 && b < a {
 		return b
 	}

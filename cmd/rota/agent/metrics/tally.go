@@ -5,7 +5,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -17,7 +16,7 @@ type tally struct {
 	// jobs is how many the latest scrape has found in the series.
 	jobs               int
 	fires              map[outcome]uint64
-	runs               map[fsm.RunState]uint64
+	runs               map[model.RunState]uint64
 	duration, lateness histogram
 	// shown: the counters have been on a page.
 	shown bool
@@ -33,13 +32,13 @@ func newTally() *tally {
 			{model.OutcomeSkipped, model.ReasonSuperseded}: 0, {model.OutcomeSkipped, model.ReasonRestored}: 0,
 			{model.OutcomeSkipped, model.ReasonCalendar}: 0, {model.OutcomeSkipped, model.ReasonShadow}: 0,
 		},
-		runs:     map[fsm.RunState]uint64{fsm.RunSucceeded: 0, fsm.RunFailed: 0, fsm.RunCancelled: 0},
+		runs:     map[model.RunState]uint64{model.RunSucceeded: 0, model.RunFailed: 0, model.RunCancelled: 0},
 		duration: newHistogram(0.1, 1, 5, 15, 60, 300, 900, 3600, 4*3600),
 		lateness: newHistogram(0.01, 0.05, 0.25, 1, 5, 15, 60, 600),
 	}
 }
 
-func (t *tally) addFire(f *fsm.Fire) {
+func (t *tally) addFire(f *model.Fire) {
 	t.fires[outcome{f.Outcome, f.Reason}] += uint64(max(f.Times(), 0))
 	if f.StartedAt != 0 {
 		t.lateness.observe(f.StartedAt.Sub(f.ScheduledAt))
@@ -47,7 +46,7 @@ func (t *tally) addFire(f *fsm.Fire) {
 }
 
 // addRun takes a run that has ended. One that was retried has no duration: it includes the wait for the retry.
-func (t *tally) addRun(r *fsm.Run) {
+func (t *tally) addRun(r *model.Run) {
 	t.runs[r.State]++
 	if r.StartedAt != 0 && r.Retries == 0 {
 		t.duration.observe(r.EndedAt.Sub(r.StartedAt))

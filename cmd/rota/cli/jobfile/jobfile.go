@@ -12,7 +12,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -61,8 +60,8 @@ func Await[T any](ctx context.Context, read func() (T, error)) (value T, err err
 
 // File is what job files hold.
 type File struct {
-	Jobs      []fsm.JobSpec
-	Pools     []fsm.PutPool
+	Jobs      []model.JobSpec
+	Pools     []model.PutPool
 	Receivers []model.ReceiverSpec
 	// Shadow: the jobs that are new are to begin in shadow mode.
 	Shadow  bool
@@ -95,7 +94,7 @@ func (f *File) UnknownCalendars() []string { return f.content.UnknownCalendars()
 
 // CheckPools checks the unknown pools against the pools of the cluster, as LoadWith does what
 // it can check by itself.
-func (f *File) CheckPools(pools []fsm.Pool) error {
+func (f *File) CheckPools(pools []model.Pool) error {
 	limits := make(map[string]int, len(pools))
 	for i := range pools {
 		limits[pools[i].Name] = pools[i].Limit
