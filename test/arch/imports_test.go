@@ -40,6 +40,8 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
+	"cmd/rota/agent/internal/logging": {"cmd/rota/agent/raftnode", "membership", "transport"},
+
 	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft

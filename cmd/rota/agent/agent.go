@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/memberlist"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -112,7 +113,7 @@ type Agent struct {
 	*cluster
 	cfg   Config
 	seams Seams
-	log   *agentLog
+	log   *logging.Log
 
 	security     *security
 	formats      *formats
@@ -150,11 +151,11 @@ func Start(ctx context.Context, cfg Config, seams Seams) (*Agent, error) {
 		return nil, err
 	}
 	seams.complete()
-	log := newLog(seams.Logger.Handler())
+	log := logging.New(seams.Logger.Handler())
 	a := &Agent{cfg: cfg, seams: seams, log: log, fatal: make(chan error, 1)}
 	a.keep.Store(seams.KeepProcesses)
 	a.cluster = &cluster{
-		timing: *seams.Timing, pace: seams.Pace, logger: log.logger(), started: time.Now(), store: fsm.NewStore(a.fail),
+		timing: *seams.Timing, pace: seams.Pace, logger: log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
 		clock: scheduling.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
 		leases: scheduling.NewLeases(seams.Mono, *seams.Timing),
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -38,8 +39,8 @@ settings; 3 the data dir cannot be used. A service manager should not retry 2 an
 			// A Go program that panics exits with 2, which is also what bad settings do, and
 			// nothing starts it again. With this, supervisor and agent end by a signal.
 			debug.SetTraceback("crash")
-			stderr := takeStderr(cmd)
-			defer stderr.end()
+			stderr := logging.TakeStderr(cmd)
+			defer stderr.End()
 			if file != "" {
 				if err := cfg.loadFile(file, cmd.Flags()); err != nil {
 					return err

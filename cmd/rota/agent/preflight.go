@@ -9,13 +9,14 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
 // preflight checks, before an agent makes room for this program, that it can run with the settings: once
 // that agent is gone, a new one that fails takes the jobs with it.
-func preflight(cfg Config, dataDir string, stderr *logWriter) error {
+func preflight(cfg Config, dataDir string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -95,7 +96,7 @@ func (n *stoppedNode) read(logger *slog.Logger) (err error) {
 	if n.id, err = membership.ReadNodeID(n.dir); err != nil {
 		return err
 	}
-	if n.state, err = raftnode.OpenOffline(n.raftDir(), logger, newLog(logger.Handler())); err != nil {
+	if n.state, err = raftnode.OpenOffline(n.raftDir(), logger, logging.New(logger.Handler())); err != nil {
 		return fmt.Errorf("%w; recover from another survivor, or restore a backup into a new cluster", err)
 	}
 	var fault error

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -33,7 +34,7 @@ const orderTimeout = 250 * time.Millisecond
 
 // supervise is the process that a person starts: the parent of the jobs, which
 // keeps an agent proper alive beside them.
-func supervise(cmd *cobra.Command, cfg Config, stderr *logWriter) error {
+func supervise(cmd *cobra.Command, cfg Config, stderr *logging.Writer) error {
 	ctx := cmd.Context()
 	signals := make(chan os.Signal, 8)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
@@ -82,7 +83,7 @@ func supervise(cmd *cobra.Command, cfg Config, stderr *logWriter) error {
 }
 
 // runSupervised is the agent proper, the supervisor's child.
-func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *logWriter) error {
+func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *logging.Writer) error {
 	defer tendGarbage()()
 	signal.Ignore(syscall.SIGHUP) // it is for the supervisor
 	logger, err := cfg.logger(stderr)
@@ -94,7 +95,7 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		OnLost: func(err error) {
 			logger.Error("ending at once", "error", err)
-			stderr.end()
+			stderr.End()
 			os.Exit(1)
 		},
 	})

@@ -1,4 +1,4 @@
-package agent
+package logging
 
 import (
 	"context"
@@ -17,17 +17,18 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// agentLog is the one log of an agent. The libraries of HashiCorp write to it as it is, the
+// Log is the one log of an agent. The libraries of HashiCorp write to it as it is, the
 // agent's own code through logger. Its lines go to the handler that it was made with,
 // and to those that follow it.
-type agentLog struct {
+type Log struct {
 	hclog.InterceptLogger
 	first     *logReader
 	followers atomic.Int32
 }
 
-func newLog(to slog.Handler) *agentLog {
-	l := &agentLog{first: &logReader{Handler: to}}
+// New returns a Log that writes to the given handler.
+func New(to slog.Handler) *Log {
+	l := &Log{first: &logReader{Handler: to}}
 	root := hclog.NewInterceptLogger(&hclog.LoggerOptions{
 		Level:         hclog.Trace, // each reader has a level of its own
 		SubloggerHook: func(sub hclog.Logger) hclog.Logger { return firstLogger{sub, l.first} },
@@ -36,14 +37,14 @@ func newLog(to slog.Handler) *agentLog {
 	return l
 }
 
-// logger returns what the agent's own code logs to.
-func (l *agentLog) logger() *slog.Logger {
+// Slog returns what the agent's own code logs to.
+func (l *Log) Slog() *slog.Logger {
 	return slog.New(ownHandler{l, func(to slog.Handler) slog.Handler { return to }})
 }
 
 // Follow passes on what is logged from now on, until stop is called. The handler must neither
 // block nor log.
-func (l *agentLog) Follow(to slog.Handler) (stop func()) {
+func (l *Log) Follow(to slog.Handler) (stop func()) {
 	r := &logReader{Handler: to}
 	l.followers.Add(1)
 	l.RegisterSink(r)
@@ -69,7 +70,7 @@ func (l firstLogger) Log(level hclog.Level, msg string, args ...any) {
 
 // ownHandler takes the lines of the agent's own code.
 type ownHandler struct {
-	log *agentLog
+	log *Log
 	// with gives a reader the attributes and groups of this handler.
 	with func(slog.Handler) slog.Handler
 }

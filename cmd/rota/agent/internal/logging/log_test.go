@@ -1,4 +1,4 @@
-package agent
+package logging
 
 import (
 	"bytes"
@@ -46,7 +46,7 @@ func TestOwnLinesAreThoseOfSlog(t *testing.T) {
 		"the same warning": func(l *slog.Logger) { l.Warn("x"); l.Warn("x") },
 	} {
 		write(slog.New(plain).With("node", "n1"))
-		write(newLog(through.WithAttrs([]slog.Attr{slog.String("node", "n1")})).logger())
+		write(New(through.WithAttrs([]slog.Attr{slog.String("node", "n1")})).Slog())
 		if want, got := want(), got(); got != want || got == "" {
 			t.Errorf("%s:\n%swant\n%s", name, got, want)
 		}
@@ -60,7 +60,7 @@ func (n *peerName) String() string { return n.name }
 
 func TestLinesOfLibraries(t *testing.T) {
 	to, lines := text(slog.LevelDebug)
-	log := newLog(to.WithAttrs([]slog.Attr{slog.String("node", "n1")}))
+	log := New(to.WithAttrs([]slog.Attr{slog.String("node", "n1")}))
 	std := log.StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
 	for want, write := range map[string]func(){
 		"level=DEBUG msg=x node=n1 a=1\n":                            func() { log.Trace("x", "a", 1) },
@@ -82,7 +82,7 @@ func TestLinesOfLibraries(t *testing.T) {
 
 func TestMemberlistLinesKeepTheirLevel(t *testing.T) {
 	to, lines := text(slog.LevelDebug)
-	gossip := newLog(to).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
+	gossip := New(to).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
 	for line, want := range map[string]string{
 		"[DEBUG] memberlist: probing":   "level=DEBUG msg=probing",
 		"[INFO] memberlist: joined":     "level=INFO msg=joined",
@@ -102,7 +102,7 @@ func TestMemberlistLinesKeepTheirLevel(t *testing.T) {
 // however it names them.
 func TestEachPeerHasItsLine(t *testing.T) {
 	to, lines := text(slog.LevelInfo)
-	log := newLog(to)
+	log := New(to)
 	for range 3 {
 		for _, id := range []raft.ServerID{"a", "b"} {
 			log.Error("failed to make requestVote RPC", "target", raft.Server{ID: id}, "error", "refused")
@@ -119,12 +119,12 @@ func TestFollowersHaveLevelsOfTheirOwn(t *testing.T) {
 	first, firstLines := text(slog.LevelInfo)
 	debug, debugLines := text(slog.LevelDebug)
 	warn, warnLines := text(slog.LevelWarn)
-	log := newLog(first)
+	log := New(first)
 	stopDebug, stopWarn := log.Follow(debug), log.Follow(warn)
 	write := func() {
-		log.logger().With("a", 1).Debug("own")
+		log.Slog().With("a", 1).Debug("own")
 		log.Debug("raft's")
-		log.logger().Warn("own")
+		log.Slog().Warn("own")
 	}
 	write()
 	stopWarn()
@@ -140,14 +140,14 @@ func TestFollowersHaveLevelsOfTheirOwn(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	if log.logger().Enabled(t.Context(), slog.LevelDebug) {
+	if log.Slog().Enabled(t.Context(), slog.LevelDebug) {
 		t.Error("debug lines are still made when no reader takes them")
 	}
 }
 
 func BenchmarkLog(b *testing.B) {
-	log := newLog(slog.NewTextHandler(io.Discard, nil).WithAttrs([]slog.Attr{slog.String("node", "n1")}))
-	own := log.logger()
+	log := New(slog.NewTextHandler(io.Discard, nil).WithAttrs([]slog.Attr{slog.String("node", "n1")}))
+	own := log.Slog()
 	for name, write := range map[string]func(){
 		"library-debug": func() { log.Debug("x", "peer", "p", "term", 7) },
 		"own-debug":     func() { own.Debug("x", "peer", "p", "term", 7) },

@@ -1,4 +1,4 @@
-package agent
+package logging
 
 import (
 	"bufio"
@@ -42,7 +42,7 @@ func TestLogIsOutBeforeACrash(t *testing.T) {
 	if err := unix.SetNonblock(fd, true); err != nil { // a read must not wait for the line
 		t.Fatal(err)
 	}
-	w := &logWriter{out: out, limit: logBuffer}
+	w := &Writer{out: out, limit: logBuffer}
 	got := make([]byte, 100)
 	for i := range 20 {
 		want := fmt.Sprintln("the reason", i)
@@ -63,7 +63,7 @@ func TestLogOutlivesAHungReader(t *testing.T) {
 	}
 	defer r.Close()
 	defer out.Close()
-	w := &logWriter{out: out, limit: 64 << 10}
+	w := &Writer{out: out, limit: 64 << 10}
 	const lines = 10_000 // of 100 bytes: more than pipe, batch and queue hold
 	for i := range lines {
 		fmt.Fprintf(w, "%-99d\n", i)
@@ -92,7 +92,7 @@ func TestLogOutlivesAHungReader(t *testing.T) {
 	if line := next(); line != "later" {
 		t.Errorf("then %q", line)
 	}
-	w.end()
+	w.End()
 }
 
 // TestLogOutlivesItsReader: without a reader writes succeed; the next reader learns
@@ -115,7 +115,7 @@ func TestLogOutlivesItsReader(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer out.Close()
-	w := &logWriter{out: out, limit: logBuffer}
+	w := &Writer{out: out, limit: logBuffer}
 	first.Close()
 	for i := range 3 {
 		fmt.Fprintln(w, "lost", i)
@@ -140,10 +140,10 @@ func TestLogEndIsBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &logWriter{out: out, limit: 1 << 20}
+	w := &Writer{out: out, limit: 1 << 20}
 	fmt.Fprint(w, strings.Repeat("x", 256<<10)+"\n")
 	began := time.Now()
-	w.end()
+	w.End()
 	if took := time.Since(began); took < logFlush || took > 10*logFlush {
 		t.Errorf("took %s, want %s", took, logFlush)
 	}

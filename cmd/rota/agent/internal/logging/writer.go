@@ -1,4 +1,4 @@
-package agent
+package logging
 
 import (
 	"bytes"
@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Bounds of a logWriter.
+// Bounds of a Writer.
 const (
 	// logBuffer is how many bytes wait for a reader that is behind.
 	logBuffer = 1 << 20
@@ -28,12 +28,12 @@ const (
 	logWait = 200 * time.Millisecond
 )
 
-// logWriter passes lines on to a writer that may block or fail, such as a pipe
+// Writer passes lines on to a writer that may block or fail, such as a pipe
 // whose reader hangs or is gone. Write does neither: what finds no room is counted
 // and dropped, and the count is logged in its place once lines get through again.
 // While the reader keeps up, a line is out when Write returns: a process that crashes
 // next has said why. It may be called concurrently.
-type logWriter struct {
+type Writer struct {
 	out   io.Writer
 	limit int // bytes of the queue
 
@@ -46,19 +46,19 @@ type logWriter struct {
 	failed  int // lines whose write failed; the pump's
 }
 
-// takeStderr has a process that must not depend on the reader of its stderr write
-// there through a logWriter: the log, the libraries' own lines, and the error that
+// TakeStderr has a process that must not depend on the reader of its stderr write
+// there through a Writer: the log, the libraries' own lines, and the error that
 // the command ends with. SIGPIPE no longer ends the process; it is caught and not
 // ignored, because what is ignored stays so in the jobs.
-func takeStderr(cmd *cobra.Command) *logWriter {
+func TakeStderr(cmd *cobra.Command) *Writer {
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	w := &logWriter{out: cmd.ErrOrStderr(), limit: logBuffer}
+	w := &Writer{out: cmd.ErrOrStderr(), limit: logBuffer}
 	cmd.Root().SetErr(w)
 	return w
 }
 
 // Write takes whole lines. It always succeeds.
-func (w *logWriter) Write(p []byte) (int, error) {
+func (w *Writer) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	if w.dropped > 0 || len(w.queue)+len(p) > w.limit {
 		w.dropped += countLines(p)
@@ -98,9 +98,9 @@ func hasRoom(out io.Writer) bool {
 	return ready
 }
 
-// end waits for what is queued, for a moment, and has later writes do the same:
+// End waits for what is queued, for a moment, and has later writes do the same:
 // the process is about to end.
-func (w *logWriter) end() {
+func (w *Writer) End() {
 	w.mu.Lock()
 	w.ending = true
 	w.mu.Unlock()
@@ -108,7 +108,7 @@ func (w *logWriter) end() {
 }
 
 // flush waits until all is written, but not for longer than limit.
-func (w *logWriter) flush(limit time.Duration) {
+func (w *Writer) flush(limit time.Duration) {
 	w.mu.Lock()
 	idle := w.idle
 	w.mu.Unlock()
@@ -128,7 +128,7 @@ func (w *logWriter) flush(limit time.Duration) {
 
 // pump writes until the queue is empty. A write that blocks for ever holds it, and
 // one thread, until the process ends.
-func (w *logWriter) pump() {
+func (w *Writer) pump() {
 	for {
 		w.mu.Lock()
 		batch, dropped := w.queue, w.dropped
@@ -145,7 +145,7 @@ func (w *logWriter) pump() {
 }
 
 // writeBatch writes a batch, and what is missing before and behind it.
-func (w *logWriter) writeBatch(batch []byte, dropped int) {
+func (w *Writer) writeBatch(batch []byte, dropped int) {
 	if !w.reportMissing(w.failed) {
 		w.failed += countLines(batch) + dropped
 		return
@@ -165,7 +165,7 @@ func (w *logWriter) writeBatch(batch []byte, dropped int) {
 }
 
 // reportMissing logs how many lines are missing, and reports whether it could.
-func (w *logWriter) reportMissing(lines int) bool {
+func (w *Writer) reportMissing(lines int) bool {
 	if lines == 0 {
 		return true
 	}
