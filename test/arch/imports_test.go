@@ -41,6 +41,8 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
 	"cmd/rota/agent/internal/logging": {"cmd/rota/agent/raftnode", "membership", "transport"},
+	"cmd/rota/agent/internal/config":  {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/clusterkey"},
+	"cmd/rota/agent/internal/meminfo": {},
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
@@ -115,7 +117,7 @@ var importers = []string{"scheduling/importer/...", "scheduling/jobspec", "sched
 var kept = map[string][]string{
 	"github.com/hashicorp/raft":     {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
 	"github.com/adhocore/gronx":     {"scheduling/..."},
-	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "scheduling/importer/nomad", "cmd/rota/agent", "cmd/rota/cli/..."},
+	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/..."},
 	"github.com/getkin/kin-openapi": {"transport/openapitest"},
 	"github.com/evanw/esbuild":      {"transport/httpapi/ui/build"},
 	"github.com/prometheus":         {"cmd/rota/agent/metrics"},

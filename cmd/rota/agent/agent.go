@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/memberlist"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -111,7 +112,7 @@ type Processes interface {
 // may be called concurrently.
 type Agent struct {
 	*cluster
-	cfg   Config
+	cfg   config.Config
 	seams Seams
 	log   *logging.Log
 
@@ -147,7 +148,11 @@ type Agent struct {
 // Start starts a node and returns when it listens; it may have no leader yet.
 // ctx bounds the start only. The caller must call Wait or Stop.
 func Start(ctx context.Context, cfg Config, seams Seams) (*Agent, error) {
-	if err := cfg.complete(); err != nil {
+	return start(ctx, config.Config(cfg), seams)
+}
+
+func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) {
+	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}
 	seams.complete()
@@ -166,7 +171,7 @@ func Start(ctx context.Context, cfg Config, seams Seams) (*Agent, error) {
 	a.startLoops()
 	a.logger.Info("agent started", "name", cfg.Name, "id", a.self.ID, "incarnation", a.self.Incarnation,
 		"http", a.self.HTTPAddr, "raft", a.self.RaftAddr, "version", seams.Build.Version)
-	cfg.warn(a.logger)
+	cfg.Warn(a.logger)
 	a.security.warnOfOpen()
 	return a, nil
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -21,7 +22,7 @@ const (
 	// backupReady is how long it waits for a cluster that is just coming up.
 	backupReady = time.Minute
 	// backupPause is the least time from one try to the next, whatever the clock says.
-	backupPause = minBackupEvery
+	backupPause = config.MinBackupEvery
 	// backupFresh bounds asking the leader for the newest state.
 	backupFresh = 10 * time.Second
 )
@@ -29,7 +30,7 @@ const (
 // autoBackup writes backups of the cluster to a folder of this node. Each node that has a
 // backup block writes its own: so they outlive the loss of any of them.
 type autoBackup struct {
-	cfg     BackupConfig
+	cfg     config.BackupConfig
 	series  backupfile.Series // run adds the cluster
 	cluster func() string     // UUID; empty as long as none is known
 	now     func() time.Time
@@ -43,7 +44,7 @@ type autoBackup struct {
 	problem  string // of the latest try; "": it was good
 }
 
-func newAutoBackup(cfg BackupConfig, b *backups) *autoBackup {
+func newAutoBackup(cfg config.BackupConfig, b *backups) *autoBackup {
 	return &autoBackup{
 		cfg: cfg, series: backupfile.Series{Dir: cfg.Dir, Node: b.self.Name}, cluster: b.identity.clusterID,
 		now: func() time.Time { return b.clock.Now().Time() }, ready: b.CaughtUp, logger: b.logger,

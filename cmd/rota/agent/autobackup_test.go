@@ -14,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -30,7 +31,7 @@ type safe struct {
 func newSafe(dir string) *safe {
 	s := &safe{}
 	s.autoBackup = &autoBackup{
-		cfg:    BackupConfig{Every: time.Hour, Keep: 3, Dir: dir},
+		cfg:    config.BackupConfig{Every: time.Hour, Keep: 3, Dir: dir},
 		series: backupfile.Series{Dir: dir, Node: "n1"}, cluster: func() string { return "5eed0001-0000-8000-8000-000000000000" }, now: time.Now, ready: func() bool { return true },
 		logger: slog.New(slog.NewTextHandler(&s.log, nil)),
 		write: func(_ context.Context, w io.Writer) error {

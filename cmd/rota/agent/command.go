@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -15,7 +16,7 @@ const SupervisorProtocol = supervisor.Version
 
 // Command returns `rota agent`. It runs until its context ends.
 func Command(version api.Version) *cobra.Command {
-	var cfg Config
+	var cfg config.Config
 	var file string
 	cmd := &cobra.Command{
 		Use:   "agent",
@@ -42,11 +43,11 @@ settings; 3 the data dir cannot be used. A service manager should not retry 2 an
 			stderr := logging.TakeStderr(cmd)
 			defer stderr.End()
 			if file != "" {
-				if err := cfg.loadFile(file, cmd.Flags()); err != nil {
+				if err := cfg.LoadFile(file, cmd.Flags()); err != nil {
 					return err
 				}
 			}
-			if err := cfg.checkOutputBounds(); err != nil {
+			if err := cfg.CheckOutputBounds(); err != nil {
 				return err
 			}
 			if dataDir, ok := supervisor.Preflight(); ok {
@@ -59,6 +60,6 @@ settings; 3 the data dir cannot be used. A service manager should not retry 2 an
 		},
 	}
 	cmd.Flags().StringVar(&file, "config", "", "read settings from this HCL `FILE`; flags win over it")
-	cfg.addFlags(cmd.Flags())
+	cfg.AddFlags(cmd.Flags())
 	return cmd
 }

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/spf13/pflag"
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -18,25 +17,6 @@ import (
 )
 
 // What "rota doctor" needs to know of an agent, whether one runs or not. Nothing here changes anything.
-
-// LoadConfig returns what an agent that is started with this configuration file alone would go by. The
-// error is the one that it would end with.
-func LoadConfig(path string) (Config, error) {
-	var c Config
-	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	c.addFlags(flags)
-	err := c.loadFile(path, flags)
-	if err == nil {
-		err = c.checkOutputBounds()
-	}
-	if err == nil {
-		_, err = c.level()
-	}
-	if err == nil {
-		err = c.complete()
-	}
-	return c, err
-}
 
 // LinkOf returns how an agent on this data dir would connect to others with these keys; nil: in plain.
 // The error wraps ErrNoKey if it would not start without any.

@@ -1,7 +1,6 @@
 package agent
 
 import (
-	"bytes"
 	"context"
 	"net/http"
 	"os"
@@ -11,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/meminfo"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
@@ -51,31 +51,8 @@ func measure() model.NodeLoad {
 		first, _, _ := strings.Cut(string(text), " ")
 		l.Average, _ = strconv.ParseFloat(first, 64)
 	}
-	l.MemoryTotal, l.MemoryAvailable = memory()
+	l.MemoryTotal, l.MemoryAvailable = meminfo.Read()
 	return l
-}
-
-// memory reads how much memory there is, and how much of it programs could get.
-func memory() (total, available int64) {
-	text, err := os.ReadFile("/proc/meminfo")
-	if err != nil {
-		return 0, 0
-	}
-	for line := range bytes.Lines(text) {
-		fields := bytes.Fields(line)
-		if len(fields) < 2 {
-			continue
-		}
-		kib, err := strconv.ParseInt(string(fields[1]), 10, 64)
-		switch {
-		case err != nil:
-		case string(fields[0]) == "MemTotal:":
-			total = kib << 10
-		case string(fields[0]) == "MemAvailable:":
-			available = kib << 10
-		}
-	}
-	return total, available
 }
 
 // loads holds what the nodes said of their load in the last heartbeats. Its

@@ -2,11 +2,9 @@ package agent
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 )
@@ -19,16 +17,4 @@ func pageOf(expose func(metrics.Page)) string {
 		Node: func(_ context.Context, p metrics.Page) { expose(p) },
 	}).ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/metrics", http.NoBody))
 	return answer.Body.String()
-}
-
-func TestMetricsSettings(t *testing.T) {
-	for settings, good := range map[metrics.Settings]bool{
-		{}: true, {MaxJobs: metrics.MostJobs, GroupLabel: "team"}: true,
-		{MaxJobs: -1}: false, {MaxJobs: metrics.MostJobs + 1}: false, {GroupLabel: "\xff"}: false,
-	} {
-		cfg := Config{Metrics: settings}
-		if err := cfg.completeMetrics(); errors.Is(err, ErrBadConfig) == good {
-			t.Errorf("%+v: %v", settings, err)
-		}
-	}
 }

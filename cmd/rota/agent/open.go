@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -42,10 +43,10 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.lockDataDir(ctx); err != nil {
 		return err
 	}
-	if err := errors.Join(checkQuarantine(a.cfg.raftDir()), a.dropIdentityWithoutState()); err != nil {
+	if err := errors.Join(checkQuarantine(a.cfg.RaftDir()), a.dropIdentityWithoutState()); err != nil {
 		return err
 	}
-	_, err := os.Stat(filepath.Join(a.cfg.raftDir(), "raft.db"))
+	_, err := os.Stat(filepath.Join(a.cfg.RaftDir(), "raft.db"))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("looking for the state of this node: %w", err)
 	}
@@ -56,22 +57,22 @@ func (a *Agent) open(ctx context.Context) error {
 	}
 	clock := &clockKeeper{clock: a.clock, path: filepath.Join(a.cfg.DataDir, clockFile), logger: a.logger}
 	clock.restore()
-	a.self = a.cfg.node(kept.ID, kept.Incarnation, a.seams.Build.Version)
+	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
 	a.self.Podman = a.seams.Podman
 	a.security = &security{
-		cluster: a.cluster, keys: a.seams.Keys, dataDir: a.cfg.DataDir, unreachable: a.cfg.Dev || a.cfg.loopback(), closePlain: a.closePlain,
+		cluster: a.cluster, keys: a.seams.Keys, dataDir: a.cfg.DataDir, unreachable: a.cfg.Dev || a.cfg.Loopback(), closePlain: a.closePlain,
 		anonymous: func() []api.Caller { return a.web.api.Anonymous() },
 	}
 	if err := a.security.openLink(isNew, a.seams.Certificate); err != nil {
 		return err
 	}
 	a.identity = &identity{
-		node: kept.ID, incarnation: kept.Incarnation, process: rand.Text(), raftAddr: a.cfg.raftAddr(), cluster: kept.Cluster, dataDir: a.cfg.DataDir,
+		node: kept.ID, incarnation: kept.Incarnation, process: rand.Text(), raftAddr: a.cfg.RaftAddr(), cluster: kept.Cluster, dataDir: a.cfg.DataDir,
 		fail: a.fail, store: a.store, incarnations: incarnations{pace: a.pace}, opened: make(chan struct{}),
 	}
 	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.clusterID})
-	http, err := a.listen("--http-port", a.cfg.address(a.cfg.Bind, a.cfg.HTTPPort))
+	http, err := a.listen("--http-port", a.cfg.Address(a.cfg.Bind, a.cfg.HTTPPort))
 	if err != nil {
 		return err
 	}
@@ -104,12 +105,12 @@ func (a *Agent) makeParts() {
 	}
 	a.comparer = &comparer{cluster: a.cluster, version: a.seams.Build.Version, every: a.seams.CompareEvery, fail: a.fail}
 	if a.seams.Stores == nil {
-		a.comparer.raftDir = a.cfg.raftDir()
+		a.comparer.raftDir = a.cfg.RaftDir()
 	}
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
 	a.autoBackup = newAutoBackup(a.cfg.Backup, a.backups)
 	a.disk = &disk{
-		dir: a.cfg.DataDir, outputDir: a.cfg.outputDir(), logger: a.logger,
+		dir: a.cfg.DataDir, outputDir: a.cfg.OutputDir(), logger: a.logger,
 		makeRoom: func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) },
 	}
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
@@ -122,14 +123,14 @@ func (a *Agent) dropIdentityWithoutState() error {
 	if a.seams.Stores != nil {
 		return nil // a simulation's state is in memory
 	}
-	if _, err := os.Stat(a.cfg.raftDir()); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(a.cfg.RaftDir()); !errors.Is(err, fs.ErrNotExist) {
 		return nil // there, or unreadable: opening it says so
 	}
 	had, err := membership.ForgetIdentity(a.cfg.DataDir)
 	if err != nil || !had {
 		return err
 	}
-	a.logger.Warn("the raft state of this node is gone; it joins as a new node", "dir", a.cfg.raftDir())
+	a.logger.Warn("the raft state of this node is gone; it joins as a new node", "dir", a.cfg.RaftDir())
 	return nil
 }
 
@@ -175,7 +176,7 @@ func lockFile(ctx context.Context, f *os.File) bool {
 func (a *Agent) listen(flag, addr string) (net.Listener, error) {
 	l, err := a.seams.Listen(addr)
 	if errors.Is(err, fs.ErrPermission) {
-		return nil, fmt.Errorf("%w: %w", ErrBadConfig, cannotListen(flag, addr, err))
+		return nil, fmt.Errorf("%w: %w", config.ErrBadConfig, cannotListen(flag, addr, err))
 	}
 	if err != nil {
 		return nil, cannotListen(flag, addr, err)
@@ -195,13 +196,13 @@ func cannotListen(flag, addr string, err error) error {
 }
 
 func (a *Agent) openRaft() error {
-	l, err := a.listen("--rpc-port", a.cfg.address(a.cfg.Bind, a.cfg.RPCPort))
+	l, err := a.listen("--rpc-port", a.cfg.Address(a.cfg.Bind, a.cfg.RPCPort))
 	if err != nil {
 		return err
 	}
 	advertise, err := net.ResolveTCPAddr("tcp", a.self.RaftAddr)
 	if err != nil {
-		return errors.Join(fmt.Errorf("%w: raft address %s: %w", ErrBadConfig, a.self.RaftAddr, err), l.Close())
+		return errors.Join(fmt.Errorf("%w: raft address %s: %w", config.ErrBadConfig, a.self.RaftAddr, err), l.Close())
 	}
 	a.stream, err = transport.NewStreamLayer(transport.StreamConfig{
 		Listener: l, Advertise: advertise, Link: a.security.link, Dial: a.seams.Dial, Member: a.isMember, Logger: a.logger,
@@ -211,7 +212,7 @@ func (a *Agent) openRaft() error {
 		return errors.Join(err, l.Close())
 	}
 	a.raft, err = raftnode.Open(raftnode.Config{
-		ID: a.self.ID, DataDir: a.cfg.raftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.fail,
+		ID: a.self.ID, DataDir: a.cfg.RaftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.fail,
 		Stores: a.seams.Stores, Timings: a.seams.RaftTimings, StallTimeout: a.seams.StallTimeout,
 		Transport: raftnode.NewTransport(a.stream, a.identity, a.log, 0),
 	})
@@ -233,7 +234,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 		a.processes, err = a.seams.Processes(onEnd)
 	} else {
 		a.processes, err = proc.New(ctx, proc.Options{
-			Dir: filepath.Join(a.cfg.DataDir, "exec"), StopAfter: a.timing.StopAfter, OnEnd: onEnd, Logger: a.logger, OutputRoot: a.cfg.outputDir(),
+			Dir: filepath.Join(a.cfg.DataDir, "exec"), StopAfter: a.timing.StopAfter, OnEnd: onEnd, Logger: a.logger, OutputRoot: a.cfg.OutputDir(),
 		})
 	}
 	if err != nil {
@@ -242,7 +243,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 	a.executor = executor.New(executor.Config{
 		Store: a.store, Processes: a.processes, Clock: a.clock.Uncorrected(), Lease: a.lease,
 		NodeID: a.self.ID, NodeName: a.self.Name, Incarnation: a.self.Incarnation, Capacity: a.self.Capacity, JobUser: a.cfg.JobUser,
-		OutputDir: a.cfg.outputDir(), OutputMaxAge: a.cfg.OutputMaxAge, OutputMaxBytes: a.cfg.OutputMaxSize,
+		OutputDir: a.cfg.OutputDir(), OutputMaxAge: a.cfg.OutputMaxAge, OutputMaxBytes: a.cfg.OutputMaxSize,
 		Secret: a.security.openSecret, Report: a.nodes.sendReports, Logger: a.logger,
 	})
 	close(made)
@@ -250,7 +251,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 }
 
 func (a *Agent) openGossip() error {
-	said := a.cfg.attributes()
+	said := a.cfg.Attributes()
 	said.Version, said.FormatVersion, said.Bootstrapped = a.seams.Build.Version, a.self.Format, a.raft.HasState()
 	said.Cluster = a.identity.clusterID()
 	var err error
@@ -264,7 +265,7 @@ func (a *Agent) openGossip() error {
 		Runs: func(id string) bool { return id == a.self.ID || a.identity.incarnations.connected(id) },
 	})
 	if errors.Is(err, membership.ErrInvalidConfig) || errors.Is(err, membership.ErrMetaTooLarge) {
-		err = fmt.Errorf("%w: %w", ErrBadConfig, err) // another try would meet it again
+		err = fmt.Errorf("%w: %w", config.ErrBadConfig, err) // another try would meet it again
 	}
 	if err != nil {
 		return err

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 )
 
 // TestAnIdentityNeedsItsState: a node that lost only its raft state must not vote
@@ -17,13 +19,13 @@ func TestAnIdentityNeedsItsState(t *testing.T) {
 		"state there": {raft: true, kept: true}, "state gone": {},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a := &Agent{cfg: Config{DataDir: t.TempDir()}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
+			a := &Agent{cfg: config.Config{DataDir: t.TempDir()}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
 			id := filepath.Join(a.cfg.DataDir, "node-id")
 			if err := os.WriteFile(id, []byte("x"), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			if tt.raft {
-				if err := os.Mkdir(a.cfg.raftDir(), 0o700); err != nil {
+				if err := os.Mkdir(a.cfg.RaftDir(), 0o700); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -46,7 +48,7 @@ func TestAForbiddenPortIsAMistakeInTheSettings(t *testing.T) {
 		a := &Agent{seams: Seams{Listen: func(string) (net.Listener, error) {
 			return nil, &net.OpError{Op: "listen", Err: os.NewSyscallError("bind", cause)}
 		}}}
-		if _, err := a.listen("--http-port", "127.0.0.1:80"); err == nil || errors.Is(err, ErrBadConfig) != lasting {
+		if _, err := a.listen("--http-port", "127.0.0.1:80"); err == nil || errors.Is(err, config.ErrBadConfig) != lasting {
 			t.Errorf("%v: %v", cause, err)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -16,22 +17,22 @@ import (
 
 // preflight checks, before an agent makes room for this program, that it can run with the settings: once
 // that agent is gone, a new one that fails takes the jobs with it.
-func preflight(cfg Config, dataDir string, stderr *logging.Writer) error {
+func preflight(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil
 	}
-	_, err := cfg.logger(stderr)
+	_, err := cfg.Logger(stderr)
 	if err == nil {
-		err = cfg.complete()
+		err = cfg.Complete()
 	}
 	if err == nil && cfg.DataDir != dataDir {
 		err = fmt.Errorf("%w: its data dir is %s, that of the settings %s", ErrOtherSupervisor, dataDir, cfg.DataDir)
 	}
 	if err == nil {
-		err = cfg.checkReloadedKeys(dataDir)
+		err = checkReloadedKeys(&cfg, dataDir)
 	}
 	if err == nil {
-		err = cfg.checkPlaces()
+		err = checkPlaces(&cfg)
 	}
 	if err != nil {
 		return &statusError{err, supervisor.StatusUsage}
@@ -40,7 +41,7 @@ func preflight(cfg Config, dataDir string, stderr *logging.Writer) error {
 }
 
 // checkReloadedKeys refuses a key file that would cut the node off: keys are replaced one after the other.
-func (c *Config) checkReloadedKeys(dataDir string) error {
+func checkReloadedKeys(c *config.Config, dataDir string) error {
 	keys, _, err := c.Keys()
 	if err != nil {
 		return err
@@ -56,28 +57,28 @@ func (c *Config) checkReloadedKeys(dataDir string) error {
 	if id := strings.TrimSpace(string(used)); id != "" && !keys.Has(id) {
 		path, _ := clusterkey.Path(c.KeyFile)
 		return fmt.Errorf("%w: the key that this node uses, %s, is not in %s any more, so the others would refuse it: "+
-			"copy the file from another node. To replace a key see \"rota keygen --help\"", ErrBadConfig, id, path)
+			"copy the file from another node. To replace a key see \"rota keygen --help\"", config.ErrBadConfig, id, path)
 	}
 	return nil
 }
 
 // checkPlaces tries to listen where the settings say. What the running agent holds is free for the next.
-func (c *Config) checkPlaces() error {
+func checkPlaces(c *config.Config) error {
 	ip := net.ParseIP(c.Bind)
 	for flag, port := range map[string]int{"--http-port": c.HTTPPort, "--rpc-port": c.RPCPort, "--gossip-port": c.GossipPort} {
-		l, err := net.Listen("tcp", c.address(c.Bind, port))
+		l, err := net.Listen("tcp", c.Address(c.Bind, port))
 		if err == nil {
 			l.Close()
 			continue
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) {
-			return fmt.Errorf("%w: %w", ErrBadConfig, cannotListen(flag, c.address(c.Bind, port), err))
+			return fmt.Errorf("%w: %w", config.ErrBadConfig, cannotListen(flag, c.Address(c.Bind, port), err))
 		}
 		holder := PortHolder("tcp", ip, port)
 		if holder.PID == 0 || parentOf(holder.PID) == os.Getppid() {
 			continue // unknown, or the agent of this supervisor
 		}
-		return fmt.Errorf("%w: %s: port %d is taken by %s", ErrBadConfig, flag, port, holder)
+		return fmt.Errorf("%w: %s: port %d is taken by %s", config.ErrBadConfig, flag, port, holder)
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -32,12 +33,12 @@ func TestPlacesOfAReload(t *testing.T) {
 		_ = holder.Process.Kill()
 		_ = holder.Wait()
 	}()
-	cfg := Config{Bind: "127.0.0.1", HTTPPort: port}
-	if err := cfg.checkPlaces(); !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), "taken by sleep (pid ") {
+	cfg := config.Config{Bind: "127.0.0.1", HTTPPort: port}
+	if err := checkPlaces(&cfg); !errors.Is(err, config.ErrBadConfig) || !strings.Contains(err.Error(), "taken by sleep (pid ") {
 		t.Errorf("a port of another program: %v", err)
 	}
-	cfg = Config{Bind: "127.0.0.1"} // any port
-	if err := cfg.checkPlaces(); err != nil {
+	cfg = config.Config{Bind: "127.0.0.1"} // any port
+	if err := checkPlaces(&cfg); err != nil {
 		t.Error(err)
 	}
 }
@@ -58,8 +59,8 @@ func TestKeysOfAReload(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		cfg := Config{KeyFile: path}
-		if err := cfg.checkReloadedKeys(dir); errors.Is(err, ErrBadConfig) != refused {
+		cfg := config.Config{KeyFile: path}
+		if err := checkReloadedKeys(&cfg, dir); errors.Is(err, config.ErrBadConfig) != refused {
 			t.Errorf("refused %v: %v", refused, err)
 		}
 	}

@@ -13,12 +13,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/scheduling"
 )
 
 // recovery is `rota recover` with its flags.
 type recovery struct {
-	cfg       Config
+	cfg       config.Config
 	file      string
 	survivors []string
 	lost      []string
@@ -60,12 +61,12 @@ some of its nodes ran an old version.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if r.file != "" {
-				if err := r.cfg.loadFile(r.file, cmd.Flags()); err != nil {
+				if err := r.cfg.LoadFile(r.file, cmd.Flags()); err != nil {
 					return err
 				}
 			}
 			if r.cfg.DataDir == "" {
-				return fmt.Errorf("%w: --data-dir is missing: give the one of this machine's agent, or its --config", ErrBadConfig)
+				return fmt.Errorf("%w: --data-dir is missing: give the one of this machine's agent, or its --config", config.ErrBadConfig)
 			}
 			form, _ := cmd.Flags().GetString("output") // the root command has it
 			r.out, r.progress, r.json = cmd.OutOrStdout(), cmd.ErrOrStderr(), form == "json"
@@ -75,7 +76,7 @@ some of its nodes ran an old version.`,
 	f := cmd.Flags()
 	f.StringVar(&r.cfg.DataDir, "data-dir", "", "folder of the stopped agent's state")
 	f.StringVar(&r.file, "config", "", "take the folder and the key file from this `FILE` of the agent's settings")
-	f.StringVar(&r.cfg.KeyFile, "key-file", "", keyFileUsage)
+	f.StringVar(&r.cfg.KeyFile, "key-file", "", config.KeyFileUsage)
 	f.StringArrayVar(&r.survivors, "survivor", nil, "`LINE` that this command prints on another survivor; repeatable")
 	f.StringArrayVar(&r.lost, "lost", nil, "`NODE` that is gone for good, with its disk; repeatable")
 	f.BoolVar(&r.yes, "yes", false, "do it")
@@ -89,7 +90,7 @@ func (r *recovery) run(ctx context.Context) error {
 	began := time.Now()
 	dir, err := filepath.Abs(r.cfg.DataDir)
 	if err != nil {
-		return fmt.Errorf("%w: --data-dir: %w", ErrBadConfig, err)
+		return fmt.Errorf("%w: --data-dir: %w", config.ErrBadConfig, err)
 	}
 	quiet := slog.New(slog.NewTextHandler(r.progress, &slog.HandlerOptions{Level: slog.LevelError}))
 	keys, _, err := r.cfg.Keys()

@@ -14,6 +14,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -54,13 +55,13 @@ func (n *stoppedNode) raftDir() string { return filepath.Join(n.dir, "raft") }
 func (n *stoppedNode) lock(ctx context.Context) error {
 	info, err := os.Stat(n.raftDir())
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w: %s holds no state of a node: want the --data-dir that its agent has", ErrBadConfig, n.dir)
+		return fmt.Errorf("%w: %s holds no state of a node: want the --data-dir that its agent has", config.ErrBadConfig, n.dir)
 	}
 	if err != nil {
 		return fmt.Errorf("looking for the state of the node: %w", err)
 	}
 	if owner, ok := info.Sys().(*syscall.Stat_t); ok && int(owner.Uid) != os.Geteuid() {
-		return fmt.Errorf("%w: %s belongs to the user with ID %d: run this command as that user, or the agent cannot read what it writes", ErrBadConfig, n.dir, owner.Uid)
+		return fmt.Errorf("%w: %s belongs to the user with ID %d: run this command as that user, or the agent cannot read what it writes", config.ErrBadConfig, n.dir, owner.Uid)
 	}
 	inUse := fmt.Errorf("%w: %s: stop that agent first, such as with \"systemctl stop rota\"", ErrDataDirInUse, n.dir)
 	release, err := proc.Hold(filepath.Join(n.dir, "exec"))

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 )
 
 // ErrNotRecovered: the state of a node was left as it is.
@@ -64,11 +66,11 @@ func (r *roster) addStopped(s survivor) error {
 	e := r.find(s.Node)
 	switch {
 	case e != nil && s.Cluster != "" && r.Cluster != "" && s.Cluster != short(r.Cluster):
-		return fmt.Errorf("%w: the line %s says that %s is a member of cluster %s now, which was made of this one: %s", ErrBadConfig, s.line(), e.Name, s.Cluster, startOverHere)
+		return fmt.Errorf("%w: the line %s says that %s is a member of cluster %s now, which was made of this one: %s", config.ErrBadConfig, s.line(), e.Name, s.Cluster, startOverHere)
 	case s.Cluster != short(r.Cluster):
-		return fmt.Errorf("%w: the line %s is of a node of another cluster", ErrBadConfig, s.line())
+		return fmt.Errorf("%w: the line %s is of a node of another cluster", config.ErrBadConfig, s.line())
 	case e == nil:
-		return fmt.Errorf("%w: the line %s is of a node that this one does not know as a member", ErrBadConfig, s.line())
+		return fmt.Errorf("%w: the line %s is of a node that this one does not know as a member", config.ErrBadConfig, s.line())
 	case e.Here != hereSelf && e.Here != hereAnswers:
 		e.Here, e.Log = hereStopped, &s
 	}
@@ -80,9 +82,9 @@ func (r *roster) addLost(name string) error {
 	e := r.find(name)
 	switch {
 	case e == nil:
-		return fmt.Errorf("%w: --lost %s: the cluster has no such member: want one of %s", ErrBadConfig, name, strings.Join(r.names(nil), ", "))
+		return fmt.Errorf("%w: --lost %s: the cluster has no such member: want one of %s", config.ErrBadConfig, name, strings.Join(r.names(nil), ", "))
 	case e.Here != hereSilent && e.Here != hereOther:
-		return fmt.Errorf("%w: --lost %s: that node is there: %s", ErrBadConfig, name, e.Here)
+		return fmt.Errorf("%w: --lost %s: that node is there: %s", config.ErrBadConfig, name, e.Here)
 	}
 	e.Here = hereLost
 	return nil

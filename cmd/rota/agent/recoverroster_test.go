@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -88,7 +89,7 @@ func TestSurvivorLines(t *testing.T) {
 		t.Error("a node whose disk is there was taken for lost")
 	}
 	for _, bad := range []string{"", "n2", "a-b-c-d-e", strings.Replace(line, "48211", "48311", 1), line[:len(line)-1]} {
-		if _, err := parseSurvivor(bad); !errors.Is(err, ErrBadConfig) {
+		if _, err := parseSurvivor(bad); !errors.Is(err, config.ErrBadConfig) {
 			t.Errorf("%q: %v", bad, err)
 		}
 	}

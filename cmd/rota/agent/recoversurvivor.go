@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 )
 
 // pathSurvivor is where a node says how far its log goes, also without a leader.
@@ -72,14 +74,14 @@ func parseSurvivor(line string) (survivor, error) {
 	end := strings.LastIndexByte(line, '-')
 	parts := strings.Split(line, "-")
 	if len(parts) != 5 || lineSum(line[:end]) != parts[4] {
-		return survivor{}, fmt.Errorf("%w: --survivor %.80q: this is no such line, or a character of it is wrong: copy the one that \"rota recover\" prints on that node", ErrBadConfig, line)
+		return survivor{}, fmt.Errorf("%w: --survivor %.80q: this is no such line, or a character of it is wrong: copy the one that \"rota recover\" prints on that node", config.ErrBadConfig, line)
 	}
 	s := survivor{Node: parts[0], Cluster: parts[3]}
 	var errTerm, errIndex error
 	s.Term, errTerm = strconv.ParseUint(parts[1], 10, 64)
 	s.Index, errIndex = strconv.ParseUint(parts[2], 10, 64)
 	if errTerm != nil || errIndex != nil {
-		return survivor{}, fmt.Errorf("%w: --survivor %.80q has no numbers where term and index belong", ErrBadConfig, line)
+		return survivor{}, fmt.Errorf("%w: --survivor %.80q has no numbers where term and index belong", config.ErrBadConfig, line)
 	}
 	return s, nil
 }

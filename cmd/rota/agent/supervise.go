@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"os"
 	"os/signal"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -34,7 +34,7 @@ const orderTimeout = 250 * time.Millisecond
 
 // supervise is the process that a person starts: the parent of the jobs, which
 // keeps an agent proper alive beside them.
-func supervise(cmd *cobra.Command, cfg Config, stderr *logging.Writer) error {
+func supervise(cmd *cobra.Command, cfg config.Config, stderr *logging.Writer) error {
 	ctx := cmd.Context()
 	signals := make(chan os.Signal, 8)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
@@ -54,10 +54,10 @@ func supervise(cmd *cobra.Command, cfg Config, stderr *logging.Writer) error {
 	} else {
 		signal.Notify(signals, syscall.SIGHUP)
 	}
-	if err := cfg.complete(); err != nil {
+	if err := cfg.Complete(); err != nil {
 		return err
 	}
-	logger, err := cfg.logger(stderr)
+	logger, err := cfg.Logger(stderr)
 	if err != nil {
 		return err
 	}
@@ -83,10 +83,10 @@ func supervise(cmd *cobra.Command, cfg Config, stderr *logging.Writer) error {
 }
 
 // runSupervised is the agent proper, the supervisor's child.
-func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *logging.Writer) error {
+func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, stderr *logging.Writer) error {
 	defer tendGarbage()()
 	signal.Ignore(syscall.SIGHUP) // it is for the supervisor
-	logger, err := cfg.logger(stderr)
+	logger, err := cfg.Logger(stderr)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func runSupervised(cmd *cobra.Command, cfg Config, version api.Version, stderr *
 	if cfg.Dev {
 		cfg.DataDir, cfg.BootstrapExpect = client.Host().DataDir, 1
 	}
-	if err := errors.Join(cfg.complete(), checkHost(client.Host(), &cfg)); err != nil {
+	if err := errors.Join(cfg.Complete(), checkHost(client.Host(), &cfg)); err != nil {
 		return withStatus(err)
 	}
 	warnOfHost(client.Host(), logger)
@@ -141,11 +141,11 @@ func throttleMonitor(logger *slog.Logger) {
 
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a
 // stop by the supervisor ends the processes: they outlive every other end.
-func serve(ctx context.Context, cfg Config, client *supervisor.Client, seams Seams) error {
+func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, seams Seams) error {
 	if order := awaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
 		return nil // the supervisor ends the processes itself if it stops
 	}
-	a, err := Start(ctx, cfg, seams)
+	a, err := start(ctx, cfg, seams)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func serve(ctx context.Context, cfg Config, client *supervisor.Client, seams Sea
 }
 
 // checkHost refuses a supervisor that this agent's promises do not hold under.
-func checkHost(h supervisor.Host, cfg *Config) error {
+func checkHost(h supervisor.Host, cfg *config.Config) error {
 	if h.DataDir != cfg.DataDir {
 		return fmt.Errorf("%w: its data dir is %s, this agent's %s", ErrOtherSupervisor, h.DataDir, cfg.DataDir)
 	}
@@ -219,22 +219,4 @@ func withStatus(err error) error {
 		}
 	}
 	return err
-}
-
-func (c *Config) level() (slog.Level, error) {
-	var level slog.Level
-	if err := level.UnmarshalText([]byte(c.LogLevel)); err != nil {
-		return 0, fmt.Errorf("%w: --log-level %q: want debug, info, warn or error", ErrBadConfig, c.LogLevel)
-	}
-	return level, nil
-}
-
-func (c *Config) logger(w io.Writer) (*slog.Logger, error) {
-	level, err := c.level()
-	if err != nil {
-		return nil, err
-	}
-	logger := slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}))
-	slog.SetDefault(logger) // net/http says some things through package log
-	return logger, nil
 }

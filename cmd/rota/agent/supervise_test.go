@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
@@ -26,7 +27,7 @@ func TestExitStatus(t *testing.T) {
 		"old supervisor":  {supervisor.ErrTooOld, supervisor.StatusRefused},
 		"passing on":      {&supervisor.AgentError{Status: 7}, 7},
 		"disk full":       {raftnode.ErrNoSpace, 0},
-		"bad settings":    {ErrBadConfig, 0}, // the command line knows it
+		"bad settings":    {config.ErrBadConfig, 0}, // the command line knows it
 		"nothing":         {nil, 0},
 		"something other": {errors.New("other"), 0},
 	} {
@@ -57,7 +58,7 @@ func TestWarnOfHost(t *testing.T) {
 // on, or that holds another node's, is refused.
 func TestCheckHost(t *testing.T) {
 	stopAfter := scheduling.DefaultTiming().StopAfter
-	cfg := &Config{DataDir: "/var/lib/rota"}
+	cfg := &config.Config{DataDir: "/var/lib/rota"}
 	for name, c := range map[string]struct {
 		host supervisor.Host
 		want error

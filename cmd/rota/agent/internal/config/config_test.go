@@ -1,8 +1,7 @@
-package agent
+package config
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"log/slog"
 	"maps"
@@ -15,9 +14,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/spf13/pflag"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func valid() Config {
@@ -65,7 +66,7 @@ func TestConfigErrors(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			c := valid()
 			tt.spoil(&c)
-			err := c.complete()
+			err := c.Complete()
 			if !errors.Is(err, ErrBadConfig) {
 				t.Fatalf("error %v", err)
 			}
@@ -84,7 +85,7 @@ func TestLabelsAreNotBoundByGossip(t *testing.T) {
 	for _, size := range []int{508, 8000} {
 		c := valid()
 		c.Labels = map[string]string{"k": strings.Repeat("v", size)}
-		if err := c.complete(); err != nil {
+		if err := c.Complete(); err != nil {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}
@@ -95,11 +96,11 @@ func TestRegionThatIsNoName(t *testing.T) {
 	for region, warns := range map[string]bool{"": false, "eu-west": false, "Köln": false, "x y": true} {
 		c := valid()
 		c.Region = region
-		if err := c.complete(); err != nil {
+		if err := c.Complete(); err != nil {
 			t.Errorf("%q: %v", region, err)
 		}
 		var log bytes.Buffer
-		c.warn(slog.New(slog.NewTextHandler(&log, nil)))
+		c.Warn(slog.New(slog.NewTextHandler(&log, nil)))
 		if strings.Contains(log.String(), "--region") != warns {
 			t.Errorf("%q: logged %q", region, &log)
 		}
@@ -112,25 +113,13 @@ func TestJobUserThatCannotBe(t *testing.T) {
 	for user, warns := range map[string]bool{"": false, strconv.Itoa(os.Geteuid()): false, "no-such-user": true} {
 		c := valid()
 		c.JobUser = user
-		if err := c.complete(); err != nil {
+		if err := c.Complete(); err != nil {
 			t.Errorf("%q: %v", user, err)
 		}
 		var log bytes.Buffer
-		c.warn(slog.New(slog.NewTextHandler(&log, nil)))
+		c.Warn(slog.New(slog.NewTextHandler(&log, nil)))
 		if strings.Contains(log.String(), "job_user") != warns {
 			t.Errorf("%q: logged %q", user, &log)
-		}
-	}
-}
-
-// TestZerosAreRefused: zero is no way to write the default.
-func TestZerosAreRefused(t *testing.T) {
-	for _, args := range [][]string{{"--output-max-age", "0s"}, {"--output-max-size", "0B"}} {
-		cmd := Command(api.Version{Version: "test"})
-		cmd.SetArgs(append(args, "--data-dir", t.TempDir(), "--bind", "nowhere")) // never to start
-		cmd.SilenceErrors, cmd.SilenceUsage = true, true
-		if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), args[0]) {
-			t.Errorf("%v: %v", args, err)
 		}
 	}
 }
@@ -138,7 +127,7 @@ func TestZerosAreRefused(t *testing.T) {
 func TestConfigDefaults(t *testing.T) {
 	c := valid()
 	c.Name, c.DataDir = "", "relative"
-	if err := c.complete(); err != nil {
+	if err := c.Complete(); err != nil {
 		t.Fatal(err)
 	}
 	host, _ := os.Hostname()
@@ -146,9 +135,16 @@ func TestConfigDefaults(t *testing.T) {
 		c.OutputMaxAge != 7*24*time.Hour || c.OutputMaxSize != 10<<30 || !filepath.IsAbs(c.DataDir) {
 		t.Errorf("%+v", c)
 	}
-	if n := c.node("id", 3, "v1"); n.HTTPAddr != "127.0.0.1:7700" || n.RaftAddr != "127.0.0.1:7701" || n.Incarnation != 3 {
+	if n := c.Node("id", 3, "v1"); n.HTTPAddr != "127.0.0.1:7700" || n.RaftAddr != "127.0.0.1:7701" || n.Incarnation != 3 {
 		t.Errorf("%+v", n)
 	}
+}
+
+// agentFlags returns the configuration flags of `rota agent`, bound to a Config that is discarded.
+func agentFlags() *pflag.FlagSet {
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	new(Config).AddFlags(flags)
+	return flags
 }
 
 // load reads a file and flags as `rota agent` does.
@@ -159,12 +155,11 @@ func load(t *testing.T, file string, args ...string) (Config, error) {
 		t.Fatal(err)
 	}
 	var c Config
-	cmd := Command(api.Version{Version: "test"})
-	flags := cmd.Flags()
+	flags := agentFlags()
 	if err := flags.Parse(args); err != nil {
 		t.Fatal(err)
 	}
-	return c, c.loadFile(path, flags)
+	return c, c.LoadFile(path, flags)
 }
 
 func TestConfigFile(t *testing.T) {
@@ -234,30 +229,8 @@ func TestConfigFileErrors(t *testing.T) {
 		})
 	}
 	var c Config
-	if err := c.loadFile(filepath.Join(t.TempDir(), "none"), Command(api.Version{Version: "test"}).Flags()); !errors.Is(err, ErrBadConfig) || !errors.Is(err, os.ErrNotExist) {
+	if err := c.LoadFile(filepath.Join(t.TempDir(), "none"), agentFlags()); !errors.Is(err, ErrBadConfig) || !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("error %v", err)
-	}
-}
-
-// The command refuses what it cannot use before it touches anything.
-func TestCommandRefusesABadConfiguration(t *testing.T) {
-	dir := t.TempDir()
-	for _, args := range [][]string{
-		{},
-		{"--data-dir", dir, "--bind", "nowhere"},
-		{"--data-dir", dir, "--log-level", "loud"},
-		{"--data-dir", dir, "--config", filepath.Join(dir, "none")},
-	} {
-		cmd := Command(api.Version{Version: "test"})
-		cmd.SetArgs(args)
-		cmd.SetOut(&bytes.Buffer{})
-		cmd.SetErr(&bytes.Buffer{})
-		if err := cmd.ExecuteContext(context.Background()); !errors.Is(err, ErrBadConfig) {
-			t.Errorf("%v: error %v", args, err)
-		}
-	}
-	if left, _ := os.ReadDir(dir); len(left) != 0 {
-		t.Errorf("it left %v", left)
 	}
 }
 
@@ -268,7 +241,7 @@ func TestConfigFromAPipe(t *testing.T) {
 		t.Fatal(err)
 	}
 	var c Config
-	if err := c.loadFile(path, Command(api.Version{Version: "test"}).Flags()); !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), "pipe") {
+	if err := c.LoadFile(path, agentFlags()); !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), "pipe") {
 		t.Errorf("error %v", err)
 	}
 }
@@ -278,10 +251,22 @@ func TestNamesInEitherForm(t *testing.T) {
 	const composed, decomposed = "\u00fc", "u\u0308"
 	c := valid()
 	c.Name, c.Region, c.Zone, c.Labels = decomposed, decomposed, decomposed, map[string]string{decomposed: decomposed}
-	if err := c.complete(); err != nil {
+	if err := c.Complete(); err != nil {
 		t.Fatal(err)
 	}
 	if c.Name != composed || c.Region != composed || c.Zone != composed || c.Labels[composed] != composed {
 		t.Errorf("got %+q", []string{c.Name, c.Region, c.Zone, c.Labels[composed]})
+	}
+}
+
+func TestMetricsSettings(t *testing.T) {
+	for settings, good := range map[metrics.Settings]bool{
+		{}: true, {MaxJobs: metrics.MostJobs, GroupLabel: "team"}: true,
+		{MaxJobs: -1}: false, {MaxJobs: metrics.MostJobs + 1}: false, {GroupLabel: "\xff"}: false,
+	} {
+		cfg := Config{Metrics: settings}
+		if err := cfg.completeMetrics(); errors.Is(err, ErrBadConfig) == good {
+			t.Errorf("%+v: %v", settings, err)
+		}
 	}
 }

@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"net"
@@ -11,8 +11,8 @@ import (
 func Local(file string) (addr, keyFile string) {
 	var cfg Config
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	cfg.addFlags(flags)
-	if err := cfg.loadFile(file, flags); err != nil {
+	cfg.AddFlags(flags)
+	if err := cfg.LoadFile(file, flags); err != nil {
 		return "", ""
 	}
 	ip := net.ParseIP(cfg.Bind)
@@ -24,5 +24,5 @@ func Local(file string) (addr, keyFile string) {
 	case ip.IsUnspecified():
 		ip = net.IPv6loopback
 	}
-	return "http://" + cfg.address(ip.String(), cfg.HTTPPort), cfg.KeyFile
+	return "http://" + cfg.Address(ip.String(), cfg.HTTPPort), cfg.KeyFile
 }

@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"crypto/tls"
@@ -9,8 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// keyFileUsage describes --key-file.
-const keyFileUsage = "`FILE` with the cluster's key, or none (default: $" + clusterkey.PathVariable + ", then " + clusterkey.DefaultPath + " if it is there)"
+// KeyFileUsage describes --key-file.
+const KeyFileUsage = "`FILE` with the cluster's key, or none (default: $" + clusterkey.PathVariable + ", then " + clusterkey.DefaultPath + " if it is there)"
 
 // Keys reads the key file, and what browsers are to be shown; each is nil if there is none.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

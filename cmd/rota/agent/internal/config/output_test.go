@@ -1,10 +1,8 @@
-package agent
+package config
 
 import (
 	"strings"
 	"testing"
-
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func TestSizeFlag(t *testing.T) {
@@ -22,7 +20,7 @@ func TestSizeFlag(t *testing.T) {
 			t.Errorf("%q: %v, want an error", text, err)
 		}
 	}
-	if help := Command(api.Version{Version: "test"}).Flags().FlagUsages(); !strings.Contains(help, "(default 10GiB)") || !strings.Contains(help, "(default 168h0m0s)") {
+	if help := agentFlags().FlagUsages(); !strings.Contains(help, "(default 10GiB)") || !strings.Contains(help, "(default 168h0m0s)") {
 		t.Errorf("the help does not name the defaults:\n%s", help)
 	}
 }

@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"errors"
@@ -48,8 +48,8 @@ type configFile struct {
 	Fence           *fenceBlock       `hcl:"fence,block"`
 }
 
-// addFlags adds the flags that set the fields of a Config, with their defaults.
-func (c *Config) addFlags(f *pflag.FlagSet) {
+// AddFlags adds the flags that set the fields of a Config, with their defaults.
+func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Name, "name", "", "the node's name, unique in the cluster (default: the host name)")
 	f.StringVar(&c.DataDir, "data-dir", "", "folder for this node's state")
 	f.StringVar(&c.Bind, "bind", "127.0.0.1", "`IP` to listen on")
@@ -70,7 +70,7 @@ func (c *Config) addFlags(f *pflag.FlagSet) {
 	f.Var((*sizeFlag)(&c.OutputMaxSize), "output-max-size", "how much output of jobs is kept on this node; the oldest goes first")
 	f.BoolVar(&c.LeaveOnStop, "leave-on-stop", false, "leave the cluster for good when stopped")
 	f.Var((*input.DurationFlag)(&c.Drain), "drain", "when stopped, take no more work and let what runs go on for up to this `SPAN`")
-	f.StringVar(&c.KeyFile, "key-file", "", keyFileUsage)
+	f.StringVar(&c.KeyFile, "key-file", "", KeyFileUsage)
 	f.StringVar(&c.HTTPCert, "http-cert", "", "PEM `FILE` with the certificate that browsers are shown")
 	f.StringVar(&c.HTTPKey, "http-key", "", "PEM `FILE` with the key of --http-cert")
 	f.StringArrayVar(&c.Origins, "origin", nil, "`NAME` by which browsers reach an open cluster, besides addresses and localhost; repeatable")
@@ -80,9 +80,9 @@ func (c *Config) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&c.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary folder")
 }
 
-// loadFile reads an HCL file into the configuration. What was given as a flag
+// LoadFile reads an HCL file into the configuration. What was given as a flag
 // wins over the file.
-func (c *Config) loadFile(path string, flags *pflag.FlagSet) error {
+func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	f, err := readConfigFile(path)
 	if err != nil {
 		return err
@@ -190,4 +190,23 @@ func take[T any](to *T, from *T, given bool) {
 	if from != nil && !given {
 		*to = *from
 	}
+}
+
+// Load returns what an agent that is started with this configuration file alone would go by. The
+// error is the one that it would end with.
+func Load(path string) (Config, error) {
+	var c Config
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	c.AddFlags(flags)
+	err := c.LoadFile(path, flags)
+	if err == nil {
+		err = c.CheckOutputBounds()
+	}
+	if err == nil {
+		_, err = c.level()
+	}
+	if err == nil {
+		err = c.Complete()
+	}
+	return c, err
 }

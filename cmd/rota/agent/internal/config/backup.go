@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"fmt"
@@ -20,9 +20,10 @@ type BackupConfig struct {
 const (
 	defaultBackupEvery = time.Hour
 	defaultBackupKeep  = 48
-	minBackupEvery     = time.Minute
-	maxBackupEvery     = 30 * 24 * time.Hour
-	maxBackupKeep      = 10_000
+	// MinBackupEvery is the shortest interval between automatic backups.
+	MinBackupEvery = time.Minute
+	maxBackupEvery = 30 * 24 * time.Hour
+	maxBackupKeep  = 10_000
 )
 
 // backupBlock is the block of the configuration file.
@@ -43,8 +44,8 @@ func (b *backupBlock) read() (BackupConfig, error) {
 		return c, fmt.Errorf("backup: %w", err)
 	}
 	switch {
-	case c.Every < minBackupEvery || c.Every > maxBackupEvery:
-		return c, fmt.Errorf("backup: every = %s: want %s to %s", c.Every, minBackupEvery, maxBackupEvery)
+	case c.Every < MinBackupEvery || c.Every > maxBackupEvery:
+		return c, fmt.Errorf("backup: every = %s: want %s to %s", c.Every, MinBackupEvery, maxBackupEvery)
 	case c.Keep < 1 || c.Keep > maxBackupKeep:
 		return c, fmt.Errorf("backup: keep = %d: want 1 to %d", c.Keep, maxBackupKeep)
 	case !filepath.IsAbs(c.Dir):

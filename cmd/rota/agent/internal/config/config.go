@@ -1,9 +1,10 @@
-package agent
+package config
 
 import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"maps"
 	"net"
@@ -17,6 +18,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/meminfo"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -78,8 +80,8 @@ type Config struct {
 	Dev bool
 }
 
-// complete fills in defaults and refuses what cannot work.
-func (c *Config) complete() error {
+// Complete fills in defaults and refuses what cannot work.
+func (c *Config) Complete() error {
 	if c.Name == "" {
 		host, err := os.Hostname()
 		if err != nil {
@@ -123,7 +125,7 @@ func (c *Config) complete() error {
 	case 0:
 		c.Capacity = fsm.DefaultCapacity
 	case AutoCapacity:
-		total, _ := memory()
+		total, _ := meminfo.Read()
 		c.Capacity = autoCapacity(runtime.NumCPU(), total)
 	}
 	if c.Capacity < 1 || c.Capacity > model.MaxWeight {
@@ -170,8 +172,8 @@ func normalise(flag string, text *string) error {
 	return nil
 }
 
-// warn logs what of the settings is allowed and hardly meant.
-func (c *Config) warn(logger *slog.Logger) {
+// Warn logs what of the settings is allowed and hardly meant.
+func (c *Config) Warn(logger *slog.Logger) {
 	if len(c.Fence.Command) > 0 {
 		if _, err := exec.LookPath(c.Fence.Command[0]); err != nil {
 			logger.Warn("the command of the fence block cannot be run: no lost node will be fenced while this node leads", "error", err)
@@ -200,16 +202,16 @@ func (c *Config) checkWords() error {
 	if err != nil || len(labels) > maxLabels {
 		return fmt.Errorf("%w: --label: the labels take %d bytes, at most %d are allowed", ErrBadConfig, len(labels), maxLabels)
 	}
-	if err := membership.CheckRoom(c.Name, c.attributes()); err != nil {
+	if err := membership.CheckRoom(c.Name, c.Attributes()); err != nil {
 		return fmt.Errorf("%w: --name, --region and --zone are too long together: %w", ErrBadConfig, err)
 	}
 	return nil
 }
 
-// attributes returns what of the settings goes by gossip.
-func (c *Config) attributes() membership.Attributes {
+// Attributes returns what of the settings goes by gossip.
+func (c *Config) Attributes() membership.Attributes {
 	return membership.Attributes{
-		HTTPAddr: c.httpAddr(), RaftAddr: c.raftAddr(), Region: c.Region, Zone: c.Zone, Capacity: c.Capacity, BootstrapExpect: c.BootstrapExpect,
+		HTTPAddr: c.httpAddr(), RaftAddr: c.RaftAddr(), Region: c.Region, Zone: c.Zone, Capacity: c.Capacity, BootstrapExpect: c.BootstrapExpect,
 	}
 }
 
@@ -252,29 +254,51 @@ func (c *Config) completeAddresses() error {
 	return nil
 }
 
-// loopback reports whether only this machine reaches the node.
-func (c *Config) loopback() bool {
+// Loopback reports whether only this machine reaches the node.
+func (c *Config) Loopback() bool {
 	ip, err := netip.ParseAddr(c.Bind)
 	return err == nil && ip.IsLoopback()
 }
 
-func (c *Config) address(ip string, port int) string { return net.JoinHostPort(ip, strconv.Itoa(port)) }
+// Address joins an IP address and a port.
+func (c *Config) Address(ip string, port int) string { return net.JoinHostPort(ip, strconv.Itoa(port)) }
 
-func (c *Config) httpAddr() string { return c.address(c.Advertise, c.HTTPPort) }
-func (c *Config) raftAddr() string { return c.address(c.Advertise, c.RPCPort) }
+func (c *Config) httpAddr() string { return c.Address(c.Advertise, c.HTTPPort) }
 
-// node returns what this node says of itself to the cluster.
-func (c *Config) node(id string, incarnation uint64, version string) model.Node {
+// RaftAddr returns the address at which other nodes reach Raft on this node.
+func (c *Config) RaftAddr() string { return c.Address(c.Advertise, c.RPCPort) }
+
+// Node returns what this node says of itself to the cluster.
+func (c *Config) Node(id string, incarnation uint64, version string) model.Node {
 	return model.Node{
-		ID: id, Name: c.Name, Incarnation: incarnation, HTTPAddr: c.httpAddr(), RaftAddr: c.raftAddr(),
+		ID: id, Name: c.Name, Incarnation: incarnation, HTTPAddr: c.httpAddr(), RaftAddr: c.RaftAddr(),
 		Region: c.Region, Zone: c.Zone, Labels: c.Labels, Capacity: c.Capacity,
 		OS: runtime.GOOS, Arch: runtime.GOARCH,
 		Version: version, Status: model.NodeReady,
 	}
 }
 
-// raftDir is the folder of the log and of its snapshots.
-func (c *Config) raftDir() string { return filepath.Join(c.DataDir, "raft") }
+// RaftDir is the folder of the log and of its snapshots.
+func (c *Config) RaftDir() string { return filepath.Join(c.DataDir, "raft") }
 
-// outputDir is the folder for the output of jobs.
-func (c *Config) outputDir() string { return filepath.Join(c.DataDir, "output") }
+// OutputDir is the folder for the output of jobs.
+func (c *Config) OutputDir() string { return filepath.Join(c.DataDir, "output") }
+
+func (c *Config) level() (slog.Level, error) {
+	var level slog.Level
+	if err := level.UnmarshalText([]byte(c.LogLevel)); err != nil {
+		return 0, fmt.Errorf("%w: --log-level %q: want debug, info, warn or error", ErrBadConfig, c.LogLevel)
+	}
+	return level, nil
+}
+
+// Logger returns a logger that writes to w at the configured level, and makes it the default logger.
+func (c *Config) Logger(w io.Writer) (*slog.Logger, error) {
+	level, err := c.level()
+	if err != nil {
+		return nil, err
+	}
+	logger := slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}))
+	slog.SetDefault(logger) // net/http says some things through package log
+	return logger, nil
+}

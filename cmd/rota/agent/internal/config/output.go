@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"fmt"
@@ -25,12 +25,12 @@ func (c *Config) completeOutput() error {
 	if c.OutputMaxSize == 0 {
 		c.OutputMaxSize = defaultOutputSize
 	}
-	return c.checkOutputBounds()
+	return c.CheckOutputBounds()
 }
 
-// checkOutputBounds refuses bounds that keep nothing. The flags have defaults: a zero in
+// CheckOutputBounds refuses bounds that keep nothing. The flags have defaults: a zero in
 // them was asked for.
-func (c *Config) checkOutputBounds() error {
+func (c *Config) CheckOutputBounds() error {
 	if c.OutputMaxAge < minOutputAge {
 		return fmt.Errorf("%w: --output-max-age %s: want %s or more", ErrBadConfig, c.OutputMaxAge, minOutputAge)
 	}

@@ -1,4 +1,4 @@
-package agent
+package config
 
 import (
 	"os"
@@ -35,12 +35,12 @@ func TestEverySettingIsExplained(t *testing.T) {
 			}
 			var cfg Config
 			flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-			cfg.addFlags(flags)
-			if err := cfg.loadFile(path, flags); err != nil {
+			cfg.AddFlags(flags)
+			if err := cfg.LoadFile(path, flags); err != nil {
 				t.Fatal(err)
 			}
 			cfg.DataDir = t.TempDir()
-			if err := cfg.complete(); err != nil {
+			if err := cfg.Complete(); err != nil {
 				t.Error(err)
 			}
 			if all := len(cfg.Fence.Command) > 0 && cfg.Backup.Keep == defaultBackupKeep; all != (name == "all in force") {
@@ -57,7 +57,7 @@ func TestEveryAttributeTakesEffect(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		err = cfg.loadFile(path, pflag.NewFlagSet("", pflag.ContinueOnError))
+		err = cfg.LoadFile(path, pflag.NewFlagSet("", pflag.ContinueOnError))
 		return cfg, err
 	}
 	unset, err := load("")
@@ -71,7 +71,7 @@ func TestEveryAttributeTakesEffect(t *testing.T) {
 			return err == nil && !reflect.DeepEqual(cfg, unset)
 		}
 		if kind != "block" && !slices.ContainsFunc([]string{`7`, `true`, `"7m"`, `"7GiB"`, `["a"]`, `{ a = "b" }`}, changes) {
-			t.Errorf("%s changes nothing: loadFile has to take it", name)
+			t.Errorf("%s changes nothing: LoadFile has to take it", name)
 		}
 	}
 }

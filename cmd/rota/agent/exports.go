@@ -1,0 +1,49 @@
+package agent
+
+import (
+	"crypto/tls"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/transport/clusterkey"
+)
+
+// This file exposes the parts of the internal packages that callers of this package use.
+
+// Config describes a node; [config.Config] documents its fields. It is a separate type rather than an alias so
+// that the methods that only the agent needs stay internal.
+type Config config.Config
+
+// BackupConfig configures the backups that a node writes by itself. The zero value disables them.
+type BackupConfig = config.BackupConfig
+
+// FenceConfig configures the command with which the leader shuts down the machine of a lost node.
+type FenceConfig = config.FenceConfig
+
+// Default ports.
+const (
+	DefaultHTTPPort   = config.DefaultHTTPPort
+	DefaultRPCPort    = config.DefaultRPCPort
+	DefaultGossipPort = config.DefaultGossipPort
+)
+
+// AutoCapacity, as Config.Capacity, derives the capacity from the machine's cores and memory.
+const AutoCapacity = config.AutoCapacity
+
+// ErrBadConfig means that the flags or the configuration file are invalid.
+var ErrBadConfig = config.ErrBadConfig
+
+// Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
+func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
+	return (*config.Config)(c).Keys()
+}
+
+// LoadConfig returns the configuration of an agent that is started with only this file, or the error with which
+// that agent would exit.
+func LoadConfig(path string) (Config, error) {
+	c, err := config.Load(path)
+	return Config(c), err
+}
+
+// Local returns the local API address and the key file of the agent that uses this configuration file. Both are
+// empty if the file is unusable.
+func Local(file string) (addr, keyFile string) { return config.Local(file) }

@@ -1,0 +1,46 @@
+package config
+
+import (
+	"fmt"
+	"path/filepath"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+)
+
+// FenceConfig is how this node, while it leads, ends the machine of a lost node. Without a command
+// it does not.
+type FenceConfig struct {
+	Command []string
+	Timeout time.Duration
+}
+
+// Bounds of the fence block.
+const (
+	defaultFenceTimeout = time.Minute
+	maxFenceTimeout     = 10 * time.Minute
+)
+
+// fenceBlock is the block of the configuration file.
+type fenceBlock struct {
+	Command []string `hcl:"command"`
+	Timeout *string  `hcl:"timeout"`
+}
+
+// read returns what the block says, with the default for what it leaves out.
+func (b *fenceBlock) read() (FenceConfig, error) {
+	if b == nil {
+		return FenceConfig{}, nil
+	}
+	c := FenceConfig{Command: b.Command, Timeout: defaultFenceTimeout}
+	if err := parse(&c.Timeout, "timeout", b.Timeout, false, input.Duration); err != nil {
+		return c, fmt.Errorf("fence: %w", err)
+	}
+	if c.Timeout < time.Second || c.Timeout > maxFenceTimeout {
+		return c, fmt.Errorf("fence: timeout = %s: want 1s to %s", c.Timeout, maxFenceTimeout)
+	}
+	if len(c.Command) == 0 || !filepath.IsAbs(c.Command[0]) {
+		return c, fmt.Errorf("fence: command = %q: want a program with its whole path, then its arguments, each as an item of its own", c.Command)
+	}
+	return c, nil
+}
