@@ -42,6 +42,7 @@ var allowed = map[string][]string{
 
 	"cmd/rota/agent/internal/logging": {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/config":  {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/clusterkey"},
+	"cmd/rota/agent/internal/datadir": {"transport/clusterkey"},
 	"cmd/rota/agent/internal/meminfo": {},
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},

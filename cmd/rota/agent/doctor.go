@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport"
@@ -21,7 +22,7 @@ import (
 // LinkOf returns how an agent on this data dir would connect to others with these keys; nil: in plain.
 // The error wraps ErrNoKey if it would not start without any.
 func LinkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
-	secured, err := wasSecured(dataDir, keys)
+	secured, err := datadir.WasSecured(dataDir, keys)
 	if err != nil || keys == nil {
 		return nil, err
 	}
@@ -36,7 +37,7 @@ func LinkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
 // Runs reports whether an agent holds the data dir. The error wraps fs.ErrPermission if this user may
 // not know.
 func Runs(dataDir string) (bool, error) {
-	f, err := os.Open(filepath.Join(dataDir, lockName))
+	f, err := os.Open(filepath.Join(dataDir, datadir.LockName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}

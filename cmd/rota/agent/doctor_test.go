@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -20,7 +21,7 @@ func TestRuns(t *testing.T) {
 		}
 	}
 	runs(false)
-	f, err := os.Create(filepath.Join(dir, lockName))
+	f, err := os.Create(filepath.Join(dir, datadir.LockName))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +45,7 @@ func TestLinkOf(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := os.WriteFile(filepath.Join(secured, securedFile), nil, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(secured, datadir.SecuredFile), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for dir, want := range map[string]bool{fresh: true, open: false, secured: true} {
@@ -52,7 +53,7 @@ func TestLinkOf(t *testing.T) {
 			t.Errorf("secured: %v, %v; want %v", link.Secured(), err, want)
 		}
 	}
-	if _, err := LinkOf(secured, nil); !errors.Is(err, ErrNoKey) {
+	if _, err := LinkOf(secured, nil); !errors.Is(err, datadir.ErrNoKey) {
 		t.Errorf("a secured node without its key: %v", err)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"crypto/tls"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -31,6 +32,12 @@ const AutoCapacity = config.AutoCapacity
 
 // ErrBadConfig means that the flags or the configuration file are invalid.
 var ErrBadConfig = config.ErrBadConfig
+
+// ErrDataDirInUse means that another agent is running on the same data directory.
+var ErrDataDirInUse = datadir.ErrInUse
+
+// ErrNoKey means that the node belongs to a secured cluster but has no key file.
+var ErrNoKey = datadir.ErrNoKey
 
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -24,18 +24,6 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// How long, and how often, a data dir in use is asked for.
-const (
-	lockTimeout = 3 * time.Second
-	lockPause   = 10 * time.Millisecond
-)
-
-// lockName is the file in the data dir that an agent holds as long as it runs.
-const lockName = "lock"
-
-// ErrDataDirInUse: another agent runs on the same data dir.
-var ErrDataDirInUse = errors.New("data dir is in use by another agent")
 
 // open opens the parts in order. What it opened before it failed is closed by
 // Stop.
@@ -139,12 +127,12 @@ func (a *Agent) lockDataDir(ctx context.Context) error {
 	if err := os.MkdirAll(a.cfg.DataDir, 0o700); err != nil {
 		return fmt.Errorf("making the data dir: %w", err)
 	}
-	path := filepath.Join(a.cfg.DataDir, lockName)
+	path := filepath.Join(a.cfg.DataDir, datadir.LockName)
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return fmt.Errorf("locking the data dir: %w", err)
 	}
-	if !lockFile(ctx, f) {
+	if !datadir.LockFile(ctx, f) {
 		f.Close()
 		return dataDirInUse(a.cfg.DataDir)
 	}
@@ -153,24 +141,7 @@ func (a *Agent) lockDataDir(ctx context.Context) error {
 }
 
 func dataDirInUse(dir string) error {
-	return fmt.Errorf("%w: %s: stop that agent, or give this one another --data-dir", ErrDataDirInUse, dir)
-}
-
-// lockFile asks again for a while: an agent whose supervisor was killed is being
-// killed by the kernel, and may take a moment to be gone.
-func lockFile(ctx context.Context, f *os.File) bool {
-	ctx, cancel := context.WithTimeout(ctx, lockTimeout)
-	defer cancel()
-	tick := time.NewTicker(lockPause)
-	defer tick.Stop()
-	for unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) != nil {
-		select {
-		case <-ctx.Done():
-			return false
-		case <-tick.C:
-		}
-	}
-	return true
+	return fmt.Errorf("%w: %s: stop that agent, or give this one another --data-dir", datadir.ErrInUse, dir)
 }
 
 func (a *Agent) listen(flag, addr string) (net.Listener, error) {

@@ -10,6 +10,7 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -46,11 +47,11 @@ func checkReloadedKeys(c *config.Config, dataDir string) error {
 	if err != nil {
 		return err
 	}
-	secured, err := wasSecured(dataDir, keys)
+	secured, err := datadir.WasSecured(dataDir, keys)
 	if err != nil || !secured {
 		return err
 	}
-	used, err := os.ReadFile(filepath.Join(dataDir, securedFile))
+	used, err := os.ReadFile(filepath.Join(dataDir, datadir.SecuredFile))
 	if err != nil {
 		return fmt.Errorf("reading which key this node uses: %w", err)
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -51,7 +52,7 @@ func TestKeysOfAReload(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, securedFile), []byte(keys.ID()+"\n"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, datadir.SecuredFile), []byte(keys.ID()+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for text, refused := range map[string]bool{used: false, used + next: false, next + used: false, next: true} {

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -63,7 +64,7 @@ func (n *stoppedNode) lock(ctx context.Context) error {
 	if owner, ok := info.Sys().(*syscall.Stat_t); ok && int(owner.Uid) != os.Geteuid() {
 		return fmt.Errorf("%w: %s belongs to the user with ID %d: run this command as that user, or the agent cannot read what it writes", config.ErrBadConfig, n.dir, owner.Uid)
 	}
-	inUse := fmt.Errorf("%w: %s: stop that agent first, such as with \"systemctl stop rota\"", ErrDataDirInUse, n.dir)
+	inUse := fmt.Errorf("%w: %s: stop that agent first, such as with \"systemctl stop rota\"", datadir.ErrInUse, n.dir)
 	release, err := proc.Hold(filepath.Join(n.dir, "exec"))
 	if errors.Is(err, proc.ErrLocked) {
 		return inUse
@@ -72,12 +73,12 @@ func (n *stoppedNode) lock(ctx context.Context) error {
 		return err
 	}
 	n.unlock = append(n.unlock, release)
-	f, err := os.OpenFile(filepath.Join(n.dir, lockName), os.O_CREATE|os.O_RDWR, 0o600)
+	f, err := os.OpenFile(filepath.Join(n.dir, datadir.LockName), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return fmt.Errorf("locking the data dir: %w", err)
 	}
 	n.unlock = append(n.unlock, f.Close)
-	if !lockFile(ctx, f) {
+	if !datadir.LockFile(ctx, f) {
 		return inUse
 	}
 	return nil
@@ -85,7 +86,7 @@ func (n *stoppedNode) lock(ctx context.Context) error {
 
 // openLink has the other nodes called as this one's agent did.
 func (n *stoppedNode) openLink(keys *clusterkey.Ring) error {
-	secured, err := wasSecured(n.dir, keys)
+	secured, err := datadir.WasSecured(n.dir, keys)
 	if secured && err == nil {
 		n.link = transport.NewLink(keys, nil)
 		n.link.Secure()

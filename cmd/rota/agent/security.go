@@ -5,12 +5,10 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -19,23 +17,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// securedFile says, in the data dir, that the node belongs to a secured cluster. With it and
-// without a key the node does not start: a key that is lost never opens a node.
-const securedFile = "secured"
-
 // plainFor is how long a node whose cluster has just been secured takes plain connections: the
 // others apply that entry a moment later.
 const plainFor = 5 * time.Second
 
 // publicKeyPurpose is what the key that people see is sealed for.
 const publicKeyPurpose = "public key"
-
-// ErrNoKey: the cluster of this node is secured, and there is no key file.
-var ErrNoKey = errors.New("this node belongs to a secured cluster, and has no key file")
-
-func noKey() error {
-	return fmt.Errorf("%w: copy %s from another node to this machine, or name the file with --key-file", ErrNoKey, clusterkey.DefaultPath)
-}
 
 // security is this node's part in securing the cluster: its key file, its connections, and what the key file
 // seals and opens in the log.
@@ -55,7 +42,7 @@ type security struct {
 // the start, and one that was in an open cluster goes on as before until that is secured.
 func (s *security) openLink(isNew bool, certificate *tls.Certificate) error {
 	keys := s.keys
-	secured, err := wasSecured(s.dataDir, keys)
+	secured, err := datadir.WasSecured(s.dataDir, keys)
 	if err != nil || keys == nil {
 		return err
 	}
@@ -69,23 +56,9 @@ func (s *security) openLink(isNew bool, certificate *tls.Certificate) error {
 	return s.noteSecured()
 }
 
-// wasSecured reports whether the node of a data dir belongs to a secured cluster, which takes a key.
-func wasSecured(dir string, keys *clusterkey.Ring) (bool, error) {
-	_, err := os.Stat(filepath.Join(dir, securedFile))
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return false, nil
-	case err != nil:
-		return false, fmt.Errorf("looking whether this node's cluster is secured: %w", err)
-	case keys == nil:
-		return true, noKey()
-	}
-	return true, nil
-}
-
 // noteSecured writes the file that keeps the node from starting without a key.
 func (s *security) noteSecured() error {
-	if err := membership.WriteDurably(s.dataDir, securedFile, s.keys.ID()); err != nil {
+	if err := membership.WriteDurably(s.dataDir, datadir.SecuredFile, s.keys.ID()); err != nil {
 		return fmt.Errorf("noting that the cluster is secured: %w", err)
 	}
 	return nil
@@ -108,7 +81,7 @@ func (s *security) follow(ctx context.Context) error {
 		v := s.store.Watch()
 		settings := v.Settings()
 		if settings.Secured && s.link == nil {
-			return noKey()
+			return datadir.NoKey()
 		}
 		var again time.Duration
 		if settings.Pin != shown && s.link != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -210,8 +211,8 @@ func (e *statusError) Unwrap() error   { return e.error }
 // tries in a loop.
 func withStatus(err error) error {
 	for _, lasting := range []error{
-		ErrDataDirInUse, ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
-		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, ErrOldCopy, ErrNoKey,
+		datadir.ErrInUse, ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
+		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, ErrOldCopy, datadir.ErrNoKey,
 		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, ErrStateDiffers,
 	} {
 		if errors.Is(err, lasting) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
@@ -21,7 +22,7 @@ func TestExitStatus(t *testing.T) {
 		err    error
 		status int
 	}{
-		"in use":          {fmt.Errorf("opening: %w", ErrDataDirInUse), supervisor.StatusRefused},
+		"in use":          {fmt.Errorf("opening: %w", datadir.ErrInUse), supervisor.StatusRefused},
 		"lost identity":   {membership.ErrIdentityLost, supervisor.StatusRefused},
 		"corrupt store":   {fmt.Errorf("%w: raft.db", raftnode.ErrCorrupt), supervisor.StatusRefused},
 		"old supervisor":  {supervisor.ErrTooOld, supervisor.StatusRefused},

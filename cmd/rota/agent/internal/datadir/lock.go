@@ -1,0 +1,39 @@
+package datadir
+
+import (
+	"context"
+	"errors"
+	"os"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// How long, and how often, a data dir in use is asked for.
+const (
+	lockTimeout = 3 * time.Second
+	lockPause   = 10 * time.Millisecond
+)
+
+// LockName is the file in the data dir that an agent holds as long as it runs.
+const LockName = "lock"
+
+// ErrInUse means that another agent runs on the same data dir.
+var ErrInUse = errors.New("data dir is in use by another agent")
+
+// LockFile asks again for a while: an agent whose supervisor was killed is being
+// killed by the kernel, and may take a moment to be gone.
+func LockFile(ctx context.Context, f *os.File) bool {
+	ctx, cancel := context.WithTimeout(ctx, lockTimeout)
+	defer cancel()
+	tick := time.NewTicker(lockPause)
+	defer tick.Stop()
+	for unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) != nil {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-tick.C:
+		}
+	}
+	return true
+}
