@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -182,7 +183,7 @@ func (c *comparer) describe(v verdict) string {
 	for _, nodes := range v.Groups {
 		var names []string
 		for _, id := range nodes {
-			name := short(id)
+			name := recovery.ShortID(id)
 			if n := c.store.Read().Node(id); n != nil {
 				name = n.Name
 			}

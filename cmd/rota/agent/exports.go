@@ -3,8 +3,11 @@ package agent
 import (
 	"crypto/tls"
 
+	"github.com/spf13/cobra"
+
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -39,6 +42,9 @@ var ErrDataDirInUse = datadir.ErrInUse
 // ErrNoKey means that the node belongs to a secured cluster but has no key file.
 var ErrNoKey = datadir.ErrNoKey
 
+// ErrNotRecovered means that `rota recover` left the node's state unchanged.
+var ErrNotRecovered = recovery.ErrNotRecovered
+
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	return (*config.Config)(c).Keys()
@@ -54,3 +60,6 @@ func LoadConfig(path string) (Config, error) {
 // Local returns the local API address and the key file of the agent that uses this configuration file. Both are
 // empty if the file is unusable.
 func Local(file string) (addr, keyFile string) { return config.Local(file) }
+
+// RecoverCommand returns `rota recover`, which works on the data directory of a stopped agent.
+func RecoverCommand() *cobra.Command { return recovery.Command() }

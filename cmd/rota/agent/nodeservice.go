@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"strconv"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -14,6 +16,8 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 )
 
 // nodeService answers the other nodes: the leader their heartbeats, reports and wishes, and any node what it
@@ -52,7 +56,7 @@ func (s *nodeService) handler(backups *autoBackup) http.Handler {
 	get(mux, pathLeaderSight, func(*http.Request) (any, error) { return s.leaderSight(), nil })
 	get(mux, pathClock, func(*http.Request) (any, error) { return s.bootstrapper.wallClock(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
-	get(mux, pathSurvivor, func(*http.Request) (any, error) { return s.survivor(), nil })
+	get(mux, recovery.SurvivorPath, func(*http.Request) (any, error) { return s.survivor(), nil })
 	get(mux, pathCallers, func(*http.Request) (any, error) { return s.security.anonymous(), nil })
 	get(mux, pathIndex, func(r *http.Request) (any, error) { return s.ReadIndex(r.Context()) })
 	get(mux, pathHears, func(r *http.Request) (any, error) { return s.identity.incarnations.connected(r.FormValue("node")), nil })
@@ -213,4 +217,20 @@ func (s *nodeService) answerDrain(ctx context.Context, r drainRequest) error {
 		At: s.clock.Now(), ID: n.ID, Status: model.NodeDraining, By: n.Name + " itself", Life: r.Incarnation,
 	})
 	return err
+}
+
+// survivor answers for a node that runs.
+func (c *cluster) survivor() recovery.Survivor {
+	r := c.raft.Raft()
+	stats := r.Stats()
+	term := uint64(0)
+	for _, of := range []string{"last_log_term", "last_snapshot_term"} {
+		n, _ := strconv.ParseUint(stats[of], 10, 64) // raft has written it itself
+		term = max(term, n)
+	}
+	leader, _ := c.raft.Leader()
+	return recovery.Survivor{
+		Node: c.self.ID, Cluster: c.identity.clusterID(), Term: term, Index: r.LastIndex(), Leader: leader, Heard: r.LastContact(),
+		RecoveredFrom: c.store.Read().Settings().RecoveredFrom,
+	}
 }

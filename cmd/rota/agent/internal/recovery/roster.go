@@ -1,4 +1,4 @@
-package agent
+package recovery
 
 import (
 	"cmp"
@@ -30,7 +30,7 @@ type rosterEntry struct {
 	Voter bool   `json:"voter"`
 	// Here is one of the constants above, Log how far the node is if that is known.
 	Here string    `json:"here"`
-	Log  *survivor `json:"log,omitempty"`
+	Log  *Survivor `json:"log,omitempty"`
 	// NewCluster is the UUID of another cluster, of which the node at its address is a member:
 	// most likely somebody has recovered there.
 	NewCluster string `json:"new_cluster,omitempty"`
@@ -42,7 +42,7 @@ type rosterEntry struct {
 // nodes that do not answer: a person has to say that they are lost.
 type roster struct {
 	Cluster string        `json:"cluster"`
-	Self    survivor      `json:"self"`
+	Self    Survivor      `json:"self"`
 	Servers []rosterEntry `json:"servers"`
 }
 
@@ -62,12 +62,12 @@ func (r *roster) find(name string) *rosterEntry {
 }
 
 // addStopped takes in the line of a survivor whose agent does not run.
-func (r *roster) addStopped(s survivor) error {
+func (r *roster) addStopped(s Survivor) error {
 	e := r.find(s.Node)
 	switch {
-	case e != nil && s.Cluster != "" && r.Cluster != "" && s.Cluster != short(r.Cluster):
+	case e != nil && s.Cluster != "" && r.Cluster != "" && s.Cluster != ShortID(r.Cluster):
 		return fmt.Errorf("%w: the line %s says that %s is a member of cluster %s now, which was made of this one: %s", config.ErrBadConfig, s.line(), e.Name, s.Cluster, startOverHere)
-	case s.Cluster != short(r.Cluster):
+	case s.Cluster != ShortID(r.Cluster):
 		return fmt.Errorf("%w: the line %s is of a node of another cluster", config.ErrBadConfig, s.line())
 	case e == nil:
 		return fmt.Errorf("%w: the line %s is of a node that this one does not know as a member", config.ErrBadConfig, s.line())
@@ -100,7 +100,7 @@ func (r *roster) names(which func(*rosterEntry) bool) (names []string) {
 }
 
 // furthest returns the survivor whose log goes furthest: this node, if none goes further.
-func (r *roster) furthest() survivor {
+func (r *roster) furthest() Survivor {
 	best := r.Self
 	for _, e := range r.Servers {
 		if e.Log != nil && e.Log.compare(best) > 0 {

@@ -1,4 +1,4 @@
-package agent
+package recovery
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package agent
+package recovery
 
 import (
 	"context"
@@ -21,8 +21,8 @@ const testCluster = "c1057e40-0000-4000-8000-000000000000"
 
 func nodeUUID(n int) string { return fmt.Sprintf("0000000%d-0000-4000-8000-000000000000", n) }
 
-func logOf(n int, term, index uint64) survivor {
-	return survivor{Node: nodeUUID(n), Cluster: testCluster, Term: term, Index: index}
+func logOf(n int, term, index uint64) Survivor {
+	return Survivor{Node: nodeUUID(n), Cluster: testCluster, Term: term, Index: index}
 }
 
 // fiveVoters is what n1 sees of a cluster of five voters and one without a vote, of which only it
@@ -36,7 +36,7 @@ func fiveVoters() *roster {
 	return r
 }
 
-func (r *roster) answer(n int, s survivor) { r.Servers[n-1].Here, r.Servers[n-1].Log = hereAnswers, &s }
+func (r *roster) answer(n int, s Survivor) { r.Servers[n-1].Here, r.Servers[n-1].Log = hereAnswers, &s }
 
 func TestWhoMayRecover(t *testing.T) {
 	led := logOf(2, 3, 100)
@@ -95,7 +95,7 @@ func TestSurvivorLines(t *testing.T) {
 	}
 	other := logOf(2, 1, 1)
 	other.Cluster = nodeUUID(9)
-	if r.addStopped(other) == nil || r.addStopped(survivor{Node: "deadbeef", Cluster: short(testCluster)}) == nil {
+	if r.addStopped(other) == nil || r.addStopped(Survivor{Node: "deadbeef", Cluster: ShortID(testCluster)}) == nil {
 		t.Error("the line of a stranger was taken")
 	}
 }
@@ -135,17 +135,17 @@ func TestRecoveryWaitsForTheFence(t *testing.T) {
 func TestOldDisksStartOver(t *testing.T) {
 	led := logOf(3, 3, 100)
 	led.Leader = nodeUUID(3)
-	joined := survivor{Node: nodeUUID(9), Cluster: nodeUUID(8), RecoveredFrom: testCluster}
+	joined := Survivor{Node: nodeUUID(9), Cluster: nodeUUID(8), RecoveredFrom: testCluster}
 	for name, test := range map[string]struct {
-		at2   survivor // what answers at the address of n2
-		n3    survivor
+		at2   Survivor // what answers at the address of n2
+		n3    Survivor
 		force bool
 	}{
-		"recovered, and a majority is there":     {survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, logOf(3, 3, 9), false},
-		"recovered, and force":                   {survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, logOf(3, 3, 9), true},
-		"recovered, and the old cluster runs":    {survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, led, false},
+		"recovered, and a majority is there":     {Survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, logOf(3, 3, 9), false},
+		"recovered, and force":                   {Survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, logOf(3, 3, 9), true},
+		"recovered, and the old cluster runs":    {Survivor{Node: nodeUUID(2), Cluster: nodeUUID(8)}, led, false},
 		"a new node of the new cluster is there": {joined, logOf(3, 3, 9), true},
-		"a cluster of unknown origin":            {survivor{Node: nodeUUID(9), Cluster: nodeUUID(8)}, logOf(3, 3, 9), false},
+		"a cluster of unknown origin":            {Survivor{Node: nodeUUID(9), Cluster: nodeUUID(8)}, logOf(3, 3, 9), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := fiveVoters()
@@ -164,7 +164,7 @@ func TestOldDisksStartOver(t *testing.T) {
 	if err := r.refusal(false); !strings.Contains(err.Error(), "if a new cluster was made of another member (n4, n5, n6)") {
 		t.Errorf("a member that does not answer may have been recovered: %v", err)
 	}
-	if err := r.addStopped(survivor{Node: short(nodeUUID(4)), Cluster: "deadbeef"}); err == nil || !strings.Contains(err.Error(), "--start-over") {
+	if err := r.addStopped(Survivor{Node: ShortID(nodeUUID(4)), Cluster: "deadbeef"}); err == nil || !strings.Contains(err.Error(), "--start-over") {
 		t.Errorf("the line of a node that was recovered: %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package agent
+package recovery
 
 import (
 	"context"
@@ -32,8 +32,8 @@ type recovery struct {
 	json          bool
 }
 
-// RecoverCommand returns `rota recover`, which works on the data dir of a stopped agent.
-func RecoverCommand() *cobra.Command {
+// Command returns `rota recover`, which works on the data dir of a stopped agent.
+func Command() *cobra.Command {
 	var r recovery
 	cmd := &cobra.Command{
 		Use:   "recover",

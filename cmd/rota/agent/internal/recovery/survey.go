@@ -1,4 +1,4 @@
-package agent
+package recovery
 
 import (
 	"cmp"
@@ -21,7 +21,7 @@ const askTimeout = 3 * time.Second
 func (n *stoppedNode) survey(ctx context.Context) *roster {
 	v, p := n.store.Read(), n.position
 	r := &roster{Cluster: v.Settings().Cluster}
-	r.Self = survivor{Node: n.id, Cluster: r.Cluster, Term: p.Term, Index: p.Index, Heard: p.Written}
+	r.Self = Survivor{Node: n.id, Cluster: r.Cluster, Term: p.Term, Index: p.Index, Heard: p.Written}
 	r.Servers = make([]rosterEntry, len(p.Servers))
 	caller := transport.NewCaller(transport.CallerConfig{Link: n.link})
 	defer caller.Close()
@@ -30,7 +30,7 @@ func (n *stoppedNode) survey(ctx context.Context) *roster {
 	var asked sync.WaitGroup
 	for i, s := range p.Servers {
 		e := &r.Servers[i]
-		*e = rosterEntry{ID: string(s.ID), Name: short(string(s.ID)), Voter: s.Suffrage == raft.Voter, Here: hereSilent}
+		*e = rosterEntry{ID: string(s.ID), Name: ShortID(string(s.ID)), Voter: s.Suffrage == raft.Voter, Here: hereSilent}
 		node := v.Node(e.ID)
 		if node != nil {
 			e.Name = node.Name
@@ -48,14 +48,14 @@ func (n *stoppedNode) survey(ctx context.Context) *roster {
 
 // ask wants an answer of the node at the address, whichever that is: it may be a member of a new cluster by now.
 func (e *rosterEntry) ask(ctx context.Context, caller *transport.Caller, addr, cluster string) {
-	var s survivor
-	if caller.Call(ctx, addr, http.MethodGet, pathSurvivor, nil, &s) == nil {
+	var s Survivor
+	if caller.Call(ctx, addr, http.MethodGet, SurvivorPath, nil, &s) == nil {
 		e.answered(s, cluster)
 	}
 }
 
 // answered takes in what the node at the address of a server of the given cluster says of itself.
-func (e *rosterEntry) answered(s survivor, cluster string) {
+func (e *rosterEntry) answered(s Survivor, cluster string) {
 	switch {
 	case s.Cluster != cluster && s.Cluster != "":
 		e.Here, e.NewCluster = hereOther, s.Cluster
