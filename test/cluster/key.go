@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -102,4 +103,19 @@ func (n *Node) get(ctx context.Context, path string) (*http.Response, error) {
 		}
 	}
 	panic("unreachable")
+}
+
+// Get returns the body of the response to a GET request, which carries the cluster's credential
+// if it has one. A status other than 200 is an error.
+func (n *Node) Get(ctx context.Context, path string) ([]byte, error) {
+	resp, err := n.get(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	defer resp.Body.Close()
+	body, err := io.ReadAll(resp.Body)
+	if err == nil && resp.StatusCode != http.StatusOK {
+		err = fmt.Errorf("GET %s from %s: %s: %s", path, n.Name, resp.Status, body)
+	}
+	return body, err
 }

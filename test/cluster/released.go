@@ -14,44 +14,63 @@ import (
 	"testing"
 )
 
-// releasedCommit is what was released: its data dirs open in every later program.
-const releasedCommit = "9a86477fbbbf6dc3433be89340a795078458e712"
+// Release is a released version of rota, identified by its full commit hash. Its methods
+// build from the repository's history, at most once per test process. They skip the test if the
+// history is missing, as it is in a source archive or a shallow clone.
+type Release string
+
+// FirstRelease is the oldest released version.
+const FirstRelease Release = "9a86477fbbbf6dc3433be89340a795078458e712"
 
 // errNoHistory: the sources are not in a git repository that has the released commit.
 var errNoHistory = errors.New("the released program cannot be built")
 
-// Each builds on first use, beside the other binaries.
-var (
-	releasedSources     = sync.OnceValues(checkOutReleased)
-	released            = sync.OnceValues(func() (string, error) { return buildReleased("rota-released") })
-	releasedSnapshotter = sync.OnceValues(buildSnapshotter)
-)
-
-// Released returns the path of the released program, which it builds on first use
-// from the repository's history. It skips the test where that is not to be had: in an
-// archive of the sources, and in a shallow clone.
+// Released returns the path of the program of [FirstRelease].
 func Released(t testing.TB) string {
 	t.Helper()
-	return orSkip(t, released)
+	return FirstRelease.Program(t)
 }
 
-// ReleasedSnapshotter is [Released] for a program that differs in one thing: it takes
-// snapshots of its state after seconds, not after thousands of entries.
-func ReleasedSnapshotter(t testing.TB) string {
+// String returns the abbreviated commit hash.
+func (r Release) String() string { return string(r[:7]) }
+
+// Program returns the path of the release's executable.
+func (r Release) Program(t testing.TB) string {
 	t.Helper()
-	return orSkip(t, releasedSnapshotter)
+	sources := r.Sources(t)
+	return r.artifact(t, "rota", func(path string) error { return buildReleased(sources, path) })
 }
 
-// ReleasedSources returns a folder with the sources of the released program; it skips as
-// [Released] does.
-func ReleasedSources(t testing.TB) string {
+// Snapshotter is like [Release.Program], but the executable takes a snapshot of its state after
+// a few seconds instead of after thousands of log entries.
+func (r Release) Snapshotter(t testing.TB) string {
 	t.Helper()
-	return orSkip(t, releasedSources)
+	sources := r.Sources(t)
+	return r.artifact(t, "rota-snapshotter", func(path string) error { return buildSnapshotter(sources, path) })
 }
 
-func orSkip(t testing.TB, program func() (string, error)) string {
+// Sources returns a directory with the release's source tree. Tests must not modify it.
+func (r Release) Sources(t testing.TB) string {
 	t.Helper()
-	path, err := program()
+	return r.artifact(t, "sources", func(dir string) error {
+		root, err := repository()
+		if err != nil {
+			return err
+		}
+		return checkOut(root, string(r), dir)
+	})
+}
+
+// artifacts maps a path to the function that creates the file or directory there once.
+var artifacts sync.Map
+
+// artifact returns the path of a file or directory of the release, next to the other test
+// binaries. The first caller creates it and concurrent callers wait for the result.
+func (r Release) artifact(t testing.TB, name string, create func(path string) error) string {
+	t.Helper()
+	path := filepath.Join(filepath.Dir(recorderBinary(t)), name+"-"+r.String())
+	once, _ := artifacts.LoadOrStore(path, sync.OnceValue(func() error { return create(path) }))
+	err := once.(func() error)()
 	if errors.Is(err, errNoHistory) {
 		t.Skip(err)
 	}
@@ -61,45 +80,24 @@ func orSkip(t testing.TB, program func() (string, error)) string {
 	return path
 }
 
-// checkOutReleased returns the folder with the released sources.
-func checkOutReleased() (string, error) {
-	b, err := built()
-	if err != nil {
-		return "", err
-	}
-	root, err := repository()
-	if err != nil {
-		return "", err
-	}
-	dir := filepath.Join(b.dir, "released")
-	return dir, checkOut(root, releasedCommit, dir)
-}
-
-// buildReleased builds the released sources as they are now.
-func buildReleased(name string, args ...string) (string, error) {
-	dir, err := releasedSources()
-	if err != nil {
-		return "", err
-	}
-	program := filepath.Join(filepath.Dir(dir), name)
-	cmd := exec.Command("go", append([]string{"build", "-buildvcs=false", "-o", program}, append(args, programPackage)...)...)
+// buildReleased builds the program in a release's source tree. With -trimpath the build cache
+// does not depend on the temporary directory, so later test runs only have to link.
+func buildReleased(dir, program string, args ...string) error {
+	cmd := exec.Command("go", append([]string{"build", "-trimpath", "-buildvcs=false", "-o", program}, append(args, programPackage)...)...)
 	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("building the released program, commit %s: %w\n%s", releasedCommit, err, out)
+		return fmt.Errorf("building %s: %w\n%s", filepath.Base(program), err, out)
 	}
-	return program, nil
+	return nil
 }
 
 // buildSnapshotter builds the released sources with one file replaced.
-func buildSnapshotter() (string, error) {
-	dir, err := releasedSources()
-	if err != nil {
-		return "", err
-	}
+func buildSnapshotter(dir, program string) error {
 	path := filepath.Join(dir, "cmd", "rota", "agent", "raftnode", "config.go")
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return "", fmt.Errorf("reading when the released program takes snapshots: %w", err)
+		return fmt.Errorf("reading when the released program takes snapshots: %w", err)
 	}
 	changed := string(text)
 	for old, now := range map[string]string{
@@ -107,16 +105,16 @@ func buildSnapshotter() (string, error) {
 		"defaultSnapshotInterval  = 30 * time.Second": "defaultSnapshotInterval  = time.Second",
 	} {
 		if !strings.Contains(changed, old) {
-			return "", fmt.Errorf("%s does not say %q", path, old)
+			return fmt.Errorf("%s does not say %q", path, old)
 		}
 		changed = strings.Replace(changed, old, now, 1)
 	}
 	replacement, overlay := dir+"-config.go", dir+"-overlay.json"
 	list, err := json.Marshal(map[string]any{"Replace": map[string]string{path: replacement}})
 	if err := errors.Join(err, os.WriteFile(replacement, []byte(changed), 0o600), os.WriteFile(overlay, list, 0o600)); err != nil {
-		return "", fmt.Errorf("writing what is replaced: %w", err)
+		return fmt.Errorf("writing what is replaced: %w", err)
 	}
-	return buildReleased("rota-snapshotter", "-overlay", overlay)
+	return buildReleased(dir, program, "-overlay", overlay)
 }
 
 // repository returns the folder of the module, which must be that of a clone.

@@ -30,7 +30,7 @@ func (e *estate) questions() []question {
 	e.t.Helper()
 	all := "?namespace=*&per_page=10000"
 	list := []question{
-		{"/v1/jobs" + all, []string{"jobs", "--namespace", "*", "-n", "0"}, []string{"next", "last_run", "stats"}},
+		{"/v1/jobs" + all, []string{"jobs", "--namespace", "*", "-n", "0"}, jobProgress},
 		{"/v1/runs" + all, []string{"runs", "--namespace", "*", "-n", "0"}, nil},
 		{"/v1/pools", []string{"pools"}, []string{"modify_index"}},
 		{"/v1/settings", []string{"settings"}, []string{"format"}},
@@ -38,7 +38,11 @@ func (e *estate) questions() []question {
 		{"/v1/notifications" + all, []string{"notifications", "-n", "0"}, []string{"tries", "next_at", "last_error", "modify_index"}},
 		{"/v1/nodes", []string{"nodes"}, []string{
 			"incarnation", "version", "format", "leader", "health", "gossip", "running", "armed", "load", "measured", "modify_index",
+			"applied_index", "clock_offset", "last_contact", "lease_until",
 		}},
+	}
+	if e.release.extended {
+		list = append(list, extendedQuestions...)
 	}
 	client, page := e.c.Leader().Client(), api.Page{PerPage: 10_000}
 	jobs, err := client.Jobs(e.t.Context(), api.AllNamespaces, page, api.Read{})
@@ -60,6 +64,9 @@ func (e *estate) questions() []question {
 // ofLoad reports whether a job is one of those that are due all the time.
 func (e *estate) ofLoad(key fsm.JobKey) bool { _, ok := e.load.since[key]; return ok }
 
+// jobProgress are the fields of a job that change with each of its runs.
+var jobProgress = []string{"next", "last_run", "last_ended", "running", "waiting", "stats"}
+
 // busy jobs have runs meanwhile.
 var busy = []string{"talk", "slices", "placed", "failing"}
 
@@ -68,7 +75,7 @@ func (e *estate) aboutJob(job *api.Job) []question {
 	path, in := "/v1/jobs/"+job.Name, "?namespace="+url.QueryEscape(job.Namespace)
 	var moving []string
 	if e.ofLoad(job.Key()) || slices.Contains(busy, job.Name) {
-		moving = []string{"next", "last_run", "stats"}
+		moving = jobProgress
 	}
 	list := []question{{path + "/fires" + in + "&per_page=10000", []string{"fires", job.Name, "--namespace", job.Namespace, "-n", "0"}, nil}}
 	for v := range job.Version {
@@ -146,7 +153,7 @@ func (e *estate) ask(questions []question, n *cluster.Node, program string) (ans
 	for _, q := range questions {
 		var said, printed any
 		if q.path != "" {
-			text, err := get(n.Addr(e.c) + q.path)
+			text, err := n.Get(e.t.Context(), q.path)
 			if err != nil {
 				return a, err
 			}

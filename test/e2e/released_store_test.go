@@ -13,14 +13,13 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// releasedFormat is the newest log format of the released program.
-const releasedFormat = 2
-
 // estate is a cluster of the released program in which there is one of everything
 // that a user can store.
 type estate struct {
 	t *testing.T
 	c *cluster.Cluster
+	// release is the version that the cluster starts with.
+	release release
 	// released is the program, bin the folder with the one of each node.
 	released, bin string
 	load          *load
@@ -32,14 +31,20 @@ type estate struct {
 	long              string
 	// greeted was started with the idempotency key greetKey.
 	greeted string
+	// token and backup are set if the release is extended: a viewer's token, and the path of a backup.
+	token, backup string
 }
 
 const greetKey = "greet-once"
 
-func newEstate(t *testing.T, released string) *estate {
+func newEstate(t *testing.T, r release, released string) *estate {
 	t.Helper()
-	e := &estate{t: t, released: released, bin: t.TempDir(), notes: newNotes(t), hook: newHookServer(t, 0)}
-	e.c = cluster.New(t, cluster.Options{NodeArgs: func(i int) []string {
+	e := &estate{t: t, release: r, released: released, bin: t.TempDir(), notes: newNotes(t), hook: newHookServer(t, 0)}
+	var keyFile string
+	if r.extended {
+		keyFile = cluster.NewKeyFile(t)
+	}
+	e.c = cluster.New(t, cluster.Options{KeyFile: keyFile, NodeArgs: func(i int) []string {
 		return []string{"--region", "eu", "--zone", fmt.Sprintf("z%d", i), "--label", "disk=ssd", "--label", "cuda=12.4"}
 	}})
 	for _, n := range e.c.Nodes {
@@ -48,12 +53,15 @@ func newEstate(t *testing.T, released string) *estate {
 		n.Start()
 	}
 	e.c.WaitReady()
-	e.waitFormat(releasedFormat)
+	e.waitFormat(r.format)
 	e.last = e.c.Leader()
 	others := slices.DeleteFunc(slices.Clone(e.c.Nodes), func(n *cluster.Node) bool { return n == e.last })
 	e.out, e.holder = others[0], others[1]
 	e.storeJobs()
 	e.storeRuns()
+	if r.extended {
+		e.storeExtended()
+	}
 	return e
 }
 
@@ -100,8 +108,13 @@ func (e *estate) storeJobs() {
 // apply applies the file that says everything, and returns what became of its jobs.
 func (e *estate) apply(program, note string) api.PutAnswer {
 	e.t.Helper()
-	r := e.c.CLIOf(program, e.c.Leader(), "apply", "-o", "json",
-		"--var", "note="+note, "--var", "hook="+e.hook.URL+"/failing", "--var", "secret="+hookSecret, "testdata/everything.hcl")
+	return e.applyFile(program, "--var", "note="+note, "--var", "hook="+e.hook.URL+"/failing", "--var", "secret="+hookSecret, "testdata/everything.hcl")
+}
+
+// applyFile runs "rota apply" with the arguments and returns its result.
+func (e *estate) applyFile(program string, args ...string) api.PutAnswer {
+	e.t.Helper()
+	r := e.c.CLIOf(program, e.c.Leader(), append([]string{"apply", "-o", "json"}, args...)...)
 	var answer api.PutAnswer
 	if err := json.Unmarshal([]byte(r.Stdout), &answer); err != nil || r.Code != 0 || len(answer.Items) == 0 {
 		e.t.Fatalf("apply: exit code %d, %v\n%s%s", r.Code, err, r.Stdout, r.Stderr)
@@ -166,6 +179,9 @@ func (e *estate) finish() {
 	}
 	if r := e.c.CLI(e.c.Leader(), "run", "slices", "--wait"); r.Code != 0 {
 		e.t.Errorf("run slices: exit code %d\n%s%s", r.Code, r.Stdout, r.Stderr)
+	}
+	if e.release.extended {
+		e.checkExtended()
 	}
 	e.notes.open()
 	if run := waitRun(e.t, e.c.Leader().Client(), e.long); run.State != fsm.RunSucceeded {

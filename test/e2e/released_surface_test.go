@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -23,7 +25,11 @@ import (
 // same short form and type.
 func TestReleasedCommands(t *testing.T) {
 	t.Parallel()
-	released, now := cluster.Released(t), cluster.Binary(t)
+	forEachRelease(t, testCommands)
+}
+
+func testCommands(t *testing.T, r release) {
+	released, now := r.Program(t), cluster.Binary(t)
 	commands := 0
 	var walk func(path ...string)
 	walk = func(path ...string) {
@@ -80,37 +86,73 @@ func commandsIn(help string) (names []string) {
 // every metric has its name and type.
 func TestReleasedAPI(t *testing.T) {
 	t.Parallel()
-	old := cluster.Start(t, cluster.Options{Nodes: 1, Program: cluster.Released(t)})
+	forEachRelease(t, testAPI)
+}
+
+func testAPI(t *testing.T, r release) {
+	old := cluster.New(t, cluster.Options{Nodes: 1, Program: r.Program(t)})
+	old.Nodes[0].Start()
 	now := cluster.Start(t, cluster.Options{Nodes: 1})
+	old.WaitReady()
+
+	runSampleJob(t, old, r.Program(t))
+	runSampleJob(t, now, cluster.Binary(t))
+	kinds := metricTypes(t, old)
+	cluster.Eventually(t, settleWithin, "the released metrics", func() error {
+		var err error
+		kindsNow := metricTypes(t, now)
+		for name, kind := range kinds {
+			if kindsNow[name] != kind {
+				err = errors.Join(err, fmt.Errorf("the metric %s was a %s and is %q", name, kind, kindsNow[name]))
+			}
+		}
+		return err
+	})
+
 	addr := now.Nodes[0].Addr(now)
-	routes := releasedRoutes(t)
+	if unknownRoute(t, http.MethodGet, addr+"/v1/none") == "" || unknownRoute(t, http.MethodPatch, addr+"/v1/jobs") == "" {
+		t.Error("the test does not recognize the response to an unknown path or method")
+	}
+	routes := r.routes(t, r, old.Nodes[0])
 	if len(routes) < 25 {
-		t.Errorf("only %d paths were found in the released sources", len(routes))
+		t.Errorf("only %d paths were found in the release", len(routes))
 	}
 	for path, methods := range routes {
 		for _, method := range methods {
-			if path == "/v1/events" {
-				method = http.MethodHead // it does not end
-			}
 			if problem := unknownRoute(t, method, addr+placeholder.ReplaceAllString(strings.TrimSuffix(path, "{$}"), "none")); problem != "" {
 				t.Errorf("%s %s: %s", method, path, problem)
 			}
 		}
 	}
-	kinds, kindsNow := metricTypes(t, old), metricTypes(t, now)
-	for name, kind := range kinds {
-		if kindsNow[name] != kind {
-			t.Errorf("the metric %s was a %s and is %q", name, kind, kindsNow[name])
-		}
-	}
+	t.Logf("checked %d metrics and %d paths", len(kinds), len(routes))
 }
 
 var placeholder = regexp.MustCompile(`\{[a-z]+\}`)
 
-// releasedRoutes reads paths and their methods from the table in the released sources.
-func releasedRoutes(t *testing.T) map[string][]string {
+// routesInOpenAPI reads paths and their methods from the OpenAPI description that a node serves.
+func routesInOpenAPI(t *testing.T, _ release, n *cluster.Node) map[string][]string {
 	t.Helper()
-	path := filepath.Join(cluster.ReleasedSources(t), "transport", "httpapi", "routes.go")
+	text, err := n.Get(t.Context(), "/v1/openapi.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var description struct{ Paths map[string]map[string]any }
+	if err := json.Unmarshal(text, &description); err != nil {
+		t.Fatal(err)
+	}
+	routes := map[string][]string{}
+	for path, operations := range description.Paths {
+		for method := range operations {
+			routes[path] = append(routes[path], strings.ToUpper(method))
+		}
+	}
+	return routes
+}
+
+// routesInSources reads paths and their methods from the table in the released sources.
+func routesInSources(t *testing.T, r release, _ *cluster.Node) map[string][]string {
+	t.Helper()
+	path := filepath.Join(r.Sources(t), "transport", "httpapi", "routes.go")
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -150,11 +192,28 @@ func unknownRoute(t *testing.T, method, url string) string {
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
+	if resp.StatusCode < http.StatusBadRequest {
+		return "" // the body may be a stream that never ends
+	}
 	body, _ := io.ReadAll(resp.Body)
 	if resp.StatusCode == http.StatusMethodNotAllowed || strings.Contains(string(body), "there is no path") {
 		return string(body)
 	}
 	return ""
+}
+
+// runSampleJob applies a job file and runs one of its jobs, because many metrics are exported
+// only when there are jobs and finished runs.
+func runSampleJob(t *testing.T, c *cluster.Cluster, program string) {
+	t.Helper()
+	for _, args := range [][]string{
+		{"apply", "--var", "hook=" + newHookServer(t, 0).URL, "--var", "secret=" + hookSecret, "testdata/everything.hcl"},
+		{"run", "slices", "--wait"},
+	} {
+		if r := c.CLIOf(program, c.Nodes[0], args...); r.Code != 0 {
+			t.Fatalf("%s %s: exit code %d\n%s%s", filepath.Base(program), args[0], r.Code, r.Stdout, r.Stderr)
+		}
+	}
 }
 
 // metricTypes returns the types of a cluster's metrics by their names.
@@ -180,7 +239,11 @@ func metricTypes(t *testing.T, c *cluster.Cluster) map[string]string {
 // settings are known.
 func TestReleasedFiles(t *testing.T) {
 	t.Parallel()
-	released, sources := cluster.Released(t), cluster.ReleasedSources(t)
+	forEachRelease(t, testFiles)
+}
+
+func testFiles(t *testing.T, r release) {
+	released, sources := r.Program(t), r.Sources(t)
 	var files []string
 	for _, pattern := range []string{"scheduling/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
 		found, err := filepath.Glob(filepath.Join(sources, pattern))
@@ -207,10 +270,15 @@ func TestReleasedFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	names := regexp.MustCompile(`hcl:"(\w+)`).FindAllStringSubmatch(string(config), -1)
+	names := regexp.MustCompile(`hcl:"(\w+)(,block)?`).FindAllStringSubmatch(string(config), -1)
 	for _, name := range names {
-		fmt.Fprintf(&text, "%s = null\n", name[1])
+		if name[2] == "" {
+			fmt.Fprintf(&text, "%s = null\n", name[1])
+		} else if !strings.Contains(r.configBlocks, name[1]+" {") {
+			t.Errorf("the table of releases has no example of the block %q", name[1])
+		}
 	}
+	text.WriteString(r.configBlocks)
 	path := filepath.Join(t.TempDir(), "agent.hcl")
 	if err := os.WriteFile(path, []byte(text.String()), 0o600); err != nil {
 		t.Fatal(err)
@@ -220,50 +288,4 @@ func TestReleasedFiles(t *testing.T) {
 	if err == nil || len(names) < 15 || strings.Contains(string(out), path) || !strings.Contains(string(out), "capacity") {
 		t.Errorf("%d settings of the released program: %v\n%s", len(names), err, out)
 	}
-}
-
-// apidiff compares what packages export.
-const apidiff = "golang.org/x/exp/cmd/apidiff@v0.0.0-20261211212107-2c960c75c82f"
-
-// TestReleasedPackages: programs that import the released packages still compile. The types
-// that those share have moved from fsm to fsm/model, where their old names are aliases.
-func TestReleasedPackages(t *testing.T) {
-	t.Parallel()
-	sources := cluster.ReleasedSources(t)
-	for before, after := range map[string]string{
-		"transport/api": "transport/api", "scheduling/cron": "scheduling/cron", "scheduling/jobspec": "scheduling/jobspec", "fsm": "fsm/model",
-	} {
-		export := filepath.Join(t.TempDir(), "export")
-		runAPIDiff(t, sources, "-w", export, "./"+before)
-		for line := range strings.Lines(runAPIDiff(t, filepath.Join("..", ".."), "-incompatible", export, "./"+after)) {
-			switch {
-			case before != after && (strings.HasSuffix(line, ": removed\n") || strings.HasPrefix(line, "- Format: ")): // it is not released itself
-			case sameType(line):
-			default:
-				t.Errorf("%s: %s", before, line)
-			}
-		}
-	}
-}
-
-var (
-	changedType = regexp.MustCompile(`: changed from (.*) to (.*)\n$`)
-	typePath    = regexp.MustCompile(`github\.com/rota-scheduler/rota/[\w/]+\.`)
-)
-
-// sameType reports whether a type that has changed differs only in the package that declares it.
-func sameType(line string) bool {
-	types := changedType.FindStringSubmatch(typePath.ReplaceAllString(line, ""))
-	return types != nil && types[1] == types[2]
-}
-
-func runAPIDiff(t *testing.T, dir string, args ...string) string {
-	t.Helper()
-	cmd := exec.Command("go", append([]string{"run", apidiff}, args...)...)
-	cmd.Dir = dir
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("apidiff %q: %v\n%s", args, err, out)
-	}
-	return string(out)
 }

@@ -13,12 +13,68 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
+// release is a released version that the current program must stay compatible with.
+type release struct {
+	cluster.Release
+	// format is the newest log format that the release writes.
+	format int
+	// routes returns the methods of each API path, given a running node of the release.
+	routes func(*testing.T, release, *cluster.Node) map[string][]string
+	// configBlocks uses every block of the release's agent configuration file.
+	configBlocks string
+	// packages maps each released Go package to the package that now declares its names. If it
+	// is nil, every package outside test/ is released.
+	packages map[string]string
+	// extended is set if the release has key files, tokens, secrets, receivers, calendars, bulk
+	// pauses and backups. Its cluster is then secured and stores those too.
+	extended bool
+}
+
+// releases lists every release. Each test of compatibility has one subtest per row.
+var releases = []release{
+	{
+		Release: cluster.FirstRelease, format: 2, routes: routesInSources,
+		packages: map[string]string{
+			"transport/api": "transport/api", "scheduling/cron": "scheduling/cron", "scheduling/jobspec": "scheduling/jobspec", "fsm": "fsm/model",
+		},
+	},
+	{
+		Release: "f4a0ae80889e15c0fabda215c8654e617f56c3c0", format: 7, routes: routesInOpenAPI, extended: true,
+		configBlocks: `
+backup {
+  every = "1h"
+  keep  = 3
+  dir   = "/var/backups/rota"
+}
+fence {
+  command = ["/bin/true"]
+  timeout = "30s"
+}
+`,
+	},
+}
+
+// forEachRelease runs a parallel subtest for each release.
+func forEachRelease(t *testing.T, test func(*testing.T, release)) {
+	t.Helper()
+	for _, r := range releases {
+		t.Run(r.String(), func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
+
 // TestUpgradeFromReleased replaces the released program node by node, in the ways of
 // the manual, while jobs are due all the time. Whatever was stored is there afterwards,
 // and what was going on goes on.
 func TestUpgradeFromReleased(t *testing.T) {
 	t.Parallel()
-	e := newEstate(t, cluster.Released(t))
+	forEachRelease(t, testUpgrade)
+}
+
+func testUpgrade(t *testing.T, r release) {
+	e := newEstate(t, r, r.Program(t))
 	before := e.remember()
 
 	cluster.Install(t, cluster.Binary(t), e.program(e.out))
@@ -40,7 +96,11 @@ func TestUpgradeFromReleased(t *testing.T) {
 // one on what it has left: snapshots, and what the log has after them.
 func TestOpenReleased(t *testing.T) {
 	t.Parallel()
-	e := newEstate(t, cluster.ReleasedSnapshotter(t))
+	forEachRelease(t, testOpen)
+}
+
+func testOpen(t *testing.T, r release) {
+	e := newEstate(t, r, r.Snapshotter(t))
 	before := e.remember()
 	e.waitSnapshots()
 	e.load.quiet()
@@ -129,5 +189,5 @@ func (e *estate) workMixed() {
 			}
 		}
 	}
-	e.waitFormat(releasedFormat)
+	e.waitFormat(e.release.format)
 }
