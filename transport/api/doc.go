@@ -1,12 +1,26 @@
-// Package api holds the words of the HTTP API: what its requests and answers
-// look like, its error codes, and a client for it.
+// Package api is the Go client for rota's HTTP API. It also defines the API's request and
+// response types and its error codes.
 //
-// It is apart from the server so that the command line, and any other Go
-// program, can talk to a cluster without linking the server. Types that the
-// cluster replicates are those of package fsm; this package adds what an answer
-// gathers around them.
+// Create a [Client] with [NewClient] and the address of any agent; agents forward requests to the
+// leader when necessary. If the cluster is secured, call [Client.SetCredential] before the first
+// request. A Client is safe for concurrent use.
 //
-// A [Client] may be used from many goroutines. It holds no state but idle
-// connections. It never repeats a write whose fate is unknown; the error says so
-// (CodeUnknownFate), and the caller decides.
+// Jobs, runs and the other types that the cluster stores are defined in package
+// [github.com/rota-scheduler/rota/fsm/model]. Neither package depends on the server or on Raft.
+//
+// # Reading
+//
+// By default an agent responds from its own copy of the state, which may lag slightly behind the
+// leader. Set Consistent in [Read] to read from the leader, or After to block until the result
+// changes. Methods that return a [List] return one page at a time; see [Page].
+//
+// # Errors
+//
+// A request that the agent rejects returns a [*StatusError]. Use [ErrorCode] to compare its code
+// with constants such as [CodeNotFound]. An error that wraps [ErrNoServer] means that no agent was
+// reachable and the request was not sent.
+//
+// If the connection breaks during a write, the write may or may not have been applied. The client
+// then returns [CodeUnknownFate] and does not retry. To retry the start of a run safely, pass the
+// same idempotency key to [Client.RunJob] each time.
 package api
