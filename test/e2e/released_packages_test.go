@@ -153,7 +153,8 @@ var (
 func (m goModule) load() map[string]*types.Package {
 	m.t.Helper()
 	exports := map[string]string{}
-	for line := range strings.Lines(m.run("go", "list", "-export", "-f", `{{if ne .Name "main"}}{{.ImportPath}} {{.Export}}{{end}}`, "./...")) {
+	// The pattern "./..." would not honor the ignore directives in the overlay.
+	for line := range strings.Lines(m.run("go", "list", "-export", "-f", `{{if ne .Name "main"}}{{.ImportPath}} {{.Export}}{{end}}`, modulePath+"/...")) {
 		if path, file, ok := strings.Cut(strings.TrimSpace(line), " "); ok && !strings.Contains(path+"/", "/internal/") {
 			exports[path] = file
 		}
