@@ -157,7 +157,8 @@ func (e *explanation) troubleBefore() {
 	}
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
-		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) || c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
+		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) ||
+			c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
