@@ -46,7 +46,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/meminfo":  {},
 	"cmd/rota/agent/internal/recovery": {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey"},
 
-	"transport/httpapi":          {"transport", "transport/api", "transport/clusterkey", "transport/httpapi/query", "transport/httpapi/ui", "transport/api/jobdiff", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi":          {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "fsm", "fsm/model"},
 	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
 	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
@@ -59,6 +59,25 @@ var allowed = map[string][]string{
 	// For tests of several packages.
 	"transport/dnsname/dnstest": {"transport/dnsname"},
 	"transport/openapitest":     {},
+
+	"transport/httpapi/internal/limits":   {},
+	"transport/httpapi/internal/respond":  {"transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
+	"transport/httpapi/internal/decode":   {"transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/lookup":   {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/auth":     {"transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "fsm", "fsm/model"},
+	"transport/httpapi/internal/pipeline": httpHandlers,
+	"transport/httpapi/internal/alerts":   httpHandlers,
+	"transport/httpapi/internal/apply":    httpHandlers,
+	"transport/httpapi/internal/cluster":  httpHandlers,
+	"transport/httpapi/internal/events":   httpHandlers,
+	"transport/httpapi/internal/health":   httpHandlers,
+	"transport/httpapi/internal/history":  httpHandlers,
+	"transport/httpapi/internal/jobs":     httpHandlers,
+	"transport/httpapi/internal/logs":     httpHandlers,
+	"transport/httpapi/internal/nodes":    httpHandlers,
+	"transport/httpapi/internal/runs":     httpHandlers,
+	"transport/httpapi/internal/schedule": httpHandlers,
+	"transport/httpapi/internal/security": httpHandlers,
 
 	"scheduling":                                 {"scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
@@ -111,6 +130,14 @@ var allowed = map[string][]string{
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
 var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+
+// httpHandlers lists the packages that a group of API handlers may import. The groups themselves
+// are not in the list, so one group cannot import another.
+var httpHandlers = []string{
+	"transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
+	"transport/httpapi/internal/lookup", "transport/httpapi/internal/auth", "transport/httpapi/internal/pipeline",
+	"transport", "transport/api/...", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog",
+}
 
 // importers is what the readers of other schedulers' files may use.
 var importers = []string{"scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "fsm/model", "fsm/input"}

@@ -29,7 +29,7 @@ var importMutants = []mutant{
 	},
 	{
 		name: "caller-calls-all", promise: "P9", breaks: "the token of one job starts any other that takes calls",
-		edits: []edit{{"transport/httpapi/scope.go", " && *c.token.Job == job:", ":"}},
+		edits: []edit{{"transport/httpapi/internal/auth/scope.go", " && *c.token.Job == job:", ":"}},
 		test:  "TestACallerCanDoNothingElse", in: "./transport/httpapi",
 	},
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -38,7 +39,8 @@ func (w *world) lock(required bool) *fakeAccess {
 	access := &fakeAccess{}
 	access.required.Store(required)
 	access.keyed.Store(true)
-	w.api.access = access
+	w.api.cfg.Access = access
+	w.api.wire()
 	return access
 }
 
@@ -88,10 +90,10 @@ func TestRoles(t *testing.T) {
 	var list strings.Builder
 	w, _ := secured(t)
 	fmt.Fprintf(&list, "%-6s %-56s %-8s %-8s %-8s %-8s %-8s %s\n", "", "", "nobody", "viewer", "operator", "--as", "admin", "node")
-	rows := append(w.api.table(), route{method: "GET", path: "/x", needs: viewers}, route{method: "PUT", path: "/v1/runs", needs: viewers})
+	rows := append(w.api.table(), route{method: "GET", path: "/x", needs: auth.Viewers}, route{method: "PUT", path: "/v1/runs", needs: auth.Viewers})
 	slices.SortFunc(rows, func(a, b route) int { return strings.Compare(a.path+a.method, b.path+b.method) })
 	for _, row := range rows {
-		if row.needs < anybody || row.needs > nodes {
+		if row.needs < auth.Anybody || row.needs > auth.Nodes {
 			t.Errorf("%s %s has no role", row.method, row.path)
 		}
 		fmt.Fprintf(&list, "%-6s %-56s", row.method, row.path)
@@ -167,6 +169,7 @@ func TestCredentials(t *testing.T) {
 	w.token(model.Token{Name: "gone", Role: model.RoleViewer})
 	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "gone"})
 	w.api.cfg.Clock = func() model.Time { return start + 1 }
+	w.api.wire()
 	for _, c := range []struct {
 		name, header   string
 		secured, open  int
@@ -203,18 +206,6 @@ func TestOpenClusterHoldsTokens(t *testing.T) {
 	wantError(t, w.as("operator", "PUT", "/v1/jobs", "a"), 403, api.CodeForbidden, "--as USER")
 	if rec := w.call("PUT", "/v1/jobs", "a"); rec.Code != 200 {
 		t.Errorf("without a credential: %d %s", rec.Code, rec.Body)
-	}
-}
-
-// TestUnknownRoleHasNoRights: it may be one of a later version.
-func TestUnknownRoleHasNoRights(t *testing.T) {
-	c := &caller{role: admins}
-	c.present(&model.Token{Name: "x", Role: "auditor"}, false)
-	if c.role >= viewers {
-		t.Errorf("it has role %d", c.role)
-	}
-	if err := c.lacks(request(t, "GET", "/v1/jobs", nil), viewers); !strings.Contains(err.Error(), `the role "auditor"`) {
-		t.Error(err)
 	}
 }
 
@@ -311,6 +302,7 @@ func TestForwardedCredentials(t *testing.T) {
 		}
 		leader.api.ServeHTTP(rw, r.WithContext(context.Background()))
 	})
+	follower.api.wire()
 	for _, required := range []bool{true, false} {
 		access.required.Store(required)
 		leaderAccess.required.Store(required)
@@ -332,16 +324,16 @@ func TestForwardedCredentials(t *testing.T) {
 func TestForwardedForIsHearsay(t *testing.T) {
 	w, access := secured(t)
 	r := request(t, "GET", "/", nil, "X-Forwarded-For", "10.0.0.1, 10.0.0.2")
-	if got := w.api.addressOf(r); got != "192.0.2.1" {
+	if got := w.api.pipeline.Guard.AddressOf(r); got != "192.0.2.1" {
 		t.Errorf("secured: %s", got)
 	}
 	r.TLS = certified
-	if got := w.api.addressOf(r); got != "10.0.0.2" {
+	if got := w.api.pipeline.Guard.AddressOf(r); got != "10.0.0.2" {
 		t.Errorf("of a node: %s", got)
 	}
 	r.TLS = nil
 	access.required.Store(false)
-	if got := w.api.addressOf(r); got != "10.0.0.2" {
+	if got := w.api.pipeline.Guard.AddressOf(r); got != "10.0.0.2" {
 		t.Errorf("open: %s", got)
 	}
 }

@@ -41,6 +41,7 @@ func TestLongRequestsEndWithTheirToken(t *testing.T) {
 			var now atomic.Int64
 			now.Store(int64(start))
 			w.api.cfg.Clock = func() model.Time { return model.Time(now.Load()) }
+			w.api.wire()
 			if name == "expired" {
 				w.token(model.Token{Name: "short", Role: model.RoleViewer, ExpiresAt: start.Add(model.Duration(50 * time.Millisecond))})
 				header = "Bearer " + tokenText("short")
@@ -61,7 +62,7 @@ func TestLongRequestsEndWithTheirToken(t *testing.T) {
 				_, err = io.ReadAll(resp.Body)
 				done <- fmt.Sprint(resp.StatusCode, " ", err)
 			}()
-			until(t, "it waits", func() bool { return len(w.api.limits.blocked)+len(w.api.limits.events) == 1 })
+			until(t, "it waits", func() bool { return len(w.api.limits.Blocked)+len(w.api.limits.Events) == 1 })
 			if name == "expired" {
 				now.Store(int64(start.Add(model.Duration(time.Second))))
 			} else {

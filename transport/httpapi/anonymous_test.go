@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 )
 
 func TestAnonymousCallers(t *testing.T) {
@@ -28,10 +29,10 @@ func TestAnonymousCallers(t *testing.T) {
 	if diff := cmp.Diff(want, w.api.Anonymous()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	for i := range 2 * maxCallers {
+	for i := range 2 * auth.MaxCallers {
 		w.call("GET", "/v1/jobs", nil, "User-Agent", fmt.Sprint("client ", i))
 	}
-	if got := len(w.api.Anonymous()); got != maxCallers {
+	if got := len(w.api.Anonymous()); got != auth.MaxCallers {
 		t.Errorf("%d callers are kept", got)
 	}
 	access.required.Store(true)

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // fakeBackups tries what it is given to restore, and restores nothing.
@@ -49,6 +50,7 @@ func TestBackupRoutes(t *testing.T) {
 	wantError(t, w.call("GET", api.BackupPath, nil), 404, api.CodeNotFound)
 	backups := &fakeBackups{store: w.store}
 	w.api.cfg.Backups = backups
+	w.api.wire()
 	w.putJob(spec("a"), 0)
 	wantError(t, w.call("GET", api.BackupPath, nil), 503, api.CodeNoLeader, "rota backup save --stale", "rota recover")
 	rec := w.call("GET", api.BackupPath+"?stale", nil)
@@ -76,11 +78,12 @@ func TestBackupRoutes(t *testing.T) {
 // TestLargeRestore: only the body of a restore may be larger than that of other requests.
 func TestLargeRestore(t *testing.T) {
 	w := newWorld(t)
-	w.api.cfg.Backups = &fakeBackups{size: maxBody + 1}
+	w.api.cfg.Backups = &fakeBackups{size: pipeline.MaxBody + 1}
+	w.api.wire()
 	server := httptest.NewServer(w.api)
 	defer server.Close()
 	for path, want := range map[string]int{api.RestorePath: 200, "/v1/jobs/a/run": 413} {
-		resp, err := http.Post(server.URL+path, "application/octet-stream", bytes.NewReader(make([]byte, maxBody+1)))
+		resp, err := http.Post(server.URL+path, "application/octet-stream", bytes.NewReader(make([]byte, pipeline.MaxBody+1)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 )
 
 // callable is a secured world with the job "deploy", and the token "hook" for it.
@@ -27,7 +28,7 @@ func callable(t *testing.T) *world {
 func TestACallerCanDoNothingElse(t *testing.T) {
 	w := callable(t)
 	for _, r := range w.api.table() {
-		if r.needs == anybody || r.needs == callers {
+		if r.needs == auth.Anybody || r.needs == auth.Callers {
 			continue
 		}
 		path := strings.NewReplacer("{name}", "deploy", "{id}", "x", "{$}", "").Replace(r.path)

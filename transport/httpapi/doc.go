@@ -10,12 +10,26 @@
 //
 // Every answer has X-Rota-Node, the node that answered; answers of reads and
 // writes have X-Rota-Index, the log index that they are at least as new as.
-// Every answer that is not 2xx is an [api.Error]. One table (errors.go) says
+// Every answer that is not 2xx is an [api.Error]. One table (internal/respond) says
 // which status and code each failure has. What goes wrong inside stands in the
 // node's log, never in an answer.
 //
 // Each route is a row of one table (routes.go): who may use it, what serves it, and what it takes
 // and answers. GET /v1/openapi.json is made of that table and of the Go types in it.
+//
+// # Structure
+//
+// This package holds the route table, the OpenAPI description that is generated from it, and the
+// wiring. The packages below internal/ do the work, in two layers.
+//
+// The lower layer is shared by all routes: limits, respond (JSON and errors), decode (parameters
+// and bodies), lookup (reads that several groups need), auth (callers and their rights) and
+// pipeline (reads, writes and forwarding).
+//
+// The upper layer has one package of handlers for each group of resources, such as jobs, runs and
+// nodes. A group declares the interfaces that it needs from the node, and imports no other group.
+//
+// The tests in this package exercise all of them through HTTP requests.
 //
 // # Waiting
 //

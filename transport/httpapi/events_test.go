@@ -14,6 +14,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 // events reads a stream: what it yields is said by say.
@@ -71,12 +73,12 @@ func say(line string) string {
 
 func TestEvents(t *testing.T) {
 	w := newWorld(t)
-	events := w.events(t, "/v1/events")
+	received := w.events(t, "/v1/events")
 	// Changes are made one after the other, so that each is seen.
 	expect := func(want ...string) {
 		t.Helper()
 		for len(want) > 0 {
-			got := within(t, want[0], events)
+			got := within(t, want[0], received)
 			i := -1
 			for j := range want {
 				if want[j] == got {
@@ -116,7 +118,7 @@ func TestEvents(t *testing.T) {
 	w.arm(id, 1)
 	w.ended(id)
 	var got []string
-	for _, e := range changes(before, w.store.Read()) {
+	for _, e := range events.Changes(before, w.store.Read()) {
 		got = append(got, e.Run.ID+" "+string(e.Run.State))
 	}
 	if diff := cmp.Diff([]string{id + " succeeded"}, got); diff != "" {
@@ -145,8 +147,8 @@ func TestEventsResume(t *testing.T) {
 
 func TestEventsBeatAndBound(t *testing.T) {
 	w := newWorld(t)
-	w.api.limits.beat = time.Millisecond
-	w.api.limits.events = newSlots(1)
+	w.api.limits.Beat = time.Millisecond
+	w.api.limits.Events = limits.NewSlots(1)
 	events := w.events(t, "/v1/events")
 	for _, want := range []string{"watching", "beat", "beat"} {
 		if got := within(t, want, events); got != want {

@@ -14,6 +14,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 func TestPutJobs(t *testing.T) {
@@ -95,8 +97,8 @@ func TestPutJobsRefuses(t *testing.T) {
 		{"circle", `{"jobs":[{"name":"a","after":["b"],"tasks":[{"name":"t","driver":"noop"}]},{"name":"b","after":["a"],"tasks":[{"name":"t","driver":"noop"}]}]}`,
 			json, 422, api.CodeInvalid, "wait for each other"},
 		{"large entry", many, json, 413, api.CodeTooLarge, "bytes"},
-		{"large body", strings.Repeat(" ", maxBody+1), json, 413, api.CodeTooLarge, "larger than"},
-		{"large file", strings.Repeat(" ", maxBody+1), nil, 413, api.CodeTooLarge, "larger than"},
+		{"large body", strings.Repeat(" ", pipeline.MaxBody+1), json, 413, api.CodeTooLarge, "larger than"},
+		{"large file", strings.Repeat(" ", pipeline.MaxBody+1), nil, 413, api.CodeTooLarge, "larger than"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			for _, path := range []string{"/v1/jobs", "/v1/jobs?dry_run"} {
@@ -270,7 +272,7 @@ func TestFires(t *testing.T) {
 		}
 	}
 	wantError(t, w.call("GET", "/v1/jobs/b/fires", nil), 404, api.CodeNotFound)
-	wantError(t, w.call("GET", "/v1/jobs/a/fires?page_token="+pageToken("x"), nil), 400, api.CodeBadRequest)
+	wantError(t, w.call("GET", "/v1/jobs/a/fires?page_token="+decode.PageToken("x"), nil), 400, api.CodeBadRequest)
 }
 
 func TestPauseWaitsForRetraction(t *testing.T) {

@@ -38,7 +38,7 @@ func TestKnownValues(t *testing.T) {
 	if len(in) != 6 {
 		t.Errorf("%d texts have known values", len(in))
 	}
-	constants := constantsIn(t, "../../fsm/model", "../api", ".")
+	constants := constantsIn(t, "../../fsm/model", "../api", "internal/respond")
 	for name, listed := range in {
 		want := slices.Compact(slices.Sorted(slices.Values(constants[name])))
 		slices.Sort(listed)

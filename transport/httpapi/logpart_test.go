@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 )
 
 // partLogs has the same text in each stream.
@@ -23,22 +24,23 @@ func (l *partLogs) Part(_ model.AttemptRef, from StreamStart, limit int64) (LogP
 // TestLogLinesAdjoin: however the output is cut, and although the clock runs backwards, the parts make the whole.
 func TestLogLinesAdjoin(t *testing.T) {
 	w, run := withRun(t, 1)
-	logs := &partLogs{fakeLogs{text: "größer\n\n备份 🙂\nno end"}}
-	w.api.cfg.Logs = logs
+	source := &partLogs{fakeLogs{text: "größer\n\n备份 🙂\nno end"}}
+	w.api.cfg.Logs = source
+	w.api.wire()
 	path := "/v1/runs/" + run + "/logs?format=lines&stream=stdout"
 	for limit := 1; limit < 9; limit++ {
 		whole := ""
-		for offset := 0; offset < len(logs.text); offset += limit {
+		for offset := 0; offset < len(source.text); offset += limit {
 			for _, line := range get[api.LogLines](w, fmt.Sprintf("%s&offset=%d&limit=%d", path, offset, limit)).Lines {
 				whole += line.Text
 			}
 		}
-		if whole != logs.text {
+		if whole != source.text {
 			t.Errorf("in parts of %d: %q", limit, whole)
 		}
 	}
-	logs.text = strings.Repeat("\n", 2*maxLogLines)
-	if got := get[api.LogLines](w, path); len(got.Lines) != maxLogLines || got.Streams[0].Next != maxLogLines {
+	source.text = strings.Repeat("\n", 2*logs.MaxLogLines)
+	if got := get[api.LogLines](w, path); len(got.Lines) != logs.MaxLogLines || got.Streams[0].Next != logs.MaxLogLines {
 		t.Errorf("%d lines of %+v", len(got.Lines), got.Streams)
 	}
 }

@@ -20,6 +20,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 )
 
 // withRun makes a world with a run of one task that node n has started.
@@ -44,7 +46,7 @@ func wantLog(t *testing.T, rec *httptest.ResponseRecorder, source, text string) 
 func TestLogOfThisNode(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "hello\n"
-	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logSourceNode, "hello\n")
+	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logs.LogSourceNode, "hello\n")
 	ref := model.AttemptRef{RunID: run, Task: "main", Attempt: 1}
 	if diff := cmp.Diff(&logOpen{ref, StreamBoth, false, -1}, w.logs.opened.Load()); diff != "" {
 		t.Error(diff)
@@ -121,7 +123,7 @@ func TestFollowWaitsForTheStart(t *testing.T) {
 	w.started(run)
 	w.logs.more <- "b"
 	close(w.logs.more)
-	wantLog(t, within(t, "the log", done), logSourceNode, "ab")
+	wantLog(t, within(t, "the log", done), logs.LogSourceNode, "ab")
 
 	never := w.manual("a", 2)
 	done = w.background("GET", "/v1/runs/"+never+"/logs?follow")
@@ -136,16 +138,16 @@ func TestFollowEndsWithTheClient(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan *httptest.ResponseRecorder, 1)
 	go func() { done <- w.callWith(ctx, "GET", "/v1/runs/"+run+"/logs?follow", nil) }()
-	until(t, "the log is open", func() bool { return len(w.api.limits.logs) == 1 })
+	until(t, "the log is open", func() bool { return len(w.api.limits.Logs) == 1 })
 	cancel()
 	within(t, "the handler ends", done)
-	until(t, "the slot is free", func() bool { return len(w.api.limits.logs) == 0 })
+	until(t, "the slot is free", func() bool { return len(w.api.limits.Logs) == 0 })
 }
 
 func TestLogsAreBounded(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "x"
-	w.api.limits.logs = newSlots(0)
+	w.api.limits.Logs = limits.NewSlots(0)
 	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, CodeBusy)
 }
 
@@ -153,15 +155,15 @@ func TestLogFallsBackToTheTail(t *testing.T) {
 	w, run := withRun(t, 1) // this node has lost the file
 	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, api.CodeUnreachable, "id-1")
 	w.ended(run)
-	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logSourceTail, "the end\n")
-	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs?tail=4", nil), logSourceTail, "end\n")
+	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logs.LogSourceTail, "the end\n")
+	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs?tail=4", nil), logs.LogSourceTail, "end\n")
 }
 
 func TestLogOfANodeThatIsDown(t *testing.T) {
 	w, run := withRun(t, 2)
 	w.ended(run)
 	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-2", Status: model.NodeDown, By: "test"})
-	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logSourceTail, "the end\n")
+	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logs.LogSourceTail, "the end\n")
 }
 
 // forwarder is the real thing, as the node wires it.
@@ -171,6 +173,7 @@ func (w *world) forwarder() {
 	})
 	w.t.Cleanup(f.Close)
 	w.api.cfg.ForwardNode = f
+	w.api.wire()
 }
 
 func TestLogOfAnotherNode(t *testing.T) {
@@ -181,6 +184,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 	// The node that holds the log knows nothing of the run.
 	holder := newWorld(t)
 	holder.api.cfg.NodeID, holder.api.cfg.NodeName = "id-2", "n2"
+	holder.api.wire()
 	server := httptest.NewServer(holder.api)
 	addr := server.Listener.Addr().String()
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{
@@ -188,10 +192,10 @@ func TestLogOfAnotherNode(t *testing.T) {
 	}})
 	path := "/v1/runs/" + run + "/logs?stream=stdout&tail=100"
 
-	wantLog(t, w.call("GET", path, nil), logSourceTail, "the end\n") // it has lost the file
+	wantLog(t, w.call("GET", path, nil), logs.LogSourceTail, "the end\n") // it has lost the file
 	holder.logs.text = "all of it\n"
 	rec := w.call("GET", path, nil)
-	wantLog(t, rec, logSourceNode, "all of it\n")
+	wantLog(t, rec, logs.LogSourceNode, "all of it\n")
 	if got := rec.Header().Values(transport.NodeHeader); cmp.Diff([]string{"n2"}, got) != "" {
 		t.Errorf("answered by %v", got)
 	}
@@ -200,7 +204,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 		t.Error(diff)
 	}
 	server.Close()
-	wantLog(t, w.call("GET", path, nil), logSourceTail, "the end\n")
+	wantLog(t, w.call("GET", path, nil), logs.LogSourceTail, "the end\n")
 }
 
 // A log is followed through two nodes as it grows.
@@ -271,6 +275,7 @@ func (brokenReader) Read([]byte) (int, error) { return 0, errors.Join(model.ErrN
 func TestBrokenLogIsCutOff(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &brokenLog{}
+	w.api.wire()
 	server := httptest.NewServer(w.api)
 	defer server.Close()
 	resp := open(t, server, "/v1/runs/"+run+"/logs")
@@ -284,6 +289,7 @@ func TestBrokenLogIsCutOff(t *testing.T) {
 func TestChunksSayWhereStreamsBegin(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &chunkLogs{}
+	w.api.wire()
 	for query, want := range map[string]string{
 		"":                 "stdout 0 stderr 7 text",
 		"?tail=3":          "stdout 0 stderr 9 xt",
@@ -321,8 +327,9 @@ func (*shortLogs) Unstored(context.Context, model.AttemptRef) string { return "d
 func TestLogOfARunThatFindsNoRoom(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.api.cfg.Logs = &shortLogs{fakeLogs{text: "x"}}
+	w.api.wire()
 	rec := w.call("GET", "/v1/runs/"+run+"/logs", nil)
-	wantLog(t, rec, logSourceNode, "x")
+	wantLog(t, rec, logs.LogSourceNode, "x")
 	if why := rec.Header().Get(api.HeaderLogMissing); why != "its node could not store all of it: disk full" {
 		t.Errorf("missing because of %q", why)
 	}
@@ -345,6 +352,7 @@ func TestLogThatCouldNotBeStored(t *testing.T) {
 			w, run := withRun(t, 1)
 			w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 			w.api.cfg.Logs = c.source
+			w.api.wire()
 			w.report(run, fsm.Report{
 				Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, Tail: []byte(c.output),
 				ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded, OutputError: "disk full"},

@@ -19,6 +19,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 )
 
 // fakeLog is the log of a node that only its followers read.
@@ -88,10 +90,10 @@ func TestMonitorHasALevelOfItsOwn(t *testing.T) {
 			wantLines(t, lines, "level="+level+" msg=x node=n1 took=1s")
 		}
 		resp.Body.Close()
-		until(t, "nothing is left of it", func() bool { return w.log.followed()+len(w.api.limits.monitors) == 0 })
+		until(t, "nothing is left of it", func() bool { return w.log.followed()+len(w.api.limits.Monitors) == 0 })
 	}
 	wantError(t, w.call("GET", api.MonitorPath+"?log_level=loud", nil), 400, api.CodeBadRequest, "debug, info, warn, error")
-	w.api.limits.monitors = newSlots(0)
+	w.api.limits.Monitors = limits.NewSlots(0)
 	wantError(t, w.call("GET", api.MonitorPath, nil), 503, CodeBusy)
 }
 
@@ -126,7 +128,7 @@ func TestSlowReaderOfAMonitor(t *testing.T) {
 		stuck.Close()
 	}()
 	until(t, "it is followed", func() bool { return w.log.followed() == 1 })
-	const sent, size = 100, maxUnread / 10
+	const sent, size = 100, logs.MaxUnread / 10
 	for i := range sent {
 		w.log.write("i", i, "text", strings.Repeat("x", i%2*size))
 	}
@@ -191,7 +193,7 @@ func TestMonitorEndsWithItsToken(t *testing.T) {
 				t.Errorf("after the token was revoked: %q, %v", rest, err)
 			}
 			until(t, "nothing is left of it", func() bool {
-				return holder.log.followed()+len(holder.api.limits.monitors)+len(w.api.limits.monitors) == 0
+				return holder.log.followed()+len(holder.api.limits.Monitors)+len(w.api.limits.Monitors) == 0
 			})
 		})
 	}
@@ -202,6 +204,7 @@ func (w *world) neighbour() *world {
 	w.forwarder()
 	other := newWorld(w.t)
 	other.api.cfg.NodeID, other.api.cfg.NodeName = "id-2", "n2"
+	other.api.wire()
 	server := httptest.NewServer(other.api)
 	w.t.Cleanup(server.Close)
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{

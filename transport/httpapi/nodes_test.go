@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 // TestNodeStatusNow: what is out of reach shows so at once, and what was said of
@@ -48,7 +49,7 @@ func TestDrainRequests(t *testing.T) {
 	w.node(1)
 	for body, want := range map[string]model.Node{
 		`{"status":"draining","by":"ann@ops"}`:           {Status: model.NodeDraining, StatusSetBy: "ann@ops"},
-		`{"status":"draining","deadline":"10m"}`:         {Status: model.NodeDraining, StatusSetBy: operator, EvictAt: start.Add(model.Duration(10 * time.Minute))},
+		`{"status":"draining","deadline":"10m"}`:         {Status: model.NodeDraining, StatusSetBy: decode.DefaultBy, EvictAt: start.Add(model.Duration(10 * time.Minute))},
 		`{"status":"maintenance","by":"x","force":true}`: {Status: model.NodeMaintenance, StatusSetBy: "x", EvictAt: start},
 		`{"status":"ready","by":"ann@ops"}`:              {Status: model.NodeReady, StatusSetBy: "ann@ops"},
 	} {

@@ -11,16 +11,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // OpenAPI returns the document that a node of that version serves at /v1/openapi.json. It needs no node.
-func OpenAPI(version string) ([]byte, error) { return newDocument(version, new(API).table()) }
+func OpenAPI(version string) ([]byte, error) { return newDocument(version, New(Config{}).table()) }
 
 // getOpenAPI serves GET /v1/openapi.json, which is made when the first client asks for it.
 func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 	document, err := a.openAPI()
 	if err == nil {
-		sendJSON(w, http.StatusOK, document)
+		respond.SendJSON(w, http.StatusOK, document)
 	}
 	return err
 }
@@ -47,7 +49,7 @@ func newDocument(version string, routes []route) ([]byte, error) {
 	s.sent = false
 	paths := map[string]object{}
 	for _, r := range routes {
-		if r.needs == nodes {
+		if r.needs == auth.Nodes {
 			continue
 		}
 		path := strings.TrimSuffix(r.path, "{$}")
@@ -62,7 +64,7 @@ func newDocument(version string, routes []route) ([]byte, error) {
 			"title": "rota", "version": cmp.Or(version, "unknown"), "license": object{"name": "Apache 2.0", "identifier": "Apache-2.0"},
 			"description": "Any node answers any call. Later versions add fields and values: ignore what you do not know.",
 		},
-		"security": securityFor(viewers),
+		"security": securityFor(auth.Viewers),
 		"paths":    paths,
 		"components": object{
 			"schemas": s.components,
@@ -81,7 +83,7 @@ func newDocument(version string, routes []route) ([]byte, error) {
 	if s.err != nil {
 		return nil, s.err
 	}
-	return encodeJSON(document)
+	return respond.EncodeJSON(document)
 }
 
 // operation describes a route.
@@ -104,10 +106,10 @@ func (s *schemas) operation(r *route) object {
 	if len(about.takes.contents) > 0 {
 		operation["requestBody"] = object{"required": !about.takes.optional, "content": s.contents(about.takes)}
 	}
-	if r.needs != viewers {
+	if r.needs != auth.Viewers {
 		operation["security"] = securityFor(r.needs)
 	}
-	if r.needs == appliers {
+	if r.needs == auth.Appliers {
 		operation["description"] = "An operator's token needs users for it."
 	}
 	return operation
@@ -184,16 +186,16 @@ func headerRefs(names ...string) object {
 }
 
 // securityFor says which credentials a route takes, and the role that they must have.
-func securityFor(needs role) []map[string][]string {
+func securityFor(needs auth.Role) []map[string][]string {
 	var name string
 	switch needs {
-	case anybody:
+	case auth.Anybody:
 		return []map[string][]string{}
-	case callers:
+	case auth.Callers:
 		name = model.RoleCaller
-	case viewers:
+	case auth.Viewers:
 		name = model.RoleViewer
-	case operators, appliers:
+	case auth.Operators, auth.Appliers:
 		name = model.RoleOperator
 	default:
 		name = model.RoleAdmin

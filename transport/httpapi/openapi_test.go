@@ -15,12 +15,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/openapitest"
 )
 
 // described reads the document of this API, once for all tests.
 var described = sync.OnceValues(func() (*openapitest.Checker, error) {
-	document, err := newDocument("1.2.3", (&API{}).table())
+	document, err := newDocument("1.2.3", New(Config{}).table())
 	if err != nil {
 		return nil, err
 	}
@@ -66,6 +67,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	w.api.cfg.TestReceiver = func(context.Context, *model.ReceiverSpec) error { return nil }
+	w.api.wire()
 	w.must(model.OpNoteOutage, &fsm.NoteOutage{Outage: model.Outage{From: start - 60e9, Until: start}})
 	w.failed(run)
 	w.tell("told", 2)
@@ -140,7 +142,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	changeAndRollBack(succeed)
 	w.changeShards(succeed)
 	for _, r := range w.api.table() {
-		if r.method == "GET" && r.needs != nodes && r.path != api.BackupPath {
+		if r.method == "GET" && r.needs != auth.Nodes && r.path != api.BackupPath {
 			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0").Replace(r.path)
 			succeed("GET", path, nil)
 		}
@@ -182,7 +184,7 @@ func TestRoutesWithoutDescription(t *testing.T) {
 		"has no JSON Schema":         {summary: "x", takes: none(), answers: jsonBody[chan int]()},
 		"the same name":              {summary: "x", takes: jsonBody[model.PutJobs](), answers: jsonBody[api.PutJobs]()},
 	} {
-		_, err := newDocument("", []route{{method: "GET", path: "/v1/x", needs: viewers, about: r}})
+		_, err := newDocument("", []route{{method: "GET", path: "/v1/x", needs: auth.Viewers, about: r}})
 		if err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("%+v: %v, want %q", r, err, says)
 		}

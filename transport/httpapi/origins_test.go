@@ -10,7 +10,8 @@ import (
 
 func TestPagesOfOtherSites(t *testing.T) {
 	w := newWorld(t)
-	w.api.sites = newSites([]string{"rota.example.com", "https://proxy.example.com:8443", "a b://"}, w.api.cfg.Logger)
+	w.api.cfg.Origins = []string{"rota.example.com", "https://proxy.example.com:8443", "a b://"}
+	w.api.wire()
 	const evil, site = "http://evil.example", "Sec-Fetch-Site"
 	for _, c := range []struct {
 		name, host string
@@ -90,6 +91,7 @@ func TestAudit(t *testing.T) {
 	w.putJob(spec("a"), 0)
 	w.as("operator", "POST", "/v1/jobs/a/pause", nil)
 	w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(3600e9)) }
+	w.api.wire()
 	w.call("POST", "/v1/jobs/a/resume", nil, "Authorization", "Bearer key", api.HeaderUser, "ann%40ops1")
 	for query, want := range map[string]string{
 		"":                                "key_file ann@ops1 true set_paused job a: resume; token operator false set_paused job a: pause; ",

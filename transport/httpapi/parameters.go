@@ -7,6 +7,9 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // parameter is what there is to say of a parameter, whichever requests have it.
@@ -106,11 +109,11 @@ var parameters = map[string]parameter{
 	"within":        {model.Duration(0), "the length of the range, in place of to: 1h if both are missing, at most 400d"},
 	"without":       {"", "the name or the ID of a node that is taken to be down; may be repeated"},
 	"year":          {0, "a year from 1971 to 2198; the current one, if it is missing"},
-	dryRun:          {false, "change nothing, and answer what would be"},
+	decode.DryRun:   {false, "change nothing, and answer what would be"},
 
-	FilenameHeader:    {"", "the name of the job file in diagnostics, escaped as in a URL"},
-	IdempotencyHeader: {"", "the same key gives the same run, at most 256 bytes"},
-	lastEventHeader:   {"", "the id of the last event that was read"},
+	FilenameHeader:         {"", "the name of the job file in diagnostics, escaped as in a URL"},
+	IdempotencyHeader:      {"", "the same key gives the same run, at most 256 bytes"},
+	events.LastEventHeader: {"", "the id of the last event that was read"},
 }
 
 // queryOf returns the names that are parameters of the query.
@@ -122,9 +125,6 @@ func queryOf(names string) []string {
 	return slices.DeleteFunc(all, func(name string) bool { return name[0] < 'a' })
 }
 
-// dryRun would be missed more than any other parameter where it is not known.
-const dryRun = "dry_run"
-
 // checkQuery refuses a parameter that is known and cannot be read, or is meant to be one of
 // the known: without it a request would do something else than was asked for. Others are
 // ignored, as clients of other versions may send them.
@@ -134,17 +134,17 @@ func checkQuery(u *url.URL, known []string) error {
 	}
 	given, err := url.ParseQuery(u.RawQuery)
 	if err != nil && namesAny(u.RawQuery, known) {
-		return badRequest("the query %.100q cannot be read: %s; write %%25 for a percent sign and %%3B for a semicolon", u.RawQuery, err)
+		return respond.BadRequest("the query %.100q cannot be read: %s; write %%25 for a percent sign and %%3B for a semicolon", u.RawQuery, err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if slices.Contains(known, name) {
 			continue
 		}
 		if meant := meantBy(name, known); meant != "" {
-			return badRequest("there is no parameter %q here: did you mean %q?", name, meant)
+			return respond.BadRequest("there is no parameter %q here: did you mean %q?", name, meant)
 		}
-		if resembles(name, dryRun) {
-			return badRequest("%q: there is no dry run of this request; nothing was done", name)
+		if resembles(name, decode.DryRun) {
+			return respond.BadRequest("%q: there is no dry run of this request; nothing was done", name)
 		}
 	}
 	return nil
@@ -159,7 +159,7 @@ func namesAny(query string, known []string) bool {
 		}
 		for part := range strings.SplitSeq(pair, ";") {
 			name, _, _ := strings.Cut(part, "=")
-			if slices.Contains(known, name) || meantBy(name, known) != "" || resembles(name, dryRun) {
+			if slices.Contains(known, name) || meantBy(name, known) != "" || resembles(name, decode.DryRun) {
 				return true
 			}
 		}

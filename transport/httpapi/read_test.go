@@ -13,6 +13,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 func TestBlockingReads(t *testing.T) {
@@ -113,7 +115,7 @@ func TestBlockingReadEnds(t *testing.T) {
 
 func TestBlockedRequestsAreBounded(t *testing.T) {
 	w := newWorld(t)
-	w.api.limits.blocked = newSlots(1)
+	w.api.limits.Blocked = limits.NewSlots(1)
 	w.putJob(spec("a"), 0)
 	done := w.background("GET", "/v1/jobs?index=1")
 	w.blocked(1)
@@ -157,10 +159,11 @@ func TestConsistentRead(t *testing.T) {
 	forwarded := 0
 	w.api.cfg.Forward = http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) {
 		forwarded++
-		setIndex(rw, 7)
+		respond.SetIndex(rw, 7)
 		rw.Header().Add("X-Rota-Node", "n2")
 		rw.WriteHeader(http.StatusOK)
 	})
+	w.api.wire()
 	rec := w.call("GET", "/v1/jobs?consistent=true", nil)
 	if forwarded != 1 || w.waited.Load() != 7 {
 		t.Errorf("forwarded %d times, waited for %d", forwarded, w.waited.Load())
@@ -190,7 +193,7 @@ func TestIndexHeader(t *testing.T) {
 func TestBlockedReadersMissNothing(t *testing.T) {
 	const changes = 300
 	w := newWorld(t)
-	w.api.limits.recheck = 20 * time.Millisecond
+	w.api.limits.Recheck = 20 * time.Millisecond
 	readers := make(chan string, 4)
 	for range cap(readers) {
 		go func() {

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 // TestRemoveNode: only a node that is gone is removed, again as often as one likes.
@@ -26,7 +27,7 @@ func TestRemoveNode(t *testing.T) {
 			t.Errorf("the refusal does not say what to do: %s", rec.Body)
 		}
 	}
-	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft || n.StatusSetBy != operator {
+	if n := w.store.Read().Node("id-3"); n.Status != model.NodeLeft || n.StatusSetBy != decode.DefaultBy {
 		t.Errorf("n3 is %s, set by %s", n.Status, n.StatusSetBy)
 	}
 	if n := w.store.Read().Node("id-1"); n.Status != model.NodeReady {
@@ -55,23 +56,5 @@ func TestRemovalStands(t *testing.T) {
 	wantError(t, rec, 404, api.CodeNotFound, "rota nodes")
 	if strings.Contains(rec.Body.String(), "namespace") {
 		t.Errorf("a node has no namespace: %s", rec.Body)
-	}
-}
-
-// TestRemoveNeedsAMajority: of the voters that remain, more than half must be in contact.
-func TestRemoveNeedsAMajority(t *testing.T) {
-	all := map[string]bool{"a": true, "b": true, "c": true, "d": true}
-	gone := map[string]model.Health{"c": model.HealthDown, "d": model.HealthDown}
-	for _, test := range []struct {
-		alive  []string
-		refuse bool
-	}{{[]string{"b"}, false}, {nil, true}} {
-		c := cluster{leader: "a", voters: all, health: gone, gossip: map[string]model.Gossip{}}
-		for _, id := range test.alive {
-			c.gossip[id] = model.GossipAlive
-		}
-		if err := c.mayRemove(&model.Node{ID: "d", Name: "d"}); (err != nil) != test.refuse {
-			t.Errorf("with %v beside the leader: %v", test.alive, err)
-		}
 	}
 }

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"maps"
 	"testing"
 
 	"github.com/rota-scheduler/rota/transport/api"
@@ -30,18 +29,5 @@ func TestBodiesAsPeopleSendThem(t *testing.T) {
 		{"POST", "/v1/autoscale/plan", `{"window":60}`, "window"},
 	} {
 		wantError(t, w.call(c[0], c[1], c[2], json...), 400, api.CodeBadRequest, "line 1: "+c[3]+": 60 has no unit", `write "60s"`)
-	}
-}
-
-// TestParamsAsWritten: a version is no number to compute with.
-func TestParamsAsWritten(t *testing.T) {
-	var body api.StartRun
-	if err := decodeJSON([]byte(`{"params":{"version":3.10,"rows":1e3,"id":12345678901234567890123,"on":true}}`), &body); err != nil {
-		t.Fatal(err)
-	}
-	got, err := paramsOf(&body)
-	want := map[string]string{"version": "3.10", "rows": "1e3", "id": "12345678901234567890123", "on": "true"}
-	if !maps.Equal(got, want) || err != nil {
-		t.Errorf("got %v, %v", got, err)
 	}
 }

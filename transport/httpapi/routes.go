@@ -9,6 +9,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/history"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
 	"github.com/rota-scheduler/rota/transport/httpapi/ui"
 )
 
@@ -16,8 +25,8 @@ import (
 // shows it.
 type route struct {
 	method, path string
-	needs        role
-	serve        handler
+	needs        auth.Role
+	serve        respond.Handler
 	about        about
 }
 
@@ -31,209 +40,210 @@ type about struct {
 
 // table lists every route. Handlers of writes run on the leader only.
 func (a *API) table() []route { //nolint:funlen // two lines a route
+	p := a.pipeline
 	return []route{
-		{"GET", "/healthz", anybody, a.health,
+		{"GET", "/healthz", auth.Anybody, a.nodes.Health,
 			about{"Whether the process serves", "", none(), jsonBody[api.Health]()}},
-		{"GET", "/readyz", anybody, a.ready,
+		{"GET", "/readyz", auth.Anybody, a.nodes.Ready,
 			about{"Whether the node knows a leader and has caught up", "", none(), jsonBody[api.Health]()}},
 
-		{"GET", "/{$}", viewers, a.root,
+		{"GET", "/{$}", auth.Viewers, a.health.Root,
 			about{"The page without scripts. A request that accepts text/html is sent to /ui/ instead, with 302", "", none(), raw("text/html")}},
-		{"GET", "/ui/", viewers, mounted(ui.Handler()),
+		{"GET", "/ui/", auth.Viewers, mounted(ui.Handler()),
 			about{"The web page; its views and files are below this path", "", none(), raw("text/html")}},
-		{"GET", "/ui/tables", viewers, a.getTables,
+		{"GET", "/ui/tables", auth.Viewers, a.health.GetTables,
 			about{"The page without scripts: nodes, jobs and runs", "refresh", none(), raw("text/html")}},
-		{"GET", "/metrics", viewers, mounted(a.cfg.Metrics),
+		{"GET", "/metrics", auth.Viewers, mounted(a.cfg.Metrics),
 			about{"Metrics of the node, for Prometheus", "", none(), raw("text/plain")}},
-		{"GET", "/v1/openapi.json", viewers, a.getOpenAPI,
+		{"GET", "/v1/openapi.json", auth.Viewers, a.getOpenAPI,
 			about{"This description", "", none(), jsonBody[map[string]any]()}},
-		{"GET", "/v1/version", viewers, a.version,
+		{"GET", "/v1/version", auth.Viewers, a.nodes.GetVersion,
 			about{"What the node runs", "", none(), jsonBody[api.Version]()}},
-		{"GET", "/v1/health", viewers, a.clusterHealth,
+		{"GET", "/v1/health", auth.Viewers, a.health.ClusterHealth,
 			about{"Check the cluster and its jobs, without a leader too", "namespace:all job label q skip overdue", none(), jsonBody[api.ClusterHealth]()}},
-		{"GET", "/v1/top", viewers, a.read(a.top),
+		{"GET", "/v1/top", auth.Viewers, p.Read(a.health.Top),
 			about{"What runs where now, and what waits", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
-		{"GET", "/v1/tasks/ready", viewers, a.read(a.readyTasks),
+		{"GET", "/v1/tasks/ready", auth.Viewers, p.Read(a.health.ReadyTasks),
 			about{"What could start now, and what the other tasks wait for", readParameters + "namespace:all job label q limit:row", none(), jsonBody[api.Ready]()}},
-		{"GET", "/v1/events", viewers, a.events,
-			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + lastEventHeader, none(), stream[api.Event]("text/event-stream")}},
-		{"GET", "/v1/audit", viewers, a.read(a.listAudit),
+		{"GET", "/v1/events", auth.Viewers, a.events.Events,
+			about{"What changes, as server-sent events", "index kinds namespace:all job run:events " + events.LastEventHeader, none(), stream[api.Event]("text/event-stream")}},
+		{"GET", "/v1/audit", auth.Viewers, p.Read(a.security.ListAudit),
 			about{"List what people have changed, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[model.AuditRow]]()}},
 
-		{"GET", "/v1/jobs", viewers, a.read(a.listJobs),
+		{"GET", "/v1/jobs", auth.Viewers, p.Read(a.jobs.ListJobs),
 			about{"List jobs", listParameters + selectParameters + "state:job sort offset:row brief:job", none(), jsonBody[api.JobList]()}},
-		{"PUT", "/v1/jobs", appliers, a.writeOften(a.putJobs),
-			about{"Apply jobs, pools, receivers, calendars and defaults, all or none", "namespace shadow " + dryRun + " " + FilenameHeader,
+		{"PUT", "/v1/jobs", auth.Appliers, p.WriteOften(a.apply.PutJobs),
+			about{"Apply jobs, pools, receivers, calendars and defaults, all or none", "namespace shadow " + decode.DryRun + " " + FilenameHeader,
 				jsonBody[api.PutJobs]().or(raw("application/hcl")), jsonBody[api.PutAnswer]()}},
-		{"GET", "/v1/jobs/{name}", viewers, a.read(a.getJob),
+		{"GET", "/v1/jobs/{name}", auth.Viewers, p.Read(a.jobs.GetJob),
 			about{"A job with its spec", readParameters + "namespace version", none(), jsonBody[api.Job]()}},
-		{"DELETE", "/v1/jobs/{name}", appliers, a.write(ofJob(a.deleteJob)),
+		{"DELETE", "/v1/jobs/{name}", auth.Appliers, p.Write(auth.OfJob(a.jobs.DeleteJob)),
 			about{"Delete a job and cancel its runs", "namespace wait", none(), jsonBody[api.Empty]()}},
-		{"GET", "/v1/jobs/{name}/fires", viewers, a.read(a.listJobFires),
+		{"GET", "/v1/jobs/{name}/fires", auth.Viewers, p.Read(a.history.ListJobFires),
 			about{"List the outcomes of a job's due times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
-		{"POST", "/v1/jobs/{name}/run", operators, a.writeOften(ofJob(a.startRun)),
+		{"POST", "/v1/jobs/{name}/run", auth.Operators, p.WriteOften(auth.OfJob(a.runs.StartRun)),
 			about{"Start a run", "namespace " + IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
-		{"POST", "/v1/jobs/{name}/call", callers, a.writeOften(a.callJob),
+		{"POST", "/v1/jobs/{name}/call", auth.Callers, p.WriteOften(a.runs.CallJob),
 			about{"Start a run by the job's call trigger. The fields of the body, which may also be a form, are params", "namespace " + IdempotencyHeader,
 				optional[map[string]any]().or(raw("*/*")), created[api.Called]()}},
-		{"POST", "/v1/jobs/{name}/release", operators, a.write(ofJob(a.releaseJob)),
+		{"POST", "/v1/jobs/{name}/release", auth.Operators, p.Write(auth.OfJob(a.jobs.ReleaseJob)),
 			about{"End a job's shadow mode", "namespace", none(), jsonBody[api.Job]()}},
-		{"POST", "/v1/jobs/{name}/pause", operators, a.write(ofJob(a.pauseJob)),
+		{"POST", "/v1/jobs/{name}/pause", auth.Operators, p.Write(auth.OfJob(a.jobs.PauseJob)),
 			about{"Pause a job's schedules", "namespace wait", none(), jsonBody[api.Job]()}},
-		{"POST", "/v1/jobs/{name}/resume", operators, a.write(ofJob(a.resumeJob)),
+		{"POST", "/v1/jobs/{name}/resume", auth.Operators, p.Write(auth.OfJob(a.jobs.ResumeJob)),
 			about{"End a pause", "namespace", none(), jsonBody[api.Job]()}},
-		{"POST", "/v1/pause", operators, a.write(a.pauseMany(true)),
+		{"POST", "/v1/pause", auth.Operators, p.Write(a.jobs.PauseMany(true)),
 			about{"Pause many jobs", "namespace label wait", none(), jsonBody[api.PauseChange]()}},
-		{"POST", "/v1/resume", operators, a.write(a.pauseMany(false)),
+		{"POST", "/v1/resume", auth.Operators, p.Write(a.jobs.PauseMany(false)),
 			about{"Resume the jobs that such a pause has paused", "namespace label", none(), jsonBody[api.PauseChange]()}},
 
-		{"GET", "/v1/jobs/{name}/versions", viewers, a.read(a.listVersions),
+		{"GET", "/v1/jobs/{name}/versions", auth.Viewers, p.Read(a.jobs.ListVersions),
 			about{"List the versions of a job, deleted or not, newest first", readParameters + "namespace", none(), jsonBody[api.List[api.JobVersion]]()}},
-		{"GET", "/v1/jobs/{name}/source", viewers, a.read(a.getSource),
+		{"GET", "/v1/jobs/{name}/source", auth.Viewers, p.Read(a.jobs.GetSource),
 			about{"A job's own block as applied, secrets masked", readParameters + "namespace version form", none(), jsonBody[api.VersionSource]()}},
-		{"GET", "/v1/jobs/{name}/diff", viewers, a.read(a.getDiff),
+		{"GET", "/v1/jobs/{name}/diff", auth.Viewers, p.Read(a.jobs.GetDiff),
 			about{"What differs between two versions of a job", readParameters + "namespace from:version to:version", none(), jsonBody[api.JobDiff]()}},
-		{"POST", "/v1/jobs/{name}/rollback", appliers, a.write(ofJob(a.rollbackJob)),
-			about{"Apply an older version of a job again", "namespace " + dryRun, optional[api.Rollback](), jsonBody[api.RolledBack]()}},
-		{"POST", "/v1/plan", appliers, a.write(a.planJobs),
+		{"POST", "/v1/jobs/{name}/rollback", auth.Appliers, p.Write(auth.OfJob(a.apply.RollbackJob)),
+			about{"Apply an older version of a job again", "namespace " + decode.DryRun, optional[api.Rollback](), jsonBody[api.RolledBack]()}},
+		{"POST", "/v1/plan", auth.Appliers, p.Write(a.apply.PlanJobs),
 			about{"What applying job files would change", "namespace with_body", jsonBody[api.PlanRequest](), jsonBody[api.Plan]()}},
-		{"POST", "/v1/import", appliers, a.importJobs,
+		{"POST", "/v1/import", auth.Appliers, a.apply.ImportJobs,
 			about{"Turn the files of another scheduler into a job file; nothing is applied", "", jsonBody[api.ImportRequest](), jsonBody[model.Imported]()}},
-		{"GET", "/v1/upcoming", viewers, a.read(a.getUpcoming),
+		{"GET", "/v1/upcoming", auth.Viewers, p.Read(a.schedule.GetUpcoming),
 			about{"What is due, and what would wait or be skipped; of the past, what happened", selectParameters + "consistent first last from to within without step group:due offset:due limit:due",
 				none(), jsonBody[model.Forecast]()}},
-		{"GET", "/v1/jobs/{name}/times", viewers, a.question(getDueTimes),
+		{"GET", "/v1/jobs/{name}/times", auth.Viewers, p.Question(schedule.GetDueTimes),
 			about{"The times that a version of a job has due in a range; of the next day, without one", "consistent namespace version schedule from to n", none(), jsonBody[api.DueTimes]()}},
-		{"GET", "/v1/jobs/{name}/calendar", viewers, a.question(a.getCalendar),
+		{"GET", "/v1/jobs/{name}/calendar", auth.Viewers, p.Question(a.schedule.GetCalendar),
 			about{"A year of a job's schedules, day by day, with the changes of the clock", "consistent namespace year tz:days", none(), jsonBody[model.Calendar]()}},
-		{"GET", "/v1/timezones", viewers, a.question(getTimezones),
+		{"GET", "/v1/timezones", auth.Viewers, p.Question(schedule.GetTimezones),
 			about{"The zones that some jobs name", "consistent jobs", none(), jsonBody[api.Timezones]()}},
-		{"GET", "/v1/cron", viewers, a.getCron,
+		{"GET", "/v1/cron", auth.Viewers, a.schedule.GetCron,
 			about{"A cron expression in words, and its next times", "expr tz after n lang job:cron namespace", none(), jsonBody[api.CronTimes]()}},
 
-		{"GET", "/v1/fires", viewers, a.read(a.listFires),
+		{"GET", "/v1/fires", auth.Viewers, p.Read(a.history.ListFires),
 			about{"List the outcomes of due times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
-		{"GET", "/v1/jobs/{name}/why", viewers, a.question(whyJob),
+		{"GET", "/v1/jobs/{name}/why", auth.Viewers, p.Question(history.WhyJob),
 			about{"Why a job did not run, waits or failed", "consistent namespace at tz:asker", none(), jsonBody[api.Why]()}},
-		{"GET", "/v1/runs/{id}/why", viewers, a.question(whyRun),
+		{"GET", "/v1/runs/{id}/why", auth.Viewers, p.Question(history.WhyRun),
 			about{"Why a run waits, is on its nodes, or failed", "consistent tz:asker", none(), jsonBody[api.Why]()}},
-		{"GET", "/v1/account", viewers, a.question(a.getAccount),
+		{"GET", "/v1/account", auth.Viewers, p.Question(a.history.GetAccount),
 			about{"Due times, counted by their outcomes", selectParameters + "consistent from to", none(), jsonBody[api.Account]()}},
-		{"GET", "/v1/account/jobs", viewers, a.question(a.listAccounts),
+		{"GET", "/v1/account/jobs", auth.Viewers, p.Question(a.history.ListAccounts),
 			about{"List the account of each job", selectParameters + "consistent from to per_page page_token", none(), jsonBody[api.List[api.JobAccount]]()}},
-		{"GET", "/v1/summary", viewers, a.question(a.getSummary),
+		{"GET", "/v1/summary", auth.Viewers, p.Question(a.history.GetSummary),
 			about{"How jobs stand, and what needs attention", selectParameters + "consistent window", none(), jsonBody[api.Summary]()}},
-		{"GET", "/v1/timeline", viewers, a.question(getTimeline),
+		{"GET", "/v1/timeline", auth.Viewers, p.Question(history.GetTimeline),
 			about{"Fires and runs on an axis of time; of the last day, without a range", selectParameters + "consistent from to group:row offset:row limit:row px bins", none(), jsonBody[api.Timeline]()}},
-		{"GET", "/v1/jobs/{name}/grid", viewers, a.question(getGrid),
+		{"GET", "/v1/jobs/{name}/grid", auth.Viewers, p.Question(history.GetGrid),
 			about{"The states of a job's tasks in its latest due times", "consistent namespace runs", none(), jsonBody[api.Grid]()}},
-		{"POST", "/v1/heal", operators, a.write(a.heal),
-			about{"Run each skipped time once", selectParameters + "from to reason parallel " + dryRun, none(), jsonBody[api.Backfilled]()}},
-		{"POST", "/v1/jobs/{name}/backfill", operators, a.write(ofJob(a.backfill)),
-			about{"Run a job for past times of its schedules", "namespace from to parallel again " + dryRun, none(), jsonBody[api.Backfilled]()}},
-		{"GET", "/v1/jobs/{name}/backfill", viewers, a.question(listBackfills),
+		{"POST", "/v1/heal", auth.Operators, p.Write(a.history.Heal),
+			about{"Run each skipped time once", selectParameters + "from to reason parallel " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
+		{"POST", "/v1/jobs/{name}/backfill", auth.Operators, p.Write(auth.OfJob(a.history.Backfill)),
+			about{"Run a job for past times of its schedules", "namespace from to parallel again " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
+		{"GET", "/v1/jobs/{name}/backfill", auth.Viewers, p.Question(history.ListBackfills),
 			about{"List the past times that a job was asked to run for", "consistent namespace per_page page_token", none(), jsonBody[api.List[model.Backfill]]()}},
-		{"DELETE", "/v1/jobs/{name}/backfill", operators, a.write(ofJob(a.cancelBackfills)),
+		{"DELETE", "/v1/jobs/{name}/backfill", auth.Operators, p.Write(auth.OfJob(a.history.CancelBackfills)),
 			about{"Drop those of them that have no run yet", "namespace", none(), jsonBody[api.Unqueued]()}},
 
-		{"GET", "/v1/runs", viewers, a.read(a.listRuns),
+		{"GET", "/v1/runs", auth.Viewers, p.Read(a.runs.ListRuns),
 			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run", none(), jsonBody[api.List[model.Run]]()}},
-		{"GET", "/v1/runs/{id}", viewers, a.read(a.getRun),
+		{"GET", "/v1/runs/{id}", auth.Viewers, p.Read(a.runs.GetRun),
 			about{"A run with its tasks and attempts", readParameters + "brief no_output", none(), jsonBody[api.Run]()}},
-		{"GET", "/v1/runs/{id}/logs", viewers, a.runLogs,
+		{"GET", "/v1/runs/{id}/logs", auth.Viewers, a.logs.RunLogs,
 			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log", none(),
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset)}},
-		{"POST", "/v1/runs/{id}/cancel", operators, a.write(a.ofRun(a.cancelRun)),
+		{"POST", "/v1/runs/{id}/cancel", auth.Operators, p.Write(p.Guard.OfRun(a.runs.CancelRun)),
 			about{"Cancel a run", "", none(), jsonBody[api.Run]()}},
-		{"POST", "/v1/runs/{id}/retry", operators, a.write(a.ofRun(a.retryRun)),
+		{"POST", "/v1/runs/{id}/retry", auth.Operators, p.Write(p.Guard.OfRun(a.runs.RetryRun)),
 			about{"Retry what did not succeed of a run", "", none(), jsonBody[api.Run]()}},
-		{"POST", "/v1/runs/{id}/update", operators, a.write(a.ofRun(a.updateRun)),
+		{"POST", "/v1/runs/{id}/update", auth.Operators, p.Write(p.Guard.OfRun(a.runs.UpdateRun)),
 			about{"Have an active run go on with the current version of its job", "", none(), jsonBody[api.Run]()}},
-		{"POST", "/v1/runs/{id}/tasks/{task}/retry", operators, a.write(a.ofRun(a.retryShards)),
+		{"POST", "/v1/runs/{id}/tasks/{task}/retry", auth.Operators, p.Write(p.Guard.OfRun(a.runs.RetryShards)),
 			about{"Retry failed shards of one task, also while the run goes on", "", jsonBody[api.RetryShards](), jsonBody[api.Run]()}},
-		{"PUT", "/v1/runs/{id}/tasks/{task}/max-parallel", operators, a.write(a.ofRun(a.setParallel)),
+		{"PUT", "/v1/runs/{id}/tasks/{task}/max-parallel", auth.Operators, p.Write(p.Guard.OfRun(a.runs.SetParallel)),
 			about{"Change how many shards of a task run at once", "", jsonBody[api.SetParallel](), jsonBody[api.Run]()}},
-		{"GET", "/v1/notifications", viewers, a.read(a.listNotifications),
+		{"GET", "/v1/notifications", auth.Viewers, p.Read(a.alerts.ListNotifications),
 			about{"List notifications that were not delivered, newest first", listParameters + "namespace job status", none(), jsonBody[api.List[model.Notification]]()}},
 
-		{"GET", api.MonitorPath, admins, a.monitor,
+		{"GET", api.MonitorPath, auth.Admins, a.logs.Monitor,
 			about{"What a node logs from now on", "log_level node", none(), raw("text/plain").or(stream[map[string]any](api.ChunkType))}},
-		{"GET", "/v1/nodes", viewers, a.read(a.listNodes),
+		{"GET", "/v1/nodes", auth.Viewers, p.Read(a.nodes.ListNodes),
 			about{"List nodes", listParameters, none(), jsonBody[api.List[api.Node]]()}},
-		{"GET", "/v1/nodes/rtt", viewers, a.nodesRTT,
+		{"GET", "/v1/nodes/rtt", auth.Viewers, a.nodes.NodesRTT,
 			about{"Round trips between the nodes", "", none(), jsonBody[api.RTT]()}},
-		{"GET", "/v1/nodes/{name}/details", viewers, a.read(a.getNodeDetails),
+		{"GET", "/v1/nodes/{name}/details", auth.Viewers, p.Read(a.nodes.GetNodeDetails),
 			about{"A node with its attempts and its quarantined tasks", readParameters, none(), jsonBody[api.NodeDetails]()}},
-		{"PUT", "/v1/nodes/{name}/status", admins, a.write(a.setNodeStatus),
+		{"PUT", "/v1/nodes/{name}/status", auth.Admins, p.Write(a.nodes.SetNodeStatus),
 			about{"Drain a node, or use it again", "", jsonBody[api.NodeStatus](), jsonBody[api.Node]()}},
-		{"POST", "/v1/nodes/{name}/remove", admins, a.write(a.removeNode),
+		{"POST", "/v1/nodes/{name}/remove", auth.Admins, p.Write(a.nodes.RemoveNode),
 			about{"Remove a node that is gone", "", optional[api.RemoveNode](), jsonBody[api.Node]()}},
-		{"POST", "/v1/nodes/{name}/confirm-dead", admins, a.write(a.confirmDead),
+		{"POST", "/v1/nodes/{name}/confirm-dead", auth.Admins, p.Write(a.nodes.ConfirmDead),
 			about{"Confirm that the machine of a lost node is off", "", optional[api.ConfirmDead](), jsonBody[api.Node]()}},
-		{"GET", "/v1/leader", viewers, a.leader,
+		{"GET", "/v1/leader", auth.Viewers, a.nodes.Leader,
 			about{"The node that leads", "", none(), jsonBody[api.Leader]()}},
-		{"GET", "/v1/outages", viewers, a.read(a.listOutages),
+		{"GET", "/v1/outages", auth.Viewers, p.Read(a.nodes.ListOutages),
 			about{"List the latest times without a leader, newest first", readParameters, none(), jsonBody[api.List[model.Outage]]()}},
-		{"POST", "/v1/leader/transfer", admins, a.write(a.transferLeader),
+		{"POST", "/v1/leader/transfer", auth.Admins, p.Write(a.nodes.TransferLeader),
 			about{"Make another node lead", "", none(), jsonBody[api.Leader]()}},
-		{"GET", "/v1/receivers", viewers, a.read(a.listReceivers),
+		{"GET", "/v1/receivers", auth.Viewers, p.Read(a.alerts.ListReceivers),
 			about{"List receivers, without their secrets", listParameters + "namespace", none(), jsonBody[api.List[api.Receiver]]()}},
-		{"DELETE", "/v1/receivers/{name}", appliers, a.write(a.deleteReceiver),
+		{"DELETE", "/v1/receivers/{name}", auth.Appliers, p.Write(a.alerts.DeleteReceiver),
 			about{"Delete a receiver that no job names", "namespace", none(), none()}},
-		{"POST", "/v1/receivers/{name}/test", operators, a.write(a.testReceiver),
+		{"POST", "/v1/receivers/{name}/test", auth.Operators, p.Write(a.alerts.TestReceiver),
 			about{"Send a test message to a receiver", "namespace", none(), jsonBody[api.ReceiverTest]()}},
-		{"GET", "/v1/calendars", viewers, a.read(a.listCalendars),
+		{"GET", "/v1/calendars", auth.Viewers, p.Read(a.schedule.ListCalendars),
 			about{"List calendars of working days", listParameters + "namespace", none(), jsonBody[api.List[api.ListedCalendar]]()}},
-		{"DELETE", "/v1/calendars/{name}", appliers, a.write(ofJob(a.deleteCalendar)),
+		{"DELETE", "/v1/calendars/{name}", auth.Appliers, p.Write(auth.OfJob(a.schedule.DeleteCalendar)),
 			about{"Delete a calendar that no job names", "namespace", none(), none()}},
-		{"GET", "/v1/defaults", viewers, a.read(a.listDefaults),
+		{"GET", "/v1/defaults", auth.Viewers, p.Read(a.jobs.ListDefaults),
 			about{"List the defaults of namespaces, without their secrets", listParameters, none(), jsonBody[api.List[model.NamespaceDefaults]]()}},
-		{"GET", "/v1/pools", viewers, a.read(a.listPools),
+		{"GET", "/v1/pools", auth.Viewers, p.Read(a.cluster.ListPools),
 			about{"List pools", listParameters, none(), jsonBody[api.List[model.Pool]]()}},
-		{"DELETE", "/v1/pools/{name}", admins, a.write(a.deletePool),
+		{"DELETE", "/v1/pools/{name}", auth.Admins, p.Write(a.cluster.DeletePool),
 			about{"Delete a pool that no job names", "", none(), none()}},
-		{"GET", "/v1/settings", viewers, a.read(a.getSettings),
+		{"GET", "/v1/settings", auth.Viewers, p.Read(a.cluster.GetSettings),
 			about{"The cluster's settings", readParameters, none(), jsonBody[model.Settings]()}},
-		{"PUT", "/v1/settings", admins, a.write(a.putSettings),
+		{"PUT", "/v1/settings", auth.Admins, p.Write(a.cluster.PutSettings),
 			about{"Replace the cluster's settings", "", jsonBody[api.PutSettings](), jsonBody[model.Settings]()}},
-		{"GET", "/v1/clock", viewers, a.getClock,
+		{"GET", "/v1/clock", auth.Viewers, a.cluster.GetClock,
 			about{"Cluster time, and the clocks of the nodes", "", none(), jsonBody[api.Clock]()}},
-		{"PUT", "/v1/clock", admins, a.write(a.setClock),
+		{"PUT", "/v1/clock", auth.Admins, p.Write(a.cluster.SetClock),
 			about{"Set cluster time", "", optional[api.SetClock](), jsonBody[api.ClockChange]()}},
-		{"GET", "/v1/autoscale", viewers, a.read(a.getAutoscale),
+		{"GET", "/v1/autoscale", auth.Viewers, p.Read(a.cluster.GetAutoscale),
 			about{"The autoscaler's settings and decisions", readParameters, none(), jsonBody[api.Autoscale]()}},
-		{"POST", "/v1/autoscale/resume", admins, a.write(a.resumeAutoscale),
+		{"POST", "/v1/autoscale/resume", auth.Admins, p.Write(a.cluster.ResumeAutoscale),
 			about{"Write off the machines that have not joined, and buy again", "", none(), jsonBody[api.Autoscale]()}},
-		{"POST", "/v1/autoscale/plan", admins, a.write(a.planAutoscale),
+		{"POST", "/v1/autoscale/plan", auth.Admins, p.Write(a.cluster.PlanAutoscale),
 			about{"What the autoscaler would do now", "", optional[model.Autoscale](), jsonBody[api.ScalePlan]()}},
-		{"GET", api.BackupPath, admins, a.getBackup,
-			about{"Back up the state of the cluster", "stale", none(), raw(backupMedia)}},
-		{"POST", api.RestorePath, admins, a.write(a.restore),
-			about{"Replace the state by a backup", "force no_history catch_up", raw(backupMedia), jsonBody[model.RestoreResult]()}},
+		{"GET", api.BackupPath, auth.Admins, a.cluster.GetBackup,
+			about{"Back up the state of the cluster", "stale", none(), raw(cluster.BackupMedia)}},
+		{"POST", api.RestorePath, auth.Admins, p.Write(a.cluster.Restore),
+			about{"Replace the state by a backup", "force no_history catch_up", raw(cluster.BackupMedia), jsonBody[model.RestoreResult]()}},
 
-		{"GET", "/v1/secure", viewers, a.getSecurity,
+		{"GET", "/v1/secure", auth.Viewers, a.security.GetSecurity,
 			about{"Whether the cluster is secured, and what is missing", "", none(), jsonBody[api.Security]()}},
-		{"POST", "/v1/secure", admins, a.write(a.postSecurity),
+		{"POST", "/v1/secure", auth.Admins, p.Write(a.security.PostSecurity),
 			about{"Secure the cluster, for good", "", optional[api.SecureCluster](), jsonBody[api.Security]()}},
-		{"GET", "/v1/tokens", admins, a.read(a.listTokens),
+		{"GET", "/v1/tokens", auth.Admins, p.Read(a.security.ListTokens),
 			about{"List tokens", listParameters, none(), jsonBody[api.List[model.Token]]()}},
-		{"POST", "/v1/tokens", admins, a.write(a.createToken),
+		{"POST", "/v1/tokens", auth.Admins, p.Write(a.security.CreateToken),
 			about{"Create a token", "", jsonBody[api.CreateToken](), created[api.NewToken]()}},
-		{"DELETE", "/v1/tokens/{name}", admins, a.write(a.revokeToken),
+		{"DELETE", "/v1/tokens/{name}", auth.Admins, p.Write(a.security.RevokeToken),
 			about{"Revoke a token", "", none(), jsonBody[model.Token]()}},
 
-		{"GET", "/v1/secrets", viewers, a.read(a.listSecrets),
+		{"GET", "/v1/secrets", auth.Viewers, p.Read(a.security.ListSecrets),
 			about{"List secrets, without their values", listParameters + "namespace", none(), jsonBody[api.List[api.Secret]]()}},
-		{"PUT", "/v1/secrets/{name}", admins, a.writeUnread(a.putSecret),
+		{"PUT", "/v1/secrets/{name}", auth.Admins, a.security.WriteUnread(a.security.PutSecret),
 			about{"Set a secret", "namespace", jsonBody[api.PutSecret](), jsonBody[api.Secret]()}},
-		{"DELETE", "/v1/secrets/{name}", admins, a.write(a.deleteSecret),
+		{"DELETE", "/v1/secrets/{name}", auth.Admins, p.Write(a.security.DeleteSecret),
 			about{"Delete a secret", "namespace force", none(), none()}},
 
-		{"GET", heldLogPath, nodes, a.heldLogs, about{}},
-		{"GET", heldMonitorPath, nodes, a.heldMonitor, about{}},
-		{"GET", transport.WatchPath, nodes, mounted(a.cfg.Peers), about{}},
-		{"POST", transport.BundlePath, nodes, a.serveBundle, about{}},
-		{anyMethod, "/v1/internal/", nodes, mounted(a.cfg.Internal), about{}},
+		{"GET", logs.HeldLogPath, auth.Nodes, a.logs.HeldLogs, about{}},
+		{"GET", logs.HeldMonitorPath, auth.Nodes, a.logs.HeldMonitor, about{}},
+		{"GET", transport.WatchPath, auth.Nodes, mounted(a.cfg.Peers), about{}},
+		{"POST", transport.BundlePath, auth.Nodes, p.ServeBundle, about{}},
+		{anyMethod, "/v1/internal/", auth.Nodes, mounted(a.cfg.Internal), about{}},
 	}
 }
 
@@ -256,10 +266,10 @@ func (a *API) routes() *http.ServeMux {
 		}
 		paths[r.path][r.method] = r
 	}
-	paths["/"] = methods{anyMethod: {method: anyMethod, path: "/", needs: viewers, serve: noSuchPath}}
+	paths["/"] = methods{anyMethod: {method: anyMethod, path: "/", needs: auth.Viewers, serve: respond.NoSuchPath}}
 	mux := http.NewServeMux()
 	for path, m := range paths {
-		mux.Handle(path, a.handle(a.admitted(m, m.parameters())))
+		mux.Handle(path, a.pipeline.Handle(a.admitted(m, m.parameters())))
 	}
 	return mux
 }
@@ -278,26 +288,26 @@ func (m methods) parameters() (names []string) {
 
 // admitted serves a path, with these query parameters, to those who may use it. HEAD is GET
 // that follows nothing; net/http drops the body.
-func (a *API) admitted(m methods, known []string) handler {
+func (a *API) admitted(m methods, known []string) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		method := r.Method
 		if method == http.MethodHead && m[anyMethod].serve == nil {
 			method = http.MethodGet
 		}
 		to := m.find(method)
-		r, err := a.admit(r, to.needs)
+		r, err := a.pipeline.Guard.Admit(r, to.needs)
 		if err != nil {
 			return err
 		}
 		if r.Method != method {
 			r = withoutFollow(r)
 		}
-		return normalised(to.checked(known))(w, r)
+		return pipeline.Normalised(to.checked(known))(w, r)
 	}
 }
 
 // checked refuses query parameters that are meant to be one of the known.
-func (to route) checked(known []string) handler {
+func (to route) checked(known []string) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if len(known) > 0 && r.URL.RawQuery != "" {
 			if err := checkQuery(r.URL, known); err != nil {
@@ -316,13 +326,13 @@ func (m methods) find(method string) route {
 	if to, ok := m[anyMethod]; ok {
 		return to
 	}
-	return route{method: method, needs: viewers, serve: m.refuse}
+	return route{method: method, needs: auth.Viewers, serve: m.refuse}
 }
 
 func (m methods) refuse(w http.ResponseWriter, r *http.Request) error {
 	allowed := strings.Join(slices.Sorted(maps.Keys(m)), ", ")
 	w.Header().Set("Allow", allowed)
-	return &answerError{http.StatusMethodNotAllowed, api.ErrorBody{
+	return &respond.Error{Status: http.StatusMethodNotAllowed, Body: api.ErrorBody{
 		Code: CodeMethod, Message: "this path does not take " + r.Method + "; use " + allowed,
 	}}
 }
@@ -339,18 +349,12 @@ func withoutFollow(r *http.Request) *http.Request {
 }
 
 // mounted wraps a handler that the node has given, if it has.
-func mounted(h http.Handler) handler {
+func mounted(h http.Handler) respond.Handler {
 	if h == nil {
-		return noSuchPath
+		return respond.NoSuchPath
 	}
 	return func(w http.ResponseWriter, r *http.Request) error {
 		h.ServeHTTP(w, r)
 		return nil
 	}
-}
-
-func noSuchPath(_ http.ResponseWriter, r *http.Request) error {
-	return &answerError{http.StatusNotFound, api.ErrorBody{
-		Code: api.CodeNotFound, Message: "there is no path " + r.URL.Path + "; the API begins at /v1/",
-	}}
 }

@@ -15,6 +15,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 func TestUnknownPathsAndMethods(t *testing.T) {
@@ -73,9 +77,9 @@ func TestErrorTable(t *testing.T) {
 		{context.DeadlineExceeded, 504, api.CodeUnknownFate}, // nobody knows what became of the proposal
 		{context.Canceled, 504, api.CodeUnknownFate},
 		{fmt.Errorf("%w: %w", transport.ErrNoLeader, context.Canceled), 503, api.CodeNoLeader},
-		{errTimeout, 504, api.CodeTimeout},
-		{errBusy, 503, CodeBusy},
-		{errStopped, 503, api.CodeUnreachable},
+		{respond.ErrTimeout, 504, api.CodeTimeout},
+		{limits.ErrBusy, 503, CodeBusy},
+		{respond.ErrStopped, 503, api.CodeUnreachable},
 		{errors.New("open /var/lib/secret"), 500, api.CodeInternal},
 	} {
 		w := newWorld(t)
@@ -129,9 +133,10 @@ func TestWritesAreForwarded(t *testing.T) {
 	var seen []string
 	w.api.cfg.Forward = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		seen = append(seen, r.Method+" "+r.URL.Path)
-		setIndex(rw, 42)
+		respond.SetIndex(rw, 42)
 		rw.WriteHeader(http.StatusOK)
 	})
+	w.api.wire()
 	for _, write := range []string{
 		"PUT /v1/jobs", "DELETE /v1/jobs/a", "POST /v1/jobs/a/run", "POST /v1/jobs/a/pause", "POST /v1/jobs/a/resume",
 		"POST /v1/runs/01ABCDEF/cancel", "PUT /v1/nodes/n1/status", "POST /v1/nodes/n1/confirm-dead", "POST /v1/leader/transfer",
@@ -168,6 +173,7 @@ func TestForwardingToTheLeader(t *testing.T) {
 	})
 	defer f.Close()
 	follower.api.cfg.Forward = f
+	follower.api.wire()
 	run := answer[api.Run](t, follower.call("POST", "/v1/jobs/a/run", nil), 201)
 	if leader.store.Read().Run(run.ID) == nil {
 		t.Error("the leader has no such run")
@@ -196,9 +202,10 @@ func TestBundledRequestsAreAdmitted(t *testing.T) {
 	})
 	defer f.Close()
 	follower.api.cfg.ForwardBundled = f.Bundled()
+	follower.api.wire()
 	as := func(name string) *httptest.ResponseRecorder {
 		token, _ := model.ParseToken(tokenText(name))
-		return follower.call("POST", "/v1/jobs/a/run", nil, tokenHeader, token.ID)
+		return follower.call("POST", "/v1/jobs/a/run", nil, auth.TokenHeader, token.ID)
 	}
 	wantError(t, as("viewer"), 403, api.CodeForbidden, "takes an operator")
 	if run := answer[api.Run](t, as("operator"), 201); leader.store.Read().Run(run.ID) == nil {
@@ -234,7 +241,7 @@ func TestShutdownEndsWaiting(t *testing.T) {
 		}()
 	}
 	w.blocked(2)
-	until(t, "the event stream", func() bool { return len(w.api.limits.events) == 1 })
+	until(t, "the event stream", func() bool { return len(w.api.limits.Events) == 1 })
 	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	if err := server.Shutdown(ctx); err != nil {
@@ -310,7 +317,7 @@ func TestNodeStatus(t *testing.T) {
 	w.node(1)
 	for _, name := range []string{"n1", "id-1"} {
 		got := answer[api.Node](t, w.call("PUT", "/v1/nodes/"+name+"/status", api.NodeStatus{Status: model.NodeDraining}), 200)
-		if got.Status != model.NodeDraining || got.StatusSetBy != operator || got.StatusSetAt != start {
+		if got.Status != model.NodeDraining || got.StatusSetBy != decode.DefaultBy || got.StatusSetAt != start {
 			t.Errorf("node %+v", got)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 func TestListRuns(t *testing.T) {
@@ -66,17 +67,7 @@ func TestListRuns(t *testing.T) {
 	}
 	wantError(t, w.call("GET", "/v1/runs?state=odd", nil), 400, api.CodeBadRequest, "pending")
 	wantError(t, w.call("GET", "/v1/runs?job=c", nil), 404, api.CodeNotFound, "job c")
-	wantError(t, w.call("GET", "/v1/runs?page_token="+pageToken("x", "y"), nil), 400, api.CodeBadRequest, "page_token")
-}
-
-func TestFirstKeepsTheFirst(t *testing.T) {
-	f := first[int]{n: 3, compare: func(a, b int) int { return a - b }}
-	for i := range 1000 {
-		f.add((i * 7919) % 1000)
-	}
-	if diff := cmp.Diff([]int{0, 1, 2}, f.sorted()); diff != "" {
-		t.Error(diff)
-	}
+	wantError(t, w.call("GET", "/v1/runs?page_token="+decode.PageToken("x", "y"), nil), 400, api.CodeBadRequest, "page_token")
 }
 
 func TestGetRun(t *testing.T) {
@@ -238,6 +229,7 @@ func TestParamsAreCheckedForWhatRuns(t *testing.T) {
 				second = answer[api.Run](t, run("ann", "other"), http.StatusCreated).ID
 			}
 			w.api.cfg.Proposer = &racing{world: w, before: func() { c.before(w, first, second) }}
+			w.api.wire()
 			wantError(t, run("x; id", used), 403, api.CodeForbidden, `param "who"`)
 			for r := range w.store.Read().AllRuns("") {
 				if r.Params["who"] == "x; id" {
@@ -304,7 +296,7 @@ func TestStartRunThatIsPausedMeanwhile(t *testing.T) {
 
 func TestStartRunThatWaitsTooLong(t *testing.T) {
 	w := newWorld(t)
-	w.api.limits.release = time.Millisecond
+	w.api.limits.Release = time.Millisecond
 	w.node(1)
 	w.putJob(spec("a"), time.Minute)
 	fire := w.fire("a", 1)

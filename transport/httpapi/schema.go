@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // object is a JSON object; encoding/json sorts its names.
@@ -176,7 +177,7 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 		}
 	}
 	if t == reflect.TypeFor[api.ErrorBody]() {
-		properties["code"] = object{"type": "string", "enum": codes()}
+		properties["code"] = object{"type": "string", "enum": respond.Codes()}
 	}
 }
 

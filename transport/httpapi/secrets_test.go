@@ -34,10 +34,11 @@ func (w *world) keyed() *clusterkey.Ring {
 		w.t.Fatal(err)
 	}
 	w.api.cfg.Security = fakeSecurity{keys}
+	w.api.wire()
 	return keys
 }
 
-// putSecret puts one over a connection that is TLS or not.
+// PutSecret puts one over a connection that is TLS or not.
 func (w *world) putSecret(path string, body any, secured bool) *httptest.ResponseRecorder {
 	w.t.Helper()
 	r := request(w.t, "PUT", path, body, "Authorization", "Bearer "+tokenText("admin"))

@@ -10,22 +10,21 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
-	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
 // TestIdleConnectionTakesABody: what bounds an answer does not bound the next request of
 // the connection, whose client waits for an interim answer before it sends the body.
 func TestIdleConnectionTakesABody(t *testing.T) {
 	w := newWorld(t)
-	w.api.limits.stall = 100 * time.Millisecond
+	w.api.limits.Stall = 100 * time.Millisecond
 	server := httptest.NewServer(w.api)
 	defer server.Close()
 	conn, err := net.Dial("tcp", server.Listener.Addr().String())
@@ -54,7 +53,7 @@ func TestIdleConnectionTakesABody(t *testing.T) {
 		t.Fatalf("version: %d", got)
 	}
 	quiet := time.Now()
-	until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.stall })
+	until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.Stall })
 	const body = `{"jobs":[]}`
 	fmt.Fprintf(conn, "PUT /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"+
 		"Expect: 100-continue\r\nContent-Length: %d\r\n\r\n", len(body))
@@ -71,7 +70,7 @@ func TestIdleConnectionTakesABody(t *testing.T) {
 // nothing, and then much, is heard to its end.
 func TestLogAfterALongSilence(t *testing.T) {
 	w, run := withRun(t, 1)
-	w.api.limits.stall = 100 * time.Millisecond
+	w.api.limits.Stall = 100 * time.Millisecond
 	w.logs = fakeLogs{text: "first\n", more: make(chan string)}
 	server := httptest.NewServer(w.api)
 	defer server.Close()
@@ -83,7 +82,7 @@ func TestLogAfterALongSilence(t *testing.T) {
 	much := strings.Repeat("0123456789abcde\n", 1500) // 24 KB
 	for range 2 {
 		quiet := time.Now()
-		until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.stall })
+		until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.Stall })
 		select {
 		case w.logs.more <- much:
 		case <-time.After(testTimeout):
@@ -91,7 +90,7 @@ func TestLogAfterALongSilence(t *testing.T) {
 		}
 	}
 	quiet := time.Now()
-	until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.stall })
+	until(t, "a long silence", func() bool { return time.Since(quiet) > 3*w.api.limits.Stall })
 	close(w.logs.more)
 	if rest, err := io.ReadAll(lines); err != nil || string(rest) != much+much {
 		t.Errorf("%d bytes, %v; want %d", len(rest), err, 2*len(much))
@@ -102,7 +101,7 @@ func TestLogAfterALongSilence(t *testing.T) {
 // only, whatever it has asked for.
 func TestStalledClientsAreLetGo(t *testing.T) {
 	w, run := withRun(t, 1)
-	w.api.limits.stall = 100 * time.Millisecond
+	w.api.limits.Stall = 100 * time.Millisecond
 	w.logs.text = strings.Repeat("x", 32<<20) // more than sockets hold
 	ended := make(chan struct{})
 	server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
@@ -122,110 +121,12 @@ func TestStalledClientsAreLetGo(t *testing.T) {
 	}
 }
 
-// pipedAnswer is an answer to a client at the other end of a pipe, which holds nothing.
-type pipedAnswer struct{ net.Conn }
-
-func (pipedAnswer) Header() http.Header { return http.Header{} }
-func (pipedAnswer) WriteHeader(int)     {}
-
-// answerTo writes size bytes to a client that takes 64 KiB per pause, and returns how
-// many it got and how long it took.
-func answerTo(u *unsent, size int, pause time.Duration) (int, time.Duration) {
-	server, client := net.Pipe()
-	gone := make(chan struct{})
-	go func() {
-		defer close(gone)
-		defer client.Close()
-		for {
-			<-time.After(pause)
-			if _, err := io.CopyN(io.Discard, client, 64<<10); err != nil {
-				return
-			}
-		}
-	}()
-	began := time.Now()
-	n, _ := newStallWriter(pipedAnswer{server}, readStall, u).Write(make([]byte, size))
-	took := time.Since(began)
-	server.Close()
-	<-gone
-	return n, took
-}
-
-// TestWhoReadsGetsAll: of large answers, more than may wait together, none is broken off
-// whose client reads.
-func TestWhoReadsGetsAll(t *testing.T) {
-	for name, size := range map[string]int{"many": maxUnsent / 4, "each too large": maxUnsent + 1} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				answers := newUnsent(maxUnsent)
-				var clients sync.WaitGroup
-				for range 6 {
-					clients.Go(func() {
-						if n, _ := answerTo(answers, size, 20*time.Millisecond); n != size {
-							t.Errorf("%d bytes of %d", n, size)
-						}
-					})
-					<-time.After(100 * time.Millisecond)
-				}
-				if !answers.crowded.Load() {
-					t.Error("there was room for all")
-				}
-				clients.Wait()
-				if answers.total != 0 || answers.crowded.Load() || len(answers.answers) != 0 {
-					t.Errorf("%d bytes are left", answers.total)
-				}
-			})
-		})
-	}
-}
-
-// TestCrowdedStall: who stands still is let go sooner where others need the room, which
-// large pages wait for.
-func TestCrowdedStall(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		a := &API{unsent: newUnsent(maxUnsent), limits: limits{large: newSlots(1)}}
-		page := httptest.NewRequest("GET", "/v1/runs?per_page=10000", nil)
-		turn := func() time.Duration {
-			began := time.Now()
-			release, err := a.turn(page, block{})
-			if err != nil {
-				t.Fatal(err)
-			}
-			release()
-			return time.Since(began)
-		}
-		var clients sync.WaitGroup
-		stall := func(size int, want time.Duration) {
-			clients.Go(func() {
-				if n, took := answerTo(a.unsent, size, time.Hour); n != 0 || took != want {
-					t.Errorf("%d bytes, broken off after %s, want %s", n, took, want)
-				}
-			})
-			synctest.Wait()
-		}
-		stall(maxUnsent, readStall)
-		if took := turn(); took != 0 {
-			t.Errorf("a page waited %s without need", took)
-		}
-		clients.Wait()
-
-		stall(maxUnsent, crowdedStall) // with what comes next
-		<-time.After(crowdedStall / 2)
-		stall(maxUnsent/2, readStall) // there is room once the first is gone
-		stall(stallPiece, readStall)  // takes none
-		if took := turn(); took != crowdedStall/2 {
-			t.Errorf("a page waited %s for room", took)
-		}
-		clients.Wait()
-	})
-}
-
 // TestLargePagesWaitForTheirTurn, and hold up nothing else.
 func TestLargePagesWaitForTheirTurn(t *testing.T) {
 	w := newWorld(t)
 	w.putJob(spec("a"), 0)
-	w.api.limits.large = newSlots(1)
-	w.api.limits.large <- struct{}{}
+	w.api.limits.Large = limits.NewSlots(1)
+	w.api.limits.Large <- struct{}{}
 	large := w.background("GET", "/v1/jobs?per_page=10000")
 	for _, path := range []string{"/v1/jobs", "/v1/jobs?per_page=100", "/v1/jobs/a"} {
 		if rec := w.call("GET", path, nil); rec.Code != http.StatusOK {
@@ -237,9 +138,9 @@ func TestLargePagesWaitForTheirTurn(t *testing.T) {
 		t.Fatalf("answered out of turn: %d", rec.Code)
 	default:
 	}
-	<-w.api.limits.large
-	if rec := within(t, "the large page", large); rec.Code != http.StatusOK || len(w.api.limits.large) != 0 {
-		t.Errorf("%d, %d turns are taken", rec.Code, len(w.api.limits.large))
+	<-w.api.limits.Large
+	if rec := within(t, "the large page", large); rec.Code != http.StatusOK || len(w.api.limits.Large) != 0 {
+		t.Errorf("%d, %d turns are taken", rec.Code, len(w.api.limits.Large))
 	}
 }
 
@@ -314,6 +215,7 @@ func TestLogInChunks(t *testing.T) {
 	holder := newWorld(t)
 	source := &chunkLogs{}
 	holder.api.cfg.Logs = source
+	holder.api.wire()
 	there := httptest.NewServer(holder.api)
 	defer there.Close()
 	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{

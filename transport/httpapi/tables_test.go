@@ -4,16 +4,15 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
-	"math"
 	"net/http"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
 )
 
 func TestRootSendsBrowsersToThePage(t *testing.T) {
@@ -54,7 +53,8 @@ func TestPageIsMounted(t *testing.T) {
 func TestTables(t *testing.T) {
 	w := ledgerWorld(t)
 	w.api.cfg.Advice = func() string { return "secure <it>" }
-	for i := range tableRows {
+	w.api.wire()
+	for i := range health.TableRows {
 		s := spec(fmt.Sprint("z", i))
 		w.putJob(s, time.Hour)
 		w.manual(s.Name, i)
@@ -72,7 +72,7 @@ func TestTables(t *testing.T) {
 			t.Errorf("the page lacks %s", want)
 		}
 	}
-	if rows := strings.Count(page, `<th scope="row">`); rows != 2+2*tableRows || strings.Contains(page, "<script") || strings.Contains(page, "<th>") {
+	if rows := strings.Count(page, `<th scope="row">`); rows != 2+2*health.TableRows || strings.Contains(page, "<script") || strings.Contains(page, "<th>") {
 		t.Errorf("%d rows in %s", rows, page)
 	}
 	style := sha256.Sum256([]byte(regexp.MustCompile(`(?s)<style>(.*)</style>`).FindStringSubmatch(page)[1]))
@@ -81,31 +81,5 @@ func TestTables(t *testing.T) {
 	}
 	if asked := w.call("GET", "/ui/tables?refresh", nil).Header().Get("Refresh"); asked != "10" || rec.Header().Get("Refresh") != "" {
 		t.Errorf("Refresh is %q where it is asked for, and %q where not", asked, rec.Header().Get("Refresh"))
-	}
-}
-
-// TestTablesHaveContrast holds each colour against the background before it, by the formula of WCAG 2.
-func TestTablesHaveContrast(t *testing.T) {
-	colours := regexp.MustCompile(`--(\w+): #(\w\w)(\w\w)(\w\w);`).FindAllStringSubmatch(tablesCSS, -1)
-	if len(colours) < 14 {
-		t.Fatalf("only %d colours were found", len(colours))
-	}
-	var back float64
-	for _, colour := range colours {
-		light := 0.05
-		for i, weight := range []float64{0.2126, 0.7152, 0.0722} {
-			n, _ := strconv.ParseUint(colour[2+i], 16, 8)
-			c := float64(n) / 255
-			if c > 0.04045 {
-				light += weight * math.Pow((c+0.055)/1.055, 2.4)
-			} else {
-				light += weight * c / 12.92
-			}
-		}
-		if colour[1] == "back" {
-			back = light
-		} else if contrast := max(light, back) / min(light, back); contrast < 4.5 {
-			t.Errorf("%s has a contrast of %.1f", colour[0], contrast)
-		}
 	}
 }

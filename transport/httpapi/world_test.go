@@ -64,8 +64,8 @@ func newWorld(t testing.TB) *world {
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
 		Logger: slog.New(slog.DiscardHandler),
 	})
-	w.api.limits.pace = time.Millisecond
-	w.api.limits.eventPause = time.Millisecond
+	w.api.limits.Pace = time.Millisecond
+	w.api.limits.EventPause = time.Millisecond
 	return w
 }
 
@@ -319,5 +319,5 @@ func (w *world) background(method, path string, header ...string) <-chan *httpte
 // blocked waits until n requests wait.
 func (w *world) blocked(n int) {
 	w.t.Helper()
-	until(w.t, fmt.Sprintf("%d requests wait", n), func() bool { return len(w.api.limits.blocked) == n })
+	until(w.t, fmt.Sprintf("%d requests wait", n), func() bool { return len(w.api.limits.Blocked) == n })
 }

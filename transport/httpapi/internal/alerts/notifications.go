@@ -1,0 +1,66 @@
+package alerts
+
+import (
+	"cmp"
+	"net/http"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// ListNotifications serves GET /v1/notifications, the newest first: what waits to
+// be delivered, and what has failed or was dropped not long ago.
+func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
+	q := r.URL.Query()
+	ns, err := decode.NamespaceFilter(q)
+	if err != nil {
+		return nil, err
+	}
+	p, err := decode.PageOf(q, 1)
+	if err != nil {
+		return nil, err
+	}
+	before := ^uint64(0)
+	if p.After != nil {
+		if before, err = strconv.ParseUint(p.After[0], 10, 64); err != nil {
+			return nil, decode.BadToken(q.Get("page_token"))
+		}
+	}
+	status := model.NotificationStatus(q.Get("status"))
+	switch status {
+	case "", model.NotificationPending, model.NotificationFailed, model.NotificationDropped:
+	default:
+		return nil, respond.BadRequest("status=%s: want one of pending, failed, dropped", status)
+	}
+	job := q.Get("job")
+	matches := func(n *model.Notification) bool {
+		return n.Seq < before && (ns == decode.EveryNamespace || n.Namespace == ns) && (job == "" || n.Job == job) && (status == "" || n.Status == status)
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		v.Watch.NotifyStats() // every change of the queue changes them
+		newest := decode.TopN[model.Notification]{N: p.Size + 1, Compare: func(a, b model.Notification) int { return cmp.Compare(b.Seq, a.Seq) }}
+		var changed uint64
+		for n := range v.Now.Notifications(0) {
+			if matches(n) {
+				newest.Add(asItStands(v.Now, n))
+				changed = max(changed, n.ModifyIndex)
+			}
+		}
+		return pipeline.Reply{Newest: changed, Body: decode.ListOf(newest.Sorted(), p, v.Index(), func(n *model.Notification) []string {
+			return []string{strconv.FormatUint(n.Seq, 10)}
+		})}, nil
+	}, nil
+}
+
+// asItStands returns a notification with what its receiver holds it up by: its group, or the failure of another.
+func asItStands(v *fsm.View, n *model.Notification) model.Notification {
+	out := *n
+	if r := v.Receiver(n.ReceiverKey()); r != nil && n.Status == model.NotificationPending {
+		out.NextAt, out.LastError = max(n.NextAt, r.RestsUntil, r.WindowFrom.Add(r.Spec.Window())), cmp.Or(n.LastError, r.LastError)
+	}
+	return out
+}

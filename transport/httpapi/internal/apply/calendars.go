@@ -1,0 +1,123 @@
+package apply
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// withCalendars gives each schedule of the jobs a copy of the calendar that it names. It changes no list that they had.
+func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalendar) error {
+	var wrong []api.Diagnostic
+	sizes, total := map[*model.WorkCalendar]int{}, 0
+	for i := range jobs {
+		job := &jobs[i]
+		job.Schedules = slices.Clone(job.Schedules)
+		for n := range job.Schedules {
+			s := &job.Schedules[n]
+			if s.Calendar = nil; s.CalendarName() == "" {
+				continue
+			}
+			key := model.JobKey{Namespace: job.Namespace, Name: s.CalendarName()}
+			if at := slices.IndexFunc(brought, func(c model.WorkCalendar) bool { return c.Key() == key }); at >= 0 {
+				s.Calendar = &brought[at]
+			} else if s.Calendar = v.Calendar(key); s.Calendar == nil {
+				wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf(
+					"job %s: schedule[%d] only_on: there is no calendar %q in these files, or in the namespace %s: declare it beside the jobs; \"rota calendars\" lists those there are",
+					job.Key(), n, key.Name, key.Namespace)})
+			}
+			if sizes[s.Calendar] == 0 {
+				sizes[s.Calendar] = len(model.Marshal(s.Calendar))
+			}
+			if total += sizes[s.Calendar]; total > model.MaxCommandBytes {
+				return fmt.Errorf("%w: the jobs' copies of their calendars take more than %d bytes: leave past years out of calendar %s, or share its jobs among several calendars",
+					model.ErrTooLarge, model.MaxCommandBytes, key)
+			}
+		}
+	}
+	if len(wrong) > 0 {
+		return respond.Refused(wrong)
+	}
+	return nil
+}
+
+// dependents returns the current versions of the jobs that name a calendar which the request changes, and are not in it.
+func dependents(v *fsm.View, put *api.PutJobs) (found []*model.JobVersion) {
+	if len(put.Calendars) == 0 {
+		return nil
+	}
+	have := make(map[model.JobKey]bool, len(put.Jobs))
+	for i := range put.Jobs {
+		have[put.Jobs[i].Key()] = true
+	}
+	for i := range put.Calendars {
+		c := &put.Calendars[i]
+		if old := v.Calendar(c.Key()); old == nil || bytes.Equal(model.Marshal(old), model.Marshal(c)) {
+			continue
+		}
+		for version := range v.JobsOfCalendar(c.Key()) {
+			if !have[version.JobKey()] {
+				have[version.JobKey()], found = true, append(found, version)
+			}
+		}
+	}
+	return found
+}
+
+// declaredWarnings returns what is hardly meant about the calendars, the defaults and the shadow mode of a request.
+func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJobs, results model.ApplyResult) (found []string) {
+	for _, c := range calendarsOf(put, jobs) {
+		if text := a.Validator.CalendarWarning(c, jobs.At.Time()); text != "" {
+			found = append(found, text)
+		}
+	}
+	var real []string
+	for _, r := range results.Jobs[:min(len(results.Jobs), len(put.Jobs))] {
+		if put.Shadow && !r.Shadow {
+			real = append(real, r.Job.String())
+		}
+	}
+	if len(real) > 0 {
+		found = append(found, "shadow mode is for new jobs; these are real already, and go on starting: "+respond.Few(real))
+	}
+	for _, r := range results.Declared {
+		if r.Kind == model.DeclaredDefaults && r.Changed && hasOthers(v, r.Namespace, put) {
+			found = append(found, fmt.Sprintf("%s: its jobs that are not in these files keep their values until they are applied again", r))
+		}
+	}
+	return found
+}
+
+// calendarsOf returns those that a request brings or its jobs name, each once.
+func calendarsOf(put *api.PutJobs, jobs *model.PutJobs) (all []*model.WorkCalendar) {
+	for i := range put.Calendars {
+		all = append(all, &put.Calendars[i])
+	}
+	for i := range jobs.Jobs {
+		for _, s := range jobs.Jobs[i].Spec.Schedules {
+			if s.Calendar != nil && !slices.Contains(all, s.Calendar) {
+				all = append(all, s.Calendar)
+			}
+		}
+	}
+	return all
+}
+
+// hasOthers reports whether a namespace has a job that is not in the request.
+func hasOthers(v *fsm.View, namespace string, put *api.PutJobs) bool {
+	have := make(map[model.JobKey]bool, len(put.Jobs))
+	for i := range put.Jobs {
+		have[put.Jobs[i].Key()] = true
+	}
+	for j := range v.Catalog().Jobs(model.Selector{Namespace: namespace}, model.JobKey{}) {
+		if j.Row != nil && !have[j.Key] {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,73 @@
+package apply
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/api/jobdiff"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// PlanJobs serves POST /v1/plan: a dry run of job files, with what it would change.
+func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
+	withBody, err := decode.FlagOf(r.URL.Query(), "with_body")
+	if err != nil {
+		return err
+	}
+	put, err := a.filesOf(r)
+	if err != nil {
+		return err
+	}
+	bare := put
+	bare.Sources = nil
+	command, err := a.preparePut(r, &bare)
+	if err != nil {
+		return err
+	}
+	results, index, err := a.commitPut(r, command, &put, true)
+	if err != nil {
+		return err
+	}
+	v, tried := a.Store.Read(), a.answerPut(w, command, &put, results, index, true)
+	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.Times.NextTimes, Current: func(key model.JobKey) (*model.JobSpec, error) {
+		if job := v.Job(key); job != nil {
+			return v.Version(key, job.Version).Spec(), nil
+		}
+		return nil, nil
+	}}
+	plan, err := planner.Plan(put.Jobs, tried)
+	if err != nil {
+		return err
+	}
+	if withBody {
+		plan.Apply = &put // it holds nothing but what the caller has sent
+	}
+	return respond.JSON(w, http.StatusOK, plan)
+}
+
+// filesOf reads the job files of a plan.
+func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
+	var files api.PlanRequest
+	ns, err := decode.NamespaceOf(r.URL.Query())
+	if err = cmp.Or(err, decode.Body(r, &files)); err != nil {
+		return api.PutJobs{}, err
+	}
+	if _, nameless := files.Variables[""]; nameless || len(files.Files) == 0 {
+		return api.PutJobs{}, respond.BadRequest(`want a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
+	}
+	for i := range files.Files {
+		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)
+	}
+	put, diagnostics := a.Parser.ParseFiles(a.Store.Read(), &files, ns)
+	if len(diagnostics) > 0 {
+		return put, respond.Refused(diagnostics)
+	}
+	if put.Jobs == nil {
+		put.Jobs = []model.JobSpec{}
+	}
+	put.Shadow = files.Shadow
+	return put, nil
+}

@@ -1,0 +1,307 @@
+package apply
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// FilenameHeader names the file of PUT /v1/jobs in diagnostics.
+const FilenameHeader = api.HeaderFilename
+
+// defaultFilename stands in diagnostics for a file without a name.
+const defaultFilename = "jobs.hcl"
+
+// PutJobs serves PUT /v1/jobs: all that the body has, or nothing.
+func (a *API) PutJobs(w http.ResponseWriter, r *http.Request) error {
+	dry, err := decode.FlagOf(r.URL.Query(), "dry_run")
+	if err != nil {
+		return err
+	}
+	shadow, badFlag := decode.FlagOf(r.URL.Query(), "shadow")
+	put, err := a.bodyOf(r)
+	if err = cmp.Or(badFlag, err); err != nil {
+		return err
+	}
+	put.Shadow = put.Shadow || shadow
+	command, err := a.preparePut(r, &put)
+	if err != nil {
+		return err
+	}
+	results, index, err := a.commitPut(r, command, &put, dry)
+	if err != nil {
+		return err
+	}
+	return respond.JSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index, dry))
+}
+
+// preparePut checks a request, and that the caller may apply it, and returns the command for its jobs.
+func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*model.PutJobs, error) {
+	v := a.Store.Read()
+	if err := auth.CallerOf(r).MayDeclare(put); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(a.checkReceivers(put.Receivers), a.checkDeclared(v, put)); err != nil {
+		return nil, err
+	}
+	jobs, err := withDefaults(auth.CallerOf(r), v, put)
+	if err != nil {
+		return nil, err
+	}
+	whole := *put
+	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
+	others := dependents(v, put)
+	for _, version := range others {
+		source := *cmp.Or(version.Source, &model.JobSource{})
+		source.RollbackOf = 0
+		whole.Jobs, whole.Sources = append(whole.Jobs, *version.Spec()), append(whole.Sources, source)
+	}
+	command, err := a.commandFor(r, v, &whole)
+	if err != nil {
+		return nil, err
+	}
+	for i, version := range others {
+		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
+	}
+	return command, nil
+}
+
+// commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.
+func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*model.PutJobs, error) {
+	if err := withCalendars(v, put.Jobs, put.Calendars); err != nil {
+		return nil, err
+	}
+	command, err := a.compile(r, put.Jobs)
+	if err != nil {
+		return nil, err
+	}
+	for i := range command.Jobs {
+		command.Jobs[i].Shadow = put.Shadow
+	}
+	room := model.MaxCommandBytes - put.LogBytes()
+	if room < 0 {
+		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
+	}
+	if v.Settings().Supports(model.FeatureVersionSources) {
+		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
+	}
+	return command, nil
+}
+
+// actorRoom is more than the bytes that the caller's name and address add to an entry.
+const actorRoom = 4 * fsm.MaxActorText
+
+// attachSources gives the jobs their sources, masked, within so many bytes.
+func (a *API) attachSources(jobs []model.PutJob, sources []model.JobSource, room int) {
+	sources = model.FitSources(sources, room)
+	for i := range sources {
+		if s := &sources[i]; s.Text != "" {
+			s.Text = a.Parser.MaskSource(s.Text, &jobs[i].Spec)
+		}
+	}
+	for i, s := range model.FitSources(sources, room) { // a mask may be longer than its secret
+		if s != (model.JobSource{}) {
+			jobs[i].Source = &s
+		}
+	}
+}
+
+// commitPut writes the jobs, with all else that put has; a dry run only tries to.
+func (a *API) commitPut(r *http.Request, jobs *model.PutJobs, put *api.PutJobs, dry bool) (model.ApplyResult, uint64, error) {
+	op, command := put.Command(jobs)
+	commit := a.Propose
+	if dry {
+		commit = func(_ *http.Request, op model.Opcode, command any) (any, uint64, error) {
+			return a.Try(op, command)
+		}
+	}
+	value, index, err := commit(r, op, command)
+	if err != nil {
+		return model.ApplyResult{}, 0, err
+	}
+	switch results := value.(type) {
+	case []model.PutResult:
+		return model.ApplyResult{Jobs: results}, index, nil
+	case model.ApplyResult:
+		return results, index, nil
+	}
+	return model.ApplyResult{}, 0, fmt.Errorf("opcode %d answered %T", op, value)
+}
+
+// answerPut sets the index of the answer, and returns its body.
+func (a *API) answerPut(w http.ResponseWriter, jobs *model.PutJobs, put *api.PutJobs, results model.ApplyResult, index uint64, dry bool) api.PutAnswer {
+	respond.SetIndex(w, index)
+	v := a.Store.Read()
+	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
+	if dry {
+		answer.Completed = completedSpecs(put.Jobs, jobs)
+	}
+	answer.Items, answer.Index = results.Jobs, index
+	answer.Warnings = slices.Concat(a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
+		a.declaredWarnings(v, put, jobs, results))
+	return answer
+}
+
+// bodyOf reads the body: JSON if it says so, otherwise a job file.
+func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
+	ns, err := decode.NamespaceOf(r.URL.Query())
+	if err != nil {
+		return put, err
+	}
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return put, decode.BodyError(err)
+	}
+	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err == nil && kind == "application/json" {
+		if put, err = bodyOfJSON(body, ns); err != nil {
+			return put, err
+		}
+	} else {
+		var diagnostics []api.Diagnostic
+		put, diagnostics = a.Parser.Parse(a.Store.Read(), filenameOf(r), body, ns)
+		if len(diagnostics) > 0 {
+			return put, respond.Refused(diagnostics)
+		}
+		if r.Header.Get(FilenameHeader) == "" {
+			for i := range put.Sources {
+				put.Sources[i].File = "" // the name is made up
+			}
+		}
+	}
+	if put.Empty() {
+		return put, respond.BadRequest("the body has no job; send at least one")
+	}
+	return put, nil
+}
+
+func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
+	if len(bytes.TrimSpace(body)) == 0 {
+		return put, nil
+	}
+	if err := decode.JSON(body, &put); err != nil {
+		return put, err
+	}
+	if n := len(put.Sources); n != 0 && n != len(put.Jobs) {
+		return put, respond.BadRequest("%d sources for %d jobs: send one for each job, or none", n, len(put.Jobs))
+	}
+	for i := range put.Jobs {
+		if put.Jobs[i].Namespace == "" {
+			put.Jobs[i].Namespace = ns
+		}
+	}
+	for i := range put.Receivers {
+		put.Receivers[i].Complete(ns)
+	}
+	for i := range put.Calendars {
+		put.Calendars[i].Namespace = cmp.Or(put.Calendars[i].Namespace, ns)
+	}
+	for i := range put.Defaults {
+		put.Defaults[i].Namespace = cmp.Or(put.Defaults[i].Namespace, ns)
+	}
+	return put, checkPools(put.Pools)
+}
+
+// filenameOf is the name that diagnostics show. A header cannot carry every
+// name as it is: it is escaped as in a URL.
+func filenameOf(r *http.Request) string {
+	name := r.Header.Get(FilenameHeader)
+	if plain, err := url.PathUnescape(name); err == nil {
+		name = plain
+	}
+	if name == "" {
+		return defaultFilename
+	}
+	return name
+}
+
+// compile checks the specs and computes what the command needs.
+func (a *API) compile(r *http.Request, specs []model.JobSpec) (*model.PutJobs, error) {
+	var wrong []api.Diagnostic
+	command := &model.PutJobs{At: a.Clock(), Jobs: make([]model.PutJob, len(specs))}
+	settings := a.Store.Read().Settings()
+	for i := range specs {
+		spec := &specs[i]
+		if err := errors.Join(r.Context().Err(), settings.CheckSpec(spec)); err != nil {
+			return nil, err
+		}
+		errs := spec.Validate()
+		if len(errs) == 0 {
+			errs = a.Validator.Check(spec)
+		}
+		for _, e := range errs {
+			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", spec.Key(), e)})
+		}
+		if len(errs) > 0 {
+			continue
+		}
+		next, err := a.Times.FirstInstants(spec, command.At)
+		if err != nil {
+			wrong = append(wrong, api.Diagnostic{Summary: err.Error()}) // it names the job
+			continue
+		}
+		command.Jobs[i] = model.PutJob{Spec: *spec, Next: next}
+	}
+	if len(wrong) > 0 {
+		return nil, respond.Refused(wrong)
+	}
+	return command, nil
+}
+
+// checkDeclared checks the calendars and the defaults of a request.
+func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
+	if len(put.Calendars)+len(put.Defaults) > 0 || put.Shadow {
+		if err := v.Settings().CheckFeature(model.FeatureDeclarations); err != nil {
+			return fmt.Errorf("calendars, defaults of namespaces and shadow mode: %w", err)
+		}
+	}
+	var wrong []api.Diagnostic
+	note := func(what string, err error) {
+		if err != nil {
+			wrong = append(wrong, api.Diagnostic{Summary: what + err.Error()})
+		}
+	}
+	for i := range put.Calendars {
+		note("", a.Validator.CheckCalendar(&put.Calendars[i])) // it names the calendar
+	}
+	for i := range put.Defaults {
+		d := &put.Defaults[i]
+		note("defaults of namespace "+d.Namespace+": ", cmp.Or(model.CheckName(d.Namespace), a.Validator.CheckDefaults(&d.Defaults)))
+	}
+	if len(wrong) > 0 {
+		return respond.Refused(wrong)
+	}
+	return nil
+}
+
+// completedSpecs returns, without their secrets, the jobs of a command that are not as they were sent.
+func completedSpecs(sent []model.JobSpec, command *model.PutJobs) (specs []model.JobSpec) {
+	for i := range command.Jobs {
+		if spec := &command.Jobs[i].Spec; i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(&sent[i])) {
+			specs = append(specs, *spec.Redacted())
+		}
+	}
+	return specs
+}
+
+// checkPools checks pools that are about to enter the cluster.
+func checkPools(pools []model.PutPool) error {
+	for i := range pools {
+		if err := pools[i].Validate(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,65 @@
+package apply
+
+import (
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// checkReceivers refuses receivers that are about to enter the cluster and break a rule.
+func (a *API) checkReceivers(specs []model.ReceiverSpec) error {
+	if len(specs) > model.MaxReceivers {
+		return fmt.Errorf("%w: %d receivers in one request, at most %d", model.ErrInvalid, len(specs), model.MaxReceivers)
+	}
+	var wrong []api.Diagnostic
+	for i := range specs {
+		for _, e := range a.Validator.CheckReceiver(&specs[i]) {
+			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("receiver %s: %s", specs[i].Key(), e)})
+		}
+	}
+	if len(wrong) > 0 {
+		return respond.Refused(wrong)
+	}
+	return nil
+}
+
+// maxReceiverWarnings bounds each kind of them.
+const maxReceiverWarnings = 20
+
+// receiverWarnings names the secrets that receivers refer to and the cluster does not have.
+func receiverWarnings(v *fsm.View, specs []model.ReceiverSpec) (warnings []string) {
+	for i := range specs {
+		for _, name := range specs[i].Secrets() {
+			if v.Secret(specs[i].Namespace, name) == nil && len(warnings) < maxReceiverWarnings {
+				warnings = append(warnings, fmt.Sprintf("receiver %s: its messages fail: %s", specs[i].Key(), model.NoSecret(specs[i].Namespace, name)))
+			}
+		}
+	}
+	return warnings
+}
+
+// unwatched names the namespaces that get a new job and have no receiver, in a cluster that has some: their owner
+// may believe that those hear of all jobs.
+func unwatched(v *fsm.View, put *api.PutJobs, results []model.PutResult) (warnings []string) {
+	watched := map[string]bool{}
+	for r := range v.Receivers() {
+		if !r.Spec.IsHeartbeat() {
+			watched[r.Spec.Namespace] = true
+		}
+	}
+	for i := range put.Receivers {
+		if !put.Receivers[i].IsHeartbeat() {
+			watched[put.Receivers[i].Namespace] = true
+		}
+	}
+	for i, result := range results {
+		if ns := result.Job.Namespace; len(watched) > 0 && result.Created && !watched[ns] && len(put.Jobs[i].Notify) == 0 && len(warnings) < maxReceiverWarnings {
+			watched[ns] = true
+			warnings = append(warnings, fmt.Sprintf("the namespace %s has no receiver, so a failure of job %s alerts no one: declare one there too", ns, result.Job))
+		}
+	}
+	return warnings
+}

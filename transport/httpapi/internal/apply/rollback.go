@@ -1,0 +1,66 @@
+package apply
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/api/jobdiff"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// RollbackJob serves POST /v1/jobs/{name}/rollback: an apply of a stored spec.
+func (a *API) RollbackJob(w http.ResponseWriter, r *http.Request) error {
+	var body api.Rollback
+	key, badKey := decode.JobKeyOf(r)
+	dry, badFlag := decode.FlagOf(r.URL.Query(), decode.DryRun)
+	if err := cmp.Or(badKey, badFlag, decode.Body(r, &body)); err != nil {
+		return err
+	}
+	h, err := lookup.JobHistoryOf(a.Store.Read(), key)
+	if err != nil {
+		return err
+	}
+	current := h.Versions[len(h.Versions)-1]
+	if h.Deleted || h.Job.Deleting {
+		body.Version = cmp.Or(body.Version, current.Version)
+	}
+	target, err := h.VersionOrBefore(body.Version, current)
+	if err != nil {
+		return err
+	}
+	v, put := a.Store.Read(), rollbackTo(target)
+	put.Shadow = h.Job.Shadow // a job that was deleted in shadow mode comes back in it
+	if err := auth.CallerOf(r).MayApplyJob(withoutInherited(v, target.Spec())); err != nil {
+		return err
+	}
+	command, err := a.commandFor(r, v, put)
+	if err != nil {
+		return err
+	}
+	answer := api.RolledBack{RollbackOf: target.Version}
+	if answer.Changes, err = jobdiff.Compare(current.Spec(), &command.Jobs[0].Spec); err != nil {
+		return err
+	}
+	if !h.Deleted {
+		command.Jobs[0].Version = h.Job.Version // a change since then is not overwritten unseen
+	}
+	results, index, err := a.commitPut(r, command, &api.PutJobs{}, dry)
+	if err != nil {
+		return err
+	}
+	answer.PutResult, answer.Warnings = results.Jobs[0], a.Validator.Warnings(a.Store.Read(), command.Jobs, nil)
+	respond.SetIndex(w, index)
+	return respond.JSON(w, http.StatusOK, answer)
+}
+
+// rollbackTo returns the request that applies a version again.
+func rollbackTo(v *model.JobVersion) *api.PutJobs {
+	source := *cmp.Or(v.Source, &model.JobSource{})
+	source.RollbackOf = v.Version
+	return &api.PutJobs{Jobs: []model.JobSpec{*v.Spec()}, Sources: []model.JobSource{source}}
+}

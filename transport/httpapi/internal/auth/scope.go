@@ -1,0 +1,122 @@
+package auth
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// OfJob keeps operators to the jobs of their namespaces.
+func OfJob(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		key, err := decode.JobKeyOf(r)
+		if err != nil {
+			return err
+		}
+		if err := CallerOf(r).MayChange(key.Namespace); err != nil {
+			return err
+		}
+		return h(w, r)
+	}
+}
+
+// OfRun keeps operators to the runs of their namespaces. The handler gets the whole ID, so
+// that it finds the run that was looked at.
+func (a *Guard) OfRun(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		c := CallerOf(r)
+		if c.role >= Admins {
+			return h(w, r)
+		}
+		v := a.Store.Read()
+		id, err := lookup.FindRun(v, r.PathValue("id"))
+		if err != nil {
+			return err
+		}
+		if err := c.MayChange(v.Run(id).Namespace); err != nil {
+			return err
+		}
+		r.SetPathValue("id", id)
+		return h(w, r)
+	}
+}
+
+// MayApplyJob refuses a job that an operator may not apply: of another namespace, or one that would
+// run something as another user. The whole of each new version is looked at, so that nothing of
+// an older one stays.
+func (c *Caller) MayApplyJob(spec *model.JobSpec) error {
+	if c.role >= Admins {
+		return nil
+	}
+	if err := c.MayChange(spec.Namespace); err != nil {
+		return err
+	}
+	if err := spec.CheckUsers(c.token.Users); err != nil {
+		return respond.Forbidden("token %s applies jobs that run as %s alone: %s", c.Name, respond.Few(c.token.Users), err)
+	}
+	return nil
+}
+
+// MayDeclare does the same for what a request has beside its jobs.
+func (c *Caller) MayDeclare(put *api.PutJobs) error {
+	switch {
+	case c.role >= Admins:
+		return nil
+	case len(put.Pools) > 0:
+		return respond.Forbidden("token %s is an operator, and pools are an admin's: leave the pool blocks out of the file; its tasks may name pools that there are", c.Name)
+	case len(put.Defaults) > 0: // they decide as whom the jobs of others run
+		return respond.Forbidden("token %s is an operator, and the defaults of a namespace are an admin's: leave the namespace blocks out; a file may have defaults for its own jobs", c.Name)
+	}
+	for i := range put.Calendars {
+		if err := c.MayChange(put.Calendars[i].Namespace); err != nil {
+			return err
+		}
+	}
+	for i := range put.Receivers {
+		if err := c.MayUse(&put.Receivers[i]); err != nil {
+			return err
+		}
+		if err := put.Receivers[i].CheckUsers(c.token.Users); err != nil {
+			return respond.Forbidden("token %s applies commands that run as %s alone: %s", c.Name, respond.Few(c.token.Users), err)
+		}
+	}
+	return nil
+}
+
+// MayUse keeps operators to the receivers of their namespaces. The heartbeat is the whole cluster's.
+func (c *Caller) MayUse(r *model.ReceiverSpec) error {
+	if c.role < Admins && r.IsHeartbeat() {
+		return respond.Forbidden("token %s is an operator, and the heartbeat is an admin's", c.Name)
+	}
+	return c.MayChange(r.Namespace)
+}
+
+// MayCall keeps a job's call trigger to the tokens of that job, and to those that could run it by hand.
+func (c *Caller) MayCall(r *http.Request, job model.JobKey) error {
+	switch {
+	case c.role == Callers && *c.token.Job == job:
+		return nil
+	case c.role < Operators:
+		return c.lacks(r, Operators)
+	}
+	return c.MayChange(job.Namespace)
+}
+
+// MayGive refuses values for a run's params that an operator could slip commands in with.
+func (c *Caller) MayGive(spec *model.JobSpec, params map[string]string) error {
+	if c.role >= Admins {
+		return nil
+	}
+	if err := spec.CheckCode(params); err != nil {
+		return respond.Forbidden("token %s is %s: %s", c.Name, roleWithArticle(c.token.Role), err)
+	}
+	return nil
+}
+
+// DisplayName is what stands in the log for the caller.
+func (c *Caller) DisplayName() string { return cmp.Or(c.Name, c.Kind, decode.DefaultBy) }

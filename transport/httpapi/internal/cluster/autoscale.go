@@ -1,0 +1,114 @@
+package cluster
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// GetAutoscale serves GET /v1/autoscale: the settings, and what was decided by
+// them, the newest first.
+func (a *API) GetAutoscale(*http.Request) (pipeline.Reader, error) {
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		return pipeline.Reply{Body: autoscaleOf(v.Watch, v.Index())}, nil
+	}, nil
+}
+
+func autoscaleOf(v *fsm.View, index uint64) api.Autoscale {
+	events := []model.ScaleEvent{}
+	for e := range v.ScaleEvents() {
+		events = append(events, *e)
+	}
+	slices.Reverse(events)
+	return api.Autoscale{Settings: v.Settings().Autoscale.WithDefaults(), Events: events, Index: index}
+}
+
+// ResumeAutoscale serves POST /v1/autoscale/resume.
+func (a *API) ResumeAutoscale(w http.ResponseWriter, r *http.Request) error {
+	if err := decode.Body(r, &struct{}{}); err != nil {
+		return err
+	}
+	for _, e := range slices.Collect(a.Store.Read().ScaleEvents()) {
+		for i, step := range e.Steps {
+			if step.State != model.ScaleMissing {
+				continue
+			}
+			cmd := &fsm.AdvanceScaling{At: a.Clock(), Index: e.Index, Step: i, From: step.State, Tries: step.Tries, To: step}
+			cmd.To.State = model.ScaleWrittenOff
+			if _, _, err := a.Propose(r, model.OpAdvanceScaling, cmd); err != nil && !errors.Is(err, model.ErrStale) { // it has just joined
+				return err
+			}
+		}
+	}
+	v := a.Store.Read()
+	respond.SetIndex(w, v.Index())
+	return respond.JSON(w, http.StatusOK, autoscaleOf(v, v.Index()))
+}
+
+// checkZones refuses hours in a zone that is not known.
+func checkZones(s *model.Autoscale) error {
+	for i, h := range s.Hours {
+		if _, err := time.LoadLocation(h.Timezone); err != nil || h.Timezone == "Local" {
+			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: want an IANA name such as Europe/Berlin", model.ErrInvalid, i, h.Timezone)
+		}
+	}
+	return nil
+}
+
+// decodeScaling puts the settings of a body in the place of s. Only a body without provider, min or max takes from s what
+// it leaves out. The lists of s, which are the replica's, are not written to.
+func decodeScaling(r *http.Request, s *model.Autoscale) error {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return decode.BodyError(err)
+	}
+	if len(bytes.TrimSpace(body)) == 0 {
+		return nil
+	}
+	var given model.Autoscale
+	if err := decode.JSON(body, &given); err != nil {
+		return err
+	}
+	if given.On() && given.Min != 0 && given.Max != 0 {
+		*s = given
+		return nil
+	}
+	s.Command = slices.Clone(s.Command)
+	if given.Hours != nil {
+		s.Hours = nil
+	}
+	return decode.JSON(body, s)
+}
+
+// PlanAutoscale serves POST /v1/autoscale/plan: what settings, or those that there
+// are, would do right now. It changes nothing.
+func (a *API) PlanAutoscale(w http.ResponseWriter, r *http.Request) error {
+	stored := a.Store.Read().Settings()
+	settings := stored.ClusterSettings
+	if err := decodeScaling(r, &settings.Autoscale); err != nil {
+		return err
+	}
+	if !settings.Autoscale.On() {
+		return fmt.Errorf("%w: autoscale: no provider is set", model.ErrInvalid)
+	}
+	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
+		return err
+	}
+	plan, err := a.Cluster.PlanScale(settings.Autoscale)
+	if err != nil {
+		return err
+	}
+	return respond.JSON(w, http.StatusOK, plan)
+}

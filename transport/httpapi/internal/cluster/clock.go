@@ -1,0 +1,66 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// GetClock serves GET /v1/clock: by this node's replica, and what the leader has heard.
+func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
+	loads := a.Cluster.Loads(r.Context())
+	v := a.Store.Read()
+	answer := api.Clock{Time: a.Clock(), Nodes: []api.NodeClock{}}
+	if set := v.Settings().Clock; set != nil && set.SetBy != "" {
+		answer.LastSet = set
+	}
+	var ahead []model.Duration
+	for n := range v.Nodes() {
+		if load, heard := loads[n.ID]; heard {
+			answer.Nodes = append(answer.Nodes, api.NodeClock{Node: n.Name, Time: answer.Time.Add(load.ClockOffset), Offset: load.ClockOffset})
+			ahead = append(ahead, load.ClockOffset)
+		}
+	}
+	slices.SortFunc(answer.Nodes, func(a, b api.NodeClock) int { return cmp.Compare(a.Node, b.Node) })
+	if offset, agreed := model.MostClocks(ahead, len(ahead)); agreed {
+		answer.Offset = &offset
+		answer.Wrong = max(offset, -offset) > model.ClockWrong
+	}
+	return respond.JSON(w, http.StatusOK, answer)
+}
+
+// SetClock serves PUT /v1/clock.
+func (a *API) SetClock(w http.ResponseWriter, r *http.Request) error {
+	var body api.SetClock
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if err := decode.CheckBy(body.By); err != nil {
+		return err
+	}
+	if body.Time != 0 {
+		if err := fsm.CheckClock(body.Time); err != nil {
+			return err
+		}
+	}
+	body.By = cmp.Or(body.By, decode.DefaultBy)
+	// A client that goes away does not stop it, as it stops no other write.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), a.Limits.Propose)
+	defer cancel()
+	change, index, err := a.Cluster.SetClock(ctx, body)
+	if err != nil {
+		return fmt.Errorf("setting cluster time: %w", err)
+	}
+	if index != 0 {
+		respond.SetIndex(w, index)
+	}
+	return respond.JSON(w, http.StatusOK, change)
+}

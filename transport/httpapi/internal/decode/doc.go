@@ -1,0 +1,3 @@
+// Package decode parses and validates the parts of an API request that many routes share: query
+// parameters, job selectors, time ranges, pagination and JSON bodies.
+package decode

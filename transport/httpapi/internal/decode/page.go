@@ -1,0 +1,113 @@
+package decode
+
+import (
+	"encoding/base64"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Bounds of ?per_page=.
+const (
+	// DefaultPerPage is the page size of a request that does not set one.
+	DefaultPerPage = 100
+	maxPerPage     = 10_000
+)
+
+// Page is ?per_page= and ?page_token=.
+type Page struct {
+	Size int
+	// After is the key of the last row of the page before, as its parts.
+	After []string
+}
+
+// PageOf reads the paging parameters of a listing whose keys have n parts.
+func PageOf(q url.Values, n int) (Page, error) {
+	size, err := NumberOf(q, "per_page", DefaultPerPage, maxPerPage)
+	if err != nil {
+		return Page{}, err
+	}
+	if size == 0 {
+		return Page{}, respond.BadRequest("per_page=0: want a number from 1 to %d", maxPerPage)
+	}
+	p := Page{Size: int(size)}
+	token := q.Get("page_token")
+	if token == "" {
+		return p, nil
+	}
+	key, err := base64.RawURLEncoding.DecodeString(token)
+	if p.After = strings.Split(string(key), "\x00"); err != nil || len(p.After) != n {
+		return Page{}, BadToken(token)
+	}
+	return p, nil
+}
+
+// AfterJob returns the key of a listing of jobs; the empty one for its first page.
+func (p Page) AfterJob() model.JobKey {
+	if p.After == nil {
+		return model.JobKey{}
+	}
+	return model.JobKey{Namespace: p.After[0], Name: p.After[1]}
+}
+
+// Values copies rows of the store for an answer.
+func Values[T any](rows []*T) []T {
+	copies := make([]T, len(rows))
+	for i, row := range rows {
+		copies[i] = *row
+	}
+	return copies
+}
+
+// BadToken returns the error for a page token that does not belong to the listing.
+func BadToken(token string) error {
+	return respond.BadRequest("page_token=%.60s: want the next_page_token of the page before, from the same listing", token)
+}
+
+// PageToken is the token of the page that follows the row of that key.
+func PageToken(key ...string) string {
+	return base64.RawURLEncoding.EncodeToString([]byte(strings.Join(key, "\x00")))
+}
+
+// ListOf makes the answer out of one row more than the page has, if there is one.
+func ListOf[T any](rows []T, p Page, index uint64, key func(*T) []string) api.List[T] {
+	list := api.List[T]{Items: rows, Index: index}
+	if len(rows) > p.Size {
+		list.Items = rows[:p.Size]
+		list.NextPageToken = PageToken(key(&rows[p.Size-1])...)
+	}
+	if list.Items == nil {
+		list.Items = []T{}
+	}
+	return list
+}
+
+// TopN keeps the n first of many in an order, without holding them all.
+type TopN[T any] struct {
+	N       int
+	Compare func(a, b T) int
+	rows    []T
+}
+
+// Add offers a row, which is kept if it is among the first N.
+func (f *TopN[T]) Add(row T) {
+	f.rows = append(f.rows, row)
+	if len(f.rows) >= 2*f.N+64 {
+		f.cut()
+	}
+}
+
+func (f *TopN[T]) cut() {
+	slices.SortFunc(f.rows, f.Compare)
+	f.rows = f.rows[:min(len(f.rows), f.N)]
+}
+
+// Sorted returns what was kept. Nothing may be added afterwards.
+func (f *TopN[T]) Sorted() []T {
+	f.cut()
+	return f.rows
+}

@@ -1,0 +1,41 @@
+// Package health serves the API routes that summarize the cluster: the health check, running and ready
+// tasks, and the status page without scripts.
+package health
+
+import (
+	"context"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// Cluster reports whether the cluster has a leader and which peers are reachable. Its methods must be
+// safe for concurrent use.
+type Cluster interface {
+	// Leader is described at lookup.Cluster.
+	Leader() (api.Leader, bool)
+	// NoLeader is described at lookup.Cluster.
+	NoLeader() lookup.NoLeader
+	// Replayed is described at pipeline.Cluster.
+	Replayed(ctx context.Context) error
+	// Survey asks the members of Raft's configuration. It takes half a second at most, and needs no leader.
+	Survey(ctx context.Context) []query.Peer
+}
+
+// Compiler warns about calendars that are about to run out. Its methods must be safe for concurrent
+// use.
+type Compiler interface {
+	// CalendarWarning is described at apply.Validator.
+	CalendarWarning(c *model.WorkCalendar, now time.Time) string
+}
+
+// API holds the handlers of this package and their dependencies.
+type API struct {
+	*pipeline.Pipeline
+	Cluster  Cluster
+	Compiler Compiler
+}

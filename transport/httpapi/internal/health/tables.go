@@ -1,0 +1,133 @@
+package health
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/base64"
+	"fmt"
+	"html/template"
+	"mime"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+)
+
+// TableRows is how many jobs and how many runs the page without scripts shows.
+const TableRows = 50
+
+var (
+	//go:embed tables.html
+	tablesHTML string
+	//go:embed tables.css
+	tablesCSS string
+)
+
+var tablesTemplate = sync.OnceValues(func() (*template.Template, error) {
+	return template.New("tables").Funcs(template.FuncMap{"when": timeInUTC, "name": model.JobKey.String, "join": strings.Join}).Parse(tablesHTML)
+})
+
+func timeInUTC(t model.Time) string {
+	if t == 0 {
+		return ""
+	}
+	return t.Time().Format(time.DateTime)
+}
+
+// tables is what the page without scripts shows.
+type tables struct {
+	Style        template.CSS
+	Node, Advice string
+	Refresh      bool
+	Rows         int
+	// Replayed: the node has caught up since it started. Until then it has none of the rest.
+	Replayed bool
+	Index    uint64
+	Now      model.Time
+	Nodes    []api.Node
+	Jobs     []api.Job
+	Runs     []*model.Run
+}
+
+// Root serves GET /. Browsers are sent to the page; checks of load balancers rely on 200.
+func (a *API) Root(w http.ResponseWriter, r *http.Request) error {
+	w.Header().Add("Vary", "Accept")
+	if !namesHTML(r.Header.Values("Accept")) {
+		return a.sendTables(w, r, false)
+	}
+	http.Redirect(w, r, "/ui/", http.StatusFound)
+	return nil
+}
+
+// namesHTML reports whether Accept headers ask for text/html by its name.
+func namesHTML(accept []string) bool {
+	for item := range strings.SplitSeq(strings.Join(accept, ","), ",") {
+		if media, params, _ := mime.ParseMediaType(item); media == "text/html" {
+			weight, err := strconv.ParseFloat(params["q"], 64)
+			return err != nil || weight > 0
+		}
+	}
+	return false
+}
+
+// GetTables serves GET /ui/tables.
+func (a *API) GetTables(w http.ResponseWriter, r *http.Request) error {
+	refresh, err := decode.FlagOf(r.URL.Query(), "refresh")
+	if err != nil {
+		return err
+	}
+	return a.sendTables(w, r, refresh)
+}
+
+func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) error {
+	h, content := w.Header(), a.readTables(r.Context())
+	content.Advice, content.Refresh = h.Get(api.HeaderAdvice), refresh
+	var body bytes.Buffer
+	page, err := tablesTemplate()
+	if err == nil {
+		err = page.Execute(&body, content)
+	}
+	if err != nil {
+		return fmt.Errorf("making the page without scripts: %w", err)
+	}
+	style := sha256.Sum256([]byte(tablesCSS))
+	h.Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(style[:])+
+		"'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cache-Control", "no-store")
+	if refresh {
+		h.Set("Refresh", "10")
+	}
+	_, _ = w.Write(body.Bytes()) // the client is gone if this fails
+	return nil
+}
+
+// readTables asks no other node, and waits for nothing.
+func (a *API) readTables(ctx context.Context) *tables {
+	t := &tables{Style: template.CSS(tablesCSS), Node: a.NodeName, Rows: TableRows} //nolint:gosec // the style is embedded
+	atOnce, cancel := context.WithTimeout(ctx, 0)
+	defer cancel()
+	if t.Replayed = a.Cluster.Replayed(atOnce) == nil; !t.Replayed {
+		return t
+	}
+	v, group := a.Store.Read(), a.Lookup.LocalNodeStates()
+	s := a.Lookup.State(v)
+	t.Index, t.Now = v.Index(), s.Now
+	t.Nodes, t.Runs = group.NodesOf(v), lookup.NewestRuns(v, catalog.RunQuery{}, TableRows)
+	for job := range s.JobsIn(model.Selector{}, nil, model.JobKey{}) {
+		if t.Jobs = append(t.Jobs, a.Lookup.JobOf(v, job.Row, s.Now)); len(t.Jobs) == TableRows {
+			break
+		}
+	}
+	return t
+}

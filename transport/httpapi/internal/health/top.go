@@ -1,0 +1,55 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// Top serves GET /v1/top.
+func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
+	q := r.URL.Query()
+	jobs, err := decode.ClusterSelectorOf(q)
+	if err != nil {
+		return nil, err
+	}
+	limit, err := decode.NumberOf(q, "limit", api.DefaultTopRows, api.MaxTopRows)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		lookup.WatchRuns(v.Watch, model.JobKey{})
+		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
+		if name := input.Name(q.Get("node")); name != "" {
+			node := cmp.Or(v.Now.NodeByName(name), v.Now.Node(name))
+			if node == nil {
+				return pipeline.Reply{}, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+			}
+			t.NodeID = node.ID
+		}
+		top, c := t.Shards(), a.Lookup.NodeStates(r.Context())
+		top.Nodes = slices.DeleteFunc(c.Members(v.Now), func(n api.Node) bool { return t.NodeID != "" && n.ID != t.NodeID })
+		return pipeline.Reply{Body: top}, nil
+	}, nil
+}
+
+// ReadyTasks serves GET /v1/tasks/ready.
+func (a *API) ReadyTasks(r *http.Request) (pipeline.Reader, error) {
+	jobs, err := decode.ClusterSelectorOf(r.URL.Query())
+	limit, badLimit := decode.NumberOf(r.URL.Query(), "limit", api.DefaultTopRows, api.MaxTopRows)
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		lookup.WatchRuns(v.Watch, model.JobKey{})
+		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
+		return pipeline.Reply{Body: t.Ready()}, nil
+	}, cmp.Or(err, badLimit)
+}

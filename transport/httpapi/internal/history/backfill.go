@@ -1,0 +1,167 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// backfillBatch bounds the times of one entry of the log.
+const backfillBatch = 1000
+
+// backfillRequest is what heal and backfill share.
+type backfillRequest struct {
+	state   *query.State
+	jobs    model.Selector
+	command fsm.QueueBackfills
+	answer  api.Backfilled
+}
+
+func (a *API) backfillRequestOf(r *http.Request, trigger string) (*backfillRequest, error) {
+	q, s := r.URL.Query(), a.Lookup.State(a.Store.Read())
+	jobs, past, badRange := a.Lookup.PastOf(r, s)
+	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
+	dry, badDry := decode.FlagOf(q, decode.DryRun)
+	if err := cmp.Or(badRange, badParallel, badDry, decode.NoBody(r), s.Settings().CheckFormat(model.OpQueueBackfills)); err != nil {
+		return nil, err
+	}
+	if past.From == 0 {
+		return nil, respond.BadRequest("from is missing: name the first time to run for")
+	}
+	return &backfillRequest{
+		state: s, jobs: jobs, command: fsm.QueueBackfills{At: s.Now, Trigger: trigger, Parallel: int(parallel)},
+		answer: api.Backfilled{Range: past, DryRun: dry, Jobs: []api.BackfilledJob{}},
+	}, nil
+}
+
+// Heal serves POST /v1/heal.
+func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
+	req, err := a.backfillRequestOf(r, model.TriggerHeal)
+	if err != nil {
+		return err
+	}
+	reasons, err := decode.ChoicesOf(r.URL.Query(), "reason", model.SkipReasons()...)
+	if err := cmp.Or(err, auth.CallerOf(r).MayChange(cmp.Or(req.jobs.Namespace, decode.EveryNamespace))); err != nil {
+		return err
+	}
+	jobs, err := req.state.ToHeal(req.jobs, req.answer.Range, reasons)
+	if err != nil {
+		return err
+	}
+	return a.queueBackfills(w, r, req, jobs)
+}
+
+// Backfill serves POST /v1/jobs/{name}/backfill.
+func (a *API) Backfill(w http.ResponseWriter, r *http.Request) error {
+	key, badKey := decode.JobKeyOf(r)
+	again, badAgain := decode.FlagOf(r.URL.Query(), "again")
+	req, err := a.backfillRequestOf(r, model.TriggerBackfill)
+	if err := cmp.Or(badKey, badAgain, err); err != nil {
+		return err
+	}
+	req.command.Again = again
+	job, err := req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again)
+	if err != nil {
+		return err
+	}
+	return a.queueBackfills(w, r, req, []*query.PastTimes{job})
+}
+
+// queueBackfills proposes the times of some jobs, a batch at a time, and answers.
+func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*query.PastTimes) error {
+	queued := map[model.JobKey]int{}
+	for _, batch := range batchesOf(jobs) {
+		req.command.Jobs = batch
+		counts, err := a.queueBatch(r, req)
+		if err != nil && req.answer.Queued > 0 && !req.answer.DryRun {
+			return fmt.Errorf("%d times were queued, then: %w", req.answer.Queued, err)
+		} else if err != nil {
+			return err
+		}
+		for i, n := range counts {
+			queued[batch[i].Job] += n
+			req.answer.Queued += n
+		}
+	}
+	for _, j := range jobs {
+		j.Queued = queued[j.JobKey]
+		j.LeftOut += len(j.Times) - j.Queued
+		req.answer.Jobs, req.answer.LeftOut = append(req.answer.Jobs, j.BackfilledJob), req.answer.LeftOut+j.LeftOut
+	}
+	respond.SetIndex(w, a.Store.Index())
+	return respond.JSON(w, http.StatusOK, req.answer)
+}
+
+func (a *API) queueBatch(r *http.Request, req *backfillRequest) (counts []int, err error) {
+	var value any
+	if req.answer.DryRun {
+		value, _, err = a.Try(model.OpQueueBackfills, &req.command)
+	} else {
+		value, _, err = a.Propose(r, model.OpQueueBackfills, &req.command)
+	}
+	counts, _ = value.([]int)
+	return counts, err
+}
+
+func batchesOf(jobs []*query.PastTimes) (batches [][]fsm.BackfillJob) {
+	room := 0
+	for _, j := range jobs {
+		for times := range slices.Chunk(j.Times, backfillBatch) {
+			if len(times) > room {
+				batches, room = append(batches, nil), backfillBatch
+			}
+			room -= len(times)
+			batches[len(batches)-1] = append(batches[len(batches)-1], fsm.BackfillJob{Job: j.JobKey, Times: times})
+		}
+	}
+	return batches
+}
+
+// ListBackfills serves GET /v1/jobs/{name}/backfill, the oldest time first.
+func ListBackfills(r *http.Request, s *query.State) (any, error) {
+	job, notFound := lookup.KnownJob(r, s)
+	p, err := decode.PageOf(r.URL.Query(), 1)
+	if err := cmp.Or(notFound, err); err != nil {
+		return nil, err
+	}
+	after, err := strconv.ParseInt(append(p.After, "0")[0], 10, 64)
+	if err != nil {
+		return nil, decode.BadToken(r.URL.Query().Get("page_token"))
+	}
+	var rows []model.Backfill
+	for b := range s.Backfills(job.Key, model.Time(after+1)) {
+		if rows = append(rows, *b); len(rows) > p.Size {
+			break
+		}
+	}
+	return decode.ListOf(rows, p, s.Index(), func(b *model.Backfill) []string { return []string{strconv.FormatInt(int64(b.Time), 10)} }), nil
+}
+
+// CancelBackfills serves DELETE /v1/jobs/{name}/backfill.
+func (a *API) CancelBackfills(w http.ResponseWriter, r *http.Request) error {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	if q := r.URL.Query(); q.Has(decode.DryRun) || q.Has("from") || q.Has("to") {
+		return respond.BadRequest("this request empties the whole queue of the job, and takes neither from, to nor dry_run; nothing was done")
+	}
+	value, index, err := a.Propose(r, model.OpCancelBackfills, &fsm.CancelBackfills{At: a.Clock(), Job: key})
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, index)
+	times, _ := value.(int)
+	return respond.JSON(w, http.StatusOK, api.Unqueued{Times: times})
+}

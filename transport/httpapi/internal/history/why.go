@@ -1,0 +1,33 @@
+package history
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// WhyJob serves GET /v1/jobs/{name}/why.
+func WhyJob(r *http.Request, s *query.State) (any, error) {
+	job, notFound := lookup.KnownJob(r, s)
+	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
+	if err := cmp.Or(notFound, err); err != nil {
+		return nil, err
+	}
+	if at := r.URL.Query().Get("at"); at != "" {
+		return s.WhyAt(job, at, zone)
+	}
+	return s.WhyJob(job, zone), nil
+}
+
+// WhyRun serves GET /v1/runs/{id}/why.
+func WhyRun(r *http.Request, s *query.State) (any, error) {
+	id, notFound := lookup.FindRun(s.View, r.PathValue("id"))
+	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
+	if err := cmp.Or(notFound, err); err != nil {
+		return nil, err
+	}
+	return s.WhyRun(s.Run(id), zone), nil
+}

@@ -1,0 +1,70 @@
+package jobs
+
+import (
+	"fmt"
+	"math"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+)
+
+// GetJob serves GET /v1/jobs/{name}.
+func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return nil, err
+	}
+	version, err := decode.NumberOf(r.URL.Query(), "version", 0, math.MaxInt64)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		job := v.Watch.Job(key)
+		v.Watch.Stats(key)
+		lookup.WatchRuns(v.Watch, key)
+		for range v.Watch.Cursors(key) {
+			break
+		}
+		if job == nil {
+			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		}
+		row := a.Lookup.JobOf(v.Watch, job, a.Clock())
+		for f := range v.Watch.Followers(key) {
+			row.FollowedBy = append(row.FollowedBy, f.Job)
+		}
+		n := uint64(version)
+		if n == 0 {
+			n = job.Version
+		}
+		kept := v.Watch.Version(key, n)
+		if kept == nil {
+			return pipeline.Reply{}, fmt.Errorf("version %d of job %s: %w", n, key, model.ErrNotFound)
+		}
+		if n != job.Version {
+			showOlder(&row, kept)
+		}
+		row.Spec = kept.Spec().Redacted()
+		return pipeline.Reply{Body: row, Newest: jobNewest(&row)}, nil
+	}, nil
+}
+
+// showOlder makes a row one of an older version of its job.
+func showOlder(row *api.Job, version *model.JobVersion) {
+	row.CurrentVersion = row.Version
+	row.Version, row.UpdatedAt, row.Next = version.Version, version.CreatedAt, 0
+	lookup.ShowSpec(row, version.Spec())
+}
+
+func jobNewest(j *api.Job) uint64 {
+	newest := j.ModifyIndex
+	for _, run := range []*model.Run{j.LastRun, j.LastEnded} {
+		if run != nil {
+			newest = max(newest, run.ModifyIndex)
+		}
+	}
+	return newest
+}

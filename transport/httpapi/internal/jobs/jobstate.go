@@ -1,0 +1,157 @@
+package jobs
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// keyAndWait is the job that a request is about, and how long it waits for the
+// cluster to settle.
+func keyAndWait(r *http.Request) (model.JobKey, time.Duration, error) {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return key, 0, err
+	}
+	wait, err := decode.WaitOf(r.URL.Query())
+	return key, wait, err
+}
+
+// PauseJob serves POST /v1/jobs/{name}/pause. It answers when nothing more of
+// the job will start; runs that have started go on.
+func (a *API) PauseJob(w http.ResponseWriter, r *http.Request) error {
+	key, wait, err := keyAndWait(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key, Paused: true})
+	if err != nil {
+		return err
+	}
+	settled, err := a.Holds(r, wait, func(v *fsm.View) bool { return len(outstanding(v, key)) == 0 })
+	if err != nil {
+		return err
+	}
+	if !settled {
+		return unsettled("paused", key, outstanding(a.Store.Read(), key))
+	}
+	return a.answerJob(w, key, index)
+}
+
+// ResumeJob serves POST /v1/jobs/{name}/resume.
+func (a *API) ResumeJob(w http.ResponseWriter, r *http.Request) error {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key})
+	if err != nil {
+		return err
+	}
+	return a.answerJob(w, key, index)
+}
+
+// ReleaseJob serves POST /v1/jobs/{name}/release.
+func (a *API) ReleaseJob(w http.ResponseWriter, r *http.Request) error {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.Propose(r, model.OpReleaseJob, &fsm.ReleaseJob{At: a.Clock(), Job: key})
+	if err != nil {
+		return err
+	}
+	return a.answerJob(w, key, index)
+}
+
+func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) error {
+	v := a.Store.Read()
+	job := v.Job(key)
+	if job == nil {
+		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
+	}
+	respond.SetIndex(w, max(index, v.Index()))
+	return respond.JSON(w, http.StatusOK, a.Lookup.JobOf(v, job, a.Clock()))
+}
+
+// DeleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the
+// job will start and what runs is being killed.
+func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
+	key, wait, err := keyAndWait(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.Propose(r, model.OpDeleteJob, &fsm.DeleteJob{At: a.Clock(), Job: key})
+	if err != nil {
+		return err
+	}
+	settled, err := a.Holds(r, wait, func(v *fsm.View) bool {
+		// Gone, or gone and applied anew by somebody else.
+		job := v.Job(key)
+		return job == nil || !job.Deleting || len(retracting(v, key)) == 0
+	})
+	if err != nil {
+		return err
+	}
+	if !settled {
+		return unsettled("being deleted", key, retracting(a.Store.Read(), key))
+	}
+	respond.SetIndex(w, max(index, a.Store.Index()))
+	return respond.JSON(w, http.StatusOK, api.Empty{})
+}
+
+// outstanding returns the gates of a job that a node may still start for a schedule. A
+// run that is known to have started goes on through a pause, and so does what a person
+// has asked for.
+func outstanding(v *fsm.View, key model.JobKey) []*model.Shard {
+	var gates []*model.Shard
+	for run := range v.ActiveRuns(key) {
+		if run.Opened {
+			continue
+		}
+		gate := v.Shard(run.ID, run.Gate, 0)
+		stays := run.ByHand() && gate != nil && gate.State == model.ShardArmed
+		if gate != nil && startable(gate) && !stays {
+			gates = append(gates, gate)
+		}
+	}
+	return gates
+}
+
+// retracting returns every shard of a job that a node may still start.
+func retracting(v *fsm.View, key model.JobKey) []*model.Shard {
+	var shards []*model.Shard
+	for run := range v.ActiveRuns(key) {
+		for s := range v.Shards(run.ID) {
+			if startable(s) {
+				shards = append(shards, s)
+			}
+		}
+	}
+	return shards
+}
+
+// startable: a node holds it and has not said that it never started it.
+func startable(s *model.Shard) bool {
+	return s.State == model.ShardArmed || s.State == model.ShardRetracting
+}
+
+// unsettled says what a pause or a delete still waits for.
+func unsettled(what string, key model.JobKey, left []*model.Shard) error {
+	var names []string
+	for _, s := range left[:min(len(left), respond.MaxNamed)] {
+		names = append(names, fmt.Sprintf("run %s task %s (%s on node %s)", s.RunID, s.Task, s.State, s.Current.Node))
+	}
+	if more := len(left) - len(names); more > 0 {
+		names = append(names, fmt.Sprintf("and %d more", more))
+	}
+	return fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s",
+		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "))
+}

@@ -1,0 +1,101 @@
+package jobs
+
+import (
+	"cmp"
+	"math"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// jobListing is what a list of jobs asks for.
+type jobListing struct {
+	jobs   model.Selector
+	states []string
+	// order is one of api.JobOrders. By name a page follows the key of its token, otherwise its offset.
+	order  string
+	page   decode.Page
+	offset int
+	brief  bool
+}
+
+func jobListingOf(q url.Values) (jobListing, error) {
+	jobs, badJobs := decode.SelectorOf(q)
+	states, badState := decode.ChoicesOf(q, "state", api.JobStates()...)
+	order, badOrder := decode.ChoiceOf(q, "sort", api.JobOrders()...)
+	p, badPage := decode.PageOf(q, 2)
+	offset, badOffset := decode.NumberOf(q, "offset", 0, math.MaxInt32)
+	brief, badBrief := decode.FlagOf(q, "brief")
+	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief}
+	if p.After != nil && order > 0 {
+		from, err := strconv.ParseUint(p.After[1], 10, 31)
+		if l.offset = int(from); err != nil || p.After[0] != l.order {
+			badPage = decode.BadToken(q.Get("page_token"))
+		}
+	}
+	return l, cmp.Or(badJobs, badState, badOrder, badPage, badOffset, badBrief)
+}
+
+// find returns the jobs of the page and one more, and for a page without a token how many there are in all.
+func (l *jobListing) find(s *query.State) (jobs []*catalog.Job, total *int) {
+	if l.order == "name" && l.page.After != nil {
+		for j := range s.JobsIn(l.jobs, l.states, l.page.AfterJob()) {
+			if jobs = append(jobs, j); len(jobs) > l.page.Size {
+				break
+			}
+		}
+		return jobs, nil
+	}
+	jobs = slices.Collect(s.JobsIn(l.jobs, l.states, model.JobKey{}))
+	if l.page.After == nil {
+		total = new(len(jobs))
+	}
+	end := min(l.offset+l.page.Size+1, len(jobs))
+	switch l.order {
+	case "next":
+		jobs = s.ByNext(jobs, end)
+	case "-last_end":
+		jobs = query.ByLastEnd(jobs)
+	}
+	return jobs[min(l.offset, end):end], total
+}
+
+func (l *jobListing) token(last *api.Job) []string {
+	if l.order == "name" {
+		return []string{last.Namespace, last.Name}
+	}
+	return []string{l.order, strconv.Itoa(l.offset + l.page.Size)}
+}
+
+// ListJobs serves GET /v1/jobs.
+func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
+	l, err := jobListingOf(r.URL.Query())
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		lookup.WatchJobs(v.Watch)
+		lookup.WatchRuns(v.Watch, model.JobKey{})
+		lookup.WatchSchedules(v.Watch)
+		s := a.Lookup.State(v.Now)
+		jobs, total := l.find(s)
+		rows := make([]api.Job, len(jobs))
+		var newest uint64
+		for i, job := range jobs {
+			rows[i] = a.Lookup.JobOf(v.Now, job.Row, s.Now)
+			if newest = max(newest, jobNewest(&rows[i])); l.brief {
+				rows[i].LastRun, rows[i].LastEnded = nil, nil
+			}
+		}
+		return pipeline.Reply{Body: api.JobList{List: decode.ListOf(rows, l.page, v.Index(), l.token), Total: total}, Newest: newest}, nil
+	}, nil
+}

@@ -1,0 +1,57 @@
+// Package limits defines the concurrency limits and timeouts of the API.
+package limits
+
+import (
+	"errors"
+	"time"
+)
+
+// ReadStall is how long a client may take no further piece of an answer.
+const ReadStall = 30 * time.Second
+
+// Limits holds the limits of one API server. Only tests change the values of [Default].
+type Limits struct {
+	Blocked, Events, Logs Slots
+	Monitors              Slots // of the logs of agents
+	Large                 Slots // large pages that are being made
+	Backups               Slots
+	Compressors           Slots         // responses that are being compressed
+	Strangers             Slots         // requests with a token that is not here yet
+	Pace                  time.Duration // between answers to a blocked read that cannot be dated
+	Recheck               time.Duration // between looks at the index while blocked
+	Beat                  time.Duration // between signs of life in an event stream
+	EventPause            time.Duration // between looks for events
+	Propose               time.Duration
+	Release               time.Duration // for a manual run to be let go
+	Stall                 time.Duration // for which a client may take nothing of an answer
+}
+
+// Default returns the limits of a node, with all slots free.
+func Default() *Limits {
+	return &Limits{
+		Blocked: NewSlots(2048), Events: NewSlots(64), Logs: NewSlots(256), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
+		Compressors: NewSlots(8), Strangers: NewSlots(64),
+		Pace: 100 * time.Millisecond, Recheck: time.Second,
+		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,
+		Propose: 10 * time.Second, Release: 30 * time.Second, Stall: ReadStall,
+	}
+}
+
+// ErrBusy means that every slot for a kind of request is taken.
+var ErrBusy = errors.New("too many requests of this kind are waiting")
+
+// Slots bounds how many requests of a kind there are at a time.
+type Slots chan struct{}
+
+// NewSlots returns n free slots.
+func NewSlots(n int) Slots { return make(Slots, n) }
+
+// Take returns what gives the slot back, or ErrBusy.
+func (s Slots) Take() (release func(), err error) {
+	select {
+	case s <- struct{}{}:
+		return func() { <-s }, nil
+	default:
+		return nil, ErrBusy
+	}
+}

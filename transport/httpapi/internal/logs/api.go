@@ -1,0 +1,16 @@
+// Package logs serves the API routes that stream the output of attempts and the log of an agent, from
+// this node or from the node that holds them.
+package logs
+
+import (
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+)
+
+// API holds the handlers of this package and their dependencies.
+type API struct {
+	*pipeline.Pipeline
+	NodeID string
+	// Logs reads the output of attempts, and Log follows the agent's own log.
+	Logs LogSource
+	Log  AgentLog
+}

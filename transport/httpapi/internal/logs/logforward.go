@@ -1,0 +1,62 @@
+package logs
+
+import (
+	"fmt"
+	"math"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// HeldLogPath is where a node serves the logs that it holds itself. It asks
+// nobody's state: the one who asks knows the attempt.
+const HeldLogPath = "/v1/internal/logs/{run}/{task}/{shard}/{attempt}"
+
+// forwardLog asks the node that holds the log. The error is ErrNodeGone or
+// model.ErrNotFound if nothing was answered yet.
+func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery, nodeID string) error {
+	node := a.Store.Read().Node(nodeID)
+	if node == nil || node.Status == model.NodeDown || node.Status == model.NodeLeft {
+		return pipeline.ErrNodeGone
+	}
+	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
+		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
+			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version knows no offset, limit or format: leave them out, or upgrade it",
+		}}
+	}
+	return a.PassTo(w, r, a.Limits.Logs, node, &url.URL{
+		Path: fmt.Sprintf("/v1/internal/logs/%s/%s/%d/%d", ref.RunID, ref.Task, ref.Shard, ref.Attempt),
+		// Only what was understood here is passed on.
+		RawQuery: l.values().Encode(),
+	})
+}
+
+// HeldLogs serves HeldLogPath.
+func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
+	l, err := logQueryOf(r)
+	if err != nil {
+		return err
+	}
+	ref := model.AttemptRef{RunID: r.PathValue("run"), Task: r.PathValue("task")}
+	// They become parts of a file's path.
+	if err := model.CheckID(ref.RunID); err != nil {
+		return respond.BadRequest("run: %s", err)
+	}
+	if err := model.CheckName(ref.Task); err != nil {
+		return respond.BadRequest("task: %s", err)
+	}
+	for name, n := range map[string]*int{"shard": &ref.Shard, "attempt": &ref.Attempt} {
+		v, err := strconv.ParseUint(r.PathValue(name), 10, 31)
+		if err != nil || v > math.MaxInt32 {
+			return respond.BadRequest("%s %q: want a number", name, r.PathValue(name))
+		}
+		*n = int(v)
+	}
+	nameAttempt(w, ref) // an older node that asks does not
+	return a.serveLog(w, r, ref, l)
+}

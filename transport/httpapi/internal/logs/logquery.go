@@ -1,0 +1,120 @@
+package logs
+
+import (
+	"math"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// logQuery is what a client wants of a log.
+type logQuery struct {
+	task    string
+	shard   int
+	attempt int // 0: the latest
+	stream  string
+	follow  bool
+	tail    int64 // -1: all
+	// offsets say where to go on in stdout and stderr; -1: by tail.
+	offsets [2]int64
+	// chunks: the client takes pieces that say where they belong.
+	chunks bool
+	// part: it wants limit bytes of each stream at most; with lines, as api.LogLines.
+	part, lines bool
+	limit       int64
+}
+
+// logStreams are the streams of an attempt, in the order in which they are shown.
+var logStreams = [2]string{StreamStdout, StreamStderr}
+
+func logQueryOf(r *http.Request) (l logQuery, err error) {
+	q := r.URL.Query()
+	l.task, l.stream = q.Get("task"), q.Get("stream")
+	l.chunks = strings.Contains(r.Header.Get("Accept"), api.ChunkType)
+	switch l.stream {
+	case "":
+		l.stream = StreamBoth
+	case StreamStdout, StreamStderr, StreamBoth:
+	default:
+		return l, respond.BadRequest("stream=%s: want stdout, stderr or both", l.stream)
+	}
+	if l.follow, err = decode.FlagOf(q, "follow"); err != nil {
+		return l, err
+	}
+	if l.tail, err = decode.NumberOf(q, "tail", -1, math.MaxInt64); err != nil {
+		return l, err
+	}
+	for i, stream := range logStreams {
+		if l.offsets[i], err = decode.NumberOf(q, stream+"_offset", -1, math.MaxInt64); err != nil {
+			return l, err
+		}
+	}
+	shard, err := decode.NumberOf(q, "shard", 0, math.MaxInt32)
+	if err != nil {
+		return l, err
+	}
+	attempt, err := decode.NumberOf(q, "attempt", 0, math.MaxInt32)
+	l.shard, l.attempt = int(shard), int(attempt)
+	if err == nil {
+		err = l.readPart(q)
+	}
+	return l, err
+}
+
+// values are the parameters that the node which holds the log is sent.
+func (l *logQuery) values() url.Values {
+	q := url.Values{"stream": {l.stream}, "follow": {strconv.FormatBool(l.follow)}}
+	if l.tail >= 0 {
+		q.Set("tail", strconv.FormatInt(l.tail, 10))
+	}
+	for i, offset := range l.offsets {
+		if offset >= 0 {
+			q.Set(logStreams[i]+"_offset", strconv.FormatInt(offset, 10))
+		}
+	}
+	if l.part {
+		q.Set("limit", strconv.FormatInt(l.limit, 10))
+	}
+	if l.lines {
+		q.Set("format", "lines")
+	}
+	return q
+}
+
+// starts returns where to begin in each stream that is wanted.
+func (l *logQuery) starts() []StreamStart {
+	var all []StreamStart
+	for i, stream := range logStreams {
+		if l.stream == StreamBoth || l.stream == stream {
+			all = append(all, StreamStart{Stream: stream, Offset: l.offsets[i], Tail: l.tail})
+		}
+	}
+	return all
+}
+
+// readPart reads ?offset=, ?limit= and ?format=.
+func (l *logQuery) readPart(q url.Values) error {
+	format, err := decode.ChoiceOf(q, "format", "text", "lines")
+	l.lines = format == 1
+	if l.part = l.lines || q.Has("offset") || q.Has("limit"); err != nil || !l.part {
+		return err
+	}
+	offset, err := decode.NumberOf(q, "offset", -1, math.MaxInt64)
+	switch {
+	case err != nil:
+		return err
+	case l.follow:
+		return respond.BadRequest("follow goes with none of offset, limit and format=lines: ask again for the next part")
+	case offset > 0 && l.stream == StreamBoth:
+		return respond.BadRequest("offset counts within one stream: add stream=stdout or stream=stderr, or use stdout_offset and stderr_offset")
+	case offset >= 0:
+		l.offsets = [2]int64{offset, offset}
+	}
+	l.limit, err = decode.NumberOf(q, "limit", defaultLogLimit, maxLogLimit)
+	return err
+}

@@ -1,0 +1,313 @@
+package logs
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+const (
+	// LogSourceNode marks output that was read from the node that ran the attempt.
+	LogSourceNode = "node"
+	// LogSourceTail marks the replicated end of the output.
+	LogSourceTail = "tail"
+	// logChunk is how much of a log is written at once, in bytes.
+	logChunk = 32 << 10
+)
+
+// RunLogs serves GET /v1/runs/{id}/logs: from this node, from the node that
+// holds the log, or what the log of the cluster has of it.
+func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
+	l, err := logQueryOf(r)
+	if err != nil {
+		return err
+	}
+	if err := a.Replayed(r.Context()); err != nil {
+		return err
+	}
+	id, err := lookup.FindRun(a.Store.Read(), r.PathValue("id"))
+	if err != nil {
+		return err
+	}
+	if l.task == "" {
+		if l.task, err = onlyTask(a.Store.Read(), id); err != nil {
+			return err
+		}
+	}
+	attempt, err := a.startedAttempt(r, id, &l)
+	if err != nil {
+		return err
+	}
+	ref := model.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: attempt.Number}
+	nameAttempt(w, ref) // here, as an older node that holds the log does not
+	if attempt.Node == a.NodeID {
+		err = a.serveLog(w, r, ref, l)
+	} else {
+		err = a.forwardLog(w, r, ref, l, attempt.Node)
+	}
+	if errors.Is(err, model.ErrNotFound) {
+		// The node has no file: the attempt has written nothing, or was swept. It
+		// forgets an attempt when its log shows the end; this one's may lag.
+		attempt = a.endOf(r, id, l, attempt)
+	}
+	if errors.Is(err, model.ErrNotFound) || errors.Is(err, pipeline.ErrNodeGone) {
+		return serveTail(w, attempt, l, err)
+	}
+	return err
+}
+
+func nameAttempt(w http.ResponseWriter, ref model.AttemptRef) {
+	w.Header().Set(api.HeaderLogAttempt, strconv.Itoa(ref.Attempt))
+}
+
+// endLag is how long a replica may take to show an end that another one shows.
+const endLag = 2 * time.Second
+
+// endOf waits a moment for an attempt's end to show here, and returns the attempt
+// as it is then.
+func (a *API) endOf(r *http.Request, run string, l logQuery, attempt *model.Attempt) *model.Attempt {
+	l.attempt = attempt.Number
+	_, _ = a.Holds(r, endLag, func(v *fsm.View) bool {
+		now, err := findAttempt(v, run, &l)
+		if err == nil {
+			attempt = now
+		}
+		return err != nil || now.EndedAt != 0
+	})
+	return attempt
+}
+
+// onlyTask returns the one task of a run, or an error that names them all.
+func onlyTask(v *fsm.View, run string) (string, error) {
+	var names []string
+	for t := range v.Tasks(run) {
+		names = append(names, t.Name)
+	}
+	if len(names) == 1 {
+		return names[0], nil
+	}
+	const shown = 20
+	if more := len(names) - shown; more > 0 {
+		names = append(names[:shown], fmt.Sprintf("and %d more", more))
+	}
+	return "", respond.BadRequest("run %s has several tasks, name one with task=: %s", run, strings.Join(names, ", "))
+}
+
+// startedAttempt returns the attempt that is asked for. With follow it waits for
+// the start.
+func (a *API) startedAttempt(r *http.Request, run string, l *logQuery) (*model.Attempt, error) {
+	look := func(v *fsm.View) (*model.Attempt, error) { return findAttempt(v, run, l) }
+	attempt, err := look(a.Store.Read())
+	if !errors.Is(err, errNotStarted) {
+		return attempt, err
+	}
+	if l.follow {
+		if _, err := a.Holds(r, decode.MaxWait, func(v *fsm.View) bool {
+			attempt, err = look(v)
+			return !errors.Is(err, errNotStarted) || !v.RunActive(run)
+		}); err != nil {
+			return nil, err
+		}
+	}
+	return attempt, err
+}
+
+var (
+	// errNotStarted is a kind of not found that time may mend.
+	errNotStarted = fmt.Errorf("%w: it has not started yet", model.ErrNotFound)
+)
+
+func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
+	index := slices.IndexFunc(slices.Collect(v.Tasks(run)), func(t *model.RunTask) bool { return t.Name == l.task })
+	if index < 0 {
+		return nil, fmt.Errorf("task %.128s of run %s: %w", l.task, run, model.ErrNotFound)
+	}
+	s := v.Shard(run, l.task, l.shard)
+	if s == nil && l.shard == 0 {
+		return nil, fmt.Errorf("task %s of run %s: %w", l.task, run, errNotStarted)
+	}
+	if s == nil {
+		return nil, fmt.Errorf("shard %d of task %s of run %s: %w", l.shard, l.task, run, model.ErrNotFound)
+	}
+	where := fmt.Sprintf("task %s shard %d of run %s, which is %s", l.task, l.shard, run, s.State)
+	attempts := append(slices.Clone(s.Past), s.Current)
+	for i := len(attempts) - 1; i >= 0; i-- {
+		if at := &attempts[i]; at.Node != "" && at.Outcome != model.AttemptNever &&
+			(l.attempt == 0 || at.Number == l.attempt) && (at.StartedAt != 0 || at.EndedAt != 0) {
+			return at, nil
+		}
+	}
+	if l.attempt == 0 || l.attempt >= s.Current.Number {
+		return nil, fmt.Errorf("%s: %w", where, errNotStarted)
+	}
+	return nil, fmt.Errorf("attempt %d of %s: %w", l.attempt, where, model.ErrNotFound)
+}
+
+// serveLog streams a log of this node. What ends before the log does is cut off.
+func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) error {
+	release, err := a.Limits.Logs.Take()
+	if err != nil {
+		return err
+	}
+	defer release()
+	if l.part {
+		return a.servePart(w, r, ref, &l)
+	}
+	if parts, err := a.readParts(ref, &l, 0); err == nil {
+		setLogSize(w, parts...)
+	}
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	if source, ok := a.Logs.(ChunkSource); ok && l.chunks {
+		err = sendChunks(ctx, w, source, ref, l, func() string { return a.missing(r, ref, l.follow) })
+	} else {
+		err = a.sendText(ctx, w, ref, l, a.missing(r, ref, false))
+	}
+	return pipeline.Ended(ctx, r, err)
+}
+
+func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
+	log, err := a.Logs.Open(ctx, ref, l.stream, l.follow, l.tail)
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	if missing != "" {
+		w.Header().Set(api.HeaderLogMissing, missing)
+	}
+	startLog(w, "text/plain; charset=utf-8", LogSourceNode)
+	return logFailure(ref, copyLog(ctx, w, log))
+}
+
+// sendChunks answers with a LogChunk a line. The first of each stream is empty: it says
+// where the stream begins, so that a client whose connection breaks before there is any
+// output does not begin by tail again, behind what was written meanwhile.
+// The last one says why some of the output is missing, if so: of an attempt that runs it
+// is not known before.
+func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, l logQuery, missing func() string) error {
+	starts := l.starts()
+	for i := range starts {
+		if err := fixStart(ctx, source, ref, &starts[i]); err != nil {
+			return err
+		}
+	}
+	copyTo, err := source.Chunks(ref, starts, l.follow)
+	if err != nil {
+		return err
+	}
+	startLog(w, api.ChunkType, LogSourceNode)
+	ctl := http.NewResponseController(w)
+	lines := json.NewEncoder(w)
+	for _, s := range starts {
+		if err := lines.Encode(api.LogChunk{Stream: s.Stream, Offset: s.Offset, Data: []byte{}}); err != nil {
+			return logFailure(ref, err)
+		}
+	}
+	if err := pipeline.Flush(ctl); err != nil {
+		return logFailure(ref, err)
+	}
+	send := func(c api.LogChunk) error {
+		if err := lines.Encode(c); err != nil {
+			return err
+		}
+		return pipeline.Flush(ctl)
+	}
+	if err := copyTo(ctx, send); err != nil {
+		return logFailure(ref, err)
+	}
+	if why := missing(); why != "" {
+		err = send(api.LogChunk{Stream: starts[0].Stream, Data: []byte{}, Missing: why})
+	}
+	return logFailure(ref, err)
+}
+
+// errFound ends a search.
+var errFound = errors.New("found")
+
+// fixStart gives a start by tail the offset that it stands for: that of the first piece
+// from there, or 0 where nothing has been written.
+func fixStart(ctx context.Context, source ChunkSource, ref model.AttemptRef, start *StreamStart) error {
+	if start.Offset >= 0 {
+		return nil
+	}
+	from := *start
+	if start.Tail == 0 {
+		from.Tail = 1 // the end is behind the last byte
+	}
+	copyTo, err := source.Chunks(ref, []StreamStart{from}, false)
+	if err != nil {
+		return err
+	}
+	offset := int64(0)
+	err = copyTo(ctx, func(c api.LogChunk) error {
+		offset = c.Offset
+		if start.Tail == 0 {
+			offset += int64(len(c.Data))
+		}
+		return errFound
+	})
+	if err != nil && !errors.Is(err, errFound) {
+		return err
+	}
+	start.Offset = offset
+	return nil
+}
+
+// logFailure is the error of a log that has begun. It does not wrap err: it is too late
+// for another answer.
+func logFailure(ref model.AttemptRef, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("log of attempt %s: %s", ref, err.Error())
+}
+
+func startLog(w http.ResponseWriter, kind, source string) {
+	w.Header().Set("Content-Type", kind)
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set(LogSourceHeader, source)
+	w.WriteHeader(http.StatusOK)
+}
+
+// copyLog copies each piece to the client as it comes.
+func copyLog(ctx context.Context, w http.ResponseWriter, log io.Reader) error {
+	ctl := http.NewResponseController(w)
+	buf := make([]byte, logChunk)
+	if err := pipeline.Flush(ctl); err != nil {
+		return err
+	}
+	for ctx.Err() == nil {
+		n, err := log.Read(buf)
+		if n > 0 {
+			if _, err := w.Write(buf[:n]); err != nil {
+				return err
+			}
+			if err := pipeline.Flush(ctl); err != nil {
+				return err
+			}
+		}
+		if err == io.EOF {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}

@@ -1,0 +1,75 @@
+package logs
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"unicode/utf8"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// missing returns why this node could not store all the output of an attempt; "" if it
+// could. With follow it waits a moment for the end to show here.
+func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
+	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
+	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &l)
+	if err != nil {
+		return "" // it was forgotten meanwhile
+	}
+	if follow {
+		attempt = a.endOf(r, ref.RunID, l, attempt)
+	}
+	if source, ok := a.Logs.(UnstoredSource); ok && attempt.EndedAt == 0 {
+		return notStored(source.Unstored(r.Context(), ref))
+	}
+	return unstored(attempt)
+}
+
+// unstored says why the output of an attempt is not whole on its node; "" if it is.
+func unstored(attempt *model.Attempt) string { return notStored(attempt.OutputError) }
+
+func notStored(why string) string {
+	if why == "" {
+		return ""
+	}
+	return "its node could not store all of it: " + why
+}
+
+// serveTail answers with the end of the output that came with the result, as the node that
+// holds the log has failed with cause.
+func serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
+	lost := attempt.EndedAt == 0 || attempt.Outcome == model.AttemptLost
+	if lost && len(attempt.Tail) == 0 {
+		return fmt.Errorf("node %s holds the log and cannot be asked: %w", attempt.Node, respond.ErrNoLog)
+	}
+	if len(attempt.Tail) > model.MaxTail-utf8.UTFMax { // it begins with a whole character
+		why := "the node that holds the rest cannot be asked"
+		if errors.Is(cause, model.ErrNotFound) {
+			why = "its node no longer has the rest"
+		}
+		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), why))
+	}
+	part := tailPart(attempt, &l)
+	if l.part {
+		return sendParts(w, &l, LogSourceTail, part)
+	}
+	setLogSize(w, part)
+	startLog(w, "text/plain; charset=utf-8", LogSourceTail)
+	_, _ = w.Write(part.Data) // the client is gone if this fails
+	return nil
+}
+
+// tailPart returns what is wanted of the end of the output. That is one stream, with offsets of its own.
+func tailPart(attempt *model.Attempt, l *logQuery) LogPart {
+	r := api.LogRange{Stream: StreamBoth, Size: int64(len(attempt.Tail))}
+	if offset := l.starts()[0].Offset; l.part && offset >= 0 {
+		r.Offset = min(offset, r.Size)
+	} else if l.tail >= 0 {
+		r.Offset = max(0, r.Size-l.tail)
+	}
+	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) model.Time { return attempt.EndedAt }}
+}

@@ -1,0 +1,170 @@
+package logs
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+const (
+	// HeldMonitorPath is where a node serves its own log to the others.
+	HeldMonitorPath = "/v1/internal/monitor"
+	// MaxUnread bounds what waits for the reader of a log, in bytes.
+	MaxUnread = 256 << 10
+)
+
+// Monitor serves GET /v1/agent/monitor: what this node logs from now on, or another one.
+func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
+	name := r.URL.Query().Get("node")
+	if name == "" || name == a.NodeName || name == a.NodeID {
+		return a.HeldMonitor(w, r)
+	}
+	level, _, err := logLevelOf(r)
+	if err != nil {
+		return err
+	}
+	v := a.Store.Read()
+	node := cmp.Or(v.NodeByName(name), v.Node(name))
+	if node == nil {
+		return fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+	}
+	err = a.PassTo(w, r, a.Limits.Monitors, node, &url.URL{Path: HeldMonitorPath, RawQuery: url.Values{"log_level": {level}}.Encode()})
+	switch {
+	case errors.Is(err, pipeline.ErrNodeGone):
+		return unreachable("node %s cannot be reached for its log: ask an agent that reaches it, or read the log on its machine", node.Name)
+	case errors.Is(err, model.ErrNotFound):
+		return unreachable("node %s has a version that does not send its log: upgrade it, or read the log on its machine", node.Name)
+	}
+	return err
+}
+
+func unreachable(format string, args ...any) error {
+	return &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{Code: api.CodeUnreachable, Message: fmt.Sprintf(format, args...)}}
+}
+
+// logLevelOf returns the lowest level that a request wants.
+func logLevelOf(r *http.Request) (name string, level slog.Level, err error) {
+	name = strings.ToLower(cmp.Or(r.URL.Query().Get("log_level"), "info"))
+	if !slices.Contains(api.LogLevels(), name) {
+		return "", 0, respond.BadRequest("log_level %.40q: want one of %s", name, strings.Join(api.LogLevels(), ", "))
+	}
+	return name, level, level.UnmarshalText([]byte(name))
+}
+
+// HeldMonitor serves HeldMonitorPath.
+func (a *API) HeldMonitor(w http.ResponseWriter, r *http.Request) error {
+	_, level, err := logLevelOf(r)
+	if err != nil {
+		return err
+	}
+	release, err := a.Limits.Monitors.Take()
+	if err != nil {
+		return err
+	}
+	defer release()
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+
+	form := a.textLines
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	if strings.Contains(r.Header.Get("Accept"), api.ChunkType) {
+		form = a.jsonLines
+		w.Header().Set("Content-Type", api.ChunkType)
+	}
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.Header().Set("Cache-Control", "no-store")
+	if r.Method == http.MethodHead {
+		return nil
+	}
+	unread := &unreadLines{filled: make(chan struct{}, 1)}
+	stop := a.Log.Follow(form(unread, level))
+	defer stop()
+	unread.copyTo(ctx, w, slog.New(form(w, slog.LevelWarn)))
+	return pipeline.Ended(ctx, r, nil)
+}
+
+// textLines returns a handler that writes lines as they stand on the node's stderr.
+func (a *API) textLines(w io.Writer, level slog.Level) slog.Handler {
+	return slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}).WithAttrs([]slog.Attr{slog.String("node", a.NodeName)})
+}
+
+// jsonLines returns a handler that writes an object a line.
+func (a *API) jsonLines(w io.Writer, level slog.Level) slog.Handler {
+	return slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level, ReplaceAttr: asText}).WithAttrs([]slog.Attr{slog.String("node", a.NodeName)})
+}
+
+// asText has JSON show a value as the text of the log does: a duration is no number, and what
+// has a text is no object.
+func asText(_ []string, a slog.Attr) slog.Attr {
+	if kind := a.Value.Kind(); kind == slog.KindAny || kind == slog.KindDuration {
+		a.Value = slog.StringValue(a.Value.String())
+	}
+	return a
+}
+
+// unreadLines hold the lines of a log for a reader that may be slow. What finds no room is
+// counted and dropped, with all that follows until the reader has caught up.
+type unreadLines struct {
+	filled chan struct{} // of one
+
+	mu      sync.Mutex
+	lines   []byte
+	dropped int
+}
+
+// Write takes one line. It never blocks.
+func (u *unreadLines) Write(line []byte) (int, error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.dropped > 0 || len(u.lines)+len(line) > MaxUnread {
+		u.dropped++
+	} else {
+		u.lines = append(u.lines, line...)
+	}
+	select {
+	case u.filled <- struct{}{}:
+	default:
+	}
+	return len(line), nil
+}
+
+func (u *unreadLines) take() (lines []byte, dropped int) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	lines, dropped = u.lines, u.dropped
+	u.lines, u.dropped = nil, 0
+	return lines, dropped
+}
+
+// copyTo sends the lines until ctx ends or the client takes no more. It reports dropped ones
+// in their place.
+func (u *unreadLines) copyTo(ctx context.Context, w http.ResponseWriter, report *slog.Logger) {
+	ctl := http.NewResponseController(w)
+	for pipeline.Flush(ctl) == nil {
+		select {
+		case <-u.filled:
+		case <-ctx.Done():
+			return
+		}
+		lines, dropped := u.take()
+		if _, err := w.Write(lines); err != nil {
+			return
+		}
+		if dropped > 0 {
+			report.Warn("lines of the log are missing here: their reader was too slow", "lines", dropped)
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package lookup
+
+import (
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// JobOf gathers what there is to see of a job.
+func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
+	key := job.Key()
+	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key)}
+	for run := range v.Runs(key) {
+		if row.LastRun == nil || catalog.CompareRuns(run, row.LastRun) < 0 {
+			row.LastRun = run
+		}
+		if run.State == model.RunRunning {
+			row.Running++
+		}
+		if run.Overdue(now) {
+			row.Waiting++
+		}
+		wanted := !run.State.Ended() && !run.Cancelling && run.Version == job.Version
+		if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
+			row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
+		}
+		if run.State.Ended() && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
+			row.LastEnded = run
+		}
+	}
+	for cursor := range v.Cursors(key) {
+		row.Next = sooner(row.Next, cursor.Next)
+	}
+	if version := v.Version(key, job.Version); version != nil {
+		ShowSpec(&row, version.Spec())
+		if next, ok := a.State(v).NextOnAllowedDay(version.Spec()); ok {
+			row.Next = next
+		}
+	}
+	return row
+}
+
+// sooner returns the earlier of two times, of which 0 is none.
+func sooner(a, b model.Time) model.Time {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
+
+// ShowSpec puts into a row what a person wants to see of a job's content at a glance.
+func ShowSpec(row *api.Job, spec *model.JobSpec) {
+	row.Description, row.Labels, row.After, row.Schedules = spec.Description, spec.Labels, spec.After, make([]string, len(spec.Schedules))
+	for i := range spec.Schedules {
+		row.Schedules[i] = spec.Schedules[i].Describe()
+	}
+	row.Triggers, row.AfterWhen = spec.TriggerNames(), spec.AfterWhen
+}

@@ -1,0 +1,133 @@
+package lookup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// NodeStates is what every row of a listing of nodes needs to know of the group.
+type NodeStates struct {
+	leader   string
+	voters   map[string]bool
+	gossip   map[string]model.Gossip
+	same     map[string][]string
+	health   map[string]model.Health
+	loads    map[string]api.NodeLoad
+	contacts map[string]api.NodeContact
+	Now      model.Time
+}
+
+// NodeStates returns the current state of the nodes. It asks the leader for loads and contacts.
+func (a *Reader) NodeStates(ctx context.Context) NodeStates {
+	c, known := a.Cluster, a.LocalNodeStates()
+	var asking sync.WaitGroup
+	asking.Go(func() { known.contacts = c.Contacts(ctx) })
+	known.loads = c.Loads(ctx)
+	asking.Wait()
+	return known
+}
+
+// LocalNodeStates leaves out loads and contacts, for which the leader would be asked.
+func (a *Reader) LocalNodeStates() NodeStates {
+	c := a.Cluster
+	leader, _ := c.Leader()
+	return NodeStates{leader: leader.ID, voters: c.Voters(), gossip: c.Gossip(), same: c.Namesakes(), health: c.Health(), Now: a.Clock()}
+}
+
+// Members returns the nodes that have not left, in the order of their names.
+func (c *NodeStates) Members(v *fsm.View) []api.Node {
+	return slices.DeleteFunc(c.NodesOf(v), func(n api.Node) bool { return n.SetStatus == model.NodeLeft })
+}
+
+// NodesOf returns all nodes, in the order of their names.
+func (c *NodeStates) NodesOf(v *fsm.View) []api.Node {
+	rows := []api.Node{}
+	for node := range v.Nodes() {
+		rows = append(rows, c.NodeOf(v, node))
+	}
+	slices.SortFunc(rows, func(a, b api.Node) int { return cmp.Compare(a.Name, b.Name) })
+	return rows
+}
+
+// NodeOf returns the API representation of a node.
+func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
+	row := api.Node{
+		Node: *node, Leader: node.ID == c.leader, Voter: c.voters[node.ID], Gossip: string(c.gossip[node.ID]), Namesakes: c.same[node.ID],
+		SetStatus: node.Status, Health: string(cmp.Or(c.health[node.ID], model.HealthOK)), NodeContact: c.contacts[node.ID],
+	}
+	if load, known := c.loads[node.ID]; known {
+		row.Measured, row.ClockOffset = &load, &load.ClockOffset
+	}
+	row.Status = statusNow(node.Status, model.Health(row.Health))
+	for s := range v.HeldBy(node.ID) {
+		if s.State == model.ShardRunning {
+			row.Running++
+			row.Load += s.Weight
+			row.Jobs = withJob(row.Jobs, s)
+		} else {
+			row.Armed++
+		}
+	}
+	for range v.QuarantinesOn(node.ID, c.Now) {
+		row.Quarantined++
+	}
+	return row
+}
+
+// withJob adds the job of a shard to the few that a node's row names.
+func withJob(jobs []string, s *model.Shard) []string {
+	if len(jobs) == api.MaxNodeJobs {
+		return jobs
+	}
+	name := s.Job
+	if s.Namespace != model.DefaultNamespace {
+		name = s.Namespace + "/" + s.Job
+	}
+	if slices.Contains(jobs, name) {
+		return jobs
+	}
+	return append(jobs, name)
+}
+
+// statusNow is what a node is right now. That a node in use is out of reach comes
+// before what was said of it; one that was taken out of use may well be switched
+// off.
+func statusNow(set model.NodeStatus, health model.Health) model.NodeStatus {
+	switch {
+	case health == model.HealthOK, set != model.NodeReady && set != model.NodeDraining && set != model.NodeFaulty:
+		return set
+	case health == model.HealthDown:
+		return model.NodeDown
+	}
+	return model.NodeSuspect
+}
+
+// MayRemove refuses a node that is in contact, and one without which no majority of the
+// voters would be left.
+func (c *NodeStates) MayRemove(node *model.Node) error {
+	if c.gossip[node.ID] == model.GossipAlive || c.health[node.ID] == "" {
+		return fmt.Errorf("%w: node %s is in contact with the cluster, and only one that is gone is removed: "+
+			"empty it (rota node drain %s --wait), stop its agent for good, and repeat this a few seconds later", model.ErrConflict, node.Name, node.Name)
+	}
+	if !c.voters[node.ID] {
+		return nil
+	}
+	left, alive := len(c.voters)-1, 0
+	for id := range c.voters {
+		if id != node.ID && (id == c.leader || c.gossip[id] == model.GossipAlive) {
+			alive++
+		}
+	}
+	if alive <= left/2 {
+		return fmt.Errorf("%w: without node %s the cluster would have %d voters, of which %d are in contact, and that is no majority: "+
+			"bring another voter back first", model.ErrConflict, node.Name, left, alive)
+	}
+	return nil
+}

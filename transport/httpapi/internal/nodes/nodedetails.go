@@ -1,0 +1,32 @@
+package nodes
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// GetNodeDetails serves GET /v1/nodes/{name}/details.
+func (a *API) GetNodeDetails(r *http.Request) (pipeline.Reader, error) {
+	name := input.Name(r.PathValue("name"))
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		node := cmp.Or(v.Watch.NodeByName(name), v.Watch.Node(name))
+		if node == nil {
+			return pipeline.Reply{}, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+		}
+		c := a.Lookup.NodeStates(r.Context())
+		top := query.Top{View: v.Now, Now: c.Now, Waiting: func(*model.Shard) string { return "" }, NodeID: node.ID, Limit: api.DefaultTopRows}
+		details := api.NodeDetails{Node: c.NodeOf(v.Watch, node), Time: c.Now, Attempts: top.Shards().Running, Quarantined: []api.QuarantinedTask{}}
+		for q, on := range v.Watch.QuarantinesOn(node.ID, c.Now) {
+			details.Quarantined = append(details.Quarantined, api.QuarantinedTask{Namespace: q.Namespace, Job: q.Job, Task: q.Task, Reason: on.Reason, Until: on.Until})
+		}
+		return pipeline.Reply{Body: details}, nil
+	}, nil
+}

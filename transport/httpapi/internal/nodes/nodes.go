@@ -1,0 +1,149 @@
+package nodes
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// ListNodes serves GET /v1/nodes, in the order of their names.
+func (a *API) ListNodes(r *http.Request) (pipeline.Reader, error) {
+	p, err := decode.PageOf(r.URL.Query(), 1)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		rows := []api.Node{}
+		var newest uint64
+		c := a.Lookup.NodeStates(r.Context())
+		for node := range v.Watch.Nodes() {
+			if p.After == nil || node.Name > p.After[0] {
+				rows = append(rows, c.NodeOf(v.Watch, node))
+				newest = max(newest, node.ModifyIndex)
+			}
+		}
+		slices.SortFunc(rows, func(a, b api.Node) int { return cmp.Compare(a.Name, b.Name) })
+		rows = rows[:min(len(rows), p.Size+1)]
+		list := decode.ListOf(rows, p, v.Index(), func(n *api.Node) []string { return []string{n.Name} })
+		return pipeline.Reply{Body: list, Newest: newest}, nil
+	}, nil
+}
+
+// SetNodeStatus serves PUT /v1/nodes/{name}/status.
+func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
+	var body api.NodeStatus
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if err := checkNodeStatus(&body); err != nil {
+		return err
+	}
+	node, err := a.nodeNamed(r)
+	if err != nil {
+		return err
+	}
+	if node.Status == model.NodeLeft && a.Cluster.Gossip()[node.ID] != model.GossipAlive {
+		return fmt.Errorf("%w: node %s has left the cluster and is not in contact, so it stays as it is: "+
+			"start the agent on its machine, and it joins again by itself", model.ErrConflict, node.Name)
+	}
+	op, command := a.statusCommand(node.ID, &body)
+	_, index, err := a.Propose(r, op, command)
+	if err != nil {
+		return err
+	}
+	return a.answerNode(w, r, node, index)
+}
+
+// ConfirmDead serves POST /v1/nodes/{name}/confirm-dead.
+func (a *API) ConfirmDead(w http.ResponseWriter, r *http.Request) error {
+	var body api.ConfirmDead
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if err := decode.CheckBy(body.By); err != nil {
+		return err
+	}
+	node, err := a.nodeNamed(r)
+	if err != nil {
+		return err
+	}
+	index, err := a.Cluster.ConfirmDead(r.Context(), node, cmp.Or(body.By, decode.DefaultBy))
+	if err != nil {
+		return err
+	}
+	return a.answerNode(w, r, node, index)
+}
+
+// nodeNamed returns the node that a request is about, by its name or ID.
+func (a *API) nodeNamed(r *http.Request) (*model.Node, error) {
+	name, v := r.PathValue("name"), a.Store.Read()
+	node := cmp.Or(v.NodeByName(name), v.Node(name))
+	if node == nil {
+		return nil, fmt.Errorf("node %s: %w", name, respond.ErrNoNode)
+	}
+	return node, nil
+}
+
+// answerNode writes what a node is after a change.
+func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *model.Node, index uint64) error {
+	v := a.Store.Read()
+	now := v.Node(node.ID)
+	if now == nil {
+		return fmt.Errorf("node %s: %w", node.Name, respond.ErrNoNode)
+	}
+	c := a.Lookup.NodeStates(r.Context())
+	respond.SetIndex(w, max(index, v.Index()))
+	return respond.JSON(w, http.StatusOK, c.NodeOf(v, now))
+}
+
+// statusCommand is what puts a checked body into the log.
+func (a *API) statusCommand(id string, body *api.NodeStatus) (model.Opcode, any) {
+	now, by := a.Clock(), cmp.Or(body.By, decode.DefaultBy)
+	if body.Deadline == 0 && !body.Force {
+		return model.OpSetNodeStatus, &fsm.SetNodeStatus{At: now, ID: id, Status: body.Status, By: by}
+	}
+	return model.OpDrainNode, &fsm.DrainNode{
+		At: now, ID: id, Status: body.Status, By: by, EvictAt: now.Add(body.Deadline),
+	}
+}
+
+// maxDrain bounds the deadline of a drain.
+const maxDrain = model.Duration(30 * 24 * time.Hour)
+
+func checkNodeStatus(body *api.NodeStatus) error {
+	if body.Status != model.NodeReady && !body.Status.Drains() {
+		want := string(model.NodeReady)
+		for _, status := range model.NodeStatuses() {
+			if status.Drains() {
+				want += ", " + string(status)
+			}
+		}
+		return respond.BadRequest("status %.40q: want one of %s", string(body.Status), want)
+	}
+	if err := decode.CheckBy(body.By); err != nil {
+		return err
+	}
+	switch {
+	case body.Deadline < 0 || body.Deadline > maxDrain:
+		return respond.BadRequest("deadline %s: want a span from 0 to %s", body.Deadline, maxDrain)
+	case body.Force && body.Deadline != 0:
+		return respond.BadRequest("force and deadline: want one of them; force ends what runs at once")
+	case body.Status == model.NodeReady && (body.Force || body.Deadline != 0):
+		return respond.BadRequest("status ready takes neither deadline nor force: nothing is to end")
+	}
+	return nil
+}
+
+// NodesRTT serves GET /v1/nodes/rtt: this node's estimates.
+func (a *API) NodesRTT(w http.ResponseWriter, _ *http.Request) error {
+	return respond.JSON(w, http.StatusOK, a.Cluster.RTT())
+}

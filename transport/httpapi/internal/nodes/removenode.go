@@ -1,0 +1,62 @@
+package nodes
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+)
+
+// RemoveNode serves POST /v1/nodes/{name}/remove: it marks a node that is gone as left. The
+// reconciler then takes it out of Raft, and the leader's loops give up the work that it held,
+// each in its own time.
+func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
+	var body api.RemoveNode
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if err := decode.CheckBy(body.By); err != nil {
+		return err
+	}
+	node, err := a.nodeNamed(r)
+	if err != nil {
+		return err
+	}
+	index := uint64(0)
+	if node.Status != model.NodeLeft {
+		c := a.Lookup.NodeStates(r.Context())
+		if err := c.MayRemove(node); err != nil {
+			return err
+		}
+		if _, index, err = a.Propose(r, model.OpSetNodeStatus, &fsm.SetNodeStatus{
+			At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, decode.DefaultBy), Seen: node.ModifyIndex,
+		}); err != nil {
+			return err
+		}
+		a.awaitVoteless(r.Context(), node.ID)
+	}
+	return a.answerNode(w, r, node, index)
+}
+
+// How long a removal waits for the reconciler to take the node out of Raft, and how often it looks.
+const (
+	votelessWait = 5 * time.Second
+	votelessPoll = 50 * time.Millisecond
+)
+
+// awaitVoteless returns once a node is no voter, or after a while.
+func (a *API) awaitVoteless(ctx context.Context, id string) {
+	ctx, cancel := context.WithTimeout(ctx, votelessWait)
+	defer cancel()
+	for ctx.Err() == nil && a.Cluster.Voters()[id] {
+		select {
+		case <-ctx.Done():
+		case <-time.After(votelessPoll):
+		}
+	}
+}

@@ -1,0 +1,122 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/http"
+	"net/url"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+)
+
+// ErrNodeGone means that the node that holds a log is unreachable.
+var ErrNodeGone = errors.New("the node that holds the log is gone")
+
+// target is the node that a request is passed on to, and how that failed.
+type target struct {
+	addr string
+	err  error
+}
+
+type targetKey struct{}
+
+func targetOf(r *http.Request) *target {
+	t, _ := r.Context().Value(targetKey{}).(*target)
+	return t
+}
+
+// Target names the node that a request is to be passed on to: the Resolve of
+// Config.ForwardNode.
+func Target(r *http.Request) (addr string, ok bool) {
+	if t := targetOf(r); t != nil {
+		return t.addr, true
+	}
+	return "", false
+}
+
+// PassTo has another node answer a request for a log that it holds, by a path between nodes.
+// The error is as that of forwardLog.
+func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.Slots, node *model.Node, held *url.URL) error {
+	release, err := limit.Take()
+	if err != nil {
+		return err
+	}
+	defer release()
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	to := &target{addr: transport.IdentifiedAddr(node.ID, node.HTTPAddr)}
+	out := r.Clone(context.WithValue(ctx, targetKey{}, to))
+	out.URL = held
+	out.Header.Del("Authorization") // the other node takes this one's word
+	answer := &missWriter{ResponseWriter: w, header: http.Header{}}
+	a.cfg.ForwardNode.ServeHTTP(answer, out)
+	if to.err != nil && ctx.Err() != nil {
+		return Ended(ctx, r, to.err)
+	}
+	if to.err != nil {
+		a.Logger.Debug("the node that holds a log cannot be asked", "peer", node.Name, "path", held.Path, "error", to.err)
+		return ErrNodeGone
+	}
+	if answer.missed {
+		return model.ErrNotFound
+	}
+	return nil
+}
+
+// missWriter passes an answer on, unless it is 404: that is swallowed, so that
+// another answer can be given.
+type missWriter struct {
+	http.ResponseWriter
+	header http.Header
+	begun  bool
+	missed bool
+}
+
+func (w *missWriter) Header() http.Header { return w.header }
+
+func (w *missWriter) WriteHeader(status int) {
+	if w.begun || status < http.StatusOK {
+		return
+	}
+	w.begun = true
+	if w.missed = status == http.StatusNotFound; w.missed {
+		return
+	}
+	h := w.ResponseWriter.Header()
+	h.Del(transport.NodeHeader)
+	maps.Copy(h, w.header)
+	w.ResponseWriter.WriteHeader(status)
+}
+
+func (w *missWriter) Write(b []byte) (int, error) {
+	w.WriteHeader(http.StatusOK)
+	if w.missed {
+		return len(b), nil
+	}
+	return w.ResponseWriter.Write(b)
+}
+
+// FlushError implements what http.ResponseController looks for.
+func (w *missWriter) FlushError() error {
+	if !w.begun || w.missed {
+		return nil
+	}
+	return http.NewResponseController(w.ResponseWriter).Flush()
+}
+
+// Ended returns how a stream of the lasting context ctx failed. One that this node ends
+// because it stops or the caller's access has ended, or whose client is gone, must not look whole.
+func Ended(ctx context.Context, r *http.Request, err error) error {
+	switch {
+	case ctx.Err() == nil:
+		return err
+	case r.Context().Err() == nil:
+		return context.Cause(ctx) // which is answered, or cuts off an answer that has begun
+	default:
+		Cut(r)
+		return nil
+	}
+}

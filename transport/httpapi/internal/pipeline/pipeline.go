@@ -1,0 +1,99 @@
+// Package pipeline implements the steps that all API requests share: body and concurrency limits,
+// panic recovery, blocking and consistent reads, forwarding to the leader or to another node, and
+// proposing commands to the log. It knows no individual route.
+package pipeline
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Cluster tells the pipeline where a request must be served and how current this replica is. Its
+// methods must be safe for concurrent use.
+type Cluster interface {
+	// IsLeader reports whether this node takes writes: it leads, and has applied
+	// everything that was committed before its term.
+	IsLeader() bool
+	// NoLeader is described at lookup.Cluster.
+	NoLeader() lookup.NoLeader
+	// ReadIndex is called on the leader. It returns an index such that a replica
+	// which has applied it shows every write that was acknowledged before the
+	// call: it notes the commit index and then has a quorum confirm that this
+	// node still leads. An error wraps transport.ErrNoLeader or ctx's.
+	ReadIndex(ctx context.Context) (uint64, error)
+	// WaitApplied returns once the store shows everything up to the index.
+	WaitApplied(ctx context.Context, index uint64) error
+	// Replayed returns nil once this node shows everything that was committed
+	// when its process started: before that its answers are those of some moment
+	// of the past. An error wraps transport.ErrNoLeader or ctx's.
+	Replayed(ctx context.Context) error
+}
+
+// Config holds the dependencies of a [Pipeline]. Fields that httpapi.Config also has are
+// described there.
+type Config struct {
+	Store    *fsm.Store
+	Cluster  Cluster
+	Proposer Proposer
+	Clock    func() model.Time
+	Logger   *slog.Logger
+	NodeName string
+	Advice   func() string
+	Access   auth.Access
+	Origins  []string
+
+	Forward, ForwardBundled, ForwardNode http.Handler
+
+	Limits *limits.Limits
+	Lookup *lookup.Reader
+}
+
+// Pipeline serves requests. Each group of handlers embeds it, so its exported fields and methods
+// are available to every handler. It is safe for concurrent use.
+type Pipeline struct {
+	Store *fsm.Store
+	// Clock returns cluster time.
+	Clock    func() model.Time
+	Logger   *slog.Logger
+	NodeName string
+	Limits   *limits.Limits
+	Guard    *auth.Guard
+	Lookup   *lookup.Reader
+
+	cfg     Config
+	unsent  *unsent
+	bundles transport.BundleServer
+	encoder respond.ReadEncoder
+	handler http.Handler
+}
+
+// New returns a pipeline. Call [Pipeline.Mount] before it serves a request.
+func New(cfg Config) *Pipeline {
+	a := &Pipeline{
+		Store: cfg.Store, Clock: cfg.Clock, Logger: cfg.Logger, NodeName: cfg.NodeName, Limits: cfg.Limits, Lookup: cfg.Lookup,
+		cfg: cfg, unsent: newUnsent(maxUnsent),
+	}
+	a.encoder.Busy = cfg.Limits.Compressors
+	a.Guard = auth.NewGuard(auth.Config{
+		Access: cfg.Access, Origins: cfg.Origins, Store: cfg.Store, Clock: cfg.Clock, Logger: cfg.Logger, NodeName: cfg.NodeName,
+		Limits: cfg.Limits, Replayed: a.Replayed,
+	})
+	return a
+}
+
+// Mount sets the handler that dispatches requests to their routes.
+func (a *Pipeline) Mount(routes http.Handler) { a.handler = a.bounded(routes) }
+
+// Try returns the result that proposing a command would have, without changing the state.
+func (a *Pipeline) Try(op model.Opcode, command any) (value any, index uint64, err error) {
+	return a.cfg.Proposer.Try(op, command)
+}

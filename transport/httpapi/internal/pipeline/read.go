@@ -1,0 +1,217 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// Views is what a read sees. Watch remembers what is read through it, for
+// blocking: a listing touches a few whole tables there and reads its rows from
+// Now, so that it does not gather a channel for every row. Now is not older
+// than Watch.
+type Views struct{ Watch, Now *fsm.View }
+
+// Index is what the answer is at least as new as.
+func (v Views) Index() uint64 { return v.Watch.Index() }
+
+// Reply is the result of a read.
+type Reply struct {
+	Body any
+	// Newest is the index of the newest change in it that is dated. Where every
+	// change is, dated is true: a newest that is not past the client's index then
+	// means that there is no news.
+	Newest uint64
+	Dated  bool
+}
+
+// Reader computes an answer. A blocked request calls it again and again.
+type Reader func(v Views) (Reply, error)
+
+// Read makes the handler of a GET: parse checks the request once.
+func (a *Pipeline) Read(parse func(*http.Request) (Reader, error)) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		q := r.URL.Query()
+		consistent, err := decode.FlagOf(q, "consistent")
+		if err != nil {
+			return err
+		}
+		if consistent && !a.cfg.Cluster.IsLeader() {
+			return a.forward(w, r)
+		}
+		if err := a.Replayed(r.Context()); err != nil {
+			return err
+		}
+		if since := a.cfg.Cluster.NoLeader().Since; !since.IsZero() {
+			w.Header().Set(api.HeaderNoLeader, since.UTC().Format(time.RFC3339))
+		}
+		read, err := parse(r)
+		if err != nil {
+			return err
+		}
+		block, err := blockOf(q)
+		if err != nil {
+			return err
+		}
+		if consistent {
+			if err := a.confirm(r.Context()); err != nil {
+				return err
+			}
+		}
+		result, index, err := a.evaluate(r, read, block)
+		if err != nil {
+			return err
+		}
+		respond.SetIndex(w, index)
+		respond.SendJSON(w, http.StatusOK, result)
+		return nil
+	}
+}
+
+// evaluate returns the encoded result of a read, once it is its turn.
+func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte, index uint64, err error) {
+	release, err := a.turn(r, b)
+	if err != nil {
+		return nil, 0, err
+	}
+	defer release()
+	result, index, err := a.compute(r, read, b)
+	if err != nil {
+		return nil, 0, err
+	}
+	body, err = respond.EncodeJSON(result.Body)
+	return body, index, err
+}
+
+// Replayed keeps a node that has just started from answering out of the past.
+func (a *Pipeline) Replayed(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, replayWait)
+	defer cancel()
+	return a.cfg.Cluster.Replayed(ctx)
+}
+
+// replayWait is how long a read waits for a node that has just started.
+const replayWait = 5 * time.Second
+
+// confirm returns once this node's store shows every write that was acknowledged
+// before the call.
+func (a *Pipeline) confirm(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, a.Limits.Propose)
+	defer cancel()
+	index, err := a.cfg.Cluster.ReadIndex(ctx)
+	if err != nil {
+		return err
+	}
+	return a.cfg.Cluster.WaitApplied(ctx, index)
+}
+
+// block is ?index= and ?wait=.
+type block struct {
+	index uint64
+	wait  time.Duration
+}
+
+func blockOf(q url.Values) (block, error) {
+	v := q.Get("index")
+	if v == "" {
+		return block{}, nil
+	}
+	index, err := strconv.ParseUint(v, 10, 64)
+	if err != nil {
+		return block{}, respond.BadRequest("index=%s: want the number of an %s header", v, api.HeaderIndex)
+	}
+	wait, err := decode.WaitOf(q)
+	return block{index, wait}, err
+}
+
+// compute reads, and with a block waits until there is news or the time is up.
+func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64, error) {
+	if b.wait == 0 {
+		v := a.views()
+		result, err := read(v)
+		return result, v.Index(), err
+	}
+	release, err := a.Limits.Blocked.Take()
+	if err != nil {
+		return Reply{}, 0, err
+	}
+	defer release()
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	timed, stop := context.WithTimeout(ctx, b.wait)
+	defer stop()
+	result, index, err := a.await(timed, read, b.index)
+	if cause := context.Cause(ctx); errors.As(cause, new(*respond.Error)) {
+		err = cause // the caller has lost its access
+	}
+	return result, index, err
+}
+
+func (a *Pipeline) views() Views {
+	watch := a.Store.Watch()
+	return Views{watch, a.Store.Read()}
+}
+
+// await reads until the answer is newer than after, or ctx ends.
+func (a *Pipeline) await(ctx context.Context, read Reader, after uint64) (Reply, uint64, error) {
+	// woken: there may be news, though no row says so.
+	woken := false
+	for {
+		v := a.views()
+		result, err := read(v)
+		if err != nil || woken || result.Newest > after || ctx.Err() != nil {
+			return result, v.Index(), err
+		}
+		moved := v.Index() > after && !result.Dated
+		changed := a.changed(ctx, v.Watch, result.Dated, moved)
+		// Nothing dates the rows of some answers: they may have changed since, and
+		// are then sent again rather than held back.
+		woken = !result.Dated && ((moved && !changed) || (changed && v.Index() >= after))
+	}
+}
+
+// changed waits until what the view has read changes. It gives up when ctx ends;
+// after a short pause if the index has moved past the client's already; and,
+// unless the rows are dated, when it moves while nothing changes.
+func (a *Pipeline) changed(ctx context.Context, v *fsm.View, dated, moved bool) bool {
+	limit := a.Limits.Recheck
+	if moved {
+		limit = a.Limits.Pace
+	}
+	for ctx.Err() == nil {
+		if awaitChange(ctx, v, limit) {
+			return true
+		}
+		if moved || (!dated && a.Store.Index() > v.Index()) {
+			return false
+		}
+	}
+	return false
+}
+
+// awaitChange waits until what the view has read changes; false: ctx ended, or
+// the limit passed, before that.
+func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
+	short, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	return v.Wait(short) == nil
+}
+
+// Question makes the handler of a GET whose answer changes with time, so that there is nothing to watch.
+func (a *Pipeline) Question(answer func(r *http.Request, s *query.State) (any, error)) respond.Handler {
+	return a.Read(func(r *http.Request) (Reader, error) {
+		return func(v Views) (Reply, error) {
+			body, err := answer(r, a.Lookup.State(v.Now))
+			return Reply{Body: body}, err
+		}, nil
+	})
+}

@@ -1,0 +1,177 @@
+package pipeline
+
+import (
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"runtime/debug"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// MaxBody bounds the body of a request in bytes; that of a restore may be larger.
+const MaxBody = 16 << 20
+
+// ServeHTTP implements http.Handler.
+func (a *Pipeline) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	patient := newStallWriter(w, a.Limits.Stall, a.unsent)
+	defer patient.extend() // for what net/http sends behind the handler, before it clears the deadline
+	tracked := &respond.TrackedWriter{ResponseWriter: patient, Request: r, Encoder: &a.encoder}
+	w.Header().Set(transport.NodeHeader, url.PathEscape(a.NodeName))
+	if a.cfg.Advice != nil && r.Header.Get(transport.ForwardedHeader) == "" {
+		if advice := a.cfg.Advice(); advice != "" {
+			w.Header().Set(api.HeaderAdvice, advice)
+		}
+	}
+	defer a.recovered(tracked, r)
+	a.handler.ServeHTTP(tracked, r)
+}
+
+// recovered keeps a panic of a handler from the others.
+func (a *Pipeline) recovered(w *respond.TrackedWriter, r *http.Request) {
+	p := recover()
+	if p == nil {
+		return
+	}
+	// net/http's own way to cut a connection, which the forwarder uses.
+	if err, ok := p.(error); ok && errors.Is(err, http.ErrAbortHandler) {
+		panic(p)
+	}
+	a.Logger.Error("a handler of the API panicked", "method", r.Method, "path", r.URL.Path,
+		"panic", p, "stack", string(debug.Stack()))
+	if w.Written {
+		panic(http.ErrAbortHandler) // the client must not take half an answer for a whole one
+	}
+	respond.WriteError(w, r, errors.New("panic"))
+}
+
+// Handle adapts h to an http.Handler that logs the error of h and sends it to the client.
+func (a *Pipeline) Handle(h respond.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if err := h(w, r); err != nil {
+			a.fail(w, r, err)
+		}
+	})
+}
+
+// fail answers a failure, unless an answer has begun: then it is cut off.
+func (a *Pipeline) fail(w http.ResponseWriter, r *http.Request, err error) {
+	err = a.outside(err)
+	status, _, known := respond.AnswerOf(err)
+	level := slog.LevelDebug
+	if !known {
+		level = slog.LevelError
+	}
+	a.Logger.Log(r.Context(), level, "a request of the API failed",
+		"method", r.Method, "path", r.URL.Path, "status", status, "error", err)
+	if t, ok := w.(*respond.TrackedWriter); ok && t.Written {
+		panic(http.ErrAbortHandler)
+	}
+	respond.WriteError(w, r, err)
+}
+
+// outside makes an error about a missing leader say what to do, if this node is in no
+// cluster.
+func (a *Pipeline) outside(err error) error {
+	why := a.cfg.Cluster.NoLeader().Outside
+	if why == "" || !errors.Is(err, transport.ErrNoLeader) || errors.Is(err, model.ErrUnknownFate) {
+		return err
+	}
+	return &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{
+		Code: api.CodeNoLeader, Message: "this node is in no cluster yet: " + why,
+	}}
+}
+
+// ForwardError answers a request that could not be forwarded: the OnError of
+// the forwarders in [Config].
+func ForwardError(w http.ResponseWriter, r *http.Request, err error) {
+	if t := targetOf(r); t != nil {
+		t.err = err
+		return
+	}
+	if f, ok := w.(*forwardWriter); ok {
+		err = f.api.outside(err)
+	}
+	respond.WriteError(w, r, err)
+}
+
+// steadyReader gives a client so long for each piece of a large body, and no limit to the whole.
+type steadyReader struct {
+	io.ReadCloser
+	ctl   *http.ResponseController
+	limit time.Duration
+}
+
+func (s *steadyReader) Read(p []byte) (int, error) {
+	_ = s.ctl.SetReadDeadline(time.Now().Add(s.limit)) // a recorder has none
+	n, err := s.ReadCloser.Read(p)
+	if err != nil {
+		_ = s.ctl.SetReadDeadline(time.Time{})
+		if err != io.EOF { //nolint:errorlint // as io.Reader demands it
+			err = decode.BodyError(err)
+		}
+	}
+	return n, err
+}
+
+// bounded refuses bodies that are too large for their path.
+func (a *Pipeline) bounded(h http.Handler) http.Handler {
+	small := http.MaxBytesHandler(h, MaxBody)
+	large := http.MaxBytesHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		steady := *r // also where another node gets the body
+		steady.Body = &steadyReader{r.Body, http.NewResponseController(w), a.Limits.Stall}
+		h.ServeHTTP(w, &steady)
+	}), fsm.MaxBackupBytes)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == api.RestorePath {
+			large.ServeHTTP(w, r)
+			return
+		}
+		small.ServeHTTP(w, r)
+	})
+}
+
+// Normalised gives the names in a request's path and query the form in which names are
+// compared. Those of a body follow when it is read.
+func Normalised(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		for _, part := range []string{"name", "task"} {
+			if name := r.PathValue(part); input.Name(name) != name {
+				r.SetPathValue(part, input.Name(name))
+			}
+		}
+		if query := normalQuery(r.URL.RawQuery); query != r.URL.RawQuery {
+			u := *r.URL
+			u.RawQuery = query
+			r.URL = &u
+		}
+		return h(w, r)
+	}
+}
+
+func normalQuery(raw string) string {
+	q, err := url.ParseQuery(raw)
+	if err != nil {
+		return raw
+	}
+	changed := false
+	for _, values := range q {
+		for i, value := range values {
+			values[i] = input.Name(value)
+			changed = changed || values[i] != value
+		}
+	}
+	if !changed {
+		return raw
+	}
+	return q.Encode()
+}

@@ -1,0 +1,145 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// ownWrites is how long an answer that was passed on waits for this node's
+// replica.
+const ownWrites = 2 * time.Second
+
+// Write makes the handler of a change: it runs on the leader.
+func (a *Pipeline) Write(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if !a.cfg.Cluster.IsLeader() {
+			return a.forward(w, r)
+		}
+		return h(w, r)
+	}
+}
+
+// WriteOften is write for changes that programs ask for by the thousand, and whose answers are short.
+func (a *Pipeline) WriteOften(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if a.cfg.ForwardBundled != nil && !a.cfg.Cluster.IsLeader() {
+			return a.forwardBy(a.cfg.ForwardBundled, w, r)
+		}
+		return a.Write(h)(w, r)
+	}
+}
+
+func (a *Pipeline) forward(w http.ResponseWriter, r *http.Request) error {
+	return a.forwardBy(a.cfg.Forward, w, r)
+}
+
+func (a *Pipeline) forwardBy(forwarder http.Handler, w http.ResponseWriter, r *http.Request) error {
+	forwarder.ServeHTTP(&forwardWriter{ResponseWriter: w, api: a, ctx: r.Context()}, a.Guard.PassedOn(r))
+	return nil
+}
+
+// ServeBundle serves the requests that another node has forwarded together. Each is admitted by itself.
+func (a *Pipeline) ServeBundle(w http.ResponseWriter, r *http.Request) error {
+	if err := a.bundles.Serve(w, r, a); err != nil {
+		return respond.BadRequest("%s", err)
+	}
+	return nil
+}
+
+// forwardWriter holds the leader's answer back until this node's replica is as
+// new.
+type forwardWriter struct {
+	http.ResponseWriter
+	api  *Pipeline
+	ctx  context.Context
+	done bool
+}
+
+func (w *forwardWriter) WriteHeader(status int) {
+	if !w.done && status >= http.StatusOK {
+		w.done = true
+		w.catchUp()
+	}
+	w.ResponseWriter.WriteHeader(status)
+}
+
+func (w *forwardWriter) catchUp() {
+	h := w.Header()
+	// This node's name stands first, the one that answered last.
+	if names := h.Values(transport.NodeHeader); len(names) > 1 {
+		h.Set(transport.NodeHeader, names[len(names)-1])
+	}
+	index, err := strconv.ParseUint(h.Get(api.HeaderIndex), 10, 64)
+	if err != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(w.ctx, ownWrites)
+	defer cancel()
+	if err := w.api.cfg.Cluster.WaitApplied(ctx, index); err != nil {
+		w.api.Logger.Debug("this replica is behind an answer that it passes on", "index", index, "error", err)
+	}
+}
+
+// Unwrap serves http.ResponseController.
+func (w *forwardWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// Propose commits a command. A client that goes away does not stop it: it would
+// not know what became of it either way.
+func (a *Pipeline) Propose(r *http.Request, op model.Opcode, command any) (any, uint64, error) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), a.Limits.Propose)
+	defer cancel()
+	value, index, err := a.cfg.Proposer.Propose(ctx, op, command)
+	gaveUp := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
+	if gaveUp && !errors.Is(err, transport.ErrNoLeader) {
+		err = fmt.Errorf("%w: %w", model.ErrUnknownFate, err)
+	}
+	return value, index, err
+}
+
+// Holds waits on the store until the check is satisfied, and returns false when
+// the time is up first.
+func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.View) bool) (bool, error) {
+	v := a.Store.Watch()
+	if check(v) {
+		return true, nil
+	}
+	release, err := a.Limits.Blocked.Take()
+	if err != nil {
+		return false, err
+	}
+	defer release()
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	timed, stop := context.WithTimeout(ctx, wait)
+	defer stop()
+	for {
+		if err := v.Wait(timed); err != nil {
+			return false, context.Cause(ctx)
+		}
+		if v = a.Store.Watch(); check(v) {
+			return true, nil
+		}
+	}
+}
+
+// Proposer writes to the log.
+type Proposer interface {
+	// Propose commits a command and returns what Apply answered and the index
+	// of its entry; the store of this node then shows it. An error wraps the
+	// sentinel of fsm that Apply refused it with, transport.ErrNoLeader (surely
+	// not in the log) or model.ErrUnknownFate. It may be called concurrently.
+	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
+	// Try returns what Propose would, and changes nothing. The index is that of the
+	// state that the command was tried on.
+	Try(op model.Opcode, command any) (value any, index uint64, err error)
+}

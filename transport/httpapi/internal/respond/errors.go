@@ -1,0 +1,207 @@
+package respond
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+)
+
+// Codes that only this package gives.
+const (
+	// CodeBusy: as many requests of this kind as are allowed are waiting.
+	CodeBusy = "busy"
+	// CodeMethod: the path is there, but not with this method.
+	CodeMethod = "method_not_allowed"
+)
+
+var (
+	// ErrTimeout means that a change did not take effect within the requested wait.
+	ErrTimeout = errors.New("not settled in time")
+	// ErrNoLog means that the node that holds a log is unreachable and no copy exists.
+	ErrNoLog = errors.New("no part of the log is kept elsewhere")
+	// ErrStopped means that this node is shutting down.
+	ErrStopped = errors.New("the node is shutting down")
+	// ErrNoNode means that the named node does not exist.
+	ErrNoNode = errors.New("not found")
+	// ErrNoSave means that a backup was requested while the cluster has no leader.
+	ErrNoSave = errors.New("no backup without a leader")
+)
+
+// row says how a failure is answered.
+type row struct {
+	err    error
+	status int
+	code   string
+	// advice says what to do. It follows the error's own text, or, where that
+	// would show what is no client's business, stands alone.
+	advice string
+	alone  bool
+}
+
+// AdviceNoMajority is the way out if no leader will ever come.
+const AdviceNoMajority = "if most voting nodes are gone for good, make a new cluster of one that is left, with \"rota recover\" on its machine"
+
+// table is the one mapping from failures to answers. The first match counts.
+var table = []row{
+	{model.ErrUnknownFate, http.StatusGatewayTimeout, api.CodeUnknownFate,
+		"the answer of the leader was lost: the change may or may not have happened; look, or repeat the request (POST run with the same Idempotency-Key)", true},
+	{ErrNoSave, http.StatusServiceUnavailable, api.CodeNoLeader,
+		"the cluster has no leader at the moment, and only a leader knows all that was acknowledged; try again in a second; " +
+			"\"rota backup save --stale\" saves what this node has; " + AdviceNoMajority, true},
+	{transport.ErrNoLeader, http.StatusServiceUnavailable, api.CodeNoLeader,
+		"the cluster has no leader at the moment, nothing was changed; try again in a second; if it stays so, most voting nodes are out of reach: see the logs of the agents; " + AdviceNoMajority, true},
+	{transport.ErrLoop, http.StatusServiceUnavailable, api.CodeNoLeader,
+		"the nodes disagree about who leads, nothing was changed; try again in a second", true},
+	{transport.ErrUnreachable, http.StatusServiceUnavailable, api.CodeUnreachable,
+		"the node that must answer this cannot be reached, nothing was changed; try again, and see GET /v1/nodes", true},
+	{transport.ErrMisdirected, http.StatusMisdirectedRequest, api.CodeUnreachable, "the caller looks for that node elsewhere", false},
+	{transport.ErrPlain, http.StatusForbidden, api.CodeTLSRequired,
+		"use https with a token, which an admin makes with \"rota token create\": the rota program takes it from $ROTA_TOKEN, and uses TLS by itself", false},
+	{model.ErrTooLarge, http.StatusRequestEntityTooLarge, api.CodeTooLarge, "send less at once", false},
+	{model.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
+	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
+	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel", false},
+	{model.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
+	{model.ErrConflict, http.StatusConflict, api.CodeConflict, "", false},
+	{model.ErrStale, http.StatusConflict, api.CodeConflict, "read it again and repeat the change", false},
+	{ErrNoNode, http.StatusNotFound, api.CodeNotFound, "\"rota nodes\" lists the names", false},
+	{model.ErrNotFound, http.StatusNotFound, api.CodeNotFound, "check the name and the namespace", false},
+	{model.ErrInvalid, http.StatusUnprocessableEntity, api.CodeInvalid, "correct it and send it again", false},
+	{limits.ErrBusy, http.StatusServiceUnavailable, CodeBusy, "try again in a moment, or ask another node", false},
+	{ErrStopped, http.StatusServiceUnavailable, api.CodeUnreachable, "ask another node", false},
+	{ErrNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again when the node is back, see GET /v1/nodes", false},
+	{ErrTimeout, http.StatusGatewayTimeout, api.CodeTimeout, "repeat the request to go on waiting", false},
+	{context.DeadlineExceeded, http.StatusGatewayTimeout, api.CodeTimeout, "this took too long; try again", true},
+	{context.Canceled, http.StatusServiceUnavailable, api.CodeTimeout, "the request was given up; send it again", true},
+}
+
+// Codes lists the codes of all errors.
+func Codes() []string {
+	all := []string{api.CodeBadRequest, api.CodeUnauthorized, api.CodeForbidden, CodeMethod, api.CodeInternal}
+	for _, r := range table {
+		all = append(all, r.code)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// Error is a failure that says itself how it is answered.
+type Error struct {
+	Status int
+	Body   api.ErrorBody
+}
+
+// Error returns the message that the client receives.
+func (e *Error) Error() string { return e.Body.Message }
+
+// BadRequest is a request that is wrong in its form.
+func BadRequest(format string, args ...any) error {
+	return &Error{http.StatusBadRequest, api.ErrorBody{
+		Code: api.CodeBadRequest, Message: fmt.Sprintf(format, args...),
+	}}
+}
+
+// Refused is a job file that was not accepted.
+func Refused(diagnostics []api.Diagnostic) error {
+	d := diagnostics[0]
+	message := d.Summary
+	if d.Detail != "" {
+		message += ": " + d.Detail
+	}
+	if d.Line > 0 {
+		message = fmt.Sprintf("%s:%d,%d: %s", d.File, d.Line, d.Column, message)
+	}
+	if more := len(diagnostics) - 1; more > 0 {
+		message = fmt.Sprintf("%s; and %d more", message, more)
+	}
+	return &Error{http.StatusUnprocessableEntity, api.ErrorBody{
+		Code: api.CodeInvalid, Message: message, Diagnostics: diagnostics,
+	}}
+}
+
+// AnswerOf translates an error; known is false for one that the table does not
+// have, whose text is for the log alone.
+func AnswerOf(err error) (status int, body api.ErrorBody, known bool) {
+	if own, ok := errors.AsType[*Error](err); ok {
+		return own.Status, own.Body, true
+	}
+	if size, ok := errors.AsType[*http.MaxBytesError](err); ok {
+		return http.StatusRequestEntityTooLarge, api.ErrorBody{
+			Code: api.CodeTooLarge, Message: fmt.Sprintf("the body is larger than %d bytes; send less at once", size.Limit),
+		}, true
+	}
+	for _, r := range table {
+		if !errors.Is(err, r.err) {
+			continue
+		}
+		message := r.advice
+		switch {
+		case r.advice == "": // the error itself says what to do
+			message = err.Error()
+		case !r.alone:
+			message = err.Error() + "; " + r.advice
+		}
+		return r.status, api.ErrorBody{Code: r.code, Message: message}, true
+	}
+	return http.StatusInternalServerError, api.ErrorBody{
+		Code: api.CodeInternal, Message: "something went wrong inside this node; its log says what",
+	}, false
+}
+
+// realm makes browsers ask for a name, which does not matter, and a password: the token.
+const realm = `Basic realm="rota"`
+
+// WriteError answers a request with the status and the body that the table has
+// for err.
+func WriteError(w http.ResponseWriter, _ *http.Request, err error) {
+	status, body, _ := AnswerOf(err)
+	switch status {
+	case http.StatusServiceUnavailable:
+		w.Header().Set("Retry-After", "1")
+	case http.StatusUnauthorized:
+		w.Header().Set("WWW-Authenticate", realm)
+	}
+	// The client is gone if this fails, and nobody else wants to know.
+	_ = JSON(w, status, api.Error{Error: body})
+}
+
+// Unauthorized returns the error for a caller without a valid credential.
+func Unauthorized(format string, args ...any) error {
+	return &Error{http.StatusUnauthorized, api.ErrorBody{Code: api.CodeUnauthorized, Message: fmt.Sprintf(format, args...)}}
+}
+
+// Forbidden returns the error for a caller that lacks the required right.
+func Forbidden(format string, args ...any) error {
+	return &Error{http.StatusForbidden, api.ErrorBody{Code: api.CodeForbidden, Message: fmt.Sprintf(format, args...)}}
+}
+
+// MaxNamed bounds how many runs an error names.
+const MaxNamed = 5
+
+// NoSuchPath is the handler for paths that the API does not have.
+func NoSuchPath(_ http.ResponseWriter, r *http.Request) error {
+	return &Error{http.StatusNotFound, api.ErrorBody{
+		Code: api.CodeNotFound, Message: "there is no path " + r.URL.Path + "; the API begins at /v1/",
+	}}
+}
+
+// Few lists names, the first ones if there are many.
+func Few(names []string) string {
+	if more := len(names) - MaxNamed; more > 0 {
+		return strings.Join(names[:MaxNamed], ", ") + fmt.Sprintf(" and %d more", more)
+	}
+	return strings.Join(names, ", ")
+}
+
+// NotKept returns a "not found" error for an object that is no longer stored.
+func NotKept(format string, args ...any) error {
+	return &Error{http.StatusNotFound, api.ErrorBody{Code: api.CodeNotFound, Message: fmt.Sprintf(format, args...)}}
+}

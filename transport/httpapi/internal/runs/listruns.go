@@ -1,0 +1,65 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+)
+
+func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) {
+	jobs, badJobs := decode.SelectorOf(q)
+	times, badRange := decode.RangeOf(q, a.Clock(), input.Past)
+	by, badBy := decode.ChoiceOf(q, "by", "scheduled", "started", "ended")
+	states, badState := decode.ChoicesOf(q, "state", model.RunStates()...)
+	triggers, badTrigger := decode.ChoicesOf(q, "trigger", model.Triggers()...)
+	chosen := catalog.RunQuery{Jobs: jobs, Range: times, By: catalog.RunTime(by), States: states, Triggers: triggers, Node: q.Get("node"), Reason: q.Get("reason")}
+	if p.After != nil {
+		index, err := strconv.ParseUint(p.After[0], 10, 64)
+		if err != nil {
+			return chosen, decode.BadToken(q.Get("page_token"))
+		}
+		chosen.After = &model.Run{CreateIndex: index, ID: p.After[1]}
+	}
+	return chosen, cmp.Or(badJobs, badRange, badBy, badState, badTrigger)
+}
+
+// ListRuns serves GET /v1/runs, the newest first.
+func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
+	p, err := decode.PageOf(r.URL.Query(), 2)
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := a.runQueryOf(r.URL.Query(), p)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		key := lookup.OneJob(chosen.Jobs)
+		lookup.WatchRuns(v.Watch, key)
+		if key != (model.JobKey{}) && v.Watch.Job(key) == nil {
+			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		}
+		chosen.Node = v.Now.NodeName(chosen.Node)
+		runs := lookup.NewestRuns(v.Now, chosen, p.Size+1)
+		if len(runs) == 0 && chosen.Node != "" && v.Now.NodeByName(chosen.Node) == nil {
+			return pipeline.Reply{}, fmt.Errorf("node %.64s: %w", chosen.Node, model.ErrNotFound)
+		}
+		var newest uint64
+		for _, run := range runs {
+			newest = max(newest, run.ModifyIndex)
+		}
+		list := decode.ListOf(decode.Values(runs), p, v.Index(), func(run *model.Run) []string {
+			return []string{strconv.FormatUint(run.CreateIndex, 10), run.ID}
+		})
+		return pipeline.Reply{Body: list, Newest: newest}, nil
+	}, nil
+}

@@ -1,0 +1,128 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+)
+
+// GetRun serves GET /v1/runs/{id}. Everything in a run is dated. With brief its
+// tasks come without their shards, which may be thousands, and with no_output
+// without the 4 KiB that each of those may have printed.
+func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
+	brief, badBrief := decode.FlagOf(r.URL.Query(), "brief")
+	noOutput, badOutput := decode.FlagOf(r.URL.Query(), "no_output")
+	if err := cmp.Or(badBrief, badOutput); err != nil {
+		return nil, err
+	}
+	id, err := lookup.FindRun(a.Store.Read(), r.PathValue("id"))
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		run := v.Watch.Run(id)
+		if run == nil {
+			return pipeline.Reply{}, fmt.Errorf("run %s: %w", id, model.ErrNotFound)
+		}
+		row, newest := runOf(v.Watch, v.Now, run, brief)
+		a.explain(v.Now, &row)
+		if noOutput {
+			dropOutput(&row)
+		}
+		return pipeline.Reply{Body: row, Newest: newest, Dated: true}, nil
+	}, nil
+}
+
+// dropOutput removes what was printed from an answer. The store shares the past attempts with it.
+func dropOutput(run *api.Run) {
+	for t := range run.Tasks {
+		task := &run.Tasks[t]
+		task.Output = ""
+		for i := range task.Items {
+			shard := &task.Items[i]
+			shard.Current.Tail, shard.Past = nil, slices.Clone(shard.Past)
+			for p := range shard.Past {
+				shard.Past[p].Tail = nil
+			}
+		}
+	}
+}
+
+// maxExplained bounds the shards of one answer that are asked about.
+const maxExplained = 100
+
+// explain says of the shards that do not get on what they wait for.
+func (a *API) explain(v *fsm.View, run *api.Run) {
+	if a.Lookup.Waiting == nil || run.State.Ended() {
+		return
+	}
+	left := maxExplained
+	waiting := a.Lookup.Waiting(v)
+	for t := range run.Tasks {
+		items := run.Tasks[t].Items
+		for i := range items {
+			if items[i].State.Ended() {
+				continue
+			}
+			if left--; left < 0 {
+				return
+			}
+			items[i].Waiting = waiting(&items[i].Shard)
+		}
+	}
+}
+
+// runOf gathers a run with its tasks and shards, and the index of its newest
+// change. What changes with the run is read from watch, the rest from now. A
+// brief one has no shards, and is as new as its run alone.
+func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
+	row := api.Run{Run: *run}
+	newest := run.ModifyIndex
+	shards := map[string][]api.Shard{}
+	running := map[string]int{}
+	source := watch.Shards(run.ID)
+	if brief {
+		source = func(func(*model.Shard) bool) {}
+	}
+	for s := range source {
+		newest = max(newest, s.ModifyIndex)
+		item := api.Shard{Shard: *s}
+		if node := now.Node(s.Current.Node); node != nil {
+			item.NodeName = node.Name
+		}
+		shards[s.Task] = append(shards[s.Task], item)
+		if s.State == model.ShardRunning {
+			running[s.Task]++
+		}
+	}
+	tasks := map[string]*model.RunTask{}
+	var names []string
+	for t := range watch.Tasks(run.ID) {
+		tasks[t.Name] = t
+		names = append(names, t.Name)
+	}
+	depends := map[string][]string{}
+	// The version of an old run may be gone; its tasks then stand by name.
+	if spec := now.Spec(run); spec != nil {
+		names = names[:0]
+		for i := range spec.Tasks {
+			t := &spec.Tasks[i]
+			names = append(names, t.Name)
+			depends[t.Name] = t.DependsOn
+		}
+	}
+	for _, name := range names {
+		if t := tasks[name]; t != nil {
+			row.Tasks = append(row.Tasks, api.Task{RunTask: *t, DependsOn: depends[name], Running: running[name], Items: shards[name]})
+		}
+	}
+	return row, newest
+}

@@ -1,0 +1,22 @@
+package runs
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+)
+
+// TestParamsAsWritten: a version is no number to compute with.
+func TestParamsAsWritten(t *testing.T) {
+	var body api.StartRun
+	if err := decode.JSON([]byte(`{"params":{"version":3.10,"rows":1e3,"id":12345678901234567890123,"on":true}}`), &body); err != nil {
+		t.Fatal(err)
+	}
+	got, err := paramsOf(&body)
+	want := map[string]string{"version": "3.10", "rows": "1e3", "id": "12345678901234567890123", "on": "true"}
+	if !maps.Equal(got, want) || err != nil {
+		t.Errorf("got %v, %v", got, err)
+	}
+}

@@ -1,0 +1,113 @@
+package schedule
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// maxZoneJobs bounds the jobs of GET /v1/timezones.
+const maxZoneJobs = 200
+
+// GetTimezones serves GET /v1/timezones.
+func GetTimezones(r *http.Request, s *query.State) (any, error) {
+	names := strings.FieldsFunc(strings.Join(r.URL.Query()["jobs"], ","), func(c rune) bool { return c == ',' })
+	if len(names) > maxZoneJobs {
+		return nil, respond.BadRequest("jobs: %d of them, at most %d are taken", len(names), maxZoneJobs)
+	}
+	answer := api.Timezones{Zones: make(map[string]string, len(names))}
+	for _, name := range names {
+		key, err := decode.FullKeyOf("jobs", name)
+		if err != nil {
+			return nil, err
+		}
+		answer.Zones[name] = cmp.Or(query.ZoneOf(s.Catalog().Job(key)), time.UTC).String()
+	}
+	return answer, nil
+}
+
+// GetDueTimes serves GET /v1/jobs/{name}/times.
+func GetDueTimes(r *http.Request, s *query.State) (any, error) {
+	q := r.URL.Query()
+	key, badKey := decode.JobKeyOf(r)
+	times, badRange := decode.RangeOf(q, s.Now, input.Future)
+	number, badVersion := decode.NumberOf(q, "version", 0, math.MaxInt64)
+	block, badBlock := decode.NumberOf(q, "schedule", -1, math.MaxInt32)
+	n, badNumber := decode.NumberOf(q, "n", defaultCronTimes, maxCronTimes)
+	if err := cmp.Or(badKey, badRange, badVersion, badBlock, badNumber); err != nil {
+		return nil, err
+	}
+	history, err := lookup.JobHistoryOf(s.View, key)
+	if err != nil {
+		return nil, err
+	}
+	version, err := history.Version(uint64(number))
+	if err != nil {
+		return nil, err
+	}
+	blocks := version.Spec().Schedules
+	if block >= int64(len(blocks)) {
+		return nil, respond.BadRequest("schedule=%d: version %d of job %s has %d, counted from 0", block, version.Version, key, len(blocks))
+	} else if block >= 0 {
+		blocks = blocks[block : block+1]
+	}
+	times.From = cmp.Or(times.From, s.Now)
+	times.To = cmp.Or(times.To, times.From.Add(model.Day))
+	return s.DueTimes(key, blocks, times, int(n)), nil
+}
+
+// GetCalendar serves GET /v1/jobs/{name}/calendar.
+func (a *API) GetCalendar(r *http.Request, s *query.State) (any, error) {
+	job, err := lookup.KnownJob(r, s)
+	if err != nil {
+		return nil, err
+	}
+	if job.Row == nil {
+		return nil, fmt.Errorf("job %s: %w", job.Key, model.ErrNotFound)
+	}
+	q, zone := r.URL.Query(), cmp.Or(query.ZoneOf(job), time.UTC)
+	if q.Get("tz") != "" {
+		if zone, err = decode.AskerZone(q.Get("tz")); err != nil {
+			return nil, err
+		}
+	}
+	year, err := strconv.Atoi(cmp.Or(q.Get("year"), s.Now.Time().In(zone).Format("2006")))
+	if err != nil || year < model.MinCalendarYear || year > model.MaxCalendarYear {
+		return nil, respond.BadRequest("year=%.64s: want one from %d to %d", q.Get("year"), model.MinCalendarYear, model.MaxCalendarYear)
+	}
+	return a.Compiler.Calendar(job.Key, job.Version.Outline().Schedules.Decode(), year, zone)
+}
+
+// How many times of a cron expression are answered.
+const defaultCronTimes, maxCronTimes = 10, 10_000
+
+// GetCron serves GET /v1/cron.
+func (a *API) GetCron(w http.ResponseWriter, r *http.Request) error {
+	q, now := r.URL.Query(), a.Clock()
+	after, badTime := decode.TimeOf(q, "after", now, input.Future)
+	n, badNumber := decode.NumberOf(q, "n", defaultCronTimes, maxCronTimes)
+	_, badLanguage := decode.ChoiceOf(q, "lang", "en", "zh")
+	if err := cmp.Or(badTime, badNumber, badLanguage); err != nil {
+		return err
+	}
+	answer, err := a.Compiler.Cron(api.CronQuery{
+		Expr: q.Get("expr"), Timezone: q.Get("tz"), Language: q.Get("lang"), After: cmp.Or(after, now).Time(), Count: int(n),
+		Job: model.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), model.DefaultNamespace)), Name: input.Name(q.Get("job"))},
+	})
+	if err != nil {
+		return respond.BadRequest("%s", err)
+	}
+	return respond.JSON(w, http.StatusOK, answer)
+}

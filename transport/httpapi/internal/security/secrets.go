@@ -1,0 +1,133 @@
+package security
+
+import (
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/clusterkey"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// ListSecrets serves GET /v1/secrets: names alone, never values.
+func (a *API) ListSecrets(r *http.Request) (pipeline.Reader, error) {
+	q := r.URL.Query()
+	ns, err := decode.NamespaceFilter(q)
+	if err != nil {
+		return nil, err
+	}
+	p, err := decode.PageOf(q, 2)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		rows := []api.Secret{}
+		var newest uint64
+		for s := range v.Watch.Secrets() {
+			if ns != decode.EveryNamespace && s.Namespace != ns || p.After != nil && !isBehind(s, p.After) {
+				continue
+			}
+			newest = max(newest, s.ModifyIndex)
+			if rows = append(rows, secretOf(s)); len(rows) > p.Size {
+				break
+			}
+		}
+		list := decode.ListOf(rows, p, v.Index(), func(s *api.Secret) []string { return []string{s.Namespace, s.Name} })
+		return pipeline.Reply{Body: list, Newest: newest}, nil
+	}, nil
+}
+
+func isBehind(s *model.StoredSecret, after []string) bool {
+	return s.Namespace > after[0] || s.Namespace == after[0] && s.Name > after[1]
+}
+
+func secretOf(s *model.StoredSecret) api.Secret {
+	return api.Secret{StoredSecret: *s, Key: clusterkey.SealedWith(s.Sealed)}
+}
+
+// WriteUnread makes the handler of a change whose body nobody else may read on its way to the leader.
+func (a *API) WriteUnread(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		switch {
+		case a.Security == nil || a.Security.Key() == "":
+			return fmt.Errorf("%w: %s has no key file to seal a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
+		case r.TLS == nil:
+			return &respond.Error{Status: http.StatusForbidden, Body: api.ErrorBody{
+				Code: api.CodeTLSRequired, Message: "a secret is not taken over a connection that others can read: use https; " +
+					"the rota program does so by itself where it can read the key file, or has a token in $ROTA_TOKEN",
+			}}
+		case a.Guard.Access.Required():
+			return a.Write(h)(w, r)
+		case !a.Cluster.IsLeader():
+			leader, _ := a.Cluster.Leader()
+			return fmt.Errorf("%w: the connections between the nodes are plain until the cluster is secured, and %s would send the secret over one: "+
+				"ask the leader itself (--addr https://%s), or run \"rota secure --yes\" first", model.ErrConflict, a.NodeName, leader.HTTP)
+		}
+		return h(w, r)
+	}
+}
+
+// PutSecret serves PUT /v1/secrets/{name}. The value is sealed here, before anything is written.
+func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	if err := model.CheckName(key.Name); err != nil {
+		return err
+	}
+	var body api.PutSecret
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if n := len(body.Value); n == 0 || n > model.MaxSecretBytes {
+		return fmt.Errorf("%w: the value of secret %s has %d bytes, want 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
+	}
+	sealed, err := a.Security.Seal(key.Namespace, key.Name, body.Value)
+	if err != nil {
+		return fmt.Errorf("sealing secret %s: %w", key.Name, err)
+	}
+	value, index, err := a.Propose(r, model.OpPutSecret, &fsm.PutSecret{
+		At: a.Clock(), By: auth.CallerOf(r).DisplayName(), Namespace: key.Namespace, Name: key.Name, Sealed: sealed,
+	})
+	if err != nil {
+		return err
+	}
+	made, _ := value.(*model.StoredSecret)
+	respond.SetIndex(w, index)
+	return respond.JSON(w, http.StatusOK, secretOf(made))
+}
+
+// DeleteSecret serves DELETE /v1/secrets/{name}: one that no job uses, unless it is forced.
+func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request) error {
+	key, err := decode.JobKeyOf(r)
+	if err != nil {
+		return err
+	}
+	force, err := decode.FlagOf(r.URL.Query(), "force")
+	if err != nil {
+		return err
+	}
+	if v := a.Store.Read(); !force && v.Secret(key.Namespace, key.Name) != nil {
+		if receivers := v.ReceiversWithSecret(key.Namespace, key.Name); len(receivers) > 0 {
+			return fmt.Errorf("%w: secret %s is used by the receiver %s: change that first, or force it (\"rota secret delete --force\"): its messages fail then",
+				model.ErrConflict, key.Name, respond.Few(receivers))
+		}
+		if jobs := v.JobsWithSecret(key.Namespace, key.Name); len(jobs) > 0 {
+			return fmt.Errorf("%w: secret %s is used by %s: change them first, or force it (\"rota secret delete --force\"): their next runs fail then",
+				model.ErrConflict, key.Name, respond.Few(jobs))
+		}
+	}
+	_, index, err := a.Propose(r, model.OpDeleteSecret, &fsm.DeleteSecret{At: a.Clock(), Namespace: key.Namespace, Name: key.Name})
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, index)
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}

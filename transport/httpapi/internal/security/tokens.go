@@ -1,0 +1,102 @@
+package security
+
+import (
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// errNoPin: a token could go only over connections that anybody reads.
+var errNoPin = &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
+	Code: api.CodeConflict, Message: "the leader has no key file yet, and without one a token would go over the network in plain: " + needsKey + ", then repeat this",
+}}
+
+// CreateToken serves POST /v1/tokens. The client has made the secret, and sends its digest.
+func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
+	var body api.CreateToken
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	now := a.Clock()
+	id := make([]byte, model.TokenIDBytes)
+	_, _ = rand.Read(id) // it never fails
+	token := model.Token{
+		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
+		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
+	}
+	if body.ExpiresIn < 0 {
+		return respond.BadRequest("expires_in %s: want a duration of more than 0, or none", body.ExpiresIn)
+	}
+	if body.ExpiresIn > 0 {
+		token.ExpiresAt = now.Add(body.ExpiresIn)
+	}
+	if err := cmp.Or(token.Validate(), checkCalled(a.Store.Read(), token.Job)); err != nil {
+		return err
+	}
+	pin := a.Store.Read().Settings().Pin
+	if pin == "" {
+		return errNoPin
+	}
+	value, index, err := a.Propose(r, model.OpPutToken, &fsm.PutToken{At: now, Token: token})
+	if err != nil {
+		return err
+	}
+	made, _ := value.(*model.Token)
+	respond.SetIndex(w, index)
+	return respond.JSON(w, http.StatusCreated, api.NewToken{Token: *made, Pin: pin})
+}
+
+// checkCalled refuses a token for a job that takes no calls; job may be nil. One that does is of the format that such
+// tokens need.
+func checkCalled(v *fsm.View, job *model.JobKey) error {
+	if job == nil {
+		return nil
+	}
+	row := v.Job(*job)
+	if row == nil {
+		return fmt.Errorf("job %s: %w: apply it first", job, model.ErrNotFound)
+	}
+	return v.Version(*job, row.Version).Spec().CheckCallable()
+}
+
+// RevokeToken serves DELETE /v1/tokens/{name}.
+func (a *API) RevokeToken(w http.ResponseWriter, r *http.Request) error {
+	value, index, err := a.Propose(r, model.OpDeleteToken, &fsm.DeleteToken{
+		At: a.Clock(), By: auth.CallerOf(r).DisplayName(), Name: r.PathValue("name"),
+	})
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, index)
+	return respond.JSON(w, http.StatusOK, value)
+}
+
+// ListTokens serves GET /v1/tokens, in the order of their names.
+func (a *API) ListTokens(r *http.Request) (pipeline.Reader, error) {
+	p, err := decode.PageOf(r.URL.Query(), 2)
+	if err != nil {
+		return nil, err
+	}
+	compare := func(a, b model.Token) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) }
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		rows := decode.TopN[model.Token]{N: p.Size + 1, Compare: compare}
+		var newest uint64
+		for t := range v.Watch.Tokens() {
+			if p.After == nil || compare(*t, model.Token{Name: p.After[0], ID: p.After[1]}) > 0 {
+				rows.Add(*t)
+				newest = max(newest, t.ModifyIndex)
+			}
+		}
+		list := decode.ListOf(rows.Sorted(), p, v.Index(), func(t *model.Token) []string { return []string{t.Name, t.ID} })
+		return pipeline.Reply{Body: list, Newest: newest}, nil
+	}, nil
+}
