@@ -11,6 +11,7 @@ import (
 
 	"github.com/oklog/ulid/v2"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,19 +29,19 @@ type Follow struct {
 	Days []Success `codec:"d,omitempty" json:"-"`
 }
 
-func (f *Follow) key() []byte { return followKey(f.Namespace, f.Upstream, f.Job) }
+func (f *Follow) key() []byte { return rowkey.Follow(f.Namespace, f.Upstream, f.Job) }
 
 // JobKey returns the name of the follower.
 func (f *Follow) JobKey() model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Job} }
 
 // Follow returns the entry of a job's after list that has that name, or nil.
 func (v *View) Follow(job model.JobKey, upstream string) *Follow {
-	return get[Follow](v, tableFollows, followKey(job.Namespace, upstream, job.Name))
+	return get[Follow](v, tableFollows, rowkey.Follow(job.Namespace, upstream, job.Name))
 }
 
 // Followers yields the entries that name a job, in the order of the jobs' names.
 func (v *View) Followers(upstream model.JobKey) iter.Seq[*Follow] {
-	return scan[Follow](v, tableFollows, indexID, jobKey(upstream))
+	return scan[Follow](v, tableFollows, indexID, rowkey.Job(upstream))
 }
 
 // NotedFollowers returns the jobs that follow others and have a success noted, each once.
@@ -224,8 +225,8 @@ func noteAgain(c *change, run *model.Run, at model.Time) {
 // was retried.
 func followRunID(job model.JobKey, index uint64, upstream string, at model.Time) string {
 	h := sha256.New()
-	h.Write(jobKey(job))
-	h.Write(text(upstream))
+	h.Write(rowkey.Job(job))
+	h.Write(rowkey.Text(upstream))
 	h.Write(binary.BigEndian.AppendUint64(nil, index))
 	var id ulid.ULID
 	_ = id.SetTime(uint64(max(at, 0) / 1e6)) // fails only past the year 10889

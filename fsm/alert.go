@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -116,7 +117,7 @@ func recoverJob(c *change, key model.JobKey, describe func(e *model.Event)) {
 	if c.notifyStats().Receivers == 0 {
 		return
 	}
-	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, indexID, jobKey(key)))
+	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, indexID, rowkey.Job(key)))
 	var resolved []model.Resolved
 	for i, a := range alerts { // those of one receiver stand together
 		resolved = append(resolved, closeAlert(c, a))
@@ -191,7 +192,7 @@ func ConditionEvent(namespace string, cond *model.Condition, at model.Time, reso
 	if len(resolved) > 0 {
 		e.Name = model.EventRecovered
 	}
-	identifyEvent(&e, model.IncidentOf(cond.Event, cond.Subject), timeKey(at))
+	identifyEvent(&e, model.IncidentOf(cond.Event, cond.Subject), rowkey.Time(at))
 	return e
 }
 
@@ -220,17 +221,19 @@ func (v *View) ConditionAlert(receiver model.JobKey, cond *model.Condition) *mod
 
 // ConditionAlerts yields a receiver's alerts of conditions.
 func (v *View) ConditionAlerts(receiver model.JobKey) iter.Seq[*model.Alert] {
-	return scan[model.Alert](v, tableAlerts, indexID, appendText(textsKey(receiver.Namespace, "", 0), receiver.Name))
+	return scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Texts(receiver.Namespace, "", 0), receiver.Name))
 }
 
 // AlertsOf yields the alerts of a receiver.
 func (v *View) AlertsOf(receiver model.JobKey) iter.Seq[*model.Alert] {
-	return scan[model.Alert](v, tableAlerts, byIncident, jobKey(receiver))
+	return scan[model.Alert](v, tableAlerts, byIncident, rowkey.Job(receiver))
 }
 
 // alertKey orders alerts by job, those of the cluster first, and then by receiver.
 func alertKey(a *model.Alert) []byte {
-	return appendText(appendText(appendText(jobKey(a.JobKey()), a.Receiver), a.Name), a.Subject)
+	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(a.JobKey()), a.Receiver), a.Name), a.Subject)
 }
 
-func incidentKey(a *model.Alert) []byte { return appendText(jobKey(a.ReceiverKey()), a.Incident) }
+func incidentKey(a *model.Alert) []byte {
+	return rowkey.AppendText(rowkey.Job(a.ReceiverKey()), a.Incident)
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -57,7 +58,7 @@ func commitAudit(db *memstore.DB, rows []*model.AuditRow) {
 		}
 		if last != nil && len(last.Rows) > 0 && len(last.Rows) < maxPageRows && last.Rows[0].Index == rows[0].Index {
 			page.Rows = slices.Clone(last.Rows) // the page does not tell how its commands were applied
-			db.Delete(pages, number(last.Last))
+			db.Delete(pages, rowkey.Number(last.Last))
 		}
 		n := min(len(rows), maxPageRows-len(page.Rows))
 		for _, row := range rows[:n] {
@@ -65,7 +66,7 @@ func commitAudit(db *memstore.DB, rows []*model.AuditRow) {
 			row.Seq = page.Last
 		}
 		page.Rows, rows = append(page.Rows, rows[:n]...), rows[n:]
-		db.Set(pages, number(page.Last), page)
+		db.Set(pages, rowkey.Number(page.Last), page)
 		last = page
 	}
 	for last.Last > MaxAuditRows {
@@ -73,7 +74,7 @@ func commitAudit(db *memstore.DB, rows []*model.AuditRow) {
 		if oldest.Last+MaxAuditRows > last.Last {
 			return
 		}
-		db.Delete(pages, number(oldest.Last))
+		db.Delete(pages, rowkey.Number(oldest.Last))
 	}
 }
 

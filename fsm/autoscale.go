@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -62,7 +63,7 @@ func applyStartScaling(c *change, cmd *StartScaling) (any, error) {
 }
 
 func applyAdvanceScaling(c *change, cmd *AdvanceScaling) (any, error) {
-	old := get[model.ScaleEvent](&c.View, tableScaling, number(cmd.Index))
+	old := get[model.ScaleEvent](&c.View, tableScaling, rowkey.Number(cmd.Index))
 	if old == nil || cmd.Step < 0 || cmd.Step >= len(old.Steps) {
 		return nil, fmt.Errorf("change of size %d, step %d: %w", cmd.Index, cmd.Step, model.ErrNotFound)
 	}

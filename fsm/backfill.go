@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -40,17 +41,17 @@ type CancelBackfills struct {
 
 // Backfill returns the request for a time of a job, or nil.
 func (v *View) Backfill(k model.JobKey, t model.Time) *model.Backfill {
-	return get[model.Backfill](v, tableBackfills, fireKey(k, t))
+	return get[model.Backfill](v, tableBackfills, rowkey.Fire(k, t))
 }
 
 // Backfills yields the requests of a job for the times from t on.
 func (v *View) Backfills(k model.JobKey, t model.Time) iter.Seq[*model.Backfill] {
-	return whileOf(k, from[model.Backfill](v, tableBackfills, indexID, fireKey(k, t)))
+	return whileOf(k, from[model.Backfill](v, tableBackfills, indexID, rowkey.Fire(k, t)))
 }
 
 // QueuedBackfills yields the requests of a job that wait for their run, the oldest time first.
 func (v *View) QueuedBackfills(k model.JobKey) iter.Seq[*model.Backfill] {
-	return scan[model.Backfill](v, tableBackfills, byPending, jobKey(k))
+	return scan[model.Backfill](v, tableBackfills, byPending, rowkey.Job(k))
 }
 
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -30,7 +31,7 @@ func notifyTask(c *change, r *model.Run, rt *model.RunTask) {
 		c.describeAttempt(e, s, s.LastAttempt())
 	}
 	// A task may end several times in one run, and then the notifications before have other numbers.
-	identifyEvent(e, r.ID+"/"+rt.Name, number(r.CreateIndex), number(c.notifyStats().Seq))
+	identifyEvent(e, r.ID+"/"+rt.Name, rowkey.Number(r.CreateIndex), rowkey.Number(c.notifyStats().Seq))
 	enqueueFor(c, spec, rt.Name, e)
 }
 

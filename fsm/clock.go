@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -158,7 +159,7 @@ func (v *View) AheadOf(k model.JobKey, t model.Time) *model.Fire {
 	if v.Settings().Clock == nil {
 		return nil
 	}
-	for f := range from[model.Fire](v, tableFires, indexID, fireKey(k, t.Add(committedAhead))) {
+	for f := range from[model.Fire](v, tableFires, indexID, rowkey.Fire(k, t.Add(committedAhead))) {
 		if f.JobKey() == k {
 			return f
 		}

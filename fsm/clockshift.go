@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -180,7 +181,7 @@ func dropOldFires(c *change, key model.JobKey, stats *model.JobStats, limit int,
 	if c.AheadOf(key, now) != nil {
 		drop(c.Fires(key), 0, c.Settings().Clock.To)
 		ahead := now.Add(committedAhead)
-		drop(from[model.Fire](&c.View, tableFires, indexID, fireKey(key, ahead)), ahead, 0)
+		drop(from[model.Fire](&c.View, tableFires, indexID, rowkey.Fire(key, ahead)), ahead, 0)
 	}
 	drop(c.Fires(key), 0, 0)
 }

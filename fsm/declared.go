@@ -6,6 +6,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -139,7 +140,7 @@ func applyDeleteCalendar(c *change, cmd *DeleteCalendar) (any, error) {
 
 // Calendar returns a calendar, or nil.
 func (v *View) Calendar(key model.JobKey) *model.WorkCalendar {
-	return get[model.WorkCalendar](v, tableCalendars, jobKey(key))
+	return get[model.WorkCalendar](v, tableCalendars, rowkey.Job(key))
 }
 
 // Calendars yields all calendars, by namespace and name.
@@ -152,7 +153,7 @@ func (v *View) Calendars() iter.Seq[*model.WorkCalendar] {
 func (v *View) JobsOfCalendar(key model.JobKey) iter.Seq[*model.JobVersion] {
 	names := func(s model.Schedule) bool { return s.CalendarName() == key.Name }
 	return func(yield func(*model.JobVersion) bool) {
-		for job := range scan[model.Job](v, tableJobs, indexID, text(key.Namespace)) {
+		for job := range scan[model.Job](v, tableJobs, indexID, rowkey.Text(key.Namespace)) {
 			version := v.Version(job.Key(), job.Version)
 			if !job.Deleting && version.Mentions(key.Name+".") && slices.ContainsFunc(version.Spec().Schedules, names) && !yield(version) {
 				return
@@ -163,7 +164,7 @@ func (v *View) JobsOfCalendar(key model.JobKey) iter.Seq[*model.JobVersion] {
 
 // Defaults returns those of a namespace, or nil.
 func (v *View) Defaults(namespace string) *model.NamespaceDefaults {
-	return get[model.NamespaceDefaults](v, tableDefaults, text(namespace))
+	return get[model.NamespaceDefaults](v, tableDefaults, rowkey.Text(namespace))
 }
 
 // AllDefaults yields those of all namespaces that have some, by name.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -45,7 +46,7 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 
 // DeletedJob returns what is left of a job that was deleted and not applied again, or nil.
 func (v *View) DeletedJob(k model.JobKey) *model.DeletedJob {
-	return get[model.DeletedJob](v, tableDeleted, jobKey(k))
+	return get[model.DeletedJob](v, tableDeleted, rowkey.Job(k))
 }
 
 // DeletedJobs yields them all, the one that was deleted first first.

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -124,9 +125,9 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 		{"after", v.AllRuns("r4"), indexID, nil},
 		{"active", v.AllActiveRuns(), byActive, nil},
 		{"deadlines", v.Deadlines(), byDeadline, nil},
-		{"job0", v.Runs(model.JobKey{Namespace: "ns", Name: "job0"}), byJob, jobKey(model.JobKey{Namespace: "ns", Name: "job0"})},
-		{"job1", v.Runs(model.JobKey{Namespace: "ns", Name: "job1"}), byJob, jobKey(model.JobKey{Namespace: "ns", Name: "job1"})},
-		{"active of job1", v.ActiveRuns(model.JobKey{Namespace: "ns", Name: "job1"}), byActive, jobKey(model.JobKey{Namespace: "ns", Name: "job1"})},
+		{"job0", v.Runs(model.JobKey{Namespace: "ns", Name: "job0"}), byJob, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job0"})},
+		{"job1", v.Runs(model.JobKey{Namespace: "ns", Name: "job1"}), byJob, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job1"})},
+		{"active of job1", v.ActiveRuns(model.JobKey{Namespace: "ns", Name: "job1"}), byActive, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job1"})},
 	} {
 		want := m.scan(s.index, s.prefix)
 		if s.name == "after" {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/oklog/ulid/v2"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -17,7 +18,7 @@ func describeRun(e *model.Event, r *model.Run) {
 	e.ScheduledAt, e.StartedAt, e.EndedAt = r.FireTime(), r.StartedAt, r.EndedAt
 	// A manual run's ID may come again once the run is forgotten, and a run that
 	// is retried may fail again.
-	identifyEvent(e, r.ID, number(r.CreateIndex), number(uint64(r.Retries)))
+	identifyEvent(e, r.ID, rowkey.Number(r.CreateIndex), rowkey.Number(uint64(r.Retries)))
 }
 
 // describeAttempt adds an attempt of one of its run's shards to an event.
@@ -38,7 +39,7 @@ func (v *View) describeAttempt(e *model.Event, s *model.Shard, a *model.Attempt)
 // identifyEvent derives an event's ID from its name, its job and what it is about.
 func identifyEvent(e *model.Event, about string, numbers ...[]byte) {
 	h := sha256.New()
-	for _, part := range append([][]byte{text(e.Name), jobKey(e.JobKey()), text(about)}, numbers...) {
+	for _, part := range append([][]byte{rowkey.Text(e.Name), rowkey.Job(e.JobKey()), rowkey.Text(about)}, numbers...) {
 		h.Write(part)
 	}
 	var id ulid.ULID
@@ -90,7 +91,7 @@ func notifyDeleted(c *change, job *model.Job) {
 	recoverJob(c, job.Key(), func(e *model.Event) {
 		e.OccurredAt, e.Reason = job.DeletedAt, "the job was deleted"
 		e.Namespace, e.Job, e.Version = job.Namespace, job.Name, job.Version
-		identifyEvent(e, "deleted", number(job.CreateIndex))
+		identifyEvent(e, "deleted", rowkey.Number(job.CreateIndex))
 	})
 }
 
@@ -130,7 +131,7 @@ func notifyAttempt(c *change, event string, s *model.Shard, a *model.Attempt, re
 	describeRun(e, r)
 	e.Reason = reason
 	c.describeAttempt(e, s, a)
-	identifyEvent(e, r.ID+"/"+s.Task+"/"+strconv.Itoa(s.Index)+"/"+strconv.Itoa(a.Number), number(r.CreateIndex))
+	identifyEvent(e, r.ID+"/"+s.Task+"/"+strconv.Itoa(s.Index)+"/"+strconv.Itoa(a.Number), rowkey.Number(r.CreateIndex))
 	enqueue(c, spec, e)
 	enqueueFor(c, spec, s.Task, e)
 }
@@ -204,7 +205,7 @@ func (v *View) missedEvent(f *model.Fire, at model.Time) *model.Event {
 		Name: model.EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,
 		ScheduledAt: f.ScheduledAt, Until: f.Until, Count: f.Count, Reason: f.Reason, Cause: f.Cause.String(),
 	}
-	identifyEvent(e, "fire", number(v.Job(f.JobKey()).CreateIndex), timeKey(f.ScheduledAt))
+	identifyEvent(e, "fire", rowkey.Number(v.Job(f.JobKey()).CreateIndex), rowkey.Time(f.ScheduledAt))
 	return e
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/oklog/ulid/v2"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -50,7 +51,7 @@ type FireDecision struct {
 // be taken for the other's.
 func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 	h := sha256.New()
-	h.Write(jobKey(job))
+	h.Write(rowkey.Job(job))
 	var n [16]byte
 	binary.BigEndian.PutUint64(n[:8], index)
 	binary.BigEndian.PutUint64(n[8:], uint64(instant))

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -23,23 +24,23 @@ func paged(l *layout) *layout {
 // Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
 func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
 	return func(yield func(*ledger.Page) bool) {
-		v.rows.Ascend(primaryOf(tableFires), jobKey(k), jobKey(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
+		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
 	}
 }
 
 // splitFireKey returns the parts of what fireKey makes; false if key is less than that.
 func splitFireKey(key []byte) (job []byte, t model.Time, ok bool) {
-	job = leadingTexts(key, 2)
-	if job == nil || len(key) != len(job)+numberSize {
+	job = rowkey.LeadingTexts(key, 2)
+	if job == nil || len(key) != len(job)+rowkey.NumberSize {
 		return nil, 0, false
 	}
-	return job, timeOfKey(key[len(job):]), true
+	return job, rowkey.TimeOf(key[len(job):]), true
 }
 
 // pageFor returns the page in which the fire of a key belongs, with the page's key; nil if there is none yet.
 func pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
 	for at, p := range s.Descend(primaryOf(tableFires), key) {
-		if len(at) == len(key) && at[:len(at)-numberSize] == string(key[:len(key)-numberSize]) {
+		if len(at) == len(key) && at[:len(at)-rowkey.NumberSize] == string(key[:len(key)-rowkey.NumberSize]) {
 			return p.(*ledger.Page), []byte(at)
 		}
 		break
@@ -49,7 +50,7 @@ func pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
 
 func (firePages) stored(s *memstore.Snapshot, key []byte) any {
 	if p, _ := pageFor(s, key); p != nil {
-		if i, found := p.Search(timeOfKey(key[len(key)-numberSize:])); found {
+		if i, found := p.Search(rowkey.TimeOf(key[len(key)-rowkey.NumberSize:])); found {
 			return p.Row(i)
 		}
 	}
@@ -102,7 +103,7 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 	}
 	f := after.(*model.Fire)
 	if p == nil {
-		at = fireKey(f.JobKey(), math.MinInt64)
+		at = rowkey.Fire(f.JobKey(), math.MinInt64)
 	}
 	first, second := p.With(f)
 	x.replace(db, at, p, first, changed)
@@ -113,7 +114,7 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 
 func (firePages) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] { return slices.Values(rows) }
 
-func keyOfPage(p *ledger.Page) []byte { return fireKey(p.Job, p.Entry(0).At) }
+func keyOfPage(p *ledger.Page) []byte { return rowkey.Fire(p.Job, p.Entry(0).At) }
 
 // replace puts one page in the place of another, and reports that. Either may be nil.
 func (x firePages) replace(db *memstore.DB, key []byte, old, next *ledger.Page, changed func(before, after any)) {

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -45,13 +46,13 @@ func tableOf(t table, name string, indexes ...*tableIndex) *layout {
 
 // ofJob says that the rows belong to jobs.
 func ofJob[T any](l *layout, job func(*T) model.JobKey, indexes ...string) *layout {
-	l.family, l.texts, l.byFamily = func(obj any) []byte { return jobKey(job(obj.(*T))) }, 2, indexes
+	l.family, l.texts, l.byFamily = func(obj any) []byte { return rowkey.Job(job(obj.(*T))) }, 2, indexes
 	return l
 }
 
 // ofRun says that they belong to runs.
 func ofRun[T any](l *layout, run func(*T) string, indexes ...string) *layout {
-	l.family, l.texts, l.byFamily = func(obj any) []byte { return text(run(obj.(*T))) }, 1, indexes
+	l.family, l.texts, l.byFamily = func(obj any) []byte { return rowkey.Text(run(obj.(*T))) }, 1, indexes
 	return l
 }
 
@@ -87,7 +88,7 @@ func (l *layout) familyIn(index string, prefix []byte) []byte {
 	if l.family == nil || !slices.Contains(l.byFamily, index) {
 		return nil
 	}
-	return leadingTexts(prefix, l.texts)
+	return rowkey.LeadingTexts(prefix, l.texts)
 }
 
 // put stores a row outside of an entry of the log.

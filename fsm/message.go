@@ -6,6 +6,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -149,7 +150,7 @@ func recordMessage(c *change, m *Message, at model.Time) error {
 func (v *View) waitingOf(m *Message) (waiting []*model.Notification) {
 	var last uint64
 	for i, seq := range m.Seqs {
-		n := get[model.Notification](v, tableNotifications, number(seq))
+		n := get[model.Notification](v, tableNotifications, rowkey.Number(seq))
 		if n == nil || seq <= last || n.Status != model.NotificationPending || n.ReceiverKey() != m.Receiver {
 			continue
 		}
@@ -195,10 +196,10 @@ func recordFailure(c *change, m *Message, waiting []*model.Notification, at mode
 
 // NotificationsFor yields what waits for a receiver, the oldest first.
 func (v *View) NotificationsFor(receiver model.JobKey) iter.Seq[*model.Notification] {
-	return scan[model.Notification](v, tableNotifications, byReceiver, jobKey(receiver))
+	return scan[model.Notification](v, tableNotifications, byReceiver, rowkey.Job(receiver))
 }
 
 // laneKey is what the notifications share that a receiver has to get in their order: job, or subject.
 func laneKey(n *model.Notification) []byte {
-	return appendText(appendText(jobKey(n.ReceiverKey()), n.Job), n.Subject)
+	return rowkey.AppendText(rowkey.AppendText(rowkey.Job(n.ReceiverKey()), n.Job), n.Subject)
 }

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -142,7 +143,7 @@ func applyRecordDeliveries(c *change, cmd *RecordDeliveries) (any, error) {
 }
 
 func recordDelivery(c *change, d *Delivery, at model.Time) error {
-	old := get[model.Notification](&c.View, tableNotifications, number(d.Seq))
+	old := get[model.Notification](&c.View, tableNotifications, rowkey.Number(d.Seq))
 	if old == nil || old.Status != model.NotificationPending || old.Receiver != "" || d.Try != old.Tries+1 {
 		return model.ErrStale
 	}
@@ -186,12 +187,12 @@ func (v *View) pendingNotifications() []*model.Notification {
 
 // notificationsOf yields a job's pending notifications, the oldest first.
 func (v *View) notificationsOf(k model.JobKey) iter.Seq[*model.Notification] {
-	return scan[model.Notification](v, tableNotifications, byJob, jobKey(k))
+	return scan[model.Notification](v, tableNotifications, byJob, rowkey.Job(k))
 }
 
 // notifyStats returns the cluster's counts; it is never nil.
 func (v *View) notifyStats() *NotifyStats {
-	if s := get[NotifyStats](v, tableNotifyStats, text("notifications")); s != nil {
+	if s := get[NotifyStats](v, tableNotifyStats, rowkey.Text("notifications")); s != nil {
 		return s
 	}
 	return &NotifyStats{}
@@ -200,7 +201,7 @@ func (v *View) notifyStats() *NotifyStats {
 // Notifications yields the notifications that wait, have failed or were dropped,
 // the oldest first, beginning after the given number.
 func (v *View) Notifications(after uint64) iter.Seq[*model.Notification] {
-	return from[model.Notification](v, tableNotifications, indexID, number(after+1))
+	return from[model.Notification](v, tableNotifications, indexID, rowkey.Number(after+1))
 }
 
 // DueNotifications yields the notifications that wait for notify blocks, the first one due first.

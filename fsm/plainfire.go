@@ -3,6 +3,7 @@ package fsm
 import (
 	"encoding/binary"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -112,5 +113,5 @@ func (p *plainFires) time() model.Time {
 	if p.take(1)[0] != tagInt64 {
 		p.bad = true
 	}
-	return model.Time(binary.BigEndian.Uint64(p.take(numberSize))) //nolint:gosec // it is signed
+	return model.Time(binary.BigEndian.Uint64(p.take(rowkey.NumberSize))) //nolint:gosec // it is signed
 }

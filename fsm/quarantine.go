@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -37,7 +38,7 @@ func (v *View) QuarantinesOn(node string, now model.Time) iter.Seq2[*model.Quara
 }
 
 func quarantineKey(job model.JobKey, version uint64, task string) []byte {
-	return appendText(versionKey(job, version), task)
+	return rowkey.AppendText(rowkey.Version(job, version), task)
 }
 
 // quarantine keeps a shard's task from the node of its current attempt. If no other node is left for it, the

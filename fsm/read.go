@@ -5,11 +5,12 @@ import (
 	"iter"
 	"math"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Job returns the job, or nil.
-func (v *View) Job(k model.JobKey) *model.Job { return get[model.Job](v, tableJobs, jobKey(k)) }
+func (v *View) Job(k model.JobKey) *model.Job { return get[model.Job](v, tableJobs, rowkey.Job(k)) }
 
 // liveJob returns a job that takes commands, or why it does not.
 func (v *View) liveJob(k model.JobKey) (*model.Job, error) {
@@ -28,19 +29,19 @@ func (v *View) liveJob(k model.JobKey) (*model.Job, error) {
 func (v *View) Jobs(after model.JobKey) iter.Seq[*model.Job] {
 	start := []byte(nil)
 	if after != (model.JobKey{}) {
-		start = append(jobKey(after), 1)
+		start = append(rowkey.Job(after), 1)
 	}
 	return from[model.Job](v, tableJobs, indexID, start)
 }
 
 // Version returns one version of a job, or nil if it is no longer kept.
 func (v *View) Version(k model.JobKey, n uint64) *model.JobVersion {
-	return get[model.JobVersion](v, tableVersions, versionKey(k, n))
+	return get[model.JobVersion](v, tableVersions, rowkey.Version(k, n))
 }
 
 // Versions yields the kept versions of a job, oldest first.
 func (v *View) Versions(k model.JobKey) iter.Seq[*model.JobVersion] {
-	return scan[model.JobVersion](v, tableVersions, indexID, jobKey(k))
+	return scan[model.JobVersion](v, tableVersions, indexID, rowkey.Job(k))
 }
 
 // Spec returns the content of the version that a run was made of, or nil if that
@@ -65,12 +66,12 @@ func (v *View) historyOf(k model.JobKey) model.History {
 }
 
 func (v *View) cursor(k model.JobKey, schedule int) *model.Cursor {
-	return get[model.Cursor](v, tableCursors, cursorKey(k, schedule))
+	return get[model.Cursor](v, tableCursors, rowkey.Cursor(k, schedule))
 }
 
 // Cursors yields how far each schedule of a job has been decided.
 func (v *View) Cursors(k model.JobKey) iter.Seq[*model.Cursor] {
-	return scan[model.Cursor](v, tableCursors, indexID, jobKey(k))
+	return scan[model.Cursor](v, tableCursors, indexID, rowkey.Job(k))
 }
 
 // Due yields every cursor that has a next instant, the earliest first.
@@ -78,35 +79,35 @@ func (v *View) Due() iter.Seq[*model.Cursor] { return scan[model.Cursor](v, tabl
 
 // Fire returns the fire of that key, or nil.
 func (v *View) Fire(k model.JobKey, t model.Time) *model.Fire {
-	return get[model.Fire](v, tableFires, fireKey(k, t))
+	return get[model.Fire](v, tableFires, rowkey.Fire(k, t))
 }
 
 // Fires yields the kept fires of a job, oldest first.
 func (v *View) Fires(k model.JobKey) iter.Seq[*model.Fire] {
-	return scan[model.Fire](v, tableFires, indexID, jobKey(k))
+	return scan[model.Fire](v, tableFires, indexID, rowkey.Job(k))
 }
 
 // FiresFrom yields the kept fires of a job from t on, oldest first.
 func (v *View) FiresFrom(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
-	return scanFrom[model.Fire](v, tableFires, indexID, jobKey(k), fireKey(k, t))
+	return scanFrom[model.Fire](v, tableFires, indexID, rowkey.Job(k), rowkey.Fire(k, t))
 }
 
 // FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
 func (v *View) FiresBack(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
-	return whileOf(k, backFrom[model.Fire](v, tableFires, indexID, fireKey(k, t)))
+	return whileOf(k, backFrom[model.Fire](v, tableFires, indexID, rowkey.Fire(k, t)))
 }
 
 // RunsBack yields the kept runs of a job, newest first. They are not watched.
 func (v *View) RunsBack(k model.JobKey) iter.Seq[*model.Run] {
-	return whileOf(k, backFrom[model.Run](v, tableRuns, byJob, entered(k, math.MaxUint64, "")))
+	return whileOf(k, backFrom[model.Run](v, tableRuns, byJob, rowkey.Entered(k, math.MaxUint64, "")))
 }
 
 // Run returns the run, or nil.
-func (v *View) Run(id string) *model.Run { return get[model.Run](v, tableRuns, text(id)) }
+func (v *View) Run(id string) *model.Run { return get[model.Run](v, tableRuns, rowkey.Text(id)) }
 
 // Runs yields the kept runs of a job, oldest first.
 func (v *View) Runs(k model.JobKey) iter.Seq[*model.Run] {
-	return scan[model.Run](v, tableRuns, byJob, jobKey(k))
+	return scan[model.Run](v, tableRuns, byJob, rowkey.Job(k))
 }
 
 // AllRuns yields the runs of every job in the order of their IDs, beginning
@@ -114,14 +115,14 @@ func (v *View) Runs(k model.JobKey) iter.Seq[*model.Run] {
 func (v *View) AllRuns(after string) iter.Seq[*model.Run] {
 	start := []byte(nil)
 	if after != "" {
-		start = append(text(after), 0)
+		start = append(rowkey.Text(after), 0)
 	}
 	return from[model.Run](v, tableRuns, indexID, start)
 }
 
 // ActiveRuns yields a job's runs that have not ended, in the order of the log.
 func (v *View) ActiveRuns(k model.JobKey) iter.Seq[*model.Run] {
-	return scan[model.Run](v, tableRuns, byActive, jobKey(k))
+	return scan[model.Run](v, tableRuns, byActive, rowkey.Job(k))
 }
 
 func (v *View) hasActiveRuns(k model.JobKey) bool {
@@ -134,7 +135,7 @@ func (v *View) hasActiveRuns(k model.JobKey) bool {
 // waitingRuns yields those of a job's runs that a schedule made, that have started nothing
 // and that wait for no other run.
 func (v *View) waitingRuns(k model.JobKey) iter.Seq[*model.Run] {
-	return scan[model.Run](v, tableRuns, byWaiting, jobKey(k))
+	return scan[model.Run](v, tableRuns, byWaiting, rowkey.Job(k))
 }
 
 // AllActiveRuns yields every run that has not ended.
@@ -156,27 +157,27 @@ func (v *View) RunActive(id string) bool {
 
 // Tasks yields the tasks of a run in the order of their names.
 func (v *View) Tasks(run string) iter.Seq[*model.RunTask] {
-	return scan[model.RunTask](v, tableTasks, indexID, text(run))
+	return scan[model.RunTask](v, tableTasks, indexID, rowkey.Text(run))
 }
 
 // Task returns one task of a run, or nil.
 func (v *View) Task(run, name string) *model.RunTask {
-	return get[model.RunTask](v, tableTasks, taskKey(run, name))
+	return get[model.RunTask](v, tableTasks, rowkey.Task(run, name))
 }
 
 // Shard returns one shard, or nil.
 func (v *View) Shard(run, task string, i int) *model.Shard {
-	return get[model.Shard](v, tableShards, shardKey(run, task, i))
+	return get[model.Shard](v, tableShards, rowkey.Shard(run, task, i))
 }
 
 // Shards yields the shards of a run in the order of task and index.
 func (v *View) Shards(run string) iter.Seq[*model.Shard] {
-	return scan[model.Shard](v, tableShards, indexID, text(run))
+	return scan[model.Shard](v, tableShards, indexID, rowkey.Text(run))
 }
 
 // HeldBy yields the shards whose attempt is bound to a node.
 func (v *View) HeldBy(node string) iter.Seq[*model.Shard] {
-	return scan[model.Shard](v, tableShards, byNode, text(node))
+	return scan[model.Shard](v, tableShards, byNode, rowkey.Text(node))
 }
 
 // Held yields the shards whose attempt is bound to any node, node by node.
@@ -184,7 +185,7 @@ func (v *View) Held() iter.Seq[*model.Shard] { return scan[model.Shard](v, table
 
 // ShardsOfTask yields the shards of a task of a run in the order of their indexes.
 func (v *View) ShardsOfTask(run, task string) iter.Seq[*model.Shard] {
-	return scan[model.Shard](v, tableShards, indexID, taskKey(run, task))
+	return scan[model.Shard](v, tableShards, indexID, rowkey.Task(run, task))
 }
 
 // Pending yields the shards that wait for a place, in the order of the line that
@@ -194,7 +195,7 @@ func (v *View) Pending() iter.Seq[*model.Shard] {
 }
 
 // Node returns the node of that ID, or nil.
-func (v *View) Node(id string) *model.Node { return get[model.Node](v, tableNodes, text(id)) }
+func (v *View) Node(id string) *model.Node { return get[model.Node](v, tableNodes, rowkey.Text(id)) }
 
 // NodeName returns the name of a node; its ID if it is forgotten.
 func (v *View) NodeName(id string) string {
@@ -218,14 +219,16 @@ func (v *View) NodeByName(name string) *model.Node {
 func (v *View) Nodes() iter.Seq[*model.Node] { return scan[model.Node](v, tableNodes, indexID, nil) }
 
 // Pool returns the pool of that name, or nil.
-func (v *View) Pool(name string) *model.Pool { return get[model.Pool](v, tablePools, text(name)) }
+func (v *View) Pool(name string) *model.Pool {
+	return get[model.Pool](v, tablePools, rowkey.Text(name))
+}
 
 // Pools yields every pool in the order of their names.
 func (v *View) Pools() iter.Seq[*model.Pool] { return scan[model.Pool](v, tablePools, indexID, nil) }
 
 // Stats returns the counts of a job's fires, or nil.
 func (v *View) Stats(k model.JobKey) *model.JobStats {
-	return get[model.JobStats](v, tableStats, jobKey(k))
+	return get[model.JobStats](v, tableStats, rowkey.Job(k))
 }
 
 // AllStats yields the counts of every job that has had a fire decided or a run ended.
@@ -238,7 +241,7 @@ func (v *View) Settings() *model.Settings {
 	if v.known != nil && v.watch == nil && (v.draft == nil || len(v.draft.tables[tableSettings].written) == 0) {
 		return v.known
 	}
-	if s := get[model.Settings](v, tableSettings, text("settings")); s != nil {
+	if s := get[model.Settings](v, tableSettings, rowkey.Text("settings")); s != nil {
 		return s
 	}
 	return &model.Settings{Format: model.BaseFormat}

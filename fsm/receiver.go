@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -140,7 +141,7 @@ func (c *change) changeReceiver(key model.JobKey, change func(*model.Receiver)) 
 
 // Receiver returns a receiver, or nil.
 func (v *View) Receiver(key model.JobKey) *model.Receiver {
-	return get[model.Receiver](v, tableReceivers, jobKey(key))
+	return get[model.Receiver](v, tableReceivers, rowkey.Job(key))
 }
 
 // Receivers yields all receivers, by namespace and name. The heartbeat is among them.
@@ -149,7 +150,7 @@ func (v *View) Receivers() iter.Seq[*model.Receiver] {
 }
 
 func (v *View) receiversOf(namespace string) iter.Seq[*model.Receiver] {
-	return scan[model.Receiver](v, tableReceivers, indexID, text(namespace))
+	return scan[model.Receiver](v, tableReceivers, indexID, rowkey.Text(namespace))
 }
 
 // ReceiversWithSecret returns the names of the receivers that refer to a secret.

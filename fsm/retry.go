@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/fnv"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -49,7 +50,7 @@ func retryDelay(r model.Retry, n int, jitter byte) model.Duration {
 
 func jitterOf(s *model.Shard) byte {
 	h := fnv.New32a()
-	h.Write(shardKey(s.RunID, s.Task, s.Index))
+	h.Write(rowkey.Shard(s.RunID, s.Task, s.Index))
 	var n [8]byte
 	binary.BigEndian.PutUint64(n[:], uint64(s.Tries))
 	h.Write(n[:])

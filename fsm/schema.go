@@ -1,6 +1,9 @@
 package fsm
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // table is the number of a table within this program. Snapshots have numbers of their own, see rowTypes.
 type table uint8
@@ -82,118 +85,118 @@ const (
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts, layoutOf, indexCount = numbered([]*layout{
-	tableOf(tableJobs, "jobs", index(indexID, func(j *model.Job) []byte { return jobKey(j.Key()) })),
+	tableOf(tableJobs, "jobs", index(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) })),
 	tableOf(tableDeleted, "deleted",
-		index(indexID, func(j *model.DeletedJob) []byte { return jobKey(j.Key()) }),
-		index(byDue, func(j *model.DeletedJob) []byte { return timed(j.DeletedAt, jobKey(j.Key())) })),
-	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *model.JobVersion) []byte { return versionKey(v.JobKey(), v.Version) })),
+		index(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),
+		index(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
+	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) })),
 		(*model.JobVersion).JobKey, indexID),
 	ofJob(tableOf(tableCursors, "cursors",
-		index(indexID, func(c *model.Cursor) []byte { return cursorKey(c.JobKey(), c.Schedule) }),
+		index(indexID, func(c *model.Cursor) []byte { return rowkey.Cursor(c.JobKey(), c.Schedule) }),
 		index(byDue, func(c *model.Cursor) []byte {
 			if c.Next == 0 {
 				return nil
 			}
-			return timed(c.Next, cursorKey(c.JobKey(), c.Schedule))
+			return rowkey.Timed(c.Next, rowkey.Cursor(c.JobKey(), c.Schedule))
 		})),
 		(*model.Cursor).JobKey, indexID),
-	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *model.Fire) []byte { return fireKey(f.JobKey(), f.ScheduledAt) }))),
+	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
 	ofJob(tableOf(tableRuns, "runs", runIndexes()...), (*model.Run).JobKey, byJob, byActive, byWaiting),
-	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *model.RunTask) []byte { return taskKey(t.RunID, t.Name) })),
+	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
 	ofRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
-	tableOf(tableNodes, "nodes", index(indexID, func(n *model.Node) []byte { return text(n.ID) })),
-	tableOf(tableStats, "stats", index(indexID, func(s *model.JobStats) []byte { return jobKey(s.JobKey()) })),
-	tableOf(tableSettings, "settings", index(indexID, func(*model.Settings) []byte { return text("settings") })),
-	tableOf(tablePools, "pools", index(indexID, func(p *model.Pool) []byte { return text(p.Name) })),
-	tableOf(tableScaling, "scaling", index(indexID, func(e *model.ScaleEvent) []byte { return number(e.Index) })),
-	tableOf(tableStaged, "staged", index(indexID, func(p *StagedPiece) []byte { return number(uint64(max(p.Piece, 0))) })),
+	tableOf(tableNodes, "nodes", index(indexID, func(n *model.Node) []byte { return rowkey.Text(n.ID) })),
+	tableOf(tableStats, "stats", index(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
+	tableOf(tableSettings, "settings", index(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
+	tableOf(tablePools, "pools", index(indexID, func(p *model.Pool) []byte { return rowkey.Text(p.Name) })),
+	tableOf(tableScaling, "scaling", index(indexID, func(e *model.ScaleEvent) []byte { return rowkey.Number(e.Index) })),
+	tableOf(tableStaged, "staged", index(indexID, func(p *StagedPiece) []byte { return rowkey.Number(uint64(max(p.Piece, 0))) })),
 	ofJob(tableOf(tableFollows, "follows", index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
 		func(f *Follow) model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
 	ofJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*model.Notification).JobKey, byJob),
-	tableOf(tableNotifyStats, "notify_stats", index(indexID, func(*NotifyStats) []byte { return text("notifications") })),
+	tableOf(tableNotifyStats, "notify_stats", index(indexID, func(*NotifyStats) []byte { return rowkey.Text("notifications") })),
 	tableOf(tableTokens, "tokens",
-		index(indexID, func(t *model.Token) []byte { return text(t.ID) }),
-		index(byName, func(t *model.Token) []byte { return textsKey(t.Name, t.ID, 0) })),
-	tableOf(tableAudit, "audit", index(indexID, func(p *auditPage) []byte { return number(p.Last) })),
-	tableOf(tableSecrets, "secrets", index(indexID, func(s *model.StoredSecret) []byte { return textsKey(s.Namespace, s.Name, 0) })),
+		index(indexID, func(t *model.Token) []byte { return rowkey.Text(t.ID) }),
+		index(byName, func(t *model.Token) []byte { return rowkey.Texts(t.Name, t.ID, 0) })),
+	tableOf(tableAudit, "audit", index(indexID, func(p *auditPage) []byte { return rowkey.Number(p.Last) })),
+	tableOf(tableSecrets, "secrets", index(indexID, func(s *model.StoredSecret) []byte { return rowkey.Texts(s.Namespace, s.Name, 0) })),
 	ofJob(tableOf(tableBackfills, "backfills",
-		index(indexID, func(b *model.Backfill) []byte { return fireKey(b.JobKey(), b.Time) }),
+		index(indexID, func(b *model.Backfill) []byte { return rowkey.Fire(b.JobKey(), b.Time) }),
 		index(byPending, func(b *model.Backfill) []byte {
 			if !b.Queued {
 				return nil
 			}
-			return fireKey(b.JobKey(), b.Time)
+			return rowkey.Fire(b.JobKey(), b.Time)
 		})),
 		(*model.Backfill).JobKey, indexID, byPending),
-	tableOf(tableReceivers, "receivers", index(indexID, func(r *model.Receiver) []byte { return jobKey(r.Spec.Key()) })),
+	tableOf(tableReceivers, "receivers", index(indexID, func(r *model.Receiver) []byte { return rowkey.Job(r.Spec.Key()) })),
 	tableOf(tableAlerts, "alerts",
 		index(indexID, alertKey),
 		index(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
-	tableOf(tableCalendars, "calendars", index(indexID, func(c *model.WorkCalendar) []byte { return jobKey(c.Key()) })),
-	tableOf(tableDefaults, "defaults", index(indexID, func(d *model.NamespaceDefaults) []byte { return text(d.Namespace) })),
-	tableOf(tableWatches, "watches", index(indexID, func(w *model.Watch) []byte { return jobKey(w.JobKey()) })),
+	tableOf(tableCalendars, "calendars", index(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
+	tableOf(tableDefaults, "defaults", index(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
+	tableOf(tableWatches, "watches", index(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
 	tableOf(tableQuarantines, "quarantines", index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 })
 
 func runIndexes() []*tableIndex {
 	return []*tableIndex{
-		index(indexID, func(r *model.Run) []byte { return text(r.ID) }),
-		index(byJob, func(r *model.Run) []byte { return entered(r.JobKey(), r.CreateIndex, r.ID) }),
+		index(indexID, func(r *model.Run) []byte { return rowkey.Text(r.ID) }),
+		index(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) }),
 		index(byActive, func(r *model.Run) []byte {
 			if r.State.Ended() {
 				return nil
 			}
-			return entered(r.JobKey(), r.CreateIndex, r.ID)
+			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
 		index(byWaiting, func(r *model.Run) []byte {
 			if r.State != model.RunPending || r.OverlapPolicy().Exclusive || r.ByHand() {
 				return nil
 			}
-			return entered(r.JobKey(), r.CreateIndex, r.ID)
+			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
 		index(byReplacing, func(r *model.Run) []byte {
 			if !r.OverlapPolicy().Replaces || r.Opened || r.State.Ended() || len(r.Condition) == 0 {
 				return nil
 			}
-			return text(r.ID)
+			return rowkey.Text(r.ID)
 		}),
 		index(byDeadline, func(r *model.Run) []byte {
 			if r.Deadline == 0 || r.Cancelling || r.State.Ended() {
 				return nil
 			}
-			return timed(r.Deadline, r.ID)
+			return rowkey.Timed(r.Deadline, r.ID)
 		}),
 		index(bySlow, func(r *model.Run) []byte {
 			if r.SlowAt == 0 || r.Slow || r.State.Ended() {
 				return nil
 			}
-			return timed(r.SlowAt, r.ID)
+			return rowkey.Timed(r.SlowAt, r.ID)
 		}),
 		index(byLate, func(r *model.Run) []byte {
 			if !r.MayBeLate() {
 				return nil
 			}
-			return timed(r.LateAt, r.ID)
+			return rowkey.Timed(r.LateAt, r.ID)
 		}),
 	}
 }
 
 func shardIndexes() []*tableIndex {
 	return []*tableIndex{
-		index(indexID, func(s *model.Shard) []byte { return shardKey(s.RunID, s.Task, s.Index) }),
+		index(indexID, func(s *model.Shard) []byte { return rowkey.Shard(s.RunID, s.Task, s.Index) }),
 		index(byNode, func(s *model.Shard) []byte {
 			if !s.State.Held() {
 				return nil
 			}
-			return heldKey(s.Current.Node, shardKey(s.RunID, s.Task, s.Index))
+			return rowkey.Held(s.Current.Node, rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
 		index(byPending, func(s *model.Shard) []byte {
 			if s.State != model.ShardPending || s.Deferred {
 				return nil
 			}
-			return timed(s.Line, shardKey(s.RunID, s.Task, s.Index))
+			return rowkey.Timed(s.Line, rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
 	}
 }
@@ -210,17 +213,17 @@ func notificationIndexes() []*tableIndex {
 		}
 	}
 	return []*tableIndex{
-		index(indexID, func(n *model.Notification) []byte { return number(n.Seq) }),
-		index(byPending, pending(false, func(n *model.Notification) []byte { return number(n.Seq) })),
-		index(byJob, pending(false, func(n *model.Notification) []byte { return entered(n.JobKey(), n.Seq, "") })),
-		index(byDue, pending(false, func(n *model.Notification) []byte { return timed(n.NextAt, number(n.Seq)) })),
-		index(byReceiver, pending(true, func(n *model.Notification) []byte { return entered(n.ReceiverKey(), n.Seq, "") })),
-		index(byLane, pending(true, func(n *model.Notification) []byte { return appendNumber(laneKey(n), n.Seq) })),
+		index(indexID, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) }),
+		index(byPending, pending(false, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) })),
+		index(byJob, pending(false, func(n *model.Notification) []byte { return rowkey.Entered(n.JobKey(), n.Seq, "") })),
+		index(byDue, pending(false, func(n *model.Notification) []byte { return rowkey.Timed(n.NextAt, rowkey.Number(n.Seq)) })),
+		index(byReceiver, pending(true, func(n *model.Notification) []byte { return rowkey.Entered(n.ReceiverKey(), n.Seq, "") })),
+		index(byLane, pending(true, func(n *model.Notification) []byte { return rowkey.AppendNumber(laneKey(n), n.Seq) })),
 		index(byKept, func(n *model.Notification) []byte {
 			if n.Status == model.NotificationPending {
 				return nil
 			}
-			return number(n.Seq)
+			return rowkey.Number(n.Seq)
 		}),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -81,7 +82,7 @@ func applyDeleteSecret(c *change, cmd *DeleteSecret) (any, error) {
 
 // Secret returns a secret, or nil.
 func (v *View) Secret(namespace, name string) *model.StoredSecret {
-	return get[model.StoredSecret](v, tableSecrets, textsKey(namespace, name, 0))
+	return get[model.StoredSecret](v, tableSecrets, rowkey.Texts(namespace, name, 0))
 }
 
 // Secrets yields all secrets, by namespace and name.
@@ -94,7 +95,7 @@ func (v *View) Secrets() iter.Seq[*model.StoredSecret] {
 func (v *View) JobsWithSecret(namespace, name string) []string {
 	var jobs []string
 	reference := model.SecretOpen + name + "}"
-	for j := range scan[model.Job](v, tableJobs, indexID, text(namespace)) {
+	for j := range scan[model.Job](v, tableJobs, indexID, rowkey.Text(namespace)) {
 		kept := v.Version(j.Key(), j.Version)
 		if kept == nil || j.Deleting || !kept.Mentions(reference) {
 			continue

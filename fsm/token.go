@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -90,10 +91,12 @@ func (c *change) putToken(t *model.Token) {
 	c.put(tableTokens, t)
 }
 
-func (v *View) token(id string) *model.Token { return get[model.Token](v, tableTokens, text(id)) }
+func (v *View) token(id string) *model.Token {
+	return get[model.Token](v, tableTokens, rowkey.Text(id))
+}
 
 func (v *View) tokensOf(name string) iter.Seq[*model.Token] {
-	return scan[model.Token](v, tableTokens, byName, text(name))
+	return scan[model.Token](v, tableTokens, byName, rowkey.Text(name))
 }
 
 // liveToken returns the token of a name that may be used, or nil.

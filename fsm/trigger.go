@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -13,7 +14,7 @@ const maxSeen = 128
 
 // Watch returns the row of a job with boot or path triggers, or nil.
 func (v *View) Watch(job model.JobKey) *model.Watch {
-	return get[model.Watch](v, tableWatches, jobKey(job))
+	return get[model.Watch](v, tableWatches, rowkey.Job(job))
 }
 
 // Watches yields them all.

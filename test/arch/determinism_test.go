@@ -22,8 +22,9 @@ import (
 )
 
 // Replicas stay equal only if applying an entry depends on nothing but the entry
-// and the state. Packages fsm and fsm/model may not use what follows.
+// and the state. The deterministic packages may not use what follows.
 var (
+	deterministic = []string{"fsm", "fsm/model", "fsm/ledger", "fsm/internal/..."}
 	bannedImports = []string{
 		"math/rand", "math/rand/v2", "crypto/rand", "os", "os/...", "net", "net/http/...", "net/rpc/...", "syscall", "runtime", "unsafe",
 		"log", "log/...", "github.com/google/uuid", "github.com/adhocore/gronx",
@@ -170,7 +171,11 @@ func exports(t *testing.T, packages ...string) func(string) (io.ReadCloser, erro
 }
 
 func TestStateIsDeterministic(t *testing.T) {
-	for _, pkg := range []string{"fsm", "fsm/model", "fsm/ledger"} {
+	for _, p := range packages(t) {
+		pkg := p.path()
+		if !matches(deterministic, pkg) {
+			continue
+		}
 		names, err := filepath.Glob(filepath.Join(root, pkg, "*.go"))
 		if err != nil {
 			t.Fatal(err)
@@ -184,8 +189,8 @@ func TestStateIsDeterministic(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if len(sources) < 3 {
-			t.Fatalf("found only %d files of package %s", len(sources), pkg)
+		if len(sources) == 0 {
+			t.Fatalf("found no files of package %s", pkg)
 		}
 		for _, found := range inspect(t, sources, exports(t, "./"+pkg)) {
 			t.Error(found)

@@ -118,13 +118,15 @@ var allowed = map[string][]string{
 
 	"membership":        {"transport/dnsname", "transport/tick"},
 	"membership/memnet": {},
-	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore"},
+	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore", "fsm/internal/..."},
 	"fsm/catalog":       {"fsm/model", "fsm/ledger"},
 	"fsm/ledger":        {"fsm/model"},
 	"fsm/memstore":      {},
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
+
+	"fsm/internal/rowkey": {"fsm/model"},
 }
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
