@@ -23,7 +23,7 @@ const (
 // record notes who has made the change that was just applied, if it has changed anything.
 func (c *change) record(name string, command any) {
 	about := subjectOf(&c.View, command)
-	if about == "" || len(c.draft.undo) == 0 {
+	if about == "" || c.draft.PendingWrites() == 0 {
 		return
 	}
 	c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)})

@@ -3,8 +3,34 @@ package fsm
 import (
 	"maps"
 
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
+
+// draft holds the uncommitted effects of one log entry.
+type draft struct {
+	storage.Draft
+	// marked: the state after the entry is one to be compared, see CheckState.
+	marked bool
+	// audit has the rows that the entry adds to it.
+	audit []*model.AuditRow
+}
+
+func newDraft(base *memstore.Snapshot) *draft { return &draft{Draft: storage.NewDraft(base, layouts)} }
+
+// written reports whether the entry has written to the table.
+func (d *draft) written(t table) bool { return d.Written(storage.Table(t)) }
+
+// commit writes the entry's rows and audit rows to the database, calls changed for each, and empties the draft.
+func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
+	d.Commit(db, changed)
+	commitAudit(db, d.audit)
+	for _, row := range d.audit {
+		changed(nil, row)
+	}
+	d.audit = nil
+}
 
 // change is one command's transaction: the reads of View, and the writes, which go
 // into the draft of its entry.
@@ -21,13 +47,13 @@ const maxWrites = 5000
 
 // exhausted reports whether the command has written that many.
 func (c *change) exhausted() bool {
-	return len(c.draft.undo) >= maxWrites && c.supports(model.FeatureBoundedWrites)
+	return c.draft.PendingWrites() >= maxWrites && c.supports(model.FeatureBoundedWrites)
 }
 
-func (c *change) put(table table, obj any) { c.draft.put(table, obj) }
+func (c *change) put(table table, obj any) { c.draft.Put(storage.Table(table), obj) }
 
 // remove takes the object of the same key out, if there is one.
-func (c *change) remove(table table, obj any) { c.draft.remove(table, obj) }
+func (c *change) remove(table table, obj any) { c.draft.Remove(storage.Table(table), obj) }
 
 func (c *change) putJob(j *model.Job) {
 	j.ModifyIndex = c.index

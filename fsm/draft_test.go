@@ -69,15 +69,15 @@ func TestDraft(t *testing.T) {
 				delete(m.now, r.ID)
 			},
 			"take": func(*rapid.T) {
-				m.st.draft.keep()
+				m.st.draft.Keep()
 				m.settled = maps.Clone(m.now)
 			},
 			"refuse": func(*rapid.T) {
-				m.st.draft.drop()
+				m.st.draft.Drop()
 				m.now = maps.Clone(m.settled)
 			},
 			"commit": func(t *rapid.T) {
-				m.st.draft.drop()
+				m.st.draft.Drop()
 				m.now = maps.Clone(m.settled)
 				m.commit()
 				m.check(t, m.st.view())
@@ -141,10 +141,14 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 
 // scan returns what an index should yield.
 func (m *draftModel) scan(index string, prefix []byte) []*model.Run {
-	runs := m.st.draft.tables[tableRuns]
+	type keyed struct {
+		key []byte
+		obj any
+	}
+	runs := layoutOf[tableRuns]
 	var found []keyed
 	for _, r := range m.now {
-		if key := runs.index(index).key(r); key != nil && bytes.HasPrefix(key, prefix) {
+		if key := runs.Index(index).Key(r); key != nil && bytes.HasPrefix(key, prefix) {
 			found = append(found, keyed{key, r})
 		}
 	}
@@ -166,7 +170,7 @@ func TestScanSeesItsBeginning(t *testing.T) {
 	for n := range 6 {
 		m.c.put(tableRuns, run(n, model.RunRunning))
 	}
-	m.st.draft.keep()
+	m.st.draft.Keep()
 	m.commit()
 	m.begin()
 	m.c.put(tableRuns, run(1, model.RunPending))
@@ -203,17 +207,17 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 		},
 	}
 	for _, l := range layouts {
-		obj := objects[l.table]
-		if l.family == nil {
+		obj := objects[table(l.Table)]
+		if l.Family == nil {
 			continue
 		}
 		if obj == nil {
-			t.Errorf("table %s has families: add an object of it here", l.name)
+			t.Errorf("table %s has families: add an object of it here", l.Name)
 			continue
 		}
-		for _, index := range l.byFamily {
-			if got := l.familyIn(index, l.index(index).key(obj)); !bytes.Equal(got, l.family(obj)) {
-				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.name, got, l.family(obj))
+		for _, index := range l.ByFamily {
+			if got := l.FamilyIn(index, l.Index(index).Key(obj)); !bytes.Equal(got, l.Family(obj)) {
+				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.Name, got, l.Family(obj))
 			}
 		}
 	}

@@ -61,7 +61,7 @@ func (m *pagedLedger) write(t *rapid.T) {
 		}
 	}
 	m.checkJob(t, &c.View)
-	m.st.draft.keep()
+	m.st.draft.Keep()
 	m.st.commit(1)
 }
 

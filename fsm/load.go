@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,7 +16,7 @@ func (st *state) load(table table, row any) {
 		st.fires.load(st.db, f)
 		return
 	}
-	layoutOf[table].put(st.db, row)
+	layoutOf[table].Put(st.db, row)
 }
 
 // finishLoading commits what was loaded, and fills the catalog.
@@ -47,7 +48,7 @@ func (l *fireLoader) load(db *memstore.DB, f *model.Fire) {
 		l.flush(db)
 	}
 	if l.flushed {
-		layoutOf[tableFires].put(db, f)
+		layoutOf[tableFires].Put(db, f)
 		return
 	}
 	if !l.open.Continues(f) {
@@ -66,7 +67,7 @@ func (l *fireLoader) closePage() {
 func (l *fireLoader) flush(db *memstore.DB) {
 	l.closePage()
 	for _, p := range l.full {
-		db.Set(primaryOf(tableFires), keyOfPage(p), p)
+		db.Set(primaryOf(tableFires), storage.KeyOfPage(p), p)
 	}
 	*l = fireLoader{flushed: true}
 }

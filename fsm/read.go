@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -238,11 +239,18 @@ func (v *View) AllStats() iter.Seq[*model.JobStats] {
 
 // Settings returns the cluster's own row; never nil.
 func (v *View) Settings() *model.Settings {
-	if v.known != nil && v.watch == nil && (v.draft == nil || len(v.draft.tables[tableSettings].written) == 0) {
+	if v.known != nil && v.watch == nil && (v.draft == nil || !v.draft.written(tableSettings)) {
 		return v.known
 	}
 	if s := get[model.Settings](v, tableSettings, rowkey.Text("settings")); s != nil {
 		return s
 	}
 	return &model.Settings{Format: model.BaseFormat}
+}
+
+// Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
+func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
+	return func(yield func(*ledger.Page) bool) {
+		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
+	}
 }

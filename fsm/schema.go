@@ -2,13 +2,15 @@ package fsm
 
 import (
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // table is the number of a table within this program. Snapshots have numbers of their own, see rowTypes.
 type table uint8
 
-func (t table) String() string { return layoutOf[t].name }
+func (t table) String() string { return layoutOf[t].Name }
 
 // Tables of the store, with their keys.
 const (
@@ -84,97 +86,112 @@ const (
 )
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
-var layouts, layoutOf, indexCount = numbered([]*layout{
-	tableOf(tableJobs, "jobs", index(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) })),
+var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
+	tableOf(tableJobs, "jobs", storage.IndexOf(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) })),
 	tableOf(tableDeleted, "deleted",
-		index(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),
-		index(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
-	ofJob(tableOf(tableVersions, "versions", index(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) })),
+		storage.IndexOf(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),
+		storage.IndexOf(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
+	storage.OfJob(tableOf(tableVersions, "versions", storage.IndexOf(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) })),
 		(*model.JobVersion).JobKey, indexID),
-	ofJob(tableOf(tableCursors, "cursors",
-		index(indexID, func(c *model.Cursor) []byte { return rowkey.Cursor(c.JobKey(), c.Schedule) }),
-		index(byDue, func(c *model.Cursor) []byte {
+	storage.OfJob(tableOf(tableCursors, "cursors",
+		storage.IndexOf(indexID, func(c *model.Cursor) []byte { return rowkey.Cursor(c.JobKey(), c.Schedule) }),
+		storage.IndexOf(byDue, func(c *model.Cursor) []byte {
 			if c.Next == 0 {
 				return nil
 			}
 			return rowkey.Timed(c.Next, rowkey.Cursor(c.JobKey(), c.Schedule))
 		})),
 		(*model.Cursor).JobKey, indexID),
-	ofJob(paged(tableOf(tableFires, "fires", index(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
+	storage.OfJob(storage.Paged(tableOf(tableFires, "fires", storage.IndexOf(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
-	ofJob(tableOf(tableRuns, "runs", runIndexes()...), (*model.Run).JobKey, byJob, byActive, byWaiting),
-	ofRun(tableOf(tableTasks, "tasks", index(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
+	storage.OfJob(tableOf(tableRuns, "runs", runIndexes()...), (*model.Run).JobKey, byJob, byActive, byWaiting),
+	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
-	ofRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
-	tableOf(tableNodes, "nodes", index(indexID, func(n *model.Node) []byte { return rowkey.Text(n.ID) })),
-	tableOf(tableStats, "stats", index(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
-	tableOf(tableSettings, "settings", index(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
-	tableOf(tablePools, "pools", index(indexID, func(p *model.Pool) []byte { return rowkey.Text(p.Name) })),
-	tableOf(tableScaling, "scaling", index(indexID, func(e *model.ScaleEvent) []byte { return rowkey.Number(e.Index) })),
-	tableOf(tableStaged, "staged", index(indexID, func(p *StagedPiece) []byte { return rowkey.Number(uint64(max(p.Piece, 0))) })),
-	ofJob(tableOf(tableFollows, "follows", index(indexID, (*Follow).key), index(byPending, (*Follow).undatedKey)),
+	storage.OfRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
+	tableOf(tableNodes, "nodes", storage.IndexOf(indexID, func(n *model.Node) []byte { return rowkey.Text(n.ID) })),
+	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
+	tableOf(tableSettings, "settings", storage.IndexOf(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
+	tableOf(tablePools, "pools", storage.IndexOf(indexID, func(p *model.Pool) []byte { return rowkey.Text(p.Name) })),
+	tableOf(tableScaling, "scaling", storage.IndexOf(indexID, func(e *model.ScaleEvent) []byte { return rowkey.Number(e.Index) })),
+	tableOf(tableStaged, "staged", storage.IndexOf(indexID, func(p *StagedPiece) []byte { return rowkey.Number(uint64(max(p.Piece, 0))) })),
+	storage.OfJob(tableOf(tableFollows, "follows", storage.IndexOf(indexID, (*Follow).key), storage.IndexOf(byPending, (*Follow).undatedKey)),
 		func(f *Follow) model.JobKey { return model.JobKey{Namespace: f.Namespace, Name: f.Upstream} }, indexID),
-	ofJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*model.Notification).JobKey, byJob),
-	tableOf(tableNotifyStats, "notify_stats", index(indexID, func(*NotifyStats) []byte { return rowkey.Text("notifications") })),
+	storage.OfJob(tableOf(tableNotifications, "notifications", notificationIndexes()...), (*model.Notification).JobKey, byJob),
+	tableOf(tableNotifyStats, "notify_stats", storage.IndexOf(indexID, func(*NotifyStats) []byte { return rowkey.Text("notifications") })),
 	tableOf(tableTokens, "tokens",
-		index(indexID, func(t *model.Token) []byte { return rowkey.Text(t.ID) }),
-		index(byName, func(t *model.Token) []byte { return rowkey.Texts(t.Name, t.ID, 0) })),
-	tableOf(tableAudit, "audit", index(indexID, func(p *auditPage) []byte { return rowkey.Number(p.Last) })),
-	tableOf(tableSecrets, "secrets", index(indexID, func(s *model.StoredSecret) []byte { return rowkey.Texts(s.Namespace, s.Name, 0) })),
-	ofJob(tableOf(tableBackfills, "backfills",
-		index(indexID, func(b *model.Backfill) []byte { return rowkey.Fire(b.JobKey(), b.Time) }),
-		index(byPending, func(b *model.Backfill) []byte {
+		storage.IndexOf(indexID, func(t *model.Token) []byte { return rowkey.Text(t.ID) }),
+		storage.IndexOf(byName, func(t *model.Token) []byte { return rowkey.Texts(t.Name, t.ID, 0) })),
+	tableOf(tableAudit, "audit", storage.IndexOf(indexID, func(p *auditPage) []byte { return rowkey.Number(p.Last) })),
+	tableOf(tableSecrets, "secrets", storage.IndexOf(indexID, func(s *model.StoredSecret) []byte { return rowkey.Texts(s.Namespace, s.Name, 0) })),
+	storage.OfJob(tableOf(tableBackfills, "backfills",
+		storage.IndexOf(indexID, func(b *model.Backfill) []byte { return rowkey.Fire(b.JobKey(), b.Time) }),
+		storage.IndexOf(byPending, func(b *model.Backfill) []byte {
 			if !b.Queued {
 				return nil
 			}
 			return rowkey.Fire(b.JobKey(), b.Time)
 		})),
 		(*model.Backfill).JobKey, indexID, byPending),
-	tableOf(tableReceivers, "receivers", index(indexID, func(r *model.Receiver) []byte { return rowkey.Job(r.Spec.Key()) })),
+	tableOf(tableReceivers, "receivers", storage.IndexOf(indexID, func(r *model.Receiver) []byte { return rowkey.Job(r.Spec.Key()) })),
 	tableOf(tableAlerts, "alerts",
-		index(indexID, alertKey),
-		index(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
-	tableOf(tableCalendars, "calendars", index(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
-	tableOf(tableDefaults, "defaults", index(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
-	tableOf(tableWatches, "watches", index(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
-	tableOf(tableQuarantines, "quarantines", index(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
+		storage.IndexOf(indexID, alertKey),
+		storage.IndexOf(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
+	tableOf(tableCalendars, "calendars", storage.IndexOf(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
+	tableOf(tableDefaults, "defaults", storage.IndexOf(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
+	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
+	tableOf(tableQuarantines, "quarantines", storage.IndexOf(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 })
 
-func runIndexes() []*tableIndex {
-	return []*tableIndex{
-		index(indexID, func(r *model.Run) []byte { return rowkey.Text(r.ID) }),
-		index(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) }),
-		index(byActive, func(r *model.Run) []byte {
+func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {
+	return storage.TableOf(storage.Table(t), name, indexes...)
+}
+
+// numbered gives the indexes of all tables their numbers, and returns the tables by their own too.
+func numbered(tables []*storage.Layout) (_ []*storage.Layout, byTable [tableCount]*storage.Layout, indexes int) {
+	for _, l := range tables {
+		byTable[l.Table] = l
+	}
+	return tables, byTable, storage.NumberIndexes(tables)
+}
+
+// primaryOf returns the number of a table's primary index.
+func primaryOf(t table) memstore.Index { return layoutOf[t].Indexes[0].Number }
+
+func runIndexes() []*storage.Index {
+	return []*storage.Index{
+		storage.IndexOf(indexID, func(r *model.Run) []byte { return rowkey.Text(r.ID) }),
+		storage.IndexOf(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) }),
+		storage.IndexOf(byActive, func(r *model.Run) []byte {
 			if r.State.Ended() {
 				return nil
 			}
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
-		index(byWaiting, func(r *model.Run) []byte {
+		storage.IndexOf(byWaiting, func(r *model.Run) []byte {
 			if r.State != model.RunPending || r.OverlapPolicy().Exclusive || r.ByHand() {
 				return nil
 			}
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
-		index(byReplacing, func(r *model.Run) []byte {
+		storage.IndexOf(byReplacing, func(r *model.Run) []byte {
 			if !r.OverlapPolicy().Replaces || r.Opened || r.State.Ended() || len(r.Condition) == 0 {
 				return nil
 			}
 			return rowkey.Text(r.ID)
 		}),
-		index(byDeadline, func(r *model.Run) []byte {
+		storage.IndexOf(byDeadline, func(r *model.Run) []byte {
 			if r.Deadline == 0 || r.Cancelling || r.State.Ended() {
 				return nil
 			}
 			return rowkey.Timed(r.Deadline, r.ID)
 		}),
-		index(bySlow, func(r *model.Run) []byte {
+		storage.IndexOf(bySlow, func(r *model.Run) []byte {
 			if r.SlowAt == 0 || r.Slow || r.State.Ended() {
 				return nil
 			}
 			return rowkey.Timed(r.SlowAt, r.ID)
 		}),
-		index(byLate, func(r *model.Run) []byte {
+		storage.IndexOf(byLate, func(r *model.Run) []byte {
 			if !r.MayBeLate() {
 				return nil
 			}
@@ -183,16 +200,16 @@ func runIndexes() []*tableIndex {
 	}
 }
 
-func shardIndexes() []*tableIndex {
-	return []*tableIndex{
-		index(indexID, func(s *model.Shard) []byte { return rowkey.Shard(s.RunID, s.Task, s.Index) }),
-		index(byNode, func(s *model.Shard) []byte {
+func shardIndexes() []*storage.Index {
+	return []*storage.Index{
+		storage.IndexOf(indexID, func(s *model.Shard) []byte { return rowkey.Shard(s.RunID, s.Task, s.Index) }),
+		storage.IndexOf(byNode, func(s *model.Shard) []byte {
 			if !s.State.Held() {
 				return nil
 			}
 			return rowkey.Held(s.Current.Node, rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
-		index(byPending, func(s *model.Shard) []byte {
+		storage.IndexOf(byPending, func(s *model.Shard) []byte {
 			if s.State != model.ShardPending || s.Deferred {
 				return nil
 			}
@@ -203,8 +220,8 @@ func shardIndexes() []*tableIndex {
 
 // notificationIndexes orders all notifications by their numbers. Those that wait for a notify block are also
 // ordered by job, by number and by the time of their next try; those that wait for a receiver by that.
-func notificationIndexes() []*tableIndex {
-	pending := func(forReceiver bool, key keyFunc[model.Notification]) keyFunc[model.Notification] {
+func notificationIndexes() []*storage.Index {
+	pending := func(forReceiver bool, key storage.KeyFunc[model.Notification]) storage.KeyFunc[model.Notification] {
 		return func(n *model.Notification) []byte {
 			if n.Status != model.NotificationPending || (n.Receiver != "") != forReceiver {
 				return nil
@@ -212,14 +229,14 @@ func notificationIndexes() []*tableIndex {
 			return key(n)
 		}
 	}
-	return []*tableIndex{
-		index(indexID, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) }),
-		index(byPending, pending(false, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) })),
-		index(byJob, pending(false, func(n *model.Notification) []byte { return rowkey.Entered(n.JobKey(), n.Seq, "") })),
-		index(byDue, pending(false, func(n *model.Notification) []byte { return rowkey.Timed(n.NextAt, rowkey.Number(n.Seq)) })),
-		index(byReceiver, pending(true, func(n *model.Notification) []byte { return rowkey.Entered(n.ReceiverKey(), n.Seq, "") })),
-		index(byLane, pending(true, func(n *model.Notification) []byte { return rowkey.AppendNumber(laneKey(n), n.Seq) })),
-		index(byKept, func(n *model.Notification) []byte {
+	return []*storage.Index{
+		storage.IndexOf(indexID, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) }),
+		storage.IndexOf(byPending, pending(false, func(n *model.Notification) []byte { return rowkey.Number(n.Seq) })),
+		storage.IndexOf(byJob, pending(false, func(n *model.Notification) []byte { return rowkey.Entered(n.JobKey(), n.Seq, "") })),
+		storage.IndexOf(byDue, pending(false, func(n *model.Notification) []byte { return rowkey.Timed(n.NextAt, rowkey.Number(n.Seq)) })),
+		storage.IndexOf(byReceiver, pending(true, func(n *model.Notification) []byte { return rowkey.Entered(n.ReceiverKey(), n.Seq, "") })),
+		storage.IndexOf(byLane, pending(true, func(n *model.Notification) []byte { return rowkey.AppendNumber(laneKey(n), n.Seq) })),
+		storage.IndexOf(byKept, func(n *model.Notification) []byte {
 			if n.Status == model.NotificationPending {
 				return nil
 			}

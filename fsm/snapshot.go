@@ -124,7 +124,7 @@ func writeState(w io.Writer, v *View, header snapshotHeader) error {
 	rows.write(header)
 	for _, t := range rowTypes {
 		l := layoutOf[t.table]
-		for obj := range l.ascend(v.rows, l.indexes[0], nil, nil) {
+		for obj := range l.Ascend(v.rows, l.Indexes[0], nil, nil) {
 			if rows.write(obj, t.number); rows.err != nil {
 				break
 			}

@@ -133,7 +133,7 @@ func (st *state) abandon() {
 
 // commit puts the draft of the entry with that index into the database.
 func (st *state) commit(index uint64) {
-	set := len(st.draft.tables[tableSettings].written) > 0
+	set := st.draft.written(tableSettings)
 	st.draft.commit(st.db, func(before, after any) {
 		st.cataloger.Update(before, after)
 		st.ring.record(index, before, after)
@@ -245,10 +245,10 @@ func execute(c *change, command []byte) (any, error) {
 	c.actor = e.actor
 	value, err := d.apply(c, e.body)
 	if err != nil {
-		c.draft.drop()
+		c.draft.Drop()
 		return nil, err
 	}
-	c.draft.keep()
+	c.draft.Keep()
 	return value, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
 	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -44,11 +45,11 @@ func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {
 func get[T any](v *View, table table, key []byte) *T {
 	var obj any
 	if v.draft != nil {
-		obj = v.draft.get(table, key)
+		obj = v.draft.Get(storage.Table(table), key)
 	} else {
 		l := layoutOf[table]
-		v.watch.Add(l.indexes[0].number, key) // no primary key is the beginning of another
-		obj = l.stored(v.rows, key)
+		v.watch.Add(l.Indexes[0].Number, key) // no primary key is the beginning of another
+		obj = l.Stored(v.rows, key)
 	}
 	row, _ := obj.(*T)
 	return row
@@ -69,11 +70,11 @@ func from[T any](v *View, table table, index string, start []byte) iter.Seq[*T] 
 func scanFrom[T any](v *View, table table, index string, prefix, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
-		x := l.index(index)
-		v.watch.Add(x.number, prefix)
-		rows := l.ascend(v.rows, x, prefix, start)
+		x := l.Index(index)
+		v.watch.Add(x.Number, prefix)
+		rows := l.Ascend(v.rows, x, prefix, start)
 		if v.draft != nil {
-			rows = v.draft.over(rows, table, x, prefix, start)
+			rows = v.draft.Over(rows, l.Table, x, prefix, start)
 		}
 		rows(func(obj any) bool { return yield(obj.(*T)) })
 	}
@@ -84,7 +85,7 @@ func scanFrom[T any](v *View, table table, index string, prefix, start []byte) i
 func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
-		l.descend(v.rows, l.index(index), start)(func(obj any) bool { return yield(obj.(*T)) })
+		l.Descend(v.rows, l.Index(index), start)(func(obj any) bool { return yield(obj.(*T)) })
 	}
 }
 

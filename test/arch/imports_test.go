@@ -126,7 +126,8 @@ var allowed = map[string][]string{
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
 
-	"fsm/internal/rowkey": {"fsm/model"},
+	"fsm/internal/rowkey":  {"fsm/model"},
+	"fsm/internal/storage": {"fsm/internal/rowkey", "fsm/ledger", "fsm/memstore", "fsm/model"},
 }
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest

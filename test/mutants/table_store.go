@@ -10,7 +10,7 @@ var storeMutants = []mutant{
 	{
 		name: "fire-unwatched", breaks: "a fire that is written within its page wakes no watch of that fire.",
 		promise: "a loop is woken by each change of what it has read (P2).",
-		edits:   []edit{{"fsm/firepages.go", "\tdb.Touch(x.index.number, key)\n", ``}},
+		edits:   []edit{{"fsm/internal/storage/firepages.go", "\tdb.Touch(x.index.Number, key)\n", ``}},
 		test:    "^TestWatch$", in: "./fsm",
 	},
 	{

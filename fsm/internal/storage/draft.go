@@ -1,13 +1,12 @@
-package fsm
+package storage
 
 import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
-	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// draft is what the commands of one entry have written and the database does not
+// Draft is what the commands of one entry have written and the database does not
 // have yet. Apply reads through it, so that a command sees what those before it did,
 // and each object goes into the database once, however often the entry changes it.
 // A write there copies the way to the object in every index of its table: that is
@@ -15,23 +14,20 @@ import (
 //
 // It also remembers what was read: the end of one attempt asks for its run and its
 // version several times. Only Apply's goroutine uses it.
-type draft struct {
-	base   *memstore.Snapshot // the state before the entry
-	tables [tableCount]*draftTable
-	writes int // rows written so far
-	undo   []overwritten
+type Draft struct {
+	base    *memstore.Snapshot // the state before the entry
+	layouts []*Layout          // in the order in which the tables are written
+	tables  []*draftTable      // by Table
+	writes  int                // rows written so far
+	undo    []overwritten
 	// spare are rows that are used again from entry to entry, so many of them now.
 	spare []*draftRow
 	used  int
-	// marked: the state after the entry is one to be compared, see CheckState.
-	marked bool
-	// audit has the rows that the entry adds to it.
-	audit []*model.AuditRow
 }
 
 // draftTable is the part of a draft that belongs to one table.
 type draftTable struct {
-	*layout
+	*Layout
 	rows map[string]*draftRow // what was read or written, by primary key
 	// written lists the rows that were ever written in the order in which they first
 	// were; families has the last of each family among them.
@@ -63,28 +59,29 @@ type overwritten struct {
 // maxDraftRows bounds what a draft keeps allocated from one entry to the next.
 const maxDraftRows = 4096
 
-func newDraft(base *memstore.Snapshot) *draft {
-	d := &draft{base: base}
+// NewDraft returns an empty draft on top of base. It must not be copied after its first use.
+func NewDraft(base *memstore.Snapshot, layouts []*Layout) Draft {
+	d := Draft{base: base, layouts: layouts, tables: make([]*draftTable, len(layouts))}
 	for _, l := range layouts {
-		d.tables[l.table] = &draftTable{layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
+		d.tables[l.Table] = &draftTable{Layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
 	}
 	return d
 }
 
-// get returns the object of that key, or nil.
-func (d *draft) get(table table, key []byte) any { return d.row(d.tables[table], key).obj }
+// Get returns the object of that key, or nil.
+func (d *Draft) Get(table Table, key []byte) any { return d.row(d.tables[table], key).obj }
 
-func (d *draft) row(t *draftTable, key []byte) *draftRow {
+func (d *Draft) row(t *draftTable, key []byte) *draftRow {
 	if r := t.rows[string(key)]; r != nil {
 		return r
 	}
-	obj, r := t.stored(d.base, key), d.blankRow()
+	obj, r := t.Stored(d.base, key), d.blankRow()
 	*r = draftRow{key: key, stored: obj, obj: obj}
 	t.rows[memstore.Frozen(key)] = r
 	return r
 }
 
-func (d *draft) blankRow() *draftRow {
+func (d *Draft) blankRow() *draftRow {
 	if d.used == len(d.spare) {
 		d.spare = append(d.spare, new(draftRow))
 	}
@@ -92,12 +89,14 @@ func (d *draft) blankRow() *draftRow {
 	return d.spare[d.used-1]
 }
 
-func (d *draft) put(table table, obj any) { d.write(table, obj, obj) }
+// Put adds an object to a table, or replaces the object with the same primary key.
+func (d *Draft) Put(table Table, obj any) { d.write(table, obj, obj) }
 
-func (d *draft) remove(table table, obj any) { d.write(table, obj, nil) }
+// Remove deletes the object with the same primary key as obj, if there is one.
+func (d *Draft) Remove(table Table, obj any) { d.write(table, obj, nil) }
 
 // write gives the row of an object a new content; nil removes it.
-func (d *draft) write(table table, of, content any) {
+func (d *Draft) write(table Table, of, content any) {
 	t := d.tables[table]
 	r := d.row(t, t.primary(of))
 	d.undo = append(d.undo, overwritten{t, r, r.obj})
@@ -108,33 +107,39 @@ func (d *draft) write(table table, of, content any) {
 	d.writes++
 	r.place = d.writes
 	t.written = append(t.written, r)
-	if t.family != nil {
-		family := memstore.Frozen(t.family(of))
+	if t.Family != nil {
+		family := memstore.Frozen(t.Family(of))
 		r.before = t.families[family]
 		t.families[family] = r
 	}
 }
 
-// keep makes what the command at work has written part of the draft.
-func (d *draft) keep() {
+// PendingWrites returns how many writes the current command has made, that is, since the last Keep or Drop.
+func (d *Draft) PendingWrites() int { return len(d.undo) }
+
+// Written reports whether any command of the entry has written to the table.
+func (d *Draft) Written(table Table) bool { return len(d.tables[table].written) > 0 }
+
+// Keep makes what the command at work has written part of the draft.
+func (d *Draft) Keep() {
 	clear(d.undo)
 	d.undo = d.undo[:0]
 }
 
-// drop takes back what the command at work has written.
-func (d *draft) drop() {
+// Drop takes back what the command at work has written.
+func (d *Draft) Drop() {
 	for _, o := range slices.Backward(d.undo) {
 		o.table.set(o.row, o.obj)
 	}
-	d.keep()
+	d.Keep()
 }
 
-// commit puts what was written into the database, which the caller commits, and empties
+// Commit puts what was written into the database, which the caller commits, and empties
 // the draft. It reports each row and each page of the ledger that has changed; nil stands for none.
-func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
-	d.keep() // nothing of this entry can be taken back in the next
-	for _, l := range layouts {
-		t := d.tables[l.table]
+func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
+	d.Keep() // nothing of this entry can be taken back in the next
+	for _, l := range d.layouts {
+		t := d.tables[l.Table]
 		for r := range l.inWritingOrder(t.written) {
 			if r.obj != r.stored {
 				l.write(db, r.key, r.stored, r.obj, changed)
@@ -147,17 +152,13 @@ func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 		}
 		t.empty()
 	}
-	commitAudit(db, d.audit)
-	for _, row := range d.audit {
-		changed(nil, row)
-	}
 	for _, r := range d.spare[:d.used] {
 		*r = draftRow{}
 	}
 	if len(d.spare) > maxDraftRows {
 		d.spare = nil
 	}
-	d.writes, d.used, d.audit = 0, 0, nil
+	d.writes, d.used = 0, 0
 }
 
 func (t *draftTable) empty() {

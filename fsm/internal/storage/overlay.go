@@ -1,4 +1,4 @@
-package fsm
+package storage
 
 import (
 	"bytes"
@@ -11,7 +11,7 @@ import (
 // scannedIndex is what was written of an index, by family; of scans that are not of
 // one family the name is empty.
 type scannedIndex struct {
-	index    *tableIndex
+	index    *Index
 	families map[string]*order
 }
 
@@ -66,8 +66,8 @@ func (t *draftTable) set(r *draftRow, content any) {
 		return
 	}
 	family := ""
-	if t.family != nil {
-		family = memstore.Frozen(t.family(of))
+	if t.Family != nil {
+		family = memstore.Frozen(t.Family(of))
 	}
 	for _, x := range t.scanned {
 		if o := x.families[""]; o != nil {
@@ -79,20 +79,20 @@ func (t *draftTable) set(r *draftRow, content any) {
 	}
 }
 
-func (t *draftTable) moveIn(o *order, index *tableIndex, old, content any) {
+func (t *draftTable) moveIn(o *order, index *Index, old, content any) {
 	var from []byte
 	var to keyed
 	if old != nil {
-		from = index.key(old)
+		from = index.Key(old)
 	}
 	if content != nil {
-		to = keyed{index.key(content), content}
+		to = keyed{index.Key(content), content}
 	}
 	o.move(from, to)
 }
 
 // orderOf returns what was written of an index, or of one family of it.
-func (t *draftTable) orderOf(index *tableIndex, family []byte) *order {
+func (t *draftTable) orderOf(index *Index, family []byte) *order {
 	i := slices.IndexFunc(t.scanned, func(x scannedIndex) bool { return x.index == index })
 	if i < 0 {
 		i = len(t.scanned)
@@ -107,7 +107,7 @@ func (t *draftTable) orderOf(index *tableIndex, family []byte) *order {
 		if r.obj == nil {
 			continue
 		}
-		if key := index.key(r.obj); key != nil {
+		if key := index.Key(r.obj); key != nil {
 			o.rows = append(o.rows, keyed{key, r.obj})
 		}
 	}
@@ -127,12 +127,12 @@ func (t *draftTable) writtenOf(family []byte) func(yield func(*draftRow) bool) {
 	}
 }
 
-// over lays what the draft has written over what the database yields of an index:
+// Over lays what the draft has written over what the database yields of an index:
 // the objects whose keys begin with the prefix, from start on. What is written later
 // is not seen. The result must be gone through at once.
-func (d *draft) over(stored iter.Seq[any], table table, index *tableIndex, prefix, start []byte) iter.Seq[any] {
+func (d *Draft) Over(stored iter.Seq[any], table Table, index *Index, prefix, start []byte) iter.Seq[any] {
 	t := d.tables[table]
-	family := t.familyIn(index.name, prefix)
+	family := t.FamilyIn(index.name, prefix)
 	if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
 		return stored
 	}
@@ -145,7 +145,7 @@ func (d *draft) over(stored iter.Seq[any], table table, index *tableIndex, prefi
 				continue // the draft has another content for it, or none
 			}
 			if len(mine) > 0 {
-				for key := index.key(obj); len(mine) > 0 && bytes.Compare(mine[0].key, key) < 0; mine = mine[1:] {
+				for key := index.Key(obj); len(mine) > 0 && bytes.Compare(mine[0].key, key) < 0; mine = mine[1:] {
 					if !yield(mine[0].obj) {
 						return
 					}

@@ -1,4 +1,4 @@
-package fsm
+package storage
 
 import (
 	"bytes"
@@ -14,21 +14,15 @@ import (
 
 // firePages is the storage of the ledger. Its one index has pages of rows. The key of a page is that of a fire of
 // its job, no later than its first row and later than all rows of the page before.
-type firePages struct{ index *tableIndex }
+type firePages struct{ index *Index }
 
-func paged(l *layout) *layout {
-	l.storage = firePages{l.indexes[0]}
+// Paged makes a table of fires store its rows in ledger pages.
+func Paged(l *Layout) *Layout {
+	l.storage = firePages{l.Indexes[0]}
 	return l
 }
 
-// Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
-func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
-	return func(yield func(*ledger.Page) bool) {
-		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
-	}
-}
-
-// splitFireKey returns the parts of what fireKey makes; false if key is less than that.
+// splitFireKey returns the parts of what rowkey.Fire makes; false if key is less than that.
 func splitFireKey(key []byte) (job []byte, t model.Time, ok bool) {
 	job = rowkey.LeadingTexts(key, 2)
 	if job == nil || len(key) != len(job)+rowkey.NumberSize {
@@ -38,8 +32,8 @@ func splitFireKey(key []byte) (job []byte, t model.Time, ok bool) {
 }
 
 // pageFor returns the page in which the fire of a key belongs, with the page's key; nil if there is none yet.
-func pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
-	for at, p := range s.Descend(primaryOf(tableFires), key) {
+func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
+	for at, p := range s.Descend(x.index.Number, key) {
 		if len(at) == len(key) && at[:len(at)-rowkey.NumberSize] == string(key[:len(key)-rowkey.NumberSize]) {
 			return p.(*ledger.Page), []byte(at)
 		}
@@ -48,8 +42,8 @@ func pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
 	return nil, nil
 }
 
-func (firePages) stored(s *memstore.Snapshot, key []byte) any {
-	if p, _ := pageFor(s, key); p != nil {
+func (x firePages) Stored(s *memstore.Snapshot, key []byte) any {
+	if p, _ := x.pageFor(s, key); p != nil {
 		if i, found := p.Search(rowkey.TimeOf(key[len(key)-rowkey.NumberSize:])); found {
 			return p.Row(i)
 		}
@@ -57,16 +51,16 @@ func (firePages) stored(s *memstore.Snapshot, key []byte) any {
 	return nil
 }
 
-func (x firePages) ascend(s *memstore.Snapshot, _ *tableIndex, prefix, start []byte) iter.Seq[any] {
+func (x firePages) Ascend(s *memstore.Snapshot, _ *Index, prefix, start []byte) iter.Seq[any] {
 	return func(yield func(any) bool) {
 		first, skip := start, 0
 		if _, t, ok := splitFireKey(start); ok {
-			if p, at := pageFor(s, start); p != nil {
+			if p, at := x.pageFor(s, start); p != nil {
 				first = at
 				skip, _ = p.Search(t)
 			}
 		}
-		for _, page := range s.Ascend(x.index.number, prefix, first) {
+		for _, page := range s.Ascend(x.index.Number, prefix, first) {
 			p := page.(*ledger.Page)
 			for i := skip; i < p.Len(); i++ {
 				if !yield(p.Row(i)) {
@@ -78,10 +72,10 @@ func (x firePages) ascend(s *memstore.Snapshot, _ *tableIndex, prefix, start []b
 	}
 }
 
-func (x firePages) descend(s *memstore.Snapshot, _ *tableIndex, start []byte) iter.Seq[any] {
+func (x firePages) Descend(s *memstore.Snapshot, _ *Index, start []byte) iter.Seq[any] {
 	return func(yield func(any) bool) {
 		job, t, bounded := splitFireKey(start)
-		for at, page := range s.Descend(x.index.number, start) {
+		for at, page := range s.Descend(x.index.Number, start) {
 			p := page.(*ledger.Page)
 			own := bounded && bytes.HasPrefix([]byte(at), job)
 			for i := p.Len() - 1; i >= 0; i-- {
@@ -95,8 +89,8 @@ func (x firePages) descend(s *memstore.Snapshot, _ *tableIndex, start []byte) it
 }
 
 func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed func(before, after any)) {
-	db.Touch(x.index.number, key)
-	p, at := pageFor(db.Draft(), key)
+	db.Touch(x.index.Number, key)
+	p, at := x.pageFor(db.Draft(), key)
 	if after == nil {
 		x.replace(db, at, p, p.Without(before.(*model.Fire).ScheduledAt), changed)
 		return
@@ -108,26 +102,27 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 	first, second := p.With(f)
 	x.replace(db, at, p, first, changed)
 	if second != nil {
-		x.replace(db, keyOfPage(second), nil, second, changed)
+		x.replace(db, KeyOfPage(second), nil, second, changed)
 	}
 }
 
 func (firePages) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] { return slices.Values(rows) }
 
-func keyOfPage(p *ledger.Page) []byte { return rowkey.Fire(p.Job, p.Entry(0).At) }
+// KeyOfPage returns the key of the first fire of a page.
+func KeyOfPage(p *ledger.Page) []byte { return rowkey.Fire(p.Job, p.Entry(0).At) }
 
 // replace puts one page in the place of another, and reports that. Either may be nil.
 func (x firePages) replace(db *memstore.DB, key []byte, old, next *ledger.Page, changed func(before, after any)) {
 	switch {
 	case old == next:
 	case next == nil:
-		db.Delete(x.index.number, key)
+		db.Delete(x.index.Number, key)
 		changed(old, nil)
 	case old == nil:
-		db.Set(x.index.number, key, next)
+		db.Set(x.index.Number, key, next)
 		changed(nil, next)
 	default:
-		db.Set(x.index.number, key, next)
+		db.Set(x.index.Number, key, next)
 		changed(old, next)
 	}
 }
