@@ -86,7 +86,7 @@ func TestBoundsByHours(t *testing.T) {
 	for text, want := range map[string]bool{"2026-03-06T13:59:00Z": false, "2026-03-06T14:00:00Z": true, "2026-03-06T21:59:00Z": true, "2026-03-07T14:00:00Z": false} {
 		at, _ := time.Parse(time.RFC3339, text)
 		bubble(t, func(w *world) {
-			p := w.leader().planScaling(w.store.Read(), s, []LoadSample{{At: model.At(at), Nodes: 2, Capacity: 200}}, 0)
+			p := w.leader().scaler().PlanScaling(w.store.Read(), s, []LoadSample{{At: model.At(at), Nodes: 2, Capacity: 200}}, 0)
 			if (p.Want == 4) != want {
 				t.Errorf("at %s: %q", text, p.Explanation)
 			}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/internal/autoscale"
 )
 
 // A provider may switch on again a machine that it has switched off.
@@ -16,7 +17,7 @@ func TestAMachineThatComesBackHasJoined(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n2", 1, 100)
 		leave := func() {
-			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: scaler})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: autoscale.StatusSetter})
 		}
 		leave()
 		_, stop := overloaded(w, scaling(1, 2), &fakeProvider{})

@@ -126,7 +126,7 @@ func TestWhatMoreMachinesHelp(t *testing.T) {
 					w.apply(model.OpCutTasks, fsm.CutTasks{At: w.now(), Cuts: []fsm.Cut{{AttemptRef: s.Ref(), Nodes: []string{"n1", "n2"}}}})
 				}
 				l := w.leader()
-				if s := l.sample(w.store.Read(), new(scaling(1, 9)), w.now()); s.Waiting != c.want {
+				if s := l.scaler().Sample(w.store.Read(), new(scaling(1, 9)), w.now()); s.Waiting != c.want {
 					t.Errorf("%d waits, want %d", s.Waiting, c.want)
 				}
 			})

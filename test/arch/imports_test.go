@@ -79,7 +79,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/schedule": httpHandlers,
 	"transport/httpapi/internal/security": httpHandlers,
 
-	"scheduling":                                 {"scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
+	"scheduling":                                 {"scheduling/internal/autoscale", "scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":                        {"fsm", "fsm/model", "fsm/input", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":               {},
@@ -102,6 +102,8 @@ var allowed = map[string][]string{
 	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/notifier/send"},
 	"scheduling/notifier/send":                   {"fsm/model"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
+
+	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},
 
 	"scheduling/importer":            importers,
 	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec"},

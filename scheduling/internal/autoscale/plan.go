@@ -1,4 +1,4 @@
-package scheduling
+package autoscale
 
 import (
 	"cmp"
@@ -41,13 +41,13 @@ func (p *ScalePlan) Names() (names []string) {
 
 // Plan is what the autoscaler would do if the load of now lasted, once its cooldown is over: for people who try
 // settings out. It may be called concurrently.
-func (l *Leader) Plan(s model.Autoscale) *ScalePlan {
+func (l *Scaler) Plan(s model.Autoscale) *ScalePlan {
 	v := l.Store.Read()
 	now, s := l.Clock.NowIn(v), s.WithDefaults()
-	sample := l.sample(v, &s, now)
+	sample := l.Sample(v, &s, now)
 	early := sample
 	early.At = now.Add(-s.Window)
-	p := l.planScaling(v, s, []LoadSample{early, sample}, 0)
+	p := l.PlanScaling(v, s, []LoadSample{early, sample}, 0)
 	cooldown := map[string]model.Duration{model.ScaleUp: s.UpCooldown, model.ScaleDown: s.DownCooldown}[p.Kind]
 	switch last := lastScaling(v); {
 	case last != nil && !last.Ended():
@@ -58,8 +58,8 @@ func (l *Leader) Plan(s model.Autoscale) *ScalePlan {
 	return p
 }
 
-// planScaling goes from the load, the last sample of which is of now, to the steps of a change.
-func (l *Leader) planScaling(v *fsm.View, s model.Autoscale, samples []LoadSample, last model.Time) *ScalePlan {
+// PlanScaling goes from the load, the last sample of which is of now, to the steps of a change.
+func (l *Scaler) PlanScaling(v *fsm.View, s model.Autoscale, samples []LoadSample, last model.Time) *ScalePlan {
 	now := &samples[len(samples)-1]
 	p := &ScalePlan{ScaleEvent: model.ScaleEvent{
 		Kind: model.ScaleUp, At: now.At, Nodes: now.Nodes, Want: now.Nodes, Running: now.Running, Waiting: now.Waiting, Capacity: now.Capacity,
@@ -85,7 +85,7 @@ func (l *Leader) planScaling(v *fsm.View, s model.Autoscale, samples []LoadSampl
 	case d.Delta < 0:
 		p.explain("%s: that asks for %d fewer", d.Reason, -d.Delta)
 		p.Kind = model.ScaleDown
-		l.planRemovals(p, v, &s, -d.Delta)
+		l.PlanRemovals(p, v, &s, -d.Delta)
 		p.Want -= len(p.Steps)
 	case d.Load >= s.UpAt && now.Nodes == s.Max, d.Load <= s.DownAt && now.Nodes == s.Min:
 		p.explain("%s, and the cluster is at its bound", d.Reason)
@@ -112,7 +112,7 @@ func hoursAt(s *model.Autoscale, at model.Time) *model.ScaleHours {
 
 // planAdditions makes the steps of growing by n, as far as the bounds allow. Of the nodes on standby, those that are wanted
 // come first.
-func (l *Leader) planAdditions(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int, wanted map[string]bool) {
+func (l *Scaler) planAdditions(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int, wanted map[string]bool) {
 	if asked, most := askedInHour(v, p.At), perHour(s); n > most-asked {
 		n = max(most-asked, 0)
 		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
@@ -170,9 +170,9 @@ func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	return max(min(n, s.Max-machines), 0)
 }
 
-// planRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
+// PlanRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
 // before those with one.
-func (l *Leader) planRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) {
+func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) {
 	// Above max no cooldown holds: the same node would be drained again at once.
 	if last := lastScaling(v); last != nil && last.Kind == model.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
 		slices.ContainsFunc(last.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleFailed }) {
@@ -224,7 +224,7 @@ type nodeNeeds struct {
 	gone map[string]bool
 }
 
-func (l *Leader) needs(v *fsm.View, s *model.Autoscale, gone map[string]bool) *nodeNeeds {
+func (l *Scaler) needs(v *fsm.View, s *model.Autoscale, gone map[string]bool) *nodeNeeds {
 	needs := &nodeNeeds{leader: l.Self, inUse: l.inUse(v), live: map[string]bool{}, gone: gone}
 	if l.Voters != nil && s.Buys() {
 		needs.voters = l.Voters()

@@ -1,4 +1,4 @@
-package scheduling
+package autoscale
 
 import (
 	"context"
@@ -19,8 +19,8 @@ const (
 	// how many of its calls are made at a time.
 	maxScaleTries = 10
 	maxScaleCalls = 4
-	// scaler is who sets the status of nodes.
-	scaler = "autoscale"
+	// StatusSetter is who sets the status of nodes.
+	StatusSetter = "autoscale"
 )
 
 // leaveWithin is how long a node that was given up may still be heard of.
@@ -28,7 +28,8 @@ const leaveWithin = model.Duration(10 * time.Minute)
 
 var (
 	errNoStandby = errors.New(model.ScaleCalledOff + "the node is not on standby any more")
-	errTakenBack = errors.New(model.ScaleCalledOff + "its status was changed by somebody else")
+	// ErrTakenBack cancels the removal of a node whose status someone else has changed.
+	ErrTakenBack = errors.New(model.ScaleCalledOff + "its status was changed by somebody else")
 	errTurnedOff = errors.New(model.ScaleCalledOff + "autoscaling was turned off")
 	errNeeded    = errors.New(model.ScaleCalledOff + "the node is needed by now")
 	errStillHere = errors.New("the provider has not stopped it")
@@ -37,7 +38,7 @@ var (
 
 // carryOut takes each step that is not done one further. All of it is in the log,
 // so that another leader goes on with the same requests.
-func (l *Leader) carryOut(ctx context.Context, e *model.ScaleEvent) {
+func (l *Scaler) carryOut(ctx context.Context, e *model.ScaleEvent) {
 	var g errgroup.Group
 	g.SetLimit(maxScaleCalls)
 	for i := range e.Steps {
@@ -53,7 +54,7 @@ func (l *Leader) carryOut(ctx context.Context, e *model.ScaleEvent) {
 }
 
 // advance takes one step further, and records what came of it.
-func (l *Leader) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, i int) {
+func (l *Scaler) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, i int) {
 	from := e.Steps[i]
 	next, err := l.takeStep(ctx, v, e, &from)
 	if next == from.State && err == nil {
@@ -91,12 +92,12 @@ func unanswered(step *model.ScaleStep) bool {
 }
 
 func isFinal(err error) bool {
-	return slices.ContainsFunc([]error{errTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
+	return slices.ContainsFunc([]error{ErrTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
 }
 
-func (l *Leader) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) {
+func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) {
 	from := &e.Steps[i]
-	l.commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
+	l.Commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
 		"a step was not recorded; it is taken again", "request", from.Request)
 }
 
@@ -114,7 +115,7 @@ func boughtNodes(v *fsm.View) (nodes []*model.Node) {
 
 // noteJoined takes a node that has joined since a request for the machine of that, one at a time, and reports whether
 // there was one. A node does not know its request: any new one counts.
-func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
+func (l *Scaler) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 	for e := range v.ScaleEvents() {
 		i := slices.IndexFunc(e.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleJoining || s.State == model.ScaleMissing })
 		if i < 0 {
@@ -133,7 +134,7 @@ func (l *Leader) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 }
 
 // grow does what comes next for a node that is added.
-func (l *Leader) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (next string, err error) {
+func (l *Scaler) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (next string, err error) {
 	s := v.Settings().Autoscale.WithDefaults()
 	switch {
 	case step.State == model.ScaleJoining && l.Clock.NowIn(v) > step.Since.Add(s.JoinWithin):
@@ -150,17 +151,17 @@ func (l *Leader) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (
 }
 
 // takeStep does what comes next, and returns the state that it leads to.
-func (l *Leader) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (next string, err error) {
+func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (next string, err error) {
 	if e.Kind == model.ScaleUp {
 		return l.grow(ctx, v, step)
 	}
 	n := v.Node(step.Node)
-	if n == nil || n.Status == model.NodeLeft || (n.Status == model.NodeStandby && n.StatusSetBy == scaler) {
+	if n == nil || n.Status == model.NodeLeft || (n.Status == model.NodeStandby && n.StatusSetBy == StatusSetter) {
 		return model.ScaleDone, nil // it has gone by itself, or an earlier leader was as far
 	}
 	untouched := step.State == model.ScalePending && n.Status == model.NodeReady
-	if !untouched && (n.Status != model.NodeDraining || n.StatusSetBy != scaler) {
-		return "", errTakenBack
+	if !untouched && (n.Status != model.NodeDraining || n.StatusSetBy != StatusSetter) {
+		return "", ErrTakenBack
 	}
 	if settings := &v.Settings().Autoscale; step.State != model.ScaleLeaving { // the provider has not taken it yet
 		if !settings.On() {
@@ -202,12 +203,12 @@ func goneBefore(e *model.ScaleEvent, step *model.ScaleStep) map[string]bool {
 	return gone
 }
 
-func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
+func (l *Scaler) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
 	s := v.Settings().Autoscale.WithDefaults()
 	if s.Provider == model.ProviderStandby {
 		n := v.Node(step.Node)
 		switch {
-		case n != nil && n.Status == model.NodeReady && n.StatusSetBy == scaler:
+		case n != nil && n.Status == model.NodeReady && n.StatusSetBy == StatusSetter:
 			return nil // an earlier leader was as far
 		case n == nil || n.Status != model.NodeStandby:
 			return fmt.Errorf("%w: %s", errNoStandby, step.Name)
@@ -218,7 +219,7 @@ func (l *Leader) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep
 }
 
 // ask makes one call of the provider, within its time.
-func (l *Leader) ask(ctx context.Context, s *model.Autoscale, call func(context.Context, NodeProvider) error) error {
+func (l *Scaler) ask(ctx context.Context, s *model.Autoscale, call func(context.Context, NodeProvider) error) error {
 	if !s.On() {
 		return errTurnedOff
 	}
@@ -238,11 +239,11 @@ func (l *Leader) ask(ctx context.Context, s *model.Autoscale, call func(context.
 }
 
 // drainNode has a node start nothing more, and end what still runs after a while.
-func (l *Leader) drainNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
+func (l *Scaler) drainNode(ctx context.Context, v *fsm.View, step *model.ScaleStep) error {
 	s := v.Settings().Autoscale.WithDefaults()
 	now := l.Clock.Now()
 	_, _, err := l.Proposer.Propose(ctx, model.OpDrainNode, fsm.DrainNode{
-		At: now, ID: step.Node, Status: model.NodeDraining, By: scaler, EvictAt: now.Add(s.DrainFor),
+		At: now, ID: step.Node, Status: model.NodeDraining, By: StatusSetter, EvictAt: now.Add(s.DrainFor),
 	})
 	return err
 }
@@ -256,7 +257,7 @@ func drained(v *fsm.View, node string) bool {
 }
 
 // removeNode gives up a node that is empty and drains.
-func (l *Leader) removeNode(ctx context.Context, v *fsm.View, n *model.Node, step *model.ScaleStep) (next string, err error) {
+func (l *Scaler) removeNode(ctx context.Context, v *fsm.View, n *model.Node, step *model.ScaleStep) (next string, err error) {
 	s := v.Settings().Autoscale.WithDefaults()
 	if s.Provider == model.ProviderStandby {
 		return model.ScaleDone, l.setStatus(ctx, n.ID, model.NodeStandby)
@@ -265,9 +266,9 @@ func (l *Leader) removeNode(ctx context.Context, v *fsm.View, n *model.Node, ste
 }
 
 // giveBack uses a node again that could not be given up, and reports whether nothing is left to undo.
-func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (ok bool) {
+func (l *Scaler) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (ok bool) {
 	n := v.Node(step.Node)
-	if e.Kind != model.ScaleDown || n == nil || n.Status != model.NodeDraining || n.StatusSetBy != scaler {
+	if e.Kind != model.ScaleDown || n == nil || n.Status != model.NodeDraining || n.StatusSetBy != StatusSetter {
 		return true
 	}
 	err := l.setStatus(ctx, n.ID, model.NodeReady)
@@ -277,7 +278,7 @@ func (l *Leader) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 	return err == nil
 }
 
-func (l *Leader) setStatus(ctx context.Context, node string, status model.NodeStatus) error {
-	_, _, err := l.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: scaler})
+func (l *Scaler) setStatus(ctx context.Context, node string, status model.NodeStatus) error {
+	_, _, err := l.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: StatusSetter})
 	return err
 }

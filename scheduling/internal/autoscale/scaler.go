@@ -1,7 +1,9 @@
-package scheduling
+package autoscale
 
 import (
 	"context"
+	"log/slog"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -19,22 +21,56 @@ type NodeProvider interface {
 	Remove(ctx context.Context, request string, node *model.Node) error
 }
 
+// Proposer appends a command to the log and returns the result of applying it.
+type Proposer interface {
+	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
+}
+
+// Clock reports cluster time.
+type Clock interface {
+	// Now returns the current cluster time.
+	Now() model.Time
+	// NowIn returns the current cluster time with the clock correction of the given view.
+	NowIn(v *fsm.View) model.Time
+}
+
+// Scaler is the autoscaler of one leadership term. Its fields must not change while a method is running.
+type Scaler struct {
+	Store    *fsm.Store
+	Proposer Proposer
+	Clock    Clock
+	Rules    *placement.RuleBook
+	Logger   *slog.Logger
+	// Self is the ID of this node, which is never removed.
+	Self string
+	// Heartbeat is the interval between the heartbeats of a node.
+	Heartbeat time.Duration
+	// Commit proposes a command. On an error it logs the failure message, pauses briefly and returns false.
+	Commit func(ctx context.Context, op model.Opcode, command any, failure string, args ...any) (value any, ok bool)
+	// Health returns the leader's view of a node's health.
+	Health func(node string) model.Health
+	// Voters returns the IDs of the voting nodes. It may be nil.
+	Voters func() map[string]bool
+	// Provider returns the provider that the settings name. It is not called for standby nodes, and may be nil.
+	Provider func(*model.Autoscale) (NodeProvider, error)
+}
+
 // scaleEvery is how many heartbeats lie between two looks.
 const scaleEvery = 4
 
-// autoscale grows and shrinks the cluster.
-func (l *Leader) autoscale(ctx context.Context) error {
+// Run grows and shrinks the cluster until ctx is done.
+func (l *Scaler) Run(ctx context.Context) error {
 	var samples []LoadSample
 	var correction model.Duration
 	hindrance := ""
-	for tick.Wait(ctx, scaleEvery*l.Timing.Heartbeat) {
+	for tick.Wait(ctx, scaleEvery*l.Heartbeat) {
 		v := l.Store.Read()
 		s := v.Settings()
 		if correction != v.Correction() { // the samples are of another clock
 			correction, samples = v.Correction(), nil
 		}
 		if now := l.Clock.NowIn(v); s.Autoscale.On() {
-			samples = append(samples, l.sample(v, &s.Autoscale, now))
+			samples = append(samples, l.Sample(v, &s.Autoscale, now))
 			samples = trimSamples(samples, now.Add(-s.Autoscale.WithDefaults().Window))
 		} else {
 			samples = nil
@@ -68,8 +104,8 @@ func lastScaling(v *fsm.View) (last *model.ScaleEvent) {
 	return last
 }
 
-// sample counts what runs, and what waits for nothing but room on a machine.
-func (l *Leader) sample(v *fsm.View, settings *model.Autoscale, now model.Time) LoadSample {
+// Sample counts what runs, and what waits for nothing but room on a machine.
+func (l *Scaler) Sample(v *fsm.View, settings *model.Autoscale, now model.Time) LoadSample {
 	s := LoadSample{At: now}
 	for _, n := range l.inUse(v) {
 		s.Nodes++
@@ -80,7 +116,7 @@ func (l *Leader) sample(v *fsm.View, settings *model.Autoscale, now model.Time) 
 			s.Running += h.Weight
 		}
 	}
-	demand := placement.NewDemand(v, l.rules, l.newMachines(v, settings), now)
+	demand := placement.NewDemand(v, l.Rules, l.newMachines(v, settings), now)
 	for p := range v.Pending() {
 		if demand.Helps(p) {
 			s.Waiting += p.Weight
@@ -94,7 +130,7 @@ func (l *Leader) sample(v *fsm.View, settings *model.Autoscale, now model.Time) 
 
 // newMachines lists what one more node is taken to be like. It is one on standby; or like those that the provider has
 // made before, else like those in use, under another name.
-func (l *Leader) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Node) {
+func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Node) {
 	if !s.Buys() {
 		if like = l.onStandby(v); len(like) == 0 {
 			return l.inUse(v) // or one would be parked, and be taken again for what waits
@@ -114,7 +150,7 @@ func (l *Leader) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Nod
 }
 
 // inUse lists the nodes that are ready and in touch.
-func (l *Leader) inUse(v *fsm.View) (nodes []*model.Node) {
+func (l *Scaler) inUse(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
 		if n.Status == model.NodeReady && l.Health(n.ID) != model.HealthDown {
 			nodes = append(nodes, n)
@@ -124,7 +160,7 @@ func (l *Leader) inUse(v *fsm.View) (nodes []*model.Node) {
 }
 
 // onStandby lists the nodes that could be put into use.
-func (l *Leader) onStandby(v *fsm.View) (nodes []*model.Node) {
+func (l *Scaler) onStandby(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
 		if n.Status == model.NodeStandby && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
 			nodes = append(nodes, n)
@@ -135,14 +171,14 @@ func (l *Leader) onStandby(v *fsm.View) (nodes []*model.Node) {
 
 // startScaling decides, and records the decision with its figures. It returns why a change that the load asks for is
 // not made; "" if there is no such change.
-func (l *Leader) startScaling(ctx context.Context, v *fsm.View, samples []LoadSample) (hindrance string) {
+func (l *Scaler) startScaling(ctx context.Context, v *fsm.View, samples []LoadSample) (hindrance string) {
 	settings := v.Settings()
-	p := l.planScaling(v, settings.Autoscale, samples, lastChange(v))
+	p := l.PlanScaling(v, settings.Autoscale, samples, lastChange(v))
 	if len(p.Steps) == 0 {
 		return p.hindrance
 	}
 	l.Logger.Info("changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
-	l.commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
+	l.Commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
 	return ""
 }
 
