@@ -130,7 +130,7 @@ func (l *Leader) commit(ctx context.Context, op model.Opcode, command any, failu
 	}
 	if ctx.Err() == nil {
 		l.Logger.Warn(failure, append(args, "error", err)...)
-		l.pause(ctx)
+		tick.Sleep(ctx, retryPause)
 	}
 	return nil, false
 }
@@ -148,13 +148,6 @@ func (l *Leader) wait(ctx context.Context, v *fsm.View, until model.Time, also .
 		defer cancel()
 	}
 	_ = v.Wait(ctx, also...) // its error only says which of them it was
-}
-
-func (l *Leader) pause(ctx context.Context) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(retryPause):
-	}
 }
 
 // itemErrors takes the answer of a command that decides many things at once.

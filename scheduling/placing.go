@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // placePoll bounds how long a shard that found no place waits for another look
@@ -116,6 +117,6 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 		commit(model.OpArmShards, fsm.ArmShards{At: now, Placements: p.Placements})
 	}
 	if refused {
-		l.pause(ctx) // the state has moved on: do not spin on it
+		tick.Sleep(ctx, retryPause) // the state has moved on: do not spin on it
 	}
 }

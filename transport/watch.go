@@ -15,6 +15,8 @@ import (
 	"strconv"
 	"syscall"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -201,7 +203,7 @@ func (w *watch) run(ctx context.Context) {
 			w.emit(ctx, PeerRefused, err)
 		}
 		w.cfg.Logger.Debug("peer cannot be watched", "peer", w.addr, "error", err)
-		if !sleep(ctx, backoff/2+rand.N(backoff/2+1)) {
+		if !tick.Sleep(ctx, backoff/2+rand.N(backoff/2+1)) {
 			return
 		}
 		backoff = min(2*backoff, w.cfg.MaxBackoff)
@@ -281,16 +283,4 @@ func (w *watch) listen(ctx context.Context, body io.Reader) error {
 		}
 	}
 	return cmp.Or(lines.Err(), io.EOF)
-}
-
-// sleep reports whether it slept the whole time.
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }

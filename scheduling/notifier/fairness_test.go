@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 func TestRefusedJobsStarveNoOther(t *testing.T) {
@@ -52,7 +53,7 @@ func TestBacklogOfCommandsStopsNoOther(t *testing.T) {
 			case "/page":
 				pages.Add(1)
 			default:
-				sleep(ctx, 5*time.Second)
+				tick.Sleep(ctx, 5*time.Second)
 			}
 			return nil
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // What the loops of this package share.
@@ -78,7 +79,7 @@ func (n *Notifier) commit(ctx context.Context, op model.Opcode, command any, clo
 		case ctx.Err() == nil:
 			n.cfg.Logger.Warn("deliveries were not recorded; trying again", "opcode", op, "error", err)
 		}
-		sleep(ctx, recordPause)
+		tick.Sleep(ctx, recordPause)
 	}
 }
 
@@ -92,14 +93,4 @@ func (n *Notifier) awaitReceivers(ctx context.Context) bool {
 		_ = v.Wait(ctx) // its error is that of ctx
 	}
 	return false
-}
-
-// sleep reports whether the time has passed before ctx ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -57,7 +58,7 @@ type delivery struct {
 func (n *Notifier) WatchLeader(ctx context.Context, l Leadership) error {
 	defer n.sender.Close()
 	var a *absence
-	for n.awaitReceivers(ctx) && sleep(ctx, watchEvery) {
+	for n.awaitReceivers(ctx) && tick.Sleep(ctx, watchEvery) {
 		switch missing := l.Missing(); {
 		case missing && (a == nil || a.ended()):
 			a = &absence{Notifier: n, began: time.Now(), since: n.cfg.Now(), deliveries: a.unfinished(), zones: zones{}}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -31,7 +32,7 @@ type watcher struct {
 // watch runs until ctx ends. Without receivers it does nothing.
 func (n *Notifier) watch(ctx context.Context) {
 	w := &watcher{Notifier: n}
-	for n.awaitReceivers(ctx) && sleep(ctx, watchEvery) {
+	for n.awaitReceivers(ctx) && tick.Sleep(ctx, watchEvery) {
 		w.noteLateRuns(ctx)
 		w.noteConditions(ctx)
 	}

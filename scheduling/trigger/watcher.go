@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/match"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -60,7 +61,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 				loops.Go(func() { w.watch(one, key, t) })
 			}
 		}
-		pause(ctx, lookEvery/5) // each report changes the table
+		tick.Sleep(ctx, lookEvery/5) // each report changes the table
 		_ = v.Wait(ctx)
 	}
 	return nil
@@ -114,7 +115,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	for ctx.Err() == nil {
 		row, began := w.Store.Read().Watch(key.job), time.Now()
 		if row == nil || row.Epoch != key.epoch {
-			pause(ctx, lookEvery) // Run is about to end this
+			tick.Sleep(ctx, lookEvery) // Run is about to end this
 			continue
 		}
 		logged := row.Seen(w.NodeID, key.trigger)
@@ -132,7 +133,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 		if s != nil {
 			w.report(ctx, key, logged, s)
 		}
-		pause(ctx, min(max(lookEvery, idleShare*took), time.Minute))
+		tick.Sleep(ctx, min(max(lookEvery, idleShare*took), time.Minute))
 	}
 }
 
@@ -145,13 +146,6 @@ func (w *Watcher) report(ctx context.Context, key watchKey, logged string, s *si
 	}
 	if err := w.Report(ctx, note); err != nil {
 		w.Logger.Debug("trigger was not reported; trying again", "job", key.job, "trigger", key.trigger, "error", err)
-	}
-}
-
-func pause(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
 	}
 }
 

@@ -48,7 +48,7 @@ var allowed = map[string][]string{
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "fsm", "fsm/model"},
 	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
-	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname"}, // so that a client links no Raft
+	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick"}, // so that a client links no Raft
 	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
 	"transport/clusterkey":       {"fsm/input"},
 	"transport/dnsname":          {},
@@ -92,14 +92,14 @@ var allowed = map[string][]string{
 	"scheduling/executor/supervisor":             {"scheduling/executor/proc", "scheduling/executor/proc/sysmon", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":              {},
 	"scheduling/forecast":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/ledger", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
-	"scheduling/trigger":                         {"fsm", "fsm/model", "scheduling/match"},
+	"scheduling/trigger":                         {"fsm", "fsm/model", "scheduling/match", "transport/tick"},
 	"scheduling/provider":                        {"fsm/model"},
 	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
 	"scheduling/cronspec":                        {"fsm/model", "scheduling/cron", "scheduling/workdays"},
 	"scheduling/workdays":                        {"fsm/model", "fsm/input"},
 	"scheduling/cron":                            {"fsm/input"},
 	"scheduling/match":                           {"fsm/model"},
-	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/notifier/send"},
+	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
 	"scheduling/notifier/send":                   {"fsm/model"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
@@ -134,7 +134,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "transport/tick"}
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

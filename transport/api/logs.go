@@ -18,6 +18,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // ChunkType is the content type of a log in pieces that say where they belong: a
@@ -246,8 +247,8 @@ func (l *logReader) resume(cause error) error {
 		l.broke = time.Now()
 	}
 	for {
-		if err := pause(l.ctx, resumePause); err != nil {
-			return err
+		if !tick.Sleep(l.ctx, resumePause) {
+			return l.ctx.Err()
 		}
 		err := l.open()
 		if err == nil && l.chunks == nil && l.some {
@@ -282,15 +283,4 @@ func (l *logReader) Close() error { return l.body.Close() }
 func Temporary(err error) bool {
 	var status *StatusError
 	return !errors.As(err, &status) || status.Status >= http.StatusInternalServerError
-}
-
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-timer.C:
-		return nil
-	}
 }

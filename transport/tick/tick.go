@@ -1,4 +1,5 @@
-// Package tick makes periodic work wake a node together.
+// Package tick makes periodic work wake a node together. It also provides [Sleep], a pause that
+// ends with its context.
 //
 // To wake a process costs far more than what most loops then do. So they do not count their periods from
 // their own start, but from one origin on the wall clock. Loops whose periods are multiples of [Base] then

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of a backup that the node writes by itself.
@@ -68,11 +69,11 @@ func (b *autoBackup) run(ctx context.Context) error {
 		return nil
 	}
 	for b.series.Cluster = b.cluster(); b.series.Cluster == ""; b.series.Cluster = b.cluster() {
-		if !sleep(ctx, time.Second) {
+		if !tick.Sleep(ctx, time.Second) {
 			return nil
 		}
 	}
-	for pause := b.untilDue(); sleep(ctx, pause); pause = b.untilDue() {
+	for pause := b.untilDue(); tick.Sleep(ctx, pause); pause = b.untilDue() {
 		b.awaitReady(ctx)
 		if ctx.Err() != nil {
 			return nil
@@ -80,23 +81,11 @@ func (b *autoBackup) run(ctx context.Context) error {
 		if err := b.once(ctx); err != nil && ctx.Err() == nil {
 			b.logger.Error("no backup was written; trying again", "dir", b.cfg.Dir, "error", err)
 		}
-		if !sleep(ctx, backupPause) {
+		if !tick.Sleep(ctx, backupPause) {
 			return nil
 		}
 	}
 	return nil
-}
-
-// sleep waits, and reports whether ctx still lasts.
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return ctx.Err() == nil
-	}
 }
 
 // untilDue returns how long to wait for the next backup.
@@ -117,7 +106,7 @@ func (b *autoBackup) untilDue() time.Duration {
 func (b *autoBackup) awaitReady(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, backupReady)
 	defer cancel()
-	for !b.ready() && sleep(ctx, time.Second) {
+	for !b.ready() && tick.Sleep(ctx, time.Second) {
 	}
 }
 

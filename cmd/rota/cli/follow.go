@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of waiting for a run.
@@ -30,26 +31,15 @@ func readRun(ctx context.Context, client *api.Client, id string, after uint64, b
 	deadline := time.Now().Add(retryTimeout)
 	for {
 		run, index, err := client.Run(ctx, id, api.Read{After: after, Wait: blockFor, Brief: brief})
-		if err == nil && index <= after && !run.State.Ended() {
-			err = pause(ctx, pollInterval)
+		if err == nil && index <= after && !run.State.Ended() && !tick.Sleep(ctx, pollInterval) {
+			err = ctx.Err()
 		}
 		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
 			return run, index, err
 		}
-		if err := pause(ctx, pollInterval); err != nil {
-			return run, index, err
+		if !tick.Sleep(ctx, pollInterval) {
+			return run, index, ctx.Err()
 		}
-	}
-}
-
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-timer.C:
-		return nil
 	}
 }
 
@@ -242,8 +232,8 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.Read
 			fmt.Fprintf(f.notes, "The node of %s is out of reach, and alone has its output. Waiting for it, up to %s.\n", a.title(), render.Span(retryTimeout))
 			noteAt = deadline
 		}
-		if err := pause(ctx, pollInterval); err != nil {
-			return nil, err
+		if !tick.Sleep(ctx, pollInterval) {
+			return nil, ctx.Err()
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 func (a *app) nodeCommand() *cobra.Command {
@@ -113,7 +114,7 @@ func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node
 	for node.Running+node.Armed > 0 {
 		list, err := client.Nodes(ctx, api.Page{PerPage: pageSize}, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
-			_ = pause(ctx, pollInterval) // the next try says how ctx ended
+			tick.Sleep(ctx, pollInterval) // the next try says how ctx ended
 			continue
 		}
 		if err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // frameEvery is the time between frames.
@@ -166,7 +167,7 @@ func (s *session) apply(ctx context.Context, stop context.CancelCauseFunc) error
 	} else {
 		s.send(ctx, update{notice: "There are no jobs yet: give files to rota dev, or use rota apply."})
 	}
-	if s.o.until > 0 && sleep(ctx, s.o.until) {
+	if s.o.until > 0 && tick.Sleep(ctx, s.o.until) {
 		stop(errTime)
 	}
 	return nil

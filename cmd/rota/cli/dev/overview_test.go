@@ -13,8 +13,8 @@ var present = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 func at(d time.Duration) model.Time { return model.At(present.Add(d)) }
 
-// tick is a run of the job tick that was due that long from the present.
-func tick(index uint64, due time.Duration, state model.RunState) model.Run {
+// tickRun is a run of the job tick that was due that long from the present.
+func tickRun(index uint64, due time.Duration, state model.RunState) model.Run {
 	run := model.Run{
 		ID: fmt.Sprintf("RUN%d", due/time.Millisecond), Namespace: model.DefaultNamespace, Job: "tick",
 		State: state, ScheduledAt: at(due), ModifyIndex: index,
@@ -37,12 +37,12 @@ func TestPutRun(t *testing.T) {
 		changed bool
 		wantRow runRow
 	}{
-		{"new", tick(1, 0, model.RunPending), "", true, runRow{tick(1, 0, model.RunPending), ""}},
-		{"the same again", tick(1, 0, model.RunPending), "", false, runRow{tick(1, 0, model.RunPending), ""}},
-		{"started", tick(3, 0, model.RunRunning), "n1", true, runRow{tick(3, 0, model.RunRunning), "n1"}},
-		{"an older state late", tick(2, 0, model.RunPending), "", false, runRow{tick(3, 0, model.RunRunning), "n1"}},
-		{"ended, node unknown", tick(4, 0, model.RunSucceeded), "", true, runRow{tick(4, 0, model.RunSucceeded), "n1"}},
-		{"another node", tick(4, 0, model.RunSucceeded), "n1,n2", true, runRow{tick(4, 0, model.RunSucceeded), "n1,n2"}},
+		{"new", tickRun(1, 0, model.RunPending), "", true, runRow{tickRun(1, 0, model.RunPending), ""}},
+		{"the same again", tickRun(1, 0, model.RunPending), "", false, runRow{tickRun(1, 0, model.RunPending), ""}},
+		{"started", tickRun(3, 0, model.RunRunning), "n1", true, runRow{tickRun(3, 0, model.RunRunning), "n1"}},
+		{"an older state late", tickRun(2, 0, model.RunPending), "", false, runRow{tickRun(3, 0, model.RunRunning), "n1"}},
+		{"ended, node unknown", tickRun(4, 0, model.RunSucceeded), "", true, runRow{tickRun(4, 0, model.RunSucceeded), "n1"}},
+		{"another node", tickRun(4, 0, model.RunSucceeded), "n1,n2", true, runRow{tickRun(4, 0, model.RunSucceeded), "n1,n2"}},
 	}
 	for _, s := range steps {
 		row, changed := m.putRun(s.run, s.node)
@@ -58,7 +58,7 @@ func TestPutRun(t *testing.T) {
 func TestModelIsBounded(t *testing.T) {
 	m := newOverview(present)
 	for i := range maxSamples + maxRuns {
-		m.putRun(tick(uint64(i), time.Duration(i)*time.Second, model.RunSucceeded), "n1")
+		m.putRun(tickRun(uint64(i), time.Duration(i)*time.Second, model.RunSucceeded), "n1")
 		m.addNotice(present, "text")
 	}
 	if len(m.runs) != maxRuns || len(m.late) != maxSamples || len(m.notices) != maxNotices {
@@ -75,19 +75,19 @@ func TestModelIsBounded(t *testing.T) {
 // TestBoundKeepsActiveRuns: old as it may be, what runs is still shown.
 func TestBoundKeepsActiveRuns(t *testing.T) {
 	m := newOverview(present)
-	m.putRun(tick(1, -time.Hour, model.RunRunning), "n1")
+	m.putRun(tickRun(1, -time.Hour, model.RunRunning), "n1")
 	for i := range maxRuns + 10 {
-		m.putRun(tick(uint64(i), time.Duration(i)*time.Second, model.RunSucceeded), "n1")
+		m.putRun(tickRun(uint64(i), time.Duration(i)*time.Second, model.RunSucceeded), "n1")
 	}
-	if m.runs[tick(1, -time.Hour, "").ID] == nil {
+	if m.runs[tickRun(1, -time.Hour, "").ID] == nil {
 		t.Error("the running one was dropped")
 	}
 }
 
 func TestPutFire(t *testing.T) {
 	m := newOverview(present)
-	m.putRun(tick(1, 0, model.RunPending), "")
-	m.putRun(tick(2, time.Second, model.RunPending), "")
+	m.putRun(tickRun(1, 0, model.RunPending), "")
+	m.putRun(tickRun(2, time.Second, model.RunPending), "")
 	fire := model.Fire{Namespace: model.DefaultNamespace, Job: "tick", ScheduledAt: at(0), Outcome: model.OutcomeRan}
 	if m.putFire(fire) || len(m.runs) != 2 {
 		t.Error("a fire that ran is told by its run")
@@ -119,7 +119,7 @@ func TestLateness(t *testing.T) {
 // TestManualRunHasNoLateness: nobody said when it was due.
 func TestManualRunHasNoLateness(t *testing.T) {
 	m := newOverview(present)
-	run := tick(1, 0, model.RunRunning)
+	run := tickRun(1, 0, model.RunRunning)
 	run.ScheduledAt = 0
 	row, _ := m.putRun(run, "n1")
 	if len(m.late) != 0 || row.late() != "" {
@@ -137,10 +137,10 @@ func picture() *overview {
 		{Node: model.Node{Name: "n3", Status: model.NodeReady}, Voter: true, Leader: true, Running: 1},
 	}
 	m.addNotice(present.Add(-time.Second), "n2 (pid 102) is gone: signal: killed. It is started again in 2s.")
-	m.putRun(tick(1, 3*time.Second, model.RunPending), "")
-	m.putRun(tick(2, -time.Second, model.RunRunning), "n3")
-	m.putRun(tick(3, -2*time.Second, model.RunSucceeded), "n1")
-	failed := tick(4, -3*time.Second, model.RunFailed)
+	m.putRun(tickRun(1, 3*time.Second, model.RunPending), "")
+	m.putRun(tickRun(2, -time.Second, model.RunRunning), "n3")
+	m.putRun(tickRun(3, -2*time.Second, model.RunSucceeded), "n1")
+	failed := tickRun(4, -3*time.Second, model.RunFailed)
 	failed.Reason = "exit code 1"
 	m.putRun(failed, "n1,n3")
 	m.putFire(model.Fire{Job: "slow", Outcome: model.OutcomeSkipped, Reason: model.ReasonOverlap})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of the start.
@@ -29,7 +30,7 @@ func waitLeader(ctx context.Context, clients []*api.Client) error {
 		if err == nil {
 			return nil
 		}
-		if !sleep(ctx, again) {
+		if !tick.Sleep(ctx, again) {
 			return context.Cause(ctx)
 		}
 	}
@@ -46,7 +47,7 @@ func applyJobs(ctx context.Context, clients []*api.Client, jobs api.PutJobs) ([]
 		}
 		var status *api.StatusError
 		refused := errors.As(err, &status) && status.Status >= 400 && status.Status < 500 && status.Code != api.CodeUpgrading // its nodes meet in a moment
-		if refused || time.Now().After(deadline) || !sleep(ctx, again) {
+		if refused || time.Now().After(deadline) || !tick.Sleep(ctx, again) {
 			return nil, fmt.Errorf("applying the jobs: %w", err)
 		}
 	}

@@ -81,9 +81,9 @@ func TestViewBeforeTheCluster(t *testing.T) {
 func TestPlainLines(t *testing.T) {
 	var out bytes.Buffer
 	p := &plain{out: &out}
-	run := runRow{tick(1, 0, model.RunSucceeded), "n1"}
+	run := runRow{tickRun(1, 0, model.RunSucceeded), "n1"}
 	paused := model.Fire{Namespace: "ops", Job: "slow", ScheduledAt: at(0), Outcome: model.OutcomeSkipped, Reason: model.ReasonPaused}
-	pending := runRow{tick(1, 0, model.RunPending), ""}
+	pending := runRow{tickRun(1, 0, model.RunPending), ""}
 	fire := model.Fire{Namespace: "ops", Job: "slow", ScheduledAt: at(0), Outcome: model.OutcomeSkipped, Reason: model.ReasonOverlap}
 	for _, err := range []error{
 		p.run(present, &pending), p.run(present, &run), p.fire(present, &fire), p.fire(present, &paused), p.fire(present, &paused), p.notice(notice{present, "n1\nleads."}),

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Times of watching.
@@ -49,7 +50,7 @@ func (w *watcher) send(ctx context.Context, u update) {
 
 // watchNodes reads the nodes again and again until ctx ends.
 func (w *watcher) watchNodes(ctx context.Context) error {
-	for i := 0; sleep(ctx, nodesEvery); {
+	for i := 0; tick.Sleep(ctx, nodesEvery); {
 		ask, cancel := context.WithTimeout(ctx, askWithin)
 		list, err := w.clients[i].Nodes(ask, api.Page{}, api.Read{})
 		cancel()
@@ -68,7 +69,7 @@ func (w *watcher) watchRuns(ctx context.Context) error {
 	w.placed = map[string]bool{}
 	for i := 0; ctx.Err() == nil; i++ {
 		w.stream(ctx, w.clients[i%len(w.clients)])
-		sleep(ctx, again)
+		tick.Sleep(ctx, again)
 	}
 	return nil
 }
@@ -137,16 +138,4 @@ func nodesOf(run *api.Run) string {
 		}
 	}
 	return strings.Join(names, ",")
-}
-
-// sleep returns whether ctx still holds after that time.
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timer.C:
-		return true
-	}
 }
