@@ -11,6 +11,8 @@ import (
 	"strconv"
 
 	"github.com/google/uuid"
+
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 const (
@@ -143,34 +145,8 @@ func readIfPresent(dir, name string) (text string, found bool, err error) {
 // WriteDurably replaces dir/name so that after a crash at any time the file
 // holds either the old text or the new.
 func WriteDurably(dir, name, text string) error {
-	if err := replaceFile(dir, name, text); err != nil {
+	if err := atomicfile.Write(filepath.Join(dir, name), []byte(text+"\n"), atomicfile.Options{Perm: 0o644, SingleWriter: true}); err != nil {
 		return fmt.Errorf("write %s: %w", filepath.Join(dir, name), err)
 	}
 	return nil
-}
-
-func replaceFile(dir, name, text string) error {
-	temp := filepath.Join(dir, name+".tmp")
-	if err := writeSynced(temp, text+"\n"); err != nil {
-		return err
-	}
-	if err := os.Rename(temp, filepath.Join(dir, name)); err != nil {
-		return err
-	}
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
-}
-
-func writeSynced(path, text string) error {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o644)
-	if err != nil {
-		return err
-	}
-	if _, err := f.WriteString(text); err != nil {
-		return errors.Join(err, f.Close())
-	}
-	return errors.Join(f.Sync(), f.Close())
 }

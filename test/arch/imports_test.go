@@ -23,7 +23,7 @@ const (
 var allowed = map[string][]string{
 	"cmd/rota":       {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor"},
 	"cmd/rota/dist":  {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
-	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input"},
+	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
 		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/model",
 	},
@@ -31,9 +31,9 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/dev":      cli,
 	"cmd/rota/cli/jobfile":  cli,
 	"cmd/rota/cli/shadow":   {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
-	"cmd/rota/cli/contexts": {"fsm/input"},
+	"cmd/rota/cli/contexts": {"fsm/input", "transport/atomicfile"},
 	"cmd/rota/cli/render":   {"fsm/model"},
-	"cmd/rota/backupfile":   {"fsm"},
+	"cmd/rota/backupfile":   {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/input", "cmd/rota/backupfile",
 	},
@@ -50,6 +50,7 @@ var allowed = map[string][]string{
 	"transport":                  {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":              {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick"}, // so that a client links no Raft
 	"transport/api/jobdiff":      {"transport/api", "fsm/model"},
+	"transport/atomicfile":       {},
 	"transport/clusterkey":       {"fsm/input"},
 	"transport/dnsname":          {},
 	"transport/tick":             {},
@@ -87,7 +88,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/proc/podman":            {"scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns"},
 	"scheduling/executor/proc/podman/podmantest": {},
 	"scheduling/executor/proc/pidns":             {"scheduling/executor/proc/cgroup"},
-	"scheduling/executor/proc/cgroup":            {},
+	"scheduling/executor/proc/cgroup":            {"transport/atomicfile"},
 	"scheduling/executor/proc/sysmon":            {},
 	"scheduling/executor/supervisor":             {"scheduling/executor/proc", "scheduling/executor/proc/sysmon", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":              {},
@@ -118,7 +119,7 @@ var allowed = map[string][]string{
 	"scheduling/importer/cronicle":   importers,
 	"scheduling/importer/kubernetes": importers,
 
-	"membership":        {"transport/dnsname", "transport/tick"},
+	"membership":        {"transport/dnsname", "transport/tick", "transport/atomicfile"},
 	"membership/memnet": {},
 	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore", "fsm/internal/..."},
 	"fsm/catalog":       {"fsm/model", "fsm/ledger"},
@@ -134,7 +135,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "transport/tick"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "transport/tick", "transport/atomicfile"}
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

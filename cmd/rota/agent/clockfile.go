@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 // clockFile keeps cluster time over a restart of the agent (rule 0). An agent that
@@ -72,10 +73,7 @@ func (k *clockKeeper) save() {
 	next := savedClock{k.saved.Boot, offset, doubt}
 	data, err := json.Marshal(next)
 	if err == nil {
-		err = os.WriteFile(k.path+".new", data, 0o600)
-	}
-	if err == nil {
-		err = os.Rename(k.path+".new", k.path)
+		err = atomicfile.Write(k.path, data, atomicfile.Options{Perm: 0o600, NoSync: true, SingleWriter: true})
 	}
 	if err != nil {
 		k.logger.Warn("cluster time could not be kept for a restart", "error", err)

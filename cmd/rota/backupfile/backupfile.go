@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 // Write makes a file of what write puts out, and returns what is in it. The file, which only
@@ -20,30 +20,20 @@ func Write(path string, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	if old, err := os.Stat(path); err == nil && !old.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s is no regular file, and is left alone: name a file, or - for standard output", path)
 	}
-	dir, name := filepath.Dir(path), filepath.Base(path)
-	f, err := os.CreateTemp(dir, "."+name+".*"+tempSuffix)
-	if err != nil {
+	var info *fsm.BackupInfo
+	err := atomicfile.WriteFunc(path, atomicfile.Options{Perm: 0o600}, func(f *os.File) (err error) {
+		info, err = fill(f, write)
+		return err
+	})
+	if err != nil && !errors.Is(err, atomicfile.ErrNotDurable) {
 		return nil, fmt.Errorf("%s was not written: %w", path, err)
 	}
-	info, err := fill(f, write)
-	if err = errors.Join(err, f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("%s was not written: %w", path, err), os.Remove(f.Name()))
-	}
-	return info, syncDir(dir)
+	return info, err
 }
 
-// tempSuffix ends the names of files that are not whole yet.
-const tempSuffix = ".tmp"
-
-// fill writes a file and checks what the disk has of it.
+// fill writes a backup to f, then reads it back and verifies it.
 func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	if err := write(f); err != nil {
-		return nil, err
-	}
-	if err := f.Sync(); err != nil {
 		return nil, err
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
@@ -54,16 +44,4 @@ func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 		return nil, fmt.Errorf("what came is no whole backup: %w", err)
 	}
 	return info, nil
-}
-
-// syncDir makes a rename last.
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("syncing the folder of a backup: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("syncing the folder of a backup: %w", err)
-	}
-	return nil
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 // Series is the backups of one cluster that one node writes to a folder, which other nodes may
@@ -77,7 +79,7 @@ func (s Series) Prune(keep int, now time.Time) error {
 	for _, at := range times[:max(0, len(times)-keep)] {
 		errs = append(errs, os.Remove(s.Path(at)))
 	}
-	left, err := filepath.Glob(filepath.Join(escape(s.Dir), "."+escape(s.start())+"*"+tempSuffix))
+	left, err := filepath.Glob(filepath.Join(escape(s.Dir), "."+escape(s.start())+"*"+atomicfile.TempSuffix))
 	errs = append(errs, err)
 	for _, path := range left {
 		name, _, _ := strings.Cut(strings.TrimPrefix(filepath.Base(path), "."), suffix)

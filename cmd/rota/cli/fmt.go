@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 func (a *app) fmtCommand() *cobra.Command {
@@ -104,7 +105,7 @@ func rewrite(out io.Writer, sources []jobspec.Source, formatted [][]byte) error 
 
 // replaceFile puts new text in place of a file's at once: a crash leaves the old
 // file or the new one. A symbolic link stays one.
-func replaceFile(name string, text []byte) (err error) {
+func replaceFile(name string, text []byte) error {
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil {
 		return err
@@ -113,19 +114,8 @@ func replaceFile(name string, text []byte) (err error) {
 	if err != nil {
 		return err
 	}
-	tmp, err := os.CreateTemp(filepath.Dir(target), ".rota-fmt-*")
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, os.Remove(tmp.Name()))
-		}
-	}()
-	_, err = tmp.Write(text)
-	err = errors.Join(err, tmp.Chmod(info.Mode().Perm()), tmp.Sync(), tmp.Close())
-	if err != nil {
-		return err
-	}
-	return os.Rename(tmp.Name(), target)
+	return atomicfile.WriteFunc(target, atomicfile.Options{Perm: 0o600}, func(f *os.File) error {
+		_, err := f.Write(text)
+		return errors.Join(err, f.Chmod(info.Mode().Perm()))
+	})
 }

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -111,23 +112,17 @@ func (p *plan) writeSettings(old []byte) (changed bool, err error) {
 // replace writes a file whole or not at all. It has the mode and the owner of what was there: settings may
 // hold a password. Without that, everybody may read it.
 func replace(path string, text []byte, was fs.FileInfo) error {
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name()) // which fails once it is in place
-	mode := fs.FileMode(0o644)
-	if was != nil {
-		mode = was.Mode().Perm()
-		if st, known := was.Sys().(*syscall.Stat_t); known {
-			err = f.Chown(int(st.Uid), int(st.Gid))
+	return atomicfile.WriteFunc(path, atomicfile.Options{Perm: 0o600}, func(f *os.File) (err error) {
+		mode := fs.FileMode(0o644)
+		if was != nil {
+			mode = was.Mode().Perm()
+			if st, known := was.Sys().(*syscall.Stat_t); known {
+				err = f.Chown(int(st.Uid), int(st.Gid))
+			}
 		}
-	}
-	_, writeErr := f.Write(text)
-	if err := errors.Join(err, writeErr, f.Chmod(mode), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+		_, writeErr := f.Write(text)
+		return errors.Join(err, writeErr, f.Chmod(mode))
+	})
 }
 
 // writeKey makes the cluster's key if that is this machine's part, and reports whether it did.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"syscall"
 	"time"
@@ -51,14 +50,4 @@ func probeError(dir string, err error) error {
 		return fmt.Errorf("%w: %s: %w: free some space; the agent starts by itself then", ErrNoSpace, dir, err)
 	}
 	return fmt.Errorf("raft data directory %s cannot be written: %w", dir, err)
-}
-
-// syncDir makes a rename in dir durable.
-func syncDir(dir string) error {
-	d, err := os.Open(filepath.Clean(dir))
-	if err != nil {
-		return err
-	}
-	defer d.Close()
-	return d.Sync()
 }

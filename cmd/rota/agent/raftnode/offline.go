@@ -11,6 +11,8 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 // Offline is the raft state of a node that does not run. One goroutine may use it; the folder
@@ -164,7 +166,7 @@ func (o *Offline) completeAnew() error {
 			}
 		}
 	}
-	return syncDir(dir)
+	return atomicfile.SyncDir(dir)
 }
 
 // Close lets go of the folder.

@@ -13,6 +13,8 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 const (
@@ -122,7 +124,7 @@ func createBolt(dir, path string) error {
 	if err := os.Rename(tmp, path); err != nil {
 		return err
 	}
-	return syncDir(dir)
+	return atomicfile.SyncDir(dir)
 }
 
 func openBolt(path string) (store *raftboltdb.BoltStore, err error) {

@@ -22,6 +22,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 const (
@@ -180,7 +181,7 @@ func lock(ctx context.Context, path string) (unlock func(), err error) {
 }
 
 // write puts a new file in place of the one at path. A symbolic link stays one.
-func write(path string, file File) (err error) {
+func write(path string, file File) error {
 	if target, err := filepath.EvalSymlinks(path); err == nil {
 		path = target
 	}
@@ -191,21 +192,5 @@ func write(path string, file File) (err error) {
 	if err := enc.Encode(file); err != nil {
 		return err
 	}
-	dir := filepath.Dir(path)
-	tmp, err := os.CreateTemp(dir, ".contexts-*") // which only its owner may read
-	if err != nil {
-		return err
-	}
-	_, err = tmp.Write(text.Bytes())
-	if err = errors.Join(err, tmp.Sync(), tmp.Close()); err == nil {
-		err = os.Rename(tmp.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(tmp.Name()))
-	}
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
+	return atomicfile.Write(path, text.Bytes(), atomicfile.Options{Perm: 0o600})
 }

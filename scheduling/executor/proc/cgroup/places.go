@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 const (
@@ -127,10 +129,8 @@ func (p *places) release() {
 
 func (p *places) save() error {
 	content := p.id + "\n" + strings.Join(p.dirs, "\n") + "\n"
-	if err := os.WriteFile(p.path+".new", []byte(content), 0o640); err != nil {
-		return fmt.Errorf("record place of control groups: %w", err)
-	}
-	if err := os.Rename(p.path+".new", p.path); err != nil {
+	// No fsync: this can run while a job starts, and cgroups do not survive a reboot.
+	if err := atomicfile.Write(p.path, []byte(content), atomicfile.Options{Perm: 0o640, NoSync: true, SingleWriter: true}); err != nil {
 		return fmt.Errorf("record place of control groups: %w", err)
 	}
 	return nil
