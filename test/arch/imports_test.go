@@ -40,9 +40,10 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
-	"cmd/rota/agent/internal/logging":  {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/config":   {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/clusterkey"},
 	"cmd/rota/agent/internal/datadir":  {"transport/clusterkey"},
+	"cmd/rota/agent/internal/gctuner":  {},
+	"cmd/rota/agent/internal/logging":  {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/meminfo":  {},
 	"cmd/rota/agent/internal/recovery": {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey"},
 

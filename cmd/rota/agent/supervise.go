@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -85,7 +86,7 @@ func supervise(cmd *cobra.Command, cfg config.Config, stderr *logging.Writer) er
 
 // runSupervised is the agent proper, the supervisor's child.
 func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, stderr *logging.Writer) error {
-	defer tendGarbage()()
+	defer gctuner.Start()()
 	signal.Ignore(syscall.SIGHUP) // it is for the supervisor
 	logger, err := cfg.Logger(stderr)
 	if err != nil {

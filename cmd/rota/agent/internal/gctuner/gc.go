@@ -1,4 +1,4 @@
-package agent
+package gctuner
 
 import (
 	"context"
@@ -49,9 +49,9 @@ type garbage struct {
 	allocated uint64
 }
 
-// tendGarbage returns a function that must be called when the agent ends. Who sets
-// GOGC decides alone.
-func tendGarbage() (release func()) {
+// Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start only
+// allocates the ballast.
+func Start() (release func()) {
 	g := &garbage{ballast: make([]byte, ballastBytes)}
 	ctx, cancel := context.WithCancel(context.Background())
 	var trimming sync.WaitGroup

@@ -1,4 +1,4 @@
-package agent
+package gctuner
 
 import (
 	"context"
@@ -33,7 +33,7 @@ func TestGarbagePercent(t *testing.T) {
 func TestGarbageIsTended(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	release := tendGarbage()
+	release := Start()
 	noticed := func() bool { // by the percentage, which only a collection puts back
 		debug.SetGCPercent(99)
 		deadline := time.Now().Add(5 * time.Second)
