@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/systemd"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -70,13 +71,13 @@ func supervise(cmd *cobra.Command, cfg config.Config, stderr *logging.Writer) er
 		return fmt.Errorf("making the data dir: %w", err)
 	}
 	throttleMonitor(logger)
-	manager := newServiceManager(notifySystemd, logger)
-	defer manager.close()
+	manager := systemd.NewNotifier(logger)
+	defer manager.Close()
 	err = supervisor.Run(ctx, supervisor.Config{
 		DataDir: cfg.DataDir, StopAfter: scheduling.DefaultTiming().StopAfter,
-		Args: os.Args[1:], Env: agentEnviron(), Stdout: os.Stdout, Stderr: os.Stderr,
+		Args: os.Args[1:], Env: systemd.AgentEnviron(), Stdout: os.Stdout, Stderr: os.Stderr,
 		StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
-		Signals:   signals, HasInit: true, Preflight: true, OnState: manager.report, Logger: logger.With("component", "supervisor"),
+		Signals:   signals, HasInit: true, Preflight: true, OnState: manager.Report, Logger: logger.With("component", "supervisor"),
 	})
 	if errors.Is(err, proc.ErrLocked) {
 		err = dataDirInUse(cfg.DataDir)

@@ -1,4 +1,4 @@
-package agent
+package systemd
 
 import (
 	"log/slog"
@@ -17,7 +17,7 @@ func TestNobodyWaitsForeverForAnAgent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var mu sync.Mutex
 		var told []string
-		m := newServiceManager(func(state string) error {
+		m := newNotifier(func(state string) error {
 			mu.Lock()
 			defer mu.Unlock()
 			told = append(told, state)
@@ -42,17 +42,17 @@ func TestNobodyWaitsForeverForAnAgent(t *testing.T) {
 		check()
 		<-time.After(time.Second)
 		check("not ready yet")
-		m.report(supervisor.Ready, "the agent is ready")
+		m.Report(supervisor.Ready, "the agent is ready")
 		<-time.After(time.Hour)
 		check("the agent is ready")
-		m.report(supervisor.Reloading, "reloading")
+		m.Report(supervisor.Reloading, "reloading")
 		<-time.After(readyWithin)
 		check("reloading", "not ready yet")
 		for range 3 * maxStates {
-			m.report(supervisor.Reloading, "reloading")
+			m.Report(supervisor.Reloading, "reloading")
 		}
-		m.report(supervisor.Ready, "at last")
-		m.close()
+		m.Report(supervisor.Ready, "at last")
+		m.Close()
 		if last := told[len(told)-1]; !strings.Contains(last, "at last") {
 			t.Errorf("the last word is %q", last)
 		}

@@ -1,4 +1,4 @@
-package agent
+package systemd
 
 import (
 	"fmt"
@@ -23,9 +23,9 @@ const maxStates = 16
 // readyWithin is how long systemd, and what it starts after this service, waits for an agent.
 const readyWithin = time.Minute
 
-// serviceManager notifies systemd, if it has started this process, of the state of the service. It never
+// Notifier notifies systemd, if it has started this process, of the state of the service. It never
 // holds the supervisor up.
-type serviceManager struct {
+type Notifier struct {
 	states chan string
 	notify func(state string) error
 	logger *slog.Logger
@@ -33,13 +33,16 @@ type serviceManager struct {
 	done   chan struct{}
 }
 
-func newServiceManager(notify func(state string) error, logger *slog.Logger) *serviceManager {
-	m := &serviceManager{make(chan string, maxStates), notify, logger, make(chan struct{}), make(chan struct{})}
+// NewNotifier starts a Notifier. The caller must call Close.
+func NewNotifier(logger *slog.Logger) *Notifier { return newNotifier(notifySystemd, logger) }
+
+func newNotifier(notify func(state string) error, logger *slog.Logger) *Notifier {
+	m := &Notifier{make(chan string, maxStates), notify, logger, make(chan struct{}), make(chan struct{})}
 	go m.run()
 	return m
 }
 
-func (m *serviceManager) run() {
+func (m *Notifier) run() {
 	defer close(m.done)
 	late := time.NewTimer(readyWithin)
 	defer late.Stop()
@@ -63,7 +66,7 @@ func (m *serviceManager) run() {
 	}
 }
 
-func (m *serviceManager) send(state string) {
+func (m *Notifier) send(state string) {
 	if err := m.notify(state); err != nil {
 		m.logger.Warn("cannot notify systemd of the state of this service", "error", err)
 	}
@@ -75,8 +78,8 @@ func notifySystemd(state string) error {
 	return err
 }
 
-// report passes a state on. Where there is no room, an older one is left out.
-func (m *serviceManager) report(now supervisor.State, detail string) {
+// Report passes a state on. Where there is no room, an older one is left out.
+func (m *Notifier) Report(now supervisor.State, detail string) {
 	state := notification(now) + "\nSTATUS=" + strings.ReplaceAll(detail, "\n", " ") // a line is a message of its own
 	for {
 		select {
@@ -105,8 +108,8 @@ func notification(now supervisor.State) string {
 	}
 }
 
-// close passes on what is left, if systemd takes it in time.
-func (m *serviceManager) close() {
+// Close passes on what is left, if systemd takes it in time.
+func (m *Notifier) Close() {
 	close(m.quit)
 	select {
 	case <-m.done:
@@ -114,7 +117,7 @@ func (m *serviceManager) close() {
 	}
 }
 
-// agentEnviron is the environment of the agent, which does not speak for the service.
-func agentEnviron() []string {
+// AgentEnviron is the environment of the agent, which does not speak for the service.
+func AgentEnviron() []string {
 	return slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, notifyVariable+"=") })
 }
