@@ -198,7 +198,7 @@ func (a *Agent) startLoops() {
 			return err
 		})
 	}
-	run("proposer", a.proposer.run)
+	run("proposer", a.proposer.Run)
 	run("registrar", a.registrar.run)
 	run("leadership", a.lead)
 	run("heartbeat", a.heartbeats.run)

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
@@ -174,10 +175,10 @@ func (b *backups) restoreStaged(ctx context.Context, last []byte) (*model.Restor
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), restoreTimeout)
 	defer cancel()
 	before := b.term.Load()
-	applied, err := b.proposer.apply(ctx, last)
+	applied, err := b.proposer.Apply(ctx, last)
 	switch {
 	case errors.Is(err, model.ErrUnknownFate):
-		return nil, 0, unknownFate(err)
+		return nil, 0, proposer.UnknownFate(err)
 	case err != nil:
 		return nil, 0, fmt.Errorf("%w: %w", transport.ErrNoLeader, err)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -25,14 +26,14 @@ func restoring(t *testing.T, before func(entry []byte)) *backups {
 	c.clock = scheduling.NewClock(time.Now, func() int64 { return 0 })
 	a := &backups{cluster: c, formats: &formats{c}, security: &security{cluster: c}}
 	index := uint64(0)
-	a.proposer = newProposer(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
+	a.proposer = proposer.New(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)
 		index++
 		return raftnode.Applied{Index: index, Response: a.store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil
 	})
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- a.proposer.run(ctx) }()
+	go func() { done <- a.proposer.Run(ctx) }()
 	t.Cleanup(func() {
 		cancel()
 		if err := <-done; err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -37,7 +38,7 @@ type cluster struct {
 	raft     *raftnode.Node
 	gossip   *membership.Gossip
 	caller   *transport.Caller
-	proposer *proposer
+	proposer *proposer.Proposer
 	clock    *scheduling.Clock
 	lease    *executor.Lease    // of this node
 	leases   *scheduling.Leases // of all nodes, while this one leads

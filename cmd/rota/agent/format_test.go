@@ -1,14 +1,11 @@
 package agent
 
 import (
-	"context"
-	"errors"
 	"slices"
 	"testing"
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
@@ -50,26 +47,4 @@ func TestCommonFormat(t *testing.T) {
 			t.Errorf("%s: format %d, older %v; want %d, %v", name, known, older, tt.known, tt.older)
 		}
 	}
-}
-
-// TestNewerCommandsWaitForTheFormat: nothing of it is written before.
-func TestNewerCommandsWaitForTheFormat(t *testing.T) {
-	onBench(t, func(t *testing.T, b *bench) {
-		ctx := context.Background()
-		const newer = model.OpRetryRun + 1
-		if a := <-b.propose(ctx, newer, struct{}{}); !errors.Is(a.err, model.ErrFormat) || b.written() != 0 {
-			t.Fatalf("%+v, %d entries written", a, b.written())
-		}
-		raised := b.propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
-		b.release <- nil
-		if a := <-raised; a.err != nil {
-			t.Fatal(a.err)
-		}
-		if err := b.allowed(newer); err != nil {
-			t.Error(err)
-		}
-		if err := b.allowed(10_000); !errors.Is(err, model.ErrFormat) {
-			t.Errorf("an opcode that nobody knows: %v", err)
-		}
-	})
 }

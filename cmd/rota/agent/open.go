@@ -16,6 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -85,7 +86,7 @@ func (a *Agent) open(ctx context.Context) error {
 // makeParts makes what works on the cluster. None of it runs yet.
 func (a *Agent) makeParts() {
 	a.formats = &formats{a.cluster}
-	a.proposer = newProposer(a.store, a.IsLeader, a.formats.mayWrite, a.apply)
+	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.mayWrite, a.apply)
 	a.registrar = newRegistrar(a.store, a.clock.Now, a.logger, a.proposer)
 	a.bootstrapper = &bootstrapper{
 		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,

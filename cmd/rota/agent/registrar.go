@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -30,7 +31,7 @@ const registerTimeout = 5 * time.Second
 // maxRegistrations bounds the queue: a cluster has fifty nodes.
 const maxRegistrations = 256
 
-func newRegistrar(store *fsm.Store, now func() model.Time, logger *slog.Logger, p *proposer) *registrar {
+func newRegistrar(store *fsm.Store, now func() model.Time, logger *slog.Logger, p *proposer.Proposer) *registrar {
 	return &registrar{
 		store: store, propose: p.Propose, now: now, logger: logger,
 		queue: make(chan model.Node, maxRegistrations), queued: map[string]bool{},

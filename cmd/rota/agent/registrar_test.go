@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -26,7 +27,7 @@ type desk struct {
 func atDesk(t *testing.T, test func(t *testing.T, d *desk)) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &desk{store: fsm.NewStore(func(err error) { t.Error(err) })}
-		d.registrar = newRegistrar(d.store, func() model.Time { return 1 }, slog.New(slog.DiscardHandler), &proposer{})
+		d.registrar = newRegistrar(d.store, func() model.Time { return 1 }, slog.New(slog.DiscardHandler), &proposer.Proposer{})
 		d.propose = func(_ context.Context, op model.Opcode, command any) (any, uint64, error) {
 			d.tries.Add(1)
 			if d.refuse.Load() {

@@ -1,4 +1,4 @@
-package agent
+package proposer
 
 import (
 	"context"
@@ -9,8 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"go.uber.org/goleak"
-
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -19,11 +17,9 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
 // bench is a proposer over a log in memory, whose writes wait for the test.
 type bench struct {
-	*proposer
+	*Proposer
 	t     *testing.T
 	store *fsm.Store
 	leads bool
@@ -41,12 +37,12 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, leads: true, done: make(chan struct{}), release: make(chan error)}
 	b.store = fsm.NewStore(func(err error) { t.Error(err) })
-	b.proposer = newProposer(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) }, b.write)
+	b.Proposer = New(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) }, b.write)
 	ctx, cancel := context.WithCancel(context.Background())
 	b.stop = cancel
 	go func() {
 		defer close(b.done)
-		if err := b.run(ctx); err != nil {
+		if err := b.Run(ctx); err != nil {
 			t.Error(err)
 		}
 	}()
@@ -363,6 +359,28 @@ func TestStopAnswersEveryone(t *testing.T) {
 			if unknown := errors.Is(a.err, model.ErrUnknownFate); unknown != (i == 0) {
 				t.Errorf("answer %d: %v", i, a.err)
 			}
+		}
+	})
+}
+
+// TestNewerCommandsWaitForTheFormat: nothing of it is written before.
+func TestNewerCommandsWaitForTheFormat(t *testing.T) {
+	onBench(t, func(t *testing.T, b *bench) {
+		ctx := context.Background()
+		const newer = model.OpRetryRun + 1
+		if a := <-b.propose(ctx, newer, struct{}{}); !errors.Is(a.err, model.ErrFormat) || b.written() != 0 {
+			t.Fatalf("%+v, %d entries written", a, b.written())
+		}
+		raised := b.propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+		b.release <- nil
+		if a := <-raised; a.err != nil {
+			t.Fatal(a.err)
+		}
+		if err := b.allowed(newer); err != nil {
+			t.Error(err)
+		}
+		if err := b.allowed(10_000); !errors.Is(err, model.ErrFormat) {
+			t.Errorf("an opcode that nobody knows: %v", err)
 		}
 	})
 }

@@ -1,4 +1,4 @@
-package agent
+package proposer
 
 import (
 	"context"
@@ -31,9 +31,9 @@ const (
 	clientDelay = 8 * time.Millisecond
 )
 
-// proposer turns the commands that are in flight into few entries of the log, so
+// Proposer turns the commands that are in flight into few entries of the log, so
 // that each costs a share of an fsync. Propose may be called concurrently.
-type proposer struct {
+type Proposer struct {
 	apply func(ctx context.Context, entry []byte) (raftnode.Applied, error)
 	leads func() bool
 	// allowed refuses a command that other nodes could not apply.
@@ -55,16 +55,18 @@ type outcome struct {
 	err    error
 }
 
-func newProposer(
+// New returns a Proposer that writes entries with apply. It accepts a command only while leads returns true and
+// allowed returns nil for its opcode. The caller must call Run.
+func New(
 	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, apply func(context.Context, []byte) (raftnode.Applied, error),
-) *proposer {
-	return &proposer{store: store, apply: apply, leads: leads, allowed: allowed, queue: make(chan *proposal, maxQueued)}
+) *Proposer {
+	return &Proposer{store: store, apply: apply, leads: leads, allowed: allowed, queue: make(chan *proposal, maxQueued)}
 }
 
 // Propose commits a command, and returns the answer to it and the index from which this node's store
 // shows it. The error is a refusal of fsm (model.ErrFormat: nothing was written), transport.ErrNoLeader (the
 // command is surely not in the log), or model.ErrUnknownFate.
-func (p *proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
+func (p *Proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	value, index, err := p.propose(ctx, op, command)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = fmt.Errorf("no answer from the cluster in time: %w", err)
@@ -74,7 +76,7 @@ func (p *proposer) Propose(ctx context.Context, op model.Opcode, command any) (a
 
 // Try returns what the answer to a command would be, and the index of the state that it
 // was decided on. Nothing is written.
-func (p *proposer) Try(op model.Opcode, command any) (any, uint64, error) {
+func (p *Proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 	entry, err := p.encode(nil, op, command)
 	if err != nil {
 		return nil, 0, err
@@ -83,7 +85,7 @@ func (p *proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 	return result.Value, index, result.Err
 }
 
-func (p *proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
+func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	entry, err := p.encode(p.actorOf(ctx), op, command)
 	if err != nil {
 		return nil, 0, err
@@ -101,13 +103,13 @@ func (p *proposer) propose(ctx context.Context, op model.Opcode, command any) (a
 		}
 		return o.result.Value, o.index, o.result.Err
 	case <-ctx.Done():
-		return nil, 0, unknownFate(ctx.Err())
+		return nil, 0, UnknownFate(ctx.Err())
 	}
 }
 
 // actorOf returns who has asked for a change, if that may stand in the log: older nodes, which
 // do not know commands of tokens, could not read the entry.
-func (p *proposer) actorOf(ctx context.Context) *model.Actor {
+func (p *Proposer) actorOf(ctx context.Context) *model.Actor {
 	actor := httpapi.ActorOf(ctx)
 	if actor == nil || p.allowed(model.OpPutToken) != nil {
 		return nil
@@ -116,7 +118,7 @@ func (p *proposer) actorOf(ctx context.Context) *model.Actor {
 }
 
 // encode makes a command an entry of the log, or refuses it. The actor may be nil.
-func (p *proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]byte, error) {
+func (p *Proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]byte, error) {
 	if !p.leads() {
 		return nil, transport.ErrNoLeader
 	}
@@ -131,14 +133,15 @@ func (p *proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]b
 	return entry, nil
 }
 
-func unknownFate(err error) error {
+// UnknownFate marks err as the error of a command that may or may not have been committed.
+func UnknownFate(err error) error {
 	return fmt.Errorf("%w: %w", model.ErrUnknownFate, err)
 }
 
-// run works until ctx ends, then answers what is still queued. While one entry is under
+// Run works until ctx ends, then answers what is still queued. While one entry is under
 // way the next gathers: with two at a time each would be about half as full, and cost
 // every node as much.
-func (p *proposer) run(ctx context.Context) error {
+func (p *Proposer) Run(ctx context.Context) error {
 	defer p.drain()
 	var last, next batch
 	var clients transport.Crowd
@@ -157,7 +160,7 @@ func (p *proposer) run(ctx context.Context) error {
 	return nil
 }
 
-func (p *proposer) drain() {
+func (p *Proposer) drain() {
 	for {
 		select {
 		case prop := <-p.queue:
@@ -199,7 +202,7 @@ func (b *batch) live() (live []*proposal) {
 
 // gather waits for one command and takes what else is queued by then, or a moment later if they crowd. It returns
 // false once ctx has ended.
-func (p *proposer) gather(ctx context.Context, b *batch, crowded bool, clients *transport.Crowd) bool {
+func (p *Proposer) gather(ctx context.Context, b *batch, crowded bool, clients *transport.Crowd) bool {
 	if len(b.proposals) == 0 {
 		select {
 		case <-ctx.Done():
@@ -218,7 +221,7 @@ func (p *proposer) gather(ctx context.Context, b *batch, crowded bool, clients *
 }
 
 // await adds commands until the batch has those of so many clients, or the delay is over.
-func (p *proposer) await(ctx context.Context, b *batch, clients int, delay time.Duration) {
+func (p *Proposer) await(ctx context.Context, b *batch, clients int, delay time.Duration) {
 	over := time.After(delay)
 	for b.clients < clients && !b.full() {
 		select {
@@ -233,7 +236,7 @@ func (p *proposer) await(ctx context.Context, b *batch, clients int, delay time.
 }
 
 // takeQueued adds what is queued by now.
-func (p *proposer) takeQueued(b *batch) {
+func (p *Proposer) takeQueued(b *batch) {
 	for !b.full() {
 		select {
 		case prop := <-p.queue:
@@ -245,7 +248,7 @@ func (p *proposer) takeQueued(b *batch) {
 }
 
 // commit writes commands as one entry.
-func (p *proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Applied, error) {
+func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Applied, error) {
 	entry := batch[0].entry
 	if len(batch) > 1 {
 		commands := make([][]byte, len(batch))
@@ -257,7 +260,7 @@ func (p *proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 	applied, err := p.apply(ctx, entry)
 	switch {
 	case errors.Is(err, model.ErrUnknownFate):
-		err = unknownFate(err)
+		err = UnknownFate(err)
 	case err != nil:
 		err = fmt.Errorf("%w: %w", transport.ErrNoLeader, err)
 	}
@@ -278,4 +281,9 @@ func handOut(batch []*proposal, applied raftnode.Applied, err error) {
 		}
 		prop.done <- o
 	}
+}
+
+// Apply writes an encoded entry to the log by itself, bypassing the queue and the checks of Propose.
+func (p *Proposer) Apply(ctx context.Context, entry []byte) (raftnode.Applied, error) {
+	return p.apply(ctx, entry)
 }
