@@ -17,6 +17,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -125,7 +126,7 @@ type Agent struct {
 	backups      *backups
 	autoBackup   *autoBackup
 	reconciler   *membership.Reconciler
-	registrar    *registrar
+	registrar    *registrar.Registrar
 	peers        *peers
 	disk         *disk
 	executor     *executor.Executor
@@ -199,7 +200,7 @@ func (a *Agent) startLoops() {
 		})
 	}
 	run("proposer", a.proposer.Run)
-	run("registrar", a.registrar.run)
+	run("registrar", a.registrar.Run)
 	run("leadership", a.lead)
 	run("heartbeat", a.heartbeats.run)
 	run("peers", a.peers.run)

@@ -34,6 +34,9 @@ const (
 	restartTimeout = 10 * time.Second
 )
 
+// dropTimeout bounds the command that removes staged pieces.
+const dropTimeout = 5 * time.Second
+
 var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its end", model.ErrConflict)
 
 // backups reads the state of the cluster for a backup, and restores one. It implements httpapi.Backups.
@@ -162,7 +165,7 @@ func (b *backups) dropStaged(ctx context.Context) {
 	if !b.store.Read().Staging() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
+	ctx, cancel := context.WithTimeout(ctx, dropTimeout)
 	defer cancel()
 	if _, _, err := b.proposer.Propose(ctx, model.OpStageBackup, fsm.StageBackup{}); err != nil && ctx.Err() == nil {
 		b.logger.Warn("what a restore has left in memory stays there until the leader changes or a backup is restored", "error", err)

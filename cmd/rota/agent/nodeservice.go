@@ -6,9 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-
 	"strconv"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -16,15 +17,13 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
-
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 )
 
 // nodeService answers the other nodes: the leader their heartbeats, reports and wishes, and any node what it
 // knows and how far it is.
 type nodeService struct {
 	*cluster
-	registrar    *registrar
+	registrar    *registrar.Registrar
 	comparer     *comparer
 	bootstrapper *bootstrapper
 	security     *security
@@ -117,7 +116,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node)); err != nil {
 		return heartbeatAnswer{}, err
 	}
-	s.registrar.see(hb.Node)
+	s.registrar.See(hb.Node)
 	hb.Load.ClockOffset = model.Duration(hb.Offset)
 	s.loads.note(hb.Node.ID, hb.Load, s.clock.Mono())
 	// A change of status moves this index too. That only raises the floor of incarnations that

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -87,7 +88,7 @@ func (a *Agent) open(ctx context.Context) error {
 func (a *Agent) makeParts() {
 	a.formats = &formats{a.cluster}
 	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.mayWrite, a.apply)
-	a.registrar = newRegistrar(a.store, a.clock.Now, a.logger, a.proposer)
+	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
 	a.bootstrapper = &bootstrapper{
 		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,
 		loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(),

@@ -1,4 +1,4 @@
-package agent
+package registrar
 
 import (
 	"context"
@@ -7,16 +7,15 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// registrar keeps the nodes' rows in the store in step with what the nodes say
+// Registrar keeps the nodes' rows in the store in step with what the nodes say
 // of themselves in heartbeats. It works only on the leader.
-type registrar struct {
+type Registrar struct {
 	store   *fsm.Store
-	propose func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+	propose ProposeFunc
 	now     func() model.Time
 	logger  *slog.Logger
 	queue   chan model.Node
@@ -31,15 +30,19 @@ const registerTimeout = 5 * time.Second
 // maxRegistrations bounds the queue: a cluster has fifty nodes.
 const maxRegistrations = 256
 
-func newRegistrar(store *fsm.Store, now func() model.Time, logger *slog.Logger, p *proposer.Proposer) *registrar {
-	return &registrar{
-		store: store, propose: p.Propose, now: now, logger: logger,
+// ProposeFunc commits a command and returns its result and log index.
+type ProposeFunc func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+
+// New returns a Registrar that writes registrations with propose. The caller must call Run.
+func New(store *fsm.Store, now func() model.Time, logger *slog.Logger, propose ProposeFunc) *Registrar {
+	return &Registrar{
+		store: store, propose: propose, now: now, logger: logger,
 		queue: make(chan model.Node, maxRegistrations), queued: map[string]bool{},
 	}
 }
 
-// see takes a node's word on itself. It does not block.
-func (r *registrar) see(n model.Node) {
+// See queues a registration if the node's description differs from its row. It does not block.
+func (r *Registrar) See(n model.Node) {
 	v := r.store.Read()
 	if !v.Settings().Supports(model.FeatureNodeKeys) {
 		n.Key = "" // older programs would drop it
@@ -68,8 +71,8 @@ func sameNode(a, b *model.Node) bool {
 		a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone()
 }
 
-// run registers until ctx ends.
-func (r *registrar) run(ctx context.Context) error {
+// Run registers until ctx ends.
+func (r *Registrar) Run(ctx context.Context) error {
 	for {
 		select {
 		case <-ctx.Done():
@@ -80,7 +83,7 @@ func (r *registrar) run(ctx context.Context) error {
 	}
 }
 
-func (r *registrar) register(ctx context.Context, n model.Node) {
+func (r *Registrar) register(ctx context.Context, n model.Node) {
 	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
 	defer cancel()
 	if _, _, err := r.propose(ctx, model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: n}); err != nil {

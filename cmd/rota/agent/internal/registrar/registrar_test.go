@@ -1,4 +1,4 @@
-package agent
+package registrar
 
 import (
 	"context"
@@ -10,14 +10,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // desk is a registrar over a log in memory.
 type desk struct {
-	*registrar
+	*Registrar
 	store  *fsm.Store
 	index  uint64
 	tries  atomic.Int32
@@ -27,7 +26,7 @@ type desk struct {
 func atDesk(t *testing.T, test func(t *testing.T, d *desk)) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &desk{store: fsm.NewStore(func(err error) { t.Error(err) })}
-		d.registrar = newRegistrar(d.store, func() model.Time { return 1 }, slog.New(slog.DiscardHandler), &proposer.Proposer{})
+		d.Registrar = New(d.store, func() model.Time { return 1 }, slog.New(slog.DiscardHandler), nil)
 		d.propose = func(_ context.Context, op model.Opcode, command any) (any, uint64, error) {
 			d.tries.Add(1)
 			if d.refuse.Load() {
@@ -41,7 +40,7 @@ func atDesk(t *testing.T, test func(t *testing.T, d *desk)) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			if err := d.run(ctx); err != nil {
+			if err := d.Run(ctx); err != nil {
 				t.Error(err)
 			}
 		}()
@@ -67,7 +66,7 @@ func TestANodeIsRegisteredOnceForEachChange(t *testing.T) {
 			change()
 			want++
 			for range 3 {
-				d.see(n)
+				d.See(n)
 				synctest.Wait()
 			}
 			if got := d.tries.Load(); got != want {
@@ -84,12 +83,12 @@ func TestWhatTheClusterSaidOfANodeEndsWhenItIsHeardOf(t *testing.T) {
 			model.NodeLeft: model.NodeReady, model.NodeDown: model.NodeReady,
 			model.NodeDraining: model.NodeDraining, model.NodeMaintenance: model.NodeMaintenance,
 		} {
-			d.see(n)
+			d.See(n)
 			synctest.Wait()
 			if _, _, err := d.propose(context.Background(), model.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: status}); err != nil {
 				t.Fatal(err)
 			}
-			d.see(n)
+			d.See(n)
 			synctest.Wait()
 			if got := d.store.Read().Node(n.ID).Status; got != want {
 				t.Errorf("%s became %s, want %s", status, got, want)
@@ -103,10 +102,10 @@ func TestARegistrationThatFailsIsTriedAgain(t *testing.T) {
 	atDesk(t, func(t *testing.T, d *desk) {
 		n := model.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100}
 		d.refuse.Store(true)
-		d.see(n)
+		d.See(n)
 		synctest.Wait()
 		d.refuse.Store(false)
-		d.see(n)
+		d.See(n)
 		synctest.Wait()
 		if d.store.Read().Node("id") == nil || d.tries.Load() != 2 {
 			t.Errorf("%d tries", d.tries.Load())
