@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -128,7 +129,7 @@ type Agent struct {
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar
 	peers        *peers
-	disk         *disk
+	disk         *disk.Watcher
 	executor     *executor.Executor
 	processes    Processes
 	stream       *transport.StreamLayer
@@ -207,7 +208,7 @@ func (a *Agent) startLoops() {
 	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)
 	if a.seams.Stores == nil { // a simulation has no disk
-		run("disk", a.disk.run)
+		run("disk", a.disk.Run)
 	}
 	run("backups", a.autoBackup.run)
 	run("triggers", a.watchTriggers)

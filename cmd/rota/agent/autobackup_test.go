@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/metricstest"
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -76,7 +77,7 @@ func TestAutoBackup(t *testing.T) {
 		if !strings.Contains(s.why(), "no leader") || s.failures < 2 || !strings.Contains(s.log.String(), "level=ERROR") {
 			t.Errorf("%d failures, the last %q; the log:\n%s", s.failures, s.why(), s.log.String())
 		}
-		if page := pageOf(s.expose); !strings.Contains(page, "\nrota_backup_last_success_timestamp_seconds 9.") {
+		if page := metricstest.Page(s.expose); !strings.Contains(page, "\nrota_backup_last_success_timestamp_seconds 9.") {
 			t.Errorf("metrics:\n%s", page)
 		}
 		s.fails.Store(false)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -44,6 +45,15 @@ var ErrNoKey = datadir.ErrNoKey
 
 // ErrNotRecovered means that `rota recover` left the node's state unchanged.
 var ErrNotRecovered = recovery.ErrNotRecovered
+
+// NearlyFull is the used fraction of a disk at which the agent starts to warn.
+const NearlyFull = disk.NearlyFull
+
+// StartFiles and StartBytes are the number of files and bytes that must fit in the data dir before an agent starts.
+const (
+	StartFiles = disk.StartFiles
+	StartBytes = disk.StartBytes
+)
 
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

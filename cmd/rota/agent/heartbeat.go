@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -60,7 +61,7 @@ type heartbeats struct {
 	formats   *formats
 	comparer  *comparer
 	backups   *autoBackup
-	disk      *disk
+	disk      *disk.Watcher
 	kept      *clockKeeper
 	nodes     *nodeService // answers if this node leads
 	meter     meter
@@ -129,7 +130,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.why()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
-	h.disk.report(&hb.Load)
+	h.disk.Report(&hb.Load)
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer
 	if err := h.callLeader(ctx, pathHeartbeat, hb, &answer, func() error {

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -32,7 +33,7 @@ type nodeMetrics struct {
 	executor   *executor.Executor
 	processes  Processes
 	comparer   *comparer
-	disk       *disk
+	disk       *disk.Watcher
 	backups    *autoBackup
 	forwarders []*transport.Forwarder
 }
@@ -82,7 +83,7 @@ func (m *nodeMetrics) exposeState(p metrics.Page, stats raftnode.Stats) {
 	p.Counter("rota_notifications_dropped_total", "Notifications that were dropped because too many waited.", sent.Dropped)
 	p.Gauge("rota_clock_offset_seconds", "This machine's wall clock less cluster time.", m.clock.WallOffset().Seconds())
 	p.Gauge("rota_state_differs", "1 while the states of the nodes are not equal and nobody knows which is right.", metrics.Bool(m.comparer.differs.Load()))
-	m.disk.expose(p)
+	m.disk.Expose(p)
 }
 
 // exposeTraffic adds what this agent has written to its log and sent to others.

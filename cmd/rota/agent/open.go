@@ -16,6 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -99,10 +100,7 @@ func (a *Agent) makeParts() {
 	}
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
 	a.autoBackup = newAutoBackup(a.cfg.Backup, a.backups)
-	a.disk = &disk{
-		dir: a.cfg.DataDir, outputDir: a.cfg.OutputDir(), logger: a.logger,
-		makeRoom: func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) },
-	}
+	a.disk = disk.NewWatcher(a.cfg.DataDir, a.cfg.OutputDir(), func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) }, a.logger)
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
 }
 

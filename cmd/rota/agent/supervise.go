@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/systemd"
@@ -145,7 +146,7 @@ func throttleMonitor(logger *slog.Logger) {
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a
 // stop by the supervisor ends the processes: they outlive every other end.
 func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, seams Seams) error {
-	if order := awaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
+	if order := disk.AwaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
 		return nil // the supervisor ends the processes itself if it stops
 	}
 	a, err := start(ctx, cfg, seams)

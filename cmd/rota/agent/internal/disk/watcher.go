@@ -1,4 +1,4 @@
-package agent
+package disk
 
 import (
 	"context"
@@ -25,8 +25,8 @@ const (
 	notFull    = 0.80
 )
 
-// disk watches the file system of the data dir. Only its loop changes it.
-type disk struct {
+// Watcher watches the file system of the data dir. Only its loop changes it.
+type Watcher struct {
 	dir, outputDir string
 	logger         *slog.Logger
 	makeRoom       func(bytes, inodes int64) // the executor's
@@ -34,6 +34,12 @@ type disk struct {
 	bytes, inodes, output mark
 	madeRoom              time.Time
 	state                 atomic.Pointer[diskState] // nil: not looked at yet
+}
+
+// NewWatcher returns a Watcher for the data dir and the output directory. It calls makeRoom when old output must be
+// removed. The caller must call Run.
+func NewWatcher(dir, outputDir string, makeRoom func(bytes, inodes int64), logger *slog.Logger) *Watcher {
+	return &Watcher{dir: dir, outputDir: outputDir, logger: logger, makeRoom: makeRoom}
 }
 
 // diskState is what the node reports of the disk.
@@ -55,8 +61,8 @@ func (m *mark) set(begin, end bool) bool {
 	return false
 }
 
-// run looks until ctx ends.
-func (d *disk) run(ctx context.Context) error {
+// Run checks the disk periodically until ctx ends.
+func (d *Watcher) Run(ctx context.Context) error {
 	for {
 		d.look(time.Now())
 		select {
@@ -67,7 +73,7 @@ func (d *disk) run(ctx context.Context) error {
 	}
 }
 
-func (d *disk) look(now time.Time) {
+func (d *Watcher) look(now time.Time) {
 	data, err := proc.ReadDisk(d.dir)
 	output, outputErr := proc.ReadDisk(d.outputDir) // which may be mounted there
 	if err != nil || outputErr != nil {
@@ -81,7 +87,7 @@ func (d *disk) look(now time.Time) {
 }
 
 // tendOutput has old output go early, and says when new output is not stored any more.
-func (d *disk) tendOutput(now time.Time, output proc.Disk) {
+func (d *Watcher) tendOutput(now time.Time, output proc.Disk) {
 	bytes, inodes := output.Wanted()
 	wanted := bytes > 0 || inodes > 0
 	if wanted && now.Sub(d.madeRoom) >= roomEvery {
@@ -99,7 +105,7 @@ func (d *disk) tendOutput(now time.Time, output proc.Disk) {
 	}
 }
 
-func (d *disk) warn(m *mark, used float64, of string, free int64) {
+func (d *Watcher) warn(m *mark, used float64, of string, free int64) {
 	if !m.set(used >= NearlyFull, used < notFull) {
 		return
 	}
@@ -113,8 +119,8 @@ func (d *disk) warn(m *mark, used float64, of string, free int64) {
 
 func partInUse(part float64) string { return fmt.Sprintf("%.0f%%", 100*part) }
 
-// report adds the disk to the load that the node reports of its machine.
-func (d *disk) report(l *model.NodeLoad) {
+// Report adds the disk to the load that the node reports of its machine.
+func (d *Watcher) Report(l *model.NodeLoad) {
 	s := d.state.Load()
 	if s == nil {
 		return
@@ -124,8 +130,8 @@ func (d *disk) report(l *model.NodeLoad) {
 	l.DiskNearlyFull, l.OutputCut = s.nearlyFull, s.outputCut
 }
 
-// expose adds the disk to the metrics.
-func (d *disk) expose(p metrics.Page) {
+// Expose adds the disk to the metrics.
+func (d *Watcher) Expose(p metrics.Page) {
 	s := d.state.Load()
 	if s == nil {
 		return

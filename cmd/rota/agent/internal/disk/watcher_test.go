@@ -1,4 +1,4 @@
-package agent
+package disk
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/metricstest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -57,7 +58,7 @@ func TestDiskWarnings(t *testing.T) {
 			dir := smallDisk(t)
 			var log bytes.Buffer
 			wanted := 0
-			d := &disk{
+			d := &Watcher{
 				dir: dir, outputDir: filepath.Join(dir, "output"), logger: slog.New(slog.NewTextHandler(&log, nil)),
 				makeRoom: func(int64, int64) { wanted++ },
 			}
@@ -85,14 +86,14 @@ func TestDiskWarnings(t *testing.T) {
 					t.Errorf("at %d%%: said %q, want %q", step.percent, said, step.said)
 				}
 				var l model.NodeLoad
-				d.report(&l)
+				d.Report(&l)
 				if l.DiskNearlyFull != step.nearlyFull || l.OutputCut != step.cut || l.DiskTotal != 100<<20 || l.InodesTotal != 1000 {
 					t.Errorf("at %d%%: reported %+v", step.percent, l)
 				}
 				if (wanted == 1) != step.makeRoom {
 					t.Errorf("at %d%%: %d times room was asked for", step.percent, wanted)
 				}
-				page := pageOf(d.expose)
+				page := metricstest.Page(d.Expose)
 				if !strings.Contains(page, fmt.Sprint("\n", gauge, step.percent/10)) || strings.Contains(page, "\nrota_output_cut 1") != step.cut {
 					t.Errorf("at %d%%: %s", step.percent, page)
 				}

@@ -1,4 +1,4 @@
-package agent
+package metricstest
 
 import (
 	"context"
@@ -9,8 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 )
 
-// pageOf returns the page of a node that has only the metrics of one of its parts.
-func pageOf(expose func(metrics.Page)) string {
+// Page returns the page of a node that has only the metrics of one of its parts.
+func Page(expose func(metrics.Page)) string {
 	answer := httptest.NewRecorder()
 	metrics.New(metrics.Config{
 		Role: func() metrics.Role { return metrics.Role{KnowsLeader: true} }, Logger: slog.New(slog.DiscardHandler),

@@ -1,4 +1,4 @@
-package agent
+package disk
 
 import (
 	"context"
@@ -27,9 +27,9 @@ const (
 	probeName = "room.probe"
 )
 
-// awaitRoom returns when there is room in the data dir, or with the order that ends the
+// AwaitRoom returns when there is room in the data dir, or with the order that ends the
 // wait. Jobs go on meanwhile, until contact lapses.
-func awaitRoom(ctx context.Context, dir string, client *supervisor.Client, logger *slog.Logger) supervisor.Order {
+func AwaitRoom(ctx context.Context, dir string, client *supervisor.Client, logger *slog.Logger) supervisor.Order {
 	tick := time.NewTicker(fullPause)
 	defer tick.Stop()
 	var said, swept time.Time

@@ -1,0 +1,2 @@
+// Package metricstest renders the metrics of one component for tests.
+package metricstest
