@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -43,7 +44,7 @@ type cluster struct {
 	lease    *executor.Lease    // of this node
 	leases   *scheduling.Leases // of all nodes, while this one leads
 	identity *identity
-	loads    loads
+	loads    load.Table
 
 	started time.Time
 	// replayed: the store has caught up since the process started.

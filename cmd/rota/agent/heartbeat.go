@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -64,7 +65,7 @@ type heartbeats struct {
 	disk      *disk.Watcher
 	kept      *clockKeeper
 	nodes     *nodeService // answers if this node leads
-	meter     meter
+	meter     load.Meter
 	// silent: the process manager does not answer, and that was logged.
 	silent atomic.Bool
 	// clockOff: the wall clock is far from cluster time, and that was logged.
@@ -127,7 +128,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
 	defer cancel()
-	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
+	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.why()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
 	h.disk.Report(&hb.Load)

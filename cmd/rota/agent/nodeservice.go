@@ -118,7 +118,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	}
 	s.registrar.See(hb.Node)
 	hb.Load.ClockOffset = model.Duration(hb.Offset)
-	s.loads.note(hb.Node.ID, hb.Load, s.clock.Mono())
+	s.loads.Note(hb.Node.ID, hb.Load, s.clock.Mono())
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := uint64(0)

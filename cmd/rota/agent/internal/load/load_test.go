@@ -1,4 +1,4 @@
-package agent
+package load
 
 import (
 	"runtime"
@@ -16,19 +16,19 @@ func TestMeasure(t *testing.T) {
 	if runtime.GOOS == "linux" && (l.MemoryTotal < 1<<20 || l.MemoryAvailable == 0) {
 		t.Errorf("no memory: %+v", l)
 	}
-	m := meter{at: 1, load: model.NodeLoad{Cores: -1}}
-	if m.read(int64(measureEvery)).Cores != -1 || m.read(1+int64(measureEvery)).Cores != runtime.NumCPU() {
+	m := Meter{at: 1, load: model.NodeLoad{Cores: -1}}
+	if m.Read(int64(measureEvery)).Cores != -1 || m.Read(1+int64(measureEvery)).Cores != runtime.NumCPU() {
 		t.Error("measured too often, or not again")
 	}
 }
 
 func TestLoadsAreForgotten(t *testing.T) {
-	var l loads
-	l.note("n1", model.NodeLoad{Average: 1.5}, 0)
-	if got, ok := l.of("n1", int64(forgetLoad)-1); !ok || got.Average != 1.5 || len(l.all(int64(forgetLoad)-1)) != 1 {
+	var l Table
+	l.Note("n1", model.NodeLoad{Average: 1.5}, 0)
+	if got, ok := l.Of("n1", int64(forgetLoad)-1); !ok || got.Average != 1.5 || len(l.All(int64(forgetLoad)-1)) != 1 {
 		t.Errorf("%+v %v", got, ok)
 	}
-	if _, ok := l.of("n1", int64(forgetLoad)); ok || len(l.all(int64(forgetLoad))) != 0 || len(l.nodes) != 0 {
+	if _, ok := l.Of("n1", int64(forgetLoad)); ok || len(l.All(int64(forgetLoad))) != 0 || len(l.nodes) != 0 {
 		t.Error("it still counts")
 	}
 }
@@ -36,11 +36,11 @@ func TestLoadsAreForgotten(t *testing.T) {
 // TestMeterIsShared, under the race detector: a stop sends a heartbeat of its own
 // beside those that go on.
 func TestMeterIsShared(t *testing.T) {
-	var m meter
+	var m Meter
 	var readers sync.WaitGroup
 	for i := range int64(4) {
 		readers.Go(func() {
-			if l := m.read(i * int64(measureEvery)); l.Cores == 0 {
+			if l := m.Read(i * int64(measureEvery)); l.Cores == 0 {
 				t.Error("nothing was measured")
 			}
 		})
