@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/memberlist"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
@@ -125,7 +126,7 @@ type Agent struct {
 	nodes        *nodeService
 	comparer     *comparer
 	backups      *backups
-	autoBackup   *autoBackup
+	autoBackup   *autobackup.Writer
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar
 	peers        *peers
@@ -210,7 +211,7 @@ func (a *Agent) startLoops() {
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.Run)
 	}
-	run("backups", a.autoBackup.run)
+	run("backups", a.autoBackup.Run)
 	run("triggers", a.watchTriggers)
 	run("security", a.security.follow)
 	run("watch of the leader", func(ctx context.Context) error {

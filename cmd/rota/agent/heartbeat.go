@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -61,7 +62,7 @@ type heartbeats struct {
 	executor  *executor.Executor
 	formats   *formats
 	comparer  *comparer
-	backups   *autoBackup
+	backups   *autobackup.Writer
 	disk      *disk.Watcher
 	kept      *clockKeeper
 	nodes     *nodeService // answers if this node leads
@@ -129,7 +130,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
 	defer cancel()
 	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
-	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.why()
+	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
 	h.disk.Report(&hb.Load)
 	sent := h.clock.Mono()

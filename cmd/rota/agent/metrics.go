@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -34,7 +35,7 @@ type nodeMetrics struct {
 	processes  Processes
 	comparer   *comparer
 	disk       *disk.Watcher
-	backups    *autoBackup
+	backups    *autobackup.Writer
 	forwarders []*transport.Forwarder
 }
 
@@ -50,7 +51,7 @@ func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 	stats := m.raft.Stats()
 	m.exposeState(p, stats)
 	m.exposeTraffic(p, stats)
-	m.backups.expose(p)
+	m.backups.Expose(p)
 	exposeUsage(p, "", "this agent", supervisor.OwnUsage())
 	if used, ok := m.supervisorUsage(ctx); ok {
 		exposeUsage(p, "rota_supervisor_", "the supervisor", used)

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/fsm"
@@ -39,7 +40,7 @@ const (
 )
 
 // handler serves the calls between nodes.
-func (s *nodeService) handler(backups *autoBackup) http.Handler {
+func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	mux := http.NewServeMux()
 	post(mux, pathHeartbeat, func(_ context.Context, hb heartbeat) (any, error) { return s.answerHeartbeat(hb) })
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
@@ -51,7 +52,7 @@ func (s *nodeService) handler(backups *autoBackup) http.Handler {
 	post(mux, pathCompared, func(_ context.Context, v verdict) (any, error) { s.comparer.takeVerdict(v); return done, nil })
 	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
 	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
-	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.report(), nil })
+	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
 	get(mux, pathLeaderSight, func(*http.Request) (any, error) { return s.leaderSight(), nil })
 	get(mux, pathClock, func(*http.Request) (any, error) { return s.bootstrapper.wallClock(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })

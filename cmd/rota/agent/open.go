@@ -14,12 +14,14 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -99,7 +101,11 @@ func (a *Agent) makeParts() {
 		a.comparer.raftDir = a.cfg.RaftDir()
 	}
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
-	a.autoBackup = newAutoBackup(a.cfg.Backup, a.backups)
+	a.autoBackup = autobackup.New(autobackup.Config{
+		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.clusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
+		Now:   func() time.Time { return a.clock.Now().Time() },
+		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
+	})
 	a.disk = disk.NewWatcher(a.cfg.DataDir, a.cfg.OutputDir(), func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) }, a.logger)
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
 }

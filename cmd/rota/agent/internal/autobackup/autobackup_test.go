@@ -1,4 +1,4 @@
-package agent
+package autobackup
 
 import (
 	"context"
@@ -23,7 +23,7 @@ import (
 
 // safe is a node that backs up to a folder, in virtual time.
 type safe struct {
-	*autoBackup
+	*Writer
 	tries atomic.Int32
 	fails atomic.Bool
 	log   strings.Builder
@@ -31,7 +31,7 @@ type safe struct {
 
 func newSafe(dir string) *safe {
 	s := &safe{}
-	s.autoBackup = &autoBackup{
+	s.Writer = &Writer{
 		cfg:    config.BackupConfig{Every: time.Hour, Keep: 3, Dir: dir},
 		series: backupfile.Series{Dir: dir, Node: "n1"}, cluster: func() string { return "5eed0001-0000-8000-8000-000000000000" }, now: time.Now, ready: func() bool { return true },
 		logger: slog.New(slog.NewTextHandler(&s.log, nil)),
@@ -51,7 +51,7 @@ func (s *safe) live(t *testing.T, d time.Duration) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), d)
 	defer cancel()
-	if err := s.run(ctx); err != nil {
+	if err := s.Run(ctx); err != nil {
 		t.Error(err)
 	}
 }
@@ -74,16 +74,16 @@ func TestAutoBackup(t *testing.T) {
 
 		s.fails.Store(true)
 		s.live(t, time.Hour)
-		if !strings.Contains(s.why(), "no leader") || s.failures < 2 || !strings.Contains(s.log.String(), "level=ERROR") {
-			t.Errorf("%d failures, the last %q; the log:\n%s", s.failures, s.why(), s.log.String())
+		if !strings.Contains(s.Problem(), "no leader") || s.failures < 2 || !strings.Contains(s.log.String(), "level=ERROR") {
+			t.Errorf("%d failures, the last %q; the log:\n%s", s.failures, s.Problem(), s.log.String())
 		}
-		if page := metricstest.Page(s.expose); !strings.Contains(page, "\nrota_backup_last_success_timestamp_seconds 9.") {
+		if page := metricstest.Page(s.Expose); !strings.Contains(page, "\nrota_backup_last_success_timestamp_seconds 9.") {
 			t.Errorf("metrics:\n%s", page)
 		}
 		s.fails.Store(false)
 		s.live(t, 2*time.Minute)
-		if s.why() != "" {
-			t.Errorf("after a good one: %s", s.why())
+		if s.Problem() != "" {
+			t.Errorf("after a good one: %s", s.Problem())
 		}
 	})
 	if left, err := os.ReadDir(dir); err != nil || len(left) != 3 {

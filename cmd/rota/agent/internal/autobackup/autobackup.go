@@ -1,4 +1,4 @@
-package agent
+package autobackup
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -28,11 +29,11 @@ const (
 	backupFresh = 10 * time.Second
 )
 
-// autoBackup writes backups of the cluster to a folder of this node. Each node that has a
+// Writer writes backups of the cluster to a folder of this node. Each node that has a
 // backup block writes its own: so they outlive the loss of any of them.
-type autoBackup struct {
+type Writer struct {
 	cfg     config.BackupConfig
-	series  backupfile.Series // run adds the cluster
+	series  backupfile.Series // Run adds the cluster
 	cluster func() string     // UUID; empty as long as none is known
 	now     func() time.Time
 	write   func(ctx context.Context, w io.Writer) error
@@ -45,14 +46,29 @@ type autoBackup struct {
 	problem  string // of the latest try; "": it was good
 }
 
-func newAutoBackup(cfg config.BackupConfig, b *backups) *autoBackup {
-	return &autoBackup{
-		cfg: cfg, series: backupfile.Series{Dir: cfg.Dir, Node: b.self.Name}, cluster: b.identity.clusterID,
-		now: func() time.Time { return b.clock.Now().Time() }, ready: b.CaughtUp, logger: b.logger,
+// Config holds the settings of a Writer and its dependencies.
+type Config struct {
+	Settings config.BackupConfig
+	NodeName string
+	// ClusterID returns the cluster's UUID, or "" while it is unknown.
+	ClusterID func() string
+	Now       func() time.Time
+	// CaughtUp reports whether this node's replica is up to date.
+	CaughtUp func() bool
+	// State returns the newest state of the cluster and the header for its backup.
+	State  func(ctx context.Context) (*fsm.View, model.BackupHeader, error)
+	Logger *slog.Logger
+}
+
+// New returns a Writer. The caller must call Run.
+func New(cfg Config) *Writer {
+	return &Writer{
+		cfg: cfg.Settings, series: backupfile.Series{Dir: cfg.Settings.Dir, Node: cfg.NodeName}, cluster: cfg.ClusterID,
+		now: cfg.Now, ready: cfg.CaughtUp, logger: cfg.Logger,
 		write: func(ctx context.Context, w io.Writer) error {
 			fresh, cancel := context.WithTimeout(ctx, backupFresh)
 			defer cancel()
-			v, header, err := b.Backup(fresh, false)
+			v, header, err := cfg.State(fresh)
 			if err != nil {
 				return err
 			}
@@ -61,10 +77,10 @@ func newAutoBackup(cfg config.BackupConfig, b *backups) *autoBackup {
 	}
 }
 
-// run writes a backup whenever one is due, until ctx ends. What is there already of this cluster
+// Run writes a backup whenever one is due, until ctx ends. What is there already of this cluster
 // counts: a restart is no reason for another one. As long as the node knows no cluster, there is
 // nothing to back up.
-func (b *autoBackup) run(ctx context.Context) error {
+func (b *Writer) Run(ctx context.Context) error {
 	if b.cfg.Every == 0 {
 		return nil
 	}
@@ -89,7 +105,7 @@ func (b *autoBackup) run(ctx context.Context) error {
 }
 
 // untilDue returns how long to wait for the next backup.
-func (b *autoBackup) untilDue() time.Duration {
+func (b *Writer) untilDue() time.Duration {
 	now := b.now()
 	times, _ := b.series.Times(now) // a folder that cannot be read is found by the write
 	if len(times) == 0 {
@@ -103,7 +119,7 @@ func (b *autoBackup) untilDue() time.Duration {
 }
 
 // awaitReady waits, but not for ever, until this node has caught up with a leader.
-func (b *autoBackup) awaitReady(ctx context.Context) {
+func (b *Writer) awaitReady(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, backupReady)
 	defer cancel()
 	for !b.ready() && tick.Sleep(ctx, time.Second) {
@@ -111,7 +127,7 @@ func (b *autoBackup) awaitReady(ctx context.Context) {
 }
 
 // once writes a backup and removes the oldest ones that are too many.
-func (b *autoBackup) once(ctx context.Context) error {
+func (b *Writer) once(ctx context.Context) error {
 	at := b.now()
 	err := os.MkdirAll(b.cfg.Dir, 0o700)
 	if err != nil {
@@ -137,22 +153,22 @@ func (b *autoBackup) once(ctx context.Context) error {
 	return err
 }
 
-// why returns why the latest backup is missing; "" if it is not.
-func (b *autoBackup) why() string {
+// Problem returns why the latest backup is missing; "" if it is not.
+func (b *Writer) Problem() string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.problem
 }
 
-// report returns what a check of health wants to know.
-func (b *autoBackup) report() query.PeerBackups {
+// Report returns what a check of health wants to know.
+func (b *Writer) Report() query.PeerBackups {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return query.PeerBackups{Configured: b.cfg.Every != 0, Last: model.At(b.last)}
 }
 
-// expose adds the figures of this node's own backups, if it is to write any.
-func (b *autoBackup) expose(p metrics.Page) {
+// Expose adds the figures of this node's own backups, if it is to write any.
+func (b *Writer) Expose(p metrics.Page) {
 	if b.cfg.Every == 0 {
 		return
 	}
