@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -64,7 +65,7 @@ type heartbeats struct {
 	comparer  *comparer
 	backups   *autobackup.Writer
 	disk      *disk.Watcher
-	kept      *clockKeeper
+	kept      *clockfile.Keeper
 	nodes     *nodeService // answers if this node leads
 	meter     load.Meter
 	// silent: the process manager does not answer, and that was logged.
@@ -145,7 +146,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	received := h.clock.Mono()
 	h.clock.Sample(answer.Now, sent, received)
 	h.unhealthy.Store(&unhealthy{nodes: answer.Unhealthy, at: received})
-	h.kept.save()
+	h.kept.Save()
 	h.warnOfClock()
 	base := h.lease.Renew(sent, answer.Grant)
 	if answer.Contact {

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
@@ -48,8 +49,8 @@ func (a *Agent) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	clock := &clockKeeper{clock: a.clock, path: filepath.Join(a.cfg.DataDir, clockFile), logger: a.logger}
-	clock.restore()
+	clock := clockfile.NewKeeper(a.clock, a.cfg.DataDir, a.logger)
+	clock.Restore()
 	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
 	a.self.Podman = a.seams.Podman

@@ -1,8 +1,7 @@
-package agent
+package clockfile
 
 import (
 	"log/slog"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -16,20 +15,20 @@ import (
 func TestAFarNodeKeepsItsTimeOverARestart(t *testing.T) {
 	wall, mono, ahead := int64(1_700_000_000e9), int64(1e12), int64(0) // ahead: the leader's time
 	dir := t.TempDir()
-	start := func() *clockKeeper {
+	start := func() *Keeper {
 		clock := scheduling.NewClock(func() time.Time { return time.Unix(0, wall) }, func() int64 { return mono })
-		k := &clockKeeper{clock: clock, path: filepath.Join(dir, clockFile), logger: slog.New(slog.DiscardHandler)}
-		k.restore()
+		k := NewKeeper(clock, dir, slog.New(slog.DiscardHandler))
+		k.Restore()
 		return k
 	}
 	pass := func(d time.Duration) { wall, mono = wall+int64(d), mono+int64(d) }
-	beats := func(a *clockKeeper, n int, rtt time.Duration) {
+	beats := func(a *Keeper, n int, rtt time.Duration) {
 		for range n {
 			pass(500*time.Millisecond - rtt)
 			leader, sent := model.Time(wall+ahead), mono
 			pass(rtt)
 			a.clock.Sample(leader, sent, mono)
-			a.save()
+			a.Save()
 		}
 	}
 	a := start()

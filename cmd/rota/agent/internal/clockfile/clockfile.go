@@ -1,4 +1,4 @@
-package agent
+package clockfile
 
 import (
 	"encoding/json"
@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/rota-scheduler/rota/scheduling"
@@ -13,11 +14,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
-// clockFile keeps cluster time over a restart of the agent (rule 0). An agent that
+// fileName keeps cluster time over a restart of the agent (rule 0). An agent that
 // leads right after its start has heard no leader yet: without the file it would
 // make its wall clock the cluster's. Asking the other nodes first would delay every election
 // by a round trip.
-const clockFile = "clock.json"
+const fileName = "clock.json"
 
 // clockKept is by how much cluster time may move against the monotonic clock
 // before the file is written again.
@@ -31,16 +32,21 @@ type savedClock struct {
 	Doubt  int64  `json:"doubt,omitempty"` // how much later it may be, in nanoseconds
 }
 
-// clockKeeper keeps cluster time in the data dir.
-type clockKeeper struct {
+// Keeper keeps cluster time in the data dir.
+type Keeper struct {
 	clock  *scheduling.Clock
 	path   string
 	logger *slog.Logger
 	saved  savedClock
 }
 
-// restore takes up cluster time where an earlier life of the agent had it.
-func (k *clockKeeper) restore() {
+// NewKeeper returns a Keeper that stores the offset of clock in dataDir.
+func NewKeeper(clock *scheduling.Clock, dataDir string, logger *slog.Logger) *Keeper {
+	return &Keeper{clock: clock, path: filepath.Join(dataDir, fileName), logger: logger}
+}
+
+// Restore takes up cluster time where an earlier life of the agent had it.
+func (k *Keeper) Restore() {
 	boot, err := proc.BootID()
 	if err != nil {
 		k.logger.Warn("cluster time is not kept over restarts", "error", err)
@@ -62,9 +68,9 @@ func (k *clockKeeper) restore() {
 	}
 }
 
-// save keeps cluster time, if it has moved. There is no fsync: the file need
+// Save keeps cluster time, if it has moved. There is no fsync: the file need
 // survive the process, not the machine. Only the heartbeat calls it.
-func (k *clockKeeper) save() {
+func (k *Keeper) Save() {
 	offset, doubt := k.clock.Offset()
 	still := doubt == k.saved.Doubt && time.Duration(offset-k.saved.Offset).Abs() < clockKept
 	if still || k.saved.Boot == "" {
