@@ -2,12 +2,14 @@ package agent
 
 import (
 	"crypto/tls"
+	"net"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -55,6 +57,9 @@ const (
 	StartBytes = disk.StartBytes
 )
 
+// Process identifies a process that listens on a port.
+type Process = ports.Process
+
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	return (*config.Config)(c).Keys()
@@ -73,3 +78,7 @@ func Local(file string) (addr, keyFile string) { return config.Local(file) }
 
 // RecoverCommand returns `rota recover`, which works on the data directory of a stopped agent.
 func RecoverCommand() *cobra.Command { return recovery.Command() }
+
+// PortHolder returns the process, other than this one, that listens on a "tcp" or "udp" port. It returns the zero
+// value if there is none or this user may not see it. ip may be unspecified.
+func PortHolder(network string, ip net.IP, port int) Process { return ports.Holder(network, ip, port) }

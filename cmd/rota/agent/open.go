@@ -9,7 +9,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -19,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -154,23 +154,12 @@ func dataDirInUse(dir string) error {
 func (a *Agent) listen(flag, addr string) (net.Listener, error) {
 	l, err := a.seams.Listen(addr)
 	if errors.Is(err, fs.ErrPermission) {
-		return nil, fmt.Errorf("%w: %w", config.ErrBadConfig, cannotListen(flag, addr, err))
+		return nil, fmt.Errorf("%w: %w", config.ErrBadConfig, ports.ListenError(flag, addr, err))
 	}
 	if err != nil {
-		return nil, cannotListen(flag, addr, err)
+		return nil, ports.ListenError(flag, addr, err)
 	}
 	return l, nil
-}
-
-// cannotListen says what to do about an address at which an agent cannot listen.
-func cannotListen(flag, addr string, err error) error {
-	switch {
-	case errors.Is(err, fs.ErrPermission):
-		return fmt.Errorf("%s: this user may not listen on %s: choose a port above 1023", flag, addr)
-	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return fmt.Errorf("listening on %s: %w: no interface of this machine has that address; correct --bind", addr, err)
-	}
-	return fmt.Errorf("listening on %s: %w; is another agent running there, or does %s need another port?", addr, err, flag)
 }
 
 func (a *Agent) openRaft() error {

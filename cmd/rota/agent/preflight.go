@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -73,9 +74,9 @@ func checkPlaces(c *config.Config) error {
 			continue
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) {
-			return fmt.Errorf("%w: %w", config.ErrBadConfig, cannotListen(flag, c.Address(c.Bind, port), err))
+			return fmt.Errorf("%w: %w", config.ErrBadConfig, ports.ListenError(flag, c.Address(c.Bind, port), err))
 		}
-		holder := PortHolder("tcp", ip, port)
+		holder := ports.Holder("tcp", ip, port)
 		if holder.PID == 0 || parentOf(holder.PID) == os.Getppid() {
 			continue // unknown, or the agent of this supervisor
 		}

@@ -1,4 +1,4 @@
-package agent
+package ports
 
 import (
 	"bufio"
@@ -29,9 +29,9 @@ func (p Process) String() string {
 	return fmt.Sprintf("%s (pid %d)", p.Name, p.PID)
 }
 
-// PortHolder returns the process that listens on a port of tcp or udp, this one left out; the zero value if
+// Holder returns the process that listens on a port of tcp or udp, this one left out; the zero value if
 // none does, or this user may not know. ip may be unspecified.
-func PortHolder(network string, ip net.IP, port int) Process {
+func Holder(network string, ip net.IP, port int) Process {
 	inodes := map[string]bool{}
 	for _, file := range []string{network, network + "6"} {
 		listeners(filepath.Join("/proc/net", file), network, ip, port, inodes)
