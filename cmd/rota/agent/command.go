@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -56,7 +57,7 @@ settings; 3 the data dir cannot be used. A service manager should not retry 2 an
 			if supervisor.Supervised() {
 				return runSupervised(cmd, cfg, version, stderr)
 			}
-			return supervise(cmd, cfg, stderr)
+			return withStatus(supervision.Run(cmd.Context(), cfg, stderr))
 		},
 	}
 	cmd.Flags().StringVar(&file, "config", "", "read settings from this HCL `FILE`; flags win over it")

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -59,6 +60,9 @@ const (
 
 // Process identifies a process that listens on a port.
 type Process = ports.Process
+
+// ErrOtherSupervisor means that the supervisor was started with different settings.
+var ErrOtherSupervisor = supervision.ErrOtherSupervisor
 
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

@@ -141,14 +141,10 @@ func (a *Agent) lockDataDir(ctx context.Context) error {
 	}
 	if !datadir.LockFile(ctx, f) {
 		f.Close()
-		return dataDirInUse(a.cfg.DataDir)
+		return datadir.InUse(a.cfg.DataDir)
 	}
 	a.unlock = f.Close
 	return nil
-}
-
-func dataDirInUse(dir string) error {
-	return fmt.Errorf("%w: %s: stop that agent, or give this one another --data-dir", datadir.ErrInUse, dir)
 }
 
 func (a *Agent) listen(flag, addr string) (net.Listener, error) {

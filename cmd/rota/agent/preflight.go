@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -28,7 +29,7 @@ func preflight(cfg config.Config, dataDir string, stderr *logging.Writer) error 
 		err = cfg.Complete()
 	}
 	if err == nil && cfg.DataDir != dataDir {
-		err = fmt.Errorf("%w: its data dir is %s, that of the settings %s", ErrOtherSupervisor, dataDir, cfg.DataDir)
+		err = fmt.Errorf("%w: its data dir is %s, that of the settings %s", supervision.ErrOtherSupervisor, dataDir, cfg.DataDir)
 	}
 	if err == nil {
 		err = checkReloadedKeys(&cfg, dataDir)

@@ -3,6 +3,7 @@ package datadir
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"time"
 
@@ -36,4 +37,9 @@ func LockFile(ctx context.Context, f *os.File) bool {
 		}
 	}
 	return true
+}
+
+// InUse returns an error that wraps ErrInUse and explains how to fix it.
+func InUse(dir string) error {
+	return fmt.Errorf("%w: %s: stop that agent, or give this one another --data-dir", ErrInUse, dir)
 }

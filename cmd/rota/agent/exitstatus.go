@@ -1,0 +1,39 @@
+package agent
+
+import (
+	"errors"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
+	"github.com/rota-scheduler/rota/transport"
+)
+
+// statusError is an error with the exit status that it asks for.
+type statusError struct {
+	error
+	status int
+}
+
+// ExitStatus is what the process should end with.
+func (e *statusError) ExitStatus() int { return e.status }
+func (e *statusError) Unwrap() error   { return e.error }
+
+// withStatus marks errors that another try would meet again, so that nothing
+// tries in a loop.
+func withStatus(err error) error {
+	for _, lasting := range []error{
+		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
+		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, ErrOldCopy, datadir.ErrNoKey,
+		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, ErrStateDiffers,
+	} {
+		if errors.Is(err, lasting) {
+			return &statusError{err, supervisor.StatusRefused}
+		}
+	}
+	return err
+}

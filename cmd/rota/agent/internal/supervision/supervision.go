@@ -1,0 +1,77 @@
+package supervision
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/systemd"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
+	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
+)
+
+// Run is the process that a person starts: the parent of the jobs, which
+// keeps an agent proper alive beside them.
+func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
+	signals := make(chan os.Signal, 8)
+	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
+	defer signal.Stop(signals)
+	ignoredDir := ""
+	if cfg.Dev {
+		ignoredDir = cfg.DataDir
+		dir, err := os.MkdirTemp("", "rota-dev-")
+		if err != nil {
+			return fmt.Errorf("making a temporary data dir: %w", err)
+		}
+		defer os.RemoveAll(dir)
+		cfg.DataDir = dir
+		var stop context.CancelFunc // a terminal that closes ends it
+		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer stop()
+	} else {
+		signal.Notify(signals, syscall.SIGHUP)
+	}
+	if err := cfg.Complete(); err != nil {
+		return err
+	}
+	logger, err := cfg.Logger(stderr)
+	if err != nil {
+		return err
+	}
+	if ignoredDir != "" {
+		logger.Warn("a node of --dev keeps nothing, and leaves the data dir alone: to keep its data start it with --bootstrap-expect 1 instead", "data_dir", ignoredDir)
+	}
+	if err := os.MkdirAll(cfg.DataDir, 0o700); err != nil {
+		return fmt.Errorf("making the data dir: %w", err)
+	}
+	ThrottleMonitor(logger)
+	manager := systemd.NewNotifier(logger)
+	defer manager.Close()
+	err = supervisor.Run(ctx, supervisor.Config{
+		DataDir: cfg.DataDir, StopAfter: scheduling.DefaultTiming().StopAfter,
+		Args: os.Args[1:], Env: systemd.AgentEnviron(), Stdout: os.Stdout, Stderr: os.Stderr,
+		StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
+		Signals:   signals, HasInit: true, Preflight: true, OnState: manager.Report, Logger: logger.With("component", "supervisor"),
+	})
+	if errors.Is(err, proc.ErrLocked) {
+		err = datadir.InUse(cfg.DataDir)
+	}
+	return err
+}
+
+// ThrottleMonitor saves processor time where the process may. The agent's heartbeats and the process
+// manager's tick then call sysmon.Sweep.
+func ThrottleMonitor(logger *slog.Logger) {
+	if err := sysmon.Throttle(); err != nil {
+		logger.Debug("the Go runtime's monitor thread is not throttled", "error", err)
+	}
+}

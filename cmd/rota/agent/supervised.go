@@ -1,0 +1,110 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// orderTimeout is how long an agent that gets a signal to end waits for
+// its supervisor's word: often both have got the signal.
+const orderTimeout = 250 * time.Millisecond
+
+// runSupervised is the agent proper, the supervisor's child.
+func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, stderr *logging.Writer) error {
+	defer gctuner.Start()()
+	signal.Ignore(syscall.SIGHUP) // it is for the supervisor
+	logger, err := cfg.Logger(stderr)
+	if err != nil {
+		return err
+	}
+	supervision.ThrottleMonitor(logger)
+	client, err := supervisor.Connect(cmd.Context(), supervisor.Options{
+		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
+		OnLost: func(err error) {
+			logger.Error("ending at once", "error", err)
+			stderr.End()
+			os.Exit(1)
+		},
+	})
+	if err != nil {
+		return withStatus(err)
+	}
+	defer client.Disconnect()
+	if cfg.Dev {
+		cfg.DataDir, cfg.BootstrapExpect = client.Host().DataDir, 1
+	}
+	if err := errors.Join(cfg.Complete(), supervision.CheckHost(client.Host(), &cfg)); err != nil {
+		return withStatus(err)
+	}
+	supervision.WarnOfHost(client.Host(), logger)
+	version.SupervisorProtocol = client.Host().Version
+	keys, certificate, err := cfg.Keys()
+	if err != nil {
+		return err
+	}
+	seams := Seams{
+		Keys: keys, Certificate: certificate,
+		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true,
+		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
+		Processes: func(onEnd func(proc.Result)) (Processes, error) {
+			client.Deliver(onEnd)
+			return client, nil
+		},
+	}
+	if !cfg.Dev {
+		seams.Synchronised = KernelSynchronised
+		seams.Machine, _ = proc.BootID() // none is like no other
+	}
+	return withStatus(serve(cmd.Context(), cfg, client, seams))
+}
+
+// serve runs a node until its supervisor, a signal or a fault ends it. Only a
+// stop by the supervisor ends the processes: they outlive every other end.
+func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, seams Seams) error {
+	if order := disk.AwaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
+		return nil // the supervisor ends the processes itself if it stops
+	}
+	a, err := start(ctx, cfg, seams)
+	if err != nil {
+		return err
+	}
+	final := context.WithoutCancel(ctx)
+	if err := client.Ready(ctx); err != nil && ctx.Err() == nil {
+		return errors.Join(err, a.Stop(final))
+	}
+	order := supervisor.Handover
+	select {
+	case cause := <-a.Fatal():
+		return a.stopFailed(final, cause)
+	case order = <-client.Orders():
+	case <-ctx.Done():
+		select {
+		case order = <-client.Orders():
+		case <-time.After(orderTimeout):
+		}
+	}
+	if order == supervisor.Stop {
+		a.logger.Info("stopping")
+		if fault := a.Drain(final, cfg.Drain); fault != nil {
+			return a.stopFailed(final, fault)
+		}
+		return a.StopAll(final)
+	}
+	a.logger.Info("stopping; the processes stay for the next agent")
+	return a.Stop(final)
+}
