@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/preflight"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -52,7 +53,7 @@ settings; 3 the data dir cannot be used. A service manager should not retry 2 an
 				return err
 			}
 			if dataDir, ok := supervisor.Preflight(); ok {
-				return preflight(cfg, dataDir, stderr)
+				return withUsageStatus(preflight.Check(cfg, dataDir, stderr))
 			}
 			if supervisor.Supervised() {
 				return runSupervised(cmd, cfg, version, stderr)

@@ -37,3 +37,11 @@ func withStatus(err error) error {
 	}
 	return err
 }
+
+// withUsageStatus gives an error the exit status of invalid settings. It returns nil for nil.
+func withUsageStatus(err error) error {
+	if err == nil {
+		return nil
+	}
+	return &statusError{err, supervisor.StatusUsage}
+}

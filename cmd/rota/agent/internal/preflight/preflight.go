@@ -1,4 +1,4 @@
-package agent
+package preflight
 
 import (
 	"errors"
@@ -14,13 +14,12 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
-	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// preflight checks, before an agent makes room for this program, that it can run with the settings: once
+// Check verifies, before an agent makes room for this program, that it can run with the settings: once
 // that agent is gone, a new one that fails takes the jobs with it.
-func preflight(cfg config.Config, dataDir string, stderr *logging.Writer) error {
+func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil
 	}
@@ -37,10 +36,7 @@ func preflight(cfg config.Config, dataDir string, stderr *logging.Writer) error 
 	if err == nil {
 		err = checkPlaces(&cfg)
 	}
-	if err != nil {
-		return &statusError{err, supervisor.StatusUsage}
-	}
-	return nil
+	return err
 }
 
 // checkReloadedKeys refuses a key file that would cut the node off: keys are replaced one after the other.
