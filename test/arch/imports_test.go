@@ -50,6 +50,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/logging":     {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/meminfo":     {},
 	"cmd/rota/agent/internal/metricstest": {"cmd/rota/agent/metrics"},
+	"cmd/rota/agent/internal/peers":       {"membership", "scheduling", "transport"},
 	"cmd/rota/agent/internal/ports":       {},
 	"cmd/rota/agent/internal/preflight":   {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "transport/clusterkey"},
 	"cmd/rota/agent/internal/proposer":    {"cmd/rota/agent/raftnode", "fsm", "fsm/model", "transport", "transport/httpapi"},

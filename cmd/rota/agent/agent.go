@@ -19,6 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -129,7 +130,7 @@ type Agent struct {
 	autoBackup   *autobackup.Writer
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar
-	peers        *peers
+	peers        *peers.Watcher
 	disk         *disk.Watcher
 	executor     *executor.Executor
 	processes    Processes
@@ -205,7 +206,7 @@ func (a *Agent) startLoops() {
 	run("registrar", a.registrar.Run)
 	run("leadership", a.lead)
 	run("heartbeat", a.heartbeats.run)
-	run("peers", a.peers.run)
+	run("peers", a.peers.Run)
 	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)
 	if a.seams.Stores == nil { // a simulation has no disk

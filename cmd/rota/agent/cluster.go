@@ -14,6 +14,7 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -45,6 +46,8 @@ type cluster struct {
 	leases   *scheduling.Leases // of all nodes, while this one leads
 	identity *identity
 	loads    load.Table
+	// incarnations records what this node has seen of the other nodes' processes.
+	incarnations *peers.Incarnations
 
 	started time.Time
 	// replayed: the store has caught up since the process started.

@@ -38,7 +38,7 @@ func (c *cluster) heardBy(ctx context.Context, node string) []string {
 	ctx, cancel := context.WithTimeout(ctx, hearsTimeout)
 	defer cancel()
 	var names []string
-	if c.identity.incarnations.connected(node) {
+	if c.incarnations.Connected(node) {
 		names = append(names, c.self.Name)
 	}
 	others := slices.DeleteFunc(c.others(), func(m membership.Member) bool { return m.ID == node })

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/membership"
@@ -26,7 +27,7 @@ type identity struct {
 	dataDir      string
 	fail         func(error)
 	store        *fsm.Store
-	incarnations incarnations
+	incarnations *peers.Incarnations
 
 	joining sync.Mutex
 	mu      sync.Mutex
@@ -145,7 +146,7 @@ func identifiedServer(node, addr string) raft.ServerAddress {
 
 // greet returns what to say to a node on a raft connection.
 func (i *identity) greet(node string) transport.Greeting {
-	to, _ := i.incarnations.of(node)
+	to, _ := i.incarnations.Of(node)
 	to.Node = node
 	return transport.Greeting{Cluster: i.clusterID(), From: i.life(), To: to}
 }
@@ -202,10 +203,10 @@ func (i *identity) checkCaller(from transport.Life) error {
 	if from.Node == i.node {
 		return fmt.Errorf("%w: the caller says that it is this very node, %s: empty the copy before it starts", transport.ErrCopied, i.node)
 	}
-	if i.incarnations.elsewhere(from.Node, from.Process) {
+	if i.incarnations.Elsewhere(from.Node, from.Process) {
 		return fmt.Errorf("%w: node %s runs already, in another place than the caller: empty the copy before it starts", transport.ErrCopied, from.Node)
 	}
-	known, _ := i.incarnations.of(from.Node)
+	known, _ := i.incarnations.Of(from.Node)
 	if from.Behind(known) {
 		return fmt.Errorf("%w: node %s was at start %d and log index %d before, the caller is at %d and %d: empty the data dir, and it joins as a new node", ErrOldCopy,
 			from.Node, known.Incarnation, known.Applied, from.Incarnation, from.Applied)

@@ -80,7 +80,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
 	leader := scheduling.NewLeader(scheduling.Config{
 		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing,
-		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.refusal,
+		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.Refusal,
 		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
 		Load: func(node string) (model.NodeLoad, bool) { return a.loads.Of(node, a.clock.Mono()) },

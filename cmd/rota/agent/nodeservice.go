@@ -59,7 +59,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, recovery.SurvivorPath, func(*http.Request) (any, error) { return s.survivor(), nil })
 	get(mux, pathCallers, func(*http.Request) (any, error) { return s.security.anonymous(), nil })
 	get(mux, pathIndex, func(r *http.Request) (any, error) { return s.ReadIndex(r.Context()) })
-	get(mux, pathHears, func(r *http.Request) (any, error) { return s.identity.incarnations.connected(r.FormValue("node")), nil })
+	get(mux, pathHears, func(r *http.Request) (any, error) { return s.incarnations.Connected(r.FormValue("node")), nil })
 	get(mux, pathState, func(*http.Request) (any, error) {
 		index, hash := s.store.Hash()
 		return replica{index, hash}, nil
@@ -160,7 +160,7 @@ func (s *nodeService) nameIsFree(n model.Node) error {
 
 // notCopied refuses the heartbeats of a copied data dir, whose original runs.
 func (s *nodeService) notCopied(n model.Node, process string) error {
-	if s.identity.incarnations.elsewhere(n.ID, process) {
+	if s.incarnations.Elsewhere(n.ID, process) {
 		return fmt.Errorf("%w: %w: node %s runs already, in another place: empty this one's data dir before it starts", model.ErrConflict, transport.ErrCopied, n.Name)
 	}
 	return nil

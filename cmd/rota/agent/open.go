@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
@@ -61,9 +62,10 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.security.openLink(isNew, a.seams.Certificate); err != nil {
 		return err
 	}
+	a.incarnations = peers.NewIncarnations(a.pace)
 	a.identity = &identity{
 		node: kept.ID, incarnation: kept.Incarnation, process: rand.Text(), raftAddr: a.cfg.RaftAddr(), cluster: kept.Cluster, dataDir: a.cfg.DataDir,
-		fail: a.fail, store: a.store, incarnations: incarnations{pace: a.pace}, opened: make(chan struct{}),
+		fail: a.fail, store: a.store, incarnations: a.incarnations, opened: make(chan struct{}),
 	}
 	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.clusterID})
 	http, err := a.listen("--http-port", a.cfg.Address(a.cfg.Bind, a.cfg.HTTPPort))
@@ -225,7 +227,7 @@ func (a *Agent) openGossip() error {
 		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
 		Keys: a.security.gossipKeys(), Prober: transport.Prober{Link: a.security.link, Dial: a.seams.Dial},
 		Attributes: said, Alone: a.identity.alone(), OnMisplaced: a.bootstrapper.misplaced,
-		Runs: func(id string) bool { return id == a.self.ID || a.identity.incarnations.connected(id) },
+		Runs: func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
 	})
 	if errors.Is(err, membership.ErrInvalidConfig) || errors.Is(err, membership.ErrMetaTooLarge) {
 		err = fmt.Errorf("%w: %w", config.ErrBadConfig, err) // another try would meet it again
@@ -234,7 +236,13 @@ func (a *Agent) openGossip() error {
 		return err
 	}
 	a.identity.find(a.gossip)
-	a.peers = newPeers(a)
+	a.peers = peers.NewWatcher(peers.Config{
+		Watch: transport.WatchConfig{
+			Hello: transport.Hello{Node: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process}, Refused: a.identity.refused,
+			Mono: a.clock.Mono, Link: a.security.link, Dial: a.seams.Dial, Logger: a.logger,
+		},
+		Pace: a.pace, Members: a.gossip, Incarnations: a.incarnations, Died: a.raft.PeerDied,
+	})
 	a.reconciler, err = membership.NewReconciler(membership.ReconcilerConfig{
 		Raft: a.raft.Raft(), LocalID: raft.ServerID(a.self.ID), Members: a.gossip, Stats: a.fetchStats, Logger: a.logger, Library: a.log,
 		MinFormat: func() int { return a.store.Read().Settings().Format },

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport"
@@ -59,8 +60,8 @@ func (a *Agent) handler() http.Handler {
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
 		Metrics: a.web.metrics,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
-			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process, Interval: peerInterval * a.pace, Applied: a.raft.AppliedIndex,
-			Copied: func(h transport.Hello) bool { return a.identity.incarnations.elsewhere(h.Node, h.Process) },
+			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process, Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
+			Copied: func(h transport.Hello) bool { return a.incarnations.Elsewhere(h.Node, h.Process) },
 		}),
 		Internal: a.nodes.handler(a.autoBackup), Logger: a.logger,
 	})

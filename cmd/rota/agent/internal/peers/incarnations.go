@@ -1,4 +1,4 @@
-package agent
+package peers
 
 import (
 	"sync"
@@ -7,10 +7,10 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// incarnations is what this node has seen of the others, over the connection that it keeps to each: how
+// Incarnations is what this node has seen of the others, over the connection that it keeps to each: how
 // often they had started, and how far their logs were. A node that says less later on has lost a
 // part of its disk, and one that is in two places at once has been copied. Safe for concurrent use.
-type incarnations struct {
+type Incarnations struct {
 	// pace multiplies the times that are waited.
 	pace time.Duration
 
@@ -18,6 +18,9 @@ type incarnations struct {
 	seen    map[string]seenLife
 	changed chan struct{} // closed at the next news; nil: nothing waits for any
 }
+
+// NewIncarnations returns an empty record. pace multiplies its timeouts; it is 1 outside simulations.
+func NewIncarnations(pace time.Duration) *Incarnations { return &Incarnations{pace: pace} }
 
 type seenLife struct {
 	transport.Life
@@ -30,10 +33,13 @@ const maxIncarnations = 4096
 
 // aliveFor is how long after its last word a connected node surely runs: it says something every
 // two seconds.
-const aliveFor = peerInterval * 5 / 4
+const aliveFor = Interval * 5 / 4
+
+// restartWait is how long Elsewhere waits to learn that the previous process of a node has ended.
+const restartWait = time.Second
 
 // note takes in what has been seen of a node.
-func (l *incarnations) note(node string, ev transport.PeerEvent) {
+func (l *Incarnations) note(node string, ev transport.PeerEvent) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.seen == nil || len(l.seen) >= maxIncarnations {
@@ -55,7 +61,7 @@ func (l *incarnations) note(node string, ev transport.PeerEvent) {
 }
 
 // news returns a channel that closes when something is noted.
-func (l *incarnations) news() <-chan struct{} {
+func (l *Incarnations) news() <-chan struct{} {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.changed == nil {
@@ -64,30 +70,30 @@ func (l *incarnations) news() <-chan struct{} {
 	return l.changed
 }
 
-// of returns the latest life of a node that was seen, and whether it surely runs now.
-func (l *incarnations) of(node string) (life transport.Life, runs bool) {
+// Of returns the latest life of a node that was seen, and whether it surely runs now.
+func (l *Incarnations) Of(node string) (life transport.Life, runs bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.seen[node]
 	return s.Life, s.connected && time.Since(s.heard) < aliveFor*l.pace
 }
 
-// connected reports whether the connection to a node stands: one that fell silent counts for a while.
-func (l *incarnations) connected(node string) bool {
+// Connected reports whether the connection to a node stands: one that fell silent counts for a while.
+func (l *Incarnations) Connected(node string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.seen[node].connected
 }
 
-// elsewhere reports whether a node runs as another process than the given one. A node that has just
+// Elsewhere reports whether a node runs as another process than the given one. A node that has just
 // been started again may be faster than the news of its end: that is waited for. Nodes of older
 // programs, which name no process, are all alike.
-func (l *incarnations) elsewhere(node, process string) bool {
-	timer := time.NewTimer(startWait)
+func (l *Incarnations) Elsewhere(node, process string) bool {
+	timer := time.NewTimer(restartWait)
 	defer timer.Stop()
 	for waited := false; ; {
 		news := l.news()
-		life, runs := l.of(node)
+		life, runs := l.Of(node)
 		if !runs || process == "" || life.Process == "" || life.Process == process {
 			return false
 		}

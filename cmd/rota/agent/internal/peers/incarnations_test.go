@@ -1,4 +1,4 @@
-package agent
+package peers
 
 import (
 	"testing"
@@ -14,30 +14,30 @@ func TestCopiesAreToldFromRestarts(t *testing.T) {
 		return transport.PeerEvent{Kind: transport.PeerHeard, Process: process, Incarnation: 1}
 	}
 	for name, tc := range map[string]struct {
-		meanwhile func(l *incarnations) // while the other process asks to be let in
+		meanwhile func(l *Incarnations) // while the other process asks to be let in
 		want      bool
 	}{
-		"goes on":             {func(l *incarnations) { l.note("n", heard("first")) }, true},
-		"has just ended":      {func(l *incarnations) { l.note("n", transport.PeerEvent{Kind: transport.PeerClosed}) }, false},
-		"is the same":         {func(l *incarnations) { l.note("n", heard("second")) }, false},
-		"says nothing at all": {func(*incarnations) { <-time.After(aliveFor) }, false},
+		"goes on":             {func(l *Incarnations) { l.note("n", heard("first")) }, true},
+		"has just ended":      {func(l *Incarnations) { l.note("n", transport.PeerEvent{Kind: transport.PeerClosed}) }, false},
+		"is the same":         {func(l *Incarnations) { l.note("n", heard("second")) }, false},
+		"says nothing at all": {func(*Incarnations) { <-time.After(aliveFor) }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := &incarnations{pace: 1}
+				l := &Incarnations{pace: 1}
 				l.note("n", heard("first"))
 				if name == "says nothing at all" {
 					tc.meanwhile(l)
 				} else {
-					time.AfterFunc(startWait/2, func() { tc.meanwhile(l) })
+					time.AfterFunc(restartWait/2, func() { tc.meanwhile(l) })
 				}
-				if got := l.elsewhere("n", "second"); got != tc.want {
+				if got := l.Elsewhere("n", "second"); got != tc.want {
 					t.Errorf("a copy: %t, want %t", got, tc.want)
 				}
-				if l.elsewhere("n", "") || l.elsewhere("other", "x") {
+				if l.Elsewhere("n", "") || l.Elsewhere("other", "x") {
 					t.Error("one that names no process, or was never seen, counts as a copy")
 				}
-				<-time.After(startWait) // until the news have come
+				<-time.After(restartWait) // until the news have come
 			})
 		})
 	}

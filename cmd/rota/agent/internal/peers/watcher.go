@@ -1,4 +1,4 @@
-package agent
+package peers
 
 import (
 	"context"
@@ -11,21 +11,21 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// The peers' watch: how often each side says something, and the longest pause
-// between tries to connect.
 const (
-	peerInterval = 2 * time.Second
-	peerBackoff  = time.Second
+	// Interval is how often each side of a watch sends a message.
+	Interval = 2 * time.Second
+	// peerBackoff is the longest pause between attempts to connect.
+	peerBackoff = time.Second
 )
 
-// peers watches every other node through a connection of its own, and notes when
+// Watcher watches every other node through a connection of its own, and notes when
 // one is gone although its host answers (rule 17). Every node does so, so that
 // whichever leads next has the notes already.
-type peers struct {
+type Watcher struct {
 	self         string
 	members      membership.MemberSource
 	watch        func(ctx context.Context, id, addr string) <-chan transport.PeerEvent
-	incarnations *incarnations
+	incarnations *Incarnations
 	// died hears of each note, on a goroutine of its own. It waits no longer once ctx has ended.
 	died   func(ctx context.Context, id string)
 	logger *slog.Logger
@@ -34,42 +34,53 @@ type peers struct {
 	notes map[string]scheduling.Refusal
 }
 
-func newPeers(a *Agent) *peers {
-	cfg := transport.WatchConfig{
-		Hello: transport.Hello{Node: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process}, Refused: a.identity.refused,
-		Mono: a.clock.Mono, Link: a.security.link, Dial: a.seams.Dial, Logger: a.logger,
-		Silence: 3 * peerInterval * a.pace, MaxBackoff: peerBackoff * a.pace,
-	}
-	return &peers{
-		self: a.self.ID, members: a.gossip, incarnations: &a.identity.incarnations, died: a.raft.PeerDied, logger: a.logger, notes: map[string]scheduling.Refusal{},
+// Config holds the dependencies of a Watcher.
+type Config struct {
+	// Watch configures the connection to each peer. NewWatcher sets its Silence and MaxBackoff.
+	Watch transport.WatchConfig
+	// Pace multiplies all intervals; it is 1 outside simulations.
+	Pace    time.Duration
+	Members membership.MemberSource
+	// Incarnations receives the events of all connections.
+	Incarnations *Incarnations
+	// Died is called on its own goroutine when a peer's agent is gone. It must return when ctx ends.
+	Died func(ctx context.Context, id string)
+}
+
+// NewWatcher returns a Watcher. The caller must call Run.
+func NewWatcher(cfg Config) *Watcher {
+	cfg.Watch.Silence, cfg.Watch.MaxBackoff = 3*Interval*cfg.Pace, peerBackoff*cfg.Pace
+	return &Watcher{
+		self: cfg.Watch.Hello.Node, members: cfg.Members, incarnations: cfg.Incarnations, died: cfg.Died, logger: cfg.Watch.Logger,
+		notes: map[string]scheduling.Refusal{},
 		watch: func(ctx context.Context, id, addr string) <-chan transport.PeerEvent {
-			watch := cfg
+			watch := cfg.Watch
 			watch.Peer = id
 			return transport.WatchPeer(ctx, addr, watch)
 		},
 	}
 }
 
-// refusal returns what is noted of a node.
-func (p *peers) refusal(node string) (scheduling.Refusal, bool) {
+// Refusal returns what is noted of a node.
+func (p *Watcher) Refusal(node string) (scheduling.Refusal, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r, ok := p.notes[node]
 	return r, ok
 }
 
-// watcher is one peer's goroutine.
-type watcher struct {
+// peerWatch is one peer's goroutine.
+type peerWatch struct {
 	addr   string
 	cancel context.CancelFunc
 	done   <-chan struct{}
 }
 
-// run follows the membership until ctx ends and every watcher has stopped.
-func (p *peers) run(ctx context.Context) error {
+// Run follows the membership until ctx ends and every watcher has stopped.
+func (p *Watcher) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	defer wg.Wait()
-	watchers := map[string]watcher{}
+	watchers := map[string]peerWatch{}
 	for {
 		members, changed := p.members.Watch()
 		seen := map[string]bool{}
@@ -90,7 +101,7 @@ func (p *peers) run(ctx context.Context) error {
 			}
 			wctx, cancel := context.WithCancel(ctx)
 			done := make(chan struct{})
-			watchers[m.ID] = watcher{m.HTTPAddr, cancel, done}
+			watchers[m.ID] = peerWatch{m.HTTPAddr, cancel, done}
 			wg.Go(func() { defer close(done); p.follow(wctx, m.ID, m.HTTPAddr) })
 		}
 		for id, w := range watchers {
@@ -113,7 +124,7 @@ func (p *peers) run(ctx context.Context) error {
 }
 
 // follow turns one peer's events into its note.
-func (p *peers) follow(ctx context.Context, id, addr string) {
+func (p *Watcher) follow(ctx context.Context, id, addr string) {
 	var notified sync.WaitGroup
 	defer notified.Wait()
 	for ev := range p.watch(ctx, id, addr) {
@@ -138,7 +149,7 @@ func (p *peers) follow(ctx context.Context, id, addr string) {
 }
 
 // forget drops the note on a node that is a member no longer.
-func (p *peers) forget(id string) {
+func (p *Watcher) forget(id string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.notes, id)

@@ -1,4 +1,4 @@
-package agent
+package peers
 
 import (
 	"context"
@@ -47,14 +47,14 @@ func TestPeersKeepNotes(t *testing.T) {
 			made <- addr
 			return out
 		}
-		p := &peers{self: "self", members: src, watch: watch, incarnations: &incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]scheduling.Refusal{}}
+		p := &Watcher{self: "self", members: src, watch: watch, incarnations: &Incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]scheduling.Refusal{}}
 		p.died = func(context.Context, string) {}
 		for _, addr := range []string{"a:1", "a:2", "a:3"} {
 			events[addr] = make(chan transport.PeerEvent)
 		}
 		ctx, cancel := context.WithCancel(context.Background())
 		done := make(chan struct{})
-		go func() { defer close(done); _ = p.run(ctx) }()
+		go func() { defer close(done); _ = p.Run(ctx) }()
 		synctest.Wait()
 		a := membership.Member{ID: "a", Attributes: membership.Attributes{HTTPAddr: "a:1"}, Status: membership.StatusAlive}
 		me := membership.Member{ID: "self", Attributes: membership.Attributes{HTTPAddr: "s:1"}, Status: membership.StatusAlive}
@@ -62,7 +62,7 @@ func TestPeersKeepNotes(t *testing.T) {
 		want := func(incarnation uint64) {
 			t.Helper()
 			synctest.Wait()
-			r, ok := p.refusal("a")
+			r, ok := p.Refusal("a")
 			if ok != (incarnation != 0) || r.Incarnation != incarnation {
 				t.Errorf("noted %+v (%v), want incarnation %d", r, ok, incarnation)
 			}
@@ -87,7 +87,7 @@ func TestPeersKeepNotes(t *testing.T) {
 		want(0)
 		a.HTTPAddr = "a:3"
 		src.set(me, a)
-		if p.incarnations.connected("a") {
+		if p.incarnations.Connected("a") {
 			t.Error("a node counts as connected at an address that nobody watches any more")
 		}
 		src.set(me)
