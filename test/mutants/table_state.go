@@ -78,7 +78,7 @@ var stateMutants = []mutant{
 	{
 		name: "wrong-node", breaks: "a node answers for the one that was at its address before.",
 		promise: "nothing acknowledged is lost.",
-		edits:   []edit{{"cmd/rota/agent/identity.go", `g.To.Node != i.node`, `false`}},
+		edits:   []edit{{"cmd/rota/agent/internal/identity/identity.go", `g.To.Node != i.node`, `false`}},
 		test:    "^TestWipedVoterIsNobody$", in: "./test/sim",
 	},
 	{

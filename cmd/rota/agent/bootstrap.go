@@ -2,15 +2,12 @@ package agent
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
-	"fmt"
-	"slices"
 	"time"
 
-	"github.com/google/uuid"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -51,7 +48,7 @@ func (b *bootstrapper) bootstrap(c raft.Configuration) error {
 	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // another voter was first, and has given this one the log
 		return err
 	}
-	return b.identity.join(clusterOf(c.Servers))
+	return b.identity.Join(identity.ClusterOf(c.Servers))
 }
 
 // nameCluster, on the leader, puts the cluster's name into the log once every member knows that
@@ -76,9 +73,9 @@ func (b *bootstrapper) nameCluster(ctx context.Context) error {
 }
 
 func (b *bootstrapper) proposeName(ctx context.Context) error {
-	name := b.identity.clusterID()
+	name := b.identity.ClusterID()
 	if name == "" {
-		name = clusterOf(b.raft.Servers())
+		name = identity.ClusterOf(b.raft.Servers())
 	}
 	_, _, err := b.proposer.Propose(ctx, model.OpNameCluster, fsm.NameCluster{Cluster: name})
 	return err
@@ -89,7 +86,7 @@ func (b *bootstrapper) followCluster(ctx context.Context) error {
 	for {
 		v := b.store.Watch()
 		if name := v.Settings().Cluster; name != "" {
-			if err := b.identity.join(name); err != nil {
+			if err := b.identity.Join(name); err != nil {
 				return err
 			}
 			b.logger.Info("this node belongs to a cluster", "cluster", name)
@@ -109,20 +106,4 @@ func (b *bootstrapper) misplaced(err error) {
 		return
 	}
 	b.logger.Warn("nodes of the cluster from before the recovery still run: stop them and have them join as new ones", "error", err)
-}
-
-// clusterOf returns the name of a cluster that these servers bootstrap: each of them finds
-// the same, and no other cluster will ever have it.
-func clusterOf(servers []raft.Server) string {
-	var ids []string
-	for _, s := range servers {
-		ids = append(ids, string(s.ID))
-	}
-	slices.Sort(ids)
-	h := sha256.New()
-	fmt.Fprintln(h, ids)
-	var id uuid.UUID
-	copy(id[:], h.Sum(nil))
-	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version 8, by RFC 9562: made in a way of one's own
-	return id.String()
 }

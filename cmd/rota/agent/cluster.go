@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
@@ -44,7 +45,7 @@ type cluster struct {
 	clock    *scheduling.Clock
 	lease    *executor.Lease    // of this node
 	leases   *scheduling.Leases // of all nodes, while this one leads
-	identity *identity
+	identity *identity.Identity
 	loads    load.Table
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations
@@ -248,7 +249,7 @@ func (c *cluster) callLeader(ctx context.Context, path string, in, out any, loca
 
 // isMember reports whether a node of the cluster is at that IP. None is known before gossip has begun.
 func (c *cluster) isMember(host string) bool {
-	_, gossip := c.identity.parts() // others connect already while this node starts
+	gossip := c.identity.Gossip() // others connect already while this node starts
 	if gossip == nil {
 		return false
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -28,7 +29,7 @@ func (e *statusError) Unwrap() error   { return e.error }
 func withStatus(err error) error {
 	for _, lasting := range []error{
 		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
-		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, ErrOldCopy, datadir.ErrNoKey,
+		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, identity.ErrOldCopy, datadir.ErrNoKey,
 		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, ErrStateDiffers,
 	} {
 		if errors.Is(err, lasting) {

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
@@ -63,6 +64,9 @@ type Process = ports.Process
 
 // ErrOtherSupervisor means that the supervisor was started with different settings.
 var ErrOtherSupervisor = supervision.ErrOtherSupervisor
+
+// ErrOldCopy means that the data directory is an older copy of itself.
+var ErrOldCopy = identity.ErrOldCopy
 
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

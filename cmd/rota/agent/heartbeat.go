@@ -130,7 +130,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
 	defer cancel()
-	hb := heartbeat{Node: h.self, Process: h.identity.process, Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
+	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
 	h.disk.Report(&hb.Load)

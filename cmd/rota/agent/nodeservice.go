@@ -230,7 +230,7 @@ func (c *cluster) survivor() recovery.Survivor {
 	}
 	leader, _ := c.raft.Leader()
 	return recovery.Survivor{
-		Node: c.self.ID, Cluster: c.identity.clusterID(), Term: term, Index: r.LastIndex(), Leader: leader, Heard: r.LastContact(),
+		Node: c.self.ID, Cluster: c.identity.ClusterID(), Term: term, Index: r.LastIndex(), Leader: leader, Heard: r.LastContact(),
 		RecoveredFrom: c.store.Read().Settings().RecoveredFrom,
 	}
 }

@@ -2,7 +2,6 @@ package agent
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -18,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
@@ -63,11 +63,11 @@ func (a *Agent) open(ctx context.Context) error {
 		return err
 	}
 	a.incarnations = peers.NewIncarnations(a.pace)
-	a.identity = &identity{
-		node: kept.ID, incarnation: kept.Incarnation, process: rand.Text(), raftAddr: a.cfg.RaftAddr(), cluster: kept.Cluster, dataDir: a.cfg.DataDir,
-		fail: a.fail, store: a.store, incarnations: a.incarnations, opened: make(chan struct{}),
-	}
-	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.clusterID})
+	a.identity = identity.New(identity.Config{
+		NodeID: kept.ID, Incarnation: kept.Incarnation, ClusterID: kept.Cluster, RaftAddr: a.cfg.RaftAddr(), DataDir: a.cfg.DataDir,
+		Store: a.store, Incarnations: a.incarnations, Fail: a.fail,
+	})
+	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
 	http, err := a.listen("--http-port", a.cfg.Address(a.cfg.Bind, a.cfg.HTTPPort))
 	if err != nil {
 		return err
@@ -105,7 +105,7 @@ func (a *Agent) makeParts() {
 	}
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
 	a.autoBackup = autobackup.New(autobackup.Config{
-		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.clusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
+		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.ClusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
 		Now:   func() time.Time { return a.clock.Now().Time() },
 		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
 	})
@@ -171,7 +171,7 @@ func (a *Agent) openRaft() error {
 	}
 	a.stream, err = transport.NewStreamLayer(transport.StreamConfig{
 		Listener: l, Advertise: advertise, Link: a.security.link, Dial: a.seams.Dial, Member: a.isMember, Logger: a.logger,
-		Greet: a.identity.greet, Admit: a.identity.admit, Plain: a.identity.plain, Refused: a.identity.refused,
+		Greet: a.identity.Greet, Admit: a.identity.Admit, Plain: a.identity.Plain, Refused: a.identity.Refused,
 	})
 	if err != nil {
 		return errors.Join(err, l.Close())
@@ -184,7 +184,7 @@ func (a *Agent) openRaft() error {
 	if err != nil {
 		return err
 	}
-	return a.identity.open(a.raft)
+	return a.identity.Open(a.raft)
 }
 
 func (a *Agent) openExecutor(ctx context.Context) error {
@@ -218,7 +218,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 func (a *Agent) openGossip() error {
 	said := a.cfg.Attributes()
 	said.Version, said.FormatVersion, said.Bootstrapped = a.seams.Build.Version, a.self.Format, a.raft.HasState()
-	said.Cluster = a.identity.clusterID()
+	said.Cluster = a.identity.ClusterID()
 	var err error
 	a.gossip, err = membership.Start(membership.Config{
 		NodeID: a.self.ID, Name: a.self.Name, Incarnation: a.self.Incarnation,
@@ -226,7 +226,7 @@ func (a *Agent) openGossip() error {
 		AdvertiseAddr: a.cfg.Advertise, AdvertisePort: a.cfg.GossipPort,
 		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
 		Keys: a.security.gossipKeys(), Prober: transport.Prober{Link: a.security.link, Dial: a.seams.Dial},
-		Attributes: said, Alone: a.identity.alone(), OnMisplaced: a.bootstrapper.misplaced,
+		Attributes: said, Alone: a.identity.Alone(), OnMisplaced: a.bootstrapper.misplaced,
 		Runs: func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
 	})
 	if errors.Is(err, membership.ErrInvalidConfig) || errors.Is(err, membership.ErrMetaTooLarge) {
@@ -235,10 +235,10 @@ func (a *Agent) openGossip() error {
 	if err != nil {
 		return err
 	}
-	a.identity.find(a.gossip)
+	a.identity.UseGossip(a.gossip)
 	a.peers = peers.NewWatcher(peers.Config{
 		Watch: transport.WatchConfig{
-			Hello: transport.Hello{Node: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process}, Refused: a.identity.refused,
+			Hello: transport.Hello{Node: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process()}, Refused: a.identity.Refused,
 			Mono: a.clock.Mono, Link: a.security.link, Dial: a.seams.Dial, Logger: a.logger,
 		},
 		Pace: a.pace, Members: a.gossip, Incarnations: a.incarnations, Died: a.raft.PeerDied,

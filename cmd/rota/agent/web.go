@@ -46,10 +46,10 @@ func (a *Agent) handler() http.Handler {
 			// A node that was elected while the request waited serves it itself.
 			return transport.IdentifiedAddr(l.ID, l.HTTP), ok && (l.ID != a.self.ID || a.IsLeader())
 		},
-		Gone: a.deposedAndFailed, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.clusterID, Logger: a.logger,
+		Gone: a.deposedAndFailed, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	toNode := transport.NewForwarder(transport.ForwarderConfig{
-		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Link: link, Dial: a.seams.Dial, Cluster: a.identity.clusterID, Logger: a.logger,
+		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()
@@ -60,12 +60,12 @@ func (a *Agent) handler() http.Handler {
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
 		Metrics: a.web.metrics,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
-			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.process, Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
+			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process(), Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
 			Copied: func(h transport.Hello) bool { return a.incarnations.Elsewhere(h.Node, h.Process) },
 		}),
 		Internal: a.nodes.handler(a.autoBackup), Logger: a.logger,
 	})
-	return link.OnlyTLS(httpapi.WriteError, transport.OnlyFor(link, a.self.ID, a.identity.clusterID, misdirected(a.logger), a.web.api))
+	return link.OnlyTLS(httpapi.WriteError, transport.OnlyFor(link, a.self.ID, a.identity.ClusterID, misdirected(a.logger), a.web.api))
 }
 
 // misdirected answers requests that were meant for another node, and logs each kind of them once in a while.

@@ -1,12 +1,15 @@
-package agent
+package identity
 
 import (
+	"crypto/rand"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"time"
 
+	"github.com/google/uuid"
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -16,10 +19,10 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// identity is who this node is to the others, and whom it takes for whom: an address may
+// Identity is who this node is to the others, and whom it takes for whom: an address may
 // belong to another machine by now, and a data dir may be a copy. Its methods may be called
 // concurrently.
-type identity struct {
+type Identity struct {
 	node         string
 	incarnation  uint64
 	process      string
@@ -39,28 +42,51 @@ type identity struct {
 	copiedSince, copiedLast time.Time
 }
 
+// Config holds the stored identity of a node and the dependencies of an Identity.
+type Config struct {
+	NodeID      string
+	Incarnation uint64
+	// ClusterID is empty if the node has not joined a cluster yet.
+	ClusterID    string
+	RaftAddr     string
+	DataDir      string
+	Store        *fsm.Store
+	Incarnations *peers.Incarnations
+	// Fail stops the node with a fatal error.
+	Fail func(error)
+}
+
+// New returns the Identity of this process. It admits no callers until Open is called.
+func New(cfg Config) *Identity {
+	return &Identity{
+		node: cfg.NodeID, incarnation: cfg.Incarnation, process: rand.Text(), raftAddr: cfg.RaftAddr, cluster: cfg.ClusterID, dataDir: cfg.DataDir,
+		fail: cfg.Fail, store: cfg.Store, incarnations: cfg.Incarnations, opened: make(chan struct{}),
+	}
+}
+
 // The ways in which a node is not who was meant.
 var (
 	errLaterStart = errors.New("others know a later start of this node")
 	errNotStarted = errors.New("this node is just starting")
-	// ErrOldCopy: the data dir lacks what the node had, and had announced to others.
+	// ErrOldCopy means that the data dir lacks state that the node has already announced to others.
 	ErrOldCopy = errors.New("the data dir is an older copy of itself")
 )
 
 // startWait is how long a caller waits for a node that is just starting.
 const startWait = time.Second
 
-func (i *identity) clusterID() string {
+// ClusterID returns the UUID of this node's cluster, or "" while it is unknown.
+func (i *Identity) ClusterID() string {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.cluster
 }
 
-// join keeps the cluster that this node belongs to from now on.
-func (i *identity) join(cluster string) error {
+// Join keeps the cluster that this node belongs to from now on.
+func (i *Identity) Join(cluster string) error {
 	i.joining.Lock() // not mu: each call to another node asks for that, and the disk may take its time
 	defer i.joining.Unlock()
-	if i.clusterID() == cluster {
+	if i.ClusterID() == cluster {
 		return nil
 	}
 	if err := membership.JoinCluster(i.dataDir, cluster); err != nil {
@@ -72,18 +98,18 @@ func (i *identity) join(cluster string) error {
 	return nil
 }
 
-// open lets callers in. A node that is a cluster by itself, bootstrapped by a release that gave none a
+// Open lets callers in. A node that is a cluster by itself, bootstrapped by a release that gave none a
 // name, takes its name now: before it meets another cluster.
-func (i *identity) open(r *raftnode.Node) error {
+func (i *Identity) Open(r *raftnode.Node) error {
 	// A recovery that was cut short has put the new name into the state alone.
 	if name := i.store.Read().Settings().Cluster; name != "" {
-		if err := i.join(name); err != nil {
+		if err := i.Join(name); err != nil {
 			return err
 		}
 	}
 	servers := r.Servers()
-	if len(servers) == 1 && string(servers[0].ID) == i.node && i.clusterID() == "" {
-		if err := i.join(clusterOf(servers)); err != nil {
+	if len(servers) == 1 && string(servers[0].ID) == i.node && i.ClusterID() == "" {
+		if err := i.Join(ClusterOf(servers)); err != nil {
 			return err
 		}
 	}
@@ -94,21 +120,30 @@ func (i *identity) open(r *raftnode.Node) error {
 	return nil
 }
 
-// alone reports whether this node is a cluster by itself.
-func (i *identity) alone() bool {
+// Alone reports whether this node is a cluster by itself.
+func (i *Identity) Alone() bool {
 	r, _ := i.parts()
 	servers := r.Servers()
 	return len(servers) == 1 && string(servers[0].ID) == i.node
 }
 
-// find has addresses looked up in gossip from now on.
-func (i *identity) find(g *membership.Gossip) {
+// UseGossip has addresses looked up in gossip from now on.
+func (i *Identity) UseGossip(g *membership.Gossip) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.gossip = g
 }
 
-func (i *identity) parts() (*raftnode.Node, *membership.Gossip) {
+// Gossip returns the value passed to UseGossip, or nil before that call.
+func (i *Identity) Gossip() *membership.Gossip {
+	_, gossip := i.parts()
+	return gossip
+}
+
+// Process returns the random ID that distinguishes this process from others that use the same node ID.
+func (i *Identity) Process() string { return i.process }
+
+func (i *Identity) parts() (*raftnode.Node, *membership.Gossip) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.raft, i.gossip
@@ -116,7 +151,7 @@ func (i *identity) parts() (*raftnode.Node, *membership.Gossip) {
 
 // ServerAddr says where to look for a server of the Raft configuration: at the address that it
 // announces now, wherever the configuration has it. It implements raft.ServerAddressProvider.
-func (i *identity) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
+func (i *Identity) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 	node := string(id)
 	if node == i.node {
 		return raft.ServerAddress(i.raftAddr), nil // as the others are to see it
@@ -144,15 +179,15 @@ func identifiedServer(node, addr string) raft.ServerAddress {
 	return raft.ServerAddress(transport.IdentifiedAddr(node, addr))
 }
 
-// greet returns what to say to a node on a raft connection.
-func (i *identity) greet(node string) transport.Greeting {
+// Greet returns what to say to a node on a raft connection.
+func (i *Identity) Greet(node string) transport.Greeting {
 	to, _ := i.incarnations.Of(node)
 	to.Node = node
-	return transport.Greeting{Cluster: i.clusterID(), From: i.life(), To: to}
+	return transport.Greeting{Cluster: i.ClusterID(), From: i.life(), To: to}
 }
 
 // life is how far this node is: its log reaches what it has ever applied, or it has lost some.
-func (i *identity) life() transport.Life {
+func (i *Identity) life() transport.Life {
 	l := transport.Life{Node: i.node, Incarnation: i.incarnation, Process: i.process}
 	if r, _ := i.parts(); r != nil {
 		l.Applied = r.Raft().LastIndex()
@@ -160,12 +195,12 @@ func (i *identity) life() transport.Life {
 	return l
 }
 
-// plain reports whether nodes of the first release, which do not say who they are, may still be
+// Plain reports whether nodes of the first release, which do not say who they are, may still be
 // members: the cluster gets its name once there are none.
-func (i *identity) plain() bool { return i.store.Read().Settings().Cluster == "" }
+func (i *Identity) Plain() bool { return i.store.Read().Settings().Cluster == "" }
 
-// admit returns why a caller on the raft port is not served.
-func (i *identity) admit(g transport.Greeting) error {
+// Admit returns why a caller on the raft port is not served.
+func (i *Identity) Admit(g transport.Greeting) error {
 	select {
 	case <-i.opened:
 	case <-time.After(startWait):
@@ -186,7 +221,7 @@ func (i *identity) admit(g transport.Greeting) error {
 
 // checkSelf returns why this node cannot go on as the one that others know. One that was only started
 // later elsewhere has lost nothing: its next start counts again.
-func (i *identity) checkSelf(known transport.Life) error {
+func (i *Identity) checkSelf(known transport.Life) error {
 	switch own := i.life(); {
 	case own.Applied < known.Applied:
 		return fmt.Errorf("%w: others have seen this node at log index %d, here it is at %d: "+
@@ -199,7 +234,7 @@ func (i *identity) checkSelf(known transport.Life) error {
 
 // checkCaller refuses a caller whose data dir is a copy, of an earlier time or beside the
 // original.
-func (i *identity) checkCaller(from transport.Life) error {
+func (i *Identity) checkCaller(from transport.Life) error {
 	if from.Node == i.node {
 		return fmt.Errorf("%w: the caller says that it is this very node, %s: empty the copy before it starts", transport.ErrCopied, i.node)
 	}
@@ -218,8 +253,8 @@ func (i *identity) checkCaller(from transport.Life) error {
 // they may take a moment to notice that it was the same one.
 const copiedFor = 10 * time.Second
 
-// refused ends this node if the others go on to say that it runs on a copy.
-func (i *identity) refused(err error) {
+// Refused ends this node if the others go on to say that it runs on a copy.
+func (i *Identity) Refused(err error) {
 	if !errors.Is(err, transport.ErrCopied) {
 		return
 	}
@@ -236,8 +271,8 @@ func (i *identity) refused(err error) {
 
 // checkCluster refuses the nodes of other clusters. A node without any state joins the cluster that has
 // it in its configuration, and belongs there from then on.
-func (i *identity) checkCluster(g transport.Greeting) error {
-	own := i.clusterID()
+func (i *Identity) checkCluster(g transport.Greeting) error {
+	own := i.ClusterID()
 	switch {
 	case own == g.Cluster && own != "":
 		return nil
@@ -249,10 +284,26 @@ func (i *identity) checkCluster(g transport.Greeting) error {
 	known := slices.ContainsFunc(servers, func(s raft.Server) bool { return string(s.ID) == g.From.Node })
 	switch {
 	case len(servers) == 0 && g.Cluster != "":
-		return i.join(g.Cluster)
+		return i.Join(g.Cluster)
 	case len(servers) == 0, known, len(servers) > 1 && g.Cluster == "":
 		return nil // as long as a cluster has no name, a node that was away may not know who leads now
 	}
 	return fmt.Errorf("%w: node %s knows no name of its cluster or calls one that knows none, and was not in it before: "+
 		"if both belong together, empty the data dir of the one that was away and start it again, it then joins as a new one", membership.ErrOtherCluster, g.From.Node)
+}
+
+// ClusterOf returns the name of a cluster that these servers bootstrap: each of them finds
+// the same, and no other cluster will ever have it.
+func ClusterOf(servers []raft.Server) string {
+	var ids []string
+	for _, s := range servers {
+		ids = append(ids, string(s.ID))
+	}
+	slices.Sort(ids)
+	h := sha256.New()
+	fmt.Fprintln(h, ids)
+	var id uuid.UUID
+	copy(id[:], h.Sum(nil))
+	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version 8, by RFC 9562: made in a way of one's own
+	return id.String()
 }
