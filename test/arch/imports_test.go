@@ -45,6 +45,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/config":      {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/clusterkey"},
 	"cmd/rota/agent/internal/datadir":     {"transport/clusterkey"},
 	"cmd/rota/agent/internal/disk":        {"cmd/rota/agent/metrics", "fsm/model", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/tick"},
+	"cmd/rota/agent/internal/fanout":      {"membership"},
 	"cmd/rota/agent/internal/gctuner":     {},
 	"cmd/rota/agent/internal/identity":    {"cmd/rota/agent/internal/peers", "cmd/rota/agent/raftnode", "fsm", "membership", "transport"},
 	"cmd/rota/agent/internal/load":        {"cmd/rota/agent/internal/meminfo", "fsm/model"},

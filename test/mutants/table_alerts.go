@@ -19,7 +19,7 @@ var alertMutants = []mutant{
 	},
 	{
 		name: "no-leader-twice", promise: "P10", breaks: "every node without a leader sends that",
-		edits: []edit{{"cmd/rota/agent/notify.go", ", a.value.Missing && a.node.ID < l.self.ID:", ":"}},
+		edits: []edit{{"cmd/rota/agent/notify.go", ", a.Value.Missing && a.Node.ID < l.self.ID:", ":"}},
 		test:  "TestAlertOfNoLeader", in: "./test/sim",
 	},
 	{

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
@@ -111,14 +112,14 @@ func (b *bootstrapper) askClocks(ctx context.Context, voters []raft.Server) []pe
 		}
 	}
 	var clocks []peerClock
-	for _, a := range askAll(others, func(m membership.Member) (peerClock, error) {
+	for _, a := range fanout.Ask(others, func(m membership.Member) (peerClock, error) {
 		sent := b.wall()
 		c, err := fetch[wallClock](ctx, b.cluster, m, pathClock)
 		middle := model.At(sent.Add(b.wall().Sub(sent) / 2))
 		return peerClock{model.Duration(c.Now - middle), c}, err
 	}) {
-		if a.err == nil {
-			clocks = append(clocks, a.value)
+		if a.Err == nil {
+			clocks = append(clocks, a.Value)
 		}
 	}
 	return clocks

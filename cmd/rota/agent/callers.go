@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -37,13 +38,13 @@ func (s *security) Callers(ctx context.Context) (callers []api.Caller, unheard [
 	ctx, cancel := context.WithTimeout(ctx, callersTimeout)
 	defer cancel()
 	callers = s.anonymous()
-	for _, a := range askAll(s.others(), func(m membership.Member) ([]api.Caller, error) {
+	for _, a := range fanout.Ask(s.others(), func(m membership.Member) ([]api.Caller, error) {
 		return fetch[[]api.Caller](ctx, s.cluster, m, pathCallers)
 	}) {
-		if a.err != nil {
-			unheard = append(unheard, a.node.Name)
+		if a.Err != nil {
+			unheard = append(unheard, a.Node.Name)
 		}
-		callers = append(callers, a.value...)
+		callers = append(callers, a.Value...)
 	}
 	slices.Sort(unheard)
 	slices.SortFunc(callers, func(a, b api.Caller) int { return cmp.Or(b.Last.Compare(a.Last), cmp.Compare(a.Node, b.Node)) })

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -299,14 +300,14 @@ func (c *cluster) fetchStats(ctx context.Context, servers map[raft.ServerID]*aut
 	defer cancel()
 	members := slices.DeleteFunc(slices.Clone(c.gossip.Members()), func(m membership.Member) bool { return servers[raft.ServerID(m.ID)] == nil })
 	stats := map[raft.ServerID]*autopilot.ServerStats{}
-	for _, a := range askAll(members, func(m membership.Member) (autopilot.ServerStats, error) {
+	for _, a := range fanout.Ask(members, func(m membership.Member) (autopilot.ServerStats, error) {
 		if m.ID == c.self.ID {
 			return membership.LocalStats(c.raft.Raft())
 		}
 		return fetch[autopilot.ServerStats](ctx, c, m, pathStats)
 	}) {
-		if a.err == nil {
-			stats[raft.ServerID(a.node.ID)] = &a.value
+		if a.Err == nil {
+			stats[raft.ServerID(a.Node.ID)] = &a.Value
 		}
 	}
 	return stats

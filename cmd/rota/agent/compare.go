@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -94,12 +95,12 @@ func (c *comparer) collectDigests(ctx context.Context, nodes []membership.Member
 	ctx, cancel := context.WithTimeout(ctx, digestTimeout*c.pace)
 	defer cancel()
 	digests := map[string]string{}
-	for _, a := range askAll(nodes, func(m membership.Member) (replica, error) { return c.digestOf(ctx, m, index) }) {
-		if a.err != nil {
-			c.logger.Debug("a node did not take part in the comparison of states", "peer", a.node.Name, "error", a.err)
+	for _, a := range fanout.Ask(nodes, func(m membership.Member) (replica, error) { return c.digestOf(ctx, m, index) }) {
+		if a.Err != nil {
+			c.logger.Debug("a node did not take part in the comparison of states", "peer", a.Node.Name, "error", a.Err)
 			continue
 		}
-		digests[a.node.ID] = a.value.Hash
+		digests[a.Node.ID] = a.Value.Hash
 	}
 	return digests
 }
@@ -167,11 +168,11 @@ func (c *comparer) sendVerdict(ctx context.Context, nodes []membership.Member, v
 	ctx, cancel := context.WithTimeout(ctx, verdictTimeout*c.pace)
 	defer cancel()
 	others := slices.DeleteFunc(slices.Clone(nodes), func(m membership.Member) bool { return m.ID == c.self.ID })
-	for _, a := range askAll(others, func(m membership.Member) (struct{}, error) {
+	for _, a := range fanout.Ask(others, func(m membership.Member) (struct{}, error) {
 		return done, c.call(ctx, m, http.MethodPost, pathCompared, v, nil)
 	}) {
-		if a.err != nil && !errors.Is(a.err, context.Canceled) && !v.agree() {
-			c.logger.Warn("a node was not notified that states differ", "peer", a.node.Name, "error", a.err)
+		if a.Err != nil && !errors.Is(a.Err, context.Canceled) && !v.agree() {
+			c.logger.Warn("a node was not notified that states differ", "peer", a.Node.Name, "error", a.Err)
 		}
 	}
 	c.takeVerdict(v)

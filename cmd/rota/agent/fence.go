@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -42,11 +43,11 @@ func (c *cluster) heardBy(ctx context.Context, node string) []string {
 		names = append(names, c.self.Name)
 	}
 	others := slices.DeleteFunc(c.others(), func(m membership.Member) bool { return m.ID == node })
-	for _, a := range askAll(others, func(m membership.Member) (bool, error) {
+	for _, a := range fanout.Ask(others, func(m membership.Member) (bool, error) {
 		return fetch[bool](ctx, c, m, pathHears+"?"+url.Values{"node": {node}}.Encode())
 	}) {
-		if a.value {
-			names = append(names, a.node.Name)
+		if a.Value {
+			names = append(names, a.Node.Name)
 		}
 	}
 	slices.Sort(names)

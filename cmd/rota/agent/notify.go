@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/notifier"
@@ -73,14 +74,14 @@ func (l leadership) Report(ctx context.Context) string {
 		members[i] = l.memberOf(s)
 	}
 	var lost []string
-	for _, a := range askAll(members, func(m membership.Member) (leaderSight, error) {
+	for _, a := range fanout.Ask(members, func(m membership.Member) (leaderSight, error) {
 		return fetch[leaderSight](ctx, l.cluster, m, pathLeaderSight)
 	}) {
 		switch {
-		case a.node.ID == l.self.ID:
-		case a.err != nil:
-			lost = append(lost, a.node.Name)
-		case a.value.Known, a.value.Missing && a.node.ID < l.self.ID:
+		case a.Node.ID == l.self.ID:
+		case a.Err != nil:
+			lost = append(lost, a.Node.Name)
+		case a.Value.Known, a.Value.Missing && a.Node.ID < l.self.ID:
 			return ""
 		}
 	}

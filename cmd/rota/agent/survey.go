@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
@@ -31,17 +32,17 @@ func (c *cluster) Survey(ctx context.Context) []query.Peer {
 	for i, s := range servers {
 		members[i] = c.memberOf(s)
 	}
-	for i, a := range askAll(members, func(m membership.Member) (*query.PeerBackups, error) {
+	for i, a := range fanout.Ask(members, func(m membership.Member) (*query.PeerBackups, error) {
 		if m.HTTPAddr == "" || lost[m.ID] != "" {
 			return nil, nil
 		}
 		return fetch[*query.PeerBackups](ctx, c, m, pathBackups)
 	}) {
-		refusal, refused := errors.AsType[*transport.APIError](a.err)
+		refusal, refused := errors.AsType[*transport.APIError](a.Err)
 		older := refused && refusal.Status == http.StatusNotFound
 		peers[i] = query.Peer{
-			ID: a.node.ID, Name: a.node.Name, Voter: servers[i].Suffrage == raft.Voter,
-			Reachable: a.value != nil || older || a.node.ID == c.self.ID, Backups: a.value,
+			ID: a.Node.ID, Name: a.Node.Name, Voter: servers[i].Suffrage == raft.Voter,
+			Reachable: a.Value != nil || older || a.Node.ID == c.self.ID, Backups: a.Value,
 		}
 	}
 	return peers

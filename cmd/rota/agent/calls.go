@@ -4,33 +4,10 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"sync"
 
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
 )
-
-// nodeAnswer is what a node has answered, or why it has not.
-type nodeAnswer[T any] struct {
-	node  membership.Member
-	value T
-	err   error
-}
-
-// askAll asks all nodes at once, and returns their answers in the order of the nodes when the last one is there: ask
-// has to end in time.
-func askAll[T any](nodes []membership.Member, ask func(membership.Member) (T, error)) []nodeAnswer[T] {
-	answers := make([]nodeAnswer[T], len(nodes))
-	var wg sync.WaitGroup
-	for i, m := range nodes {
-		wg.Go(func() {
-			value, err := ask(m)
-			answers[i] = nodeAnswer[T]{m, value, err}
-		})
-	}
-	wg.Wait()
-	return answers
-}
 
 // others returns the other members that are alive by gossip.
 func (c *cluster) others() []membership.Member {
