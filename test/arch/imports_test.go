@@ -49,6 +49,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/gctuner":     {},
 	"cmd/rota/agent/internal/identity":    {"cmd/rota/agent/internal/peers", "cmd/rota/agent/raftnode", "fsm", "membership", "transport"},
 	"cmd/rota/agent/internal/load":        {"cmd/rota/agent/internal/meminfo", "fsm/model"},
+	"cmd/rota/agent/internal/logformat":   {"fsm", "fsm/model", "membership", "transport/tick"},
 	"cmd/rota/agent/internal/logging":     {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/meminfo":     {},
 	"cmd/rota/agent/internal/metricstest": {"cmd/rota/agent/metrics"},

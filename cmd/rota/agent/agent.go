@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
@@ -121,7 +122,7 @@ type Agent struct {
 	log   *logging.Log
 
 	security     *security
-	formats      *formats
+	formats      *logformat.Tracker
 	bootstrapper *bootstrapper
 	heartbeats   *heartbeats
 	nodes        *nodeService

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -42,7 +43,7 @@ var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its en
 // backups reads the state of the cluster for a backup, and restores one. It implements httpapi.Backups.
 type backups struct {
 	*cluster
-	formats  *formats
+	formats  *logformat.Tracker
 	security *security
 	version  string     // of this program
 	restores sync.Mutex // held during a restore: one at a time
@@ -92,7 +93,7 @@ func (b *backups) Restore(ctx context.Context, backup io.Reader, opt model.Resto
 		return nil, 0, errRestoring
 	}
 	defer b.restores.Unlock()
-	if err := b.formats.mayWrite(model.OpRestoreBackup); err != nil {
+	if err := b.formats.MayWrite(model.OpRestoreBackup); err != nil {
 		return nil, 0, err
 	}
 	pieces, err := piecesOf(backup)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -24,7 +25,7 @@ import (
 func restoring(t *testing.T, before func(entry []byte)) *backups {
 	c := &cluster{store: fsm.NewStore(func(err error) { t.Error(err) }), logger: slog.New(slog.DiscardHandler)}
 	c.clock = scheduling.NewClock(time.Now, func() int64 { return 0 })
-	a := &backups{cluster: c, formats: &formats{c}, security: &security{cluster: c}}
+	a := &backups{cluster: c, formats: logformat.NewTracker(logformat.Config{Store: c.store}), security: &security{cluster: c}}
 	index := uint64(0)
 	a.proposer = proposer.New(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)

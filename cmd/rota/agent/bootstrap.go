@@ -13,6 +13,9 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 )
 
+// nameRetry is the longest pause between attempts to name the cluster.
+const nameRetry = 2 * time.Second
+
 // bootstrapper joins this node to a cluster or bootstraps one, and sees to the cluster's name.
 type bootstrapper struct {
 	*cluster
@@ -65,7 +68,7 @@ func (b *bootstrapper) nameCluster(ctx context.Context) error {
 				b.logger.Warn("the cluster has no name yet; trying again", "error", err)
 			}
 		}
-		wait, cancel := context.WithTimeout(ctx, formatEvery*b.pace)
+		wait, cancel := context.WithTimeout(ctx, nameRetry*b.pace)
 		_ = v.Wait(wait) // the loop looks itself
 		cancel()
 	}

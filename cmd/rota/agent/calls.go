@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
 )
@@ -25,4 +26,18 @@ func (c *cluster) call(ctx context.Context, m membership.Member, method, path st
 func fetch[T any](ctx context.Context, c *cluster, m membership.Member, path string) (value T, err error) {
 	err = c.call(ctx, m, http.MethodGet, path, nil, &value)
 	return value, err
+}
+
+// The following methods resolve their target on each call. Components that are made before gossip or the proposer
+// exists receive them as functions.
+
+func (c *cluster) members() []membership.Member { return c.gossip.Members() }
+
+func (c *cluster) membersChanged() <-chan struct{} {
+	_, changed := c.gossip.Watch()
+	return changed
+}
+
+func (c *cluster) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
+	return c.proposer.Propose(ctx, op, command)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -61,7 +62,7 @@ type heartbeats struct {
 	*cluster
 	processes Processes
 	executor  *executor.Executor
-	formats   *formats
+	formats   *logformat.Tracker
 	comparer  *comparer
 	backups   *autobackup.Writer
 	disk      *disk.Watcher
@@ -85,7 +86,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 		}
 		sysmon.Sweep()
 		pause := h.timing.Heartbeat
-		err := h.formats.nameIsKnown()
+		err := h.formats.CheckOwnName()
 		if err == nil {
 			err = h.send(ctx)
 		}

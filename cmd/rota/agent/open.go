@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
@@ -92,8 +93,11 @@ func (a *Agent) open(ctx context.Context) error {
 
 // makeParts makes what works on the cluster. None of it runs yet.
 func (a *Agent) makeParts() {
-	a.formats = &formats{a.cluster}
-	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.mayWrite, a.apply)
+	a.formats = logformat.NewTracker(logformat.Config{
+		Self: a.self, Store: a.store, Servers: a.raft.Servers, Members: a.members, Changed: a.membersChanged, Propose: a.propose,
+		Pace: a.pace, Logger: a.logger,
+	})
+	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.MayWrite, a.apply)
 	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
 	a.bootstrapper = &bootstrapper{
 		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,

@@ -21,6 +21,9 @@ import (
 // others apply that entry a moment later.
 const plainFor = 5 * time.Second
 
+// tendEvery is the longest pause between the leader's checks of the sealed keys and secrets.
+const tendEvery = 2 * time.Second
+
 // publicKeyPurpose is what the key that people see is sealed for.
 const publicKeyPurpose = "public key"
 
@@ -208,7 +211,7 @@ func (s *security) tend(ctx context.Context) error {
 				s.logger.Warn("the cluster's security is not settled yet; trying again", "error", err)
 			}
 		}
-		wait, cancel := context.WithTimeout(ctx, formatEvery*s.pace)
+		wait, cancel := context.WithTimeout(ctx, tendEvery*s.pace)
 		_ = v.Wait(wait) // the loop looks itself
 		cancel()
 	}

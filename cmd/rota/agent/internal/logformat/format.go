@@ -1,8 +1,9 @@
-package agent
+package logformat
 
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -19,49 +20,69 @@ import (
 // log format, apart from each change of the members.
 const formatEvery = 2 * time.Second
 
-// formats is what the members of the cluster know of the log.
-type formats struct{ *cluster }
+// Config holds the dependencies of a Tracker.
+type Config struct {
+	// Self is this node; its Format is the newest that this program supports.
+	Self  model.Node
+	Store *fsm.Store
+	// Servers returns the Raft configuration.
+	Servers func() []raft.Server
+	// Members returns the gossip members.
+	Members func() []membership.Member
+	// Changed returns a channel that is closed at the next change of the members.
+	Changed func() <-chan struct{}
+	Propose func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+	// Pace multiplies all intervals; it is 1 outside simulations.
+	Pace   time.Duration
+	Logger *slog.Logger
+}
 
-// raise, on the leader, has the cluster write the newest log format that
+// Tracker determines which log formats the members of the cluster support.
+type Tracker struct{ cfg Config }
+
+// NewTracker returns a Tracker.
+func NewTracker(cfg Config) *Tracker { return &Tracker{cfg} }
+
+// Raise runs on the leader and has the cluster write the newest log format that
 // every member knows. It says once which members keep it from more.
-func (f *formats) raise(ctx context.Context) error {
+func (f *Tracker) Raise(ctx context.Context) error {
 	said := ""
 	for ctx.Err() == nil {
-		_, changed := f.gossip.Watch()
-		written := f.store.Read().Settings().Format
-		known, older := f.common(f.self.Format)
+		changed := f.cfg.Changed()
+		written := f.cfg.Store.Read().Settings().Format
+		known, older := f.common(f.cfg.Self.Format)
 		if known > written {
 			f.propose(ctx, written, known)
 		}
 		if names := strings.Join(older, ", "); names != said {
 			said = names
 			if names != "" {
-				f.logger.Info("some nodes run an older version; what they do not know is refused until they are upgraded", "nodes", names)
+				f.cfg.Logger.Info("some nodes run an older version; what they do not know is refused until they are upgraded", "nodes", names)
 			}
 		}
 		select {
 		case <-ctx.Done():
 		case <-changed:
-		case <-tick.After(formatEvery * f.pace):
+		case <-tick.After(formatEvery * f.cfg.Pace):
 		}
 	}
 	return nil
 }
 
-func (f *formats) propose(ctx context.Context, from, to int) {
-	if _, _, err := f.proposer.Propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: to}); err != nil {
+func (f *Tracker) propose(ctx context.Context, from, to int) {
+	if _, _, err := f.cfg.Propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: to}); err != nil {
 		if ctx.Err() == nil {
-			f.logger.Warn("the log format was not raised; trying again", "error", err)
+			f.cfg.Logger.Warn("the log format was not raised; trying again", "error", err)
 		}
 		return
 	}
-	f.logger.Info("log format raised: every node knows it", "from", from, "to", to)
+	f.cfg.Logger.Info("log format raised: every node knows it", "from", from, "to", to)
 }
 
 // common returns the newest log format that every member knows, at most want,
 // and the members that know less than want.
-func (f *formats) common(want int) (known int, older []string) {
-	return commonFormat(f.raft.Servers(), f.gossip.Members(), f.store.Read().Node, want)
+func (f *Tracker) common(want int) (known int, older []string) {
+	return commonFormat(f.cfg.Servers(), f.cfg.Members(), f.cfg.Store.Read().Node, want)
 }
 
 // commonFormat judges every server of the Raft configuration, with a vote or
@@ -97,12 +118,12 @@ func commonFormat(servers []raft.Server, members []membership.Member, node func(
 	return known, older
 }
 
-// mayWrite refuses a command that some member could not apply, and names those.
-func (f *formats) mayWrite(op model.Opcode) error {
+// MayWrite refuses a command that some member could not apply, and names those.
+func (f *Tracker) MayWrite(op model.Opcode) error {
 	if model.FormatOf(op) <= model.BaseFormat {
 		return nil // most commands, and every one whose cost counts
 	}
-	err := f.store.Read().Settings().CheckFormat(op)
+	err := f.cfg.Store.Read().Settings().CheckFormat(op)
 	if err == nil {
 		return nil
 	}
@@ -112,14 +133,14 @@ func (f *formats) mayWrite(op model.Opcode) error {
 	return err
 }
 
-// nameIsKnown refuses this node's own name for as long as older members could not apply it,
+// CheckOwnName refuses this node's own name for as long as older members could not apply it,
 // and names those. In a cluster without such members the format is about to be raised.
-func (f *formats) nameIsKnown() error {
-	err := f.store.Read().Settings().CheckName(f.self.Name)
+func (f *Tracker) CheckOwnName() error {
+	err := f.cfg.Store.Read().Settings().CheckName(f.cfg.Self.Name)
 	if err == nil {
 		return nil
 	}
-	if _, older := f.common(f.self.Format); len(older) > 0 {
+	if _, older := f.common(f.cfg.Self.Format); len(older) > 0 {
 		return fmt.Errorf("%w; older or unheard of: %s: upgrade them, or start this node with a --name in ASCII", err, strings.Join(older, ", "))
 	}
 	return nil
