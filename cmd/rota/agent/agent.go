@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -100,7 +101,7 @@ func (s *Seams) complete() {
 	}
 	s.Pace = max(s.Pace, 1)
 	s.Format = cmp.Or(s.Format, model.Format)
-	s.CompareEvery = cmp.Or(s.CompareEvery, compareEvery)
+	s.CompareEvery = cmp.Or(s.CompareEvery, replicas.DefaultInterval)
 	if s.Listen == nil {
 		s.Listen = func(addr string) (net.Listener, error) { return net.Listen("tcp", addr) }
 	}
@@ -126,7 +127,7 @@ type Agent struct {
 	bootstrapper *bootstrapper
 	heartbeats   *heartbeats
 	nodes        *nodeService
-	comparer     *comparer
+	comparer     *replicas.Comparer
 	backups      *backups
 	autoBackup   *autobackup.Writer
 	reconciler   *membership.Reconciler

@@ -33,6 +33,8 @@ func fetch[T any](ctx context.Context, c *cluster, m membership.Member, path str
 
 func (c *cluster) members() []membership.Member { return c.gossip.Members() }
 
+func (c *cluster) member(id string) (membership.Member, bool) { return c.gossip.Member(id) }
+
 func (c *cluster) membersChanged() <-chan struct{} {
 	_, changed := c.gossip.Watch()
 	return changed

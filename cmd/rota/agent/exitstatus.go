@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -30,7 +31,7 @@ func withStatus(err error) error {
 	for _, lasting := range []error{
 		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
 		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, identity.ErrOldCopy, datadir.ErrNoKey,
-		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, ErrStateDiffers,
+		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, replicas.ErrStateDiffers,
 	} {
 		if errors.Is(err, lasting) {
 			return &statusError{err, supervisor.StatusRefused}

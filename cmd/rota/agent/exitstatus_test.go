@@ -21,6 +21,7 @@ func TestExitStatus(t *testing.T) {
 		"in use":          {fmt.Errorf("opening: %w", datadir.ErrInUse), supervisor.StatusRefused},
 		"lost identity":   {membership.ErrIdentityLost, supervisor.StatusRefused},
 		"corrupt store":   {fmt.Errorf("%w: raft.db", raftnode.ErrCorrupt), supervisor.StatusRefused},
+		"wrong state":     {fmt.Errorf("%w, at log index 7", ErrStateDiffers), supervisor.StatusRefused},
 		"old supervisor":  {supervisor.ErrTooOld, supervisor.StatusRefused},
 		"passing on":      {&supervisor.AgentError{Status: 7}, 7},
 		"disk full":       {raftnode.ErrNoSpace, 0},

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -67,6 +68,9 @@ var ErrOtherSupervisor = supervision.ErrOtherSupervisor
 
 // ErrOldCopy means that the data directory is an older copy of itself.
 var ErrOldCopy = identity.ErrOldCopy
+
+// ErrStateDiffers means that most nodes have a different state than this one at the same log entry.
+var ErrStateDiffers = replicas.ErrStateDiffers
 
 // Keys loads the cluster's key file and the certificate for browsers. Each is nil if it is not configured.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -63,7 +64,7 @@ type heartbeats struct {
 	processes Processes
 	executor  *executor.Executor
 	formats   *logformat.Tracker
-	comparer  *comparer
+	comparer  *replicas.Comparer
 	backups   *autobackup.Writer
 	disk      *disk.Watcher
 	kept      *clockfile.Keeper
@@ -133,7 +134,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	defer cancel()
 	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
-	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.differs.Load(), h.executor.Probe()
+	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
 	h.disk.Report(&hb.Load)
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -33,7 +34,7 @@ type nodeMetrics struct {
 	secured    func() bool
 	executor   *executor.Executor
 	processes  Processes
-	comparer   *comparer
+	comparer   *replicas.Comparer
 	disk       *disk.Watcher
 	backups    *autobackup.Writer
 	forwarders []*transport.Forwarder
@@ -83,7 +84,7 @@ func (m *nodeMetrics) exposeState(p metrics.Page, stats raftnode.Stats) {
 	p.Counter("rota_notifications_failed_total", "Notifications that were given up after their last try.", sent.Failed)
 	p.Counter("rota_notifications_dropped_total", "Notifications that were dropped because too many waited.", sent.Dropped)
 	p.Gauge("rota_clock_offset_seconds", "This machine's wall clock less cluster time.", m.clock.WallOffset().Seconds())
-	p.Gauge("rota_state_differs", "1 while the states of the nodes are not equal and nobody knows which is right.", metrics.Bool(m.comparer.differs.Load()))
+	p.Gauge("rota_state_differs", "1 while the states of the nodes are not equal and nobody knows which is right.", metrics.Bool(m.comparer.Differs()))
 	m.disk.Expose(p)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -25,7 +26,7 @@ import (
 type nodeService struct {
 	*cluster
 	registrar    *registrar.Registrar
-	comparer     *comparer
+	comparer     *replicas.Comparer
 	bootstrapper *bootstrapper
 	security     *security
 	dial         transport.DialFunc
@@ -48,8 +49,10 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	})
 	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) { return done, s.takeTrigger(ctx, n) })
 	post(mux, pathDrain, func(ctx context.Context, r drainRequest) (any, error) { return done, s.answerDrain(ctx, r) })
-	post(mux, pathDigest, func(ctx context.Context, r digestRequest) (any, error) { return s.comparer.digestAt(ctx, r.Index) })
-	post(mux, pathCompared, func(_ context.Context, v verdict) (any, error) { s.comparer.takeVerdict(v); return done, nil })
+	post(mux, replicas.DigestPath, func(ctx context.Context, r replicas.DigestRequest) (any, error) {
+		return s.comparer.DigestAt(ctx, r.Index)
+	})
+	post(mux, replicas.VerdictPath, func(_ context.Context, v replicas.Verdict) (any, error) { s.comparer.TakeVerdict(v); return done, nil })
 	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
 	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
 	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
@@ -62,7 +65,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, pathHears, func(r *http.Request) (any, error) { return s.incarnations.Connected(r.FormValue("node")), nil })
 	get(mux, pathState, func(*http.Request) (any, error) {
 		index, hash := s.store.Hash()
-		return replica{index, hash}, nil
+		return replicas.Digest{Index: index, Hash: hash}, nil
 	})
 	mux.HandleFunc("POST "+transport.DialBackPath, s.dialBack())
 	return mux
@@ -100,13 +103,6 @@ func answerJSON(w http.ResponseWriter, r *http.Request, in any, answer func() (a
 	}
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(out) // the caller is gone
-}
-
-// replica is what a node's state comes to: replicas at the same index have the
-// same hash.
-type replica struct {
-	Index uint64 `json:"index"`
-	Hash  string `json:"hash"`
 }
 
 // answerHeartbeat is the leader's side of a heartbeat.

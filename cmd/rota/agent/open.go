@@ -23,6 +23,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -39,7 +40,7 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.lockDataDir(ctx); err != nil {
 		return err
 	}
-	if err := errors.Join(checkQuarantine(a.cfg.RaftDir()), a.dropIdentityWithoutState()); err != nil {
+	if err := errors.Join(replicas.CheckQuarantine(a.cfg.RaftDir()), a.dropIdentityWithoutState()); err != nil {
 		return err
 	}
 	_, err := os.Stat(filepath.Join(a.cfg.RaftDir(), "raft.db"))
@@ -103,10 +104,7 @@ func (a *Agent) makeParts() {
 		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,
 		loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(),
 	}
-	a.comparer = &comparer{cluster: a.cluster, version: a.seams.Build.Version, every: a.seams.CompareEvery, fail: a.fail}
-	if a.seams.Stores == nil {
-		a.comparer.raftDir = a.cfg.RaftDir()
-	}
+	a.comparer = a.newComparer()
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
 	a.autoBackup = autobackup.New(autobackup.Config{
 		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.ClusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
@@ -115,6 +113,17 @@ func (a *Agent) makeParts() {
 	})
 	a.disk = disk.NewWatcher(a.cfg.DataDir, a.cfg.OutputDir(), func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) }, a.logger)
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
+}
+
+func (a *Agent) newComparer() *replicas.Comparer {
+	cfg := replicas.Config{
+		Self: a.self, Version: a.seams.Build.Version, Every: a.seams.CompareEvery, Pace: a.pace, Store: a.store, WaitApplied: a.WaitApplied,
+		Voters: a.Voters, Members: a.members, Member: a.member, Call: a.call, Propose: a.propose, Fail: a.fail, Logger: a.logger,
+	}
+	if a.seams.Stores == nil {
+		cfg.RaftDir = a.cfg.RaftDir()
+	}
+	return replicas.NewComparer(cfg)
 }
 
 // dropIdentityWithoutState has a node whose raft state is gone join as a new one.

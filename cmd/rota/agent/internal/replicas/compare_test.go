@@ -1,4 +1,4 @@
-package agent
+package replicas
 
 import (
 	"context"
@@ -15,7 +15,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 )
 
 func TestJudgeDigests(t *testing.T) {
@@ -45,30 +44,27 @@ func TestJudgeDigests(t *testing.T) {
 	}
 }
 
-// TestQuarantine: a node whose state was found to be wrong does not start on it again, and
-// nothing starts it in a loop.
+// TestQuarantine: a node whose state was found to be wrong does not start on it again.
 func TestQuarantine(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "raft")
 	failed := make(chan error, 1)
-	c := &comparer{
-		cluster: &cluster{self: model.Node{ID: "a"}, logger: slog.New(slog.DiscardHandler), store: fsm.NewStore(nil)},
-		raftDir: dir, fail: func(err error) { failed <- err },
-	}
-	if err := errors.Join(os.Mkdir(dir, 0o700), checkQuarantine(dir)); err != nil {
+	c := NewComparer(Config{
+		Self: model.Node{ID: "a"}, Logger: slog.New(slog.DiscardHandler), Store: fsm.NewStore(nil),
+		RaftDir: dir, Fail: func(err error) { failed <- err },
+	})
+	if err := errors.Join(os.Mkdir(dir, 0o700), CheckQuarantine(dir)); err != nil {
 		t.Fatal(err)
 	}
-	c.takeVerdict(judgeDigests(7, map[string]string{"a": "2", "b": "1", "c": "1"}, 3))
-	for when, err := range map[string]error{"at once": <-failed, "at the next start": checkQuarantine(dir)} {
-		var status interface{ ExitStatus() int }
-		if !errors.Is(err, ErrStateDiffers) || !errors.As(withStatus(err), &status) || status.ExitStatus() != supervisor.StatusRefused ||
-			!strings.Contains(err.Error(), "move "+dir+" away") {
+	c.TakeVerdict(judgeDigests(7, map[string]string{"a": "2", "b": "1", "c": "1"}, 3))
+	for when, err := range map[string]error{"at once": <-failed, "at the next start": CheckQuarantine(dir)} {
+		if !errors.Is(err, ErrStateDiffers) || !strings.Contains(err.Error(), "move "+dir+" away") {
 			t.Errorf("%s: %v", when, err)
 		}
 	}
 	if err := os.Rename(dir, dir+"-kept"); err != nil {
 		t.Fatal(err)
 	}
-	if err := checkQuarantine(dir); err != nil {
+	if err := CheckQuarantine(dir); err != nil {
 		t.Errorf("with the state moved away: %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package agent
+package replicas
 
 import (
 	"context"
@@ -13,31 +13,32 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// Paths by which the leader has states compared.
 const (
-	pathDigest   = "/v1/internal/digest"
-	pathCompared = "/v1/internal/compared"
+	// DigestPath is where a node serves DigestAt.
+	DigestPath = "/v1/internal/digest"
+	// VerdictPath is where a node receives a Verdict.
+	VerdictPath = "/v1/internal/compared"
 )
 
-// ErrStateDiffers: most nodes have another state than this one, at the same entry of the log.
+// ErrStateDiffers means that most nodes have a different state than this one at the same log entry.
 var ErrStateDiffers = errors.New("the state of this node is not that of the others")
 
-// digestRequest asks for the digest of the state at a log index.
-type digestRequest struct {
+// DigestRequest asks for the digest of the state at a log index.
+type DigestRequest struct {
 	Index uint64 `json:"index"`
 }
 
-// digestAt returns the digest of this node's state at the entry that the leader has marked.
-func (c *comparer) digestAt(ctx context.Context, index uint64) (replica, error) {
-	if err := c.WaitApplied(ctx, index); err != nil {
-		return replica{}, err
+// DigestAt returns the digest of this node's state at the entry that the leader has marked.
+func (c *Comparer) DigestAt(ctx context.Context, index uint64) (Digest, error) {
+	if err := c.cfg.WaitApplied(ctx, index); err != nil {
+		return Digest{}, err
 	}
-	v := c.store.TakeChecked(index)
+	v := c.cfg.Store.TakeChecked(index)
 	if v == nil {
-		return replica{}, fmt.Errorf("%w: the state at log index %d is not kept here", model.ErrConflict, index)
+		return Digest{}, fmt.Errorf("%w: the state at log index %d is not kept here", model.ErrConflict, index)
 	}
 	digest, err := v.Digest(throttled(ctx))
-	return replica{index, digest}, err
+	return Digest{index, digest}, err
 }
 
 // Of a calculation that is not urgent, each slice is followed by a pause of so many times its
@@ -67,25 +68,25 @@ func throttled(ctx context.Context) func() error {
 	}
 }
 
-// takeVerdict notes the result of a comparison, and ends this node if it is the odd one.
-func (c *comparer) takeVerdict(v verdict) {
+// TakeVerdict notes the result of a comparison, and ends this node if it is the odd one.
+func (c *Comparer) TakeVerdict(v Verdict) {
 	if v.agree() {
 		if c.differs.Swap(false) {
-			c.logger.Info("the states of the nodes are equal again", "index", v.Index)
+			c.cfg.Logger.Info("the states of the nodes are equal again", "index", v.Index)
 		}
 		return
 	}
 	groups := c.describe(v)
-	if v.Stop == c.self.ID {
-		c.fail(c.quarantine(groups))
+	if v.Stop == c.cfg.Self.ID {
+		c.cfg.Fail(c.quarantine(groups))
 		return
 	}
 	if v.Stop != "" {
-		c.logger.Warn("the state of a node differs from that of most others; it stops", "groups", groups)
+		c.cfg.Logger.Warn("the state of a node differs from that of most others; it stops", "groups", groups)
 		return
 	}
 	c.differs.Store(true)
-	c.logger.Error("the states of the nodes differ, and none can be given up: save a backup of each node "+
+	c.cfg.Logger.Error("the states of the nodes differ, and none can be given up: save a backup of each node "+
 		"(rota --addr NODE backup save --stale FILE), look which one is right, and replace the others", "groups", groups)
 }
 
@@ -94,13 +95,13 @@ func (c *comparer) takeVerdict(v verdict) {
 const quarantineFile = "state-differs"
 
 // quarantine returns the error that this node ends with, and has each later start end with it.
-func (c *comparer) quarantine(groups string) error {
-	err := differs(c.raftDir, groups)
-	if c.raftDir == "" {
+func (c *Comparer) quarantine(groups string) error {
+	err := differs(c.cfg.RaftDir, groups)
+	if c.cfg.RaftDir == "" {
 		return err // a simulation's state is in memory
 	}
-	if failed := os.WriteFile(filepath.Join(c.raftDir, quarantineFile), []byte(groups), 0o600); failed != nil {
-		c.logger.Error("the next start will not know that the state of this node is wrong", "error", failed)
+	if failed := os.WriteFile(filepath.Join(c.cfg.RaftDir, quarantineFile), []byte(groups), 0o600); failed != nil {
+		c.cfg.Logger.Error("the next start will not know that the state of this node is wrong", "error", failed)
 	}
 	return err
 }
@@ -109,8 +110,8 @@ func differs(dir, groups string) error {
 	return fmt.Errorf("%w, %s: move %s away and keep it, to find out why; then start the agent: it joins as a new node", ErrStateDiffers, groups, dir)
 }
 
-// checkQuarantine refuses to start on a state that was found to be wrong.
-func checkQuarantine(raftDir string) error {
+// CheckQuarantine refuses to start on a state that was found to be wrong.
+func CheckQuarantine(raftDir string) error {
 	groups, err := os.ReadFile(filepath.Join(raftDir, quarantineFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -119,4 +120,11 @@ func checkQuarantine(raftDir string) error {
 		return fmt.Errorf("looking whether the state of this node is right: %w", err)
 	}
 	return differs(raftDir, string(groups))
+}
+
+// Digest is the hash of a node's state. Replicas at the same index have the
+// same hash.
+type Digest struct {
+	Index uint64 `json:"index"`
+	Hash  string `json:"hash"`
 }
