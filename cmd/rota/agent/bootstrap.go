@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -19,19 +20,15 @@ const nameRetry = 2 * time.Second
 // bootstrapper joins this node to a cluster or bootstraps one, and sees to the cluster's name.
 type bootstrapper struct {
 	*cluster
-	fail func(error)
-	wall func() time.Time
-	// synchronised and machine: see Seams.
-	synchronised func() bool
-	machine      string
-	loopback     bool // the node is on a loopback address: so are all others
+	fail        func(error)
+	initialTime *bootstrapclock.Chooser
 }
 
 // run joins or bootstraps a cluster, by the members that gossip finds and by --bootstrap-expect, and
 // learns its name.
 func (b *bootstrapper) run(ctx context.Context) error {
 	err := b.gossip.RunBootstrap(ctx, b.hasState, func(c raft.Configuration) error {
-		b.awaitClock(ctx, c.Servers)
+		b.initialTime.Choose(ctx, c.Servers)
 		return b.bootstrap(c)
 	})
 	if err == nil {

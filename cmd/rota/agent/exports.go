@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
@@ -94,3 +95,6 @@ func RecoverCommand() *cobra.Command { return recovery.Command() }
 // PortHolder returns the process, other than this one, that listens on a "tcp" or "udp" port. It returns the zero
 // value if there is none or this user may not see it. ip may be unspecified.
 func PortHolder(network string, ip net.IP, port int) Process { return ports.Holder(network, ip, port) }
+
+// KernelSynchronised reports whether the kernel considers this machine's clock synchronised.
+func KernelSynchronised() bool { return bootstrapclock.KernelSynchronised() }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
@@ -57,7 +58,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
 	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
 	get(mux, pathLeaderSight, func(*http.Request) (any, error) { return s.leaderSight(), nil })
-	get(mux, pathClock, func(*http.Request) (any, error) { return s.bootstrapper.wallClock(), nil })
+	get(mux, bootstrapclock.Path, func(*http.Request) (any, error) { return s.bootstrapper.initialTime.Read(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
 	get(mux, recovery.SurvivorPath, func(*http.Request) (any, error) { return s.survivor(), nil })
 	get(mux, pathCallers, func(*http.Request) (any, error) { return s.security.anonymous(), nil })

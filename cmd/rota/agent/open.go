@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
@@ -100,10 +101,10 @@ func (a *Agent) makeParts() {
 	})
 	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.MayWrite, a.apply)
 	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
-	a.bootstrapper = &bootstrapper{
-		cluster: a.cluster, fail: a.fail, wall: a.seams.Wall, synchronised: a.seams.Synchronised, machine: a.seams.Machine,
-		loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(),
-	}
+	a.bootstrapper = &bootstrapper{cluster: a.cluster, fail: a.fail, initialTime: bootstrapclock.NewChooser(bootstrapclock.Config{
+		NodeID: a.self.ID, Clock: a.clock, Wall: a.seams.Wall, Synchronised: a.seams.Synchronised, Machine: a.seams.Machine,
+		Loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(), HasState: a.hasState, Member: a.member, Call: a.call, Logger: a.logger,
+	})}
 	a.comparer = a.newComparer()
 	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
 	a.autoBackup = autobackup.New(autobackup.Config{

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
@@ -67,7 +68,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 		},
 	}
 	if !cfg.Dev {
-		seams.Synchronised = KernelSynchronised
+		seams.Synchronised = bootstrapclock.KernelSynchronised
 		seams.Machine, _ = proc.BootID() // none is like no other
 	}
 	return withStatus(serve(cmd.Context(), cfg, client, seams))

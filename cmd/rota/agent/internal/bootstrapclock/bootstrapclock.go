@@ -1,7 +1,9 @@
-package agent
+package bootstrapclock
 
 import (
 	"context"
+	"log/slog"
+	"net/http"
 	"slices"
 	"time"
 
@@ -11,14 +13,15 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/scheduling"
 )
 
 const (
 	// syncWait is how long a node that bootstraps waits for its clock to be synchronised.
 	syncWait = 10 * time.Second
 	syncPoll = 500 * time.Millisecond
-	// pathClock answers with the wall clock of a node.
-	pathClock = "/v1/internal/clock"
+	// Path is where a node serves the result of Read.
+	Path = "/v1/internal/clock"
 	// clockTimeout bounds asking the other voters for theirs.
 	clockTimeout = time.Second
 	// maxClockError is where the kernel's estimate of a clock's error ends: nothing
@@ -36,58 +39,87 @@ func KernelSynchronised() bool {
 	return err == nil && ((state != unix.TIME_ERROR && t.Status&unix.STA_UNSYNC == 0) || t.Maxerror < maxClockError)
 }
 
-// wallClock is a node's clock as the others see it.
-type wallClock struct {
+// Config holds the dependencies of a Chooser.
+type Config struct {
+	NodeID string
+	// Clock is the cluster clock whose initial time is chosen.
+	Clock *scheduling.Clock
+	// Wall reads this machine's wall clock.
+	Wall func() time.Time
+	// Synchronised reports whether the wall clock is synchronised. If it is nil, Choose does nothing.
+	Synchronised func() bool
+	// Machine identifies the machine that the wall clock belongs to.
+	Machine string
+	// Loopback is true if this node, and therefore every other node, has a loopback address.
+	Loopback bool
+	// HasState reports whether this node already has Raft state.
+	HasState func() bool
+	// Member looks up a gossip member.
+	Member func(id string) (membership.Member, bool)
+	// Call sends an HTTP request to another node.
+	Call   func(ctx context.Context, m membership.Member, method, path string, in, out any) error
+	Logger *slog.Logger
+}
+
+// Chooser chooses the initial time of a new cluster.
+type Chooser struct{ cfg Config }
+
+// NewChooser returns a Chooser.
+func NewChooser(cfg Config) *Chooser { return &Chooser{cfg} }
+
+// Reading is a node's clock as the others see it.
+type Reading struct {
 	Now          model.Time `json:"now"`
 	Synchronised bool       `json:"synchronised"`
 	// Machine names the machine and its uptime: nodes on one share its clock.
 	Machine string `json:"machine"`
 }
 
-func (b *bootstrapper) wallClock() wallClock {
-	c := wallClock{Now: model.At(b.wall()), Machine: b.machine}
-	c.Synchronised = b.synchronised != nil && b.synchronised()
+// Read returns the current reading of this node's wall clock.
+func (b *Chooser) Read() Reading {
+	c := Reading{Now: model.At(b.cfg.Wall()), Machine: b.cfg.Machine}
+	c.Synchronised = b.cfg.Synchronised != nil && b.cfg.Synchronised()
 	return c
 }
 
-// awaitClock has a new cluster begin with the right time: that of this wall clock once it is
+// Choose has a new cluster begin with the right time: that of this wall clock once it is
 // synchronised, or of most voters' clocks where this one differs. The cluster goes on from
 // it for good. Nodes of one machine share its clock.
-func (b *bootstrapper) awaitClock(ctx context.Context, voters []raft.Server) {
-	if b.synchronised == nil || b.loopback {
+func (b *Chooser) Choose(ctx context.Context, voters []raft.Server) {
+	if b.cfg.Synchronised == nil || b.cfg.Loopback {
 		return
 	}
-	own := b.wallClock()
+	own := b.Read()
 	others := b.askClocks(ctx, voters)
 	if len(others) > 0 && sameMachine(own, others) {
 		return
 	}
 	if !own.Synchronised {
 		b.awaitSync(ctx)
-		own, others = b.wallClock(), b.askClocks(ctx, voters)
+		own, others = b.Read(), b.askClocks(ctx, voters)
 	}
 	ahead := aheadOf(own.Synchronised, others)
 	if ahead != 0 {
-		b.logger.Warn("this machine's wall clock is far from those of the other founders: the cluster begins with their time; see to the time synchronisation of this machine",
+		b.cfg.Logger.Warn("this machine's wall clock is far from those of the other founders: the cluster begins with their time; see to the time synchronisation of this machine",
 			"others_ahead_by", ahead, "synchronised", own.Synchronised)
 	}
-	b.clock.Begin(ahead)
+	b.cfg.Clock.Begin(ahead)
 }
 
 // awaitSync returns once this machine's clock is synchronised, this node is in a cluster after
 // all, or enough time has passed.
-func (b *bootstrapper) awaitSync(ctx context.Context) {
-	b.logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
+func (b *Chooser) awaitSync(ctx context.Context) {
+	b.cfg.Logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
 	limited, cancel := context.WithTimeout(ctx, syncWait)
 	defer cancel()
 	tick := time.NewTicker(syncPoll)
 	defer tick.Stop()
-	for !b.synchronised() && !b.hasState() {
+	for !b.cfg.Synchronised() && !b.cfg.HasState() {
 		select {
 		case <-tick.C:
 		case <-limited.Done():
 			if ctx.Err() == nil {
-				b.logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
+				b.cfg.Logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
 					"if its time is right (a virtual machine may get it from its host), there is nothing to do; if not, correct it, then see rota clock")
 			}
 			return
@@ -98,24 +130,25 @@ func (b *bootstrapper) awaitSync(ctx context.Context) {
 // peerClock is how far the clock of another voter is ahead of this machine's.
 type peerClock struct {
 	ahead model.Duration
-	wallClock
+	Reading
 }
 
 // askClocks asks the other voters for their clocks. Those that do not answer are left out.
-func (b *bootstrapper) askClocks(ctx context.Context, voters []raft.Server) []peerClock {
+func (b *Chooser) askClocks(ctx context.Context, voters []raft.Server) []peerClock {
 	ctx, cancel := context.WithTimeout(ctx, clockTimeout)
 	defer cancel()
 	var others []membership.Member
 	for _, server := range voters {
-		if m, known := b.gossip.Member(string(server.ID)); known && m.ID != b.self.ID {
+		if m, known := b.cfg.Member(string(server.ID)); known && m.ID != b.cfg.NodeID {
 			others = append(others, m)
 		}
 	}
 	var clocks []peerClock
 	for _, a := range fanout.Ask(others, func(m membership.Member) (peerClock, error) {
-		sent := b.wall()
-		c, err := fetch[wallClock](ctx, b.cluster, m, pathClock)
-		middle := model.At(sent.Add(b.wall().Sub(sent) / 2))
+		sent := b.cfg.Wall()
+		var c Reading
+		err := b.cfg.Call(ctx, m, http.MethodGet, Path, nil, &c)
+		middle := model.At(sent.Add(b.cfg.Wall().Sub(sent) / 2))
 		return peerClock{model.Duration(c.Now - middle), c}, err
 	}) {
 		if a.Err == nil {
@@ -125,7 +158,7 @@ func (b *bootstrapper) askClocks(ctx context.Context, voters []raft.Server) []pe
 	return clocks
 }
 
-func sameMachine(own wallClock, others []peerClock) bool {
+func sameMachine(own Reading, others []peerClock) bool {
 	for _, c := range others {
 		if c.Machine == "" || c.Machine != own.Machine {
 			return false
