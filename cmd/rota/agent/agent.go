@@ -23,6 +23,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -122,7 +123,7 @@ type Agent struct {
 	seams Seams
 	log   *logging.Log
 
-	security     *security
+	security     *security.Manager
 	formats      *logformat.Tracker
 	bootstrapper *bootstrapper
 	heartbeats   *heartbeats
@@ -178,7 +179,7 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	a.logger.Info("agent started", "name", cfg.Name, "id", a.self.ID, "incarnation", a.self.Incarnation,
 		"http", a.self.HTTPAddr, "raft", a.self.RaftAddr, "version", seams.Build.Version)
 	cfg.Warn(a.logger)
-	a.security.warnOfOpen()
+	a.security.WarnOfOpen()
 	return a, nil
 }
 
@@ -216,7 +217,7 @@ func (a *Agent) startLoops() {
 	}
 	run("backups", a.autoBackup.Run)
 	run("triggers", a.watchTriggers)
-	run("security", a.security.follow)
+	run("security", a.security.Follow)
 	run("watch of the leader", func(ctx context.Context) error {
 		return a.newNotifier(a.logger).WatchLeader(ctx, leadership{a.cluster})
 	})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
@@ -44,7 +45,7 @@ var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its en
 type backups struct {
 	*cluster
 	formats  *logformat.Tracker
-	security *security
+	security *security.Manager
 	version  string     // of this program
 	restores sync.Mutex // held during a restore: one at a time
 }
@@ -113,7 +114,7 @@ func (b *backups) Restore(ctx context.Context, backup io.Reader, opt model.Resto
 		return nil, 0, err
 	}
 	last := fsm.EncodeBy(httpapi.ActorOf(ctx), model.OpRestoreBackup, fsm.RestoreBackup{
-		At: now, ID: id, Pieces: len(pieces), Pin: b.security.opensPin(&tried.Backup), RestoreOptions: opt,
+		At: now, ID: id, Pieces: len(pieces), Pin: b.security.OpensPin(&tried.Backup), RestoreOptions: opt,
 	})
 	fsm.Stamp(last, clock)
 	return b.restoreStaged(ctx, last)

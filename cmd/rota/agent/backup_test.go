@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -25,7 +26,7 @@ import (
 func restoring(t *testing.T, before func(entry []byte)) *backups {
 	c := &cluster{store: fsm.NewStore(func(err error) { t.Error(err) }), logger: slog.New(slog.DiscardHandler)}
 	c.clock = scheduling.NewClock(time.Now, func() int64 { return 0 })
-	a := &backups{cluster: c, formats: logformat.NewTracker(logformat.Config{Store: c.store}), security: &security{cluster: c}}
+	a := &backups{cluster: c, formats: logformat.NewTracker(logformat.Config{Store: c.store}), security: security.New(security.Config{})}
 	index := uint64(0)
 	a.proposer = proposer.New(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)

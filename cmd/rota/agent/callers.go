@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -17,24 +18,16 @@ const pathCallers = "/v1/internal/callers"
 // callersTimeout bounds the question to all nodes.
 const callersTimeout = 2 * time.Second
 
-// Key implements httpapi.Security.
-func (s *security) Key() string { return s.self.Key }
-
-// Certificate implements httpapi.Security.
-func (s *security) Certificate() []byte {
-	logged := s.store.Read().Settings().Security
-	if s.link == nil || logged.Pin == "" {
-		return nil
-	}
-	key, err := openPublicKey(s.keys, &logged)
-	if err != nil {
-		return nil // the log says so already
-	}
-	return key.Certificate()
+// apiSecurity implements httpapi.Security. It adds to the security manager the query that involves all nodes.
+type apiSecurity struct {
+	*security.Manager
+	*cluster
+	// anonymous returns the clients that call this node without a credential.
+	anonymous func() []api.Caller
 }
 
 // Callers implements httpapi.Security.
-func (s *security) Callers(ctx context.Context) (callers []api.Caller, unheard []string) {
+func (s *apiSecurity) Callers(ctx context.Context) (callers []api.Caller, unheard []string) {
 	ctx, cancel := context.WithTimeout(ctx, callersTimeout)
 	defer cancel()
 	callers = s.anonymous()
@@ -50,3 +43,6 @@ func (s *security) Callers(ctx context.Context) (callers []api.Caller, unheard [
 	slices.SortFunc(callers, func(a, b api.Caller) int { return cmp.Or(b.Last.Compare(a.Last), cmp.Compare(a.Node, b.Node)) })
 	return callers, unheard
 }
+
+// anonymous returns the clients that call this node without a credential.
+func (a *Agent) anonymous() []api.Caller { return a.web.api.Anonymous() }

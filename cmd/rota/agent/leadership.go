@@ -73,7 +73,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return a.reconciler.Run(gctx) })
 	g.Go(func() error { return a.formats.Raise(gctx) })
 	g.Go(func() error { return a.bootstrapper.nameCluster(gctx) })
-	g.Go(func() error { return a.security.tend(gctx) })
+	g.Go(func() error { return a.security.Tend(gctx) })
 	g.Go(func() error { return a.comparer.Run(gctx) })
 	g.Go(func() error { return watchRestore(gctx, replaced) })
 	g.Go(func() error { a.backups.dropStaged(gctx); return nil })

@@ -19,7 +19,7 @@ import (
 // newMetrics makes the handler of GET /metrics.
 func (a *Agent) newMetrics() *metrics.Exporter {
 	node := &nodeMetrics{
-		cluster: a.cluster, secured: a.security.link.Secured, executor: a.executor, processes: a.processes, comparer: a.comparer,
+		cluster: a.cluster, secured: a.security.Link().Secured, executor: a.executor, processes: a.processes, comparer: a.comparer,
 		disk: a.disk, backups: a.autoBackup, forwarders: a.web.forwarders,
 	}
 	return metrics.New(metrics.Config{

@@ -19,6 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
@@ -29,7 +30,7 @@ type nodeService struct {
 	registrar    *registrar.Registrar
 	comparer     *replicas.Comparer
 	bootstrapper *bootstrapper
-	security     *security
+	anonymous    func() []api.Caller
 	dial         transport.DialFunc
 }
 
@@ -61,7 +62,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, bootstrapclock.Path, func(*http.Request) (any, error) { return s.bootstrapper.initialTime.Read(), nil })
 	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
 	get(mux, recovery.SurvivorPath, func(*http.Request) (any, error) { return s.survivor(), nil })
-	get(mux, pathCallers, func(*http.Request) (any, error) { return s.security.anonymous(), nil })
+	get(mux, pathCallers, func(*http.Request) (any, error) { return s.anonymous(), nil })
 	get(mux, pathIndex, func(r *http.Request) (any, error) { return s.ReadIndex(r.Context()) })
 	get(mux, pathHears, func(r *http.Request) (any, error) { return s.incarnations.Connected(r.FormValue("node")), nil })
 	get(mux, pathState, func(*http.Request) (any, error) {

@@ -21,13 +21,13 @@ func (a *Agent) newNotifier(log *slog.Logger) *notifier.Notifier {
 	return notifier.New(notifier.Config{
 		Store: a.store, Propose: a.proposer.Propose, Now: a.clock.Now, Wall: a.seams.Wall,
 		Exec:   a.executor.RunCommand,
-		Secret: a.security.openSecret,
+		Secret: a.security.OpenSecret,
 		Conditions: func(ctx context.Context) ([]model.Condition, map[string]bool) {
 			return a.web.api.Conditions(ctx)
 		},
 		Node: a.self.Name,
 		Address: func() string {
-			if a.security.link.Secured() {
+			if a.security.Link().Secured() {
 				return "https://" + a.self.HTTPAddr
 			}
 			return "http://" + a.self.HTTPAddr

@@ -25,6 +25,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -32,7 +33,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // open opens the parts in order. What it opened before it failed is closed by
@@ -58,11 +58,7 @@ func (a *Agent) open(ctx context.Context) error {
 	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
 	a.self.Podman = a.seams.Podman
-	a.security = &security{
-		cluster: a.cluster, keys: a.seams.Keys, dataDir: a.cfg.DataDir, unreachable: a.cfg.Dev || a.cfg.Loopback(), closePlain: a.closePlain,
-		anonymous: func() []api.Caller { return a.web.api.Anonymous() },
-	}
-	if err := a.security.openLink(isNew, a.seams.Certificate); err != nil {
+	if err := a.openSecurity(isNew); err != nil {
 		return err
 	}
 	a.incarnations = peers.NewIncarnations(a.pace)
@@ -70,7 +66,7 @@ func (a *Agent) open(ctx context.Context) error {
 		NodeID: kept.ID, Incarnation: kept.Incarnation, ClusterID: kept.Cluster, RaftAddr: a.cfg.RaftAddr(), DataDir: a.cfg.DataDir,
 		Store: a.store, Incarnations: a.incarnations, Fail: a.fail,
 	})
-	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
+	a.caller = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
 	http, err := a.listen("--http-port", a.cfg.Address(a.cfg.Bind, a.cfg.HTTPPort))
 	if err != nil {
 		return err
@@ -93,6 +89,22 @@ func (a *Agent) open(ctx context.Context) error {
 	return nil
 }
 
+// openSecurity decides whether this node uses TLS. It runs before Raft and gossip exist.
+func (a *Agent) openSecurity(isNew bool) error {
+	a.security = security.New(security.Config{
+		Keys: a.seams.Keys, NodeName: a.self.Name, DataDir: a.cfg.DataDir, Unreachable: a.cfg.Dev || a.cfg.Loopback(),
+		Store: a.store, Now: a.clock.Now, Propose: a.propose, Replayed: a.hasReplayed, ClosePlain: a.closePlain, Pace: a.pace, Logger: a.logger,
+		KnowsLeader: func() bool {
+			id, _ := a.raft.Leader()
+			return id != ""
+		},
+		EncryptGossip: func(keys [][]byte) error { return a.gossip.Encrypt(keys) },
+	})
+	err := a.security.OpenLink(isNew, a.seams.Certificate)
+	a.self.Key = a.security.Key()
+	return err
+}
+
 // makeParts makes what works on the cluster. None of it runs yet.
 func (a *Agent) makeParts() {
 	a.formats = logformat.NewTracker(logformat.Config{
@@ -113,7 +125,7 @@ func (a *Agent) makeParts() {
 		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
 	})
 	a.disk = disk.NewWatcher(a.cfg.DataDir, a.cfg.OutputDir(), func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) }, a.logger)
-	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, security: a.security, dial: a.seams.Dial}
+	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {
@@ -184,7 +196,7 @@ func (a *Agent) openRaft() error {
 		return errors.Join(fmt.Errorf("%w: raft address %s: %w", config.ErrBadConfig, a.self.RaftAddr, err), l.Close())
 	}
 	a.stream, err = transport.NewStreamLayer(transport.StreamConfig{
-		Listener: l, Advertise: advertise, Link: a.security.link, Dial: a.seams.Dial, Member: a.isMember, Logger: a.logger,
+		Listener: l, Advertise: advertise, Link: a.security.Link(), Dial: a.seams.Dial, Member: a.isMember, Logger: a.logger,
 		Greet: a.identity.Greet, Admit: a.identity.Admit, Plain: a.identity.Plain, Refused: a.identity.Refused,
 	})
 	if err != nil {
@@ -223,7 +235,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 		Store: a.store, Processes: a.processes, Clock: a.clock.Uncorrected(), Lease: a.lease,
 		NodeID: a.self.ID, NodeName: a.self.Name, Incarnation: a.self.Incarnation, Capacity: a.self.Capacity, JobUser: a.cfg.JobUser,
 		OutputDir: a.cfg.OutputDir(), OutputMaxAge: a.cfg.OutputMaxAge, OutputMaxBytes: a.cfg.OutputMaxSize,
-		Secret: a.security.openSecret, Report: a.nodes.sendReports, Logger: a.logger,
+		Secret: a.security.OpenSecret, Report: a.nodes.sendReports, Logger: a.logger,
 	})
 	close(made)
 	return nil
@@ -239,7 +251,7 @@ func (a *Agent) openGossip() error {
 		BindAddr: a.cfg.Bind, BindPort: a.cfg.GossipPort,
 		AdvertiseAddr: a.cfg.Advertise, AdvertisePort: a.cfg.GossipPort,
 		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
-		Keys: a.security.gossipKeys(), Prober: transport.Prober{Link: a.security.link, Dial: a.seams.Dial},
+		Keys: a.security.GossipKeys(), Prober: transport.Prober{Link: a.security.Link(), Dial: a.seams.Dial},
 		Attributes: said, Alone: a.identity.Alone(), OnMisplaced: a.bootstrapper.misplaced,
 		Runs: func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
 	})
@@ -253,7 +265,7 @@ func (a *Agent) openGossip() error {
 	a.peers = peers.NewWatcher(peers.Config{
 		Watch: transport.WatchConfig{
 			Hello: transport.Hello{Node: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process()}, Refused: a.identity.Refused,
-			Mono: a.clock.Mono, Link: a.security.link, Dial: a.seams.Dial, Logger: a.logger,
+			Mono: a.clock.Mono, Link: a.security.Link(), Dial: a.seams.Dial, Logger: a.logger,
 		},
 		Pace: a.pace, Members: a.gossip, Incarnations: a.incarnations, Died: a.raft.PeerDied,
 	})

@@ -32,14 +32,14 @@ func (a *Agent) closePlain() {
 
 func (a *Agent) openWeb(l net.Listener) {
 	a.web.server = transport.NewHTTPServer(transport.HTTPConfig{
-		Handler: a.handler(), Link: a.security.link, Member: a.isMember, Logger: a.logger, MaxBodyBytes: fsm.MaxBackupBytes,
+		Handler: a.handler(), Link: a.security.Link(), Member: a.isMember, Logger: a.logger, MaxBodyBytes: fsm.MaxBackupBytes,
 	})
 	a.web.server.Start(l)
 }
 
 // handler joins the API, the calls between nodes and the peers' watch.
 func (a *Agent) handler() http.Handler {
-	link := a.security.link
+	link := a.security.Link()
 	toLeader := transport.NewForwarder(transport.ForwarderConfig{
 		Resolve: func(*http.Request) (string, bool) {
 			l, ok := a.Leader()
@@ -54,7 +54,7 @@ func (a *Agent) handler() http.Handler {
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()
 	a.web.api = httpapi.New(httpapi.Config{
-		Access: link, Security: a.security, Origins: a.cfg.Origins, Advice: a.security.Advice,
+		Access: link, Security: &apiSecurity{a.security, a.cluster, a.anonymous}, Origins: a.cfg.Origins, Advice: a.security.Advice,
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Jobs: a.newCompiler(), Logs: logs{a.executor}, Log: a.log, Backups: a.backups,
 		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,

@@ -1,4 +1,4 @@
-package agent
+package security
 
 import (
 	"context"
@@ -15,53 +15,53 @@ import (
 // sealedAtOnce is how many secrets a new leader reseals at a time.
 const sealedAtOnce = 16
 
-// openSecret opens a secret that the cluster keeps, with the key file of this node.
-func (s *security) openSecret(v *fsm.View, namespace, name string) (string, error) {
+// OpenSecret opens a secret that the cluster keeps, with the key file of this node.
+func (s *Manager) OpenSecret(v *fsm.View, namespace, name string) (string, error) {
 	secret := v.Secret(namespace, name)
 	switch {
 	case secret == nil:
 		return "", model.NoSecret(namespace, name)
-	case s.keys == nil:
-		return "", fmt.Errorf("secret %s: %s has no key file to open it with: copy %s from another node there, and reload the agent", name, s.self.Name, clusterkey.DefaultPath)
+	case s.cfg.Keys == nil:
+		return "", fmt.Errorf("secret %s: %s has no key file to open it with: copy %s from another node there, and reload the agent", name, s.cfg.NodeName, clusterkey.DefaultPath)
 	}
-	value, err := s.keys.Open(model.SecretPurpose(namespace, name), secret.Sealed)
+	value, err := s.cfg.Keys.Open(model.SecretPurpose(namespace, name), secret.Sealed)
 	if err != nil {
 		return "", fmt.Errorf("secret %s: on %s it %w: add the line of that key to the key file (after a restore it is in that of the backup's day) and reload the agent, "+
-			"or put the secret again with \"rota secret put\"", name, s.self.Name, err)
+			"or put the secret again with \"rota secret put\"", name, s.cfg.NodeName, err)
 	}
 	return string(value), nil
 }
 
 // Seal implements httpapi.Security.
-func (s *security) Seal(namespace, name, value string) ([]byte, error) {
-	return s.keys.Seal(model.SecretPurpose(namespace, name), []byte(value))
+func (s *Manager) Seal(namespace, name, value string) ([]byte, error) {
+	return s.cfg.Keys.Seal(model.SecretPurpose(namespace, name), []byte(value))
 }
 
 // tendSecrets reseals what is not sealed with the first key of the key file, so that the others can be
 // deleted there. It returns how many secrets no key of the file opens; was is what it returned before.
-func (s *security) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost int, err error) {
+func (s *Manager) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost int, err error) {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(sealedAtOnce)
 	for secret := range v.Secrets() {
 		if ctx.Err() != nil {
 			break
 		}
-		if s.keys.Fresh(secret.Sealed) {
+		if s.cfg.Keys.Fresh(secret.Sealed) {
 			continue
 		}
 		purpose := model.SecretPurpose(secret.Namespace, secret.Name)
-		value, err := s.keys.Open(purpose, secret.Sealed)
+		value, err := s.cfg.Keys.Open(purpose, secret.Sealed)
 		if err != nil {
 			lost++
 			continue
 		}
-		sealed, err := s.keys.Seal(purpose, value)
+		sealed, err := s.cfg.Keys.Seal(purpose, value)
 		if err != nil {
 			return lost, errors.Join(err, group.Wait())
 		}
 		group.Go(func() error {
-			_, _, err := s.proposer.Propose(ctx, model.OpPutSecret, fsm.PutSecret{
-				At: s.clock.Now(), Namespace: secret.Namespace, Name: secret.Name, Sealed: sealed, Was: secret.Sealed,
+			_, _, err := s.cfg.Propose(ctx, model.OpPutSecret, fsm.PutSecret{
+				At: s.cfg.Now(), Namespace: secret.Namespace, Name: secret.Name, Sealed: sealed, Was: secret.Sealed,
 			})
 			if errors.Is(err, model.ErrStale) {
 				return nil // somebody has put or deleted it meanwhile
@@ -70,7 +70,7 @@ func (s *security) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost 
 		})
 	}
 	if lost > was {
-		s.logger.Error("secrets cannot be opened with the key file of this node: add the key that they are sealed with, which \"rota secret list\" names, or put them again", "secrets", lost)
+		s.cfg.Logger.Error("secrets cannot be opened with the key file of this node: add the key that they are sealed with, which \"rota secret list\" names, or put them again", "secrets", lost)
 	}
 	return lost, group.Wait()
 }

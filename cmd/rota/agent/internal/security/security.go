@@ -1,10 +1,11 @@
-package agent
+package security
 
 import (
 	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -13,7 +14,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -27,30 +27,54 @@ const tendEvery = 2 * time.Second
 // publicKeyPurpose is what the key that people see is sealed for.
 const publicKeyPurpose = "public key"
 
-// security is this node's part in securing the cluster: its key file, its connections, and what the key file
-// seals and opens in the log.
-type security struct {
-	*cluster
-	keys        *clusterkey.Ring // nil: there is no key file
-	link        *transport.Link  // nil without keys
-	dataDir     string
-	unreachable bool // from other machines: an open cluster is no danger
-	// closePlain closes the connections without TLS that stand.
-	closePlain func()
-	// anonymous returns who calls this node without a credential.
-	anonymous func() []api.Caller
+// Config holds the settings of a Manager and its dependencies.
+type Config struct {
+	// Keys is nil if the node has no key file.
+	Keys     *clusterkey.Ring
+	NodeName string
+	DataDir  string
+	// Unreachable is true if other machines cannot reach this node, so that an open cluster is no danger.
+	Unreachable bool
+	Store       *fsm.Store
+	Now         func() model.Time
+	Propose     func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+	// Replayed reports whether the store has caught up since the process started.
+	Replayed func() bool
+	// KnowsLeader reports whether Raft knows a leader.
+	KnowsLeader func() bool
+	// EncryptGossip switches gossip to the given keys.
+	EncryptGossip func(keys [][]byte) error
+	// ClosePlain closes the open connections that do not use TLS.
+	ClosePlain func()
+	// Pace multiplies all intervals; it is 1 outside simulations.
+	Pace   time.Duration
+	Logger *slog.Logger
 }
 
-// openLink decides how this node makes connections: with a key a node that is new calls with TLS from
+// Manager is this node's part in securing the cluster: its key file, its connections, and what the key file
+// seals and opens in the log.
+type Manager struct {
+	cfg    Config
+	link   *transport.Link // nil without keys
+	keyIDs string          // empty without keys
+}
+
+// New returns a Manager. The caller must call OpenLink before the node makes or accepts connections.
+func New(cfg Config) *Manager { return &Manager{cfg: cfg} }
+
+// Link returns the TLS state of this node's connections, or nil if the node has no key file.
+func (s *Manager) Link() *transport.Link { return s.link }
+
+// OpenLink decides how this node makes connections: with a key a node that is new calls with TLS from
 // the start, and one that was in an open cluster goes on as before until that is secured.
-func (s *security) openLink(isNew bool, certificate *tls.Certificate) error {
-	keys := s.keys
-	secured, err := datadir.WasSecured(s.dataDir, keys)
+func (s *Manager) OpenLink(isNew bool, certificate *tls.Certificate) error {
+	keys := s.cfg.Keys
+	secured, err := datadir.WasSecured(s.cfg.DataDir, keys)
 	if err != nil || keys == nil {
 		return err
 	}
 	s.link = transport.NewLink(keys, certificate)
-	s.self.Key = keys.IDs()
+	s.keyIDs = keys.IDs()
 	if !secured && !isNew {
 		return nil
 	}
@@ -60,28 +84,28 @@ func (s *security) openLink(isNew bool, certificate *tls.Certificate) error {
 }
 
 // noteSecured writes the file that keeps the node from starting without a key.
-func (s *security) noteSecured() error {
-	if err := membership.WriteDurably(s.dataDir, datadir.SecuredFile, s.keys.ID()); err != nil {
+func (s *Manager) noteSecured() error {
+	if err := membership.WriteDurably(s.cfg.DataDir, datadir.SecuredFile, s.cfg.Keys.ID()); err != nil {
 		return fmt.Errorf("noting that the cluster is secured: %w", err)
 	}
 	return nil
 }
 
-// gossipKeys returns what encrypts gossip from the start.
-func (s *security) gossipKeys() [][]byte {
+// GossipKeys returns what encrypts gossip from the start.
+func (s *Manager) GossipKeys() [][]byte {
 	if !s.link.Secured() {
 		return nil
 	}
-	return s.keys.Gossip()
+	return s.cfg.Keys.Gossip()
 }
 
-// follow secures this node's connections as soon as the cluster is, and shows people the key
+// Follow secures this node's connections as soon as the cluster is, and shows people the key
 // that the log holds.
-func (s *security) follow(ctx context.Context) error {
+func (s *Manager) Follow(ctx context.Context) error {
 	shown := ""
 	for ctx.Err() == nil {
-		replayed := s.hasReplayed()
-		v := s.store.Watch()
+		replayed := s.cfg.Replayed()
+		v := s.cfg.Store.Watch()
 		settings := v.Settings()
 		if settings.Secured && s.link == nil {
 			return datadir.NoKey()
@@ -93,9 +117,9 @@ func (s *security) follow(ctx context.Context) error {
 			case err == nil:
 				shown = settings.Pin
 			case replayed:
-				s.logger.Error("tokens do not work on this node", "error", err)
+				s.cfg.Logger.Error("tokens do not work on this node", "error", err)
 			default: // an entry that this node has yet to apply may have it sealed with the key file's keys
-				again = time.Second * s.pace
+				again = time.Second * s.cfg.Pace
 			}
 		}
 		if settings.Secured {
@@ -118,7 +142,7 @@ func (s *security) follow(ctx context.Context) error {
 
 // awaitCall waits for a change of what v has read, no longer than limit if that is set. It reports whether
 // another node has called this one with TLS while it is not secured.
-func (s *security) awaitCall(ctx context.Context, v *fsm.View, limit time.Duration) bool {
+func (s *Manager) awaitCall(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 	var again <-chan time.Time
 	if limit > 0 {
 		again = time.After(limit)
@@ -145,8 +169,8 @@ func (s *security) awaitCall(ctx context.Context, v *fsm.View, limit time.Durati
 }
 
 // showPeople shows people's connections the key of the log.
-func (s *security) showPeople(logged *model.Security) error {
-	key, err := openPublicKey(s.keys, logged)
+func (s *Manager) showPeople(logged *model.Security) error {
+	key, err := openPublicKey(s.cfg.Keys, logged)
 	if err == nil {
 		s.link.ShowPeople(key)
 	}
@@ -161,57 +185,57 @@ func openPublicKey(keys *clusterkey.Ring, s *model.Security) (*clusterkey.Public
 	return clusterkey.ParsePublicKey(raw)
 }
 
-// opensPin returns the pin of a backup's cluster if this node's key file opens the key behind it.
-func (s *security) opensPin(backup *model.Security) string {
-	if s.keys == nil || backup.Pin == "" {
+// OpensPin returns the pin of a backup's cluster if this node's key file opens the key behind it.
+func (s *Manager) OpensPin(backup *model.Security) string {
+	if s.cfg.Keys == nil || backup.Pin == "" {
 		return ""
 	}
-	if _, err := openPublicKey(s.keys, backup); err != nil {
+	if _, err := openPublicKey(s.cfg.Keys, backup); err != nil {
 		return ""
 	}
 	return backup.Pin
 }
 
 // secure has this node use TLS, and some time later refuse everything else.
-func (s *security) secure(ctx context.Context, why string) error {
+func (s *Manager) secure(ctx context.Context, why string) error {
 	s.link.Secure()
-	if err := errors.Join(s.gossip.Encrypt(s.keys.Gossip()), s.noteSecured()); err != nil {
+	if err := errors.Join(s.cfg.EncryptGossip(s.cfg.Keys.Gossip()), s.noteSecured()); err != nil {
 		return err
 	}
-	s.logger.Info("using TLS from now on", "reason", why, "key", s.keys.ID())
+	s.cfg.Logger.Info("using TLS from now on", "reason", why, "key", s.cfg.Keys.ID())
 	select {
 	case <-ctx.Done():
 		return nil
-	case <-time.After(plainFor * s.pace):
+	case <-time.After(plainFor * s.cfg.Pace):
 	}
 	s.link.RefusePlain()
-	s.closePlain()
-	s.logger.Info("plain connections are refused from now on")
+	s.cfg.ClosePlain()
+	s.cfg.Logger.Info("plain connections are refused from now on")
 	return nil
 }
 
-// tend, on the leader, puts into the log what the key file opens there.
-func (s *security) tend(ctx context.Context) error {
+// Tend runs on the leader and puts into the log what the key file opens there.
+func (s *Manager) Tend(ctx context.Context) error {
 	if s.link == nil {
 		return nil
 	}
 	lost := 0
 	for ctx.Err() == nil {
-		v := s.store.Watch()
+		v := s.cfg.Store.Watch()
 		settings := v.Settings()
 		if settings.Supports(model.FeatureClusterSecurity) {
 			err := s.tendPublicKey(ctx, &settings.Security)
 			if err == nil && s.link.RefusesPlain() && !settings.Secured {
 				// It was bootstrapped with the key. The others could not have joined without.
-				_, _, err = s.proposer.Propose(ctx, model.OpSecureCluster, fsm.SecureCluster{At: s.clock.Now(), By: s.self.Name, Key: s.self.Key})
+				_, _, err = s.cfg.Propose(ctx, model.OpSecureCluster, fsm.SecureCluster{At: s.cfg.Now(), By: s.cfg.NodeName, Key: s.keyIDs})
 			}
 			var sealing error
 			lost, sealing = s.tendSecrets(ctx, v, lost)
 			if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
-				s.logger.Warn("the cluster's security is not settled yet; trying again", "error", err)
+				s.cfg.Logger.Warn("the cluster's security is not settled yet; trying again", "error", err)
 			}
 		}
-		wait, cancel := context.WithTimeout(ctx, tendEvery*s.pace)
+		wait, cancel := context.WithTimeout(ctx, tendEvery*s.cfg.Pace)
 		_ = v.Wait(wait) // the loop looks itself
 		cancel()
 	}
@@ -219,8 +243,8 @@ func (s *security) tend(ctx context.Context) error {
 }
 
 // tendPublicKey makes the key that people see, or reseals it after the key file has changed.
-func (s *security) tendPublicKey(ctx context.Context, logged *model.Security) error {
-	if logged.Pin != "" && s.keys.Fresh(logged.PublicKey) {
+func (s *Manager) tendPublicKey(ctx context.Context, logged *model.Security) error {
+	if logged.Pin != "" && s.cfg.Keys.Fresh(logged.PublicKey) {
 		return nil
 	}
 	var key *clusterkey.PublicKey
@@ -228,7 +252,7 @@ func (s *security) tendPublicKey(ctx context.Context, logged *model.Security) er
 	if logged.Pin == "" {
 		key, err = clusterkey.NewPublicKey()
 	} else {
-		key, err = openPublicKey(s.keys, logged)
+		key, err = openPublicKey(s.cfg.Keys, logged)
 	}
 	if err != nil {
 		return err
@@ -237,31 +261,47 @@ func (s *security) tendPublicKey(ctx context.Context, logged *model.Security) er
 	if err != nil {
 		return err
 	}
-	sealed, err := s.keys.Seal(publicKeyPurpose, raw)
+	sealed, err := s.cfg.Keys.Seal(publicKeyPurpose, raw)
 	if err != nil {
 		return err
 	}
-	_, _, err = s.proposer.Propose(ctx, model.OpKeepPublicKey, fsm.KeepPublicKey{Pin: key.Pin(), Sealed: sealed, Was: logged.Pin})
+	_, _, err = s.cfg.Propose(ctx, model.OpKeepPublicKey, fsm.KeepPublicKey{Pin: key.Pin(), Sealed: sealed, Was: logged.Pin})
 	return err
 }
 
-// warnOfOpen logs, at each start, what to do about an open cluster that others can reach.
-func (s *security) warnOfOpen() {
+// WarnOfOpen logs, at each start, what to do about an open cluster that others can reach.
+func (s *Manager) WarnOfOpen() {
 	if advice := s.Advice(); advice != "" {
-		s.logger.Warn(advice)
+		s.cfg.Logger.Warn(advice)
 	}
 }
 
 // Advice returns what to do where the other nodes have another key, or where the cluster is not secured
 // and others reach this node; "" if there is nothing.
-func (s *security) Advice() string {
+func (s *Manager) Advice() string {
 	if other := s.link.Stranger(); other != nil {
-		if leader, _ := s.raft.Leader(); leader == "" {
-			return s.self.Name + " does not get through to another node: " + other.Error()
+		if !s.cfg.KnowsLeader() {
+			return s.cfg.NodeName + " does not get through to another node: " + other.Error()
 		}
 	}
-	if s.link.Secured() || s.unreachable {
+	if s.link.Secured() || s.cfg.Unreachable {
 		return ""
 	}
 	return "this cluster is open: anyone who reaches its ports can run programs on its machines; \"rota secure\" says how to change that"
+}
+
+// Key implements httpapi.Security.
+func (s *Manager) Key() string { return s.keyIDs }
+
+// Certificate implements httpapi.Security.
+func (s *Manager) Certificate() []byte {
+	logged := s.cfg.Store.Read().Settings().Security
+	if s.link == nil || logged.Pin == "" {
+		return nil
+	}
+	key, err := openPublicKey(s.cfg.Keys, &logged)
+	if err != nil {
+		return nil // the log says so already
+	}
+	return key.Certificate()
 }
