@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
@@ -75,8 +76,8 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return a.bootstrapper.nameCluster(gctx) })
 	g.Go(func() error { return a.security.Tend(gctx) })
 	g.Go(func() error { return a.comparer.Run(gctx) })
-	g.Go(func() error { return watchRestore(gctx, replaced) })
-	g.Go(func() error { a.backups.dropStaged(gctx); return nil })
+	g.Go(func() error { return restore.Watch(gctx, replaced) })
+	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
 	leader := scheduling.NewLeader(scheduling.Config{
 		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing,

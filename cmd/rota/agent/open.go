@@ -25,6 +25,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -118,7 +119,10 @@ func (a *Agent) makeParts() {
 		Loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(), HasState: a.hasState, Member: a.member, Call: a.call, Logger: a.logger,
 	})}
 	a.comparer = a.newComparer()
-	a.backups = &backups{cluster: a.cluster, formats: a.formats, security: a.security, version: a.seams.Build.Version}
+	a.backups = &backups{cluster: a.cluster, version: a.seams.Build.Version, Restorer: restore.New(restore.Config{
+		NodeID: a.self.ID, Store: a.store, Now: a.clock.Now, Proposer: a.proposer, MayWrite: a.formats.MayWrite, OpensPin: a.security.OpensPin,
+		IsLeader: a.raft.IsLeader, Term: a.term.Load, Logger: a.logger,
+	})}
 	a.autoBackup = autobackup.New(autobackup.Config{
 		Settings: a.cfg.Backup, NodeName: a.self.Name, ClusterID: a.identity.ClusterID, CaughtUp: a.CaughtUp, Logger: a.logger,
 		Now:   func() time.Time { return a.clock.Now().Time() },

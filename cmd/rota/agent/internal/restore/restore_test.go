@@ -1,4 +1,4 @@
-package agent
+package restore
 
 import (
 	"bytes"
@@ -13,9 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -23,19 +21,21 @@ import (
 )
 
 // restoring is a leader, as far as a restore needs one. before sees each entry.
-func restoring(t *testing.T, before func(entry []byte)) *backups {
-	c := &cluster{store: fsm.NewStore(func(err error) { t.Error(err) }), logger: slog.New(slog.DiscardHandler)}
-	c.clock = scheduling.NewClock(time.Now, func() int64 { return 0 })
-	a := &backups{cluster: c, formats: logformat.NewTracker(logformat.Config{Store: c.store}), security: security.New(security.Config{})}
+func restoring(t *testing.T, before func(entry []byte)) *Restorer {
+	a := New(Config{
+		Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: scheduling.NewClock(time.Now, func() int64 { return 0 }).Now,
+		MayWrite: func(model.Opcode) error { return nil }, OpensPin: func(*model.Security) string { return "" },
+		Term: func() *scheduling.Leader { return nil }, Logger: slog.New(slog.DiscardHandler),
+	})
 	index := uint64(0)
-	a.proposer = proposer.New(a.store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
+	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)
 		index++
-		return raftnode.Applied{Index: index, Response: a.store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil
+		return raftnode.Applied{Index: index, Response: a.cfg.Store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil
 	})
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- a.proposer.Run(ctx) }()
+	go func() { done <- a.cfg.Proposer.Run(ctx) }()
 	t.Cleanup(func() {
 		cancel()
 		if err := <-done; err != nil {
@@ -48,11 +48,11 @@ func restoring(t *testing.T, before func(entry []byte)) *backups {
 // TestDropStaged: what a leader that died has staged does not stay.
 func TestDropStaged(t *testing.T) {
 	a := restoring(t, func([]byte) {})
-	if err := a.stage(t.Context(), "r", pieces{[]byte("a"), []byte("b")}); err != nil || !a.store.Read().Staging() {
+	if err := a.stage(t.Context(), "r", pieces{[]byte("a"), []byte("b")}); err != nil || !a.cfg.Store.Read().Staging() {
 		t.Errorf("staged: %v", err)
 	}
-	a.dropStaged(t.Context())
-	if a.store.Read().Staging() {
+	a.DropStaged(t.Context())
+	if a.cfg.Store.Read().Staging() {
 		t.Error("the pieces are still there")
 	}
 }
@@ -60,26 +60,26 @@ func TestDropStaged(t *testing.T) {
 // TestRefusedRestoreLeavesNothing: cluster time is set while the pieces are on their way, so that
 // the last entry is refused.
 func TestRefusedRestoreLeavesNothing(t *testing.T) {
-	var a *backups
+	var a *Restorer
 	a = restoring(t, func(entry []byte) {
 		if binary.BigEndian.Uint16(entry[4:]) == uint16(model.OpRestoreBackup) {
-			set := fsm.Encode(model.OpSetClock, fsm.SetClock{At: a.clock.Now(), Correction: 1})
-			if r := a.store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: set}).(fsm.Result); r.Err != nil {
+			set := fsm.Encode(model.OpSetClock, fsm.SetClock{At: a.cfg.Now(), Correction: 1})
+			if r := a.cfg.Store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: set}).(fsm.Result); r.Err != nil {
 				t.Error(r.Err)
 			}
 		}
 	})
-	if _, _, err := a.proposer.Propose(t.Context(), model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format}); err != nil {
+	if _, _, err := a.cfg.Proposer.Propose(t.Context(), model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format}); err != nil {
 		t.Fatal(err)
 	}
 	var backup bytes.Buffer
-	if err := a.store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: a.clock.Now()}); err != nil {
+	if err := a.cfg.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: a.cfg.Now()}); err != nil {
 		t.Fatal(err)
 	}
 	if _, _, err := a.Restore(t.Context(), &backup, model.RestoreOptions{}); !errors.Is(err, fsm.ErrClockSet) {
 		t.Errorf("it ended with %v", err)
 	}
-	if a.store.Read().Staging() {
+	if a.cfg.Store.Read().Staging() {
 		t.Error("the pieces stay in every node's memory")
 	}
 }
