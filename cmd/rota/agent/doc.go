@@ -1,37 +1,56 @@
-// Package agent wires the parts of rota into a node. It decides nothing about
-// jobs: it starts the parts in an order, gives each what it needs of the others,
-// and stops them in the reverse one.
+// Package agent wires the components of rota into a node. It makes no decisions
+// about jobs: it creates the components, connects them, starts them in order and
+// stops them in the reverse order.
+//
+// # Layout
+//
+// Components with logic and state of their own are packages under internal. Each
+// declares its dependencies as a Config or as constructor arguments, and none
+// imports this package. docs/design/overview.md lists them. This package has:
+//
+//   - Agent, which creates the components (open.go), runs them (agent.go,
+//     leadership.go) and stops them (drain.go, stop.go).
+//   - cluster, the node's view of its cluster: its replica, the connections to the
+//     other nodes, and the current leader.
+//   - Code that connects most of the components: heartbeats, the handlers for
+//     requests from other nodes (nodeservice.go) and the bootstrap.
+//   - Adapters that implement one package's interface with another package, such
+//     as compiler.go and output.go.
+//   - The `rota agent` command, and forwarders for exported names (exports.go).
 //
 // # States of a node
 //
 //	starting -> member -> (leader <-> member)* -> stopping -> stopped
 //
-// A node leads in terms. A term is: a barrier, so that everything an earlier
-// leader committed is applied here; then it is open for writes; then the loops
-// of package scheduling and the reconciler of package membership run until
-// raft ends the term. One goroutine does this for one term after another, so
-// that a term that ended has stopped entirely before the next one begins.
+// A node leads in terms. A term begins with a barrier, which ensures that this
+// node has applied everything that earlier leaders committed. The node then
+// accepts writes, and runs the loops of package scheduling and the reconciler of
+// package membership until Raft ends the term. A single goroutine runs all terms,
+// so each term has stopped completely before the next one begins.
 //
 // # Stopping
 //
-// The lease goes first, and for good: from then on nothing new starts here, and
-// it is safe for the others to conclude that from a refused connection. Then the
-// leadership is handed on, the processes are ended and reported, and the
-// listeners close.
+// The node first gives up its lease permanently. From then on it starts no new
+// work, so other nodes can safely conclude that from a refused connection. It
+// then transfers the leadership, stops its processes and reports their results,
+// and closes its listeners.
 //
 // # Two processes
 //
-// `rota agent` is a supervisor (package scheduling/executor/supervisor) and, as
-// its child, the agent proper, which is what the rest of this package is. The
-// processes of jobs are the supervisor's. Only a stop that the supervisor orders
-// ends them; an agent that fails, is killed, or makes room for a newer program
-// leaves them to the next one. Heartbeats wait for a supervisor that does not
-// answer within a second: what is frozen could end nothing.
+// `rota agent` runs as two processes: a supervisor (package
+// scheduling/executor/supervisor, started by internal/supervision) and its child,
+// the agent that this package implements. The supervisor owns the processes of
+// jobs, and only a stop that the supervisor orders kills them. An agent that
+// fails, is killed or is replaced by a newer program leaves them running for the
+// next agent. If the supervisor does not respond within a second, the agent sends
+// no heartbeats until it does, because a frozen supervisor could not kill jobs
+// when the node loses contact.
 //
-// # What happens when things fail
+// # Failures
 //
-// A disk that fails or hangs, a log entry that this version does not know, or a
-// listener that breaks ends the process with an error that says so: a node that
-// can no longer keep its promises must not stay a member. Everything else (peers
-// out of reach, no leader, a call that times out) is retried until it works.
+// The process exits with an error that names the cause if the disk fails or
+// hangs, the log has an entry that this version does not know, or a listener
+// breaks. A node that can no longer meet its guarantees must not remain a member.
+// All other failures, such as unreachable peers, a missing leader or a timeout,
+// are retried until the operation succeeds.
 package agent
