@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"sync"
 	"syscall"
 	"testing"
 )
@@ -15,67 +14,105 @@ import (
 const (
 	programPackage  = "github.com/rota-scheduler/rota/cmd/rota"
 	recorderPackage = "github.com/rota-scheduler/rota/test/cluster/recorder"
-	binaryVariable  = "ROTA_BIN"
+	// binaryVariable names a program to test in place of one built from this tree.
+	binaryVariable = "ROTA_BIN"
+	// buildsVariable names the directory in which test processes share what they have built.
+	// test/suite sets it for a whole suite; otherwise Main does.
+	buildsVariable = "ROTA_TEST_BUILDS"
 )
 
-// binaries are what the tests run.
-type binaries struct{ dir, program, recorder string }
+// Main runs a package's tests and removes what they have built. It returns the exit code.
+func Main(m *testing.M) int { return withBuildDir(m.Run) }
 
-// built builds on first use. Its folder is removed by Main.
-var built = sync.OnceValues(build)
-
-func build() (binaries, error) {
-	dir, err := os.MkdirTemp("", "rota-test-bin-")
+// withBuildDir calls run with a build directory in the environment, where child processes find it too.
+func withBuildDir(run func() int) int {
+	if os.Getenv(buildsVariable) != "" {
+		return run()
+	}
+	dir, err := os.MkdirTemp("", "rota-test-builds-")
+	if err == nil {
+		err = os.Setenv(buildsVariable, dir)
+	}
 	if err != nil {
-		return binaries{}, fmt.Errorf("making a folder for the binaries: %w", err)
+		fmt.Fprintln(os.Stderr, "creating the build directory:", err)
+		return 1
 	}
-	b := binaries{dir: dir, program: os.Getenv(binaryVariable), recorder: filepath.Join(dir, "recorder")}
-	if b.program == "" {
-		b.program = filepath.Join(dir, "rota")
-		err = goBuild(b.program, programPackage)
+	code := run()
+	if err := os.RemoveAll(dir); err != nil {
+		fmt.Fprintln(os.Stderr, "removing the build directory:", err)
 	}
-	// A static recorder: what a job starts should cost as little as it can.
-	return b, errors.Join(err, goBuild(b.recorder, recorderPackage, "CGO_ENABLED=0"))
+	return code
 }
 
-func goBuild(target, pkg string, env ...string) error {
-	cmd := exec.Command("go", "build", "-o", target, pkg)
-	cmd.Env = append(os.Environ(), env...)
+// BuildOnce returns the path of a build product, which may be a file or a directory. If no test
+// that shares the build directory has built it yet, BuildOnce calls build to create it at that
+// path. Callers that need the same product, in this process or another, wait for the first.
+func BuildOnce(name string, build func(path string) error) (string, error) {
+	dir := os.Getenv(buildsVariable)
+	if dir == "" {
+		return "", errors.New("there is no build directory: the package's TestMain must call cluster.Main")
+	}
+	path := filepath.Join(dir, name)
+	lock, err := os.OpenFile(path+".lock", os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return "", fmt.Errorf("building %s: %w", name, err)
+	}
+	defer lock.Close() // releases the lock
+	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX); err != nil {
+		return "", fmt.Errorf("building %s: locking %s: %w", name, lock.Name(), err)
+	}
+	done := path + ".done"
+	if _, err := os.Stat(done); err == nil {
+		return path, nil
+	}
+	if err := os.RemoveAll(path); err != nil { // left by a build that failed
+		return "", fmt.Errorf("building %s: %w", name, err)
+	}
+	if err := build(path); err != nil {
+		return "", fmt.Errorf("building %s: %w", name, err)
+	}
+	return path, os.WriteFile(done, nil, 0o600)
+}
+
+// goBuild builds a static program from the module in dir, or from this one if dir is empty. It uses
+// the same settings as a release, so all builds share their entries in Go's build cache.
+func goBuild(dir, target, pkg string, flags ...string) error {
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-o", target}, flags...)
+	cmd := exec.Command("go", append(args, pkg)...)
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building %s: %w\n%s", pkg, err, out)
+		return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
 	}
 	return nil
 }
 
-// Main runs a package's tests and removes the binaries that they used. It
-// returns the exit code.
-func Main(m *testing.M) int {
-	code := m.Run()
-	if b, err := built(); err == nil {
-		if err := os.RemoveAll(b.dir); err != nil {
-			fmt.Fprintln(os.Stderr, "removing the binaries:", err)
-		}
+func mustBuild(t testing.TB, name, pkg string, flags ...string) string {
+	t.Helper()
+	path, err := BuildOnce(name, func(path string) error { return goBuild("", path, pkg, flags...) })
+	if err != nil {
+		t.Fatal(err)
 	}
-	return code
+	return path
 }
 
 // Binary returns the path of the program, which it builds on first use.
 func Binary(t testing.TB) string {
 	t.Helper()
-	b, err := built()
-	if err != nil {
-		t.Fatal(err)
+	if path := os.Getenv(binaryVariable); path != "" {
+		return path
 	}
-	return b.program
+	return mustBuild(t, "rota", programPackage)
+}
+
+// FailpointBinary returns the path of a program that can be killed at chosen places; see package failpoint.
+func FailpointBinary(t testing.TB) string {
+	t.Helper()
+	return mustBuild(t, "rota-failpoints", programPackage, "-tags", "failpoints")
 }
 
 func recorderBinary(t testing.TB) string {
 	t.Helper()
-	b, err := built()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b.recorder
+	return mustBuild(t, "recorder", recorderPackage)
 }
 
 // Install puts a copy of a program at a path, as another file.

@@ -3,8 +3,8 @@
 //
 // # What it promises
 //
-//   - The binary is built once for each test process ([Main]), or taken from
-//     $ROTA_BIN.
+//   - Each program is built once and shared by all test processes of a suite
+//     ([BuildOnce]). $ROTA_BIN names a program to test instead.
 //   - The agents of a cluster share one set of ports on addresses of their own
 //     (127.0.0.31 and up), as machines do. A claim on a neighbouring port keeps
 //     clusters of other test processes away while an agent is down.

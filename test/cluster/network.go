@@ -69,8 +69,9 @@ func OwnNetwork(t *testing.T, nodes int) *Network {
 // runApart runs the test in another process, with a network and mounts of its own.
 func runApart(t *testing.T) {
 	t.Helper()
+	Binary(t) // a build may download modules, which is impossible in the other process
 	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v", fmt.Sprintf("-test.short=%v", testing.Short()))
-	cmd.Env = append(os.Environ(), networkVariable+"=1", binaryVariable+"="+Binary(t))
+	cmd.Env = append(os.Environ(), networkVariable+"=1")
 	// Unshared, not cloned: then the mounts are made private first.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNET | syscall.CLONE_NEWNS}
 	var out syncBuffer

@@ -10,12 +10,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 )
 
 // Release is a released version of rota, identified by its full commit hash. Its methods
-// build from the repository's history, at most once per test process. They skip the test if the
+// build from the repository's history, once for all tests (see [BuildOnce]). They skip the test if the
 // history is missing, as it is in a source archive or a shallow clone.
 type Release string
 
@@ -38,7 +37,7 @@ func (r Release) String() string { return string(r[:7]) }
 func (r Release) Program(t testing.TB) string {
 	t.Helper()
 	sources := r.Sources(t)
-	return r.artifact(t, "rota", func(path string) error { return buildReleased(sources, path) })
+	return r.artifact(t, "rota", func(path string) error { return goBuild(sources, path, programPackage) })
 }
 
 // Snapshotter is like [Release.Program], but the executable takes a snapshot of its state after
@@ -61,16 +60,11 @@ func (r Release) Sources(t testing.TB) string {
 	})
 }
 
-// artifacts maps a path to the function that creates the file or directory there once.
-var artifacts sync.Map
-
 // artifact returns the path of a file or directory of the release, next to the other test
 // binaries. The first caller creates it and concurrent callers wait for the result.
 func (r Release) artifact(t testing.TB, name string, create func(path string) error) string {
 	t.Helper()
-	path := filepath.Join(filepath.Dir(recorderBinary(t)), name+"-"+r.String())
-	once, _ := artifacts.LoadOrStore(path, sync.OnceValue(func() error { return create(path) }))
-	err := once.(func() error)()
+	path, err := BuildOnce(name+"-"+r.String(), create)
 	if errors.Is(err, errNoHistory) {
 		t.Skip(err)
 	}
@@ -78,18 +72,6 @@ func (r Release) artifact(t testing.TB, name string, create func(path string) er
 		t.Fatal(err)
 	}
 	return path
-}
-
-// buildReleased builds the program in a release's source tree. With -trimpath the build cache
-// does not depend on the temporary directory, so later test runs only have to link.
-func buildReleased(dir, program string, args ...string) error {
-	cmd := exec.Command("go", append([]string{"build", "-trimpath", "-buildvcs=false", "-o", program}, append(args, programPackage)...)...)
-	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building %s: %w\n%s", filepath.Base(program), err, out)
-	}
-	return nil
 }
 
 // buildSnapshotter builds the released sources with one file replaced.
@@ -114,7 +96,7 @@ func buildSnapshotter(dir, program string) error {
 	if err := errors.Join(err, os.WriteFile(replacement, []byte(changed), 0o600), os.WriteFile(overlay, list, 0o600)); err != nil {
 		return fmt.Errorf("writing what is replaced: %w", err)
 	}
-	return buildReleased(dir, program, "-overlay", overlay)
+	return goBuild(dir, program, programPackage, "-overlay", overlay)
 }
 
 // repository returns the folder of the module, which must be that of a clone.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"syscall"
@@ -49,22 +48,10 @@ func trials(t *testing.T) int {
 // and the moment in which every node knows how it ended: no attempt starts twice, and no
 // fire is without its outcome.
 func TestKillAtEachPoint(t *testing.T) {
-	program := buildWithFailpoints(t)
+	program := cluster.FailpointBinary(t)
 	for name, nodes := range map[string]int{"one node": 1, "three nodes": 3} {
 		t.Run(name, func(t *testing.T) { killAtEachPoint(t, program, nodes, trials(t)/2) })
 	}
-}
-
-// buildWithFailpoints returns the path of a program that has the places at which it can be
-// killed; see package failpoint.
-func buildWithFailpoints(t *testing.T) string {
-	t.Helper()
-	program := filepath.Join(t.TempDir(), "rota")
-	build := exec.CommandContext(t.Context(), "go", "build", "-tags", "failpoints", "-o", program, "github.com/rota-scheduler/rota/cmd/rota")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("building: %v\n%s", err, out)
-	}
-	return program
 }
 
 func killAtEachPoint(t *testing.T, program string, nodes, trials int) {

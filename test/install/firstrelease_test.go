@@ -2,7 +2,6 @@ package install
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -10,9 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/machine"
 )
-
-// releasedVariable holds the path of the first release in the process that has a network of its own.
-const releasedVariable = "ROTA_TEST_RELEASED"
 
 // releasedUnit is what the first release's users wrote after its manual.
 const releasedUnit = `
@@ -30,11 +26,7 @@ Delegate=yes
 func TestFromTheFirstRelease(t *testing.T) {
 	machine.Need(t)
 	older, newer := releases(t)
-	program := os.Getenv(releasedVariable)
-	if program == "" {
-		program = cluster.Released(t)
-		t.Setenv(releasedVariable, program)
-	}
+	program := cluster.Released(t)
 	network := cluster.OwnNetwork(t, 1)
 	if network == nil {
 		return

@@ -6,7 +6,6 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -19,44 +18,31 @@ import (
 	"github.com/rota-scheduler/rota/test/machine"
 )
 
-// releasesVariable holds the folder of the packages in the process that has a network of its own,
-// from which nothing can be fetched.
-const releasesVariable = "ROTA_TEST_RELEASES"
-
 // release is the packages of one version.
 type release struct{ version, deb, rpm string }
 
-// built is the folder of the packages in the process that has built them; it goes with that process.
-var built string
-
-// releases builds the packages of two versions, once for all tests.
+// releases returns the packages of two versions. Call it before cluster.OwnNetwork: a build may
+// download modules, which is impossible in a private network.
 func releases(t *testing.T) (older, newer release) {
 	t.Helper()
-	dir := os.Getenv(releasesVariable)
-	build := dir == ""
-	if build {
-		var err error
-		if dir, err = os.MkdirTemp("", "rota-releases-"); err != nil {
-			t.Fatal(err)
+	return packagesOf(t, "v1.0.0"), packagesOf(t, "v1.1.0")
+}
+
+// packagesOf builds the packages of a version, once for all tests.
+func packagesOf(t *testing.T, version string) release {
+	t.Helper()
+	dir, err := cluster.BuildOnce("dist-"+version, func(dir string) error {
+		cmd := exec.CommandContext(t.Context(), "make", "dist", "VERSION="+version, "ARCHS="+runtime.GOARCH, "DIST="+dir)
+		cmd.Dir = "../.."
+		if out, err := cmd.CombinedOutput(); err != nil {
+			return fmt.Errorf("make dist: %w\n%s", err, out)
 		}
-		built = dir
-	}
-	list := []release{{version: "v1.0.0"}, {version: "v1.1.0"}}
-	for i, r := range list {
-		out := filepath.Join(dir, r.version)
-		if build {
-			cmd := exec.CommandContext(t.Context(), "make", "dist", "VERSION="+r.version, "ARCHS="+runtime.GOARCH, "DIST="+out)
-			cmd.Dir = "../.."
-			if said, err := cmd.CombinedOutput(); err != nil {
-				t.Fatalf("%v\n%s", err, said)
-			}
-		}
-		list[i].deb, list[i].rpm = only(t, out, "*.deb"), only(t, out, "*.rpm")
-	}
-	if err := os.Setenv(releasesVariable, dir); err != nil { // for later tests, and their processes
+		return nil
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
-	return list[0], list[1]
+	return release{version: version, deb: only(t, dir, "*.deb"), rpm: only(t, dir, "*.rpm")}
 }
 
 func only(t *testing.T, dir, pattern string) string {

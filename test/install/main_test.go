@@ -7,10 +7,4 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-func TestMain(m *testing.M) {
-	code := cluster.Main(m)
-	if built != "" {
-		_ = os.RemoveAll(built)
-	}
-	os.Exit(code)
-}
+func TestMain(m *testing.M) { os.Exit(cluster.Main(m)) }
