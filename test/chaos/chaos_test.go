@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	"github.com/rota-scheduler/rota/test/cluster"
 )
 
 // scenario is one kind of damage.
@@ -58,6 +60,7 @@ func scenarios() []scenario {
 // TestChaos plays the scenarios that make test has time for; with CHAOS set, the
 // whole list for that long; with CHAOS_ONLY set, those that match it.
 func TestChaos(t *testing.T) {
+	cluster.NeedNetworks(t)
 	seed, err := chaosSeed()
 	if err != nil {
 		t.Fatal(err)

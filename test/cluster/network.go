@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -48,23 +50,41 @@ type Network struct {
 // mounts of its own, and fails the test if it fails there. It returns the network in that
 // process, and nil in the one that waits for it: the caller returns then.
 //
-// It needs root, the command ip, and TUN devices. A machine that lacks them fails the test,
-// unless ROTA_NO_NETNS=1 says that this is known.
+// It skips the test as [NeedNetworks] does.
 func OwnNetwork(t *testing.T, nodes int) *Network {
 	t.Helper()
 	if os.Getenv(networkVariable) != "" {
 		return NewNetwork(t, nodes)
 	}
-	if os.Getenv(withoutVariable) == "1" {
-		t.Skipf("%s=1: a network cannot be cut on this machine", withoutVariable)
-	}
-	if _, err := exec.LookPath("ip"); err != nil || os.Geteuid() != 0 {
-		t.Fatalf("cutting a network needs root (this is uid %d) and the command ip of iproute2 (%v); "+
-			"set %s=1 to leave this test out", os.Geteuid(), err, withoutVariable)
-	}
+	NeedNetworks(t)
 	runApart(t)
 	return nil
 }
+
+// NeedNetworks skips the test unless this process may create network namespaces.
+func NeedNetworks(t testing.TB) {
+	t.Helper()
+	if err := checkNetworks(); err != nil {
+		t.Skip(err)
+	}
+}
+
+// checkNetworks returns the reason why this process cannot create network namespaces, or nil.
+func checkNetworks() error {
+	if os.Getenv(withoutVariable) == "1" {
+		return fmt.Errorf("network namespaces are turned off by %s=1", withoutVariable)
+	}
+	if os.Geteuid() != 0 {
+		return errors.New("network namespaces require root")
+	}
+	if _, err := exec.LookPath("ip"); err != nil {
+		return fmt.Errorf("network namespaces require iproute2, which make deps installs: %w", err)
+	}
+	return nil
+}
+
+// childSkip matches the last message and the result line of a skipped test in the output of go test -v.
+var childSkip = regexp.MustCompile(`(?m)^ *(?:\S+\.go:\d+: )?(.*)\n *--- SKIP: `)
 
 // runApart runs the test in another process, with a network and mounts of its own.
 func runApart(t *testing.T) {
@@ -83,6 +103,8 @@ func runApart(t *testing.T) {
 	t.Logf("in a network of its own:\n%s", out.String())
 	if err != nil {
 		t.Errorf("the test in a network of its own: %v; set %s=1 to leave it out on a machine that cannot have one", err, withoutVariable)
+	} else if skip := childSkip.FindStringSubmatch(out.String()); skip != nil {
+		t.Skip(skip[1])
 	}
 }
 

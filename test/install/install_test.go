@@ -58,6 +58,7 @@ func only(t *testing.T, dir, pattern string) string {
 // alert; then an upgrade that no job notices, and a removal.
 func TestFirstHour(t *testing.T) {
 	machine.Need(t)
+	cluster.Tool(t, "rpm")
 	older, newer := releases(t)
 	network := cluster.OwnNetwork(t, 3)
 	if network == nil {
@@ -173,7 +174,7 @@ func running(t *testing.T, machines []*machine.Machine) (pids []string) {
 	return pids
 }
 
-// install installs a release: by rpm on the machine n3, if there is such a command.
+// install installs a release: by rpm on the machine n3, by dpkg on the others.
 func install(m *machine.Machine, r release) (said string) {
 	if byRPM(m) {
 		m.Copy(r.rpm, "/root/rota.rpm")
@@ -183,10 +184,7 @@ func install(m *machine.Machine, r release) (said string) {
 	return m.Run("dpkg --install /root/rota.deb")
 }
 
-func byRPM(m *machine.Machine) bool {
-	_, err := exec.LookPath("rpm")
-	return m.Name == "n3" && err == nil
-}
+func byRPM(m *machine.Machine) bool { return m.Name == "n3" }
 
 // alerts are the requests that a webhook gets.
 type alerts struct {

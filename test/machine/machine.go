@@ -38,6 +38,7 @@ type Machine struct {
 // Need skips the test, with the reason, where no machine can be made.
 func Need(t *testing.T) {
 	t.Helper()
+	cluster.NeedNetworks(t)
 	for _, program := range []string{systemd, "unshare", "nsenter", "hostname"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("no machine can be made without systemd and util-linux: %v", err)

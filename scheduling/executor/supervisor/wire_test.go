@@ -77,7 +77,7 @@ func FuzzRequests(f *testing.F) {
 	f.Add([]byte(`{"id":1,"op":"start","start":{"id":"a"}}`))
 	f.Fuzz(func(t *testing.T, body []byte) {
 		if strings.Contains(string(body), `"argv"`) || len(body) > 1<<16 {
-			t.Skip() // starts programs
+			t.Skip("the input is too long, or would start a program")
 		}
 		p, conn := newSession(t, time.Hour)
 		frame := binary.BigEndian.AppendUint32(nil, uint32(len(body)))
