@@ -1,9 +1,13 @@
-# For golangci-lint v2. The rule for what stands here: a finding must be worth a
-# reviewer's minute. Every exclusion gives its reason.
+# "make lint" runs the version of golangci-lint that the Makefile pins. Enable a linter only if its
+# findings are worth a reviewer's time, and give the reason for every exclusion.
+#
+# The linters read the whole tree, tests included, but code from commit f4a0ae80 or earlier is not
+# rewritten to satisfy them. Its findings are excluded by name at the end of this file, so they stay
+# excluded when that code moves.
 version: "2"
 
 run:
-  timeout: 10m
+  timeout: 30m
   tests: true
 
 linters:
@@ -138,6 +142,9 @@ linters:
       # Retries of a system call that has no wakeup, milliseconds long and bounded.
       - path: (scheduling/executor/proc/(exit|journal|orphans|processscan|cgroup/kill)|cmd/rota/cli/dev/cluster)\.go
         linters: [forbidigo]
+      # Findings in code from commit f4a0ae80. They are reported again if the complexity grows.
+      - text: complexity 23 of func `\(\*(Autoscale\)\.validate|Token\)\.ValidateLogged)`
+        linters: [gocyclo]
 
 issues:
   max-issues-per-linter: 0

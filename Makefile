@@ -9,13 +9,11 @@ SHELL       := bash
 .DEFAULT_GOAL := help
 
 GO          ?= go
-STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
+GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.9.0
 # A copy of the database may be a folder: file:///srv/vulndb.
 VULNDB      ?= https://vuln.go.dev
-# golangci-lint is used where it is installed; .golangci.yml is written for v2.
-GOLANGCI    ?= golangci-lint
 
 # The go command knows the version from the tags of git; this is for a tree without its history.
 VERSION     ?=
@@ -143,23 +141,16 @@ cover: deps ## coverage of everything but the tests that start processes, in cov
 	$(GO) test -short -coverpkg=./... -coverprofile=cover.out $$($(GO) list ./... | grep -vE '/test/(e2e|chaos|bench|install|browser)$$')
 	$(GO) tool cover -func=cover.out | tail -1
 
+# golangci-lint includes go vet and staticcheck; see .golangci.yml.
 .PHONY: lint
-lint: ## gofmt, go vet, staticcheck, go mod tidy; golangci-lint and the web page's linters if installed
+lint: ## gofmt, golangci-lint and go mod tidy; with npm also tsc, eslint and prettier
 	@echo "== gofmt"
 	unformatted=$$(find . -name node_modules -prune -o -name '*.go' -type f -exec gofmt -l {} +)
 	if [ -n "$$unformatted" ]; then echo "not formatted, run gofmt -w:"; echo "$$unformatted"; exit 1; fi
-	echo "== go vet"
-	$(GO) vet ./...
-	echo "== staticcheck"
-	$(GO) run $(STATICCHECK) ./...
+	echo "== golangci-lint"
+	$(GO) run $(GOLANGCI) run
 	echo "== go mod tidy"
 	$(GO) mod tidy -diff
-	if command -v $(GOLANGCI) >/dev/null; then
-	  echo "== golangci-lint"
-	  $(GOLANGCI) run
-	else
-	  echo "== golangci-lint is not installed: skipped"
-	fi
 	if command -v npm >/dev/null; then
 	  echo "== tsc, eslint, prettier"
 	  $(MAKE) --no-print-directory -s $(NPM_STAMP)
