@@ -16,8 +16,9 @@ const (
 	elsewhereWithin = 6 * time.Second
 	lossStopAfter   = 5 * time.Second
 	lossGrace       = time.Second
-	// beatEvery is about how long lies between two signs of life.
-	beatEvery = 100 * time.Millisecond
+	// lossMargin is how much longer than stop_after and grace a leader waits before it assumes that
+	// a process is dead: the default of scheduling.Timing.Margin.
+	lossMargin = 500 * time.Millisecond
 )
 
 // beatScript ignores TERM and gives signs of life: a minute of them in the first
@@ -164,7 +165,7 @@ func judgeFenced(t *testing.T, lost time.Time, lives []life) {
 	if gap := lives[1].first.Sub(lives[0].last); gap <= 0 {
 		t.Errorf("two processes lived at a time, for %s", -gap)
 	}
-	if most := lossStopAfter + lossGrace; lives[0].last.Sub(lost) > most+beatEvery {
+	if most := lossStopAfter + lossGrace + lossMargin; lives[0].last.Sub(lost) > most {
 		t.Errorf("the first process outlived the loss by %s, want at most %s", lives[0].last.Sub(lost), most)
 	}
 }
