@@ -127,7 +127,12 @@ func playAll(t *testing.T, r *rand.Rand, list []scenario, end time.Time) {
 		if !end.IsZero() && time.Now().After(end) {
 			return
 		}
-		t.Run(s.name, func(t *testing.T) { s.play(t, own) })
+		t.Run(s.name, func(t *testing.T) {
+			if hurried() { // a long run holds the cluster to its promised times, so it has the machine to itself
+				t.Parallel()
+			}
+			s.play(t, own)
+		})
 	}
 }
 

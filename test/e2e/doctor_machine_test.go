@@ -10,6 +10,7 @@ import (
 
 // TestDoctorOnAMachineWithService: what doctor reads of systemd is what a real one says.
 func TestDoctorOnAMachineWithService(t *testing.T) {
+	t.Parallel()
 	machine.Need(t)
 	network := cluster.OwnNetwork(t, 1)
 	if network == nil {

@@ -84,6 +84,7 @@ func TestDoctor(t *testing.T) {
 
 // TestDoctorAndASilentMachine: what is dropped on the way is told apart from an agent that does not run.
 func TestDoctorAndASilentMachine(t *testing.T) {
+	t.Parallel()
 	network := cluster.OwnNetwork(t, 2)
 	if network == nil {
 		return

@@ -20,6 +20,7 @@ func TestKilledNodeStaysDown(t *testing.T) {
 		"leader":   func(c *cluster.Cluster) *cluster.Node { return c.Leader() },
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			c := cluster.Start(t, cluster.Options{})
 			l := startLoad(t, c, loadedJobs)
 			l.quiet()

@@ -15,6 +15,7 @@ import (
 // the elections, and what sat on the dead one, is reported, not judged: this
 // machine has other things to do.
 func TestFiveLeadersUnderLoad(t *testing.T) {
+	t.Parallel()
 	jobs, kills := 50, 5
 	if testing.Short() {
 		jobs, kills = 10, 1

@@ -48,9 +48,13 @@ func trials(t *testing.T) int {
 // and the moment in which every node knows how it ended: no attempt starts twice, and no
 // fire is without its outcome.
 func TestKillAtEachPoint(t *testing.T) {
+	t.Parallel()
 	program := cluster.FailpointBinary(t)
 	for name, nodes := range map[string]int{"one node": 1, "three nodes": 3} {
-		t.Run(name, func(t *testing.T) { killAtEachPoint(t, program, nodes, trials(t)/2) })
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			killAtEachPoint(t, program, nodes, trials(t)/2)
+		})
 	}
 }
 

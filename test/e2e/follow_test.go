@@ -34,6 +34,7 @@ func counted(t *testing.T, text string, n int) {
 // TestFollowOutlastsReloads: while a client follows a run, the agents of the node that
 // it asks and of the one that runs the job are replaced. Every line comes once.
 func TestFollowOutlastsReloads(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	notes := newNotes(t)
 	const lines = 600
@@ -69,8 +70,9 @@ func TestFollowOutlastsReloads(t *testing.T) {
 // TestLogsOfASlowReader: who pauses for longer than an agent waits for a client, and
 // then reads on, gets all of it.
 func TestLogsOfASlowReader(t *testing.T) {
+	t.Parallel()
 	if !long() {
-		t.Skip("takes a minute; set ROTA_LONG=1")
+		t.Skip("takes a minute or more; make e2e runs it")
 	}
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	notes := newNotes(t)

@@ -19,6 +19,7 @@ import (
 //
 // What depends on it never starts, the rest does, and the run has failed.
 func TestGraph(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	records := cluster.NewRecords(t)
 	apply(t, c, graphFile(records))

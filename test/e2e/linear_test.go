@@ -13,6 +13,7 @@ import (
 // leaders are killed. What they are told is what a single machine could have told
 // them.
 func TestLinearizable(t *testing.T) {
+	t.Parallel()
 	clients, kills, jobs := 6, 4, 6
 	if testing.Short() {
 		clients, kills, jobs = 4, 1, 3

@@ -11,6 +11,7 @@ import (
 // TestMetricsCount: what every node says of its log, its messages, itself and its
 // supervisor grows with the runs of a job.
 func TestMetricsCount(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	before := metricsOf(t, c)
 	job := fsm.JobSpec{

@@ -65,6 +65,7 @@ func TestMisnamedNewcomer(t *testing.T) {
 // TestReplacedElsewhere: a node that comes with the name of one that was stopped takes
 // its place at once, also at another address.
 func TestReplacedElsewhere(t *testing.T) {
+	t.Parallel()
 	for name, between := range map[string]func(*testing.T, *cluster.Cluster){
 		"at once":                            func(*testing.T, *cluster.Cluster) {},
 		"after the others' agents restarted": func(t *testing.T, c *cluster.Cluster) { restartAgents(t, c.Nodes[0], c.Nodes[2]) },

@@ -13,6 +13,7 @@ import (
 // TestMonitor: while a job runs, one follower passes on what the other logs about it at level
 // debug, which that one's own log leaves out.
 func TestMonitor(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	asked, watched := c.Followers()[0], c.Followers()[1]
 	monitor := c.StartCLI(asked, "", "monitor", "--node", watched.Name, "--log-level", "debug")

@@ -108,6 +108,7 @@ type watched struct {
 //
 // All nodes have one kernel, so no clock of a machine is wrong: cluster time is set away from all of them.
 func TestAlertsUnderFaults(t *testing.T) {
+	t.Parallel()
 	w := startWatched(t)
 	w.await("the first scrapes", `count(up == 1) == 3 and on () sum(rota_job_runs_total{result="succeeded"}) > 0`)
 	outputOf(t, w.Cluster, "leader", "transfer")

@@ -17,6 +17,7 @@ import (
 // hangs, one that answers 500 for a while and one that is down keep neither the
 // others nor any fire.
 func TestWebhooksAcrossLeaders(t *testing.T) {
+	t.Parallel()
 	jobs, kills := 20, 5
 	if testing.Short() {
 		jobs, kills = 6, 2
@@ -162,6 +163,7 @@ func checkIDs(t *testing.T, h *hookServer) {
 // TestExecNotification: a command hears of a failure; one that takes too long is
 // killed with what it started, and tried again. No secret shows anywhere.
 func TestExecNotification(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	n := newNotes(t)
 	endless := "sleep 86399.125"

@@ -23,6 +23,7 @@ const placementStay = 700 * time.Millisecond
 // say that nobody ran where it may not, that the pool and the nodes were never
 // overfull, and that of what waited the higher priority went first.
 func TestPlacement(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{NodeArgs: func(i int) []string {
 		return []string{"--label", "disk=" + []string{"ssd", "hdd", "nvme"}[i], "--zone", fmt.Sprint("z", i), "--capacity", "auto"}
 	}})

@@ -11,6 +11,7 @@ import (
 // TestReloadsLogNoError: replacing the agents of a cluster, one after the other, while
 // runs are followed, is nothing that an operator must look at.
 func TestReloadsLogNoError(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	apply(t, c, `job "long" {
   task "main" {

@@ -14,6 +14,7 @@ import (
 // outcomes and runs are as they were, and the schedule goes on without a gap in
 // the ledger.
 func TestKillAll(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, 5)
 	versioned := fsm.JobSpec{

@@ -57,6 +57,7 @@ job "stubborn" {
 // TestRunStatusLogs walks one run after the other through the command line,
 // asking followers as well as the leader.
 func TestRunStatusLogs(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	apply(t, c, runFile)
 	for _, n := range append(c.Followers(), c.Leader()) {
@@ -209,6 +210,7 @@ func waitRun(t *testing.T, client *api.Client, id string) api.Run {
 // TestBrokenOutputFolder: where a node can store no output, what a job printed last is still
 // there, and every command says why the rest is not.
 func TestBrokenOutputFolder(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	if err := os.WriteFile(filepath.Join(c.Nodes[0].Dir, "output"), nil, 0o600); err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 // restarts, about which the leader has much to say, holds up neither writes nor runs,
 // and the leader's agent can be replaced. The log goes on when it is read again.
 func TestLogReaderHangs(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	leader, follower := c.Leader(), c.Followers()[0]
 	leader.HangLog()
@@ -47,6 +48,7 @@ func TestLogReaderHangs(t *testing.T) {
 // whichever of supervisor and agent has something to log, and jobs are started with
 // SIGPIPE at its default.
 func TestLogReaderGoes(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	n, client := c.Nodes[0], c.Client(0)
 	notes := newNotes(t)
@@ -89,6 +91,7 @@ func checkSIGPIPE(t *testing.T, notes *notes) {
 
 // TestSupervisorLogHangs: the end of a node waits for no reader of its log.
 func TestSupervisorLogHangs(t *testing.T) {
+	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	n := c.Nodes[0]
 	n.HangLog()

@@ -19,6 +19,7 @@ import (
 // TestAnsible plays the role of docs/examples/ansible: it makes a cluster, changes nothing when played
 // again, changes settings and the version while a job goes on, and adds a machine.
 func TestAnsible(t *testing.T) {
+	t.Parallel()
 	machine.Need(t)
 	if out, err := exec.CommandContext(t.Context(), "sh", "-c", "ansible-playbook --version && /usr/bin/python3 -c 'import apt'").CombinedOutput(); err != nil {
 		t.Skipf("the role is not played without ansible-playbook and Python's apt (Debian's ansible-core and python3-apt): %v\n%s", err, out)

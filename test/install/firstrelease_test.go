@@ -24,6 +24,7 @@ Delegate=yes
 // TestFromTheFirstRelease takes the steps of the manual from a program and a unit that were copied by
 // hand to the package: a job goes on, and the package says what is left to do.
 func TestFromTheFirstRelease(t *testing.T) {
+	t.Parallel()
 	machine.Need(t)
 	older, newer := releases(t)
 	program := cluster.Released(t)

@@ -46,6 +46,7 @@ func main() {
 // and serves the page; and the client works in a module of its own. Of this tree it sees what is
 // committed.
 func TestGoInstall(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	env := append(os.Environ(), fromRepository(t, dir)...)
 	goes := func(in string, args ...string) string {

@@ -57,6 +57,7 @@ func only(t *testing.T, dir, pattern string) string {
 // TestFirstHour is what a new user does, by the packages alone: a cluster of three machines, a job, an
 // alert; then an upgrade that no job notices, and a removal.
 func TestFirstHour(t *testing.T) {
+	t.Parallel()
 	machine.Need(t)
 	cluster.Tool(t, "rpm")
 	older, newer := releases(t)

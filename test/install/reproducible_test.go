@@ -10,6 +10,7 @@ import (
 
 // TestSameBytes: whoever builds a commit, wherever and however, gets the same packages.
 func TestSameBytes(t *testing.T) {
+	t.Parallel()
 	if out, err := exec.CommandContext(t.Context(), "git", "status", "--porcelain").Output(); err != nil || len(out) > 0 {
 		t.Skipf("this tree is not that of a commit: %v\n%s", err, out)
 	}
