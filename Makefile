@@ -22,25 +22,27 @@ DIST        ?= dist
 # The web page. npm writes NPM_STAMP last when it installs.
 UI          := transport/httpapi/ui
 NPM_STAMP   := $(UI)/node_modules/.package-lock.json
-# The simulator and the model are slow under the race detector, where they run with -short.
-VIRTUAL     := ./test/sim ./test/model
-# These start no goroutine: the race detector would only make them several times slower.
-SEQUENTIAL  := ./scheduling/jobspec ./test/arch
-# The kills of agents at chosen places run by themselves, apart from the rest of test/e2e.
+# At full length, the kills of agents at chosen places have a target of their own.
 KILLS       := ^TestKillAtEachPoint$$
+# Flags for go test, and for test/suite: -strict, -v, or -only with the name of a stage.
 TESTFLAGS   ?=
+SUITEFLAGS  ?=
 TESTTIMEOUT ?= 25m
 FUZZTIME    ?= 30s
 BENCH       ?= .
 COUNT       ?= 6
 BENCHTIME   ?= 1s
 
+# All targets compile as a release does, so that they share the entries of Go's build cache.
+export CGO_ENABLED := 0
+export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+
 ##@ Work
 
 .PHONY: help
 help: ## show this list
 	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} \
-	  /^[a-z-]+:.*## / {printf "  %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	  /^[a-z-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: build
 build: ## build bin/rota, a static binary
@@ -70,38 +72,21 @@ clean: ## remove what the other targets made
 
 ##@ Checks
 
+# test/suite/plan.go lists the stages of both suites.
 .PHONY: test
-test: deps ## THE test command: everything; under the race detector what it can check
-	units=$$($(GO) list ./... | grep -vE '/test/(sim|model|e2e|chaos|bench|install|browser|arch)$$|/jobspec$$')
-	CGO_ENABLED=1 $(GO) test -race -timeout $(TESTTIMEOUT) $(TESTFLAGS) $$units
-	$(GO) test -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(SEQUENTIAL)
-	$(GO) test -count=1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/bench
-	$(MAKE) --no-print-directory -j2 test-clusters test-virtual
+test: ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
+	$(GO) run ./test/suite $(SUITEFLAGS) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
-# Real clusters mostly wait. Virtual time never does and cannot be late, so it gets the processor
-# time that they leave.
-.PHONY: test-clusters test-virtual
-test-clusters:
-	if ! command -v ip >/dev/null || [ "$$(id -u)" != 0 ]; then
-	  echo "not root, or no ip (iproute2): the tests with networks of their own are left out"
-	  export ROTA_NO_NETNS=1
-	fi
-	# They build the program themselves, which the cache of results does not see.
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/install
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/chaos
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) ./test/browser
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -run '$(KILLS)' ./test/e2e
-	$(GO) test -count=1 -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e
-test-virtual:
-	nice -n 19 $(GO) test -p 1 -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
-	CGO_ENABLED=1 nice -n 19 $(GO) test -p 1 -race -short -timeout $(TESTTIMEOUT) $(TESTFLAGS) $(VIRTUAL)
+.PHONY: test-system
+test-system: ## the system suite: real clusters, namespaces, packages, browser; run make deps first
+	$(GO) run ./test/suite $(SUITEFLAGS) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
-e2e: deps ## the tests with real clusters at full length: minutes of load
+e2e: ## the tests with real clusters at full length: minutes of load
 	ROTA_LONG=1 $(GO) test -p 1 -count=1 -timeout 60m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
-browser: deps ## the tests of the web page in chromium, at full length
+browser: ## the tests of the web page in chromium, at full length
 	ROTA_LONG=1 $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: model
@@ -126,7 +111,7 @@ CHAOS       ?= 30m
 CHAOS_BACK  ?= 20
 
 .PHONY: chaos
-chaos: deps ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n repeats an order
+chaos: ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n repeats an order
 	old=$$(mktemp -d)
 	trap 'rm -rf "$$old"' EXIT
 	if git rev-parse -q --verify HEAD~$(CHAOS_BACK) >/dev/null; then
@@ -137,7 +122,7 @@ chaos: deps ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n re
 	CHAOS=$(CHAOS) $(GO) test -count=1 -v -timeout 12h $(TESTFLAGS) ./test/chaos
 
 .PHONY: cover
-cover: deps ## coverage of everything but the tests that start processes, in cover.out
+cover: ## coverage of everything but the tests that start processes, in cover.out
 	$(GO) test -short -coverpkg=./... -coverprofile=cover.out $$($(GO) list ./... | grep -vE '/test/(e2e|chaos|bench|install|browser)$$')
 	$(GO) tool cover -func=cover.out | tail -1
 
@@ -194,7 +179,7 @@ microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million a
 	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec
 
 .PHONY: deps
-deps: ## fetch the modules, npm packages and tools of the tests, so that a test never waits for it
+deps: ## fetch Go modules and npm packages; as root, also install the Debian packages that tests use
 	@$(GO) mod download
 	# Some tests make network namespaces, install packages, play an Ansible role, run the manual's
 	# scripts, drive a browser and run Prometheus: a bare machine may lack the tools.

@@ -17,7 +17,7 @@ import (
 func TestLeaderKilled(t *testing.T) {
 	jobs, kills := 50, size(5, 0)
 	if kills == 0 {
-		t.Skip("only at full size: test/e2e does the like in every run")
+		t.Skip("only measured at full size; make bench runs it")
 	}
 	c := cluster.Start(t, cluster.Options{})
 	records := cluster.NewRecords(t).Unsynced()

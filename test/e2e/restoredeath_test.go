@@ -19,7 +19,7 @@ import (
 // nothing of it, the dead one included once it is back.
 func TestLeaderDiesWhileRestoring(t *testing.T) {
 	if !long() {
-		t.Skip("takes a minute; set ROTA_LONG=1")
+		t.Skip("takes a minute or more; make e2e runs it")
 	}
 	const jobs = 50_000
 	file := largeBackup(t, jobs)

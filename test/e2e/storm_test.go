@@ -25,7 +25,7 @@ const (
 // after the time that was set.
 func TestJoinStorm(t *testing.T) {
 	if testing.Short() {
-		t.Skip("thirty agents take minutes; the simulation has ten")
+		t.Skip("takes a minute or more; make e2e runs it")
 	}
 	c := cluster.New(t, cluster.Options{Nodes: stormNodes, NodeArgs: func(i int) []string {
 		args := []string{"--bootstrap-expect", fmt.Sprint(founders)}

@@ -17,6 +17,21 @@ func scale() (states, schedules int) {
 	return 800_000, 400
 }
 
+// tooLarge is the reason for skipping a search in a reduced run.
+const tooLarge = "too large for -short or -race; make test-system runs it"
+
+// needStates skips a search that a reduced run has no time for. A full run must not skip any.
+func needStates(t *testing.T, n int) {
+	t.Helper()
+	switch most, _ := scale(); {
+	case n <= most:
+	case testing.Short() || raceEnabled:
+		t.Skip(tooLarge)
+	default:
+		t.Fatalf("the search visits %d states, but the limit is %d", n, most)
+	}
+}
+
 func configNamed(t *testing.T, name string) Config {
 	t.Helper()
 	for _, c := range Configs() {
@@ -90,9 +105,7 @@ var holding = []struct {
 func TestRulesHold(t *testing.T) {
 	for _, tt := range holding {
 		t.Run(tt.config, func(t *testing.T) {
-			if states, _ := scale(); tt.states > states {
-				t.Skipf("has %d states; at most %d are visited here", tt.states, states)
-			}
+			needStates(t, tt.states)
 			m := Model{Config: configNamed(t, tt.config)}
 			r := m.Search(Limits{FairEvery: 50})
 			mustHold(t, r)
@@ -149,9 +162,7 @@ func TestEachRuleIsNeeded(t *testing.T) {
 	for rule := range ruleCount {
 		t.Run(rule.String(), func(t *testing.T) {
 			want := needed[rule]
-			if states, _ := scale(); want.states > states {
-				t.Skipf("takes %d states; at most %d are visited here", want.states, states)
-			}
+			needStates(t, want.states)
 			c := configNamed(t, want.config)
 			c.Off = c.Off.Add(rule)
 			m := Model{Config: c}
@@ -181,7 +192,7 @@ func TestRandomSchedules(t *testing.T) {
 // A walk without a rule finds something too: the random schedules do reach far.
 func TestRandomSchedulesFind(t *testing.T) {
 	if testing.Short() || raceEnabled {
-		t.Skip("takes thousands of schedules")
+		t.Skip(tooLarge)
 	}
 	for _, rule := range []Rule{Token, AskBack, CancelWaits} {
 		c := configNamed(t, "all-replace")

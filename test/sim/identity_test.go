@@ -48,7 +48,7 @@ func TestWipedVoterIsNobody(t *testing.T) {
 // the third goes on.
 func TestEverybodyMoves(t *testing.T) {
 	if !addressesMove {
-		t.Skip("hashicorp/raft has a race, without consequence, where an address changes")
+		t.Skip("hashicorp/raft has a harmless data race when an address changes; the test runs without -race")
 	}
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{})

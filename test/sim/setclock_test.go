@@ -32,7 +32,7 @@ func TestClockIsPutRight(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tt.long && testing.Short() {
-				t.Skip("the other two are as much of a test")
+				t.Skip("too slow for -short; make test-system runs it")
 			}
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{ClocksOff: tt.off, Work: func(r proc.StartRequest) Outcome {

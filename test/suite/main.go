@@ -1,0 +1,103 @@
+// Command suite runs the tests behind "make test" and "make test-system".
+//
+//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|system [flags of go test]
+//
+// A suite consists of stages, each of which is one "go test" command; plan.go lists them. The
+// command prints the result of each package and the output of failed tests. It ends with the
+// duration of each stage, the slowest tests, and every skipped test with its reason.
+//
+// With -strict, a skip fails the suite unless skips.go allows it. CI sets this flag, so a missing
+// tool or a shallow clone cannot turn a test off unnoticed.
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"regexp"
+	"slices"
+	"syscall"
+	"time"
+)
+
+const (
+	module = "github.com/rota-scheduler/rota"
+	// slowestShown is the number of slow tests that the summary lists.
+	slowestShown = 5
+)
+
+func main() {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err := run(ctx)
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "suite:", err)
+		os.Exit(1)
+	}
+}
+
+func run(ctx context.Context) error {
+	strict := flag.Bool("strict", false, "fail if a test is skipped that skips.go does not allow")
+	verbose := flag.Bool("v", false, "print the output of all tests")
+	only := flag.String("only", "", "run only the stages whose names match this regular expression")
+	flag.Parse()
+	lanes, ok := suites[flag.Arg(0)]
+	if !ok {
+		return fmt.Errorf("unknown suite %q: name quick or system", flag.Arg(0))
+	}
+	selected, err := regexp.Compile(*only)
+	if err != nil {
+		return fmt.Errorf("-only: %w", err)
+	}
+	builds, err := os.MkdirTemp("", "rota-test-builds-")
+	if err != nil {
+		return fmt.Errorf("creating the build directory: %w", err)
+	}
+	defer os.RemoveAll(builds)
+
+	r := runner{report: &report{out: os.Stdout, verbose: *verbose}, builds: builds, flags: flag.Args()[1:]}
+	began := time.Now()
+	outcomes := r.runLanes(ctx, lanes, selected)
+	if len(outcomes) == 0 {
+		return fmt.Errorf("-only: no stage of this suite matches %q", *only)
+	}
+	return errors.Join(summarize(r.report, outcomes, time.Since(began), *strict), ctx.Err())
+}
+
+// summarize prints the end of a suite's output. It returns an error if the suite has failed.
+func summarize(r *report, outcomes []outcome, total time.Duration, strict bool) error {
+	var errs []error
+	fmt.Fprintln(r.out, "\nStages:")
+	for _, o := range outcomes {
+		status := "ok"
+		if o.err != nil {
+			status = "FAIL"
+			errs = append(errs, fmt.Errorf("stage %s failed: %w", o.stage, o.err))
+		}
+		fmt.Fprintf(r.out, "  %-4s  %-14s %4.0f s, %4.0f s of processor time\n", status, o.stage, o.elapsed.Seconds(), o.cpu.Seconds())
+	}
+	fmt.Fprintf(r.out, "        %-14s %4.0f s\n", "total", total.Seconds())
+
+	slowest := slices.SortedFunc(slices.Values(r.passed), func(a, b result) int { return cmp.Compare(b.elapsed, a.elapsed) })
+	printResults(r.out, "Slowest tests", slowest[:min(len(slowest), slowestShown)])
+	printResults(r.out, "Failed tests", r.failed)
+	if unexpected := printSkips(r.out, r.skipped, allowed, strict); strict && unexpected > 0 {
+		errs = append(errs, fmt.Errorf("%d skipped tests are not allowed in CI: provide what they need (see test/suite/skips.go)", unexpected))
+	}
+	fmt.Fprintf(r.out, "\n%d passed, %d failed, %d skipped\n", len(r.passed), len(r.failed), len(r.skipped))
+	return errors.Join(errs...)
+}
+
+func printResults(out io.Writer, title string, results []result) {
+	if len(results) > 0 {
+		fmt.Fprintf(out, "\n%s:\n", title)
+	}
+	for _, res := range results {
+		fmt.Fprintf(out, "  %4.0f s  %s %s (stage %s)\n", res.elapsed.Seconds(), res.pkg, res.test, res.stage)
+	}
+}

@@ -1,0 +1,59 @@
+package main
+
+import "slices"
+
+var (
+	// system are the packages that start real clusters. They build the program themselves, which
+	// the cache of test results cannot see, so their stages use -count=1.
+	system = []string{"./test/e2e", "./test/browser", "./test/chaos", "./test/install", "./test/bench"}
+	// virtual are the packages that run in virtual time.
+	virtual = []string{"./test/sim", "./test/model"}
+	// sequential are the packages whose code and tests start no goroutines. The race detector
+	// would find nothing in them and make them several times slower.
+	sequential = []string{
+		"./scheduling/jobspec", "./scheduling/importer/...", "./scheduling/forecast",
+		"./transport/httpapi/ui/build", "./test/arch",
+	}
+	// mixed are the packages that have both concurrent tests and slowSequential ones.
+	mixed = []string{"./fsm", "./scheduling/cron", "./cmd/rota/cli"}
+)
+
+const (
+	// slowSequential matches the tests of mixed that compute for many seconds in one goroutine.
+	slowSequential = "^Test(FaultsAtRandom|TriggersAtRandom|OldLogs|RestoreOldFormats|PagedLedger|" +
+		"FullQueuesSilenceNoOtherReceiver|MovesAgreeWithAWalkOverTheDays|FilesTooLargeForOneApply)$"
+	// leaderKill is the one test with a real cluster in the quick suite.
+	leaderKill = "^TestKillLeader$"
+)
+
+// suites holds the lanes of each suite. The first lane has the tests that depend on real time.
+var suites = map[string][]lane{
+	"quick": {
+		{
+			{
+				name: "race", packages: []string{"./..."}, except: slices.Concat(system, virtual, sequential),
+				flags: []string{"-skip", slowSequential}, race: true, lessGC: true,
+			},
+			{name: "cluster", packages: []string{"./test/e2e"}, flags: []string{"-count=1", "-run", leaderKill}},
+		},
+		{
+			{name: "sequential", packages: sequential, background: true, lessGC: true},
+			{name: "slow", packages: mixed, flags: []string{"-run", slowSequential}, background: true, lessGC: true},
+			{name: "virtual-short", packages: virtual, flags: []string{"-short"}, background: true, lessGC: true},
+		},
+	},
+	// Real clusters mostly wait, so several of them share two processors. The numbers are fixed
+	// because more clusters at once would miss their time limits on a small machine.
+	"system": {
+		{
+			// Some of these tests assert time limits, so no other package runs beside them.
+			{name: "e2e", packages: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-parallel=6", "-skip", leaderKill}},
+			{name: "scenarios", packages: system, except: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
+		},
+		{
+			{name: "virtual", packages: virtual, background: true, lessGC: true},
+			// The model has no goroutines, so only the simulator runs under the race detector.
+			{name: "sim-race", packages: []string{"./test/sim"}, flags: []string{"-short"}, race: true, background: true, lessGC: true},
+		},
+	},
+}

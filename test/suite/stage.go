@@ -1,0 +1,138 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// interruptGrace is how long an interrupted stage has to exit before it is killed.
+const interruptGrace = 10 * time.Second
+
+// A stage is one "go test" command.
+type stage struct {
+	name string
+	// packages and except are package patterns. The stage tests the packages that match the first
+	// but not the second.
+	packages, except []string
+	flags            []string
+	race             bool
+	// lessGC trades memory for processor time in the compiler and the tests. It is not for stages
+	// with real clusters, whose agents would inherit it.
+	lessGC bool
+	// background gives the stage the lowest priority. It suits tests that run in virtual time: they
+	// cannot be late, so they can use the processor time that other stages leave.
+	background bool
+}
+
+// A lane is a sequence of stages. The lanes of a suite run concurrently.
+type lane []stage
+
+// outcome describes a stage that has ended.
+type outcome struct {
+	stage        string
+	elapsed, cpu time.Duration
+	err          error
+}
+
+// A runner runs the stages of one suite.
+type runner struct {
+	report *report
+	// builds is the directory in which all stages share the programs that they build.
+	builds string
+	// flags are passed to each "go test" command after the stage's own.
+	flags []string
+}
+
+// runLanes runs the selected stages. It continues after a failure, so that one run shows them all.
+func (r *runner) runLanes(ctx context.Context, lanes []lane, selected *regexp.Regexp) []outcome {
+	outcomes := make([][]outcome, len(lanes))
+	var running sync.WaitGroup
+	for i, stages := range lanes {
+		running.Go(func() {
+			for _, s := range stages {
+				if selected.MatchString(s.name) && ctx.Err() == nil {
+					outcomes[i] = append(outcomes[i], r.runStage(ctx, s))
+				}
+			}
+		})
+	}
+	running.Wait()
+	return slices.Concat(outcomes...)
+}
+
+func (r *runner) runStage(ctx context.Context, s stage) outcome {
+	began := time.Now()
+	r.report.printf("== %s\n", s.name)
+	packages, err := s.resolve(ctx)
+	if err != nil {
+		return outcome{stage: s.name, err: err}
+	}
+	cmd := r.command(ctx, s, packages)
+	output, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return outcome{stage: s.name, err: err}
+	}
+	err = errors.Join(r.report.read(s.name, output), cmd.Wait())
+	return outcome{s.name, time.Since(began), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), err}
+}
+
+// command returns the "go test" command of a stage. It leaves vet to "make lint".
+func (r *runner) command(ctx context.Context, s stage, packages []string) *exec.Cmd {
+	args := []string{"go", "test", "-json", "-vet=off"}
+	env := append(os.Environ(), "ROTA_TEST_BUILDS="+r.builds)
+	if s.race {
+		// By default the race detector delays each exit by a second.
+		args, env = append(args, "-race"), append(env, "CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
+	}
+	if s.lessGC {
+		env = append(env, "GOGC=400")
+	}
+	if s.background {
+		args = append([]string{"nice", "-n", "19"}, args...)
+	}
+	args = slices.Concat(args, packages, s.flags, r.flags)
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
+	cmd.Env, cmd.Stderr = env, os.Stderr
+	// The go command does not forward signals to its test binaries, so signal the whole group.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
+	cmd.WaitDelay = interruptGrace
+	return cmd
+}
+
+// resolve returns the packages of a stage.
+func (s stage) resolve(ctx context.Context) ([]string, error) {
+	if len(s.except) == 0 {
+		return s.packages, nil
+	}
+	all, err := listPackages(ctx, s.packages)
+	if err != nil {
+		return nil, err
+	}
+	excluded, err := listPackages(ctx, s.except)
+	return slices.DeleteFunc(all, func(pkg string) bool { return slices.Contains(excluded, pkg) }), err
+}
+
+// listPackages returns the import paths of the packages that match the patterns and have tests.
+func listPackages(ctx context.Context, patterns []string) ([]string, error) {
+	const withTests = "{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}"
+	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-e", "-f", withTests}, patterns...)...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go list %s: %w", strings.Join(patterns, " "), err)
+	}
+	return strings.Fields(string(out)), nil
+}
