@@ -16,7 +16,7 @@ import (
 // scenario is one kind of damage.
 type scenario struct {
 	name string
-	// selected: make test plays it too, because no other test there does as much.
+	// selected: make test-system plays it too, because no other test there does as much.
 	selected bool
 	play     func(t *testing.T, r *rand.Rand)
 }
@@ -57,7 +57,7 @@ func scenarios() []scenario {
 	}
 }
 
-// TestChaos plays the scenarios that make test has time for; with CHAOS set, the
+// TestChaos plays the scenarios that make test-system has time for; with CHAOS set, the
 // whole list for that long; with CHAOS_ONLY set, those that match it.
 func TestChaos(t *testing.T) {
 	cluster.NeedNetworks(t)
@@ -91,7 +91,7 @@ func TestChaos(t *testing.T) {
 func chaosSeed() (uint64, error) {
 	text := os.Getenv("CHAOS_SEED")
 	switch {
-	case text == "" && os.Getenv("CHAOS") == "": // make test plays the same each time
+	case text == "" && os.Getenv("CHAOS") == "": // make test-system plays the same each time
 		return 1, nil
 	case text == "":
 		return uint64(time.Now().UnixNano()), nil

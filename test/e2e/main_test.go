@@ -1,8 +1,8 @@
 // Package e2e tests the program as a user has it: real agents on loopback, the
 // real command line, and jobs whose processes write down when they ran.
 //
-// Tests that load the machine or judge how fast the cluster is run one after the
-// other; those that mostly wait run beside each other.
+// Tests that saturate the processors or assert a tight time limit run one at a time. All others
+// call t.Parallel, because they mostly wait.
 package e2e
 
 import (
