@@ -14,8 +14,11 @@ import (
 // TestLoginVariables: systemd starts a service of root without them.
 func TestLoginVariables(t *testing.T) {
 	me, err := user.LookupId("0")
-	if os.Geteuid() != 0 || err != nil {
-		t.Skipf("needs root, with an entry in /etc/passwd: %v", err)
+	if os.Geteuid() != 0 {
+		t.Skip("needs root")
+	}
+	if err != nil {
+		t.Skipf("needs an entry for root in /etc/passwd: %v", err)
 	}
 	for _, name := range []string{"HOME", "LOGNAME", "SHELL", "USER"} {
 		t.Setenv(name, "") // which has it restored

@@ -177,6 +177,9 @@ func spareNobody(t *testing.T) {
 // Any thread may have the timer slack of the runtime's monitor, which has started it: see package sysmon.
 func TestTimerSlackIsNotInherited(t *testing.T) {
 	want, err := os.ReadFile("/proc/self/timerslack_ns")
+	if os.IsPermission(err) { // without the capability, only the main thread may read it
+		t.Skipf("it takes CAP_SYS_NICE: %v", err)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
