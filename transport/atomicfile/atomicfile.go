@@ -35,6 +35,9 @@ type Options struct {
 	// NoSync skips both fsync calls. The new content then survives a crash of the process, but a
 	// power failure may leave the old content or an empty file.
 	NoSync bool
+	// OptionalDirSync ignores a failure to sync the directory, which some network file systems do
+	// not support. A power failure may then leave the old content.
+	OptionalDirSync bool
 	// SingleWriter promises that nothing else writes the path at the same time. The temporary
 	// file then has a fixed name, so repeated crashes leave at most one such file behind.
 	SingleWriter bool
@@ -70,8 +73,7 @@ func WriteFunc(path string, opts Options, fill func(*os.File) error) error {
 	if opts.NoSync {
 		return nil
 	}
-	// Some network file systems do not support fsync on a directory and report EINVAL.
-	if err := SyncDir(filepath.Dir(path)); err != nil && !errors.Is(err, syscall.EINVAL) {
+	if err := SyncDir(filepath.Dir(path)); err != nil && !opts.OptionalDirSync {
 		return fmt.Errorf("%w: %w", ErrNotDurable, err)
 	}
 	return nil
@@ -89,7 +91,7 @@ func createTemp(path string, opts Options) (*os.File, error) {
 
 // SyncDir makes earlier renames in dir durable.
 func SyncDir(dir string) error {
-	d, err := os.Open(filepath.Clean(dir))
+	d, err := os.OpenFile(filepath.Clean(dir), os.O_RDONLY|syscall.O_DIRECTORY, 0)
 	if err != nil {
 		return err
 	}

@@ -125,3 +125,19 @@ func TestSyncDirReportsAMissingDirectory(t *testing.T) {
 		t.Errorf("got %v, want %v", err, fs.ErrNotExist)
 	}
 }
+
+func TestDirectoryCannotBeSynced(t *testing.T) {
+	for optional, want := range map[bool]error{false: ErrNotDurable, true: nil} {
+		// The file replaces the link through which its directory is reached, so the directory
+		// cannot be opened after the rename.
+		dir := t.TempDir()
+		link := filepath.Join(dir, "link")
+		if err := os.Symlink(".", link); err != nil {
+			t.Fatal(err)
+		}
+		err := WriteFunc(filepath.Join(link, "link"), Options{Perm: 0o600, OptionalDirSync: optional}, func(*os.File) error { return nil })
+		if !errors.Is(err, want) {
+			t.Errorf("OptionalDirSync = %t: got error %v, want %v", optional, err, want)
+		}
+	}
+}

@@ -114,7 +114,7 @@ func replaceFile(name string, text []byte) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.WriteFunc(target, atomicfile.Options{Perm: 0o600}, func(f *os.File) error {
+	return atomicfile.WriteFunc(target, atomicfile.Options{Perm: 0o600, OptionalDirSync: true}, func(f *os.File) error {
 		_, err := f.Write(text)
 		return errors.Join(err, f.Chmod(info.Mode().Perm()))
 	})

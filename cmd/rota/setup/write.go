@@ -112,7 +112,7 @@ func (p *plan) writeSettings(old []byte) (changed bool, err error) {
 // replace writes a file whole or not at all. It has the mode and the owner of what was there: settings may
 // hold a password. Without that, everybody may read it.
 func replace(path string, text []byte, was fs.FileInfo) error {
-	return atomicfile.WriteFunc(path, atomicfile.Options{Perm: 0o600}, func(f *os.File) (err error) {
+	return atomicfile.WriteFunc(path, atomicfile.Options{Perm: 0o600, OptionalDirSync: true}, func(f *os.File) (err error) {
 		mode := fs.FileMode(0o644)
 		if was != nil {
 			mode = was.Mode().Perm()
