@@ -1,13 +1,13 @@
 // Command suite runs the tests behind "make test" and "make test-system".
 //
-//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|system [flags of go test]
+//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|system|custom [arguments of go test]
 //
 // A suite consists of stages, each of which is one "go test" command; plan.go lists them. The
 // command prints the result of each package and the output of failed tests. It ends with the
 // duration of each stage, the slowest tests, and every skipped test with its reason.
 //
-// With -strict, a skip fails the suite unless skips.go allows it. CI sets this flag, so a missing
-// tool or a shallow clone cannot turn a test off unnoticed.
+// With -strict, no cached results are used, and a skip fails the suite unless skips.go allows it.
+// CI sets this flag, so a missing tool or a shallow clone cannot turn a test off unnoticed.
 package main
 
 import (
@@ -32,7 +32,7 @@ const (
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT)
 	err := run(ctx)
 	stop()
 	if err != nil {
@@ -48,7 +48,7 @@ func run(ctx context.Context) error {
 	flag.Parse()
 	lanes, ok := suites[flag.Arg(0)]
 	if !ok {
-		return fmt.Errorf("unknown suite %q: name quick or system", flag.Arg(0))
+		return fmt.Errorf("unknown suite %q: name quick, system or custom", flag.Arg(0))
 	}
 	selected, err := regexp.Compile(*only)
 	if err != nil {
@@ -61,6 +61,10 @@ func run(ctx context.Context) error {
 	defer os.RemoveAll(builds)
 
 	r := runner{report: &report{out: os.Stdout, verbose: *verbose}, builds: builds, flags: flag.Args()[1:]}
+	if *strict {
+		// Go's cache of test results does not notice that a tool was installed or removed.
+		r.flags = append([]string{"-count=1"}, r.flags...)
+	}
 	began := time.Now()
 	outcomes := r.runLanes(ctx, lanes, selected)
 	if len(outcomes) == 0 {

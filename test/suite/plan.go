@@ -14,16 +14,18 @@ var (
 		"./scheduling/jobspec", "./scheduling/importer/...", "./scheduling/forecast",
 		"./transport/httpapi/ui/build", "./test/arch",
 	}
-	// mixed are the packages that have both concurrent tests and slowSequential ones.
+	// mixed are the packages that have both concurrent tests and slowTests.
 	mixed = []string{"./fsm", "./scheduling/cron", "./cmd/rota/cli"}
 )
 
-const (
-	// slowSequential matches the tests of mixed that compute for many seconds in one goroutine.
-	slowSequential = "^Test(FaultsAtRandom|TriggersAtRandom|OldLogs|RestoreOldFormats|PagedLedger|" +
-		"FullQueuesSilenceNoOtherReceiver|MovesAgreeWithAWalkOverTheDays|FilesTooLargeForOneApply)$"
+var (
+	// slowTests are the tests of mixed that compute for many seconds in one goroutine.
+	slowTests = []string{
+		"TestFaultsAtRandom", "TestTriggersAtRandom", "TestOldLogs", "TestRestoreOldFormats", "TestPagedLedger",
+		"TestFullQueuesSilenceNoOtherReceiver", "TestMovesAgreeWithAWalkOverTheDays", "TestFilesTooLargeForOneApply",
+	}
 	// leaderKill is the one test with a real cluster in the quick suite.
-	leaderKill = "^TestKillLeader$"
+	leaderKill = []string{"TestKillLeader"}
 )
 
 // suites holds the lanes of each suite. The first lane has the tests that depend on real time.
@@ -32,13 +34,13 @@ var suites = map[string][]lane{
 		{
 			{
 				name: "race", packages: []string{"./..."}, except: slices.Concat(system, virtual, sequential),
-				flags: []string{"-skip", slowSequential}, race: true, lessGC: true,
+				skip: slowTests, race: true, lessGC: true,
 			},
-			{name: "cluster", packages: []string{"./test/e2e"}, flags: []string{"-count=1", "-run", leaderKill}},
+			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
 			{name: "sequential", packages: sequential, background: true, lessGC: true},
-			{name: "slow", packages: mixed, flags: []string{"-run", slowSequential}, background: true, lessGC: true},
+			{name: "slow", packages: mixed, run: slowTests, background: true, lessGC: true},
 			{name: "virtual-short", packages: virtual, flags: []string{"-short"}, background: true, lessGC: true},
 		},
 	},
@@ -47,7 +49,7 @@ var suites = map[string][]lane{
 	"system": {
 		{
 			// Some of these tests assert time limits, so no other package runs beside them.
-			{name: "e2e", packages: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-parallel=6", "-skip", leaderKill}},
+			{name: "e2e", packages: []string{"./test/e2e"}, skip: leaderKill, flags: []string{"-count=1", "-short", "-parallel=6"}},
 			{name: "scenarios", packages: system, except: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
 		},
 		{
@@ -56,4 +58,6 @@ var suites = map[string][]lane{
 			{name: "sim-race", packages: []string{"./test/sim"}, flags: []string{"-short"}, race: true, background: true, lessGC: true},
 		},
 	},
+	// The long suites of the Makefile name their own packages and flags.
+	"custom": {{{name: "custom"}}},
 }

@@ -23,8 +23,10 @@ type stage struct {
 	// packages and except are package patterns. The stage tests the packages that match the first
 	// but not the second.
 	packages, except []string
-	flags            []string
-	race             bool
+	// run, if set, names the only top-level tests to run. skip names tests that another stage runs.
+	run, skip []string
+	flags     []string
+	race      bool
 	// lessGC trades memory for processor time in the compiler and the tests. It is not for stages
 	// with real clusters, whose agents would inherit it.
 	lessGC bool
@@ -98,6 +100,12 @@ func (r *runner) command(ctx context.Context, s stage, packages []string) *exec.
 	}
 	if s.lessGC {
 		env = append(env, "GOGC=400")
+	}
+	if len(s.run) > 0 {
+		args = append(args, "-run=^("+strings.Join(s.run, "|")+")$")
+	}
+	if len(s.skip) > 0 {
+		args = append(args, "-skip=^("+strings.Join(s.skip, "|")+")$")
 	}
 	if s.background {
 		args = append([]string{"nice", "-n", "19"}, args...)

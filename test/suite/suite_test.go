@@ -106,7 +106,7 @@ func TestEveryPackageIsInASuite(t *testing.T) {
 	}
 	var patterns []string
 	for _, s := range slices.Concat(slices.Concat(suites["quick"], suites["system"])...) {
-		if slices.Contains(s.flags, "-run") {
+		if len(s.run) > 0 {
 			continue // the stage runs only a few tests
 		}
 		resolved, err := s.resolve(t.Context())
@@ -124,4 +124,55 @@ func TestEveryPackageIsInASuite(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("packages with tests (-in the module +in a suite):\n%s", diff)
 	}
+}
+
+// TestNamedTestsRun guards against a test that is renamed or moved while plan.go names it. A stage
+// would then run nothing, or skip a test that no other stage runs.
+func TestNamedTestsRun(t *testing.T) {
+	t.Chdir("../..")
+	stages := slices.Concat(slices.Concat(suites["quick"], suites["system"])...)
+	var run []string
+	for _, s := range stages {
+		for _, name := range s.run {
+			found := declarations(t, s, name)
+			if len(found) == 0 {
+				t.Errorf("stage %s runs %s, which none of its packages has", s.name, name)
+			}
+			run = append(run, found...)
+		}
+	}
+	for _, s := range stages {
+		for _, name := range s.skip {
+			for _, test := range declarations(t, s, name) {
+				if !slices.Contains(run, test) {
+					t.Errorf("stage %s skips %s, which no other stage runs", s.name, test)
+				}
+			}
+		}
+	}
+}
+
+// declarations returns "file: name" for each test of that name in the packages of a stage.
+func declarations(t *testing.T, s stage, name string) (found []string) {
+	t.Helper()
+	packages, err := s.resolve(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, pkg := range packages {
+		files, err := filepath.Glob(filepath.Join(strings.TrimPrefix(pkg, module+"/"), "*_test.go"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if strings.Contains(string(text), "\nfunc "+name+"(") {
+				found = append(found, file+": "+name)
+			}
+		}
+	}
+	return found
 }
