@@ -34,7 +34,8 @@ COUNT       ?= 6
 BENCHTIME   ?= 1s
 
 # All targets compile as a release does, so that they share the entries of Go's build cache.
-export CGO_ENABLED := 0
+# Only the race detector needs cgo.
+export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
 export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
 
 ##@ Work
@@ -83,11 +84,11 @@ test-system: ## the system suite: real clusters, namespaces, packages, browser; 
 
 .PHONY: e2e
 e2e: ## the tests with real clusters at full length: minutes of load
-	ROTA_LONG=1 $(GO) test -p 1 -count=1 -timeout 60m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
+	ROTA_LONG=1 $(GO) run ./test/suite $(SUITEFLAGS) custom -p 1 -count=1 -timeout 60m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
 browser: ## the tests of the web page in chromium, at full length
-	ROTA_LONG=1 $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
+	ROTA_LONG=1 $(GO) run ./test/suite $(SUITEFLAGS) custom -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: model
 model: ## search the model of the protocol, then leave out each of its rules in turn

@@ -60,7 +60,11 @@ func scenarios() []scenario {
 // TestChaos plays the scenarios that make test-system has time for; with CHAOS set, the
 // whole list for that long; with CHAOS_ONLY set, those that match it.
 func TestChaos(t *testing.T) {
-	cluster.NeedNetworks(t)
+	if err := cluster.CheckNetworks(); err != nil && hurried() {
+		t.Skip(err)
+	} else if err != nil {
+		t.Fatalf("CHAOS is set, but no scenario can run: %v", err)
+	}
 	seed, err := chaosSeed()
 	if err != nil {
 		t.Fatal(err)

@@ -13,9 +13,9 @@ import (
 // them in a process with a network and mounts of its own, which end with it.
 //
 // Where that is impossible the tests run in this process. Each of them must therefore begin
-// with [NeedNetworks], which then skips it.
+// with [NeedNetworks] or [CheckNetworks].
 func MainApart(m *testing.M) int {
-	if os.Getenv(networkVariable) != "" || checkNetworks() != nil {
+	if os.Getenv(networkVariable) != "" || CheckNetworks() != nil {
 		return Main(m)
 	}
 	return withBuildDir(func() int {
@@ -28,6 +28,10 @@ func MainApart(m *testing.M) int {
 }
 
 func apart() error {
+	// A build may download modules, which is impossible in the other process.
+	if _, err := buildPackage("rota", programPackage); err != nil {
+		return err
+	}
 	runtime.LockOSThread() // the parent-death signal comes when this thread ends
 	defer runtime.UnlockOSThread()
 	cmd := exec.Command(os.Args[0], os.Args[1:]...)

@@ -86,9 +86,13 @@ func goBuild(dir, target, pkg string, flags ...string) error {
 	return nil
 }
 
+func buildPackage(name, pkg string, flags ...string) (string, error) {
+	return BuildOnce(name, func(path string) error { return goBuild("", path, pkg, flags...) })
+}
+
 func mustBuild(t testing.TB, name, pkg string, flags ...string) string {
 	t.Helper()
-	path, err := BuildOnce(name, func(path string) error { return goBuild("", path, pkg, flags...) })
+	path, err := buildPackage(name, pkg, flags...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -64,13 +64,13 @@ func OwnNetwork(t *testing.T, nodes int) *Network {
 // NeedNetworks skips the test unless this process may create network namespaces.
 func NeedNetworks(t testing.TB) {
 	t.Helper()
-	if err := checkNetworks(); err != nil {
+	if err := CheckNetworks(); err != nil {
 		t.Skip(err)
 	}
 }
 
-// checkNetworks returns the reason why this process cannot create network namespaces, or nil.
-func checkNetworks() error {
+// CheckNetworks returns the reason why this process cannot create network namespaces, or nil.
+func CheckNetworks() error {
 	if os.Getenv(withoutVariable) == "1" {
 		return fmt.Errorf("network namespaces are turned off by %s=1", withoutVariable)
 	}
