@@ -73,7 +73,7 @@ func TestIsolated(t *testing.T) {
 		[ "$ROTA_JOB" = nightly ] && [ -n "$ROTA_MARK" ] || echo "environment: $(env)"
 		for pid in /proc/[0-9]*; do echo $(basename $pid); done | sort -n | head -1
 		mount -t tmpfs none /mnt && [ -d /mnt ] || echo "no mount of its own"
-		ps -o pgid=,sid= -p $$ | grep -q "$$ *$$" || echo "it leads no session"`
+		[ "$(cut -d ' ' -f 5,6 /proc/$$/stat)" = "$$ $$" ] || echo "it leads no session"`
 	comm, err := os.ReadFile("/proc/self/comm")
 	if err != nil {
 		t.Fatal(err)
