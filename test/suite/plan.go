@@ -1,6 +1,10 @@
 package main
 
-import "slices"
+import (
+	"fmt"
+	"runtime"
+	"slices"
+)
 
 var (
 	// system are the packages that start real clusters. They build the program themselves, which
@@ -35,6 +39,8 @@ var suites = map[string][]lane{
 			{
 				name: "race", packages: []string{"./..."}, except: slices.Concat(system, virtual, sequential),
 				skip: slowTests, race: true, lessGC: true,
+				// Some packages mostly wait, so one more package than processors keeps them all busy.
+				flags: []string{fmt.Sprint("-p=", runtime.GOMAXPROCS(0)+1)},
 			},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
