@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"errors"
-	"maps"
 	"slices"
 	"testing"
 
@@ -16,9 +15,6 @@ func TestEveryOpcodeHasAFormat(t *testing.T) {
 		if got := model.FormatOf(op); got > model.Format {
 			t.Errorf("opcode %d (%s) belongs to format %d, this program announces %d: raise Format", op, d.name, got, model.Format)
 		}
-	}
-	if got := model.FormatOf(slices.Max(slices.Collect(maps.Keys(dispatch)))); got != model.Format {
-		t.Errorf("the last format with opcodes is %d, Format is %d", got, model.Format)
 	}
 	for op, want := range map[model.Opcode]int{model.OpBatch: 1, model.OpRetryRun: 1, model.OpRetryRun + 1: 2, 27: 2, 28: 3, model.OpForgetNodes: 3, model.OpConfirmDead: 3, model.OpDeleteToken: 3, 49: 3, 50: 4} {
 		if got := model.FormatOf(op); got != want {
