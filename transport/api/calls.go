@@ -25,8 +25,8 @@ type Page struct {
 type Read struct {
 	// Consistent: the leader answers, after it made sure that it leads.
 	Consistent bool
-	// After, if not 0, blocks until there is something newer than that index,
-	// for at most Wait.
+	// After, if not 0, blocks until the result is newer than that index, for at most Wait.
+	// If Wait is 0, the request does not block.
 	After uint64
 	Wait  time.Duration
 	// Brief, of a single run: its tasks without their shards.
