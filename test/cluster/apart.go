@@ -29,7 +29,7 @@ func MainApart(m *testing.M) int {
 
 func apart() error {
 	// A build may download modules, which is impossible in the other process.
-	if _, err := buildPackage("rota", programPackage); err != nil {
+	if _, err := program(); err != nil {
 		return err
 	}
 	runtime.LockOSThread() // the parent-death signal comes when this thread ends

@@ -102,10 +102,18 @@ func mustBuild(t testing.TB, name, pkg string, flags ...string) string {
 // Binary returns the path of the program, which it builds on first use.
 func Binary(t testing.TB) string {
 	t.Helper()
-	if path := os.Getenv(binaryVariable); path != "" {
-		return path
+	path, err := program()
+	if err != nil {
+		t.Fatal(err)
 	}
-	return mustBuild(t, "rota", programPackage)
+	return path
+}
+
+func program() (string, error) {
+	if path := os.Getenv(binaryVariable); path != "" {
+		return path, nil
+	}
+	return buildPackage("rota", programPackage)
 }
 
 // FailpointBinary returns the path of a program that can be killed at chosen places; see package failpoint.
