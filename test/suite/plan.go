@@ -45,7 +45,8 @@ var suites = map[string][]lane{
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
-			{name: "sequential", packages: sequential, background: true, lessGC: true},
+			// This stage keeps the normal priority, because the parser's tests limit the time of a parse.
+			{name: "sequential", packages: sequential, lessGC: true},
 			{name: "slow", packages: mixed, run: slowTests, background: true, lessGC: true},
 			{name: "virtual-short", packages: virtual, flags: []string{"-short"}, background: true, lessGC: true},
 		},
@@ -60,7 +61,10 @@ var suites = map[string][]lane{
 		},
 		{
 			{name: "virtual", packages: virtual, background: true, lessGC: true},
-			// The model has no goroutines, so only the simulator runs under the race detector.
+		},
+		{
+			// The model has no goroutines, so only the simulator runs under the race detector. It can
+			// use only one processor there, so it starts at once instead of after the stage above.
 			{name: "sim-race", packages: []string{"./test/sim"}, flags: []string{"-short"}, race: true, background: true, lessGC: true},
 		},
 	},
