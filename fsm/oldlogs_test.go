@@ -19,7 +19,7 @@ import (
 // released the format: every replica must come to the state that it had then, from the
 // first entry on and from a snapshot of that time. The files never change.
 func TestOldLogs(t *testing.T) {
-	for format := 1; format <= lastRecordedFormat(); format++ {
+	for format := 1; format <= lastRecordedFormat; format++ {
 		t.Run(fmt.Sprintf("format %d", format), func(t *testing.T) {
 			digest, snapshot, entries := readOldLog(t, format)
 			resumed := restored(t, snapshot)
@@ -40,14 +40,9 @@ func TestOldLogs(t *testing.T) {
 	}
 }
 
-// lastRecordedFormat returns the newest format that must have a recorded log. The current format has
-// one only if it has been released; see TestRecordLog.
-func lastRecordedFormat() int {
-	if _, err := os.Stat(fmt.Sprintf("testdata/log_format%d.gz", model.Format)); err != nil {
-		return model.Format - 1
-	}
-	return model.Format
-}
+// lastRecordedFormat is the newest format with a log in testdata; see TestRecordLog. It is at least the
+// format before the current one, so a new format cannot start until its predecessor has a log.
+const lastRecordedFormat = max(7, model.Format-1)
 
 // readOldLog reads a recorded log: a line with the digest of the state that it comes
 // to and the size of a snapshot, the snapshot, and the entries behind their indexes and

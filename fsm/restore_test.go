@@ -59,7 +59,7 @@ func founded(t testing.TB) *lab {
 // TestRestoreOldFormats: what every released program has written comes back, on all
 // nodes alike.
 func TestRestoreOldFormats(t *testing.T) {
-	for format := 1; format <= lastRecordedFormat(); format++ {
+	for format := 1; format <= lastRecordedFormat; format++ {
 		t.Run(fmt.Sprintf("format %d", format), func(t *testing.T) {
 			_, _, entries := readOldLog(t, format)
 			old := emptyLab(t)
