@@ -55,7 +55,7 @@ var suites = map[string][]lane{
 	// because more clusters at once would miss their time limits on a small machine.
 	"system": {
 		{
-			// Some of these tests assert time limits, so no other package runs beside them.
+			// Some of these tests assert time limits, so only stages with the lowest priority run beside them.
 			{name: "e2e", packages: []string{"./test/e2e"}, skip: leaderKill, flags: []string{"-count=1", "-short", "-parallel=6"}},
 			{name: "scenarios", packages: system, except: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
 		},
@@ -63,8 +63,8 @@ var suites = map[string][]lane{
 			{name: "virtual", packages: virtual, background: true, lessGC: true},
 		},
 		{
-			// The model has no goroutines, so only the simulator runs under the race detector. It can
-			// use only one processor there, so it starts at once instead of after the stage above.
+			// The race detector limits the simulator to one processor (see test/sim/race_test.go), so
+			// this stage has its own lane. The model has no goroutines and needs no race detector.
 			{name: "sim-race", packages: []string{"./test/sim"}, flags: []string{"-short"}, race: true, background: true, lessGC: true},
 		},
 	},
