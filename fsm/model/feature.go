@@ -220,3 +220,10 @@ const (
 	// FeatureFleetEvents allows the events for a faulty node and for stuck scaling.
 	FeatureFleetEvents Feature = 7
 )
+
+// Features of log format 8.
+const (
+	// FeatureRevokedLeases records in the log that a silent node has no lease, so that the wait for the node
+	// survives a change of leader.
+	FeatureRevokedLeases Feature = 8
+)

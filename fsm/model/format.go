@@ -13,7 +13,7 @@ const (
 	// every member.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 7
+	Format = 8
 )
 
 // Names of whole formats, for tests and outside callers. To gate a behavior, use a [Feature].
@@ -29,7 +29,7 @@ const (
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.
