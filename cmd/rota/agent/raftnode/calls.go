@@ -150,18 +150,6 @@ func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 	})
 }
 
-// VerifyLeader asks a quorum whether this node still leads. A node whose store has failed is refused
-// at once: raft would never answer.
-func (n *Node) VerifyLeader(ctx context.Context) error {
-	if err := n.guard.failure(); err != nil {
-		return err
-	}
-	_, err := await(ctx, n.calls, func() (struct{}, error) {
-		return struct{}{}, n.raft.VerifyLeader().Error()
-	})
-	return err
-}
-
 // TransferLeadership hands the leadership to the follower that is most up to
 // date, and returns nil when this node no longer leads. It takes at most two
 // seconds; on ErrTransferTimeout the leadership may still move. A node whose store

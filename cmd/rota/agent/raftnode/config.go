@@ -149,7 +149,8 @@ func (c *Config) raftConfig(notify chan<- bool) *raft.Config {
 	rc.SnapshotInterval = c.SnapshotInterval
 	// A removed node waits to be added again; the agent decides whether it ends.
 	rc.ShutdownOnRemove = false
-	rc.PreVoteDisabled = false
+	_, hasPreVote := c.Transport.(raft.WithPreVote)
+	rc.PreVoteDisabled = !hasPreVote
 	rc.NotifyCh = notify
 	rc.Logger = libraryLog(c.Library)
 	rc.NoLegacyTelemetry = true

@@ -16,6 +16,7 @@
 //   - A start replays some seconds of the log at most, however large its entries are: see replay.go.
 //   - Each gain of leadership is a Term: an epoch that only grows and a context
 //     that ends with it, so that work begun in one term cannot act in another.
+//   - A quorum check counts only voters, and only responses to requests that were sent after it began.
 //   - Calls take a context. Their errors tell "surely not in the log"
 //     (ErrNotApplied) from "nobody knows" (model.ErrUnknownFate).
 //

@@ -65,6 +65,7 @@ type simNode struct {
 	*Node
 	store  *faultyLog
 	trans  *raft.InmemTransport
+	links  *simLinks
 	fsm    *listFSM
 	fatals chan error
 }
@@ -77,6 +78,7 @@ func newSimNode(t *testing.T, id string) *simNode {
 		fatals: make(chan error, 8),
 	}
 	_, s.trans = raft.NewInmemTransport(raft.ServerAddress(id))
+	s.links = &simLinks{InmemTransport: s.trans}
 	s.open(t, id, raft.NewInmemSnapshotStore())
 	return s
 }
@@ -84,7 +86,7 @@ func newSimNode(t *testing.T, id string) *simNode {
 func (s *simNode) open(t *testing.T, id string, snaps raft.SnapshotStore) {
 	t.Helper()
 	n, err := Open(Config{
-		ID: id, Transport: s.trans, FSM: s.fsm,
+		ID: id, Transport: s.links, FSM: s.fsm,
 		Logger:  slog.New(slog.NewTextHandler(io.Discard, nil)),
 		OnFatal: func(err error) { s.fatals <- err },
 		Stores:  &Stores{Log: s.store, Stable: s.store, Snapshots: snaps},

@@ -25,7 +25,9 @@ const (
 
 // Node is a running raft node. All methods may be called concurrently.
 type Node struct {
+	id         raft.ServerID
 	raft       *raft.Raft
+	contacts   *contacts
 	guard      *guard
 	leadership *leadership
 	calls      *calls
@@ -67,6 +69,8 @@ func Open(cfg Config) (*Node, error) {
 
 func open(cfg Config) (*Node, error) {
 	n := &Node{
+		id:          raft.ServerID(cfg.ID),
+		contacts:    newContacts(),
 		leadership:  newLeadership(),
 		calls:       newCalls(),
 		logger:      cfg.Logger,
@@ -97,8 +101,14 @@ func open(cfg Config) (*Node, error) {
 		<-n.guard.done
 		return nil, errors.Join(err, n.closeStores())
 	}
-	go n.leadership.run(n.raft.CurrentTerm, n.pacer.lead)
+	go n.leadership.run(n.raft.CurrentTerm, n.leadershipChanged)
 	return n, nil
+}
+
+// leadershipChanged is called when this node has begun or ceased to lead.
+func (n *Node) leadershipChanged(leads bool) {
+	n.pacer.lead(leads)
+	n.contacts.keepOnly(n.Servers())
 }
 
 // start checks the stores and starts raft on them. Raft panics on a log that
@@ -131,7 +141,8 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	network := counted(cfg.Transport, &n.sent)
 	announcing := &announcingFSM{FSM: cfg.FSM}
 	fsm := &timedFSM{FSM: announcing}
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, withoutBackoff(network, serves))
+	observed := &observedTransport{Transport: withoutBackoff(network, serves), contacts: n.contacts}
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, observed)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
@@ -175,8 +186,8 @@ func (n *Node) Terms() <-chan Term { return n.leadership.terms }
 // Servers returns the members of the Raft configuration as this node knows it, with a vote or without.
 func (n *Node) Servers() []raft.Server { return n.raft.GetConfiguration().Configuration().Servers }
 
-// Raft returns the library's node, for membership changes. Its Apply, Barrier
-// and Shutdown must not be used.
+// Raft returns the library's node, for membership changes. Its Apply, Barrier,
+// VerifyLeader and Shutdown must not be used.
 func (n *Node) Raft() *raft.Raft { return n.raft }
 
 // Stats describes the store and the timings.
