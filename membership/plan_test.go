@@ -208,6 +208,7 @@ func TestPromoter(t *testing.T) {
 		}
 		return s
 	}
+	p := &promoter{maxVoters: 5, regionOf: func(raft.ServerID) string { return "" }, leaderRegion: func() string { return "" }}
 	type ids = []raft.ServerID
 	for name, tc := range map[string]struct {
 		servers         string
@@ -228,10 +229,10 @@ func TestPromoter(t *testing.T) {
 		"two dead of five, no standby":        {servers: "LVVdd"},
 		"two dead of five, one standby":       {servers: "LVVddN", promote: ids{"6"}, demote: ids{"5"}},
 		"an unstable newcomer waits":          {servers: "LVn"},
-		"more than five voters":               {servers: "LVVVVVV", demote: ids{"6", "7"}},
+		"more than five voters":               {servers: "LVVVVVV", demote: ids{"7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := (&promoter{maxVoters: 5}).CalculatePromotionsAndDemotions(config, state(tc.servers))
+			got := p.CalculatePromotionsAndDemotions(config, state(tc.servers))
 			if diff := cmp.Diff(autopilot.RaftChanges{Promotions: tc.promote, Demotions: tc.demote}, got); diff != "" {
 				t.Error(diff)
 			}

@@ -9,54 +9,37 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// promoter decides which servers vote. It wants an odd number, because an even
-// one survives no more losses and needs one acknowledgement more: of five or
-// more servers five vote (or what MaxVoters says), of three or four three do.
-// Of two both vote, though either loss then stops the cluster: a write that was
-// acknowledged is on both disks.
-//
-// A voter loses its vote only while a stable non-voter can take it, or when
-// there are more voters than wanted. Losing voters never shrinks the electorate.
+// settleFactor times the stabilization time is how long a leader and a server must have been healthy before a working
+// arrangement of votes, or the leadership, is changed in that server's favor.
+const settleFactor = 3
+
+// promoter tells autopilot which servers should vote; [electorate] has the rules.
 type promoter struct {
 	autopilot.StablePromoter
-	maxVoters int
-}
-
-func (p *promoter) wanted(servers int) int {
-	n := min(servers, p.maxVoters)
-	if n > 2 && n%2 == 0 {
-		n--
-	}
-	return n
+	maxVoters    int
+	regionOf     func(raft.ServerID) string
+	leaderRegion func() string
 }
 
 // CalculatePromotionsAndDemotions is part of autopilot.Promoter.
 func (p *promoter) CalculatePromotionsAndDemotions(c *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
-	now := time.Now()
-	ranked := make([]*autopilot.ServerState, 0, len(s.Servers))
-	for _, server := range s.Servers {
-		if voterRank(server, c, s, now) != rankUnfit {
-			ranked = append(ranked, server)
-		}
+	e := electorate{maxVoters: p.maxVoters, leaderRegion: p.leaderRegion(), servers: p.candidates(c, s, time.Now())}
+	return e.nextChanges()
+}
+
+// candidates describes the servers, ordered so that the server that has been healthy the longest comes first.
+func (p *promoter) candidates(c *autopilot.Config, s *autopilot.State, now time.Time) []candidate {
+	servers := make([]candidate, 0, len(s.Servers))
+	for id, server := range s.Servers {
+		servers = append(servers, candidate{
+			id: id, region: p.regionOf(id), rank: voterRank(server, c, s, now),
+			settled: server.Health.IsStable(now, settleFactor*c.ServerStabilizationTime),
+		})
 	}
-	slices.SortFunc(ranked, func(a, b *autopilot.ServerState) int {
-		return cmp.Or(
-			cmp.Compare(voterRank(a, c, s, now), voterRank(b, c, s, now)),
-			a.Health.StableSince.Compare(b.Health.StableSince),
-			cmp.Compare(a.Server.ID, b.Server.ID),
-		)
+	slices.SortFunc(servers, func(a, b candidate) int {
+		return cmp.Or(s.Servers[a.id].Health.StableSince.Compare(s.Servers[b.id].Health.StableSince), cmp.Compare(a.id, b.id))
 	})
-	wanted := p.wanted(len(s.Servers))
-	var changes autopilot.RaftChanges
-	for i, server := range ranked {
-		switch {
-		case i < wanted && !server.HasVotingRights():
-			changes.Promotions = append(changes.Promotions, server.Server.ID)
-		case i >= wanted && server.HasVotingRights():
-			changes.Demotions = append(changes.Demotions, server.Server.ID)
-		}
-	}
-	return changes
+	return servers
 }
 
 // The order in which servers get a vote.

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"maps"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -52,6 +53,11 @@ type ReconcilerConfig struct {
 	// NameOf returns the name under which a server was last known, for one that gossip
 	// has not seen since this node started; "" if it has none. nil means that none has.
 	NameOf func(id raft.ServerID) string
+	// RegionOf is like NameOf, for the server's region.
+	RegionOf func(id raft.ServerID) string
+	// LeaderRegion returns the preferred region of the leader, in which a voter is kept if possible. nil or an empty
+	// result means that there is no preference.
+	LeaderRegion func() string
 	// MinFormat returns the log format that the cluster writes: a member that
 	// does not know it is kept out. nil means any.
 	MinFormat func() int
@@ -77,6 +83,12 @@ func (c ReconcilerConfig) withDefaults() ReconcilerConfig {
 	if c.Gone == nil {
 		c.Gone = func(raft.ServerID) bool { return false }
 	}
+	if c.RegionOf == nil {
+		c.RegionOf = func(raft.ServerID) string { return "" }
+	}
+	if c.LeaderRegion == nil {
+		c.LeaderRegion = func() string { return "" }
+	}
 	if c.MinFormat == nil {
 		c.MinFormat = func() int { return 0 }
 	}
@@ -97,6 +109,8 @@ type Reconciler struct {
 	log    *slog.Logger
 	unseen map[raft.ServerID]time.Time // used by Run alone
 	heldUp map[string]bool             // newcomers of which the log says why they wait; as unseen
+	// state is autopilot's latest view of the servers, or nil unless Run is running.
+	state atomic.Pointer[autopilot.State]
 }
 
 // NewReconciler returns a reconciler that does nothing until Run.
@@ -118,7 +132,10 @@ func (r *Reconciler) Run(ctx context.Context) error {
 	r.unseen = make(map[raft.ServerID]time.Time)
 	pilot := r.newAutopilot()
 	pilot.Start(ctx)
-	defer func() { <-pilot.Stop() }()
+	defer func() {
+		<-pilot.Stop()
+		r.state.Store(nil)
+	}()
 
 	for {
 		members, changed := r.cfg.Members.Watch()
@@ -228,7 +245,7 @@ func (r *Reconciler) apply(c change, configIndex uint64) error {
 func (r *Reconciler) newAutopilot() *autopilot.Autopilot {
 	return autopilot.New(guardedRaft{r.cfg.Raft}, pilotDelegate{r},
 		autopilot.WithLogger(libraryLog(r.cfg.Library)),
-		autopilot.WithPromoter(&promoter{maxVoters: r.cfg.MaxVoters}),
+		autopilot.WithPromoter(&promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}),
 		autopilot.WithUpdateInterval(r.cfg.Interval),
 		autopilot.WithReconcileInterval(r.cfg.Interval),
 	)
@@ -292,8 +309,8 @@ func nodeStatus(s Status) autopilot.NodeStatus {
 	}
 }
 
-// NotifyState is part of autopilot.ApplicationIntegration; nobody asks.
-func (d pilotDelegate) NotifyState(*autopilot.State) {}
+// NotifyState is part of autopilot.ApplicationIntegration. Autopilot never changes a state that it has published.
+func (d pilotDelegate) NotifyState(s *autopilot.State) { d.r.state.Store(s) }
 
 // RemoveFailedServer is part of autopilot.ApplicationIntegration; with the
 // clean-up off it is never called.

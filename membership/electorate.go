@@ -1,0 +1,171 @@
+package membership
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hashicorp/raft"
+	autopilot "github.com/hashicorp/raft-autopilot"
+)
+
+// candidate is a server of the Raft configuration, as the leader sees it.
+type candidate struct {
+	id raft.ServerID
+	// region is empty if the server has none. All such servers count as one region.
+	region string
+	rank   int
+	// settled means that the server has been healthy for settleFactor stabilization times of this leader's term.
+	settled bool
+}
+
+func (c candidate) votes() bool { return c.rank != rankStandby && c.rank != rankUnfit }
+
+// electorate decides which servers vote.
+//
+// The number of voters is odd, because an even number survives no more failures and needs one more acknowledgement:
+// five of five or more servers (or maxVoters), and three of three or four. Of two servers both vote, so that an
+// acknowledged write is on both disks. Fewer servers vote if only that lets the quorum survive the loss of any region.
+//
+// A voter loses its vote only if a stable non-voter can take it, or if there are too many voters. A failure therefore
+// never reduces the number of voters. Votes move between healthy servers only if the move improves the arrangement,
+// so they never move back and forth.
+type electorate struct {
+	maxVoters    int
+	leaderRegion string // the preferred region of the leader, or empty
+	servers      []candidate
+}
+
+// nextChanges returns the promotions that fill vacancies and at most one demotion. If neither is needed, it returns at
+// most one promotion that improves the arrangement; a later call then demotes the voter that has become redundant.
+func (e electorate) nextChanges() autopilot.RaftChanges {
+	size := e.size()
+	var changes autopilot.RaftChanges
+	for i, server := range e.order(e.servers, size) {
+		switch {
+		case i < size && !server.votes():
+			changes.Promotions = append(changes.Promotions, server.id)
+		case i >= size && server.votes():
+			changes.Demotions = []raft.ServerID{server.id} // the last in the order is the least useful
+		}
+	}
+	if len(changes.Promotions)+len(changes.Demotions) == 0 && e.calm() {
+		changes.Promotions = e.improvement(size)
+	}
+	return changes
+}
+
+// size returns how many servers should vote. Failed servers count until they are removed, so the outage of a region
+// does not change the result.
+func (e electorate) size() int {
+	full := min(len(e.servers), e.maxVoters)
+	if full > 2 && full%2 == 0 {
+		full--
+	}
+	for size := full; size >= 3; size -= 2 {
+		if !canSpread(e.servers, size) {
+			continue
+		}
+		// Working voters give up their votes only when the smaller arrangement is certain to be reached.
+		if len(e.where(candidate.votes)) >= full && (!e.calm() || !canSpread(e.settled(), size)) {
+			return full
+		}
+		return size
+	}
+	return full
+}
+
+// calm reports whether all voters are healthy and the leader has led for a while.
+func (e electorate) calm() bool {
+	return !slices.ContainsFunc(e.servers, func(c candidate) bool {
+		return c.rank == rankShakyVoter || c.rank == rankDeadVoter || c.rank == rankLeader && !c.settled
+	})
+}
+
+func (e electorate) where(keep func(candidate) bool) []candidate {
+	return slices.DeleteFunc(slices.Clone(e.servers), func(c candidate) bool { return !keep(c) })
+}
+
+func (e electorate) settled() []candidate {
+	return e.where(func(c candidate) bool { return c.settled })
+}
+
+// order sorts the servers that may vote by their claim to one of size votes. Rank decides first. Within a rank, the
+// leader's preferred region gets one vote, and then the region with the fewest votes gets the next.
+func (e electorate) order(servers []candidate, size int) []candidate {
+	ordered := slices.DeleteFunc(slices.Clone(servers), func(c candidate) bool { return c.rank == rankUnfit })
+	votes, spreadable := map[string]int{}, canSpread(e.servers, size)
+	for next := range ordered {
+		rank := func(c candidate) int {
+			// While another voter may still fail, a dead voter keeps its vote rather than give a region the majority:
+			// the cluster then survives the loss of any region as soon as that voter returns.
+			if c.rank == rankStandby && spreadable && votes[c.region] >= minority(size) && next > size/2+1 {
+				return rankDeadVoter + 1
+			}
+			return c.rank
+		}
+		crowding := func(c candidate) int {
+			if e.leaderRegion != "" && c.region == e.leaderRegion && votes[c.region] == 0 {
+				return -1
+			}
+			return votes[c.region]
+		}
+		best := slices.MinFunc(ordered[next:], func(a, b candidate) int {
+			return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(crowding(a), crowding(b)))
+		})
+		i := slices.Index(ordered, best)
+		copy(ordered[next+1:], ordered[next:i]) // keeps the order of the others, which breaks ties
+		ordered[next] = best
+		votes[best.region]++
+	}
+	return ordered
+}
+
+// improvement returns a settled non-voter whose promotion leads to a better arrangement, if there is one.
+func (e electorate) improvement(size int) []raft.ServerID {
+	spreadable := canSpread(e.where(func(c candidate) bool { return c.votes() || c.settled }), size)
+	defects := func(voters []candidate) (n int) {
+		votes := countByRegion(voters)
+		if spreadable { // otherwise no move would save the quorum
+			for _, count := range votes {
+				n += max(count-minority(size), 0)
+			}
+		}
+		if e.leaderRegion != "" && votes[e.leaderRegion] == 0 {
+			n++
+		}
+		return n
+	}
+	var best []raft.ServerID
+	fewest := defects(e.where(candidate.votes))
+	for _, server := range e.settled() {
+		if server.votes() {
+			continue
+		}
+		promoted := e.where(func(c candidate) bool { return c.votes() || c.id == server.id })
+		promoted[slices.Index(promoted, server)].rank = rankHealthyVoter
+		if n := defects(e.order(promoted, size)[:min(size, len(promoted))]); n < fewest {
+			best, fewest = []raft.ServerID{server.id}, n
+		}
+	}
+	return best
+}
+
+// minority returns how many of size voters may fail without the loss of the quorum.
+func minority(size int) int { return (size - 1) / 2 }
+
+// canSpread reports whether size voters can be chosen so that the quorum survives the loss of any one region.
+func canSpread(servers []candidate, size int) bool {
+	usable := 0
+	for _, count := range countByRegion(servers) {
+		usable += min(count, minority(size))
+	}
+	return usable >= size
+}
+
+func countByRegion(servers []candidate) map[string]int {
+	counts := map[string]int{}
+	for _, server := range servers {
+		counts[server.region]++
+	}
+	return counts
+}
