@@ -203,6 +203,8 @@ func subjectOfOperator(v *View, command any) string {
 		return "node " + v.NodeName(cmd.ID)
 	case *PutSettings:
 		return "settings"
+	case *PauseHandover:
+		return "leader region " + cmd.Region
 	case *AdvanceScaling:
 		if cmd.To.State == model.ScaleWrittenOff {
 			return "autoscale: request " + cmd.To.Request + " written off"

@@ -29,6 +29,7 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 		c.putNode(&n)
 	}
 	shiftQuarantines(c, by)
+	shiftHandoverPause(c, by)
 	shiftDeliveries(c, by)
 	for _, old := range slices.Collect(c.Watches()) {
 		w := *old

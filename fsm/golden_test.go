@@ -80,6 +80,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpUpdateRun:     func() any { return new(UpdateRun) },
 	model.OpDateSuccesses: func() any { return new(DateSuccesses) },
 
+	model.OpPauseHandover: func() any { return new(PauseHandover) },
+
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
 	model.OpRecordMessages: func() any { return new(RecordMessages) },
@@ -207,7 +209,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause"},
 	reflect.TypeFor[FireDecision]():       {"Cause"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
@@ -229,6 +231,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Cut]():                {"LeftOut"},
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[Follow]():             {"Days"},
+
+	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

@@ -339,9 +339,14 @@ func (a *author) scale(v *View) (model.Opcode, any) {
 		last = e
 	}
 	switch n := a.rng.IntN(4); {
+	case n == 0 && a.rng.IntN(3) == 0:
+		return model.OpPauseHandover, PauseHandover{Region: "a", Pause: model.HandoverPause{Until: a.now + minute, Length: model.Duration(minute)}}
 	case n == 0:
 		s := model.ClusterSettings{Autoscale: model.Autoscale{Provider: model.ProviderStandby, Min: a.rng.IntN(2), Max: 3}}
 		s.RegionLatency = []model.RegionLatency{{Regions: [2]string{"b", "a"}, RTT: model.Duration(second)}, {Regions: [2]string{"a", "c"}, RTT: model.Duration(1 + a.rng.IntN(9))}}
+		if v.Settings().Supports(model.FeatureLeaderRegion) {
+			s.LeaderRegion = "a"
+		}
 		return model.OpPutSettings, PutSettings{a.now, "author", v.Settings().ModifyIndex * uint64(a.rng.IntN(2)), s}
 	case last == nil || last.Ended() || n == 1:
 		e := model.ScaleEvent{Kind: []string{model.ScaleUp, model.ScaleDown}[a.rng.IntN(2)], At: a.now, Load: 0.9, Steps: make([]model.ScaleStep, 1+a.rng.IntN(3))}

@@ -25,6 +25,9 @@ func applyPutSettings(c *change, cmd *PutSettings) (any, error) {
 		return nil, err
 	}
 	s := *old
+	if next.LeaderRegion != old.LeaderRegion {
+		s.HandoverPause = nil
+	}
 	s.ClusterSettings, s.SetBy, s.SetAt, s.ModifyIndex = next, model.Clip(cmd.By, model.MaxStatusBy), cmd.At, c.index
 	c.putSettings(&s)
 	return nil, nil

@@ -82,6 +82,8 @@ const (
 	OpSetParallel   Opcode = 129 // PUT /v1/runs/{id}/tasks/{task}/max-parallel
 	OpUpdateRun     Opcode = 130 // POST /v1/runs/{id}/update
 	OpDateSuccesses Opcode = 131 // the loop for followers of the same day
+
+	OpPauseHandover Opcode = 150 // the leader, before it hands over to its preferred region; POST /v1/leader/transfer
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -226,4 +226,6 @@ const (
 	// FeatureRevokedLeases records in the log that a silent node has no lease, so that the wait for the node
 	// survives a change of leader.
 	FeatureRevokedLeases Feature = 8
+	// FeatureLeaderRegion allows a preferred region for the leader.
+	FeatureLeaderRegion Feature = 8
 )

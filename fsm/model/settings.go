@@ -26,12 +26,16 @@ type Settings struct {
 	Pauses []Pause `codec:"pa,omitempty" json:"-"`
 	// Outages are the latest times without a leader, the oldest first.
 	Outages []Outage `codec:"ou,omitempty" json:"-"`
+	// HandoverPause is the latest pause of handovers to the leader's preferred region. It may have ended.
+	HandoverPause *HandoverPause `codec:"hp,omitempty" json:"handover_pause,omitempty"`
 }
 
 // ClusterSettings is what an operator may set for the whole cluster.
 type ClusterSettings struct {
 	// RegionLatency is declared: it counts instead of what is measured.
 	RegionLatency []RegionLatency `codec:"rl,omitempty" json:"region_latency,omitempty"`
+	// LeaderRegion is the region in which the leader should run. Empty means any region.
+	LeaderRegion string `codec:"lr,omitempty" json:"leader_region,omitempty"`
 	// RemoveDeadAfter is how long a server may be dead before it is taken out of
 	// Raft, where enough others vote; 0 means ten minutes.
 	RemoveDeadAfter Duration  `codec:"rd,omitempty" json:"remove_dead_after,omitempty"`
@@ -100,6 +104,11 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 			return invalid("region_latency of %s: %s: want more than 0, at most %s", pair, l.RTT, MaxRTT)
 		case i > 0 && s.RegionLatency[i-1].Regions == l.Regions:
 			return invalid("region_latency: %s stand there twice", pair)
+		}
+	}
+	if s.LeaderRegion != "" {
+		if err := checkName(s.LeaderRegion); err != nil {
+			return fmt.Errorf("leader_region: %w", err)
 		}
 	}
 	if d := s.RemoveDeadAfter; d != 0 && (d < minRemoveDeadAfter || d > maxRemoveDeadAfter) {

@@ -48,6 +48,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/disk":           {"cmd/rota/agent/metrics", "fsm/model", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/tick"},
 	"cmd/rota/agent/internal/fanout":         {"membership"},
 	"cmd/rota/agent/internal/gctuner":        {},
+	"cmd/rota/agent/internal/handover":       {"fsm", "fsm/model", "membership", "transport/tick"},
 	"cmd/rota/agent/internal/identity":       {"cmd/rota/agent/internal/peers", "cmd/rota/agent/raftnode", "fsm", "membership", "transport"},
 	"cmd/rota/agent/internal/load":           {"cmd/rota/agent/internal/meminfo", "fsm/model"},
 	"cmd/rota/agent/internal/logformat":      {"fsm", "fsm/model", "membership", "transport/tick"},

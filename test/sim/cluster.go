@@ -32,6 +32,8 @@ type Options struct {
 	// Formats are the log formats that the nodes announce, where they are not the
 	// newest.
 	Formats map[string]int
+	// Regions has the region of each node that has one, by name.
+	Regions map[string]string
 	// ClocksOff is how far every wall clock is off when its agent starts.
 	ClocksOff time.Duration
 	// Synchronised says of which nodes the wall clock is right, and has founders wait for

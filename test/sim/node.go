@@ -74,7 +74,7 @@ func (n *Node) Start() {
 	stores := raftnode.Stores{Log: d, Stable: d, Snapshots: n.snaps}
 	a, err := agent.Start(context.Background(), agent.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
-		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity,
+		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name],
 	}, agent.Seams{
 		Build: api.Version{Version: "sim"}, Format: c.opts.Formats[n.Name], Logger: slog.New(&traceHandler{logHandler{node: n.Name, t: c.t}, c.Trace}),
 		Wall: func() time.Time { return time.Now().Add(time.Duration(n.offset.Load())) }, Mono: n.mono, Timing: &c.Timing,

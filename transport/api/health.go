@@ -24,6 +24,7 @@ const (
 	CheckNodes     = "nodes"
 	CheckStarts    = "starts"
 	CheckQuorum    = "quorum"
+	CheckRegions   = "regions"
 	CheckState     = "state"
 	CheckClocks    = "clocks"
 	CheckDisks     = "disks"
@@ -41,7 +42,7 @@ const (
 // OptionalChecks returns the checks that may be skipped: all but CheckLeader.
 func OptionalChecks() []string {
 	return []string{
-		CheckNodes, CheckStarts, CheckQuorum, CheckState, CheckClocks, CheckDisks, CheckBackups,
+		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
 	}
 }

@@ -14,6 +14,7 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -47,6 +48,7 @@ type cluster struct {
 	lease    *executor.Lease    // of this node
 	leases   *scheduling.Leases // of all nodes, while this one leads
 	identity *identity.Identity
+	handover *handover.Mover
 	loads    load.Table
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations
@@ -183,7 +185,7 @@ const transferWait = 3 * time.Second
 
 // TransferLeadership gives the leadership to another voter and returns it.
 func (c *cluster) TransferLeadership(ctx context.Context) (api.Leader, error) {
-	if err := c.raft.TransferLeadership(ctx); err != nil {
+	if err := c.handover.Transfer(ctx); err != nil {
 		return api.Leader{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, transferWait)

@@ -72,6 +72,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	defer a.leading.Store(0)
 	g, gctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return a.reconciler.Run(gctx) })
+	g.Go(func() error { return a.handover.Run(gctx) })
 	g.Go(func() error { return a.formats.Raise(gctx) })
 	g.Go(func() error { return a.bootstrapper.nameCluster(gctx) })
 	g.Go(func() error { return a.security.Tend(gctx) })

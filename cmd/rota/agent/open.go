@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -119,6 +120,10 @@ func (a *Agent) makeParts() {
 		Loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(), HasState: a.hasState, Member: a.member, Call: a.call, Logger: a.logger,
 	})}
 	a.comparer = a.newComparer()
+	a.handover = handover.New(handover.Config{
+		Region: a.self.Region, Store: a.store, Raft: a.raft, Now: a.clock.Now, Ready: a.leases.Ready, Propose: a.propose, Pace: a.pace, Logger: a.logger,
+		Successors: func() []membership.Successor { return a.reconciler.Successors() },
+	})
 	a.backups = &backups{cluster: a.cluster, version: a.seams.Build.Version, Restorer: restore.New(restore.Config{
 		NodeID: a.self.ID, Store: a.store, Now: a.clock.Now, Proposer: a.proposer, MayWrite: a.formats.MayWrite, OpensPin: a.security.OpensPin,
 		IsLeader: a.raft.IsLeader, Term: a.term.Load, Logger: a.logger,
@@ -285,7 +290,8 @@ func (a *Agent) openGossip() error {
 			n := a.store.Read().Node(string(id))
 			return n != nil && n.Status == model.NodeLeft
 		},
-		NameOf: a.nameOf,
+		NameOf: a.nameOf, RegionOf: a.regionOf,
+		LeaderRegion: func() string { return a.store.Read().Settings().LeaderRegion },
 	})
 	return err
 }

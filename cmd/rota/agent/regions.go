@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
@@ -18,6 +20,14 @@ import (
 func (c *cluster) regions() *placement.Regions {
 	v := c.store.Read()
 	return placement.NewRegions(knownNodes(v), c.gossip.Distances().RTT, v.Settings().RegionLatency)
+}
+
+// regionOf returns the region of a node according to the log, or "" if it has none.
+func (c *cluster) regionOf(id raft.ServerID) string {
+	if n := c.store.Read().Node(string(id)); n != nil {
+		return n.Region
+	}
+	return ""
 }
 
 // knownNodes lists the nodes that have not left, by name.

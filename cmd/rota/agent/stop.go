@@ -76,8 +76,8 @@ func (a *Agent) shutdown(ctx context.Context) error {
 	if a.executor != nil && a.endWork != nil {
 		a.retract(ctx)
 	}
-	if a.raft != nil && a.raft.IsLeader() && a.hasPeers() {
-		if err := a.raft.TransferLeadership(ctx); err != nil {
+	if a.reconciler != nil && a.raft.IsLeader() && a.hasPeers() {
+		if err := a.handover.StepDown(ctx); err != nil {
 			a.logger.Warn("leadership was not handed on; the others elect a leader", "error", err)
 		}
 	}

@@ -27,7 +27,10 @@ func (a *app) leaderCommand() *cobra.Command {
 	cmd.AddCommand(&cobra.Command{
 		Use:   "transfer",
 		Short: "Make another voter lead",
-		Args:  cobra.NoArgs,
+		Long: `Make another voter lead. If the leader has a preferred region ("rota settings leader-region"),
+a ready voter in that region is chosen. If the leadership has to leave that region instead, it
+is not handed back automatically for one hour.`,
+		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			leader, err := client.TransferLeader(cmd.Context())
 			if err != nil {

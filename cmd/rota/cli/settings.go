@@ -53,8 +53,34 @@ func (a *app) settingsCommand() *cobra.Command {
 				return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.RemoveDeadAfter = after })
 			}),
 		},
+		a.leaderRegionCommand(),
 	)
 	return cmd
+}
+
+func (a *app) leaderRegionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "leader-region REGION",
+		Short: "Prefer a region for the leader; none removes the preference",
+		Long: `Prefer a region for the leader, usually the region closest to its clients. A node in that
+region gets a vote, and the leader hands over to it once it has been healthy and ready for
+30 seconds. While the region is unavailable, a node elsewhere leads.
+
+Automatic handovers are at least 10 minutes apart, and up to 6 hours if the leadership keeps
+leaving the region. "rota health" shows why the leader is not in the preferred region.`,
+		Example: "  rota settings leader-region eu-west\n  rota settings leader-region none",
+		Args:    cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			region := input.Name(args[0])
+			switch region {
+			case "":
+				return usagef(cmd, `the region is empty: name a region, or "none" to remove the preference`)
+			case "none":
+				region = ""
+			}
+			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.LeaderRegion = region })
+		}),
+	}
 }
 
 // spanOr reads a span, or 0 for the given word.
@@ -105,6 +131,9 @@ func settingsTable(s *model.Settings) *render.Table {
 	add := func(name, value string) { t.Add(render.Text(name), render.Text(value)) }
 	for _, l := range s.RegionLatency {
 		add("latency "+strings.Join(l.Regions[:], " "), render.Span(time.Duration(l.RTT)))
+	}
+	if s.LeaderRegion != "" {
+		add("leader-region", s.LeaderRegion)
 	}
 	add("remove-dead-after", render.Span(time.Duration(s.DeadFor())))
 	if s.Autoscale.On() {

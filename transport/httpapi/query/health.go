@@ -70,6 +70,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckNodes, measured, h.checkNodes},
 		{api.CheckStarts, measured, h.checkStarts},
 		{api.CheckQuorum, measured, h.checkQuorum},
+		{api.CheckRegions, measured && h.usesRegions(), h.checkRegions},
 		{api.CheckState, measured, h.checkState},
 		{api.CheckClocks, measured, h.checkClocks},
 		{api.CheckDisks, measured, h.checkDisks},

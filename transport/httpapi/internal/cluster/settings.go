@@ -3,7 +3,10 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -34,6 +37,9 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale), a.Store.Read().Settings().AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
+	if err := checkLeaderRegion(a.Store.Read(), next.LeaderRegion); err != nil {
+		return err
+	}
 	_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
 		At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: body.IfIndex, Settings: next,
 	})
@@ -42,4 +48,29 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	}
 	respond.SetIndex(w, index)
 	return respond.JSON(w, http.StatusOK, a.Store.Read().Settings())
+}
+
+// checkLeaderRegion refuses to prefer a region that has no nodes, which is usually a misspelling. A region that is
+// already preferred may lose its nodes without blocking other changes of the settings.
+func checkLeaderRegion(v *fsm.View, region string) error {
+	if region == "" || region == v.Settings().LeaderRegion {
+		return nil
+	}
+	if err := v.Settings().AdmitLeaderRegion(region); err != nil {
+		return err
+	}
+	regions := map[string]bool{}
+	for n := range v.Nodes() {
+		if n.Region != "" && n.Status != model.NodeLeft {
+			regions[n.Region] = true
+		}
+	}
+	if regions[region] {
+		return nil
+	}
+	known := "no node has a region yet; set region in the agents' settings"
+	if len(regions) > 0 {
+		known = "the cluster's regions are " + strings.Join(slices.Sorted(maps.Keys(regions)), ", ")
+	}
+	return fmt.Errorf("%w: leader_region: no node is in region %q; %s", model.ErrInvalid, region, known)
 }

@@ -1,0 +1,138 @@
+package handover
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+const (
+	// checkEvery is how often a leader checks whether it should hand over.
+	checkEvery = 2 * time.Second
+	// The pause after an automatic handover starts at firstPause. It doubles, up to longestPause, unless no handover
+	// was needed for forgetAfter since the previous pause ended.
+	firstPause   = model.Duration(10 * time.Minute)
+	longestPause = model.Duration(6 * time.Hour)
+	forgetAfter  = model.Duration(time.Hour)
+	// manualPause is how long the leadership stays outside the preferred region after an operator moved it there.
+	manualPause = model.Duration(time.Hour)
+)
+
+// Raft is the part of the Raft node that moves the leadership.
+type Raft interface {
+	TransferLeadership(ctx context.Context) error
+	TransferLeadershipTo(ctx context.Context, voter raft.Server) error
+	IsLeader() bool
+}
+
+// Config holds the dependencies of a Mover.
+type Config struct {
+	// Region is this node's region.
+	Region string
+	Store  *fsm.Store
+	Raft   Raft
+	Now    func() model.Time
+	// Successors returns the healthy voters, best first.
+	Successors func() []membership.Successor
+	// Ready reports whether a node holds a lease, is not stopping, and has a correct clock.
+	Ready   func(node string) (incarnation uint64, ok bool)
+	Propose func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
+	// Pace multiplies the interval between checks; it is 1 outside simulations.
+	Pace   time.Duration
+	Logger *slog.Logger
+}
+
+// Mover transfers the leadership of this node. Its methods may be called concurrently.
+type Mover struct{ cfg Config }
+
+// New returns a Mover.
+func New(cfg Config) *Mover { return &Mover{cfg} }
+
+// Run hands the leadership to the preferred region whenever that is due. It runs on the leader until ctx ends.
+func (m *Mover) Run(ctx context.Context) error {
+	for tick.Sleep(ctx, checkEvery*m.cfg.Pace) {
+		if err := m.handOverIfDue(ctx); err != nil && ctx.Err() == nil {
+			m.cfg.Logger.Warn("the leadership was not handed to the preferred region", "error", err)
+		}
+	}
+	return nil
+}
+
+func (m *Mover) handOverIfDue(ctx context.Context) error {
+	settings, now := m.cfg.Store.Read().Settings(), m.cfg.Now()
+	last := settings.HandoverPause
+	if settings.LeaderRegion == m.cfg.Region || last != nil && now < last.Until {
+		return nil
+	}
+	voter, found := m.preferredVoter(true)
+	if !found {
+		return nil
+	}
+	length := firstPause
+	if last != nil && !last.Manual && now < last.Until.Add(forgetAfter) {
+		length = min(2*last.Length, longestPause)
+	}
+	if err := m.pause(ctx, settings.LeaderRegion, length, false); err != nil {
+		return err
+	}
+	m.cfg.Logger.Info("handing the leadership to the preferred region", "region", settings.LeaderRegion,
+		"peer", m.cfg.Store.Read().NodeName(string(voter.ID)), "next_try_after", length)
+	return m.cfg.Raft.TransferLeadershipTo(ctx, voter)
+}
+
+func (m *Mover) pause(ctx context.Context, region string, length model.Duration, manual bool) error {
+	pause := model.HandoverPause{Until: m.cfg.Now().Add(length), Length: length, Manual: manual}
+	if _, _, err := m.cfg.Propose(ctx, model.OpPauseHandover, fsm.PauseHandover{Region: region, Pause: pause}); err != nil {
+		return fmt.Errorf("recording the pause before the next handover to region %s: %w", region, err)
+	}
+	return nil
+}
+
+// preferredVoter returns the best successor in the preferred region. A node that is drained or faulty is never chosen.
+func (m *Mover) preferredVoter(mustBeSettled bool) (raft.Server, bool) {
+	v := m.cfg.Store.Read()
+	region := v.Settings().LeaderRegion
+	if region == "" {
+		return raft.Server{}, false
+	}
+	for _, s := range m.cfg.Successors() {
+		node := v.Node(string(s.Server.ID))
+		if s.Region != region || mustBeSettled && !s.Settled || node == nil || node.Status != model.NodeReady {
+			continue
+		}
+		if _, ready := m.cfg.Ready(node.ID); ready {
+			return s.Server, true
+		}
+	}
+	return raft.Server{}, false
+}
+
+// StepDown hands the leadership to another voter, in the preferred region if possible, which saves a second election.
+func (m *Mover) StepDown(ctx context.Context) error {
+	if voter, found := m.preferredVoter(false); found {
+		if err := m.cfg.Raft.TransferLeadershipTo(ctx, voter); err == nil || !m.cfg.Raft.IsLeader() {
+			return err
+		}
+	}
+	return m.cfg.Raft.TransferLeadership(ctx)
+}
+
+// Transfer is StepDown at an operator's request. If the leadership has to leave the preferred region, automatic
+// handovers are paused first, so that they do not undo the request.
+func (m *Mover) Transfer(ctx context.Context) error {
+	region := m.cfg.Store.Read().Settings().LeaderRegion
+	if _, stays := m.preferredVoter(false); region != "" && region == m.cfg.Region && !stays && len(m.cfg.Successors()) > 0 {
+		if err := m.pause(ctx, region, manualPause, true); err != nil {
+			return err
+		}
+	}
+	return m.StepDown(ctx)
+}
