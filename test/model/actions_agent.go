@@ -17,7 +17,8 @@ func (st *step) agent(x int) {
 		if l.State == decided {
 			st.do(of(tellSupervisor, x, i), func(n *State) { n.Exec[x].Local[i].State = sent })
 		}
-		if !held {
+		st.tellLate(x, i)
+		if !held || (e.owesResult(i) && st.on(OwnResultFirst)) {
 			continue
 		}
 		free := l.State == unknown || (l.Attempt != v.Attempt && l.State.over())

@@ -53,8 +53,13 @@ func (st *step) answerBeat(x int) {
 			})
 		}
 	case leader && st.holds(x):
+	case leader && st.mustClear(s, x):
+		if leads(s) {
+			st.do(on(clearRevocation, x), func(n *State) { n.Revoked[x] = 0; n.Head++ })
+		}
 	case leader:
 		st.do(answer, func(n *State) { st.grant(n, x) })
+	case s.DeposedRevoked&bit(x) != 0:
 	case !st.Registration || s.DeposedKnows[x] == e.Life:
 		st.do(answer, func(n *State) {
 			st.answered(n, x, n.DeposedProof, n.DeposedFloor[x])
@@ -119,7 +124,7 @@ func (st *step) renew(n *State, x int) {
 	if e.SupervisorUp == 0 || base <= e.Contact {
 		return
 	}
-	if st.on(Latch) && n.Now >= e.Contact+st.StopAfter {
+	if st.fenced() && st.on(Latch) && n.Now >= e.Contact+st.StopAfter {
 		for i := range e.Local {
 			if e.Local[i].State == live {
 				e.Local[i].State = killed

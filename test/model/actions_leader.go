@@ -123,7 +123,8 @@ func (st *step) displace(i int) {
 	v := &s.Log.Shards[i]
 	answered := s.Answered[v.Node]
 	silent := s.Now >= answered+st.Lease
-	fenced := s.Now > answered+st.StopAfter+st.Grace || v.Life <= s.Proven[v.Node]
+	timed := st.fenced() || !st.on(WaitForProof)
+	fenced := (timed && s.Now > answered+st.StopAfter+st.Grace) || v.Life <= s.Proven[v.Node]
 	dead, note := st.dead(v)
 	propose := func(k Kind, e Entry) {
 		a := of(k, int(v.Node), i)

@@ -28,7 +28,7 @@ func (st *step) process(x, i int) {
 	if s.Left.Failure > 0 {
 		st.do(of(exitFail, x, i), func(n *State) { n.Left.Failure--; n.Exec[x].Local[i].State = killed })
 	}
-	if s.Now >= e.Contact+st.StopAfter {
+	if st.fenced() && s.Now >= e.Contact+st.StopAfter {
 		st.do(of(fenceKill, x, i), end(killed))
 	}
 }

@@ -1,5 +1,7 @@
 package model
 
+import "cmp"
+
 // time offers the next tick. It waits for a supervisor that must fence: nothing
 // else is urgent, so that every other process may be as slow as it likes.
 func (st *step) time() {
@@ -20,6 +22,9 @@ func (st *step) time() {
 
 func (st *step) fenceOverdue() bool {
 	s := st.state
+	if !st.fenced() {
+		return false
+	}
 	for x := range s.Exec {
 		e := &s.Exec[x]
 		if e.SupervisorUp == 0 || e.Frozen == 1 {
@@ -40,7 +45,7 @@ func (st *step) eagerBeat(n *State, x int) {
 	e := &n.Exec[x]
 	if e.AgentUp == 0 || e.Frozen == 1 || e.LeaseLost == 1 || e.Beat.State != beatNone || !leads(n) ||
 		!n.hears(uint8(x), n.Leader) || n.Answering[x] != e.Life || n.Notes[n.Leader][x].ClosedAt != 0 ||
-		(st.on(Hold) && n.Proposal.Entry != noEntry) || n.Now >= e.Contact+st.StopAfter {
+		(st.on(Hold) && n.Proposal.Entry != noEntry) || n.Now >= e.Contact+st.StopAfter || st.mustClear(n, x) {
 		return
 	}
 	e.LeaseBase, n.Answered[x] = n.Now, n.Now
@@ -93,7 +98,7 @@ func (st *step) elections() {
 }
 
 // takeOver makes k the leader. Its barrier has passed; every node counts as
-// answered now, and as not answered by this leader.
+// answered now, unless the log has revoked its lease, and as not answered by this leader.
 func (st *step) takeOver(n *State, k uint8) {
 	if old := n.Leader; old != nobody && (old == nodeC || n.Exec[old].AgentUp == 1) {
 		n.Deposed, n.DeposedProof = old, n.Now
@@ -104,13 +109,19 @@ func (st *step) takeOver(n *State, k uint8) {
 				n.DeposedFloor[x] = max(n.Floor[x], n.RegisteredAt[x])
 			}
 		}
+		n.DeposedRevoked = 0
+		for x := range n.Exec {
+			if st.mustClear(n, x) {
+				n.DeposedRevoked |= bit(x)
+			}
+		}
 		if !n.Cut.majority(old) {
 			n.DeposedProof = min(n.DeposedProof, n.CutAt)
 		}
 	}
 	n.Leader, n.Proposal = k, Proposal{}
 	for x := range n.Exec {
-		n.Answered[x], n.Floor[x], n.Answering[x] = n.Now, n.Head, 0
+		n.Answered[x], n.Floor[x], n.Answering[x] = cmp.Or(n.Revoked[x], n.Now), n.Head, 0
 	}
 	if k < executors {
 		n.Exec[k].View, n.Exec[k].Applied = n.Log, n.Head

@@ -35,6 +35,10 @@ func (m *Model) commit(s *State, e Entry, shard int, attempt uint8) {
 // apply changes the log by an entry about an attempt, and reports whether it did.
 func (m *Model) apply(l *Log, e Entry, shard int, attempt uint8) bool {
 	v := &l.Shards[shard]
+	if e == reportEnded && v.awaits(attempt) {
+		m.lateSuccess(l, shard)
+		return true
+	}
 	atRest := v.State != armed && v.State != retracting
 	if v.Attempt != attempt || (atRest && v.State != running) {
 		return false
@@ -53,6 +57,9 @@ func (m *Model) apply(l *Log, e Entry, shard int, attempt uint8) bool {
 		m.finish(l, shard, cancelled)
 	case reportKilled, leaderLoses:
 		m.lose(l, shard)
+		if e == leaderLoses && m.LateResults {
+			v.Lost = attempt + 1
+		}
 	case reportNever, leaderMoves:
 		if atRest {
 			return false
@@ -74,6 +81,7 @@ func (m *Model) markStarted(l *Log, shard int) {
 	}
 	first := v.Known == 0
 	v.State, v.Known, v.Maybe, v.Why = running, 1, 1, whyNone
+	v.Lost, v.Late = 0, 0
 	if v.Cancelling == 1 || l.Shards[runOf(shard)].Cancelling == 1 {
 		v.Why = whyCancel
 	}
@@ -110,7 +118,7 @@ const maxAttempts = 3
 // wanted any longer.
 func (m *Model) lose(l *Log, shard int) {
 	v := &l.Shards[shard]
-	v.Maybe = 1
+	v.Maybe, v.Lost, v.Late = 1, 0, 0
 	unwanted := v.Why == whyPause || v.Why == whyReplace || v.Why == whyVersion
 	if v.State == retracting {
 		m.tooLateForManual(l, shard)
@@ -133,6 +141,8 @@ func (m *Model) release(l *Log, shard int) {
 	v := &l.Shards[shard]
 	why := v.Why
 	switch {
+	case v.Late == 1:
+		m.countLate(l, shard)
 	case l.Shards[runOf(shard)].Cancelling == 1:
 		m.freeManual(l, shard)
 		m.finish(l, shard, cancelled)

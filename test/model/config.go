@@ -76,6 +76,8 @@ type Config struct {
 	Second   SecondShard
 	// Idempotent: what may have started on a node is replaced once its lease has lapsed.
 	Idempotent bool
+	// Waits: the task has on_node_loss = "wait".
+	Waits bool
 
 	Lease, StopAfter, Grace, Skew uint8
 	// Offset is how far each node's clock is ahead; at most Skew apart.
@@ -105,6 +107,10 @@ type Config struct {
 	Unplaced bool
 	// LateArming: an arming may enter the log after the lease it was decided under.
 	LateArming bool
+	// Revocation: the leader records in the log that a silent node has no lease.
+	Revocation bool
+	// LateResults: a node reports the success of an attempt that the log has marked as lost.
+	LateResults bool
 
 	// ManualWhilePaused: a manual run may be asked for although the job is paused.
 	ManualWhilePaused bool

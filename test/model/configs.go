@@ -28,8 +28,8 @@ func (l *list) add(name string, change func(c *Config)) {
 
 // Configs returns every configuration. In those whose name has no prefix heartbeats
 // may be lost or late at will; with "e:" they succeed by themselves while the link
-// is whole. "m:" is a small window around one race; "q:", "r:", "g:", "o:", "i:" and
-// "w:" are about queues, replacing, graphs, operators, idempotent tasks and the wire;
+// is whole. "m:" is a small window around one race; "q:", "r:", "g:", "o:", "i:", "w:" and
+// "l:" are about queues, replacing, graphs, operators, idempotent tasks, the wire and lost nodes;
 // "all-" is for random schedules.
 func Configs() []Config {
 	var l list
@@ -46,6 +46,7 @@ func Configs() []Config {
 	l.graphs()
 	l.operating()
 	l.wire()
+	l.lostNodes()
 	l.everything()
 	return l
 }

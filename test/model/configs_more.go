@@ -145,6 +145,24 @@ func (l *list) wire() {
 	})
 }
 
+// lostNodes: a node is out of reach for longer than stop_after, and returns.
+func (l *list) lostNodes() {
+	short := func(c *Config) { // the shortest durations that still differ, so that the node returns within few ticks
+		c.window(1, 1, 1, 3)
+		c.Lease, c.StopAfter, c.Grace, c.Skew, c.Deadline = 1, 1, 0, 0, noDeadline
+		c.EagerBeats, c.Budget.Partition = true, 1
+	}
+	revoke := func(c *Config) { short(c); c.Revocation, c.Budget.Election, c.Candidates = true, 1, []uint8{nodeB} }
+	l.add("l:revoke", func(c *Config) { revoke(c); c.EagerBeats, c.Budget.Partition = false, 0 })
+	l.add("l:revoke-cut", revoke)
+	late := func(c *Config) { short(c); c.LateResults = true }
+	l.add("l:result", late)
+	l.add("l:result-pause", func(c *Config) { late(c); c.Budget.Pause = 1 })
+	l.add("l:result-graph", func(c *Config) { late(c); c.Second = SecondDependent })
+	l.add("l:result-queue", func(c *Config) { late(c); c.Fires, c.Overlap, c.Due[1] = 2, Queue, 1 })
+	l.add("l:wait", func(c *Config) { short(c); c.Waits, c.Budget.Fence = true, 1 })
+}
+
 // everything: both executors real and every fault, for random schedules.
 func (l *list) everything() {
 	all := func(c *Config) {
@@ -166,6 +184,7 @@ func (l *list) everything() {
 		c.Budget.PowerCut, c.Budget.ListenerClose, c.Budget.Drain, c.Budget.Version = 1, 1, 1, 1
 		c.Partitions = []Partition{AAlone, BAway, AMute, ADeaf, ANotHeard}
 		c.ArmedDue, c.Registration, c.Unplaced, c.LateArming = true, true, true, true
+		c.Revocation, c.LateResults = true, true
 	}
 	l.add("all-forbid+", more)
 	l.add("all-queue", func(c *Config) { more(c); c.Overlap = Queue })
@@ -182,4 +201,5 @@ func (l *list) everything() {
 		c.Second, c.Overlap, c.Budget.Delete, c.Budget.Pause = SecondRoot, Queue, 1, 0
 	})
 	l.add("all-idempotent", func(c *Config) { more(c); c.Idempotent = true })
+	l.add("all-wait", func(c *Config) { more(c); c.Waits = true })
 }

@@ -14,6 +14,7 @@ const (
 	Late          Broken = "a start after its deadline"
 	PauseBroken   Broken = "a fire started after the pause was answered"
 	ForNothing    Broken = "a run was cancelled for one that is being taken back"
+	Repeated      Broken = "work that is known to have succeeded runs again"
 	NeverFinishes Broken = "something never ends although the faults are over"
 )
 
@@ -30,6 +31,9 @@ func (m *Model) Check(p, s *State) Broken {
 	}
 	if m.forNothing(p, s) {
 		return ForNothing
+	}
+	if repeats(p, s) {
+		return Repeated
 	}
 	for x := range executors {
 		for i := range shards {

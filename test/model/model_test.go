@@ -98,6 +98,11 @@ var holding = []struct {
 	{"i:crash", 34699, 151046},
 	{"w:answer", 17074, 55925},
 	{"w:oneway", 551788, 2618144},
+	{"l:revoke", 534170, 2442938},
+	{"l:result", 42078, 155604},
+	{"l:result-pause", 188761, 799472},
+	{"l:result-graph", 201047, 752167},
+	{"l:wait", 434606, 1886511},
 }
 
 // With every rule in force nothing is broken in any state of these scenes, and all
@@ -155,6 +160,13 @@ var needed = [ruleCount]struct {
 	OneLine:         {"q:manual", NeverFinishes, 1490, 5},
 	ProvenLife:      {"o:fence", TwoAttempts, 111202, 0},
 	ProvenHost:      {"o:fence", TwoAttempts, 32649, 0},
+	VotersOnly:      {"m:quorum", TwoAttempts, 144451, 0},
+	FreshCheck:      {"m:quorum", TwoAttempts, 144451, 0},
+	ClearFirst:      {"l:revoke", TwoAttempts, 110334, 0},
+	LateCounts:      {"l:result", Repeated, 3127, 0},
+	LateAsksBack:    {"l:result", StillAlive, 10987, 0},
+	OwnResultFirst:  {"l:result", Repeated, 6125, 0},
+	WaitForProof:    {"l:wait", TwoAttempts, 24376, 0},
 }
 
 // Each rule, left out, leads to a trace that breaks a promise.

@@ -15,6 +15,7 @@ func (m *Model) normalise(s *State) {
 	}
 	if s.Deposed == nobody {
 		s.DeposedProof, s.DeposedFloor, s.DeposedKnows = 0, [executors]uint8{}, [executors]uint8{}
+		s.DeposedRevoked = 0
 	}
 	rankIndexes(s)
 }
@@ -35,6 +36,7 @@ func (m *Model) forgetAges(s *State) {
 		clamp(&e.Beat.Proof)
 		clamp(&e.Beat.AnsweredAt)
 		clamp(&s.Answered[x])
+		clamp(&s.Revoked[x])
 	}
 	clamp(&s.DeposedProof)
 }

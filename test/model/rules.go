@@ -80,6 +80,21 @@ const (
 	ProvenLife
 	// ProvenHost: a fence that failed counts as one that has ended the machine.
 	ProvenHost
+	// VotersOnly: a node without a vote confirms a deposed leader, which then grants fresh leases.
+	VotersOnly
+	// FreshCheck: a response to a request from before the election confirms a deposed leader.
+	FreshCheck
+	// ClearFirst: a leader grants a lease that the log has revoked, and its successor counts the wait from the
+	// revocation.
+	ClearFirst
+	// LateCounts: a shard runs again although the log has received the success of its lost attempt.
+	LateCounts
+	// LateAsksBack: a late success ends a shard whose replacement is already starting.
+	LateAsksBack
+	// OwnResultFirst: a node that returns starts the replacement of an attempt that has succeeded there.
+	OwnResultFirst
+	// WaitForProof: an attempt that lost contact never kills is replaced while it runs.
+	WaitForProof
 	ruleCount
 )
 
@@ -88,6 +103,7 @@ var ruleNames = [ruleCount]string{
 	"NoteIncarnation", "DropFirst", "MaybeStarted", "LapseFirst", "ConditionFinal", "SingleAttempt", "SkipKept", "Discard", "Latch",
 	"StartRecord", "OrphansDie", "RebootMaybe", "OneDecider", "MaybeWaits", "AskBack", "CancelWaits", "CancelFinal",
 	"ReplacerWanted", "GateFirst", "FreshRun", "OneLine", "ProvenLife", "ProvenHost",
+	"VotersOnly", "FreshCheck", "ClearFirst", "LateCounts", "LateAsksBack", "OwnResultFirst", "WaitForProof",
 }
 
 func (r Rule) String() string { return ruleNames[r] }

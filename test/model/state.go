@@ -64,6 +64,7 @@ const (
 	whyDrain
 	whyVersion
 	whyCancel
+	whyResult
 )
 
 // Shard is what the log holds of one shard and, if it is a gate, of its run.
@@ -82,6 +83,11 @@ type Shard struct {
 	// Of the run: its end was asked for; the runs that were active when a manual
 	// run was made.
 	Cancelling, Ahead uint8
+	// Lost is 1 + the attempt that the leader marked as lost, as long as no later attempt may have started.
+	// Late is set while the success of that attempt waits for the retraction of its replacement.
+	Lost, Late uint8
+	// Settled is set once the log has received that success while no replacement was armed. Only an invariant reads it.
+	Settled uint8
 }
 
 // Log is what the replicated log adds up to.
@@ -208,9 +214,13 @@ type State struct {
 	// Fencing is the life that a node had, for the leader, when somebody set out to end it;
 	// Proven is the one whose end is in the log.
 	Fencing, Proven [executors]uint8
-	PauseAnswered   uint8
-	Started         uint8 // the runs that ever had a process
-	Left            Budget
+	// Revoked is the time of the last response to a node whose lease the log has revoked, and otherwise 0.
+	// DeposedRevoked is the set of nodes that had no lease by the log when the deposed leader lost its office.
+	Revoked        [executors]uint8
+	DeposedRevoked uint8
+	PauseAnswered  uint8
+	Started        uint8 // the runs that ever had a process
+	Left           Budget
 }
 
 func bit[T ~uint8 | ~int](n T) uint8 { return 1 << uint8(n) }

@@ -19,6 +19,7 @@ func (m *Model) Steps(s *State, emit func(a *Action, next *State)) {
 		st.hostFaults(x)
 	}
 	st.elections()
+	st.falseQuorum()
 	st.connections()
 	for x := range m.real() {
 		st.heartbeats(x)
@@ -33,6 +34,9 @@ func (m *Model) Steps(s *State, emit func(a *Action, next *State)) {
 		st.agent(x)
 	}
 	if leads(s) {
+		for x := range m.real() {
+			st.revoke(x)
+		}
 		st.leader()
 		st.people()
 	}

@@ -70,6 +70,9 @@ func (v *Shard) details() string {
 	if v.Cancelling == 1 {
 		b.WriteString(", cancelling")
 	}
+	if v.Lost != 0 {
+		fmt.Fprintf(&b, ", awaits the result of attempt %d", v.Lost-1)
+	}
 	if v.Maybe == 1 && v.Known == 0 {
 		b.WriteString(", may have started")
 	}
