@@ -118,6 +118,7 @@ var dispatch = makeDispatch(
 	def(model.OpSetParallel, "set_parallel", applySetParallel),
 	def(model.OpUpdateRun, "update_run", applyUpdateRun),
 	def(model.OpDateSuccesses, "date_successes", applyDateSuccesses),
+	def(model.OpRevokeLeases, "revoke_leases", applyRevokeLeases),
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
 )
 

@@ -79,6 +79,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpSetParallel:   func() any { return new(SetParallel) },
 	model.OpUpdateRun:     func() any { return new(UpdateRun) },
 	model.OpDateSuccesses: func() any { return new(DateSuccesses) },
+	model.OpRevokeLeases:  func() any { return new(RevokeLeases) },
 
 	model.OpPauseHandover: func() any { return new(PauseHandover) },
 
@@ -202,7 +203,7 @@ func filled(v any) any {
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Task]():         {"NoNewPrivs", "PrivateTmp", "Container"},
-	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses"},
+	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked"},
 	reflect.TypeFor[RestoreBackup]():      {"Pin"},
 	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run]():          {"For", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay"},

@@ -9,7 +9,7 @@ import (
 // DefaultCapacity is the weight that a node takes when it states none.
 const DefaultCapacity = 100
 
-// RegisterNode records a node's first contact and each new incarnation.
+// RegisterNode records a node's first contact, each new incarnation, and its return after its lease was revoked.
 type RegisterNode struct {
 	At   model.Time `codec:"at"`
 	Node model.Node `codec:"n"`
@@ -47,6 +47,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.Status, n.StatusSetBy, n.StatusSetAt, n.EvictAt, n.StatusLife = model.NodeReady, "", 0, 0, 0
 	n.DeadLife, n.DeadAt, n.DeadBy = 0, 0, ""
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
+	n.Revoked = nil
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
 		if old.Status != model.NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew
@@ -179,7 +180,7 @@ func applyForgetNodes(c *change, cmd *ForgetNodes) (any, error) {
 	results := make([]error, len(cmd.IDs))
 	for i, id := range cmd.IDs {
 		n := c.Node(id)
-		if n == nil || !n.Gone() || c.holdsAny(id) {
+		if n == nil || !n.Gone() || c.HoldsAny(id) {
 			results[i] = model.ErrStale
 			continue
 		}
@@ -188,7 +189,8 @@ func applyForgetNodes(c *change, cmd *ForgetNodes) (any, error) {
 	return results, nil
 }
 
-func (v *View) holdsAny(node string) bool {
+// HoldsAny reports whether any attempt is bound to a node.
+func (v *View) HoldsAny(node string) bool {
 	for range v.HeldBy(node) {
 		return true
 	}

@@ -280,7 +280,9 @@ func (a *author) nodeEvent(v *View) (model.Opcode, any) {
 	case 0, 1:
 		statuses := []model.NodeStatus{model.NodeReady, model.NodeReady, model.NodeDraining, model.NodeMaintenance, model.NodeDown, model.NodeLeft, "odd"}
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, statuses[a.rng.IntN(len(statuses))], "author", n.ModifyIndex * uint64(a.rng.IntN(2))}
-	case 2, 3, 4:
+	case 2:
+		return model.OpRevokeLeases, RevokeLeases{[]SilentNode{{n.ID, model.Duration(a.now % second)}, {"nobody", 1}}}
+	case 3, 4:
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeReady, "author", 0}
 	case 5:
 		statuses := []model.NodeStatus{model.NodeDraining, model.NodeStandby, model.NodeReady}

@@ -3,6 +3,7 @@ package scheduling
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -87,11 +88,13 @@ func NewLeader(cfg Config) *Leader {
 func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	l.Clock.Lead()
 	defer l.Clock.Follow()
-	var nodes []string
-	for n := range l.Store.Read().Nodes() {
-		nodes = append(nodes, n.ID)
+	nodes := slices.Collect(l.Store.Read().Nodes())
+	ids := make([]string, len(nodes))
+	for i, n := range nodes {
+		ids[i] = n.ID
 	}
-	l.Leases.Open(barrier, nodes)
+	l.Leases.Open(barrier, ids)
+	l.Leases.resumeWaits(nodes)
 	defer l.Leases.Close()
 	g, ctx := errgroup.WithContext(ctx)
 	for _, loop := range []func(context.Context) error{

@@ -23,6 +23,8 @@ type Leases struct {
 	nodes    map[string]*lease
 	changed  chan struct{}
 	clocks   mostClocks // zero once a clock or a contact has changed
+	// revocations outlives terms: see WatchRevocations.
+	revocations map[string]revocation
 }
 
 type lease struct {
@@ -35,6 +37,8 @@ type lease struct {
 	// changes of the configuration, so on an idle cluster it would never reach that.
 	floor uint64
 	holds int
+	// revoked is the index of the latest entry that revoked its lease.
+	revoked uint64
 	// retired is the newest incarnation that gave its right to start work up.
 	retired uint64
 	// said is when its latest heartbeat came, of the incarnation saidLife, whatever was answered.
@@ -96,7 +100,8 @@ func (l *Leases) Verified(mono int64) {
 }
 
 // Heartbeat answers a node. registered is the index at which the log took note
-// of this incarnation of it, or 0 if it has not yet: then nothing is granted.
+// of this incarnation of it, or 0 if it has not yet: then nothing is granted. Nor is
+// anything granted for a registration that a revocation has overtaken (rule 32).
 // That entry was written after the incarnation was heard of, so a node that has
 // applied it knows everything that was decided about its earlier lives (rule 4).
 func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Grant {
@@ -109,7 +114,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	n := l.leaseOf(node)
 	l.clocks = mostClocks{}
 	n.said, n.saidLife = now, incarnation
-	if incarnation < n.incarnation || registered == 0 {
+	if incarnation < n.incarnation || registered <= n.revoked {
 		return model.Grant{}
 	}
 	fresh := incarnation > n.incarnation || l.lapsed(n, now)
@@ -162,6 +167,7 @@ func (l *Leases) Retire(node string, incarnation uint64) {
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
 		n.retired = max(n.retired, incarnation)
+		n.said, n.saidLife = l.mono(), incarnation
 	}
 }
 
@@ -185,6 +191,9 @@ func (l *Leases) Contact(node string) (answered int64, ok bool) {
 		return 0, false
 	}
 	n := l.leaseOf(node)
+	if n.heard == 0 {
+		return n.answered, true // it is negative if a silence began before this machine started
+	}
 	return max(n.answered, n.heard), true
 }
 

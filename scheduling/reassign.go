@@ -25,6 +25,7 @@ func (l *Leader) reassign(ctx context.Context) error {
 			l.markGone(ctx, n)
 			l.evict(ctx, v, n)
 		}
+		l.revokeSilent(ctx, l.Store.Read())
 	}
 	return nil
 }

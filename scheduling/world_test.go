@@ -173,7 +173,10 @@ func (w *world) beat(id string) model.Grant {
 	if n == nil {
 		return model.Grant{}
 	}
-	return w.leases.Heartbeat(id, n.Incarnation, n.ModifyIndex)
+	if n.Revoked != nil { // as the registrar does; the next heartbeat gets the lease
+		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: *n})
+	}
+	return w.leases.Heartbeat(id, n.Incarnation, n.RegisteredAt(n.Incarnation))
 }
 
 // beating sends heartbeats until ctx ends.

@@ -83,6 +83,7 @@ const (
 	OpUpdateRun     Opcode = 130 // POST /v1/runs/{id}/update
 	OpDateSuccesses Opcode = 131 // the loop for followers of the same day
 
+	OpRevokeLeases  Opcode = 140 // the loop that takes work from silent nodes
 	OpPauseHandover Opcode = 150 // the leader, before it hands over to its preferred region; POST /v1/leader/transfer
 )
 

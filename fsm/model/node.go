@@ -43,6 +43,9 @@ type Node struct {
 	DeadLife uint64 `codec:"dl,omitempty" json:"dead_life,omitempty"`
 	DeadAt   Time   `codec:"da,omitempty" json:"dead_at,omitempty"`
 	DeadBy   string `codec:"db,omitempty" json:"dead_by,omitempty"`
+	// Revoked is set from when the leader found the node silent until the node registers again. No leader grants
+	// it a lease in between.
+	Revoked *Revocation `codec:"rv,omitempty" json:"-"`
 	// Fault is set while starts fail on the node, whatever its status.
 	Fault *NodeFault `codec:"fa,omitempty" json:"fault,omitempty"`
 	// RecoveredAt is when it last ceased to be faulty. Relapses is how often in a row it was faulty again within
@@ -51,6 +54,23 @@ type Node struct {
 	Relapses    int    `codec:"rl,omitempty" json:"relapses,omitempty"`
 	JoinedAt    Time   `codec:"j" json:"joined_at"`
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
+}
+
+// Revocation records that a node has no lease.
+type Revocation struct {
+	// Index is that of the log entry that made the record.
+	Index uint64 `codec:"i"`
+	// Silent is how long before that entry a leader last granted the node a lease, at least.
+	Silent Duration `codec:"s"`
+}
+
+// RegisteredAt returns a log index at which the given incarnation of the node is registered and may get a lease. It
+// returns 0 if the node has to register first, or is nil.
+func (n *Node) RegisteredAt(incarnation uint64) uint64 {
+	if n == nil || n.Incarnation != incarnation || n.Revoked != nil {
+		return 0
+	}
+	return n.ModifyIndex
 }
 
 // MaxStatusBy bounds the name of who set a status, in bytes.

@@ -209,6 +209,7 @@ func (a *Agent) startLoops() {
 	run("registrar", a.registrar.Run)
 	run("leadership", a.lead)
 	run("heartbeat", a.heartbeats.run)
+	run("revocations", func(ctx context.Context) error { return a.leases.WatchRevocations(ctx, a.store) })
 	run("peers", a.peers.Run)
 	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)

@@ -120,10 +120,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	s.loads.Note(hb.Node.ID, hb.Load, s.clock.Mono())
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
-	registered := uint64(0)
-	if n := s.store.Read().Node(hb.Node.ID); n != nil && n.Incarnation == hb.Node.Incarnation {
-		registered = n.ModifyIndex
-	}
+	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
 	s.leases.ObserveClock(hb.Node.ID, hb.Offset)
 	s.leases.ObserveApplied(hb.Node.ID, hb.Applied)
 	if hb.Stopping {

@@ -63,12 +63,13 @@ func (r *Registrar) See(n model.Node) {
 	}
 }
 
-// sameNode compares what a node says of itself, not what the cluster says of it.
+// sameNode reports whether the row a needs no registration of the description b. A node that the cluster counts as
+// gone, or whose lease it has revoked, always needs one.
 func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
 		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
-		a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone()
+		a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
 }
 
 // Run registers until ctx ends.

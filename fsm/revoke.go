@@ -1,0 +1,34 @@
+package fsm
+
+import (
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// RevokeLeases records that nodes have no lease from this entry on (rule 32). No leader grants them one until they
+// have registered again. The result has one error for each node, at the same index.
+type RevokeLeases struct {
+	Nodes []SilentNode `codec:"n"`
+}
+
+// SilentNode names a node and says how long before the proposal any leader last granted it a lease.
+type SilentNode struct {
+	ID     string         `codec:"id"`
+	Silent model.Duration `codec:"s"`
+}
+
+func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
+	results := make([]error, len(cmd.Nodes))
+	for i, silent := range cmd.Nodes {
+		old := c.Node(silent.ID)
+		if old == nil {
+			results[i] = fmt.Errorf("node %s: %w", silent.ID, model.ErrNotFound)
+			continue
+		}
+		n := *old
+		n.Revoked = &model.Revocation{Index: c.index, Silent: max(silent.Silent, 0)}
+		c.putNode(&n)
+	}
+	return results, nil
+}
