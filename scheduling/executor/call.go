@@ -82,6 +82,7 @@ func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int6
 		r.ExitCode = -1 // there is none, and 0 would look like a success
 	}
 	switch {
+	case r.Outcome == model.AttemptSucceeded: // the response came before the call could be cut off
 	case killed:
 		r.Outcome, r.Error = model.AttemptCancelled, ""
 	case ctx.Err() != nil:

@@ -61,6 +61,9 @@ type attempt struct {
 	killAt      time.Time   // when SIGKILL is due, once termed
 	killPause   time.Duration
 	exited      bool // the main process is over: reasons come too late
+	// interrupted: the program was sent a signal that it could catch, so an exit code of 0 does not prove that it
+	// finished its work.
+	interrupted bool
 	result      *Result
 }
 
@@ -117,13 +120,31 @@ func (a *attempt) started(id processIdentity, pidfd int) {
 // supervise sees the process through to its end and returns the result. Its goroutine
 // owns the attempt.
 func (a *attempt) supervise() *Result {
-	for !a.waitExit() {
+	for !a.waitExit() && !a.endedBeforeSignal() {
 		a.act()
 	}
 	a.mu.Lock()
 	a.exited = true
+	a.interrupted = a.interrupted || a.control != nil && a.verdict == nil // the status is the init's, not the program's
 	a.mu.Unlock()
 	return a.wrapUp()
+}
+
+// verdictWait is how long an attempt that is about to be killed looks for an exit status that its init has sent.
+const verdictWait = time.Millisecond
+
+// endedBeforeSignal reports whether a program that is about to get its first signal has already ended by itself.
+func (a *attempt) endedBeforeSignal() bool {
+	a.mu.Lock()
+	first, isolated := a.reason != "" && !a.termed, a.control != nil
+	if first && isolated {
+		_ = a.alarmLocked(time.Now().Add(verdictWait)) // if it fails, so does the read
+	}
+	a.mu.Unlock()
+	if first && isolated {
+		return a.listen()
+	}
+	return first && hasExited(a.pidfd)
 }
 
 // wrapUp ends what the main process, which is over, has left behind.
@@ -229,7 +250,10 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 	default:
 		r.Error = "its exit status was taken by another part of the process"
 	}
-	switch a.reason {
+	if r.ExitCode == 0 && !a.interrupted {
+		r.Reason = "" // it finished before the kill reached it, and a known success must not be repeated
+	}
+	switch r.Reason {
 	case "":
 		r.Outcome = model.AttemptFailed
 		if r.ExitCode == 0 {

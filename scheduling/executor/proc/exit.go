@@ -23,6 +23,7 @@ const (
 func (a *attempt) act() {
 	a.mu.Lock()
 	sig, due := a.dueLocked(time.Now(), a.reason != "")
+	a.interrupted = a.interrupted || due && (sig != unix.SIGKILL || a.container)
 	a.mu.Unlock()
 	if due {
 		_ = a.signal(sig) // what could not be listed is tried again at the next round
@@ -74,6 +75,7 @@ func (a *attempt) signal(sig unix.Signal) error {
 		return slices.ContainsFunc(members, func(p procStat) bool { return p.pid == pid })
 	}
 	if sig == unix.SIGKILL {
+		_ = a.signalMain(sig) // first, so that it cannot see a child die and then exit with 0
 		a.group.Kill()
 	}
 	for _, s := range sigs {

@@ -148,7 +148,7 @@ func (m *Manager) run(a *attempt, req StartRequest, r forkReply) {
 	a.started(processIdentity{session: r.pid, mark: m.mark(a.id)}, r.pidfd)
 	m.ends.await(a, req.Timeout)
 	if expired(req, r.at) {
+		a.hurry() // first, so that it gets no SIGTERM to catch
 		a.kill(ReasonExpired)
-		a.hurry()
 	}
 }
