@@ -103,6 +103,11 @@ func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 
 func shiftAttempt(a *model.Attempt, by model.Duration) {
 	shift(by, &a.ArmedAt, &a.StartedAt, &a.EndedAt)
+	if a.Late != nil {
+		late := *a.Late
+		shift(by, &late.StartedAt, &late.EndedAt)
+		a.Late = &late
+	}
 }
 
 // rewindJobs has every schedule go on from a cluster time that was set back. Only the leader

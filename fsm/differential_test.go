@@ -68,7 +68,7 @@ func (h *history) see(v *View) {
 	}
 	for r := range v.AllRuns("") {
 		id := fmt.Sprint(r.CreateIndex, r.ID, "/", r.Retries)
-		if old := h.ends[id]; old.Ended() && old != r.State {
+		if old := h.ends[id]; old.Ended() && old != r.State && !(old == model.RunFailed && r.LateResult != nil) {
 			h.t.Errorf("index %d: run %s was %s and is now %s", v.index, r.ID, old, r.State)
 		}
 		h.ends[id] = r.State
@@ -95,6 +95,12 @@ func (h *history) shard(v *View, s *model.Shard) {
 	id := fmt.Sprintf("%d/%s/%s/%d", v.Run(s.RunID).CreateIndex, s.RunID, s.Task, s.Index)
 	a := s.Current
 	old := h.last[id]
+	if a.Late != nil && a.Late.Counted { // an earlier attempt has become the current one again
+		if s.HighestAttempt() < old.Number {
+			h.t.Errorf("index %d: %s has forgotten attempt %d", v.index, id, old.Number)
+		}
+		return
+	}
 	if a.Number < old.Number {
 		h.t.Errorf("index %d: %s went from attempt %d to %d", v.index, id, old.Number, a.Number)
 	}

@@ -81,6 +81,10 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	s.Current.EndedAt = at
 	endAttempt(&s)
 	s.State, s.Why, s.Reason = model.ShardPending, "", reason
+	if s.Offered != nil {
+		acceptOffer(c, &s, at)
+		return
+	}
 	run := c.Run(s.RunID)
 	requeue(c, &s)
 	if run.Cancelling {
@@ -120,7 +124,9 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
+	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults)
 	s.Maybe = true
+	rejectOffer(c, &s, "may have started", at)
 	gone, drained := "its node was lost", s.State == model.ShardRunning && why == model.WhyDrain
 	if drained {
 		gone = "its node was drained"

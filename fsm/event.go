@@ -18,7 +18,11 @@ func describeRun(e *model.Event, r *model.Run) {
 	e.ScheduledAt, e.StartedAt, e.EndedAt = r.FireTime(), r.StartedAt, r.EndedAt
 	// A manual run's ID may come again once the run is forgotten, and a run that
 	// is retried may fail again.
-	identifyEvent(e, r.ID, rowkey.Number(r.CreateIndex), rowkey.Number(uint64(r.Retries)))
+	numbers := [][]byte{rowkey.Number(r.CreateIndex), rowkey.Number(uint64(r.Retries))}
+	if r.Resumed > 0 {
+		numbers = append(numbers, rowkey.Number(uint64(r.Resumed)))
+	}
+	identifyEvent(e, r.ID, numbers...)
 }
 
 // describeAttempt adds an attempt of one of its run's shards to an event.
@@ -60,14 +64,21 @@ func notifyEnd(c *change, r *model.Run, at model.Time) {
 	if stats := c.Stats(r.JobKey()); stats != nil {
 		failures = stats.FailedInRow
 	}
-	name := model.EventFailure
-	switch r.State {
-	case model.RunSucceeded:
-		name = model.EventSuccess
+	if r.State == model.RunSucceeded {
 		recoverJob(c, r.JobKey(), func(e *model.Event) {
 			e.OccurredAt, e.FailedInRow = at, failures
 			describeRun(e, r)
 		})
+	}
+	notifyOutcome(c, r, failures, at)
+}
+
+// notifyOutcome sends the event for the success or failure of a run. failures counts the failed runs before it.
+func notifyOutcome(c *change, r *model.Run, failures int, at model.Time) {
+	name := model.EventFailure
+	switch r.State {
+	case model.RunSucceeded:
+		name = model.EventSuccess
 	case model.RunCancelled:
 		return
 	}

@@ -113,6 +113,7 @@ func (a *audit) indexes() {
 		}
 		asked := s.State == model.ShardRetracting || s.State == model.ShardRunning && a.runs[s.RunID].Cancelling
 		evicted := s.State == model.ShardRunning && s.Why == model.WhyDrain
+		a.require(s.Offered == nil || s.State == model.ShardRetracting, "%s is %s and keeps a late result", s.Ref(), s.State)
 		a.require(asked == (s.Why != "") || evicted, "%s is %s because %q", s.Ref(), s.State, s.Why)
 	}
 	refs := func(seq func(func(*model.Shard) bool)) []string {

@@ -153,6 +153,10 @@ func (a *author) step() (model.Opcode, any) {
 		return model.OpRaiseFormat, RaiseFormat{Format: a.rng.IntN(model.Format + 1)}
 	case n < 48:
 		return a.deliver(v)
+	case n == 89 || n == 90:
+		if report, ok := a.lateResult(v); ok {
+			return model.OpReportAttempts, report
+		}
 	case n == 93:
 		return a.changeRun(v)
 	case n == 91:

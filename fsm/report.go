@@ -75,7 +75,8 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 
 func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
-	if s == nil || s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation {
+	late := r.Kind == ReportEnded && model.IsResult(r.Outcome) && s.AwaitsResult(r.Attempt, cmd.Node)
+	if !late && (s == nil || s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation) {
 		return model.ErrStale
 	}
 	r = c.inClusterTime(r)
@@ -85,6 +86,10 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 		timed.EndedAt = cmp.Or(r.EndedAt, cmd.At)
 		timed.StartedAt = cmp.Or(r.StartedAt, timed.EndedAt)
 		r = &timed
+	}
+	if late {
+		applyLateResult(c, s, r, cmd.At)
+		return nil
 	}
 	switch r.Kind {
 	case ReportStarted:
@@ -133,6 +138,7 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	if s.State == model.ShardRetracting {
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
+	rejectOffer(c, &s, "had already started", at)
 	s.State, s.Why, s.Known, s.Maybe = model.ShardRunning, "", true, true
 	if c.Run(s.RunID).Cancelling {
 		s.Why = model.WhyCancel
@@ -155,6 +161,9 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	}
 	if c.supports(model.FeatureNodeFaults) && startAgain(c, old, r, noteFault(c, old, r, at), at) {
 		return nil
+	}
+	if old.Offered != nil && r.Outcome == model.AttemptStartFailed {
+		return releaseAttempt(c, old, at) // nothing has run, so the late result counts
 	}
 	if old.State != model.ShardRunning {
 		old = markStarted(c, old, r.StartedAt)

@@ -337,6 +337,7 @@ func (s *restoration) endRun(old *model.Run, why string) {
 			if shard.State.Held() {
 				lost := *shard
 				lost.State, lost.Why, lost.Reason = model.ShardCancelled, "", why
+				lost.Offered = nil
 				lost.Current.Outcome, lost.Current.EndedAt = model.AttemptLost, s.cmd.At
 				s.putShard(&lost)
 			}

@@ -82,6 +82,7 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	voidBeforeRetry(c, run)
 	r := *run
 	r.Retries = cmd.Number
 	reopen(c, &r, cmd.At)
@@ -211,7 +212,7 @@ func redoTask(c *change, old *model.RunTask, hangs int) {
 	rt.MaxParallel = old.MaxParallel
 	done := 0
 	for s := range c.ShardsOfTask(old.RunID, old.Name) {
-		rt.Base = max(rt.Base, s.Current.Number)
+		rt.Base = max(rt.Base, s.HighestAttempt())
 		if old.Again == againAll && s.Index >= old.Made && s.State == model.ShardSucceeded {
 			// It was to be done over, and its turn never came.
 			stale := *s
@@ -227,6 +228,8 @@ func redoTask(c *change, old *model.RunTask, hangs int) {
 		rt.Again, rt.Done, rt.Nodes, rt.StartedAt = againRest, done, old.Nodes, old.StartedAt
 		rt.Output, rt.Unread, rt.Items, rt.Listed = old.Output, old.Unread, old.Items, old.Listed
 		rt.LeftOut = old.LeftOut
+	} else {
+		voidTask(c, old, "the task is run again from the beginning")
 	}
 	c.putTask(&rt)
 }

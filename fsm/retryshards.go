@@ -31,6 +31,7 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if run.Cancelling || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
+	voidBeforeRetry(c, run)
 	if rt.State.Ended() {
 		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)
 	}
@@ -89,7 +90,10 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, chosen, 0, 0
 	c.putTask(&rt)
 	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
-	if err := redoDependents(c, &r, rt.Name); err != nil {
+	refuse := func(_ *model.RunTask, t *model.Task) error {
+		return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", model.ErrConflict, t.Name, rt.Name)
+	}
+	if err := redoDependents(c, &r, rt.Name, refuse); err != nil {
 		return err
 	}
 	readmit(c, &r, armed, behind, at)
@@ -97,8 +101,9 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 }
 
 // redoDependents has the tasks wait again that come after one which is done over, and counts that in the run. Those
-// stay that another failure keeps from running.
-func redoDependents(c *change, r *model.Run, task string) error {
+// stay that another failure keeps from running. released is called for a task that is under way; it must make that task
+// wait or return an error.
+func redoDependents(c *change, r *model.Run, task string, released func(*model.RunTask, *model.Task) error) error {
 	over := map[string]bool{task: true}
 	for _, t := range model.InOrder(c.Spec(r)) {
 		if !slices.ContainsFunc(t.DependsOn, func(d string) bool { return over[d] }) {
@@ -115,7 +120,10 @@ func redoDependents(c *change, r *model.Run, task string) error {
 				r.TasksFailed--
 			}
 		case old.State != model.TaskWaiting:
-			return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", model.ErrConflict, t.Name, task)
+			if err := released(old, t); err != nil {
+				return err
+			}
+			old = c.Task(r.ID, t.Name)
 		}
 		redoTask(c, old, unmet)
 		rt := *c.Task(r.ID, t.Name)

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -131,9 +132,19 @@ func sizeOfAttempt(a *model.Attempt) int {
 func endAttempt(s *model.Shard) {
 	s.Past = append(append([]model.Attempt(nil), s.Past...), s.Current)
 	if len(s.Past) > maxPastAttempts {
-		s.Past = s.Past[len(s.Past)-maxPastAttempts:]
+		drop := leastUseful(s.Past)
+		s.Past = slices.Delete(s.Past, drop, drop+1)
 	}
-	s.Current = model.Attempt{Number: s.Current.Number}
+	s.Current = model.Attempt{Number: s.HighestAttempt()}
+}
+
+// leastUseful returns the index of the past attempt to forget. That is the oldest, unless its late result may still
+// count: failed starts on other nodes must not push it out.
+func leastUseful(past []model.Attempt) int {
+	if oldest := &past[0]; oldest.Awaited || oldest.Late != nil && !oldest.Late.Counted && oldest.Late.Reason == "" {
+		return max(slices.IndexFunc(past, func(a model.Attempt) bool { return !a.MayHaveRun() }), 0)
+	}
+	return 0
 }
 
 // finishShard gives a shard its final state.

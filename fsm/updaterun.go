@@ -53,6 +53,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if r.Params, err = spec.ResolveLoggedParams(run.ParamsFor(spec)); err != nil {
 		return nil, err
 	}
+	voidChangedTasks(c, run, old.Spec(), spec, stand)
 	r.Defaulted = defaulted(spec, run.GivenParams())
 	r.Version, r.TasksTotal, r.TasksDone, r.TasksFailed = cmd.Version, len(spec.Tasks), 0, 0
 	if r.Opened && stand[r.Gate] < begun {
@@ -188,6 +189,20 @@ func movedLimit(limit model.Time, old, now model.Duration, at model.Time) model.
 	return at.Add(now)
 }
 
+// voidChangedTasks keeps the late result of a task's old definition from counting for its new one.
+func voidChangedTasks(c *change, run *model.Run, old, now *model.JobSpec, stand map[string]progress) {
+	if !c.supports(model.FeatureLateResults) {
+		return
+	}
+	after := model.NewGraph(now).Tasks
+	for i := range old.Tasks {
+		was := &old.Tasks[i]
+		if t := after[was.Name]; stand[was.Name] == begun && !bytes.Equal(contentOfTask(was), contentOfTask(t)) {
+			voidTask(c, c.Task(run.ID, was.Name), "the task has been changed since")
+		}
+	}
+}
+
 // replaceTasks gives a run the tasks of its new version, and returns those that have ended. All that have not begun
 // wait for each of their dependencies.
 func replaceTasks(c *change, r *model.Run, stand map[string]progress, at model.Time) (ended []*model.RunTask) {
@@ -224,7 +239,7 @@ func resetTask(c *change, old *model.RunTask, t *model.Task) {
 	rt := model.RunTask{RunID: old.RunID, Name: old.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Again: againAll}
 	rt.Base, rt.Bytes, rt.MaxParallel = old.Base, old.Bytes, old.MaxParallel
 	for _, s := range slices.Collect(c.ShardsOfTask(old.RunID, old.Name)) {
-		rt.Base = max(rt.Base, s.Current.Number)
+		rt.Base = max(rt.Base, s.HighestAttempt())
 		if s.Current.Number == 0 {
 			c.removeShard(s)
 		} else if !s.State.Ended() {

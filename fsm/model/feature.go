@@ -226,6 +226,11 @@ const (
 	// FeatureRevokedLeases records in the log that a silent node has no lease, so that the wait for the node
 	// survives a change of leader.
 	FeatureRevokedLeases Feature = 8
+	// FeatureLateResults records the result that a returning node reports for an attempt that was marked as lost, and
+	// counts it if nothing has taken the attempt's place.
+	FeatureLateResults Feature = 8
+	// FeatureWaitForNode allows on_node_loss = "wait" in a task.
+	FeatureWaitForNode Feature = 8
 	// FeatureLeaderRegion allows a preferred region for the leader.
 	FeatureLeaderRegion Feature = 8
 )

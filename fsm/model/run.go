@@ -126,6 +126,10 @@ type Run struct {
 	UpstreamDay string `codec:"ud,omitempty" json:"upstream_day,omitempty"`
 	// Origin is the ID of the node whose boot or path has started the run.
 	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
+	// LateResult is set if a node reported a result after its attempt had been marked as lost.
+	LateResult *LateNote `codec:"lr,omitempty" json:"late_result,omitempty"`
+	// Resumed counts how often such a result made the run continue after its end.
+	Resumed int `codec:"rs,omitempty" json:"-"`
 }
 
 // MayBeLate reports whether the run is yet to start for the first time, and receivers wait for that.

@@ -44,6 +44,8 @@ const (
 	WhyCancel  = "cancel"
 	WhyReplace = "replace"
 	WhyDrain   = "drain"
+	// WhyResult: an earlier attempt, which was marked as lost, has reported its result.
+	WhyResult = "result"
 )
 
 // Bounds of a shard's past and of what a report may carry.
@@ -75,6 +77,14 @@ type Attempt struct {
 	// Tail is the end of the attempt's output. Truncated: there was more.
 	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
+	// Awaited is set while the attempt counts as lost and its node may still report a result. Void, if set, says why
+	// that result can no longer count.
+	Awaited bool   `codec:"aw,omitempty" json:"-"`
+	Void    string `codec:"vo,omitempty" json:"-"`
+	// Late is the result that the node reported after the attempt had been marked as lost.
+	Late *LateResult `codec:"lr,omitempty" json:"late_result,omitempty"`
+	// ReplacedUpTo is the number of the last replacement that was dropped because the late result counted.
+	ReplacedUpTo int `codec:"ru,omitempty" json:"-"`
 }
 
 // Shard is one slice of a task of a run.
@@ -124,6 +134,8 @@ type Shard struct {
 	Label string `codec:"la,omitempty" json:"name,omitempty"`
 	// Deferred: it is pending, and not placed before its task's max_parallel lets it.
 	Deferred bool `codec:"df,omitempty" json:"deferred,omitempty"`
+	// Offered is set while the current attempt is being retracted in favor of the late result of an earlier one.
+	Offered *OfferedResult `codec:"of,omitempty" json:"-"`
 }
 
 // Ref names the shard's current attempt.

@@ -63,7 +63,7 @@ func (e *Executor) reconcile(ctx context.Context, v *fsm.View) reconciliation {
 	if len(e.ahead) > rc.ahead+maxStaleAhead {
 		clear(e.ahead) // of objects that the log has replaced
 	}
-	e.forget(ctx, e.release(ctx, snapshot, &rc), &rc)
+	e.forget(ctx, e.release(ctx, snapshot, v, &rc), &rc)
 	return rc
 }
 
@@ -93,6 +93,8 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, 
 		e.tombstone(ctx, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
 	case s.Current.Incarnation > e.cfg.Incarnation:
 		return // armed for a life of this agent that has not begun: impossible here
+	case e.owesResult(s):
+		return // the log retracts this replacement once it has the result (rule 33)
 	case !run.Opened:
 		e.reconcileGate(ctx, snapshot, watch, run, s, rc)
 	case !e.conditionMet(snapshot, run):
@@ -307,8 +309,9 @@ func (e *Executor) kill(ctx context.Context, ref model.AttemptRef, reason string
 
 // release deals with attempts that the log no longer binds to this node: what
 // has ended it returns, to be forgotten; what lives is killed (rule 28). A store that
-// is still catching up has not seen its own attempts yet.
-func (e *Executor) release(ctx context.Context, v *fsm.View, rc *reconciliation) (forget []string) {
+// is still catching up has not seen its own attempts yet. The result of an attempt that was marked as lost is kept,
+// and reported, until the log has it (rule 33).
+func (e *Executor) release(ctx context.Context, v, watch *fsm.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
 		return nil
 	}
@@ -320,6 +323,10 @@ func (e *Executor) release(ctx context.Context, v *fsm.View, rc *reconciliation)
 		}
 		switch a.state {
 		case ended, tombstoned:
+			if a.hasResult() && v.Shard(ref.RunID, ref.Task, ref.Shard).AwaitsResult(ref.Attempt, e.cfg.NodeID) {
+				watch.Shard(ref.RunID, ref.Task, ref.Shard)
+				continue
+			}
 			forget = append(forget, ref.String())
 			delete(e.attempts, ref)
 		case live:

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Evidence is what the checker goes by.
@@ -108,6 +109,8 @@ type Attempt struct {
 	// Outcome is one of fsm's; empty while it is current.
 	Outcome string
 	Node    string
+	// Late is the result that its node reported after the attempt was marked as lost, if any.
+	Late *model.LateResult
 }
 
 // Fate is what is known of a change that was asked for.

@@ -2,6 +2,7 @@ package check
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -61,11 +62,19 @@ func (c *checker) mayFollow(before []Process, p Process) bool {
 		if shardOf(b) != shardOf(p) || b.Attempt == p.Attempt {
 			continue
 		}
-		if !c.termsOf(p).Again || c.succeeded(b) {
+		if !c.termsOf(p).Again || c.succeeded(b) || c.knownToNode(b, p) {
 			return false
 		}
 	}
 	return true
+}
+
+// knownToNode reports whether a node started p although it had the success of the lost attempt b, so that the
+// success could no longer count.
+func (c *checker) knownToNode(b, p Process) bool {
+	late := c.attempts[attemptKey(b.Run, b.Task, b.Shard, b.Attempt)].Late
+	return late != nil && b.Succeeded && b.Node == p.Node && b.End.Before(p.Begin) &&
+		strings.HasPrefix(late.Reason, fmt.Sprintf("attempt %d ", p.Attempt))
 }
 
 // succeeded reports whether a process came to a good end and the ledger knows: it has

@@ -102,7 +102,7 @@ func AttemptsOf(run *api.Run) []check.Attempt {
 		for _, s := range run.Tasks[i].Items {
 			for _, a := range append(slices.Clone(s.Past), s.Current) {
 				list = append(list, check.Attempt{
-					Run: s.RunID, Task: s.Task, Shard: s.Index, Number: a.Number, Outcome: a.Outcome, Node: a.Node,
+					Run: s.RunID, Task: s.Task, Shard: s.Index, Number: a.Number, Outcome: a.Outcome, Node: a.Node, Late: a.Late,
 				})
 			}
 		}

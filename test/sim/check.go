@@ -76,7 +76,7 @@ func (c *Cluster) gatherState(e *check.Evidence, wanted func(fsm.JobKey) bool) {
 		for s := range v.Shards(run.ID) {
 			for _, a := range append(slices.Clone(s.Past), s.Current) {
 				e.Attempts = append(e.Attempts, check.Attempt{
-					Run: s.RunID, Task: s.Task, Shard: s.Index, Number: a.Number, Outcome: a.Outcome, Node: a.Node,
+					Run: s.RunID, Task: s.Task, Shard: s.Index, Number: a.Number, Outcome: a.Outcome, Node: a.Node, Late: a.Late,
 				})
 			}
 		}

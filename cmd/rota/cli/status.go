@@ -90,6 +90,9 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	}
 	line("State", state)
 	line("Waits", waitsFor(r))
+	if r.LateResult != nil {
+		line("Note", render.Clean(r.LateResult.Text))
+	}
 	trigger := r.Trigger
 	if r.UpstreamRunID != "" {
 		trigger += " run " + r.UpstreamRunID
@@ -305,6 +308,9 @@ func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attem
 func withRemarks(why string, a *model.Attempt) string {
 	if a.OutputError != "" && !strings.Contains(why, a.OutputError) {
 		why = joined(why, "not all of its output could be stored: "+a.OutputError)
+	}
+	if late := a.Late; late != nil && !late.Counted {
+		why = joined(why, "its node reported later: "+late.Outcome)
 	}
 	return joined(why, a.Note)
 }

@@ -59,6 +59,9 @@ func (e *explanation) explainRun(r *model.Run) {
 		e.verdict(state, "%s after %s: %s", pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
 		e.failure(r)
 	}
+	if r.LateResult != nil {
+		e.line("Late result: %s", r.LateResult.Text)
+	}
 	e.causeLine("Slow", e.slow(r))
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause)
 	e.places(r)
@@ -103,8 +106,17 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
 func (e *explanation) heldUp(r *model.Run) *model.Cause {
 	if r.Cancelling {
-		return causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
+		cause := causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
+		if blocked := e.blockedShard(r); blocked != nil {
+			cause.Text += "; " + blocked.Text
+		}
+		return cause
 	}
+	return e.blockedShard(r)
+}
+
+// blockedShard explains the first shard of a run that makes no progress, or returns nil.
+func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 	asked := 0
 	for s := range e.Shards(r.ID) {
 		if s.State.Ended() {

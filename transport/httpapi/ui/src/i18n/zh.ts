@@ -164,6 +164,7 @@ export const texts = {
   Failing: "最近失败",
   Missed: "已错过",
   Late: "延迟",
+  "Late result: {text}": "迟到的结果：{text}",
   Waiting: "等待中",
   "Nodes ready": "就绪节点",
   "A pause of many jobs stands.": "批量暂停正在生效。",

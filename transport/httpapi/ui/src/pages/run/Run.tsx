@@ -71,6 +71,11 @@ function Details({ run }: { run: ApiRun }) {
   return (
     <>
       <RunFacts run={run} />
+      {run.late_result && (
+        <Notice tone={run.late_result.counted ? "info" : "warn"}>
+          {t("Late result: {text}", { text: run.late_result.text })}
+        </Notice>
+      )}
       <Trouble run={run} />
       <Card title={t("Tasks")} actions={choice} class="attempts">
         {view === "graph" ? (

@@ -13,9 +13,10 @@ export interface Try {
 }
 
 /** The same words as in `rota status`. */
-function whyEnded({ outcome, signal, exit_code: code, error = "", note }: Attempt): string {
+function whyEnded({ outcome, signal, exit_code: code, error = "", note, late_result: late }: Attempt): string {
   const how = outcome === "failed" && !error ? (signal ? `killed by ${signal}` : `exit code ${code}`) : error;
-  return [how, note].filter(Boolean).join("; ");
+  const later = late && !late.counted ? `its node reported later: ${late.outcome ?? ""}` : "";
+  return [how, later, note].filter(Boolean).join("; ");
 }
 
 function triesOfShard(task: Task, shard: Shard): Try[] {

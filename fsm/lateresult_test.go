@@ -1,0 +1,414 @@
+package fsm
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// lossLab has a scheduled run of job "j" whose first attempt was lost with node n1, and a receiver "chat".
+type lossLab struct {
+	*lab
+	run  *model.Run
+	lost *model.Shard // as it was before the loss
+	// ended is when the attempt ended on its node, 40 seconds before the loss.
+	ended model.Time
+}
+
+// newLossLab loses the gate of a job. started says whether the log had heard of its start.
+func newLossLab(t *testing.T, s model.JobSpec, started bool) *lossLab {
+	l := &lossLab{lab: alertLab(t, receiver("chat", "webhook"))}
+	l.node("n2", 1)
+	l.put(spec("other", 0))
+	l.put(s)
+	l.run = l.fired("j", on("n1"))
+	l.now += 10 * second
+	l.lost = l.gate(l.run)
+	if started {
+		l.took(l.report(l.lost, ReportStarted, ""))
+	}
+	l.ended, l.now = l.now+second, l.now+41*second
+	l.took(l.displace(l.lost, DisplaceLose))
+	return l
+}
+
+func onLoss(policy string, tasks ...model.Task) model.JobSpec {
+	s := spec("j", 1, tasks...)
+	s.Tasks[0].OnNodeLoss = policy
+	return s
+}
+
+func runIf(condition string, t model.Task) model.Task { t.RunIf = condition; return t }
+
+// returns has the lost node report its result.
+func (l *lossLab) returns(outcome string) error {
+	l.t.Helper()
+	return l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 2, Reports: []Report{{
+		AttemptRef: l.lost.Ref(), Kind: ReportEnded, StartedAt: l.ended - second, EndedAt: l.ended,
+		ExitResult: model.ExitResult{Outcome: outcome}, Tail: []byte("done\n"), Output: "done",
+	}}})
+}
+
+func (l *lossLab) want(run model.RunState, gate model.ShardState, counted bool, note string) {
+	l.t.Helper()
+	r, s := l.view().Run(l.run.ID), l.gate(l.run)
+	if r.State != run || s.State != gate {
+		l.t.Errorf("the run is %s and its gate %s, want %s and %s", r.State, s.State, run, gate)
+	}
+	if r.LateResult == nil || r.LateResult.Counted != counted || !strings.Contains(r.LateResult.Text, note) {
+		l.t.Errorf("the run says %+v, want counted = %t and %q", r.LateResult, counted, note)
+	}
+	if late := s.Attempt(1).Late; late == nil || late.Counted != counted || string(s.Attempt(1).Tail) != "done\n" {
+		l.t.Errorf("attempt 1 is %+v with %+v", s.Attempt(1), late)
+	}
+	alerted := slices.ContainsFunc(l.waitingFor("chat"), func(n *model.Notification) bool { return strings.Contains(n.Reason, "does not count") })
+	if alerted == counted {
+		l.t.Errorf("an alert about the late result was sent: %t", alerted)
+	}
+	if err := l.returns(model.AttemptSucceeded); !errors.Is(err, model.ErrStale) {
+		l.t.Errorf("the repeated report got %v", err)
+	}
+}
+
+func (l *lossLab) wantTasks(want map[string]model.TaskState) {
+	l.t.Helper()
+	for name, state := range want {
+		if got := l.view().Task(l.run.ID, name).State; got != state {
+			l.t.Errorf("task %s is %s, want %s", name, got, state)
+		}
+	}
+}
+
+func (l *lossLab) finish(task, outcome string) {
+	l.t.Helper()
+	l.took(l.arm(l.view().Shard(l.run.ID, task, 0), "n2"))
+	l.took(l.report(l.view().Shard(l.run.ID, task, 0), ReportEnded, outcome))
+}
+
+// bothStarts runs a test for an attempt that was known to have started, and for one that only may have.
+func bothStarts(t *testing.T, s model.JobSpec, test func(l *lossLab)) {
+	t.Run("started", func(t *testing.T) { test(newLossLab(t, s, true)) })
+	t.Run("may have started", func(t *testing.T) { test(newLossLab(t, s, false)) })
+}
+
+func TestALateSuccessCountsWithoutAReplacement(t *testing.T) {
+	for _, policy := range []string{model.OnLossRestart, model.OnLossFail} {
+		t.Run(policy, func(t *testing.T) {
+			bothStarts(t, onLoss(policy, task("a")), func(l *lossLab) {
+				follower := spec("follower", 0)
+				follower.After = []string{"j"}
+				l.put(follower)
+				l.took(l.returns(model.AttemptSucceeded))
+				l.want(model.RunSucceeded, model.ShardSucceeded, true, "had succeeded, and that result counts")
+				v := l.view()
+				if f := v.Fire(key("j"), l.run.ScheduledAt); f.Outcome != model.OutcomeRan || f.Result != model.RunSucceeded || f.Failure != nil {
+					l.t.Errorf("the ledger has %+v", f)
+				}
+				if r := v.Run(l.run.ID); r.EndedAt != l.now-40*second || v.Stats(key("j")).FailedInRow != 0 {
+					l.t.Errorf("the run ended at %s, and the job has %+v", r.EndedAt, v.Stats(key("j")))
+				}
+				if !v.hasActiveRuns(key("follower")) || len(slices.Collect(v.AlertsOf(key("chat")))) > 0 {
+					l.t.Error("the follower has not started, or an alert is still open")
+				}
+			})
+		})
+	}
+}
+
+func TestALateResultAndItsReplacement(t *testing.T) {
+	for name, tc := range map[string]struct {
+		answer  func(l *lossLab, replacement *model.Shard) error
+		run     model.RunState
+		gate    model.ShardState
+		counted bool
+		note    string
+	}{
+		"never started": {func(l *lossLab, s *model.Shard) error { return l.report(s, ReportNever, "") }, model.RunSucceeded, model.ShardSucceeded, true, "counts"},
+		"is moved":      {func(l *lossLab, s *model.Shard) error { return l.displace(s, DisplaceMove) }, model.RunSucceeded, model.ShardSucceeded, true, "counts"},
+		"cannot start": {
+			func(l *lossLab, s *model.Shard) error { return l.report(s, ReportEnded, model.AttemptStartFailed) },
+			model.RunSucceeded, model.ShardSucceeded, true, "counts",
+		},
+		"has started": {
+			func(l *lossLab, s *model.Shard) error { return l.report(s, ReportStarted, "") },
+			model.RunRunning, model.ShardRunning, false, "attempt 2 had already started on node n2",
+		},
+		"has failed": {
+			func(l *lossLab, s *model.Shard) error { return l.report(s, ReportEnded, model.AttemptFailed) },
+			model.RunFailed, model.ShardFailed, false, "attempt 2 had already started",
+		},
+		"is lost too": {
+			func(l *lossLab, s *model.Shard) error { return l.displace(s, DisplaceLose) },
+			model.RunRunning, model.ShardPending, false, "attempt 2 may have started",
+		},
+	} {
+		for _, first := range []string{"result", "answer"} {
+			t.Run(name+"/"+first+" first", func(t *testing.T) {
+				l := newLossLab(t, onLoss("", task("a")), true)
+				l.took(l.arm(l.gate(l.run), "n2"))
+				replacement := l.gate(l.run)
+				if first == "answer" {
+					l.took(tc.answer(l, replacement))
+				}
+				l.took(l.returns(model.AttemptSucceeded))
+				if first == "result" {
+					if s := l.gate(l.run); s.State != model.ShardRetracting || s.Why != model.WhyResult {
+						t.Fatalf("the replacement is %s (%s)", s.State, s.Why)
+					}
+					l.lab = restoredWithCleanup(l.lab) // the result waits in the state, not in memory
+					l.took(tc.answer(l, replacement))
+				}
+				l.want(tc.run, tc.gate, tc.counted, tc.note)
+				if got := l.view().Task(l.run.ID, "a").Output; tc.counted && got != "done" {
+					t.Errorf("later tasks read %q", got)
+				}
+			})
+		}
+	}
+}
+
+func restoredWithCleanup(old *lab) *lab {
+	snapshot, err := old.store.Snapshot()
+	old.took(err)
+	l := restored(old.t, snapshotBytes(old.t, snapshot))
+	l.now = old.now
+	l.t.Cleanup(func() { checkInvariants(l.t, l.view()) })
+	return l
+}
+
+func TestALateFailureUsesUpATry(t *testing.T) {
+	s := onLoss("", task("a"))
+	s.Tasks[0].Retry.Attempts = 2
+	l := newLossLab(t, s, true)
+	l.took(l.arm(l.gate(l.run), "n2"))
+	l.took(l.returns(model.AttemptFailed))
+	l.took(l.report(l.gate(l.run), ReportNever, ""))
+	l.want(model.RunRunning, model.ShardPending, true, "had failed")
+	l.took(l.arm(l.gate(l.run), "n2"))
+	if got := l.gate(l.run); got.Tries != 1 || got.Current.Number != 3 {
+		t.Errorf("try %d is attempt %d; the number of the retracted attempt 2 must not come again", got.Tries+1, got.Current.Number)
+	}
+}
+
+func TestFailedStartsDoNotPushOutALostAttempt(t *testing.T) {
+	l := newLossLab(t, onLoss("", task("a")), true)
+	for range 2 * maxPastAttempts {
+		l.took(l.arm(l.gate(l.run), "n2"))
+		l.took(l.report(l.gate(l.run), ReportNever, ""))
+	}
+	l.took(l.returns(model.AttemptSucceeded))
+	l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+}
+
+func TestALateSuccessResumesItsRun(t *testing.T) {
+	graph := onLoss(model.OnLossFail, task("a"), task("next", "a"), runIf(model.RunIfAnyFailed, task("repair", "a")))
+	bothStarts(t, graph, func(l *lossLab) {
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunRunning, model.ShardSucceeded, true, "counts")
+		l.wantTasks(map[string]model.TaskState{"a": model.TaskSucceeded, "next": model.TaskPending, "repair": model.TaskSkipped})
+		l.finish("next", model.AttemptSucceeded)
+		if r := l.view().Run(l.run.ID); r.State != model.RunSucceeded || r.Retries != 0 {
+			l.t.Errorf("the run is %s after %d retries", r.State, r.Retries)
+		}
+	})
+}
+
+func TestALateSuccessAfterTheLossStartedOtherWork(t *testing.T) {
+	cleanup := onLoss(model.OnLossFail, task("a"), runIf(model.RunIfAllDone, task("cleanup", "a")))
+	t.Run("a task", func(t *testing.T) {
+		l := newLossLab(t, cleanup, true)
+		l.finish("cleanup", model.AttemptSucceeded)
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunFailed, model.ShardFailed, false, "the loss had already started task cleanup")
+	})
+	t.Run("a task, before a retry", func(t *testing.T) {
+		l := newLossLab(t, cleanup, true)
+		l.finish("cleanup", model.AttemptSucceeded)
+		l.must(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1})
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunRunning, model.ShardPending, false, "the loss had already started task cleanup")
+	})
+	t.Run("a job", func(t *testing.T) {
+		s := onLoss(model.OnLossFail, task("a"))
+		s.Notify = []model.Notify{{Kind: model.NotifyJob, Job: "other", On: []string{model.EventFailure}}}
+		l := newLossLab(t, s, true)
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunFailed, model.ShardFailed, false, "the loss had already started job other")
+	})
+}
+
+// The success of the task always counts, so that no retry repeats it. The run resumes only if it may.
+func TestALateSuccessOfARunThatMayNotResume(t *testing.T) {
+	for why, happen := range map[string]func(l *lossLab){
+		"the job is paused": func(l *lossLab) { l.pause("j", true) },
+		"the job's timeout": func(l *lossLab) { l.now += 3600 * second },
+		"another run":       func(l *lossLab) { l.took(l.report(l.gate(l.fired("j", on("n2"))), ReportStarted, "")) },
+		"a later run has ended": func(l *lossLab) {
+			l.now += second
+			later := l.fired("j", on("n2"))
+			l.took(l.report(l.gate(later), ReportEnded, model.AttemptFailed))
+		},
+	} {
+		t.Run(why, func(t *testing.T) {
+			s := onLoss(model.OnLossFail, task("a"), task("next", "a"))
+			s.Timeout = model.Duration(600 * second)
+			bothStarts(t, s, func(l *lossLab) {
+				happen(l)
+				l.took(l.returns(model.AttemptSucceeded))
+				l.want(model.RunFailed, model.ShardSucceeded, true, "not resumed because "+why)
+				if l.apply(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1}).Err == nil {
+					l.wantTasks(map[string]model.TaskState{"a": model.TaskSucceeded, "next": model.TaskPending})
+				}
+			})
+		})
+	}
+}
+
+func TestALateSuccessDoesNotHideANewerFailure(t *testing.T) {
+	l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
+	l.now += second
+	l.took(l.report(l.gate(l.fired("j", on("n2"))), ReportEnded, model.AttemptFailed))
+	l.took(l.returns(model.AttemptSucceeded))
+	l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+	if stats := l.view().Stats(key("j")); stats.FailedInRow == 0 || len(slices.Collect(l.view().AlertsOf(key("chat")))) == 0 {
+		t.Errorf("the job counts as recovered: %+v", stats)
+	}
+}
+
+func TestALateSuccessAndWhatPeopleDidMeanwhile(t *testing.T) {
+	t.Run("retry", func(t *testing.T) {
+		bothStarts(t, onLoss(model.OnLossFail, task("a")), func(l *lossLab) {
+			l.must(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1})
+			l.took(l.returns(model.AttemptSucceeded))
+			l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+		})
+	})
+	t.Run("cancel", func(t *testing.T) {
+		bothStarts(t, onLoss("", task("a"), task("next", "a")), func(l *lossLab) {
+			l.must(model.OpCancelRun, CancelRun{l.now, l.run.ID})
+			l.took(l.returns(model.AttemptSucceeded))
+			l.want(model.RunCancelled, model.ShardSucceeded, true, "counts")
+			l.wantTasks(map[string]model.TaskState{"a": model.TaskSucceeded, "next": model.TaskCancelled})
+		})
+	})
+	t.Run("update", func(t *testing.T) {
+		s := onLoss("", task("a"))
+		l := newLossLab(t, s, true)
+		s.Tasks = []model.Task{{Name: "a", Driver: model.DriverExec, Command: "fixed"}}
+		l.must(model.OpUpdateRun, UpdateRun{l.now, l.run.ID, l.put(s).Version})
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunRunning, model.ShardPending, false, "the task has been changed")
+	})
+	t.Run("delete", func(t *testing.T) {
+		l := newLossLab(t, onLoss("", task("a")), true)
+		l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")})
+		if err := l.returns(model.AttemptSucceeded); !errors.Is(err, model.ErrStale) {
+			t.Errorf("the report got %v", err)
+		}
+	})
+	t.Run("clock set", func(t *testing.T) {
+		l := newLossLab(t, onLoss("", task("a")), true)
+		l.took(l.arm(l.gate(l.run), "n2"))
+		l.took(l.returns(model.AttemptSucceeded))
+		l.setClock(model.Duration(3600*second), false)
+		l.took(l.report(l.gate(l.run), ReportNever, ""))
+		if got := l.view().Run(l.run.ID).EndedAt; got != l.now-40*second {
+			t.Errorf("the run ended %s ago by the new time", l.now.Sub(got))
+		}
+	})
+}
+
+func TestALateSuccessWithinTheTimeoutCounts(t *testing.T) {
+	s := onLoss("", task("a"))
+	s.Timeout = model.Duration(30 * second)
+	l := newLossLab(t, s, true)
+	l.took(l.one(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{l.run.ID}}))
+	l.took(l.returns(model.AttemptSucceeded))
+	l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+}
+
+func TestOnlyTheLostNodeReportsALateResult(t *testing.T) {
+	l := newLossLab(t, onLoss("", task("a")), true)
+	stranger := *l.lost
+	stranger.Current.Node = "n2"
+	for _, err := range []error{l.report(&stranger, ReportEnded, model.AttemptSucceeded), l.report(l.lost, ReportKilled, model.AttemptKilled), l.report(l.lost, ReportStarted, "")} {
+		if !errors.Is(err, model.ErrStale) {
+			t.Errorf("got %v", err)
+		}
+	}
+}
+
+// lateResult draws the result of an attempt that the log has marked as lost.
+func (a *author) lateResult(v *View) (ReportAttempts, bool) {
+	var awaited []model.Shard
+	for s := range scan[model.Shard](v, tableShards, indexID, nil) {
+		for _, attempt := range append(slices.Clone(s.Past), s.Current) {
+			if attempt.Awaited {
+				awaited = append(awaited, model.Shard{RunID: s.RunID, Task: s.Task, Index: s.Index, Current: attempt})
+			}
+		}
+	}
+	if len(awaited) == 0 {
+		return ReportAttempts{}, false
+	}
+	return a.reportOf(&awaited[a.rng.IntN(len(awaited))], []string{"succeeded", "succeeded", "succeeded", "failed"}[a.rng.IntN(4)]), true
+}
+
+// TestLateResultsInChangingGraphs loses many attempts, reports their results at random moments between retries,
+// updates, pauses and cancellations, and checks every state.
+func TestLateResultsInChangingGraphs(t *testing.T) {
+	seeds, counted, resumed := 600, 0, 0
+	if testing.Short() || slow {
+		seeds = 60
+	}
+	for seed := range seeds {
+		a := newAuthor(newLab(t), uint64(seed))
+		s, h := spec("j", seed%2), newHistory(t)
+		s.RunOverlap, s.History.Runs = model.OverlapPolicies()[seed/2%4], 50
+		s = changedGraph(a.rng, s)
+		for i := range s.Tasks {
+			if s.Tasks[i].OnNodeLoss == "" && a.rng.IntN(3) > 0 {
+				s.Tasks[i].OnNodeLoss = model.OnLossFail
+			}
+		}
+		a.put(s)
+		for step := range 120 {
+			op, command := a.lossStep(a.view(), &s)
+			a.apply(op, command)
+			h.see(a.view())
+			checkInvariants(t, a.view())
+			if checkOrder(t, a.view()); t.Failed() || len(a.faults) > 0 {
+				t.Fatalf("seed %d, step %d: %d %+v; faults %v", seed, step, op, command, a.faults)
+			}
+		}
+		for r := range a.view().AllRuns("") {
+			if resumed += r.Resumed; r.LateResult != nil && r.LateResult.Counted {
+				counted++
+			}
+		}
+	}
+	if counted < seeds/4 || resumed < seeds/20 {
+		t.Errorf("only %d late results counted, and %d runs were resumed", counted, resumed)
+	}
+}
+
+func (a *author) lossStep(v *View, s *model.JobSpec) (model.Opcode, any) {
+	held := slices.Collect(v.Held())
+	switch n := a.rng.IntN(40); {
+	case n < 5 && len(held) > 0:
+		return a.command(v, held[a.rng.IntN(len(held))], "lose")
+	case n >= 5 && n < 9:
+		if report, ok := a.lateResult(v); ok {
+			return model.OpReportAttempts, report
+		}
+	case n == 9:
+		return model.OpSetPaused, SetPaused{a.now, key("j"), a.rng.IntN(3) == 0}
+	case n == 10:
+		*s = changedGraph(a.rng, *s)
+		a.put(*s)
+	}
+	return a.graphStep(a.view())
+}

@@ -1,0 +1,184 @@
+package fsm
+
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file handles the late success of a shard that had already ended because its node was lost (rule 33). The
+// shard, its task and its run are corrected, and the run resumes if it has more work.
+
+// countEnded turns an ended shard into a success. s is an editable copy of old that has the late result.
+func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
+	reinstate(c, s, r.Attempt)
+	s.State, s.Reason, s.Known = model.ShardSucceeded, "", true
+	s.Current.StartedAt, s.Current.EndedAt = r.StartedAt, r.EndedAt
+	keepEnd(c, &s.Current, r)
+	amendShard(c, old, s)
+	keepOutput(c, s, r)
+	addNode(c, c.Run(s.RunID), s.Current.Node)
+	wasOpened := c.Run(s.RunID).Opened
+	if !wasOpened {
+		openLate(c, c.Run(s.RunID), r.StartedAt)
+	}
+	if rt := recount(c, old, r); rt.State.Failed() && rt.Failed == 0 && rt.Cancelled == 0 {
+		continueRun(c, rt, wasOpened, r.EndedAt, at)
+	}
+	if run := *c.Run(s.RunID); run.State == model.RunFailed || run.State == model.RunCancelled {
+		run.Failure = causeOfFailure(c, &run)
+		c.putRun(&run)
+		keepResult(c, &run)
+	}
+}
+
+// openLate records that a run had started after all, although it was given up before its gate was known to.
+// The outcome of its fire is permanent, and keeps the reason "lost".
+func openLate(c *change, run *model.Run, startedAt model.Time) {
+	r := *run
+	r.Opened, r.StartedAt, r.Cause = true, startedAt, nil
+	setDeadline(&r, c.Spec(&r), startedAt)
+	c.putRun(&r)
+	bindGate(c, &r)
+}
+
+// recount moves a shard that has turned out to be a success between the counts of its task, and returns the task.
+func recount(c *change, old *model.Shard, r *Report) *model.RunTask {
+	rt := *c.Task(old.RunID, old.Task)
+	rt.Done++
+	rt.StartedAt = cmp.Or(rt.StartedAt, r.StartedAt)
+	if old.Index < rt.Made { // otherwise a retry has reset the counts
+		switch old.State {
+		case model.ShardFailed:
+			rt.Failed--
+		case model.ShardCancelled:
+			rt.Cancelled = max(rt.Cancelled-1, 0)
+		case model.ShardSkipped:
+			rt.Skipped--
+		}
+	}
+	if rt.Again == againChosen {
+		rt.Deferred = without(rt.Deferred, old.Index)
+	}
+	if rt.Failed == 0 {
+		rt.Reason = ""
+	}
+	c.putTask(&rt)
+	return &rt
+}
+
+// continueRun carries the correction of a task, none of whose shards has failed any more, into its run.
+func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model.Time) {
+	run := c.Run(rt.RunID)
+	complete := rt.Done+rt.Skipped == rt.Shards
+	hasMore := !complete || len(c.dependentsOf(run, rt.Name)) > 0 || !wasOpened && run.TasksTotal > 1
+	if hasMore || !run.State.Ended() {
+		armed, behind, why := wayToResume(c, run, at)
+		if why == "" {
+			resumeRun(c, run, rt, wasOpened, armed, behind, at)
+			return
+		}
+		if note := run.LateResult; note.Counted && !run.Cancelling {
+			noteLateResult(c, run.ID, true, note.Text+"; the run was not resumed because "+why+", and rota retry continues it")
+		}
+	}
+	done, r := *rt, *c.Run(run.ID)
+	if !complete {
+		done.State = model.TaskCancelled // the rest of its shards was never made
+		c.putTask(&done)
+		return
+	}
+	done.State = model.TaskSucceeded
+	if done.Shards == 1 {
+		done.EndedAt = endedAt
+	}
+	r.TasksFailed--
+	c.putTask(&done)
+	c.putRun(&r)
+	notifyTask(c, &r, &done)
+	if r.State == model.RunFailed && r.TasksFailed == 0 && !hasMore && (!r.TimedOut || c.endedInTime(&r)) {
+		succeedLate(c, &r, at)
+	}
+}
+
+// wayToResume returns the runs that must make way for a run to continue, as for a retry, or why it may not continue.
+func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard, behind []*model.Run, why string) {
+	switch {
+	case run.Cancelling:
+		return nil, nil, "it was stopped"
+	case !run.State.Ended():
+		return nil, nil, ""
+	case c.Job(run.JobKey()).Paused && !run.ByHand():
+		return nil, nil, "the job is paused"
+	case run.Deadline != 0 && at >= run.Deadline:
+		return nil, nil, "the job's timeout has passed"
+	case run.OverlapPolicy().Exclusive && c.overtaken(run):
+		return nil, nil, "a later run has ended"
+	}
+	armed, behind, err := clearWay(c, run)
+	if err != nil {
+		return nil, nil, "another run of the job is active"
+	}
+	return armed, behind, ""
+}
+
+// overtaken reports whether another run of the job has ended after the given one.
+func (v *View) overtaken(run *model.Run) bool {
+	stats := v.Stats(run.JobKey())
+	return stats != nil && stats.LastEndedAt > run.EndedAt
+}
+
+// resumeRun releases a corrected task again, so that it ends as it would have, and the tasks after it are decided anew.
+func resumeRun(c *change, run *model.Run, old *model.RunTask, wasOpened bool, armed []*model.Shard, behind []*model.Run, at model.Time) {
+	r := *run
+	if run.State.Ended() {
+		reactivate(c, &r, at)
+		r.Deadline, r.SlowAt, r.Slow = run.Deadline, run.SlowAt, run.Slow // unlike a retry, it gets no extra time
+		r.Resumed++
+	}
+	rt := *old
+	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, nil, 0, 0
+	c.putTask(&rt)
+	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
+	if wasOpened {
+		// No dependent has started, so those that the failure has released can wait again.
+		_ = redoDependents(c, &r, rt.Name, func(released *model.RunTask, t *model.Task) error {
+			resetTask(c, released, t)
+			return nil
+		})
+	} else {
+		r.TasksDone, r.TasksFailed = 0, 0 // all other tasks were cancelled with the gate
+		for _, t := range model.InOrder(c.Spec(&r)) {
+			if t.Name != rt.Name {
+				redoTask(c, c.Task(r.ID, t.Name), len(t.DependsOn))
+			}
+		}
+	}
+	readmit(c, &r, armed, behind, at)
+}
+
+// succeedLate turns a failed run into a success. If a later run has ended meanwhile, that run still decides whether
+// the job counts as failing.
+func succeedLate(c *change, run *model.Run, at model.Time) {
+	overtaken := c.overtaken(run)
+	r := *run
+	r.State, r.Failure, r.TimedOut, r.Cancelling, r.Reason, r.EndedAt = model.RunSucceeded, nil, false, false, "", 0
+	for t := range c.Tasks(r.ID) {
+		r.EndedAt = max(r.EndedAt, t.EndedAt)
+	}
+	c.putRun(&r)
+	dropItems(c, &r)
+	keepResult(c, &r)
+	if overtaken {
+		notifyOutcome(c, &r, 0, at)
+	} else {
+		notifyEnd(c, &r, at)
+	}
+	stats := c.statsFor(r.JobKey())
+	stats.LastSuccessAt = max(stats.LastSuccessAt, r.EndedAt)
+	if !overtaken {
+		stats.FailedInRow, stats.FailingSince = 0, 0
+	}
+	c.putStats(stats)
+	startFollowers(c, &r, at)
+}
