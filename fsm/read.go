@@ -254,3 +254,13 @@ func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
 		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
 	}
 }
+
+// WaitsForNode reports whether a shard belongs to a task with on_node_loss = "wait".
+func (v *View) WaitsForNode(s *model.Shard) bool {
+	version := v.Version(s.JobKey(), s.Version)
+	if version == nil {
+		return false
+	}
+	task := version.Spec().Task(s.Task)
+	return task != nil && task.WaitsForNode()
+}

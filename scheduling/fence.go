@@ -75,10 +75,11 @@ func (l *Leader) lostNodes(v *fsm.View) []*model.Node {
 	return lost
 }
 
-// mayStillRun reports whether a node holds work, and nothing proves that its machine was ended since.
+// mayStillRun reports whether a node holds work, and nothing proves that its machine was ended since. Tasks
+// that wait for their node do not count: lost contact must not kill them, not even through a fence (rule 34).
 func mayStillRun(v *fsm.View, n *model.Node) bool {
 	for s := range v.HeldBy(n.ID) {
-		if s.Current.Incarnation > n.DeadLife {
+		if s.Current.Incarnation > n.DeadLife && !v.WaitsForNode(s) {
 			return true
 		}
 	}

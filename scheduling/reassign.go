@@ -104,7 +104,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 			out.move = append(out.move, s.Ref())
 		case dead:
 			out.lose = append(out.lose, s.Ref())
-		case quiet >= l.Timing.fenceAfter(task), mayDouble(task) && quiet >= l.restartAfter(s):
+		case quiet >= l.Timing.fenceAfter(task) && !task.WaitsForNode(), mayDouble(task) && quiet >= l.restartAfter(s):
 			out.lose = append(out.lose, s.Ref())
 		case s.State == model.ShardRunning:
 		case mono >= lapse && early >= instant(lapse),

@@ -1,6 +1,8 @@
 package scheduling
 
 import (
+	"iter"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -71,26 +73,42 @@ func (t Timing) fenceAfter(task *model.Task) time.Duration {
 func (t Timing) goneAfter() time.Duration { return 600 * t.Heartbeat }
 
 // Fence returns how long after its last contact a node has surely ended whatever it may run of
-// the cluster's jobs, and the job that takes longest, if one takes longer than others.
+// the cluster's jobs, and the job that takes longest, if one takes longer than others. No time is
+// long enough for the job that UnfencedJob returns.
 func (t Timing) Fence(v *fsm.View) (longest time.Duration, job string) {
 	longest = t.fenceAfter(&model.Task{})
-	look := func(spec *model.JobSpec) {
-		if spec == nil {
-			return
-		}
+	for spec := range runnableSpecs(v) {
 		for i := range spec.Tasks {
 			if wait := t.fenceAfter(&spec.Tasks[i]); wait > longest {
 				longest, job = wait, spec.Key().String()
 			}
 		}
 	}
-	for j := range v.Jobs(model.JobKey{}) {
-		if version := v.Version(j.Key(), j.Version); version != nil {
-			look(version.Spec())
+	return longest, job
+}
+
+// UnfencedJob returns the name of a job that may keep running on a node without any contact, or "" if there is none.
+func UnfencedJob(v *fsm.View) string {
+	for spec := range runnableSpecs(v) {
+		if slices.ContainsFunc(spec.Tasks, model.Task.WaitsForNode) {
+			return spec.Key().String()
 		}
 	}
-	for r := range v.AllActiveRuns() {
-		look(v.Spec(r))
+	return ""
+}
+
+// runnableSpecs yields the current version of each job, and the version of each active run.
+func runnableSpecs(v *fsm.View) iter.Seq[*model.JobSpec] {
+	return func(yield func(*model.JobSpec) bool) {
+		for j := range v.Jobs(model.JobKey{}) {
+			if version := v.Version(j.Key(), j.Version); version != nil && !yield(version.Spec()) {
+				return
+			}
+		}
+		for r := range v.AllActiveRuns() {
+			if spec := v.Spec(r); spec != nil && !yield(spec) {
+				return
+			}
+		}
 	}
-	return longest, job
 }

@@ -48,6 +48,7 @@ var specFeatures = []struct {
 	feature Feature
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureWaitForNode, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
 	{FeaturePlacementStrategies, (*JobSpec).hasStrategy},
 	{FeatureAfterRules, func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},
 	{FeatureCallbacks, func(s *JobSpec) bool { return slices.ContainsFunc(s.Notify, Notify.isCallback) }},

@@ -280,6 +280,9 @@ const (
 	OnLossFail    = "fail"
 	// OnLossSkip is for per_node tasks: the task goes on without that shard.
 	OnLossSkip = "skip"
+	// OnLossWait lets the process run on without contact with the leader. Its shard is not replaced until the node
+	// returns or is confirmed dead.
+	OnLossWait = "wait"
 )
 
 // Defaults of a task.
@@ -304,6 +307,9 @@ func (t *Task) KillGrace() Duration {
 	}
 	return t.Grace
 }
+
+// WaitsForNode reports whether the task's processes outlive any loss of contact, so that no timeout proves their end.
+func (t Task) WaitsForNode() bool { return t.OnNodeLoss == OnLossWait }
 
 // RestartOnLoss reports whether a shard whose node was lost is tried again. A call
 // cannot be fenced: it may have been made, so it is repeated only if it may be.

@@ -42,6 +42,21 @@ func (c *Constraint) String() string {
 	return c.Attribute + " " + c.Test() + " " + value
 }
 
+// PinnedNode returns the name of the only node that the constraints of a job and one of its tasks allow, or "" if they
+// do not name a single node.
+func (s *JobSpec) PinnedNode(t *Task) string {
+	for _, c := range slices.Concat(s.Constraints, t.Constraints) {
+		switch {
+		case c.Attribute != "name":
+		case c.Test() == OpEqual:
+			return c.Value
+		case c.Test() == OpIn && len(c.Values) == 1:
+			return c.Values[0]
+		}
+	}
+	return ""
+}
+
 // Affinity is a wish: nodes that meet it are preferred or, with a negative
 // weight, avoided.
 type Affinity struct {

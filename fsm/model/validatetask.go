@@ -87,7 +87,13 @@ func (v *validator) recovery(path string, t *Task) {
 	v.between(path+" retry attempts", int64(t.Retry.Attempts), 0, MaxRetryAttempts)
 	v.duration(path+" retry backoff", t.Retry.Backoff)
 	v.duration(path+" retry max_backoff", t.Retry.MaxBackoff)
-	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail, OnLossSkip)
+	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail, OnLossSkip, OnLossWait)
+	if t.WaitsForNode() && t.Idempotent {
+		v.add(path+" on_node_loss", "%q cannot be combined with idempotent, which starts a replacement within seconds: remove one of them", OnLossWait)
+	}
+	if t.WaitsForNode() && t.StopAfter != 0 {
+		v.add(path+" on_node_loss", "%q cannot be combined with stop_after, which kills the task after lost contact: remove one of them", OnLossWait)
+	}
 	if s := t.Shards; t.OnNodeLoss == OnLossSkip && (s == nil || !s.PerNode || s.Divides()) {
 		v.add(path+" on_node_loss", "%q is for per_node shards without a range or items: the work of any other would stay undone", OnLossSkip)
 	}

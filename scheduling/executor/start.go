@@ -46,6 +46,9 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 		StopAfter: time.Duration(task.StopAfter), Expiry: expiry, ContactBase: base,
 		OutputDir: a.dir, OutputLimit: task.OutputLimit,
 	}
+	if task.WaitsForNode() {
+		req.ContactBase = 0 // every released supervisor then ignores a lapse of contact (rule 34)
+	}
 	if task.Container != nil {
 		e.inContainer(&req, task)
 	}

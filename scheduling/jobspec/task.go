@@ -54,7 +54,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		OutputLimit: f.size("output_limit", model.MaxOutputLimit),
 		Idempotent:  f.flag("idempotent"),
 		StopAfter:   f.duration("stop_after"),
-		OnNodeLoss:  f.word("on_node_loss", model.OnLossRestart, model.OnLossFail, model.OnLossSkip),
+		OnNodeLoss:  f.word("on_node_loss", model.OnLossRestart, model.OnLossFail, model.OnLossSkip, model.OnLossWait),
 		RunIf:       f.word("run_if", model.RunIfAllSuccess, model.RunIfAllDone, model.RunIfAnyFailed),
 		User:        f.text("user"),
 		Umask:       f.text("umask"),

@@ -47,6 +47,7 @@
 //
 //   - state.go: what a state holds; normalise.go: what of it does not matter
 //   - apply.go, manual.go, operate.go: what an entry of the log changes
+//   - lostnode.go: revoked leases, late results, and tasks that wait for their node
 //   - actions_*.go: the steps, by who takes them: time and faults, connections,
 //     heartbeats, supervisors, agents, the leader, people
 //   - invariants.go: what must never be, and what must be in the end

@@ -185,7 +185,10 @@ func (g *generator) job(name string) string {
 	add("work=%s", pick(g, "10ms", "50ms", "400ms", "900ms", "1100ms", "1800ms", "4s"))
 	add("linger=%s", pick(g, "0s", "100ms", "900ms"))
 	add("grace=1s")
-	if g.chance(92) {
+	waits := g.chance(8)
+	if waits {
+		add("loss=wait")
+	} else if g.chance(92) {
 		add("stop_after=5s")
 	}
 	if g.chance(40) {
@@ -194,10 +197,10 @@ func (g *generator) job(name string) string {
 	if g.chance(30) {
 		add("fail=%d tries=%d backoff=%s", pick(g, 10, 40), 1+g.IntN(3), pick(g, "100ms", "1s", "3s"))
 	}
-	if g.chance(8) {
+	if g.chance(8) && !waits {
 		add("idempotent")
 	}
-	if g.chance(6) {
+	if g.chance(12) && !waits {
 		add("loss=fail")
 	}
 	if g.chance(15) {

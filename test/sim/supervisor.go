@@ -275,6 +275,9 @@ func (s *Supervisor) renew(base int64) {
 // setFence has a process die once contact is its stop_after old. The caller holds
 // the lock.
 func (s *Supervisor) setFence(p *process) {
+	if p.req.ContactBase == 0 {
+		return // as in the real supervisor, no lapse of contact ends it
+	}
 	patience := s.stopAfter
 	if p.req.StopAfter != 0 {
 		patience = p.req.StopAfter

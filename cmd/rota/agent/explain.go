@@ -28,8 +28,12 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 			return explainer.WhyPending(s)
 		}
 		n := v.Node(s.Current.Node)
-		if n == nil || alive[n.ID] {
+		if n == nil || alive[n.ID] && n.Revoked == nil {
 			return ""
+		}
+		if v.WaitsForNode(s) {
+			return fmt.Sprintf("node %s is out of reach, and the task waits for it (on_node_loss = \"wait\"); "+
+				"if the machine is off, run: rota node confirm-dead %s", n.Name, n.Name)
 		}
 		return outOfReach(n.Name)
 	}

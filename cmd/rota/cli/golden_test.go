@@ -180,6 +180,26 @@ func TestGolden(t *testing.T) {
 		{name: "apply bad", args: "apply -", stdin: "job \"a\" {\n  tusk \"b\" {}\n}\n"},
 		{name: "apply nothing", args: "apply -", stdin: "# nothing\n"},
 		{name: "apply no file", args: "apply testdata/no-such-file.hcl"},
+		{name: "validate suggests wait", args: "validate -", stdin: `job "a" {
+  constraint {
+    attribute = "name"
+    value     = "db1"
+  }
+  task "dump" { command = "/opt/dump" }
+  task "upload" { command = "/opt/upload" }
+  task "decided" {
+    command      = "/opt/check"
+    on_node_loss = "restart"
+  }
+}`},
+		{name: "validate wait with idempotent", args: "validate -", stdin: `job "a" {
+  task "dump" {
+    command      = "/opt/dump"
+    on_node_loss = "wait"
+    idempotent   = true
+    stop_after   = "1h"
+  }
+}`},
 		{name: "validate", args: "validate -", stdin: goodFile},
 		{name: "validate pools", args: "validate -", stdin: strings.Replace(goodFile, "driver", "pools  = { db = 2, licences = 1 }\n    driver", 1)},
 		{name: "validate pool of the files", args: "validate -", stdin: "pool \"db\" {\n  limit = 1\n}\n" + strings.Replace(goodFile, "driver", "pools  = { db = 2 }\n    driver", 1)},

@@ -48,6 +48,7 @@ func TestNodeRemove(t *testing.T) {
 	for want, node := range map[string]api.Node{
 		"Node n2 is removed.\n": gone,
 		"Node n2 is removed; 2 attempts that it held are started elsewhere once they must have ended there. " +
+			"Those with on_node_loss = \"wait\" keep waiting. " +
 			"If the machine is off, have them start at once: rota node confirm-dead n2\n": holding,
 		"Node n2 is marked as left. It still counts as a v": voting,
 	} {

@@ -14,6 +14,7 @@ func (a *app) nodeRemoveCommand() *cobra.Command {
 seconds and is listed as left. What it may still run is started elsewhere once its own
 supervisor must have ended it: 40.5 s after its last contact, or later if the task has a
 longer stop_after. If the machine is off, "rota node confirm-dead NODE" spares the wait.
+A task with on_node_loss = "wait" is not started elsewhere until you run that command.
 
 A node that is in contact is refused: empty it with "rota node drain NODE --wait", stop
 its agent, then remove it. So is one without which the live voters would be no majority.
@@ -30,7 +31,7 @@ joins again by itself.`,
 			}
 			if held := node.Running + node.Armed; held > 0 {
 				return a.say(cmd, node, "Node %s is removed; %d attempts that it held are started elsewhere once they must have ended there. "+
-					"If the machine is off, have them start at once: rota node confirm-dead %s", node.Name, held, node.Name)
+					"Those with on_node_loss = \"wait\" keep waiting. If the machine is off, have them start at once: rota node confirm-dead %s", node.Name, held, node.Name)
 			}
 			return a.say(cmd, node, "Node %s is removed.", node.Name)
 		}),

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
@@ -37,6 +38,9 @@ files as the API and "rota apply" take them, secrets included.`,
 				}
 			}
 			warn(cmd.ErrOrStderr(), warningsOf(file.Jobs))
+			if hint := waitHint(file.Jobs); hint != "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
+			}
 			checked := jobfile.Count(len(file.Jobs), "job")
 			if len(file.Receivers) > 0 {
 				checked += ", " + jobfile.Count(len(file.Receivers), "receiver")
@@ -63,6 +67,32 @@ func warningsOf(jobs []model.JobSpec) []string {
 		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))
 	}
 	return all
+}
+
+// waitHint suggests on_node_loss = "wait" for the tasks that only one node may run. It returns "" if there are none.
+func waitHint(jobs []model.JobSpec) string {
+	first, count := "", 0
+	for i := range jobs {
+		for j := range jobs[i].Tasks {
+			t := &jobs[i].Tasks[j]
+			node := jobs[i].PinnedNode(t)
+			if node == "" || t.OnNodeLoss != "" || t.Idempotent || t.StopAfter != 0 || !t.DriverKind().Process {
+				continue
+			}
+			if count++; count == 1 {
+				first = fmt.Sprintf("job %s, task %q can run only on node %s", jobs[i].Key(), t.Name, node)
+			}
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	hint := first + `, and is killed if that node loses contact with the cluster for 30s. ` +
+		`Set on_node_loss = "wait" to let it finish, or "restart" to keep the default and hide this hint.`
+	if count > 1 {
+		hint += " The same applies to " + jobfile.Count(count-1, "other task") + "."
+	}
+	return hint
 }
 
 func nameList(kind string, names []string) string {

@@ -173,14 +173,14 @@ func (j *Job) Zone(own string, opt Options) string {
 const lateStart = 5 * time.Minute
 
 // OnMachine makes the job one of a single machine, as those of cron and systemd are: it is named
-// after the node and runs there, and what a crash has ended does not start again.
+// after the node and runs there, and it keeps running while the node is cut off from the cluster.
 func (j *Job) OnMachine(opt Options) {
 	if opt.Node != "" {
 		j.Name = opt.Node + "-" + j.Name
 		j.Constraints = append(j.Constraints, Constraint{Attribute: "name", Value: opt.Node})
 	}
 	for i := range j.Tasks {
-		j.Tasks[i].OnNodeLoss = model.OnLossFail
+		j.Tasks[i].OnNodeLoss = model.OnLossWait
 	}
 	for i := range j.Schedules {
 		if s := &j.Schedules[i]; s.Misfire == model.MisfireSkip {

@@ -36,6 +36,9 @@ func (h *Health) checkNodes() api.Finding {
 			unused += fmt.Sprintf("; %s: %s", n.Name, n.Status)
 		}
 	}
+	if awaited := h.awaitedNodes(); len(awaited) > 0 {
+		return h.withAwaited(awaited)
+	}
 	f := wording{
 		ok: fmt.Sprintf("%d ready%s", ready, unused), many: "nodes are unhealthy",
 		advice: "run rota doctor on its machine; if that is gone for good: rota node remove NAME",

@@ -128,6 +128,16 @@ func TestRecoveryWaitsForTheFence(t *testing.T) {
 		if took, err := wait(ctx, &recovery{}); took != time.Second || !errors.Is(err, ErrNotRecovered) {
 			t.Errorf("interrupted: %s, %v", took, err)
 		}
+		n.store.Apply(&raft.Log{Index: 2, Type: raft.LogCommand, Data: fsm.Encode(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})})
+		n.store.Apply(&raft.Log{Index: 3, Type: raft.LogCommand, Data: fsm.Encode(model.OpPutJobs, model.PutJobs{At: model.At(time.Now()), Jobs: []model.PutJob{{Spec: model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: "unfenced", Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "x", OnNodeLoss: model.OnLossWait}},
+		}}}})})
+		if took, err := wait(t.Context(), &recovery{}); took != 0 || !errors.Is(err, ErrNotRecovered) {
+			t.Errorf("with a job that lost contact never kills: waited %s, %v", took, err)
+		}
+		if _, err := wait(t.Context(), &recovery{othersOff: true}); err != nil {
+			t.Errorf("with that job and the others off: %v", err)
+		}
 	})
 }
 

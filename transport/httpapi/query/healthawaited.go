@@ -1,0 +1,40 @@
+package query
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// awaitedNodes returns a problem for each silent node that holds a task with on_node_loss = "wait". That includes
+// nodes that were drained or removed, because no timeout ends such a wait.
+func (h *Health) awaitedNodes() (found []api.Problem) {
+	for n := range h.View.Nodes() {
+		if n.Revoked == nil {
+			continue
+		}
+		for s := range h.View.HeldBy(n.ID) {
+			if h.View.WaitsForNode(s) {
+				found = append(found, api.Problem{
+					Node: n.Name, Text: fmt.Sprintf("node %s is out of reach, and job %s waits for it without a time limit", n.Name, s.JobKey()),
+				})
+				break
+			}
+		}
+	}
+	return found
+}
+
+// withAwaited returns the finding about nodes, with the problems of awaited nodes before the others.
+func (h *Health) withAwaited(found []api.Problem) api.Finding {
+	for i := range h.Nodes {
+		n := &h.Nodes[i]
+		if text := h.nodeProblem(n); text != "" && !slices.ContainsFunc(found, func(p api.Problem) bool { return p.Node == n.Name }) {
+			found = append(found, api.Problem{Node: n.Name, Text: text})
+		}
+	}
+	return wording{
+		many: "nodes are unhealthy", advice: "bring the node back; if its machine is off, run: rota node confirm-dead " + found[0].Node,
+	}.finding(found, len(found))
+}

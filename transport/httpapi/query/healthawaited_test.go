@@ -1,0 +1,33 @@
+package query
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestHealthNamesARemovedNodeThatAJobWaitsFor(t *testing.T) {
+	for policy, awaited := range map[string]bool{model.OnLossWait: true, model.OnLossRestart: false} {
+		state := fsmtest.New(t)
+		state.Register(1, "gone", 1, 100)
+		spec := fsmtest.Spec("backup")
+		spec.Tasks[0].OnNodeLoss = policy
+		state.Do(model.OpPutJobs, model.PutJobs{At: 1, Jobs: []model.PutJob{{Spec: spec}}})
+		state.Do(model.OpStartRun, fsm.StartRun{At: 1, ID: "run", Job: spec.Key()})
+		gate := model.AttemptRef{RunID: "run", Task: spec.Tasks[0].Name}
+		state.Do(model.OpArmShards, fsm.ArmShards{At: 1, Placements: []fsm.Placement{{AttemptRef: gate, Node: "gone", Incarnation: 1}}})
+		state.Do(model.OpRevokeLeases, fsm.RevokeLeases{Nodes: []fsm.SilentNode{{ID: "gone"}}})
+		state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 1, ID: "gone", Status: model.NodeLeft})
+		h := Health{View: state.Store.Read(), Now: 2, Leader: "n1", Nodes: []api.Node{{Node: model.Node{Name: "n1", Status: model.NodeReady}}}}
+		f := h.checkNodes()
+		named := slices.ContainsFunc(f.Problems, func(p api.Problem) bool { return strings.Contains(p.Text, "backup waits for it") })
+		if named != awaited || awaited && (f.Status != api.HealthDegraded || !strings.HasSuffix(f.Advice, "confirm-dead gone")) {
+			t.Errorf("%s: the finding is %+v", policy, f)
+		}
+	}
+}
