@@ -22,7 +22,8 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	c := st.change(index)
 	settings := *c.Settings()
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
-	settings.Format, settings.ModifyIndex = model.Format, index
+	// The format must allow the new name. Raising it further is left to the leader, which respects holds and writes a backup.
+	settings.Format, settings.ModifyIndex = max(settings.Format, model.FeatureClusterName.Format()), index
 	c.putSettings(&settings)
 	for _, n := range slices.Collect(c.Nodes()) {
 		if n.ID == node {

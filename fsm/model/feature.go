@@ -58,6 +58,8 @@ const (
 	FeatureSecrets Feature = 3
 	// FeatureClusterSecurity lets the leader record the cluster's public key and mark the cluster as secured.
 	FeatureClusterSecurity Feature = 3
+	// FeatureClusterName lets the settings hold the UUID of the cluster.
+	FeatureClusterName Feature = 3
 	// FeatureNodeKeys records which cluster key each node uses.
 	FeatureNodeKeys Feature = 3
 	// FeatureReadIndexRoute lets a follower ask the leader for its read index on a dedicated internal route.

@@ -17,7 +17,7 @@ var releasedFeatures = map[int][]string{
 		"Notifications", "ExpectedDuration", "Priority", "PlacementRules",
 	},
 	3: {
-		"UnicodeNames", "RunOverlap", "ConfinedTasks", "Secrets", "ClusterSecurity", "NodeKeys", "ReadIndexRoute",
+		"UnicodeNames", "RunOverlap", "ConfinedTasks", "Secrets", "ClusterSecurity", "ClusterName", "NodeKeys", "ReadIndexRoute",
 		"DeferredFollowers", "ResumeStartsWaitingRuns", "PauseSparesManualRuns", "SkippedFireEvents",
 		"NoParsersInApply", "WholeCharacterClipping", "SharedFireRanges", "LateReports", "NodeRetirementTime",
 		"FirstDeliveryTime", "BoundedWaitingRuns", "QueueInTimeOrder", "PrunedConditions", "LeaderCutsPerNodeTasks",
