@@ -26,12 +26,14 @@ func main() {
 // localNode is the node of this machine's service, for the commands that name no other.
 func localNode() (addr, keyFile string) { return agent.Local(setup.DefaultFile) }
 
+func localDataDir() string { return agent.LocalDataDir(setup.DefaultFile) }
+
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	version := cli.BuildVersion(version)
 	version.SupervisorProtocol = agent.SupervisorProtocol
-	root := cli.New(agent.Command(version), version, localNode)
+	root := cli.NewWithOptions(cli.Options{Agent: agent.Command(version), Version: version, Local: localNode, LocalDataDir: localDataDir})
 	root.AddCommand(agent.RecoverCommand(), setup.Command(), doctor.Command())
 	return cli.Main(ctx, root, os.Args[1:], os.Stdin, os.Stdout, os.Stderr, agent.ErrBadConfig, setup.ErrUsage)
 }

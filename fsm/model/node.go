@@ -17,7 +17,7 @@ type Node struct {
 	// OS and Arch are the machine's, as Go calls them: linux, amd64.
 	OS   string `codec:"os,omitempty" json:"os,omitempty"`
 	Arch string `codec:"ar,omitempty" json:"arch,omitempty"`
-	// Version is the program's, Format the newest log format that it knows.
+	// Version is the program's, Format the newest log format that it knows, or the format that it holds.
 	Version string `codec:"v,omitempty" json:"version,omitempty"`
 	Format  int    `codec:"f" json:"format"`
 	// Limits says which limits the node can keep: "v1 (cpu, memory, pids)".
@@ -108,6 +108,10 @@ type NodeLoad struct {
 	// BackupError says why the node could not write its latest backup; empty if it did, or
 	// is to write none.
 	BackupError string `json:"backup_error,omitempty"`
+	// FormatHold is the log format at which an operator holds the node; 0 if there is no hold.
+	FormatHold int `json:"format_hold,omitempty"`
+	// UpgradeError says why the node, as the leader, could not write the backup that precedes a new log format.
+	UpgradeError string `json:"upgrade_error,omitempty"`
 	// StateDiffers: the replicas are not equal, and nobody knows which is right.
 	StateDiffers bool `json:"state_differs,omitempty"`
 	// Probe is the latest trial start of a node that has a fault.

@@ -25,7 +25,7 @@ var allowed = map[string][]string{
 	"cmd/rota/dist":  {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
 	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
-		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/model",
+		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/formathold", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/model",
 	},
 	"cmd/rota/cli":          cli,
 	"cmd/rota/cli/dev":      cli,
@@ -33,6 +33,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/shadow":   {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
 	"cmd/rota/cli/contexts": {"fsm/input", "transport/atomicfile"},
 	"cmd/rota/cli/render":   {"fsm/model"},
+	"cmd/rota/formathold":   {"transport/atomicfile"},
 	"cmd/rota/backupfile":   {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/input", "cmd/rota/backupfile",
@@ -51,13 +52,13 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/handover":       {"fsm", "fsm/model", "membership", "transport/tick"},
 	"cmd/rota/agent/internal/identity":       {"cmd/rota/agent/internal/peers", "cmd/rota/agent/raftnode", "fsm", "membership", "transport"},
 	"cmd/rota/agent/internal/load":           {"cmd/rota/agent/internal/meminfo", "fsm/model"},
-	"cmd/rota/agent/internal/logformat":      {"fsm", "fsm/model", "membership", "transport/tick"},
+	"cmd/rota/agent/internal/logformat":      {"cmd/rota/backupfile", "cmd/rota/formathold", "fsm", "fsm/model", "membership", "transport/tick"},
 	"cmd/rota/agent/internal/logging":        {"cmd/rota/agent/raftnode", "membership", "transport"},
 	"cmd/rota/agent/internal/meminfo":        {},
 	"cmd/rota/agent/internal/metricstest":    {"cmd/rota/agent/metrics"},
 	"cmd/rota/agent/internal/peers":          {"membership", "scheduling", "transport"},
 	"cmd/rota/agent/internal/ports":          {},
-	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "transport/clusterkey"},
+	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "cmd/rota/formathold", "transport/clusterkey"},
 	"cmd/rota/agent/internal/proposer":       {"cmd/rota/agent/raftnode", "fsm", "fsm/model", "transport", "transport/httpapi"},
 	"cmd/rota/agent/internal/recovery":       {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey"},
 	"cmd/rota/agent/internal/registrar":      {"fsm", "fsm/model"},
@@ -156,7 +157,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "transport/tick", "transport/atomicfile"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "transport/tick", "transport/atomicfile"}
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

@@ -74,7 +74,23 @@ func (r Release) artifact(t testing.TB, name string, create func(path string) er
 	return path
 }
 
-// buildSnapshotter builds the released sources with one file replaced.
+// Snapshotter is like [Release.Snapshotter], for the current sources.
+func Snapshotter(t testing.TB) string {
+	t.Helper()
+	path, err := BuildOnce("rota-snapshotter", func(path string) error {
+		root, err := repository()
+		if err != nil {
+			return err
+		}
+		return buildSnapshotter(root, path)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// buildSnapshotter builds the sources in dir with one file replaced.
 func buildSnapshotter(dir, program string) error {
 	path := filepath.Join(dir, "cmd", "rota", "agent", "raftnode", "config.go")
 	text, err := os.ReadFile(path)
@@ -91,7 +107,7 @@ func buildSnapshotter(dir, program string) error {
 		}
 		changed = strings.Replace(changed, old, now, 1)
 	}
-	replacement, overlay := dir+"-config.go", dir+"-overlay.json"
+	replacement, overlay := program+"-config.go", program+"-overlay.json"
 	list, err := json.Marshal(map[string]any{"Replace": map[string]string{path: replacement}})
 	if err := errors.Join(err, os.WriteFile(replacement, []byte(changed), 0o600), os.WriteFile(overlay, list, 0o600)); err != nil {
 		return fmt.Errorf("writing what is replaced: %w", err)

@@ -68,7 +68,7 @@ func (e *estate) ofLoad(key fsm.JobKey) bool { _, ok := e.load.since[key]; retur
 var jobProgress = []string{"next", "last_run", "last_ended", "running", "waiting", "stats"}
 
 // busy jobs have runs meanwhile.
-var busy = []string{"talk", "slices", "placed", "failing"}
+var busy = []string{"talk", "slices", "placed", "failing", "trial"}
 
 // aboutJob asks for each version of a job, and for its ledger.
 func (e *estate) aboutJob(job *api.Job) []question {

@@ -147,7 +147,13 @@ func (e *estate) waitSnapshots() {
 // reload replaces a node's agent, and nothing else of it, by the new program.
 func (e *estate) reload(n *cluster.Node) {
 	e.t.Helper()
-	cluster.Install(e.t, cluster.Binary(e.t), e.program(n))
+	e.reloadWith(n, cluster.Binary(e.t))
+}
+
+// reloadWith is reload with any program.
+func (e *estate) reloadWith(n *cluster.Node, program string) {
+	e.t.Helper()
+	cluster.Install(e.t, program, e.program(n))
 	newAgent(e.t, n, func() { n.Signal(syscall.SIGHUP) })
 	checkExecutable(e.t, n, e.program(n))
 	e.c.WaitReady()

@@ -29,6 +29,7 @@ const (
 	CheckClocks    = "clocks"
 	CheckDisks     = "disks"
 	CheckBackups   = "backups"
+	CheckUpgrade   = "upgrade"
 	CheckPauses    = "pauses"
 	CheckFailing   = "failing"
 	CheckMissed    = "missed"
@@ -42,7 +43,7 @@ const (
 // OptionalChecks returns the checks that may be skipped: all but CheckLeader.
 func OptionalChecks() []string {
 	return []string{
-		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups,
+		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
 	}
 }
@@ -75,7 +76,7 @@ type Quorum struct {
 
 // Finding is the result of a check.
 type Finding struct {
-	// Check is leader, nodes, quorum, state, clocks, disks, backups, pauses, failing, missed, waiting, receivers or outage.
+	// Check is the name of the check, such as leader, nodes, quorum, regions, upgrade or failing.
 	Check string `json:"check"`
 	// Status is ok, info, degraded or down.
 	Status string `json:"status"`

@@ -215,6 +215,7 @@ func (a *Agent) startLoops() {
 	run("http server", a.watchHTTP)
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.Run)
+		run("format hold", a.followHold)
 	}
 	run("backups", a.autoBackup.Run)
 	run("triggers", a.watchTriggers)

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -49,6 +50,7 @@ type cluster struct {
 	leases   *scheduling.Leases // of all nodes, while this one leads
 	identity *identity.Identity
 	handover *handover.Mover
+	hold     *logformat.Hold
 	loads    load.Table
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations

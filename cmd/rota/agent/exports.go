@@ -89,6 +89,9 @@ func LoadConfig(path string) (Config, error) {
 // empty if the file is unusable.
 func Local(file string) (addr, keyFile string) { return config.Local(file) }
 
+// LocalDataDir returns the data directory of the agent that uses this configuration file, or "" if the file is unusable.
+func LocalDataDir(file string) string { return config.LocalDataDir(file) }
+
 // RecoverCommand returns `rota recover`, which works on the data directory of a stopped agent.
 func RecoverCommand() *cobra.Command { return recovery.Command() }
 

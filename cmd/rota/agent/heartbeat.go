@@ -135,6 +135,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
+	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
 	h.disk.Report(&hb.Load)
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer

@@ -112,7 +112,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	if !s.IsLeader() {
 		return heartbeatAnswer{}, transport.ErrNoLeader
 	}
-	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node)); err != nil {
+	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node, hb.Load.FormatHold)); err != nil {
 		return heartbeatAnswer{}, err
 	}
 	s.registrar.See(hb.Node)
@@ -162,8 +162,12 @@ func (s *nodeService) notCopied(n model.Node, process string) error {
 }
 
 // checkFormat refuses a node that could not apply what the log may hold.
-func (s *nodeService) checkFormat(n model.Node) error {
-	if written := s.store.Read().Settings().Format; n.Format < written {
+func (s *nodeService) checkFormat(n model.Node, hold int) error {
+	written := s.store.Read().Settings().Format
+	if n.Format < written && n.Format == hold {
+		return fmt.Errorf(`%w: node %s holds log format %d, but the cluster already writes %d: run "rota upgrade release" there`, model.ErrConflict, n.Name, hold, written)
+	}
+	if n.Format < written {
 		return fmt.Errorf("%w: node %s (version %s) knows log format %d, the cluster writes %d: install the version of the other nodes there",
 			model.ErrConflict, n.Name, n.Version, n.Format, written)
 	}

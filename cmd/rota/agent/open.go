@@ -60,6 +60,9 @@ func (a *Agent) open(ctx context.Context) error {
 	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
 	a.self.Podman = a.seams.Podman
+	if a.hold, err = logformat.OpenHold(a.cfg.DataDir, a.seams.Format, a.store, a.logger); err != nil {
+		return fmt.Errorf("%w: %w", config.ErrBadConfig, err)
+	}
 	if err := a.openSecurity(isNew); err != nil {
 		return err
 	}
@@ -111,7 +114,7 @@ func (a *Agent) openSecurity(isNew bool) error {
 func (a *Agent) makeParts() {
 	a.formats = logformat.NewTracker(logformat.Config{
 		Self: a.self, Store: a.store, Servers: a.raft.Servers, Members: a.members, Changed: a.membersChanged, Propose: a.propose,
-		Pace: a.pace, Logger: a.logger,
+		Hold: a.hold, BackupDir: a.upgradeBackupDir(), Now: a.clock.Now, Pace: a.pace, Logger: a.logger,
 	})
 	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.MayWrite, a.apply)
 	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
@@ -252,7 +255,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 
 func (a *Agent) openGossip() error {
 	said := a.cfg.Attributes()
-	said.Version, said.FormatVersion, said.Bootstrapped = a.seams.Build.Version, a.self.Format, a.raft.HasState()
+	said.Version, said.FormatVersion, said.Bootstrapped = a.seams.Build.Version, a.hold.Announced(), a.raft.HasState()
 	said.Cluster = a.identity.ClusterID()
 	var err error
 	a.gossip, err = membership.Start(membership.Config{

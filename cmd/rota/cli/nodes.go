@@ -164,6 +164,9 @@ func nodeStatus(n *api.Node, now time.Time) string {
 	if n.Measured != nil && n.Measured.BackupError != "" {
 		text += ", NO BACKUP"
 	}
+	if n.Measured != nil && n.Measured.FormatHold != 0 {
+		text += fmt.Sprintf(", HOLDS FORMAT %d", n.Measured.FormatHold)
+	}
 	if n.Measured != nil && n.Measured.StateDiffers {
 		text += ", STATE DIFFERS"
 	}

@@ -40,6 +40,8 @@ type app struct {
 	version   api.Version
 	local     LocalNode
 	now       func() time.Time
+	// localDataDir is Options.LocalDataDir.
+	localDataDir func() string
 }
 
 // LocalNode returns the address of the node that this machine's service runs, and its key file if that
@@ -50,8 +52,23 @@ type LocalNode func() (addr, keyFile string)
 // command line does not link the server. The version is what "rota version"
 // prints. The commands call the local node if nothing names another; it may be nil.
 func New(agentCommand *cobra.Command, version api.Version, local LocalNode) *cobra.Command {
-	a := &app{now: time.Now, version: version, local: local}
-	return a.root(agentCommand)
+	return NewWithOptions(Options{Agent: agentCommand, Version: version, Local: local})
+}
+
+// Options holds the parts of the command tree that come from the server's packages.
+type Options struct {
+	// Agent, Version and Local are the arguments of [New].
+	Agent   *cobra.Command
+	Version api.Version
+	Local   LocalNode
+	// LocalDataDir returns the data directory of this machine's node, or "" if it is unknown. It may be nil.
+	LocalDataDir func() string
+}
+
+// NewWithOptions is like [New].
+func NewWithOptions(o Options) *cobra.Command {
+	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir}
+	return a.root(o.Agent)
 }
 
 // Main runs the command tree, once, with these arguments and streams, and returns the
@@ -105,7 +122,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.historyCommand(), a.diffCommand(), a.rollbackCommand(),
 		a.whyCommand(), a.healthCommand(), a.topCommand(), a.nextCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
 		a.notificationsCommand(), a.receiversCommand(), a.notifyCommand(),
-		a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.leaderCommand(), a.backupCommand(), a.versionCommand(),
+		a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.leaderCommand(), a.backupCommand(), a.upgradeCommand(), a.versionCommand(),
 		a.keygenCommand(), a.keyCommand(), a.contextCommand(), a.secureCommand(), a.secretCommand(),
 	)
 	for _, cmd := range root.Commands() {

@@ -29,6 +29,7 @@ func checks() []check {
 		{"time-zones", false, checkZones},
 		{"disk", true, checkDisk},
 		{"disk-speed", true, checkDiskSpeed},
+		{"format-hold", true, checkFormatHold},
 		{"limits", false, checkLimits},
 		{"isolation", false, checkIsolation},
 		{"podman", false, checkPodman},

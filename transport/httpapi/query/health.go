@@ -75,6 +75,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckClocks, measured, h.checkClocks},
 		{api.CheckDisks, measured, h.checkDisks},
 		{api.CheckBackups, measured, h.checkBackups},
+		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade},
 		{api.CheckPauses, current, h.checkPauses},
 		{api.CheckFailing, current, h.checkFailing},
 		{api.CheckMissed, current, h.checkMissed},

@@ -9,10 +9,8 @@ import (
 // Local returns where the agent that has this configuration file is called on its own machine, and the
 // key file that it names. Both are empty if the file cannot be used.
 func Local(file string) (addr, keyFile string) {
-	var cfg Config
-	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	cfg.AddFlags(flags)
-	if err := cfg.LoadFile(file, flags); err != nil {
+	cfg, err := readFile(file)
+	if err != nil {
 		return "", ""
 	}
 	ip := net.ParseIP(cfg.Bind)
@@ -25,4 +23,21 @@ func Local(file string) (addr, keyFile string) {
 		ip = net.IPv6loopback
 	}
 	return "http://" + cfg.Address(ip.String(), cfg.HTTPPort), cfg.KeyFile
+}
+
+// LocalDataDir returns the data directory that a configuration file names, or "" if the file cannot be used.
+func LocalDataDir(file string) string {
+	cfg, err := readFile(file)
+	if err != nil {
+		return ""
+	}
+	return cfg.DataDir
+}
+
+// readFile returns the defaults and the settings of a file, without validating them.
+func readFile(file string) (*Config, error) {
+	var cfg Config
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	cfg.AddFlags(flags)
+	return &cfg, cfg.LoadFile(file, flags)
 }

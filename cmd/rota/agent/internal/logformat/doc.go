@@ -1,3 +1,7 @@
-// Package logformat raises the cluster's log format once every member supports a newer one, and refuses commands
-// that an older member could not apply.
+// Package logformat decides which log format a node announces, and raises the cluster's format once every member
+// announces a newer one.
+//
+// Raising the format cannot be undone: older versions can no longer open the state. An operator can therefore hold a
+// node at the current format, and the leader writes a backup in the old format first. If the backup fails, the format
+// stays as it is, and the leader tries again.
 package logformat

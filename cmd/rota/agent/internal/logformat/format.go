@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -25,6 +26,11 @@ type Config struct {
 	// Self is this node; its Format is the newest that this program supports.
 	Self  model.Node
 	Store *fsm.Store
+	// Hold is this node's format hold.
+	Hold *Hold
+	// BackupDir receives a backup before the format is raised. It is empty in simulations, which write none.
+	BackupDir string
+	Now       func() model.Time
 	// Servers returns the Raft configuration.
 	Servers func() []raft.Server
 	// Members returns the gossip members.
@@ -38,26 +44,37 @@ type Config struct {
 }
 
 // Tracker determines which log formats the members of the cluster support.
-type Tracker struct{ cfg Config }
+type Tracker struct {
+	cfg           Config
+	backupProblem atomic.Pointer[string]
+}
 
 // NewTracker returns a Tracker.
-func NewTracker(cfg Config) *Tracker { return &Tracker{cfg} }
+func NewTracker(cfg Config) *Tracker { return &Tracker{cfg: cfg} }
 
 // Raise runs on the leader and has the cluster write the newest log format that
 // every member knows. It says once which members keep it from more.
 func (f *Tracker) Raise(ctx context.Context) error {
+	defer f.backupProblem.Store(nil)
 	said := ""
+	var backup backupAttempt
 	for ctx.Err() == nil {
 		changed := f.cfg.Changed()
 		written := f.cfg.Store.Read().Settings().Format
-		known, older := f.common(f.cfg.Self.Format)
-		if known > written {
-			f.propose(ctx, written, known)
+		known, older := f.common(f.cfg.Hold.Announced())
+		if known <= written {
+			backup = backupAttempt{}
+			f.backupProblem.Store(nil)
+		} else if f.backUp(ctx, &backup) {
+			f.cfg.Hold.refresh() // a hold may have been set while the backup was written
+			if known, _ = f.common(f.cfg.Hold.Announced()); known > written {
+				f.propose(ctx, written, known)
+			}
 		}
 		if names := strings.Join(older, ", "); names != said {
 			said = names
 			if names != "" {
-				f.cfg.Logger.Info("some nodes run an older version; what they do not know is refused until they are upgraded", "nodes", names)
+				f.cfg.Logger.Info("some nodes run an older version or hold the log format; new features are refused until they are upgraded and released", "nodes", names)
 			}
 		}
 		select {
@@ -128,7 +145,7 @@ func (f *Tracker) MayWrite(op model.Opcode) error {
 		return nil
 	}
 	if _, older := f.common(model.FormatOf(op)); len(older) > 0 {
-		return fmt.Errorf("%w; older or unheard of: %s", err, strings.Join(older, ", "))
+		return fmt.Errorf("%w; older, held or unheard of: %s", err, strings.Join(older, ", "))
 	}
 	return err
 }

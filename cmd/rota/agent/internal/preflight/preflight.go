@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/formathold"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -32,6 +33,9 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 	}
 	if err == nil {
 		err = checkReloadedKeys(&cfg, dataDir)
+	}
+	if err == nil {
+		_, err = formathold.Read(dataDir)
 	}
 	if err == nil {
 		err = checkPlaces(&cfg)

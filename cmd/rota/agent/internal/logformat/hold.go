@@ -1,0 +1,94 @@
+package logformat
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+// holdEvery is how often the file of the hold is read.
+const holdEvery = time.Second
+
+// Hold follows the format hold in this node's data directory. Its methods may be called concurrently.
+type Hold struct {
+	dataDir string
+	known   int // the newest format that this program supports
+	store   *fsm.Store
+	logger  *slog.Logger
+	format  atomic.Int64
+
+	mu      sync.Mutex // serializes reads of the file
+	problem string     // the latest error that was logged
+}
+
+// OpenHold reads the hold of a data directory. An error wraps [formathold.ErrUnusable].
+func OpenHold(dataDir string, known int, store *fsm.Store, logger *slog.Logger) (*Hold, error) {
+	format, err := formathold.Read(dataDir)
+	if err != nil {
+		return nil, err
+	}
+	h := &Hold{dataDir: dataDir, known: known, store: store, logger: logger}
+	h.set(format)
+	return h, nil
+}
+
+// Format returns the held format, or 0 if there is no hold.
+func (h *Hold) Format() int { return int(h.format.Load()) }
+
+// Announced returns the format that this node announces. A hold never takes it below the format that the node's state
+// already has: the older version could not open that state anyway, and the node would get no work.
+func (h *Hold) Announced() int {
+	held := h.Format()
+	if held == 0 {
+		return h.known
+	}
+	return min(h.known, max(held, h.store.Read().Settings().Format))
+}
+
+// Run follows the file until ctx ends, and calls announce whenever the announced format differs from the last one.
+func (h *Hold) Run(ctx context.Context, last int, announce func(format int) error) error {
+	for tick.Sleep(ctx, holdEvery) {
+		h.refresh()
+		if format := h.Announced(); format != last && announce(format) == nil {
+			last = format
+		}
+	}
+	return nil
+}
+
+// refresh reads the file again. A file that cannot be used leaves an existing hold in place, and otherwise holds the
+// current format.
+func (h *Hold) refresh() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	format, err := formathold.Read(h.dataDir)
+	if err == nil {
+		h.problem = ""
+		h.set(format)
+		return
+	}
+	if h.Format() == 0 {
+		h.set(h.store.Read().Settings().Format)
+	}
+	if h.problem != err.Error() {
+		h.problem = err.Error()
+		h.logger.Error("the next agent will not start until the format hold is fixed", "error", err)
+	}
+}
+
+func (h *Hold) set(format int) {
+	switch previous := int(h.format.Swap(int64(format))); {
+	case format == previous:
+	case format == 0:
+		h.logger.Info("the format hold was released", "format", h.known)
+	default:
+		h.logger.Warn(`this node holds the log format: it keeps its cluster from using a newer format, and cannot join a cluster that uses one; "rota upgrade release" ends the hold`,
+			"format", format, "file", formathold.Path(h.dataDir))
+	}
+}

@@ -1,0 +1,196 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// upgradeStatus is the output of `rota upgrade`.
+type upgradeStatus struct {
+	Format int           `json:"format"`
+	Nodes  []upgradeNode `json:"nodes"`
+}
+
+type upgradeNode struct {
+	Name    string `json:"name"`
+	Version string `json:"version"`
+	Format  int    `json:"format"`
+	Hold    int    `json:"hold,omitempty"`
+}
+
+// holdResult is the output of `rota upgrade hold` and `rota upgrade release`.
+type holdResult struct {
+	File string `json:"file"`
+	// Hold is 0 after a release.
+	Hold int `json:"hold"`
+}
+
+func (a *app) upgradeCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "upgrade",
+		Short: "Show the progress of an upgrade, or keep the way back open",
+		Long: `Show the cluster's log format, and for each node its version, the format that it announces,
+and its hold. Holds are shown only while the leader runs a version that supports them.
+
+When every node announces a newer format, the leader writes a backup and raises the format.
+From then on the previous version no longer starts. To try a version first, run
+"rota upgrade hold" on every node before you install it.`,
+		Args: cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			settings, err := client.Settings(cmd.Context(), api.Read{})
+			if err != nil {
+				return err
+			}
+			nodes, err := client.Nodes(cmd.Context(), api.Page{}, api.Read{})
+			if err != nil {
+				return err
+			}
+			status := upgradeStatusOf(settings.Format, nodes.Items)
+			return a.show(cmd, status, status.write)
+		}),
+	}
+	cmd.AddCommand(a.holdCommand(), a.releaseHoldCommand())
+	return cmd
+}
+
+func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
+	status := &upgradeStatus{Format: format, Nodes: []upgradeNode{}}
+	for _, n := range nodes {
+		if n.Status == model.NodeLeft {
+			continue
+		}
+		row := upgradeNode{Name: n.Name, Version: n.Version, Format: n.Format}
+		if n.Measured != nil {
+			row.Hold = n.Measured.FormatHold
+		}
+		status.Nodes = append(status.Nodes, row)
+	}
+	return status
+}
+
+func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
+	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "VERSION", Flexible: true}, {Title: "FORMAT"}, {Title: "HOLD"}}}
+	for _, n := range s.Nodes {
+		hold := "-"
+		if n.Hold != 0 {
+			hold = strconv.Itoa(n.Hold)
+		}
+		t.Add(render.Text(n.Name), render.Text(n.Version), render.Text(strconv.Itoa(n.Format)), render.Text(hold))
+	}
+	if _, err := fmt.Fprintf(w, "The cluster writes log format %d.\n", s.Format); err != nil {
+		return err
+	}
+	return t.Write(w, screen)
+}
+
+func (a *app) holdCommand() *cobra.Command {
+	var dataDir string
+	var format int
+	cmd := &cobra.Command{
+		Use:   "hold",
+		Short: "Keep this machine's node at the current log format, so that an upgrade can be undone",
+		Long: `Keep the node on this machine from announcing a newer log format. While any node holds the
+format, the cluster refuses new features, and the previous version can be installed again.
+Run this on every node, because a hold does not count after its node has been removed.
+
+The command writes the format to the file format-hold in the data directory. A running agent
+notices the file within a second, and older versions ignore it. If the installed version lacks
+this command, run the new program without installing it, or write the file yourself.`,
+		Example: "  rota upgrade hold\n  ./rota-new upgrade hold --data-dir /var/lib/rota --format 7",
+		Args:    cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			dir, err := a.nodeDataDir(cmd, dataDir)
+			if err != nil {
+				return err
+			}
+			if !cmd.Flags().Changed("format") {
+				if format, err = a.clusterFormat(cmd); err != nil {
+					return fmt.Errorf("no hold was set; name the log format with --format, or make the cluster reachable: %w", err)
+				}
+			}
+			if format <= 0 {
+				return usagef(cmd, `--format %d: want the log format that "rota settings" shows`, format)
+			}
+			if err := formathold.Write(dir, format); err != nil {
+				return err
+			}
+			return a.say(cmd, holdResult{formathold.Path(dir), format}, `The node in %s holds log format %d until "rota upgrade release".`, dir, format)
+		},
+	}
+	addDataDirFlag(cmd, &dataDir)
+	cmd.Flags().IntVar(&format, "format", 0, "log format to hold (default: the cluster's current format)")
+	return cmd
+}
+
+func (a *app) clusterFormat(cmd *cobra.Command) (format int, err error) {
+	err = a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		settings, err := client.Settings(cmd.Context(), api.Read{Consistent: true})
+		format = settings.Format
+		return err
+	})(cmd, nil)
+	return format, err
+}
+
+func (a *app) releaseHoldCommand() *cobra.Command {
+	var dataDir string
+	cmd := &cobra.Command{
+		Use:   "release",
+		Short: "End the hold of this machine's node, to finish an upgrade",
+		Long: `End the hold of the node on this machine. Seconds after the last hold has ended, and once all
+nodes run the new version, the leader writes a backup and raises the log format. The previous
+version can then return only by restoring that backup into a new cluster.`,
+		Example: "  rota upgrade release",
+		Args:    cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			dir, err := a.nodeDataDir(cmd, dataDir)
+			if err != nil {
+				return err
+			}
+			removed, err := formathold.Remove(dir)
+			if err != nil {
+				return fmt.Errorf("the hold was not released: %w", err)
+			}
+			message := `The node in %s no longer holds the log format. "rota upgrade" shows the other nodes.`
+			if !removed {
+				message = "The node in %s has no hold."
+			}
+			return a.say(cmd, holdResult{File: formathold.Path(dir)}, message, dir)
+		},
+	}
+	addDataDirFlag(cmd, &dataDir)
+	return cmd
+}
+
+func addDataDirFlag(cmd *cobra.Command, dataDir *string) {
+	cmd.Flags().StringVar(dataDir, "data-dir", "", "data `DIR` of the node (default: data_dir in /etc/rota/agent.hcl)")
+}
+
+// nodeDataDir returns the data directory of the node on this machine. It refuses a directory that no agent has used,
+// because a hold in the wrong place would silently protect nothing.
+func (a *app) nodeDataDir(cmd *cobra.Command, dir string) (string, error) {
+	if dir == "" && a.localDataDir != nil {
+		dir = a.localDataDir()
+	}
+	if dir == "" {
+		return "", usagef(cmd, "the agent's settings on this machine cannot be read: run this on the node as root, or pass --data-dir")
+	}
+	switch _, err := os.Stat(filepath.Join(dir, "node-id")); {
+	case errors.Is(err, fs.ErrNotExist):
+		return "", usagef(cmd, "%s is not the data directory of a node, because it has no file node-id: check --data-dir", dir)
+	case err != nil:
+		return "", fmt.Errorf("reading the data directory: %w; run this as root or as the agent's user", err)
+	}
+	return dir, nil
+}

@@ -1,0 +1,44 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// explainUpgrading adds the cause to the refusal of a new feature, if that cause is a format hold or a failed backup.
+// The usual advice, to upgrade the remaining nodes, would not help then.
+func (a *Pipeline) explainUpgrading(ctx context.Context, err error) error {
+	if !errors.Is(err, model.ErrFormat) {
+		return err
+	}
+	v := a.Store.Read()
+	var holding, causes []string
+	states := a.Lookup.NodeStates(ctx)
+	for _, n := range states.Members(v) {
+		if n.Measured == nil {
+			continue
+		}
+		if n.Measured.FormatHold >= v.Settings().Format {
+			holding = append(holding, n.Name)
+		}
+		if n.Measured.UpgradeError != "" {
+			causes = append(causes, fmt.Sprintf("node %s cannot write the backup that precedes a new log format: %s", n.Name, n.Measured.UpgradeError))
+		}
+	}
+	if len(holding) > 0 {
+		slices.Sort(holding)
+		causes = append(causes, fmt.Sprintf(`the log format is held by %s: upgrade all nodes, run "rota upgrade release" on those with a hold, then repeat the request`, strings.Join(holding, ", ")))
+	}
+	if len(causes) == 0 {
+		return err
+	}
+	return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{Code: api.CodeUpgrading, Message: err.Error() + "; " + strings.Join(causes, "; ")}}
+}

@@ -1,0 +1,49 @@
+package query
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// upgradePending reports whether the check of upgrades applies.
+func (h *Health) upgradePending() bool {
+	return slices.ContainsFunc(h.measured(), func(n api.Node) bool {
+		return n.Measured.FormatHold != 0 || n.Measured.UpgradeError != ""
+	})
+}
+
+// checkUpgrade reports what keeps the log format from rising. A hold is deliberate, so its status is info.
+func (h *Health) checkUpgrade() api.Finding {
+	failed := wording{many: "nodes cannot write a backup", advice: "fix that directory, or run rota leader transfer; the leader tries again every 30s"}.
+		ofNodes(h.measured(), func(n *api.Node) string {
+			if n.Measured.UpgradeError == "" {
+				return ""
+			}
+			return "the log format is not raised, because node " + n.Name + " cannot write a backup: " + n.Measured.UpgradeError
+		})
+	if failed.Count > 0 {
+		return failed
+	}
+	format := h.View.Settings().Format
+	var holding, outdated []string
+	for _, n := range h.measured() {
+		if held := n.Measured.FormatHold; held >= format {
+			holding = append(holding, n.Name)
+		} else if held != 0 {
+			outdated = append(outdated, n.Name)
+		}
+	}
+	slices.Sort(holding)
+	slices.Sort(outdated)
+	var texts []string
+	if len(holding) > 0 {
+		texts = append(texts, fmt.Sprintf("the log format is %d and is held by %s, so newer features are unavailable", format, strings.Join(holding, ", ")))
+	}
+	if len(outdated) > 0 {
+		texts = append(texts, fmt.Sprintf("the hold on %s is below the cluster's log format %d, so the older version cannot return", strings.Join(outdated, ", "), format))
+	}
+	return api.Finding{Status: api.HealthInfo, Text: strings.Join(texts, "; "), Advice: "to finish the upgrade, run rota upgrade release on each of these nodes"}
+}
