@@ -71,6 +71,9 @@ func (c *Clock) Latest() model.Time {
 	return model.Time(c.advance(c.mono()) + c.doubt).Add(c.correction())
 }
 
+// Wall returns this machine's wall clock, which is the time that its jobs see.
+func (c *Clock) Wall() model.Time { return model.At(c.wall()) }
+
 // Mono returns the monotonic clock, in nanoseconds from an arbitrary start.
 func (c *Clock) Mono() int64 { return c.mono() }
 

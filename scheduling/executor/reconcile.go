@@ -367,8 +367,11 @@ func (e *Executor) stillAhead(s *model.Shard, rc *reconciliation) bool {
 // is not to be retracted, is armed ahead of its time: a fire, or a retry.
 func (e *Executor) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	due := run.StartFrom(s)
-	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || rc.now >= due || e.cfg.Lease.Dropped() {
+	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || e.cfg.Lease.Dropped() {
 		return false
+	}
+	if rc.now >= due {
+		return e.waitsForWallClock(run, due, rc)
 	}
 	e.ahead[s] = due
 	rc.ahead++
