@@ -44,6 +44,9 @@ var (
 	ErrRefused = errors.New("the node there refuses")
 	// ErrCopied: two nodes run on copies of one data dir.
 	ErrCopied = errors.New("a data dir was copied")
+	// ErrStaleGreeting means that the caller has made progress since it sent its greeting. The connection is closed
+	// without a response or a warning, and the caller connects again.
+	ErrStaleGreeting = errors.New("the greeting is out of date")
 )
 
 // Both sides of a greeting are a text behind its length, two bytes in big endian.
@@ -89,6 +92,9 @@ func answerGreeting(conn net.Conn, admit func(Greeting) error) error {
 		return fmt.Errorf("greeting: %w", err)
 	}
 	refusal := admit(g)
+	if errors.Is(refusal, ErrStaleGreeting) {
+		return fmt.Errorf("%w: %w", refusal, io.EOF)
+	}
 	if refusal != nil && gaveUp(conn) {
 		// A greeting that has waited while this node was frozen is out of date, and looks like that of an old copy.
 		return fmt.Errorf("greeting: the caller has given up: %w", io.EOF)

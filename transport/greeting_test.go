@@ -89,6 +89,25 @@ func TestGreetingOfACallerThatHasGivenUp(t *testing.T) {
 	}
 }
 
+func TestStaleGreetingIsDroppedSilently(t *testing.T) {
+	out, in := net.Pipe()
+	defer out.Close()
+	logged := make(chan error, 1)
+	go func() {
+		defer in.Close()
+		logged <- answerGreeting(in, func(Greeting) error { return ErrStaleGreeting })
+	}()
+	if err := writeText(out, "", []byte("{}")); err != nil {
+		t.Fatal(err)
+	}
+	if response, _ := readText(out); len(response) > 0 {
+		t.Errorf("the caller is told %q", response)
+	}
+	if err := <-logged; !errors.Is(err, io.EOF) {
+		t.Errorf("the log gets a warning: %v", err)
+	}
+}
+
 // exchange checks that raft's bytes begin right behind the greeting.
 func exchange(t *testing.T, out, in net.Conn) {
 	t.Helper()

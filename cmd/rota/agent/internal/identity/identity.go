@@ -242,6 +242,9 @@ func (i *Identity) checkCaller(from transport.Life) error {
 		return fmt.Errorf("%w: node %s runs already, in another place than the caller: empty the copy before it starts", transport.ErrCopied, from.Node)
 	}
 	known, _ := i.incarnations.Of(from.Node)
+	if i.incarnations.Superseded(from) {
+		return transport.ErrStaleGreeting
+	}
 	if from.Behind(known) {
 		return fmt.Errorf("%w: node %s was at start %d and log index %d before, the caller is at %d and %d: empty the data dir, and it joins as a new node", ErrOldCopy,
 			from.Node, known.Incarnation, known.Applied, from.Incarnation, from.Applied)

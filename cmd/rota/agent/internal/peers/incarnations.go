@@ -1,6 +1,8 @@
 package peers
 
 import (
+	"errors"
+	"io"
 	"sync"
 	"time"
 
@@ -26,6 +28,8 @@ type seenLife struct {
 	transport.Life
 	connected bool
 	heard     time.Time // when it said something last
+	// appliedBy is the process that reported Applied.
+	appliedBy string
 }
 
 // maxIncarnations bounds what is remembered: the nodes of a cluster, and those that left it.
@@ -47,9 +51,15 @@ func (l *Incarnations) note(node string, ev transport.PeerEvent) {
 	}
 	s := l.seen[node]
 	s.Node = node
+	if s.connected && ev.Kind == transport.PeerClosed && (errors.Is(ev.Err, io.EOF) || errors.Is(ev.Err, io.ErrUnexpectedEOF)) {
+		s.heard = time.Now() // the process ran until it closed the connection
+	}
 	s.connected = ev.Kind == transport.PeerConnected || ev.Kind == transport.PeerHeard
 	if s.connected {
 		s.heard = time.Now()
+		if ev.Applied > s.Applied {
+			s.appliedBy = ev.Process
+		}
 		s.Incarnation, s.Applied = max(s.Incarnation, ev.Incarnation), max(s.Applied, ev.Applied)
 		s.Process = ev.Process
 	}
@@ -76,6 +86,34 @@ func (l *Incarnations) Of(node string) (life transport.Life, runs bool) {
 	defer l.mu.Unlock()
 	s := l.seen[node]
 	return s.Life, s.connected && time.Since(s.heard) < aliveFor*l.pace
+}
+
+// Superseded reports whether the process that describes itself in life has reported a later log index since. Such a
+// description was delayed, for example while this node was frozen; it does not come from an older copy of a data dir.
+func (l *Incarnations) Superseded(life transport.Life) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := l.seen[life.Node]
+	return life.Process != "" && life.Process == s.appliedBy && life.Applied < s.Applied
+}
+
+// Silent reports whether a node has not been heard for longer than a running node pauses, plus the extra time. That is
+// so for a frozen process, whose connections stay open. A node that was never heard is silent.
+func (l *Incarnations) Silent(node string, extra time.Duration) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := l.seen[node]
+	if s.connected && s.Process == "" {
+		return false // the first release sends only empty lines, which are not noted
+	}
+	return time.Since(s.heard) > (aliveFor+extra)*l.pace
+}
+
+// LastHeard returns when a node last said something, or the zero time if it never did.
+func (l *Incarnations) LastHeard(node string) time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.seen[node].heard
 }
 
 // Connected reports whether the connection to a node stands: one that fell silent counts for a while.

@@ -42,3 +42,19 @@ func TestCopiesAreToldFromRestarts(t *testing.T) {
 		})
 	}
 }
+
+// TestDelayedGreetingsAreToldFromOldCopies covers a node that wakes up and reads a caller's newer index before the
+// greeting that the same process sent earlier.
+func TestDelayedGreetingsAreToldFromOldCopies(t *testing.T) {
+	l := NewIncarnations(1)
+	l.note("n", transport.PeerEvent{Kind: transport.PeerHeard, Process: "original", Applied: 20})
+	if !l.Superseded(transport.Life{Node: "n", Process: "original", Applied: 10}) {
+		t.Error("a delayed greeting counts as that of an older copy")
+	}
+	l.note("n", transport.PeerEvent{Kind: transport.PeerHeard, Process: "copy", Applied: 10})
+	for _, life := range []transport.Life{{Node: "n", Process: "copy", Applied: 10}, {Node: "n", Process: "original", Applied: 20}, {Node: "n"}} {
+		if l.Superseded(life) {
+			t.Errorf("%+v counts as delayed", life)
+		}
+	}
+}
