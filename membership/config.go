@@ -34,6 +34,10 @@ type Config struct {
 	// Runs reports whether a node surely runs where it was last; it must not block. nil: that is
 	// not known, and a node that moves is followed more slowly.
 	Runs func(id string) bool
+	// LastHeard returns the last time at which a node was known to be running, or the zero time; it must not block or
+	// call back. It distinguishes a newcomer that ran beside the owner of its name from a replacement, which gossip
+	// alone cannot do within the time that it takes to notice a failure. It may be nil.
+	LastHeard func(id string) time.Time
 	// Keys encrypt gossip, each of 32 bytes: the first is used, all are accepted. nil: it is open.
 	Keys [][]byte
 	// Prober explains why a member cannot be joined; nil: nothing does.

@@ -74,6 +74,7 @@ func start(cfg Config) (*Gossip, error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	g := &Gossip{cfg: cfg, log: cfg.Logger, ctx: ctx, cancel: cancel, explained: map[string]string{}}
 	g.table = newTable(cfg.Timing.ForgetAfter)
+	g.table.lastHeard = cfg.LastHeard
 	if err := g.open(); err != nil {
 		cancel()
 		return nil, err

@@ -49,6 +49,11 @@ type Member struct {
 	Status Status
 	Since  time.Time // when this node noticed the status, by its own clock
 	Seen   time.Time // when the member came: when this node first heard of it, or sooner by its own word
+	// Noticed is when this node first heard of the member, by its own clock.
+	Noticed time.Time
+	// LastHeard is set for a member that is not alive. It is the last time at which this node knew it to be running,
+	// or the zero time if that is unknown.
+	LastHeard time.Time
 }
 
 // IP returns the address part of Addr, nil if there is none.
@@ -81,7 +86,8 @@ func succeeds(heir, gone Member) bool {
 	case sameRaft(heir, gone) || heir.Addr == gone.Addr:
 		return true
 	}
-	return cameAfter(heir, gone.Since)
+	ranTogether := gone.LastHeard.After(heir.Noticed)
+	return !ranTogether && cameAfter(heir, gone.Since)
 }
 
 // cameAfter reports whether a member came once another one had gone, as far as that can be

@@ -106,6 +106,21 @@ func TestWhoCameFirstOutlastsARestart(t *testing.T) {
 	}
 }
 
+// TestNewcomerThatRanBesideTheOwner covers an owner that stops seconds after a node with its name appeared.
+func TestNewcomerThatRanBesideTheOwner(t *testing.T) {
+	came := time.Unix(1_700_000_000, 0)
+	for lastHeard, want := range map[time.Duration]Status{4 * time.Second: StatusFailed, -time.Second: StatusReplaced} {
+		table := newTable(24 * time.Hour)
+		table.lastHeard = func(string) time.Time { return came.Add(lastHeard) }
+		table.alive(&memberlist.Node{Name: uid(1), Port: 1}, meta{Name: "n0"}, came.Add(-time.Hour))
+		table.alive(&memberlist.Node{Name: uid(2), Port: 2}, meta{Name: "n0"}, came)
+		table.gone(uid(1), came.Add(10*time.Second))
+		if got := memberOf(table, 1).Status; got != want {
+			t.Errorf("an owner that was last heard %s after the newcomer came is %s, want %s", lastHeard, got, want)
+		}
+	}
+}
+
 func memberOf(t *table, n int) Member {
 	members, _ := t.snapshot()
 	return members[slices.IndexFunc(members, func(m Member) bool { return m.ID == uid(n) })]

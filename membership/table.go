@@ -17,7 +17,7 @@ const maxGoneMembers = 1024
 // pointers into its live state, which only its callbacks may read safely, and
 // it forgets the dead after half a minute; so the callbacks copy into here.
 //
-// Every method may be called concurrently. None blocks or calls out, since
+// Every method may be called concurrently. None blocks or calls into memberlist, since
 // memberlist calls them under its own lock.
 type table struct {
 	mu          sync.Mutex
@@ -26,6 +26,7 @@ type table struct {
 	moved       map[string]time.Time // when each last said that it is at another address; see follow
 	changed     chan struct{}        // closed and replaced at every change
 	forgetAfter time.Duration
+	lastHeard   func(id string) time.Time // see Config.LastHeard; may be nil
 }
 
 func newTable(forgetAfter time.Duration) *table {
@@ -78,11 +79,12 @@ func (t *table) alive(n *memberlist.Node, said meta, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.moved, n.Name)
-	since, seen := now, now
+	since, seen, noticed := now, now, now
 	if started := time.Unix(said.Started, 0); said.Started > 0 && started.Before(now) {
 		seen = started
 	}
 	if old, ok := t.members[n.Name]; ok {
+		noticed = old.Noticed
 		if old.Seen.Before(seen) {
 			seen = old.Seen
 		}
@@ -99,6 +101,7 @@ func (t *table) alive(n *memberlist.Node, said meta, now time.Time) {
 		Status:      StatusAlive,
 		Since:       since,
 		Seen:        seen,
+		Noticed:     noticed,
 	}
 	if said.Leaving {
 		t.leaving[n.Name] = true
@@ -117,6 +120,9 @@ func (t *table) gone(id string, now time.Time) {
 		return // what is dead is its old address
 	}
 	m.Status, m.Since = StatusFailed, now
+	if t.lastHeard != nil {
+		m.LastHeard = t.lastHeard(id)
+	}
 	if t.leaving[id] {
 		m.Status = StatusLeft
 	}

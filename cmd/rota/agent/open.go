@@ -265,7 +265,8 @@ func (a *Agent) openGossip() error {
 		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
 		Keys: a.security.GossipKeys(), Prober: transport.Prober{Link: a.security.Link(), Dial: a.seams.Dial},
 		Attributes: said, Alone: a.identity.Alone(), OnMisplaced: a.bootstrapper.misplaced,
-		Runs: func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
+		Runs:      func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
+		LastHeard: a.incarnations.LastHeard,
 	})
 	if errors.Is(err, membership.ErrInvalidConfig) || errors.Is(err, membership.ErrMetaTooLarge) {
 		err = fmt.Errorf("%w: %w", config.ErrBadConfig, err) // another try would meet it again
