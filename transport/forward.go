@@ -39,6 +39,9 @@ type ForwarderConfig struct {
 	// request is there, which is given up if that holds twice in a row: a frozen process keeps its connections open.
 	// nil: none is.
 	Gone func(node string) bool
+	// Lost reports whether that node is already known not to answer. The request then fails at once with
+	// ErrUnreachable. nil: none is.
+	Lost func(node string) bool
 	// Wait is how long a request waits for a node that is known and can be
 	// reached. Default 5 s.
 	Wait time.Duration
@@ -150,10 +153,18 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 	}
 	deadline := time.Now().Add(f.cfg.Wait)
 	last := ErrNoLeader
-	for retries, renewed := 0, false; ; {
+	for retries, gone := 0, ""; ; {
 		addr, err := f.resolve(r, deadline, last)
 		if err != nil {
 			f.cfg.OnError(w, r, err)
+			return
+		}
+		if addr == gone { // another try would only wait as long again
+			f.cfg.OnError(w, r, last)
+			return
+		}
+		if node, _ := splitAddr(addr); f.cfg.Lost != nil && f.cfg.Lost(node) {
+			f.cfg.OnError(w, r, fmt.Errorf("%w: %s: %w", ErrUnreachable, addr, errGone))
 			return
 		}
 		t := &try{addr: addr, hops: hops}
@@ -162,8 +173,8 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			return
 		}
 		last = fmt.Errorf("%w: %s: %w", t.fate(), addr, t.err)
-		if errors.Is(t.err, errGone) && !renewed { // to find that out has taken the whole wait
-			deadline, renewed = time.Now().Add(f.cfg.Wait), true
+		if errors.Is(t.err, errGone) && gone == "" { // to find that out has taken the whole wait
+			deadline, gone = time.Now().Add(f.cfg.Wait), addr
 		}
 		if !f.again(r, t, &retries) || time.Now().After(deadline) || !pause(r.Context()) {
 			f.cfg.OnError(w, r, last)

@@ -38,8 +38,10 @@ const headerLogSource = "X-Rota-Log-Source"
 
 const (
 	// resumeFor is for how long a log that broke off is asked for again.
-	resumeFor   = time.Minute
-	resumePause = 250 * time.Millisecond
+	resumeFor = time.Minute
+	// resumeBriefly replaces resumeFor if the log is not followed. It covers the restart of an agent.
+	resumeBriefly = 2 * time.Second
+	resumePause   = 250 * time.Millisecond
 	// steadyFor is how long a connection without output must last to count as whole.
 	steadyFor = 10 * time.Second
 	// endsWithin is how long the last byte of a log that has ended may take.
@@ -246,6 +248,10 @@ func (l *logReader) resume(cause error) error {
 	if l.broke.IsZero() || time.Since(l.opened) > steadyFor {
 		l.broke = time.Now()
 	}
+	limit := l.client.resumeFor
+	if !l.req.query.Has("follow") {
+		limit = min(limit, resumeBriefly)
+	}
 	for {
 		if !tick.Sleep(l.ctx, resumePause) {
 			return l.ctx.Err()
@@ -255,7 +261,7 @@ func (l *logReader) resume(cause error) error {
 			l.body.Close()
 			err = errors.New("the node that holds the rest cannot be asked")
 		}
-		over := time.Since(l.broke) > l.client.resumeFor
+		over := time.Since(l.broke) > limit
 		switch {
 		case err == nil && !over:
 			return nil

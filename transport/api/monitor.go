@@ -2,8 +2,10 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net/http"
+	"time"
 )
 
 // MonitorPath is where an agent serves its own log.
@@ -30,12 +32,32 @@ func (c *Client) Monitor(ctx context.Context, query MonitorQuery) (io.ReadCloser
 	if query.JSON {
 		form = ChunkType
 	}
+	ctx, cancel := context.WithCancel(ctx)
+	timeout := time.AfterFunc(monitorStartsWithin, cancel)
 	resp, err := c.send(ctx, request{
 		method: http.MethodGet, path: MonitorPath, header: http.Header{"Accept": {form}},
 		query: queryOf("node", query.Node, "log_level", query.Level),
 	})
+	if !timeout.Stop() && err != nil {
+		err = fmt.Errorf("the agent at %s did not respond within %s; it may be frozen or overloaded: %w", c.Addr(), monitorStartsWithin, context.DeadlineExceeded)
+	}
 	if err != nil {
+		cancel()
 		return nil, err
 	}
-	return resp.Body, nil
+	return cancelOnClose{resp.Body, cancel}, nil
+}
+
+// monitorStartsWithin bounds the wait for the response's headers. A frozen agent accepts connections and never responds.
+const monitorStartsWithin = 5 * time.Second
+
+// cancelOnClose releases the context of a request when its body is closed.
+type cancelOnClose struct {
+	io.ReadCloser
+	cancel context.CancelFunc
+}
+
+func (c cancelOnClose) Close() error {
+	defer c.cancel()
+	return c.ReadCloser.Close()
 }

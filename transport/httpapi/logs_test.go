@@ -153,7 +153,7 @@ func TestLogsAreBounded(t *testing.T) {
 
 func TestLogFallsBackToTheTail(t *testing.T) {
 	w, run := withRun(t, 1) // this node has lost the file
-	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, api.CodeUnreachable, "id-1")
+	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, api.CodeUnreachable, "node n1")
 	w.ended(run)
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logs.LogSourceTail, "the end\n")
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs?tail=4", nil), logs.LogSourceTail, "end\n")

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/fsm"
@@ -54,13 +55,26 @@ func (b *backups) freshIndex(ctx context.Context) (uint64, error) {
 	if !ok || leader.ID == b.self.ID {
 		return 0, transport.ErrNoLeader
 	}
+	ctx, cancel := context.WithTimeout(ctx, freshIndexTimeout*b.pace)
+	defer cancel()
 	addr := transport.IdentifiedAddr(leader.ID, leader.HTTP)
 	if !b.store.Read().Settings().Supports(model.FeatureReadIndexRoute) {
 		var list api.List[json.RawMessage]
 		err := b.caller.Call(ctx, addr, http.MethodGet, pathFresh, nil, &list)
-		return list.Index, err
+		return list.Index, unlessTimedOut(ctx, err)
 	}
 	var index uint64
 	err := b.caller.Call(ctx, addr, http.MethodGet, pathIndex, nil, &index)
-	return index, err
+	return index, unlessTimedOut(ctx, err)
+}
+
+// freshIndexTimeout bounds the wait for the leader's response. A frozen leader keeps its connections open.
+const freshIndexTimeout = 4 * time.Second
+
+// unlessTimedOut turns the error of a read that the leader did not respond to into one about a missing leader.
+func unlessTimedOut(ctx context.Context, err error) error {
+	if err != nil && ctx.Err() != nil {
+		return unverified(err)
+	}
+	return err
 }

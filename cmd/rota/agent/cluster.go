@@ -85,12 +85,26 @@ func (c *cluster) Leader() (api.Leader, bool) {
 	return api.Leader{}, false
 }
 
-// deposedAndFailed reports whether a node does not lead and does not answer gossip. Neither is enough alone:
-// a former leader still answers what it was asked, and gossip is a hint.
-func (c *cluster) deposedAndFailed(node string) bool {
+// deposedAndSilent reports whether a node does not lead and has stopped responding. Neither is enough alone:
+// a former leader still responds to earlier requests, and silence is only a hint.
+func (c *cluster) deposedAndSilent(node string) bool {
 	leader, _ := c.raft.Leader()
 	m, known := c.gossip.Member(node)
-	return leader != node && known && hasStopped(m)
+	return leader != node && known && (hasStopped(m) || c.isSilent(node))
+}
+
+// isSilent reports whether another node has stopped sending on its connection to this one.
+func (c *cluster) isSilent(node string) bool {
+	if c.incarnations.LastHeard(node).IsZero() { // this agent may have just started
+		return c.Health()[node] != ""
+	}
+	return c.incarnations.Silent(node, 0)
+}
+
+// isLost reports whether a node has been silent for longer than a restart of its agent takes, and the leader cannot
+// reach it either. Requests for that node fail at once, so that many of them together do not wait long.
+func (c *cluster) isLost(node string) bool {
+	return c.incarnations.Silent(node, nodeWait) && c.Health()[node] != ""
 }
 
 // hasStopped reports whether gossip takes a member for one that answers no more. One that has left goes on for a moment.

@@ -46,10 +46,11 @@ func (a *Agent) handler() http.Handler {
 			// A node that was elected while the request waited serves it itself.
 			return transport.IdentifiedAddr(l.ID, l.HTTP), ok && (l.ID != a.self.ID || a.IsLeader())
 		},
-		Gone: a.deposedAndFailed, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
+		Gone: a.deposedAndSilent, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	toNode := transport.NewForwarder(transport.ForwarderConfig{
-		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
+		Resolve: httpapi.Target, OnError: httpapi.ForwardError, Wait: nodeWait, Gone: a.isSilent, Lost: a.isLost,
+		Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()

@@ -19,8 +19,9 @@ const (
 	blockFor = 30 * time.Second
 	// retryTimeout is for how long the agent may be out of reach.
 	retryTimeout = time.Minute
-	// noteAfter is from when on a person is told what the command waits for.
-	noteAfter = 2 * time.Second
+	// restartGrace is how long a command waits for an agent that may only be restarting. After that, a command that
+	// follows a run says what it waits for, and any other command gives up.
+	restartGrace = 2 * time.Second
 	// pollInterval is the pause between reads that brought nothing.
 	pollInterval = 250 * time.Millisecond
 )
@@ -78,6 +79,8 @@ type follower struct {
 	names map[string]string
 	// incomplete: some output broke off, or could not be had.
 	incomplete bool
+	// firstAsked has, by node ID, when output was first requested from a node that has not responded since.
+	firstAsked map[string]time.Time
 }
 
 // errIncomplete: not all of the output that was asked for could be printed.
@@ -217,20 +220,28 @@ func (f *follower) copy(out io.Writer, body io.Reader) error {
 	return errors.Join(err, cleaner.Close())
 }
 
-// open tries again, up to retryTimeout, while an agent that is to answer may only be
-// starting: it cannot be reached, or the node of an attempt that still runs cannot.
+// open requests the output of an attempt. It tries again while an agent may only be restarting: for restartGrace in all
+// for each node, or for retryTimeout if the command follows the run.
 func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.ReadCloser, error) {
-	deadline := time.Now().Add(retryTimeout)
-	noteAt := time.Now().Add(noteAfter)
-	for {
+	if f.firstAsked == nil {
+		f.firstAsked = map[string]time.Time{}
+	}
+	if _, asked := f.firstAsked[a.nodeID]; !asked || q.Follow {
+		f.firstAsked[a.nodeID] = time.Now()
+	}
+	for noted := false; ; {
 		body, err := f.client.Logs(ctx, a.ref.RunID, q)
-		answered := errors.As(err, new(*api.StatusError))
-		if err == nil || !api.Temporary(err) || (answered && a.ended) || time.Now().After(deadline) {
-			return body, err
+		if err == nil {
+			delete(f.firstAsked, a.nodeID)
+			return body, nil
 		}
-		if answered && !q.Follow && time.Now().After(noteAt) {
-			fmt.Fprintf(f.notes, "The node of %s is out of reach, and alone has its output. Waiting for it, up to %s.\n", a.title(), render.Span(retryTimeout))
-			noteAt = deadline
+		answered, waited := errors.As(err, new(*api.StatusError)), time.Since(f.firstAsked[a.nodeID])
+		if !api.Temporary(err) || (answered && a.ended) || waited > retryTimeout || (!q.Follow && waited > restartGrace) {
+			return nil, err
+		}
+		if answered && !noted && waited > restartGrace {
+			fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its output. Waiting up to %s for it.\n", a.title(), render.Span(retryTimeout))
+			noted = true
 		}
 		if !tick.Sleep(ctx, pollInterval) {
 			return nil, ctx.Err()

@@ -38,9 +38,10 @@ func (a *app) logsCommand() *cobra.Command {
 or of each in turn. Of a shard with several attempts it prints the newest one, unless
 --attempt names another. -f follows them all.
 
-The output comes from the node that holds it. If that is gone, the last 4 KiB of each
-attempt that ended before are left. The command goes on where it was when a
-connection breaks or an agent is replaced.
+The output comes from the node that holds it. If that node does not respond within five
+seconds, the command prints the last 4 KiB of each attempt that has ended, which the
+cluster replicates. With -f it waits up to a minute for the node of a running attempt.
+It continues at the same byte when a connection breaks or an agent is replaced.
 
 The exit code is 1 if some of the output is missing. Standard error has the reason, such
 as a full disk, or an agent of an older version that stopped while it sent. Output that

@@ -70,5 +70,5 @@ func printLog(to io.Writer, log io.Reader) error {
 			return err
 		}
 	}
-	return fmt.Errorf("the log broke off, as it does when its agent stops or the token is revoked: %w", cmp.Or(lines.Err(), io.EOF))
+	return fmt.Errorf("the log broke off, as it does when its agent stops or stops responding, or the token is revoked: %w", cmp.Or(lines.Err(), io.EOF))
 }

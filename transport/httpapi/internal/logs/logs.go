@@ -66,7 +66,7 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 		attempt = a.endOf(r, id, l, attempt)
 	}
 	if errors.Is(err, model.ErrNotFound) || errors.Is(err, pipeline.ErrNodeGone) {
-		return serveTail(w, attempt, l, err)
+		return a.serveTail(w, attempt, l, err)
 	}
 	return err
 }

@@ -41,10 +41,10 @@ func notStored(why string) string {
 
 // serveTail answers with the end of the output that came with the result, as the node that
 // holds the log has failed with cause.
-func serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
+func (a *API) serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
 	lost := attempt.EndedAt == 0 || attempt.Outcome == model.AttemptLost
 	if lost && len(attempt.Tail) == 0 {
-		return fmt.Errorf("node %s holds the log and cannot be asked: %w", attempt.Node, respond.ErrNoLog)
+		return fmt.Errorf("no output is replicated until the attempt ends, so only node %s has it: %w", a.Store.Read().NodeName(attempt.Node), respond.ErrNoLog)
 	}
 	if len(attempt.Tail) > model.MaxTail-utf8.UTFMax { // it begins with a whole character
 		why := "the node that holds the rest cannot be asked"

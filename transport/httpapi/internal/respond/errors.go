@@ -26,7 +26,7 @@ var (
 	// ErrTimeout means that a change did not take effect within the requested wait.
 	ErrTimeout = errors.New("not settled in time")
 	// ErrNoLog means that the node that holds a log is unreachable and no copy exists.
-	ErrNoLog = errors.New("no part of the log is kept elsewhere")
+	ErrNoLog = errors.New("that node is unreachable")
 	// ErrStopped means that this node is shutting down.
 	ErrStopped = errors.New("the node is shutting down")
 	// ErrNoNode means that the named node does not exist.
