@@ -244,6 +244,9 @@ func (p *player) heal() {
 		}
 		p.clients.wg.Go(func() { p.makeReady(n.Name) })
 	}
+	if slices.ContainsFunc(p.c.nodes, func(n *Node) bool { return n.wiped }) {
+		p.confirmWiped()
+	}
 }
 
 // makeReady ends a drain, however often that has to be asked.
