@@ -24,6 +24,7 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
 	// The format must allow the new name. Raising it further is left to the leader, which respects holds and writes a backup.
 	settings.Format, settings.ModifyIndex = max(settings.Format, model.FeatureClusterName.Format()), index
+	settings.MeasuredTimings, settings.Elections, settings.SlowDisks = nil, nil, nil // they describe the lost voters
 	c.putSettings(&settings)
 	for _, n := range slices.Collect(c.Nodes()) {
 		if n.ID == node {

@@ -72,6 +72,7 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 	}
 	s.Clock = &next
 	s.Outages = slices.DeleteFunc(slices.Clone(s.Outages), func(o model.Outage) bool { return o.Until > to }) // those times come again
+	forgetRaftHistoryAfter(&s, to)
 	c.putSettings(&s)
 	shiftTimes(c, cmd.At, by)
 	if by < 0 {

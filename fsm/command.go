@@ -119,6 +119,9 @@ var dispatch = makeDispatch(
 	def(model.OpUpdateRun, "update_run", applyUpdateRun),
 	def(model.OpDateSuccesses, "date_successes", applyDateSuccesses),
 	def(model.OpRevokeLeases, "revoke_leases", applyRevokeLeases),
+	def(model.OpSetRaftTimings, "set_raft_timings", applySetRaftTimings),
+	def(model.OpNoteElection, "note_election", applyNoteElection),
+	def(model.OpNoteSlowDisk, "note_slow_disk", applyNoteSlowDisk),
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
 )
 

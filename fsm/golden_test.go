@@ -62,6 +62,9 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpPutSecret:     func() any { return new(PutSecret) },
 	model.OpDeleteSecret:  func() any { return new(DeleteSecret) },
 
+	model.OpSetRaftTimings:  func() any { return new(SetRaftTimings) },
+	model.OpNoteElection:    func() any { return new(NoteElection) },
+	model.OpNoteSlowDisk:    func() any { return new(NoteSlowDisk) },
 	model.OpNoteOutage:      func() any { return new(NoteOutage) },
 	model.OpNoteWaits:       func() any { return new(NoteWaits) },
 	model.OpQueueBackfills:  func() any { return new(QueueBackfills) },
@@ -210,7 +213,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
 	reflect.TypeFor[FireDecision]():       {"Cause"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
@@ -234,7 +237,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
-	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion"},
+	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

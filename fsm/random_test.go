@@ -548,6 +548,9 @@ func (a *author) explainOrBackfill(v *View) (model.Opcode, any) {
 		}
 		return model.OpPauseMany, PauseMany{At: a.now, Scope: model.PauseScope{Labels: []string{"change=1"}}, Paused: true}
 	case 0:
+		if a.rng.IntN(2) == 0 {
+			return a.noteRaft(v)
+		}
 		return model.OpNoteOutage, NoteOutage{model.Outage{From: a.now - 3*second, Until: a.now}}
 	case 1:
 		var waits []Wait

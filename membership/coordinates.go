@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"maps"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
@@ -40,6 +41,9 @@ const (
 	settled = 8
 	// maxCoordinates bounds how many places are remembered.
 	maxCoordinates = 1024
+	// directSamples is how many pings to a node RoundTrip looks at. It needs minDirectSamples.
+	directSamples    = 5
+	minDirectSamples = 3
 )
 
 var errBadCoordinate = errors.New("unusable coordinate")
@@ -55,6 +59,8 @@ type coordinates struct {
 	mu    sync.Mutex
 	pings int // answers that this node's own place rests on
 	known map[string]place
+	// direct holds the latest round trips that this node has measured itself, the oldest first.
+	direct map[string][]time.Duration
 	// frozen holds, of each node that is gone, the round trips to the others as
 	// they were then: the places of those who go on move, its own does not.
 	frozen map[string]map[string]time.Duration
@@ -77,7 +83,7 @@ func newCoordinates(self string, member func(id string) bool, logger *slog.Logge
 	}
 	return &coordinates{
 		client: client, self: self, member: member, log: logger, known: make(map[string]place),
-		frozen: make(map[string]map[string]time.Duration),
+		frozen: make(map[string]map[string]time.Duration), direct: make(map[string][]time.Duration),
 	}, nil
 }
 
@@ -106,12 +112,15 @@ func (c *coordinates) NotifyPingComplete(other *memberlist.Node, rtt time.Durati
 	defer c.mu.Unlock()
 	c.pings = min(c.pings+1, math.MaxUint8)
 	c.known[other.Name] = said
+	earlier := c.direct[other.Name]
+	c.direct[other.Name] = append(earlier[max(len(earlier)+1-directSamples, 0):], rtt)
 	if len(c.known) > maxCoordinates {
 		maps.DeleteFunc(c.known, func(id string, _ place) bool {
 			gone := id != other.Name && !c.member(id)
 			if gone {
 				c.client.ForgetNode(id)
 				delete(c.frozen, id)
+				delete(c.direct, id)
 			}
 			return gone
 		})
@@ -175,6 +184,19 @@ func (c *coordinates) back(id string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.frozen, id)
+}
+
+// RoundTrip returns the shortest of the latest pings from this node to another, which is more exact than an estimate
+// by coordinates. The value of a node that no longer responds stays as it was. It is zero until there have been a few
+// pings; a ping that takes longer than Timing.ProbeTimeout does not count.
+func (g *Gossip) RoundTrip(id string) time.Duration {
+	c := g.coordinates
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.direct[id]) < minDirectSamples {
+		return 0
+	}
+	return slices.Min(c.direct[id])
 }
 
 // Distances are the round trips between nodes as they were estimated at one

@@ -83,7 +83,11 @@ const (
 	OpUpdateRun     Opcode = 130 // POST /v1/runs/{id}/update
 	OpDateSuccesses Opcode = 131 // the loop for followers of the same day
 
-	OpRevokeLeases  Opcode = 140 // the loop that takes work from silent nodes
+	OpRevokeLeases   Opcode = 140 // the loop that takes work from silent nodes
+	OpSetRaftTimings Opcode = 145 // the leader, when the round trips between voters or their disks have changed
+	OpNoteElection   Opcode = 146 // a leader that was elected after the loss of its predecessor
+	OpNoteSlowDisk   Opcode = 147 // the leader, when the disk of a node becomes slow or recovers
+
 	OpPauseHandover Opcode = 150 // the leader, before it hands over to its preferred region; POST /v1/leader/transfer
 )
 

@@ -235,4 +235,6 @@ const (
 	FeatureWaitForNode Feature = 8
 	// FeatureLeaderRegion allows a preferred region for the leader.
 	FeatureLeaderRegion Feature = 8
+	// FeatureRaftTimings replicates Raft's timings, allows an operator to set them, and records elections and slow disks.
+	FeatureRaftTimings Feature = 8
 )

@@ -102,6 +102,10 @@ type NodeLoad struct {
 	// what is free is reserved for the log.
 	DiskNearlyFull bool `json:"disk_nearly_full"`
 	OutputCut      bool `json:"output_cut"`
+	// LogWrite is the median duration of the node's latest writes to its log. It is absent until there have been a few.
+	LogWrite Duration `json:"log_write,omitempty"`
+	// VoterRoundTrip is the round trip from the node to the farthest voter. It is absent until that is measured.
+	VoterRoundTrip Duration `json:"voter_round_trip,omitempty"`
 	// ClockOffset is how far the wall clock is ahead of cluster time; within the leader's
 	// table, of cluster time without its correction.
 	ClockOffset Duration `json:"clock_offset"`

@@ -28,6 +28,12 @@ type Settings struct {
 	Outages []Outage `codec:"ou,omitempty" json:"-"`
 	// HandoverPause is the latest pause of handovers to the leader's preferred region. It may have ended.
 	HandoverPause *HandoverPause `codec:"hp,omitempty" json:"handover_pause,omitempty"`
+	// MeasuredTimings are the automatic Raft timings. They are absent while the default timings have always sufficed.
+	MeasuredTimings *MeasuredTimings `codec:"mt,omitempty" json:"measured_timings,omitempty"`
+	// Elections are the latest elections that followed the loss of a leader, the oldest first.
+	Elections []Election `codec:"el,omitempty" json:"-"`
+	// SlowDisks are the latest periods in which the disk of a node was slow, the oldest first.
+	SlowDisks []SlowDisk `codec:"sd,omitempty" json:"-"`
 }
 
 // ClusterSettings is what an operator may set for the whole cluster.
@@ -40,6 +46,8 @@ type ClusterSettings struct {
 	// Raft, where enough others vote; 0 means ten minutes.
 	RemoveDeadAfter Duration  `codec:"rd,omitempty" json:"remove_dead_after,omitempty"`
 	Autoscale       Autoscale `codec:"as" json:"autoscale,omitzero"`
+	// RaftTimeout replaces the automatic heartbeat and election timeouts of Raft; 0 means automatic.
+	RaftTimeout Duration `codec:"rt,omitempty" json:"raft_timeout,omitempty"`
 }
 
 // RegionLatency is the round trip between two regions, in either direction. The
@@ -113,6 +121,9 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 	}
 	if d := s.RemoveDeadAfter; d != 0 && (d < minRemoveDeadAfter || d > maxRemoveDeadAfter) {
 		return invalid("remove_dead_after: %s: want %s to %s, or 0 for %s", d, minRemoveDeadAfter, maxRemoveDeadAfter, DefaultRemoveDeadAfter)
+	}
+	if d := s.RaftTimeout; d != 0 && (d < MinRaftTimeout || d > MaxRaftTimeout) {
+		return invalid("raft_timeout: %s: want %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeout)
 	}
 	return s.Autoscale.validate()
 }

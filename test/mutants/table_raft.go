@@ -16,4 +16,22 @@ var raftMutants = []mutant{
 		edits:   []edit{{raftnodeDir + "/contact.go", "max(p.confirmed, checks)", "max(c.checks, checks)"}},
 		test:    "^TestQuorumCheckIgnoresEarlierRequests$", in: "./" + raftnodeDir,
 	},
+	{
+		name: "timings-ignore-own-round-trip", breaks: "a node uses only the timings that the cluster has agreed on.",
+		promise: "a cluster on slow links elects a stable leader (P7).",
+		edits:   []edit{{raftnodeDir + "/timings.go", "model.Duration(n.RoundTrip())", "0"}},
+		test:    "^TestSlowLinksElectAStableLeader$", in: "./" + raftnodeDir,
+	},
+	{
+		name: "heartbeats-wait", breaks: "a leader waits for the response to a heartbeat, however long its lease is.",
+		promise: "a cluster across regions keeps its leader (P7).",
+		edits:   []edit{{raftnodeDir + "/observed.go", "slack > 0 && isHeartbeat(args)", "slack < 0 && isHeartbeat(args)"}},
+		test:    "^TestABareQuorumSurvivesLoss$", in: "./" + raftnodeDir,
+	},
+	{
+		name: "lease-never-ends", breaks: "overlapping heartbeats count as successful however long a follower is silent.",
+		promise: "a leader that is cut off steps down (P7).",
+		edits:   []edit{{raftnodeDir + "/overlap.go", "recent = time.Since(p.heard) < slack", "recent = slack > 0"}},
+		test:    "^TestALeaderStepsDownAfterTheLeaseInForce$", in: "./" + raftnodeDir,
+	},
 }

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -27,7 +28,7 @@ func TestSettings(t *testing.T) {
 		t.Errorf("%+v %v", got, err)
 	}
 	for body, want := range map[string]int{
-		`{"if_index":99}`: 409, `{"remove_dead_after":"1s"}`: 422, `{"region_latency":[{"regions":["us","us"],"rtt":"1ms"}]}`: 422,
+		`{"raft_timeout":"10ms"}`: 422, `{"if_index":99}`: 409, `{"remove_dead_after":"1s"}`: 422, `{"region_latency":[{"regions":["us","us"],"rtt":"1ms"}]}`: 422,
 		`{"format":9}`: 400, `{"by":"\u0007"}`: 400, `{"autoscale":{"provider":"magic","min":1,"max":2}}`: 422,
 	} {
 		if code, _ := put(body); code != want {
@@ -37,6 +38,19 @@ func TestSettings(t *testing.T) {
 	var rtt api.RTT
 	if err := json.Unmarshal(w.call("GET", "/v1/nodes/rtt", nil).Body.Bytes(), &rtt); err != nil || len(rtt.Nodes) != 1 {
 		t.Errorf("%+v %v", rtt, err)
+	}
+}
+
+// An older node would drop the setting, and then differ from the others.
+func TestRaftTimeoutWaitsForItsFormat(t *testing.T) {
+	w := newWorld(t)
+	body := json.RawMessage(`{"raft_timeout":"2s"}`)
+	if rec := w.call("PUT", "/v1/settings", body); rec.Code == 200 || !strings.Contains(rec.Body.String(), "needs log format") {
+		t.Errorf("before the format is raised: %d %s", rec.Code, rec.Body)
+	}
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureRaftTimings.Format()})
+	if rec := w.call("PUT", "/v1/settings", body); rec.Code != 200 || w.store.Read().Settings().RaftTimeout != 2e9 {
+		t.Errorf("after the format is raised: %d %s", rec.Code, rec.Body)
 	}
 }
 

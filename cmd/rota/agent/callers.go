@@ -28,7 +28,7 @@ type apiSecurity struct {
 
 // Callers implements httpapi.Security.
 func (s *apiSecurity) Callers(ctx context.Context) (callers []api.Caller, unheard []string) {
-	ctx, cancel := context.WithTimeout(ctx, callersTimeout)
+	ctx, cancel := context.WithTimeout(ctx, s.raft.Extend(callersTimeout))
 	defer cancel()
 	callers = s.anonymous()
 	for _, a := range fanout.Ask(s.others(), func(m membership.Member) ([]api.Caller, error) {

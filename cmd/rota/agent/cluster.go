@@ -204,7 +204,7 @@ func (c *cluster) TransferLeadership(ctx context.Context) (api.Leader, error) {
 	if err := c.handover.Transfer(ctx); err != nil {
 		return api.Leader{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, transferWait)
+	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(transferWait))
 	defer cancel()
 	for {
 		if l, ok := c.Leader(); ok && l.ID != c.self.ID {
@@ -314,7 +314,7 @@ const statsTimeout = time.Second
 // fetchStats asks each server how far it is; autopilot promotes and removes by
 // the answers. A server that does not answer is left out.
 func (c *cluster) fetchStats(ctx context.Context, servers map[raft.ServerID]*autopilot.Server) map[raft.ServerID]*autopilot.ServerStats {
-	ctx, cancel := context.WithTimeout(ctx, statsTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(statsTimeout))
 	defer cancel()
 	members := slices.DeleteFunc(slices.Clone(c.gossip.Members()), func(m membership.Member) bool { return servers[raft.ServerID(m.ID)] == nil })
 	stats := map[raft.ServerID]*autopilot.ServerStats{}

@@ -36,7 +36,7 @@ const hearsTimeout = 2 * time.Second
 
 // heardBy returns the names of the nodes, this one included, that are in touch with another.
 func (c *cluster) heardBy(ctx context.Context, node string) []string {
-	ctx, cancel := context.WithTimeout(ctx, hearsTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(hearsTimeout))
 	defer cancel()
 	var names []string
 	if c.incarnations.Connected(node) {

@@ -137,6 +137,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
 	h.disk.Report(&hb.Load)
+	hb.Load.LogWrite, hb.Load.VoterRoundTrip = model.Duration(h.raft.LogWrite()), model.Duration(h.voterRoundTrip())
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer
 	if err := h.callLeader(ctx, pathHeartbeat, hb, &answer, func() error {

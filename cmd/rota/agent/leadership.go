@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/rafttuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -77,6 +78,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return a.bootstrapper.nameCluster(gctx) })
 	g.Go(func() error { return a.security.Tend(gctx) })
 	g.Go(func() error { return a.comparer.Run(gctx) })
+	g.Go(func() error { a.tuneRaft(gctx, barrier, log); return nil })
 	g.Go(func() error { return restore.Watch(gctx, replaced) })
 	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
@@ -97,6 +99,15 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 			log.Error("leadership could not be handed on", "error", err)
 		}
 	}
+}
+
+// tuneRaft adapts Raft's timings, and records elections and slow disks, until ctx ends.
+func (a *Agent) tuneRaft(ctx context.Context, barrier uint64, log *slog.Logger) {
+	cfg := rafttuner.Config{Store: a.store, Now: a.clock.Now, Voters: a.Voters, Loads: a.heardLoads, Propose: a.propose, Pace: a.pace, Logger: log}
+	if barrier > 0 { // the first leader of a cluster has replaced no other
+		cfg.UnplannedTerm = a.raft.UnplannedTerm()
+	}
+	rafttuner.Run(ctx, cfg)
 }
 
 // nodeProvider makes what the autoscaler asks for machines.

@@ -36,7 +36,7 @@ func fromLeader[T any](ctx context.Context, c *cluster, path string, local func(
 	if c.IsLeader() {
 		return local()
 	}
-	ctx, cancel := context.WithTimeout(ctx, loadsTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 	defer cancel()
 	leader, ok := c.Leader()
 	if !ok || leader.ID == c.self.ID || c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {

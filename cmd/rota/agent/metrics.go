@@ -51,6 +51,7 @@ func (m *nodeMetrics) role() metrics.Role {
 func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 	stats := m.raft.Stats()
 	m.exposeState(p, stats)
+	m.exposeTimings(p, stats.Timings)
 	m.exposeTraffic(p, stats)
 	m.backups.Expose(p)
 	exposeUsage(p, "", "this agent", supervisor.OwnUsage())
@@ -86,6 +87,15 @@ func (m *nodeMetrics) exposeState(p metrics.Page, stats raftnode.Stats) {
 	p.Gauge("rota_clock_offset_seconds", "This machine's wall clock less cluster time.", m.clock.WallOffset().Seconds())
 	p.Gauge("rota_state_differs", "1 while the states of the nodes are not equal and nobody knows which is right.", metrics.Bool(m.comparer.Differs()))
 	m.disk.Expose(p)
+}
+
+// exposeTimings adds Raft's timings on this node, and the measurements that they follow.
+func (m *nodeMetrics) exposeTimings(p metrics.Page, t raftnode.Timings) {
+	p.Gauge("rota_raft_term", "Raft's term on this node. It rises with each election.", float64(m.raft.CurrentTerm()))
+	p.Gauge("rota_raft_heartbeat_timeout_seconds", "How long this node waits for a silent leader before it asks for votes.", t.Heartbeat.Seconds())
+	p.Gauge("rota_raft_election_timeout_seconds", "How long this node waits for votes before it asks again.", t.Election.Seconds())
+	p.Gauge("rota_raft_voter_round_trip_seconds", "Round trip from this node to the farthest voter; 0 until it is measured.", m.voterRoundTrip().Seconds())
+	p.Gauge("rota_log_write_median_seconds", "Median of the latest small writes to the log, fsync included; 0 until it is measured.", m.raft.LogWrite().Seconds())
 }
 
 // exposeTraffic adds what this agent has written to its log and sent to others.

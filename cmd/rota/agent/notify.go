@@ -67,7 +67,7 @@ func (l leadership) Report(ctx context.Context) string {
 	if !slices.ContainsFunc(servers, func(s raft.Server) bool { return string(s.ID) == l.self.ID }) {
 		return ""
 	}
-	ctx, cancel := context.WithTimeout(ctx, sightTimeout)
+	ctx, cancel := context.WithTimeout(ctx, l.raft.Extend(sightTimeout))
 	defer cancel()
 	members := make([]membership.Member, len(servers))
 	for i, s := range servers {

@@ -30,6 +30,16 @@ func (c *cluster) regionOf(id raft.ServerID) string {
 	return ""
 }
 
+// voterRoundTrip returns the round trip from this node to the farthest voter, or zero if it is not known. Gossip
+// measures it between all nodes. Raft adds links that are too slow for gossip's pings, and is quicker on the leader.
+func (c *cluster) voterRoundTrip() time.Duration {
+	longest := c.raft.RoundTrip()
+	for id := range c.Voters() {
+		longest = max(longest, c.gossip.RoundTrip(id))
+	}
+	return longest
+}
+
 // knownNodes lists the nodes that have not left, by name.
 func knownNodes(v *fsm.View) []*model.Node {
 	var nodes []*model.Node

@@ -86,7 +86,7 @@ func (a *Agent) shutdown(ctx context.Context) error {
 		bounded("ending the processes", killTimeout, a.processes.Close)
 	}
 	if a.executor != nil && a.endWork != nil {
-		flush, cancel := context.WithTimeout(ctx, flushTimeout)
+		flush, cancel := context.WithTimeout(ctx, a.raft.Extend(flushTimeout))
 		a.executor.Flush(flush)
 		cancel()
 		a.endWork()
@@ -129,7 +129,7 @@ func (a *Agent) release() error {
 // armed: otherwise it would wait for as long as the processes take to end, and
 // what comes due meanwhile might have started for all that anyone knows.
 func (a *Agent) retract(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, retractTimeout)
+	ctx, cancel := context.WithTimeout(ctx, a.raft.Extend(retractTimeout))
 	defer cancel()
 	if err := a.heartbeats.send(ctx); err != nil {
 		a.logger.Debug("the leader was not notified of the stop", "error", err)

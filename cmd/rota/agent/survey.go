@@ -21,7 +21,7 @@ const pathBackups = "/v1/internal/backups"
 // Survey asks each member of Raft's configuration for its backups, and so finds out which are in reach. It does
 // not wait for those that the leader has lost.
 func (c *cluster) Survey(ctx context.Context) []query.Peer {
-	ctx, cancel := context.WithTimeout(ctx, loadsTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 	defer cancel()
 	var lost map[string]model.Health
 	if _, known := c.Leader(); known {

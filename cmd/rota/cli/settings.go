@@ -54,6 +54,7 @@ func (a *app) settingsCommand() *cobra.Command {
 			}),
 		},
 		a.leaderRegionCommand(),
+		a.raftTimeoutCommand(),
 	)
 	return cmd
 }
@@ -79,6 +80,27 @@ leaving the region. "rota health" shows why the leader is not in the preferred r
 				region = ""
 			}
 			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.LeaderRegion = region })
+		}),
+	}
+}
+
+func (a *app) raftTimeoutCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "raft-timeout DURATION",
+		Short: "Set how long voters wait for a silent leader, such as 2s; auto follows the measured round trips",
+		Long: `Set how long voters wait for a silent leader before they elect another, from 300ms to 10s.
+
+By default the timeout follows the round trips between the voters and the speed of their disks.
+Set a longer timeout if short network outages or pauses cause elections. Replacing a leader that
+has lost power or network takes one to three times the timeout.`,
+		Example: "  rota settings raft-timeout 2s\n  rota settings raft-timeout auto",
+		Args:    cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			timeout, err := spanOr(args[0], "auto")
+			if err != nil {
+				return usage(cmd, err)
+			}
+			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.RaftTimeout = timeout })
 		}),
 	}
 }
@@ -136,6 +158,11 @@ func settingsTable(s *model.Settings) *render.Table {
 		add("leader-region", s.LeaderRegion)
 	}
 	add("remove-dead-after", render.Span(time.Duration(s.DeadFor())))
+	if timeout := render.Span(time.Duration(s.RaftTimings().Heartbeat)); s.RaftTimeout != 0 {
+		add("raft-timeout", timeout)
+	} else if s.Supports(model.FeatureRaftTimings) {
+		add("raft-timeout", "auto, now "+timeout)
+	}
 	if s.Autoscale.On() {
 		add("autoscale", fmt.Sprintf("%s, %d to %d nodes; see rota autoscale", s.Autoscale.Provider, s.Autoscale.Min, s.Autoscale.Max))
 	} else {

@@ -152,20 +152,21 @@ func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 
 // TransferLeadership hands the leadership to the follower that is most up to
 // date, and returns nil when this node no longer leads. It takes at most two
-// seconds; on ErrTransferTimeout the leadership may still move. A node whose store
+// seconds on a LAN; on ErrTransferTimeout the leadership may still move. A node whose store
 // has failed is refused at once: raft would wait for the store.
 func (n *Node) TransferLeadership(ctx context.Context) error {
 	if err := n.guard.failure(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
+	timeout := transferTimeout + n.Timings().Election - n.timings.Election
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	_, err := await(ctx, n.calls, func() (struct{}, error) {
 		n.pacer.wake()
 		return struct{}{}, n.raft.LeadershipTransfer().Error()
 	})
 	if errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("%w after %s", ErrTransferTimeout, transferTimeout)
+		return fmt.Errorf("%w after %s", ErrTransferTimeout, timeout)
 	}
 	return err
 }
@@ -213,7 +214,8 @@ func (n *Node) noteTransfer() {
 	if n.transferSince.CompareAndSwap(0, int64(now)) {
 		return
 	}
-	if now-time.Duration(n.transferSince.Load()) > transferStuck {
-		n.guard.fail(fmt.Errorf("%w: raft has refused every write for %s: the agent must restart", ErrTransferStuck, transferStuck))
+	limit := transferStuck + 2*leaderPace*(n.Timings().Election-n.timings.Election)
+	if now-time.Duration(n.transferSince.Load()) > limit {
+		n.guard.fail(fmt.Errorf("%w: raft has refused every write for %s: the agent must restart", ErrTransferStuck, limit))
 	}
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -20,9 +22,8 @@ const (
 	// request to a follower.
 	maxAppendEntries = 64
 
-	// SlowDisk is the start-up fsync p99 above which the fast timings would
-	// cause elections on their own.
-	SlowDisk = 20 * time.Millisecond
+	// SlowDisk is the duration of an fsync above which a node needs longer timings than FastTimings.
+	SlowDisk = time.Duration(model.FastLogWrite) / syncsPerWrite
 
 	minStallTimeout = 2 * time.Second
 	maxStallTimeout = 10 * time.Second
@@ -41,8 +42,11 @@ type Config struct {
 	Logger    *slog.Logger
 	// Library takes what raft itself logs; nil: nothing does.
 	Library hclog.Logger
-	// Timings default to FastTimings, or to SlowTimings on a slow disk.
+	// Timings are the shortest timings that the node uses. They default to FastTimings. See Node.Timings.
 	Timings *Timings
+	// AgreedTimings returns the timings that the cluster has agreed on. It is called concurrently, at least once a
+	// second, and must not block. It may be nil.
+	AgreedTimings func() model.RaftTimings
 	// TrailingLogs is how many entries stay after a snapshot, for followers
 	// that are a little behind. Default 10240.
 	TrailingLogs uint64
@@ -89,8 +93,7 @@ func FastTimings() Timings {
 	}
 }
 
-// SlowTimings suit a disk that does not: followers store entries on the same
-// goroutine that counts elections.
+// SlowTimings suit a slower disk. A node lengthens its timings by itself, so few callers need them.
 func SlowTimings() Timings {
 	return Timings{
 		Heartbeat:   time.Second,
@@ -118,11 +121,7 @@ func (c *Config) validate() error {
 // resolve fills in the defaults, which depend on how fast the disk syncs.
 func (c *Config) resolve(fsyncP99 time.Duration) {
 	if c.Timings == nil {
-		t := FastTimings()
-		if fsyncP99 > SlowDisk {
-			t = SlowTimings()
-		}
-		c.Timings = &t
+		c.Timings = new(FastTimings())
 	}
 	c.TrailingLogs = cmp.Or(c.TrailingLogs, defaultTrailingLogs)
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, defaultSnapshotThreshold)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -19,23 +20,40 @@ type contacts struct {
 
 // contact is the record of one server.
 type contact struct {
-	// term is the latest term in which this node has sent the server a request as its leader.
+	roundTrips roundTrips
+	termContact
+}
+
+// termContact is the part of a server's record that begins anew with each term that this node leads.
+type termContact struct {
 	term uint64
+	// accepted is whether the server has accepted a request. heard is when it last did, or else when the record began.
+	accepted bool
+	heard    time.Time
+	// inFlight counts the heartbeats in the background, and sent is when the latest of them began.
+	inFlight int
+	sent     time.Time
 	// confirmed is the number of quorum checks that had begun when the newest accepted request of that term was sent.
 	confirmed uint64
 }
 
 func newContacts() *contacts { return &contacts{peers: map[raft.ServerID]*contact{}} }
 
-// inTerm returns the record of a server, or nil if the term is over. The caller holds the lock.
-func (c *contacts) inTerm(id raft.ServerID, term uint64) *contact {
+// of returns the record of a server. The caller holds the lock.
+func (c *contacts) of(id raft.ServerID) *contact {
 	p := c.peers[id]
 	if p == nil {
 		p = &contact{}
 		c.peers[id] = p
 	}
+	return p
+}
+
+// inTerm returns the record of a server, or nil if the term is over. The caller holds the lock.
+func (c *contacts) inTerm(id raft.ServerID, term uint64) *contact {
+	p := c.of(id)
 	if term > p.term {
-		p.term, p.confirmed = term, 0
+		p.termContact = termContact{term: term, heard: time.Now()}
 	}
 	if term < p.term {
 		return nil
@@ -64,6 +82,7 @@ func (c *contacts) accepted(id raft.ServerID, term, checks uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if p := c.inTerm(id, term); p != nil {
+		p.accepted, p.heard = true, time.Now()
 		p.confirmed = max(p.confirmed, checks)
 		c.notify()
 	}

@@ -50,6 +50,9 @@
 // entries again, up to 10 s. The transport holds such a failure back until the
 // peer answers a heartbeat, so that one which is back gets entries at once.
 //
+// The timings follow the cluster's agreement and the node's own measurements: see Node.Timings. On slow links the
+// leader's heartbeats overlap: see overlap.go.
+//
 // A leader at rest sends its heartbeats in rounds, which costs less: see pace.go.
 //
 // A leader whose process is proven dead is replaced at once: see Node.PeerDied. A

@@ -53,7 +53,7 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 	if last.id != peer || turn < 0 {
 		return
 	}
-	half := time.Duration(turn) * n.timings.Election / 2
+	half := time.Duration(turn) * n.Timings().Election / 2
 	if !n.undecidedAfter(ctx, half, last) {
 		return
 	}
@@ -93,5 +93,15 @@ func turnOf(servers []raft.Server, self, leader raft.ServerID) int {
 // start an election at once, and the only election in which followers vote although they know a leader.
 func (n *Node) stand() error {
 	self := n.announcer.self
+	n.observed.unplanned.Store(n.raft.CurrentTerm() + 1)
 	return n.transport.TimeoutNow(raft.ServerID(self.ID), n.transport.LocalAddr(), &raft.TimeoutNowRequest{RPCHeader: self}, &raft.TimeoutNowResponse{})
+}
+
+// UnplannedTerm returns the current term if this node asked for votes in it because it had lost its leader. It returns
+// zero after a transfer of the leadership.
+func (n *Node) UnplannedTerm() uint64 {
+	if term := n.raft.CurrentTerm(); n.observed.unplanned.Load() == term {
+		return term
+	}
+	return 0
 }

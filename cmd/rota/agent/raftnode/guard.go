@@ -23,6 +23,7 @@ type guard struct {
 	stall   time.Duration
 	logger  *slog.Logger
 	onFatal func(error)
+	latency writeLatency
 
 	mu       sync.Mutex
 	times    writeTimes
@@ -130,6 +131,16 @@ func (g *guard) do(what string, write func() error) error {
 	}
 	err = writeError(what, err)
 	g.fail(err)
+	return err
+}
+
+// doTimed is do for a write of the given size. The duration of a small write is a sample of the disk's latency.
+func (g *guard) doTimed(what string, bytes int, write func() error) error {
+	began := time.Now()
+	err := g.do(what, write)
+	if err == nil && bytes <= maxTimedBytes {
+		g.latency.add(time.Since(began))
+	}
 	return err
 }
 

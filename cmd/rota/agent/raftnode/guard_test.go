@@ -68,6 +68,8 @@ type simNode struct {
 	links  *simLinks
 	fsm    *listFSM
 	fatals chan error
+	// agreedTimeout stands for the timings in the log.
+	agreedTimeout atomic.Int64
 }
 
 func newSimNode(t *testing.T, id string) *simNode {
@@ -90,6 +92,10 @@ func (s *simNode) open(t *testing.T, id string, snaps raft.SnapshotStore) {
 		Logger:  slog.New(slog.NewTextHandler(io.Discard, nil)),
 		OnFatal: func(err error) { s.fatals <- err },
 		Stores:  &Stores{Log: s.store, Stable: s.store, Snapshots: snaps},
+		AgreedTimings: func() model.RaftTimings {
+			timeout := model.Duration(s.agreedTimeout.Load())
+			return model.RaftTimings{Heartbeat: timeout, Election: timeout}
+		},
 	})
 	if err != nil {
 		t.Fatal(err)

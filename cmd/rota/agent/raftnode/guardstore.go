@@ -43,11 +43,12 @@ func (s *guardedLog) read(index uint64, out *raft.Log) error {
 func (s *guardedLog) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
 func (s *guardedLog) StoreLogs(logs []*raft.Log) error {
-	sealed := make([]*raft.Log, len(logs))
+	sealed, bytes := make([]*raft.Log, len(logs)), 0
 	for i, l := range logs {
 		sealed[i] = sealEntry(l)
+		bytes += len(l.Data)
 	}
-	err := s.guard.do("append to the log", func() error { return s.store.StoreLogs(sealed) })
+	err := s.guard.doTimed("append to the log", bytes, func() error { return s.store.StoreLogs(sealed) })
 	if err == nil {
 		s.guard.noteEntries(logs)
 	}
@@ -92,7 +93,7 @@ type guardedStable struct {
 }
 
 func (s *guardedStable) Set(key, value []byte) error {
-	err := s.guard.do("store the vote", func() error { return s.store.Set(key, sealValue(key, value)) })
+	err := s.guard.doTimed("store the vote", len(value), func() error { return s.store.Set(key, sealValue(key, value)) })
 	if err != nil {
 		s.guard.park()
 	}

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -28,6 +30,7 @@ type Node struct {
 	id         raft.ServerID
 	raft       *raft.Raft
 	contacts   *contacts
+	observed   *observedTransport
 	guard      *guard
 	leadership *leadership
 	calls      *calls
@@ -41,8 +44,15 @@ type Node struct {
 	stopSnapshots func()
 	hadState      bool
 	fsyncP99      time.Duration
-	timings       Timings
 	opened        time.Time
+
+	timings  Timings // the shortest; the library was started with them
+	agreed   func() model.RaftTimings
+	inForce  atomic.Pointer[Timings]
+	retiming sync.Mutex
+
+	stopLoops context.CancelFunc
+	loops     sync.WaitGroup
 
 	// transferSince is when, after opened, raft began to refuse writes because
 	// of a transfer; 0 when it does not.
@@ -89,11 +99,8 @@ func open(cfg Config) (*Node, error) {
 		}
 	}
 	cfg.resolve(n.fsyncP99)
-	n.timings = *cfg.Timings
-	cfg.Logger.Info("raft timings chosen", "fsync_p99", n.fsyncP99, "slow_above", SlowDisk,
-		"heartbeat", n.timings.Heartbeat, "election", n.timings.Election,
-		"lease", n.timings.LeaderLease, "stall_timeout", cfg.StallTimeout)
-
+	n.timings, n.agreed = *cfg.Timings, cfg.AgreedTimings
+	n.inForce.Store(new(n.timings))
 	n.guard = newGuard(cfg.StallTimeout, cfg.Logger, cfg.OnFatal)
 	go n.guard.run()
 	if err := n.start(cfg, stores); err != nil {
@@ -101,6 +108,14 @@ func open(cfg Config) (*Node, error) {
 		<-n.guard.done
 		return nil, errors.Join(err, n.closeStores())
 	}
+	n.retime()
+	t := n.Timings()
+	cfg.Logger.Info("raft timings chosen", "fsync_p99", n.fsyncP99, "slow_above", SlowDisk,
+		"heartbeat", t.Heartbeat, "election", t.Election, "lease", t.LeaderLease, "stall_timeout", cfg.StallTimeout)
+	ctx, cancel := context.WithCancel(context.Background())
+	n.stopLoops = cancel
+	n.loops.Go(func() { n.followTimings(ctx) })
+	n.loops.Go(func() { n.probeSlowDisk(ctx, stores.Stable) })
 	go n.leadership.run(n.raft.CurrentTerm, n.leadershipChanged)
 	return n, nil
 }
@@ -141,14 +156,21 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	network := counted(cfg.Transport, &n.sent)
 	announcing := &announcingFSM{FSM: cfg.FSM}
 	fsm := &timedFSM{FSM: announcing}
-	observed := &observedTransport{Transport: withoutBackoff(network, serves), contacts: n.contacts}
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, observed)
+	n.observed = &observedTransport{
+		Transport: withoutBackoff(network, serves), contacts: n.contacts, slack: n.leaseSlack, spacing: n.timings.LeaderLease / 5,
+		onFar: func() {
+			if started.Load() != nil {
+				n.retime()
+			}
+		},
+	}
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, n.observed)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
-	started.Store(n.raft)
 	n.watchLeaders()
 	n.pacer = newPacer(n.raft, n.timings)
+	started.Store(n.raft)
 	n.stopSnapshots = n.boundReplay(fsm)
 	n.announcer = newAnnouncer(n.raft, raft.ServerID(cfg.ID), network, cfg.Logger)
 	announcing.announcer.Store(n.announcer)
@@ -195,7 +217,7 @@ func (n *Node) Stats() Stats {
 	s := n.guard.stats()
 	s.StartupFsyncP99 = n.fsyncP99
 	s.Sent = n.sent.read()
-	s.Timings = n.timings
+	s.Timings = n.Timings()
 	return s
 }
 
@@ -212,10 +234,14 @@ func (n *Node) stop(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()
 	n.stopSnapshots()
+	n.stopLoops()
 	n.drain(ctx)
 	stopped := make(chan error, 1)
 	future := n.raft.Shutdown()
-	go func() { stopped <- future.Error() }()
+	go func() {
+		n.loops.Wait() // a probe may hang in the store, like a write of the library
+		stopped <- future.Error()
+	}()
 	// After a failure goroutines of raft wait in the guard, and it cannot stop
 	// before they are let go. Before one there are none, and the watchdog is
 	// still wanted.
@@ -234,6 +260,7 @@ func (n *Node) stop(ctx context.Context) error {
 	n.pacer.close()
 	err = errors.Join(err, closeTransport(n.transport))
 	n.announcer.close()
+	n.observed.stop()
 	if errors.Is(err, ErrShutdownTimeout) {
 		return err
 	}

@@ -34,18 +34,19 @@ const restAfter = 32
 // The methods may be called concurrently, except close.
 type pacer struct {
 	raft    *raft.Raft
-	timings Timings
+	timings Timings // the shortest, by which a leader always sends
 
 	stop   context.CancelFunc // ends the rounds of the term
 	rounds sync.WaitGroup
 
-	mu    sync.Mutex
-	leads bool
-	quiet int // rounds since the last write or failure; restAfter at most, which is rest
+	mu      sync.Mutex
+	inForce Timings
+	leads   bool
+	quiet   int // rounds since the last write or failure; restAfter at most, which is rest
 }
 
 func newPacer(r *raft.Raft, timings Timings) *pacer {
-	p := &pacer{raft: r, timings: timings, stop: func() {}}
+	p := &pacer{raft: r, timings: timings, inForce: timings, stop: func() {}}
 	r.RegisterObserver(raft.NewObserver(nil, false, p.wakeOnFailure))
 	return p
 }
@@ -64,6 +65,14 @@ func (p *pacer) lead(leads bool) {
 		p.stop = cancel
 		p.rounds.Go(func() { p.run(ctx) })
 	}
+}
+
+// retime sets the timings in force.
+func (p *pacer) retime(t Timings) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.inForce = t
+	p.reload()
 }
 
 // close ends the rounds. Raft has been shut down, and lead is not called any more.
@@ -117,9 +126,9 @@ func (p *pacer) rests() bool {
 
 func (p *pacer) reload() {
 	c := p.raft.ReloadableConfig()
-	c.HeartbeatTimeout, c.ElectionTimeout = p.timings.Heartbeat, p.timings.Election
+	c.HeartbeatTimeout, c.ElectionTimeout = p.inForce.Heartbeat, p.inForce.Election
 	if p.leads {
-		c.HeartbeatTimeout *= leaderPace
+		c.HeartbeatTimeout = leaderPace * p.timings.Heartbeat // the library's own lease stays that short
 		c.ElectionTimeout *= leaderPace
 	}
 	if p.quiet == restAfter {

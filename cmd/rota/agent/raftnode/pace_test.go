@@ -28,12 +28,12 @@ func (s *simNode) rests() bool {
 	return s.Raft().ReloadableConfig().HeartbeatTimeout > leaderPace*s.timings.Heartbeat
 }
 
-// hearFor fails if, within d, a follower is without contact for longer than a round.
-func hearFor(t *testing.T, followers []*simNode, d time.Duration) {
+// hearFor fails if, within d, a follower is without contact for longer than the limit.
+func hearFor(t *testing.T, followers []*simNode, d, limit time.Duration) {
 	t.Helper()
 	for end := time.Now().Add(d); time.Now().Before(end); time.Sleep(time.Millisecond) {
 		for _, f := range followers {
-			if gap := time.Since(f.Raft().LastContact()); gap > tick.Base {
+			if gap := time.Since(f.Raft().LastContact()); gap > limit {
 				t.Errorf("a follower has been without contact for %s", gap)
 				return
 			}
@@ -43,7 +43,7 @@ func hearFor(t *testing.T, followers []*simNode, d time.Duration) {
 
 func TestHeartbeatsAtRestGoInRounds(t *testing.T) {
 	atRest(t, func(t *testing.T, _ *simNode, followers []*simNode) {
-		hearFor(t, followers, 3*time.Second)
+		hearFor(t, followers, 3*time.Second, tick.Base)
 		for range 10 {
 			tick.Wait(t.Context(), tick.Base)
 			synctest.Wait()
@@ -68,7 +68,7 @@ func TestHeartbeatsGoOnDuringASlowWrite(t *testing.T) {
 		release, done := make(chan struct{}), make(chan error)
 		leader.store.set(nil, release)
 		go func() { _, err := leader.Apply(t.Context(), []byte("x")); done <- err }()
-		hearFor(t, followers, time.Second)
+		hearFor(t, followers, time.Second, tick.Base)
 		close(release)
 		if err := <-done; err != nil {
 			t.Error(err)

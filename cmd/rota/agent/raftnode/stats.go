@@ -49,7 +49,7 @@ type Stats struct {
 
 	StartupFsyncP99 time.Duration
 	StallTimeout    time.Duration
-	Timings         Timings
+	Timings         Timings // in force
 }
 
 // writeTimes is guarded by the mutex of its owner.

@@ -40,6 +40,11 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	if err := checkLeaderRegion(a.Store.Read(), next.LeaderRegion); err != nil {
 		return err
 	}
+	if next.RaftTimeout != 0 {
+		if err := a.Store.Read().Settings().CheckFeature(model.FeatureRaftTimings); err != nil {
+			return fmt.Errorf("raft_timeout: %w", err)
+		}
+	}
 	_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
 		At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: body.IfIndex, Settings: next,
 	})

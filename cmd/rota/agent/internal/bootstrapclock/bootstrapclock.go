@@ -23,7 +23,8 @@ const (
 	// Path is where a node serves the result of Read.
 	Path = "/v1/internal/clock"
 	// clockTimeout bounds asking the other voters for theirs.
-	clockTimeout = time.Second
+	// It leaves time for a new TLS connection to another region.
+	clockTimeout = 2 * time.Second
 	// maxClockError is where the kernel's estimate of a clock's error ends: nothing
 	// disciplines a clock that has got there.
 	maxClockError = 16_000_000 // microseconds

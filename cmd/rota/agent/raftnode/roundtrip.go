@@ -1,0 +1,64 @@
+package raftnode
+
+import (
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// sampleLife is how long a measured round trip counts.
+const sampleLife = 10 * time.Second
+
+// roundTrips holds the durations of the latest requests to one server, the newest first.
+type roundTrips [3]struct {
+	took time.Duration
+	at   time.Time
+}
+
+// estimate returns the shortest recent round trip, because a longer request may have waited for a new connection, a
+// lost packet or a disk. It needs two samples.
+func (r *roundTrips) estimate() (shortest time.Duration, known bool) {
+	shortest = r[0].took
+	for i, sample := range r {
+		if time.Since(sample.at) > sampleLife {
+			return shortest, i >= 2
+		}
+		shortest = min(shortest, sample.took)
+	}
+	return shortest, true
+}
+
+// measured records the duration of a request, and returns the estimate of the server's round trip, or zero.
+func (c *contacts) measured(id raft.ServerID, took time.Duration) time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	r := &c.of(id).roundTrips
+	copy(r[1:], r[:])
+	r[0].took, r[0].at = took, time.Now()
+	if estimate, known := r.estimate(); known {
+		return estimate
+	}
+	return 0
+}
+
+// quorumRoundTrip returns the round trip to the farthest voter of the nearest quorum. If too few voters have been
+// measured, it returns the round trip to the farthest of those, or zero.
+func (c *contacts) quorumRoundTrip(servers []raft.Server, self raft.ServerID) time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	voters, trips := 0, []time.Duration{0} // the first is this node's
+	for _, s := range servers {
+		if s.Suffrage != raft.Voter {
+			continue
+		}
+		voters++
+		if p := c.peers[s.ID]; p != nil && s.ID != self {
+			if estimate, known := p.roundTrips.estimate(); known {
+				trips = append(trips, estimate)
+			}
+		}
+	}
+	slices.Sort(trips)
+	return trips[min(voters/2, len(trips)-1)]
+}
