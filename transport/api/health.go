@@ -28,6 +28,9 @@ const (
 	CheckState     = "state"
 	CheckClocks    = "clocks"
 	CheckDisks     = "disks"
+	CheckDiskSpeed = "disk_speed"
+	CheckElections = "elections"
+	CheckTimings   = "timings"
 	CheckBackups   = "backups"
 	CheckUpgrade   = "upgrade"
 	CheckPauses    = "pauses"
@@ -45,6 +48,7 @@ func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
+		CheckDiskSpeed, CheckElections, CheckTimings,
 	}
 }
 

@@ -29,6 +29,7 @@ func checks() []check {
 		{"time-zones", false, checkZones},
 		{"disk", true, checkDisk},
 		{"disk-speed", true, checkDiskSpeed},
+		{"raft", true, checkRaft},
 		{"format-hold", true, checkFormatHold},
 		{"limits", false, checkLimits},
 		{"isolation", false, checkIsolation},

@@ -65,6 +65,8 @@ type cluster struct {
 	// err is why nothing is known.
 	err   error
 	nodes []api.Node
+	// health holds the findings of the cluster's health, or nil.
+	health []api.Finding
 	// id is its UUID, by the word of another node; empty if none has said it.
 	id string
 	// ahead is how far this machine's clock is ahead of those of most nodes, give or take within;
@@ -126,6 +128,9 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 		c.id = settings.Cluster
 	}
 	m.compareClocks(ctx, client)
+	if health, err := client.ClusterHealth(ctx, api.HealthQuery{Skip: notAboutRaft()}); err == nil {
+		c.health = health.Findings
+	}
 	return nil
 }
 

@@ -116,7 +116,7 @@ func TestHealthyMachine(t *testing.T) {
 		seen[f.Check] = true
 	}
 	for _, c := range checks() {
-		if !seen[c.name] && c.name != "service" {
+		if !seen[c.name] && c.name != "service" && c.name != "raft" { // these need a running agent
 			t.Errorf("%s says nothing", c.name)
 		}
 		if len(c.name) > nameWidth {

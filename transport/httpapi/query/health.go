@@ -61,6 +61,7 @@ func (h *Health) Check() api.ClusterHealth {
 	answer := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
 	current := !h.Behind
 	measured := current && len(h.measured()) > 0
+	recorded := h.View.Settings().Supports(model.FeatureRaftTimings)
 	for _, c := range []struct {
 		name     string
 		possible bool
@@ -74,6 +75,9 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckState, measured, h.checkState},
 		{api.CheckClocks, measured, h.checkClocks},
 		{api.CheckDisks, measured, h.checkDisks},
+		{api.CheckDiskSpeed, measured, h.checkDiskSpeed},
+		{api.CheckElections, current && recorded, h.checkElections},
+		{api.CheckTimings, measured && recorded, h.checkTimings},
 		{api.CheckBackups, measured, h.checkBackups},
 		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade},
 		{api.CheckPauses, current, h.checkPauses},

@@ -48,6 +48,9 @@ func (e *explanation) explainRun(r *model.Run) {
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
+		if blamesCluster(cause) {
+			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
+		}
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
 		e.causeLine("Held up", e.heldUp(r))
@@ -63,7 +66,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		e.line("Late result: %s", r.LateResult.Text)
 	}
 	e.causeLine("Slow", e.slow(r))
-	e.lateStart(r.DueAt(), r.StartedAt, r.Cause)
+	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
 }
 
@@ -218,11 +221,21 @@ func (e *explanation) longestTask(r *model.Run) (text string) {
 	return text
 }
 
-func (e *explanation) lateStart(due, started model.Time, cause *model.Cause) {
-	if started > due.Add(model.LateAfter) {
-		unknown := causef(model.CauseNodeLate, "no cause was noted; its node may have been busy")
-		e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
+// lateStart explains a late start on the nodes with the given names.
+func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nodes []string) {
+	if started <= due.Add(model.LateAfter) {
+		return
 	}
+	var troubles []*model.Cause
+	if blamesCluster(cause) {
+		troubles = e.troubles(due, started, nodes)
+	}
+	if len(troubles) > 0 && (cause == nil || cause.Is(model.CauseNodeLate)) {
+		cause = troubles[0] // it says more
+	}
+	unknown := causef(model.CauseNodeLate, "no cause was noted; its node may have been busy")
+	e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
+	e.addTroubles(troubles, cause)
 }
 
 // places adds why shards are on their nodes, and what happened to them there. Those that are done come last.

@@ -80,12 +80,15 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		e.answer.RunID = f.RunID
 		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", pastOf(e.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
-		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause)
+		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause, nil)
 		return
 	}
 	e.verdict(f.Outcome, "did not run for %s: skipped, %s", e.when(at), f.Reason)
 	e.because(f.Cause)
 	e.blocker(f.Cause)
+	if f.Cause != nil && blamesCluster(f.Cause) {
+		e.addTroubles(e.troubles(at, at, nil), nil)
+	}
 	e.ruleOfSkip(f)
 	if f.Count > 1 {
 		e.detail("So were all %d times from %s to %s.", f.Count, f.ScheduledAt.Seconds(), f.Until.Seconds())

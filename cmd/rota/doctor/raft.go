@@ -1,0 +1,30 @@
+package doctor
+
+import (
+	"context"
+	"slices"
+
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// raftChecks returns the checks of the cluster's health that doctor repeats, in the order in which it shows them.
+func raftChecks() []string { return []string{api.CheckTimings, api.CheckElections, api.CheckDiskSpeed} }
+
+// notAboutRaft returns checks that doctor skips. They are expensive, and every version of the agent knows their names.
+func notAboutRaft() []string { return []string{api.CheckFailing, api.CheckMissed, api.CheckWaiting} }
+
+// checkRaft reports Raft's timings, and warns of repeated elections and of disks that the running agents find slow. It
+// has no findings if no agent has reported these.
+func checkRaft(_ context.Context, m *machine) (found []Finding) {
+	for _, name := range raftChecks() {
+		i := slices.IndexFunc(m.cluster.health, func(f api.Finding) bool { return f.Check == name })
+		switch {
+		case i < 0:
+		case m.cluster.health[i].Status != api.HealthOK:
+			found = append(found, warn(m.cluster.health[i].Advice, "%s", m.cluster.health[i].Text))
+		case name == api.CheckTimings:
+			found = append(found, ok("%s", m.cluster.health[i].Text))
+		}
+	}
+	return found
+}
