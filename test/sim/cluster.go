@@ -43,6 +43,10 @@ type Options struct {
 	StallTimeout time.Duration
 	// CompareEvery is how often the replicas are compared; as in production if zero.
 	CompareEvery time.Duration
+	// Distances are those between the hosts; none if zero.
+	Distances Distances
+	// SlowTimings names the nodes that use raftnode.SlowTimings, as an older version does on a slow disk.
+	SlowTimings []string
 }
 
 // Cluster is a set of nodes in one bubble. Its methods are for the test's own
@@ -75,6 +79,7 @@ func NewCluster(t *testing.T, opts Options) *Cluster {
 		opts.Work = func(proc.StartRequest) Outcome { return Outcome{After: 10 * time.Millisecond} }
 	}
 	c := &Cluster{Net: NewNetwork(), Record: &Recorder{}, Trace: &Trace{}, Timing: stretched(opts.Stretch), t: t, opts: opts, start: time.Now()}
+	c.Net.spread(opts.Distances)
 	root, err := os.MkdirTemp("", "rota-sim-")
 	if err != nil {
 		t.Fatal(err)

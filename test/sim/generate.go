@@ -19,6 +19,8 @@ type generator struct {
 	leaders int
 	crowded bool
 	wiped   bool
+	nodes   int
+	spread  bool // over regions
 }
 
 // Generate makes a random schedule: a few jobs, faults that begin and end, and
@@ -26,9 +28,7 @@ type generator struct {
 func Generate(seed uint64) Schedule {
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, 1))}
 	g.length = time.Duration(15+g.IntN(25)) * time.Second
-	if g.chance(8) {
-		g.add(0, "nodes", "5")
-	}
+	g.layout()
 	for i := range 3 + g.IntN(3) {
 		name := string(rune('a' + i))
 		g.jobs = append(g.jobs, name)
@@ -38,6 +38,7 @@ func Generate(seed uint64) Schedule {
 	for range 2 + g.IntN(6) {
 		g.fault(g.moment())
 	}
+	g.layoutFaults()
 	if g.chance(40) {
 		g.hasty(g.moment())
 	}
@@ -73,7 +74,7 @@ func (g *generator) span() time.Duration {
 	return time.Duration(20+g.IntN(most)) * time.Millisecond
 }
 
-func (g *generator) anyNode() string { return fmt.Sprintf("n%d", 1+g.IntN(3)) }
+func (g *generator) anyNode() string { return fmt.Sprintf("n%d", 1+g.IntN(g.nodes)) }
 
 // victim is a node, often the one that leads then.
 func (g *generator) victim() string {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/membership/memnet"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -22,7 +23,8 @@ const (
 // it is on a wire: nothing arrives and no connection closes. All methods may be
 // called concurrently.
 type Network struct {
-	gossip *memnet.Network
+	gossip    *memnet.Network
+	distances Distances // constant once the network is used
 
 	mu        sync.Mutex
 	listeners map[string]*listener
@@ -148,7 +150,7 @@ func (n *Network) open(l link) (bool, <-chan struct{}) {
 func (n *Network) delay(l link) time.Duration {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return n.latency + n.delays[l]
+	return n.latency + n.delays[l] + n.distances.transit(l)
 }
 
 // end resets every stream that somebody has left open.
@@ -249,6 +251,9 @@ func (n *Network) dial(ctx context.Context, ip, addr string) (net.Conn, error) {
 			return nil, fmt.Errorf("no answer from %s: %w", addr, ctx.Err())
 		case <-changed:
 		}
+	}
+	if handshake := n.distances.transit(out) + n.distances.transit(back); handshake > 0 && !tick.Sleep(ctx, handshake) {
+		return nil, fmt.Errorf("no answer from %s: %w", addr, ctx.Err())
 	}
 	n.mu.Lock()
 	l := n.listeners[addr]

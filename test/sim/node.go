@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -64,6 +65,9 @@ func (n *Node) Start() {
 	raftTimings := raftnode.Timings{
 		Heartbeat: 300 * time.Millisecond * f, Election: 300 * time.Millisecond * f,
 		LeaderLease: 250 * time.Millisecond * f, Commit: 300 * time.Millisecond * f,
+	}
+	if slices.Contains(c.opts.SlowTimings, n.Name) {
+		raftTimings = raftnode.SlowTimings()
 	}
 	var synchronised func() bool
 	if c.opts.Synchronised != nil {

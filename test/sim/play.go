@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -47,7 +46,15 @@ type player struct {
 func Play(t *testing.T, s Schedule) *check.Verdict {
 	t.Helper()
 	p := &player{leaders: map[string]*Node{}, specs: map[string]fsm.JobSpec{}, failed: map[*Node]time.Time{}}
-	p.c = NewCluster(t, Options{Nodes: nodesOf(s), Capacity: 100, Work: scripted, StallTimeout: 2 * time.Second})
+	opts := Options{Capacity: 100, Work: scripted, StallTimeout: 2 * time.Second}
+	if err := layOut(&opts, s); err != nil {
+		t.Fatalf("%s: %v", s.Name, err)
+	}
+	p.c = NewCluster(t, opts)
+	for _, n := range p.c.nodes[p.c.opts.Founders:] {
+		n.Start()
+	}
+	p.c.Wait("the nodes that join are ready for work", time.Minute, p.c.settled)
 	p.clients = newClients(p.c)
 	defer p.clients.close()
 	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == fsm.Format })
@@ -88,17 +95,6 @@ func (p *player) checkLedger() {
 			p.c.t.Errorf("the account of the probe's %d seconds: %+v, %v", seconds, account, err)
 		}
 	}
-}
-
-func nodesOf(s Schedule) int {
-	for _, step := range s.Steps {
-		if step.Verb == "nodes" && len(step.Args) == 1 {
-			if n, err := strconv.Atoi(step.Args[0]); err == nil {
-				return n
-			}
-		}
-	}
-	return 0
 }
 
 func (p *player) must(verb string, args ...string) {

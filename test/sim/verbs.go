@@ -16,7 +16,9 @@ import (
 // A node is named n1, n2, …, or L1, L2, …: whoever leads when that name is first
 // used, from then on.
 var verbs = map[string]func(p *player, args []string) error{
-	"nodes": func(*player, []string) error { return nil }, // read before the start
+	"nodes":        beforeStart,
+	"regions":      beforeStart,
+	"slow-timings": beforeStart,
 
 	"crash": onNode(func(p *player, n *Node, _ []string) error { n.Crash(); return nil }),
 	"kill":  onNode(func(p *player, n *Node, _ []string) error { n.Kill(); return nil }),
@@ -73,6 +75,10 @@ var verbs = map[string]func(p *player, args []string) error{
 	"delay": onLink(func(p *player, a, b *Node, args []string) error {
 		return withDuration(args, 0, func(d time.Duration) { p.c.Net.Delay(a.IP, b.IP, d) })
 	}),
+	"cut-region":   onHost(func(p *player, n *Node, _ []string) error { p.c.cutRegion(n); return nil }),
+	"strand":       onNode(func(p *player, n *Node, _ []string) error { p.c.strand(n); return nil }),
+	"mend-all":     func(p *player, _ []string) error { p.c.mendAll(); return nil },
+	"raft-timeout": func(p *player, args []string) error { return withDuration(args, 0, p.setRaftTimeout) },
 	"latency": func(p *player, args []string) error {
 		return withDuration(args, 0, p.c.Net.Latency)
 	},
