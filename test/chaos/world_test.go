@@ -162,6 +162,12 @@ func (w *world) newLeader(old *cluster.Node, since time.Time) {
 // took longer than promised.
 func (w *world) recovered(what string, healed time.Time) {
 	w.t.Helper()
+	w.recoveredWithin(recoverWithin, what, healed)
+}
+
+// recoveredWithin is recovered with another limit.
+func (w *world) recoveredWithin(limit time.Duration, what string, healed time.Time) {
+	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), patience)
 	defer cancel()
 	leader := w.stage(ctx, "a leader that all name", func() error {
@@ -176,8 +182,8 @@ func (w *world) recovered(what string, healed time.Time) {
 	}
 	w.t.Logf("  %s: healed; one leader after %s, equal indexes after %s, fires on time after %s", what,
 		leader.Sub(healed).Round(time.Millisecond), same.Sub(healed).Round(time.Millisecond), fires.Sub(healed).Round(time.Millisecond))
-	if took := fires.Sub(healed); took > recoverWithin+slack() {
-		w.t.Errorf("%s: the recovery took %s, promised are %s", what, took, recoverWithin)
+	if took := fires.Sub(healed); took > limit+slack() {
+		w.t.Errorf("%s: the recovery took %s, promised are %s", what, took, limit)
 	}
 }
 
