@@ -52,7 +52,7 @@ func (w *watcher) noteLateRuns(ctx context.Context) {
 }
 
 // noteConditions raises what has held for model.ConditionFor, and clears what has been over for as long. A new
-// leader counts from its own beginning.
+// leader counts from its own beginning, except for the silence of a node, which the log records.
 func (w *watcher) noteConditions(ctx context.Context) {
 	found, reporting := w.cfg.Conditions(ctx)
 	v := w.cfg.Store.Read()
@@ -60,7 +60,7 @@ func (w *watcher) noteConditions(ctx context.Context) {
 	receivers := slices.Collect(v.Receivers())
 	holding := map[topic]time.Time{}
 	for _, cond := range found {
-		if lasts(holding, w.holding, topic{cond.Event, cond.Subject}) {
+		if lasts(holding, w.holding, topic{cond.Event, cond.Subject}) || silentForLong(v, &cond) {
 			raise(cmd, v, receivers, cond)
 		}
 	}
@@ -80,6 +80,15 @@ func (w *watcher) noteConditions(ctx context.Context) {
 func lasts(now, before map[topic]time.Time, t topic) bool {
 	now[t] = cmp.Or(before[t], time.Now())
 	return time.Since(now[t]) >= time.Duration(model.ConditionFor)
+}
+
+// silentForLong reports whether a condition is about a lost node that the log already shows as silent for long enough.
+func silentForLong(v *fsm.View, cond *model.Condition) bool {
+	if cond.Event != model.EventNodeLost {
+		return false
+	}
+	n := v.NodeByName(cond.Subject)
+	return n != nil && n.Revoked != nil && n.Revoked.Silent >= model.ConditionFor
 }
 
 // raise adds a condition to the command if some receiver has yet to hear of it.

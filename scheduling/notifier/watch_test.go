@@ -43,6 +43,23 @@ func TestConditionsLastBeforeTheyAreSent(t *testing.T) {
 	})
 }
 
+func TestALostNodeIsReportedAlthoughTheLeaderKeepsChanging(t *testing.T) {
+	lost := model.Condition{Event: model.EventNodeLost, Subject: "n9", Text: "node n9 is down"}
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, func(spec *model.ReceiverSpec) { spec.GroupFor = model.Duration(time.Second) })
+		r.apply(model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: model.Node{ID: "n9", Name: "n9", Incarnation: 1}})
+		term := func(silent time.Duration) {
+			r.apply(model.OpRevokeLeases, fsm.RevokeLeases{Nodes: []fsm.SilentNode{{ID: "n9", Silent: model.Duration(silent)}}})
+			defer r.lead()()
+			r.hold(15*time.Second, lost)
+		}
+		term(15 * time.Second)
+		r.wantTexts(chat)
+		term(30 * time.Second)
+		r.wantTexts(chat, lost.Text)
+	})
+}
+
 func TestRunThatDoesNotStartIsLate(t *testing.T) {
 	bubble(t, func(r *rig) {
 		chat := r.service("chat", model.ReceiverSlack, nil)
