@@ -104,7 +104,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 			out.move = append(out.move, s.Ref())
 		case dead:
 			out.lose = append(out.lose, s.Ref())
-		case quiet >= l.Timing.fenceAfter(task) && !task.WaitsForNode(), mayDouble(task) && quiet >= l.restartAfter(s):
+		case l.mayReplace(task, s, quiet):
 			out.lose = append(out.lose, s.Ref())
 		case s.State == model.ShardRunning:
 		case mono >= lapse && early >= instant(lapse),
@@ -113,6 +113,11 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		}
 	}
 	return out
+}
+
+// mayReplace reports whether a node has been silent for so long that an attempt which may run there can be replaced.
+func (l *Leader) mayReplace(task *model.Task, s *model.Shard, quiet time.Duration) bool {
+	return quiet >= l.Timing.fenceAfter(task) && !task.WaitsForNode() || mayDouble(task) && quiet >= l.restartAfter(s)
 }
 
 // mayDouble reports whether a second attempt may run beside one that may be alive. One

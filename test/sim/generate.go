@@ -154,6 +154,23 @@ func (g *generator) action(at time.Duration) {
 	}
 }
 
+// onLoss draws the words that say what the loss of a node does to a task.
+func (g *generator) onLoss() (words []string) {
+	if g.chance(8) {
+		return []string{"loss=wait"}
+	}
+	if g.chance(92) {
+		words = append(words, "stop_after=5s")
+	}
+	if g.chance(8) {
+		words = append(words, "idempotent")
+	}
+	if g.chance(12) {
+		words = append(words, "loss=fail")
+	}
+	return words
+}
+
 // job writes a random job of that name; no two are equal.
 func (g *generator) job(name string) string {
 	g.version++
@@ -186,23 +203,12 @@ func (g *generator) job(name string) string {
 	add("work=%s", pick(g, "10ms", "50ms", "400ms", "900ms", "1100ms", "1800ms", "4s"))
 	add("linger=%s", pick(g, "0s", "100ms", "900ms"))
 	add("grace=1s")
-	waits := g.chance(8)
-	if waits {
-		add("loss=wait")
-	} else if g.chance(92) {
-		add("stop_after=5s")
-	}
+	words = append(words, g.onLoss()...)
 	if g.chance(40) {
 		add("delay=%s", pick(g, "3ms", "30ms", "300ms"))
 	}
 	if g.chance(30) {
 		add("fail=%d tries=%d backoff=%s", pick(g, 10, 40), 1+g.IntN(3), pick(g, "100ms", "1s", "3s"))
-	}
-	if g.chance(8) && !waits {
-		add("idempotent")
-	}
-	if g.chance(12) && !waits {
-		add("loss=fail")
 	}
 	if g.chance(15) {
 		add("graph=%d", 2+g.IntN(2))
