@@ -40,6 +40,22 @@ func (h *Health) regionLayout() regionLayout {
 	return l
 }
 
+// CriticalRegions reports for each region with a voter whether its loss would lose the quorum. It is empty unless the
+// cluster has at least two regions. Nodes without a region are listed under "".
+func (h *Health) CriticalRegions() map[string]bool {
+	l, critical := h.regionLayout(), map[string]bool{}
+	if l.named > 1 {
+		for region := range l.voters {
+			critical[region] = l.isCritical(region, h.quorum())
+		}
+	}
+	return critical
+}
+
+func (l regionLayout) isCritical(region string, q api.Quorum) bool {
+	return q.Voters-l.voters[region] < q.Needed
+}
+
 // usesRegions reports whether the check of regions applies.
 func (h *Health) usesRegions() bool {
 	return h.regionLayout().named > 1 || h.View.Settings().LeaderRegion != ""
@@ -73,7 +89,7 @@ func (l regionLayout) describeVoters(q api.Quorum) (text, advice string) {
 	var counts, critical []string
 	for _, region := range slices.Sorted(maps.Keys(l.voters)) {
 		counts = append(counts, fmt.Sprintf("%s %d", cmp.Or(region, "no region"), l.voters[region]))
-		if q.Voters-l.voters[region] >= q.Needed {
+		if !l.isCritical(region, q) {
 			continue
 		}
 		if region == "" {

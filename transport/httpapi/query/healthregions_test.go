@@ -2,6 +2,7 @@ package query
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -49,6 +50,9 @@ func TestHealthOfRegions(t *testing.T) {
 		health, got := h.Check(), ""
 		if i := slices.IndexFunc(health.Findings, func(f api.Finding) bool { return f.Check == api.CheckRegions }); i >= 0 {
 			got = health.Findings[i].Status + " " + health.Findings[i].Text + " " + health.Findings[i].Advice
+		}
+		if critical := slices.Contains(slices.Collect(maps.Values(h.CriticalRegions())), true); critical != strings.Contains(got, "warning") {
+			t.Errorf("%+v: the critical regions are %v, and the finding is %q", tt, h.CriticalRegions(), got)
 		}
 		if health.Status != api.HealthOK || !strings.Contains(got, tt.want) || tt.want == "" && got != "" {
 			t.Errorf("%+v: the cluster is %s, and the finding is %q", tt, health.Status, got)

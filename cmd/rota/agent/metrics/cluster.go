@@ -48,6 +48,20 @@ func exportStarts(p Page, nodes []api.Node) {
 	}
 }
 
+// exportWarnings adds the findings that need attention although they leave the cluster healthy.
+func exportWarnings(p Page, h *query.Health) {
+	critical := p.Gauges("rota_region_critical", "1 if losing the region would lose the quorum.", "region")
+	for region, is := range h.CriticalRegions() {
+		critical(Bool(is), region)
+	}
+	holds := p.Gauges("rota_node_format_hold", "The log format at which an operator holds a node.", "node")
+	for i := range h.Nodes {
+		if n := &h.Nodes[i]; n.Measured != nil && n.Measured.FormatHold != 0 {
+			holds(float64(n.Measured.FormatHold), n.Name)
+		}
+	}
+}
+
 // exportNotifyBlocks adds one series for all of them: they have no names.
 func exportNotifyBlocks(p Page, notifications iter.Seq[*model.Notification]) {
 	failing := 0.0

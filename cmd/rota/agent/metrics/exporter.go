@@ -89,6 +89,7 @@ func (e *Exporter) collect(ctx context.Context, p Page) {
 		if role.Leader {
 			exportNodes(p, h.Nodes)
 			exportStarts(p, h.Nodes)
+			exportWarnings(p, h)
 			exportNotifyBlocks(p, h.View.Notifications(0))
 			exportReceivers(p, h.View.Receivers(), e.cfg.Now())
 		}
