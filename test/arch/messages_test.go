@@ -18,8 +18,16 @@ func TestQuotedMessages(t *testing.T) {
 	// They stand in the first column of a table, or alone in a list.
 	place := regexp.MustCompile("(?m)^\\|[^|]*|^- `[^`]*`$")
 	quote := regexp.MustCompile("`([^`{]*)[^`]*`")
-	for _, page := range []string{"docs/troubleshooting.md", "docs/metrics.md"} {
-		quotes := quote.FindAllStringSubmatch(strings.Join(place.FindAllString(read(t, filepath.Join(root, page)), -1), "\n"), -1)
+	for _, page := range []string{"docs/troubleshooting/*.md", "docs/metrics.md"} {
+		files, err := filepath.Glob(filepath.Join(root, page))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var places []string
+		for _, file := range files {
+			places = append(places, place.FindAllString(read(t, file), -1)...)
+		}
+		quotes := quote.FindAllStringSubmatch(strings.Join(places, "\n"), -1)
 		if len(quotes) < 30 {
 			t.Errorf("found only %d quotations in %s", len(quotes), page)
 		}
