@@ -34,7 +34,7 @@ func (c *Client) Monitor(ctx context.Context, query MonitorQuery) (io.ReadCloser
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	timeout := time.AfterFunc(monitorStartsWithin, cancel)
-	resp, err := c.send(ctx, request{
+	resp, err := c.send(ctx, request{ //nolint:bodyclose // the caller closes it
 		method: http.MethodGet, path: MonitorPath, header: http.Header{"Accept": {form}},
 		query: queryOf("node", query.Node, "log_level", query.Level),
 	})

@@ -69,7 +69,7 @@ func (l *leader) start() {
 // expect checks the cluster's format after a minute, and that there are so many backups in the previous format.
 func (l *leader) expect(format, backups int) {
 	l.t.Helper()
-	time.Sleep(time.Minute) // virtual
+	<-time.After(time.Minute) // virtual
 	synctest.Wait()
 	files, _ := filepath.Glob(filepath.Join(l.dir, BackupDir, "*"))
 	if got := l.state.Store.Read().Settings().Format; got != format || len(files) != backups {
