@@ -114,7 +114,8 @@ type HealthQuery struct {
 	Overdue time.Duration
 }
 
-// ClusterHealth checks the cluster. An agent answers within a second, without a leader too.
+// ClusterHealth checks the cluster. An agent responds even without a leader: within a second on a LAN, and within
+// three seconds across regions.
 func (c *Client) ClusterHealth(ctx context.Context, query HealthQuery) (ClusterHealth, error) {
 	q := query.Jobs.query("skip", strings.Join(query.Skip, ","))
 	if query.Overdue != 0 {

@@ -91,7 +91,7 @@ func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.pipeline.Ser
 func (a *API) Anonymous() []api.Caller { return a.pipeline.Guard.Anonymous() }
 
 // Health returns the facts that GET /v1/health is based on. It queries the other nodes and takes
-// less than a second.
+// less than a second on a LAN.
 func (a *API) Health(ctx context.Context) *query.Health { return a.health.Health(ctx) }
 
 // Conditions returns the node problems that receivers can be notified of, and the names of the

@@ -155,20 +155,7 @@ func (n *Node) Barrier(ctx context.Context) (uint64, error) {
 // seconds on a LAN; on ErrTransferTimeout the leadership may still move. A node whose store
 // has failed is refused at once: raft would wait for the store.
 func (n *Node) TransferLeadership(ctx context.Context) error {
-	if err := n.guard.failure(); err != nil {
-		return err
-	}
-	timeout := transferTimeout + n.Timings().Election - n.timings.Election
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	_, err := await(ctx, n.calls, func() (struct{}, error) {
-		n.pacer.wake()
-		return struct{}{}, n.raft.LeadershipTransfer().Error()
-	})
-	if errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("%w after %s", ErrTransferTimeout, timeout)
-	}
-	return err
+	return n.transfer(ctx, n.raft.LeadershipTransfer)
 }
 
 // Bootstrap starts a new cluster with these servers. It is called once in the

@@ -217,8 +217,12 @@ func (a *Guard) tokenOf(r *http.Request, credential string, required bool) (*mod
 	return t, nil
 }
 
-// tokenLag is how long a token that was made on another node may take to show here.
-const tokenLag = 500 * time.Millisecond
+// tokenLag is how long a token that was made on another node may take to show here on a LAN. On slower links the wait
+// grows with Raft's heartbeat timeout, up to maxTokenLag.
+const (
+	tokenLag    = 500 * time.Millisecond
+	maxTokenLag = 2 * time.Second
+)
 
 // awaitToken waits a moment for a token, if not too many requests do.
 func (a *Guard) awaitToken(ctx context.Context, id string) *model.Token {
@@ -227,7 +231,8 @@ func (a *Guard) awaitToken(ctx context.Context, id string) *model.Token {
 		return nil
 	}
 	defer release()
-	ctx, cancel := context.WithTimeout(ctx, tokenLag)
+	slower := a.Store.Read().Settings().AutomaticRaftTimings().Heartbeat - model.MinRaftTimeout
+	ctx, cancel := context.WithTimeout(ctx, min(tokenLag+time.Duration(slower), maxTokenLag))
 	defer cancel()
 	for {
 		v := a.Store.Watch()

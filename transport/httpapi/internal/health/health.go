@@ -30,8 +30,8 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, h.Check())
 }
 
-// Health returns what GET /v1/health goes by. It asks the other nodes, takes less than a second, and may be
-// called concurrently.
+// Health returns what GET /v1/health goes by. It asks the other nodes, takes less than a second on a LAN, and
+// may be called concurrently.
 func (a *API) Health(ctx context.Context) *query.Health {
 	h := &query.Health{Overdue: api.DefaultOverdue}
 	a.gatherHealth(ctx, h)
