@@ -19,7 +19,7 @@ var raftMutants = []mutant{
 	{
 		name: "timings-ignore-own-round-trip", breaks: "a node uses only the timings that the cluster has agreed on.",
 		promise: "a cluster on slow links elects a stable leader (P7).",
-		edits:   []edit{{raftnodeDir + "/timings.go", "model.Duration(n.RoundTrip())", "0"}},
+		edits:   []edit{{raftnodeDir + "/timings.go", "model.Duration(n.ownRoundTrip())", "0"}},
 		test:    "^TestSlowLinksElectAStableLeader$", in: "./" + raftnodeDir,
 	},
 	{

@@ -34,9 +34,17 @@ func (n *Node) Extend(timeout time.Duration) time.Duration {
 // leaseSlack is how much longer the leader's lease is than the lease that the library was started with.
 func (n *Node) leaseSlack() time.Duration { return n.Timings().LeaderLease - n.timings.LeaderLease }
 
-// RoundTrip returns the round trip in which this node has lately reached a quorum. It is zero on a LAN, and on a
-// follower, which sends no requests.
+// RoundTrip returns the round trip in which this node reaches a quorum. It is zero on a LAN, and unless this node leads:
+// the few requests of a candidate mostly include the time to open a connection.
 func (n *Node) RoundTrip() time.Duration {
+	if !n.IsLeader() {
+		return 0
+	}
+	return n.ownRoundTrip()
+}
+
+// ownRoundTrip returns the round trip in which this node has lately reached a quorum, or zero on a LAN.
+func (n *Node) ownRoundTrip() time.Duration {
 	if d := n.contacts.quorumRoundTrip(n.Servers(), n.id); d >= farRoundTrip {
 		return d
 	}
@@ -58,7 +66,7 @@ func (n *Node) expectedWrite() time.Duration {
 func (n *Node) retime() {
 	n.retiming.Lock()
 	defer n.retiming.Unlock()
-	need := model.RaftTimingsFor(model.Duration(n.RoundTrip()), model.Duration(n.expectedWrite()))
+	need := model.RaftTimingsFor(model.Duration(n.ownRoundTrip()), model.Duration(n.expectedWrite()))
 	if n.agreed != nil {
 		need = need.Max(n.agreed())
 	}

@@ -169,6 +169,28 @@ func TestOverlappingHeartbeatsProveNoQuorum(t *testing.T) {
 	})
 }
 
+// The cluster's timings follow what the nodes report, and a candidate's samples are far too long.
+func TestOnlyALeaderReportsItsRoundTrip(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const roundTrip = 100 * time.Millisecond
+		nodes := simCluster(t, 3)
+		defer stopFar(t, nodes)
+		useRoute(nodes, farRoute(roundTrip, 0))
+		simLeader(t, nodes)
+		time.Sleep(3 * time.Second)
+		old := simLeader(t, nodes)
+		if got := old.RoundTrip(); got != roundTrip {
+			t.Errorf("the leader reports %s, want %s", got, roundTrip)
+		}
+		if err := old.TransferLeadership(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if got := old.RoundTrip(); got != 0 {
+			t.Errorf("a follower reports %s", got)
+		}
+	})
+}
+
 func TestOneFarVoterDoesNotLengthenANodesOwnTimings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, servers := newContacts(), []raft.Server{{ID: "self"}, {ID: "near"}, {ID: "far"}, {ID: "learner", Suffrage: raft.Nonvoter}}
