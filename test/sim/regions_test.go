@@ -119,7 +119,7 @@ func TestADiskThatBecomesSlowIsNamedUntilItRecovers(t *testing.T) {
 		c.Wait("a record of the disk, and longer timings", 20*time.Second, func() bool {
 			return len(c.settings().SlowDisks) == 1 && c.settings().MeasuredTimings != nil
 		})
-		if f := c.finding(c.nodes[0], api.CheckDiskSpeed); f.Status != api.HealthDegraded || !strings.Contains(f.Text, "node n2") {
+		if f := c.finding(c.nodes[0], api.CheckLogWrite); f.Status != api.HealthDegraded || !strings.Contains(f.Text, "node n2") {
 			t.Errorf("health does not name the disk: %+v", f)
 		}
 		slow.slow.Store(int64(time.Millisecond)) // and nothing is written any more
@@ -127,7 +127,7 @@ func TestADiskThatBecomesSlowIsNamedUntilItRecovers(t *testing.T) {
 			s := c.settings()
 			return s.SlowDisks[0].Until != 0 && s.RaftTimings() == model.RaftTimingsFor(0, 0)
 		})
-		if f := c.finding(c.nodes[0], api.CheckDiskSpeed); f.Status != api.HealthOK {
+		if f := c.finding(c.nodes[0], api.CheckLogWrite); f.Status != api.HealthOK {
 			t.Errorf("after the recovery: %+v", f)
 		}
 	})

@@ -28,7 +28,7 @@ const (
 	CheckState     = "state"
 	CheckClocks    = "clocks"
 	CheckDisks     = "disks"
-	CheckDiskSpeed = "disk_speed"
+	CheckLogWrite  = "log_write"
 	CheckElections = "elections"
 	CheckTimings   = "timings"
 	CheckBackups   = "backups"
@@ -48,7 +48,7 @@ func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
-		CheckDiskSpeed, CheckElections, CheckTimings,
+		CheckLogWrite, CheckElections, CheckTimings,
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // raftChecks returns the checks of the cluster's health that doctor repeats, in the order in which it shows them.
-func raftChecks() []string { return []string{api.CheckTimings, api.CheckElections, api.CheckDiskSpeed} }
+func raftChecks() []string { return []string{api.CheckTimings, api.CheckElections, api.CheckLogWrite} }
 
 // notAboutRaft returns checks that doctor skips. They are expensive, and every version of the agent knows their names.
 func notAboutRaft() []string { return []string{api.CheckFailing, api.CheckMissed, api.CheckWaiting} }

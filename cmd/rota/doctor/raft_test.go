@@ -10,7 +10,7 @@ import (
 
 func TestRaftRepeatsTheClustersFindings(t *testing.T) {
 	m := &machine{cluster: cluster{health: []api.Finding{
-		{Check: api.CheckDiskSpeed, Status: api.HealthDegraded, Text: "a slow disk", Advice: "move it"},
+		{Check: api.CheckLogWrite, Status: api.HealthDegraded, Text: "a slow disk", Advice: "move it"},
 		{Check: api.CheckNodes, Status: api.HealthDegraded, Text: "a node is down"},
 		{Check: api.CheckElections, Status: api.HealthOK, Text: "none"},
 		{Check: api.CheckTimings, Status: api.HealthOK, Text: "the timings"},

@@ -75,7 +75,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckState, measured, h.checkState},
 		{api.CheckClocks, measured, h.checkClocks},
 		{api.CheckDisks, measured, h.checkDisks},
-		{api.CheckDiskSpeed, measured, h.checkDiskSpeed},
+		{api.CheckLogWrite, measured, h.checkLogWrite},
 		{api.CheckElections, current && recorded, h.checkElections},
 		{api.CheckTimings, measured && recorded, h.checkTimings},
 		{api.CheckBackups, measured, h.checkBackups},

@@ -14,8 +14,8 @@ const (
 	electionsAdvice = "look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s"
 )
 
-// checkDiskSpeed finds the nodes whose writes to the log are slow enough to delay jobs.
-func (h *Health) checkDiskSpeed() api.Finding {
+// checkLogWrite finds the nodes whose writes to the log are slow enough to delay jobs.
+func (h *Health) checkLogWrite() api.Finding {
 	nodes, ok := h.measured(), "no disk is known to be slow"
 	if slowest := slowestWrite(nodes); slowest > 0 {
 		ok = "writes to the log take at most " + brief(slowest)
