@@ -153,9 +153,10 @@ func (w *world) attempts(records []record.Record) []check.Attempt {
 		_, ok := w.load.kinds[fsm.JobKey{Namespace: r.Namespace, Name: r.Job}]
 		return !ok
 	})
-	ctx, cancel := context.WithTimeout(w.t.Context(), patience)
+	repeated := cluster.Repeated(mine) // a long scenario has thousands
+	ctx, cancel := context.WithTimeout(w.t.Context(), patience+time.Duration(len(repeated))*askEvery)
 	defer cancel()
-	for _, id := range cluster.Repeated(mine) {
+	for _, id := range repeated {
 		var run api.Run
 		if err := pollSlowly(ctx, func() error { // it may lose its leader on a busy machine
 			var err error

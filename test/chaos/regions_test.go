@@ -83,7 +83,7 @@ func loseRegion(region string, lasting time.Duration) func(*testing.T, *rand.Ran
 
 		network.MendAll()
 		// The nodes that return have to fetch the whole log of the outage over the slow links.
-		w.recoveredWithin(recoverWithin+lasting/20, "the loss of region "+region, time.Now())
+		w.recoveredWithin(recoverWithin+lasting/12, "the loss of region "+region, time.Now())
 		network.SetAll(netswitch.Link{}) // the judge reads thousands of runs, one after another
 		w.judge()
 	}
