@@ -7,6 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -43,5 +45,25 @@ func TestLeaderRegion(t *testing.T) {
 		if c.Leader() == preferred || err != nil || !strings.Contains(fmt.Sprint(health.Findings), "because of rota leader transfer") {
 			t.Errorf("a minute after a manual transfer, %s leads, and health is %+v, %v", c.Leader().Name, health, err)
 		}
+	})
+}
+
+// TestVotesAndLeadershipMoveOverLossyLinks checks that packet loss does not keep the nodes from counting as settled.
+func TestVotesAndLeadershipMoveOverLossyLinks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		regions := map[string]string{"n1": "a", "n2": "b", "n3": "b", "n4": "c"}
+		c := NewCluster(t, Options{Nodes: 4, Founders: 3, Regions: regions, Distances: farRegions})
+		preferred := c.node("n4")
+		preferred.Start()
+		began := time.Now()
+		c.Wait("region c to get a vote", 5*time.Minute, func() bool {
+			leader := c.Leader()
+			return leader != nil && len(leader.agent.Voters()) == 3 && leader.agent.Voters()[preferred.agent.ID()]
+		})
+		c.Propose(model.OpPutSettings, func(now model.Time) any {
+			return fsm.PutSettings{At: now, Settings: model.ClusterSettings{LeaderRegion: "c"}}
+		})
+		c.Wait("n4 to lead", 5*time.Minute, func() bool { return c.Leader() == preferred })
+		t.Logf("n4 leads %s after its start", time.Since(began))
 	})
 }

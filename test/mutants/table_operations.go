@@ -1,0 +1,58 @@
+package main
+
+const (
+	handoverDir  = "cmd/rota/agent/internal/handover"
+	logformatDir = "cmd/rota/agent/internal/logformat"
+)
+
+// operationsMutants break the rules for regions, upgrades, and nodes that freeze or share a name.
+var operationsMutants = []mutant{
+	{
+		name: "votes-never-rebalanced", breaks: "votes stay in one region although other regions have healthy nodes.",
+		promise: "the cluster survives the loss of a region (P7).",
+		edits:   []edit{{"membership/electorate.go", "n < fewest {", "n < fewest-9 {"}},
+		test:    "^TestEveryArrangementConverges$", in: "./membership",
+	},
+	{
+		name: "handover-ignores-pause", breaks: "a leader hands over to the preferred region during a pause.",
+		promise: "a preferred region causes no repeated elections (P7).",
+		edits:   []edit{{handoverDir + "/handover.go", "last != nil && now < last.Until {", "last != nil && now < 0 {"}},
+		test:    "^TestPausesGrowAcrossLeaders$", in: "./" + handoverDir,
+	},
+	{
+		name: "hold-not-announced", breaks: "a node with a format hold announces the newest format.",
+		promise: "the previous version can return until the hold is released.",
+		edits:   []edit{{logformatDir + "/hold.go", "if held == 0 {", "if held >= 0 {"}},
+		test:    "^TestHoldDelaysTheFormat$", in: "./" + logformatDir,
+	},
+	{
+		name: "format-rises-without-backup", breaks: "the log format is raised although the backup failed.",
+		promise: "the previous version can restore the state from before an upgrade.",
+		edits:   []edit{{logformatDir + "/backup.go", "return last.err == nil", "return true"}},
+		test:    "^TestFailedBackupDelaysTheFormat$", in: "./" + logformatDir,
+	},
+	{
+		name: "start-ignores-wall-clock", breaks: "a start does not wait for a wall clock that is slightly behind.",
+		promise: "nothing starts before its time (P4).",
+		edits:   []edit{{"scheduling/executor/wallclock.go", "if remaining <= 0 ||", "if remaining < time.Hour ||"}},
+		test:    "^TestStartWaitsForAWallClockThatIsSlightlyBehind$", in: "./scheduling/executor",
+	},
+	{
+		name: "namesake-takes-seat", breaks: "a newcomer replaces a node with its name that was still running when it came.",
+		promise: "a member keeps its place while it restarts (P7).",
+		edits:   []edit{{"membership/member.go", "return !ranTogether &&", "return (!ranTogether || true) &&"}},
+		test:    "^TestNewcomerThatRanBesideTheOwner$", in: "./membership",
+	},
+	{
+		name: "stale-greeting-is-a-copy", breaks: "a delayed greeting is taken for that of an older copy of a data directory.",
+		promise: "advice is truthful (P10).",
+		edits:   []edit{{"cmd/rota/agent/internal/peers/incarnations.go", "s.appliedBy = ev.Process", `s.appliedBy = ""`}},
+		test:    "^TestDelayedGreetingsAreToldFromOldCopies$", in: "./cmd/rota/agent/internal/peers",
+	},
+	{
+		name: "frozen-node-awaited", breaks: "a request that is passed to a frozen node waits for it.",
+		promise: "every question gets a response (P10).",
+		edits:   []edit{{"cmd/rota/agent/web.go", "Gone: a.isSilent, ", ""}},
+		test:    "^TestRequestsForAFrozenNodeEnd$", in: "./test/sim",
+	},
+}
