@@ -114,7 +114,8 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	n := l.leaseOf(node)
 	l.clocks = mostClocks{}
 	n.said, n.saidLife = now, incarnation
-	if incarnation < n.incarnation || registered <= n.revoked {
+	// A registration with the index of the revocation came after it, in the same entry.
+	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
 		return model.Grant{}
 	}
 	fresh := incarnation > n.incarnation || l.lapsed(n, now)

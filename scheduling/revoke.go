@@ -112,7 +112,7 @@ func (l *Leases) resumeWaits(nodes []*model.Node) {
 	}
 }
 
-// noteRevoked refuses a node's heartbeats until the log has registered it again after the given index.
+// noteRevoked refuses a node's heartbeats until the log has registered it again, at the given index or later.
 func (l *Leases) noteRevoked(node string, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -76,6 +76,19 @@ func TestARevokedNodeGetsNoLeaseBeforeItRegisters(t *testing.T) {
 	})
 }
 
+// The proposer puts concurrent commands into one entry, where they share an index.
+func TestARegistrationInTheEntryOfTheRevocation(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		w.open("n1")
+		_, index := w.entry(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: *w.store.Read().Node("n1")})
+		w.leases.noteRevoked("n1", index)
+		if !w.beat("n1").OK {
+			t.Error("the node gets no lease, and has no reason to register again")
+		}
+	})
+}
+
 func TestANodeThatStaysAwayCostsFewEntries(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)

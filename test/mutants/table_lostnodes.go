@@ -11,7 +11,7 @@ var lostNodeMutants = []mutant{
 	{
 		name: "revoked-granted", breaks: "a heartbeat that raced with a revocation gets a lease.",
 		promise: "one attempt at a time (P3, rule 32).",
-		edits:   []edit{{"scheduling/leases.go", `registered <= n.revoked`, `registered == 0`}},
+		edits:   []edit{{"scheduling/leases.go", ` || registered < n.revoked`, ``}},
 		test:    "^TestARevokedNodeGetsNoLeaseBeforeItRegisters$", in: "./scheduling",
 	},
 	{
