@@ -40,6 +40,7 @@ type change struct {
 	graphs *graphs
 	// actor is who has asked for it; nil: nobody did.
 	actor *model.Actor
+	late  lateWork
 }
 
 // maxWrites is after how many rows a command leaves to later ones what can wait: readers wait for Apply.

@@ -106,26 +106,6 @@ func (c *change) startedByLoss(run *model.Run, s *model.Shard) string {
 	return ""
 }
 
-// startedDescendant returns a task that depends on the given one, directly or not, and that may have started.
-func (c *change) startedDescendant(run *model.Run, task string) string {
-	seen := map[string]bool{}
-	for queue := []string{task}; len(queue) > 0; queue = queue[1:] {
-		for _, t := range c.dependentsOf(run, queue[0]) {
-			if seen[t.Name] {
-				continue
-			}
-			seen[t.Name], queue = true, append(queue, t.Name)
-			made := c.Task(run.ID, t.Name).Made
-			for s := range c.ShardsOfTask(run.ID, t.Name) {
-				if s.Index < made && (s.Maybe || s.State.Held()) {
-					return t.Name
-				}
-			}
-		}
-	}
-	return ""
-}
-
 // offerResult retracts the replacement of a lost attempt, and keeps the attempt's result until the replacement's node
 // has responded (rule 15).
 func offerResult(c *change, s *model.Shard, r *Report) {
@@ -211,8 +191,8 @@ func rejectLateResult(c *change, s *model.Shard, a *model.Attempt, why string, a
 	a.Late = &late
 	text := c.describeLateResult(s, a) + ", but that result does not count because " + why
 	noteLateResult(c, s.RunID, false, text)
-	if s.State == model.ShardFailed && late.Outcome != model.AttemptSucceeded && replacementOf(s, a) == nil {
-		return // the shard has failed either way, and nothing ran twice
+	if s.State.Ended() && late.Outcome != model.AttemptSucceeded && replacementOf(s, a) == nil {
+		return // the shard has not succeeded either way, and nothing ran twice
 	}
 	run := c.Run(s.RunID)
 	e := &model.Event{Name: model.EventLost, OccurredAt: at}
@@ -286,12 +266,13 @@ func voidLostAttempts(c *change, old *model.Shard, why func() string) {
 
 // voidBeforeRetry remembers what the losses of a run have started, because a retry erases the evidence.
 func voidBeforeRetry(c *change, run *model.Run) {
-	if !c.supports(model.FeatureLateResults) {
+	if !c.supports(model.FeatureLateResults) || c.Spec(run) == nil { // without its version the retry is refused
 		return
 	}
 	for _, s := range slices.Collect(c.Shards(run.ID)) {
 		voidLostAttempts(c, s, func() string { return c.startedByLoss(run, s) })
 	}
+	c.late = lateWork{}
 }
 
 // voidTask keeps the results of all lost attempts of a task from counting.

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -268,13 +269,97 @@ func TestALateSuccessOfARunThatMayNotResume(t *testing.T) {
 }
 
 func TestALateSuccessDoesNotHideANewerFailure(t *testing.T) {
-	l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
-	l.now += second
-	l.took(l.report(l.gate(l.fired("j", on("n2"))), ReportEnded, model.AttemptFailed))
+	for _, policy := range []string{model.OnLossRestart, model.OnLossFail} {
+		s := onLoss(policy, task("a"))
+		s.Schedules[0].Overlap = model.OverlapAllow
+		l := newLossLab(t, s, true)
+		l.now += second
+		l.took(l.report(l.gate(l.fired("j", on("n2"))), ReportEnded, model.AttemptFailed))
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+		stats := l.view().Stats(key("j"))
+		if stats.FailedInRow == 0 || stats.LastEndedAt != l.now || stats.LastSuccessAt != l.ended || len(slices.Collect(l.view().AlertsOf(key("chat")))) == 0 {
+			t.Errorf("%s: the job counts as recovered: %+v", policy, stats)
+		}
+	}
+}
+
+func TestALostAttemptWhoseVersionIsGone(t *testing.T) {
+	s := onLoss(model.OnLossFail, task("a"))
+	l := newLossLab(t, s, true)
+	for i := range model.KeptVersions + 1 {
+		s.Description = fmt.Sprint("change ", i)
+		l.put(s)
+	}
+	for op, retry := range map[model.Opcode]any{
+		model.OpRetryShards: RetryShards{At: l.now, ID: l.run.ID, Task: "a", Seen: l.index}, model.OpRetryRun: RetryRun{l.now, l.run.ID, 1},
+	} {
+		if err := l.apply(op, retry).Err; !errors.Is(err, model.ErrConflict) {
+			t.Errorf("opcode %d: %v", op, err)
+		}
+	}
 	l.took(l.returns(model.AttemptSucceeded))
-	l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
-	if stats := l.view().Stats(key("j")); stats.FailedInRow == 0 || len(slices.Collect(l.view().AlertsOf(key("chat")))) == 0 {
-		t.Errorf("the job counts as recovered: %+v", stats)
+	l.want(model.RunFailed, model.ShardFailed, false, "no longer exists")
+}
+
+// manyLosses loses the shards of some root tasks, which a chain of further tasks depends on. It returns the reports
+// of their late successes.
+func manyLosses(tb testing.TB, roots, shards, chain int) (*lab, ReportAttempts) {
+	l := newLab(tb)
+	l.node("n1", 1)
+	s := spec("j", 0)
+	s.Tasks, s.RunOverlap = nil, model.OverlapAllow
+	var before []string
+	for i := range roots {
+		root := task(fmt.Sprint("root", i))
+		root.OnNodeLoss, root.Shards = model.OnLossFail, &model.Shards{Count: shards}
+		s.Tasks, before = append(s.Tasks, root), append(before, root.Name)
+	}
+	for i := range chain {
+		s.Tasks, before = append(s.Tasks, task(fmt.Sprint("next", i), before...)), []string{fmt.Sprint("next", i)}
+	}
+	l.put(s)
+	l.took(l.start("j", "run"))
+	late := ReportAttempts{At: l.now, Node: "n1", Incarnation: 1}
+	for pending := slices.Collect(l.store.Read().Pending()); len(pending) > 0; pending = slices.Collect(l.store.Read().Pending()) {
+		arm, lose := ArmShards{At: l.now}, DisplaceShards{At: l.now, Kind: DisplaceLose}
+		for _, shard := range pending {
+			ref := shard.Ref()
+			arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: "n1", Incarnation: 1})
+			ref.Attempt++
+			lose.Items = append(lose.Items, ref)
+			late.Reports = append(late.Reports, Report{AttemptRef: ref, Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		}
+		l.must(model.OpArmShards, arm)
+		l.must(model.OpDisplaceShards, lose)
+	}
+	late.Reports = late.Reports[max(len(late.Reports)-500, 0):]
+	return l, late
+}
+
+func TestLateResultsOfALargeGraphTakeSeveralCommands(t *testing.T) {
+	l, late := manyLosses(t, 5, 1, maxLateVisits/3)
+	commands := 0
+	for ; commands < 5 && l.view().Task("run", "next0").State != model.TaskPending; commands++ {
+		l.must(model.OpReportAttempts, late)
+	}
+	if checkInvariants(t, l.view()); commands != 3 {
+		t.Errorf("the results took %d commands, want 3", commands)
+	}
+}
+
+func BenchmarkLateResults(b *testing.B) {
+	for _, size := range [][3]int{{1, 500, 300}, {1, 500, 3000}, {1, 5000, 0}, {100, 1, 3000}} {
+		l, late := manyLosses(b, size[0], size[1], size[2])
+		for name, entry := range map[string][]byte{
+			"report": l.encode(model.OpReportAttempts, late), "retry": l.encode(model.OpRetryRun, RetryRun{l.now, "run", 1}),
+		} {
+			b.Run(fmt.Sprintf("%s/tasks=%d,shards=%d,chain=%d", name, size[0], size[1], size[2]), func(b *testing.B) {
+				for b.Loop() {
+					l.store.Try(entry)
+				}
+			})
+		}
 	}
 }
 

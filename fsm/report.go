@@ -70,6 +70,7 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 	for i := range cmd.Reports {
 		results[i] = applyReport(c, cmd, &cmd.Reports[i])
 	}
+	finishLateResults(c)
 	return results, nil
 }
 
@@ -88,6 +89,9 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 		r = &timed
 	}
 	if late {
+		if !c.admitLateResult(s) {
+			return model.ErrStale
+		}
 		applyLateResult(c, s, r, cmd.At)
 		return nil
 	}

@@ -25,11 +25,7 @@ func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
 	if rt := recount(c, old, r); rt.State.Failed() && rt.Failed == 0 && rt.Cancelled == 0 {
 		continueRun(c, rt, wasOpened, r.EndedAt, at)
 	}
-	if run := *c.Run(s.RunID); run.State == model.RunFailed || run.State == model.RunCancelled {
-		run.Failure = causeOfFailure(c, &run)
-		c.putRun(&run)
-		keepResult(c, &run)
-	}
+	c.noteCorrected(s.RunID)
 }
 
 // openLate records that a run had started after all, although it was given up before its gate was known to.
@@ -126,6 +122,12 @@ func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard
 func (v *View) overtaken(run *model.Run) bool {
 	stats := v.Stats(run.JobKey())
 	return stats != nil && stats.LastEndedAt > run.EndedAt
+}
+
+// endedLongAgo reports whether a late result has just ended a run, at a time before the end of another run of the job.
+// That other run still decides whether the job counts as failing.
+func (v *View) endedLongAgo(run *model.Run) bool {
+	return run.LateResult != nil && run.LateResult.Counted && v.overtaken(run)
 }
 
 // resumeRun releases a corrected task again, so that it ends as it would have, and the tasks after it are decided anew.

@@ -141,7 +141,11 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	}
 	keepResult(c, &r)
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
-	notifyEnd(c, &r, at)
+	if c.endedLongAgo(&r) {
+		notifyOutcome(c, &r, 0, at)
+	} else {
+		notifyEnd(c, &r, at)
+	}
 	afterRun(c, r.JobKey(), &r, at)
 	if r.State == model.RunSucceeded {
 		startFollowers(c, &r, at)
@@ -228,11 +232,14 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	stats := c.statsFor(key)
 	stats.Runs++
 	stats.Bytes += ended.Bytes
-	if c.supports(model.FeatureConsecutiveFailures) {
+	latest := !c.endedLongAgo(ended)
+	if latest && c.supports(model.FeatureConsecutiveFailures) {
 		stats.FailedInRow = failedInRow(stats.FailedInRow, ended)
 	}
-	if c.supports(model.FeatureLastRunTimes) {
+	if latest && c.supports(model.FeatureLastRunTimes) {
 		noteEnd(stats, ended)
+	} else if !latest && ended.State == model.RunSucceeded {
+		stats.LastSuccessAt = max(stats.LastSuccessAt, ended.EndedAt)
 	}
 	limit := c.historyOf(key).KeepRuns()
 	if stats.Runs > limit || stats.Bytes > model.MaxHistoryBytes {
