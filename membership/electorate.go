@@ -48,6 +48,11 @@ func (e electorate) nextChanges() autopilot.RaftChanges {
 			changes.Demotions = []raft.ServerID{server.id} // the last in the order is the least useful
 		}
 	}
+	// Autopilot demotes a failed voter before it promotes the successor. Of three voters that would leave two, and the
+	// quorum would be gone for good if one of them had just lost its disk. So the demotion waits for a later call.
+	if len(changes.Promotions) > 0 && len(e.where(candidate.votes)) <= 3 {
+		changes.Demotions = nil
+	}
 	if len(changes.Promotions)+len(changes.Demotions) == 0 && e.calm() {
 		changes.Promotions = e.improvement(size)
 	}

@@ -105,6 +105,17 @@ func TestVotersAreSpreadOverRegions(t *testing.T) {
 
 // TestEveryArrangementConverges checks random clusters. Once all servers are healthy, the quorum must survive the loss
 // of any region if there are three regions, and the preferred region must have a voter if it has a server.
+// Autopilot would apply the demotion first, and leave two voters.
+func TestOneOfThreeVotersIsDemotedOnlyAfterThePromotion(t *testing.T) {
+	changes := parseElectorate("aL aV ad aN", "").nextChanges()
+	if len(changes.Promotions) != 1 || len(changes.Demotions) != 0 {
+		t.Errorf("the changes are %+v", changes)
+	}
+	if changes = parseElectorate("aL aV ad aV", "").nextChanges(); !slices.Equal(changes.Demotions, []raft.ServerID{"2"}) {
+		t.Errorf("after the promotion the changes are %+v", changes)
+	}
+}
+
 func TestEveryArrangementConverges(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
