@@ -15,7 +15,7 @@ func (l *Leases) ObserveApplied(node string, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
-		n.applied = index
+		n.applied, n.reports = index, true
 	}
 }
 

@@ -52,7 +52,12 @@ type lease struct {
 	observed bool
 	// applied is the log index of its latest heartbeat.
 	applied uint64
+	// reports is true once applied is known. catchingUp is true while it is far behind the node's return or the election.
+	reports, catchingUp bool
 }
+
+// maxBacklog is how many entries a node may lack when it gets work. One that has more to fetch would start it late.
+const maxBacklog = 100
 
 // NewLeases returns a closed table. mono is the monotonic clock in nanoseconds.
 func NewLeases(mono func() int64, timing Timing) *Leases {
@@ -131,7 +136,9 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 		return model.Grant{Contact: true, Age: time.Duration(now - l.verified)}
 	}
 	n.answered = now
-	if fresh {
+	wasCatchingUp := n.catchingUp
+	n.catchingUp = n.reports && n.applied+maxBacklog < max(n.floor, registered)
+	if fresh || wasCatchingUp && !n.catchingUp {
 		l.notify()
 	}
 	return model.Grant{OK: true, Age: time.Duration(now - l.verified), Floor: n.floor}
@@ -150,12 +157,15 @@ func (l *Leases) leaseOf(node string) *lease {
 func (l *Leases) lapsed(n *lease, now int64) bool { return now >= n.answered+int64(l.timing.Lease) }
 
 // Ready returns the incarnation to arm work for, or false while this leader has
-// not answered the node lately.
+// not answered the node lately or the node is still catching up with the log.
 func (l *Leases) Ready(node string) (incarnation uint64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
 	if !l.open || l.freezer.frozen || n == nil || n.incarnation <= n.retired || n.holds > 0 || n.quarantined || l.lapsed(n, l.mono()) || l.clockIsOff(n) {
+		return 0, false
+	}
+	if n.catchingUp {
 		return 0, false
 	}
 	return n.incarnation, true

@@ -89,6 +89,28 @@ func TestARegistrationInTheEntryOfTheRevocation(t *testing.T) {
 	})
 }
 
+func TestANodeGetsNoWorkWhileItCatchesUp(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.open()
+		w.leases.Contact("n1")
+		const returned = 5000 // the index of its registration
+		for _, applied := range []uint64{0, returned - maxBacklog - 1, returned - maxBacklog} {
+			changed := w.leases.Changed()
+			w.leases.ObserveApplied("n1", applied)
+			if !w.leases.Heartbeat("n1", 1, returned).OK {
+				t.Fatal("it gets no lease, so what it runs would be killed")
+			}
+			_, ready := w.leases.Ready("n1")
+			if ready != (applied == returned-maxBacklog) {
+				t.Errorf("at index %d it is ready: %t", applied, ready)
+			}
+			if ready {
+				<-changed // placement must be woken
+			}
+		}
+	})
+}
+
 func TestANodeThatStaysAwayCostsFewEntries(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
