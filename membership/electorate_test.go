@@ -103,8 +103,6 @@ func TestVotersAreSpreadOverRegions(t *testing.T) {
 	}
 }
 
-// TestEveryArrangementConverges checks random clusters. Once all servers are healthy, the quorum must survive the loss
-// of any region if there are three regions, and the preferred region must have a voter if it has a server.
 // Autopilot would apply the demotion first, and leave two voters.
 func TestOneOfThreeVotersIsDemotedOnlyAfterThePromotion(t *testing.T) {
 	changes := parseElectorate("aL aV ad aN", "").nextChanges()
@@ -116,6 +114,8 @@ func TestOneOfThreeVotersIsDemotedOnlyAfterThePromotion(t *testing.T) {
 	}
 }
 
+// TestEveryArrangementConverges checks random clusters. Once all servers are healthy, the quorum must survive the loss
+// of any region if there are three regions, and the preferred region must have a voter if it has a server.
 func TestEveryArrangementConverges(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
