@@ -197,7 +197,7 @@ func (a *author) step() (model.Opcode, any) {
 // undrawn returns a command of an opcode that has no count, if some draws bring one; otherwise the given one.
 func (a *author) undrawn(counts map[model.Opcode]int, op model.Opcode, command any) (model.Opcode, any) {
 	defer func(now model.Time) { a.now = now }(a.now)
-	for now, n := a.now, 0; n < 10; n++ {
+	for now, n := a.now, 0; n < 50; n++ {
 		a.now = now
 		if other, its := a.step(); counts[other] == 0 {
 			return other, its
