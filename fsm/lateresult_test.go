@@ -284,6 +284,27 @@ func TestALateSuccessDoesNotHideANewerFailure(t *testing.T) {
 	}
 }
 
+func TestAPartlyCountedLateResultDoesNotHideANewerFailure(t *testing.T) {
+	s := onLoss("", task("a"), task("b"))
+	s.Schedules[0].Overlap = model.OverlapAllow
+	l := newLossLab(t, s, true)
+	l.took(l.arm(l.view().Shard(l.run.ID, "b", 0), "n1"))
+	other := l.view().Shard(l.run.ID, "b", 0)
+	l.took(l.displace(other, DisplaceLose))
+	l.finish("a", model.AttemptSucceeded)
+	l.now += second
+	newer := l.fired("j", on("n2"))
+	l.took(l.report(l.gate(newer), ReportEnded, model.AttemptFailed))
+	l.took(l.arm(l.view().Shard(newer.ID, "b", 0), "n2"))
+	l.took(l.report(l.view().Shard(newer.ID, "b", 0), ReportEnded, model.AttemptFailed))
+	l.took(l.returns(model.AttemptSucceeded)) // task a has been replaced
+	l.lost = other
+	l.took(l.returns(model.AttemptSucceeded))
+	if run, stats := l.view().Run(l.run.ID), l.view().Stats(key("j")); run.State != model.RunSucceeded || stats.FailedInRow != 1 {
+		t.Errorf("the run is %s, and the job has %+v", run.State, stats)
+	}
+}
+
 func TestALostAttemptWhoseVersionIsGone(t *testing.T) {
 	s := onLoss(model.OnLossFail, task("a"))
 	l := newLossLab(t, s, true)
@@ -369,6 +390,9 @@ func TestALateSuccessAndWhatPeopleDidMeanwhile(t *testing.T) {
 			l.must(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1})
 			l.took(l.returns(model.AttemptSucceeded))
 			l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
+			if stats := l.view().Stats(key("j")); stats.FailedInRow != 0 || len(slices.Collect(l.view().AlertsOf(key("chat")))) > 0 {
+				l.t.Errorf("the job still counts as failing: %+v", stats)
+			}
 		})
 	})
 	t.Run("cancel", func(t *testing.T) {

@@ -121,13 +121,13 @@ func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard
 // overtaken reports whether another run of the job has ended after the given one.
 func (v *View) overtaken(run *model.Run) bool {
 	stats := v.Stats(run.JobKey())
-	return stats != nil && stats.LastEndedAt > run.EndedAt
+	return stats != nil && stats.LastEndedAt > max(run.EndedAt, run.EndedBefore)
 }
 
 // endedLongAgo reports whether a late result has just ended a run, at a time before the end of another run of the job.
 // That other run still decides whether the job counts as failing.
 func (v *View) endedLongAgo(run *model.Run) bool {
-	return run.LateResult != nil && run.LateResult.Counted && v.overtaken(run)
+	return run.LateResult != nil && v.overtaken(run)
 }
 
 // resumeRun releases a corrected task again, so that it ends as it would have, and the tasks after it are decided anew.

@@ -151,6 +151,9 @@ func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.
 // reactivate makes an ended run active again, which the caller puts. Its tasks stay as they are.
 func reactivate(c *change, r *model.Run, at model.Time) {
 	r.FailedBefore = c.supports(model.FeatureConsecutiveFailures) && (r.FailedBefore || r.State == model.RunFailed)
+	if c.supports(model.FeatureLateResults) {
+		r.EndedBefore = max(r.EndedBefore, r.EndedAt)
+	}
 	r.State = model.RunRunning
 	if r.StartedAt == 0 {
 		r.State = model.RunPending
