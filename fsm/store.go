@@ -82,6 +82,15 @@ func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
 
+// RaftTimings returns the timings that the cluster has agreed on by the last applied entry. Any goroutine may call it;
+// it does not wait for an entry that is being applied.
+func (s *Store) RaftTimings() model.RaftTimings {
+	if settings := s.state.Load().settings.Load(); settings != nil {
+		return settings.RaftTimings()
+	}
+	return model.RaftTimingsFor(0, 0)
+}
+
 // Appended returns when a leader took the last entry that this process has applied, by that leader's wall
 // clock; unset if there was none. Any goroutine may call it.
 func (s *Store) Appended() model.Time { return model.Time(s.appended.Load()) }
