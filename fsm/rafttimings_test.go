@@ -59,7 +59,7 @@ func TestAnOperatorsTimeoutReplacesTheAutomaticTimings(t *testing.T) {
 	for _, tc := range []struct {
 		set, want model.Duration
 		err       error
-	}{{5e9, 5e9, nil}, {299e6, 5e9, model.ErrInvalid}, {11e9, 5e9, model.ErrInvalid}, {300e6, 300e6, nil}, {0, 1200e6, nil}} {
+	}{{5e9, 5e9, nil}, {299e6, 5e9, model.ErrInvalid}, {5001e6, 5e9, model.ErrInvalid}, {300e6, 300e6, nil}, {0, 1200e6, nil}} {
 		err := l.apply(model.OpPutSettings, PutSettings{Settings: model.ClusterSettings{RaftTimeout: tc.set}}).Err
 		if got := l.store.RaftTimings(); !errors.Is(err, tc.err) || got != (model.RaftTimings{Heartbeat: tc.want, Election: tc.want}) {
 			t.Errorf("after setting %s: %+v, %v", tc.set, got, err)

@@ -28,6 +28,9 @@ const (
 	// MinRaftTimeout suits a LAN with fast disks, and is the default.
 	MinRaftTimeout = 300 * millisecond
 	MaxRaftTimeout = 10_000 * millisecond
+	// MaxRaftTimeoutSetting bounds an operator's timeout. A failover can take five timeouts, and after 30 s without a
+	// leader the nodes kill their tasks.
+	MaxRaftTimeoutSetting = 5000 * millisecond
 	// maxMeasuredHeartbeat keeps a failover within about ten seconds, however slow the links are.
 	maxMeasuredHeartbeat = 2000 * millisecond
 )

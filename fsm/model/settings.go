@@ -122,8 +122,8 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 	if d := s.RemoveDeadAfter; d != 0 && (d < minRemoveDeadAfter || d > maxRemoveDeadAfter) {
 		return invalid("remove_dead_after: %s: want %s to %s, or 0 for %s", d, minRemoveDeadAfter, maxRemoveDeadAfter, DefaultRemoveDeadAfter)
 	}
-	if d := s.RaftTimeout; d != 0 && (d < MinRaftTimeout || d > MaxRaftTimeout) {
-		return invalid("raft_timeout: %s: want %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeout)
+	if d := s.RaftTimeout; d != 0 && (d < MinRaftTimeout || d > MaxRaftTimeoutSetting) {
+		return invalid("raft_timeout: %s: want %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeoutSetting)
 	}
 	return s.Autoscale.validate()
 }

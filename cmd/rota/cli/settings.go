@@ -88,7 +88,7 @@ func (a *app) raftTimeoutCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "raft-timeout DURATION",
 		Short: "Set how long voters wait for a silent leader, such as 2s; auto follows the measured round trips",
-		Long: `Set how long voters wait for a silent leader before they elect another, from 300ms to 10s.
+		Long: `Set how long voters wait for a silent leader before they elect another, from 300ms to 5s.
 
 By default the timeout follows the round trips between the voters and the speed of their disks.
 Set a longer timeout if short network outages or pauses cause elections. Replacing a leader that
