@@ -158,6 +158,10 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 	fsm := &timedFSM{FSM: announcing}
 	n.observed = &observedTransport{
 		Transport: withoutBackoff(network, serves), contacts: n.contacts, slack: n.leaseSlack, spacing: n.timings.LeaderLease / 5,
+		campaigning: func(since time.Duration) bool {
+			r := started.Load()
+			return r != nil && r.State() == raft.Candidate && since < n.Timings().Election
+		},
 		onFar: func() {
 			if started.Load() != nil {
 				n.retime()

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -20,6 +21,8 @@ type observedTransport struct {
 	spacing time.Duration
 	// onFar is called after a response that took longer than on a LAN.
 	onFar func()
+	// campaigning reports whether an election that began that long ago is still open.
+	campaigning func(time.Duration) bool
 	// unplanned is the latest term in which this node has asked for votes because it had lost its leader.
 	unplanned atomic.Uint64
 
@@ -55,10 +58,7 @@ func (t *observedTransport) RequestVote(id raft.ServerID, target raft.ServerAddr
 	if !args.LeadershipTransfer {
 		t.unplanned.Store(args.Term)
 	}
-	sent := time.Now()
-	err := t.Transport.RequestVote(id, target, args, resp)
-	t.measure(id, sent, err)
-	return err
+	return t.askForVote(id, func() error { return t.Transport.RequestVote(id, target, args, resp) })
 }
 
 // RequestPreVote is part of raft.WithPreVote.
@@ -67,10 +67,23 @@ func (t *observedTransport) RequestPreVote(id raft.ServerID, target raft.ServerA
 	if !ok {
 		return errors.ErrUnsupported // not reached: raftConfig disables pre-votes for such a transport
 	}
-	sent := time.Now()
-	err := inner.RequestPreVote(id, target, args, resp)
-	t.measure(id, sent, err)
-	return err
+	return t.askForVote(id, func() error { return inner.RequestPreVote(id, target, args, resp) })
+}
+
+// askForVote repeats a failed request for as long as its election lasts. The library would wait for the next election,
+// which costs a whole timeout for each pooled connection to a server that has restarted. It also never gets the vote of
+// a server whose disk needs longer than the transport's timeout, because each election needs new writes. Repeating a
+// request is safe: a server gives the same response to the same candidate and term.
+func (t *observedTransport) askForVote(id raft.ServerID, request func() error) error {
+	began := time.Now()
+	for try := 0; ; try++ {
+		sent := time.Now()
+		err := request()
+		t.measure(id, sent, err)
+		if err == nil || errors.Is(err, syscall.ECONNREFUSED) || try == transportPool || !t.campaigning(time.Since(began)) {
+			return err
+		}
+	}
 }
 
 // measure records the round trip of a request that has just returned.
