@@ -130,21 +130,32 @@ func (a *attempt) supervise() *Result {
 	return a.wrapUp()
 }
 
-// verdictWait is how long an attempt that is about to be killed looks for an exit status that its init has sent.
-const verdictWait = time.Millisecond
+// How long an attempt that is about to be killed looks for an exit status from its init: while the init runs, and
+// after it has exited, when the read does not block.
+const (
+	verdictWait      = time.Millisecond
+	finalVerdictWait = time.Second
+)
 
 // endedBeforeSignal reports whether a program that is about to get its first signal has already ended by itself.
 func (a *attempt) endedBeforeSignal() bool {
 	a.mu.Lock()
-	first, isolated := a.reason != "" && !a.termed, a.control != nil
-	if first && isolated {
-		_ = a.alarmLocked(time.Now().Add(verdictWait)) // if it fails, so does the read
+	if a.reason == "" || a.termed {
+		a.mu.Unlock()
+		return false
+	}
+	exited, isolated, wait := hasExited(a.pidfd), a.control != nil, verdictWait
+	if exited {
+		wait = finalVerdictWait
+	}
+	if isolated {
+		_ = a.alarmLocked(time.Now().Add(wait)) // if it fails, so does the read
 	}
 	a.mu.Unlock()
-	if first && isolated {
+	if isolated {
 		return a.listen()
 	}
-	return first && hasExited(a.pidfd)
+	return exited
 }
 
 // wrapUp ends what the main process, which is over, has left behind.

@@ -18,13 +18,16 @@ func TestASuccessBeforeTheSignalIsNoKill(t *testing.T) {
 			a := h.attempts[reason]
 			h.mu.Unlock()
 			eventually(t, "the attempt runs", func() bool { return a.status().State == Running })
-			a.mu.Lock()
-			a.reason = reason // as kill does, but the signal is not sent yet
-			a.mu.Unlock()
-			if err := os.WriteFile(release, nil, 0o600); err != nil {
-				t.Fatal(err)
-			}
-			if got := h.result(); got.ExitCode == 0 && (got.Outcome != model.AttemptSucceeded || got.Reason != "") {
+			func() { // no signal is sent while the lock is held
+				a.mu.Lock()
+				defer a.mu.Unlock()
+				a.reason = reason
+				if err := os.WriteFile(release, nil, 0o600); err != nil {
+					t.Fatal(err)
+				}
+				eventually(t, "the program exits", func() bool { return hasExited(a.pidfd) })
+			}()
+			if got := h.result(); got.Outcome != model.AttemptSucceeded || got.Reason != "" {
 				t.Errorf("%s: the result is %+v", reason, got)
 			}
 		}
