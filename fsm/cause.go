@@ -204,6 +204,9 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	if s := c.Culprit(r); s != nil {
 		return c.causeOfShard(s).Bounded()
 	}
+	if r.LateResult != nil && r.Reason != "" { // it was not resumed
+		return (&model.Cause{Kind: model.CauseNodeLost, Text: r.Reason}).Bounded()
+	}
 	for t := range c.Tasks(r.ID) {
 		if t.State == model.TaskFailed || t.State == model.TaskCancelled {
 			return (&model.Cause{Kind: model.CauseStartFailed, Task: t.Name, Text: "task " + t.Name + ": " + cmp.Or(t.Reason, string(t.State))}).Bounded()

@@ -58,7 +58,7 @@ func (c *change) whyNotCounted(s *model.Shard, a *model.Attempt) string {
 	case s.Uncut || s.NodeID != "" && s.NodeID != a.Node:
 		return "the shard now belongs to another node"
 	case s.State.Ended() && a.Late.Outcome != model.AttemptSucceeded:
-		return "the shard had already ended"
+		return "the task had already ended without it"
 	}
 	return c.startedByLoss(run, s)
 }

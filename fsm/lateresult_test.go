@@ -259,7 +259,10 @@ func TestALateSuccessOfARunThatMayNotResume(t *testing.T) {
 			bothStarts(t, s, func(l *lossLab) {
 				happen(l)
 				l.took(l.returns(model.AttemptSucceeded))
-				l.want(model.RunFailed, model.ShardSucceeded, true, "not resumed because "+why)
+				l.want(model.RunFailed, model.ShardSucceeded, true, "counts")
+				if r := l.view().Run(l.run.ID); !strings.Contains(r.Reason, "not resumed because "+why) || r.Failure.String() != r.Reason {
+					l.t.Errorf("the run failed because %q, with the cause %q", r.Reason, r.Failure)
+				}
 				if l.apply(model.OpRetryRun, RetryRun{l.now, l.run.ID, 1}).Err == nil {
 					l.wantTasks(map[string]model.TaskState{"a": model.TaskSucceeded, "next": model.TaskPending})
 				}

@@ -2,6 +2,8 @@ package fsm
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -74,8 +76,8 @@ func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model
 			resumeRun(c, run, rt, wasOpened, armed, behind, at)
 			return
 		}
-		if note := run.LateResult; note.Counted && !run.Cancelling {
-			noteLateResult(c, run.ID, true, note.Text+"; the run was not resumed because "+why+", and rota retry continues it")
+		if !run.Cancelling {
+			explainNotResumed(c, run, rt.Name, why)
 		}
 	}
 	done, r := *rt, *c.Run(run.ID)
@@ -94,6 +96,21 @@ func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model
 	notifyTask(c, &r, &done)
 	if r.State == model.RunFailed && r.TasksFailed == 0 && !hasMore && (!r.TimedOut || c.endedInTime(&r)) {
 		succeedLate(c, &r, at)
+	}
+}
+
+// explainNotResumed replaces the reasons of a failed run, and of its tasks, that blame a task which has turned out to
+// have succeeded.
+func explainNotResumed(c *change, run *model.Run, task, why string) {
+	r := *run
+	r.Reason = fmt.Sprintf("task %s succeeded late, and the run was not resumed because %s; rota retry continues it", task, why)
+	c.putRun(&r)
+	for _, old := range slices.Collect(c.Tasks(r.ID)) {
+		if old.State == model.TaskUpstreamFailed && old.Upstream == task {
+			rt := *old
+			rt.Reason = "the success of task " + task + " was reported after the run had ended"
+			c.putTask(&rt)
+		}
 	}
 }
 
