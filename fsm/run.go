@@ -119,6 +119,9 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	if r.TimedOut && c.endedInTime(&r) {
 		r.TimedOut, r.Cancelling, r.Reason = false, false, ""
 	}
+	if r.Cancelling && c.supports(model.FeatureLateResults) {
+		r.EndedAt = c.endOfStopped(&r)
+	}
 	if c.supports(model.FeatureHistorySizes) {
 		r.Bytes = c.bytesOf(&r)
 	}
@@ -150,6 +153,19 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	if r.State == model.RunSucceeded {
 		startFollowers(c, &r, at)
 	}
+}
+
+// endOfStopped returns when a run that was cancelled or timed out has ended. A node that was cut off may report an end
+// from before the run was stopped.
+func (v *View) endOfStopped(r *model.Run) model.Time {
+	end := r.EndedAt
+	if r.TimedOut {
+		end = max(end, r.Deadline)
+	}
+	for t := range v.Tasks(r.ID) {
+		end = max(end, t.EndedAt)
+	}
+	return end
 }
 
 // endedInTime reports whether all of a run that the leader has timed out had ended by

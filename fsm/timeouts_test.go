@@ -46,8 +46,11 @@ func TestEndedInTimeReportedLate(t *testing.T) {
 			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now + second, Node: "n1", Incarnation: 1, Reports: []Report{{
 				AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: c.outcome, ExitCode: 3}, StartedAt: s.Current.StartedAt, EndedAt: deadline + c.after,
 			}}}))
-			r := l.view().Run("r1")
-			if r.State != c.state || r.Reason != c.reason || r.TimedOut != (c.reason != "") || r.EndedAt != deadline+c.after {
+			r, end := l.view().Run("r1"), deadline+c.after
+			if c.reason != "" {
+				end = max(end, deadline) // it cannot have timed out earlier
+			}
+			if r.State != c.state || r.Reason != c.reason || r.TimedOut != (c.reason != "") || r.EndedAt != end {
 				t.Errorf("the run %s (%s) at %s, timed out: %t", r.State, r.Reason, r.EndedAt, r.TimedOut)
 			}
 			if n := len(l.runsOf("down")); n != c.followers {
