@@ -87,7 +87,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		out.reason = fmt.Sprintf("the agent on node %s is gone", n.Name)
 	}
 	if n.DeadLife >= n.Incarnation {
-		out.reason = fmt.Sprintf("the machine of node %s was ended, says %s", n.Name, n.DeadBy)
+		out.reason = fmt.Sprintf("node %s was confirmed dead by %s", n.Name, n.DeadBy)
 	}
 	instant := func(at int64) model.Time { return latest - model.Time(mono-at) }
 	lapse := answered + int64(l.Timing.leaseExpiry())

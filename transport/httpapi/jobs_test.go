@@ -285,7 +285,7 @@ func TestPauseWaitsForRetraction(t *testing.T) {
 	if s := w.store.Read().Shard(run, "main", 0); s.State != model.ShardRetracting {
 		t.Fatalf("the gate is %s", s.State)
 	}
-	wantError(t, w.call("POST", "/v1/jobs/a/pause?wait=1ms", nil), 504, api.CodeTimeout, run, "retracting", "id-1")
+	wantError(t, w.call("POST", "/v1/jobs/a/pause?wait=1ms", nil), 504, api.CodeTimeout, run, "retracting", "node n1")
 	w.report(run, fsm.Report{Kind: fsm.ReportNever})
 	job := answer[api.Job](t, within(t, "pause answers", done), 200)
 	if !job.Paused {

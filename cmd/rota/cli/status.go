@@ -311,6 +311,8 @@ func withRemarks(why string, a *model.Attempt) string {
 	}
 	if late := a.Late; late != nil && !late.Counted {
 		why = joined(why, "its node reported later: "+late.Outcome)
+	} else if late != nil {
+		why = joined(why, "reported after it was marked as lost")
 	}
 	return joined(why, a.Note)
 }

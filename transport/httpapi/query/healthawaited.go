@@ -14,14 +14,21 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 		if n.Revoked == nil {
 			continue
 		}
+		var jobs []string
 		for s := range h.View.HeldBy(n.ID) {
 			if h.View.WaitsForNode(s) {
-				found = append(found, api.Problem{
-					Node: n.Name, Text: fmt.Sprintf("node %s is out of reach, and job %s waits for it without a time limit", n.Name, s.JobKey()),
-				})
-				break
+				jobs = append(jobs, s.JobKey().String())
 			}
 		}
+		slices.Sort(jobs)
+		if jobs = slices.Compact(jobs); len(jobs) == 0 {
+			continue
+		}
+		text := fmt.Sprintf("node %s is out of reach, and job %s waits for it without a time limit", n.Name, jobs[0])
+		if len(jobs) > 1 {
+			text += fmt.Sprintf(" (%d jobs in all; see rota nodes %s)", len(jobs), n.Name)
+		}
+		found = append(found, api.Problem{Node: n.Name, Text: text})
 	}
 	return found
 }

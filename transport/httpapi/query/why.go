@@ -168,7 +168,7 @@ func (e *explanation) finish() api.Why {
 // leaderless begins with that there is no leader, if so.
 func (e *explanation) leaderless() {
 	if since := e.NoLeaderSince; since != 0 {
-		e.causeLine("Nothing starts, and what runs is killed after its stop_after", &model.Cause{Kind: model.CauseNoLeader, From: since,
+		e.causeLine(`Nothing starts, and tasks without on_node_loss = "wait" are killed after their stop_after`, &model.Cause{Kind: model.CauseNoLeader, From: since,
 			Text: fmt.Sprintf("this node has known no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
 		e.suggest("Which nodes are missing: rota health")
 	}

@@ -45,7 +45,9 @@ func (e *explanation) explainJob() {
 func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "does not run any more")
 	e.because(&model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt, Text: "it was deleted" + model.By(job.DeletedBy) + " at " + job.DeletedAt.Seconds()})
-	if e.job.Version != nil {
+	if r := first(e.ActiveRuns(job.Key())); r != nil {
+		e.causeLine("The deletion waits for run "+r.ID, e.heldUp(r))
+	} else if e.job.Version != nil {
 		e.suggest("To bring it back: rota rollback %s", e.argument())
 	}
 }

@@ -180,6 +180,9 @@ func (e *explanation) failure(r *model.Run) {
 	if stats != nil && stats.FailedInRow > 1 && stats.FailingSince != 0 && r.EndedAt >= stats.FailingSince {
 		e.detail("%d runs in a row have failed since %s.", stats.FailedInRow, stats.FailingSince.Seconds())
 	}
+	if r.LateResult != nil && !r.LateResult.Counted {
+		e.detail("A retry repeats the work whose late result did not count.")
+	}
 	e.suggest("Its output: rota logs %s. To try again: rota retry %s", r.ID, r.ID)
 }
 

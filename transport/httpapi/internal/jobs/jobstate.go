@@ -3,6 +3,7 @@ package jobs
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -40,7 +41,7 @@ func (a *API) PauseJob(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if !settled {
-		return unsettled("paused", key, outstanding(a.Store.Read(), key))
+		return unsettled(a.Store.Read(), "paused", key, outstanding)
 	}
 	return a.answerJob(w, key, index)
 }
@@ -101,7 +102,7 @@ func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if !settled {
-		return unsettled("being deleted", key, retracting(a.Store.Read(), key))
+		return unsettled(a.Store.Read(), "being deleted", key, retracting)
 	}
 	respond.SetIndex(w, max(index, a.Store.Index()))
 	return respond.JSON(w, http.StatusOK, api.Empty{})
@@ -144,14 +145,20 @@ func startable(s *model.Shard) bool {
 }
 
 // unsettled says what a pause or a delete still waits for.
-func unsettled(what string, key model.JobKey, left []*model.Shard) error {
+func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, model.JobKey) []*model.Shard) error {
+	left := open(v, key)
 	var names []string
 	for _, s := range left[:min(len(left), respond.MaxNamed)] {
-		names = append(names, fmt.Sprintf("run %s task %s (%s on node %s)", s.RunID, s.Task, s.State, s.Current.Node))
+		names = append(names, fmt.Sprintf("run %s task %s (%s on node %s)", s.RunID, s.Task, s.State, v.NodeName(s.Current.Node)))
 	}
 	if more := len(left) - len(names); more > 0 {
 		names = append(names, fmt.Sprintf("and %d more", more))
 	}
-	return fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s",
-		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "))
+	advice := ""
+	if i := slices.IndexFunc(left, v.WaitsForNode); i >= 0 {
+		node := v.NodeName(left[i].Current.Node)
+		advice = fmt.Sprintf("; with on_node_loss = \"wait\", only node %s can settle that, or rota node confirm-dead %s if its machine is off", node, node)
+	}
+	return fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s%s",
+		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "), advice)
 }

@@ -92,7 +92,7 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 	if err != nil || still {
 		return err
 	}
-	return unsettled("paused with the others", left[0], outstanding(a.Store.Read(), left[0]))
+	return unsettled(a.Store.Read(), "paused with the others", left[0], outstanding)
 }
 
 // skippedByPause counts the fires that waited in one state and are skipped for a pause in the other.
