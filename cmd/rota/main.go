@@ -28,12 +28,18 @@ func localNode() (addr, keyFile string) { return agent.Local(setup.DefaultFile) 
 
 func localDataDir() string { return agent.LocalDataDir(setup.DefaultFile) }
 
+func configuredNode(file string) (string, cli.LocalNode) {
+	return agent.LocalDataDir(file), func() (addr, keyFile string) { return agent.Local(file) }
+}
+
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	version := cli.BuildVersion(version)
 	version.SupervisorProtocol = agent.SupervisorProtocol
-	root := cli.NewWithOptions(cli.Options{Agent: agent.Command(version), Version: version, Local: localNode, LocalDataDir: localDataDir})
+	root := cli.NewWithOptions(cli.Options{
+		Agent: agent.Command(version), Version: version, Local: localNode, LocalDataDir: localDataDir, ConfiguredNode: configuredNode,
+	})
 	root.AddCommand(agent.RecoverCommand(), setup.Command(), doctor.Command())
 	return cli.Main(ctx, root, os.Args[1:], os.Stdin, os.Stdout, os.Stderr, agent.ErrBadConfig, setup.ErrUsage)
 }

@@ -42,6 +42,8 @@ type app struct {
 	now       func() time.Time
 	// localDataDir is Options.LocalDataDir.
 	localDataDir func() string
+	// configuredNode is Options.ConfiguredNode.
+	configuredNode func(file string) (string, LocalNode)
 }
 
 // LocalNode returns the address of the node that this machine's service runs, and its key file if that
@@ -63,11 +65,13 @@ type Options struct {
 	Local   LocalNode
 	// LocalDataDir returns the data directory of this machine's node, or "" if it is unknown. It may be nil.
 	LocalDataDir func() string
+	// ConfiguredNode is like LocalDataDir and Local for the agent that uses the given configuration file. It may be nil.
+	ConfiguredNode func(file string) (dataDir string, node LocalNode)
 }
 
 // NewWithOptions is like [New].
 func NewWithOptions(o Options) *cobra.Command {
-	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir}
+	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir, configuredNode: o.ConfiguredNode}
 	return a.root(o.Agent)
 }
 

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -8,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -96,7 +99,7 @@ func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
 }
 
 func (a *app) holdCommand() *cobra.Command {
-	var dataDir string
+	var node nodeFlags
 	var format int
 	cmd := &cobra.Command{
 		Use:   "hold",
@@ -107,21 +110,23 @@ Run this on every node, because a hold does not count after its node has been re
 
 The command writes the format to the file format-hold in the data directory. A running agent
 notices the file within a second, and older versions ignore it. If the installed version lacks
-this command, run the new program without installing it, or write the file yourself.`,
+this command, run the new program without installing it, or write the file yourself.
+
+--format takes the format that the cluster writes now. A value that would hold nothing back is
+refused: this program's newest format is accepted only if the cluster already writes it.`,
 		Example: "  rota upgrade hold\n  ./rota-new upgrade hold --data-dir /var/lib/rota --format 7",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			dir, err := a.nodeDataDir(cmd, dataDir)
+			dir, err := a.nodeDataDir(cmd, node)
 			if err != nil {
 				return err
 			}
-			if !cmd.Flags().Changed("format") {
-				if format, err = a.clusterFormat(cmd); err != nil {
-					return fmt.Errorf("no hold was set; name the log format with --format, or make the cluster reachable: %w", err)
+			if cmd.Flags().Changed("format") {
+				if err := a.checkHold(cmd, format); err != nil {
+					return err
 				}
-			}
-			if format <= 0 {
-				return usagef(cmd, `--format %d: want the log format that "rota settings" shows`, format)
+			} else if format, err = a.clusterFormat(cmd); err != nil {
+				return fmt.Errorf("no hold was set; name the log format with --format, or make the cluster reachable: %w", err)
 			}
 			if err := formathold.Write(dir, format); err != nil {
 				return err
@@ -129,9 +134,43 @@ this command, run the new program without installing it, or write the file yours
 			return a.say(cmd, holdResult{formathold.Path(dir), format}, `The node in %s holds log format %d until "rota upgrade release".`, dir, format)
 		},
 	}
-	addDataDirFlag(cmd, &dataDir)
+	node.addTo(cmd)
 	cmd.Flags().IntVar(&format, "format", 0, "log format to hold (default: the cluster's current format)")
 	return cmd
+}
+
+// holdCheckTimeout bounds the request that compares --format with the cluster's format. The cluster may be stopped.
+const holdCheckTimeout = 3 * time.Second
+
+// checkHold refuses a value of --format that would let the log format rise, and warns if the cluster writes another
+// format. The newest format is a valid hold for a cluster that already writes it, because it prepares the next upgrade.
+func (a *app) checkHold(cmd *cobra.Command, format int) error {
+	if format <= 0 {
+		return usagef(cmd, `--format %d: want the log format that "rota settings" shows`, format)
+	}
+	parent := cmd.Context()
+	ctx, cancel := context.WithTimeout(parent, holdCheckTimeout)
+	defer cancel()
+	cmd.SetContext(ctx)
+	current, err := a.clusterFormat(cmd)
+	cmd.SetContext(parent)
+	switch {
+	case parent.Err() != nil:
+		return parent.Err()
+	case err == nil && format == current:
+		return nil
+	case format >= model.Format:
+		advice := fmt.Sprintf("the cluster writes format %d, so use --format %[1]d", current)
+		if err != nil {
+			advice = fmt.Sprintf(`use the format that "rota settings" shows, such as %d, or make the cluster reachable and omit --format`, model.Format-1)
+		}
+		return usagef(cmd, "--format %d would hold nothing back, because the newest log format of this program is %d; no hold was set: %s", format, model.Format, advice)
+	case err == nil && format < current:
+		warn(cmd.ErrOrStderr(), []string{fmt.Sprintf("the cluster already writes log format %d, and a hold cannot lower it to %d", current, format)})
+	case err == nil:
+		warn(cmd.ErrOrStderr(), []string{fmt.Sprintf("the cluster writes log format %d, and this hold lets it rise to %d; to prevent that, use --format %[1]d", current, format)})
+	}
+	return nil
 }
 
 func (a *app) clusterFormat(cmd *cobra.Command) (format int, err error) {
@@ -144,7 +183,7 @@ func (a *app) clusterFormat(cmd *cobra.Command) (format int, err error) {
 }
 
 func (a *app) releaseHoldCommand() *cobra.Command {
-	var dataDir string
+	var node nodeFlags
 	cmd := &cobra.Command{
 		Use:   "release",
 		Short: "End the hold of this machine's node, to finish an upgrade",
@@ -154,7 +193,7 @@ version can then return only by restoring that backup into a new cluster.`,
 		Example: "  rota upgrade release",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			dir, err := a.nodeDataDir(cmd, dataDir)
+			dir, err := a.nodeDataDir(cmd, node)
 			if err != nil {
 				return err
 			}
@@ -169,22 +208,35 @@ version can then return only by restoring that backup into a new cluster.`,
 			return a.say(cmd, holdResult{File: formathold.Path(dir)}, message, dir)
 		},
 	}
-	addDataDirFlag(cmd, &dataDir)
+	node.addTo(cmd)
 	return cmd
 }
 
-func addDataDirFlag(cmd *cobra.Command, dataDir *string) {
-	cmd.Flags().StringVar(dataDir, "data-dir", "", "data `DIR` of the node (default: data_dir in /etc/rota/agent.hcl)")
+// nodeFlags select a node on this machine.
+type nodeFlags struct{ dataDir, config string }
+
+func (f *nodeFlags) addTo(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.dataDir, "data-dir", "", "data `DIR` of the node (default: data_dir in the agent's settings)")
+	cmd.Flags().StringVar(&f.config, "config", "", "`FILE` with the agent's settings (default: /etc/rota/agent.hcl)")
 }
 
 // nodeDataDir returns the data directory of the node on this machine. It refuses a directory that no agent has used,
-// because a hold in the wrong place would silently protect nothing.
-func (a *app) nodeDataDir(cmd *cobra.Command, dir string) (string, error) {
+// because a hold in the wrong place would silently protect nothing. With --config, the agent of that file also
+// becomes the default agent for requests.
+func (a *app) nodeDataDir(cmd *cobra.Command, flags nodeFlags) (string, error) {
+	dir := flags.dataDir
+	if flags.config != "" && a.configuredNode != nil {
+		var configured string
+		configured, a.local = a.configuredNode(flags.config)
+		if dir = cmp.Or(dir, configured); dir == "" {
+			return "", usagef(cmd, "--config %s: the file cannot be read, is invalid or has no data_dir: check it with \"rota doctor --config\", or pass --data-dir", flags.config)
+		}
+	}
 	if dir == "" && a.localDataDir != nil {
 		dir = a.localDataDir()
 	}
 	if dir == "" {
-		return "", usagef(cmd, "the agent's settings on this machine cannot be read: run this on the node as root, or pass --data-dir")
+		return "", usagef(cmd, "the agent's settings on this machine cannot be read: run this on the node as root, or pass --config or --data-dir")
 	}
 	switch _, err := os.Stat(filepath.Join(dir, "node-id")); {
 	case errors.Is(err, fs.ErrNotExist):
