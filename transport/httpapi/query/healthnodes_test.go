@@ -21,7 +21,8 @@ func TestHealthOfWhatNodesReport(t *testing.T) {
 		{api.NodeLoad{}, api.HealthOK, "1m0s ago: the cluster had no leader"},
 		{api.NodeLoad{}, api.HealthOK, "the newest is 10s old, on node n2"},
 		{api.NodeLoad{StateDiffers: true}, api.HealthDegraded, "the state of node n2 differs"},
-		{api.NodeLoad{FormatHold: model.Format}, api.HealthOK, "is held by n2"},
+		{api.NodeLoad{FormatHold: model.Format}, api.HealthOK, "the hold on n2 has no effect on this version"},
+		{api.NodeLoad{FormatHold: 99}, api.HealthOK, "the hold on n2 has no effect on this version"},
 		{api.NodeLoad{FormatHold: 1}, api.HealthOK, "the hold on n2 is below the cluster's log format"},
 		{api.NodeLoad{UpgradeError: "disk full"}, api.HealthDegraded, "node n2 cannot write a backup: disk full"},
 		{api.NodeLoad{ClockOffset: 2e9}, api.HealthDegraded, "n2 is 2s ahead of cluster time"}, // two clocks have no majority

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -28,22 +29,29 @@ func (h *Health) checkUpgrade() api.Finding {
 		return failed
 	}
 	format := h.View.Settings().Format
-	var holding, outdated []string
+	var holding, outdated, idle []string
 	for _, n := range h.measured() {
-		if held := n.Measured.FormatHold; held >= format {
+		switch held := n.Measured.FormatHold; {
+		case held >= model.Format:
+			idle = append(idle, n.Name)
+		case held >= format:
 			holding = append(holding, n.Name)
-		} else if held != 0 {
+		case held != 0:
 			outdated = append(outdated, n.Name)
 		}
 	}
 	slices.Sort(holding)
 	slices.Sort(outdated)
+	slices.Sort(idle)
 	var texts []string
 	if len(holding) > 0 {
 		texts = append(texts, fmt.Sprintf("the log format is %d and is held by %s, so newer features are unavailable", format, strings.Join(holding, ", ")))
 	}
 	if len(outdated) > 0 {
 		texts = append(texts, fmt.Sprintf("the hold on %s is below the cluster's log format %d, so the older version cannot return", strings.Join(outdated, ", "), format))
+	}
+	if len(idle) > 0 {
+		texts = append(texts, fmt.Sprintf("the hold on %s has no effect on this version, whose newest log format is %d", strings.Join(idle, ", "), model.Format))
 	}
 	return api.Finding{Status: api.HealthInfo, Text: strings.Join(texts, "; "), Advice: "to finish the upgrade, run rota upgrade release on each of these nodes"}
 }

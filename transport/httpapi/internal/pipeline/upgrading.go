@@ -26,7 +26,7 @@ func (a *Pipeline) explainUpgrading(ctx context.Context, err error) error {
 		if n.Measured == nil {
 			continue
 		}
-		if n.Measured.FormatHold >= v.Settings().Format {
+		if held := n.Measured.FormatHold; held >= v.Settings().Format && held < model.Format {
 			holding = append(holding, n.Name)
 		}
 		if n.Measured.UpgradeError != "" {
