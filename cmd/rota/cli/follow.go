@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
@@ -152,15 +153,10 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 	}
 	q := f.query
 	q.Task, q.Shard, q.Attempt, q.Follow = a.ref.Task, a.ref.Shard, a.ref.Attempt, follow
-	body, err := f.open(ctx, a, q)
-	if err == nil {
-		out := &checkedWriter{w: f.out}
-		err = f.copy(out, body)
-		body.Close()
-		if out.err != nil {
-			return out.err
-		}
-		f.incomplete = f.incomplete || err != nil
+	out := &checkedWriter{w: f.out}
+	err := f.stream(ctx, out, a, q)
+	if out.err != nil {
+		return out.err
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -173,6 +169,30 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 	}
 	f.incomplete = f.incomplete || !follow // one that follows has more to show, of other nodes perhaps
 	_, err = fmt.Fprintf(f.notes, "The output of %s cannot be had, or not all of it: %s\n", a.title(), render.Clean(sentence(err.Error())))
+	return err
+}
+
+// stream copies the output of an attempt to out. While it follows a running attempt, a streamWatch reports an
+// unreachable node and ends the wait for output that can no longer arrive.
+func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.LogQuery) error {
+	noteUnreachable := sync.OnceFunc(func() {
+		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its output. Waiting up to %s for it.\n", a.title(), render.Span(retryTimeout))
+	})
+	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
+	if q.Follow && !a.ended {
+		var stop func()
+		ctx, stop = watch.start(ctx)
+		defer stop()
+	}
+	body, err := f.open(ctx, a, q, noteUnreachable)
+	if err == nil {
+		err = f.copy(out, watchedReader{body, watch})
+		body.Close()
+		f.incomplete = f.incomplete || err != nil
+	}
+	if err != nil && ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
 	return err
 }
 
@@ -222,14 +242,14 @@ func (f *follower) copy(out io.Writer, body io.Reader) error {
 
 // open requests the output of an attempt. It tries again while an agent may only be restarting: for restartGrace in all
 // for each node, or for retryTimeout if the command follows the run.
-func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.ReadCloser, error) {
+func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnreachable func()) (io.ReadCloser, error) {
 	if f.firstAsked == nil {
 		f.firstAsked = map[string]time.Time{}
 	}
 	if _, asked := f.firstAsked[a.nodeID]; !asked || q.Follow {
 		f.firstAsked[a.nodeID] = time.Now()
 	}
-	for noted := false; ; {
+	for {
 		body, err := f.client.Logs(ctx, a.ref.RunID, q)
 		if err == nil {
 			delete(f.firstAsked, a.nodeID)
@@ -239,9 +259,8 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery) (io.Read
 		if !api.Temporary(err) || (answered && a.ended) || waited > retryTimeout || (!q.Follow && waited > restartGrace) {
 			return nil, err
 		}
-		if answered && !noted && waited > restartGrace {
-			fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its output. Waiting up to %s for it.\n", a.title(), render.Span(retryTimeout))
-			noted = true
+		if answered && waited > restartGrace {
+			noteUnreachable()
 		}
 		if !tick.Sleep(ctx, pollInterval) {
 			return nil, ctx.Err()

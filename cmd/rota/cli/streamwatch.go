@@ -1,0 +1,136 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"io"
+	"sync/atomic"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+const (
+	// probeEvery is how long a stream must be silent before its node is probed, and the pause between probes.
+	probeEvery = time.Second
+	// readRunEvery is how often the run is read while the stream is silent and the probes succeed.
+	readRunEvery = 5 * time.Second
+)
+
+// Reasons to stop waiting for the output of an attempt.
+var (
+	errAttemptLost  = errors.New("the attempt was lost with its node; read the output again if that node returns")
+	errAttemptEnded = errors.New("the attempt has ended, and its node does not send the rest; read the output again when that node is reachable")
+)
+
+// streamWatch finds out why the output of a running attempt is silent. The stream itself cannot distinguish a quiet
+// program from a dead node: the client reconnects silently, and a machine that loses power closes no connection.
+type streamWatch struct {
+	client          *api.Client
+	ref             model.AttemptRef
+	query           api.LogQuery
+	noteUnreachable func()
+	// waitingSince is when the current wait for output began. It is nil while output is being written, so that a
+	// slow consumer such as a pager does not count as silence.
+	waitingSince atomic.Pointer[time.Time]
+}
+
+// start returns a context that is cancelled, with the reason as its cause, once no more output can be expected.
+// The caller must call stop.
+func (w *streamWatch) start(parent context.Context) (ctx context.Context, stop func()) {
+	ctx, cancel := context.WithCancelCause(parent)
+	done := make(chan struct{})
+	w.waitingSince.Store(new(time.Now()))
+	go func() {
+		defer close(done)
+		cancel(w.run(ctx))
+	}()
+	return ctx, func() {
+		cancel(nil)
+		<-done
+	}
+}
+
+// run returns the reason to stop waiting, or nil when ctx ends.
+func (w *streamWatch) run(ctx context.Context) error {
+	var lastReachable, lastRead time.Time
+	var endedDuring *time.Time // the wait during which the attempt was seen to have ended
+	for lastReachable = time.Now(); tick.Sleep(ctx, probeEvery); {
+		wait := w.waitingSince.Load()
+		unreachable := wait != nil && time.Since(*wait) >= probeEvery && w.nodeUnreachable(ctx)
+		if !unreachable {
+			lastReachable = time.Now()
+			if wait == nil || time.Since(*wait) < readRunEvery || time.Since(lastRead) < readRunEvery {
+				continue
+			}
+		}
+		lastRead = time.Now()
+		state := w.readAttempt(ctx)
+		longUnreachable := unreachable && time.Since(lastReachable) > probeEvery+restartGrace
+		switch {
+		case state == nil || w.waitingSince.Load() != wait: // the agent itself does not respond, or output has arrived
+			lastReachable, endedDuring = time.Now(), nil
+		case state.Outcome == model.AttemptLost:
+			return errAttemptLost
+		case state.EndedAt != 0 && (longUnreachable || !unreachable && endedDuring == wait):
+			return errAttemptEnded
+		case state.EndedAt != 0:
+			endedDuring = wait
+		case longUnreachable:
+			w.noteUnreachable()
+		}
+	}
+	return nil
+}
+
+// nodeUnreachable requests the last byte of the output, and reports whether the node of the attempt failed to respond.
+func (w *streamWatch) nodeUnreachable(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, restartGrace)
+	defer cancel()
+	q := w.query
+	q.Follow, q.Tail = false, 1
+	body, err := w.client.Logs(ctx, w.ref.RunID, q)
+	if err == nil {
+		body.Close()
+		return false
+	}
+	return ctx.Err() != nil || api.ErrorCode(err) == api.CodeUnreachable
+}
+
+// readAttempt returns the replicated state of the attempt, or nil if it cannot be read.
+func (w *streamWatch) readAttempt(ctx context.Context) *model.Attempt {
+	ctx, cancel := context.WithTimeout(ctx, readRunEvery)
+	defer cancel()
+	run, _, err := w.client.Run(ctx, w.ref.RunID, api.Read{})
+	if err != nil {
+		return nil
+	}
+	for i := range run.Tasks {
+		for j := range run.Tasks[i].Items {
+			shard := &run.Tasks[i].Items[j]
+			if ref := shard.Ref(); ref.Task != w.ref.Task || ref.Shard != w.ref.Shard {
+				continue
+			}
+			for _, a := range append(shard.Past, shard.Current) {
+				if a.Number == w.ref.Attempt {
+					return &a
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// watchedReader records in a streamWatch for how long a read has been blocked.
+type watchedReader struct {
+	body  io.Reader
+	watch *streamWatch
+}
+
+func (r watchedReader) Read(p []byte) (int, error) {
+	r.watch.waitingSince.Store(new(time.Now()))
+	defer r.watch.waitingSince.Store(nil)
+	return r.body.Read(p)
+}

@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// noteRecorder records notes, and whether the note about an unreachable node was among them.
+type noteRecorder struct {
+	strings.Builder
+	unreachable atomic.Bool
+}
+
+func (n *noteRecorder) Write(p []byte) (int, error) {
+	if strings.Contains(string(p), "is unreachable, and no other node") {
+		n.unreachable.Store(true)
+	}
+	return n.Builder.Write(p)
+}
+
+// TestFollowWhenTheNodeDiesInMidStream marks the attempt as lost only after the note, so it requires both the note
+// and the end of the wait.
+func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
+	hang := func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }
+	for name, node := range map[string]struct{ stream, later http.HandlerFunc }{
+		"killed":     {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, refuse(503, api.CodeUnreachable, "unreachable")},
+		"power loss": {hang, hang},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var notes noteRecorder
+			var dead atomic.Bool
+			serve(t, map[string]http.HandlerFunc{
+				"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
+					run := stateOf(model.RunRunning, true)
+					if notes.unreachable.Load() {
+						current := &run.Tasks[0].Items[0].Current
+						run.State, current.Outcome, current.EndedAt = model.RunFailed, model.AttemptLost, at(0)
+					}
+					answer(200, run)(w, r)
+				},
+				"GET /v1/runs/" + waitingID + "/logs": func(w http.ResponseWriter, r *http.Request) {
+					if dead.Swap(true) {
+						node.later(w, r)
+						return
+					}
+					w.Header().Set("Content-Type", api.ChunkType)
+					_ = json.NewEncoder(w).Encode(api.LogChunk{Stream: "stdout", Data: []byte("one\n")})
+					_ = http.NewResponseController(w).Flush()
+					node.stream(w, r)
+				},
+			})
+			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+			defer cancel()
+			var out strings.Builder
+			code := Main(ctx, newRoot(), []string{"logs", "-f", waitingID}, strings.NewReader(""), &out, &notes)
+			if code != exitFailed || out.String() != "one\n" || !strings.Contains(notes.String(), "the attempt was lost with its node") {
+				t.Errorf("exit code %d, output %q, notes %q", code, &out, notes.String())
+			}
+		})
+	}
+}
