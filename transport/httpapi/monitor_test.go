@@ -223,5 +223,5 @@ func TestMonitorOfANodeThatCannotAnswer(t *testing.T) {
 	wantError(t, w.call("GET", api.MonitorPath+"?node=n2", nil), 503, api.CodeUnreachable, "upgrade")
 	old.Close()
 	wantError(t, w.call("GET", api.MonitorPath+"?node=n9", nil), 404, api.CodeNotFound, "n9")
-	wantError(t, w.call("GET", api.MonitorPath+"?node=n2", nil), 503, api.CodeUnreachable, "n2 cannot be reached")
+	wantError(t, w.call("GET", api.MonitorPath+"?node=n2", nil), 503, api.CodeUnreachable, "n2 cannot be reached", "whether it is down")
 }

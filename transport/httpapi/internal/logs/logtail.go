@@ -44,7 +44,7 @@ func notStored(why string) string {
 func (a *API) serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
 	lost := attempt.EndedAt == 0 || attempt.Outcome == model.AttemptLost
 	if lost && len(attempt.Tail) == 0 {
-		return fmt.Errorf("no output is replicated until the attempt ends, so only node %s has it: %w", a.Store.Read().NodeName(attempt.Node), respond.ErrNoLog)
+		return noOutput(attempt, a.Store.Read().NodeName(attempt.Node), cause)
 	}
 	if len(attempt.Tail) > model.MaxTail-utf8.UTFMax { // it begins with a whole character
 		why := "the node that holds the rest cannot be asked"
@@ -61,6 +61,17 @@ func (a *API) serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuer
 	startLog(w, "text/plain; charset=utf-8", LogSourceTail)
 	_, _ = w.Write(part.Data) // the client is gone if this fails
 	return nil
+}
+
+// noOutput explains why a running or lost attempt has no output to show. The request to its node failed with cause.
+func noOutput(attempt *model.Attempt, node string, cause error) error {
+	switch {
+	case attempt.EndedAt == 0:
+		return fmt.Errorf("no output is replicated until the attempt ends, so only node %s has it: %w", node, respond.ErrNoLog)
+	case errors.Is(cause, model.ErrNotFound):
+		return unreachable("the attempt was lost before its output was replicated, and node %s no longer has the output", node)
+	}
+	return fmt.Errorf("the attempt was lost before its output was replicated, so only node %s has it: %w", node, respond.ErrNoLog)
 }
 
 // tailPart returns what is wanted of the end of the output. That is one stream, with offsets of its own.

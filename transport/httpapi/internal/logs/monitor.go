@@ -44,7 +44,8 @@ func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
 	err = a.PassTo(w, r, a.Limits.Monitors, node, &url.URL{Path: HeldMonitorPath, RawQuery: url.Values{"log_level": {level}}.Encode()})
 	switch {
 	case errors.Is(err, pipeline.ErrNodeGone):
-		return unreachable("node %s cannot be reached for its log: ask an agent that reaches it, or read the log on its machine", node.Name)
+		return unreachable(`node %s cannot be reached for its log, which no other node has: "rota nodes" shows whether it is down; `+
+			`read the log on its machine, for example with "journalctl -u rota"`, node.Name)
 	case errors.Is(err, model.ErrNotFound):
 		return unreachable("node %s has a version that does not send its log: upgrade it, or read the log on its machine", node.Name)
 	}

@@ -77,7 +77,7 @@ var table = []row{
 	{model.ErrInvalid, http.StatusUnprocessableEntity, api.CodeInvalid, "correct it and send it again", false},
 	{limits.ErrBusy, http.StatusServiceUnavailable, CodeBusy, "try again in a moment, or ask another node", false},
 	{ErrStopped, http.StatusServiceUnavailable, api.CodeUnreachable, "ask another node", false},
-	{ErrNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again when the node is back, see GET /v1/nodes", false},
+	{ErrNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again if the node returns; \"rota nodes\" shows its status", false},
 	{ErrTimeout, http.StatusGatewayTimeout, api.CodeTimeout, "repeat the request to go on waiting", false},
 	{context.DeadlineExceeded, http.StatusGatewayTimeout, api.CodeTimeout, "this took too long; try again", true},
 	{context.Canceled, http.StatusServiceUnavailable, api.CodeTimeout, "the request was given up; send it again", true},
