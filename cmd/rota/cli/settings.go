@@ -97,8 +97,8 @@ has lost power or network takes one to three times the timeout.`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			timeout, err := spanOr(args[0], "auto")
-			if err != nil {
-				return usage(cmd, err)
+			if err != nil || timeout != 0 && (timeout < model.MinRaftTimeout || timeout > model.MaxRaftTimeoutSetting) {
+				return usagef(cmd, "timeout %q: want %s to %s, or auto", args[0], model.MinRaftTimeout, model.MaxRaftTimeoutSetting)
 			}
 			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.RaftTimeout = timeout })
 		}),
