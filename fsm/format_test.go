@@ -3,6 +3,7 @@ package fsm
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -83,6 +84,18 @@ func TestNewNamesNeedAFormat(t *testing.T) {
 		err := l.apply(model.OpSetNodeStatus, SetNodeStatus{ID: "n", Status: status}).Err
 		if refused := err != nil; refused != isNew(string(status)) {
 			t.Errorf("status %s in the log of the first format: %v; a new one must be refused there", status, err)
+		}
+	}
+}
+
+func TestCheckSpecNamesTheUnsupportedParts(t *testing.T) {
+	spec := model.JobSpec{Tasks: []model.Task{{OnNodeLoss: model.OnLossWait, PrivateTmp: true}}}
+	for format, want := range map[int]string{
+		7: `cannot use on_node_loss = "wait": `,
+		2: `cannot use on_node_loss = "wait" and no_new_privs or private_tmp: `,
+	} {
+		if err := (&model.Settings{Format: format}).CheckSpec(&spec); !errors.Is(err, model.ErrFormat) || !strings.Contains(err.Error(), want) {
+			t.Errorf("format %d: got %v, want %q", format, err, want)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package model
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // A log format is a set of commands that a program must know to apply a log.
@@ -46,29 +47,30 @@ func FormatOf(op Opcode) int {
 // [JobSpec.Format] but does not affect its result.
 var specFeatures = []struct {
 	feature Feature
+	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
-	{FeatureWaitForNode, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
-	{FeaturePlacementStrategies, (*JobSpec).hasStrategy},
-	{FeatureAfterRules, func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},
-	{FeatureCallbacks, func(s *JobSpec) bool { return slices.ContainsFunc(s.Notify, Notify.isCallback) }},
-	{FeatureContainers, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
-	{FeatureShardOptions, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesNewerShards) }},
-	{FeatureTriggers, func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
-	{FeaturePausedInSpec, func(s *JobSpec) bool { return s.Paused }},
-	{FeatureHomeDirectory, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.DirInHome) }},
-	{FeatureExtendedSchedules, func(s *JobSpec) bool { return slices.ContainsFunc(s.Schedules, Schedule.isExtended) }},
-	{FeatureReceivers, func(s *JobSpec) bool { return len(s.Receivers) > 0 }},
-	{FeatureLateAfter, func(s *JobSpec) bool { return s.LateAfter != 0 }},
-	{FeatureOutcomeRetention, func(s *JobSpec) bool { return s.History.Outcomes != 0 }},
-	{FeatureRunOverlap, func(s *JobSpec) bool { return s.RunOverlap != "" }},
-	{FeatureUnicodeNames, (*JobSpec).hasWideNames},
-	{FeatureConfinedTasks, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isConfined) }},
-	{FeatureSecrets, func(s *JobSpec) bool { return len(s.Secrets()) > 0 }},
-	{FeatureNotifications, func(s *JobSpec) bool { return len(s.Notify) > 0 }},
-	{FeatureExpectedDuration, func(s *JobSpec) bool { return s.ExpectedDuration > 0 }},
-	{FeaturePriority, func(s *JobSpec) bool { return s.Priority != nil }},
-	{FeaturePlacementRules, (*JobSpec).places},
+	{FeatureWaitForNode, `on_node_loss = "wait"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
+	{FeaturePlacementStrategies, "strategy", (*JobSpec).hasStrategy},
+	{FeatureAfterRules, "after_when or after_timezone", func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},
+	{FeatureCallbacks, "a notify block that is in a task or starts a job", func(s *JobSpec) bool { return slices.ContainsFunc(s.Notify, Notify.isCallback) }},
+	{FeatureContainers, "a container", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
+	{FeatureShardOptions, `a newer shard option (such as absent_nodes, named items or on_node_loss = "skip")`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesNewerShards) }},
+	{FeatureTriggers, "a trigger block", func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
+	{FeaturePausedInSpec, "paused", func(s *JobSpec) bool { return s.Paused }},
+	{FeatureHomeDirectory, "a working directory that starts with ~", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.DirInHome) }},
+	{FeatureExtendedSchedules, "a newer schedule option (such as a calendar, day_match or extended cron syntax)", func(s *JobSpec) bool { return slices.ContainsFunc(s.Schedules, Schedule.isExtended) }},
+	{FeatureReceivers, "receivers", func(s *JobSpec) bool { return len(s.Receivers) > 0 }},
+	{FeatureLateAfter, "late_after", func(s *JobSpec) bool { return s.LateAfter != 0 }},
+	{FeatureOutcomeRetention, "outcomes in the history block", func(s *JobSpec) bool { return s.History.Outcomes != 0 }},
+	{FeatureRunOverlap, "overlap outside a schedule block", func(s *JobSpec) bool { return s.RunOverlap != "" }},
+	{FeatureUnicodeNames, "a name with non-ASCII characters", (*JobSpec).hasWideNames},
+	{FeatureConfinedTasks, "no_new_privs or private_tmp", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isConfined) }},
+	{FeatureSecrets, "a secret", func(s *JobSpec) bool { return len(s.Secrets()) > 0 }},
+	{FeatureNotifications, "a notify block", func(s *JobSpec) bool { return len(s.Notify) > 0 }},
+	{FeatureExpectedDuration, "expected_duration", func(s *JobSpec) bool { return s.ExpectedDuration > 0 }},
+	{FeaturePriority, "priority", func(s *JobSpec) bool { return s.Priority != nil }},
+	{FeaturePlacementRules, "a constraint, affinity, spread, pool or max_per_node", (*JobSpec).places},
 }
 
 // Format returns the log format that the spec belongs to: a program that knows only
@@ -83,12 +85,19 @@ func (s *JobSpec) Format() int {
 	return format
 }
 
-// CheckSpec refuses a job that the cluster may not write yet.
+// CheckSpec refuses a job that the cluster may not write yet. The error names the parts that need a newer format.
 func (s *Settings) CheckSpec(spec *JobSpec) error {
-	if need := spec.Format(); need > s.Format {
-		return fmt.Errorf("job %s: %w: it needs log format %d, the cluster writes %d", spec.Key(), ErrFormat, need, s.Format)
+	need := spec.Format()
+	if need <= s.Format {
+		return nil
 	}
-	return nil
+	var names []string
+	for _, part := range specFeatures {
+		if !s.Supports(part.feature) && part.usedBy(spec) {
+			names = append(names, part.name)
+		}
+	}
+	return fmt.Errorf("job %s cannot use %s: %w", spec.Key(), strings.Join(names, " and "), s.requireFormat(need))
 }
 
 // CheckFormat refuses a command that the cluster may not write yet. Pass only the opcode that is being proposed or
