@@ -107,7 +107,7 @@ func (a *app) checkPruned(cmd *cobra.Command, jobs []model.JobSpec) error {
 func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun, prune bool) error {
 	list, err := client.Put(cmd.Context(), file.BodyWithSources(), dryRun)
 	if err != nil {
-		return err
+		return explainWaitRefusal(err)
 	}
 	warn(cmd.ErrOrStderr(), list.Warnings)
 	if dryRun {

@@ -70,7 +70,7 @@ func (a *app) plan(ctx context.Context, client *api.Client, file *jobfile.File, 
 	jobs := file.Jobs
 	results, err := client.Put(ctx, file.Body(), true)
 	if err != nil {
-		return plan{}, err
+		return plan{}, explainWaitRefusal(err)
 	}
 	planner := jobdiff.Planner{Now: a.now(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		return currentSpec(ctx, client, key)
