@@ -126,13 +126,29 @@ func (m *Mover) StepDown(ctx context.Context) error {
 }
 
 // Transfer is StepDown at an operator's request. If the leadership has to leave the preferred region, automatic
-// handovers are paused first, so that they do not undo the request.
+// handovers are paused first, so that they do not undo the request. A transfer back into the region ends that pause.
 func (m *Mover) Transfer(ctx context.Context) error {
 	region := m.cfg.Store.Read().Settings().LeaderRegion
-	if _, stays := m.preferredVoter(false); region != "" && region == m.cfg.Region && !stays && len(m.cfg.Successors()) > 0 {
+	switch _, toRegion := m.preferredVoter(false); {
+	case toRegion:
+		m.endManualPause(ctx)
+	case region != "" && region == m.cfg.Region && len(m.cfg.Successors()) > 0:
 		if err := m.pause(ctx, region, manualPause, true); err != nil {
 			return err
 		}
 	}
 	return m.StepDown(ctx)
+}
+
+// endManualPause ends a pause that an operator's transfer began. A failure does not prevent the transfer, because the
+// pause also ends by itself.
+func (m *Mover) endManualPause(ctx context.Context) {
+	settings := m.cfg.Store.Read().Settings()
+	if settings.HandoverPause == nil || !settings.HandoverPause.Manual {
+		return
+	}
+	end := fsm.PauseHandover{Region: settings.LeaderRegion, Pause: *settings.HandoverPause, End: true}
+	if _, _, err := m.cfg.Propose(ctx, model.OpPauseHandover, end); err != nil {
+		m.cfg.Logger.Warn("automatic handovers to the preferred region stay paused", "region", end.Region, "error", err)
+	}
 }

@@ -140,6 +140,19 @@ func TestManualTransfer(t *testing.T) {
 	}
 }
 
+func TestTransferIntoTheRegionEndsOnlyAManualPause(t *testing.T) {
+	for manual, want := range map[bool]int{true: 0, false: 60} {
+		w := newWorld(t)
+		leader := w.leaderIn("us")
+		if err := errors.Join(leader.pause(t.Context(), "eu", manualPause, manual), leader.Transfer(t.Context())); err != nil {
+			t.Fatal(err)
+		}
+		if got := w.minutesUntilHandover(t); got != want {
+			t.Errorf("manual %t: the next handover came after %d minutes, want %d", manual, got, want)
+		}
+	}
+}
+
 func TestPauseKeepsItsLengthWhenClusterTimeIsSet(t *testing.T) {
 	w := newWorld(t)
 	w.now += model.Time(48 * time.Hour)
