@@ -17,12 +17,17 @@ const (
 	probeEvery = time.Second
 	// readRunEvery is how often the run is read while the stream is silent and the probes succeed.
 	readRunEvery = 5 * time.Second
+	// failedProbes is how many probes in a row must fail, because a single one may only have been slow.
+	failedProbes = 2
+	// endedSilence is how long the stream of an attempt that has ended may be silent.
+	endedSilence = 10 * time.Second
 )
 
 // Reasons to stop waiting for the output of an attempt.
 var (
 	errAttemptLost  = errors.New("the attempt was lost with its node; read the output again if that node returns")
 	errAttemptEnded = errors.New("the attempt has ended, and its node does not send the rest; read the output again when that node is reachable")
+	errNodeAway     = errors.New("its node stayed unreachable; read the output again when that node returns")
 )
 
 // streamWatch finds out why the output of a running attempt is silent. The stream itself cannot distinguish a quiet
@@ -57,28 +62,29 @@ func (w *streamWatch) start(parent context.Context) (ctx context.Context, stop f
 func (w *streamWatch) run(ctx context.Context) error {
 	var lastReachable, lastRead time.Time
 	var endedDuring *time.Time // the wait during which the attempt was seen to have ended
+	failures := 0
 	for lastReachable = time.Now(); tick.Sleep(ctx, probeEvery); {
 		wait := w.waitingSince.Load()
-		unreachable := wait != nil && time.Since(*wait) >= probeEvery && w.nodeUnreachable(ctx)
-		if !unreachable {
-			lastReachable = time.Now()
-			if wait == nil || time.Since(*wait) < readRunEvery || time.Since(lastRead) < readRunEvery {
-				continue
-			}
+		if wait != nil && time.Since(*wait) >= probeEvery && w.nodeUnreachable(ctx) {
+			failures++
+		} else if failures, lastReachable = 0, time.Now(); wait == nil || min(time.Since(*wait), time.Since(lastRead)) < readRunEvery {
+			continue
 		}
 		lastRead = time.Now()
-		state := w.readAttempt(ctx)
-		longUnreachable := unreachable && time.Since(lastReachable) > probeEvery+restartGrace
+		state, givenUp := w.readAttempt(ctx)
 		switch {
 		case state == nil || w.waitingSince.Load() != wait: // the agent itself does not respond, or output has arrived
-			lastReachable, endedDuring = time.Now(), nil
-		case state.Outcome == model.AttemptLost:
+			failures, lastReachable, endedDuring = 0, time.Now(), nil
+		case givenUp:
 			return errAttemptLost
-		case state.EndedAt != 0 && (longUnreachable || !unreachable && endedDuring == wait):
-			return errAttemptEnded
-		case state.EndedAt != 0:
+		case state.EndedAt != 0 && state.Outcome != model.AttemptLost:
+			if endedDuring == wait && time.Since(*wait) >= endedSilence {
+				return errAttemptEnded
+			}
 			endedDuring = wait
-		case longUnreachable:
+		case time.Since(lastReachable) > retryTimeout:
+			return errNodeAway
+		case failures >= failedProbes && time.Since(lastReachable) > probeEvery+restartGrace:
 			w.noteUnreachable()
 		}
 	}
@@ -93,19 +99,22 @@ func (w *streamWatch) nodeUnreachable(ctx context.Context) bool {
 	q.Follow, q.Tail = false, 1
 	body, err := w.client.Logs(ctx, w.ref.RunID, q)
 	if err == nil {
+		_, _ = io.Copy(io.Discard, body) // so that the connection can be reused
 		body.Close()
 		return false
 	}
 	return ctx.Err() != nil || api.ErrorCode(err) == api.CodeUnreachable
 }
 
-// readAttempt returns the replicated state of the attempt, or nil if it cannot be read.
-func (w *streamWatch) readAttempt(ctx context.Context) *model.Attempt {
+// readAttempt returns the replicated state of the attempt, or nil if it cannot be read. givenUp reports that the
+// attempt was lost, and that its shard has ended or a replacement has started. Until then its node may still return
+// with a result that counts.
+func (w *streamWatch) readAttempt(ctx context.Context) (state *model.Attempt, givenUp bool) {
 	ctx, cancel := context.WithTimeout(ctx, readRunEvery)
 	defer cancel()
 	run, _, err := w.client.Run(ctx, w.ref.RunID, api.Read{})
 	if err != nil {
-		return nil
+		return nil, false
 	}
 	for i := range run.Tasks {
 		for j := range run.Tasks[i].Items {
@@ -115,12 +124,13 @@ func (w *streamWatch) readAttempt(ctx context.Context) *model.Attempt {
 			}
 			for _, a := range append(shard.Past, shard.Current) {
 				if a.Number == w.ref.Attempt {
-					return &a
+					replaced := shard.Current.Number > a.Number && shard.Current.StartedAt != 0
+					return &a, a.Outcome == model.AttemptLost && (replaced || shard.State.Ended() || run.State.Ended())
 				}
 			}
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // watchedReader records in a streamWatch for how long a read has been blocked.

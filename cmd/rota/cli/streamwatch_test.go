@@ -67,3 +67,47 @@ func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
 		})
 	}
 }
+
+// TestFollowOutlastsAShortStall resumes the stream only after a probe has failed and the follower has read the given
+// state of the attempt, so it shows that neither ends the wait.
+func TestFollowOutlastsAShortStall(t *testing.T) {
+	for _, outcome := range []string{model.AttemptSucceeded, model.AttemptLost} {
+		t.Run(outcome, func(t *testing.T) {
+			var probes atomic.Int32
+			var finished atomic.Bool
+			resume := make(chan struct{})
+			serve(t, map[string]http.HandlerFunc{
+				"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
+					run := stateOf(model.RunRunning, true)
+					if current := &run.Tasks[0].Items[0].Current; finished.Load() {
+						run.State = model.RunSucceeded
+					} else if probes.Load() > 0 {
+						current.Outcome, current.EndedAt = outcome, at(0)
+					}
+					answer(200, run)(w, r)
+				},
+				"GET /v1/runs/" + waitingID + "/logs": func(w http.ResponseWriter, r *http.Request) {
+					if r.FormValue("tail") != "" {
+						if probes.Add(1) == 2 {
+							close(resume)
+						}
+						<-r.Context().Done()
+						return
+					}
+					w.Header().Set("Content-Type", api.ChunkType)
+					_ = json.NewEncoder(w).Encode(api.LogChunk{Stream: "stdout", Data: []byte("one\n")})
+					_ = http.NewResponseController(w).Flush()
+					select {
+					case <-resume:
+					case <-r.Context().Done():
+					}
+					finished.Store(true)
+					_ = json.NewEncoder(w).Encode(api.LogChunk{Stream: "stdout", Offset: 4, Data: []byte("two\n")})
+				},
+			})
+			if got := execute(t.Context(), "", "logs", "-f", waitingID); got.stdout != "one\ntwo\n" || got.stderr != "" {
+				t.Errorf("%v", got)
+			}
+		})
+	}
+}
