@@ -154,11 +154,13 @@ func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, 
 	if more := len(left) - len(names); more > 0 {
 		names = append(names, fmt.Sprintf("and %d more", more))
 	}
-	advice := ""
-	if i := slices.IndexFunc(left, v.WaitsForNode); i >= 0 {
-		node := v.NodeName(left[i].Current.Node)
-		advice = fmt.Sprintf("; with on_node_loss = \"wait\", only node %s can settle that, or rota node confirm-dead %s if its machine is off", node, node)
+	err := fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s",
+		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "))
+	i := slices.IndexFunc(left, v.WaitsForNode)
+	if i < 0 {
+		return err
 	}
-	return fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s%s",
-		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "), advice)
+	node := v.NodeName(left[i].Current.Node)
+	return &respond.Error{Status: http.StatusGatewayTimeout, Body: api.ErrorBody{Code: api.CodeTimeout, Message: fmt.Sprintf(
+		"%v; the task has on_node_loss = \"wait\": bring node %s back, or run rota node confirm-dead %s if its machine is off", err, node, node)}}
 }
