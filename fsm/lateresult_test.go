@@ -442,6 +442,19 @@ func TestALateSuccessWithinTheTimeoutCounts(t *testing.T) {
 	l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
 }
 
+func TestACancelledRunDoesNotEndBeforeItWasCancelled(t *testing.T) {
+	l := alertLab(t)
+	l.put(onLoss(model.OnLossWait, task("a")))
+	run := l.fired("j", on("n1"))
+	l.took(l.report(l.gate(run), ReportStarted, ""))
+	cancelled := l.now + 60*second
+	l.must(model.OpCancelRun, CancelRun{cancelled, run.ID})
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded)) // the node was cut off, and reports an earlier end
+	if r := l.view().Run(run.ID); r.EndedAt != cancelled {
+		t.Errorf("the run ended %s before it was cancelled", cancelled.Sub(r.EndedAt))
+	}
+}
+
 func TestOnlyTheLostNodeReportsALateResult(t *testing.T) {
 	l := newLossLab(t, onLoss("", task("a")), true)
 	stranger := *l.lost

@@ -152,7 +152,7 @@ func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.
 func reactivate(c *change, r *model.Run, at model.Time) {
 	r.FailedBefore = c.supports(model.FeatureConsecutiveFailures) && (r.FailedBefore || r.State == model.RunFailed)
 	if c.supports(model.FeatureLateResults) {
-		r.EndedBefore = max(r.EndedBefore, r.EndedAt)
+		r.EndedBefore, r.StoppedAt = max(r.EndedBefore, r.EndedAt), 0
 	}
 	r.State = model.RunRunning
 	if r.StartedAt == 0 {

@@ -120,7 +120,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		r.TimedOut, r.Cancelling, r.Reason = false, false, ""
 	}
 	if r.Cancelling && c.supports(model.FeatureLateResults) {
-		r.EndedAt = c.endOfStopped(&r)
+		r.EndedAt = endOfStopped(&r)
 	}
 	if c.supports(model.FeatureHistorySizes) {
 		r.Bytes = c.bytesOf(&r)
@@ -157,15 +157,11 @@ func endRun(c *change, run *model.Run, at model.Time) {
 
 // endOfStopped returns when a run that was cancelled or timed out has ended. A node that was cut off may report an end
 // from before the run was stopped.
-func (v *View) endOfStopped(r *model.Run) model.Time {
-	end := r.EndedAt
+func endOfStopped(r *model.Run) model.Time {
 	if r.TimedOut {
-		end = max(end, r.Deadline)
+		return max(r.EndedAt, r.Deadline)
 	}
-	for t := range v.Tasks(r.ID) {
-		end = max(end, t.EndedAt)
-	}
-	return end
+	return max(r.EndedAt, r.StoppedAt)
 }
 
 // endedInTime reports whether all of a run that the leader has timed out had ended by

@@ -320,6 +320,9 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 	}
 	r := *run
 	r.Cancelling, r.Reason, r.WaitsFor = true, reason, nil
+	if c.supports(model.FeatureLateResults) && !r.TimedOut {
+		r.StoppedAt = at
+	}
 	if c.supports(model.FeatureCancelledBy) {
 		r.CancelledBy = c.actor.String()
 	}

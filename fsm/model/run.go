@@ -128,6 +128,8 @@ type Run struct {
 	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
 	// LateResult is set if a node reported a result after its attempt had been marked as lost.
 	LateResult *LateNote `codec:"lr,omitempty" json:"late_result,omitempty"`
+	// StoppedAt is when the run was last cancelled on request or replaced.
+	StoppedAt Time `codec:"sp,omitempty" json:"-"`
 	// EndedBefore is when the run last ended before it was retried or resumed.
 	EndedBefore Time `codec:"eb,omitempty" json:"-"`
 	// Resumed counts how often such a result made the run continue after its end.
