@@ -23,8 +23,8 @@ func interruptible(cmd *cobra.Command) {
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ended := make(chan error, 1)
+		ctx := cmd.Context() // first: the command may replace it
 		go func() { ended <- run(cmd, args) }()
-		ctx := cmd.Context()
 		select {
 		case err := <-ended:
 			return err
