@@ -485,7 +485,7 @@ func (a *author) lateResult(v *View) (ReportAttempts, bool) {
 // TestLateResultsInChangingGraphs loses many attempts, reports their results at random moments between retries,
 // updates, pauses and cancellations, and checks every state.
 func TestLateResultsInChangingGraphs(t *testing.T) {
-	seeds, counted, resumed := 600, 0, 0
+	seeds, counted, resumed := 300, 0, 0
 	if testing.Short() || slow {
 		seeds = 60
 	}

@@ -27,6 +27,7 @@ var (
 	slowTests = []string{
 		"TestFaultsAtRandom", "TestTriggersAtRandom", "TestOldLogs", "TestRestoreOldFormats", "TestPagedLedger",
 		"TestFullQueuesSilenceNoOtherReceiver", "TestMovesAgreeWithAWalkOverTheDays", "TestFilesTooLargeForOneApply",
+		"TestLateResultsInChangingGraphs",
 	}
 	// leaderKill is the one test with a real cluster in the quick suite.
 	leaderKill = []string{"TestKillLeader"}
@@ -65,7 +66,11 @@ var suites = map[string][]lane{
 		{
 			// The race detector limits the simulator to one processor (see test/sim/race_test.go), so
 			// this stage has its own lane. The model has no goroutines and needs no race detector.
-			{name: "sim-race", packages: []string{"./test/sim"}, flags: []string{"-short"}, race: true, background: true, lessGC: true},
+			// It leaves out one test that simulates hours of an idle cluster; the virtual stage runs that.
+			{
+				name: "sim-race", packages: []string{"./test/sim"}, skip: []string{"TestDaylightSaving"},
+				flags: []string{"-short"}, race: true, background: true, lessGC: true,
+			},
 		},
 	},
 	// The long suites of the Makefile name their own packages and flags.
