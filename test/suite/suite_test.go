@@ -143,6 +143,11 @@ func TestNamedTestsRun(t *testing.T) {
 	}
 	for _, s := range stages {
 		for _, name := range s.skip {
+			for _, other := range stages {
+				if len(other.run)+len(other.skip) == 0 && slices.ContainsFunc(other.packages, func(p string) bool { return slices.Contains(s.packages, p) }) { // it runs every test of its packages
+					run = append(run, declarations(t, other, name)...)
+				}
+			}
 			for _, test := range declarations(t, s, name) {
 				if !slices.Contains(run, test) {
 					t.Errorf("stage %s skips %s, which no other stage runs", s.name, test)
