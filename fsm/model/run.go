@@ -112,6 +112,9 @@ type Run struct {
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 	// For is the past time that a run of heal or backfill stands in for.
 	For Time `codec:"fo,omitempty" json:"for,omitzero"`
+	// Jitter is the amount by which the schedule's jitter delayed FireTime. A run that takes over the fire time of
+	// another run must copy it.
+	Jitter Duration `codec:"ji,omitempty" json:"-"`
 	// Cause is why it has not started, or started late. Failure is why it did not succeed.
 	Cause       *Cause `codec:"cs,omitempty" json:"cause,omitempty"`
 	Failure     *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
@@ -153,8 +156,14 @@ func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt()
 // FireTime returns the time of the schedule that the run does the work of; unset if there is none.
 func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
 
-// WorkTime returns the time whose day the run counts for: its fire time, that of the run which it follows, or when it was made.
-func (r *Run) WorkTime() Time { return cmp.Or(r.FireTime(), r.UpstreamAt, r.CreatedAt) }
+// WorkTime returns the time whose day the run counts for: its fire time before jitter, the WorkTime of the run that it
+// follows, or the time of its creation.
+func (r *Run) WorkTime() Time {
+	if t := r.FireTime(); t != 0 {
+		return t.Add(-r.Jitter)
+	}
+	return cmp.Or(r.UpstreamAt, r.CreatedAt)
+}
 
 // ParamsFor returns the run's values for those params that another version of its job has too.
 func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
