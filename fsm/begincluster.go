@@ -15,8 +15,6 @@ import (
 // them, as after a restore: no fence and no ID of a run that they gave comes again.
 func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	st := s.state.Load()
-	st.whole.Lock()
-	defer st.whole.Unlock()
 	st.base += restoreGap
 	index := st.index.Load() + restoreGap
 	c := st.change(index)
@@ -40,5 +38,4 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 		}
 	}
 	st.commit(index)
-	st.index.Store(index)
 }

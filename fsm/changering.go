@@ -39,11 +39,11 @@ type Changes struct {
 // ChangesFrom returns the changes of the entries from an index on. Any goroutine may call it.
 func (s *Store) ChangesFrom(index uint64) Changes {
 	st := s.state.Load()
-	st.whole.RLock()
-	defer st.whole.RUnlock()
+	st.mu.Lock()
+	defer st.mu.Unlock()
 	c := Changes{View: st.viewLocked(), Lost: index < st.ring.first, More: st.ring.more, Replaced: st.abandoned}
 	if !c.Lost {
-		c.Rows = st.ring.from(index)
+		c.Rows = st.ring.between(index, c.View.index)
 	}
 	return c
 }
@@ -118,9 +118,11 @@ func (r *changeRing) announce() {
 // restartAfter empties the ring of a state that nobody reads yet, and that entries have not led to.
 func (r *changeRing) restartAfter(index uint64) { *r = changeRing{first: index + 1, more: r.more} }
 
-func (r *changeRing) from(index uint64) []RowChange {
-	start := r.oldest + sort.Search(r.next-r.oldest, func(i int) bool { return r.at(r.oldest+i).Index >= index })
-	rows := make([]RowChange, r.next-start)
+// between returns the changes of the entries from first to last. The ring may already hold some changes of the entry
+// that is being committed.
+func (r *changeRing) between(first, last uint64) []RowChange {
+	start := r.oldest + sort.Search(r.next-r.oldest, func(i int) bool { return r.at(r.oldest+i).Index >= first })
+	rows := make([]RowChange, sort.Search(r.next-start, func(i int) bool { return r.at(start+i).Index > last }))
 	for i := range rows {
 		rows[i] = *r.at(start + i)
 	}

@@ -21,6 +21,7 @@ func TestChangeRingIsBounded(t *testing.T) {
 			for i := range uint64(entries * each) {
 				s.state.Load().ring.record(1+i/each, nil, tt.row)
 			}
+			s.state.Load().index.Store(entries)
 			whole := tt.kept / each
 			first := uint64(entries - whole + 1)
 			if c := s.ChangesFrom(first); c.Lost || len(c.Rows) != whole*each || c.Rows[0].Index != first || c.Rows[len(c.Rows)-1].Index != entries {
@@ -42,6 +43,7 @@ func TestChangeRingMarksEnds(t *testing.T) {
 	}{{nil, running, false}, {running, failed, true}, {failed, failed, false}, {failed, running, false}, {nil, failed, true}, {running, nil, false}} {
 		index := uint64(i + 1)
 		s.state.Load().ring.record(index, c.before, c.after)
+		s.state.Load().index.Store(index)
 		if got := s.ChangesFrom(index).Rows[0].Ended; got != c.ended {
 			t.Errorf("change %d: ended is %t", index, got)
 		}

@@ -15,11 +15,12 @@ func applyCheckState(c *change, _ *CheckState) (any, error) {
 	return nil, nil
 }
 
-// keepMarked keeps the state that an entry has marked. The caller holds st.whole.
+// keepMarked keeps the state that an entry has marked.
 func (s *Store) keepMarked(st *state) {
 	if st.draft.marked {
 		st.draft.marked = false
-		s.checked.Store(&View{rows: st.db.Snapshot(), index: st.index.Load()})
+		v := st.view()
+		s.checked.Store(&View{rows: v.rows, index: v.index})
 	}
 }
 

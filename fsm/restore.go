@@ -50,9 +50,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 		next, result, err = restoredState(v, st.base+entry, &cmd, e.actor, data)
 	}
 	if err != nil {
-		st.whole.Lock()
 		st.index.Store(st.base + entry)
-		st.whole.Unlock()
 		return Result{Err: err}
 	}
 	next.base = next.index.Load() - entry
@@ -100,7 +98,6 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	s.finish()
 	s.next.commit(next)
 	s.next.ring.restartAfter(next)
-	s.next.index.Store(next)
 	return s.next, &s.result, nil
 }
 

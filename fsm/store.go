@@ -28,13 +28,17 @@ type Store struct {
 	appended atomic.Int64
 	// advanced is what Advanced has returned since the last entry; nil: nothing.
 	advanced atomic.Pointer[chan struct{}]
+	// stall is the function that StallApply has set, or nil.
+	stall atomic.Pointer[func()]
 }
 
 // state is one life of the database: a restore replaces it whole.
 type state struct {
-	// whole is held for writing while an entry is applied, and for reading while
-	// a view is taken: a view shows whole entries, exactly those up to its index.
-	whole sync.RWMutex
+	// mu is held while a view is taken, and while a small entry is committed. It is never held for long, because
+	// heartbeats and the executor read the state: a reader that waited for a slow entry would cost its node the lease.
+	mu sync.Mutex
+	// pinned is the state before the large entry that is being committed, and nil at other times. mu guards it.
+	pinned *View
 	// index of the last entry applied.
 	index atomic.Uint64
 	// settings are those after the last entry, for those who ask often; never nil.
@@ -42,12 +46,11 @@ type state struct {
 	// base is how far index is ahead of raft's own: a restored backup takes its indexes
 	// with it, and what comes after it must have greater ones. It never changes.
 	base uint64
-	// ring has the latest changes; whole guards it.
+	// ring has the latest changes; mu guards it.
 	ring changeRing
-	// db and cataloger belong to Apply while it holds whole. Readers, which share whole, take turns by viewing.
+	// Only Apply changes db and cataloger, and only while it holds mu or pinned is set.
 	db        *memstore.DB
 	cataloger *catalog.Writer
-	viewing   sync.Mutex
 	// graphs and draft belong to Apply.
 	graphs graphs
 	draft  *draft
@@ -103,8 +106,8 @@ func (s *Store) IndexOf(entry uint64) uint64 { return s.state.Load().base + entr
 func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 
 // Read returns a view of the state as it is now: whole entries, exactly those up
-// to the view's index. Any goroutine may call it; it waits for the entry that is
-// being applied.
+// to the view's index. Any goroutine may call it. It does not wait for a slow
+// entry, but returns the state before that entry.
 func (s *Store) Read() *View { return s.state.Load().view() }
 
 // Watch returns a view that remembers what is read through it, for [View.Wait].
@@ -116,16 +119,18 @@ func (s *Store) Watch() *View {
 }
 
 func (st *state) view() *View {
-	st.whole.RLock()
-	defer st.whole.RUnlock()
+	st.mu.Lock()
+	defer st.mu.Unlock()
 	return st.viewLocked()
 }
 
 // viewLocked makes snapshots only when they are asked for: each has the next entry copy what it changes, and most
 // entries have no reader on a follower, or while the log is replayed.
 func (st *state) viewLocked() *View {
-	st.viewing.Lock()
-	defer st.viewing.Unlock()
+	if st.pinned != nil {
+		v := *st.pinned
+		return &v
+	}
 	return &View{rows: st.db.Snapshot(), index: st.index.Load(), known: st.settings.Load(), catalog: st.cataloger.Publish()}
 }
 
@@ -140,18 +145,50 @@ func (st *state) abandon() {
 	st.db.Abandon()
 }
 
-// commit puts the draft of the entry with that index into the database.
-func (st *state) commit(index uint64) {
+// smallCommit is the largest number of rows that are committed while readers wait, which takes about a millisecond.
+// Larger entries pin a view first. That is not done for every entry, because a view makes the commit copy tree nodes.
+const smallCommit = 256
+
+// commit puts the draft of the entry with that index into the database, and shows it to readers.
+func (st *state) commit(index uint64) { st.commitStalled(index, func() {}) }
+
+// commitStalled is commit, but calls stall before it writes the rows of a large entry.
+func (st *state) commitStalled(index uint64, stall func()) {
 	set := st.draft.written(tableSettings)
-	st.draft.commit(st.db, func(before, after any) {
-		st.cataloger.Update(before, after)
-		st.ring.record(index, before, after)
-	})
-	st.ring.announce()
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	if st.draft.EntryWrites() > smallCommit {
+		st.writePinned(index, stall)
+	} else {
+		st.draft.commit(st.db, func(before, after any) {
+			st.cataloger.Update(before, after)
+			st.ring.record(index, before, after)
+		})
+	}
 	st.db.Commit()
 	if set {
 		st.readSettings()
 	}
+	st.index.Store(index)
+	st.ring.announce()
+}
+
+// writePinned writes the draft to the database while readers get the state before it. The caller holds st.mu, which is
+// released in the meantime.
+func (st *state) writePinned(index uint64, stall func()) {
+	st.pinned = st.viewLocked()
+	st.mu.Unlock()
+	defer func() {
+		st.mu.Lock()
+		st.pinned = nil
+	}()
+	stall()
+	st.draft.commit(st.db, func(before, after any) {
+		st.cataloger.Update(before, after)
+		st.mu.Lock()
+		defer st.mu.Unlock()
+		st.ring.record(index, before, after)
+	})
 }
 
 // readSettings has a state know the settings that its database holds by now.
@@ -187,21 +224,32 @@ func (s *Store) Apply(entry *raft.Log) any {
 	}
 	s.announceAdvance()
 	if s.fault != nil {
-		s.fatal(s.fault) // outside of the lock: it may look at the state
+		s.fatal(s.fault)
 	}
 	return answer
 }
 
+// applyEntry runs the commands of an entry without a lock, since they write only to the draft.
 func (s *Store) applyEntry(st *state, entry *raft.Log) any {
-	st.whole.Lock()
-	defer st.whole.Unlock()
-	answer := s.applyData(st, st.base+entry.Index, entry.Data)
-	st.commit(st.base + entry.Index)
-	if s.fault == nil {
-		st.index.Store(st.base + entry.Index)
-		s.keepMarked(st)
+	index := st.base + entry.Index
+	answer := s.applyData(st, index, entry.Data)
+	s.callStall()
+	if s.fault != nil {
+		return answer // the state stays at the entry before
 	}
+	st.commitStalled(index, s.callStall)
+	s.keepMarked(st)
 	return answer
+}
+
+// StallApply makes Apply call stall after it has run the commands of an entry, and again during the commit of a large
+// entry. It is for tests that need a slow Apply. Any goroutine may call it.
+func (s *Store) StallApply(stall func()) { s.stall.Store(&stall) }
+
+func (s *Store) callStall() {
+	if stall := s.stall.Load(); stall != nil {
+		(*stall)()
+	}
 }
 
 func (s *Store) applyData(st *state, index uint64, data []byte) any {

@@ -3,6 +3,12 @@ package main
 // stateMutants break the replicated state, and how a node takes part in it.
 var stateMutants = []mutant{
 	{
+		name: "readers-wait", breaks: "readers of the state wait while a large entry is committed.",
+		promise: "a slow entry costs no node its lease (P12).",
+		edits:   []edit{{"fsm/store.go", `st.draft.EntryWrites() > smallCommit`, `false`}},
+		test:    "^TestReadersDoNotWaitForApply$", in: "./fsm",
+	},
+	{
 		name: "fire-dedupe", breaks: "a fire that was decided is decided again.",
 		promise: "one outcome a fire (P2).",
 		edits: []edit{

@@ -117,6 +117,9 @@ func (d *Draft) write(table Table, of, content any) {
 // PendingWrites returns how many writes the current command has made, that is, since the last Keep or Drop.
 func (d *Draft) PendingWrites() int { return len(d.undo) }
 
+// EntryWrites returns how many different rows the commands of the entry have written, including refused commands.
+func (d *Draft) EntryWrites() int { return d.writes }
+
 // Written reports whether any command of the entry has written to the table.
 func (d *Draft) Written(table Table) bool { return len(d.tables[table].written) > 0 }
 
