@@ -127,6 +127,7 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 		{"deadlines", v.Deadlines(), byDeadline, nil},
 		{"job0", v.Runs(model.JobKey{Namespace: "ns", Name: "job0"}), byJob, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job0"})},
 		{"job1", v.Runs(model.JobKey{Namespace: "ns", Name: "job1"}), byJob, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job1"})},
+		{"unopened of job1", v.unopenedRuns(model.JobKey{Namespace: "ns", Name: "job1"}), byUnopened, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job1"})},
 		{"active of job1", v.ActiveRuns(model.JobKey{Namespace: "ns", Name: "job1"}), byActive, rowkey.Job(model.JobKey{Namespace: "ns", Name: "job1"})},
 	} {
 		want := m.scan(s.index, s.prefix)
@@ -136,6 +137,10 @@ func (m *draftModel) check(t *rapid.T, v *View) {
 		if got := slices.Collect(s.got); !slices.Equal(want, got) {
 			t.Fatalf("%s (-want +got):\n%s", s.name, cmp.Diff(want, got))
 		}
+	}
+	job := model.JobKey{Namespace: "ns", Name: "job1"}
+	if got, want := v.activeRunCount(job), len(m.scan(byActive, rowkey.Job(job))); got != want {
+		t.Fatalf("%d active runs are counted, want %d", got, want)
 	}
 }
 
@@ -216,6 +221,10 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 			continue
 		}
 		for _, index := range l.ByFamily {
+			obj := obj
+			if index == byEnded {
+				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunFailed}
+			}
 			if got := l.FamilyIn(index, l.Index(index).Key(obj)); !bytes.Equal(got, l.Family(obj)) {
 				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.Name, got, l.Family(obj))
 			}
@@ -281,5 +290,23 @@ func TestRestoreLeavesNothingToUndo(t *testing.T) {
 		if digests[0] != digests[1] {
 			t.Errorf("%s: the two nodes differ", name)
 		}
+	}
+}
+
+// TestQueueIsReadOnce: an entry that takes the first row of an index again and again does not revisit the rows that it
+// has removed.
+func TestQueueIsReadOnce(t *testing.T) {
+	const rows = 500
+	m := newDraftModel()
+	for i := range rows {
+		m.c.put(tableRuns, &model.Run{ID: fmt.Sprint("r", i), Namespace: "ns", Job: "j", CreateIndex: uint64(i)})
+	}
+	m.commit()
+	m.begin()
+	for range rows {
+		m.c.remove(tableRuns, firstOf(m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"})))
+	}
+	if reads := m.st.draft.Work().Reads; reads > 4*rows {
+		t.Errorf("%d rows were read to remove %d", reads, rows)
 	}
 }

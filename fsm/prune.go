@@ -36,8 +36,8 @@ func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
 func pruneJob(c *change, key model.JobKey, now model.Time, history model.History) {
 	stats := c.statsFor(key)
 	before := stats.Runs + stats.Fires + stats.Backfills
-	for r := range c.Runs(key) {
-		if r.State.Ended() && c.Outlived(r.EndedAt, now, history.KeepFor()) {
+	for r := range c.endedRuns(key) {
+		if c.Outlived(r.EndedAt, now, history.KeepFor()) {
 			c.deleteRun(r.ID)
 			dropRunOf(stats, r)
 		}
@@ -143,7 +143,7 @@ func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 			return true
 		}
 	}
-	if r := firstOf(v.Runs(key)); r != nil && r.State.Ended() && v.Outlived(r.EndedAt, now, history.KeepFor()) {
+	if r := firstOf(v.endedRuns(key)); r != nil && v.Outlived(r.EndedAt, now, history.KeepFor()) {
 		return true
 	}
 	return stats.Backfills > 0 && v.backfillExpired(firstOf(v.Backfills(key, 0)), now, history)

@@ -126,11 +126,22 @@ func (v *View) ActiveRuns(k model.JobKey) iter.Seq[*model.Run] {
 	return scan[model.Run](v, tableRuns, byActive, rowkey.Job(k))
 }
 
-func (v *View) hasActiveRuns(k model.JobKey) bool {
-	for range v.ActiveRuns(k) {
-		return true
-	}
-	return false
+func (v *View) hasActiveRuns(k model.JobKey) bool { return firstOf(v.ActiveRuns(k)) != nil }
+
+// endedRuns yields a job's kept runs that have ended, oldest first.
+func (v *View) endedRuns(k model.JobKey) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byEnded, rowkey.Job(k))
+}
+
+// unopenedRuns yields a job's active runs whose gate has not started or that wait for fires to be retracted, in the
+// order of the log.
+func (v *View) unopenedRuns(k model.JobKey) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byUnopened, rowkey.Job(k))
+}
+
+// activeRunCount returns how many runs of a job have not ended.
+func (v *View) activeRunCount(k model.JobKey) int {
+	return v.counted(tableRuns, activeCount, rowkey.Job(k))
 }
 
 // waitingRuns yields those of a job's runs that a schedule made, that have started nothing

@@ -57,6 +57,13 @@ const (
 	// byWaiting lists those of a job's runs that no person has started, that nothing has begun
 	// of, and that wait for no other run (overlap allow).
 	byWaiting = "waiting"
+	// byEnded lists a job's runs that have ended, in the order in which they entered the log.
+	byEnded = "ended"
+	// byUnopened lists a job's active runs whose gate has not started, or that wait for fires to be retracted.
+	byUnopened = "unopened"
+	// activeCount counts a job's active runs, and backfillCount the active runs of heal and backfill among them.
+	activeCount   = "active count"
+	backfillCount = "backfill count"
 	// byReplacing lists the runs that are to make an end of others when their
 	// time comes.
 	byReplacing = "replacing"
@@ -104,7 +111,8 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		(*model.Cursor).JobKey, indexID),
 	storage.OfJob(storage.Paged(tableOf(tableFires, "fires", storage.IndexOf(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
-	storage.OfJob(tableOf(tableRuns, "runs", runIndexes()...), (*model.Run).JobKey, byJob, byActive, byWaiting),
+	storage.OfJob(tableOf(tableRuns, "runs", append(runIndexes(), runStateIndexes()...)...),
+		(*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened),
 	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
 	storage.OfRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
@@ -196,6 +204,36 @@ func runIndexes() []*storage.Index {
 				return nil
 			}
 			return rowkey.Timed(r.LateAt, r.ID)
+		}),
+	}
+}
+
+// runStateIndexes let Apply find or count some runs of a job without visiting all that are active.
+func runStateIndexes() []*storage.Index {
+	return []*storage.Index{
+		storage.IndexOf(byEnded, func(r *model.Run) []byte {
+			if !r.State.Ended() {
+				return nil
+			}
+			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
+		}),
+		storage.IndexOf(byUnopened, func(r *model.Run) []byte {
+			if r.State.Ended() || r.Opened && len(r.WaitsFor) == 0 {
+				return nil
+			}
+			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
+		}),
+		storage.CountOf(activeCount, func(r *model.Run) []byte {
+			if r.State.Ended() {
+				return nil
+			}
+			return rowkey.Job(r.JobKey())
+		}),
+		storage.CountOf(backfillCount, func(r *model.Run) []byte {
+			if r.State.Ended() || r.For == 0 {
+				return nil
+			}
+			return rowkey.Job(r.JobKey())
 		}),
 	}
 }

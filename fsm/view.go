@@ -72,12 +72,23 @@ func scanFrom[T any](v *View, table table, index string, prefix, start []byte) i
 		l := layoutOf[table]
 		x := l.Index(index)
 		v.watch.Add(x.Number, prefix)
-		rows := l.Ascend(v.rows, x, prefix, start)
+		visit := func(obj any) bool { return yield(obj.(*T)) }
 		if v.draft != nil {
-			rows = v.draft.Over(rows, l.Table, x, prefix, start)
+			v.draft.Ascend(l.Table, x, prefix, start)(visit)
+		} else {
+			l.Ascend(v.rows, x, prefix, start)(visit)
 		}
-		rows(func(obj any) bool { return yield(obj.(*T)) })
 	}
+}
+
+// counted returns how many rows have the key in an index that counts rows. It does not visit them.
+func (v *View) counted(table table, index string, key []byte) int {
+	x := layoutOf[table].Index(index)
+	if v.draft != nil {
+		return v.draft.Count(storage.Table(table), x, key)
+	}
+	v.watch.Add(x.Number, key)
+	return x.Count(v.rows, key)
 }
 
 // backFrom yields the objects of a table against the order of their keys, beginning at key start, or at the

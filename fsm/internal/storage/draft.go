@@ -3,6 +3,8 @@ package storage
 import (
 	"slices"
 
+	"github.com/google/btree"
+
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
@@ -23,7 +25,15 @@ type Draft struct {
 	// spare are rows that are used again from entry to entry, so many of them now.
 	spare []*draftRow
 	used  int
+	work  Work
 }
+
+// Work counts the rows that a draft has read and written, each time. It is for tests and benchmarks: a speed-up changes
+// these numbers, so Apply must not depend on them.
+type Work struct{ Reads, Writes int }
+
+// Work returns the counts of all entries so far.
+func (d *Draft) Work() Work { return d.work }
 
 // draftTable is the part of a draft that belongs to one table.
 type draftTable struct {
@@ -35,7 +45,10 @@ type draftTable struct {
 	families map[string]*draftRow
 	// scanned are the indexes in which what was written is kept in order, each since
 	// its first scan.
-	scanned []scannedIndex
+	scanned   []scannedIndex
+	freeNodes *btree.FreeListG[keyed]
+	// counted holds by how much the entry has changed the table's counts.
+	counted map[countKey]int
 }
 
 // draftRow is an object as the database has it, and as the draft does; nil: there
@@ -62,14 +75,18 @@ const maxDraftRows = 4096
 // NewDraft returns an empty draft on top of base. It must not be copied after its first use.
 func NewDraft(base *memstore.Snapshot, layouts []*Layout) Draft {
 	d := Draft{base: base, layouts: layouts, tables: make([]*draftTable, len(layouts))}
+	freeNodes := btree.NewFreeListG[keyed](btree.DefaultFreeListSize)
 	for _, l := range layouts {
-		d.tables[l.Table] = &draftTable{Layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}}
+		d.tables[l.Table] = &draftTable{Layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}, freeNodes: freeNodes}
 	}
 	return d
 }
 
 // Get returns the object of that key, or nil.
-func (d *Draft) Get(table Table, key []byte) any { return d.row(d.tables[table], key).obj }
+func (d *Draft) Get(table Table, key []byte) any {
+	d.work.Reads++
+	return d.row(d.tables[table], key).obj
+}
 
 func (d *Draft) row(t *draftTable, key []byte) *draftRow {
 	if r := t.rows[string(key)]; r != nil {
@@ -101,6 +118,7 @@ func (d *Draft) write(table Table, of, content any) {
 	r := d.row(t, t.primary(of))
 	d.undo = append(d.undo, overwritten{t, r, r.obj})
 	t.set(r, content)
+	d.work.Writes++
 	if r.place > 0 {
 		return
 	}
@@ -165,7 +183,7 @@ func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
 }
 
 func (t *draftTable) empty() {
-	if t.scanned = nil; len(t.rows) == 0 {
+	if t.scanned, t.counted = nil, nil; len(t.rows) == 0 {
 		return
 	}
 	if len(t.rows) > maxDraftRows {

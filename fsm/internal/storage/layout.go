@@ -34,6 +34,8 @@ type Index struct {
 	Number memstore.Index
 	// Key returns nil for a row that does not belong.
 	Key func(obj any) []byte
+	// counts is set for an index from CountOf, which holds numbers instead of rows.
+	counts bool
 }
 
 // KeyFunc returns an object's key in one index, or nil if it does not belong.
@@ -150,6 +152,10 @@ func (t plainRows) write(db *memstore.DB, key []byte, before, after any, _ func(
 		}
 		if after != nil {
 			to = x.Key(after)
+		}
+		if x.counts {
+			x.recount(db, from, to)
+			continue
 		}
 		if from != nil && !bytes.Equal(from, to) {
 			db.Delete(x.Number, from)

@@ -5,6 +5,8 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/google/btree"
+
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
@@ -15,14 +17,14 @@ type scannedIndex struct {
 	families map[string]*order
 }
 
-// order is what was written and stands in an index, or in the part of it that belongs
-// to one family, in the order of its keys. Were it sorted for each scan, an entry with
-// thousands of ends of one job would cost the square of that.
+// order holds the written rows of an index, or of one family in it, sorted by key.
 type order struct {
-	rows []keyed
-	// scans is how many are under way over these rows; a write then goes into a copy,
-	// of which copies is the number.
-	scans, copies int
+	rows *btree.BTreeG[keyed]
+	// scans counts the scans in progress over rows. A write then goes into a lazy copy, so that they do not see it.
+	scans int
+	// unwritten holds, for each prefix that was scanned, a key before which every stored row has been overwritten. Later
+	// scans begin there. Without it, taking the rows of a queue one by one would cost the square of their number.
+	unwritten map[string][]byte
 }
 
 type keyed struct {
@@ -30,27 +32,21 @@ type keyed struct {
 	obj any
 }
 
-func compareKeys(a, b keyed) int { return bytes.Compare(a.key, b.key) }
+// orderDegree is half the rows of a node of an order.
+const orderDegree = 16
 
-// move takes what stood at one key out, and puts what stands at another in; a key
-// that is nil is none.
+func lessKeyed(a, b keyed) bool { return bytes.Compare(a.key, b.key) < 0 }
+
+// move removes the row at one key and puts a row at another. A nil key means no row.
 func (o *order) move(from []byte, to keyed) {
 	if o.scans > 0 {
-		o.rows, o.scans = slices.Clone(o.rows), 0
-		o.copies++
+		o.rows, o.scans = o.rows.Clone(), 0
 	}
-	if from != nil {
-		if i, found := slices.BinarySearchFunc(o.rows, keyed{key: from}, compareKeys); found {
-			if bytes.Equal(from, to.key) {
-				o.rows[i] = to
-				return
-			}
-			o.rows = slices.Delete(o.rows, i, i+1)
-		}
+	if from != nil && !bytes.Equal(from, to.key) {
+		o.rows.Delete(keyed{key: from})
 	}
 	if to.key != nil {
-		i, _ := slices.BinarySearchFunc(o.rows, to, compareKeys)
-		o.rows = slices.Insert(o.rows, i, to)
+		o.rows.ReplaceOrInsert(to)
 	}
 }
 
@@ -58,6 +54,7 @@ func (o *order) move(from []byte, to keyed) {
 func (t *draftTable) set(r *draftRow, content any) {
 	old := r.obj
 	r.obj = content
+	t.count(old, content)
 	of := content
 	if of == nil {
 		of = old
@@ -102,16 +99,15 @@ func (t *draftTable) orderOf(index *Index, family []byte) *order {
 	if o := families[string(family)]; o != nil {
 		return o
 	}
-	o := &order{}
+	o := &order{rows: btree.NewWithFreeListG(orderDegree, lessKeyed, t.freeNodes)}
 	for r := range t.writtenOf(family) {
 		if r.obj == nil {
 			continue
 		}
 		if key := index.Key(r.obj); key != nil {
-			o.rows = append(o.rows, keyed{key, r.obj})
+			o.rows.ReplaceOrInsert(keyed{key, r.obj})
 		}
 	}
-	slices.SortFunc(o.rows, compareKeys)
 	families[string(family)] = o
 	return o
 }
@@ -127,63 +123,109 @@ func (t *draftTable) writtenOf(family []byte) func(yield func(*draftRow) bool) {
 	}
 }
 
-// Over lays what the draft has written over what the database yields of an index:
-// the objects whose keys begin with the prefix, from start on. What is written later
-// is not seen. The result must be gone through at once.
-func (d *Draft) Over(stored iter.Seq[any], table Table, index *Index, prefix, start []byte) iter.Seq[any] {
-	t := d.tables[table]
-	family := t.FamilyIn(index.name, prefix)
-	if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
-		return stored
-	}
+// Ascend yields the rows whose keys in an index begin with the prefix, from start on, with the draft's writes laid over
+// the database. Rows that are written during the scan are not seen. The result must be used at once.
+func (d *Draft) Ascend(table Table, index *Index, prefix, start []byte) iter.Seq[any] {
 	return func(yield func(any) bool) {
-		written, until := t.orderOf(index, family), d.writes
-		defer written.endScan(written.beginScan())
-		mine := written.within(prefix, start)
-		for obj := range stored {
-			if r := t.rows[string(t.primary(obj))]; r != nil && r.place > 0 && r.place <= until {
-				continue // the draft has another content for it, or none
-			}
-			if len(mine) > 0 {
-				for key := index.Key(obj); len(mine) > 0 && bytes.Compare(mine[0].key, key) < 0; mine = mine[1:] {
-					if !yield(mine[0].obj) {
-						return
-					}
-				}
-			}
-			if !yield(obj) {
+		t := d.tables[table]
+		family := t.FamilyIn(index.name, prefix)
+		if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
+			t.Ascend(d.base, index, prefix, start)(func(obj any) bool {
+				d.work.Reads++
+				return yield(obj)
+			})
+			return
+		}
+		written := t.orderOf(index, family)
+		mine := written.beginScan(prefix, start)
+		defer written.endScan(mine.rows)
+		for obj := range d.unwritten(t, written, index, prefix, start) {
+			if mine.next.obj != nil && !mine.yieldBefore(index.Key(obj), &d.work, yield) || !yield(obj) {
 				return
 			}
 		}
-		for _, row := range mine {
-			if !yield(row.obj) {
-				return
-			}
-		}
+		mine.yieldBefore(nil, &d.work, yield)
 	}
 }
 
-// beginScan keeps the rows from being changed in place, and returns which copy they are.
-func (o *order) beginScan() int {
-	o.scans++
-	return o.copies
+// unwritten yields the stored rows of a scan that the draft had not overwritten when the scan began.
+func (d *Draft) unwritten(t *draftTable, o *order, index *Index, prefix, start []byte) iter.Seq[any] {
+	return func(yield func(any) bool) {
+		until, leading := d.writes, bytes.Equal(prefix, start)
+		if key := o.unwritten[string(prefix)]; bytes.Compare(key, start) > 0 {
+			start = key
+		}
+		var skipped any // the last of the overwritten rows with which the scan begins
+		noteSkipped := func() {
+			if leading && skipped != nil {
+				if o.unwritten == nil {
+					o.unwritten = map[string][]byte{}
+				}
+				o.unwritten[string(prefix)] = index.Key(skipped)
+			}
+			leading = false
+		}
+		for obj := range t.Ascend(d.base, index, prefix, start) {
+			d.work.Reads++
+			if r := t.rows[string(t.primary(obj))]; r != nil && r.place > 0 && r.place <= until {
+				skipped = obj
+				continue
+			}
+			if noteSkipped(); !yield(obj) {
+				return
+			}
+		}
+		noteSkipped()
+	}
 }
 
-func (o *order) endScan(copied int) {
-	if copied == o.copies {
+// cursor walks the rows of an order that begin with a prefix.
+type cursor struct {
+	rows   *btree.BTreeG[keyed]
+	prefix []byte
+	// next is the row to yield next, or empty at the end.
+	next keyed
+}
+
+// beginScan returns a cursor at start, and keeps its rows from changing until endScan.
+func (o *order) beginScan(prefix, start []byte) cursor {
+	o.scans++
+	c := cursor{rows: o.rows, prefix: prefix}
+	c.rows.AscendGreaterOrEqual(keyed{key: start}, func(row keyed) bool {
+		if bytes.HasPrefix(row.key, prefix) {
+			c.next = row
+		}
+		return false
+	})
+	return c
+}
+
+func (o *order) endScan(rows *btree.BTreeG[keyed]) {
+	if rows == o.rows {
 		o.scans--
 	}
 }
 
-// within returns the rows whose keys begin with the prefix, from start on.
-func (o *order) within(prefix, start []byte) []keyed {
-	first, _ := slices.BinarySearchFunc(o.rows, keyed{key: start}, compareKeys)
-	rows := o.rows[first:]
-	end, _ := slices.BinarySearchFunc(rows, prefix, func(row keyed, prefix []byte) int {
-		if bytes.HasPrefix(row.key, prefix) {
-			return -1
+// yieldBefore yields the rows whose keys are less than end, or all rows if end is nil. It reports whether the scan
+// goes on.
+func (c *cursor) yieldBefore(end []byte, work *Work, yield func(any) bool) bool {
+	before := func(row keyed) bool { return end == nil || bytes.Compare(row.key, end) < 0 }
+	from, more := c.next, true
+	if from.obj == nil || !before(from) {
+		return true
+	}
+	c.next = keyed{}
+	c.rows.AscendGreaterOrEqual(from, func(row keyed) bool {
+		if !bytes.HasPrefix(row.key, c.prefix) {
+			return false
 		}
-		return 1
+		if !before(row) {
+			c.next = row
+			return false
+		}
+		work.Reads++
+		more = yield(row.obj)
+		return more
 	})
-	return rows[:end]
+	return more
 }
