@@ -7,37 +7,82 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// checkAfter refuses an after list that names a job that is not there, or that
-// closes a circle. specs are the jobs of the same request.
-func checkAfter(c *change, spec *model.JobSpec, specs map[model.JobKey]*model.JobSpec) error {
-	after := func(k model.JobKey) ([]string, bool) {
-		if s := specs[k]; s != nil {
-			return s.After, true
+// afterGraph is the graph of after lists as it would be once a request is applied. It finds the cycles with Tarjan's
+// algorithm for strongly connected components, so that all checks of one request together visit each job once.
+type afterGraph struct {
+	view *View
+	// specs are the jobs of the request.
+	specs map[model.JobKey]*model.JobSpec
+	nodes map[model.JobKey]*afterNode
+	stack []*afterNode
+}
+
+// afterNode is a job that the search has visited.
+type afterNode struct {
+	// number counts the visits. lowest is the lowest number on the stack that can be reached from this job.
+	number, lowest   int
+	onStack, inCycle bool
+}
+
+func newAfterGraph(v *View, specs map[model.JobKey]*model.JobSpec) *afterGraph {
+	return &afterGraph{view: v, specs: specs, nodes: map[model.JobKey]*afterNode{}}
+}
+
+// after returns the after list of a job, and whether the job exists.
+func (g *afterGraph) after(k model.JobKey) ([]string, bool) {
+	spec := g.specs[k]
+	if spec == nil {
+		if spec = g.view.currentSpec(k); spec == nil {
+			return nil, false
 		}
-		if job := c.Job(k); job != nil {
-			return c.Version(k, job.Version).Spec().After, true
-		}
-		return nil, false
 	}
+	return spec.After, true
+}
+
+// check refuses an after list that names an unknown job or is part of a cycle.
+func (g *afterGraph) check(spec *model.JobSpec) error {
 	for _, name := range spec.After {
-		if _, ok := after(model.JobKey{Namespace: spec.Namespace, Name: name}); !ok {
+		if key := (model.JobKey{Namespace: spec.Namespace, Name: name}); g.specs[key] == nil && g.view.Job(key) == nil {
 			return &model.FieldError{Path: "after", Message: fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", name)}
 		}
 	}
-	if circle := circleOf(spec, after); circle != nil {
-		return &model.FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(circle, " -> ")}
+	if g.visit(spec.Key()).inCycle {
+		return &model.FieldError{Path: "after", Message: "the jobs wait for each other: " + strings.Join(g.cycleOf(spec), " -> ")}
 	}
 	return nil
 }
 
-// circleOf returns the names on a way from a job back to itself, or nil.
-func circleOf(spec *model.JobSpec, after func(model.JobKey) ([]string, bool)) []string {
-	from := map[string]string{} // by whom each job was reached first
+// visit searches from a job unless it has been visited before.
+func (g *afterGraph) visit(key model.JobKey) *afterNode {
+	if n := g.nodes[key]; n != nil {
+		return n
+	}
+	n, depth := &afterNode{number: len(g.nodes), lowest: len(g.nodes), onStack: true}, len(g.stack)
+	g.nodes[key], g.stack = n, append(g.stack, n)
+	names, _ := g.after(key)
+	for _, name := range names {
+		// A job that is still on the stack leads back to this one.
+		if next := g.visit(model.JobKey{Namespace: key.Namespace, Name: name}); next.onStack {
+			n.lowest, n.inCycle = min(n.lowest, next.lowest), true
+		}
+	}
+	if n.lowest == n.number {
+		for _, member := range g.stack[depth:] {
+			member.onStack = false
+		}
+		g.stack = g.stack[:depth]
+	}
+	return n
+}
+
+// cycleOf returns the names on a shortest path from a job back to itself, or nil.
+func (g *afterGraph) cycleOf(spec *model.JobSpec) []string {
+	from := map[string]string{} // the job from which each job was first reached
 	queue := []string{spec.Name}
 	for len(queue) > 0 {
 		name := queue[0]
 		queue = queue[1:]
-		next, _ := after(model.JobKey{Namespace: spec.Namespace, Name: name})
+		next, _ := g.after(model.JobKey{Namespace: spec.Namespace, Name: name})
 		for _, n := range next {
 			if n == spec.Name {
 				way := []string{n}

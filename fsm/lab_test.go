@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -104,6 +105,9 @@ func (l *lab) view() *View {
 	return v
 }
 
+// work returns how many rows Apply has read and written since the state was last replaced.
+func (l *lab) work() storage.Work { return l.store.state.Load().draft.Work() }
+
 func (l *lab) hash() string {
 	_, digest := l.store.Hash()
 	return digest
@@ -185,6 +189,38 @@ func (l *lab) report(s *model.Shard, kind ReportKind, outcome string) error {
 		At: l.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation,
 		Reports: []Report{{AttemptRef: s.Ref(), Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome}}},
 	})
+}
+
+// placements returns a command that arms up to n pending shards on a node.
+func (l *lab) placements(node string, n int) ArmShards {
+	cmd := ArmShards{At: l.now}
+	for s := range l.store.Read().Pending() {
+		if len(cmd.Placements) == n {
+			break
+		}
+		cmd.Placements = append(cmd.Placements, Placement{AttemptRef: s.Ref(), Node: node, Incarnation: 1})
+	}
+	return cmd
+}
+
+// armAll arms every pending shard on a node.
+func (l *lab) armAll(node string) {
+	l.t.Helper()
+	for cmd := l.placements(node, 1000); len(cmd.Placements) > 0; cmd = l.placements(node, 1000) {
+		l.took(l.must(model.OpArmShards, cmd).([]error)[0])
+	}
+}
+
+// reportsOf returns a command that ends up to n of the attempts that a node holds.
+func (l *lab) reportsOf(node string, n int, outcome string) ReportAttempts {
+	cmd := ReportAttempts{At: l.now, Node: node, Incarnation: 1}
+	for s := range l.store.Read().HeldBy(node) {
+		if len(cmd.Reports) == n {
+			break
+		}
+		cmd.Reports = append(cmd.Reports, Report{AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}})
+	}
+	return cmd
 }
 
 // cut says for which nodes the task of an uncut shard is cut.

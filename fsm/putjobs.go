@@ -24,9 +24,10 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 		}
 		seen[key] = &cmd.Jobs[i].Spec
 	}
+	after := newAfterGraph(&c.View, seen)
 	for i := range cmd.Jobs {
 		if spec := &cmd.Jobs[i].Spec; len(spec.After) > 0 {
-			if err := checkAfter(c, spec, seen); err != nil {
+			if err := after.check(spec); err != nil {
 				return nil, fmt.Errorf("job %s: %w", spec.Key(), err)
 			}
 		}
