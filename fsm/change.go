@@ -41,6 +41,7 @@ type change struct {
 	// actor is who has asked for it; nil: nobody did.
 	actor *model.Actor
 	late  lateWork
+	usage map[model.JobKey]*usageList
 }
 
 // maxWrites is after how many rows a command leaves to later ones what can wait: readers wait for Apply.

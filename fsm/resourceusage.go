@@ -6,24 +6,56 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// noteUse adds what an attempt has used to the counts of its job, if its task is placed by that.
+// usageList is a job's list of task usage that the current command has copied, and may therefore change in place. A
+// copy for each report would make the ends of a run's tasks cost the square of their number.
+type usageList struct {
+	tasks []model.TaskUse
+	// version is the version of the job that has all these tasks, or 0 if none is known to.
+	version uint64
+}
+
+// noteUse records what an attempt has used in the statistics of its job, if its task is placed by load.
 func noteUse(c *change, run *model.Run, task string, used *model.Use) {
 	if used == nil || !c.supports(model.FeatureResourceUsage) {
 		return
 	}
-	spec, t := c.Spec(run), c.taskOf(run, task)
-	if t == nil || !spec.ByLoad(t) {
+	if t := c.taskOf(run, task); t == nil || !c.Spec(run).ByLoad(t) {
 		return
 	}
 	stats := c.statsFor(run.JobKey())
-	use := used.Bounded()
-	before, known := stats.UseOf(task)
-	if known {
-		use = before.Blend(use)
+	list, use := c.usageOf(stats), used.Bounded()
+	if i := slices.IndexFunc(list.tasks, func(u model.TaskUse) bool { return u.Task == task }); i >= 0 {
+		use = list.tasks[i].Blend(use)
+		list.tasks = slices.Delete(list.tasks, i, i+1)
+	} else if list.version != run.Version { // a new name may be that of a renamed task
+		exists := c.taskFinder(run)
+		list.tasks = slices.DeleteFunc(list.tasks, func(u model.TaskUse) bool { return exists(u.Task) == nil })
+		list.version = run.Version
 	}
-	stats.Use = slices.DeleteFunc(slices.Clone(stats.Use), func(u model.TaskUse) bool {
-		return u.Task == task || !known && spec.Task(u.Task) == nil // a new name may be that of a renamed task
-	})
-	stats.Use = append(stats.Use, model.TaskUse{Task: task, Use: use})
+	list.tasks = append(list.tasks, model.TaskUse{Task: task, Use: use})
+	stats.Use = list.tasks
 	c.putStats(stats)
+}
+
+// usageOf returns the command's own copy of a job's usage list.
+func (c *change) usageOf(stats *model.JobStats) *usageList {
+	list := c.usage[stats.JobKey()]
+	if list == nil {
+		if c.usage == nil {
+			c.usage = map[model.JobKey]*usageList{}
+		}
+		list = &usageList{tasks: slices.Clone(stats.Use)}
+		c.usage[stats.JobKey()] = list
+	}
+	return list
+}
+
+// taskFinder returns taskOf for many lookups in one run.
+func (c *change) taskFinder(run *model.Run) func(name string) *model.Task {
+	version := c.Version(run.JobKey(), run.Version)
+	if spec := version.Spec(); len(spec.Tasks) <= smallGraph {
+		return spec.Task
+	}
+	tasks := c.graphs.get(version).Tasks
+	return func(name string) *model.Task { return tasks[name] }
 }
