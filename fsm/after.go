@@ -58,6 +58,9 @@ func (v *View) NotedFollowers() (jobs []model.JobKey) {
 //
 // A new list that is fulfilled already begins anew: to apply a job starts no run.
 func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
+	if now != nil {
+		clearOrphans(c, job, old == nil)
+	}
 	old, now = cmp.Or(old, &model.JobSpec{}), cmp.Or(now, &model.JobSpec{})
 	for _, name := range old.After {
 		if !slices.Contains(now.After, name) {
@@ -95,6 +98,9 @@ func startFollowers(c *change, run *model.Run, at model.Time) {
 		}
 		c.putFollow(&noted)
 		startIfDue(c, f.JobKey(), run.ID, at)
+		if run.For == 0 && c.supports(model.FeatureStalls) && c.hasActiveRuns(f.JobKey()) {
+			countDueEvent(c, f.JobKey(), at)
+		}
 	}
 }
 
@@ -179,8 +185,8 @@ func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 // startFollower makes a run of a job whose turn has come, and reports whether it
 // did: the overlap policy may forbid it for now.
 func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, at model.Time) bool {
-	run := newEventRun(job, spec, model.TriggerAfter, followRunID(job.Key(), c.index, upstream.RunID, at), at)
-	run.UpstreamRunID, run.UpstreamAt, run.UpstreamDay = upstream.RunID, upstream.For, upstream.Day
+	origin := model.Origin{Trigger: model.TriggerAfter, UpstreamRunID: upstream.RunID, UpstreamAt: upstream.For, UpstreamDay: upstream.Day}
+	run := newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
 	if admitEventRun(c, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {
 			return false
@@ -197,7 +203,7 @@ func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Suc
 // start after all.
 func noteAgain(c *change, run *model.Run, at model.Time) {
 	job := c.Job(run.JobKey())
-	if !c.supports(model.FeatureDeferredFollowers) || run.Trigger != model.TriggerAfter || job == nil || job.Deleting {
+	if !c.supports(model.FeatureDeferredFollowers) || run.Trigger != model.TriggerAfter || run.RetryOf != "" || job == nil || job.Deleting {
 		return
 	}
 	had, now := c.Spec(run), c.Version(job.Key(), job.Version).Spec()

@@ -76,10 +76,6 @@ func TestAfterIsKept(t *testing.T) {
 	}{
 		{"while it runs", func(l *lab) { l.took(l.start("b", "busy")) }, func(l *lab) { work(l, "busy", nil) }, 0},
 		{"while it is paused", func(l *lab) { l.pause("b", true) }, func(l *lab) { l.pause("b", false) }, 0},
-		{"paused before it started", func(l *lab) {
-			l.succeed("a", "m0", false)
-			l.pause("b", true)
-		}, func(l *lab) { l.pause("b", false) }, 1},
 		{"behind a fire that had started", func(l *lab) {
 			l.fired("b", on("n1"))
 		}, func(l *lab) {

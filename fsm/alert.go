@@ -51,6 +51,9 @@ func notifyReceivers(c *change, e *model.Event) {
 		if e.Name == model.EventFailure && e.FailedInRow < r.Spec.FailuresFor(spec) {
 			continue
 		}
+		if e.Name == model.EventSuccess && model.ReceiverKindOf(r.Spec.Kind).Latest && c.hidesProblem(r, e) {
+			continue
+		}
 		n := &model.Notification{Event: *e}
 		if e.Name == model.EventFailure || e.Name == model.EventMissed || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
 			openAlert(c, r.Spec.Key(), n)
@@ -59,13 +62,23 @@ func notifyReceivers(c *change, e *model.Event) {
 	}
 }
 
+// hidesProblem reports whether the success of an older run would make a service that keeps only the latest state of
+// a job show the job as healthy.
+func (v *View) hidesProblem(r *model.Receiver, success *model.Event) bool {
+	if !v.supports(model.FeatureNewerSuccess) {
+		return false
+	}
+	open := scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Job(success.JobKey()), r.Spec.Name))
+	return firstOf(open) != nil || v.isStale(v.Run(success.RunID))
+}
+
 // openAlert opens or renews the alert that a notification is about, and notes it in the notification.
 func openAlert(c *change, receiver model.JobKey, n *model.Notification) {
-	a := &model.Alert{Event: n.Event, Receiver: receiver.Name, Since: n.OccurredAt}
+	a := &model.Alert{Event: n.Event, Receiver: receiver.Name, Since: n.OccurredAt, For: c.recencyOfProblem(&n.Event)}
 	a.Tail = nil
 	old := get[model.Alert](&c.View, tableAlerts, alertKey(a))
 	if old != nil {
-		a.Since, a.Incident = old.Since, old.Incident
+		a.Since, a.Incident, a.For = old.Since, old.Incident, max(a.For, old.For)
 		c.put(tableAlerts, a)
 	} else {
 		c.changeReceiver(receiver, func(r *model.Receiver) {
@@ -111,13 +124,17 @@ func closeAlert(c *change, a *model.Alert) model.Resolved {
 	return resolved
 }
 
-// recoverJob closes the alerts of a job, and queues e for their receivers. A service that keeps incidents always
-// gets it. Others do if they get the event of this job, unless it is gone.
-func recoverJob(c *change, key model.JobKey, describe func(e *model.Event)) {
+// recoverJob closes the alerts of a job that a success of the given recency resolves, and queues the event recovered
+// for their receivers. A service that keeps incidents always gets it. Others do if they get that event of this job,
+// unless the job is gone.
+func recoverJob(c *change, key model.JobKey, recency model.Time, describe func(e *model.Event)) {
 	if c.notifyStats().Receivers == 0 {
 		return
 	}
 	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, indexID, rowkey.Job(key)))
+	alerts = slices.DeleteFunc(alerts, func(a *model.Alert) bool {
+		return a.For > recency || a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
+	})
 	var resolved []model.Resolved
 	for i, a := range alerts { // those of one receiver stand together
 		resolved = append(resolved, closeAlert(c, a))

@@ -50,7 +50,7 @@ func applyNoteWaits(c *change, cmd *NoteWaits) (any, error) {
 
 // noteWait gives a run that has not started the cause of its delay, if one is known.
 func noteWait(c *change, id string, cause *model.Cause) {
-	if old := c.Run(id); cause != nil && old != nil && old.State == model.RunPending && !old.Cause.Is(model.CauseReplaced) && c.supports(model.FeatureCauses) {
+	if old := c.Run(id); cause != nil && old != nil && old.State == model.RunPending && !old.Held && !old.Cause.Is(model.CauseReplaced) && c.supports(model.FeatureCauses) {
 		r := *old
 		r.Cause = cause.Bounded()
 		c.putRun(&r)

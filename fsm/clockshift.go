@@ -28,6 +28,7 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 		shiftFault(&n, by)
 		c.putNode(&n)
 	}
+	shiftJobs(c, by)
 	shiftQuarantines(c, by)
 	shiftHandoverPause(c, by)
 	shiftDeliveries(c, by)
@@ -55,6 +56,63 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 	}
 }
 
+// shiftJobs moves the times in jobs and in their counts, backfills and unconsumed successes.
+//
+// A time that is compared with due times moves only backward. Moved forward, it would come after the due times that
+// the change passes over: they would count as part of a pause that has long ended, and a retry of the failed run
+// would be too old to recover from the failure.
+func shiftJobs(c *change, by model.Duration) {
+	if !c.supports(model.FeatureClockMovesJobs) {
+		return
+	}
+	back := min(by, 0)
+	for old := range c.Jobs(model.JobKey{}) {
+		if old.PausedAt != 0 && back != 0 {
+			j := *old
+			shift(back, &j.PausedAt, &j.ResumedAt)
+			c.putJob(&j)
+		}
+	}
+	for old := range c.AllStats() {
+		stats := *old
+		shift(by, &stats.FailingSince, &stats.LastEndedAt, &stats.LastSuccessAt, &stats.DueSince)
+		shift(back, &stats.FailedFor)
+		if old.Stall != nil {
+			stats.Stall = new(*old.Stall)
+			shift(by, &stats.Stall.From)
+		}
+		c.putStats(&stats)
+	}
+	for old := range scan[model.Backfill](&c.View, tableBackfills, indexID, nil) {
+		b := *old
+		shift(by, &b.RequestedAt, &b.EndedAt)
+		c.put(tableBackfills, &b)
+	}
+	shiftFollows(c, by)
+	if s := *c.Settings(); len(s.Pauses) > 0 {
+		s.Pauses = slices.Clone(s.Pauses)
+		for i := range s.Pauses {
+			shift(by, &s.Pauses[i].At)
+		}
+		c.putSettings(&s)
+	}
+}
+
+func shiftFollows(c *change, by model.Duration) {
+	for old := range scan[Follow](&c.View, tableFollows, indexID, nil) {
+		if old.At == 0 && len(old.Days) == 0 {
+			continue
+		}
+		f := *old
+		f.Days = slices.Clone(old.Days)
+		shift(by, &f.At)
+		for i := range f.Days {
+			shift(by, &f.Days[i].At)
+		}
+		c.putFollow(&f)
+	}
+}
+
 // shiftDeliveries moves the times of notifications that wait, and those of receivers and their alerts.
 func shiftDeliveries(c *change, by model.Duration) {
 	for _, old := range c.pendingNotifications() {
@@ -70,6 +128,7 @@ func shiftDeliveries(c *change, by model.Duration) {
 	for old := range scan[model.Alert](&c.View, tableAlerts, indexID, nil) {
 		a := *old
 		shift(by, &a.Since)
+		shift(min(by, 0), &a.For)
 		c.put(tableAlerts, &a)
 	}
 }
@@ -79,7 +138,7 @@ func shiftDeliveries(c *change, by model.Duration) {
 // waiting for that.
 func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 	r := *old
-	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt, &r.StoppedAt)
+	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt, &r.StoppedAt, &r.EndedBefore)
 	if r.NotBefore <= now.Add(committedAhead) {
 		shift(by, &r.NotBefore, &r.StartDeadline, &r.LateAt)
 	}

@@ -123,6 +123,7 @@ var dispatch = makeDispatch(
 	def(model.OpNoteElection, "note_election", applyNoteElection),
 	def(model.OpNoteSlowDisk, "note_slow_disk", applyNoteSlowDisk),
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
+	def(model.OpAbortRun, "abort_run", applyAbortRun),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

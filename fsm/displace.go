@@ -87,6 +87,10 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	}
 	run := c.Run(s.RunID)
 	requeue(c, &s)
+	holdChanged(c, run)
+	if why == model.WhyPause && c.holdsOnPause(run) {
+		why = "" // the run is held, or the job has been resumed in the meantime
+	}
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
 		finishShard(c, &s, model.ShardCancelled, "", at)
@@ -139,7 +143,8 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		notifyAttempt(c, model.EventLost, &s, &s.Current, reason, at)
 	}
 	paused := job != nil && job.Paused && !(c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand())
-	stop := job == nil || paused || why == model.WhyPause || why == model.WhyVersion || why == model.WhyReplace
+	paused = (paused || why == model.WhyPause) && !c.holdsOnPause(run)
+	stop := job == nil || paused || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip
 	// The next boot has a run of its own. A gate is needed for the shards of the other nodes.
@@ -165,6 +170,7 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		s.State, s.Why, s.Reason = model.ShardPending, "", ""
 		requeue(c, &s)
 	}
+	holdChanged(c, run)
 	return nil
 }
 

@@ -57,24 +57,13 @@ func (v *View) wanted(spec *model.JobSpec, event string) bool {
 	return spec.Notifies(event) || v.subscribed(spec.Key(), event)
 }
 
-// notifyEnd notifies of a run that has succeeded or failed, before its job's counts have it. A failure names
-// the first attempt that brought it about.
+// notifyEnd sends the events for a run that has succeeded or failed. It must be called before the job's counts
+// include the run.
 func notifyEnd(c *change, r *model.Run, at model.Time) {
-	failures := 0
-	if stats := c.Stats(r.JobKey()); stats != nil {
+	stale, failures := c.isStale(r), 0
+	if stats := c.Stats(r.JobKey()); stats != nil && !stale {
 		failures = stats.FailedInRow
 	}
-	if r.State == model.RunSucceeded {
-		recoverJob(c, r.JobKey(), func(e *model.Event) {
-			e.OccurredAt, e.FailedInRow = at, failures
-			describeRun(e, r)
-		})
-	}
-	notifyOutcome(c, r, failures, at)
-}
-
-// notifyOutcome sends the event for the success or failure of a run. failures counts the failed runs before it.
-func notifyOutcome(c *change, r *model.Run, failures int, at model.Time) {
 	name := model.EventFailure
 	switch r.State {
 	case model.RunSucceeded:
@@ -82,28 +71,40 @@ func notifyOutcome(c *change, r *model.Run, failures int, at model.Time) {
 	case model.RunCancelled:
 		return
 	}
-	spec := c.Spec(r)
-	if !c.wanted(spec, name) {
-		return
+	if name == model.EventSuccess && !stale {
+		recoverJob(c, r.JobKey(), r.Recency(), func(e *model.Event) {
+			e.OccurredAt, e.FailedInRow = at, failures
+			describeRun(e, r)
+		})
 	}
-	e := &model.Event{Name: name, OccurredAt: at, FailedInRow: failedInRow(failures, r)}
+	if spec := c.Spec(r); c.wanted(spec, name) {
+		enqueue(c, spec, c.outcomeEvent(r, name, failedInRow(failures, r), at))
+	}
+}
+
+// outcomeEvent returns the event for the success or failure of a run. A failure names the first attempt that caused it.
+func (v *View) outcomeEvent(r *model.Run, name string, failedInRow int, at model.Time) *model.Event {
+	e := &model.Event{Name: name, OccurredAt: at, FailedInRow: failedInRow}
 	describeRun(e, r)
-	if s := c.Culprit(r); r.State == model.RunFailed && s != nil {
-		c.describeAttempt(e, s, s.LastAttempt())
+	if s := v.Culprit(r); r.State == model.RunFailed && s != nil {
+		v.describeAttempt(e, s, s.LastAttempt())
 		if e.Reason == "" {
 			e.Reason = s.Reason
 		}
 	}
-	enqueue(c, spec, e)
+	return e
 }
 
-// notifyDeleted ends the incidents of a job that is gone.
+// notifyDeleted ends the incidents of a job that is gone, and reports the followers that cannot run without it.
 func notifyDeleted(c *change, job *model.Job) {
-	recoverJob(c, job.Key(), func(e *model.Event) {
+	recoverJob(c, job.Key(), endOfTime, func(e *model.Event) {
 		e.OccurredAt, e.Reason = job.DeletedAt, "the job was deleted"
 		e.Namespace, e.Job, e.Version = job.Namespace, job.Name, job.Version
 		identifyEvent(e, "deleted", rowkey.Number(job.CreateIndex))
 	})
+	for f := range c.Followers(job.Key()) {
+		stallIfOrphaned(c, f.JobKey(), job.DeletedAt)
+	}
 }
 
 // Culprit returns the shard by which a run failed: the first that failed of the

@@ -240,6 +240,7 @@ func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 		stats.Skipped[f.Reason] += uint64(max(f.Count, 1))
 	}
 	stats.Fires++
+	countDueFire(c, stats, f, at)
 	dropOldFires(c, job, stats, c.historyOf(job).KeepFires(), at)
 	c.putStats(stats)
 }
@@ -267,11 +268,14 @@ func keepResult(c *change, r *model.Run) {
 	if !result.Ended() {
 		result = ""
 	}
-	if r.For != 0 {
+	if r.Trigger != model.TriggerSchedule {
 		keepBackfillResult(c, r, result)
-	} else if old := c.Fire(r.JobKey(), r.ScheduledAt); old != nil && old.RunID == r.ID {
+	} else if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {
 		f := *old
-		f.StartedAt, f.EndedAt, f.Result, f.Failure = r.StartedAt, r.EndedAt, result, r.Failure
+		f.EndedAt, f.Result, f.Failure = r.EndedAt, result, r.Failure
+		if r.RetryOf == "" || f.StartedAt == 0 { // a retry does not make the fire a late one
+			f.StartedAt = r.StartedAt
+		}
 		c.putFire(&f)
 	}
 }

@@ -22,8 +22,12 @@ type RaiseFormat struct {
 func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
 	s := *c.Settings()
 	if cmd.Format > s.Format {
-		s.Format = cmd.Format
+		upgrade := !s.Supports(model.FeatureOriginRules) && model.FeatureOriginRules.InFormat(cmd.Format)
+		s.Format, c.format = cmd.Format, cmd.Format
 		c.putSettings(&s)
+		if upgrade {
+			upgradeState(c)
+		}
 	}
 	return nil, nil
 }

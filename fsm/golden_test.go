@@ -85,6 +85,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpRevokeLeases:  func() any { return new(RevokeLeases) },
 
 	model.OpPauseHandover: func() any { return new(PauseHandover) },
+	model.OpAbortRun:      func() any { return new(CancelRun) },
 
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
@@ -205,13 +206,13 @@ func filled(v any) any {
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():         {"NoNewPrivs", "PrivateTmp", "Container"},
+	reflect.TypeFor[model.Task]():         {"NoNewPrivs", "PrivateTmp", "Container", "RunIfStopped"},
 	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked"},
 	reflect.TypeFor[RestoreBackup]():      {"Pin"},
 	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
-	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt"},
+	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup"},
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
-	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use"},
+	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
 	reflect.TypeFor[FireDecision]():       {"Cause"},
@@ -221,7 +222,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source"},
 	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
-	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt"},
+	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf"},
 	reflect.TypeFor[model.Token]():        {"Job"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves"},
@@ -235,6 +236,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
 	reflect.TypeFor[Placement]():          {"Version"},
+	reflect.TypeFor[model.Alert]():        {"For"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout"},

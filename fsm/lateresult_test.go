@@ -281,7 +281,7 @@ func TestALateSuccessDoesNotHideANewerFailure(t *testing.T) {
 		l.took(l.returns(model.AttemptSucceeded))
 		l.want(model.RunSucceeded, model.ShardSucceeded, true, "counts")
 		stats := l.view().Stats(key("j"))
-		if stats.FailedInRow == 0 || stats.LastEndedAt != l.now || stats.LastSuccessAt != l.ended || len(slices.Collect(l.view().AlertsOf(key("chat")))) == 0 {
+		if stats.FailedInRow == 0 || stats.LastEndedAt != l.now || stats.LastSuccessAt != 0 || len(slices.Collect(l.view().AlertsOf(key("chat")))) == 0 {
 			t.Errorf("%s: the job counts as recovered: %+v", policy, stats)
 		}
 	}

@@ -148,7 +148,7 @@ type ReplaceRuns struct {
 
 func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 	by := c.Run(cmd.By)
-	if by == nil || by.Opened || by.Cancelling || by.State.Ended() || !by.OverlapPolicy().Replaces {
+	if by == nil || by.Opened || by.Held || by.Cancelling || by.State.Ended() || !by.OverlapPolicy().Replaces {
 		return nil, model.ErrStale
 	}
 	if gate := c.Shard(by.ID, by.Gate, 0); gate == nil || gate.State == model.ShardRetracting {
@@ -160,11 +160,16 @@ func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 	return nil, nil
 }
 
+// Replaces reports whether a run whose overlap policy is replace has yet to end one of the runs that it waits for.
+func (v *View) Replaces(by, run *model.Run) bool {
+	return run.Replaceable(v.Shard(run.ID, run.Gate, 0)) && (by.DoesWorkOf(run) || !v.supports(model.FeatureOriginRules))
+}
+
 func replaceRun(c *change, run, by *model.Run, at model.Time) {
 	gate := c.Shard(run.ID, run.Gate, 0)
 	replaced := &model.Cause{Kind: model.CauseReplaced, Runs: []string{by.ID}, Text: "run " + by.ID + " took its place before it had started"}
 	switch {
-	case !run.Replaceable(gate):
+	case !c.Replaces(by, run):
 	case run.ScheduledAt == 0 || run.Opened || gate.Maybe:
 		cancelRun(c, run, "replaced by run "+by.ID, at)
 	case gate.State == model.ShardArmed:

@@ -65,6 +65,8 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 	job := *old
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
 	c.putJob(&job)
+	releaseHolds(c, &job, at)
+	restartDueCount(c, job.Key())
 	if c.supports(model.FeatureResumeStartsWaitingRuns) {
 		startIfDue(c, job.Key(), "", at)
 		startTriggered(c, &job, at)
@@ -83,11 +85,19 @@ func (v *View) PauseCause(j *model.Job) *model.Cause {
 	return &model.Cause{Kind: model.CausePaused, Text: text, By: j.PausedBy, From: j.PausedAt, Until: j.ResumedAt}
 }
 
-// pauseRuns takes back every run that has not started and that nobody asked for by
-// hand. Runs that have started go on, their retries and later tasks included.
+// pauseRuns applies a pause to each run that has not started, as its origin requires. Runs that have started
+// continue, including their retries and later tasks.
 func pauseRuns(c *change, key model.JobKey, at model.Time) {
+	if c.supports(model.FeatureOriginRules) {
+		for run := range c.ActiveRuns(key) { // first, because the end of a skipped run looks at the others
+			if c.holdsOnPause(run) {
+				holdRun(c, run)
+			}
+		}
+	}
+	defer overtakeHeld(c, key)
 	for run := range c.ActiveRuns(key) {
-		if c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand() {
+		if c.holdsOnPause(run) || c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand() {
 			continue
 		}
 		if len(run.WaitsFor) > 0 { // a manual run, or one that is retried

@@ -196,12 +196,16 @@ func (a *author) step() (model.Opcode, any) {
 
 // undrawn returns a command of an opcode that has no count, if some draws bring one; otherwise the given one.
 func (a *author) undrawn(counts map[model.Opcode]int, op model.Opcode, command any) (model.Opcode, any) {
-	defer func(now model.Time) { a.now = now }(a.now)
-	for now, n := a.now, 0; n < 50; n++ {
+	now := a.now
+	defer func() { a.now = now }()
+	for range 50 {
 		a.now = now
 		if other, its := a.step(); counts[other] == 0 {
 			return other, its
 		}
+	}
+	if a.now = now; a.rng.IntN(8) == 0 { // some of its commands need several others before them
+		return a.stranger(a.view())
 	}
 	return op, command
 }
@@ -467,6 +471,9 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 	case "manual":
 		return a.startRun(job)
 	case "cancel":
+		if v.index%4 == 0 && v.Settings().Supports(model.FeatureRunIfStopped) {
+			return model.OpAbortRun, CancelRun{a.now, s.RunID}
+		}
 		return model.OpCancelRun, CancelRun{a.now, s.RunID}
 	case "delete":
 		return model.OpDeleteJob, DeleteJob{a.now, job}

@@ -55,6 +55,9 @@ func randomTask(rng *rand.Rand, number int, before []model.Task) model.Task {
 	if t.Shards != nil && !t.Shards.Divides() && t.Shards.PerNode && rng.IntN(2) == 0 {
 		t.OnNodeLoss = model.OnLossSkip
 	}
+	if t.RunIf != "" && rng.IntN(2) == 0 {
+		t.RunIfStopped, t.Timeout = true, model.Duration(minute)
+	}
 	t.Weight = rng.IntN(3)
 	return t
 }

@@ -154,6 +154,10 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 		rt.State, rt.StartedAt = model.TaskRunning, at
 		c.putTask(&rt)
 	}
+	if run := c.Run(s.RunID); run.Held {
+		releaseHold(c, run, nil, 0)
+		defer holdChanged(c, run)
+	}
 	addNode(c, c.Run(s.RunID), s.Current.Node)
 	openRun(c, c.Run(s.RunID), at)
 	return c.Shard(s.RunID, s.Task, s.Index)

@@ -69,9 +69,14 @@ func (s *restoration) adapt(obj any) {
 		if s.cmd.NoHistory {
 			row.Runs, row.Fires, row.Bytes, row.Backfills, row.Sums = 0, 0, 0, 0, nil
 		}
+		row.TimesDue, row.DueSince = 0, 0 // runs may have succeeded since
 	case *model.Backfill:
 		if row.Queued { // it may have run since
 			row.Queued, row.Result = false, model.RunCancelled
+		}
+	case *Follow:
+		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since
+			row.RunID, row.At, row.Days = "", 0, nil
 		}
 	case *model.Watch: // events since the backup may have had their runs
 		row.Epoch, row.Since, row.Marks = row.Epoch+1, s.cmd.At, nil
@@ -123,6 +128,14 @@ func (s *restoration) finish() {
 	if s.result.CreatedAt > s.cmd.At.Add(committedAhead) {
 		s.goBack()
 	}
+	if s.supports(model.FeatureOriginRules) && !model.FeatureOriginRules.InFormat(s.result.Format) {
+		upgradeState(s.change)
+	}
+	if s.cmd.CatchUp && s.supports(model.FeatureRestoreDropsSuccesses) {
+		for _, key := range s.NotedFollowers() {
+			startIfDue(s.change, key, "", s.cmd.At)
+		}
+	}
 	s.result.Runs = count(s.AllRuns(""))
 }
 
@@ -151,6 +164,7 @@ func (s *restoration) goBack() {
 	addEra(clock, eraOf(&was, s.result.CreatedAt, s.index))
 	settings.Clock = clock
 	s.putSettings(&settings)
+	shiftJobs(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
 	rewindJobs(s.change, s.cmd.At)
 }
 
@@ -328,7 +342,7 @@ func (s *restoration) endRuns() {
 func (s *restoration) endRun(old *model.Run, why string) {
 	r := *old
 	r.State, r.Reason, r.EndedAt = model.RunCancelled, why, s.cmd.At
-	r.Cancelling, r.Condition, r.WaitsFor = true, nil, nil
+	r.Cancelling, r.Condition, r.WaitsFor, r.Held = true, nil, nil, false
 	for t := range s.Tasks(r.ID) {
 		if t.State.Ended() {
 			continue

@@ -76,7 +76,7 @@ func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model
 			resumeRun(c, run, rt, wasOpened, armed, behind, at)
 			return
 		}
-		if !run.Cancelling {
+		if !run.Stopping() {
 			explainNotResumed(c, run, rt.Name, why)
 		}
 	}
@@ -117,7 +117,7 @@ func explainNotResumed(c *change, run *model.Run, task, why string) {
 // wayToResume returns the runs that must make way for a run to continue, as for a retry, or why it may not continue.
 func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard, behind []*model.Run, why string) {
 	switch {
-	case run.Cancelling:
+	case run.Stopping():
 		return nil, nil, "it was stopped"
 	case !run.State.Ended():
 		return nil, nil, ""
@@ -139,12 +139,6 @@ func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard
 func (v *View) overtaken(run *model.Run) bool {
 	stats := v.Stats(run.JobKey())
 	return stats != nil && stats.LastEndedAt > max(run.EndedAt, run.EndedBefore)
-}
-
-// endedLongAgo reports whether a late result has just ended a run, at a time before the end of another run of the job.
-// That other run still decides whether the job counts as failing.
-func (v *View) endedLongAgo(run *model.Run) bool {
-	return run.LateResult != nil && v.overtaken(run)
 }
 
 // resumeRun releases a corrected task again, so that it ends as it would have, and the tasks after it are decided anew.
@@ -176,28 +170,19 @@ func resumeRun(c *change, run *model.Run, old *model.RunTask, wasOpened bool, ar
 	readmit(c, &r, armed, behind, at)
 }
 
-// succeedLate turns a failed run into a success. If a later run has ended meanwhile, that run still decides whether
-// the job counts as failing.
+// succeedLate turns a failed run into a success.
 func succeedLate(c *change, run *model.Run, at model.Time) {
-	overtaken := c.overtaken(run)
 	r := *run
-	r.State, r.Failure, r.TimedOut, r.Cancelling, r.Reason, r.EndedAt = model.RunSucceeded, nil, false, false, "", 0
+	r.State, r.Failure, r.TimedOut, r.Cancelling, r.Reason, r.Cleanup, r.EndedAt = model.RunSucceeded, nil, false, false, "", "", 0
 	for t := range c.Tasks(r.ID) {
 		r.EndedAt = max(r.EndedAt, t.EndedAt)
 	}
 	c.putRun(&r)
 	dropItems(c, &r)
 	keepResult(c, &r)
-	if overtaken {
-		notifyOutcome(c, &r, 0, at)
-	} else {
-		notifyEnd(c, &r, at)
-	}
+	notifyEnd(c, &r, at)
 	stats := c.statsFor(r.JobKey())
-	stats.LastSuccessAt = max(stats.LastSuccessAt, r.EndedAt)
-	if !overtaken {
-		stats.FailedInRow, stats.FailingSince = 0, 0
-	}
+	countEnd(c, stats, &r)
 	c.putStats(stats)
 	startFollowers(c, &r, at)
 }

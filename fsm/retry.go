@@ -101,7 +101,7 @@ func readmit(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run,
 		retract(c, gate, model.WhyManual)
 	}
 	for _, other := range behind {
-		addCondition(c, other, r.ID)
+		putBehind(c, other, r.ID)
 	}
 	c.putRun(r)
 	if len(r.WaitsFor) == 0 {
@@ -119,7 +119,7 @@ func mayRetry(c *change, run *model.Run, at model.Time) error {
 	case run.State == model.RunSucceeded:
 		return fmt.Errorf("%w: run %s has succeeded: there is nothing to retry", model.ErrConflict, run.ID)
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
-		return fmt.Errorf("%w: run %s was ended before it was due: it can be retried from %s on; a new run starts at once", model.ErrConflict, run.ID, run.NotBefore)
+		return errNotDue(run)
 	case c.Version(run.JobKey(), run.Version) == nil:
 		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s was made of: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
 	}
@@ -133,11 +133,12 @@ func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.
 	if !run.OverlapPolicy().Exclusive {
 		return nil, nil, nil
 	}
+	parked := c.parkedRuns(run.JobKey())
 	for other := range c.ActiveRuns(run.JobKey()) {
 		gate := c.Shard(other.ID, other.Gate, 0)
 		unstarted := other.ScheduledAt != 0 && !other.Opened && gate != nil && !gate.Maybe
 		switch {
-		case unstarted && gate.State == model.ShardPending:
+		case unstarted && gate.State == model.ShardPending, other.Held && parked != nil:
 			behind = append(behind, other)
 		case unstarted && gate.State == model.ShardArmed && run.OverlapPolicy().Skips:
 			armed = append(armed, gate)
@@ -164,7 +165,8 @@ func reactivate(c *change, r *model.Run, at model.Time) {
 	stats := c.statsFor(r.JobKey())
 	dropRunOf(stats, r)
 	c.putStats(stats)
-	r.Bytes, r.Failure, r.CancelledBy, r.Blocked = 0, nil, "", false
+	r.Bytes, r.Failure, r.CancelledBy, r.Blocked, r.Cleanup = 0, nil, "", false, ""
+	adoptTime(c, r)
 	keepResult(c, r)
 }
 

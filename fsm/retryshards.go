@@ -28,7 +28,7 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if run.Cancelling || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
+	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
 	voidBeforeRetry(c, run)

@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -80,12 +79,18 @@ func startedRun(c *change, run *model.Run, at model.Time) *model.Run {
 	if at > r.DueAt().Add(model.LateAfter) {
 		r.Cause = c.causeOfDelay(run, at)
 	}
-	if old := c.Stats(r.JobKey()); old != nil && old.MissedAt != 0 {
+	if old := c.Stats(r.JobKey()); old != nil && old.MissedAt != 0 && !c.startsBefore(run, old.MissedAt, at) {
 		stats := c.statsFor(r.JobKey())
 		stats.MissedAt = 0
 		c.putStats(stats)
 	}
 	return &r
+}
+
+// startsBefore reports whether a run is for an earlier time than a missed one, and so does not make up for it. A
+// missed time in the future is from before cluster time was set back.
+func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
+	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
 }
 
 // addNode notes in a run that something of it has started on a node.
@@ -115,9 +120,13 @@ func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 // endRun gives a run its final state and lets go of what waited for it.
 func endRun(c *change, run *model.Run, at model.Time) {
 	r := *run
-	r.EndedAt = at
+	r.EndedAt, r.Held = at, false
+	r.Cancelling = r.Stopping()
 	if r.TimedOut && c.endedInTime(&r) {
-		r.TimedOut, r.Cancelling, r.Reason = false, false, ""
+		r.TimedOut, r.Cancelling, r.Reason, r.Cleanup = false, false, "", ""
+	}
+	if r.Cancelling && c.wantsCleanup(&r) && startCleanup(c, &r, at) {
+		return
 	}
 	if r.Cancelling && c.supports(model.FeatureLateResults) {
 		r.EndedAt = endOfStopped(&r)
@@ -144,11 +153,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	}
 	keepResult(c, &r)
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
-	if c.endedLongAgo(&r) {
-		notifyOutcome(c, &r, 0, at)
-	} else {
-		notifyEnd(c, &r, at)
-	}
+	notifyEnd(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
 	if r.State == model.RunSucceeded {
 		startFollowers(c, &r, at)
@@ -216,43 +221,13 @@ func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	startBackfills(c, key, at)
 }
 
-// noteEnd keeps in a job's counts when its runs have ended.
-func noteEnd(stats *model.JobStats, r *model.Run) {
-	stats.LastEndedAt = r.EndedAt
-	switch r.State {
-	case model.RunSucceeded:
-		stats.LastSuccessAt, stats.FailingSince = r.EndedAt, 0
-	case model.RunFailed:
-		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
-	}
-}
-
-// failedInRow returns how many runs have failed in a row once a run has ended.
-func failedInRow(before int, ended *model.Run) int {
-	switch {
-	case ended.State == model.RunSucceeded:
-		return 0
-	case ended.State == model.RunFailed && (!ended.FailedBefore || before == 0): // a retry is no other run
-		return before + 1
-	}
-	return before
-}
-
 // boundRuns counts a run that has ended, and forgets the oldest ones that are too many
 // or take too much room.
 func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	stats := c.statsFor(key)
 	stats.Runs++
 	stats.Bytes += ended.Bytes
-	latest := !c.endedLongAgo(ended)
-	if latest && c.supports(model.FeatureConsecutiveFailures) {
-		stats.FailedInRow = failedInRow(stats.FailedInRow, ended)
-	}
-	if latest && c.supports(model.FeatureLastRunTimes) {
-		noteEnd(stats, ended)
-	} else if !latest && ended.State == model.RunSucceeded {
-		stats.LastSuccessAt = max(stats.LastSuccessAt, ended.EndedAt)
-	}
+	countEnd(c, stats, ended)
 	limit := c.historyOf(key).KeepRuns()
 	if stats.Runs > limit || stats.Bytes > model.MaxHistoryBytes {
 		for old := range c.Runs(key) {

@@ -182,13 +182,13 @@ func runIndexes() []*storage.Index {
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
 		storage.IndexOf(byReplacing, func(r *model.Run) []byte {
-			if !r.OverlapPolicy().Replaces || r.Opened || r.State.Ended() || len(r.Condition) == 0 {
+			if !r.OverlapPolicy().Replaces || r.Opened || r.Held || r.State.Ended() || len(r.Condition) == 0 {
 				return nil
 			}
 			return rowkey.Text(r.ID)
 		}),
 		storage.IndexOf(byDeadline, func(r *model.Run) []byte {
-			if r.Deadline == 0 || r.Cancelling || r.State.Ended() {
+			if r.Deadline == 0 || r.Stopping() || r.State.Ended() {
 				return nil
 			}
 			return rowkey.Timed(r.Deadline, r.ID)

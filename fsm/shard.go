@@ -76,7 +76,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
-	if run.Cancelling || len(run.WaitsFor) > 0 {
+	if run.Cancelling || run.Held || len(run.WaitsFor) > 0 {
 		return model.ErrStale
 	}
 	if len(old.Pools) > 0 && !c.ConditionMet(run) {

@@ -25,6 +25,8 @@ type StartRun struct {
 	Notified   bool       `codec:"n,omitempty"`
 	Upstream   string     `codec:"u,omitempty"`
 	UpstreamAt model.Time `codec:"ua,omitempty"`
+	// RetryOf names a failed or cancelled run whose origin the new run takes. It requires FeatureOriginRules.
+	RetryOf string `codec:"ro,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -32,6 +34,9 @@ type CancelRun struct {
 	At model.Time `codec:"at"`
 	ID string     `codec:"id"`
 }
+
+// reasonCancelled is the reason of a run that a person has cancelled.
+const reasonCancelled = "cancelled on request"
 
 func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	// The ID is part of keys and of file names.
@@ -54,15 +59,17 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	run := &model.Run{
-		ID: cmd.ID, Namespace: cmd.Job.Namespace, Job: cmd.Job.Name, Version: job.Version,
-		Trigger: model.TriggerManual, CreatedAt: cmd.At, Overlap: spec.Overlap(), Params: params,
+	origin, err := c.originOfRequest(cmd, job, spec)
+	if err != nil {
+		return nil, err
 	}
+	run := newRun(job, spec, origin, cmd.ID, cmd.At)
+	run.Params = params
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
-	if err := setTrigger(run, cmd, job, spec); err != nil {
-		return nil, err
+	if job.Paused && c.holdsOnPause(run) {
+		run.Held, run.Cause = true, c.PauseCause(job).Bounded()
 	}
 	if err := admitEventRun(c, run); err != nil {
 		return nil, err
@@ -71,21 +78,34 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if old != nil {
 		last = forgetRefused(c, old)
 	}
+	if run.RetryOf != "" {
+		adoptTime(c, run)
+	}
 	createRun(c, run, spec, last)
+	if !run.ByHand() {
+		countDueEvent(c, cmd.Job, cmd.At)
+	}
 	return run, nil
 }
 
-// setTrigger notes in a run what starts it if that is no person, and refuses it if the job is not to start so.
-func setTrigger(run *model.Run, cmd *StartRun, job *model.Job, spec *model.JobSpec) error {
+// originOfRequest returns the origin of the run that a command asks for, or an error if the job may not start so.
+func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpec) (model.Origin, error) {
 	switch {
+	case cmd.RetryOf != "":
+		if err := v.Settings().CheckFeature(model.FeatureOriginRules); err != nil {
+			return model.Origin{}, err
+		}
+		return v.originOfRetry(cmd)
 	case cmd.Call:
-		run.Trigger = model.TriggerCall
-		return cmp.Or(checkNotIdle(job), spec.CheckCallable())
+		return model.Origin{Trigger: model.TriggerCall}, cmp.Or(checkNotIdle(job), spec.CheckCallable())
 	case cmd.Notified:
-		run.Trigger, run.UpstreamRunID, run.UpstreamAt = model.TriggerNotify, cmd.Upstream, cmd.UpstreamAt
-		return checkNotIdle(job)
+		origin := model.Origin{Trigger: model.TriggerNotify, UpstreamRunID: cmd.Upstream, UpstreamAt: cmd.UpstreamAt}
+		if !job.Shadow && v.supports(model.FeatureOriginRules) {
+			return origin, nil // unlike a caller, the event cannot be told to come back later, so a pause holds its run
+		}
+		return origin, checkNotIdle(job)
 	}
-	return nil
+	return model.Origin{Trigger: model.TriggerManual}, nil
 }
 
 // defaulted names the params that were not given.
@@ -98,9 +118,11 @@ func defaulted(spec *model.JobSpec, given map[string]string) (names []string) {
 	return names
 }
 
-// newEventRun returns a run that a job starts by itself, but not by a schedule. Such a job has a default for each param.
-func newEventRun(job *model.Job, spec *model.JobSpec, trigger, id string, at model.Time) *model.Run {
-	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, Trigger: trigger, CreatedAt: at, Overlap: spec.Overlap()}
+// newRun returns a run of the job's current version, with the default of each parameter. A job that starts by itself
+// has a default for all of them.
+func newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string, at model.Time) *model.Run {
+	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.Overlap()}
+	run.SetOrigin(origin)
 	run.Params, _ = spec.ResolveLoggedParams(nil)
 	return run
 }
@@ -136,13 +158,21 @@ func forgetRefused(c *change, run *model.Run) (last model.AttemptRef) {
 // not started are asked back first; fires that sit on no node simply come after it. If
 // anything else is active, it is ErrOverlap under forbid, and nothing has changed;
 // queue and replace put the run behind all that is active, the fires included: a run
-// in the middle of the line could end up waiting for one that waits for it.
+// in the middle of the line could end up waiting for one that waits for it. Runs that a pause holds come after a run
+// that may start during the pause.
 func makeWay(c *change, run *model.Run) error {
 	var active []string
 	var armed []*model.Shard
 	var behind []*model.Run
+	var parked []*model.Run
+	if !run.Held {
+		parked = c.parkedRuns(run.JobKey())
+	}
 	first := true
 	for other := range c.ActiveRuns(run.JobKey()) {
+		if other.Held && parked != nil {
+			continue
+		}
 		active = append(active, other.ID)
 		gate := c.Shard(other.ID, other.Gate, 0)
 		switch {
@@ -161,15 +191,14 @@ func makeWay(c *change, run *model.Run) error {
 		if len(active) >= MaxQueuedRuns {
 			return fmt.Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, model.ErrOverlap)
 		}
-		run.Condition = active
-		return nil
+		run.Condition, armed, behind = active, nil, nil
 	}
 	for _, gate := range armed {
 		run.WaitsFor = append(run.WaitsFor, gate.RunID)
 		retract(c, gate, model.WhyManual)
 	}
-	for _, other := range behind {
-		addCondition(c, other, run.ID)
+	for _, other := range slices.Concat(behind, parked) {
+		putBehind(c, other, run.ID)
 	}
 	return nil
 }
@@ -207,6 +236,7 @@ func freeManual(c *change, job model.JobKey, runID string, at model.Time) {
 	c.putRun(&m)
 	if m.WaitsFor == nil {
 		admitRun(c, &m, at)
+		holdChanged(c, &m)
 	}
 }
 
@@ -220,6 +250,9 @@ func refuseManual(c *change, job model.JobKey, runID string, at model.Time) {
 		cancelUnstarted(c, manual, model.ReasonOverlap, at)
 	default:
 		queueManual(c, manual, at)
+	}
+	if manual != nil {
+		overtakeHeld(c, job)
 	}
 }
 
@@ -308,23 +341,28 @@ func applyCancelRun(c *change, cmd *CancelRun) (any, error) {
 	if run.State.Ended() {
 		return nil, fmt.Errorf("run %s is %s: %w", cmd.ID, run.State, model.ErrEnded)
 	}
-	cancelRun(c, run, "cancelled on request", cmd.At)
+	cancelRun(c, run, reasonCancelled, cmd.At)
 	return nil, nil
 }
 
 // cancelRun ends what has not started, asks armed attempts back, and leaves
 // running ones to be killed by their nodes, which watch Cancelling.
 func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
-	if run.Cancelling {
+	if run.Cancelling || run.Cleanup == model.CleanupRunning && !c.Job(run.JobKey()).Deleting {
 		return
 	}
 	r := *run
-	r.Cancelling, r.Reason, r.WaitsFor = true, reason, nil
+	r.Cancelling, r.Reason, r.WaitsFor, r.Held = true, reason, nil, false
 	if c.supports(model.FeatureLateResults) && !r.TimedOut {
 		r.StoppedAt = at
 	}
 	if c.supports(model.FeatureCancelledBy) {
 		r.CancelledBy = c.actor.String()
+	}
+	if c.wantsCleanup(&r) && c.onlyCleanupIsLeft(&r) {
+		r.Cancelling, r.Cleanup = false, model.CleanupRunning
+		c.putRun(&r)
+		return
 	}
 	if !(r.TimedOut && c.supports(model.FeatureLateReports) && c.anyBegun(r.ID)) { // else the ends of those decide
 		cancelWaiting(c, &r, at)
@@ -347,7 +385,8 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 			held = true
 		}
 	}
-	if now := c.Run(r.ID); !held && now != nil && !now.State.Ended() {
+	if now := c.Run(r.ID); !held && now != nil && now.Cancelling && !now.State.Ended() {
 		endRun(c, now, at)
 	}
+	holdChanged(c, run)
 }

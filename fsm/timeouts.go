@@ -20,7 +20,7 @@ func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
 	results := make([]error, len(cmd.IDs))
 	for i, id := range cmd.IDs {
 		run := c.Run(id)
-		if run == nil || run.State.Ended() || run.Cancelling || run.Deadline == 0 || cmd.At < run.Deadline {
+		if run == nil || run.State.Ended() || run.Stopping() || run.Deadline == 0 || cmd.At < run.Deadline {
 			results[i] = model.ErrStale
 			continue
 		}

@@ -83,6 +83,9 @@ func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 	m.Due = m.Due || happened && !unwanted
 	c.put(tableWatches, &w)
 	startTriggered(c, job, cmd.At)
+	if happened && !unwanted && c.hasActiveRuns(cmd.Job) {
+		countDueEvent(c, cmd.Job, cmd.At)
+	}
 	return nil, nil
 }
 
@@ -100,8 +103,8 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 		if !m.Due || c.RunActive(m.RunID) || !c.isReady(m.Node) {
 			continue
 		}
-		run := newEventRun(job, spec, m.Kind(), followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at), at)
-		run.Origin = m.Node
+		id := followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at)
+		run := newRun(job, spec, model.Origin{Trigger: m.Kind(), Node: m.Node}, id, at)
 		if admitEventRun(c, run) != nil {
 			return
 		}

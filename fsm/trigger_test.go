@@ -105,7 +105,7 @@ func TestForbidHoldsBackTheEventOfAnotherNode(t *testing.T) {
 	l.wantActive("j", "boot on n2")
 }
 
-func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
+func TestAPauseKeepsRunsAndChangesAndDropsNewBoots(t *testing.T) {
 	l := labWithNodes(t)
 	l.put(watching("j", model.OverlapQueue))
 	l.happens("j", "n1", inbox)
@@ -113,9 +113,9 @@ func TestAPauseKeepsChangesAndDropsBoots(t *testing.T) {
 	l.pause("j", true) // neither has started
 	l.happens("j", "n2", inbox)
 	l.happens("j", "n2", "boot")
-	l.wantActive("j")
+	l.wantActive("j", "path on n1", "boot on n1")
 	l.pause("j", false)
-	l.wantActive("j", "path on n1", "path on n2")
+	l.wantActive("j", "path on n1", "boot on n1", "path on n2")
 }
 
 func TestWhichTasksStayAtTheOrigin(t *testing.T) {

@@ -74,7 +74,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 func (v *View) mayUpdate(run *model.Run, version uint64) error {
 	job := v.Job(run.JobKey())
 	switch {
-	case run.State.Ended() || run.Cancelling:
+	case run.State.Ended() || run.Stopping():
 		return fmt.Errorf("run %s: %w", run.ID, model.ErrEnded)
 	case job.Deleting:
 		return fmt.Errorf("job %s: %w", run.JobKey(), model.ErrDeleting)

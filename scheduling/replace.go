@@ -56,7 +56,7 @@ func retracting(v *fsm.View, run *model.Run) bool {
 
 func hasReplaceable(v *fsm.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
-		if other.Replaceable(v.Shard(other.ID, other.Gate, 0)) {
+		if v.Replaces(run, other) {
 			return true
 		}
 	}

@@ -61,7 +61,7 @@ func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*model.Run, 
 	var note fsm.NoteWaits
 	for _, r := range runs {
 		gate := v.Shard(r.ID, r.Gate, 0)
-		if gate == nil || gate.State != model.ShardPending && gate.State != model.ShardArmed || r.NotBefore > now {
+		if r.Held || gate == nil || gate.State != model.ShardPending && gate.State != model.ShardArmed || r.NotBefore > now {
 			continue
 		}
 		if cause := explainer.Cause(r, gate); cause != nil && differs(r.Cause, cause) {

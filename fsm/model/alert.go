@@ -66,8 +66,8 @@ func IsProblem(event string) bool {
 	return true
 }
 
-// Alert is a problem that a receiver was notified of, and that is not over. Those of a job end with its next
-// success, those of the cluster with their condition.
+// Alert is a problem that a receiver was notified of, and that is not over. Those of a job end with a
+// success that is at least as new, those of the cluster with their condition.
 type Alert struct {
 	// Event is the latest of its kind, without output. Its namespace is the receiver's.
 	Event    `codec:"ev"`
@@ -76,6 +76,8 @@ type Alert struct {
 	Since Time `codec:"s"`
 	// Incident is its key at a service that keeps incidents. The alerts of a burst share one.
 	Incident string `codec:"i,omitempty"`
+	// For is the least Recency of a success that resolves it.
+	For Time `codec:"f,omitempty"`
 }
 
 // ReceiverKey returns the name of the alert's receiver.

@@ -43,6 +43,12 @@ const (
 	CauseCancelled   = "cancelled"
 )
 
+// Kinds of causes for which a job is stalled.
+const (
+	CauseStalled    = "stalled"     // it keeps being due, and no run succeeds or fails
+	CauseNoUpstream = "no_upstream" // a job that it follows has been deleted
+)
+
 // LateAfter is from how long after its time a start counts as late.
 const LateAfter = Duration(1e9)
 

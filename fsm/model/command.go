@@ -89,6 +89,7 @@ const (
 	OpNoteSlowDisk   Opcode = 147 // the leader, when the disk of a node becomes slow or recovers
 
 	OpPauseHandover Opcode = 150 // the leader, before it hands over to its preferred region; POST /v1/leader/transfer
+	OpAbortRun      Opcode = 151 // POST /v1/runs/{id}/cancel with force
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -237,4 +237,17 @@ const (
 	FeatureLeaderRegion Feature = 8
 	// FeatureRaftTimings replicates Raft's timings, allows an operator to set them, and records elections and slow disks.
 	FeatureRaftTimings Feature = 8
+	// FeatureOriginRules makes a pause hold accepted runs, lets a run replace only runs whose work it does, and lets
+	// start_run repeat a run with its origin.
+	FeatureOriginRules Feature = 8
+	// FeatureNewerSuccess lets only a run that is at least as new as a failure or a missed time recover from it.
+	FeatureNewerSuccess Feature = 8
+	// FeatureStalls records and reports jobs that keep being due without a success, or whose upstream job is gone.
+	FeatureStalls Feature = 8
+	// FeatureRunIfStopped allows run_if_stopped in a task.
+	FeatureRunIfStopped Feature = 8
+	// FeatureRestoreDropsSuccesses drops the successes that followers have not consumed, unless a restore catches up.
+	FeatureRestoreDropsSuccesses Feature = 8
+	// FeatureClockMovesJobs moves the times in jobs, their counts and their backfills when cluster time is set.
+	FeatureClockMovesJobs Feature = 8
 )

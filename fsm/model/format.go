@@ -57,6 +57,9 @@ var specFeatures = []struct {
 	{FeatureContainers, "a container", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.isContainer) }},
 	{FeatureShardOptions, `a newer shard option (such as absent_nodes, named items or on_node_loss = "skip")`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesNewerShards) }},
 	{FeatureTriggers, "a trigger block", func(s *JobSpec) bool { return len(s.Triggers) > 0 }},
+	{FeatureRunIfStopped, "run_if_stopped", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.RunIfStopped })
+	}},
 	{FeaturePausedInSpec, "paused", func(s *JobSpec) bool { return s.Paused }},
 	{FeatureHomeDirectory, "a working directory that starts with ~", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.DirInHome) }},
 	{FeatureExtendedSchedules, "a newer schedule option (such as a calendar, day_match or extended cron syntax)", func(s *JobSpec) bool { return slices.ContainsFunc(s.Schedules, Schedule.isExtended) }},

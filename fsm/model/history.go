@@ -74,7 +74,16 @@ type JobStats struct {
 	FailingSince  Time `codec:"fs,omitempty" json:"failing_since,omitzero"`
 	LastEndedAt   Time `codec:"le,omitempty" json:"last_ended_at,omitzero"`
 	LastSuccessAt Time `codec:"ls,omitempty" json:"last_success_at,omitzero"`
-	// MissedAt is the latest fire time that was missed, if no run has started since.
+	// FailedFor is the Recency of the newest of those runs. An older success does not end the failures.
+	FailedFor Time `codec:"ff,omitempty" json:"-"`
+	// TimesDue counts how often the job has been due since its last success, and DueSince is the first of those
+	// times. LastTook is the duration of that success.
+	TimesDue int      `codec:"td,omitempty" json:"-"`
+	DueSince Time     `codec:"ds,omitempty" json:"-"`
+	LastTook Duration `codec:"lt,omitempty" json:"-"`
+	// Stall is set while the job does no work although its runs do not fail, and says why.
+	Stall *Cause `codec:"sl,omitempty" json:"stall,omitempty"`
+	// MissedAt is the latest fire time that was missed, if no run for that time or a later one has started since.
 	MissedAt Time `codec:"ma,omitempty" json:"missed_at,omitzero"`
 	// Late: the latest fire that ran started late.
 	Late bool `codec:"la,omitempty" json:"late,omitempty"`
@@ -87,6 +96,9 @@ type JobStats struct {
 
 // JobKey returns the name of the job.
 func (s *JobStats) JobKey() JobKey { return JobKey{s.Namespace, s.Job} }
+
+// Failing reports whether the job's latest runs have failed, or the job is stalled.
+func (s *JobStats) Failing() bool { return s.FailedInRow > 0 || s.Stall != nil }
 
 // DeletedJob is what is left of a job for the sake of its outcomes and versions.
 type DeletedJob struct {

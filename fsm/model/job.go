@@ -243,6 +243,8 @@ type Task struct {
 	// RunIf says what the tasks of DependsOn must have come to; empty means that
 	// all have succeeded.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`
+	// RunIfStopped lets the task run although its run has been cancelled, replaced or timed out.
+	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`
 	// Shards cuts the task into slices; nil means that it has one.
 	Shards *Shards `codec:"s,omitempty" json:"shards,omitempty"`
 	// Placing adds to that of the job.

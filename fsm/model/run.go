@@ -1,9 +1,6 @@
 package model
 
-import (
-	"cmp"
-	"maps"
-)
+import "cmp"
 
 // RunState is where a run stands.
 type RunState string
@@ -36,11 +33,6 @@ const (
 	TriggerPath = "path"
 	TriggerCall = "call"
 )
-
-// Triggers returns all that makes a run.
-func Triggers() []string {
-	return []string{TriggerSchedule, TriggerManual, TriggerAfter, TriggerNotify, TriggerHeal, TriggerBackfill, TriggerBoot, TriggerPath, TriggerCall}
-}
 
 // RunStates returns all states of a run.
 func RunStates() []RunState {
@@ -110,7 +102,7 @@ type Run struct {
 	Bytes       int    `codec:"b,omitempty" json:"-"`
 	CreateIndex uint64 `codec:"ci" json:"create_index"`
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
-	// For is the past time that a run of heal or backfill stands in for.
+	// For is the past time whose work the run does, if heal, backfill or retry --latest started it.
 	For Time `codec:"fo,omitempty" json:"for,omitzero"`
 	// Jitter is the amount by which the schedule's jitter delayed FireTime. A run that takes over the fire time of
 	// another run must copy it.
@@ -137,11 +129,26 @@ type Run struct {
 	EndedBefore Time `codec:"eb,omitempty" json:"-"`
 	// Resumed counts how often such a result made the run continue after its end.
 	Resumed int `codec:"rs,omitempty" json:"-"`
+	// RetryOf is the run that this run repeats with the job's current version (retry --latest).
+	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
+	// Held is set while the run waits for its paused job to be resumed.
+	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
+	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, and off if those must not run.
+	Cleanup string `codec:"cl,omitempty" json:"cleanup,omitempty"`
 }
+
+// Values of a run's Cleanup.
+const (
+	CleanupRunning = "running"
+	CleanupOff     = "off"
+)
+
+// Stopping reports whether the run was cancelled, replaced or timed out. Its cleanup may still be running.
+func (r *Run) Stopping() bool { return r.Cancelling || r.Cleanup == CleanupRunning }
 
 // MayBeLate reports whether the run is yet to start for the first time, and receivers wait for that.
 func (r *Run) MayBeLate() bool {
-	return r.LateAt != 0 && r.State == RunPending && r.Retries == 0 && !r.Cancelling
+	return r.LateAt != 0 && r.State == RunPending && r.Retries == 0 && !r.Cancelling && !r.Held
 }
 
 // MaxRunNodes bounds the nodes that a run names.
@@ -152,18 +159,6 @@ func (r *Run) DueAt() Time { return cmp.Or(r.ScheduledAt, r.CreatedAt) }
 
 // Overdue reports whether the run has not started, and is late by now.
 func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt().Add(LateAfter) < now }
-
-// FireTime returns the time of the schedule that the run does the work of; unset if there is none.
-func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
-
-// WorkTime returns the time whose day the run counts for: its fire time before jitter, the WorkTime of the run that it
-// follows, or the time of its creation.
-func (r *Run) WorkTime() Time {
-	if t := r.FireTime(); t != 0 {
-		return t.Add(-r.Jitter)
-	}
-	return cmp.Or(r.UpstreamAt, r.CreatedAt)
-}
 
 // ParamsFor returns the run's values for those params that another version of its job has too.
 func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
@@ -176,42 +171,14 @@ func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
 	return kept
 }
 
-// GivenParams returns the params that a person, a call or a notify block gave the run at its start. The defaults of its
-// version are left out, so that those of a newer version count.
-func (r *Run) GivenParams() map[string]string {
-	if !r.requested() {
-		return nil
-	}
-	given := maps.Clone(r.Params)
-	for _, name := range r.Defaulted {
-		delete(given, name)
-	}
-	return given
-}
-
-// requested reports whether a person, a call or a notify block asked for the run.
-func (r *Run) requested() bool {
-	return r.Trigger == TriggerManual || r.Trigger == TriggerCall || r.Trigger == TriggerNotify
-}
-
-// ByHand reports whether a person asked for the run, or for its latest retry.
-func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.Retries > 0 }
-
 // JobKey returns the name of the run's job.
 func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
-
-// Refused reports whether a person, a call or a notify block asked for the run and it could not start, for its
-// job was at work or paused. Nothing ran for its ID: the next request with that ID
-// makes a new run.
-func (r *Run) Refused() bool {
-	return r.requested() && r.State == RunCancelled && !r.Opened && (r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
-}
 
 // Replaceable reports whether a run, with its gate, is active and nothing is on its
 // way yet to end it: then a ReplaceRuns has something to do. No later run does the
 // work of one for a past time, so that is waited for.
 func (r *Run) Replaceable(gate *Shard) bool {
-	if r.State.Ended() || r.Cancelling || r.For != 0 {
+	if r.State.Ended() || r.Stopping() || r.For != 0 {
 		return false
 	}
 	return r.Opened || gate == nil || gate.State != ShardRetracting

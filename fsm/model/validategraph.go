@@ -22,6 +22,9 @@ func (v *validator) graph(s *JobSpec) {
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		shards += t.Shards.known()
+		if t.RunIfStopped {
+			v.runIfStopped(t, byName)
+		}
 		if t.Shards != nil && t.Shards.ItemsFrom != "" {
 			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName, formats)
 		}
@@ -38,6 +41,20 @@ func (v *validator) graph(s *JobSpec) {
 	}
 	if v.enters && shards > MaxRunShards {
 		v.add("task", "all tasks together have %d shards, at most %d are allowed in one run", shards, MaxRunShards)
+	}
+}
+
+// runIfStopped refuses a task with run_if_stopped that could not run after a stop, or that nothing would end.
+func (v *validator) runIfStopped(t *Task, byName map[string]*Task) {
+	path := fmt.Sprintf("task %q run_if_stopped", t.Name)
+	isStopped := func(name string) bool { return byName[name] != nil && !byName[name].RunIfStopped }
+	switch {
+	case len(t.DependsOn) == 0:
+		v.add(path, "the task must follow the work that may be stopped: set depends_on")
+	case t.Condition() == RunIfAllSuccess && slices.ContainsFunc(t.DependsOn, isStopped):
+		v.add(path, "a stopped task has not succeeded, so this task would not run: also set run_if = %q or %q", RunIfAllDone, RunIfAnyFailed)
+	case t.Timeout == 0:
+		v.add(path, "the job's timeout does not stop this task, so it needs its own: set timeout in the task")
 	}
 }
 

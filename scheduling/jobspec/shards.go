@@ -81,6 +81,7 @@ const listSuffix = ".items"
 func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list := f.list
 	list.Name, list.DependsOn, list.RunIf = task.Name+listSuffix, task.DependsOn, task.RunIf
+	list.RunIfStopped = task.RunIfStopped
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
 	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp
 	list.CPU, list.Memory, list.Pids = task.CPU, task.Memory, task.Pids

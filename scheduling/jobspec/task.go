@@ -14,7 +14,7 @@ var taskSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
 		{Name: "max_per_node"}, {Name: "pool"}, {Name: "pools"}, {Name: "driver"}, {Name: "command"}, {Name: "args"}, {Name: "env"}, {Name: "dir"},
 		{Name: "timeout"}, {Name: "kill_grace"}, {Name: "weight"}, {Name: "depends_on"}, {Name: "output_limit"},
-		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"},
+		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"}, {Name: "run_if_stopped"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
 		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
 		{Name: "placement"},
@@ -68,6 +68,8 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		Container:   f.container(),
 		MaxPerNode:  int(f.count("max_per_node", model.MaxPerNodeLimit)),
 		Pools:       f.poolUses(),
+
+		RunIfStopped: f.flag("run_if_stopped"),
 	}
 	if driver := f.driver(); driver != "" {
 		task.Driver = driver

@@ -67,22 +67,18 @@ func TestStartsAJob(t *testing.T) {
 	}
 }
 
-// The job is paused at first. Then its start is applied, and the leader does not learn of that.
+// The start is applied, and the leader does not learn of that. The job is paused, so the run is held.
 func TestStartsAJobOnce(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.handOver(model.Notify{}, "")
 		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started, Paused: true})
-		stop := r.lead()
-		if r.after(10 * time.Second); len(r.startedRuns()) != 0 {
-			t.Error("a job that is paused was started")
-		}
 		r.set(false, true)
-		r.apply(model.OpSetPaused, fsm.SetPaused{At: r.now(), Job: started})
+		stop := r.lead()
 		r.after(time.Minute)
 		stop()
 		r.set(false, false)
 		defer r.lead()()
-		if r.after(time.Hour); len(r.startedRuns()) != 1 || r.stats().Delivered != 1 {
+		if r.after(time.Hour); len(r.startedRuns()) != 1 || !r.startedRuns()[0].Held || r.stats().Delivered != 1 {
 			t.Errorf("%d runs, %+v", len(r.startedRuns()), r.stats())
 		}
 	})

@@ -35,6 +35,8 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	switch {
 	case s.State != model.ShardPending || waits == runEnds:
 		return ""
+	case waits == jobPaused:
+		return "waits until the job is resumed"
 	case s.Deferred:
 		return "waits for its turn: max_parallel shards of its task are at work"
 	case waits == firesRetract:

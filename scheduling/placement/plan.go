@@ -110,7 +110,7 @@ func (p *Plan) cut(cut fsm.Cut) {
 // or its outcome.
 func (p *Plan) startOf(v *fsm.View, run *model.Run, s *model.Shard, now model.Time, horizon model.Duration) (start model.Time, ready bool) {
 	start, waits := readiness(v, run, s, now)
-	if waits == runEnds || waits == firesRetract || p.settle(v, run, s, now) {
+	if waits == runEnds || waits == firesRetract || waits == jobPaused || p.settle(v, run, s, now) {
 		return 0, false
 	}
 	switch {
@@ -165,7 +165,7 @@ func (n noRoom) now(run *model.Run, s *model.Shard, rules *Rules, now model.Time
 	if !known || s.Weight < least || s.NotBefore > now || s.NodeID != "" {
 		return false
 	}
-	if run == nil || run.Cancelling || !run.Opened {
+	if run == nil || run.Cancelling || run.Held || !run.Opened {
 		return false
 	}
 	return s.Index > 0 || s.Line > model.Aged(now)

@@ -18,6 +18,8 @@ const (
 	// runsBefore: earlier runs of its job have to end first. A shard that takes nothing of
 	// a pool waits for them on its node instead.
 	runsBefore
+	// jobPaused: its run is held until the job is resumed.
+	jobPaused
 )
 
 // readiness returns the time from which on a pending shard of a run may start, now or
@@ -28,6 +30,8 @@ func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (sta
 	}
 	start = max(now, run.StartFrom(s))
 	switch {
+	case run.Held:
+		return start, jobPaused
 	case len(run.WaitsFor) > 0:
 		return start, firesRetract
 	case len(s.Pools) > 0 && !v.ConditionMet(run):
@@ -42,7 +46,7 @@ func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (sta
 // have started before is neither (rule 20).
 func outcomeUnplaced(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) fsm.ReportKind {
 	switch {
-	case run.Opened || s.Maybe:
+	case run.Opened || run.Held || s.Maybe:
 		return ""
 	case run.StartDeadline != 0 && now > run.StartDeadline:
 		return fsm.ReportMissed

@@ -67,6 +67,30 @@ func (c *Client) CancelRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/cancel"})
 }
 
+// CancelRun is the optional body of a request to cancel a run.
+type CancelRun struct {
+	// Force also stops the tasks with run_if_stopped, and keeps them from starting.
+	Force bool `json:"force,omitempty"`
+}
+
+// ForceCancelRun is like [Client.CancelRun], but it also stops the tasks with run_if_stopped.
+func (c *Client) ForceCancelRun(ctx context.Context, id string) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/cancel"}, CancelRun{Force: true})
+}
+
+// RetryRun is the optional body of a request to retry a run.
+type RetryRun struct {
+	// Latest starts a new run of the job's current version instead of continuing the old run. The response has the
+	// new run.
+	Latest bool `json:"latest,omitempty"`
+}
+
+// RetryLatest repeats a failed or cancelled run with the current version of its job, and returns the new run. That
+// run has the trigger, the time and the given parameters of the old one, and its result counts for that time.
+func (c *Client) RetryLatest(ctx context.Context, id string) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"}, RetryRun{Latest: true})
+}
+
 // RetryRun takes up a run that has failed or was cancelled: what did not succeed
 // of it, and what hangs on that.
 func (c *Client) RetryRun(ctx context.Context, id string) (Run, error) {

@@ -38,7 +38,7 @@ type Job struct {
 	Running int `json:"running"`
 	// Waiting counts the runs that are late and have not started.
 	Waiting int `json:"waiting,omitempty"`
-	// LastEnded is the run that ended last.
+	// LastEnded is the run that ended last. While the job is failing, successes for older times are ignored.
 	LastEnded *model.Run `json:"last_ended,omitempty"`
 	// Stats counts the outcomes of the job's fires.
 	Stats *model.JobStats `json:"stats,omitempty"`

@@ -119,7 +119,7 @@ func TestRunByUniquePrefix(t *testing.T) {
 	}
 	wantError(t, w.call("POST", "/v1/runs/01bbbbbc/cancel", nil), 409, api.CodeEnded, "nothing left")
 	wantError(t, w.call("POST", "/v1/runs/01cccccc/cancel", nil), 404, api.CodeNotFound)
-	wantError(t, w.call("POST", "/v1/runs/01bbbbbd/cancel", `{"force":true}`), 400, api.CodeBadRequest, `"force"`)
+	wantError(t, w.call("POST", "/v1/runs/01bbbbbd/cancel", `{"now":true}`), 400, api.CodeBadRequest, `"now"`)
 }
 
 func TestOldRunWithoutItsVersion(t *testing.T) {

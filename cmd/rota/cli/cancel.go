@@ -3,24 +3,37 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func (a *app) cancelCommand() *cobra.Command {
-	return &cobra.Command{
+	var force bool
+	cmd := &cobra.Command{
 		Use:   "cancel RUN",
 		Short: "Stop a run",
-		Long:  `Stop a run, by its id or the first six or more characters of it.`,
-		Args:  cobra.ExactArgs(1),
+		Long: `Stop a run. RUN is its ID, or at least the first six characters of the ID.
+
+Tasks with run_if_stopped still run after the other tasks have been stopped. Use --force
+to stop or skip those tasks as well.`,
+		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			run, err := client.CancelRun(cmd.Context(), args[0])
-			if err != nil {
-				return a.explainNoRun(cmd.Context(), client, args[0], err)
+			cancel := client.CancelRun
+			if force {
+				cancel = client.ForceCancelRun
 			}
-			if run.State.Ended() {
+			run, err := cancel(cmd.Context(), args[0])
+			switch {
+			case err != nil:
+				return a.explainNoRun(cmd.Context(), client, args[0], err)
+			case run.State.Ended():
 				return a.say(cmd, run, "Run %s of %s: %s.", run.ID, run.JobKey(), run.State)
+			case run.Cleanup == model.CleanupRunning && !run.Cancelling:
+				return a.say(cmd, run, "Run %s of %s ends when its tasks with run_if_stopped have ended. Use --force to stop those too.", run.ID, run.JobKey())
 			}
 			return a.say(cmd, run, "Run %s of %s is being stopped.", run.ID, run.JobKey())
 		}),
 	}
+	cmd.Flags().BoolVar(&force, "force", false, "also stop or skip the tasks with run_if_stopped")
+	return cmd
 }

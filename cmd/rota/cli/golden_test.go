@@ -36,7 +36,12 @@ func cluster() map[string]http.HandlerFunc {
 		},
 		"POST /v1/runs/" + failedID + "/cancel":  refuse(409, api.CodeEnded, "run "+failedID+": run has already ended; there is nothing left to cancel"),
 		"POST /v1/runs/" + waitingID + "/cancel": answer(200, started),
+		"POST /v1/runs/" + waitingID + "/retry":  refuseLatest,
 		"POST /v1/runs/" + failedID + "/retry": func(w http.ResponseWriter, r *http.Request) {
+			if r.ContentLength > 0 { // an older cluster does not know "latest"
+				refuseLatest(w, r)
+				return
+			}
 			old := failedRun()
 			old.Version = 2 // the job is at 3
 			answer(200, old)(w, r)
@@ -278,3 +283,5 @@ func TestBadFileSendsNothing(t *testing.T) {
 		t.Error(r)
 	}
 }
+
+var refuseLatest = refuse(400, api.CodeBadRequest, "the body is refused: unknown field")

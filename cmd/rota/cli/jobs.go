@@ -86,6 +86,9 @@ func activeCell(job *api.Job, now time.Time) render.Cell {
 // endCell says how the last run that has ended did, and of failures how many there have
 // been since the last success.
 func endCell(job *api.Job) render.Cell {
+	if job.Stats != nil && job.Stats.Stall != nil && job.Stats.FailedInRow == 0 {
+		return render.Cell{Text: model.CauseStalled, Style: render.StateStyle(model.RunFailed)}
+	}
 	run := lastEnded(job)
 	if run == nil {
 		return render.Text("")

@@ -18,19 +18,21 @@ func (a *app) retryCommand() *cobra.Command {
 	var only shardChoice
 	cmd := &cobra.Command{
 		Use:   "retry RUN",
-		Short: "Retry what did not succeed of a run",
-		Long: `Retry a run that failed or was cancelled, by its id or the first six or more characters
-of it. The shards that did not succeed run again, and every task that depends on them.
-What succeeded stays as it is. The run keeps the version of the job that it had, and the
-numbers of attempts count on.
+		Short: "Retry a failed or cancelled run",
+		Long: `Retry a run that failed or was cancelled. RUN is its ID, or at least the first six
+characters of the ID. The shards that did not succeed run again, followed by every task
+that depends on them. Work that succeeded is not repeated. The run keeps its version of
+the job, and its attempt numbers continue.
 
---task retries the failed shards of one task alone, also while the run goes on, and
---shard only some of them. What depends on the task follows.
+--task retries only the failed shards of one task, even while the run is active, and
+--shard selects some of them. The tasks that depend on that task follow.
 
---latest starts a new run of the current version instead, from the beginning and with
-the parameters that the failed run was given.
+--latest starts a new run of the job's current version from the beginning. The new run
+has the same trigger, scheduled time, day and given parameters, and its result counts
+for that time.
 
-Refused while another run of the job is active and the overlap policy allows only one.`,
+A retry is refused while another run of the job is active, unless the overlap policy
+allows both.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if only.task != "" || len(only.shards) > 0 {
@@ -41,11 +43,11 @@ Refused while another run of the job is active and the overlap policy allows onl
 				return a.sayStarted(cmd, client, &run, o, "retried")
 			}
 			if latest {
-				run, err := runLatest(cmd.Context(), client, args[0])
+				run, err := runLatest(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 				if err != nil {
 					return a.explainNoRun(cmd.Context(), client, args[0], err)
 				}
-				return a.sayStarted(cmd, client, &run, o, "started")
+				return a.sayStarted(cmd, client, &run, o, "started as a retry")
 			}
 			run, err := client.RetryRun(cmd.Context(), args[0])
 			if err != nil {
@@ -100,14 +102,21 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Wr
 	return run, err
 }
 
-// runLatest starts a run of the current version of a failed run's job.
-func runLatest(ctx context.Context, client *api.Client, id string) (api.Run, error) {
-	failed, _, err := client.Run(ctx, id, api.Read{Brief: true})
-	if err != nil {
-		return failed, err
+// runLatest repeats a run with the current version of its job. A cluster with an older log format cannot keep the
+// run's origin, so it gets a plain new run.
+func runLatest(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	run, err := client.RetryLatest(ctx, id)
+	if code := api.ErrorCode(err); code != api.CodeUpgrading && code != api.CodeBadRequest {
+		return run, err
 	}
-	if failed.State != model.RunFailed && failed.State != model.RunCancelled {
-		return failed, fmt.Errorf("run %s is %s: only one that has failed or was cancelled is retried; \"rota run %s\" starts another", failed.ID, failed.State, failed.Job)
+	failed, _, err := client.Run(ctx, id, api.Read{Brief: true})
+	switch {
+	case err != nil:
+		return failed, err
+	case failed.State != model.RunFailed && failed.State != model.RunCancelled:
+		return failed, fmt.Errorf("run %s is %s, and only a failed or cancelled run can be retried; \"rota run %s\" starts a new run", failed.ID, failed.State, failed.JobKey())
+	case failed.FireTime() != 0 || failed.UpstreamDay != "":
+		fmt.Fprintf(notes, "Warning: until the cluster is upgraded, the new run does not keep the time or day of run %s. \"rota backfill --again\" runs a job for a past time.\n", failed.ID)
 	}
 	return client.RunJobWith(ctx, failed.JobKey(), failed.GivenParams(), "")
 }

@@ -84,6 +84,8 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	state := render.Paint(string(r.State), render.StateStyle(r.State), s.screen.Color)
 	if r.Cancelling && !r.State.Ended() {
 		state += ", being stopped"
+	} else if r.Stopping() && !r.State.Ended() {
+		state += ", cleaning up"
 	}
 	if reason := s.runReason(); reason != "" {
 		state += ": " + render.Clean(reason)
@@ -99,6 +101,9 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	}
 	if r.UpstreamDay != "" {
 		trigger += ", for " + r.UpstreamDay
+	}
+	if r.RetryOf != "" {
+		trigger += ", a retry of run " + r.RetryOf
 	}
 	line("Trigger", trigger)
 	line("Params", paramsText(r.Params))
@@ -158,6 +163,8 @@ func (s *runStatus) instant(t model.Time) string {
 // waitsFor says what keeps a whole run from starting; "" if nothing does.
 func waitsFor(r *model.Run) string {
 	switch {
+	case r.Held:
+		return "until the job is resumed"
 	case r.Opened || r.State.Ended():
 		return ""
 	case len(r.WaitsFor) > 0:

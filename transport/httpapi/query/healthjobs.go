@@ -70,12 +70,24 @@ func (h *Health) troubledJobs(trouble func(*model.JobStats) (model.Time, bool), 
 }
 
 func (h *Health) checkFailing() api.Finding {
-	failing := func(s *model.JobStats) (model.Time, bool) { return s.FailingSince, s.FailedInRow > 0 }
+	failing := func(s *model.JobStats) (model.Time, bool) {
+		if s.FailedInRow == 0 && s.Stall != nil {
+			return s.Stall.From, true
+		}
+		return s.FailingSince, s.FailedInRow > 0
+	}
 	return wording{ok: "no job is failing", many: "jobs are failing", advice: "see rota why JOB and rota logs JOB"}.
 		finding(h.troubledJobs(failing, h.describeFailing))
 }
 
 func (h *Health) describeFailing(j *catalog.Job) api.Problem {
+	if j.Stats.FailedInRow == 0 {
+		p := api.Problem{Text: "job " + j.Key.String() + " is stalled", Cause: j.Stats.Stall}
+		if r := first(h.View.ActiveRuns(j.Key)); r != nil {
+			p.RunID = r.ID
+		}
+		return p
+	}
 	p := api.Problem{Text: "job " + j.Key.String() + " failed"}
 	if n := j.Stats.FailedInRow; n > 1 {
 		p.Text += fmt.Sprintf(" %d times in a row", n)
@@ -111,7 +123,14 @@ func (h *Health) checkWaiting() api.Finding {
 	before := h.Now.Add(-model.Duration(h.Overdue))
 	longest := shortlist[*model.Run]{size: maxProblems}
 	for r := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []model.RunState{model.RunPending}}) {
-		if since := max(r.Row.CreatedAt, r.Row.NotBefore); since < before && r.Row.Retries == 0 {
+		since := max(r.Row.CreatedAt, r.Row.NotBefore)
+		if since >= before || r.Row.Retries > 0 || r.Row.Held {
+			continue
+		}
+		if r.Row.OnPause() == model.PauseHolds {
+			since = max(since, h.View.Job(r.Row.JobKey()).ResumedAt)
+		}
+		if since < before {
 			longest.add(since, r.Row)
 		}
 	}

@@ -19,7 +19,7 @@ func hasState(j *catalog.Job, state string, waiting map[catalog.ID]int) bool {
 	case "paused":
 		return j.Row.Paused
 	case "failing":
-		return j.Stats != nil && j.Stats.FailedInRow > 0
+		return j.Stats != nil && j.Stats.Failing()
 	case "missed":
 		return j.Stats != nil && j.Stats.MissedAt != 0
 	}

@@ -108,6 +108,9 @@ func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string)
 }
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
+	if r.Held {
+		return api.WaitsJob, "waits until the job is resumed"
+	}
 	for blocker := range t.View.Blockers(r) {
 		return api.WaitsRun, "waits for run " + blocker.ID + " of its job to end"
 	}

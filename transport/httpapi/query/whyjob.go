@@ -18,6 +18,9 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e.explainJob()
 	e.receivers(s.Now.Add(-model.Day))
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
+		if j.Stats != nil {
+			e.causeLine("Stalled", j.Stats.Stall)
+		}
 		e.troubleBefore()
 		e.next()
 		e.watched()

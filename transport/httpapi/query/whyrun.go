@@ -79,6 +79,8 @@ func pastOf(state string) string {
 
 func (e *explanation) nameRun(r *model.Run) string {
 	switch {
+	case r.RetryOf != "":
+		return fmt.Sprintf("run %s, a retry of run %s for %s", r.ID, r.RetryOf, e.when(r.Recency()))
 	case r.ScheduledAt != 0:
 		return fmt.Sprintf("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
 	case r.For != 0:
@@ -94,6 +96,10 @@ func (e *explanation) nameRun(r *model.Run) string {
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
 // have changed since.
 func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
+	if r.Held {
+		e.suggest("To start it: rota resume %s", e.argument())
+		return r.Cause
+	}
 	if r.NotBefore > e.Now {
 		return causef(causeWaiting, "it makes up for a missed time, and is held until %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
@@ -108,7 +114,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
 func (e *explanation) heldUp(r *model.Run) *model.Cause {
-	if r.Cancelling {
+	if r.Stopping() {
 		cause := causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
 		if blocked := e.blockedShard(r); blocked != nil {
 			cause.Text += "; " + blocked.Text

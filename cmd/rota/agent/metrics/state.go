@@ -78,7 +78,7 @@ func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 	if j.Row.Idle() || j.Row.Deleting {
 		return
 	}
-	if j.Stats != nil && j.Stats.FailedInRow > 0 {
+	if j.Stats != nil && j.Stats.Failing() {
 		s.failing++
 	}
 	if j.Stats != nil && j.Stats.MissedAt != 0 {

@@ -108,12 +108,19 @@ func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, api.Empty{})
 }
 
-// outstanding returns the gates of a job that a node may still start for a schedule. A
-// run that is known to have started goes on through a pause, and so does what a person
-// has asked for.
+// outstanding returns the shards that a node may still start although their job is paused. A run that is known to
+// have started continues during a pause, and so does a run that a person has started.
 func outstanding(v *fsm.View, key model.JobKey) []*model.Shard {
 	var gates []*model.Shard
 	for run := range v.ActiveRuns(key) {
+		if run.Held {
+			for s := range v.Shards(run.ID) {
+				if startable(s) {
+					gates = append(gates, s)
+				}
+			}
+			continue
+		}
 		if run.Opened {
 			continue
 		}

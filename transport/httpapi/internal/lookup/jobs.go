@@ -25,7 +25,8 @@ func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 		if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
 			row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
 		}
-		if run.State.Ended() && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
+		outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
+		if run.State.Ended() && !outdated && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
 			row.LastEnded = run
 		}
 	}

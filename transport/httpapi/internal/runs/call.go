@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -35,7 +36,7 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	var given map[string]string
-	run, index, err := a.awaitRun(r, key, true, func(spec *model.JobSpec) (_ map[string]string, err error) {
+	run, index, err := a.awaitRun(r, fsm.StartRun{Job: key, Call: true}, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		given, err = paramsOfCall(body, spec.CallTrigger().Params)
 		return given, err
 	})

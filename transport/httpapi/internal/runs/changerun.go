@@ -69,14 +69,26 @@ func answerChanged(w http.ResponseWriter, v *fsm.View, id string, index uint64) 
 
 // CancelRun serves POST /v1/runs/{id}/cancel.
 func (a *API) CancelRun(w http.ResponseWriter, r *http.Request) error {
-	return a.serveChange(w, r, &struct{}{}, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
-		return model.OpCancelRun, &fsm.CancelRun{At: a.Clock(), ID: run.ID}, nil
+	var body api.CancelRun
+	return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
+		op := model.OpCancelRun
+		if body.Force && v.Settings().Supports(model.FeatureRunIfStopped) { // without the feature there is nothing more to stop
+			op = model.OpAbortRun
+		}
+		return op, &fsm.CancelRun{At: a.Clock(), ID: run.ID}, nil
 	})
 }
 
 // RetryRun serves POST /v1/runs/{id}/retry.
 func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
-	return a.serveRetry(w, r, &struct{}{}, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
+	var body api.RetryRun
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	if body.Latest {
+		return a.retryLatest(w, r)
+	}
+	return a.serveRetry(w, r, &body, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		return model.OpRetryRun, &fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, nil
 	})
 }

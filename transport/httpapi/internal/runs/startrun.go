@@ -2,6 +2,7 @@ package runs
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/json"
@@ -19,6 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -42,7 +44,7 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	run, index, err := a.awaitRun(r, key, false, func(*model.JobSpec) (map[string]string, error) { return given, nil })
+	run, index, err := a.awaitRun(r, fsm.StartRun{Job: key}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
@@ -52,9 +54,26 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request) error {
 // paramSource returns the values that a request gives to a version of its job.
 type paramSource func(*model.JobSpec) (map[string]string, error)
 
-// awaitRun starts a run, by hand or by a call, and returns it once it is known not to be refused.
-func (a *API) awaitRun(r *http.Request, key model.JobKey, call bool, params paramSource) (*model.Run, uint64, error) {
-	id, index, err := a.proposeRun(r, key, call, params)
+// retryLatest starts a new run of the job's current version that repeats a run, with its origin and its parameters.
+func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
+	v := a.Store.Read()
+	id, err := lookup.FindRun(v, r.PathValue("id"))
+	if err = cmp.Or(err, v.Settings().CheckFeature(model.FeatureOriginRules)); err != nil {
+		return err
+	}
+	old := v.Run(id)
+	run, index, err := a.awaitRun(r, fsm.StartRun{Job: old.JobKey(), RetryOf: id}, func(*model.JobSpec) (map[string]string, error) {
+		return old.GivenParams(), nil
+	})
+	if err != nil {
+		return err
+	}
+	return answerRun(w, a.Store.Read(), run, http.StatusOK, index)
+}
+
+// awaitRun starts a run and returns it once it is known not to be refused. request has the job and the origin.
+func (a *API) awaitRun(r *http.Request, request fsm.StartRun, params paramSource) (*model.Run, uint64, error) {
+	id, index, err := a.proposeRun(r, request, params)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -111,15 +130,16 @@ const (
 
 // proposeRun checks a run's params, patterns included, which Apply leaves out,
 // and proposes it for the version that they were checked against.
-func (a *API) proposeRun(r *http.Request, key model.JobKey, call bool, params paramSource) (string, uint64, error) {
-	at := a.Clock()
+func (a *API) proposeRun(r *http.Request, request fsm.StartRun, params paramSource) (string, uint64, error) {
+	at, key := a.Clock(), request.Job
 	for range versionRaces {
 		v := a.Store.Read()
-		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), call, at)
+		id, err := manualRunID(v.Job(key), r.Header.Get(IdempotencyHeader), request.Call, at)
 		if err != nil {
 			return "", 0, err
 		}
-		cmd := &fsm.StartRun{At: at, ID: id, Job: key, Call: call}
+		cmd := new(request)
+		cmd.At, cmd.ID = at, id
 		if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
 			return "", 0, err
 		}

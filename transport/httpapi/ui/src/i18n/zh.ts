@@ -570,6 +570,8 @@ export const words: Record<string, string> = {
   node_faulty: "节点故障",
   quarantined: "任务在节点上被隔离",
   node_late: "节点启动延迟",
+  stalled: "停滞",
+  no_upstream: "上游已删除",
   exit: "异常退出",
   memory: "内存不足",
   upstream: "等待上游",

@@ -24,6 +24,7 @@ export function JobState({ job }: { job: Job }) {
   if (job.paused) return <Badge state="paused" />;
   if (job.shadow) return <Badge state="shadow" />;
   if (failed > 0) return <Badge state="failing">{word("failing") + (failed > 1 ? ` ×${count(failed)}` : "")}</Badge>;
+  if (job.stats?.stall) return <Badge state="failing">{word("stalled")}</Badge>;
   if (job.stats?.missed_at) return <Badge state="missed" />;
   if (job.waiting) return <Badge state="late">{word("waiting")}</Badge>;
   if (job.stats?.late) return <Badge state="late" />;

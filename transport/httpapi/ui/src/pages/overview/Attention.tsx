@@ -31,7 +31,7 @@ function setMuted(cases: string[]): void {
 /** A case is another one once the job has succeeded in between, or fails in another task or way. */
 function caseOf(job: Job): string {
   const { task, kind, exit_code } = job.last_ended?.failure ?? {};
-  return [jobId(job), job.stats?.last_success_at, task, kind, exit_code, !!job.stats?.missed_at].join();
+  return [jobId(job), job.stats?.last_success_at, task, kind, exit_code, !!job.stats?.missed_at, job.stats?.stall?.kind].join();
 }
 
 // eslint-disable-next-line no-control-regex -- colours begin with an escape
@@ -123,6 +123,11 @@ function Case({ job }: { job: Job }) {
         </div>
       </div>
       {run && <Failing job={job} run={run} />}
+      {job.stats?.stall && (
+        <p class="cause">
+          <Words cause={job.stats.stall} job={id} />
+        </p>
+      )}
       {job.stats?.missed_at && <Missed job={job} />}
     </li>
   );

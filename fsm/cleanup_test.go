@@ -1,0 +1,148 @@
+package fsm
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func ifStopped(t model.Task, runIf string) model.Task {
+	t.RunIf, t.RunIfStopped, t.Timeout = runIf, true, model.Duration(minute)
+	return t
+}
+
+// cleanupLab has run r, whose task work is running.
+func cleanupLab(t *testing.T) *lab {
+	l := labWithNodes(t)
+	plain := task("plain", "next")
+	plain.RunIf = model.RunIfAllDone
+	s := spec("j", 0, task("work"), task("next", "work"), plain,
+		ifStopped(task("clean", "next"), model.RunIfAllDone), ifStopped(task("more", "clean"), ""), ifStopped(task("alarm", "work"), model.RunIfAnyFailed))
+	s.Timeout, s.RunOverlap = model.Duration(10*second), model.OverlapReplace
+	l.put(s)
+	l.took(l.start("j", "r"))
+	l.took(l.report(l.armed("r", "work", "n1"), ReportStarted, ""))
+	t.Cleanup(func() { checkInvariants(t, l.view()) })
+	return l
+}
+
+func (l *lab) wantLive(want ...string) {
+	l.t.Helper()
+	var got []string
+	for rt := range l.view().Tasks("r") {
+		if rt.Live > 0 {
+			got = append(got, rt.Name)
+		}
+	}
+	if checkInvariants(l.t, l.view()); !slices.Equal(got, want) {
+		l.t.Fatalf("live tasks: %q, want %q", got, want)
+	}
+}
+
+func (l *lab) endTaskOfR(name, outcome string) {
+	l.t.Helper()
+	s := l.view().Shard("r", name, 0)
+	if s.State == model.ShardPending {
+		s = l.armed("r", name, "n1")
+	}
+	l.took(l.report(s, ReportEnded, outcome))
+}
+
+func (l *lab) timeOutR() {
+	l.now += minute
+	l.took(l.one(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{"r"}}))
+}
+
+func TestCleanupRunsAfterAStop(t *testing.T) {
+	for cause, stop := range map[string]func(l *lab){
+		"timeout":              (*lab).timeOutR,
+		"cancelled on request": func(l *lab) { l.must(model.OpCancelRun, CancelRun{l.now, "r"}) },
+		"replaced by run new": func(l *lab) {
+			l.took(l.start("j", "new"))
+			l.must(model.OpReplaceRuns, ReplaceRuns{l.now, "new"})
+		},
+	} {
+		t.Run(cause, func(t *testing.T) {
+			l := cleanupLab(t)
+			stop(l)
+			l.pause("j", true)
+			l.wantLive("work") // nothing is cleaned up while the work may still be running
+			l.endTaskOfR("work", model.AttemptCancelled)
+			l.must(model.OpCancelRun, CancelRun{l.now, "r"}) // a repeated command must not stop the cleanup
+			l.wantLive("alarm", "clean")
+			l.endTaskOfR("alarm", model.AttemptSucceeded)
+			l.took(l.displace(l.armed("r", "clean", "n2"), DisplaceLose))
+			l.endTaskOfR("clean", model.AttemptSucceeded)
+			l.endTaskOfR("more", model.AttemptSucceeded)
+			run := l.view().Run("r")
+			if !run.State.Ended() || !strings.Contains(run.Failure.String(), cause) || l.view().Task("r", "plain").State != model.TaskCancelled {
+				t.Errorf("the run is %s because %q", run.State, run.Failure)
+			}
+		})
+	}
+}
+
+func TestAStopDoesNotKillACleanupThatIsAlreadyRunning(t *testing.T) {
+	l := cleanupLab(t)
+	for _, name := range []string{"work", "next", "plain"} {
+		l.endTaskOfR(name, model.AttemptSucceeded)
+	}
+	l.took(l.report(l.armed("r", "clean", "n1"), ReportStarted, ""))
+	l.timeOutR()
+	if s := l.view().Shard("r", "clean", 0); s.Why != "" {
+		t.Errorf("the cleanup is to be killed: %s", s.Why)
+	}
+	l.endTaskOfR("clean", model.AttemptSucceeded)
+	l.wantLive("more")
+}
+
+func TestForceAndDeleteStopTheCleanup(t *testing.T) {
+	for name, stop := range map[string]func(l *lab){
+		"force":  func(l *lab) { l.must(model.OpAbortRun, CancelRun{l.now, "r"}) },
+		"delete": func(l *lab) { l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")}) },
+	} {
+		for _, early := range []bool{true, false} {
+			l := cleanupLab(t)
+			l.timeOutR()
+			if early {
+				stop(l)
+			}
+			l.endTaskOfR("work", model.AttemptCancelled)
+			if !early {
+				stop(l)
+			}
+			if l.view().RunActive("r") {
+				t.Errorf("%s, before the cleanup %v: the run is still active", name, early)
+			}
+		}
+	}
+}
+
+func TestARetryRepeatsTheCleanup(t *testing.T) {
+	l := cleanupLab(t)
+	l.timeOutR()
+	l.endTaskOfR("work", model.AttemptCancelled)
+	work(l, "r", nil)
+	l.took(l.retry("r", 1))
+	if order := work(l, "r", nil); len(order) != 5 || l.view().Run("r").State != model.RunSucceeded {
+		t.Errorf("the retry ran %q, and is %s", order, l.view().Run("r").State)
+	}
+}
+
+func TestRunIfStoppedIsValidated(t *testing.T) {
+	unbounded := ifStopped(task("b", "a"), model.RunIfAllDone)
+	unbounded.Timeout = 0
+	for want, bad := range map[string]model.Task{
+		"set depends_on": ifStopped(task("b"), model.RunIfAllDone),
+		"set run_if":     ifStopped(task("b", "a"), ""),
+		"set timeout":    unbounded,
+	} {
+		l := newLab(t)
+		err := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("j", 0, task("a"), bad)}}}).Err
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want advice to %s", err, want)
+		}
+	}
+}

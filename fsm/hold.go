@@ -1,0 +1,122 @@
+package fsm
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file implements the hold (rule 21): a run that was accepted, and has not started, waits while its job is paused.
+
+// holdsOnPause reports whether a pause keeps a run for later instead of ending it or letting it start.
+func (v *View) holdsOnPause(run *model.Run) bool {
+	return v.supports(model.FeatureOriginRules) && run.OnPause() == model.PauseHolds
+}
+
+// holdRun keeps a run of a paused job from starting. Attempts that nodes already have are retracted; if one of them
+// turns out to have started, the run continues.
+func holdRun(c *change, run *model.Run) {
+	if run.State != model.RunPending || run.Cancelling || run.Held {
+		return
+	}
+	r := *run
+	r.Held, r.Cause = true, c.PauseCause(c.Job(r.JobKey())).Bounded()
+	c.putRun(&r)
+	for s := range c.Shards(r.ID) {
+		if s.State == model.ShardArmed {
+			retract(c, s, model.WhyPause)
+		}
+	}
+}
+
+// releaseHold lets a held run start. cause replaces the cause of its delay.
+func releaseHold(c *change, run *model.Run, cause *model.Cause, at model.Time) {
+	r := *run
+	r.Held, r.Cause = false, cause
+	if r.LateAt != 0 {
+		r.LateAt = max(r.LateAt, at.Add(cmp.Or(c.Spec(run).LateAfter, model.DefaultLateAfter)))
+	}
+	c.putRun(&r)
+	for s := range c.Shards(r.ID) {
+		if s.State == model.ShardPending && !s.Deferred {
+			c.putShard(new(*s)) // the placement loop watches shards, not runs
+			return
+		}
+	}
+}
+
+// releaseHolds lets the held runs of a job start that has just been resumed.
+func releaseHolds(c *change, job *model.Job, at model.Time) {
+	if !c.supports(model.FeatureOriginRules) {
+		return
+	}
+	cause := c.PauseCause(job).Bounded()
+	for run := range c.ActiveRuns(job.Key()) {
+		if run.Held {
+			releaseHold(c, run, cause, at)
+		}
+	}
+}
+
+// parkedRuns returns the held runs of a job if none of them can start any more. It returns nil while a node may
+// still start one, because the order of the queue must not change until then.
+func (v *View) parkedRuns(key model.JobKey) (held []*model.Run) {
+	if job := v.Job(key); job == nil || !job.Paused {
+		return nil
+	}
+	for run := range v.ActiveRuns(key) {
+		if !run.Held {
+			continue
+		}
+		if len(run.WaitsFor) > 0 || v.anyBegun(run.ID) {
+			return nil
+		}
+		held = append(held, run)
+	}
+	return held
+}
+
+// overtakeHeld moves the runs that wait for held runs ahead of them. Otherwise a run that a person has started would
+// wait for the resume, too.
+func overtakeHeld(c *change, key model.JobKey) {
+	held := c.parkedRuns(key)
+	if len(held) == 0 {
+		return
+	}
+	isHeld := func(id string) bool {
+		other := c.Run(id)
+		return other != nil && other.Held
+	}
+	for run := range c.ActiveRuns(key) {
+		if run.Held || !slices.ContainsFunc(run.Condition, isHeld) {
+			continue
+		}
+		r := *run
+		r.Condition = slices.DeleteFunc(slices.Clone(r.Condition), isHeld)
+		c.putRun(&r)
+		for _, other := range held {
+			putBehind(c, c.Run(other.ID), r.ID)
+		}
+	}
+}
+
+// putBehind makes a run that no node has wait for another run. A held run was accepted earlier, so from now on it
+// simply queues: it is not skipped because of the other run, and it does not replace that run.
+func putBehind(c *change, run *model.Run, id string) {
+	if run.Held {
+		if !run.OverlapPolicy().Exclusive {
+			return
+		}
+		run = new(*run)
+		run.Overlap = model.OverlapQueue
+	}
+	addCondition(c, run, id)
+}
+
+// holdChanged is called when a node has given up, lost or started an attempt of a run that was held.
+func holdChanged(c *change, run *model.Run) {
+	if run.Held && run.OverlapPolicy().Exclusive {
+		overtakeHeld(c, run.JobKey())
+	}
+}

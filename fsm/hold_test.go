@@ -1,0 +1,114 @@
+package fsm
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// startable returns the runs of job j that a node could start now.
+func (l *originLab) startable() (ids []string) {
+	for r := range l.view().ActiveRuns(key("j")) {
+		if !r.Held && r.State == model.RunPending && l.view().ConditionMet(r) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids
+}
+
+// wantOrder finishes the runs of job j, which must become ready one at a time in this order.
+func (l *originLab) wantOrder(runs ...*model.Run) {
+	l.t.Helper()
+	for _, r := range runs {
+		if got := l.startable(); !slices.Equal(got, []string{r.ID}) {
+			l.t.Fatalf("runs %v can start, want %s (%s)", got, r.ID, r.Trigger)
+		}
+		work(l.lab, r.ID, nil)
+	}
+	if got := l.startable(); got != nil {
+		l.t.Fatalf("runs %v can start, want none", got)
+	}
+}
+
+func (l *originLab) started(cmd StartRun) *model.Run {
+	l.request(cmd)
+	return l.newest()
+}
+
+func TestHeldRunsKeepTheirOrder(t *testing.T) {
+	l := newOriginLab(t, model.OverlapQueue, "")
+	first, second := l.started(StartRun{Call: true}), l.started(StartRun{Call: true})
+	l.took(l.arm(l.gate(second), "n2"))
+	l.pause("j", true)
+	third := l.started(StartRun{Notified: true})
+	l.wantOrder()
+	l.pause("j", false)
+	l.took(l.report(l.gate(second), ReportNever, "")) // the node responds only after the resume
+	l.wantOrder(first, second, third)
+}
+
+func TestAManualRunOvertakesHeldRuns(t *testing.T) {
+	for _, overlap := range []string{model.OverlapForbid, model.OverlapQueue, model.OverlapReplace} {
+		l := newOriginLab(t, overlap, "")
+		call := l.started(StartRun{Call: true})
+		l.pause("j", true)
+		l.wantOrder(l.started(StartRun{}))
+		manual := l.started(StartRun{})
+		l.pause("j", false)
+		if r := l.view().Run(call.ID); r.Overlap != model.OverlapQueue {
+			t.Errorf("%s: the held run would be skipped, or would replace the manual run: its policy is %s", overlap, r.Overlap)
+		}
+		l.wantOrder(manual, call)
+	}
+}
+
+func TestAWaitingManualRunOvertakesOnceTheNodeHasResponded(t *testing.T) {
+	l := newOriginLab(t, model.OverlapQueue, "")
+	call, manual := l.started(StartRun{Call: true}), l.started(StartRun{})
+	l.took(l.arm(l.gate(call), "n1"))
+	l.pause("j", true)
+	l.wantOrder()
+	l.took(l.report(l.gate(call), ReportNever, ""))
+	l.wantOrder(manual)
+	l.pause("j", false)
+	l.wantOrder(call)
+}
+
+func TestAHeldRunThatHadStartedContinues(t *testing.T) {
+	l := labWithNodes(t)
+	l.put(watching("j", model.OverlapAllow, task("a"), task("b")))
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "r", Job: key("j"), Call: true})
+	a, b := l.armed("r", "a", "n1"), l.armed("r", "b", "n2")
+	l.pause("j", true)
+	l.took(l.report(b, ReportNever, ""))
+	if l.arm(l.view().Shard("r", "b", 0), "n2") == nil {
+		t.Error("a task of a held run was placed")
+	}
+	l.took(l.report(a, ReportStarted, ""))
+	l.armed("r", "b", "n2")
+	checkInvariants(t, l.view())
+}
+
+func TestAHeldRunSurvivesTheLossOfItsNode(t *testing.T) {
+	l := newOriginLab(t, model.OverlapQueue, "")
+	call := l.started(StartRun{Call: true})
+	l.took(l.arm(l.gate(call), "n1"))
+	l.pause("j", true)
+	l.took(l.displace(l.gate(call), DisplaceLose))
+	l.wantOrder()
+	l.pause("j", false)
+	l.wantOrder(call)
+}
+
+func TestAHeldRunIsNotLate(t *testing.T) {
+	l := newOriginLab(t, model.OverlapAllow, "")
+	l.putReceivers(receiver("chat", model.ReceiverSlack))
+	call := l.started(StartRun{Call: true})
+	l.pause("j", true)
+	l.now += 10 * minute
+	l.must(model.OpNoteLateRuns, NoteLateRuns{l.now, []string{call.ID}})
+	l.pause("j", false)
+	l.wantOrder(call)
+	l.wantEvents("chat")
+}

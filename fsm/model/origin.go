@@ -1,0 +1,159 @@
+package model
+
+import (
+	"cmp"
+	"maps"
+)
+
+// Origin describes what started a run, and which time the run is for. Code that creates a run sets it with
+// [Run.SetOrigin]. Code that treats runs differently asks the methods of this file instead of comparing triggers.
+// docs/runs.md has the resulting table.
+type Origin struct {
+	// Trigger is one of [Triggers].
+	Trigger string
+	// ScheduledAt is set in the run that a fire creates. For is set instead in a later run that does the work of
+	// that time. Jitter is the part of either time that the schedule's jitter added.
+	ScheduledAt, For Time
+	Jitter           Duration
+	// UpstreamRunID is the run that this run follows, and UpstreamAt the WorkTime that it inherits. UpstreamDay is
+	// set under AfterSameDay.
+	UpstreamRunID string
+	UpstreamAt    Time
+	UpstreamDay   string
+	// Node is the ID of the node whose boot or path started the run.
+	Node string
+	// RetryOf is the run that this run repeats with a newer version of the job.
+	RetryOf string
+}
+
+// OriginOf returns the origin of a run.
+func OriginOf(r *Run) Origin {
+	return Origin{
+		Trigger: r.Trigger, ScheduledAt: r.ScheduledAt, For: r.For, Jitter: r.Jitter,
+		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin, RetryOf: r.RetryOf,
+	}
+}
+
+// SetOrigin stores an origin in a new run.
+func (r *Run) SetOrigin(o Origin) {
+	r.Trigger, r.ScheduledAt, r.For, r.Jitter = o.Trigger, o.ScheduledAt, o.For, o.Jitter
+	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin, r.RetryOf = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node, o.RetryOf
+}
+
+// OriginOfRetry returns the origin of a new run that repeats r. It has the same trigger, time, day and node.
+func OriginOfRetry(r *Run) Origin {
+	o := OriginOf(r)
+	o.ScheduledAt, o.For, o.RetryOf = 0, r.FireTime(), r.ID
+	if o.For == 0 {
+		o.UpstreamAt = r.WorkTime()
+	}
+	return o
+}
+
+// PauseRule says what a pause does to a run that has not started.
+type PauseRule int
+
+// The rules for a pause.
+const (
+	// PauseSkips removes the run, and records its fire as skipped.
+	PauseSkips PauseRule = iota
+	// PauseHolds keeps the run until the job is resumed.
+	PauseHolds
+	// PauseSpares lets the run start.
+	PauseSpares
+)
+
+// originRules has the properties of one trigger. Apply reads them, so a released row must not change.
+type originRules struct {
+	trigger string
+	onPause PauseRule
+	// requested is set if the run comes from a request, which has an ID and parameters of its own.
+	requested bool
+}
+
+var originTable = [...]originRules{
+	{trigger: TriggerSchedule, onPause: PauseSkips},
+	{trigger: TriggerManual, onPause: PauseSpares, requested: true},
+	{trigger: TriggerAfter, onPause: PauseHolds},
+	{trigger: TriggerNotify, onPause: PauseHolds, requested: true},
+	{trigger: TriggerHeal, onPause: PauseHolds},
+	{trigger: TriggerBackfill, onPause: PauseHolds},
+	{trigger: TriggerBoot, onPause: PauseHolds},
+	{trigger: TriggerPath, onPause: PauseHolds},
+	{trigger: TriggerCall, onPause: PauseHolds, requested: true},
+}
+
+// Triggers returns all values of a run's Trigger.
+func Triggers() []string {
+	names := make([]string, len(originTable))
+	for i := range originTable {
+		names[i] = originTable[i].trigger
+	}
+	return names
+}
+
+func (r *Run) rules() originRules {
+	for _, row := range originTable {
+		if row.trigger == r.Trigger {
+			return row
+		}
+	}
+	return originRules{}
+}
+
+// OnPause returns what a pause of the job does to the run while it has not started. A retry is a person's decision,
+// whatever started the first run.
+func (r *Run) OnPause() PauseRule {
+	if r.IsRetry() {
+		return PauseSpares
+	}
+	return r.rules().onPause
+}
+
+// IsRetry reports whether a person has retried the run, or has started it in order to repeat another run.
+func (r *Run) IsRetry() bool { return r.Retries > 0 || r.RetryOf != "" }
+
+// ByHand reports whether a person asked for the run: with rota run, retry, heal or backfill.
+func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.IsRetry() }
+
+// DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
+// that run. A run for a past time, for another day, or for an event on another node has work of its own.
+func (r *Run) DoesWorkOf(earlier *Run) bool {
+	return r.For == 0 && earlier.For == 0 && r.UpstreamDay == earlier.UpstreamDay && (earlier.Origin == "" || earlier.Origin == r.Origin)
+}
+
+// FireTime returns the scheduled time whose work the run does. It is unset if there is none.
+func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
+
+// WorkTime returns the time whose day the run counts for: its fire time before jitter, the WorkTime of the run that it
+// follows, or the time of its creation.
+func (r *Run) WorkTime() Time {
+	if t := r.FireTime(); t != 0 {
+		return t.Add(-r.Jitter)
+	}
+	return cmp.Or(r.UpstreamAt, r.CreatedAt)
+}
+
+// Recency returns the time that decides which of two runs of a job is the newer one. It is WorkTime with the jitter,
+// so that it can be compared with the times in the ledger.
+func (r *Run) Recency() Time { return r.WorkTime().Add(r.Jitter) }
+
+// GivenParams returns the params that a person, a call or a notify block gave the run at its start. The defaults of its
+// version are left out, so that those of a newer version count.
+func (r *Run) GivenParams() map[string]string {
+	if !r.rules().requested {
+		return nil
+	}
+	given := maps.Clone(r.Params)
+	for _, name := range r.Defaulted {
+		delete(given, name)
+	}
+	return given
+}
+
+// Refused reports whether the run was requested and could not start, because its job was busy or paused. Nothing ran
+// under its ID, so the next request with that ID creates a new run.
+func (r *Run) Refused() bool {
+	requested := r.rules().requested || r.RetryOf != ""
+	return requested && r.State == RunCancelled && !r.Opened && (r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
+}

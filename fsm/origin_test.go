@@ -1,0 +1,288 @@
+package fsm
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// originLab has job j, which every trigger can start, and its upstream job.
+type originLab struct {
+	*lab
+	spec model.JobSpec
+}
+
+func newOriginLab(t *testing.T, overlap, afterWhen string) *originLab {
+	l := &originLab{lab: labWithNodes(t), spec: watching("j", overlap)}
+	l.put(spec("up", 0))
+	l.spec.Schedules, l.spec.After, l.spec.AfterWhen = spec("j", 1).Schedules, []string{"up"}, afterWhen
+	l.put(l.spec)
+	t.Cleanup(func() { checkInvariants(t, l.view()) })
+	return l
+}
+
+// newest returns the active run of job j that was created last.
+func (l *originLab) newest() (run *model.Run) {
+	for r := range l.view().ActiveRuns(key("j")) {
+		run = r
+	}
+	return run
+}
+
+func (l *originLab) fireIsDue() *model.Run {
+	run := l.fired("j", nil)
+	l.now = run.ScheduledAt + second
+	return run
+}
+
+func (l *originLab) request(cmd StartRun) {
+	cmd.At, cmd.ID, cmd.Job = l.now, fmt.Sprint("r", l.index), key("j")
+	l.must(model.OpStartRun, cmd)
+}
+
+func (l *originLab) upstreamSucceeds() {
+	l.runTo("up", model.AttemptSucceeded)
+	(&dayLab{lab: l.lab}).date()
+}
+
+func (l *originLab) runPast(trigger string, t model.Time) {
+	l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: trigger, Jobs: []BackfillJob{{Job: key("j"), Times: []BackfillTime{{Time: t}}}}})
+}
+
+// waitingRunOf creates a waiting run for each row of the manual's table.
+var waitingRunOf = map[string]func(l *originLab){
+	"`schedule`, not yet due": func(l *originLab) { l.fired("j", nil) },
+	"`schedule`":              func(l *originLab) { l.fireIsDue() },
+	"`heal`": func(l *originLab) {
+		missed := l.fireIsDue()
+		l.took(l.displace(l.gate(missed), DisplaceMiss))
+		l.runPast(model.TriggerHeal, missed.ScheduledAt)
+	},
+	"`backfill`":              func(l *originLab) { l.runPast(model.TriggerBackfill, 10*second) },
+	"`after`":                 (*originLab).upstreamSucceeds,
+	"`after` with `same_day`": (*originLab).upstreamSucceeds,
+	"`notify`":                func(l *originLab) { l.request(StartRun{Notified: true, Upstream: "u", UpstreamAt: 10 * second}) },
+	"`manual`":                func(l *originLab) { l.request(StartRun{}) },
+	"`call`":                  func(l *originLab) { l.request(StartRun{Call: true}) },
+	"`path`":                  func(l *originLab) { l.happens("j", "n1", inbox) },
+	"`boot`":                  func(l *originLab) { l.happens("j", "n1", "boot") },
+	"a retry of a `schedule` run": func(l *originLab) {
+		failed := l.fireIsDue()
+		work(l.lab, failed.ID, map[string]bool{"main/0": true})
+		l.request(StartRun{RetryOf: failed.ID})
+	},
+}
+
+// fateOf describes what has become of a waiting run, in the words of the manual.
+func (l *originLab) fateOf(was *model.Run) string {
+	v := l.view()
+	run, fire := v.Run(was.ID), v.Fire(key("j"), was.ScheduledAt)
+	switch {
+	case run == nil && fire == nil && was.ScheduledAt != 0:
+		return "decided again"
+	case run == nil && fire != nil && fire.Outcome == model.OutcomeSkipped && fire.Cause != nil:
+		return "skipped"
+	case run == nil:
+		return "lost"
+	case run.State == model.RunCancelled && run.Failure != nil:
+		return "cancelled"
+	case model.OriginOf(run) != model.OriginOf(was):
+		return "a different origin"
+	case l.arm(l.gate(run), "n1") != nil && run.Held && run.Cause.Is(model.CausePaused):
+		return "held"
+	case l.gate(run).State != model.ShardArmed:
+		return "stuck"
+	case run.Version != was.Version:
+		return "updated"
+	}
+	return "kept"
+}
+
+func (l *originLab) applyChange(description string) {
+	l.spec.Description = description
+	l.put(l.spec)
+}
+
+// retryAndDescribe repeats a cancelled run in both ways, and describes what the new run has kept.
+func (l *originLab) retryAndDescribe(run *model.Run) string {
+	l.must(model.OpCancelRun, CancelRun{l.now, run.ID})
+	inPlace := l.retry(run.ID, 1)
+	if inPlace == nil {
+		if got := model.OriginOf(l.view().Run(run.ID)); got != model.OriginOf(run) {
+			return fmt.Sprintf("a different origin: %+v", got)
+		}
+		l.must(model.OpCancelRun, CancelRun{l.now, run.ID})
+		l.now += model.Time(model.Day)
+	}
+	l.applyChange("fixed")
+	latest := l.apply(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("j"), RetryOf: run.ID}).Err
+	again := l.view().Run("again")
+	switch {
+	case inPlace != nil && latest != nil:
+		return "refused"
+	case inPlace != nil || latest != nil:
+		return fmt.Sprint(inPlace, latest)
+	case again.Version == run.Version, again.Trigger != run.Trigger, again.FireTime() != run.FireTime(), again.WorkTime() != run.WorkTime(),
+		again.UpstreamRunID != run.UpstreamRunID, again.UpstreamDay != run.UpstreamDay, again.Origin != run.Origin:
+		return fmt.Sprintf("a different origin: %+v", model.OriginOf(again))
+	case again.UpstreamDay != "":
+		return "same day"
+	case again.Origin != "":
+		return "same node"
+	}
+	return "same time"
+}
+
+// operations has each column of the manual's table. A function returns the word for its cell.
+var operations = map[string]func(l *originLab, run *model.Run) string{
+	"pause": func(l *originLab, run *model.Run) string {
+		l.pause("j", true)
+		fate := l.fateOf(run)
+		if l.pause("j", false); fate == "held" && l.fateOf(run) != "kept" {
+			return "held after the resume"
+		}
+		return fate
+	},
+	"replace": func(l *originLab, run *model.Run) string {
+		newer := l.fireIsDue()
+		l.apply(model.OpReplaceRuns, ReplaceRuns{l.now, newer.ID})
+		return l.fateOf(run)
+	},
+	"retry": (*originLab).retryAndDescribe,
+	"update": func(l *originLab, run *model.Run) string {
+		l.now = max(l.now, run.ScheduledAt) // before that, the apply itself decides the time again
+		l.applyChange("new")
+		l.must(model.OpUpdateRun, UpdateRun{l.now, run.ID, 2})
+		return l.fateOf(run)
+	},
+	"apply, rollback": func(l *originLab, run *model.Run) string {
+		l.applyChange("new")
+		l.applyChange("")
+		return l.fateOf(run)
+	},
+	"delete": func(l *originLab, run *model.Run) string {
+		l.took(l.arm(l.gate(run), "n1")) // its node keeps the run visible
+		l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")})
+		if r := l.view().Run(run.ID); !r.Cancelling || r.Reason != "job deleted" {
+			return "not cancelled"
+		}
+		if l.took(l.report(l.gate(run), ReportNever, "")); l.view().Run(run.ID) != nil {
+			return "not removed"
+		}
+		return "cancelled"
+	},
+	"restore": func(l *originLab, run *model.Run) string {
+		backup := l.backedUp()
+		l.now += minute
+		l.mustRestore(backup, model.RestoreOptions{Force: true})
+		return l.fateOf(run)
+	},
+	"clock change": func(l *originLab, run *model.Run) string {
+		left := max(run.NotBefore-l.now, 0)
+		for _, by := range []model.Duration{model.Day, -model.Day - model.Duration(minute)} {
+			l.setClock(by, false)
+			if r := l.view().Run(run.ID); max(r.NotBefore-l.now, 0) != left {
+				return "waits for a different time"
+			}
+		}
+		return l.fateOf(run)
+	},
+}
+
+// originTable returns the rows of the manual's table, starting with its header.
+func originTable(t *testing.T) (rows [][]string) {
+	page, err := os.ReadFile("../docs/runs.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(page), "| origin |")
+	table, _, _ := strings.Cut("| origin |"+rest, "\n\n")
+	for line := range strings.Lines(table) {
+		if !strings.HasPrefix(line, "|---") {
+			rows = append(rows, strings.Split(strings.Trim(line, "| \n"), " | "))
+		}
+	}
+	return rows
+}
+
+// TestTheTableOfOrigins plays every cell of the table in docs/runs.md, under each overlap policy.
+func TestTheTableOfOrigins(t *testing.T) {
+	rows := originTable(t)
+	if len(rows)-1 != len(waitingRunOf) || len(rows[0])-1 != len(operations) {
+		t.Fatalf("the manual has %d origins and %d operations, the test %d and %d", len(rows)-1, len(rows[0])-1, len(waitingRunOf), len(operations))
+	}
+	for _, trigger := range model.Triggers() {
+		if waitingRunOf["`"+trigger+"`"] == nil {
+			t.Errorf("the table has no row for the trigger %s", trigger)
+		}
+	}
+	for _, row := range rows[1:] {
+		for i, column := range rows[0][1:] {
+			for _, overlap := range model.OverlapPolicies() {
+				if column == "replace" && overlap != model.OverlapReplace {
+					continue
+				}
+				t.Run(row[0]+"/"+column+"/"+overlap, func(t *testing.T) {
+					afterWhen := ""
+					if strings.Contains(row[0], model.AfterSameDay) {
+						afterWhen = model.AfterSameDay
+					}
+					l := newOriginLab(t, overlap, afterWhen)
+					waitingRunOf[row[0]](l)
+					if got, want := operations[column](l, l.newest()), row[i+1]; got != want {
+						t.Errorf("the run is %q; the manual says %q", got, want)
+					}
+				})
+			}
+		}
+	}
+}
+
+func TestARunIsReplacedByARunForItsDayOrNode(t *testing.T) {
+	l := newOriginLab(t, model.OverlapReplace, model.AfterSameDay)
+	replaces := func(create func(), want string) {
+		t.Helper()
+		older := l.newest()
+		create()
+		l.apply(model.OpReplaceRuns, ReplaceRuns{l.now, l.newest().ID})
+		if run := l.view().Run(older.ID); run.Cancelling != (want == "cancelled") {
+			t.Errorf("run %+v is not %s", model.OriginOf(run), want)
+		}
+	}
+	l.upstreamSucceeds()
+	replaces(l.upstreamSucceeds, "cancelled")
+	l.now += 100 * second // the next day
+	replaces(l.upstreamSucceeds, "kept")
+	replaces(func() { l.happens("j", "n1", inbox) }, "kept")
+	replaces(func() { l.happens("j", "n1", "boot") }, "cancelled")
+	replaces(func() { l.happens("j", "n2", inbox) }, "kept")
+}
+
+func TestARetryCountsForItsTime(t *testing.T) {
+	for _, origin := range []string{"`schedule`", "`heal`", "`backfill`"} {
+		l := newOriginLab(t, model.OverlapForbid, "")
+		waitingRunOf[origin](l)
+		failed := l.newest()
+		l.took(l.report(l.armed(failed.ID, failed.Gate, "n1"), ReportEnded, model.AttemptFailed))
+		l.request(StartRun{RetryOf: failed.ID})
+		again := l.newest()
+		refused := func() {
+			t.Helper()
+			if err := l.apply(model.OpStartRun, StartRun{At: l.now, ID: "twice", Job: key("j"), RetryOf: failed.ID}).Err; sentinel(err) != "conflict" {
+				t.Errorf("%s: a second retry: %v", origin, err)
+			}
+		}
+		refused()
+		work(l.lab, again.ID, nil)
+		refused()
+		if id, result := l.view().latestRunFor(failed); id != again.ID || result != model.RunSucceeded || l.view().Stats(key("j")).Failing() {
+			t.Errorf("%s: the time has run %s, which is %q; counts %+v", origin, id, result, l.view().Stats(key("j")))
+		}
+		if f := l.view().Fire(key("j"), failed.For); origin == "`heal`" && f.Healed != 1 {
+			t.Errorf("the skipped time is not healed: %+v", f)
+		}
+	}
+}

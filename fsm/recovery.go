@@ -1,0 +1,121 @@
+package fsm
+
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file decides whether a job counts as failing, and which success ends that.
+
+// isStale reports whether a run that has just ended says nothing about the current state of its job. That is true of
+// a success that is older than the job's problem, and of a failure that a lost node reported after later runs ended.
+func (v *View) isStale(r *model.Run) bool {
+	stats := v.Stats(r.JobKey())
+	switch {
+	case stats == nil || !v.supports(model.FeatureNewerSuccess):
+		return false
+	case r.State != model.RunSucceeded:
+		return r.LateResult != nil && v.overtaken(r)
+	}
+	return r.Recency() < stats.FailedFor || !endsStall(stats, r)
+}
+
+// recencyAt returns the recency of a run, limited to the present: cluster time may have been set back since the run
+// was created, and no new run could then be as new.
+func recencyAt(r *model.Run, at model.Time) model.Time { return min(r.Recency(), at) }
+
+// countEnd records the end of a run in a copy of its job's counts.
+func countEnd(c *change, stats *model.JobStats, r *model.Run) {
+	stale := c.isStale(r)
+	if c.supports(model.FeatureLastRunTimes) && (r.LateResult == nil || !c.overtaken(r)) {
+		stats.LastEndedAt = r.EndedAt
+	}
+	if stale {
+		return
+	}
+	if c.supports(model.FeatureConsecutiveFailures) {
+		stats.FailedInRow = failedInRow(stats.FailedInRow, r)
+	}
+	if c.supports(model.FeatureLastRunTimes) {
+		noteEnd(stats, r)
+	}
+	if c.supports(model.FeatureNewerSuccess) {
+		noteRecency(stats, r)
+		noteProgress(stats, r)
+	}
+}
+
+// noteEnd records when a job last succeeded, and since when it has been failing.
+func noteEnd(stats *model.JobStats, r *model.Run) {
+	switch {
+	case r.State == model.RunFailed:
+		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
+	case r.State == model.RunSucceeded && r.LateResult != nil:
+		stats.LastSuccessAt, stats.FailingSince = max(stats.LastSuccessAt, r.EndedAt), 0
+	case r.State == model.RunSucceeded:
+		stats.LastSuccessAt, stats.FailingSince = r.EndedAt, 0
+	}
+}
+
+// noteRecency records how new a success must be to end the job's failures.
+func noteRecency(stats *model.JobStats, r *model.Run) {
+	if r.State == model.RunFailed {
+		stats.FailedFor = max(stats.FailedFor, recencyAt(r, r.EndedAt))
+	} else if r.State == model.RunSucceeded {
+		stats.FailedFor = 0
+	}
+}
+
+// failedInRow returns how many runs have failed in a row once a run has ended.
+func failedInRow(before int, ended *model.Run) int {
+	switch {
+	case ended.State == model.RunSucceeded:
+		return 0
+	case ended.State == model.RunFailed && (!ended.FailedBefore || before == 0): // a retry is no other run
+		return before + 1
+	}
+	return before
+}
+
+// recencyOfProblem returns how new a success must be to resolve the problem that an event reports.
+func (v *View) recencyOfProblem(e *model.Event) model.Time {
+	if !v.supports(model.FeatureNewerSuccess) {
+		return 0
+	}
+	if run := v.Run(cmp.Or(e.RunID, e.BlockedBy)); run != nil {
+		return recencyAt(run, e.OccurredAt)
+	}
+	return min(max(e.ScheduledAt, e.Until), e.OccurredAt)
+}
+
+// recountFailures fills in what older log formats did not record about a job, from the runs that are kept. Formats 1
+// and 2 did not count failures at all. It returns the latest failed run if the job's failure was unknown until now.
+func recountFailures(c *change, key model.JobKey) (unnoticed *model.Run) {
+	var success *model.Run
+	var failed []*model.Run
+	for r := range c.Runs(key) {
+		if r.State == model.RunSucceeded && (success == nil || r.EndedAt >= success.EndedAt) {
+			success = r
+		} else if r.State == model.RunFailed {
+			failed = append(failed, r)
+		}
+	}
+	stats := c.statsFor(key)
+	uncounted := stats.LastEndedAt == 0 && stats.FailedInRow == 0
+	for _, r := range failed {
+		if success != nil && r.EndedAt <= success.EndedAt || !uncounted && stats.FailedInRow == 0 {
+			continue
+		}
+		if uncounted {
+			stats.FailedInRow, unnoticed = stats.FailedInRow+1, r
+		}
+		noteEnd(stats, r)
+		noteRecency(stats, r)
+	}
+	if success != nil {
+		stats.LastSuccessAt = cmp.Or(stats.LastSuccessAt, success.EndedAt)
+	}
+	c.putStats(stats)
+	return unnoticed
+}

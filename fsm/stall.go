@@ -1,0 +1,167 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file detects jobs that do no work although none of their runs fails: the runs hang or replace each other, or
+// the job follows a job that no longer exists. Apply stores these messages and reads these limits, so changing them
+// requires a new log format.
+
+const (
+	// A job is stalled once it has been due stallTimes without a success, or twice if that took stallAfter.
+	stallTimes = 3
+	stallAfter = model.Duration(5 * time.Minute)
+	// It also must have waited for stallFactor times the duration of its last success, and at least minStall.
+	stallFactor = 2
+	minStall    = model.Duration(5 * time.Second)
+)
+
+// countDue records in a copy of a job's counts that the job was due, and reports whether it has stalled by that.
+func countDue(c *change, stats *model.JobStats, at model.Time) (stalled bool) {
+	if !c.supports(model.FeatureStalls) {
+		return false
+	}
+	if stats.TimesDue++; stats.DueSince == 0 {
+		stats.DueSince = at
+	}
+	waited := model.Duration(at - stats.DueSince)
+	often := stats.TimesDue >= stallTimes || waited >= stallAfter
+	if !often || stats.Stall != nil || stats.FailedInRow > 0 || waited <= max(stallFactor*stats.LastTook, minStall) {
+		return false
+	}
+	if spec := c.currentSpec(stats.JobKey()); spec == nil || waited <= spec.ExpectedDuration {
+		return false
+	}
+	stats.Stall = &model.Cause{
+		Kind: model.CauseStalled, From: stats.DueSince,
+		Text: fmt.Sprintf("it has been due repeatedly since %s, and no run has succeeded", stats.DueSince.Seconds()),
+	}
+	return true
+}
+
+// countDueFire is countDue for a fire that has just been given its outcome.
+func countDueFire(c *change, stats *model.JobStats, f *model.Fire, at model.Time) {
+	if f.Outcome != model.OutcomeRan && f.Reason != model.ReasonOverlap || !countDue(c, stats, at) {
+		return
+	}
+	if version := c.Version(f.JobKey(), f.Version); version != nil {
+		spec := version.Spec()
+		if policy := model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule])); !policy.Skips { // else notifyBlocked has alerted
+			notifyStall(c, f.JobKey(), stats.Stall, policy.Replaces, at)
+		}
+	}
+}
+
+// countDueEvent is countDue for an event that asks for a run, such as a call or the success of an upstream job.
+func countDueEvent(c *change, key model.JobKey, at model.Time) {
+	if job := c.Job(key); job == nil || job.Idle() || job.Deleting || !c.supports(model.FeatureStalls) {
+		return
+	}
+	stats := c.statsFor(key)
+	stalled := countDue(c, stats, at)
+	c.putStats(stats)
+	if stalled {
+		policy := model.OverlapPolicyOf(c.currentSpec(key).Overlap())
+		notifyStall(c, key, stats.Stall, policy.Replaces || policy.Skips, at)
+	}
+}
+
+// notifyStall alerts receivers to a stall: with the event missed if work is being lost, and otherwise with slow.
+func notifyStall(c *change, key model.JobKey, stall *model.Cause, losesWork bool, at model.Time) {
+	job := c.Job(key)
+	e := &model.Event{Name: model.EventSlow, OccurredAt: at, Namespace: key.Namespace, Job: key.Name, Version: job.Version, Reason: stall.Text}
+	if losesWork {
+		e.Name, e.Reason, e.Cause = model.EventMissed, stall.Kind, stall.Text
+	}
+	identifyEvent(e, stall.Kind, rowkey.Number(c.index), rowkey.Number(c.notifyStats().Seq))
+	notifyReceivers(c, e)
+}
+
+// endsStall reports whether a successful run shows that its job works again. A run for a time before the stall does
+// not, unless it is a retry.
+func endsStall(stats *model.JobStats, r *model.Run) bool {
+	return !stats.Stall.Is(model.CauseStalled) || r.For == 0 || r.IsRetry() || r.For >= stats.DueSince
+}
+
+// noteProgress updates the detection of stalls with a run that has ended.
+func noteProgress(stats *model.JobStats, r *model.Run) {
+	switch {
+	case r.State == model.RunSucceeded:
+		if stats.TimesDue, stats.DueSince = 0, 0; stats.Stall.Is(model.CauseStalled) {
+			stats.Stall = nil
+		}
+		if r.Retries == 0 && r.StartedAt != 0 {
+			stats.LastTook = model.Duration(r.EndedAt - r.StartedAt)
+		}
+	case r.State == model.RunCancelled && r.Reason == reasonCancelled && stats.TimesDue == 1:
+		stats.DueSince = 0 // a person may cancel one run without the next one counting as a stall
+	}
+}
+
+// missingUpstream returns why a follower can never run again, or nil if the jobs that it needs exist.
+func (v *View) missingUpstream(key model.JobKey, at model.Time) *model.Cause {
+	spec := v.currentSpec(key)
+	gone := slices.DeleteFunc(slices.Clone(spec.After), func(name string) bool {
+		return v.Job(model.JobKey{Namespace: key.Namespace, Name: name}) != nil
+	})
+	if len(gone) == 0 || spec.AfterWhen == model.AfterAny && len(gone) < len(spec.After) {
+		return nil
+	}
+	return (&model.Cause{
+		Kind: model.CauseNoUpstream, From: at,
+		Text: "it runs after a job that has been deleted (" + strings.Join(gone, ", ") + "); apply that job again, or remove it from after",
+	}).Bounded()
+}
+
+// stallIfOrphaned marks a follower as stalled if a job that it needs is gone.
+func stallIfOrphaned(c *change, key model.JobKey, at model.Time) {
+	job := c.Job(key)
+	if job == nil || job.Deleting || !c.supports(model.FeatureStalls) {
+		return
+	}
+	stats, cause := c.statsFor(key), c.missingUpstream(key, at)
+	if cause == nil || stats.Stall.Is(model.CauseNoUpstream) {
+		return
+	}
+	stats.Stall = cause
+	c.putStats(stats)
+	if !job.Idle() {
+		notifyStall(c, key, cause, true, at)
+	}
+}
+
+// clearOrphans ends the stall of an applied job, and of its followers, if the jobs that they need exist again.
+func clearOrphans(c *change, applied model.JobKey, created bool) {
+	if !c.supports(model.FeatureStalls) {
+		return
+	}
+	keys := []model.JobKey{applied}
+	if created {
+		for f := range c.Followers(applied) {
+			keys = append(keys, f.JobKey())
+		}
+	}
+	for _, key := range keys {
+		if old := c.Stats(key); old != nil && old.Stall.Is(model.CauseNoUpstream) && c.missingUpstream(key, 0) == nil {
+			stats := c.statsFor(key)
+			stats.Stall, stats.TimesDue, stats.DueSince = nil, 0, 0
+			c.putStats(stats)
+		}
+	}
+}
+
+// restartDueCount keeps the length of a pause from counting as time without a success.
+func restartDueCount(c *change, key model.JobKey) {
+	if old := c.Stats(key); old != nil && old.TimesDue > 0 && old.Stall == nil {
+		stats := c.statsFor(key)
+		stats.TimesDue, stats.DueSince = 0, 0
+		c.putStats(stats)
+	}
+}

@@ -1,0 +1,30 @@
+package main
+
+// originMutants break the rules for runs of different origins. The random test must find each of them.
+var originMutants = []mutant{
+	{
+		name: "pause-drops-runs", promise: "P1", breaks: "a pause cancels accepted calls that wait in a queue",
+		edits: []edit{{"fsm/hold.go", "run.OnPause() == model.PauseHolds", `run.OnPause() == model.PauseHolds && run.Overlap != "queue"`}},
+		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+	{
+		name: "pause-lets-runs-start", promise: "P4", breaks: "a waiting run starts although its job is paused",
+		edits: []edit{{"fsm/shard.go", "run.Held || ", ""}},
+		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+	{
+		name: "days-replace-each-other", promise: "P2", breaks: "the run for one day cancels the run for another day",
+		edits: []edit{{"fsm/model/origin.go", "r.UpstreamDay == earlier.UpstreamDay && ", ""}},
+		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+	{
+		name: "old-success-recovers", promise: "P10", breaks: "an old backfill resolves the alert of a newer failure",
+		edits: []edit{{"fsm/recovery.go", "r.Recency() < stats.FailedFor || ", ""}, {"fsm/alert.go", "a.For > recency || ", ""}},
+		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+	{
+		name: "stall-unnoticed", promise: "P10", breaks: "a job whose runs hang counts as healthy",
+		edits: []edit{{"fsm/fire.go", "	countDueFire(c, stats, f, at)\n", ""}},
+		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+}
