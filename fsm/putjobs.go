@@ -19,6 +19,9 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 			return nil, err
 		}
 		key := cmd.Jobs[i].Spec.Key()
+		if c.pinsAreStale(cmd.Jobs[i].Basis, versions[i]) {
+			return nil, fmt.Errorf("job %s: %w", key, model.ErrPinsStale)
+		}
 		if seen[key] != nil {
 			return nil, fmt.Errorf("%w: job %s stands twice in one request", model.ErrInvalid, key)
 		}
@@ -75,6 +78,40 @@ func checkPut(c *change, p *model.PutJob, at model.Time) error {
 		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, p.Version)
 	}
 	return nil
+}
+
+// LatestVersion returns the current version of a job, or the last version of a deleted job; nil if there is none.
+func (v *View) LatestVersion(key model.JobKey) *model.JobVersion {
+	if job := v.Job(key); job != nil {
+		return v.Version(key, job.Version)
+	}
+	if deleted := v.DeletedJob(key); deleted != nil {
+		return v.Version(key, deleted.Version)
+	}
+	return nil
+}
+
+// pinsAreStale reports whether the pins of a new version were computed from a state that has changed since.
+func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bool {
+	if basis == nil || !v.supports(model.FeaturePinnedTimes) {
+		return false
+	}
+	key := version.JobKey()
+	latest := v.LatestVersion(key)
+	switch {
+	case latest == nil || latest.SameSpec(version):
+		return false
+	case latest.Version != basis.Version:
+		return true
+	case basis.Vacated == 0:
+		return false
+	}
+	for cur := range v.Cursors(key) {
+		if cur.Decided >= basis.Vacated {
+			return true
+		}
+	}
+	return false
 }
 
 func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time) model.PutResult {

@@ -1,6 +1,9 @@
 package model
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // The refusals of Apply and of validation. They are answers, not faults: the
 // state is as it was. transport/httpapi maps each to one HTTP status and code.
@@ -12,6 +15,8 @@ var (
 	// ErrConflict: the object changed since the caller looked, or its state
 	// does not allow the change.
 	ErrConflict = errors.New("conflict")
+	// ErrPinsStale is the ErrConflict of a job that changed or fired after its [PinBasis] was read.
+	ErrPinsStale = fmt.Errorf("%w: the job changed or came due while it was being applied: repeat the request", ErrConflict)
 	// ErrStale: a plan, a decision or a report that speaks of an attempt or a
 	// version that is no longer the current one.
 	ErrStale = errors.New("stale")

@@ -250,4 +250,7 @@ const (
 	FeatureRestoreDropsSuccesses Feature = 8
 	// FeatureClockMovesJobs moves the times in jobs, their counts and their backfills when cluster time is set.
 	FeatureClockMovesJobs Feature = 8
+	// FeaturePinnedTimes lets a schedule pin the times that a change of its calendar would repeat or lose, and refuses
+	// a job whose pins were computed from an outdated state.
+	FeaturePinnedTimes Feature = 8
 )

@@ -50,6 +50,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeaturePinnedTimes, "times that are pinned after a change of its calendar", (*JobSpec).HasPins},
 	{FeatureWaitForNode, `on_node_loss = "wait"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
 	{FeaturePlacementStrategies, "strategy", (*JobSpec).hasStrategy},
 	{FeatureAfterRules, "after_when or after_timezone", func(s *JobSpec) bool { return s.AfterWhen != "" || s.AfterTimezone != "" }},

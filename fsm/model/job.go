@@ -178,6 +178,9 @@ type Schedule struct {
 	// Calendar is a copy of that calendar, which the leader keeps up to date. It is nil only in a job that is
 	// yet to be applied.
 	Calendar *WorkCalendar `codec:"ca,omitempty" json:"calendar,omitempty"`
+	// Pins are the times that do not follow the calendar because it changed too late for them. The leader computes
+	// them whenever the schedule is applied; clients neither send nor receive them.
+	Pins []Pin `codec:"pi,omitempty" json:"-"`
 }
 
 // Blackout is a window in which due instants are skipped: either From and To,

@@ -17,6 +17,8 @@ type PutJob struct {
 	Source *JobSource `codec:"so,omitempty"`
 	// Shadow: a job that is new begins in shadow mode. It needs ImportFormat.
 	Shadow bool `codec:"sh,omitempty"`
+	// Basis is set if the job has or had a schedule that moves times. It needs [FeaturePinnedTimes].
+	Basis *PinBasis `codec:"b,omitempty"`
 }
 
 // PutResult is the outcome of one job of a PutJobs.

@@ -58,10 +58,11 @@ func (s *Schedule) restrict(spec *Spec, zone *time.Location) error {
 	case *zonedCron:
 		source.expr.moves = s.days
 	case *listed:
+		moved := make([]time.Time, len(source.instants))
 		for i, t := range source.instants {
-			source.instants[i] = s.days.move(t)
+			moved[i] = s.days.move(t)
 		}
-		s.source = newListed(source.instants)
+		s.source = newListed(moved)
 	}
 	return nil
 }

@@ -13,6 +13,9 @@ type Schedule struct {
 	notBefore, notAfter time.Time // zero: no bound
 	blackout            []window
 	days                *allowedDays // nil: all
+	zone                *time.Location
+	at                  *listed // the instants of At before any move; nil for other schedules
+	pins                *pinSet // nil: none
 }
 
 // Next returns the earliest instant after another, in UTC. It returns false
@@ -23,7 +26,7 @@ func (s *Schedule) Next(after time.Time) (t time.Time, ok bool, err error) {
 	if !after.Before(time.Unix(endSecond, 0)) {
 		return time.Time{}, false, nil
 	}
-	t, ok = s.source.next(after.Add(-s.jitter))
+	t, ok = s.nextOfSource(after.Add(-s.jitter))
 	if !ok {
 		return time.Time{}, false, nil
 	}
@@ -133,7 +136,7 @@ func (s *Schedule) count(after, until time.Time) int {
 	if !after.Before(until) {
 		return 0
 	}
-	return s.source.count(after.Add(-s.jitter), until.Add(-s.jitter))
+	return s.countOfSource(after.Add(-s.jitter), until.Add(-s.jitter))
 }
 
 // clampAfter moves a reference up to just before the first instant that may be.

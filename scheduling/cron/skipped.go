@@ -11,12 +11,21 @@ func (s *Schedule) OnlyOn() Days {
 }
 
 // Excluded reports whether Spec.OnlyOn excludes the day of a time of the schedule, and returns that day as
-// its midnight in UTC. The day is that of the time before jitter.
+// its midnight in UTC. The day is that of the time before jitter. A pinned time is not excluded.
 func (s *Schedule) Excluded(t time.Time) (day time.Time, excluded bool) {
-	if s.days == nil || !inRange(t) {
+	day, excluded = s.excludedDay(t.Add(-s.jitter))
+	if pinned, ok := s.nextPinned(t); ok && pinned.Equal(t) {
 		return day, false
 	}
-	number := floorDiv(s.days.wall(t.Add(-s.jitter)), daySeconds)
+	return day, excluded && inRange(t)
+}
+
+// excludedDay is Excluded for a time before jitter, without regard to pins.
+func (s *Schedule) excludedDay(t time.Time) (day time.Time, excluded bool) {
+	if s.days == nil || !inRange(t) && !inRange(t.Add(s.jitter)) {
+		return day, false
+	}
+	number := floorDiv(s.days.wall(t), daySeconds)
 	m, dayOfMonth := monthOf(number)
 	return time.Unix(number*daySeconds, 0).UTC(), s.days.in(m)>>dayOfMonth&1 == 0
 }
@@ -24,6 +33,22 @@ func (s *Schedule) Excluded(t time.Time) (day time.Time, excluded bool) {
 // NextExcluded returns the earliest period [start, end) from t on in which Excluded holds. Another may follow
 // without a gap. It returns false if none begins before until.
 func (s *Schedule) NextExcluded(t, until time.Time) (start, end time.Time, ok bool) {
+	for {
+		if start, end, ok = s.nextExcludedDays(t, until); !ok {
+			return start, end, false
+		}
+		switch pinned, found := s.nextPinned(start); {
+		case !found || !pinned.Before(end):
+			return start, end, true
+		case pinned.After(start):
+			return start, pinned, true
+		}
+		t = start.Add(1) // each pin is passed once
+	}
+}
+
+// nextExcludedDays is NextExcluded without regard to pins.
+func (s *Schedule) nextExcludedDays(t, until time.Time) (start, end time.Time, ok bool) {
 	if s.days == nil || !inRange(t) {
 		return start, end, false
 	}

@@ -67,6 +67,8 @@ type Spec struct {
 	// or whole days with From.
 	OnlyOn    Days
 	Otherwise Otherwise
+	// Pins override OnlyOn and Otherwise for single times. See [Schedule.Succeed].
+	Pins []Pin
 
 	// Timezone is the IANA name of the zone in which Cron, From, OnlyOn and the Cron of
 	// blackout windows are read. Empty means UTC.
@@ -107,7 +109,7 @@ func Compile(spec Spec) (*Schedule, error) {
 	if err != nil {
 		return nil, attributeError("timezone", err)
 	}
-	s := &Schedule{notBefore: spec.NotBefore, notAfter: spec.NotAfter}
+	s := &Schedule{notBefore: spec.NotBefore, notAfter: spec.NotAfter, zone: zone}
 	if s.source, err = compileSource(spec, zone); err != nil {
 		return nil, err
 	}
@@ -123,10 +125,12 @@ func Compile(spec Spec) (*Schedule, error) {
 	if err := s.checkBounds(); err != nil {
 		return nil, err
 	}
+	s.at, _ = s.source.(*listed)
 	// After the bounds: a change of the days must not make a Spec invalid.
 	if err := s.restrict(&spec, zone); err != nil {
 		return nil, err
 	}
+	s.pin(spec.Pins)
 	return s, nil
 }
 

@@ -32,7 +32,18 @@ func Compile(job model.JobKey, s *model.Schedule) (*cron.Schedule, error) {
 			Cron: b.Cron, Duration: time.Duration(b.Duration), From: b.From.Time(), To: b.To.Time(),
 		})
 	}
+	for _, p := range s.Pins {
+		spec.Pins = append(spec.Pins, cron.Pin{Original: p.Original.Time(), Due: p.Due.Time(), Skipped: p.Skipped})
+	}
 	return cron.Compile(spec)
+}
+
+// StoredPins returns pins in the form in which a schedule stores them.
+func StoredPins(pins []cron.Pin) (stored []model.Pin) {
+	for _, p := range pins {
+		stored = append(stored, model.Pin{Original: model.At(p.Original), Due: model.At(p.Due), Skipped: p.Skipped})
+	}
+	return stored
 }
 
 // Offset returns by how much a jitter moves the times of a job.

@@ -168,7 +168,7 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		}
 	}
 	for i := range min(len(got.Schedules), len(spec.Schedules)) {
-		got.Schedules[i].Calendar = spec.Schedules[i].Calendar // the cluster's
+		got.Schedules[i].Calendar, got.Schedules[i].Pins = spec.Schedules[i].Calendar, spec.Schedules[i].Pins // the cluster adds these
 	}
 	if bytes.Equal(model.Marshal(got), model.Marshal(spec)) {
 		return true, true

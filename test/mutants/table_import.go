@@ -28,6 +28,11 @@ var importMutants = []mutant{
 		test:  "TestCopiesOfACalendarStayEqual", in: "./fsm",
 	},
 	{
+		name: "calendar-moves-decided-time", promise: "P2", breaks: "a change of a calendar repeats or loses a time that otherwise moves",
+		edits: []edit{{"scheduling/pins.go", "cronspec.StoredPins(result.Pins)", "cronspec.StoredPins(nil)"}},
+		test:  "TestCalendarEditsAtRandom", in: "./scheduling",
+	},
+	{
 		name: "caller-calls-all", promise: "P9", breaks: "the token of one job starts any other that takes calls",
 		edits: []edit{{"transport/httpapi/internal/auth/scope.go", " && *c.token.Job == job:", ":"}},
 		test:  "TestACallerCanDoNothingElse", in: "./transport/httpapi",

@@ -44,6 +44,15 @@ const (
 	PlanNone   = "none"
 )
 
+// PlanTimes is how many of a job's next times a plan shows.
+const PlanTimes = 5
+
+// JobTimes lists the next times at which a job will run.
+type JobTimes struct {
+	Job  model.JobKey `json:"job"`
+	Next []time.Time  `json:"next"`
+}
+
 // PlannedJob is what an apply would do with one job.
 type PlannedJob struct {
 	Job model.JobKey `json:"job"`

@@ -138,6 +138,9 @@ type PutAnswer struct {
 	// Completed is set by a dry run. It has the jobs that the cluster adds to, with defaults or a calendar, and those
 	// that change with their calendar; without their secrets.
 	Completed []model.JobSpec `json:"completed,omitempty"`
+	// Upcoming is set by a dry run. It has the next times of the jobs whose times do not follow from their schedules
+	// alone, because a calendar changed too late for some of them.
+	Upcoming []JobTimes `json:"upcoming,omitempty"`
 	// Warnings are for people: what was applied and cannot run as things are.
 	Warnings []string `json:"warnings,omitempty"`
 }

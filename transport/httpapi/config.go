@@ -98,3 +98,7 @@ type JobCompiler interface {
 	jobs.Compiler
 	schedule.Compiler
 }
+
+// Pinner is an optional interface of a [JobCompiler]. Without it, a change of a calendar can repeat or lose a time
+// that a schedule has moved.
+type Pinner = apply.Pinner

@@ -16,10 +16,13 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // compiler is the job file and the time rules, as the API needs them.
 type compiler struct{}
+
+var _ httpapi.Pinner = compiler{}
 
 func (compiler) Parse(v *fsm.View, name string, body []byte, namespace string) (api.PutJobs, []api.Diagnostic) {
 	return parseJobs(v, []jobspec.Source{{Name: name, Bytes: body}}, jobspec.Options{Namespace: namespace, NoInputs: true})
@@ -78,6 +81,10 @@ func (compiler) Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolRes
 
 func (compiler) FirstInstants(spec *model.JobSpec, after model.Time) ([]model.Time, error) {
 	return scheduling.FirstInstants(spec, after)
+}
+
+func (compiler) PinMovedTimes(v *fsm.View, job *model.PutJob, at model.Time) ([]string, error) {
+	return scheduling.PinMovedTimes(v, job, at)
 }
 
 func (compiler) NextTimes(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error) {

@@ -8,9 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// planTimes is how many fire times a plan shows of each job.
-const planTimes = 5
-
 // Planner makes a plan of a dry run.
 type Planner struct {
 	Now time.Time
@@ -27,11 +24,18 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 		results[r.Job] = r
 	}
 	plan := api.Plan{Jobs: []api.PlannedJob{}, Pools: dryRun.Pools, Receivers: dryRun.Receivers, Declared: dryRun.Declared, Warnings: dryRun.Warnings}
+	upcoming := make(map[model.JobKey][]time.Time, len(dryRun.Upcoming))
+	for _, times := range dryRun.Upcoming {
+		upcoming[times.Job] = times.Next
+	}
 	jobs = completed(jobs, dryRun.Completed)
 	for i := range jobs {
 		planned, err := p.planJob(&jobs[i], results[jobs[i].Key()])
 		if err != nil {
 			return api.Plan{}, err
+		}
+		if next, ok := upcoming[planned.Job]; ok {
+			planned.Next = next
 		}
 		plan.Jobs = append(plan.Jobs, planned)
 	}
@@ -57,7 +61,7 @@ func completed(sent, byCluster []model.JobSpec) []model.JobSpec {
 
 func (p Planner) planJob(spec *model.JobSpec, result model.PutResult) (planned api.PlannedJob, err error) {
 	planned = api.PlannedJob{Job: spec.Key(), Action: api.PlanNone, Paused: result.Paused, Shadow: result.Shadow}
-	if planned.Next, err = p.NextTimes(spec, p.Now, planTimes); err != nil {
+	if planned.Next, err = p.NextTimes(spec, p.Now, api.PlanTimes); err != nil {
 		return planned, err
 	}
 	switch {

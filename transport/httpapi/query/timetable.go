@@ -55,7 +55,7 @@ func unbounded(s *model.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
 
 func runInGap(s *model.Schedule) { s.DSTGap = "" }
 
-func unmoved(s *model.Schedule) { s.Otherwise = "" }
+func unmoved(s *model.Schedule) { s.Otherwise, s.Pins = "", nil }
 
 // excludes reports whether each of the schedules that has one of their times excludes its day.
 func (t timetable) excludes(at model.Time) (excluded bool) {

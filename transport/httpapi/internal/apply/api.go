@@ -51,6 +51,13 @@ type Times interface {
 	NextTimes(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error)
 }
 
+// Pinner is an optional interface of [Times].
+type Pinner interface {
+	// PinMovedTimes completes a job that is applied at the given time, so that a change of its calendar neither
+	// repeats nor loses a time. It returns warnings about the times that do not follow the new calendar.
+	PinMovedTimes(v *fsm.View, job *model.PutJob, at model.Time) ([]string, error)
+}
+
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline

@@ -20,7 +20,7 @@ func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalend
 		job.Schedules = slices.Clone(job.Schedules)
 		for n := range job.Schedules {
 			s := &job.Schedules[n]
-			if s.Calendar = nil; s.CalendarName() == "" {
+			if s.Calendar, s.Pins = nil, nil; s.CalendarName() == "" {
 				continue
 			}
 			key := model.JobKey{Namespace: job.Namespace, Name: s.CalendarName()}

@@ -21,13 +21,17 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	return withFreshPins(func() error { return a.plan(w, r, put, withBody) })
+}
+
+func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, withBody bool) error {
 	bare := put
 	bare.Sources = nil
 	command, err := a.preparePut(r, &bare)
 	if err != nil {
 		return err
 	}
-	results, index, err := a.commitPut(r, command, &put, true)
+	results, index, err := a.commitPut(r, command.PutJobs, &put, true)
 	if err != nil {
 		return err
 	}

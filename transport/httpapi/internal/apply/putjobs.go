@@ -37,19 +37,21 @@ func (a *API) PutJobs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	put.Shadow = put.Shadow || shadow
-	command, err := a.preparePut(r, &put)
-	if err != nil {
-		return err
-	}
-	results, index, err := a.commitPut(r, command, &put, dry)
-	if err != nil {
-		return err
-	}
-	return respond.JSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index, dry))
+	return withFreshPins(func() error {
+		command, err := a.preparePut(r, &put)
+		if err != nil {
+			return err
+		}
+		results, index, err := a.commitPut(r, command.PutJobs, &put, dry)
+		if err != nil {
+			return err
+		}
+		return respond.JSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index, dry))
+	})
 }
 
 // preparePut checks a request, and that the caller may apply it, and returns the command for its jobs.
-func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*model.PutJobs, error) {
+func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*prepared, error) {
 	v := a.Store.Read()
 	if err := auth.CallerOf(r).MayDeclare(put); err != nil {
 		return nil, err
@@ -80,20 +82,29 @@ func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*model.PutJobs, err
 }
 
 // commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.
-func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*model.PutJobs, error) {
+func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepared, error) {
 	if err := withCalendars(v, put.Jobs, put.Calendars); err != nil {
 		return nil, err
 	}
-	command, err := a.compile(r, put.Jobs)
+	jobs, err := a.compile(r, put.Jobs)
 	if err != nil {
 		return nil, err
 	}
+	command := &prepared{PutJobs: jobs}
 	for i := range command.Jobs {
 		command.Jobs[i].Shadow = put.Shadow
 	}
 	room := model.MaxCommandBytes - put.LogBytes()
 	if room < 0 {
 		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
+	}
+	pins, err := a.pinMovedTimes(a.Store.Read(), command) // a view that is at least as new as command.At
+	if err != nil {
+		return nil, err
+	}
+	if room -= pins; room < 0 {
+		return nil, fmt.Errorf("%w: with the times that the change of a calendar moves, the jobs take more than %d bytes: change fewer days or jobs at once",
+			model.ErrTooLarge, model.MaxCommandBytes)
 	}
 	if v.Settings().Supports(model.FeatureVersionSources) {
 		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
@@ -142,16 +153,16 @@ func (a *API) commitPut(r *http.Request, jobs *model.PutJobs, put *api.PutJobs, 
 }
 
 // answerPut sets the index of the answer, and returns its body.
-func (a *API) answerPut(w http.ResponseWriter, jobs *model.PutJobs, put *api.PutJobs, results model.ApplyResult, index uint64, dry bool) api.PutAnswer {
+func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs, results model.ApplyResult, index uint64, dry bool) api.PutAnswer {
 	respond.SetIndex(w, index)
 	v := a.Store.Read()
 	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
 	if dry {
-		answer.Completed = completedSpecs(put.Jobs, jobs)
+		answer.Completed, answer.Upcoming = completedSpecs(put.Jobs, jobs.PutJobs), a.pinnedTimes(jobs)
 	}
 	answer.Items, answer.Index = results.Jobs, index
-	answer.Warnings = slices.Concat(a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
-		a.declaredWarnings(v, put, jobs, results))
+	answer.Warnings = slices.Concat(jobs.warnings, a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
+		a.declaredWarnings(v, put, jobs.PutJobs, results))
 	return answer
 }
 

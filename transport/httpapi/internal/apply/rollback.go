@@ -21,6 +21,10 @@ func (a *API) RollbackJob(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(badKey, badFlag, decode.Body(r, &body)); err != nil {
 		return err
 	}
+	return withFreshPins(func() error { return a.rollback(w, r, key, body, dry) })
+}
+
+func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey, body api.Rollback, dry bool) error {
 	h, err := lookup.JobHistoryOf(a.Store.Read(), key)
 	if err != nil {
 		return err
@@ -49,11 +53,11 @@ func (a *API) RollbackJob(w http.ResponseWriter, r *http.Request) error {
 	if !h.Deleted {
 		command.Jobs[0].Version = h.Job.Version // a change since then is not overwritten unseen
 	}
-	results, index, err := a.commitPut(r, command, &api.PutJobs{}, dry)
+	results, index, err := a.commitPut(r, command.PutJobs, &api.PutJobs{}, dry)
 	if err != nil {
 		return err
 	}
-	answer.PutResult, answer.Warnings = results.Jobs[0], a.Validator.Warnings(a.Store.Read(), command.Jobs, nil)
+	answer.PutResult, answer.Warnings = results.Jobs[0], append(command.warnings, a.Validator.Warnings(a.Store.Read(), command.Jobs, nil)...)
 	respond.SetIndex(w, index)
 	return respond.JSON(w, http.StatusOK, answer)
 }

@@ -1,0 +1,75 @@
+package apply
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// maxPinAttempts bounds how often a request is prepared because its jobs changed or came due meanwhile.
+	maxPinAttempts = 3
+	// maxPinWarnings bounds the warnings about pinned times; the rest are counted.
+	maxPinWarnings = 20
+)
+
+// prepared is the command for the jobs of a request, with the warnings that arose while it was computed.
+type prepared struct {
+	*model.PutJobs
+	warnings []string
+}
+
+// pinMovedTimes adds the pins to the jobs of a command, and returns by how many bytes that enlarges it at most.
+func (a *API) pinMovedTimes(v *fsm.View, command *prepared) (added int, err error) {
+	pinner, ok := a.Times.(Pinner)
+	if !ok {
+		return 0, nil
+	}
+	const framing = 8 // of one more field in an entry
+	for i := range command.Jobs {
+		job := &command.Jobs[i]
+		warnings, err := pinner.PinMovedTimes(v, job, command.At)
+		if err != nil {
+			return 0, err
+		}
+		command.warnings = append(command.warnings, warnings...)
+		if job.Basis == nil {
+			continue
+		}
+		added += framing + len(model.Marshal(job.Basis))
+		for n := range job.Spec.Schedules {
+			added += framing + len(model.Marshal(job.Spec.Schedules[n].Pins))
+		}
+	}
+	if more := len(command.warnings) - maxPinWarnings; more > 0 {
+		command.warnings = append(command.warnings[:maxPinWarnings], fmt.Sprintf("and %d more warnings about moved times", more))
+	}
+	return added, nil
+}
+
+// withFreshPins calls a function that prepares and commits jobs, and repeats it while their pins turn out to be stale.
+func withFreshPins(apply func() error) error {
+	err := apply()
+	for n := 1; n < maxPinAttempts && errors.Is(err, model.ErrPinsStale); n++ {
+		err = apply()
+	}
+	return err
+}
+
+// pinnedTimes returns the next times of the jobs that have pins. A client cannot compute them, because it does not
+// receive pins.
+func (a *API) pinnedTimes(command *prepared) (all []api.JobTimes) {
+	for i := range command.Jobs {
+		spec := &command.Jobs[i].Spec
+		if !spec.HasPins() {
+			continue
+		}
+		if next, err := a.Times.NextTimes(spec, command.At.Time(), api.PlanTimes); err == nil { // the job was compiled before
+			all = append(all, api.JobTimes{Job: spec.Key(), Next: next})
+		}
+	}
+	return all
+}
