@@ -19,6 +19,8 @@ type QueueBackfills struct {
 	// Again takes times too that have run, by their schedule or by an earlier request.
 	Again bool          `codec:"ag,omitempty"`
 	Jobs  []BackfillJob `codec:"j"`
+	// Failed limits Again to the times whose latest run has failed.
+	Failed bool `codec:"f,omitempty"`
 }
 
 // BackfillJob is the times of one job.
@@ -31,6 +33,8 @@ type BackfillJob struct {
 type BackfillTime struct {
 	Time model.Time `codec:"t"`
 	Row  model.Time `codec:"r,omitempty"`
+	// Jitter is the amount by which the schedule's jitter has delayed Time.
+	Jitter model.Duration `codec:"ji,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
@@ -52,6 +56,45 @@ func (v *View) Backfills(k model.JobKey, t model.Time) iter.Seq[*model.Backfill]
 // QueuedBackfills yields the requests of a job that wait for their run, the oldest time first.
 func (v *View) QueuedBackfills(k model.JobKey) iter.Seq[*model.Backfill] {
 	return scan[model.Backfill](v, tableBackfills, byPending, rowkey.Job(k))
+}
+
+// LastRunFailed reports whether the latest run for a time of a job has failed, and no other is queued or active. It
+// does not need that run to be kept.
+func (v *View) LastRunFailed(k model.JobKey, t model.Time) bool {
+	f, b := v.Fire(k, t), v.Backfill(k, t)
+	switch {
+	case f != nil && v.RunActive(f.RunID), b != nil && (b.Queued || v.RunActive(b.RunID)):
+		return false
+	case b != nil && b.Result != "" && (f == nil || b.EndedAt == 0 || b.EndedAt >= f.EndedAt):
+		return b.Result == model.RunFailed
+	}
+	return f != nil && f.Result == model.RunFailed
+}
+
+// BackfillsBlocked explains why the queued times of a job cannot start, and how to continue. It returns "" if none
+// is queued, or if they only wait for their turn.
+func (v *View) BackfillsBlocked(k model.JobKey) string {
+	job := v.Job(k)
+	if job == nil || firstOf(v.QueuedBackfills(k)) == nil {
+		return ""
+	}
+	if why := BackfillObstacle(v.Version(k, job.Version).Spec()); why != "" {
+		return why
+	}
+	if job.Paused {
+		return `the job is paused: "rota resume" continues the queue`
+	}
+	return ""
+}
+
+// BackfillObstacle explains why queued times cannot run with a version of a job, and how to continue; "" if they can.
+func BackfillObstacle(spec *model.JobSpec) string {
+	for i := range spec.Params {
+		if p := &spec.Params[i]; p.Default == nil {
+			return fmt.Sprintf(`param %q has no default: apply a version in which it has one, or drop the queue with "rota backfill %s --cancel"`, p.Name, spec.Name)
+		}
+	}
+	return ""
 }
 
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
@@ -77,6 +120,8 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 		}
 		if queued[i] > 0 {
 			c.putStats(stats)
+		}
+		if queued[i] > 0 || c.supports(model.FeatureBackfillsResume) {
 			startBackfills(c, j.Job, cmd.At)
 		}
 	}
@@ -105,12 +150,17 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
 		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At,
 	}
+	if c.supports(model.FeatureDayBeforeJitter) {
+		b.Jitter = t.Jitter
+	}
 	f := c.Fire(key, t.Time)
 	if f == nil {
 		f = c.Fire(key, t.Row)
 	}
 	switch {
 	case t.Time <= 0 || t.Time > cmd.At, f != nil && c.RunActive(f.RunID):
+		return false
+	case cmd.Failed && c.supports(model.FeatureFailedBackfills) && !c.LastRunFailed(key, t.Time):
 		return false
 	case f != nil && f.Healable() && f.Covers(t.Time):
 		b.Row = f.ScheduledAt
@@ -150,7 +200,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		}
 		run := &model.Run{
 			ID: followRunID(key, c.index, b.RunID+b.Time.String(), at), Namespace: key.Namespace, Job: key.Name, Version: version.Version,
-			Trigger: b.Trigger, For: b.Time, CreatedAt: at, Overlap: model.OverlapAllow, Opened: !exclusive,
+			Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, CreatedAt: at, Overlap: model.OverlapAllow, Opened: !exclusive,
 		}
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
 			run.Overlap, run.Condition = model.OverlapQueue, active

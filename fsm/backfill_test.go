@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -104,4 +105,42 @@ func TestBackfillTakesTurns(t *testing.T) {
 	if run := l.view().Run(l.view().Backfill(key("a"), second).RunID); run.State != model.RunPending || !slices.Contains(run.Condition, before.ID) {
 		t.Errorf("%+v", run)
 	}
+}
+
+func TestBackfillQueueResumesWithANewVersion(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("a", 1))
+	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, 10*second, 20*second)
+	blocking := spec("a", 0)
+	blocking.Params = []model.Param{{Name: "p"}}
+	l.put(blocking)
+	l.endOldest(model.AttemptSucceeded)
+	if why := l.view().BackfillsBlocked(key("a")); !strings.Contains(why, `param "p" has no default`) {
+		t.Errorf("the queue is blocked because %q", why)
+	}
+	l.put(spec("a", 1))
+	if run := firstOf(l.view().ActiveRuns(key("a"))); run == nil || run.For != 20*second {
+		t.Errorf("the active run is %+v", run)
+	}
+}
+
+func TestBackfillOfFailedTimesIsCheckedWhenApplied(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("a", 1))
+	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill}, 10*second, 20*second)
+	l.endOldest(model.AttemptFailed)
+	l.endOldest(model.AttemptSucceeded)
+	repeat := func(want int) {
+		t.Helper()
+		l.now += second
+		if got := l.backfill(QueueBackfills{Trigger: model.TriggerBackfill, Again: true, Failed: true}, 10*second, 20*second, 30*second); got != want {
+			t.Fatalf("%d times were queued, want %d", got, want)
+		}
+	}
+	repeat(1)
+	repeat(0) // it is running
+	l.endOldest(model.AttemptSucceeded)
+	repeat(0)
 }

@@ -42,6 +42,8 @@ type FireDecision struct {
 	Arm *Placement `codec:"a,omitempty"`
 	// Cause is that of Skip, where Apply cannot know it.
 	Cause *model.Cause `codec:"ca,omitempty"`
+	// Jitter is the amount by which the schedule's jitter has delayed Instant.
+	Jitter model.Duration `codec:"ji,omitempty"`
 }
 
 // FireRunID returns the identity of the run that a fire makes: a function of the
@@ -164,6 +166,9 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 		Namespace: d.Job.Namespace, Job: d.Job.Name, Version: d.Version,
 		Trigger: model.TriggerSchedule, ScheduledAt: d.Instant, CreatedAt: at,
 		NotBefore: max(d.Instant, d.NotBefore), Overlap: spec.OverlapOf(sched),
+	}
+	if c.supports(model.FeatureDayBeforeJitter) {
+		run.Jitter = d.Jitter
 	}
 	// A job with a schedule has a default for each.
 	run.Params, _ = spec.ResolveLoggedParams(nil)

@@ -215,7 +215,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
-	reflect.TypeFor[FireDecision]():       {"Cause"},
+	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
 	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
@@ -239,6 +239,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Alert]():        {"For"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
+	reflect.TypeFor[BackfillTime]():          {"Jitter"},
+	reflect.TypeFor[model.Backfill]():        {"Jitter"},
+	reflect.TypeFor[QueueBackfills]():        {"Failed"},
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout"},
 }
 

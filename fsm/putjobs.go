@@ -152,6 +152,9 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	resetCursors(c, job, p.Next, at)
 	pauseAsDeclared(c, version, replaced != nil && replaced.Paused, p.Spec.Paused, at)
 	joinPause(c, version, before, at)
+	if c.supports(model.FeatureBackfillsResume) {
+		startBackfills(c, key, at) // the version before may have had a param without a default
+	}
 	return result
 }
 

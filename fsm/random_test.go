@@ -571,9 +571,9 @@ func (a *author) explainOrBackfill(v *View) (model.Opcode, any) {
 	times := []BackfillTime{{Time: model.Time(a.rng.IntN(4)) * second}}
 	for f := range v.Fires(job) {
 		if a.rng.IntN(4) == 0 {
-			times = append(times, BackfillTime{f.Last(), f.ScheduledAt})
+			times = append(times, BackfillTime{Time: f.Last(), Row: f.ScheduledAt})
 		}
 	}
 	trigger := []string{model.TriggerHeal, model.TriggerBackfill}[a.rng.IntN(2)]
-	return model.OpQueueBackfills, QueueBackfills{a.now, trigger, a.rng.IntN(3), a.rng.IntN(4) == 0, []BackfillJob{{job, times}}}
+	return model.OpQueueBackfills, QueueBackfills{At: a.now, Trigger: trigger, Parallel: a.rng.IntN(3), Again: a.rng.IntN(4) == 0, Jobs: []BackfillJob{{job, times}}}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
@@ -189,6 +190,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		decisions[i] = fsm.FireDecision{
 			Job: key, Version: d.cur.Version, Schedule: d.cur.Schedule, Instant: d.instant, Next: d.next,
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.cause,
+			Jitter: model.Duration(cronspec.Offset(key, d.sched.Jitter)),
 		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant

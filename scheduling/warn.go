@@ -41,6 +41,8 @@ func (w *warnings) list() []string {
 func Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) []string {
 	var w warnings
 	w.ofJobs(jobs)
+	w.ofSameDay(v, jobs)
+	w.ofBackfills(v, jobs)
 	w.ofPools(v, jobs, pools)
 	w.ofSecrets(v, jobs)
 	w.ofTriggers(v, jobs)
@@ -58,6 +60,19 @@ func (w *warnings) ofJobs(jobs []model.PutJob) {
 		}
 		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
+		}
+	}
+}
+
+// ofBackfills warns of a version that blocks the times which are queued for its job.
+func (w *warnings) ofBackfills(v *fsm.View, jobs []model.PutJob) {
+	for i := range jobs {
+		spec := &jobs[i].Spec
+		if why := fsm.BackfillObstacle(spec); why != "" {
+			for range v.QueuedBackfills(spec.Key()) {
+				w.addf("job %s: its backfill queue is blocked, because %s", spec.Key(), why)
+				break
+			}
 		}
 	}
 }

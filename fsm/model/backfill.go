@@ -28,6 +28,8 @@ type Backfill struct {
 	By          string   `codec:"b,omitempty" json:"by,omitempty"`
 	RequestedAt Time     `codec:"a" json:"requested_at"`
 	EndedAt     Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
+	// Jitter is the amount by which the schedule's jitter has delayed Time.
+	Jitter Duration `codec:"ji,omitempty" json:"-"`
 }
 
 // JobKey returns the name of its job.

@@ -253,4 +253,10 @@ const (
 	// FeaturePinnedTimes lets a schedule pin the times that a change of its calendar would repeat or lose, and refuses
 	// a job whose pins were computed from an outdated state.
 	FeaturePinnedTimes Feature = 8
+	// FeatureDayBeforeJitter records the jitter of a run, so that the run counts for the day of its time before jitter.
+	FeatureDayBeforeJitter Feature = 8
+	// FeatureFailedBackfills lets a backfill request repeat only the times whose latest run has failed.
+	FeatureFailedBackfills Feature = 8
+	// FeatureBackfillsResume continues the backfill queue of a job when a new version or another request finds it idle.
+	FeatureBackfillsResume Feature = 8
 )

@@ -128,6 +128,9 @@ func JitterOffset(jitter time.Duration, seed string) time.Duration {
 	return offset
 }
 
+// Offset returns the amount by which jitter delays every time of the schedule.
+func (s *Schedule) Offset() time.Duration { return s.jitter }
+
 // Hashed reports whether an expression of the schedule or of a blackout has H or ~. Such a schedule holds for
 // its own seed alone, whatever WithOffset is given.
 func (s *Schedule) Hashed() bool {

@@ -43,6 +43,19 @@ type BackfilledJob struct {
 	Last  model.Time `json:"last"`
 	// Note is what keeps some from running, now or for good.
 	Note string `json:"note,omitempty"`
+	// Excluded counts the times that a backfill does not run because the job's schedules exclude them. They are not
+	// part of LeftOut.
+	Excluded ExcludedTimes `json:"excluded,omitzero"`
+}
+
+// ExcludedTimes counts the times that a job's schedules exclude, by the reason.
+type ExcludedTimes struct {
+	// Bounds counts the times before not_before or after not_after.
+	Bounds int `json:"bounds,omitempty"`
+	// Blackout counts the times in a blackout.
+	Blackout int `json:"blackout,omitempty"`
+	// Calendar counts the times on days that only_on excludes.
+	Calendar int `json:"calendar,omitempty"`
 }
 
 // Unqueued is the answer of DELETE /v1/jobs/{name}/backfill.
@@ -63,9 +76,26 @@ func (c *Client) Backfill(ctx context.Context, key model.JobKey, again bool, o B
 	return write[Backfilled](ctx, c, o.post(backfillPath(key), Selection{Namespace: key.Namespace}, "again", strconv.FormatBool(again)))
 }
 
+// BackfillFailed runs a job again for each past time whose latest run has failed. The options need no From.
+func (c *Client) BackfillFailed(ctx context.Context, key model.JobKey, o BackfillOptions) (Backfilled, error) {
+	return write[Backfilled](ctx, c, o.post(backfillPath(key), Selection{Namespace: key.Namespace}, "failed", "true"))
+}
+
 // Backfills lists the past times that a job was asked to run for, oldest first.
 func (c *Client) Backfills(ctx context.Context, key model.JobKey, page Page) (List[model.Backfill], error) {
 	return readList[model.Backfill](ctx, c, backfillPath(key), jobQuery(key), page, Read{})
+}
+
+// BackfillState is a past time that a job was asked to run for, with what keeps it from starting.
+type BackfillState struct {
+	model.Backfill
+	// Blocked explains why a queued time cannot start, and how to continue. It is empty if the time only waits for its turn.
+	Blocked string `json:"blocked,omitempty"`
+}
+
+// BackfillStates is [Client.Backfills] with the reason why queued times are blocked.
+func (c *Client) BackfillStates(ctx context.Context, key model.JobKey, page Page) (List[BackfillState], error) {
+	return readList[BackfillState](ctx, c, backfillPath(key), jobQuery(key), page, Read{})
 }
 
 // CancelBackfills takes the times out of a job's queue that have no run yet.

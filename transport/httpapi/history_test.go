@@ -85,7 +85,8 @@ func TestQuestionsAreRefused(t *testing.T) {
 		"GET jobs/a/calendar?year=1970": "from 1971 to 2198", "GET jobs/a/calendar?year=2199": "from 1971", "GET jobs/a/calendar?year=x": "from 1971",
 		"GET jobs/a/calendar?tz=Mars": "want a zone",
 		"POST heal":                   "from is missing", "POST heal?from=1h&job=x": "not found", "POST heal?from=1h&dryrun": "did you mean",
-		"POST pause": "which is needed", "POST pause?namespace=*&job=a": "one by POST", "DELETE jobs/a/backfill?dry_run": "nothing was done",
+		"POST jobs/a/backfill?failed&again": "give one of them",
+		"POST pause":                        "which is needed", "POST pause?namespace=*&job=a": "one by POST", "DELETE jobs/a/backfill?dry_run": "nothing was done",
 	} {
 		method, path, _ := strings.Cut(call, " ")
 		if rec := w.call(method, "/v1/"+path, nil); rec.Code/100 != 4 || !strings.Contains(rec.Body.String(), want) {
@@ -156,6 +157,7 @@ func TestOperatorsChangeManyJobsOfTheirOwn(t *testing.T) {
 		}
 	}
 	wantError(t, w.as("ops", "POST", "/v1/jobs/a/backfill?from=1h", nil), 403, api.CodeForbidden)
+	wantError(t, w.as("ops", "POST", "/v1/jobs/a/backfill?failed", nil), 403, api.CodeForbidden)
 }
 
 // TestPauseOfManyWaitsForNodes: a fire that a node holds may still start.

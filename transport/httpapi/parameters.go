@@ -23,6 +23,7 @@ type parameter struct {
 // requests have them stands with the routes. A name with several meanings has a suffix behind a colon.
 var parameters = map[string]parameter{
 	"after":         {"", "after this time: RFC 3339, or a duration from now; now, if it is missing"},
+	"failed":        {false, "run only for times whose latest run has failed; from is then optional"},
 	"again":         {false, "also run for times that have had a run, or may have"},
 	"at":            {"", "a time; without an offset it is in the zone that the job names, or else in tz"},
 	"attempt":       {0, "the number of the attempt; the newest, if it is missing"},

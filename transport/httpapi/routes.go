@@ -140,9 +140,9 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/heal", auth.Operators, p.Write(a.history.Heal),
 			about{"Run each skipped time once", selectParameters + "from to reason parallel " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
 		{"POST", "/v1/jobs/{name}/backfill", auth.Operators, p.Write(auth.OfJob(a.history.Backfill)),
-			about{"Run a job for past times of its schedules", "namespace from to parallel again " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
+			about{"Run a job for past times of its schedules", "namespace from to parallel again failed " + decode.DryRun, none(), jsonBody[api.Backfilled]()}},
 		{"GET", "/v1/jobs/{name}/backfill", auth.Viewers, p.Question(history.ListBackfills),
-			about{"List the past times that a job was asked to run for", "consistent namespace per_page page_token", none(), jsonBody[api.List[model.Backfill]]()}},
+			about{"List the past times that a job was asked to run for", "consistent namespace per_page page_token", none(), jsonBody[api.List[api.BackfillState]]()}},
 		{"DELETE", "/v1/jobs/{name}/backfill", auth.Operators, p.Write(auth.OfJob(a.history.CancelBackfills)),
 			about{"Drop those of them that have no run yet", "namespace", none(), jsonBody[api.Unqueued]()}},
 

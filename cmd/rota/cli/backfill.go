@@ -65,37 +65,52 @@ func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
 
 func (a *app) backfillCommand() *cobra.Command {
 	var options api.BackfillOptions
-	var again, cancel bool
+	var again, failed, cancel bool
 	cmd := &cobra.Command{
 		Use:   "backfill JOB [--from TIME]",
 		Short: "Run a job for past times of its schedules, also those before it existed",
-		Long: `Run a job once for each past time of its schedules that has had no run: skipped ones, and those that
-never were due, since the job or its schedule came later. Days that only_on excludes are left out.
-Without flags, list the times that heal and backfill were asked for, and how far they are.` + queueHelp,
+		Long: `Run a job once for each past time of its schedules that has had no run: times that were skipped, and
+times from before the job or its schedule existed. Times that not_before, not_after, a blackout or
+only_on excludes are left out and counted; "rota heal" runs those that were skipped.
+
+--failed runs only the times whose latest run failed, even if that run is no longer kept. It needs no --from.
+
+Without flags, list the times that heal and backfill were asked for, and their states.` + queueHelp,
+		Example: `  rota backfill report --from 2026-09-01 --to 2026-10-01
+  rota backfill report --failed`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])
 			switch {
 			case !hasFlagBesides(cmd):
-				return listing[model.Backfill]{table: backfillsTable, empty: "No past time was asked for; --from does that.",
-					fetch: func(page api.Page) (api.List[model.Backfill], error) {
-						return client.Backfills(cmd.Context(), key, page)
+				return listing[api.BackfillState]{table: backfillsTable, empty: "No past time was asked for; --from does that.",
+					fetch: func(page api.Page) (api.List[api.BackfillState], error) {
+						return client.BackfillStates(cmd.Context(), key, page)
 					},
 				}.show(a, cmd)
 			case cancel && !hasFlagBesides(cmd, "cancel"):
 				return a.cancelBackfills(cmd, client, key)
-			case cancel || options.From == "":
-				return usagef(cmd, "give --from, or --cancel alone")
+			case cancel || options.From == "" && !failed:
+				return usagef(cmd, "give --from, --failed, or --cancel alone")
+			case failed && again:
+				return usagef(cmd, "--again repeats every time, and --failed only the failed times: give one of them")
+			case failed:
+				done, err := client.BackfillFailed(cmd.Context(), key, options)
+				if err != nil {
+					return err
+				}
+				return a.showBackfilled(cmd, &done, "another request has just queued them")
 			}
 			done, err := client.Backfill(cmd.Context(), key, again, options)
 			if err != nil {
 				return err
 			}
-			return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --again repeats those that have ended")
+			return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
 		}),
 	}
 	a.backfillFlags(cmd, &options)
 	cmd.Flags().BoolVar(&again, "again", false, "also run for times that have had a run")
+	cmd.Flags().BoolVar(&failed, "failed", false, "run only for times whose latest run failed")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "drop the queued times of the job, those of heal too")
 	return cmd
 }
@@ -114,9 +129,16 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 		if done.DryRun {
 			verb = "Would queue"
 		}
-		fmt.Fprintf(w, "%s %s from %s to %s.\n", verb, jobfile.Count(done.Queued, "time"), done.From.Seconds(), done.To.Seconds())
+		period := "up to " + done.To.Seconds()
+		if done.From != 0 {
+			period = "from " + done.From.Seconds() + " to " + done.To.Seconds()
+		}
+		fmt.Fprintf(w, "%s %s %s.\n", verb, jobfile.Count(done.Queued, "time"), period)
 		if done.LeftOut > 0 {
 			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
+		}
+		for _, j := range done.Jobs {
+			writeExcluded(w, j.Excluded)
 		}
 		if len(done.Jobs) == 0 {
 			return nil
@@ -132,15 +154,38 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 	})
 }
 
-func backfillsTable(times []model.Backfill, now time.Time) *render.Table {
+// writeExcluded reports the times that a backfill left out because the job's schedules exclude them.
+func writeExcluded(w io.Writer, e api.ExcludedTimes) {
+	if e.Bounds > 0 {
+		fmt.Fprintf(w, "Left out %d before not_before or after not_after; change the schedule to include them.\n", e.Bounds)
+	}
+	if e.Blackout > 0 {
+		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout\" runs those that were skipped.\n", e.Blackout)
+	}
+	if e.Calendar > 0 {
+		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar\" runs those that were skipped.\n", e.Calendar)
+	}
+}
+
+func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "FOR"}, {Title: "STATE"}, {Title: "RUN"}, {Title: "TRIGGER"}, {Title: "ASKED"}, {Title: "BY", Flexible: true}}}
+	blocked := slices.IndexFunc(times, func(b api.BackfillState) bool { return b.Blocked != "" })
+	if blocked >= 0 {
+		t.Columns = append(t.Columns, render.Column{Title: "BLOCKED BECAUSE", Whole: true})
+	}
 	for i := range times {
 		b := &times[i]
 		state := cmp.Or(string(b.Result), "active")
 		if b.Queued {
 			state = "queued"
 		}
-		t.Add(render.Text(b.Time.String()), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), render.Text(render.When(b.RequestedAt, now)), render.Text(b.By))
+		cells := []render.Cell{render.Text(b.Time.String()), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), render.Text(render.When(b.RequestedAt, now)), render.Text(b.By)}
+		if i == blocked { // the reason is the same for all queued times
+			cells = append(cells, render.Text(b.Blocked))
+		} else if blocked >= 0 {
+			cells = append(cells, render.Text(""))
+		}
+		t.Add(cells...)
 	}
 	return t
 }

@@ -58,6 +58,15 @@ func (a *app) explainNoRun(ctx context.Context, client *api.Client, name string,
 	return err
 }
 
+// explainNoRetry is explainNoRun for a run that was to be retried, which may have been dropped from its job's history.
+func (a *app) explainNoRetry(ctx context.Context, client *api.Client, name string, err error) error {
+	explained := a.explainNoRun(ctx, client, name, err)
+	if !isNoRun(name, err) || !api.IsRunID(name) {
+		return explained
+	}
+	return fmt.Errorf(`%w. If the run is no longer kept, "rota backfill JOB --failed" runs the failed times of its job again`, explained)
+}
+
 func (a *app) noSuchRun(name string, cause error) error {
 	return &noRunError{cause, fmt.Sprintf("there is neither a run nor a job %q in namespace %s; \"rota runs\" and \"rota jobs\" list what there is", name, a.key(name).Namespace)}
 }

@@ -38,20 +38,20 @@ allows both.`,
 			if only.task != "" || len(only.shards) > 0 {
 				run, err := only.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 				if err != nil {
-					return a.explainNoRun(cmd.Context(), client, args[0], err)
+					return a.explainNoRetry(cmd.Context(), client, args[0], err)
 				}
 				return a.sayStarted(cmd, client, &run, o, "retried")
 			}
 			if latest {
 				run, err := runLatest(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 				if err != nil {
-					return a.explainNoRun(cmd.Context(), client, args[0], err)
+					return a.explainNoRetry(cmd.Context(), client, args[0], err)
 				}
 				return a.sayStarted(cmd, client, &run, o, "started as a retry")
 			}
 			run, err := client.RetryRun(cmd.Context(), args[0])
 			if err != nil {
-				return a.explainNoRun(cmd.Context(), client, args[0], err)
+				return a.explainNoRetry(cmd.Context(), client, args[0], err)
 			}
 			if note := olderVersion(cmd.Context(), client, &run); note != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), note)

@@ -45,12 +45,12 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 			return nil, errTooMany
 		}
 		p := of(row.JobKey())
-		unknown := count - len(times)
+		unknown, jitter := count-len(times), s.jitterOfRow(row)
 		if row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
 			times = slices.DeleteFunc(times, s.timetableOfRow(row).excludes)
 		}
 		for _, t := range times {
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At})
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At, Jitter: jitter})
 		}
 		if unknown > 0 {
 			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
@@ -68,6 +68,19 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 		s.finish(p)
 	}
 	return all, nil
+}
+
+// jitterOfRow returns the amount by which jitter has delayed the times of a row. If the row's version is no longer
+// kept, the current version stands in for it.
+func (s *State) jitterOfRow(f *model.Fire) model.Duration {
+	block, latest := s.ScheduleOf(f), s.LatestVersion(f.JobKey())
+	switch {
+	case block != nil && block.Jitter != 0:
+		return s.timetableOfRow(f).jitterAt(f.ScheduledAt)
+	case block == nil && jitterOf(latest) != 0:
+		return s.timetable(latest).jitterAt(f.ScheduledAt)
+	}
+	return 0
 }
 
 // finish orders the times of a job, and notes what keeps them from running.
@@ -89,40 +102,86 @@ func (s *State) finish(p *PastTimes) {
 	}
 }
 
-// ToBackfill returns the times that a job's schedules, as they are now and without their bounds, have in a past
-// range, on days that only_on allows. Without again it leaves out those of which it is not known whether they ran.
+// ToBackfill returns the times that a job's schedules, as they are now, have in a past range. That includes times from
+// before the job existed, but none that not_before, not_after, a blackout or only_on excludes. Without again it also
+// leaves out the times of which it is not known whether they ran.
 func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
 	if err := s.CheckBackfill(key); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
-	switch spec := j.Version.Spec(); {
-	case len(spec.Schedules) == 0:
+	if len(j.Version.Spec().Schedules) == 0 {
 		return nil, fmt.Errorf(`%w: job %s has no schedule to take times from; "rota run" starts it`, model.ErrInvalid, key)
-	case parallel > 1 && spec.Exclusive():
-		return nil, fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, key)
+	}
+	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
+		return nil, err
 	}
 	for cur := range s.Cursors(key) {
 		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
 	}
-	table := s.timetable(j.Version, unbounded)
+	table := s.timetable(j.Version)
 	times, count := table.times(r, maxTimes)
 	if count > len(times) {
 		return nil, errTooMany
 	}
-	times = slices.DeleteFunc(times, table.excludes)
 	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	if slices.ContainsFunc(j.Version.Spec().Schedules, func(b model.Schedule) bool { return b.NotBefore != 0 || b.NotAfter != 0 }) {
+		_, all := s.timetable(j.Version, unbounded).times(r, maxTimes)
+		p.Excluded.Bounds = all - count
+	}
+	times = slices.DeleteFunc(times, table.excludes)
+	p.Excluded.Calendar = count - len(times)
+	times = slices.DeleteFunc(times, table.blacksOut)
+	p.Excluded.Blackout = count - p.Excluded.Calendar - len(times)
 	rows, wasDue := s.rowsFor(key, r, times), s.wasDue(j)
 	for i, t := range times {
 		switch f := rows[i]; {
 		case !again && (f == nil && wasDue(t) || f != nil && f.Reason == model.ReasonRestored):
 			p.LeftOut++
 		case f != nil:
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt})
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt, Jitter: table.jitterAt(t)})
 		default:
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t})
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Jitter: table.jitterAt(t)})
 		}
 	}
+	s.finish(p)
+	return p, nil
+}
+
+func checkParallel(spec *model.JobSpec, parallel int) error {
+	if parallel > 1 && spec.Exclusive() {
+		return fmt.Errorf(`%w: parallel %d: job %s runs one at a time; leave it out, or set overlap = "allow"`, model.ErrInvalid, parallel, spec.Key())
+	}
+	return nil
+}
+
+// ToRepeat returns the times of a job in a range whose latest run has failed. It reads the ledger and the earlier
+// requests, which outlive the runs, and it does not consult the schedules.
+func (s *State) ToRepeat(key model.JobKey, r model.Range, parallel int) (*PastTimes, error) {
+	if err := s.CheckBackfill(key); err != nil {
+		return nil, err
+	}
+	j := s.Catalog().Job(key)
+	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
+		return nil, err
+	}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	for b := range s.Backfills(key, r.From) {
+		if r.Has(b.Time) && s.LastRunFailed(key, b.Time) {
+			p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})
+		}
+	}
+	failed := func(c model.Class) bool { return c.Result() == model.RunFailed }
+	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: model.Selector{Namespace: key.Namespace, Name: key.Name}, Range: r, Class: failed}) {
+		if s.LastRunFailed(key, f.At) {
+			p.Times = append(p.Times, fsm.BackfillTime{Time: f.At, Jitter: s.jitterOfRow(f.Row())})
+		}
+	}
+	j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
+		if failed(c) {
+			p.Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so earlier failures are not found: use --again with their range"
+		}
+	})
 	s.finish(p)
 	return p, nil
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // queue applies a plan, and returns the hours that have been asked for so far.
@@ -113,5 +115,95 @@ func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
 	}
 	if p, err := w.state().ToBackfill(spec.Key(), r, 1, false); err != nil || len(p.Times) != 2 {
 		t.Errorf("backfill: %+v, %v", p, err)
+	}
+}
+
+func TestBackfillRespectsBoundsAndBlackouts(t *testing.T) {
+	every := model.Duration(hour)
+	w, spec := newWorld(t), fsmtest.Spec("a",
+		model.Schedule{Every: every, NotAfter: midnight - 6*hour, Blackout: []model.Blackout{{From: midnight - 7*hour, To: midnight - 5*hour}}},
+		model.Schedule{Every: every, NotBefore: midnight - 2*hour},
+		model.Schedule{At: []model.Time{midnight - 6*hour}},
+	)
+	w.Do(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: make([]model.Time, 3)}}})
+	for _, again := range []bool{false, true} {
+		p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - 8*hour, To: midnight}, 1, again)
+		if err != nil {
+			t.Fatal(err)
+		}
+		same(t, "hours", w.queue(model.TriggerBackfill, p), []int{-8, -6, -2, -1})
+		same(t, "excluded", p.Excluded, api.ExcludedTimes{Bounds: 3, Blackout: 1})
+	}
+}
+
+func TestPastTimesKnowTheirJitter(t *testing.T) {
+	spec := hourly("a")
+	spec.Schedules[0].Jitter = model.Duration(hour)
+	want := model.Duration(cronspec.Offset(spec.Key(), spec.Schedules[0].Jitter))
+	w := newWorld(t, spec)
+	w.skip("a", model.ReasonMissed, 1)
+	healed, err := w.state().ToHeal(model.Selector{}, model.Range{From: midnight, To: w.now + 1}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	same(t, "jitter of a healed time", healed[0].Times[0].Jitter, want)
+	p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight - hour, To: midnight}, 1, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.queue(model.TriggerBackfill, p)
+	same(t, "time that the run counts for", first(w.Store.Read().ActiveRuns(spec.Key())).WorkTime(), midnight-hour)
+}
+
+func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
+	spec := hourly("a")
+	spec.History.Runs = 1
+	w := newWorld(t, spec)
+	finish := func(outcome string) {
+		run := first(w.Store.Read().ActiveRuns(spec.Key()))
+		w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run.ID, Task: run.Gate}, Node: "n1", Incarnation: 1}}})
+		w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+			AttemptRef: first(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: outcome},
+		}}})
+	}
+	failed := func() (p *PastTimes, hours []int) {
+		p, err := w.state().ToRepeat(spec.Key(), model.Range{To: w.now + 1}, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, at := range p.Times {
+			hours = append(hours, int((at.Time-midnight)/hour))
+		}
+		return p, hours
+	}
+	w.queue(model.TriggerBackfill, &PastTimes{api.BackfilledJob{JobKey: spec.Key()}, []fsm.BackfillTime{{Time: midnight - 2*hour}, {Time: midnight - hour}}})
+	finish(model.AttemptFailed)
+	finish(model.AttemptSucceeded)
+	w.run("a", model.AttemptFailed, 1)
+	w.run("a", model.AttemptSucceeded, 1)
+	w.run("a", model.AttemptSucceeded, 1)
+	p, hours := failed()
+	same(t, "failed hours", hours, []int{-2, 1})
+	for _, at := range p.Times {
+		why, err := w.state().WhyAt(w.state().Catalog().Job(spec.Key()), at.Time.Seconds(), time.UTC)
+		if text := fmt.Sprint(why); err != nil || !strings.Contains(text, "rota backfill a --failed --from "+at.Time.Seconds()) {
+			t.Errorf("why does not name the command: %s, %v", text, err)
+		}
+	}
+	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerBackfill, Again: true, Failed: true, Jobs: []fsm.BackfillJob{{Job: p.JobKey, Times: p.Times}}})
+	finish(model.AttemptFailed)
+	finish(model.AttemptSucceeded)
+	_, hours = failed()
+	same(t, "failed hours after the repetition", hours, []int{-2})
+}
+
+func TestWhyReportsABlockedQueue(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.queue(model.TriggerBackfill, &PastTimes{api.BackfilledJob{JobKey: fsmtest.Key("a")}, []fsm.BackfillTime{{Time: hour}, {Time: 2 * hour}}})
+	blocking := fsmtest.Spec("a")
+	blocking.Params = []model.Param{{Name: "p"}}
+	w.Put(w.now, blocking)
+	if why := fmt.Sprint(w.state().WhyJob(w.state().Catalog().Job(blocking.Key()), time.UTC)); !strings.Contains(why, `queue is blocked, because param "p"`) {
+		t.Error(why)
 	}
 }

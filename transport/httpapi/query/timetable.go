@@ -19,6 +19,12 @@ type Schedule interface {
 	Excluded(t time.Time) (day time.Time, excluded bool)
 }
 
+// fullSchedule has the further methods of cron.Schedule. A [Schedule] that lacks them has neither jitter nor blackouts.
+type fullSchedule interface {
+	Offset() time.Duration
+	Skipped(t time.Time) bool
+}
+
 // Compiler makes a schedule block of a job ready to be asked.
 type Compiler func(model.JobKey, *model.Schedule) (Schedule, error)
 
@@ -62,11 +68,37 @@ func (t timetable) excludes(at model.Time) (excluded bool) {
 	for i, s := range t {
 		if _, off := s.Excluded(at.Time()); off {
 			excluded = true
-		} else if len(t) == 1 || t[i:i+1].first(model.Range{From: at, To: at + 1}) != 0 {
+		} else if len(t) == 1 || t[i:i+1].has(at) {
 			return false
 		}
 	}
 	return excluded
+}
+
+// blacksOut reports whether a blackout holds one of their times in each schedule that would otherwise run for it.
+func (t timetable) blacksOut(at model.Time) (held bool) {
+	for i, s := range t {
+		if _, off := s.Excluded(at.Time()); off || len(t) > 1 && !t[i:i+1].has(at) {
+			continue
+		}
+		if full, ok := s.(fullSchedule); !ok || !full.Skipped(at.Time()) {
+			return false
+		}
+		held = true
+	}
+	return held
+}
+
+func (t timetable) has(at model.Time) bool { return t.first(model.Range{From: at, To: at + 1}) != 0 }
+
+// jitterAt returns the amount by which jitter has delayed one of their times.
+func (t timetable) jitterAt(at model.Time) model.Duration {
+	for i, s := range t {
+		if full, ok := s.(fullSchedule); ok && (len(t) == 1 || t[i:i+1].has(at)) {
+			return model.Duration(full.Offset())
+		}
+	}
+	return 0
 }
 
 // times returns the first times of a range, and how many it has. Beyond the limit, a time that several

@@ -16,6 +16,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e := s.explanationOf(j, asker)
 	e.leaderless()
 	e.explainJob()
+	e.blockedBackfills()
 	e.receivers(s.Now.Add(-model.Day))
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		if j.Stats != nil {

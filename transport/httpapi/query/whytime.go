@@ -58,8 +58,13 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 			return
 		}
 	}
+	b := first(e.Backfills(e.job.Key, r.From))
+	requested := b != nil && r.Has(b.Time)
+	if requested {
+		e.suggestRepeat(b.Time) // the first suggestion is the one that is shown
+	}
 	e.explainNoRow(r, zone)
-	if b := first(e.Backfills(e.job.Key, r.From)); b != nil && r.Has(b.Time) {
+	if requested {
 		e.madeUp(b)
 	}
 	for _, f := range []*model.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
@@ -81,6 +86,11 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", pastOf(e.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
 		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause, nil)
+		if b := e.Backfill(e.job.Key, at); b != nil {
+			e.madeUp(b)
+		} else {
+			e.suggestRepeat(at)
+		}
 		return
 	}
 	e.verdict(f.Outcome, "did not run for %s: skipped, %s", e.when(at), f.Reason)
@@ -124,6 +134,24 @@ func (e *explanation) madeUp(b *model.Backfill) {
 		how = "it was queued when a backup was made, from which the cluster was restored"
 	}
 	e.line("A %s was asked for%s at %s: %s", b.Trigger, model.By(b.By), b.RequestedAt.Seconds(), how)
+	if b.Queued {
+		e.blockedBackfills()
+	}
+	e.suggestRepeat(b.Time)
+}
+
+// suggestRepeat names the command that repeats a time, if its latest run has failed.
+func (e *explanation) suggestRepeat(at model.Time) {
+	if e.job.Row != nil && e.LastRunFailed(e.job.Key, at) {
+		e.suggest("To run it again: rota backfill %s --failed --from %s --to %s", e.argument(), at.Seconds(), at.Add(model.Duration(time.Second)).Seconds())
+	}
+}
+
+// blockedBackfills reports why the queued times of the job cannot start, if that is so.
+func (e *explanation) blockedBackfills() {
+	if why := e.BackfillsBlocked(e.job.Key); why != "" {
+		e.line("The backfill queue is blocked, because %s", why)
+	}
 }
 
 // explainNoRow explains times that have no row in the ledger. zone is the one in which they were asked for.

@@ -28,7 +28,7 @@ type backfillRequest struct {
 	answer  api.Backfilled
 }
 
-func (a *API) backfillRequestOf(r *http.Request, trigger string) (*backfillRequest, error) {
+func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool) (*backfillRequest, error) {
 	q, s := r.URL.Query(), a.Lookup.State(a.Store.Read())
 	jobs, past, badRange := a.Lookup.PastOf(r, s)
 	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
@@ -36,7 +36,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string) (*backfillReque
 	if err := cmp.Or(badRange, badParallel, badDry, decode.NoBody(r), s.Settings().CheckFormat(model.OpQueueBackfills)); err != nil {
 		return nil, err
 	}
-	if past.From == 0 {
+	if needsFrom && past.From == 0 {
 		return nil, respond.BadRequest("from is missing: name the first time to run for")
 	}
 	return &backfillRequest{
@@ -47,7 +47,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string) (*backfillReque
 
 // Heal serves POST /v1/heal.
 func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
-	req, err := a.backfillRequestOf(r, model.TriggerHeal)
+	req, err := a.backfillRequestOf(r, model.TriggerHeal, true)
 	if err != nil {
 		return err
 	}
@@ -66,12 +66,21 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 func (a *API) Backfill(w http.ResponseWriter, r *http.Request) error {
 	key, badKey := decode.JobKeyOf(r)
 	again, badAgain := decode.FlagOf(r.URL.Query(), "again")
-	req, err := a.backfillRequestOf(r, model.TriggerBackfill)
-	if err := cmp.Or(badKey, badAgain, err); err != nil {
+	failed, badFailed := decode.FlagOf(r.URL.Query(), "failed")
+	req, err := a.backfillRequestOf(r, model.TriggerBackfill, !failed)
+	if err := cmp.Or(badKey, badAgain, badFailed, err); err != nil {
 		return err
 	}
-	req.command.Again = again
-	job, err := req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again)
+	req.command.Again, req.command.Failed = again || failed, failed
+	var job *query.PastTimes
+	switch {
+	case again && failed:
+		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
+	case failed:
+		job, err = req.state.ToRepeat(key, req.answer.Range, req.command.Parallel)
+	default:
+		job, err = req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again)
+	}
 	if err != nil {
 		return err
 	}
@@ -139,13 +148,18 @@ func ListBackfills(r *http.Request, s *query.State) (any, error) {
 	if err != nil {
 		return nil, decode.BadToken(r.URL.Query().Get("page_token"))
 	}
-	var rows []model.Backfill
+	var rows []api.BackfillState
+	blocked := s.BackfillsBlocked(job.Key)
 	for b := range s.Backfills(job.Key, model.Time(after+1)) {
-		if rows = append(rows, *b); len(rows) > p.Size {
+		row := api.BackfillState{Backfill: *b}
+		if row.Queued {
+			row.Blocked = blocked
+		}
+		if rows = append(rows, row); len(rows) > p.Size {
 			break
 		}
 	}
-	return decode.ListOf(rows, p, s.Index(), func(b *model.Backfill) []string { return []string{strconv.FormatInt(int64(b.Time), 10)} }), nil
+	return decode.ListOf(rows, p, s.Index(), func(b *api.BackfillState) []string { return []string{strconv.FormatInt(int64(b.Time), 10)} }), nil
 }
 
 // CancelBackfills serves DELETE /v1/jobs/{name}/backfill.
