@@ -28,12 +28,14 @@ func (a *app) applyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "apply FILE...",
 		Short: "Apply job files: all their jobs, or none if one is refused",
-		Long: `Apply job files: all their jobs or, if one is refused, none. A folder stands for the *.hcl
-files directly in it, - for standard input. A file may also be JSON, as "rota validate -o
-json" prints it; name such a file by itself. Variables are evaluated on this machine.
+		Long: `Apply job files: all their jobs or, if one is refused, none. A directory stands for the *.hcl
+files directly in it, and with --recursive also for those in its subdirectories; - stands for standard
+input. A file may also be JSON, as "rota validate -o json" prints it; name such a file by itself.
+Variables are evaluated on this machine.
 
-What is in no file stays as it is, but for jobs whose calendar changes. --prune then deletes such jobs
-of the namespace; it is refused if the files have no job in that namespace.`,
+Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of the
+namespace. It is refused, and nothing is applied, if the files have no job in that namespace, or if it
+would delete a job that a remaining job follows or starts, or that a subdirectory defines.`,
 		Example: `  rota apply backup.hcl jobs/
   rota apply --var bucket=reports --var-file prod.hcl jobs/
   generate-jobs | rota apply -`,
@@ -48,6 +50,7 @@ of the namespace; it is refused if the files have no job in that namespace.`,
 	cmd.Flags().BoolVar(&prune, "prune", false, "then delete the jobs of the namespace that are in no file")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	vars.AddFlags(cmd)
+	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 
@@ -105,6 +108,13 @@ func (a *app) checkPruned(cmd *cobra.Command, jobs []model.JobSpec) error {
 }
 
 func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun, prune bool) error {
+	var unwanted []model.JobKey
+	if prune {
+		var err error
+		if unwanted, err = a.jobsToPrune(cmd.Context(), client, file); err != nil {
+			return err
+		}
+	}
 	list, err := client.Put(cmd.Context(), file.BodyWithSources(), dryRun)
 	if err != nil {
 		return explainWaitRefusal(err)
@@ -113,12 +123,7 @@ func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, 
 	if dryRun {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was changed: this is what apply would do.")
 	}
-	done := applied{PutAnswer: list}
-	if prune {
-		if done.Deleted, err = a.unwanted(cmd.Context(), client, file.Jobs); err != nil {
-			return fmt.Errorf("the jobs of the files are applied; looking for jobs to delete: %w", err)
-		}
-	}
+	done := applied{PutAnswer: list, Deleted: unwanted}
 	if err := a.showTable(cmd, done, func() *render.Table { return resultsTable(list, done.Deleted) }); err != nil || dryRun {
 		return err
 	}

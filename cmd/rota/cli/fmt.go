@@ -41,6 +41,7 @@ writes to standard output. If one file has a syntax error, none is rewritten.`,
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "rewrite nothing; exit with 1 if a file would change")
+	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 

@@ -62,6 +62,7 @@ The exit code is 0 if apply would change nothing, and 3 if it would change somet
 	cmd.Flags().BoolVar(&prune, "prune", false, "also show the jobs of the namespace that are in no file, which apply --prune deletes")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	vars.AddFlags(cmd)
+	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 
@@ -83,7 +84,7 @@ func (a *app) plan(ctx context.Context, client *api.Client, file *jobfile.File, 
 	if !prune {
 		return p, nil
 	}
-	unwanted, err := a.unwanted(ctx, client, jobs)
+	unwanted, err := a.jobsToPrune(ctx, client, file)
 	for _, key := range unwanted {
 		p.Jobs = append(p.Jobs, api.PlannedJob{Job: key, Action: api.PlanDelete})
 	}

@@ -144,7 +144,7 @@ func TestApplyPrune(t *testing.T) {
 	golden(t, "apply prune", execute(t.Context(), planFile, "apply", "-", "--prune").String())
 	mu.Lock()
 	defer mu.Unlock()
-	if want := []string{"apply true", "apply ", "delete old-one"}; !slices.Equal(order, want) {
+	if want := []string{"apply true", "apply true", "apply true", "apply ", "delete old-one"}; !slices.Equal(order, want) {
 		t.Errorf("asked for %q, want %q", order, want)
 	}
 }

@@ -52,6 +52,7 @@ files as the API and "rota apply" take them, secrets included.`,
 		},
 	}
 	vars.AddFlags(cmd)
+	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 

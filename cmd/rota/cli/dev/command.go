@@ -66,6 +66,7 @@ started again. Ctrl-C stops everything and leaves nothing behind.`,
 	flags.IntVar(&o.nodes, "nodes", 3, "how many nodes")
 	flags.Var((*input.DurationFlag)(&o.until), "for", "stop after this time (default: at Ctrl-C)")
 	flags.BoolVar(&o.keep, "keep", false, "keep the folder with the nodes' data and logs")
+	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 

@@ -68,6 +68,10 @@ type File struct {
 	content jobspec.Content
 	sources []jobspec.Source
 	stderr  io.Writer
+	// paths are the arguments that named the files, read the job files among the sources, and options how they were decoded.
+	paths   []string
+	read    []jobspec.Source
+	options jobspec.Options
 }
 
 // Body is the file as the API takes it.
@@ -137,16 +141,22 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 	if err != nil {
 		return nil, err
 	}
-	return Decode(sources, inputs, namespace, stderr)
+	file, err := Decode(sources, inputs, namespace, stderr)
+	if err != nil {
+		return nil, err
+	}
+	file.paths = paths
+	return file, nil
 }
 
 // Decode is LoadWith for texts that are at hand.
 func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
-	content, diags := jobspec.Decode(sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside})
+	read, options := sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside}
+	content, diags := jobspec.Decode(sources, options)
 	for _, input := range inputs {
 		sources = append(sources, input.Source)
 	}
-	file := &File{Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, content: content, sources: sources, stderr: stderr}
+	file := &File{Jobs: content.Jobs, Pools: content.Pools, Receivers: content.Receivers, content: content, sources: sources, stderr: stderr, read: read, options: options}
 	if err := file.report(diags); err != nil {
 		return nil, err
 	}
