@@ -193,7 +193,7 @@ func TestEncodingOmitsNothingThatIsSet(t *testing.T) {
 
 // samePacked compares specs by what they say.
 var samePacked = cmp.Transformer("spec", func(v *model.JobVersion) any {
-	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt, v.DeletedBy, v.Source}
+	return []any{v.Namespace, v.Name, v.Version, v.CreatedAt, v.Spec(), v.Reads, v.History(), v.By, v.DeletedAt, v.DeletedBy, v.Source, v.Precursor}
 })
 
 // filled sets every field of *v, deep, each to another value.
@@ -219,8 +219,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
 	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
-	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source"},
-	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow", "Basis"},
+	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source", "Precursor"},
+	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow", "Basis", "KeepPause"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
 	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf"},
 	reflect.TypeFor[model.Token]():        {"Job"},

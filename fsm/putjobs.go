@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -120,6 +121,7 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	job := &model.Job{Namespace: key.Namespace, Name: key.Name, CreatedAt: at, CreateIndex: c.index, Shadow: p.Shadow}
 	var replaced *model.JobSpec
 	var before *model.JobVersion
+	deleted := c.DeletedJob(key)
 	if old := c.Job(key); old != nil {
 		result.Created = false
 		before = c.Version(key, old.Version)
@@ -127,7 +129,7 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 			result.Changed, result.Version = false, old.Version
 			return result
 		}
-		replaced = before.Spec()
+		replaced, version.Precursor = before.Spec(), c.precursorOf(version, before, &p.Spec)
 		copied := *old
 		job = &copied
 	} else {
@@ -152,10 +154,36 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	resetCursors(c, job, p.Next, at)
 	pauseAsDeclared(c, version, replaced != nil && replaced.Paused, p.Spec.Paused, at)
 	joinPause(c, version, before, at)
+	if p.KeepPause && deleted != nil && c.supports(model.FeatureRevivePaused) {
+		pauseAsBefore(c, &deleted.Job, at)
+	}
 	if c.supports(model.FeatureBackfillsResume) {
 		startBackfills(c, key, at) // the version before may have had a param without a default
 	}
 	return result
+}
+
+// precursorOf returns the Precursor of a new version, whose content is spec.
+func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpec) uint64 {
+	hasCalendar := slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" })
+	if !hasCalendar || !v.supports(model.FeatureRollbackTargets) || !version.SameButForCalendars(before) {
+		return 0
+	}
+	return cmp.Or(before.Precursor, before.Version-1)
+}
+
+// pauseAsBefore pauses a job that has come back, if it was paused when it was deleted. A job that was part of a bulk
+// pause is resumed with that pause if it is still active; any other job must be resumed by its name.
+func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
+	switch job := c.Job(deleted.Key()); {
+	case !deleted.Paused:
+	case !job.Paused:
+		pauseJob(c, job, &model.Pause{By: deleted.PausedBy}, at)
+	case deleted.PauseID == 0 && job.PauseID != 0:
+		byName := *job
+		byName.PauseID, byName.PausedBy = 0, deleted.PausedBy
+		c.putJob(&byName)
+	}
 }
 
 // resetCursors has the schedules of a job's new version begin at their first times.
@@ -173,12 +201,12 @@ func resetCursors(c *change, job *model.Job, first []model.Time, at model.Time) 
 	}
 }
 
-// dropOldVersions keeps the newest versions and those that active runs need.
+// dropOldVersions keeps the newest versions, those that active runs need, and the one that a rollback goes to.
 func dropOldVersions(c *change, job *model.Job) {
 	if job.Version <= model.KeptVersions {
 		return
 	}
-	needed := map[uint64]bool{}
+	needed := map[uint64]bool{c.Version(job.Key(), job.Version).Precursor: true}
 	for r := range c.ActiveRuns(job.Key()) {
 		needed[r.Version] = true
 	}

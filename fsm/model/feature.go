@@ -259,4 +259,8 @@ const (
 	FeatureFailedBackfills Feature = 8
 	// FeatureBackfillsResume continues the backfill queue of a job when a new version or another request finds it idle.
 	FeatureBackfillsResume Feature = 8
+	// FeatureRollbackTargets keeps the version that a rollback goes to, however many versions calendars have made since.
+	FeatureRollbackTargets Feature = 8
+	// FeatureRevivePaused lets a rollback bring back a deleted job in the paused state.
+	FeatureRevivePaused Feature = 8
 )

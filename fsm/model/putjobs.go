@@ -17,6 +17,8 @@ type PutJob struct {
 	Source *JobSource `codec:"so,omitempty"`
 	// Shadow: a job that is new begins in shadow mode. It needs ImportFormat.
 	Shadow bool `codec:"sh,omitempty"`
+	// KeepPause means that a job which was deleted while it was paused comes back paused. It needs [FeatureRevivePaused].
+	KeepPause bool `codec:"kp,omitempty"`
 	// Basis is set if the job has or had a schedule that moves times. It needs [FeaturePinnedTimes].
 	Basis *PinBasis `codec:"b,omitempty"`
 }

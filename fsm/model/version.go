@@ -18,6 +18,9 @@ type JobVersion struct {
 	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
 	// Source is nil if nothing is known of it.
 	Source *JobSource `codec:"so,omitempty" json:"-"`
+	// Precursor is set if only a calendar changed with this version. It is the last version whose content differs in
+	// more than calendars, and is kept for a rollback.
+	Precursor uint64 `codec:"pr,omitempty" json:"-"`
 }
 
 // Bounds of sources, in bytes. A text beyond them is left out, and the job is applied without it.

@@ -66,7 +66,7 @@ func TestJobsFollowTheirCalendar(t *testing.T) {
 	w.put("applier", "", next)
 	w.put("applier", "", next)
 	want("a", 2, "2027-10-01")
-	if back := answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/a/rollback", nil), 200); len(back.Changes) > 0 {
+	if back := answer[api.RolledBack](t, w.as("admin", "POST", "/v1/jobs/a/rollback", api.Rollback{Version: 1}), 200); len(back.Changes) > 0 {
 		t.Errorf("the calendar is no part of a rollback, which lists %v", back.Changes)
 	}
 	want("a", 2, "2027-10-01")

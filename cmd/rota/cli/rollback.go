@@ -17,8 +17,11 @@ func (a *app) rollbackCommand() *cobra.Command {
 		Use:   "rollback JOB [VERSION]",
 		Short: "Apply an older version of a job again, or bring back a deleted job",
 		Long: `Apply an older version of a job again, as a new version, with the checks and rights of
-"rota apply". Without a VERSION it is the one before the current, so that a second rollback
-undoes the first; of a deleted job it is the last one.
+"rota apply". Without a VERSION it undoes the last change to the job itself, so a second rollback
+undoes the first. Versions that only a change of a calendar made do not count, and calendars are
+never rolled back.
+
+A deleted job comes back with its last version, and is paused or in shadow mode if it was then.
 
 The job's file is not changed: applying it again undoes the rollback.`,
 		Args: jobAndVersions(&to.Version),
@@ -50,6 +53,8 @@ func rollbackTitle(done *api.RolledBack, dryRun bool) string {
 	}
 	if done.Paused {
 		paused = " It is paused."
+	} else if done.Shadow {
+		paused = " It is in shadow mode."
 	}
 	return fmt.Sprintf("Job %s %s %s version %d, as version %d.%s", done.Job, is, what, done.RollbackOf, done.Version, paused)
 }

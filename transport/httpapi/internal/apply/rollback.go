@@ -2,8 +2,10 @@ package apply
 
 import (
 	"cmp"
+	"fmt"
 	"net/http"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
@@ -30,10 +32,7 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 		return err
 	}
 	current := h.Versions[len(h.Versions)-1]
-	if h.Deleted || h.Job.Deleting {
-		body.Version = cmp.Or(body.Version, current.Version)
-	}
-	target, err := h.VersionOrBefore(body.Version, current)
+	target, err := h.RollbackTarget(body.Version)
 	if err != nil {
 		return err
 	}
@@ -53,13 +52,36 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 	if !h.Deleted {
 		command.Jobs[0].Version = h.Job.Version // a change since then is not overwritten unseen
 	}
-	results, index, err := a.commitPut(r, command.PutJobs, &api.PutJobs{}, dry)
+	if !h.Deleted && target != current && target.SameButForCalendars(current) && !target.SameSpec(current) {
+		command.warnings = append(command.warnings, fmt.Sprintf(
+			"job %s: version %d differs from the current one only in its calendar, which a rollback does not change: apply the earlier calendar", key, target.Version))
+	}
+	results, index, err := a.commitRollback(r, command.PutJobs, h, dry)
 	if err != nil {
 		return err
 	}
 	answer.PutResult, answer.Warnings = results.Jobs[0], append(command.warnings, a.Validator.Warnings(a.Store.Read(), command.Jobs, nil)...)
 	respond.SetIndex(w, index)
 	return respond.JSON(w, http.StatusOK, answer)
+}
+
+// commitRollback writes the job of a rollback. A job that was deleted while it was paused comes back paused.
+func (a *API) commitRollback(r *http.Request, command *model.PutJobs, h *lookup.JobHistory, dry bool) (model.ApplyResult, uint64, error) {
+	paused := h.Deleted && h.Job.Paused
+	command.Jobs[0].KeepPause = paused
+	results, index, err := a.commitPut(r, command, &api.PutJobs{}, dry)
+	if err != nil || !paused || results.Jobs[0].Paused {
+		return results, index, err
+	}
+	// During an upgrade the log does not know KeepPause yet, so the pause takes a second entry.
+	results.Jobs[0].Paused = true
+	if dry {
+		return results, index, nil
+	}
+	if _, index, err = a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: h.Job.Key(), Paused: true}); err != nil {
+		err = fmt.Errorf(`job %s is back, but may not be paused again: use "rota pause": %w`, h.Job.Key(), err)
+	}
+	return results, index, err
 }
 
 // rollbackTo returns the request that applies a version again.

@@ -54,6 +54,25 @@ func (h *JobHistory) VersionOrBefore(n uint64, other *model.JobVersion) (*model.
 	return h.Version(cmp.Or(n, other.Version-1))
 }
 
+// RollbackTarget returns the version of that number. For 0 it returns the last version of a deleted job, and otherwise
+// the newest version that differs from the current one in more than calendars, which a rollback does not change.
+func (h *JobHistory) RollbackTarget(n uint64) (*model.JobVersion, error) {
+	current := h.Versions[len(h.Versions)-1]
+	switch {
+	case n != 0 || h.Deleted || h.Job.Deleting:
+		return h.Version(cmp.Or(n, current.Version))
+	case len(h.Versions) == 1:
+		return h.VersionOrBefore(0, current)
+	}
+	for _, v := range slices.Backward(h.Versions) {
+		if !v.SameButForCalendars(current) {
+			return v, nil
+		}
+	}
+	return nil, respond.NotKept("no kept version of job %s differs from the current one, except in its calendar, which a rollback does not change; "+
+		"apply the earlier file of the job or of the calendar", h.Job.Key())
+}
+
 // Row describes a version, without its summary.
 func (h *JobHistory) Row(v *model.JobVersion) api.JobVersion {
 	row := api.JobVersion{Version: v.Version, CreatedAt: v.CreatedAt, By: v.By, DeletedAt: v.DeletedAt, DeletedBy: v.DeletedBy}
