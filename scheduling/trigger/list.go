@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"syscall"
@@ -48,13 +49,32 @@ func listWithin(ctx context.Context, watched string) (map[string]stamp, error) {
 func list(watched string) (map[string]stamp, error) {
 	folder, pattern := path.Split(watched)
 	if strings.ContainsAny(pattern, `*?[\`) {
-		return listFolder(folder, pattern)
+		files, err := listFolder(folder, pattern)
+		if len(files) > 0 {
+			addTarget(files, folder)
+		}
+		return files, err
 	}
 	if info, err := os.Stat(watched); err == nil && info.IsDir() {
-		return listFolder(watched, "*")
+		files, err := listFolder(watched, "*")
+		if err == nil {
+			addTarget(files, watched)
+		}
+		return files, err
 	}
 	files := map[string]stamp{}
 	return files, add(files, watched)
+}
+
+// targetPrefix starts the name of the entry that addTarget adds. No file name contains it.
+const targetPrefix = "\x00"
+
+// addTarget adds an entry for the directory that a path leads to through symbolic links. Switching a link is then a
+// change even if both directories have the same entries.
+func addTarget(files map[string]stamp, dir string) {
+	if target, err := filepath.EvalSymlinks(dir); err == nil && target != filepath.Clean(dir) {
+		files[targetPrefix+target] = stamp{size: -1}
+	}
 }
 
 // negation finds the [! of shells, which is [^ to package path.

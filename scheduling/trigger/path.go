@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -53,6 +54,9 @@ func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, 
 	if p.sent != "" && logged == p.sent && p.sentAt.After(p.loggedAt) {
 		p.loggedAt = p.sentAt
 	}
+	if p.files == nil && logged != model.SeenNothing && logged == digestOf(withoutTarget(stamps)) {
+		p.loggedAt = now // an older version has reported this state, without the target of its link
+	}
 	p.take(stamps, now)
 	if logged == p.digest {
 		p.loggedAt = now
@@ -71,18 +75,31 @@ func (p *pathSource) take(stamps map[string]stamp, now time.Time) {
 	if p.files != nil && maps.EqualFunc(p.files, stamps, func(f file, s stamp) bool { return f.stamp == s }) {
 		return
 	}
-	files, sum := make(map[string]file, len(stamps)), sha256.New()
-	for _, name := range slices.Sorted(maps.Keys(stamps)) {
-		s := stamps[name]
+	files := make(map[string]file, len(stamps))
+	for name, s := range stamps {
 		if files[name] = p.files[name]; files[name].stamp != s {
 			files[name] = file{s, now}
 		}
+	}
+	p.files, p.digest, p.changed = files, digestOf(stamps), now
+}
+
+func digestOf(stamps map[string]stamp) string {
+	if len(stamps) == 0 {
+		return model.SeenNothing
+	}
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(stamps)) {
+		s := stamps[name]
 		fmt.Fprintln(sum, len(name), name, s.size, s.modified, s.changed)
 	}
-	p.files, p.digest, p.changed = files, hex.EncodeToString(sum.Sum(nil)[:16]), now
-	if len(files) == 0 {
-		p.digest = model.SeenNothing
-	}
+	return hex.EncodeToString(sum.Sum(nil)[:16])
+}
+
+func withoutTarget(stamps map[string]stamp) map[string]stamp {
+	files := maps.Clone(stamps)
+	maps.DeleteFunc(files, func(name string, _ stamp) bool { return strings.HasPrefix(name, targetPrefix) })
+	return files
 }
 
 // news describes the files that the log does not know of, and returns since when the first of them is as it is.

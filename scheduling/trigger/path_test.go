@@ -163,6 +163,38 @@ func TestWhatHappensInASubfolderIsNoChange(t *testing.T) {
 }
 
 // BenchmarkLook is one look at a folder of 10,000 files in which nothing has changed, beside the calls that it cannot do without.
+func TestSwitchingALinkIsAChange(t *testing.T) {
+	for _, watched := range []string{"current", "current/b*", "current/bin"} {
+		dir := t.TempDir()
+		link := func(target string) {
+			if err := errors.Join(os.MkdirAll(filepath.Join(dir, target, "bin"), 0o700), os.Symlink(target, dir+"/next"), os.Rename(dir+"/next", dir+"/current")); err != nil {
+				t.Fatal(err)
+			}
+		}
+		link("v1")
+		inScene(t, 0, func(s *scene) {
+			s.restart(0)
+			s.source.list = func(context.Context) (map[string]stamp, error) { return list(filepath.Join(dir, watched)) }
+			s.pass(5 * time.Second)
+			s.events = 0
+			link("v2")
+			s.pass(5 * time.Second)
+			s.want(1, watched+" leads to another directory")
+		})
+	}
+}
+
+func TestAnUpgradeIsNoChangeOfALinkedDirectory(t *testing.T) {
+	inScene(t, 0, func(s *scene) {
+		s.write("a")
+		s.pass(time.Minute)
+		s.files[targetPrefix+"/v1"] = stamp{size: -1}
+		s.restart(0)
+		s.pass(time.Minute)
+		s.want(1, "the first look of a version that lists the link's target")
+	})
+}
+
 func BenchmarkLook(b *testing.B) {
 	dir := b.TempDir()
 	for i := range 10_000 {
