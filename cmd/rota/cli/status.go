@@ -46,9 +46,8 @@ type runStatus struct {
 	names  map[string]string // of nodes, by ID
 	now    time.Time
 	screen render.Screen
-	// failedStarts has task, node and error of those with a row; repeats counts the others.
-	failedStarts map[[3]string]bool
-	repeats      int
+	// failedStarts is filled while the table of attempts is made.
+	failedStarts []failedStart
 }
 
 func (s *runStatus) nameNodes(nodes []api.Node) {
@@ -64,8 +63,8 @@ func (s *runStatus) write(w io.Writer) error {
 	if err := s.attempts().Write(out, s.screen); err != nil {
 		return err
 	}
-	if s.repeats > 0 {
-		fmt.Fprintf(out, "Further starts that failed in the same ways: %d.\n", s.repeats)
+	if err := s.writeFailedStarts(out); err != nil {
+		return err
 	}
 	s.writeSummaries(out)
 	s.writeTails(out)
@@ -255,7 +254,8 @@ func shardProgress(task *api.Task) string {
 func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	for i := range shard.Past {
 		past := &shard.Past[i]
-		if s.isRepeat(shard, past) {
+		if past.Outcome == model.AttemptStartFailed && (past != shard.LastAttempt() || !shard.State.Ended()) {
+			s.noteFailedStart(shard.Task, past)
 			continue
 		}
 		s.addAttempt(t, shard, past, past.Outcome, s.nodeName(past.Node), past.WhyEnded())
@@ -276,23 +276,6 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 		state = current.Outcome // as in the rows of the attempts before it
 	}
 	s.addAttempt(t, shard, &current, state, node, s.shardReason(shard))
-}
-
-// isRepeat reports whether an earlier attempt could not be started for a reason that a row has for that node already,
-// and counts it.
-func (s *runStatus) isRepeat(shard *api.Shard, a *model.Attempt) bool {
-	if a.Outcome != model.AttemptStartFailed {
-		return false
-	}
-	if s.failedStarts == nil {
-		s.failedStarts = map[[3]string]bool{}
-	}
-	key := [3]string{shard.Task, a.Node, a.Error}
-	repeat := s.failedStarts[key]
-	if s.failedStarts[key] = true; repeat {
-		s.repeats++
-	}
-	return repeat
 }
 
 func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attempt, state, node, why string) {
