@@ -80,7 +80,9 @@ func (sc *scope) shardEnvironment(env map[string]string, task *model.Task) error
 		env["ROTA_SHARD_ITEM"] = one[0]
 	}
 	items, err := sc.items()
-	env["ROTA_SHARD_ITEMS"] = items
+	if env[itemsVariable] = items; !fitsVariable(items) {
+		env[itemsVariable] = itemsTooLong
+	}
 	return err
 }
 

@@ -46,6 +46,9 @@ type Config struct {
 	Secret func(v *fsm.View, namespace, name string) (string, error)
 	// OutputDir is the root of the attempts' output folders.
 	OutputDir string
+	// ItemsDir is a directory that all users can reach, for the files with the items of shards. If it is empty, no
+	// such files are written.
+	ItemsDir string
 	// OutputMaxAge and OutputMaxBytes bound what is kept there.
 	OutputMaxAge   time.Duration
 	OutputMaxBytes int64
@@ -70,6 +73,7 @@ type Executor struct {
 	unforgotten unforgotten
 	inherited   map[string]string // environment that every process begins with
 	homes       proc.Homes
+	items       *itemFiles
 
 	// refusedSince is the monotonic time from which every start has been refused for want of something; 0: the latest was not.
 	refusedSince atomic.Int64
@@ -132,6 +136,7 @@ func New(cfg Config) *Executor {
 	return &Executor{
 		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
+		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir),
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }
@@ -143,6 +148,7 @@ func (e *Executor) Run(ctx context.Context) error {
 	if err := e.adopt(ctx); err != nil {
 		return err
 	}
+	e.adoptItemFiles()
 	defer e.starts.Wait()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return e.reconcileLoop(ctx) })

@@ -26,6 +26,7 @@ func (e *Executor) forget(ctx context.Context, ended []string, rc *reconciliatio
 	u := &e.unforgotten
 	for _, id := range ended {
 		u.ids[id] = struct{}{}
+		e.items.remove(id)
 	}
 	if len(u.ids) == 0 {
 		return

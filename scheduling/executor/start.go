@@ -61,6 +61,13 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 			}
 			req.Dir = home + req.Dir[1:]
 		}
+		if sc.slice.Items != nil {
+			items, _ := sc.items() // prepare has checked it
+			if err := e.giveItems(&req, items); err != nil {
+				e.endUnstarted(ref, err.Error(), model.FaultOfTask)
+				return
+			}
+		}
 		e.started(ctx, ref, a, e.cfg.Processes.Start(ctx, req))
 	})
 }

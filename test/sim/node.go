@@ -82,7 +82,7 @@ func (n *Node) Start() {
 	}, agent.Seams{
 		Build: api.Version{Version: "sim"}, Format: c.opts.Formats[n.Name], Logger: slog.New(&traceHandler{logHandler{node: n.Name, t: c.t}, c.Trace}),
 		Wall: func() time.Time { return time.Now().Add(time.Duration(n.offset.Load())) }, Mono: n.mono, Timing: &c.Timing,
-		Listen: c.Net.listen, Dial: c.Net.dialer(n.IP, n.dead), Gossip: gossip,
+		Listen: c.Net.listen, Dial: c.Net.dialer(n.IP, n.dead), Gossip: gossip, ItemsDir: n.dir,
 		GossipTiming: membership.Timing{
 			ProbeInterval: time.Second * f, ProbeTimeout: 500 * time.Millisecond * f, GossipInterval: 200 * time.Millisecond * f,
 			PushPullInterval: 10 * time.Second * f, RejoinInterval: 5 * time.Second * f,

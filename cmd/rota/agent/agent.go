@@ -47,6 +47,8 @@ type Seams struct {
 	Isolation string
 	// Podman: the process manager can run containers.
 	Podman bool
+	// ItemsDir is where the items of shards are written for their processes; /dev/shm if empty.
+	ItemsDir string
 	// Format is the log format that the node announces; model.Format if zero.
 	Format int
 	Logger *slog.Logger // required

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -248,7 +249,7 @@ func (a *Agent) openExecutor(ctx context.Context) error {
 		Store: a.store, Processes: a.processes, Clock: a.clock.Uncorrected(), Lease: a.lease,
 		NodeID: a.self.ID, NodeName: a.self.Name, Incarnation: a.self.Incarnation, Capacity: a.self.Capacity, JobUser: a.cfg.JobUser,
 		OutputDir: a.cfg.OutputDir(), OutputMaxAge: a.cfg.OutputMaxAge, OutputMaxBytes: a.cfg.OutputMaxSize,
-		Secret: a.security.OpenSecret, Report: a.nodes.sendReports, Logger: a.logger,
+		ItemsDir: cmp.Or(a.seams.ItemsDir, "/dev/shm"), Secret: a.security.OpenSecret, Report: a.nodes.sendReports, Logger: a.logger,
 	})
 	close(made)
 	return nil

@@ -1,0 +1,131 @@
+package executor
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+const (
+	itemsVariable     = "ROTA_SHARD_ITEMS"
+	itemsFileVariable = "ROTA_SHARD_ITEMS_FILE"
+	// itemsTooLong replaces a list that does not fit into a variable. It is not JSON, so that a program which ignores
+	// the file fails instead of processing an empty list.
+	itemsTooLong = "(too long for a variable: read the file $" + itemsFileVariable + ")"
+	// itemsInContainer is where a container finds the file.
+	itemsInContainer = "/run/rota/items.json"
+)
+
+// itemFiles keeps the items of each shard in a file while its attempt runs.
+//
+// The task may run as any user and may have a private /tmp, so the files are in a directory that all users share.
+// Each file has a random name in a directory that others cannot list, so only the task can find it.
+type itemFiles struct {
+	// root is the shared directory, and prefix starts the names that belong to this node.
+	root, prefix string
+
+	mu   sync.Mutex
+	dirs map[string]string // by the digest of the attempt's ID
+}
+
+func newItemFiles(root, outputDir string) *itemFiles {
+	return &itemFiles{root: root, prefix: "rota-" + digest(outputDir) + "-", dirs: map[string]string{}}
+}
+
+func digest(s string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(s))) }
+
+// give writes the items of an attempt to a file, and names that file in the request's environment.
+func (f *itemFiles) give(req *proc.StartRequest, items string) error {
+	if f.root == "" {
+		return errors.New("this node has no directory for such files")
+	}
+	f.remove(req.ID) // of a start that was refused
+	dir, err := os.MkdirTemp(f.root, f.prefix+digest(req.ID)+"-")
+	if err != nil {
+		return err
+	}
+	f.mu.Lock()
+	f.dirs[digest(req.ID)] = dir
+	f.mu.Unlock()
+	path := filepath.Join(dir, rand.Text()+".json")
+	if err := errors.Join(os.WriteFile(path, []byte(items), 0o600), os.Chmod(path, 0o444), os.Chmod(dir, 0o711)); err != nil {
+		return err
+	}
+	if c := req.Container; c != nil {
+		c.Volumes = append(slices.Clip(c.Volumes), path+":"+itemsInContainer+":ro")
+		c.Env = append(c.Env, itemsFileVariable+"="+itemsInContainer)
+	} else {
+		req.Env = append(req.Env, itemsFileVariable+"="+path)
+	}
+	return nil
+}
+
+// remove deletes the file of an attempt, if it has one.
+func (f *itemFiles) remove(attempt string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if len(f.dirs) == 0 {
+		return
+	}
+	if key := digest(attempt); f.dirs[key] != "" {
+		_ = os.RemoveAll(f.dirs[key]) // the next agent removes what is left
+		delete(f.dirs, key)
+	}
+}
+
+// adopt takes over the files that an earlier agent wrote for the given attempts, and deletes its other files.
+func (f *itemFiles) adopt(attempts []string) {
+	if f.root == "" {
+		return
+	}
+	live := map[string]bool{}
+	for _, id := range attempts {
+		live[digest(id)] = true
+	}
+	entries, _ := os.ReadDir(f.root) // if that fails, so does give, which reports it
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, entry := range entries {
+		rest, own := strings.CutPrefix(entry.Name(), f.prefix)
+		key, _, _ := strings.Cut(rest, "-")
+		if dir := filepath.Join(f.root, entry.Name()); own && live[key] {
+			f.dirs[key] = dir
+		} else if own {
+			_ = os.RemoveAll(dir)
+		}
+	}
+}
+
+// giveItems hands the items of a shard to its process in a file. Failing to write the file is an error only if the
+// items are not in the environment either.
+func (e *Executor) giveItems(req *proc.StartRequest, items string) error {
+	err := e.items.give(req, items)
+	if err != nil && !fitsVariable(items) {
+		return fmt.Errorf("the shard's items are too long for %s, and cannot be written to a file: %w", itemsVariable, err)
+	}
+	if err != nil && e.cfg.ItemsDir != "" {
+		e.cfg.Logger.Warn("the attempt gets no "+itemsFileVariable, "attempt", req.ID, "error", err)
+	}
+	return nil
+}
+
+func fitsVariable(items string) bool { return len(itemsVariable)+len("=")+len(items) <= maxExecString }
+
+// adoptItemFiles runs once, after the attempts of an earlier agent have been adopted.
+func (e *Executor) adoptItemFiles() {
+	var ids []string
+	e.mu.Lock()
+	for ref := range e.attempts {
+		ids = append(ids, ref.String())
+	}
+	e.mu.Unlock()
+	e.items.adopt(ids)
+}
