@@ -23,6 +23,9 @@ func noteFault(c *change, s *model.Shard, r *Report, at model.Time) string {
 	reason := c.clip(r.Error, model.MaxErrorText)
 	if r.Outcome != model.AttemptStartFailed {
 		reason = "the shell found no such program (exit code 127)"
+		if r.ExitCode == model.ExitNotExecutable && c.supports(model.FeatureNotExecutableFaults) {
+			reason = "the shell could not execute a program (exit code 126); check its permissions"
+		}
 	}
 	if r.Fault == model.FaultOfNode {
 		noteNodeFault(c, s, reason, at)

@@ -44,6 +44,19 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 		noteRecency(stats, r)
 		noteProgress(stats, r)
 	}
+	if c.supports(model.FeatureUsualDuration) && r.State == model.RunSucceeded && r.Retries == 0 && r.StartedAt != 0 {
+		noteDuration(stats, model.Duration(max(r.EndedAt-r.StartedAt, 0)))
+	}
+}
+
+// noteDuration adds a run to the job's usual duration. After the first few runs, each run counts as at most twice that
+// duration, so a job that has become much slower still stands out dozens of runs later.
+func noteDuration(stats *model.JobStats, took model.Duration) {
+	const firstRuns, maxAveraged = 3, 32
+	if stats.Averaged = min(stats.Averaged+1, maxAveraged); stats.Averaged > firstRuns {
+		took = min(took, 2*stats.UsualTook+model.LateAfter)
+	}
+	stats.UsualTook += (took - stats.UsualTook) / model.Duration(stats.Averaged)
 }
 
 // noteEnd records when a job last succeeded, and since when it has been failing.

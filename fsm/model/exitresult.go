@@ -89,3 +89,9 @@ func (a *Attempt) Failure() string {
 	}
 	return fmt.Sprintf("exit code %d", a.ExitCode)
 }
+
+// Exit codes with which a shell reports that it could not run a program.
+const (
+	ExitNotExecutable = 126
+	ExitNotFound      = 127
+)

@@ -250,6 +250,10 @@ const (
 	FeatureRestoreDropsSuccesses Feature = 8
 	// FeatureClockMovesJobs moves the times in jobs, their counts and their backfills when cluster time is set.
 	FeatureClockMovesJobs Feature = 8
+	// FeatureNotExecutableFaults quarantines a shell task on a node where it exits with code 126.
+	FeatureNotExecutableFaults Feature = 8
+	// FeatureUsualDuration records a long-term average of the durations of a job's successful runs.
+	FeatureUsualDuration Feature = 8
 	// FeaturePinnedTimes lets a schedule pin the times that a change of its calendar would repeat or lose, and refuses
 	// a job whose pins were computed from an outdated state.
 	FeaturePinnedTimes Feature = 8

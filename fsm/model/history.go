@@ -81,6 +81,10 @@ type JobStats struct {
 	TimesDue int      `codec:"td,omitempty" json:"-"`
 	DueSince Time     `codec:"ds,omitempty" json:"-"`
 	LastTook Duration `codec:"lt,omitempty" json:"-"`
+	// UsualTook is a long-term average of the durations of successful runs, which outlives the history. Averaged counts
+	// the runs in it, up to a limit.
+	UsualTook Duration `codec:"ut,omitempty" json:"-"`
+	Averaged  int      `codec:"av,omitempty" json:"-"`
 	// Stall is set while the job does no work although its runs do not fail, and says why.
 	Stall *Cause `codec:"sl,omitempty" json:"stall,omitempty"`
 	// MissedAt is the latest fire time that was missed, if no run for that time or a later one has started since.

@@ -21,8 +21,6 @@ const (
 	probeTimeout    = 10 * time.Second
 	// The limits of a probe, which any machine can keep.
 	probeCPU, probeMemory, probePids = 0.1, 64 << 20, 64
-	// exitNotFound is how a shell ends that does not find a program.
-	exitNotFound = 127
 )
 
 // knowsFaults reports whether the cluster accepts faults in reports.
@@ -63,7 +61,7 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 		return model.FaultOfNode
 	case r.Outcome == model.AttemptStartFailed:
 		return model.FaultOfTask
-	case r.Outcome == model.AttemptFailed && r.ExitCode == exitNotFound:
+	case r.Outcome == model.AttemptFailed && e.isShellFault(r.ExitCode):
 		if version := e.versionOf(ref.RunID); version != nil {
 			if t := version.Spec().Task(ref.Task); t != nil && t.DriverKind().Script {
 				return model.FaultOfTask
@@ -71,6 +69,11 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 		}
 	}
 	return ""
+}
+
+// isShellFault reports whether an exit code means that a shell could not run a program.
+func (e *Executor) isShellFault(code int) bool {
+	return code == model.ExitNotFound || code == model.ExitNotExecutable && e.cfg.Store.Read().Settings().Supports(model.FeatureNotExecutableFaults)
 }
 
 // useOf returns what a process has used; nil if that was not measured, as by an older supervisor.

@@ -28,6 +28,8 @@ func TestFaultsAreClassified(t *testing.T) {
 		{model.DriverExec, failedStart("make control group: write /sys/fs/cgroup/cpu/rota/1/cpu.cfs_quota_us: invalid argument"), model.FaultOfTask},
 		{model.DriverShell, notFound, model.FaultOfTask},
 		{model.DriverExec, notFound, ""},
+		{model.DriverShell, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 126}}, model.FaultOfTask},
+		{model.DriverShell, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 125}}, ""},
 	} {
 		bubble(t, func(r *rig) {
 			if got := r.faultOf(r.fire(job{name: "a", driver: c.driver}), &c.result); got != c.want {

@@ -78,3 +78,19 @@ func TestWhyInAGap(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyRemembersThatAJobUsedToBeFaster(t *testing.T) {
+	for _, fastRuns := range []int{3, 40} {
+		spec := hourly("a")
+		spec.History = model.History{Age: model.Duration(7 * hour)}
+		w := newWorld(t, spec)
+		for range fastRuns {
+			w.run("a", model.AttemptSucceeded, 10)
+		}
+		for range 6 {
+			w.run("a", model.AttemptSucceeded, 100)
+			w.prune("a")
+		}
+		w.why("a", "", "Slow: its long-term average is [12][0-9](\\.[0-9]+)?s")
+	}
+}

@@ -211,11 +211,14 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 		}
 	}
 	slices.Sort(usual)
+	stats := e.job.Stats
 	switch end := cmp.Or(r.EndedAt, e.Now); {
 	case r.SlowAt != 0 && end > r.SlowAt:
 		return causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
 	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
 		return causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
+	case stats != nil && stats.Averaged > usualRuns && end-r.StartedAt > model.Time(slowFactor*stats.UsualTook+model.LateAfter):
+		return causef(causeSlow, "its long-term average is %s%s", lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
 	}
 	return nil
 }
