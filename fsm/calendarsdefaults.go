@@ -25,19 +25,40 @@ func applyApplyDeclared(c *change, cmd *model.ApplyDeclared) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range results[:len(cmd.Calendars)] {
-		if !r.Changed || r.Created {
-			continue
-		}
-		for version := range c.JobsOfCalendar(model.JobKey{Namespace: r.Namespace, Name: r.Name}) {
-			if err := c.checkCalendars(version.Spec()); err != nil { // it was applied since the leader looked
-				return nil, fmt.Errorf("job %s: %w", version.JobKey(), err)
-			}
-		}
+	if err := c.checkUsersOfCalendars(results[:len(cmd.Calendars)]); err != nil {
+		return nil, err
 	}
 	result, _ := answer.(model.ApplyResult)
 	result.Declared = results
 	return result, nil
+}
+
+// checkUsersOfCalendars refuses a request that has changed a calendar but not all jobs that name it: such a job was
+// applied after the leader had looked. It visits the jobs of a namespace once, however many calendars have changed.
+func (v *View) checkUsersOfCalendars(calendars []model.DeclaredResult) error {
+	changed := map[model.JobKey]bool{}
+	var namespaces []string
+	for _, r := range calendars {
+		if r.Changed && !r.Created {
+			changed[model.JobKey{Namespace: r.Namespace, Name: r.Name}] = true
+			namespaces = append(namespaces, r.Namespace)
+		}
+	}
+	slices.Sort(namespaces)
+	for _, namespace := range slices.Compact(namespaces) {
+		isChanged := func(s model.Schedule) bool {
+			return changed[model.JobKey{Namespace: namespace, Name: s.CalendarName()}]
+		}
+		for version := range v.versionsMentioning(namespace, ".workdays", ".holidays") {
+			if !slices.ContainsFunc(version.Spec().Schedules, isChanged) {
+				continue
+			}
+			if err := v.checkCalendars(version.Spec()); err != nil {
+				return fmt.Errorf("job %s: %w", version.JobKey(), err)
+			}
+		}
+	}
+	return nil
 }
 
 // putDeclared puts the calendars, then the defaults, and returns their results in that order.
@@ -46,13 +67,15 @@ func putDeclared(c *change, cmd *model.ApplyDeclared) ([]model.DeclaredResult, e
 	if len(results) > model.MaxCalendars+model.MaxNamespaceDefaults {
 		return nil, errTooManyDeclared
 	}
-	for i, r := range results {
+	seen := make(map[model.DeclaredResult]bool, len(results))
+	for _, r := range results {
 		if err := c.checkName(r.Namespace); err != nil {
 			return nil, fmt.Errorf("%s: %w", r, err)
 		}
-		if slices.Contains(results[:i], r) {
+		if seen[r] {
 			return nil, fmt.Errorf("%w: %s: twice in one request", model.ErrInvalid, r)
 		}
+		seen[r] = true
 	}
 	for i := range cmd.Calendars {
 		row, r := &cmd.Calendars[i], &results[i]
@@ -153,9 +176,23 @@ func (v *View) Calendars() iter.Seq[*model.WorkCalendar] {
 func (v *View) JobsOfCalendar(key model.JobKey) iter.Seq[*model.JobVersion] {
 	names := func(s model.Schedule) bool { return s.CalendarName() == key.Name }
 	return func(yield func(*model.JobVersion) bool) {
-		for job := range scan[model.Job](v, tableJobs, indexID, rowkey.Text(key.Namespace)) {
-			version := v.Version(job.Key(), job.Version)
-			if !job.Deleting && version.Mentions(key.Name+".") && slices.ContainsFunc(version.Spec().Schedules, names) && !yield(version) {
+		for version := range v.versionsMentioning(key.Namespace, key.Name+".") {
+			if slices.ContainsFunc(version.Spec().Schedules, names) && !yield(version) {
+				return
+			}
+		}
+	}
+}
+
+// versionsMentioning yields the current version of each job of a namespace that contains one of the strings and is not
+// being deleted. It decodes no version.
+func (v *View) versionsMentioning(namespace string, texts ...string) iter.Seq[*model.JobVersion] {
+	return func(yield func(*model.JobVersion) bool) {
+		for version := range scan[model.JobVersion](v, tableVersions, indexID, rowkey.Text(namespace)) {
+			if !slices.ContainsFunc(texts, version.Mentions) {
+				continue
+			}
+			if job := v.Job(version.JobKey()); job != nil && !job.Deleting && job.Version == version.Version && !yield(version) {
 				return
 			}
 		}

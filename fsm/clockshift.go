@@ -201,8 +201,8 @@ func rewindJobs(c *change, to model.Time) {
 func forgetFires(c *change, key model.JobKey, after, until model.Time) {
 	stats := c.statsFor(key)
 	before := stats.Fires
-	for _, f := range slices.Collect(c.Fires(key)) {
-		if f.ScheduledAt <= after || f.ScheduledAt > until || f.Outcome == "" || c.RunActive(f.RunID) {
+	for _, f := range slices.Collect(c.FiresFrom(key, after+1)) {
+		if f.ScheduledAt > until || f.Outcome == "" || c.RunActive(f.RunID) {
 			continue
 		}
 		c.deleteFire(f)

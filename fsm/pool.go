@@ -3,6 +3,7 @@ package fsm
 import (
 	"fmt"
 	"iter"
+	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -16,6 +17,7 @@ type DeletePool struct {
 func applyApplyFile(c *change, cmd *model.ApplyFile) (any, error) {
 	var result model.ApplyResult
 	seen := make(map[string]bool, len(cmd.Pools))
+	held := sync.OnceValue(c.heldOfPools)
 	for i := range cmd.Pools {
 		p := &cmd.Pools[i]
 		if err := p.ValidateLogged(c.checkName); err != nil {
@@ -25,7 +27,7 @@ func applyApplyFile(c *change, cmd *model.ApplyFile) (any, error) {
 			return nil, fmt.Errorf("%w: pool %s stands twice in one request", model.ErrInvalid, p.Name)
 		}
 		seen[p.Name] = true
-		result.Pools = append(result.Pools, putPool(c, p))
+		result.Pools = append(result.Pools, putPool(c, p, held))
 	}
 	if n := count(c.Pools()); n > model.MaxPools {
 		return nil, fmt.Errorf("%w: the cluster would have %d pools, at most %d", model.ErrInvalid, n, model.MaxPools)
@@ -38,14 +40,15 @@ func applyApplyFile(c *change, cmd *model.ApplyFile) (any, error) {
 	return result, nil
 }
 
-func putPool(c *change, p *model.PutPool) model.PoolResult {
+// putPool creates or changes a pool. held returns heldOfPools, which is only computed if a pool is new.
+func putPool(c *change, p *model.PutPool, held func() map[string]int) model.PoolResult {
 	result := model.PoolResult{Name: p.Name, Limit: p.Limit, Created: true, Changed: true}
 	pool := model.Pool{Name: p.Name}
 	if old := c.Pool(p.Name); old != nil {
 		pool, result.Created, result.Changed = *old, false, old.Limit != p.Limit
 	} else {
 		// Runs of a version from when there was a pool of this name may be at work.
-		pool.Used = heldOf(c, p.Name)
+		pool.Used = held()[p.Name]
 	}
 	pool.Limit = p.Limit
 	if result.Changed {
@@ -54,17 +57,15 @@ func putPool(c *change, p *model.PutPool) model.PoolResult {
 	return result
 }
 
-// heldOf adds up what attempts hold of a pool.
-func heldOf(c *change, pool string) int {
-	sum := 0
-	for s := range c.Held() {
+// heldOfPools adds up what attempts hold of each pool.
+func (v *View) heldOfPools() map[string]int {
+	sums := map[string]int{}
+	for s := range v.Held() {
 		for _, use := range s.Pools {
-			if use.Name == pool {
-				sum += use.Weight
-			}
+			sums[use.Name] += use.Weight
 		}
 	}
-	return sum
+	return sums
 }
 
 func applyDeletePool(c *change, cmd *DeletePool) (any, error) {

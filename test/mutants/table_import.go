@@ -24,7 +24,7 @@ var importMutants = []mutant{
 	},
 	{
 		name: "calendar-left-behind", promise: "P8", breaks: "jobs that are not applied with a calendar keep its old days",
-		edits: []edit{{"fsm/calendarsdefaults.go", "if !r.Changed || r.Created {", "if r.Changed {"}},
+		edits: []edit{{"fsm/calendarsdefaults.go", "if r.Changed && !r.Created {", "if !r.Changed {"}},
 		test:  "TestCopiesOfACalendarStayEqual", in: "./fsm",
 	},
 	{
