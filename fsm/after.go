@@ -86,22 +86,24 @@ func putFollows(c *change, job model.JobKey, old, now *model.JobSpec) {
 	}
 }
 
-// startFollowers notes a run's success for the jobs that follow its job, and
-// starts those for which it was the last that they waited for.
-func startFollowers(c *change, run *model.Run, at model.Time) {
-	for f := range c.Followers(run.JobKey()) {
-		noted := *f
-		if c.followsByDay(f.JobKey()) {
-			noted.addSuccess(Success{RunID: run.ID, For: run.WorkTime(), At: at})
-		} else if noted.RunID = run.ID; c.supports(model.FeatureDeferredFollowers) {
-			noted.At = at
-		}
-		c.putFollow(&noted)
-		startIfDue(c, f.JobKey(), run.ID, at)
-		if run.For == 0 && c.supports(model.FeatureStalls) && c.hasActiveRuns(f.JobKey()) {
-			countDueEvent(c, f.JobKey(), at)
-		}
+// noteSuccess notes a success for one follower, and starts it if it waited only for this success. past is set for a
+// run of heal or backfill.
+func noteSuccess(c *change, f *Follow, s Success, past bool) {
+	noted := *f
+	if c.followsByDay(f.JobKey()) {
+		noted.addSuccess(s)
+	} else if noted.RunID = s.RunID; c.supports(model.FeatureDeferredFollowers) {
+		noted.At = s.At
 	}
+	c.putFollow(&noted)
+	if !c.supports(model.FeatureBacklog) {
+		s.For = 0 // older programs look the time up in the run
+	}
+	startAfter(c, f.JobKey(), s, s.At)
+	if !past && c.supports(model.FeatureStalls) && c.hasActiveRuns(f.JobKey()) {
+		countDueEvent(c, f.JobKey(), s.At)
+	}
+	c.chargeFollower(f)
 }
 
 // startIfDue starts a run of a job if the jobs that it follows have succeeded since
@@ -110,7 +112,12 @@ func startFollowers(c *change, run *model.Run, at model.Time) {
 // it is resumed, and at the end of each of its runs. latest is the run that has just
 // succeeded, if one has.
 func startIfDue(c *change, key model.JobKey, latest string, at model.Time) {
-	job := c.Job(key)
+	startAfter(c, key, Success{RunID: latest}, at)
+}
+
+// startAfter is startIfDue for a success whose run may have left the history while the success was in the backlog.
+func startAfter(c *change, key model.JobKey, upstream Success, at model.Time) {
+	job, latest := c.Job(key), upstream.RunID
 	if job == nil || job.Deleting || job.Paused {
 		return
 	}
@@ -134,7 +141,7 @@ func startIfDue(c *change, key model.JobKey, latest string, at model.Time) {
 		fresh.RunID, fresh.At = "", 0
 		c.putFollow(&fresh)
 	}
-	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: c.workTimeOf(latest)}, at) {
+	if job.Shadow || startFollower(c, job, spec, &Success{RunID: latest, For: cmp.Or(c.workTimeOf(latest), upstream.For)}, at) {
 		return
 	}
 	for _, f := range successes {

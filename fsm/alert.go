@@ -160,20 +160,35 @@ type NoteConditions struct {
 }
 
 func applyNoteConditions(c *change, cmd *NoteConditions) (any, error) {
+	if !c.supports(model.FeatureBacklog) {
+		noteConditions(c, cmd.Cleared, cmd.Raised, cmd.At)
+		return nil, nil
+	}
+	// One condition at a time, so that the leader can leave the finished conditions out when it proposes the rest.
+	for i := 0; i < len(cmd.Cleared) && !c.mustYield(); i++ {
+		noteConditions(c, cmd.Cleared[i:i+1], nil, cmd.At)
+	}
+	for i := 0; i < len(cmd.Raised) && !c.mustYield(); i++ {
+		noteConditions(c, nil, cmd.Raised[i:i+1], cmd.At)
+	}
+	return nil, nil
+}
+
+func noteConditions(c *change, cleared, raised []model.Condition, at model.Time) {
 	for r := range c.Receivers() {
 		key := r.Spec.Key()
-		for i := range cmd.Cleared {
-			clearCondition(c, &r.Spec, &cmd.Cleared[i], cmd.At)
+		for i := range cleared {
+			clearCondition(c, &r.Spec, &cleared[i], at)
 		}
-		for i := range cmd.Raised {
-			if cond := &cmd.Raised[i]; c.Unannounced(c.Receiver(key), cond) {
-				n := &model.Notification{Event: ConditionEvent(key.Namespace, cond, cmd.At)}
+		for i := range raised {
+			if cond := &raised[i]; c.Unannounced(c.Receiver(key), cond) {
+				n := &model.Notification{Event: ConditionEvent(key.Namespace, cond, at)}
 				openAlert(c, key, n)
 				queueFor(c, key, n)
 			}
 		}
+		c.chargeReads(readsPerWrite)
 	}
-	return nil, nil
 }
 
 // clearCondition closes a receiver's alert of a condition. A lost node may have opened the incident of no leader

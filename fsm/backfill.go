@@ -3,7 +3,6 @@ package fsm
 import (
 	"fmt"
 	"iter"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -109,6 +108,9 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 		if err := c.CheckBackfill(j.Job); err != nil {
 			return nil, err
 		}
+		if c.postponed(backlogUnqueue, j.Job, "") {
+			return nil, fmt.Errorf("%w: the backfill queue of job %s is still being cancelled: repeat the request in a moment", model.ErrConflict, j.Job)
+		}
 		stats := c.statsFor(j.Job)
 		for _, t := range j.Times {
 			if queueBackfill(c, cmd, stats, t) {
@@ -184,17 +186,13 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 || c.CheckBackfill(key) != nil || c.Job(key).Paused {
 		return
 	}
+	if c.postponed(backlogUnqueue, key, "") {
+		return
+	}
 	version := c.Version(key, c.Job(key).Version)
 	exclusive := version.Spec().Exclusive()
 	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
-		var active []string
-		others := 0
-		for r := range c.ActiveRuns(key) {
-			active = append(active, r.ID)
-			if r.For != 0 {
-				others++
-			}
-		}
+		others := c.counted(tableRuns, backfillCount, rowkey.Job(key))
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) {
 			return
 		}
@@ -203,7 +201,11 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 			Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, CreatedAt: at, Overlap: model.OverlapAllow, Opened: !exclusive,
 		}
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
-			run.Overlap, run.Condition = model.OverlapQueue, active
+			run.Overlap = model.OverlapQueue
+			for r := range c.ActiveRuns(key) {
+				run.Condition = append(run.Condition, r.ID)
+			}
+			c.chargeReads(len(run.Condition))
 		}
 		run.Params, _ = version.Spec().ResolveLoggedParams(nil) // CheckBackfill has
 		linkBackfill(c, b, run.ID)
@@ -259,16 +261,23 @@ func applyCancelBackfills(c *change, cmd *CancelBackfills) (any, error) {
 	if _, err := c.liveJob(cmd.Job); err != nil {
 		return nil, err
 	}
-	return cancelBackfills(c, cmd.Job), nil
+	queued := count(c.QueuedBackfills(cmd.Job))
+	unqueueBackfills(c, cmd.Job, backlogUnqueue)
+	return queued, nil
 }
 
-func cancelBackfills(c *change, key model.JobKey) int {
-	queued := slices.Collect(c.QueuedBackfills(key))
-	if len(queued) == 0 {
-		return 0
+// unqueueBackfills empties the queue of a job, and reports whether it has finished. If not, it leaves the rest to a
+// backlog item of the given kind.
+func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
+	if firstOf(c.QueuedBackfills(key)) == nil {
+		return true
 	}
 	stats := c.statsFor(key)
-	for _, old := range queued {
+	defer c.putStats(stats)
+	for old := range c.QueuedBackfills(key) {
+		if c.yieldJob(kind, key) {
+			return false
+		}
 		if old.RunID == "" {
 			c.remove(tableBackfills, old)
 			stats.Backfills--
@@ -278,6 +287,5 @@ func cancelBackfills(c *change, key model.JobKey) int {
 		b.Queued = false
 		c.put(tableBackfills, &b)
 	}
-	c.putStats(stats)
-	return len(queued)
+	return true
 }

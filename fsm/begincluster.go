@@ -18,6 +18,7 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	st.base += restoreGap
 	index := st.index.Load() + restoreGap
 	c := st.change(index)
+	c.atomic = true
 	settings := *c.Settings()
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
 	// The format must allow the new name. Raising it further is left to the leader, which respects holds and writes a backup.

@@ -100,6 +100,7 @@ func BenchmarkWideGraph(b *testing.B) {
 		run := fmt.Sprint("m", n)
 		l.took(l.start("j", run))
 		for !l.view().Run(run).State.Ended() {
+			l.finishBacklog()
 			arm := ArmShards{At: l.now}
 			for s := range l.view().Pending() {
 				if arm.Placements = append(arm.Placements, Placement{AttemptRef: s.Ref(), Node: "n1", Incarnation: 1}); len(arm.Placements) == 500 {

@@ -15,9 +15,15 @@ type draft struct {
 	marked bool
 	// audit has the rows that the entry adds to it.
 	audit []*model.AuditRow
+	// budget is that of each command: maxWrites, except in tests.
+	budget int
+	// spent is the cost of the entry's commands so far, and rare counts the commands among them that are not frequent.
+	spent, rare int
 }
 
-func newDraft(base *memstore.Snapshot) *draft { return &draft{Draft: storage.NewDraft(base, layouts)} }
+func newDraft(base *memstore.Snapshot) *draft {
+	return &draft{Draft: storage.NewDraft(base, layouts), budget: maxWrites}
+}
 
 // written reports whether the entry has written to the table.
 func (d *draft) written(t table) bool { return d.Written(storage.Table(t)) }
@@ -29,7 +35,7 @@ func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	for _, row := range d.audit {
 		changed(nil, row)
 	}
-	d.audit = nil
+	d.audit, d.spent, d.rare = nil, 0, 0
 }
 
 // change is one command's transaction: the reads of View, and the writes, which go
@@ -42,14 +48,10 @@ type change struct {
 	actor *model.Actor
 	late  lateWork
 	usage map[model.JobKey]*usageList
-}
-
-// maxWrites is after how many rows a command leaves to later ones what can wait: readers wait for Apply.
-const maxWrites = 5000
-
-// exhausted reports whether the command has written that many.
-func (c *change) exhausted() bool {
-	return c.draft.PendingWrites() >= maxWrites && c.supports(model.FeatureBoundedWrites)
+	// charged is the cost of the command beside its writes.
+	charged int
+	// atomic is set for work that must be complete at the end of its entry, whatever it costs.
+	atomic bool
 }
 
 func (c *change) put(table table, obj any) { c.draft.Put(storage.Table(table), obj) }
@@ -132,6 +134,29 @@ func (c *change) deleteRun(id string) {
 	}
 	if r := c.Run(id); r != nil {
 		c.remove(tableRuns, r)
+	}
+}
+
+// dropEndedRun removes a run that has no pending or held shard. Its tasks and shards may be left to the backlog, since
+// nothing acts on them without the run.
+func dropEndedRun(c *change, run *model.Run) {
+	c.remove(tableRuns, run)
+	purgeRun(c, run.ID)
+}
+
+// purgeRun removes the tasks and shards of a run that is gone.
+func purgeRun(c *change, id string) {
+	for s := range c.Shards(id) {
+		if c.yieldID(backlogPurge, id) {
+			return
+		}
+		c.removeShard(s)
+	}
+	for t := range c.Tasks(id) {
+		if c.yieldID(backlogPurge, id) {
+			return
+		}
+		c.remove(tableTasks, t)
 	}
 }
 

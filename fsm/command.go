@@ -124,6 +124,7 @@ var dispatch = makeDispatch(
 	def(model.OpNoteSlowDisk, "note_slow_disk", applyNoteSlowDisk),
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
 	def(model.OpAbortRun, "abort_run", applyAbortRun),
+	def(model.OpContinueBacklog, "continue_backlog", applyContinueBacklog),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -33,15 +33,35 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 		}
 	}
 	c.putJob(&job)
-	for run := range c.ActiveRuns(cmd.Job) {
+	continueDelete(c, cmd.Job, cmd.At)
+	return nil, nil
+}
+
+// continueDelete cancels the runs of a job that is being deleted, and removes the job if none stays active.
+func continueDelete(c *change, key model.JobKey, at model.Time) {
+	job := c.Job(key)
+	if job == nil || !job.Deleting {
+		return // the end of its last run has removed it, and it may have been applied again
+	}
+	for run := range c.ActiveRuns(key) {
+		if run.Cancelling {
+			continue
+		}
+		if c.yieldJob(backlogDelete, key) {
+			return
+		}
 		if now := c.Run(run.ID); now != nil && !now.State.Ended() {
-			cancelRun(c, now, "job deleted", cmd.At)
+			cancelRun(c, now, "job deleted", at)
 		}
 	}
-	if c.Job(cmd.Job) != nil && !c.hasActiveRuns(cmd.Job) {
-		removeJob(c, &job)
+	if c.Job(key) != nil && !c.hasActiveRuns(key) {
+		removeJob(c, job)
 	}
-	return nil, nil
+}
+
+// awaitsDeletion reports whether the job of a run is being deleted. The backlog may not have cancelled the run yet.
+func (v *View) awaitsDeletion(run *model.Run) bool {
+	return v.supports(model.FeatureBacklog) && v.Job(run.JobKey()).Deleting
 }
 
 // DeletedJob returns what is left of a job that was deleted and not applied again, or nil.
@@ -57,14 +77,20 @@ func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
 // removeJob removes a job that is being deleted and has no active run. Its outcomes and versions stay.
 func removeJob(c *change, job *model.Job) {
 	key := job.Key()
+	for r := range c.Runs(key) {
+		if c.yieldJob(backlogDelete, key) {
+			return
+		}
+		dropEndedRun(c, r)
+	}
+	if !unqueueBackfills(c, key, backlogDelete) {
+		return
+	}
 	version := c.Version(key, job.Version)
 	putFollows(c, key, version.Spec(), nil)
 	putWatch(c, key, nil, 0)
 	recountPools(c, version.Spec(), nil)
 	countReceivers(c, version.Spec(), -1)
-	for r := range c.Runs(key) {
-		c.deleteRun(r.ID)
-	}
 	for cur := range c.Cursors(key) {
 		c.deleteCursor(cur)
 	}
@@ -74,7 +100,6 @@ func removeJob(c *change, job *model.Job) {
 		forgetJob(c, key)
 		return
 	}
-	cancelBackfills(c, key)
 	old := c.statsFor(key)
 	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
 	for f := range c.FiresFrom(key, job.DeletedAt+1) {
@@ -105,18 +130,35 @@ func reviveJob(c *change, key model.JobKey, at model.Time) uint64 {
 	return deleted.Version
 }
 
-// forgetJob removes the history of a job that is gone.
+// forgetJob removes the history of a job that is gone. If the command must yield, the job stays among the deleted jobs,
+// and the next PruneHistory continues.
 func forgetJob(c *change, key model.JobKey) {
+	deleted, stats := c.DeletedJob(key), c.statsFor(key)
+	stop := func() bool {
+		if deleted == nil || !c.mustYield() {
+			return false
+		}
+		c.putStats(stats)
+		return true
+	}
 	for f := range c.Fires(key) {
+		if stop() {
+			return
+		}
 		c.deleteFire(f)
+		stats.Fires--
+	}
+	for b := range c.Backfills(key, 0) {
+		if stop() {
+			return
+		}
+		c.remove(tableBackfills, b)
+		stats.Backfills--
 	}
 	for v := range c.Versions(key) {
 		c.deleteVersion(v)
 	}
-	for b := range c.Backfills(key, 0) {
-		c.remove(tableBackfills, b)
-	}
-	if deleted := c.DeletedJob(key); deleted != nil {
+	if deleted != nil {
 		c.remove(tableDeleted, deleted)
 	}
 	c.deleteStats(key)

@@ -36,6 +36,10 @@ type DisplaceShards struct {
 func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 	results := make([]error, len(cmd.Items))
 	for i, ref := range cmd.Items {
+		if c.mustYield() {
+			results[i] = ErrEntryFull
+			continue
+		}
 		s := c.Shard(ref.RunID, ref.Task, ref.Shard)
 		if s == nil || s.Current.Number != ref.Attempt {
 			results[i] = model.ErrStale

@@ -102,9 +102,7 @@ func notifyDeleted(c *change, job *model.Job) {
 		e.Namespace, e.Job, e.Version = job.Namespace, job.Name, job.Version
 		identifyEvent(e, "deleted", rowkey.Number(job.CreateIndex))
 	})
-	for f := range c.Followers(job.Key()) {
-		stallIfOrphaned(c, f.JobKey(), job.DeletedAt)
-	}
+	stallFollowers(c, job.Key(), "", job.DeletedAt)
 }
 
 // Culprit returns the shard by which a run failed: the first that failed of the

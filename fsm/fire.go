@@ -65,11 +65,7 @@ func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 }
 
 func applyDecideFires(c *change, cmd *DecideFires) (any, error) {
-	results := make([]error, len(cmd.Decisions))
-	for i := range cmd.Decisions {
-		results[i] = decideFire(c, &cmd.Decisions[i], cmd.At)
-	}
-	return results, nil
+	return eachItem(c, cmd.Decisions, func(d *FireDecision) error { return decideFire(c, d, cmd.At) }), nil
 }
 
 func decideFire(c *change, d *FireDecision, at model.Time) error {

@@ -87,6 +87,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpPauseHandover: func() any { return new(PauseHandover) },
 	model.OpAbortRun:      func() any { return new(CancelRun) },
 
+	model.OpContinueBacklog: func() any { return new(ContinueBacklog) },
+
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
 	model.OpRecordMessages: func() any { return new(RecordMessages) },

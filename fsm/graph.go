@@ -62,6 +62,9 @@ func releaseReady(c *change, run *model.Run, at model.Time) {
 		if rt := c.Task(run.ID, t.Name); rt.State != model.TaskWaiting || rt.Unmet > 0 {
 			continue
 		}
+		if c.yieldID(backlogRun, run.ID) {
+			break
+		}
 		if done := releaseTask(c, run, t, at); done != nil {
 			ended = append(ended, done)
 		}
@@ -136,6 +139,9 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	}
 	if run.Cancelling {
 		return end(model.TaskCancelled, "")
+	}
+	if c.yieldID(backlogRun, run.ID) {
+		return nil
 	}
 	return releaseTask(c, run, dep, at)
 }

@@ -108,6 +108,26 @@ func (l *lab) view() *View {
 // work returns how many rows Apply has read and written since the state was last replaced.
 func (l *lab) work() storage.Work { return l.store.state.Load().draft.Work() }
 
+// setBudget gives each command a budget of so many writes, so that small states reach it.
+func (l *lab) setBudget(writes int) { l.store.state.Load().draft.budget = writes }
+
+// finishBacklog continues the backlog until it is empty, as a leader does.
+func (l *lab) finishBacklog() {
+	l.t.Helper()
+	for n := 0; firstOf(l.store.Read().Backlog()) != nil; n++ {
+		if l.must(model.OpContinueBacklog, ContinueBacklog{At: l.now}); n == 10_000 {
+			l.t.Fatalf("the backlog makes no progress at %+v", firstOf(l.store.Read().Backlog()))
+		}
+	}
+}
+
+// putRow writes a row without a command.
+func (l *lab) putRow(table table, row any) {
+	st := l.store.state.Load()
+	st.change(l.index).put(table, row)
+	st.commit(l.index)
+}
+
 func (l *lab) hash() string {
 	_, digest := l.store.Hash()
 	return digest

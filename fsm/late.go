@@ -16,6 +16,9 @@ type NoteLateRuns struct {
 
 func applyNoteLateRuns(c *change, cmd *NoteLateRuns) (any, error) {
 	for _, id := range cmd.IDs {
+		if c.mustYield() {
+			break // the leader finds the remaining runs again
+		}
 		if old := c.Run(id); old != nil && old.MayBeLate() && old.LateAt <= cmd.At {
 			r := *old
 			r.LateAt = 0

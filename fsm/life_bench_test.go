@@ -3,6 +3,7 @@ package fsm
 import (
 	"errors"
 	"fmt"
+	"math"
 	"syscall"
 	"testing"
 
@@ -66,6 +67,7 @@ func benchLife(b *testing.B, kind life) {
 // measure applies entries of so many items each; if read, it takes a view after each.
 func (l *lab) measure(b *testing.B, entries [][]byte, items int, read bool) {
 	b.Helper()
+	l.setBudget(math.MaxInt) // the entries were made in advance, and cannot be proposed again
 	b.ReportAllocs()
 	b.ResetTimer()
 	before := processorTime(b)

@@ -39,6 +39,7 @@ func queueFor(c *change, key model.JobKey, n *model.Notification) {
 	case r.Pending > MaxReceiverNotifications:
 		omit(c, key, fmt.Sprintf("more than %d notifications waited for its receiver", MaxReceiverNotifications))
 	case c.notifyStats().ForReceivers > MaxAllReceiverNotifications:
+		c.chargeReads(c.notifyStats().Receivers)
 		omit(c, c.aboveItsShare(r).Spec.Key(), fmt.Sprintf("more than %d notifications waited for all receivers", MaxAllReceiverNotifications))
 	}
 }
@@ -74,6 +75,7 @@ func mergeInto(c *change, n *model.Notification) {
 			equal = other
 		}
 	}
+	c.chargeReads(waiting)
 	if waiting < mergeAfter || equal == nil {
 		return
 	}

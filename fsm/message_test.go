@@ -3,6 +3,7 @@ package fsm
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -39,7 +40,9 @@ func TestFullQueueOfAReceiver(t *testing.T) {
 	for i := range MaxReceiverNotifications + 5 {
 		flood.Raised = append(flood.Raised, model.Condition{Event: model.EventNodeLost, Subject: fmt.Sprint("n", i)})
 	}
-	l.must(model.OpNoteConditions, flood)
+	for some := range slices.Chunk(flood.Raised, 100) {
+		l.must(model.OpNoteConditions, NoteConditions{At: l.now, Raised: some})
+	}
 	r, first := l.view().Receiver(key("pager")), l.waitingFor("pager")[0]
 	if r.Pending != MaxReceiverNotifications || r.Omitted != 6 || first.Name != model.EventRecovered {
 		t.Errorf("%d wait, %d are omitted, the first is %s: want the end of the incident kept", r.Pending, r.Omitted, first.Name)

@@ -129,20 +129,29 @@ func setStatus(c *change, cmd *DrainNode) error {
 		liftQuarantines(c, n.ID, cmd.At)
 	}
 	c.putNode(&n)
-	if n.Status != model.NodeReady {
-		askBack(c, n.ID)
-	}
-	startTriggeredOn(c, n.ID, cmd.At)
+	followNodeStatus(c, n.ID, cmd.At)
 	return nil
+}
+
+// followNodeStatus retracts what is armed on a node that is not ready, and starts the triggers that wait for the node.
+func followNodeStatus(c *change, node string, at model.Time) {
+	if !c.isReady(node) {
+		askBack(c, node)
+	}
+	startTriggeredOn(c, node, at)
 }
 
 // askBack takes back what a node holds and has not started. What runs there
 // goes on.
 func askBack(c *change, node string) {
 	for s := range c.HeldBy(node) {
-		if s.State == model.ShardArmed {
-			retract(c, s, model.WhyDrain)
+		if s.State != model.ShardArmed {
+			continue
 		}
+		if c.yieldID(backlogNode, node) {
+			return
+		}
+		retract(c, s, model.WhyDrain)
 	}
 }
 

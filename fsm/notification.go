@@ -69,6 +69,7 @@ func addNotification(c *change, n *model.Notification) {
 			oldest = other
 		}
 	}
+	c.chargeReads(waiting)
 	if waiting > MaxJobNotifications {
 		dropNotification(c, oldest, fmt.Sprintf("more than %d notifications of its job waited", MaxJobNotifications))
 		return

@@ -75,6 +75,7 @@ func condition(c *change, run *model.Run) []string {
 			ids = append(ids, other.ID)
 		}
 	}
+	c.chargeReads(len(ids))
 	if len(later) == 0 {
 		return ids
 	}
@@ -134,13 +135,15 @@ func shrinkCondition(c *change, run *model.Run) {
 	for other := range c.Blockers(run) {
 		r.Condition = append(r.Condition, other.ID)
 	}
+	c.chargeReads(4 * len(run.Condition)) // a lookup costs more than a step of a scan
 	if len(r.Condition) != len(run.Condition) {
 		c.putRun(&r)
 	}
 }
 
 // ReplaceRuns makes way for a run whose overlap policy is replace: what its
-// condition names is cancelled, or, where it has not started, taken back.
+// condition names is cancelled, or, where it has not started, taken back. Its result is true if it has used its budget
+// and must be proposed again.
 type ReplaceRuns struct {
 	At model.Time `codec:"at"`
 	By string     `codec:"by"`
@@ -155,6 +158,9 @@ func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 		return nil, model.ErrStale // it may not happen itself: nothing is killed for it
 	}
 	for run := range c.Blockers(by) {
+		if c.mustYield() {
+			return true, nil
+		}
 		replaceRun(c, run, by, cmd.At)
 	}
 	return nil, nil

@@ -66,6 +66,7 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
 	c.putJob(&job)
 	releaseHolds(c, &job, at)
+	c.chargeReads(c.activeRunCount(job.Key()))
 	restartDueCount(c, job.Key())
 	if c.supports(model.FeatureResumeStartsWaitingRuns) {
 		startIfDue(c, job.Key(), "", at)
@@ -95,6 +96,7 @@ func pauseRuns(c *change, key model.JobKey, at model.Time) {
 			}
 		}
 	}
+	c.chargeReads(3 * c.activeRunCount(key))
 	defer overtakeHeld(c, key)
 	for run := range c.ActiveRuns(key) {
 		if c.holdsOnPause(run) || c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand() {

@@ -41,7 +41,7 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 		if cmd.Scope.Namespace != "" && job.Namespace != cmd.Scope.Namespace {
 			break
 		}
-		if seen++; seen > pauseBatch {
+		if seen++; seen > pauseBatch || c.mustYield() {
 			return progress, nil
 		}
 		progress.Next = job.Key()

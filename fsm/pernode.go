@@ -38,11 +38,7 @@ type Cut struct {
 }
 
 func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
-	results := make([]error, len(cmd.Cuts))
-	for i := range cmd.Cuts {
-		results[i] = cutForNodes(c, &cmd.Cuts[i], cmd.At)
-	}
-	return results, nil
+	return eachItem(c, cmd.Cuts, func(cut *Cut) error { return cutForNodes(c, cut, cmd.At) }), nil
 }
 
 func cutForNodes(c *change, cut *Cut, at model.Time) error {
@@ -60,6 +56,7 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	if len(cut.Nodes) == 0 || len(cut.Nodes) > model.MaxShards {
 		return fmt.Errorf("%w: a task for %d nodes", model.ErrInvalid, len(cut.Nodes))
 	}
+	c.chargeReads(len(cut.Nodes))
 	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
 	t := c.taskOf(run, cut.Task)
 	rt.Nodes = cut.Nodes

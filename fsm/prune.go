@@ -29,6 +29,11 @@ func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
 		if c.exhausted() {
 			return i, nil
 		}
+		if stats := c.Stats(key); stats != nil && c.supports(model.FeatureBacklog) {
+			if c.chargeReads(stats.Runs + stats.Backfills); c.exhausted() {
+				return i + 1, nil
+			}
+		}
 	}
 	return len(cmd.Jobs) + len(cmd.Forget), nil
 }
@@ -37,8 +42,11 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 	stats := c.statsFor(key)
 	before := stats.Runs + stats.Fires + stats.Backfills
 	for r := range c.endedRuns(key) {
+		if c.mustYield() {
+			break
+		}
 		if c.Outlived(r.EndedAt, now, history.KeepFor()) {
-			c.deleteRun(r.ID)
+			dropEndedRun(c, r)
 			dropRunOf(stats, r)
 		}
 	}

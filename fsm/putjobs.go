@@ -210,6 +210,7 @@ func dropOldVersions(c *change, job *model.Job) {
 	for r := range c.ActiveRuns(job.Key()) {
 		needed[r.Version] = true
 	}
+	c.chargeReads(c.activeRunCount(job.Key()))
 	for v := range c.Versions(job.Key()) {
 		if v.Version+model.KeptVersions > job.Version {
 			break
@@ -254,7 +255,7 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 // time but not started: the new version decides those instants. Fires that are
 // due already stay: the new version decides only what comes after it.
 func withdrawFires(c *change, key model.JobKey, at model.Time) {
-	for run := range c.ActiveRuns(key) {
+	for run := range c.unopenedRuns(key) {
 		if run.Opened || run.ScheduledAt <= at {
 			continue // a manual run has no instant
 		}

@@ -157,6 +157,8 @@ func (a *author) step() (model.Opcode, any) {
 		if report, ok := a.lateResult(v); ok {
 			return model.OpReportAttempts, report
 		}
+	case n == 92 && a.rng.IntN(4) == 0: // TestRandomLogsWithBacklog fills the backlog
+		return model.OpContinueBacklog, ContinueBacklog{a.now}
 	case n == 93:
 		return a.changeRun(v)
 	case n == 91:

@@ -66,16 +66,16 @@ type ReportAttempts struct {
 }
 
 func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
-	results := make([]error, len(cmd.Reports))
-	for i := range cmd.Reports {
-		results[i] = applyReport(c, cmd, &cmd.Reports[i])
-	}
+	results := eachItem(c, cmd.Reports, func(r *Report) error { return applyReport(c, cmd, r) })
 	finishLateResults(c)
 	return results, nil
 }
 
 func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
+	if c.Run(r.RunID) == nil { // its shards may be removed later
+		return model.ErrStale
+	}
 	late := r.Kind == ReportEnded && model.IsResult(r.Outcome) && s.AwaitsResult(r.Attempt, cmd.Node)
 	if !late && (s == nil || s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation) {
 		return model.ErrStale

@@ -94,7 +94,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
 	next := max(index, b.Index) + restoreGap
 	s.change = s.next.change(next)
-	s.actor = actor
+	s.actor, s.atomic = actor, true
 	s.finish()
 	s.next.commit(next)
 	s.next.ring.restartAfter(next)

@@ -41,6 +41,10 @@ func (s *restoration) take(table table, obj any) error {
 		s.audit = append(s.audit, row.Rows...)
 	case *model.StoredSecret:
 		s.secrets = append(s.secrets, row)
+	case *BacklogItem:
+		if row.Success == nil || s.cmd.CatchUp { // otherwise its followers may have run since
+			s.next.load(table, obj)
+		}
 	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
 		// They are about the machines of the other cluster, and about its restores.
 	default:
@@ -248,13 +252,17 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 // restoreSecrets keeps the secrets of this cluster as they are, and adds those that only the backup
 // knows: a value may have been replaced since, and the key file that the backup needs may be gone.
 func (s *restoration) restoreSecrets() {
+	n, size := 0, 0
+	keep := func(row *model.StoredSecret) {
+		s.put(tableSecrets, row)
+		n, size = n+1, size+len(row.Sealed)
+	}
 	for own := range s.own.Secrets() {
-		row := *own
-		s.put(tableSecrets, &row)
+		keep(new(*own))
 	}
 	for _, row := range s.secrets {
-		if old := s.Secret(row.Namespace, row.Name); old == nil && s.checkSecret(row, nil) == nil {
-			s.put(tableSecrets, row)
+		if s.Secret(row.Namespace, row.Name) == nil && s.validateSecret(row) == nil && secretsFit(n+1, size+len(row.Sealed)) {
+			keep(row)
 		}
 	}
 }

@@ -192,7 +192,10 @@ func (v *View) endedInTime(r *model.Run) bool {
 // reason. Kept, the run would push real ones out of the history, and be listed among them.
 // A client that saw its ID finds the reason in the fire.
 func dropRun(c *change, run *model.Run, at model.Time) {
-	c.deleteRun(run.ID)
+	for s := range c.Shards(run.ID) { // its gate, which must not be placed any more
+		c.removeShard(s)
+	}
+	dropEndedRun(c, run)
 	afterRun(c, run.JobKey(), nil, at)
 }
 
@@ -228,19 +231,44 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	stats.Runs++
 	stats.Bytes += ended.Bytes
 	countEnd(c, stats, ended)
+	trimRuns(c, stats, ended.ID)
+	c.putStats(stats)
+}
+
+// trimRuns removes a job's oldest ended runs until the rest is within its limits, and counts that in stats, which the
+// caller puts. It keeps the run that has ended last, which is an old run after a retry.
+func trimRuns(c *change, stats *model.JobStats, keep string) {
+	key := stats.JobKey()
 	limit := c.historyOf(key).KeepRuns()
-	if stats.Runs > limit || stats.Bytes > model.MaxHistoryBytes {
-		for old := range c.Runs(key) {
-			if stats.Runs <= limit && stats.Bytes <= model.MaxHistoryBytes {
-				break
-			}
-			if old.State.Ended() && old.ID != ended.ID { // an old run may end anew, by a retry
-				c.deleteRun(old.ID)
-				dropRunOf(stats, old)
-			}
+	withinLimits := func() bool { return stats.Runs <= limit && stats.Bytes <= model.MaxHistoryBytes }
+	if withinLimits() {
+		return
+	}
+	for old := range c.endedRuns(key) {
+		if withinLimits() || old.ID != keep && c.yieldJob(backlogTrim, key) {
+			return
+		}
+		if old.ID != keep {
+			dropEndedRun(c, old)
+			dropRunOf(stats, old)
 		}
 	}
+}
+
+// continueTrim is trimRuns for the backlog.
+func continueTrim(c *change, key model.JobKey) {
+	if job := c.Job(key); job == nil || job.Deleting {
+		return
+	}
+	stats, last := c.statsFor(key), &model.Run{}
+	for r := range c.endedRuns(key) {
+		if r.ModifyIndex >= last.ModifyIndex {
+			last = r
+		}
+	}
+	trimRuns(c, stats, last.ID)
 	c.putStats(stats)
+	c.chargeReads(stats.Runs)
 }
 
 // bytesOf returns about how much memory a run that has ended takes.

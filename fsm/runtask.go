@@ -180,6 +180,9 @@ func cutTask(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (why s
 		pieces = len(items)
 	}
 	rt.Shards = model.PiecesOf(int64(len(items)), pieces)
+	if rt.Shards >= manyShards {
+		c.chargeReads(run.TasksTotal)
+	}
 	return c.tooManyShards(rt)
 }
 
@@ -219,6 +222,9 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	}
 	admitDeferred(c, rt, limit, line)
 	for rt.Made < end && rt.Live < limit {
+		if rt.Live > 0 && c.yieldID(backlogRun, run.ID) { // a task without a live shard would end
+			return
+		}
 		i := rt.Made
 		rt.Made++
 		s := &model.Shard{

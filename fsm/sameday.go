@@ -109,6 +109,9 @@ func useDay(c *change, spec *model.JobSpec, day string) (before []*Follow) {
 // overlap policy allows no more.
 func startDays(c *change, job *model.Job, spec *model.JobSpec, at model.Time) {
 	for day := c.commonDay(spec); day != nil; day = c.commonDay(spec) {
+		if c.yieldJob(backlogStart, job.Key()) {
+			return
+		}
 		before := useDay(c, spec, day.Day)
 		if job.Shadow || startFollower(c, job, spec, day, at) {
 			continue
@@ -138,6 +141,9 @@ type Date struct {
 
 func applyDateSuccesses(c *change, cmd *DateSuccesses) (any, error) {
 	for _, d := range cmd.Dates {
+		if c.mustYield() {
+			break // the leader finds the remaining successes again
+		}
 		old := c.Follow(d.Job, d.Upstream)
 		if old == nil || len(d.Day) != len(time.DateOnly) || c.currentSpec(d.Job).AfterTimezone != d.Zone {
 			continue
@@ -154,6 +160,8 @@ func applyDateSuccesses(c *change, cmd *DateSuccesses) (any, error) {
 		}
 		c.putFollow(&f)
 		startIfDue(c, d.Job, "", cmd.At)
+		c.chargeFollower(old)
+		c.chargeReads(len(old.Days) * len(old.Days) / readsPerWrite)
 	}
 	return nil, nil
 }

@@ -42,6 +42,7 @@ const (
 	tableDefaults      // namespace: what its jobs get when they are applied
 	tableWatches       // job: its boot and path triggers, and what each node has seen of them
 	tableQuarantines   // job, version, task: the nodes on which it could not start
+	tableBacklog       // job, kind, run or node: work that is left to later entries
 
 	tableCount
 )
@@ -71,8 +72,8 @@ const (
 	byDeadline = "deadline"
 	// byNode lists the shards that a node holds.
 	byNode = "node"
-	// byPending lists the shards that wait for a place, in the order of the queue, queued backfills, and follows
-	// with a success that has no day yet.
+	// byPending lists the shards that wait for a place, in the order of the queue, queued backfills, follows
+	// with a success that has no day yet, and the backlog in its order.
 	byPending = "pending"
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
 	// try, and deleted jobs by when they were.
@@ -148,6 +149,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableDefaults, "defaults", storage.IndexOf(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
 	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
 	tableOf(tableQuarantines, "quarantines", storage.IndexOf(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
+	tableOf(tableBacklog, "backlog", storage.IndexOf(indexID, (*BacklogItem).key), storage.IndexOf(byPending, (*BacklogItem).orderKey)),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

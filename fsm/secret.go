@@ -46,9 +46,8 @@ func applyPutSecret(c *change, cmd *PutSecret) (any, error) {
 	return next, nil
 }
 
-// checkSecret checks the names and the room for a secret that takes the place of old, if that is not
-// nil.
-func (c *change) checkSecret(s, old *model.StoredSecret) error {
+// validateSecret checks the names and the size of a secret.
+func (c *change) validateSecret(s *model.StoredSecret) error {
 	for _, name := range []string{s.Namespace, s.Name} {
 		if err := c.checkName(name); err != nil {
 			return fmt.Errorf("secret: %w", err)
@@ -57,6 +56,17 @@ func (c *change) checkSecret(s, old *model.StoredSecret) error {
 	if n := len(s.Sealed); n == 0 || n > model.MaxSecretBytes+sealBytes {
 		return fmt.Errorf("%w: secret %s: %d bytes, want 1 to %d", model.ErrInvalid, s.Name, n, model.MaxSecretBytes)
 	}
+	return nil
+}
+
+// secretsFit reports whether a cluster may keep n secrets of that total size.
+func secretsFit(n, size int) bool { return n <= model.MaxSecrets && size <= model.MaxAllSecretBytes }
+
+// checkSecret validates a secret, and checks that there is room for it in place of old, which may be nil.
+func (c *change) checkSecret(s, old *model.StoredSecret) error {
+	if err := c.validateSecret(s); err != nil {
+		return err
+	}
 	n, size := 1, len(s.Sealed)
 	for other := range c.Secrets() {
 		if other != old {
@@ -64,7 +74,7 @@ func (c *change) checkSecret(s, old *model.StoredSecret) error {
 			size += len(other.Sealed)
 		}
 	}
-	if n > model.MaxSecrets || size > model.MaxAllSecretBytes {
+	if !secretsFit(n, size) {
 		return fmt.Errorf("%w: with secret %s there would be %d secrets of %d bytes in all, at most %d and %d are kept: delete some first",
 			model.ErrConflict, s.Name, n, size, model.MaxSecrets, model.MaxAllSecretBytes)
 	}

@@ -52,11 +52,7 @@ type ArmShards struct {
 }
 
 func applyArmShards(c *change, cmd *ArmShards) (any, error) {
-	results := make([]error, len(cmd.Placements))
-	for i := range cmd.Placements {
-		results[i] = arm(c, &cmd.Placements[i], cmd.At)
-	}
-	return results, nil
+	return eachItem(c, cmd.Placements, func(p *Placement) error { return arm(c, p, cmd.At) }), nil
 }
 
 func arm(c *change, p *Placement, at model.Time) error {
@@ -76,7 +72,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
-	if run.Cancelling || run.Held || len(run.WaitsFor) > 0 {
+	if run.Cancelling || run.Held || len(run.WaitsFor) > 0 || c.awaitsDeletion(run) {
 		return model.ErrStale
 	}
 	if len(old.Pools) > 0 && !c.ConditionMet(run) {

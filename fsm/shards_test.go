@@ -211,6 +211,7 @@ func TestSurplusOfShards(t *testing.T) {
 	tasks[4].Driver, tasks[4].Command = model.DriverExec, "list"
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
+	l.finishBacklog()
 	l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
 	s := l.view().Shard("m1", "list", 0)
 	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
@@ -232,15 +233,13 @@ func TestRoomOfHistory(t *testing.T) {
 		id := fmt.Sprint("r", i)
 		l.took(l.start("j", id))
 		for l.view().Run(id).State != model.RunSucceeded {
-			arm, report := ArmShards{At: l.now}, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1}
-			for s := range l.view().Pending() {
-				arm.Placements = append(arm.Placements, Placement{AttemptRef: s.Ref(), Node: "n1", Incarnation: 1})
-				ref := s.Ref()
-				ref.Attempt++
-				report.Reports = append(report.Reports, Report{AttemptRef: ref, Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: make([]byte, model.MaxTail)})
+			l.armAll("n1")
+			report := l.reportsOf("n1", shards, model.AttemptSucceeded)
+			for i := range report.Reports {
+				report.Reports[i].Tail = make([]byte, model.MaxTail)
 			}
-			l.must(model.OpArmShards, arm)
 			l.must(model.OpReportAttempts, report)
+			l.finishBacklog()
 		}
 	}
 	kept := l.runsOf("j")
@@ -438,6 +437,7 @@ func TestCutPastTheBound(t *testing.T) {
 	tasks := append(shardedTasks(5, model.MaxShards-2), sharded("each", model.Shards{PerNode: true, Items: many("x", 240)}))
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
+	l.finishBacklog()
 	l.took(l.cut(l.view().Shard("m1", "each", 0), nodes...))
 	if rt := l.view().Task("m1", "each"); rt.State != model.TaskFailed || !strings.Contains(rt.Reason, "at most 50000") {
 		t.Errorf("the task is %s: %s", rt.State, rt.Reason)

@@ -69,6 +69,7 @@ var rowTypes = []rowType{
 	{71, tableDefaults, func() any { return new(model.NamespaceDefaults) }},
 	{72, tableWatches, func() any { return new(model.Watch) }},
 	{80, tableQuarantines, func() any { return new(model.Quarantine) }},
+	{90, tableBacklog, func() any { return new(BacklogItem) }},
 }
 
 type snapshot struct {

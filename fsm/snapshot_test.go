@@ -64,6 +64,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.happens("watcher", "n1", inbox)
 	l.failOn("n1", model.FaultOfTask)
 	l.failOn("n1", model.FaultOfNode)
+	l.putRow(tableBacklog, &BacklogItem{Kind: backlogTrim, Job: key("failing"), Index: l.index})
 	snap, err := l.store.Snapshot()
 	if err != nil {
 		t.Fatal(err)

@@ -54,6 +54,9 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if cmd.Version != 0 && cmd.Version != job.Version {
 		return nil, fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, cmd.Job, cmd.Version)
 	}
+	if err := c.checkRoomForRun(cmd); err != nil {
+		return nil, err
+	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
 	params, err := spec.ResolveLoggedParams(cmd.Params)
 	if err != nil {
@@ -86,6 +89,21 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		countDueEvent(c, cmd.Job, cmd.At)
 	}
 	return run, nil
+}
+
+// MaxActiveRuns is how many runs of one job may be waiting or running before a request for another run is refused.
+const MaxActiveRuns = 50_000
+
+// checkRoomForRun refuses a run if its job has too many active runs, or if rows of an older run still have its ID.
+func (v *View) checkRoomForRun(cmd *StartRun) error {
+	if n := v.activeRunCount(cmd.Job); n >= MaxActiveRuns && v.supports(model.FeatureActiveRunLimit) {
+		return fmt.Errorf(`%w: job %s has %d runs that are waiting or running, and the limit is %d: wait until some have ended, or cancel some; "rota why %s" shows what they wait for`,
+			model.ErrConflict, cmd.Job, n, MaxActiveRuns, cmd.Job.Name)
+	}
+	if v.postponed(backlogPurge, model.JobKey{}, cmd.ID) {
+		return fmt.Errorf("%w: run %s is still being removed from the history: repeat the request in a moment", model.ErrConflict, cmd.ID)
+	}
+	return nil
 }
 
 // originOfRequest returns the origin of the run that a command asks for, or an error if the job may not start so.
@@ -187,6 +205,7 @@ func makeWay(c *change, run *model.Run) error {
 			behind = append(behind, other)
 		}
 	}
+	c.chargeReads(len(active))
 	if !first {
 		if len(active) >= MaxQueuedRuns {
 			return fmt.Errorf("job %s has %d runs in its queue, at most %d: %w", run.JobKey(), len(active), MaxQueuedRuns, model.ErrOverlap)
@@ -205,7 +224,7 @@ func makeWay(c *change, run *model.Run) error {
 
 // waitingManual returns the manual run that waits for the given run, if any.
 func waitingManual(c *change, job model.JobKey, runID string) *model.Run {
-	for r := range c.ActiveRuns(job) {
+	for r := range c.unopenedRuns(job) {
 		if slices.Contains(r.WaitsFor, runID) {
 			return r
 		}
@@ -368,25 +387,34 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 		cancelWaiting(c, &r, at)
 	}
 	c.putRun(&r)
+	stopShards(c, &r, at)
+	holdChanged(c, run)
+}
+
+// stopShards cancels the pending shards of a run that is being cancelled, and asks nodes to give up or kill the others.
+// It ends the run if no node holds any of it.
+func stopShards(c *change, run *model.Run, at model.Time) {
 	held := false
-	for s := range c.Shards(r.ID) {
+	for s := range c.Shards(run.ID) {
+		held = held || s.State.Held()
+		if s.State.Ended() || s.State == model.ShardRetracting || s.Why == model.WhyCancel {
+			continue
+		}
+		if c.yieldID(backlogRun, run.ID) {
+			return
+		}
 		switch s.State {
 		case model.ShardPending:
 			finishShard(c, s, model.ShardCancelled, "", at)
 		case model.ShardArmed:
 			retract(c, s, model.WhyCancel)
-			held = true
-		case model.ShardRetracting:
-			held = true
 		case model.ShardRunning:
 			running := *s
 			running.Why = model.WhyCancel // its node watches what it holds, not the run
 			c.putShard(&running)
-			held = true
 		}
 	}
-	if now := c.Run(r.ID); !held && now != nil && now.Cancelling && !now.State.Ended() {
+	if now := c.Run(run.ID); !held && now != nil && now.Cancelling && !now.State.Ended() {
 		endRun(c, now, at)
 	}
-	holdChanged(c, run)
 }

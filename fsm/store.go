@@ -276,7 +276,11 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	if s.fault != nil {
 		return Result{Err: s.fault} // an earlier command of the same batch
 	}
-	value, err := execute(st.change(index), command)
+	c := st.change(index)
+	if c.entryIsFull() {
+		return Result{Err: ErrEntryFull}
+	}
+	value, err := execute(c, command)
 	if errors.Is(err, ErrMalformed) || errors.Is(err, model.ErrUnknownOpcode) {
 		return s.fail(index, err)
 	}
@@ -301,6 +305,7 @@ func execute(c *change, command []byte) (any, error) {
 	}
 	c.actor = e.actor
 	value, err := d.apply(c, e.body)
+	c.chargeEntry(e.op)
 	if err != nil {
 		c.draft.Drop()
 		return nil, err

@@ -17,19 +17,17 @@ type TimeoutRuns struct {
 const ReasonTimedOut = "timed out"
 
 func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
-	results := make([]error, len(cmd.IDs))
-	for i, id := range cmd.IDs {
-		run := c.Run(id)
+	return eachItem(c, cmd.IDs, func(id *string) error {
+		run := c.Run(*id)
 		if run == nil || run.State.Ended() || run.Stopping() || run.Deadline == 0 || cmd.At < run.Deadline {
-			results[i] = model.ErrStale
-			continue
+			return model.ErrStale
 		}
 		late := *run
 		late.TimedOut = true
 		c.putRun(&late)
 		cancelRun(c, &late, ReasonTimedOut, cmd.At)
-	}
-	return results, nil
+		return nil
+	}), nil
 }
 
 // Deadlines yields the active runs that have a deadline and are not being ended
@@ -46,19 +44,17 @@ type NoteSlowRuns struct {
 }
 
 func applyNoteSlowRuns(c *change, cmd *NoteSlowRuns) (any, error) {
-	results := make([]error, len(cmd.IDs))
-	for i, id := range cmd.IDs {
-		run := c.Run(id)
+	return eachItem(c, cmd.IDs, func(id *string) error {
+		run := c.Run(*id)
 		if run == nil || run.State.Ended() || run.Slow || run.SlowAt == 0 || cmd.At < run.SlowAt {
-			results[i] = model.ErrStale
-			continue
+			return model.ErrStale
 		}
 		slow := *run
 		slow.Slow = true
 		c.putRun(&slow)
 		notifySlow(c, &slow, cmd.At)
-	}
-	return results, nil
+		return nil
+	}), nil
 }
 
 func notifySlow(c *change, r *model.Run, at model.Time) {

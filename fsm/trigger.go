@@ -103,6 +103,9 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 		if !m.Due || c.RunActive(m.RunID) || !c.isReady(m.Node) {
 			continue
 		}
+		if c.yieldJob(backlogStart, job.Key()) {
+			return
+		}
 		id := followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at)
 		run := newRun(job, spec, model.Origin{Trigger: m.Kind(), Node: m.Node}, id, at)
 		if admitEventRun(c, run) != nil {
@@ -122,9 +125,13 @@ func (v *View) isReady(node string) bool {
 // startTriggeredOn starts what has waited for a node to be ready.
 func startTriggeredOn(c *change, node string, at model.Time) {
 	for _, w := range slices.Collect(c.Watches()) {
-		if slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && m.Node == node }) {
-			startTriggered(c, c.Job(w.JobKey()), at)
+		if !slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && m.Node == node }) {
+			continue
 		}
+		if c.yieldID(backlogNode, node) {
+			return
+		}
+		startTriggered(c, c.Job(w.JobKey()), at)
 	}
 }
 

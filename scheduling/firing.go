@@ -2,6 +2,7 @@ package scheduling
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"time"
 
@@ -281,7 +282,7 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 		return
 	}
 	for i, err := range itemErrors(value) {
-		if err == nil {
+		if err == nil || errors.Is(err, fsm.ErrEntryFull) { // the next pass decides it again
 			continue
 		}
 		d := &decisions[i]

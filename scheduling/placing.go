@@ -2,6 +2,7 @@ package scheduling
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -97,7 +98,7 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	refused := false
 	commit := func(op model.Opcode, command any) {
 		value, _ := l.commit(ctx, op, command, "placement was not committed; trying again")
-		refused = refused || slices.ContainsFunc(itemErrors(value), func(err error) bool { return err != nil })
+		refused = refused || slices.ContainsFunc(itemErrors(value), func(err error) bool { return err != nil && !errors.Is(err, fsm.ErrEntryFull) })
 	}
 	displace := func(kind fsm.DisplaceKind, items []model.AttemptRef, reason string) {
 		if len(items) > 0 {

@@ -21,7 +21,9 @@ func TestPruneGoesOnToTheEnd(t *testing.T) {
 	for i := range model.Time(rows) {
 		decide.Decisions = append(decide.Decisions, fsm.FireDecision{Job: spec.Key(), Version: 1, Instant: (i + 2) * step, Next: (i + 3) * step, Skip: model.ReasonBlackout})
 	}
-	state.Do(model.OpDecideFires, decide)
+	for some := range slices.Chunk(decide.Decisions, maxDecisions) {
+		state.Do(model.OpDecideFires, fsm.DecideFires{Decisions: some})
+	}
 	state.Put((1+rows+undecided)*step, fsmtest.Spec("a"), fsmtest.Spec("b"))
 	bubble(t, func(w *world) {
 		l := NewLeader(Config{Store: state.Store, Proposer: directly{state}, Clock: w.clock, Logger: slog.New(slog.DiscardHandler)})

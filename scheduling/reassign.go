@@ -48,13 +48,27 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 			continue
 		}
 		l.Logger.Warn("taking work from a node", "peer", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
-		_, at, err := l.Proposer.Propose(ctx, model.OpDisplaceShards, fsm.DisplaceShards{
-			At: l.Clock.Now(), Kind: d.kind, Items: d.items, Reason: out.reason,
-		})
+		at, err := l.displace(ctx, d.kind, d.items, out.reason)
 		index = max(index, at)
 		known = known && !errors.Is(err, model.ErrUnknownFate)
 	}
 	l.Leases.Settle(n.ID, index, known)
+}
+
+// maxDisplaced bounds the attempts in one command.
+const maxDisplaced = 1000
+
+// displace commits a decision about attempts, in as many commands as it takes. It returns the index of the last
+// command that was applied, and the error that stopped it.
+func (l *Leader) displace(ctx context.Context, kind fsm.DisplaceKind, items []model.AttemptRef, reason string) (index uint64, err error) {
+	for len(items) > 0 && err == nil {
+		cmd := fsm.DisplaceShards{At: l.Clock.Now(), Kind: kind, Items: items[:min(len(items), maxDisplaced)], Reason: reason}
+		var value any
+		var at uint64
+		value, at, err = l.Proposer.Propose(ctx, model.OpDisplaceShards, cmd)
+		index, items = max(index, at), items[fsm.ItemsApplied(value, len(cmd.Items)):]
+	}
+	return index, err
 }
 
 // nodeVerdict is what the leader may conclude about a node's attempts.

@@ -20,7 +20,10 @@ func (l *Leader) replace(ctx context.Context) error {
 		v := l.Store.Watch()
 		due, wake := l.replacing(v)
 		for _, id := range due {
-			l.commit(ctx, model.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id}, "runs were not replaced; trying again", "run", id)
+			for again := true; again; {
+				value, _ := l.commit(ctx, model.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id}, "runs were not replaced; trying again", "run", id)
+				again, _ = value.(bool)
+			}
 		}
 		l.wait(ctx, v, wake)
 	}

@@ -90,6 +90,8 @@ const (
 
 	OpPauseHandover Opcode = 150 // the leader, before it hands over to its preferred region; POST /v1/leader/transfer
 	OpAbortRun      Opcode = 151 // POST /v1/runs/{id}/cancel with force
+
+	OpContinueBacklog Opcode = 160 // the leader, while work remains that was too large for one entry
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

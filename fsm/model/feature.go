@@ -267,4 +267,9 @@ const (
 	FeatureRollbackTargets Feature = 8
 	// FeatureRevivePaused lets a rollback bring back a deleted job in the paused state.
 	FeatureRevivePaused Feature = 8
+	// FeatureBacklog bounds the work of a log entry. A command that has used its budget refuses its remaining items, and
+	// leaves other work in a backlog that later entries continue.
+	FeatureBacklog Feature = 8
+	// FeatureActiveRunLimit refuses a request for a run if its job has too many runs that are waiting or running.
+	FeatureActiveRunLimit Feature = 8
 )

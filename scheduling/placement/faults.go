@@ -84,7 +84,7 @@ func FindAlternatives(v *fsm.View, ready Readiness, batch *fsm.ReportAttempts) {
 			continue
 		}
 		s := v.Shard(report.RunID, report.Task, report.Shard)
-		if s == nil {
+		if s == nil || v.Run(s.RunID) == nil { // the shards of an old run may be removed after the run
 			continue
 		}
 		if c == nil {

@@ -9,6 +9,18 @@ var stateMutants = []mutant{
 		test:    "^TestReadersDoNotWaitForApply$", in: "./fsm",
 	},
 	{
+		name: "unbounded-entry", breaks: "a command does all its work in one entry, whatever its budget.",
+		promise: "no entry stalls a node (P12).",
+		edits:   []edit{{"fsm/budget.go", `return !c.atomic && c.exhausted()`, `return false && c.exhausted()`}},
+		test:    "^TestApplyIsBounded$", in: "./fsm",
+	},
+	{
+		name: "backlog-abandoned", breaks: "no leader continues the work that an entry has postponed.",
+		promise: "nothing acknowledged is lost (P1).",
+		edits:   []edit{{"scheduling/backlog.go", `; hasBacklog(v) {`, `; hasBacklog(v) && false {`}},
+		test:    "^TestNewLeaderContinuesTheBacklog$", in: "./test/sim",
+	},
+	{
 		name: "fire-dedupe", breaks: "a fire that was decided is decided again.",
 		promise: "one outcome a fire (P2).",
 		edits: []edit{

@@ -192,8 +192,13 @@ func (s *nodeService) takeReports(ctx context.Context, batch fsm.ReportAttempts)
 	batch.At = s.clock.Now()
 	placement.FindAlternatives(s.store.Read(), s.leases.Ready, &batch)
 	failpoint.Hit(failpoint.ReportSent)
-	_, _, err := s.proposer.Propose(ctx, model.OpReportAttempts, batch)
-	return err
+	for {
+		value, _, err := s.proposer.Propose(ctx, model.OpReportAttempts, batch)
+		// The node would send the reports that did not fit into the entry again, but only after a pause.
+		if batch.Reports = batch.Reports[fsm.ItemsApplied(value, len(batch.Reports)):]; len(batch.Reports) == 0 {
+			return err
+		}
+	}
 }
 
 // answerDrain is the leader's side of it. A node that an operator has taken out of

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -19,6 +20,9 @@ import (
 
 // backfillBatch bounds the times of one entry of the log.
 const backfillBatch = 1000
+
+// unqueueWait bounds how long a request to cancel backfills waits for the queue to become empty.
+const unqueueWait = 5 * time.Second
 
 // backfillRequest is what heal and backfill share.
 type backfillRequest struct {
@@ -175,7 +179,9 @@ func (a *API) CancelBackfills(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, index)
+	// A long queue takes several log entries. No queued time starts meanwhile, so the response does not depend on the wait.
+	_, _ = a.Holds(r, unqueueWait, func(v *fsm.View) bool { return !v.HasBacklog(key) })
+	respond.SetIndex(w, max(index, a.Store.Index()))
 	times, _ := value.(int)
 	return respond.JSON(w, http.StatusOK, api.Unqueued{Times: times})
 }

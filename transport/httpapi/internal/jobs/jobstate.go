@@ -96,13 +96,14 @@ func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
 	settled, err := a.Holds(r, wait, func(v *fsm.View) bool {
 		// Gone, or gone and applied anew by somebody else.
 		job := v.Job(key)
-		return job == nil || !job.Deleting || len(retracting(v, key)) == 0
+		return job == nil || !job.Deleting || !v.HasBacklog(key) && len(retracting(v, key)) == 0
 	})
 	if err != nil {
 		return err
 	}
-	if !settled {
-		return unsettled(a.Store.Read(), "being deleted", key, retracting)
+	// If only the backlog remains, nothing of the job can start any more.
+	if v := a.Store.Read(); !settled && len(retracting(v, key)) > 0 {
+		return unsettled(v, "being deleted", key, retracting)
 	}
 	respond.SetIndex(w, max(index, a.Store.Index()))
 	return respond.JSON(w, http.StatusOK, api.Empty{})

@@ -154,10 +154,29 @@ func (p *Proposer) Run(ctx context.Context) error {
 		applied, err := p.commit(ctx, live)
 		p.takeQueued(&next) // before the answers: a client that is back at once would count twice
 		clients.Note(last.clients + next.clients)
-		handOut(live, applied, err)
+		if rest := handOut(live, applied, err); len(rest) > 0 {
+			p.commitRest(ctx, rest, len(live)-len(rest))
+		}
 	}
 	handOut(next.proposals, raftnode.Applied{}, transport.ErrNoLeader)
 	return nil
+}
+
+// commitRest writes the commands for which an entry had no budget left, in their order and before any newer command.
+// fitted is how many commands that entry applied. It limits the next entry, so that few commands are written many times.
+func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int) {
+	for len(rest) > 0 && ctx.Err() == nil {
+		size := min(len(rest), 2*max(fitted, 1))
+		next := batch{proposals: rest[:size]}
+		live := next.live()
+		if rest = rest[size:]; len(live) == 0 {
+			continue
+		}
+		applied, err := p.commit(ctx, live)
+		again := handOut(live, applied, err)
+		rest, fitted = append(again, rest...), len(live)-len(again)
+	}
+	handOut(rest, raftnode.Applied{}, transport.ErrNoLeader)
 }
 
 func (p *Proposer) drain() {
@@ -267,8 +286,9 @@ func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 	return applied, err
 }
 
-// handOut answers the commands of an entry.
-func handOut(batch []*proposal, applied raftnode.Applied, err error) {
+// handOut answers the commands of an entry, except those for which it had no budget left, which it returns. The first
+// command of an entry is never among them.
+func handOut(batch []*proposal, applied raftnode.Applied, err error) (rest []*proposal) {
 	results, ok := applied.Response.(fsm.BatchResult)
 	for i, prop := range batch {
 		o := outcome{index: applied.Index, err: err}
@@ -279,8 +299,13 @@ func handOut(batch []*proposal, applied raftnode.Applied, err error) {
 		default:
 			o.result, _ = applied.Response.(fsm.Result)
 		}
-		prop.done <- o
+		if errors.Is(o.result.Err, fsm.ErrEntryFull) {
+			rest = append(rest, prop)
+		} else {
+			prop.done <- o
+		}
 	}
+	return rest
 }
 
 // Apply writes an encoded entry to the log by itself, bypassing the queue and the checks of Propose.

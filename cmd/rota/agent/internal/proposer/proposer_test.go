@@ -384,3 +384,38 @@ func TestNewerCommandsWaitForTheFormat(t *testing.T) {
 		}
 	})
 }
+
+// TestCommandsBeyondTheBudgetFollow: the commands that an entry has no budget for are written again in their order,
+// and their callers get only the final result.
+func TestCommandsBeyondTheBudgetFollow(t *testing.T) {
+	onBench(t, func(t *testing.T, b *bench) {
+		ctx := context.Background()
+		b.propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+		var answers []<-chan answer
+		for i := range 100 {
+			answers = append(answers, b.register(ctx, fmt.Sprintf("n%d", i)))
+		}
+		gaveUp, cancel := context.WithCancel(ctx)
+		b.register(gaveUp, "gone")
+		for range 2 {
+			b.release <- nil
+			synctest.Wait()
+		}
+		cancel()
+		for len(answers[len(answers)-1]) == 0 {
+			b.release <- nil
+			synctest.Wait()
+		}
+		var last uint64
+		for i, ch := range answers {
+			a, node := <-ch, b.store.Read().Node(fmt.Sprintf("n%d", i))
+			if a.err != nil || node == nil || node.ModifyIndex != a.index || a.index < last {
+				t.Fatalf("command %d: %+v after index %d; its node is %+v", i, a, last, node)
+			}
+			last = a.index
+		}
+		if last <= 2 || b.store.Read().Node("gone") != nil {
+			t.Errorf("the last command has index %d; the command of a caller that gave up wrote %+v", last, b.store.Read().Node("gone"))
+		}
+	})
+}
