@@ -196,10 +196,9 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) {
 			return
 		}
-		run := &model.Run{
-			ID: followRunID(key, c.index, b.RunID+b.Time.String(), at), Namespace: key.Namespace, Job: key.Name, Version: version.Version,
-			Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, CreatedAt: at, Overlap: model.OverlapAllow, Opened: !exclusive,
-		}
+		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter}
+		run := newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+		run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
 			run.Overlap = model.OverlapQueue
 			for r := range c.ActiveRuns(key) {
@@ -207,7 +206,6 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 			}
 			c.chargeReads(len(run.Condition))
 		}
-		run.Params, _ = version.Spec().ResolveLoggedParams(nil) // CheckBackfill has
 		linkBackfill(c, b, run.ID)
 		createRun(c, run, version.Spec(), model.AttemptRef{})
 	}

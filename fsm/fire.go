@@ -157,17 +157,12 @@ func (v *View) knownSkip(reason string) bool {
 // fireRun makes the run of a fire, and arms its gate where the decision says so.
 func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at model.Time) error {
 	sched := &spec.Schedules[d.Schedule]
-	run := &model.Run{
-		ID:        FireRunID(d.Job, c.index, d.Instant),
-		Namespace: d.Job.Namespace, Job: d.Job.Name, Version: d.Version,
-		Trigger: model.TriggerSchedule, ScheduledAt: d.Instant, CreatedAt: at,
-		NotBefore: max(d.Instant, d.NotBefore), Overlap: spec.OverlapOf(sched),
-	}
+	origin := model.Origin{Trigger: model.TriggerSchedule, ScheduledAt: d.Instant}
 	if c.supports(model.FeatureDayBeforeJitter) {
-		run.Jitter = d.Jitter
+		origin.Jitter = d.Jitter
 	}
-	// A job with a schedule has a default for each.
-	run.Params, _ = spec.ResolveLoggedParams(nil)
+	run := newRun(c.Job(d.Job), spec, origin, FireRunID(d.Job, c.index, d.Instant), at)
+	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
 		// Runs that make up for missed fire times are committed together. They run one after
 		// the other: forbid would skip all but the first.
