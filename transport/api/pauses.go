@@ -17,6 +17,8 @@ type PauseChange struct {
 	Held    int `json:"held"`
 	// Active counts the runs in the scope that go on: those that have started, or that a person has asked for.
 	Active int `json:"active"`
+	// Waiting counts the runs in the scope that wait until their job is resumed.
+	Waiting int `json:"waiting,omitempty"`
 	// Skipped counts the fires that were due and had not started when the pause came, the first at SkippedFrom.
 	Skipped     int        `json:"skipped"`
 	SkippedFrom model.Time `json:"skipped_from,omitzero"`

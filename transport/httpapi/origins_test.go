@@ -68,3 +68,14 @@ func TestHealthNamesAStalledJob(t *testing.T) {
 		t.Errorf("%d jobs are failing", len(jobs))
 	}
 }
+
+func TestABulkPauseCountsHeldRunsSeparately(t *testing.T) {
+	w := healthyWorld(t)
+	w.putJob(spec("a"), 0)
+	w.manual("a", 1)
+	w.must(model.OpStartRun, &fsm.StartRun{At: start, ID: "notified", Job: key("a"), Notified: true})
+	if got := answer[api.PauseChange](t, w.call("POST", "/v1/pause?namespace=default", nil), http.StatusOK); got.Active != 1 || got.Waiting != 1 {
+		t.Errorf("%+v", got)
+	}
+	w.wantHealth("skip=pauses", api.HealthOK, "")
+}

@@ -16,15 +16,15 @@ func (a *app) pauseCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
 		Short: "Start nothing more of a job, or of many, until resumed",
-		Long: `Pause a job: its schedules start nothing more. Runs that have started go on, and so do
-runs that were started by hand, also those that still wait. "rota run" still works.
+		Long: `Pause a job, so that it starts nothing by itself. Runs that have started continue, and
+"rota run" and "rota retry" still work. Other runs that are already waiting, such as
+accepted calls, start after the resume.
 
-The command ends when it is certain that nothing more will start. That takes an answer
-of each node that already holds a fire of the job.
+The command returns once it is certain that nothing more will start. That requires a
+response from each node that has been given a run of the job.
 
-Due times of a paused job are recorded as skipped. So are those of the next 5.5 seconds,
-at once: they were committed ahead. An outcome is final, so a resume right after does
-not bring them back.
+The scheduled times of a paused job are recorded as skipped. This includes the next 5.5
+seconds, which were committed in advance, even if you resume the job immediately.
 
 --all pauses the jobs of every namespace, --namespace those of one. --label narrows either
 down, and alone it is about the current namespace. Jobs that are applied meanwhile are paused too.`,

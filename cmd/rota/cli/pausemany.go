@@ -47,8 +47,11 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if change.Held > 0 {
 		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", jobfile.Count(change.Held, "job")))
 	}
+	if change.Waiting > 0 {
+		lines = append(lines, fmt.Sprintf("Waiting for the resume: %s.", jobfile.Count(change.Waiting, "run")))
+	}
 	if change.Active > 0 {
-		lines = append(lines, fmt.Sprintf(`Started or asked for before, and going on: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
+		lines = append(lines, fmt.Sprintf(`Continuing, because they have started or were started by hand: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
 	}
 	return a.sayLines(cmd, change, append(lines, "To go on: rota resume "+scope.String()))
 }

@@ -55,6 +55,8 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		}
 		s := a.Lookup.State(a.Store.Read())
 		change.Active, change.Pauses = s.CountRuns(jobs, model.RunPending, model.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
+		change.Waiting = countHeld(s, jobs)
+		change.Active -= change.Waiting
 		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
 		respond.SetIndex(w, s.Index())
 		return respond.JSON(w, http.StatusOK, change)
@@ -93,6 +95,15 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 		return err
 	}
 	return unsettled(a.Store.Read(), "paused with the others", left[0], outstanding)
+}
+
+func countHeld(s *query.State, jobs model.Selector) (n int) {
+	for run := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}}) {
+		if run.Row.Held {
+			n++
+		}
+	}
+	return n
 }
 
 // skippedByPause counts the fires that waited in one state and are skipped for a pause in the other.
