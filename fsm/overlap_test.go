@@ -97,3 +97,19 @@ func TestWaitingRunsAreBounded(t *testing.T) {
 		t.Error("with one less that waits, the next fire makes no run")
 	}
 }
+
+// A fire goes ahead of a catch-up run while a manual run waits for a retraction, which then fails.
+func TestAManualRunThatQueuesAfterAllCausesNoDeadlock(t *testing.T) {
+	l, s := labWithNodes(t), spec("a", 1)
+	s.RunOverlap = model.OverlapQueue
+	l.put(s)
+	armed := l.fired("a", on("n1"))
+	cur := l.view().cursor(key("a"), 0)
+	l.took(l.one(model.OpDecideFires, DecideFires{At: l.now, Decisions: []FireDecision{
+		{Job: key("a"), Version: 1, Instant: cur.Next, Next: cur.Next + second, NotBefore: cur.Next + minute},
+	}}))
+	l.took(l.start("a", "manual"))
+	l.fired("a", nil)
+	l.took(l.report(l.gate(armed), ReportStarted, ""))
+	checkInvariants(t, l.view())
+}

@@ -280,8 +280,9 @@ func refuseManual(c *change, job model.JobKey, runID string, at model.Time) {
 func queueManual(c *change, manual *model.Run, at model.Time) {
 	m := *manual
 	m.Condition, m.WaitsFor = nil, nil
+	aheadOfOlder := c.waitedForByOlder(manual)
 	for other := range c.ActiveRuns(m.JobKey()) {
-		if other.ID == m.ID || other.CreateIndex > m.CreateIndex {
+		if other.ID == m.ID || other.CreateIndex > m.CreateIndex && !aheadOfOlder[other.ID] {
 			continue
 		}
 		m.Condition = append(m.Condition, other.ID)
@@ -293,6 +294,21 @@ func queueManual(c *change, manual *model.Run, at model.Time) {
 	}
 	c.putRun(&m)
 	admitRun(c, &m, at)
+}
+
+// waitedForByOlder returns the runs that the runs created before the given one wait for. They include newer fires that
+// went ahead of a catch-up run (rule 22).
+func (v *View) waitedForByOlder(run *model.Run) map[string]bool {
+	if !v.supports(model.FeatureOriginRules) {
+		return nil
+	}
+	var older []string
+	for other := range v.ActiveRuns(run.JobKey()) {
+		if other.ID != run.ID && other.CreateIndex <= run.CreateIndex {
+			older = append(older, other.ID)
+		}
+	}
+	return v.waitedFor(older)
 }
 
 // cancelUnstarted ends a run none of whose shards is held by a node.
