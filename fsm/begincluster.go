@@ -29,7 +29,7 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 		if n.ID == node {
 			continue
 		}
-		lost := DisplaceShards{At: at, Kind: DisplaceLose, Reason: "node " + n.Name + " was lost with the cluster of before"}
+		lost := DisplaceShards{At: at, Kind: DisplaceLose, Reason: c.text(textLostInRecovery, n.Name)}
 		for s := range c.HeldBy(n.ID) {
 			lost.Items = append(lost.Items, s.Ref())
 		}

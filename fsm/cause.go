@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// The texts of this file are stored by Apply: to change one takes a new format of the log.
+// Apply stores the sentences in this file, so changing one requires a feature. See storedText.
 
 // maxOutages is how many are remembered.
 const maxOutages = 32
@@ -64,7 +64,7 @@ func causeOfSkip(c *change, f *model.Fire, run *model.Run, at model.Time) *model
 	case model.ReasonPaused:
 		cause := c.PauseCause(job)
 		if run != nil && run.Cause != nil {
-			cause.Text += "; until then it had waited: " + run.Cause.Text
+			cause.Text = c.text(textWaitedBeforePause, cause.Text, run.Cause.Text)
 		}
 		return cause.Bounded()
 	case model.ReasonRestored:
@@ -82,11 +82,11 @@ func causeOfSkip(c *change, f *model.Fire, run *model.Run, at model.Time) *model
 		if f.Version != job.Version {
 			who := c.Version(job.Key(), job.Version).By.String()
 			return &model.Cause{Kind: model.CauseChanged, By: who, From: job.UpdatedAt,
-				Text: fmt.Sprintf("version %d was applied%s at %s, before it had started", job.Version, model.By(who), job.UpdatedAt.Seconds())}
+				Text: c.text(textSuperseded, job.Version, model.By(who), job.UpdatedAt.Seconds())}
 		}
 		if c.cameBefore(job, f.ScheduledAt) {
 			who := c.Settings().Clock.SetBy
-			return &model.Cause{Kind: model.CauseRepeated, By: who, Text: "cluster time was set back" + model.By(who) + ", and this time was decided before"}
+			return &model.Cause{Kind: model.CauseRepeated, By: who, Text: c.text(textRepeatedTime, model.By(who))}
 		}
 	}
 	if run == nil {
@@ -106,12 +106,12 @@ func causeOfOverlap(c *change, f *model.Fire, run *model.Run) *model.Cause {
 		blocker = blockerOf(c, f, nil)
 	}
 	if blocker == nil {
-		unknown := &model.Cause{Kind: model.CauseOverlap, Text: "its node had not heard yet that the run before had ended"}
+		unknown := &model.Cause{Kind: model.CauseOverlap, Text: c.text(textEndNotLearned)}
 		return cmp.Or(c.outageIn(f.ScheduledAt, f.ScheduledAt), unknown)
 	}
-	cause := InTheWay(blocker)
+	cause := blockedBy(blocker, c.supports(model.FeaturePlainCauses))
 	if run == nil {
-		cause.Kind, cause.Text = model.CauseQueueFull, fmt.Sprintf("%d runs of the job waited already; %s", MaxQueuedRuns, cause.Text)
+		cause.Kind, cause.Text = model.CauseQueueFull, c.text(textQueueFull, MaxQueuedRuns, cause.Text)
 	}
 	return cause.Bounded()
 }
@@ -126,16 +126,19 @@ func (v *View) activeAt(ids []string, t model.Time) *model.Run {
 	return nil
 }
 
-// InTheWay returns a run as the cause for which another of its job waits or is skipped.
-func InTheWay(r *model.Run) *model.Cause {
+// InTheWay returns the cause for a run that waits or is skipped because of r, another run of its job. It always uses
+// the current wording, so Apply must not call it.
+func InTheWay(r *model.Run) *model.Cause { return blockedBy(r, true) }
+
+func blockedBy(r *model.Run, currentWording bool) *model.Cause {
 	cause := &model.Cause{Kind: model.CauseOverlap, Runs: []string{r.ID}, From: cmp.Or(r.StartedAt, r.DueAt())}
 	switch {
 	case r.StartedAt != 0:
-		cause.Text = fmt.Sprintf("run %s was in the way, running since %s", r.ID, cause.From.Seconds())
+		cause.Text = textBlockedByRunning.format(currentWording, r.ID, cause.From.Seconds())
 	case r.Cause != nil && !r.Cause.Is(model.CauseOverlap):
-		cause.Text = fmt.Sprintf("run %s was in the way, and could not start itself: %s", r.ID, r.Cause)
+		cause.Text = textBlockedByBlocked.format(currentWording, r.ID, r.Cause)
 	default:
-		cause.Text = fmt.Sprintf("run %s was in the way, waiting since %s", r.ID, cause.From.Seconds())
+		cause.Text = textBlockedByWaiting.format(currentWording, r.ID, cause.From.Seconds())
 	}
 	return cause
 }
@@ -145,7 +148,7 @@ func (v *View) causeOfMisfire(t, at model.Time) *model.Cause {
 	if cause := cmp.Or(v.passedOver(t), v.outageIn(t, at)); cause != nil {
 		return cause
 	}
-	return &model.Cause{Kind: model.CauseBehind, Until: at, Text: fmt.Sprintf("the leader decided it %s after its time", at.Sub(t).Round(time.Second))}
+	return &model.Cause{Kind: model.CauseBehind, Until: at, Text: v.text(textDecidedLate, at.Sub(t).Round(time.Second))}
 }
 
 // passedOver returns the last change of cluster time if that has passed over t.
@@ -177,7 +180,7 @@ func (v *View) causeOfDelay(run *model.Run, until model.Time) *model.Cause {
 		return stop
 	}
 	if blocker := v.activeAt(run.Condition, until.Add(-model.LateAfter)); blocker != nil {
-		return InTheWay(blocker)
+		return blockedBy(blocker, v.supports(model.FeaturePlainCauses))
 	}
 	return run.Cause
 }
@@ -186,9 +189,9 @@ func (v *View) causeOfDelay(run *model.Run, until model.Time) *model.Cause {
 func (v *View) causeOfSilence(run *model.Run) *model.Cause {
 	if gate := v.Shard(run.ID, run.Gate, 0); gate != nil && gate.State.Held() && gate.Current.ArmedAt <= run.DueAt() {
 		node := v.NodeName(gate.Current.Node)
-		return &model.Cause{Kind: model.CauseNodeLate, Node: node, Text: "node " + node + " had it in time, and did not start it before its deadline"}
+		return &model.Cause{Kind: model.CauseNodeLate, Node: node, Text: v.text(textNodeLate, node)}
 	}
-	return &model.Cause{Kind: model.CauseBehind, Text: "it was not given to a node in time for its deadline"}
+	return &model.Cause{Kind: model.CauseBehind, Text: v.text(textAssignedLate)}
 }
 
 // causeOfFailure returns why a run that has ended did not succeed; nil if it did.

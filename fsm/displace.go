@@ -46,7 +46,7 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 			continue
 		}
 		if (cmd.Kind == DisplaceMove || cmd.Kind == DisplaceLose) && s.State.Held() && !c.Run(s.RunID).Cause.Is(model.CauseDiskFull) {
-			noteWait(c, s.RunID, &model.Cause{Kind: model.CauseNodeLost, Node: c.NodeName(s.Current.Node), Text: "it was taken from its node: " + cmd.Reason})
+			noteWait(c, s.RunID, &model.Cause{Kind: model.CauseNodeLost, Node: c.NodeName(s.Current.Node), Text: c.text(textUnassigned, cmd.Reason)})
 		}
 		switch cmd.Kind {
 		case DisplaceMove:

@@ -173,7 +173,7 @@ func (v *View) Replaces(by, run *model.Run) bool {
 
 func replaceRun(c *change, run, by *model.Run, at model.Time) {
 	gate := c.Shard(run.ID, run.Gate, 0)
-	replaced := &model.Cause{Kind: model.CauseReplaced, Runs: []string{by.ID}, Text: "run " + by.ID + " took its place before it had started"}
+	replaced := &model.Cause{Kind: model.CauseReplaced, Runs: []string{by.ID}, Text: c.text(textReplaced, by.ID)}
 	switch {
 	case !c.Replaces(by, run):
 	case run.ScheduledAt == 0 || run.Opened || gate.Maybe:

@@ -120,7 +120,7 @@ func leaveNode(c *change, old *model.Shard, t *model.Task, reason string, at mod
 		finishShard(c, old, model.ShardSkipped, reason, at)
 	case t.Shards.Divides() && t.Shards.SkipsAbsent():
 		s := *old
-		s.NodeID, s.Reason = "", reason+": another node takes its part"
+		s.NodeID, s.Reason = "", c.text(textShardMoves, reason)
 		c.putShard(&s)
 	default:
 		finishShard(c, old, model.ShardFailed, reason, at)

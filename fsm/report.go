@@ -231,7 +231,7 @@ func reportUnstarted(c *change, s *model.Shard, r *Report, at model.Time) error 
 		reason = model.ReasonMissed
 	}
 	if node := c.NodeName(s.Current.Node); r.NoRoom && !run.Cause.Is(model.CauseCapacity) {
-		noteWait(c, run.ID, &model.Cause{Kind: model.CauseCapacity, Node: node, Text: fmt.Sprintf("node %s had no room for weight %d", node, s.Weight)})
+		noteWait(c, run.ID, &model.Cause{Kind: model.CauseCapacity, Node: node, Text: c.text(textNodeFull, node, s.Weight)})
 	}
 	skipRun(c, c.Run(run.ID), reason, at)
 	return nil

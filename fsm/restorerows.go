@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -332,7 +331,7 @@ func (s *restoration) mayHaveStarted(r *model.Run) bool {
 
 // endRuns ends what was active: nobody knows what has become of it since.
 func (s *restoration) endRuns() {
-	why := fmt.Sprintf("it was active when the backup of %s was made, from which the cluster was restored: what became of it is not known", s.result.CreatedAt)
+	why := s.text(textActiveInBackup, s.result.CreatedAt)
 	for r := range s.AllActiveRuns() {
 		s.endRun(r, why)
 		s.result.Ended++

@@ -252,6 +252,8 @@ const (
 	FeatureClockMovesJobs Feature = 8
 	// FeatureNotExecutableFaults quarantines a shell task on a node where it exits with code 126.
 	FeatureNotExecutableFaults Feature = 8
+	// FeaturePlainCauses stores causes and reasons in their current wording instead of that of earlier formats.
+	FeaturePlainCauses Feature = 8
 	// FeatureUsualDuration records a long-term average of the durations of a job's successful runs.
 	FeatureUsualDuration Feature = 8
 	// FeaturePinnedTimes lets a schedule pin the times that a change of its calendar would repeat or lose, and refuses
