@@ -144,7 +144,7 @@ func (r *runsLife) prepare(l *lab, _ int) { l.put(spec("j", 0)) }
 func (r *runsLife) begin(_ uint64, round int) ([][]byte, []model.AttemptRef) {
 	arm := ArmShards{At: start}
 	for i, ref := range r.made {
-		arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: lifeNode(i % 3), Incarnation: 1, Reason: "best of 3 nodes; 9731 of 10000 free"})
+		arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: lifeNode(i % 3), Incarnation: 1, Reason: "chosen from 3 nodes: most free capacity (9731/10000)"})
 		r.made[i].Attempt = 1
 	}
 	commands, begun := [][]byte{Encode(model.OpArmShards, arm)}, r.made

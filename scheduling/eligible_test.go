@@ -167,7 +167,7 @@ func TestManyPerNodeTasks(t *testing.T) {
 func TestPerNodeWithoutADeadNode(t *testing.T) {
 	for rule, want := range map[string]string{
 		"":               "succeeded: 1 of 1, left out [n2]",
-		model.AbsentFail: "failed: 1 of 2, left out [] its node n2 is out of reach",
+		model.AbsentFail: "failed: 1 of 2, left out [] its node n2 is unreachable",
 		model.AbsentWait: "running: 1 of 2, left out []",
 	} {
 		bubble(t, func(w *world) {

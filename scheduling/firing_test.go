@@ -321,13 +321,13 @@ func TestNewClusterCountsWhatIsHeld(t *testing.T) {
 			return placement.NewCluster(w.store.Read(), placement.Facts{Ready: w.leases.Ready}, w.now())
 		}
 		full := func(at model.Time) string { return cluster().WhyNot(&placement.Request{Weight: 100, Start: at}) }
-		if now, then := full(w.now()), full(due); now != "" || then != "needs weight 100; the freest of 1 node has 60" {
+		if now, then := full(w.now()), full(due); now != "" || then != "needs weight 100, but no eligible node has more than 60 free (1 node checked)" {
 			t.Errorf("no room now because %q, at the fire time because %q", now, then)
 		}
 		for sh := range w.store.Read().Held() {
 			w.report("n1", fsm.Report{AttemptRef: sh.Ref(), Kind: fsm.ReportStarted})
 		}
-		if now := full(w.now()); now != "needs weight 100; the freest of 1 node has 60" {
+		if now := full(w.now()); now != "needs weight 100, but no eligible node has more than 60 free (1 node checked)" {
 			t.Errorf("no room while it runs because %q", now)
 		}
 	})

@@ -24,7 +24,7 @@ func TestTheLeastLoadedOfFive(t *testing.T) {
 		w.heavy(5, "next")
 		c := placement.NewCluster(w.store.Read(), placement.Facts{Ready: w.leases.Ready}, w.now())
 		p := c.Place(&placement.Request{Ref: w.gate("next").Ref(), Weight: 5, Start: w.now()})
-		if p == nil || p.Node != "n4" || !strings.Contains(p.Reason, "90 of 100 free") {
+		if p == nil || p.Node != "n4" || !strings.Contains(p.Reason, "90/100") {
 			t.Errorf("placed %+v, want the least loaded, n4", p)
 		}
 	})

@@ -193,7 +193,7 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 			}
 			for s := range w.store.Read().Pending() {
 				why := placement.NewExplainer(w.store.Read(), placement.Facts{Ready: w.leases.Ready}, w.now()).WhyPending(s)
-				if !strings.HasPrefix(why, "waits for pool db: it takes 1, and 3 of 3 are in use; held by ") {
+				if !strings.HasPrefix(why, "waiting for pool db: needs 1, and 3 of 3 are in use; held by ") {
 					t.Fatalf("%s waits because %q", s.Ref(), why)
 				}
 			}
@@ -216,11 +216,11 @@ func TestExplainer(t *testing.T) {
 			change func(*model.Task)
 			want   string
 		}{
-			"room":       {6, func(*model.Task) {}, "needs weight 6; the freest of 2 nodes has 5; held by on-n1 (run run-n1)"},
-			"too large":  {21, func(*model.Task) {}, "needs weight 21, and the largest node that may take it has a capacity of 20: it will never fit"},
-			"constraint": {1, ssd, "2 nodes: not label.disk = ssd"},
-			"both":       {3, named, "1 node: not name = n1; needs weight 3; the freest of 1 node has 2; held by on-n1 (run run-n1)"},
-			"soon":       {1, func(*model.Task) {}, "waits for the leader to place it"},
+			"room":       {6, func(*model.Task) {}, "needs weight 6, but no eligible node has more than 5 free (2 nodes checked); held by on-n1 (run run-n1)"},
+			"too large":  {21, func(*model.Task) {}, "needs weight 21, but the largest eligible node has a capacity of 20, so it will never fit"},
+			"constraint": {1, ssd, "no available node has the label disk=ssd (0 of 2 match)"},
+			"both":       {3, named, "1 node excluded: constraint name = n1 is not met; needs weight 3, but no eligible node has more than 2 free (1 node checked); held by on-n1 (run run-n1)"},
+			"soon":       {1, func(*model.Task) {}, "waiting for the leader to choose a node"},
 		} {
 			w.job(strings.ReplaceAll(name, " ", "-"), 50, tt.weight, tt.change)
 			w.startJob(strings.ReplaceAll(name, " ", "-"), strings.ReplaceAll(name, " ", "-"))
@@ -235,7 +235,7 @@ func TestExplainer(t *testing.T) {
 		w.job("young", 0, 1)
 		w.startJob("young", "young")
 		young := placement.NewExplainer(w.store.Read(), placement.Facts{Ready: func(string) (uint64, bool) { return 1, true }}, w.now()).WhyPending(w.gate("young"))
-		if !strings.Contains(young, "reserved for work that has waited for long") {
+		if !strings.Contains(young, "reserved for work that has waited longer") {
 			t.Errorf("behind what has aged: %q", young)
 		}
 	})

@@ -96,7 +96,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	if quiet < l.Timing.idempotentAfter() && !refused && n.DeadLife == 0 {
 		return nodeVerdict{}
 	}
-	out := nodeVerdict{reason: fmt.Sprintf("node %s is silent", n.Name)}
+	out := nodeVerdict{reason: fmt.Sprintf("node %s is not responding", n.Name)}
 	if refused {
 		out.reason = fmt.Sprintf("the agent on node %s is gone", n.Name)
 	}

@@ -94,7 +94,7 @@ func TestARunInTheQueueHoldsNothingThatItWaitsFor(t *testing.T) {
 				if last.State != model.ShardArmed {
 					t.Fatalf("the second shard is %s: %s", last.State, w.why(last))
 				}
-				if gate := w.gate(two); gate.State == model.ShardPending && w.why(gate) != "waits for an earlier run of its job to end; until then it takes nothing of its pools" {
+				if gate := w.gate(two); gate.State == model.ShardPending && w.why(gate) != "waiting for an earlier run of the same job to end; it uses no pool slots until then" {
 					t.Errorf("the next run %s", w.why(gate))
 				}
 				w.report("n1", fsm.Report{AttemptRef: last.Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})

@@ -90,7 +90,7 @@ func (l *Leader) noteDisks(v *fsm.View) {
 // fault returns what is known to be wrong with a node that gets no work, or nil.
 func (l *Leader) fault(node string) *model.Cause {
 	if _, full := l.fullDisks.Load(node); full && l.Health(node) != model.HealthOK {
-		return &model.Cause{Kind: model.CauseDiskFull, Text: "out of reach, after it had reported that its disk is full"}
+		return &model.Cause{Kind: model.CauseDiskFull, Text: "unreachable after reporting a full disk"}
 	}
 	off := l.Leases.ClockOffBy(node)
 	if off == 0 || l.Health(node) != model.HealthOK {
@@ -101,5 +101,5 @@ func (l *Leader) fault(node string) *model.Cause {
 		where = "behind"
 	}
 	return &model.Cause{Kind: model.CauseClockOff, Offset: model.Duration(off),
-		Text: fmt.Sprintf("out of use, as its clock is %s %s the others", off.Abs().Round(100*time.Millisecond), where)}
+		Text: fmt.Sprintf("unavailable because its clock is %s %s the other clocks", off.Abs().Round(100*time.Millisecond), where)}
 }

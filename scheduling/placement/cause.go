@@ -17,7 +17,7 @@ const maxHolders = 3
 func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
 		cause := e.absence(n)
-		cause.Text = "it was given to node " + n.Name + ", which is " + cause.Text
+		cause.Text = "the run was assigned to node " + n.Name + ", which is " + cause.Text
 		return &cause
 	}
 	for blocker := range e.view.Blockers(run) {
@@ -86,14 +86,14 @@ func (e *Explainer) addAbsent(cause *model.Cause, r *Request, first bool) {
 
 func absentText(g *model.NodeGroup) string {
 	if g.Count == 1 {
-		return "node " + g.Names[0] + " could take it, but is " + g.Reason
+		return "node " + g.Names[0] + " could run it, but is " + g.Reason
 	}
-	return nodes(g.Count) + " could take it, but each is " + g.Reason
+	return nodes(g.Count) + " could run it, but each is " + g.Reason
 }
 
 // absence returns why a node gets no work, in words that follow "the node is".
 func (e *Explainer) absence(n *model.Node) model.Cause {
-	cause := model.Cause{Kind: model.CauseNodeLost, Text: "out of reach"}
+	cause := model.Cause{Kind: model.CauseNodeLost, Text: "unreachable"}
 	if n.Status.Drains() {
 		cause = model.Cause{Kind: model.CauseDrained, By: n.StatusSetBy, Text: "set to " + string(n.Status) + model.By(n.StatusSetBy)}
 	} else if n.Status == model.NodeFaulty {
@@ -114,7 +114,7 @@ func (e *Explainer) causeOnNode(s *model.Shard) *model.Cause {
 		return nil
 	}
 	return used.addTo(&model.Cause{Kind: model.CauseCapacity, Node: n.Name,
-		Text: fmt.Sprintf("needs weight %d; its node %s has %d of %d in use", s.Weight, n.Name, used.weight, n.Capacity)})
+		Text: fmt.Sprintf("needs weight %d, but its node %s has %d of %d in use", s.Weight, n.Name, used.weight, n.Capacity)})
 }
 
 // usage is what takes a pool, or the room of a node.

@@ -36,17 +36,17 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	case s.State != model.ShardPending || waits == runEnds:
 		return ""
 	case waits == jobPaused:
-		return "waits until the job is resumed"
+		return "waiting for the job to be resumed"
 	case s.Deferred:
-		return "waits for its turn: max_parallel shards of its task are at work"
+		return "waiting because max_parallel is reached"
 	case waits == firesRetract:
-		return fmt.Sprintf("waits for %d committed fires to be taken back", len(run.WaitsFor))
+		return fmt.Sprintf("waiting for %d scheduled runs to be withdrawn from their nodes", len(run.WaitsFor))
 	case s.NotBefore > e.now:
 		return fmt.Sprintf("%s, not before %s", s.Reason, start.Time().Format(time.RFC3339))
 	case start > e.now:
 		return "not due before " + start.Time().Format(time.RFC3339)
 	case waits == runsBefore:
-		return "waits for an earlier run of its job to end; until then it takes nothing of its pools"
+		return "waiting for an earlier run of the same job to end; it uses no pool slots until then"
 	}
 	return cmp.Or(e.causeNoPlace(run, s).String(), model.WaitsForLeader)
 }
@@ -90,7 +90,7 @@ func (c *Cluster) refusal(r *Request) (*model.Cause, *candidate) {
 	case len(c.nodes) == 0:
 		return &model.Cause{Kind: model.CauseNoNode, Text: "no node is ready for work"}, nil
 	case r.Only != "" && c.byID[r.Only] == nil:
-		return &model.Cause{Kind: model.CauseNoNode, Text: "the node that the shard is for is not ready"}, nil
+		return &model.Cause{Kind: model.CauseNoNode, Text: "the shard is bound to a node that is not ready"}, nil
 	}
 	return c.refusalOfNodes(r)
 }
@@ -121,7 +121,10 @@ func (c *Cluster) refusalOfNodes(r *Request) (cause *model.Cause, busy *candidat
 	}
 	var reasons []string
 	for _, g := range others {
-		reasons = append(reasons, nodes(g.Count)+": "+g.Reason)
+		reasons = append(reasons, nodes(g.Count)+" excluded: "+g.Reason)
+	}
+	if len(others) == 1 && len(full) == 0 && r.Rules != nil && inRegion.pass(c, c.nodes[0], r) && !constraints.pass(c, c.nodes[0], r) {
+		reasons[0] = r.Rules.whyNoneMeets(c.nodes)
 	}
 	if len(full) > 0 {
 		reasons = append(reasons, whyNoRoom(full, r))
@@ -136,9 +139,9 @@ func whyNoRoom(full []*candidate, r *Request) string {
 		roomiest, largest = max(roomiest, n.free(r.Start)), max(largest, n.node.Capacity)
 	}
 	if r.Weight > largest {
-		return fmt.Sprintf("needs weight %d, and the largest node that may take it has a capacity of %d: it will never fit", r.Weight, largest)
+		return fmt.Sprintf("needs weight %d, but the largest eligible node has a capacity of %d, so it will never fit", r.Weight, largest)
 	}
-	return fmt.Sprintf("needs weight %d; the freest of %s has %d", r.Weight, nodes(len(full)), roomiest)
+	return fmt.Sprintf("needs weight %d, but no eligible node has more than %d free (%s checked)", r.Weight, roomiest, nodes(len(full)))
 }
 
 func nodes(n int) string {

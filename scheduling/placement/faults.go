@@ -12,7 +12,7 @@ var sound = filter{
 	kind: model.CauseNodeFaulty,
 	pass: func(c *Cluster, n *candidate, r *Request) bool { return n.node.Fault == nil || !c.hasAlternative(r) },
 	why: func(_ *Cluster, n *candidate, _ *Request) string {
-		return "starts fail on " + n.node.Name + ": " + n.node.Fault.Reason
+		return "processes fail to start on " + n.node.Name + ": " + n.node.Fault.Reason
 	},
 }
 

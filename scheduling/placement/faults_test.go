@@ -69,7 +69,7 @@ func overlapping(name string) model.JobSpec {
 }
 
 func TestWorkWaitsRatherThanGoWhereItFails(t *testing.T) {
-	for fault, want := range map[model.Fault]string{model.FaultOfTask: "the task is quarantined there: no such file", model.FaultOfNode: "starts fail on a: no such file"} {
+	for fault, want := range map[model.Fault]string{model.FaultOfTask: "the task is quarantined there: no such file", model.FaultOfNode: "processes fail to start on a: no such file"} {
 		s := newSite(t, 1, overlapping("j"), overlapping("other"))
 		id := s.start("j")
 		first := s.place()[0]

@@ -3,6 +3,7 @@ package placement
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -34,7 +35,40 @@ var usualFilters = []filter{bound, perNode, unreserved, capacity}
 var constraints = filter{
 	kind: model.CauseConstraint,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return r.Rules.unmet(n) == "" },
-	why:  func(_ *Cluster, n *candidate, r *Request) string { return "not " + r.Rules.unmet(n) },
+	why:  func(_ *Cluster, n *candidate, r *Request) string { return r.Rules.whyUnmet(n) },
+}
+
+// needsPodman is the result of unmet for a container task on a node without Podman.
+const needsPodman = "podman"
+
+// whyUnmet explains why a node does not pass the constraints filter.
+func (r *Rules) whyUnmet(n *candidate) string {
+	switch unmet := r.unmet(n); unmet {
+	case r.broken:
+		return "invalid constraint: " + unmet
+	case needsPodman:
+		return "podman is not available"
+	default:
+		return "constraint " + unmet + " is not met"
+	}
+}
+
+// whyNoneMeets is whyUnmet for the case that all nodes fail the filter for the same reason.
+func (r *Rules) whyNoneMeets(all []*candidate) string {
+	unmet := r.unmet(all[0])
+	lack := "meets the constraint " + unmet
+	attribute, test, _ := strings.Cut(unmet, " ")
+	label, isLabel := strings.CutPrefix(attribute, "label.")
+	value, isEqual := strings.CutPrefix(test, model.OpEqual+" ")
+	switch {
+	case unmet == r.broken:
+		return r.whyUnmet(all[0])
+	case unmet == needsPodman:
+		lack = "can run podman"
+	case isLabel && isEqual && value != "":
+		lack = "has the label " + label + "=" + value
+	}
+	return fmt.Sprintf("no available node %s (0 of %d match)", lack, len(all))
 }
 
 // unmet returns the first constraint that a node does not meet.
@@ -43,7 +77,7 @@ func (r *Rules) unmet(n *candidate) string {
 		return r.broken
 	}
 	if r.podman && !n.node.Podman {
-		return "able to run podman"
+		return needsPodman
 	}
 	for _, rule := range r.constraints {
 		if !rule.Holds(n.node) {
@@ -59,7 +93,7 @@ var bound = filter{
 	pass: func(_ *Cluster, n *candidate, r *Request) bool {
 		return (r.Only == "" || r.Only == n.node.ID) && (len(r.Among) == 0 || slices.Contains(r.Among, n.node.ID))
 	},
-	why: func(*Cluster, *candidate, *Request) string { return "the shard is for another" },
+	why: func(*Cluster, *candidate, *Request) string { return "the shard is bound to another node" },
 }
 
 // perNode: at most max_per_node attempts of a task are on one node.
@@ -78,7 +112,7 @@ var unreserved = filter{
 	kind: model.CauseCapacity,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return n.reserved == nil || r.Line <= *n.reserved },
 	why: func(*Cluster, *candidate, *Request) string {
-		return "reserved for work that has waited for long"
+		return "reserved for work that has waited longer"
 	},
 }
 
@@ -86,7 +120,9 @@ var unreserved = filter{
 var capacity = filter{
 	kind: model.CauseCapacity,
 	pass: func(_ *Cluster, n *candidate, r *Request) bool { return n.free(r.Start) >= r.Weight },
-	why:  func(_ *Cluster, _ *candidate, r *Request) string { return fmt.Sprintf("no room for %d", r.Weight) },
+	why: func(_ *Cluster, _ *candidate, r *Request) string {
+		return fmt.Sprintf("not enough free capacity for weight %d", r.Weight)
+	},
 }
 
 // firstRefusal returns the first of the filters that a node does not pass, or nil.

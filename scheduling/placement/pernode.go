@@ -80,7 +80,7 @@ func (c *Cluster) orphaned(s *model.Shard, rules *Rules) string {
 	case n == nil || n.Gone():
 		return "its node has left the cluster"
 	case !mayEverTake(n, rules, s.Weight):
-		return "its node no longer meets what the task asks for"
+		return "its node no longer meets the task's requirements"
 	}
 	return ""
 }
@@ -89,11 +89,11 @@ func (c *Cluster) orphaned(s *model.Shard, rules *Rules) string {
 func (c *Cluster) away(n *model.Node) string {
 	switch {
 	case n.Gone(), c.lastContact(n) >= time.Duration(model.AbsentAfter):
-		return "out of reach"
+		return "unreachable"
 	case n.Status != model.NodeReady && n.StatusSetAt.Add(model.AbsentAfter) <= c.now:
 		return "set to " + string(n.Status)
 	case c.clockIsOff(n):
-		return "out of use, as its clock is off"
+		return "unavailable because its clock is out of sync"
 	}
 	return ""
 }

@@ -130,16 +130,20 @@ func preferred(c *candidate, r *Request) int {
 // whyHere says why a node was chosen. It is reserved with the attempt, so that it
 // still says what was true when the decision was made.
 func (c *Cluster) whyHere(best *choice, fits int, r *Request) string {
-	room := c.whyRegion(best.node, r) + fmt.Sprintf("%d of %d free", best.node.free(r.Start), best.node.node.Capacity) + c.whyNotOthers(r)
+	free, capacity := best.node.free(r.Start), best.node.node.Capacity
+	if fits > 1 && r.Rules == nil && r.Only == "" && r.With == "" && r.Avoid == "" { // no rule or preference had a say
+		return fmt.Sprintf("chosen from %d nodes: most free capacity (%d/%d)%s", fits, free, capacity, c.whyNotOthers(r))
+	}
+	room := c.whyRegion(best.node, r) + fmt.Sprintf("free capacity %d/%d", free, capacity) + c.whyNotOthers(r)
 	switch {
 	case best.node.node.ID == r.Only:
-		return "the node that the shard is for; " + room
+		return "the node that the shard is bound to; " + room
 	case best.node.node.ID == r.With:
-		return "beside the run that it waits for; " + room
+		return "the same node as the previous run; " + room
 	case fits == 1:
-		return "the only node that may take it; " + room
+		return "the only eligible node; " + room
 	}
-	return fmt.Sprintf("best of %d nodes; %s%s", fits, room, c.parts(best, r))
+	return fmt.Sprintf("chosen from %d nodes: %s%s", fits, room, c.parts(best, r))
 }
 
 // parts lists the scores that made a decision where there is more than one.

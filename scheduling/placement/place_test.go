@@ -145,8 +145,8 @@ func TestPlacementChoices(t *testing.T) {
 		{"not where its companion has no room", farm(100, 100), []int{0, 91}, Request{Weight: 10, With: "n01"}, "n00"},
 		{"elsewhere than before", farm(100, 100), []int{0, 90}, Request{Weight: 1, Avoid: "n00"}, "n01"},
 		{"where it failed, if nowhere else", farm(100, 100), []int{0, 100}, Request{Weight: 1, Avoid: "n00"}, "n00"},
-		{"nowhere", farm(100, 100), []int{95, 99}, Request{Weight: 6}, "needs weight 6; the freest of 2 nodes has 5"},
-		{"nowhere, past capacity already", farm(100), []int{120}, Request{Weight: 6}, "needs weight 6; the freest of 1 node has 0"},
+		{"nowhere", farm(100, 100), []int{95, 99}, Request{Weight: 6}, "needs weight 6, but no eligible node has more than 5 free (2 nodes checked)"},
+		{"nowhere, past capacity already", farm(100), []int{120}, Request{Weight: 6}, "needs weight 6, but no eligible node has more than 0 free (1 node checked)"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			for i, b := range tt.busy {

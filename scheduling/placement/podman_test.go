@@ -13,7 +13,7 @@ func TestContainersGoToNodesWithPodman(t *testing.T) {
 	s.Tasks[0].Driver = model.DriverPodman
 	request := func() *Request { return &Request{Rules: compileRules(&s, &s.Tasks[0]), Weight: 1, Start: noon} }
 	c := regionFarm("", "", "")
-	if p, why := c.Place(request()), c.WhyNot(request()); p != nil || !strings.Contains(why, "not able to run podman") || !asks(&s.Tasks[0]) {
+	if p, why := c.Place(request()), c.WhyNot(request()); p != nil || !strings.Contains(why, "no available node can run podman") || !asks(&s.Tasks[0]) {
 		t.Errorf("placed %+v: %s", p, why)
 	}
 	c.nodes[1].node.Podman = true

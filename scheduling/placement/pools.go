@@ -56,11 +56,11 @@ func (c *Cluster) whyNoPool(r *Request) (pool, why string) {
 		switch p := c.pool(use.Name); {
 		case p.fits(use, r.Line):
 		case use.Weight > p.limit:
-			return use.Name, fmt.Sprintf("takes %d of pool %s, which has %d: it will never fit", use.Weight, use.Name, p.limit)
+			return use.Name, fmt.Sprintf("needs %d of pool %s, whose limit is %d, so it will never fit", use.Weight, use.Name, p.limit)
 		case use.Weight <= p.free:
-			return use.Name, fmt.Sprintf("pool %s is reserved for work that has waited for long", use.Name)
+			return use.Name, fmt.Sprintf("pool %s is reserved for work that has waited longer", use.Name)
 		default:
-			return use.Name, fmt.Sprintf("waits for pool %s: it takes %d, and %d of %d are in use", use.Name, use.Weight, p.limit-p.free, p.limit)
+			return use.Name, fmt.Sprintf("waiting for pool %s: needs %d, and %d of %d are in use", use.Name, use.Weight, p.limit-p.free, p.limit)
 		}
 	}
 	return "", ""

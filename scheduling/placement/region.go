@@ -52,21 +52,21 @@ func (c *Cluster) whyRegion(n *candidate, r *Request) string {
 	}
 	preferred := r.Rules.region
 	if n.node.Region == preferred.name {
-		return "in its region; "
+		return "in the job's region; "
 	}
-	why := "no node of region " + preferred.name + " is ready"
+	why := "no node in region " + preferred.name + " is ready"
 	for _, other := range c.nodes {
 		if other.node.Region == preferred.name {
-			why = "no node of region " + preferred.name + " can take it"
+			why = "no node in region " + preferred.name + " can run it"
 		}
 	}
-	where := "the region " + n.node.Region
+	where := "region " + n.node.Region
 	if n.node.Region == "" {
 		where = "a node without a region"
 	}
 	distance := c.distance(n, preferred)
 	if distance == unknownDistance {
-		return fmt.Sprintf("%s; %s, whose distance is not known; ", why, where)
+		return fmt.Sprintf("%s; using %s, whose latency is unknown; ", why, where)
 	}
 	return fmt.Sprintf("%s; %s is nearest, %s away; ", why, where, distance.Round(100*time.Microsecond))
 }

@@ -46,15 +46,15 @@ func TestRegionFallsBackInOrder(t *testing.T) {
 		t.Errorf("placed in %v", order)
 	}
 	for i, want := range map[int]string{
-		0: "in its region", 4: "no node of region a can take it; the region b is nearest, 5ms away",
-		6: "the region c is nearest, 50ms away", 8: "whose distance is not known",
+		0: "in the job's region", 4: "no node in region a can run it; region b is nearest, 5ms away",
+		6: "region c is nearest, 50ms away", 8: "whose latency is unknown",
 	} {
 		if !strings.Contains(reasons[i], want) {
 			t.Errorf("placement %d says %q, want %q", i, reasons[i], want)
 		}
 	}
 	if p := regionFarm("c", "b").Place(&Request{Rules: rulesOfRegion("a", false), Weight: 1, Start: noon}); p == nil ||
-		!strings.Contains(p.Reason, "no node of region a is ready; the region b is nearest") {
+		!strings.Contains(p.Reason, "no node in region a is ready; region b is nearest") {
 		t.Errorf("%+v", p)
 	}
 }
@@ -69,10 +69,10 @@ func TestRegionRequired(t *testing.T) {
 	if p := c.Place(r); p != nil {
 		t.Errorf("placed on %s", p.Node)
 	}
-	if why := c.WhyNot(r); why != "2 nodes: not in region a; needs weight 60; the freest of 1 node has 40" {
+	if why := c.WhyNot(r); why != "2 nodes excluded: not in region a; needs weight 60, but no eligible node has more than 40 free (1 node checked)" {
 		t.Error(why)
 	}
-	if why := regionFarm("b").WhyNot(r); why != "1 node: not in region a" {
+	if why := regionFarm("b").WhyNot(r); why != "1 node excluded: not in region a" {
 		t.Error(why)
 	}
 }

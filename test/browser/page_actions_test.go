@@ -137,7 +137,7 @@ func testStuck(t *testing.T, s *site) {
 	}`)
 	run := s.start("stuck")
 	tab := s.tab(t, "/ui/")
-	tab.WaitText(".work tbody", "not label.gpu")
+	tab.WaitText(".work tbody", "has the label gpu=")
 	s.await("stuck", "jobs", "--state", "late")
 	s.show(tab, "/ui/jobs?q=stuck")
 	tab.WaitText("tbody .badge", "waiting")

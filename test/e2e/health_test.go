@@ -40,14 +40,14 @@ func TestHealthOfNodes(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	leader, asked, lost := c.Leader(), c.Followers()[0], c.Followers()[1]
-	if out := awaitHealth(t, c, asked, "", 0, "3 of 3 voters", "1 may still fail"); !strings.Contains(out, "none is configured") {
+	if out := awaitHealth(t, c, asked, "", 0, "3 of 3 voters", "1 more can fail"); !strings.Contains(out, "no node reports that automatic backups are configured") {
 		t.Error("nothing mentions that there are no backups")
 	}
 	awaitContacts(t, asked)
 
 	lost.Kill()
 	out := awaitHealth(t, c, asked, "", 1, "node "+lost.Name+" is down")
-	if third := strings.Split(out, "\n")[2]; !strings.Contains(third, "0 may still fail") {
+	if third := strings.Split(out, "\n")[2]; !strings.Contains(third, "0 more can fail") {
 		t.Errorf("the third line is %q", third)
 	}
 	awaitHealth(t, c, lost, "", 2, "no rota agent answers")
@@ -96,7 +96,7 @@ func TestHealthOfJobs(t *testing.T) {
 	running := runJob(t, n.Client(), "heavy")
 	awaitState(t, c, running, fsm.RunRunning)
 	waiting := runJob(t, n.Client(), "heavy")
-	awaitHealth(t, c, n, "--skip failing,receivers --overdue 1s", 1, "job heavy has waited", "needs weight 80")
+	awaitHealth(t, c, n, "--skip failing,receivers --overdue 1s", 1, "job heavy has been waiting", "needs weight 80")
 	var top api.Top
 	if err := json.Unmarshal([]byte(ask(t, c, n, "top", "-o", "json").Stdout), &top); err != nil || len(top.Running) != 1 || len(top.Waiting) != 1 ||
 		top.Running[0].RunID != running || top.Waiting[0].RunID != waiting || !strings.Contains(top.Waiting[0].Waiting, "needs weight 80") || top.Nodes[0].Load != 80 {
@@ -117,7 +117,7 @@ func TestHealthOfDisks(t *testing.T) {
 	}
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Dirs: []string{disk}, Args: []string{"--config", config}})
 	n := c.Nodes[0]
-	awaitHealth(t, c, n, "", 1, "the backup of node "+n.Name+" fails", "not a directory")
+	awaitHealth(t, c, n, "", 1, "the latest backup on node "+n.Name+" failed", "not a directory")
 	if err := os.WriteFile(filepath.Join(disk, "ballast"), make([]byte, 28<<20), 0o600); err != nil {
 		t.Fatal(err)
 	}

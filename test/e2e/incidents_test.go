@@ -65,7 +65,7 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.do(apply + "2099-01-01T00:00:00Z")
 	n.do("pause paused")
 	hog := runJob(t, n.node.Client(), "hog")
-	n.answers("on that node", "why "+hog, "Node n1 was chosen for task main: the only node that may take it")
+	n.answers("on that node", "why "+hog, "The node for task main is n1, the only eligible node")
 	n.do("resume --all")
 	at := soon(7 * time.Second).String()
 	n.do(apply + at)
@@ -78,42 +78,42 @@ func TestIncidentsOfJobs(t *testing.T) {
 
 	n.do("cancel " + hog)
 	n.answers("cancelled", "why hog", "was cancelled.*on request by ")
-	n.answers("late", "why waits", "succeeded.*late: waits for pool db.*held by hog")
-	n.answers("a cause that is over", "why no-pool", "missed.*waits for pool db.*held by hog")
+	n.answers("late", "why waits", "succeeded.*late: waiting for pool db.*held by hog")
+	n.answers("a cause that is over", "why no-pool", "missed.*waiting for pool db.*held by hog")
 	put(t, n.node.Client(), oneTask("waits", fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "false"}))
 	n.do("run waits")
 	n.answers("broken by a change", "why waits", "exit code 1.*version 3 was applied by .*after the last success")
-	n.answers("schedule changed", "why dark --at 2099-01-01T00:00:00Z", "not due.*version 2 was applied by .*the schedule was at 2099")
+	n.answers("schedule changed", "why dark --at 2099-01-01T00:00:00Z", "not due.*version 2 was applied by .*the schedule changed from at 2099")
 	n.do("delete no-gpu")
 	n.answers("deleted", "why no-gpu", "it was deleted by ")
-	n.answers("outcome of a deleted job", "why no-gpu --at "+at, "not label.gpu = yes")
+	n.answers("outcome of a deleted job", "why no-gpu --at "+at, "no available node has the label gpu=yes")
 	n.answers("the account", "account --since 1h", "0 unaccounted for.*1 blackout, 3 missed")
 	n.answers("a pause of what waits", "pause --all", "Skipped, as they still waited: 3 runs")
-	n.answers("paused while it waited", "why too-heavy --at "+at, "paused by .*until then it had waited: .*will never fit")
+	n.answers("paused while it waited", "why too-heavy --at "+at, "paused by .*before the pause, the run was waiting: .*will never fit")
 }
 
 func incidentsOfJobs(at, hog string) [][3]string {
 	return [][3]string{
-		{"missed for want of room", "why no-room", "missed.*the freest of 1 node has 0; held by hog .run " + hog},
+		{"missed for want of room", "why no-room", "missed.*no eligible node has more than 0 free .1 node checked.; held by hog .run " + hog},
 		{"missed for a pool", "why no-pool --at " + at, "missed.*pool db.*1 of 1 are in use; held by hog"},
-		{"missed for a constraint", "why no-gpu", "missed.*2 nodes: not label.gpu = yes"},
-		{"waits for a pool", "why waits", "has waited.*pool db.*held by hog"},
-		{"a later task waits", "why second-waits", "task second: waits for pool db"},
+		{"missed for a constraint", "why no-gpu", "missed.*no available node has the label gpu=yes .0 of 2 match"},
+		{"waits for a pool", "why waits", "has been waiting.*pool db.*held by hog"},
+		{"a later task waits", "why second-waits", "task second: waiting for pool db"},
 		{"no such region", "why no-region", "not in region mars"},
 		{"too heavy", "why too-heavy", "weight 500.*will never fit"},
-		{"node drained", "why on-drained", "node n3 could take it, but is set to draining"},
+		{"node drained", "why on-drained", "node n3 could run it, but is set to draining"},
 		{"blackout", "why dark", "blackout from 2020-01-01T00:00:00Z to 2100"},
-		{"pause", "why paused --at " + at, "skipped, paused.*paused by "},
+		{"pause", "why paused --at " + at, "skipped .paused.*paused by "},
 		{"pause of many", "why frozen", "is paused.*--label team=web"},
-		{"overlap", "why overlaps", `skipped, overlap.*run \w+ was in the way, running since`},
+		{"overlap", "why overlaps", `skipped \(overlap\).*blocked by run \w+, running since`},
 		{"exit code", "why default/fails", "task main on n2: exit code 3"},
-		{"after never met", "why follows", "waits for a success of fails.*exit code 3"},
+		{"after never met", "why follows", "waiting for a successful run of fails.*exit code 3"},
 		{"no program", "why no-program", "/no/such/program.*no such file"},
 		{"timeout", "why times-out", "task main on n2: timed out"},
-		{"between tries", "why retries", "exit code 1.*tried again at"},
+		{"between tries", "why retries", "exit code 1.*will be retried at"},
 		{"slow", "why slow", "expected_duration is 1s; task main has taken"},
-		{"receiver failing", "why unheard", "Not notified: webhook.*502"},
-		{"wrong zone", "why in-utc --at 2099-01-01T02:00:00+08:00", "read in the zone UTC, whose 02:00 is 10:00 at .08:00"},
+		{"receiver failing", "why unheard", "Notification failed: webhook.*502"},
+		{"wrong zone", "why in-utc --at 2099-01-01T02:00:00+08:00", "uses the time zone UTC, where 02:00 corresponds to 10:00 at .08:00"},
 		{"schedule ended", "why expired", "not_after 2020-01-01"},
 		{"applied too late", "why in-utc --at 2020-01-01T02:00:00Z", "did not exist.*version 1 was applied"},
 		{"what a team missed", "fires --reason missed --label team=data --since 1h", "no-pool +skipped +missed.*pool db"},
@@ -158,12 +158,12 @@ func TestIncidentsOfNodes(t *testing.T) {
 	n.answers("all is well", "why long", "has been running")
 
 	lost.Kill()
-	n.answers("node lost under a run", "why long", "node "+lost.Name+" is out of reach")
-	n.answers("node lost", "why there --at "+soon(3*time.Second).String(), "missed.*node "+lost.Name+" could take it, but is out of reach")
+	n.answers("node lost under a run", "why long", "node "+lost.Name+" is unreachable")
+	n.answers("node lost", "why there --at "+soon(3*time.Second).String(), "missed.*node "+lost.Name+" could run it, but is unreachable")
 
 	leader.Kill()
 	from, to := soon(5*time.Second), soon(5*time.Second).Add(fsm.Duration(3*time.Second)) // past the lease, and past the horizon
-	n.answers("quorum lost", "why tick", "has known no leader since")
+	n.answers("quorum lost", "why tick", "has had no leader since")
 	cluster.Until(t, to.Time().Add(time.Second))
 	leader.Start()
 	for at := from; at < to; at = at.Add(fsm.Duration(time.Second)) {
@@ -219,7 +219,7 @@ func TestIncidentOfADisk(t *testing.T) {
 	full.KillAgent() // it makes no files while it runs
 	n.answers("agent gone", "nodes", "n1 .*(suspect|down)")
 	put(t, n.node.Client(), pinned(punctual("there", fsm.Task{Name: "main", Driver: fsm.DriverNoop}), full.Name))
-	n.answers("disk full", "why there --at "+soon(2*time.Second).String(), "missed.*node n1.*its disk is full")
+	n.answers("disk full", "why there --at "+soon(2*time.Second).String(), "missed.*node n1.*reporting a full disk")
 }
 
 // TestIncidentsOfTime sets cluster time to the morning after Berlin's clocks have sprung forward.

@@ -49,7 +49,7 @@ func TestPlacement(t *testing.T) {
 	holder := runJob(t, n.Client(), "holder")
 	low := runJob(t, n.Client(), "low") // waits behind the holder, and comes before high
 	high := runJob(t, n.Client(), "high")
-	waiting := statusSays(t, c, n, low, "waits for pool db: it takes 1, and 2 of 2 are in use")
+	waiting := statusSays(t, c, n, low, "waiting for pool db: needs 1, and 2 of 2 are in use")
 	if !strings.Contains(waiting, "pending") {
 		t.Errorf("status of what waits:\n%s", waiting)
 	}

@@ -50,7 +50,7 @@ func TestRegions(t *testing.T) {
 		}
 	}
 	for i, region := range names {
-		wantOn(t, c, "prefer-"+region, c.Nodes[i].Name, "in its region")
+		wantOn(t, c, "prefer-"+region, c.Nodes[i].Name, "in the job's region")
 	}
 	down := func(n *cluster.Node) {
 		t.Helper()
@@ -64,11 +64,11 @@ func TestRegions(t *testing.T) {
 	}
 	// The far region is down: near is 50 ms from it, mid 120.
 	down(c.Nodes[2])
-	wantOn(t, c, "prefer-far", "n1", "the region near is nearest")
+	wantOn(t, c, "prefer-far", "n1", "region near is nearest")
 	if r := c.CLI(c.Leader(), "settings", "latency", "far", "mid", "1ms"); r.Code != 0 {
 		t.Fatalf("settings latency: %s%s", r.Stdout, r.Stderr)
 	}
-	wantOn(t, c, "prefer-far", "n2", "the region mid is nearest")
+	wantOn(t, c, "prefer-far", "n2", "region mid is nearest")
 	waits := runJob(t, c.Leader().Client(), "require-far")
 	cluster.Eventually(t, settleWithin, "the reason why it waits", func() error {
 		run, _, err := c.Leader().Client().Run(t.Context(), waits, api.Read{Consistent: true})
@@ -94,7 +94,7 @@ func TestRegions(t *testing.T) {
 		return err
 	})
 	down(c.Nodes[0])
-	wantOn(t, c, "prefer-near", "n2", "the region mid is nearest")
+	wantOn(t, c, "prefer-near", "n2", "region mid is nearest")
 }
 
 // distances returns what a node knows of the regions, in milliseconds.

@@ -94,12 +94,12 @@ func (s systems) shards(flag string) {
 func (s systems) dependencies() {
 	s.run("diamond", fsm.RunSucceeded)
 	awaitOutput(s.t, s.c, "got from-d", "logs", "called")
-	s.says("ready daily", "waits for a success of")
+	s.says("ready daily", "waiting for a successful run of")
 	s.run("backup", fsm.RunSucceeded)
 	awaitOutput(s.t, s.c, "day 20", "logs", "daily")
 
 	stuck := runJob(s.t, s.c.Client(0), "stuck")
-	s.says("ready stuck", "place", "label.gpu", "waits for first")
+	s.says("ready stuck", "place", "label gpu=yes", "waiting for first")
 	apply(s.t, s.c, "job \"stuck\" {\n task \"first\" { driver = \"noop\" }\n}")
 	s.says("update "+stuck+" --latest", "goes on with version 2")
 	if run := waitRun(s.t, s.c.Client(0), stuck); run.State != fsm.RunSucceeded || len(run.Tasks) != 1 {

@@ -92,7 +92,7 @@ var leaderMutants = []mutant{
 		edits: []edit{
 			{"scheduling/placement/pernode.go", ` || !mayEverTake(n, rules, s.Weight)`, ``},
 			{"scheduling/placement/pernode.go", `	case !mayEverTake(n, rules, s.Weight):
-		return "its node no longer meets what the task asks for"
+		return "its node no longer meets the task's requirements"
 `, ``},
 		},
 		test: "^TestPerNodeWhereItMay$", in: "./scheduling",

@@ -83,7 +83,7 @@ func TestMostNodesBroken(t *testing.T) {
 		check := a.ticking(3)
 		a.node("n1").super.Break(errFullJournal)
 		a.node("n2").super.Break(errFullJournal)
-		a.expect(45*time.Second, 2, "is faulty", "stays in use")
+		a.expect(45*time.Second, 2, "is faulty", "only work that no other node can run")
 		check()
 		if one, other := a.rowOf(a.node("n1")).Status, a.rowOf(a.node("n2")).Status; (one == model.NodeFaulty) == (other == model.NodeFaulty) {
 			t.Errorf("n1 is %s, n2 %s", one, other)

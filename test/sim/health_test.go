@@ -24,12 +24,12 @@ func TestHealthOfClocks(t *testing.T) {
 				t.Errorf("%s: %s, %v; want %s: %s", h.Status, h.Summary, err, status, summary)
 			}
 		}
-		want(api.HealthOK, "leads")
+		want(api.HealthOK, "is the leader")
 		odd.StepClock(time.Minute)
-		want(api.HealthDegraded, "the clock of node "+odd.Name+" is 1m0s ahead of the others")
+		want(api.HealthDegraded, "the clock of node "+odd.Name+" is 1m0s ahead of the other clocks")
 		for _, n := range c.Nodes()[1:] {
 			n.StepClock(time.Minute)
 		}
-		want(api.HealthDegraded, "cluster time, by which jobs start, is 1m0s behind")
+		want(api.HealthDegraded, "cluster time, which schedules follow, is 1m0s behind")
 	})
 }

@@ -32,7 +32,7 @@ func TestWhyOfAClock(t *testing.T) {
 		c.Leader().Crash()
 		c.Run(5 * time.Second)
 		why, err := clients.apis[odd.Name].WhyJob(t.Context(), spec.Key(), at, "")
-		if err != nil || !why.Cause.Is(model.CauseClockOff) || why.Cause.Node != odd.Name || !strings.Contains(why.Lines[1], "its clock is 1m0s behind the others") {
+		if err != nil || !why.Cause.Is(model.CauseClockOff) || why.Cause.Node != odd.Name || !strings.Contains(why.Lines[1], "its clock is 1m0s behind the other clocks") {
 			t.Errorf("%+v, %v", why, err)
 		}
 	})

@@ -30,7 +30,7 @@ func (w *world) wantHealth(query, status, summary string) api.ClusterHealth {
 
 func TestHealthPutsCausesFirst(t *testing.T) {
 	w := healthyWorld(t)
-	w.wantHealth("", api.HealthOK, "n1 leads")
+	w.wantHealth("", api.HealthOK, "n1 is the leader")
 	for i := range 12 {
 		name := fmt.Sprint("j", i)
 		w.putJob(spec(name), time.Minute)
@@ -56,9 +56,9 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 	w.leaderless.Store(true)
 	w.wantHealth("", api.HealthDown, "although node n1 reaches 1 of 1")
 	w.voters.Store(2)
-	w.wantHealth("", api.HealthDown, "out of reach: n9")
+	w.wantHealth("", api.HealthDown, "unreachable: n9")
 	w.outside.Store("it waits for 2 more")
-	w.wantHealth("", api.HealthDown, "in no cluster yet: it waits for 2 more")
+	w.wantHealth("", api.HealthDown, "has not joined a cluster yet: it waits for 2 more")
 	for _, bad := range []string{"skip=leader", "overdue=0s", "overdue=x"} {
 		wantError(t, w.call("GET", "/v1/health?"+bad, nil), 400, api.CodeBadRequest, bad)
 	}
@@ -77,6 +77,6 @@ func TestHealthFindsAStalledRun(t *testing.T) {
 	w.api.wire()
 	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string { return (*model.Shard).Name }
 	w.api.wire()
-	w.wantHealth("", api.HealthDegraded, "job a has waited for 6m0s: task second")
+	w.wantHealth("", api.HealthDegraded, "job a has been waiting for 6m0s: task second")
 	w.wantHealth("overdue=7m", api.HealthOK, "")
 }

@@ -80,13 +80,13 @@ func TestReady(t *testing.T) {
 		got = append(got, fmt.Sprintf("%s/%s %d %s: %s", row.Job, row.Task, row.Shards, row.WaitsFor, row.Reason))
 	}
 	want := []string{
-		"free/main 1 nothing: a node has room for it",
+		"free/main 1 nothing: a node has enough free capacity",
 		"full/main 1 place: no room",
-		"free/main 8 turn: at work: 1 of its shards, as many as max_parallel allows",
-		"graph/a 3 turn: at work: 2 of its shards, as many as max_parallel allows",
-		"queue/main 1 run: waits for run 01JN0000000000000000000001 of its job to end",
-		"graph/b 0 task: waits for a",
-		"follower/ 0 job: waits for a success of graph",
+		"free/main 8 turn: max_parallel is reached (active shards: 1)",
+		"graph/a 3 turn: max_parallel is reached (active shards: 2)",
+		"queue/main 1 run: waiting for run 01JN0000000000000000000001 of the same job to end",
+		"graph/b 0 task: waiting for a",
+		"follower/ 0 job: waiting for a successful run of graph",
 	}
 	if !slices.Equal(want, got) {
 		t.Errorf("got %q", got)

@@ -32,7 +32,7 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 			return ""
 		}
 		if v.WaitsForNode(s) {
-			return fmt.Sprintf("node %s is out of reach, and the task waits for it (on_node_loss = \"wait\"); "+
+			return fmt.Sprintf("node %s is unreachable, and the task is waiting for it (on_node_loss = \"wait\"); "+
 				"if the machine is off, run: rota node confirm-dead %s", n.Name, n.Name)
 		}
 		return outOfReach(n.Name)
@@ -42,6 +42,6 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 // outOfReach says what an attempt on a silent node waits for: up to the stop_after of its task,
 // unless a person knows better.
 func outOfReach(node string) string {
-	return fmt.Sprintf("node %s is out of reach; what may run there is given up once it must have ended, "+
-		"or at once if the machine is off and you say so: rota node confirm-dead %s", node, node)
+	return fmt.Sprintf("node %s is unreachable; its attempts are marked as lost once they must have stopped; "+
+		"if the machine is off, skip the wait with: rota node confirm-dead %s", node, node)
 }

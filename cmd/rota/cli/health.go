@@ -29,33 +29,33 @@ func (e unhealthyError) ExitStatus() int {
 	return 2
 }
 
-const healthHelp = `Check the leader, the quorum, nodes, replicas, clocks, disks and backups; jobs that fail,
-have missed their latest time or are paused in bulk; runs that wait; receivers of
-notifications. Jobs of all namespaces count unless --namespace names one. A paused job
-counts neither as failing nor as missed.
+const healthHelp = `Check the cluster: its leader, quorum, nodes, replicas, clocks, disks and backups. Also check
+for failing jobs, missed scheduled times, bulk pauses, overdue runs, blocked backfill queues
+and failing receivers. Jobs in all namespaces are checked unless you set --namespace. A paused
+job is not reported as failing or missed.
 
-The first line is the verdict with its cause, as Nagios and its like take it. Problems
-follow, then the other checks. The exit code is 0 (ok), 1 (degraded) or 2 (down: there is
-no leader, or no agent gives an answer).`
+The first line is the overall status and its cause, in the format of a Nagios plugin. Checks
+that found problems come next, followed by the others. The exit code is 0 (ok), 1 (degraded)
+or 2 (down: there is no leader, or no agent responds).`
 
 func (a *app) healthCommand() *cobra.Command {
 	q, timeout := api.HealthQuery{Overdue: api.DefaultOverdue}, 5*time.Second
 	cmd := &cobra.Command{
-		Use: "health", Short: "Check the cluster and its jobs; fit for monitoring", Long: healthHelp, Args: cobra.NoArgs,
+		Use: "health", Short: "Check the health of the cluster and its jobs", Long: healthHelp, Args: cobra.NoArgs,
 		Example: "  rota health --skip failing,missed,waiting",
 	}
 	jobs, checks := a.clusterSelectFlags(cmd), strings.Join(api.OptionalChecks(), ", ")
-	cmd.Flags().StringSliceVar(&q.Skip, "skip", nil, "`CHECKS` to leave out: "+checks)
-	cmd.Flags().Var((*input.DurationFlag)(&q.Overdue), "overdue", "how long a run may wait before that is a problem")
+	cmd.Flags().StringSliceVar(&q.Skip, "skip", nil, "`CHECKS` to skip: "+checks)
+	cmd.Flags().Var((*input.DurationFlag)(&q.Overdue), "overdue", "how long a run may wait before it is reported")
 	cmd.Flags().Var((*input.DurationFlag)(&timeout), "timeout", "how long to wait for an agent")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		for _, name := range q.Skip {
 			if !slices.Contains(api.OptionalChecks(), name) {
-				return usagef(cmd, "--skip %q: want some of %s", name, checks)
+				return usagef(cmd, "--skip %q: must be one or more of %s", name, checks)
 			}
 		}
 		if q.Overdue <= 0 || timeout <= 0 {
-			return usagef(cmd, "--overdue and --timeout take a positive duration such as 30s")
+			return usagef(cmd, "--overdue and --timeout require a positive duration such as 30s")
 		}
 		return nil
 	}
@@ -99,9 +99,9 @@ func askHealth(ctx context.Context, client *api.Client, q api.HealthQuery, timeo
 	case errors.Is(err, context.DeadlineExceeded):
 		h.Summary = fmt.Sprintf("%v at %s within %s", api.ErrNoServer, client.Addr(), timeout)
 	case api.ErrorCode(err) == api.CodeNotFound:
-		h.Summary = "the agent at " + client.Addr() + " is too old for this check: upgrade it, or name another with --addr"
+		h.Summary = "the agent at " + client.Addr() + " is too old for this check: upgrade it, or choose another agent with --addr"
 	case api.ErrorCode(err) != "":
-		h.Summary = "the agent at " + client.Addr() + " refuses the check: " + h.Summary
+		h.Summary = "the agent at " + client.Addr() + " refused the check: " + h.Summary
 	}
 	return h, nil
 }

@@ -120,13 +120,13 @@ func TestRunOfAnEarlierKey(t *testing.T) {
 // TestRunThatWaits: who starts a run that finds no room learns that, and why.
 func TestRunThatWaits(t *testing.T) {
 	waits := stateOf(model.RunPending, false)
-	waits.Tasks = []api.Task{{Items: []api.Shard{{Waiting: "needs weight 5; the freest of 3 nodes has 2"}}}}
+	waits.Tasks = []api.Task{{Items: []api.Shard{{Waiting: "needs weight 5, but no eligible node has more than 2 free (3 nodes checked)"}}}}
 	serve(t, map[string]http.HandlerFunc{
 		"POST /v1/jobs/nightly/run": answer(201, stateOf(model.RunPending, false)),
 		"GET /v1/runs/" + waitingID: answer(200, waits),
 	})
 	got := execute(t.Context(), "", "run", "nightly")
-	want := "Run " + waitingID + " of nightly has been accepted and waits: needs weight 5; the freest of 3 nodes has 2.\n"
+	want := "Run " + waitingID + " of nightly has been accepted and waits: needs weight 5, but no eligible node has more than 2 free (3 nodes checked).\n"
 	if got.code != 0 || got.stdout != want {
 		t.Errorf("got %v", got)
 	}

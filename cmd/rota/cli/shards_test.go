@@ -39,7 +39,7 @@ func TestSummaryOfShards(t *testing.T) {
   Nodes   3340 on n2 (10 failed), 3330 on n3 (1 failed), 3330 on n1
   Failed  10 with exit code 3: 0 (c0), 1000 (c1000), 2000 (c2000), 3000 (c3000), 4000 (c4000) and 5 more
 `
-	_, summary, _ := strings.Cut(out.String(), "The shards of ")
+	_, summary, _ := strings.Cut(out.String(), "Shards of task ")
 	if diff := cmp.Diff(want, summary[:min(len(want), len(summary))]); diff != "" {
 		t.Error(diff)
 	}

@@ -32,19 +32,19 @@ func (s *runStatus) writeSummaries(out io.Writer) {
 				fmt.Fprintf(out, "  %-7s %s\n", name, render.Clean(text))
 			}
 		}
-		fmt.Fprintf(out, "\nThe shards of %s: %s\n", task.Name, shardProgress(task))
+		fmt.Fprintf(out, "\nShards of task %s: %s\n", task.Name, shardProgress(task))
 		line("Took", s.durations(task))
 		line("Nodes", few(byNode(task.Items)))
 		for _, text := range failures(task) {
 			line("Failed", text)
 		}
 		if task.Failed == 0 {
-			line("Each", fmt.Sprintf("rota shards %s %s", s.run.ID, task.Name))
+			line("List", fmt.Sprintf("rota shards %s %s", s.run.ID, task.Name))
 			continue
 		}
-		line("Each", fmt.Sprintf("rota shards %s %s --state failed", s.run.ID, task.Name))
+		line("List", fmt.Sprintf("rota shards %s %s --state failed", s.run.ID, task.Name))
 		if !s.run.Cancelling {
-			line("Again", fmt.Sprintf("rota retry %s --task %s", s.run.ID, task.Name))
+			line("Retry", fmt.Sprintf("rota retry %s --task %s", s.run.ID, task.Name))
 		}
 	}
 }

@@ -19,11 +19,14 @@ import (
 func (a *app) statusCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "status RUN|JOB",
-		Short: "Show a run: its tasks, where each attempt ran, and why it waits or failed",
-		Long: `Show a run, by its id or the first six or more characters of it, or the newest run of a
-job: each attempt of each shard of each task, where it ran and how it ended. What has
-not started shows what it waits for: a node, room, an earlier run, a retry.`,
-		Args: cobra.ExactArgs(1),
+		Short: "Show a run: its tasks, where each attempt ran, and why it is waiting or failed",
+		Long: `Show the attempts of a run, with the node and the result of each. For a task that has not
+started, show what it is waiting for, such as a node, free capacity, an earlier run or a retry.
+
+Specify a run by its ID or by at least the first six characters of the ID. Specify a job to
+show its newest run.`,
+		Example: "  rota status backup\n  rota status 01MACBZC19",
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			run, err := a.findRun(cmd.Context(), client, cmd.ErrOrStderr(), args[0], isDue(a.now()))
 			if err != nil {
@@ -109,7 +112,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	line("For", s.instant(r.For))
 	line("Due", s.instant(r.ScheduledAt))
 	if r.NotBefore != 0 && r.NotBefore != r.ScheduledAt {
-		line("Held to", s.instant(r.NotBefore))
+		line("Earliest", s.instant(r.NotBefore))
 	}
 	started := s.instant(r.StartedAt)
 	if late := render.Late(r.ScheduledAt, r.StartedAt); late != "" {
@@ -122,7 +125,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	}
 	line("Ended", ended)
 	if r.Deadline != 0 && !r.State.Ended() {
-		line("Until", s.instant(r.Deadline))
+		line("Deadline", s.instant(r.Deadline))
 	}
 	if r.Retries > 0 {
 		line("Retries", fmt.Sprint(r.Retries))
@@ -167,7 +170,7 @@ func waitsFor(r *model.Run) string {
 	case r.Opened || r.State.Ended():
 		return ""
 	case len(r.WaitsFor) > 0:
-		return "for fires that are placed already to be taken back: " + strings.Join(r.WaitsFor, ", ")
+		return "for scheduled runs to be withdrawn from their nodes: " + strings.Join(r.WaitsFor, ", ")
 	case len(r.Condition) > 0:
 		return fmt.Sprintf("for earlier runs to end (overlap = %q): %s", r.Overlap, strings.Join(r.Condition, ", "))
 	default:
@@ -191,7 +194,7 @@ func (s *runStatus) attempts() *render.Table {
 		}
 		if len(task.LeftOut) > 0 {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(few(task.LeftOut)),
-				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: out of reach or faulty when the task began"))
+				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: the node was unreachable or faulty when the task started"))
 		}
 		if isLarge(task) {
 			s.addProgress(t, task)
@@ -336,11 +339,11 @@ func (s *runStatus) taskReason(t *api.Task) string {
 	}
 	switch {
 	case len(waits) == 1:
-		return "waits for task " + waits[0]
+		return "waiting for task " + waits[0]
 	case len(waits) > 1:
-		return "waits for tasks " + strings.Join(waits, ", ")
+		return "waiting for tasks " + strings.Join(waits, ", ")
 	default:
-		return "waits for the run to start"
+		return "waiting for the run to start"
 	}
 }
 
@@ -356,13 +359,13 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 	case shard.Current.Error != "":
 		return shard.Current.Error
 	case shard.State == model.ShardRetracting:
-		return "is being taken back (" + shard.Why + ")"
+		return "being withdrawn from its node (" + shard.Why + ")"
 	case shard.Deferred:
-		return "waits for its turn"
+		return "waiting because max_parallel is reached"
 	case shard.State == model.ShardPending && shard.Maybe:
-		return "waits until an attempt that was lost is surely over"
+		return "waiting until the lost attempt is certain to have stopped"
 	case shard.State == model.ShardPending:
-		return "waits for a place"
+		return "waiting for a node"
 	case shard.State == model.ShardArmed && s.run.StartFrom(&shard.Shard).Time().After(s.now):
 		return "starts " + render.When(s.run.StartFrom(&shard.Shard), s.now)
 	case withRemarks("", &shard.Current) != "":
@@ -397,15 +400,15 @@ func (s *runStatus) writeTails(out *bufio.Writer) {
 			if shard.Count > 1 {
 				which = fmt.Sprintf(" --shard %d", shard.Index)
 			}
-			share := "all"
+			share := "full"
 			if last.Truncated {
 				share = "more"
 			}
-			rest := fmt.Sprintf(" (%s of it: rota logs %s %s%s)", share, s.run.ID, shard.Task, which)
+			rest := fmt.Sprintf(" (%s output: rota logs %s %s%s)", share, s.run.ID, shard.Task, which)
 			if last.OutputError != "" {
 				rest = ""
 			}
-			fmt.Fprintf(out, "\nThe end of what %s, shard %s, wrote%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
+			fmt.Fprintf(out, "\nLast output of task %s, shard %s%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
 			lines := strings.Split(text, "\n")
 			for _, line := range lines[max(0, len(lines)-tailLines):] {
 				fmt.Fprintln(out, "  "+render.Clean(line))

@@ -14,13 +14,15 @@ func (a *app) whyCommand() *cobra.Command {
 	var at string
 	cmd := &cobra.Command{
 		Use:   "why JOB|RUN",
-		Short: "Explain why a job did not run, is late, waits, is on its node, or failed",
-		Long: `Explain in at most ten lines why a job did not run, is late, waits, is on its node, or failed:
-what happened, its causes, and what to do. Without --at that is about the job's latest time or run.
+		Short: "Explain why a job did not run, is late, is waiting, or failed",
+		Long: `Explain why a job did not run, is late, is waiting, or failed, and how its node was chosen.
+The explanation has at most ten lines: what happened, the causes, and what to do next.
+Without --at, it covers the job's latest scheduled time or run.
 
---at is "02:30", "2026-03-01 02:30" or RFC 3339. Without an offset it is in the timezone of the
-job's schedule or, if that names none, in this machine's.`,
-		Args: cobra.ExactArgs(1),
+--at accepts "02:30", "2026-03-01 02:30" or RFC 3339. A time without an offset is in the time
+zone of the job's schedule, or in this machine's time zone if the schedule has none.`,
+		Example: "  rota why backup\n  rota why backup --at 02:30",
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			when, err := input.Time(cmp.Or(at, "now"), a.now(), input.Past)
 			if err != nil {
@@ -33,7 +35,7 @@ job's schedule or, if that names none, in this machine's.`,
 			return a.sayLines(cmd, why, why.Lines)
 		}),
 	}
-	cmd.Flags().StringVar(&at, "at", "", "the `TIME` at which the job was to run")
+	cmd.Flags().StringVar(&at, "at", "", "the `TIME` at which the job should have run")
 	return cmd
 }
 

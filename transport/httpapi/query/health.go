@@ -107,7 +107,7 @@ func summariseHealth(h *api.ClusterHealth) {
 	})
 	worst := h.Findings[0]
 	if worst.Count == 0 {
-		h.Summary = h.Leader + " leads; " + describeQuorum(h.Quorum)
+		h.Summary = h.Leader + " is the leader; " + describeQuorum(h.Quorum)
 		return
 	}
 	h.Status, h.Summary = worst.Status, worst.Text

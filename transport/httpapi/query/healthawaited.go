@@ -24,9 +24,9 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 		if jobs = slices.Compact(jobs); len(jobs) == 0 {
 			continue
 		}
-		text := fmt.Sprintf("node %s is out of reach, and job %s waits for it without a time limit", n.Name, jobs[0])
+		text := fmt.Sprintf("node %s is unreachable, and job %s is waiting for it with no time limit", n.Name, jobs[0])
 		if len(jobs) > 1 {
-			text += fmt.Sprintf(" (%d jobs in all; see rota nodes %s)", len(jobs), n.Name)
+			text += fmt.Sprintf(" (%d jobs in total; see rota nodes %s)", len(jobs), n.Name)
 		}
 		found = append(found, api.Problem{Node: n.Name, Text: text})
 	}

@@ -25,7 +25,7 @@ func TestHealthNamesARemovedNodeThatAJobWaitsFor(t *testing.T) {
 		state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 1, ID: "gone", Status: model.NodeLeft})
 		h := Health{View: state.Store.Read(), Now: 2, Leader: "n1", Nodes: []api.Node{{Node: model.Node{Name: "n1", Status: model.NodeReady}}}}
 		f := h.checkNodes()
-		named := slices.ContainsFunc(f.Problems, func(p api.Problem) bool { return strings.Contains(p.Text, "backup waits for it") })
+		named := slices.ContainsFunc(f.Problems, func(p api.Problem) bool { return strings.Contains(p.Text, "backup is waiting for it") })
 		if named != awaited || awaited && (f.Status != api.HealthDegraded || !strings.HasSuffix(f.Advice, "confirm-dead gone")) {
 			t.Errorf("%s: the finding is %+v", policy, f)
 		}

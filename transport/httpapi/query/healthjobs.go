@@ -28,7 +28,7 @@ func (h *Health) checkPauses() api.Finding {
 		}
 		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
 	}
-	return wording{ok: "no pause of many jobs stands", many: "pauses stand", advice: "rota resume with the same flags ends it"}.finding(found, len(found))
+	return wording{ok: "no bulk pause is active", many: "bulk pauses are active", advice: "to end a bulk pause, run rota resume with the same flags"}.finding(found, len(found))
 }
 
 // checkCalendars reports lists of days that end too soon. No work has gone wrong by that yet.
@@ -39,7 +39,7 @@ func (h *Health) checkCalendars() api.Finding {
 			found = append(found, api.Problem{Text: text, Namespace: c.Namespace})
 		}
 	}
-	f := wording{ok: "the calendars reach far enough", many: "calendars lack a year", advice: "add its days to the calendar's file, and apply that"}.finding(found, len(found))
+	f := wording{ok: "no calendar ends soon", many: "calendars end soon", advice: "add the missing days to the calendar's file and apply it"}.finding(found, len(found))
 	if f.Count > 0 {
 		f.Status = api.HealthInfo
 	}
@@ -104,7 +104,7 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 
 func (h *Health) checkMissed() api.Finding {
 	missed := func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
-	return wording{ok: "no job has missed its latest time", many: "jobs have missed a time", advice: "see rota why JOB; rota heal runs what was missed"}.
+	return wording{ok: "no job has missed its latest scheduled time", many: "jobs have missed a scheduled time", advice: "see rota why JOB; to run the missed times, use rota heal"}.
 		finding(h.troubledJobs(missed, h.describeMissed))
 }
 
@@ -137,13 +137,13 @@ func (h *Health) checkWaiting() api.Finding {
 	stalled := h.addStalled(&longest, before)
 	var found []api.Problem
 	for since, r := range longest.all() {
-		p := api.Problem{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since, Text: fmt.Sprintf("a run of job %s has waited for %s", r.JobKey(), h.age(since))}
+		p := api.Problem{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since, Text: fmt.Sprintf("a run of job %s has been waiting for %s", r.JobKey(), h.age(since))}
 		if why := shardWaitsFor(h.View, r, cmp.Or(stalled[r.ID], h.View.Shard(r.ID, r.Gate, 0)), h.Waiting); why != "" {
 			p.Text += ": " + why
 		}
 		found = append(found, p)
 	}
-	return wording{ok: "no run has waited for " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}.finding(found, longest.total)
+	return wording{ok: "no run has been waiting longer than " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}.finding(found, longest.total)
 }
 
 // addStalled adds the runs that have started or were retried, and have had a shard in the queue since before

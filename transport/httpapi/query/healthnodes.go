@@ -41,10 +41,10 @@ func (h *Health) checkNodes() api.Finding {
 	}
 	f := wording{
 		ok: fmt.Sprintf("%d ready%s", ready, unused), many: "nodes are unhealthy",
-		advice: "run rota doctor on its machine; if that is gone for good: rota node remove NAME",
+		advice: "run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME",
 	}.ofNodes(h.Nodes, h.nodeProblem)
 	if f.Count == 0 && ready == 0 {
-		return wording{advice: "rota nodes shows who took them out of use"}.finding([]api.Problem{{Text: "no node is ready for work" + unused}}, 1)
+		return wording{advice: "run rota nodes to see the status of each node and who set it"}.finding([]api.Problem{{Text: "no node is ready for work" + unused}}, 1)
 	}
 	return f
 }
@@ -58,7 +58,7 @@ func (h *Health) nodeProblem(n *api.Node) string {
 	case n.Status == model.NodeDown:
 		return "node " + n.Name + " is down" + contact
 	case n.Status == model.NodeSuspect:
-		return "node " + n.Name + " is out of reach" + contact
+		return "node " + n.Name + " is unreachable" + contact
 	case len(n.Namesakes) > 0:
 		return "the name of node " + n.Name + " is also used at " + strings.Join(n.Namesakes, ", ")
 	}
@@ -67,12 +67,12 @@ func (h *Health) nodeProblem(n *api.Node) string {
 
 // checkStarts finds the nodes in use whose probes fail, also those that may not be marked as faulty.
 func (h *Health) checkStarts() api.Finding {
-	ok := "no node is known to fail them"
+	ok := "no node is known to have trouble starting processes"
 	if tasks := sumOf(h.Nodes, func(n *api.Node) int { return n.Quarantined }); tasks > 0 {
-		ok += fmt.Sprintf("; quarantines of tasks: %d, see rota nodes", tasks)
+		ok += fmt.Sprintf("; quarantined tasks: %d (see rota nodes)", tasks)
 	}
 	return wording{
-		ok: ok, many: "nodes cannot start work", advice: "rota nodes NAME shows the proof; mend its machine, and a probe brings it back",
+		ok: ok, many: "nodes cannot start work", advice: "see rota nodes NAME for the error and fix the machine; the node returns to service after a successful probe",
 	}.ofNodes(h.Nodes, func(n *api.Node) string {
 		switch {
 		case !n.StartsFail():
@@ -80,7 +80,7 @@ func (h *Health) checkStarts() api.Finding {
 		case n.SetStatus == model.NodeFaulty:
 			return "node " + n.Name + " is faulty: " + n.Fault.Reason
 		}
-		return "starts fail on node " + n.Name + ", which stays in use for what no other node may take: " + n.Fault.Reason
+		return "processes fail to start on node " + n.Name + ", which now gets only work that no other node can run: " + n.Fault.Reason
 	})
 }
 
@@ -93,7 +93,7 @@ func sumOf(nodes []api.Node, count func(*api.Node) int) (sum int) {
 
 func (h *Health) checkState() api.Finding {
 	return wording{
-		ok: "no replica is known to differ", many: "nodes report a difference", advice: "the log of that node says what to do",
+		ok: "no replica is known to differ", many: "nodes report a difference", advice: "see that node's log for instructions",
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		if !n.Measured.StateDiffers {
 			return ""
@@ -110,17 +110,17 @@ func (h *Health) checkClocks() api.Finding {
 		offsets[i] = nodes[i].Measured.ClockOffset
 	}
 	reference, agreed := model.MostClocks(offsets, len(offsets))
-	name := "the others"
+	name := "the other clocks"
 	if !agreed {
 		reference, name = 0, "cluster time"
 	}
 	if max(reference, -reference) > model.ClockWrong {
-		text := "cluster time, by which jobs start, is " + aheadOrBehind(-reference) + " the clocks of most nodes"
-		return wording{advice: "see rota clock, and put it right with rota clock set"}.finding([]api.Problem{{Text: text}}, 1)
+		text := "cluster time, which schedules follow, is " + aheadOrBehind(-reference) + " the clocks of most nodes"
+		return wording{advice: "see rota clock, and correct the time with rota clock set"}.finding([]api.Problem{{Text: text}}, 1)
 	}
 	spread := time.Duration(slices.Max(offsets) - slices.Min(offsets))
 	return wording{
-		ok: fmt.Sprintf("within %dms of each other", spread.Milliseconds()+1), many: "clocks are off", advice: "see to the time synchronisation of its machine",
+		ok: fmt.Sprintf("within %dms of each other", spread.Milliseconds()+1), many: "clocks are out of sync", advice: "check time synchronization (NTP) on the node's machine",
 	}.ofNodes(nodes, func(n *api.Node) string {
 		off := n.Measured.ClockOffset - reference
 		if max(off, -off) <= model.ClocksAgree {
@@ -140,7 +140,7 @@ func aheadOrBehind(ahead model.Duration) string {
 
 func (h *Health) checkDisks() api.Finding {
 	return wording{
-		ok: "none is nearly full", many: "disks are nearly full", advice: "make room in the file system of its data dir: the node stops when that is full",
+		ok: "no disk is nearly full", many: "disks are nearly full", advice: "free up space on the file system of the node's data directory; the node stops when it is full",
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		m := n.Measured
 		if !m.DiskNearlyFull && !m.OutputCut {
@@ -152,32 +152,32 @@ func (h *Health) checkDisks() api.Finding {
 		}
 		text := fmt.Sprintf("the disk of node %s is nearly full: %s free", n.Name, free)
 		if m.OutputCut {
-			text += ", output of jobs is not stored"
+			text += "; job output is not being stored"
 		}
 		return text
 	})
 }
 
 func (h *Health) checkBackups() api.Finding {
-	f := wording{many: "nodes write no backups", advice: "see to the folder of its backup block; the node tries again by itself"}.
+	f := wording{many: "nodes cannot write backups", advice: "check the directory in the node's backup block; the node retries automatically"}.
 		ofNodes(h.measured(), func(n *api.Node) string {
 			if n.Measured.BackupError == "" {
 				return ""
 			}
-			return "the backup of node " + n.Name + " fails: " + n.Measured.BackupError
+			return "the latest backup on node " + n.Name + " failed: " + n.Measured.BackupError
 		})
 	if f.Count > 0 {
 		return f
 	}
-	f.Status, f.Text = api.HealthInfo, "none is configured on the nodes that report it"
+	f.Status, f.Text = api.HealthInfo, "no node reports that automatic backups are configured"
 	var newest model.Time
 	for _, p := range h.Peers {
 		switch b := p.Backups; {
 		case b == nil || !b.Configured:
 		case b.Last > newest:
-			newest, f.Status, f.Text = b.Last, api.HealthOK, fmt.Sprintf("the newest is %s old, on node %s", h.age(b.Last), p.Name)
+			newest, f.Status, f.Text = b.Last, api.HealthOK, fmt.Sprintf("the newest backup is %s old, on node %s", h.age(b.Last), p.Name)
 		case newest == 0:
-			f.Text = "node " + p.Name + " is writing its first"
+			f.Text = "node " + p.Name + " is writing its first backup"
 		}
 	}
 	return f

@@ -19,7 +19,7 @@ func TestHealthOfWhatNodesReport(t *testing.T) {
 		status, text string
 	}{
 		{api.NodeLoad{}, api.HealthOK, "1m0s ago: the cluster had no leader"},
-		{api.NodeLoad{}, api.HealthOK, "the newest is 10s old, on node n2"},
+		{api.NodeLoad{}, api.HealthOK, "the newest backup is 10s old, on node n2"},
 		{api.NodeLoad{StateDiffers: true}, api.HealthDegraded, "the state of node n2 differs"},
 		{api.NodeLoad{FormatHold: model.Format}, api.HealthOK, "the hold on n2 has no effect on this version"},
 		{api.NodeLoad{FormatHold: 99}, api.HealthOK, "the hold on n2 has no effect on this version"},

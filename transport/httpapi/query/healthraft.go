@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	slowDiskAdvice  = "move its data_dir to a local SSD, or stop other programs that write to that disk"
+	slowDiskAdvice  = "move the node's data_dir to a local SSD, or stop other programs that write to that disk"
 	electionsAdvice = "look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s"
 )
 
@@ -43,7 +43,7 @@ func (h *Health) checkElections() api.Finding {
 	}
 	latest := h.age(recent[len(recent)-1].At)
 	if len(recent) < model.RepeatedElections {
-		return api.Finding{Status: api.HealthOK, Text: fmt.Sprintf("%d in the last 10 minutes, the latest %s ago", len(recent), latest)}
+		return api.Finding{Status: api.HealthOK, Text: fmt.Sprintf("leaders lost in the last 10 minutes: %d, most recently %s ago", len(recent), latest)}
 	}
 	text := fmt.Sprintf("repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago", len(recent), latest)
 	return wording{advice: electionsAdvice}.finding([]api.Problem{{Text: text, Since: recent[0].At}}, 1)

@@ -105,7 +105,7 @@ func (l regionLayout) describeVoters(q api.Quorum) (text, advice string) {
 	case len(l.servers) < 3:
 		advice = "add a node in a third region; with two regions, one of them is always needed for the quorum"
 	default:
-		advice = "the leader moves votes by itself once all voters, and a node in each of three regions, have been healthy for 30s"
+		advice = "the leader reassigns votes automatically once all voters, and a node in each of three regions, have been healthy for 30s"
 	}
 	return "warning: losing " + strings.Join(critical, " or ") + " would lose the quorum" + voters, advice
 }

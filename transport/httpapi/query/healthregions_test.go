@@ -26,7 +26,7 @@ func TestHealthOfRegions(t *testing.T) {
 		{nodes: "eu eu us us ap", want: "ok the quorum survives the loss of any one region (voters: ap 1, eu 2, us 2)"},
 		{nodes: "eu eu us", want: "info warning: losing region eu would lose the quorum (voters: eu 2, us 1) add a node in a third region"},
 		{nodes: "eu us", want: "info warning: losing region eu or region us would"},
-		{nodes: "eu eu us +ap", want: "(voters: eu 2, us 1) the leader moves votes by itself"},
+		{nodes: "eu eu us +ap", want: "(voters: eu 2, us 1) the leader reassigns votes automatically"},
 		{nodes: "- - - eu us", want: "losing the nodes without a region would"},
 		{nodes: "eu eu eu", preferred: "eu", want: "ok the leader is in the preferred region eu"},
 		{nodes: "eu eu eu", preferred: "us", want: "info the leader is outside the preferred region us, which has no nodes"},

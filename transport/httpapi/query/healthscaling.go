@@ -14,13 +14,13 @@ const failedScalingFor = model.Duration(time.Hour)
 
 // checkScaling finds machines that have not joined, and a provider that has failed.
 func (h *Health) checkScaling() api.Finding {
-	w := wording{ok: "nothing is missing or has failed", advice: "rota autoscale lists the requests"}
+	w := wording{ok: "no machine is missing and no request has failed", advice: "run rota autoscale to list the requests"}
 	text := ""
 	switch missing := h.View.MissingMachines(); {
 	case !h.View.Settings().Autoscale.On():
 	case len(missing) > 0:
-		text = fmt.Sprintf("nothing is bought: %d of the machines that were asked for have not joined, first that of request %s", len(missing), missing[0])
-		w.advice = "end them at the provider, mend what keeps them out, then: rota autoscale resume"
+		text = fmt.Sprintf("scaling out is suspended: %d of the requested machines did not join (first request: %s)", len(missing), missing[0])
+		w.advice = "terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume"
 	default:
 		text = h.failedScaling()
 	}
@@ -38,10 +38,10 @@ func (h *Health) failedScaling() (text string) {
 		}
 		for _, s := range e.Steps {
 			if s.Error != "" && (s.State == model.ScalePending || s.State == model.ScaleRemoving) {
-				text = fmt.Sprintf("the provider fails, request %s: %s", s.Request, s.Error)
+				text = fmt.Sprintf("the provider is failing for request %s: %s", s.Request, s.Error)
 			}
 			if s.State == model.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
-				text = fmt.Sprintf("scaling %s has failed, request %s: %s", e.Kind, s.Request, s.Error)
+				text = fmt.Sprintf("scaling %s failed for request %s: %s", e.Kind, s.Request, s.Error)
 			}
 		}
 	}

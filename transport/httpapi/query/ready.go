@@ -89,7 +89,7 @@ func (t *Top) rowsOf(r *model.Run, task *model.Task, u unstarted) (rows []api.Re
 		rows = append(rows, row)
 	}
 	if held > 0 && !rt.State.Ended() {
-		row.Shards, row.WaitsFor, row.Reason = held, api.WaitsTurn, fmt.Sprintf("at work: %d of its shards, as many as max_parallel allows", rt.Live-len(rt.Deferred))
+		row.Shards, row.WaitsFor, row.Reason = held, api.WaitsTurn, fmt.Sprintf("max_parallel is reached (active shards: %d)", rt.Live-len(rt.Deferred))
 		rows = append(rows, row)
 	}
 	return rows
@@ -100,19 +100,19 @@ func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string)
 	unmet := slices.DeleteFunc(slices.Clone(task.DependsOn), func(name string) bool { return t.View.Task(r.ID, name).State.Ended() })
 	switch {
 	case len(unmet) == 0:
-		return api.WaitsRun, "waits for its run to start"
+		return api.WaitsRun, "waiting for the run to start"
 	case len(unmet) > named:
-		return api.WaitsTask, fmt.Sprintf("waits for %s and %d more", strings.Join(unmet[:named], ", "), len(unmet)-named)
+		return api.WaitsTask, fmt.Sprintf("waiting for %s and %d more", strings.Join(unmet[:named], ", "), len(unmet)-named)
 	}
-	return api.WaitsTask, "waits for " + strings.Join(unmet, ", ")
+	return api.WaitsTask, "waiting for " + strings.Join(unmet, ", ")
 }
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
 	if r.Held {
-		return api.WaitsJob, "waits until the job is resumed"
+		return api.WaitsJob, "waiting for the job to be resumed"
 	}
 	for blocker := range t.View.Blockers(r) {
-		return api.WaitsRun, "waits for run " + blocker.ID + " of its job to end"
+		return api.WaitsRun, "waiting for run " + blocker.ID + " of the same job to end"
 	}
 	if from := r.StartFrom(s); from > t.Now {
 		return api.WaitsTime, cmp.Or(t.Waiting(s), "not before "+from.Seconds())
@@ -121,9 +121,9 @@ func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) 
 	case why != "" && why != model.WaitsForLeader:
 		return api.WaitsPlace, why
 	case s.State.Held():
-		return api.WaitsNothing, "node " + t.View.NodeName(s.Current.Node) + " has it"
+		return api.WaitsNothing, "assigned to node " + t.View.NodeName(s.Current.Node)
 	}
-	return api.WaitsNothing, "a node has room for it"
+	return api.WaitsNothing, "a node has enough free capacity"
 }
 
 func (t *Top) whyFollowerWaits(key model.JobKey) string {
@@ -131,9 +131,9 @@ func (t *Top) whyFollowerWaits(key model.JobKey) string {
 	spec := t.View.Version(key, job.Version).Spec()
 	switch jobs, day := t.View.Awaited(spec); {
 	case len(jobs) > 0:
-		return "waits for a success of " + model.DescribeAfter(jobs, spec.AfterWhen, day)
+		return "waiting for a successful run of " + model.DescribeAfter(jobs, spec.AfterWhen, day)
 	case job.Paused:
-		return "it is due, and paused"
+		return "the job is due, but it is paused"
 	}
-	return "it is due, and waits for the end of its active run"
+	return "the job is due, and is waiting for its active run to end"
 }

@@ -97,7 +97,7 @@ func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*mode
 	}
 	for _, id := range r.Condition {
 		if v.RunActive(id) {
-			return "waits for run " + id + " of its job to end"
+			return "waiting for run " + id + " of the same job to end"
 		}
 	}
 	return cmp.Or(why, r.Cause.String())

@@ -168,9 +168,9 @@ func (e *explanation) finish() api.Why {
 // leaderless begins with that there is no leader, if so.
 func (e *explanation) leaderless() {
 	if since := e.NoLeaderSince; since != 0 {
-		e.causeLine(`Nothing starts, and tasks without on_node_loss = "wait" are killed after their stop_after`, &model.Cause{Kind: model.CauseNoLeader, From: since,
-			Text: fmt.Sprintf("this node has known no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
-		e.suggest("Which nodes are missing: rota health")
+		e.causeLine(`No runs can start, and running tasks are killed after their stop_after unless they have on_node_loss = "wait"`, &model.Cause{Kind: model.CauseNoLeader, From: since,
+			Text: fmt.Sprintf("this node has had no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
+		e.suggest("To see which nodes are unreachable: rota health")
 	}
 }
 
@@ -183,8 +183,8 @@ func (e *explanation) receivers(since model.Time) {
 		}
 	}
 	if last != nil {
-		e.causeLine("Not notified", causef(causeReceiver, "%s %s did not get the event %q (%s): %s", last.Kind, last.To, last.Name, last.Status, last.LastError))
-		e.suggest("All of them: rota notifications %s", e.argument())
+		e.causeLine("Notification failed", causef(causeReceiver, "%s %s did not receive the event %q (%s): %s", last.Kind, last.To, last.Name, last.Status, last.LastError))
+		e.suggest("To list all notifications: rota notifications %s", e.argument())
 	}
 }
 

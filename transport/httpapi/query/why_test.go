@@ -30,17 +30,17 @@ func TestWhyOverTime(t *testing.T) {
 	spec := hourly("a")
 	spec.History = model.History{Runs: 1, Outcomes: 30 * model.Day}
 	w, at := newWorld(t, spec), (midnight + hour).String()
-	w.why("a", "", "^a has not run.*Next due at "+at)
+	w.why("a", "", "^a has no runs.*Next due at "+at)
 	w.why("a", at, "^a is due at")
 	w.now += hour
-	w.why("a", "", "no leader has decided it yet")
+	w.why("a", "", "no leader has processed that time yet")
 	w.run("a", model.AttemptFailed, 1)
 	w.why("a", "01:00", "^a failed after 1s.*exit code 7")
 	w.why("a", "00:30", "not due.*Due at "+at+": failed")
 	for range 20 {
 		w.run("a", model.AttemptSucceeded, 2)
 	}
-	w.why("a", "", "^a succeeded.*Before that, failed for "+at)
+	w.why("a", "", "^a succeeded.*Most recent problem: failed for "+at)
 	w.run("a", model.AttemptSucceeded, 50)
 	w.why("a", "", "Slow: it usually takes 2s")
 	w.now += 20 * day
@@ -48,7 +48,7 @@ func TestWhyOverTime(t *testing.T) {
 	w.why("a", at, "^a failed.*no longer kept.*task main on n1: exit code 7")
 	w.now += 20 * day
 	w.prune("a")
-	w.why("a", at, "only daily sums")
+	w.why("a", at, "Only daily totals")
 }
 
 func TestWhyFollowsAChain(t *testing.T) {
@@ -60,10 +60,10 @@ func TestWhyFollowsAChain(t *testing.T) {
 	}
 	w := newWorld(t, specs...)
 	w.run("j0", model.AttemptFailed, 1)
-	w.why("j2", "", "^j2 waits for a success of j1. j1 waits for a success of j0. j0 failed.*exit code 7")
-	w.why("j20", "", "j17 waits for a success of j16.$")
+	w.why("j2", "", "^j2 is waiting for a successful run of j1. j1 is waiting for a successful run of j0. j0 failed.*exit code 7")
+	w.why("j20", "", "j17 is waiting for a successful run of j16.$")
 	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now, Job: fsmtest.Key("j0")})
-	w.why("j1", "", "j0 does not run any more")
+	w.why("j1", "", "j0 no longer runs")
 	w.Do(model.OpPruneHistory, fsm.PruneHistory{Forget: []model.JobKey{fsmtest.Key("j0")}})
 	w.why("j1", "", "There is no job j0")
 }

@@ -50,8 +50,8 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 			e.causeLine("At that time", cause)
 		}
 	}
-	e.detail("Raft now uses a %s.", describeTimings(e.Settings()))
-	e.suggest("Whether the trouble continues: rota health")
+	e.detail("Current Raft timings: %s.", describeTimings(e.Settings()))
+	e.suggest("To check whether the problem persists: rota health")
 }
 
 // blamesCluster reports whether a recorded cause leaves open that the cluster itself was in trouble.

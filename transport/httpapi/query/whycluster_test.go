@@ -17,7 +17,7 @@ func (w *world) runLate(job string) {
 }
 
 func TestWhyNamesASlowDisk(t *testing.T) {
-	const named, unexplained = "Started 5s late: the disk of node n[12] was slow: a write to the log took 1s.*heartbeat timeout 300ms", "late: [^:]*\\. Next|late: [^:]*\\. Node"
+	const named, unexplained = "Started 5s late: the disk of node n[12] was slow: a write to the log took 1s.*heartbeat timeout 300ms", "late: [^:]*\\. Next|late: [^:]*\\. The node"
 	due := midnight + hour
 	for name, tc := range map[string]struct {
 		disk model.SlowDisk
@@ -52,5 +52,5 @@ func TestWhyNamesRepeatedElections(t *testing.T) {
 	w.runLate("a")
 	w.why("a", "", "Started 5s late: the leader was lost 3 times from")
 	w.runLate("a")
-	w.why("a", "", "late: [^:]*\\. Node")
+	w.why("a", "", "late: [^:]*\\. The node")
 }

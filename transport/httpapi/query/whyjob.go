@@ -38,33 +38,33 @@ func (e *explanation) explainJob() {
 	case job.Paused:
 		e.paused(job)
 	case job.Shadow:
-		e.verdict(stateShadow, "is in shadow mode: its times are recorded, and nothing starts")
+		e.verdict(stateShadow, "is in shadow mode: its scheduled times are recorded, but no runs start")
 		e.because(causef(model.CauseShadow, "it was applied with --shadow at %s", job.CreatedAt.Seconds()))
-		e.suggest("To make it real: rota shadow release %s", e.argument())
+		e.suggest("To start running it: rota shadow release %s", e.argument())
 	default:
 		e.explainLive()
 	}
 }
 
 func (e *explanation) deleted(job *model.Job) {
-	e.verdict(stateDeleted, "does not run any more")
+	e.verdict(stateDeleted, "no longer runs")
 	e.because(&model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt, Text: "it was deleted" + model.By(job.DeletedBy) + " at " + job.DeletedAt.Seconds()})
 	if r := first(e.ActiveRuns(job.Key())); r != nil {
-		e.causeLine("The deletion waits for run "+r.ID, e.heldUp(r))
+		e.causeLine("The deletion is waiting for run "+r.ID, e.heldUp(r))
 	} else if e.job.Version != nil {
-		e.suggest("To bring it back: rota rollback %s", e.argument())
+		e.suggest("To restore the job: rota rollback %s", e.argument())
 	}
 }
 
 func (e *explanation) paused(job *model.Job) {
-	e.verdict(statePaused, "is paused: its times are skipped")
+	e.verdict(statePaused, "is paused: its scheduled times are skipped")
 	e.because(e.PauseCause(job))
 	for _, p := range e.Settings().Pauses {
 		if p.ID == job.PauseID {
-			e.suggest("To go on: rota resume %s, or for this job alone rota resume %s", p.PauseScope, e.argument())
+			e.suggest("To end the bulk pause: rota resume %s. To resume only this job: rota resume %s", p.PauseScope, e.argument())
 		}
 	}
-	e.suggest("To go on: rota resume %s", e.argument())
+	e.suggest("To resume it: rota resume %s", e.argument())
 }
 
 // explainLive explains a job that is neither paused nor deleted.
@@ -88,7 +88,7 @@ func (e *explanation) explainLive() {
 		f := latest[0].fire
 		e.explainFire(f, max(f.ScheduledAt, e.timetableOfRow(f).last(model.Range{From: f.ScheduledAt, To: f.Last() + 1})))
 	case e.answer.State == "":
-		e.verdict(stateNotDue, "has not run, as far as its history goes back")
+		e.verdict(stateNotDue, "has no runs in its history")
 		e.because(e.causeOfRest())
 	}
 }
@@ -120,7 +120,7 @@ func (e *explanation) causeOfRest() *model.Cause {
 	if sums := e.job.Sums(); sums != nil {
 		since = max(since, sums.Until)
 	}
-	return causef(causeSchedule, "its schedule (%s) has had no time since %s", schedulesOf(spec), since.Seconds())
+	return causef(causeSchedule, "its schedule (%s) has not been due since %s", schedulesOf(spec), since.Seconds())
 }
 
 // upstream explains which jobs of the after list have not succeeded since the job's latest run. It is a detail
@@ -140,10 +140,10 @@ func (e *explanation) upstream(since model.Time) {
 	switch {
 	case len(unmet) == 0:
 	case since != 0 && chain != nil && !chain.troubled():
-		e.detail("It runs again after the next success of %s.", names)
+		e.detail("It runs again after the next successful run of %s.", names)
 	default:
-		e.answer.Cause = cmp.Or(e.answer.Cause, causef(causeUpstream, "it runs after a success of %s", names))
-		e.verdict(stateWaiting, "waits for a success of %s", names)
+		e.answer.Cause = cmp.Or(e.answer.Cause, causef(causeUpstream, "it starts after a successful run of %s", names))
+		e.verdict(stateWaiting, "is waiting for a successful run of %s", names)
 		if chain != nil {
 			e.answer.Lines, e.cure = append(e.answer.Lines, chain.answer.Lines...), cmp.Or(e.cure, chain.cure)
 		} else if e.depth < maxChain {
@@ -168,7 +168,7 @@ func (e *explanation) troubleBefore() {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
-			e.line("Before that, %s for %s: %s", c.State, c.Due.Seconds(), c.Cause)
+			e.line("Most recent problem: %s for %s: %s", c.State, c.Due.Seconds(), c.Cause)
 			return
 		}
 	}
@@ -193,7 +193,7 @@ func (e *explanation) next() {
 	case len(times) > 0 && slices.Min(times) > e.Now:
 		e.detail("Next due at %s, in %s.", e.when(slices.Min(times)), lasted(e.Now, slices.Min(times)))
 	case len(times) == 0 && len(spec.Schedules) > 0:
-		e.detail("Its schedule (%s) has no further time.", schedulesOf(spec))
+		e.detail("Its schedule (%s) will not be due again.", schedulesOf(spec))
 	}
 }
 
@@ -207,7 +207,7 @@ func (e *explanation) watched() {
 		var nodes, due []string
 		for _, m := range w.Marks {
 			if m.Trigger == t.String() && m.Seen == model.SeenNothing {
-				nodes = append(nodes, e.NodeName(m.Node)+" (no such file now)")
+				nodes = append(nodes, e.NodeName(m.Node)+" (no matching file)")
 			} else if m.Trigger == t.String() && m.Seen != "" {
 				nodes = append(nodes, e.NodeName(m.Node))
 			}
@@ -219,10 +219,10 @@ func (e *explanation) watched() {
 		if len(nodes) > 0 {
 			e.detail("Trigger %s is watched on %s.", t, strings.Join(nodes, ", "))
 		} else {
-			e.line("No node has reported on trigger %s: its delay is not over, no node meets the region and the constraints, or the nodes' logs have a warning", t)
+			e.line("No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)", t)
 		}
 		if len(due) > 0 {
-			e.line("An event of it on %s waits until the job is free", strings.Join(due, ", "))
+			e.line("An event of this trigger on %s is waiting until the job can start another run", strings.Join(due, ", "))
 		}
 	}
 }

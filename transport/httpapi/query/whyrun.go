@@ -44,7 +44,7 @@ func (e *explanation) explainRun(r *model.Run) {
 	case r.State == model.RunPending && r.DueAt() > e.Now:
 		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
 	case r.State == model.RunPending:
-		e.verdict(state, "has waited for %s: %s", lasted(r.DueAt(), e.Now), name)
+		e.verdict(state, "has been waiting for %s: %s", lasted(r.DueAt(), e.Now), name)
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
@@ -53,11 +53,11 @@ func (e *explanation) explainRun(r *model.Run) {
 		}
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
-		e.causeLine("Held up", e.heldUp(r))
+		e.causeLine("Blocked", e.heldUp(r))
 	case r.StartedAt == 0:
-		e.verdict(state, "%s before it was known to have started: %s", pastOf(state), name)
+		e.verdict(state, "%s before any start was reported: %s", pastOf(state), name)
 		e.failure(r)
-		e.causeLine("It had waited", r.Cause)
+		e.causeLine("Before that, it was waiting", r.Cause)
 	default:
 		e.verdict(state, "%s after %s: %s", pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
 		e.failure(r)
@@ -90,7 +90,7 @@ func (e *explanation) nameRun(r *model.Run) string {
 	case r.UpstreamRunID != "":
 		return fmt.Sprintf("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
 	}
-	return fmt.Sprintf("run %s, asked for at %s", r.ID, e.when(r.CreatedAt))
+	return fmt.Sprintf("run %s, requested at %s", r.ID, e.when(r.CreatedAt))
 }
 
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
@@ -101,7 +101,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 		return r.Cause
 	}
 	if r.NotBefore > e.Now {
-		return causef(causeWaiting, "it makes up for a missed time, and is held until %s; %s", r.NotBefore.Seconds(), r.Cause)
+		return causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
 	if other := first(e.Blockers(r)); other != nil {
 		return fsm.InTheWay(other)
@@ -132,7 +132,7 @@ func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 			continue
 		}
 		if s.NotBefore > e.Now && len(s.Past) > 0 {
-			return causef(causeRetry, "%s failed (%s), and is tried again at %s", s.Name(), s.Past[len(s.Past)-1].WhyEnded(), s.NotBefore.Seconds())
+			return causef(causeRetry, "%s failed (%s) and will be retried at %s", s.Name(), s.Past[len(s.Past)-1].WhyEnded(), s.NotBefore.Seconds())
 		}
 		if asked++; asked > maxShards || e.Waiting == nil {
 			break
@@ -156,7 +156,7 @@ func (e *explanation) blocker(cause *model.Cause) {
 		e.answer.Lines = append(e.answer.Lines, "  "+line)
 	}
 	if !r.State.Ended() && !cause.Is(model.CauseReplaced) {
-		e.suggest("To end that run: rota cancel %s", r.ID)
+		e.suggest("To stop that run: rota cancel %s", r.ID)
 	}
 }
 
@@ -178,7 +178,7 @@ func (e *explanation) failure(r *model.Run) {
 	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
 	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
 		e.causeLine("Changed", applied(v, ", after the last success"))
-		e.suggest("What was changed: rota diff %s", e.argument())
+		e.suggest("To see the changes: rota diff %s", e.argument())
 	}
 	if s != nil {
 		e.lastOutput(s.LastAttempt())
@@ -189,7 +189,7 @@ func (e *explanation) failure(r *model.Run) {
 	if r.LateResult != nil && !r.LateResult.Counted {
 		e.detail("A retry repeats the work whose late result did not count.")
 	}
-	e.suggest("Its output: rota logs %s. To try again: rota retry %s", r.ID, r.ID)
+	e.suggest("To see its output: rota logs %s. To retry it: rota retry %s", r.ID, r.ID)
 }
 
 func (e *explanation) lastOutput(a *model.Attempt) {
@@ -245,7 +245,7 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 	if len(troubles) > 0 && (cause == nil || cause.Is(model.CauseNodeLate)) {
 		cause = troubles[0] // it says more
 	}
-	unknown := causef(model.CauseNodeLate, "no cause was noted; its node may have been busy")
+	unknown := causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
 	e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
 	e.addTroubles(troubles, cause)
 }
@@ -272,6 +272,6 @@ func (e *explanation) places(r *model.Run) {
 		if a.OutputError != "" {
 			e.detail("The output of %s was not stored on %s: %s.", s.Name(), e.NodeName(a.Node), a.OutputError)
 		}
-		e.detail("Node %s was chosen for %s: %s.", e.NodeName(a.Node), s.Name(), a.Placed)
+		e.detail("The node for %s is %s, %s.", s.Name(), e.NodeName(a.Node), a.Placed)
 	}
 }

@@ -28,7 +28,7 @@ func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Wh
 			start = end
 		}
 		at = start
-		e.line("There was no %s in %s: daylight saving time set the clocks on to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
+		e.line("There was no %s in %s: daylight saving time moved the clocks forward to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
 	}
 	e.explainTime(e.around(at), at.Location())
 	return e.finish(), nil
@@ -93,7 +93,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		}
 		return
 	}
-	e.verdict(f.Outcome, "did not run for %s: skipped, %s", e.when(at), f.Reason)
+	e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), f.Reason)
 	e.because(f.Cause)
 	e.blocker(f.Cause)
 	if f.Cause != nil && blamesCluster(f.Cause) {
@@ -101,7 +101,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	}
 	e.ruleOfSkip(f)
 	if f.Count > 1 {
-		e.detail("So were all %d times from %s to %s.", f.Count, f.ScheduledAt.Seconds(), f.Until.Seconds())
+		e.detail("All %d scheduled times from %s to %s were skipped.", f.Count, f.ScheduledAt.Seconds(), f.Until.Seconds())
 	}
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
@@ -115,7 +115,7 @@ func (e *explanation) ruleOfSkip(f *model.Fire) {
 	switch s := e.ScheduleOf(f); {
 	case s == nil:
 	case f.Cause == nil:
-		e.detail("Its cause was not kept: the cluster had nodes of an older version then.")
+		e.detail("The cause was not recorded, because some nodes were running an older version of rota.")
 	case f.Reason == model.ReasonOverlap:
 		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
 	case f.Reason == model.ReasonMissed && s.StartDeadline > 0:
@@ -131,9 +131,9 @@ func (e *explanation) madeUp(b *model.Backfill) {
 	case b.Queued:
 		how = "it is queued"
 	case b.RunID == "":
-		how = "it was queued when a backup was made, from which the cluster was restored"
+		how = "it was still queued in the backup from which the cluster was restored"
 	}
-	e.line("A %s was asked for%s at %s: %s", b.Trigger, model.By(b.By), b.RequestedAt.Seconds(), how)
+	e.line("A %s was requested%s at %s: %s", b.Trigger, model.By(b.By), b.RequestedAt.Seconds(), how)
 	if b.Queued {
 		e.blockedBackfills()
 	}
@@ -173,18 +173,18 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		e.because(causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
 	case due > e.Now:
 		e.verdict(stateDue, "is due at %s, in %s", e.when(due), lasted(e.Now, due))
-		e.suggest("Whether it would run: rota next %s --from %s", e.argument(), due.Seconds())
+		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Seconds())
 	case cur != nil && cur.Next != 0 && cur.Next <= due:
-		e.verdict(stateDue, "was due at %s, and no leader has decided it yet", e.when(due))
+		e.verdict(stateDue, "was due at %s, but no leader has processed that time yet", e.when(due))
 	default:
 		e.notKept(due)
 	}
 }
 
 func (e *explanation) notKept(at model.Time) {
-	e.verdict(stateUnknown, "keeps no outcome for %s", e.when(at))
+	e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
 	if sums := e.job.Sums(); sums.Covers(at) {
-		e.line("Up to %s only daily sums are kept: rota account %s", sums.Until.Seconds(), e.argument())
+		e.line("Only daily totals are kept up to %s. To see them: rota account %s", sums.Until.Seconds(), e.argument())
 	}
 	e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
 }
@@ -212,21 +212,21 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 		return causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
 	}
 	if e.timetable(v, unmoved).first(r) != 0 {
-		return causef(model.CauseCalendar, "its schedule (%s) moves the times of that day to another", schedules)
+		return causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
 	}
 	for i := len(tenures) - 2; i >= 0; i-- {
 		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
-			e.suggest("What was changed: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)
-			return applied(tenures[i+1].version, fmt.Sprintf("; the schedule was %s, and became %s", schedulesOf(old.Spec()), schedules))
+			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)
+			return applied(tenures[i+1].version, fmt.Sprintf("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedules))
 		}
 	}
 	own := cmp.Or(e.zone, time.UTC)
 	for _, meant := range []*time.Location{zone, e.asker} {
 		there := input.SameClock(r.From.Time().In(meant), own)
 		if e.timetable(v).first(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}) != 0 {
-			e.suggest("If another zone is meant, set timezone in the schedule.")
-			return causef(causeZone, "its schedule (%s) is read in the zone %s, whose %s is %s", schedules, own, there.Format("15:04"), there.In(meant).Format("15:04 at -07:00"))
+			e.suggest("To use another time zone, set timezone in the schedule.")
+			return causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format("15:04 at -07:00"))
 		}
 	}
-	return causef(causeSchedule, "its schedule (%s) does not have that time", schedules)
+	return causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
 }

@@ -30,7 +30,7 @@ func TestWhyOfATrigger(t *testing.T) {
 			At: w.now + 1, Job: spec.Key(), Epoch: w.Store.Read().Watch(spec.Key()).Epoch, Node: "n1", Trigger: "path /in", Was: step[0], Seen: step[1], Event: true,
 		})
 	}
-	w.whySays("j", "for the path trigger on n1", "is watched on n1 (no such file now)", "An event of it on n1 waits")
+	w.whySays("j", "for the path trigger on n1", "is watched on n1 (no matching file)", "An event of this trigger on n1 is waiting")
 }
 
 // TestNextIsOnAnAllowedDay: the world begins on Friday, 2024-10-04.
