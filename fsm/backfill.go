@@ -57,6 +57,19 @@ func (v *View) QueuedBackfills(k model.JobKey) iter.Seq[*model.Backfill] {
 	return scan[model.Backfill](v, tableBackfills, byPending, rowkey.Job(k))
 }
 
+// JobsWithQueuedBackfills yields each job that has a queued time. Its cost depends only on the number of such jobs,
+// not on the length of their queues.
+func (v *View) JobsWithQueuedBackfills() iter.Seq[model.JobKey] {
+	return func(yield func(model.JobKey) bool) {
+		b := firstOf(from[model.Backfill](v, tableBackfills, byPending, nil))
+		for b != nil && yield(b.JobKey()) {
+			next := rowkey.Job(b.JobKey())
+			next[len(next)-1]++ // raising the terminator of the name skips the job's other rows
+			b = firstOf(from[model.Backfill](v, tableBackfills, byPending, next))
+		}
+	}
+}
+
 // LastRunFailed reports whether the latest run for a time of a job has failed, and no other is queued or active. It
 // does not need that run to be kept.
 func (v *View) LastRunFailed(k model.JobKey, t model.Time) bool {

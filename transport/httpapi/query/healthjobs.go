@@ -143,7 +143,32 @@ func (h *Health) checkWaiting() api.Finding {
 		}
 		found = append(found, p)
 	}
-	return wording{ok: "no run has been waiting longer than " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}.finding(found, longest.total)
+	w := wording{ok: "no run has been waiting longer than " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}
+	blocked, queues := h.blockedQueues()
+	if queues > 0 {
+		w.many = "runs or backfill queues are blocked"
+	}
+	return w.finding(append(found, blocked...), longest.total+queues)
+}
+
+// blockedQueues counts the unpaused jobs whose backfill queue is blocked, and describes the first few. It visits only
+// jobs that have a queue.
+func (h *Health) blockedQueues() (found []api.Problem, count int) {
+	chosen := jobChooser(h.View, h.Jobs)
+	for key := range h.View.JobsWithQueuedBackfills() {
+		if job := h.View.Job(key); job == nil || job.Paused || job.Deleting || !chosen(key) {
+			continue
+		}
+		why := h.View.BackfillsBlocked(key)
+		if why == "" {
+			continue
+		}
+		if count++; count <= maxProblems {
+			found = append(found, api.Problem{Namespace: key.Namespace, Job: key.Name,
+				Text: fmt.Sprintf("the backfill queue of job %s is blocked, because %s", key, why)})
+		}
+	}
+	return found, count
 }
 
 // addStalled adds the runs that have started or were retried, and have had a shard in the queue since before
