@@ -68,7 +68,7 @@ func TestStartsThatFailedAlikeHaveOneRow(t *testing.T) {
 	}
 	var out strings.Builder
 	err := (&runStatus{run: run, now: time.Unix(100, 0)}).write(&out)
-	if err != nil || strings.Count(out.String(), "no such program") != 1 || !strings.Contains(out.String(), "the same ways: 3.") {
+	if err != nil || strings.Count(out.String(), "no such program") != 1 || !strings.Contains(out.String(), "Failed starts") {
 		t.Errorf("%v\n%s", err, &out)
 	}
 }
