@@ -31,6 +31,7 @@ type mixerStep struct {
 var mixerSteps = []mixerStep{
 	{"node", 22, (*mixer).advance},
 	{"replace", 4, (*mixer).replaceAll},
+	{"backlog", 3, func(m *mixer) { m.must(model.OpContinueBacklog, ContinueBacklog{m.now}) }},
 	{"fire", 3, (*mixer).fire},
 	{"upstream", 4, func(m *mixer) {
 		m.now += model.Time(m.rng.IntN(2)) * 100 * second
@@ -98,7 +99,7 @@ func (m *mixer) disturb() {
 	case 0:
 		m.setClock(model.Duration(model.Time(m.rng.IntN(61)-30)*second), false)
 	case 1:
-		if firstOf(m.view().Held()) == nil {
+		if firstOf(m.view().Held()) == nil && firstOf(m.view().Backlog()) == nil {
 			m.mustRestore(m.backedUp(), model.RestoreOptions{Force: true, CatchUp: m.rng.IntN(2) == 0})
 		}
 		return
@@ -164,6 +165,10 @@ func (m *mixer) stepOf(s *model.Shard, outcome string) bool {
 func (m *mixer) settle(outcome string) {
 	for range 5000 {
 		m.replaceAll()
+		if firstOf(m.view().Backlog()) != nil {
+			m.must(model.OpContinueBacklog, ContinueBacklog{m.now})
+			continue
+		}
 		if !slices.ContainsFunc(m.liveShards(), func(s *model.Shard) bool { return m.stepOf(s, outcome) }) {
 			return
 		}
@@ -279,11 +284,14 @@ func TestFeaturesInCombination(t *testing.T) {
 		m.spec.History.Runs = 1000
 		m.applyChange("")
 		m.putReceivers(receiver("hook", model.ReceiverWebhook))
+		if seed%3 == 2 {
+			m.setBudget(4) // most commands leave work to the backlog
+		}
 		for i := range 200 {
 			step := m.draw()
 			m.now += second / 2
 			step.do(m)
-			if m.check(step.name); i%10 == 0 {
+			if m.check(step.name); i%10 == 0 && firstOf(m.view().Backlog()) == nil {
 				checkInvariants(t, m.view())
 			}
 			if t.Failed() {
