@@ -189,7 +189,7 @@ func (m *mixer) check(step string) {
 		m.before[run.ID] = run
 		byPerson := run.Trigger == model.TriggerManual || run.Retries > 0 || run.RetryOf != ""
 		for s := range v.Shards(run.ID) {
-			if s.State == model.ShardArmed && run.State == model.RunPending && !byPerson && v.Job(key("j")).Paused {
+			if s.State == model.ShardArmed && run.State == model.RunPending && !byPerson && v.Job(key("j")).Paused && firstOf(v.Backlog()) == nil {
 				m.t.Errorf("the job is paused, and run %s (%s) can start", run.ID, run.Trigger)
 			}
 		}

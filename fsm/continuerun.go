@@ -2,10 +2,14 @@ package fsm
 
 import "github.com/rota-scheduler/rota/fsm/model"
 
-// continueRunWork does what earlier entries have postponed of an active run: it stops the shards of a run that is being
-// cancelled, and otherwise releases tasks and creates shards.
+// continueRunWork does what earlier entries have postponed of an active run: it retracts the shards of a held run,
+// stops those of a run that is being cancelled, and otherwise releases tasks and creates shards.
 func continueRunWork(c *change, id string, at model.Time) {
-	switch run := c.Run(id); {
+	run := c.Run(id)
+	if run != nil && run.Held {
+		retractHeld(c, id)
+	}
+	switch {
 	case run == nil || run.State.Ended() || len(run.WaitsFor) > 0:
 	case run.Cancelling:
 		cancelUnreleased(c, run, at)

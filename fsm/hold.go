@@ -23,10 +23,19 @@ func holdRun(c *change, run *model.Run) {
 	r := *run
 	r.Held, r.Cause = true, c.PauseCause(c.Job(r.JobKey())).Bounded()
 	c.putRun(&r)
-	for s := range c.Shards(r.ID) {
-		if s.State == model.ShardArmed {
-			retract(c, s, model.WhyPause)
+	retractHeld(c, r.ID)
+}
+
+// retractHeld retracts the armed attempts of a held run. The pause responds only when the backlog has finished that.
+func retractHeld(c *change, id string) {
+	for s := range c.Shards(id) {
+		if s.State != model.ShardArmed {
+			continue
 		}
+		if c.yieldID(backlogRun, id) {
+			return
+		}
+		retract(c, s, model.WhyPause)
 	}
 }
 
