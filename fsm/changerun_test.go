@@ -349,3 +349,16 @@ func TestAnUpdatedRunHasTheNewDurations(t *testing.T) {
 		t.Errorf("started at %s, slow at %s, deadline %s", r.StartedAt, r.SlowAt, r.Deadline)
 	}
 }
+
+func TestAnUpdateOfAHugeRunIsRefused(t *testing.T) {
+	l := newLab(t)
+	l.put(spec("a", 0))
+	l.took(l.start("a", "r"))
+	c := l.store.state.Load().change(l.index + 1)
+	for shards, want := range map[int]string{MaxUpdatedShards: "<nil>", MaxUpdatedShards + 1: "conflict"} {
+		c.putTask(&model.RunTask{RunID: "r", Name: "main", Made: shards})
+		if got := sentinel(c.checkUpdateSize(c.Run("r"))); got != want {
+			t.Errorf("%d shards: %s, want %s", shards, got, want)
+		}
+	}
+}

@@ -76,6 +76,11 @@ func jobCases() []scaleCase {
 		{op: model.OpDeleteJob, name: "ledger", state: longLedger, command: deleteJob},
 		{op: model.OpSetPaused, name: "waiting runs", state: waitingRuns, command: fixed(SetPaused{At: later, Job: key("a"), Paused: true})},
 		{op: model.OpSetPaused, name: "resume waiting runs", state: waitingRuns.then(func(s *scaledLab) { s.pause("a", true) }), command: resume},
+		{op: model.OpSetPaused, name: "armed shards of a notified run", command: fixed(SetPaused{At: later, Job: key("a"), Paused: true}), state: largestJob.then(func(s *scaledLab) {
+			s.must(model.OpStartRun, StartRun{At: s.now, ID: "r", Job: key("a"), Notified: true})
+			s.finishBacklog()
+			s.armAll("n1")
+		})},
 		{op: model.OpSetPaused, name: "resume backfills", state: queuedBackfills, command: resume},
 		{op: model.OpSetPaused, name: "large fires", command: fixed(SetPaused{At: later, Job: key("a"), Paused: true}), state: noJobs.then(func(s *scaledLab) {
 			job := spec("a", 1, s.manyTasks(1)...)
@@ -122,8 +127,11 @@ func runCases() []scaleCase {
 		{op: model.OpRetryShards, name: "largest task", state: oneTask.then(func(s *scaledLab) { s.endAll(model.AttemptFailed) }), indivisible: oneRun,
 			command: func(s *scaledLab) any { return RetryShards{At: later, ID: run, Task: "t", Seen: s.index} }},
 		{op: model.OpSetParallel, name: "largest task", state: oneTask, indivisible: boundedInput, command: fixed(SetParallel{At: later, ID: run, Task: "t", Max: 1})},
-		{op: model.OpUpdateRun, name: "largest run", indivisible: oneRun, command: fixed(UpdateRun{At: later, ID: run, Version: 2}), state: largestRun.then(func(s *scaledLab) {
-			job := s.largestJob()
+		{op: model.OpUpdateRun, name: "largest run", indivisible: oneRun, command: fixed(UpdateRun{At: later, ID: run, Version: 2}), state: noJobs.then(func(s *scaledLab) {
+			job := overlapping(s.manyTasks(1)...)
+			job.Tasks[0].Shards = &model.Shards{Count: s.of(MaxUpdatedShards - model.MaxTasks)}
+			s.put(job)
+			s.startRuns(1)
 			job.Description = "changed"
 			s.put(job)
 		})},

@@ -43,6 +43,9 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if err := c.mayUpdate(run, cmd.Version); err != nil {
 		return nil, err
 	}
+	if err := c.checkUpdateSize(run); err != nil {
+		return nil, err
+	}
 	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)
 	spec, stand := now.Spec(), c.progressOf(run, old.Spec())
 	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand)); why != "" {
@@ -84,6 +87,23 @@ func (v *View) mayUpdate(run *model.Run, version uint64) error {
 		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", model.ErrConflict, run.ID)
 	}
 	return nil
+}
+
+// MaxUpdatedShards is how many shards a run may have created for an update to fit into one log entry.
+const MaxUpdatedShards = 15_000
+
+// checkUpdateSize refuses a run that is too large to be updated. An update cannot be divided, because each task must
+// be checked against the same state.
+func (v *View) checkUpdateSize(run *model.Run) error {
+	shards := 0
+	for rt := range v.Tasks(run.ID) {
+		shards += rt.Made
+	}
+	if shards <= MaxUpdatedShards || !v.supports(model.FeatureBacklog) {
+		return nil
+	}
+	return fmt.Errorf(`%w: run %s has %d shards, and only a run with at most %d can be updated: cancel it, then run "rota retry --latest %[2]s"`,
+		model.ErrConflict, run.ID, shards, MaxUpdatedShards)
 }
 
 // progressOf returns that of each task of a run.
