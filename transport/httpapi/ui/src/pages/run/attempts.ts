@@ -46,7 +46,13 @@ export function triesOf({ tasks = [] }: Run): Try[] {
   return tasks.flatMap((task) => {
     const leftOut = (task.left_out ?? []).map((node): Try => {
       const name = `${task.name}/${node}`;
-      return { key: name, name, task, state: "skipped", why: "no shard: out of reach or faulty when the task began" };
+      return {
+        key: name,
+        name,
+        task,
+        state: "skipped",
+        why: "no shard: the node was unreachable or faulty when the task started",
+      };
     });
     if (task.items?.length) return [...task.items.flatMap((shard) => triesOfShard(task, shard)), ...leftOut];
     return [{ key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" }];
