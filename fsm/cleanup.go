@@ -17,6 +17,14 @@ func (v *View) wantsCleanup(r *model.Run) bool {
 	return slices.ContainsFunc(v.Spec(r).Tasks, func(t model.Task) bool { return t.RunIfStopped })
 }
 
+// skipCleanup turns the cleanup off in a copy of a retried run that is stopped before it was admitted. Nothing of the
+// retry has run, and its cleanup could overlap with the run that was admitted instead.
+func (v *View) skipCleanup(r *model.Run) {
+	if v.wantsCleanup(r) {
+		r.Cleanup = model.CleanupOff
+	}
+}
+
 // onlyCleanupIsLeft reports whether every unfinished task of a run has run_if_stopped, so that nothing must be killed.
 func (c *change) onlyCleanupIsLeft(r *model.Run) bool {
 	for rt := range c.Tasks(r.ID) {

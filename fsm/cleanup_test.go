@@ -146,3 +146,26 @@ func TestRunIfStoppedIsValidated(t *testing.T) {
 		}
 	}
 }
+
+// A retry waits for the next fire to be retracted, and ends before it is admitted.
+func TestARetryThatNeverBeganHasNoCleanup(t *testing.T) {
+	for _, failing := range []string{"work/0", "clean/0"} {
+		for _, refused := range []bool{true, false} {
+			l := labWithNodes(t)
+			l.put(spec("j", 1, task("work"), ifStopped(task("clean", "work"), model.RunIfAllDone)))
+			old := l.fired("j", nil)
+			l.now = old.ScheduledAt
+			work(l, old.ID, map[string]bool{failing: true})
+			fire := l.fired("j", on("n2"))
+			l.took(l.retry(old.ID, 1))
+			if refused {
+				l.took(l.report(l.gate(fire), ReportStarted, ""))
+			} else {
+				l.must(model.OpCancelRun, CancelRun{l.now, old.ID})
+			}
+			if checkInvariants(t, l.view()); l.view().RunActive(old.ID) {
+				t.Errorf("%s failed, refused %v: the retry is still active", failing, refused)
+			}
+		}
+	}
+}

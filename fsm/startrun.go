@@ -318,6 +318,7 @@ func cancelUnstarted(c *change, run *model.Run, reason string, at model.Time) {
 	if r.Reason == "" {
 		r.Reason = reason
 	}
+	c.skipCleanup(&r)
 	for t := range c.Tasks(r.ID) {
 		if !t.State.Ended() {
 			cancelTask(c, t, at)
@@ -393,6 +394,9 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 	}
 	if c.supports(model.FeatureCancelledBy) {
 		r.CancelledBy = c.actor.String()
+	}
+	if len(run.WaitsFor) > 0 {
+		c.skipCleanup(&r)
 	}
 	if c.wantsCleanup(&r) && c.onlyCleanupIsLeft(&r) {
 		r.Cancelling, r.Cleanup = false, model.CleanupRunning
