@@ -286,3 +286,29 @@ func TestARetryCountsForItsTime(t *testing.T) {
 		}
 	}
 }
+
+func TestARetryDoesNotRepeatABackfill(t *testing.T) {
+	l := newOriginLab(t, model.OverlapAllow, "")
+	failed := l.fireIsDue()
+	work(l.lab, failed.ID, map[string]bool{"main/0": true})
+	l.must(model.OpQueueBackfills, QueueBackfills{
+		At: l.now, Trigger: model.TriggerBackfill, Again: true, Jobs: []BackfillJob{{Job: key("j"), Times: []BackfillTime{{Time: failed.ScheduledAt}}}},
+	})
+	backfill := l.newest()
+	for _, want := range []string{"is already running", "has already succeeded"} {
+		if err := l.apply(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("j"), RetryOf: failed.ID}).Err; !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("got %v, want an error that the backfill %s", err, want)
+		}
+		work(l.lab, backfill.ID, nil)
+	}
+}
+
+func TestTheRetryOfAnOldRunDoesNotReplaceANewerRun(t *testing.T) {
+	l := newOriginLab(t, model.OverlapReplace, "")
+	old := l.started(StartRun{Call: true})
+	work(l.lab, old.ID, map[string]bool{"main/0": true})
+	l.now += minute
+	newer, again := l.started(StartRun{Call: true}), l.started(StartRun{RetryOf: old.ID})
+	l.must(model.OpReplaceRuns, ReplaceRuns{l.now, again.ID})
+	l.wantOrder(newer, again)
+}

@@ -19,15 +19,33 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	if !old.Opened && old.NotBefore > cmd.At {
 		return model.Origin{}, errNotDue(old)
 	}
-	if other, result := v.latestRunFor(old); result == model.RunSucceeded || v.RunActive(other) {
-		did := "is already running"
-		if result == model.RunSucceeded {
-			did = "has already succeeded"
-		}
+	if other, did := v.successorOf(old); other != "" {
 		return model.Origin{}, fmt.Errorf("%w: run %s was for %s, and run %s %s for that time; \"rota backfill --again\" runs a time again",
 			model.ErrConflict, old.ID, old.FireTime().Seconds(), other, did)
 	}
 	return model.OriginOfRetry(old), nil
+}
+
+// successorOf returns another run for the fire time of r that is active or has succeeded since r ended, and says which
+// of the two it is. The schedule and a backfill may both have a run for one time.
+func (v *View) successorOf(r *model.Run) (id, did string) {
+	check := func(other string, result model.RunState, endedAt model.Time) {
+		if v.RunActive(other) {
+			id, did = other, "is already running"
+		} else if result == model.RunSucceeded && endedAt >= r.EndedAt {
+			id, did = other, "has already succeeded"
+		}
+	}
+	if f := v.Fire(r.JobKey(), r.FireTime()); f != nil {
+		check(f.RunID, f.Result, f.EndedAt)
+	}
+	if b := v.Backfill(r.JobKey(), r.FireTime()); b != nil {
+		check(b.RunID, b.Result, b.EndedAt)
+	}
+	if other, result := v.latestRunFor(r); id == "" && result == model.RunSucceeded { // the clock may have been set back
+		id, did = other, "has already succeeded"
+	}
+	return id, did
 }
 
 func errNotDue(run *model.Run) error {

@@ -117,8 +117,12 @@ func (r *Run) IsRetry() bool { return r.Retries > 0 || r.RetryOf != "" }
 func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.IsRetry() }
 
 // DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
-// that run. A run for a past time, for another day, or for an event on another node has work of its own.
+// that run. A run for a past time, for another day, or for an event on another node has work of its own. The retry of
+// an old run does not do the work of a newer one.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
+	if r.RetryOf != "" && r.Recency() < earlier.Recency() {
+		return false
+	}
 	return r.For == 0 && earlier.For == 0 && r.UpstreamDay == earlier.UpstreamDay && (earlier.Origin == "" || earlier.Origin == r.Origin)
 }
 
