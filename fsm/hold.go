@@ -113,10 +113,7 @@ func overtakeHeld(c *change, key model.JobKey) {
 // putBehind makes a run that no node has wait for another run. A held run was accepted earlier, so from now on it
 // simply queues: it is not skipped because of the other run, and it does not replace that run.
 func putBehind(c *change, run *model.Run, id string) {
-	if run.Held {
-		if !run.OverlapPolicy().Exclusive {
-			return
-		}
+	if run.Held && run.OverlapPolicy().Exclusive {
 		run = new(*run)
 		run.Overlap = model.OverlapQueue
 	}

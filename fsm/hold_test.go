@@ -112,3 +112,27 @@ func TestAHeldRunIsNotLate(t *testing.T) {
 	l.wantOrder(call)
 	l.wantEvents("chat")
 }
+
+func TestAHeldRunWaitsForAManualRunOfAStricterVersion(t *testing.T) {
+	l := newOriginLab(t, model.OverlapAllow, "")
+	call := l.started(StartRun{Call: true})
+	l.pause("j", true)
+	l.spec.RunOverlap = model.OverlapForbid
+	l.put(l.spec)
+	manual := l.started(StartRun{})
+	l.pause("j", false)
+	l.wantOrder(manual, call)
+}
+
+func TestAnUpgradeLetsManualRunsOvertake(t *testing.T) {
+	l := &originLab{lab: emptyLab(t), spec: spec("j", 1)}
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.FeatureOriginRules.Format() - 1})
+	l.node("n1", 1)
+	l.spec.RunOverlap = model.OverlapQueue
+	l.put(l.spec)
+	l.runPast(model.TriggerBackfill, 10*second)
+	l.pause("j", true)
+	manual := l.started(StartRun{})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
+	l.wantOrder(manual)
+}

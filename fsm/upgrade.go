@@ -32,6 +32,7 @@ func upgradeState(c *change) {
 	for run := range c.AllActiveRuns() {
 		if c.Job(run.JobKey()).Paused && c.holdsOnPause(run) {
 			holdRun(c, run)
+			holdChanged(c, c.Run(run.ID))
 		}
 	}
 }
