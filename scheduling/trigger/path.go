@@ -54,7 +54,7 @@ func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, 
 	if p.sent != "" && logged == p.sent && p.sentAt.After(p.loggedAt) {
 		p.loggedAt = p.sentAt
 	}
-	if p.files == nil && logged != model.SeenNothing && logged == digestOf(withoutTarget(stamps)) {
+	if p.files == nil && logged == digestOf(withoutTarget(stamps)) {
 		p.loggedAt = now // an older version has reported this state, without the target of its link
 	}
 	p.take(stamps, now)
