@@ -99,8 +99,8 @@ func noteSuccess(c *change, f *Follow, s Success, past bool) {
 	if !c.supports(model.FeatureBacklog) {
 		s.For = 0 // older programs look the time up in the run
 	}
-	startAfter(c, f.JobKey(), s, s.At)
-	if !past && c.supports(model.FeatureStalls) && c.hasActiveRuns(f.JobKey()) {
+	due := !past && c.supports(model.FeatureStalls) && successesFor(c, c.currentSpec(f.JobKey())) != nil
+	if startAfter(c, f.JobKey(), s, s.At); due {
 		countDueEvent(c, f.JobKey(), s.At)
 	}
 	c.chargeFollower(f)

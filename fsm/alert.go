@@ -124,17 +124,23 @@ func closeAlert(c *change, a *model.Alert) model.Resolved {
 	return resolved
 }
 
-// recoverJob closes the alerts of a job that a success of the given recency resolves, and queues the event recovered
-// for their receivers. A service that keeps incidents always gets it. Others do if they get that event of this job,
-// unless the job is gone.
+// recoverJob closes the alerts of a job that a success of the given recency resolves. No success resolves the alert
+// about an upstream job that is still missing.
 func recoverJob(c *change, key model.JobKey, recency model.Time, describe func(e *model.Event)) {
+	resolveAlerts(c, key, func(a *model.Alert) bool {
+		orphaned := a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
+		return a.For <= recency && !orphaned
+	}, describe)
+}
+
+// resolveAlerts closes the chosen alerts of a job, and queues the event recovered for their receivers. A service that
+// keeps incidents always gets it. Others do if they get that event of this job, unless the job is gone.
+func resolveAlerts(c *change, key model.JobKey, chosen func(*model.Alert) bool, describe func(e *model.Event)) {
 	if c.notifyStats().Receivers == 0 {
 		return
 	}
 	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, indexID, rowkey.Job(key)))
-	alerts = slices.DeleteFunc(alerts, func(a *model.Alert) bool {
-		return a.For > recency || a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
-	})
+	alerts = slices.DeleteFunc(alerts, func(a *model.Alert) bool { return !chosen(a) })
 	var resolved []model.Resolved
 	for i, a := range alerts { // those of one receiver stand together
 		resolved = append(resolved, closeAlert(c, a))

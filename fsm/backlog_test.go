@@ -234,6 +234,7 @@ func TestQueuedSuccessesAreBounded(t *testing.T) {
 	l := labWithNodes(t)
 	l.put(overlapping())
 	manyFollowersOf(l, "a")
+	l.putReceivers(receiver("hook", model.ReceiverWebhook, model.EventMissed))
 	for i := range maxQueuedSuccesses + 5 {
 		l.took(l.start("a", numberedName("r", i)))
 	}
@@ -251,6 +252,7 @@ func TestQueuedSuccessesAreBounded(t *testing.T) {
 	if n := len(runs); n != maxQueuedSuccesses || runs[0] != numberedName("r", 0) || runs[n-1] != numberedName("r", maxQueuedSuccesses+4) {
 		t.Errorf("%d successes are queued, from %s to %s", n, runs[0], runs[n-1])
 	}
+	l.wantEvents("hook", "missed a", "missed a", "missed a", "missed a", "missed a")
 }
 
 // TestTimeoutReachesUnreleasedTasks: a run times out while a task runs and the release of other tasks is postponed.

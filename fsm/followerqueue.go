@@ -47,6 +47,8 @@ func startFollowers(c *change, run *model.Run, at model.Time) {
 	c.put(tableBacklog, item)
 	if len(queue) >= maxQueuedSuccesses {
 		c.remove(tableBacklog, queue[1])
+		text := "its successes come faster than they can be passed to its followers, so run " + queue[1].Success.RunID + " starts none of them"
+		notifyStall(c, item.Job, &model.Cause{Kind: model.CauseQueueFull, Text: text}, true, at)
 	}
 }
 

@@ -67,7 +67,7 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 	c.putJob(&job)
 	releaseHolds(c, &job, at)
 	c.chargeReads(c.activeRunCount(job.Key()))
-	restartDueCount(c, job.Key())
+	resumeStalls(c, &job, at)
 	if c.supports(model.FeatureResumeStartsWaitingRuns) {
 		startIfDue(c, job.Key(), "", at)
 		startTriggered(c, &job, at)

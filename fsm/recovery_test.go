@@ -129,30 +129,54 @@ func TestAHungJobIsStalled(t *testing.T) {
 }
 
 func TestAJobThatUsuallyTakesLongIsNotStalled(t *testing.T) {
-	l := healthLab(t, model.OverlapForbid)
-	for range 5 {
+	for _, format := range []int{model.FeatureStalls.Format() - 1, model.Format} {
+		l := emptyLab(t)
+		l.must(model.OpRaiseFormat, RaiseFormat{Format: format})
+		l.node("n1", 1)
+		l.put(spec("a", 1))
+		for range 5 {
+			l.hang()
+		}
+		l.succeedActive("a") // after 40 seconds
+		l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
+		for range 9 {
+			l.hang()
+		}
+		l.wantFailing("a", false)
 		l.hang()
+		l.wantFailing("a", true)
 	}
-	l.succeedActive("a") // after 40 seconds
-	for range 9 {
-		l.hang()
-	}
-	l.wantFailing("a", false)
-	l.hang()
-	l.wantFailing("a", true)
 }
 
-func TestAHungFollowerIsStalled(t *testing.T) {
-	l := healthLab(t, model.OverlapAllow)
-	s := follower("b", "a")
-	s.RunOverlap = model.OverlapForbid
-	l.put(s)
-	l.runTo("a", model.AttemptSucceeded)
-	l.took(l.report(l.armed(l.runsOf("b")[0].ID, "main", "n1"), ReportStarted, ""))
-	l.now += model.Time(model.Day)
-	l.runTo("a", model.AttemptSucceeded)
-	l.wantFailing("b", true)
-	l.wantEvents("chat", "missed b")
+func TestAFailureDoesNotHideALaterStall(t *testing.T) {
+	l := healthLab(t, model.OverlapReplace)
+	l.runTo("a", model.AttemptFailed)
+	for range 3 {
+		l.hang()
+	}
+	l.wantEvents("chat", "failure a", "missed a")
+}
+
+func TestAHungFollowerIsStalledOnlyWhenItIsDueAgain(t *testing.T) {
+	for _, when := range []string{model.AfterAll, model.AfterSameDay} {
+		l := newDayLab(t, when, model.OverlapForbid)
+		l.putReceivers(receiver("chat", model.ReceiverSlack))
+		succeed := func(job string) {
+			l.runTo(job, model.AttemptSucceeded)
+			l.date()
+		}
+		succeed("a")
+		succeed("b")
+		l.took(l.report(l.armed(l.runsOf("c")[0].ID, "main", "n1"), ReportStarted, ""))
+		for range 3 {
+			l.now += 10 * minute
+			succeed("a")
+		}
+		l.wantFailing("c", false)
+		succeed("b")
+		l.wantFailing("c", true)
+		l.wantEvents("chat", "missed c")
+	}
 }
 
 func TestAFollowerWithoutItsUpstreamIsStalled(t *testing.T) {
@@ -169,8 +193,12 @@ func TestAFollowerWithoutItsUpstreamIsStalled(t *testing.T) {
 	l.wantEvents("chat", "missed b")
 	l.put(spec("a", 0))
 	l.wantFailing("b", false)
-	l.runTo("b", model.AttemptSucceeded)
 	l.wantEvents("chat", "recovered b")
+	l.pause("b", true)
+	l.must(model.OpDeleteJob, DeleteJob{l.now, key("a")})
+	l.wantEvents("chat")
+	l.pause("b", false)
+	l.wantEvents("chat", "missed b")
 }
 
 func TestAnUpgradeFindsOldProblems(t *testing.T) {

@@ -93,6 +93,11 @@ func (v *View) commonDay(spec *model.JobSpec) *Success {
 	return found
 }
 
+// hasDay reports whether all jobs of an after list have an unconsumed success for a day.
+func (v *View) hasDay(spec *model.JobSpec, day string) bool {
+	return !slices.ContainsFunc(spec.After, func(name string) bool { return v.Follow(spec.Key(), name).successOn(day) == nil })
+}
+
 // useDay forgets the successes of a day, and returns the entries as they were.
 func useDay(c *change, spec *model.JobSpec, day string) (before []*Follow) {
 	for _, name := range spec.After {
@@ -159,6 +164,9 @@ func applyDateSuccesses(c *change, cmd *DateSuccesses) (any, error) {
 			}
 		}
 		c.putFollow(&f)
+		if c.supports(model.FeatureStalls) && d.For > cmd.At.Add(-model.Day) && c.hasDay(c.currentSpec(d.Job), d.Day) { // not a backfill
+			countDueEvent(c, d.Job, cmd.At)
+		}
 		startIfDue(c, d.Job, "", cmd.At)
 		c.chargeFollower(old)
 		c.chargeReads(len(old.Days) * len(old.Days) / readsPerWrite)

@@ -33,17 +33,33 @@ func countDue(c *change, stats *model.JobStats, at model.Time) (stalled bool) {
 	}
 	waited := model.Duration(at - stats.DueSince)
 	often := stats.TimesDue >= stallTimes || waited >= stallAfter
-	if !often || stats.Stall != nil || stats.FailedInRow > 0 || waited <= max(stallFactor*stats.LastTook, minStall) {
+	if !often || stats.Stall != nil || waited <= max(stallFactor*stats.LastTook, minStall) {
 		return false
 	}
 	if spec := c.currentSpec(stats.JobKey()); spec == nil || waited <= spec.ExpectedDuration {
 		return false
+	}
+	if stats.LastTook == 0 { // older log formats did not record it
+		if stats.LastTook = c.durationOfLastSuccess(stats.JobKey()); waited <= stallFactor*stats.LastTook {
+			return false
+		}
 	}
 	stats.Stall = &model.Cause{
 		Kind: model.CauseStalled, From: stats.DueSince,
 		Text: fmt.Sprintf("it has been due repeatedly since %s, and no run has succeeded", stats.DueSince.Seconds()),
 	}
 	return true
+}
+
+func (c *change) durationOfLastSuccess(key model.JobKey) (took model.Duration) {
+	runs := 0
+	for r := range c.endedRuns(key) {
+		if runs++; r.State == model.RunSucceeded && r.Retries == 0 && r.StartedAt != 0 {
+			took = model.Duration(r.EndedAt - r.StartedAt)
+		}
+	}
+	c.chargeReads(runs)
+	return took
 }
 
 // countDueFire is countDue for a fire that has just been given its outcome.
@@ -100,6 +116,8 @@ func noteProgress(stats *model.JobStats, r *model.Run) {
 		if r.Retries == 0 && r.StartedAt != 0 {
 			stats.LastTook = model.Duration(r.EndedAt - r.StartedAt)
 		}
+	case r.State == model.RunFailed: // it is reported as a failure
+		stats.TimesDue, stats.DueSince = 0, 0
 	case r.State == model.RunCancelled && r.Reason == reasonCancelled && stats.TimesDue == 1:
 		stats.DueSince = 0 // a person may cancel one run without the next one counting as a stall
 	}
@@ -142,6 +160,7 @@ func clearOrphans(c *change, applied model.JobKey, created bool) {
 	if !c.supports(model.FeatureStalls) {
 		return
 	}
+	at := c.Job(applied).UpdatedAt
 	keys := []model.JobKey{applied}
 	if created {
 		for f := range c.Followers(applied) {
@@ -153,13 +172,30 @@ func clearOrphans(c *change, applied model.JobKey, created bool) {
 			stats := c.statsFor(key)
 			stats.Stall, stats.TimesDue, stats.DueSince = nil, 0, 0
 			c.putStats(stats)
+			resolveOrphanAlerts(c, key, at)
 		}
 	}
 }
 
-// restartDueCount keeps the length of a pause from counting as time without a success.
-func restartDueCount(c *change, key model.JobKey) {
-	if old := c.Stats(key); old != nil && old.TimesDue > 0 && old.Stall == nil {
+// resolveOrphanAlerts closes the alerts that were only about a missing upstream job.
+func resolveOrphanAlerts(c *change, key model.JobKey, at model.Time) {
+	isOrphanAlert := func(a *model.Alert) bool { return a.Reason == model.CauseNoUpstream && a.For == 0 }
+	resolveAlerts(c, key, isOrphanAlert, func(e *model.Event) {
+		e.OccurredAt, e.Reason = at, "it no longer follows a deleted job"
+		e.Namespace, e.Job, e.Version = key.Namespace, key.Name, c.Job(key).Version
+		identifyEvent(e, model.CauseNoUpstream, rowkey.Number(c.index))
+	})
+}
+
+// resumeStalls is called when a job is resumed. It keeps the length of the pause from counting as time without a
+// success, and reports an upstream job that was deleted during the pause.
+func resumeStalls(c *change, job *model.Job, at model.Time) {
+	key := job.Key()
+	switch old := c.Stats(key); {
+	case old == nil:
+	case old.Stall.Is(model.CauseNoUpstream) && !job.Shadow:
+		notifyStall(c, key, old.Stall, true, at)
+	case old.TimesDue > 0 && old.Stall == nil:
 		stats := c.statsFor(key)
 		stats.TimesDue, stats.DueSince = 0, 0
 		c.putStats(stats)

@@ -19,7 +19,7 @@ var originMutants = []mutant{
 	},
 	{
 		name: "old-success-recovers", promise: "P10", breaks: "an old backfill resolves the alert of a newer failure",
-		edits: []edit{{"fsm/recovery.go", "r.Recency() < stats.FailedFor || ", ""}, {"fsm/alert.go", "a.For > recency || ", ""}},
+		edits: []edit{{"fsm/recovery.go", "r.Recency() < stats.FailedFor || ", ""}, {"fsm/alert.go", "a.For <= recency && ", ""}},
 		test:  "TestFeaturesInCombination", in: "./fsm",
 	},
 	{
