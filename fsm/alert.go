@@ -55,7 +55,8 @@ func notifyReceivers(c *change, e *model.Event) {
 			continue
 		}
 		n := &model.Notification{Event: *e}
-		if e.Name == model.EventFailure || e.Name == model.EventMissed || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
+		stall := e.Name == model.EventSlow && e.RunID == ""
+		if e.Name == model.EventFailure || e.Name == model.EventMissed || stall || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
 			openAlert(c, r.Spec.Key(), n)
 		}
 		queueFor(c, r.Spec.Key(), n)

@@ -199,6 +199,10 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	switch {
 	case r.State == model.RunSucceeded:
 		return nil
+	case r.Cleanup == model.CleanupFailed && r.TimedOut:
+		return &model.Cause{Kind: model.CauseTimeout, Until: r.Deadline, Text: r.Reason}
+	case r.Cleanup == model.CleanupFailed:
+		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason}
 	case r.TimedOut:
 		return &model.Cause{Kind: model.CauseTimeout, Until: r.Deadline, Text: "the run reached the job's timeout of " + c.Spec(r).Timeout.String()}
 	case r.State == model.RunCancelled:

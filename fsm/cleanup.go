@@ -1,13 +1,18 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // This file implements run_if_stopped. A run that is stopped first ends all its tasks, as any other run does. Instead
 // of ending, it then enters a second phase in which only those tasks run.
+
+// maxCleanupWait is how long a cleanup may wait for a node. The job's timeout no longer applies to it.
+const maxCleanupWait = model.Duration(5 * time.Minute)
 
 // wantsCleanup reports whether a run that is being stopped may still enter the second phase.
 func (v *View) wantsCleanup(r *model.Run) bool {
@@ -57,18 +62,67 @@ func startCleanup(c *change, run *model.Run, at model.Time) bool {
 	if r.TasksDone == run.TasksDone {
 		return false
 	}
-	r.Cancelling, r.Cleanup, r.EndedAt = false, model.CleanupRunning, 0
+	enterCleanup(&r, at)
 	c.putRun(&r)
 	releaseReady(c, &r, at)
 	return true
 }
 
-// applyAbortRun cancels a run including its tasks with run_if_stopped.
-func applyAbortRun(c *change, cmd *CancelRun) (any, error) {
-	if run := c.Run(cmd.ID); run != nil && !run.State.Ended() {
-		r := *run
-		r.Cleanup = model.CleanupOff
-		c.putRun(&r)
+func enterCleanup(r *model.Run, at model.Time) {
+	r.Cancelling, r.Cleanup, r.EndedAt, r.CleanupCheck = false, model.CleanupRunning, 0, at.Add(maxCleanupWait)
+}
+
+// checkCleanup gives up a cleanup of which no node has had anything for maxCleanupWait. Otherwise it sets the time of
+// the next check.
+func checkCleanup(c *change, run *model.Run, at model.Time) {
+	var active model.Time
+	waiting := ""
+	for s := range c.Shards(run.ID) {
+		if active = max(active, s.LastAttempt().EndedAt, s.NotBefore); s.State.Held() {
+			active = max(active, at)
+		} else if s.State == model.ShardPending {
+			waiting = cmp.Or(waiting, s.Task)
+		}
+		c.chargeReads(readsPerWrite)
 	}
-	return applyCancelRun(c, cmd)
+	r := *run
+	if r.CleanupCheck = active.Add(maxCleanupWait); r.CleanupCheck > at {
+		c.putRun(&r)
+		return
+	}
+	r.Cleanup = model.CleanupFailed
+	c.putRun(&r)
+	cancelRun(c, &r, r.Reason+"; cleanup task "+waiting+" could not be placed within "+maxCleanupWait.String(), at)
+}
+
+// noteFailedCleanup marks a copy of a run that is ending, if a task failed during its cleanup. Such a run fails even if
+// it was cancelled, because somebody has to finish the cleanup.
+func noteFailedCleanup(c *change, r *model.Run) {
+	if r.Cleanup != model.CleanupRunning {
+		return
+	}
+	for rt := range c.Tasks(r.ID) {
+		if rt.State == model.TaskFailed && c.taskOf(r, rt.Name).RunIfStopped {
+			r.Cleanup, r.Reason = model.CleanupFailed, c.clip(r.Reason+"; cleanup task "+rt.Name+" failed: "+rt.Reason, model.MaxErrorText)
+			return
+		}
+	}
+}
+
+// applyAbortRun cancels a run including its tasks with run_if_stopped. A run that was already stopped keeps its reason.
+func applyAbortRun(c *change, cmd *CancelRun) (any, error) {
+	run := c.Run(cmd.ID)
+	if run == nil || run.State.Ended() {
+		return applyCancelRun(c, cmd)
+	}
+	r, reason := *run, reasonCancelled
+	if r.Cleanup == model.CleanupRunning {
+		reason = r.Reason
+	}
+	if r.Cleanup != model.CleanupFailed {
+		r.Cleanup = model.CleanupOff
+	}
+	c.putRun(&r)
+	cancelRun(c, &r, reason, cmd.At)
+	return nil, nil
 }

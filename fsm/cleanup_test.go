@@ -116,6 +116,9 @@ func TestForceAndDeleteStopTheCleanup(t *testing.T) {
 			if l.view().RunActive("r") {
 				t.Errorf("%s, before the cleanup %v: the run is still active", name, early)
 			}
+			if run := l.view().Run("r"); run != nil && run.Reason != ReasonTimedOut {
+				t.Errorf("%s, before the cleanup %v: the reason is %q", name, early, run.Reason)
+			}
 		}
 	}
 }
@@ -167,5 +170,35 @@ func TestARetryThatNeverBeganHasNoCleanup(t *testing.T) {
 				t.Errorf("%s failed, refused %v: the retry is still active", failing, refused)
 			}
 		}
+	}
+}
+
+func TestACleanupThatFindsNoNodeIsGivenUp(t *testing.T) {
+	l := cleanupLab(t)
+	l.must(model.OpCancelRun, CancelRun{l.now, "r"})
+	l.endTaskOfR("work", model.AttemptCancelled)
+	check := func(after model.Time) *model.Run {
+		l.now += after
+		l.must(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{"r"}})
+		return l.view().Run("r")
+	}
+	l.armed("r", "alarm", "n1")
+	check(6 * minute) // a node has one of the tasks
+	l.endTaskOfR("alarm", model.AttemptSucceeded)
+	if run := check(4 * minute); run.State.Ended() {
+		t.Fatal("it was given up too early")
+	}
+	if run := check(minute); run.State != model.RunFailed || !strings.Contains(run.Failure.String(), "cleanup task clean could not be placed") {
+		t.Errorf("the run is %s: %s", run.State, run.Failure)
+	}
+}
+
+func TestACancelledRunFailsIfItsCleanupFails(t *testing.T) {
+	l := cleanupLab(t)
+	l.must(model.OpCancelRun, CancelRun{l.now, "r"})
+	l.endTaskOfR("work", model.AttemptCancelled)
+	work(l, "r", map[string]bool{"clean/0": true})
+	if run := l.view().Run("r"); run.State != model.RunFailed || !strings.Contains(run.Failure.String(), "cancelled on request; cleanup task clean failed") {
+		t.Errorf("the run is %s: %s", run.State, run.Failure)
 	}
 }

@@ -138,7 +138,7 @@ func shiftDeliveries(c *change, by model.Duration) {
 // waiting for that.
 func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 	r := *old
-	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt, &r.StoppedAt, &r.EndedBefore)
+	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt, &r.StoppedAt, &r.EndedBefore, &r.CleanupCheck)
 	if r.NotBefore <= now.Add(committedAhead) {
 		shift(by, &r.NotBefore, &r.StartDeadline, &r.LateAt)
 	}

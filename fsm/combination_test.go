@@ -251,7 +251,7 @@ func (m *mixer) checkHang() {
 		m.settle("")
 	}
 	overdue := slices.ContainsFunc(m.runsOf("j"), func(r *model.Run) bool { return r.Overdue(m.now - 5*minute) })
-	if stats := m.view().Stats(key("j")); !stats.Failing() && !overdue {
+	if stats := m.view().Stats(key("j")); !stats.Failing() && (!overdue || m.spec.RunOverlap != model.OverlapReplace) {
 		m.t.Errorf("the job keeps being due and never succeeds, and nothing shows that: %+v", stats)
 	}
 }

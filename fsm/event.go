@@ -215,6 +215,9 @@ func (v *View) missedEvent(f *model.Fire, at model.Time) *model.Event {
 		Name: model.EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,
 		ScheduledAt: f.ScheduledAt, Until: f.Until, Count: f.Count, Reason: f.Reason, Cause: f.Cause.String(),
 	}
+	if f.Reason == model.ReasonRestored && f.Outcome == model.OutcomeRan && v.supports(model.FeatureOriginRules) {
+		e.Cause = "" // the fire's cause says why its run had waited
+	}
 	identifyEvent(e, "fire", rowkey.Number(v.Job(f.JobKey()).CreateIndex), rowkey.Time(f.ScheduledAt))
 	return e
 }

@@ -175,6 +175,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 		run.Cause = c.causeOfMisfire(d.Instant, at)
 	}
 	run.Condition = condition(c, run)
+	countQueuedFire(c, run, at)
 	f.RunID = run.ID
 	c.putFire(f)
 	createRun(c, run, spec, model.AttemptRef{})

@@ -148,7 +148,7 @@ func (a *audit) indexes() {
 		slow[r.ID] = true
 	}
 	for _, r := range a.runs {
-		a.require(bounded[r.ID] == (r.Deadline != 0 && !r.Stopping() && !r.State.Ended()), "run %s and the index of deadlines", r.ID)
+		a.require(bounded[r.ID] == ((r.Deadline != 0 || r.Stopping()) && !r.Cancelling && !r.State.Ended()), "run %s and the index of deadlines", r.ID)
 		a.require(r.Slow || slow[r.ID] == (r.SlowAt != 0 && !r.State.Ended()), "run %s and the index of slow runs", r.ID)
 		a.require(!r.TimedOut || r.State == model.RunFailed || r.Stopping(), "run %s has timed out and is %s", r.ID, r.State)
 		a.require(r.State != model.RunRunning || r.StartedAt == 0 || a.v.Spec(r) == nil || a.v.Spec(r).Timeout == 0 || r.Deadline != 0, "run %s has no deadline", r.ID)

@@ -312,3 +312,22 @@ func TestTheRetryOfAnOldRunDoesNotReplaceANewerRun(t *testing.T) {
 	l.must(model.OpReplaceRuns, ReplaceRuns{l.now, again.ID})
 	l.wantOrder(newer, again)
 }
+
+func TestWorkThatARetryHasDoneIsNotRetriedAgain(t *testing.T) {
+	for _, origin := range []string{"`schedule`", "`backfill`", "`after` with `same_day`", "`path`", "`manual`"} {
+		l := newOriginLab(t, model.OverlapAllow, model.AfterSameDay)
+		waitingRunOf[origin](l)
+		first := l.newest()
+		work(l.lab, first.ID, map[string]bool{"main/0": true})
+		second := l.started(StartRun{RetryOf: first.ID})
+		work(l.lab, second.ID, map[string]bool{"main/0": true})
+		third := l.started(StartRun{RetryOf: second.ID})
+		work(l.lab, third.ID, nil)
+		latest := l.apply(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("j"), RetryOf: first.ID}).Err
+		for _, err := range []error{latest, l.retry(first.ID, 1), l.retry(second.ID, 1)} {
+			if !strings.Contains(fmt.Sprint(err), third.ID+", which has already succeeded") {
+				t.Errorf("%s: %v", origin, err)
+			}
+		}
+	}
+}

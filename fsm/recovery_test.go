@@ -109,8 +109,8 @@ func (l *lab) succeedActive(job string) {
 	}
 }
 
-func TestAHungJobIsStalled(t *testing.T) {
-	for overlap, event := range map[string]string{model.OverlapForbid: "missed a", model.OverlapReplace: "missed a", model.OverlapAllow: "slow a"} {
+func TestAHungJobThatLosesWorkIsStalled(t *testing.T) {
+	for _, overlap := range []string{model.OverlapForbid, model.OverlapReplace} {
 		l := healthLab(t, overlap)
 		l.hang()
 		l.hang()
@@ -119,12 +119,28 @@ func TestAHungJobIsStalled(t *testing.T) {
 			l.hang()
 			l.wantFailing("a", true)
 		}
-		l.wantEvents("chat", event)
+		l.wantEvents("chat", "missed a")
 		l.succeedActive("a")
 		l.wantFailing("a", false)
-		if overlap != model.OverlapAllow {
-			l.wantEvents("chat", "recovered a")
+		l.wantEvents("chat", "recovered a")
+	}
+}
+
+func TestOtherHungJobsAreStalledAfterFiveMinutes(t *testing.T) {
+	for _, overlap := range []string{model.OverlapAllow, model.OverlapQueue} {
+		l := healthLab(t, overlap)
+		first := l.fireNow()
+		l.took(l.report(l.gate(first), ReportStarted, ""))
+		for range 32 {
+			l.wantFailing("a", l.view().Stats(key("a")).Stall != nil && l.now >= first.ScheduledAt+5*minute)
+			if run := l.fireNow(); overlap == model.OverlapAllow {
+				l.took(l.report(l.gate(run), ReportStarted, ""))
+			}
 		}
+		l.wantFailing("a", true)
+		l.wantEvents("chat", "slow a")
+		l.took(l.report(l.gate(first), ReportEnded, model.AttemptSucceeded))
+		l.wantEvents("chat", "recovered a")
 	}
 }
 

@@ -123,7 +123,7 @@ func mayRetry(c *change, run *model.Run, at model.Time) error {
 	case c.Version(run.JobKey(), run.Version) == nil:
 		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s was made of: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
 	}
-	return nil
+	return c.checkNotRepeated(run)
 }
 
 // clearWay returns what must make way for a run that is retried: fires

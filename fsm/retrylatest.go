@@ -19,22 +19,42 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	if !old.Opened && old.NotBefore > cmd.At {
 		return model.Origin{}, errNotDue(old)
 	}
-	if other, did := v.successorOf(old); other != "" {
-		return model.Origin{}, fmt.Errorf("%w: run %s was for %s, and run %s %s for that time; \"rota backfill --again\" runs a time again",
-			model.ErrConflict, old.ID, old.FireTime().Seconds(), other, did)
-	}
-	return model.OriginOfRetry(old), nil
+	return model.OriginOfRetry(old), v.checkNotRepeated(old)
 }
 
-// successorOf returns another run for the fire time of r that is active or has succeeded since r ended, and says which
-// of the two it is. The schedule and a backfill may both have a run for one time.
-func (v *View) successorOf(r *model.Run) (id, did string) {
+// checkNotRepeated refuses the retry of a run whose work another run is doing or has done (P11).
+func (v *View) checkNotRepeated(r *model.Run) error {
+	other, did := v.SuccessorOf(r)
+	if other == "" || !v.supports(model.FeatureOriginRules) {
+		return nil
+	}
+	again := "rota run " + r.JobKey().String()
+	if r.FireTime() != 0 {
+		again = "rota backfill " + r.JobKey().String() + " --again --from " + r.FireTime().Seconds() + " --to " + r.FireTime().Add(model.LateAfter).Seconds()
+	}
+	return fmt.Errorf("%w: run %s has been repeated by run %s, which %s; to do the work once more, use %q", model.ErrConflict, r.ID, other, did, again)
+}
+
+// noteRetry links a new run to the run that it repeats.
+func noteRetry(c *change, run *model.Run) {
+	old := *c.Run(run.RetryOf)
+	old.RetriedBy = run.ID
+	c.putRun(&old)
+	adoptTime(c, run)
+}
+
+// SuccessorOf returns a run that does the work of the ended run r, and is active or has succeeded. did says which of
+// the two it is. That run is a retry of r, or another run of the schedule or of a backfill for the same time.
+func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 	check := func(other string, result model.RunState, endedAt model.Time) {
 		if v.RunActive(other) {
 			id, did = other, "is already running"
 		} else if result == model.RunSucceeded && endedAt >= r.EndedAt {
 			id, did = other, "has already succeeded"
 		}
+	}
+	for last, next := r, v.Run(r.RetriedBy); next != nil && next.RetryOf == last.ID && next.ID != r.ID; last, next = next, v.Run(next.RetriedBy) {
+		check(next.ID, next.State, max(next.EndedAt, r.EndedAt))
 	}
 	if f := v.Fire(r.JobKey(), r.FireTime()); f != nil {
 		check(f.RunID, f.Result, f.EndedAt)

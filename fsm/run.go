@@ -125,6 +125,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	if r.TimedOut && c.endedInTime(&r) {
 		r.TimedOut, r.Cancelling, r.Reason, r.Cleanup = false, false, "", ""
 	}
+	noteFailedCleanup(c, &r)
 	if r.Cancelling && c.wantsCleanup(&r) && startCleanup(c, &r, at) {
 		return
 	}
@@ -135,7 +136,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		r.Bytes = c.bytesOf(&r)
 	}
 	switch {
-	case r.TimedOut:
+	case r.TimedOut, r.Cleanup == model.CleanupFailed:
 		r.State = model.RunFailed
 	case r.Cancelling:
 		r.State = model.RunCancelled

@@ -190,10 +190,10 @@ func runIndexes() []*storage.Index {
 			return rowkey.Text(r.ID)
 		}),
 		storage.IndexOf(byDeadline, func(r *model.Run) []byte {
-			if r.Deadline == 0 || r.Stopping() || r.State.Ended() {
+			if r.NextDeadline() == 0 {
 				return nil
 			}
-			return rowkey.Timed(r.Deadline, r.ID)
+			return rowkey.Timed(r.NextDeadline(), r.ID)
 		}),
 		storage.IndexOf(bySlow, func(r *model.Run) []byte {
 			if r.SlowAt == 0 || r.Slow || r.State.Ended() {

@@ -15,16 +15,18 @@ import (
 // requires a new log format.
 
 const (
-	// A job is stalled once it has been due stallTimes without a success, or twice if that took stallAfter.
-	stallTimes = 3
+	// A job is stalled if it is due again after stallAfter without a success.
 	stallAfter = model.Duration(5 * time.Minute)
-	// It also must have waited for stallFactor times the duration of its last success, and at least minStall.
+	// A job that loses work in the meantime is stalled sooner: once it has been due stallTimes, after minStall.
+	stallTimes = 3
+	minStall   = model.Duration(5 * time.Second)
+	// In any case a job gets stallFactor times the duration of its last success.
 	stallFactor = 2
-	minStall    = model.Duration(5 * time.Second)
 )
 
 // countDue records in a copy of a job's counts that the job was due, and reports whether it has stalled by that.
-func countDue(c *change, stats *model.JobStats, at model.Time) (stalled bool) {
+// losesWork is set if the job's overlap policy skips or cancels runs.
+func countDue(c *change, stats *model.JobStats, losesWork bool, at model.Time) (stalled bool) {
 	if !c.supports(model.FeatureStalls) {
 		return false
 	}
@@ -32,8 +34,8 @@ func countDue(c *change, stats *model.JobStats, at model.Time) (stalled bool) {
 		stats.DueSince = at
 	}
 	waited := model.Duration(at - stats.DueSince)
-	often := stats.TimesDue >= stallTimes || waited >= stallAfter
-	if !often || stats.Stall != nil || waited <= max(stallFactor*stats.LastTook, minStall) {
+	long := waited >= stallAfter || losesWork && stats.TimesDue >= stallTimes && waited > minStall
+	if !long || stats.Stall != nil || waited <= stallFactor*stats.LastTook {
 		return false
 	}
 	if spec := c.currentSpec(stats.JobKey()); spec == nil || waited <= spec.ExpectedDuration {
@@ -46,7 +48,7 @@ func countDue(c *change, stats *model.JobStats, at model.Time) (stalled bool) {
 	}
 	stats.Stall = &model.Cause{
 		Kind: model.CauseStalled, From: stats.DueSince,
-		Text: fmt.Sprintf("it has been due repeatedly since %s, and no run has succeeded", stats.DueSince.Seconds()),
+		Text: fmt.Sprintf("it has been due repeatedly since %s, and no run has succeeded (if its runs take this long, set expected_duration)", stats.DueSince.Seconds()),
 	}
 	return true
 }
@@ -64,14 +66,28 @@ func (c *change) durationOfLastSuccess(key model.JobKey) (took model.Duration) {
 
 // countDueFire is countDue for a fire that has just been given its outcome.
 func countDueFire(c *change, stats *model.JobStats, f *model.Fire, at model.Time) {
-	if f.Outcome != model.OutcomeRan && f.Reason != model.ReasonOverlap || !countDue(c, stats, at) {
+	if f.Outcome != model.OutcomeRan && f.Reason != model.ReasonOverlap || !c.supports(model.FeatureStalls) {
 		return
 	}
-	if version := c.Version(f.JobKey(), f.Version); version != nil {
+	policy := model.OverlapPolicyOf(model.OverlapAllow)
+	if version := c.Version(f.JobKey(), f.Version); version != nil && stats.TimesDue > 0 { // the first time needs no spec
 		spec := version.Spec()
-		if policy := model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule])); !policy.Skips { // else notifyBlocked has alerted
-			notifyStall(c, f.JobKey(), stats.Stall, policy.Replaces, at)
-		}
+		policy = model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule]))
+	}
+	if countDue(c, stats, policy.Skips || policy.Replaces, at) && !policy.Skips { // else notifyBlocked has alerted
+		notifyStall(c, f.JobKey(), stats.Stall, policy.Replaces, at)
+	}
+}
+
+// countQueuedFire counts a fire that queues behind other runs. It gets no outcome for as long as they hang.
+func countQueuedFire(c *change, run *model.Run, at model.Time) {
+	if run.Overlap != model.OverlapQueue || len(run.Condition) == 0 || run.NotBefore > at.Add(committedAhead) || !c.supports(model.FeatureStalls) {
+		return
+	}
+	stats := c.statsFor(run.JobKey())
+	stalled := countDue(c, stats, false, at)
+	if c.putStats(stats); stalled {
+		notifyStall(c, run.JobKey(), stats.Stall, false, at)
 	}
 }
 
@@ -80,11 +96,9 @@ func countDueEvent(c *change, key model.JobKey, at model.Time) {
 	if job := c.Job(key); job == nil || job.Idle() || job.Deleting || !c.supports(model.FeatureStalls) {
 		return
 	}
-	stats := c.statsFor(key)
-	stalled := countDue(c, stats, at)
-	c.putStats(stats)
-	if stalled {
-		policy := model.OverlapPolicyOf(c.currentSpec(key).Overlap())
+	stats, policy := c.statsFor(key), model.OverlapPolicyOf(c.currentSpec(key).Overlap())
+	stalled := countDue(c, stats, policy.Replaces, at) // under forbid, the event waits or its caller is told
+	if c.putStats(stats); stalled {
 		notifyStall(c, key, stats.Stall, policy.Replaces || policy.Skips, at)
 	}
 }

@@ -82,7 +82,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		last = forgetRefused(c, old)
 	}
 	if run.RetryOf != "" {
-		adoptTime(c, run)
+		noteRetry(c, run)
 	}
 	createRun(c, run, spec, last)
 	if !run.ByHand() {
@@ -393,13 +393,13 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 		r.StoppedAt = at
 	}
 	if c.supports(model.FeatureCancelledBy) {
-		r.CancelledBy = c.actor.String()
+		r.CancelledBy = cmp.Or(c.actor.String(), r.CancelledBy)
 	}
 	if len(run.WaitsFor) > 0 {
 		c.skipCleanup(&r)
 	}
 	if c.wantsCleanup(&r) && c.onlyCleanupIsLeft(&r) {
-		r.Cancelling, r.Cleanup = false, model.CleanupRunning
+		enterCleanup(&r, at)
 		c.putRun(&r)
 		return
 	}

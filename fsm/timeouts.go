@@ -19,8 +19,12 @@ const ReasonTimedOut = "timed out"
 func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
 	return eachItem(c, cmd.IDs, func(id *string) error {
 		run := c.Run(*id)
-		if run == nil || run.State.Ended() || run.Stopping() || run.Deadline == 0 || cmd.At < run.Deadline {
+		if run == nil || run.NextDeadline() == 0 || cmd.At < run.NextDeadline() {
 			return model.ErrStale
+		}
+		if run.Cleanup == model.CleanupRunning {
+			checkCleanup(c, run, cmd.At)
+			return nil
 		}
 		late := *run
 		late.TimedOut = true

@@ -45,8 +45,8 @@ func (l *Leader) atTheirTime(ctx context.Context, find func(*fsm.View) ([]string
 func (l *Leader) overdueRuns(v *fsm.View) (due []string, wake model.Time) {
 	now := l.Clock.NowIn(v)
 	for run := range v.Deadlines() {
-		if run.Deadline > now {
-			return due, run.Deadline
+		if run.NextDeadline() > now {
+			return due, run.NextDeadline()
 		}
 		if due = append(due, run.ID); len(due) == maxTimedRuns {
 			break

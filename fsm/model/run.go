@@ -131,17 +131,34 @@ type Run struct {
 	Resumed int `codec:"rs,omitempty" json:"-"`
 	// RetryOf is the run that this run repeats with the job's current version (retry --latest).
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
+	// RetriedBy is the latest run that repeats this run in that way.
+	RetriedBy string `codec:"rb,omitempty" json:"retried_by,omitempty"`
 	// Held is set while the run waits for its paused job to be resumed.
 	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
-	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, and off if those must not run.
+	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, off if those must not run, and
+	// failed if one of them has failed or found no node.
 	Cleanup string `codec:"cl,omitempty" json:"cleanup,omitempty"`
+	// CleanupCheck is when the leader next checks that a running cleanup makes progress.
+	CleanupCheck Time `codec:"cc,omitempty" json:"-"`
 }
 
 // Values of a run's Cleanup.
 const (
 	CleanupRunning = "running"
 	CleanupOff     = "off"
+	CleanupFailed  = "failed"
 )
+
+// NextDeadline returns when the leader must next propose timeout_runs for the run. It is unset if there is no such time.
+func (r *Run) NextDeadline() Time {
+	switch {
+	case r.Cancelling || r.State.Ended():
+		return 0
+	case r.Cleanup == CleanupRunning:
+		return r.CleanupCheck
+	}
+	return r.Deadline
+}
 
 // Stopping reports whether the run was cancelled, replaced or timed out. Its cleanup may still be running.
 func (r *Run) Stopping() bool { return r.Cancelling || r.Cleanup == CleanupRunning }

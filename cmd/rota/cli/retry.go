@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 
@@ -36,6 +37,9 @@ allows both.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if only.task != "" || len(only.shards) > 0 {
+				if latest {
+					return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
+				}
 				run, err := only.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 				if err != nil {
 					return a.explainNoRetry(cmd.Context(), client, args[0], err)
@@ -62,8 +66,6 @@ allows both.`,
 	cmd.Flags().BoolVar(&latest, "latest", false, "start a new run of the job's current version instead")
 	cmd.Flags().StringVar(&only.task, "task", "", "only the failed shards of this `TASK`")
 	cmd.Flags().StringArrayVar(&only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")
-	cmd.MarkFlagsMutuallyExclusive("latest", "task")
-	cmd.MarkFlagsMutuallyExclusive("latest", "shard")
 	o.watchFlags(cmd)
 	return cmd
 }

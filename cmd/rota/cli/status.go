@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -147,7 +148,7 @@ func (s *runStatus) runReason() string {
 		return s.run.Reason
 	}
 	for i := range s.run.Tasks {
-		if t := &s.run.Tasks[i]; t.State == model.TaskFailed {
+		if t := &s.run.Tasks[i]; t.State == model.TaskFailed && (s.run.Failure == nil || cmp.Or(s.run.Failure.Task, t.Name) == t.Name) {
 			return fmt.Sprintf("task %s: %s", t.Name, t.Reason)
 		}
 	}

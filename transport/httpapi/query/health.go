@@ -113,7 +113,7 @@ func summariseHealth(h *api.ClusterHealth) {
 	h.Status, h.Summary = worst.Status, worst.Text
 	joint := "; also: "
 	for _, f := range h.Findings[1:] {
-		if f.Count > 0 {
+		if f.Count > 0 && (f.Status != api.HealthInfo || worst.Status == api.HealthInfo) {
 			h.Summary, joint = h.Summary+joint+f.Check, ", "
 		}
 	}

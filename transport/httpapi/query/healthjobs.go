@@ -95,6 +95,9 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 	for r := range h.View.RunsBack(j.Key) {
 		if r.State == model.RunFailed {
 			p.Text += fmt.Sprintf(", %s ago", h.age(r.EndedAt))
+			if r.For != 0 {
+				p.Text += ", in a run for " + r.For.Seconds()
+			}
 			p.RunID, p.Cause = r.ID, r.Failure
 			break
 		}

@@ -133,7 +133,7 @@ func (t *Top) whyFollowerWaits(key model.JobKey) string {
 	case len(jobs) > 0:
 		return "waiting for a successful run of " + model.DescribeAfter(jobs, spec.AfterWhen, day)
 	case job.Paused:
-		return "the job is due, but it is paused"
+		return "its upstream jobs have succeeded, but it is paused"
 	}
 	return "the job is due, and is waiting for its active run to end"
 }

@@ -94,3 +94,18 @@ func TestWhyRemembersThatAJobUsedToBeFaster(t *testing.T) {
 		w.why("a", "", "Slow: its long-term average is [12][0-9](\\.[0-9]+)?s")
 	}
 }
+
+func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", model.AttemptFailed, 1)
+	w.now += hour / 2
+	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{
+		{Job: fsmtest.Key("a"), Times: []fsm.BackfillTime{{Time: midnight - day}}},
+	}})
+	gate := first(w.Store.Read().Pending()).Ref()
+	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: gate, Node: "n1", Incarnation: 1}}})
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+		AttemptRef: first(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
+	}}})
+	w.why("a", "", "^a succeeded.*still counts as failing: no run for "+(midnight+hour).String())
+}

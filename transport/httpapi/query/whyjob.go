@@ -21,12 +21,20 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		if j.Stats != nil {
 			e.causeLine("Stalled", j.Stats.Stall)
+			e.stillFailing(j.Stats)
 		}
 		e.troubleBefore()
 		e.next()
 		e.watched()
 	}
 	return e.finish()
+}
+
+// stillFailing explains why a job counts as failing although the run that is explained has succeeded.
+func (e *explanation) stillFailing(stats *model.JobStats) {
+	if stats.FailedInRow > 0 && stats.FailedFor != 0 && e.answer.State == string(model.RunSucceeded) {
+		e.line("The job still counts as failing: no run for %s or later has succeeded since the last failure", stats.FailedFor.Seconds())
+	}
 }
 
 func (e *explanation) explainJob() {
@@ -59,6 +67,15 @@ func (e *explanation) deleted(job *model.Job) {
 func (e *explanation) paused(job *model.Job) {
 	e.verdict(statePaused, "is paused: its scheduled times are skipped")
 	e.because(e.PauseCause(job))
+	held := 0
+	for r := range e.ActiveRuns(job.Key()) {
+		if r.Held {
+			held++
+		}
+	}
+	if held > 0 {
+		e.line("Runs that are waiting for the resume: %d", held)
+	}
 	for _, p := range e.Settings().Pauses {
 		if p.ID == job.PauseID {
 			e.suggest("To end the bulk pause: rota resume %s. To resume only this job: rota resume %s", p.PauseScope, e.argument())
@@ -168,6 +185,9 @@ func (e *explanation) troubleBefore() {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
+			if it.run != nil {
+				c.Due = it.run.Recency()
+			}
 			e.line("Most recent problem: %s for %s: %s", c.State, c.Due.Seconds(), c.Cause)
 			return
 		}

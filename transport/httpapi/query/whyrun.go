@@ -53,6 +53,10 @@ func (e *explanation) explainRun(r *model.Run) {
 		}
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
+		if r.Cleanup == model.CleanupRunning && !r.Cancelling {
+			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, model.By(r.CancelledBy))
+			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
+		}
 		e.causeLine("Blocked", e.heldUp(r))
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", pastOf(state), name)
@@ -114,7 +118,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
 func (e *explanation) heldUp(r *model.Run) *model.Cause {
-	if r.Stopping() {
+	if r.Cancelling {
 		cause := causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
 		if blocked := e.blockedShard(r); blocked != nil {
 			cause.Text += "; " + blocked.Text
@@ -171,6 +175,10 @@ func (e *explanation) failure(r *model.Run) {
 		e.line("Cause: %s: %s", s.Name(), s.Reason)
 	case r.Reason != "":
 		e.line("Cause: %s", r.Reason)
+	}
+	if other, did := e.SuccessorOf(r); other != "" && r.State != model.RunSucceeded {
+		e.line("It has been repeated by run %s, which %s", other, did)
+		e.suggest("To see that run: rota status %s", other)
 	}
 	if r.State != model.RunFailed {
 		return

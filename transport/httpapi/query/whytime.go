@@ -198,7 +198,7 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
 		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
 		e.because(applied(tenures[next].version, ""))
-		e.suggest("To run it for earlier times: rota backfill %s --from %s", e.argument(), at.Seconds())
+		e.suggest("To run it for earlier times: rota backfill %s --from %s (it leaves out times that the schedule excludes)", e.argument(), at.Seconds())
 	default:
 		e.notKept(at)
 	}

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"net/http"
 	"strconv"
@@ -62,8 +63,10 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	old := v.Run(id)
-	run, index, err := a.awaitRun(r, fsm.StartRun{Job: old.JobKey(), RetryOf: id}, func(*model.JobSpec) (map[string]string, error) {
-		return old.GivenParams(), nil
+	run, index, err := a.awaitRun(r, fsm.StartRun{Job: old.JobKey(), RetryOf: id}, func(spec *model.JobSpec) (map[string]string, error) {
+		given := old.GivenParams()
+		maps.DeleteFunc(given, func(name, _ string) bool { return spec.Param(name) == nil })
+		return given, nil
 	})
 	if err != nil {
 		return err
