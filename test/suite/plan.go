@@ -27,7 +27,7 @@ var (
 	slowTests = []string{
 		"TestFaultsAtRandom", "TestTriggersAtRandom", "TestOldLogs", "TestRestoreOldFormats", "TestPagedLedger",
 		"TestFullQueuesSilenceNoOtherReceiver", "TestMovesAgreeWithAWalkOverTheDays", "TestFilesTooLargeForOneApply",
-		"TestLateResultsInChangingGraphs",
+		"TestLateResultsInChangingGraphs", "TestFeaturesInCombination", "TestApplyIsBounded", "TestRandomLogsWithBacklog",
 	}
 	// leaderKill is the one test with a real cluster in the quick suite.
 	leaderKill = []string{"TestKillLeader"}
