@@ -11,8 +11,12 @@ import (
 // This file implements run_if_stopped. A run that is stopped first ends all its tasks, as any other run does. Instead
 // of ending, it then enters a second phase in which only those tasks run.
 
-// maxCleanupWait is how long a cleanup may wait for a node. The job's timeout no longer applies to it.
-const maxCleanupWait = model.Duration(5 * time.Minute)
+// The job's timeout no longer applies to a cleanup, so its wait for a place has a limit of its own. The last part of
+// that wait counts from a check by the leader, because a late report or an outage may have used up the rest.
+const (
+	maxCleanupWait  = model.Duration(5 * time.Minute)
+	lastCleanupWait = model.Duration(time.Minute)
+)
 
 // wantsCleanup reports whether a run that is being stopped may still enter the second phase.
 func (v *View) wantsCleanup(r *model.Run) bool {
@@ -69,7 +73,8 @@ func startCleanup(c *change, run *model.Run, at model.Time) bool {
 }
 
 func enterCleanup(r *model.Run, at model.Time) {
-	r.Cancelling, r.Cleanup, r.EndedAt, r.CleanupCheck = false, model.CleanupRunning, 0, at.Add(maxCleanupWait)
+	r.Cancelling, r.Cleanup, r.EndedAt = false, model.CleanupRunning, 0
+	r.CleanupCheck, r.CleanupIdle = at.Add(maxCleanupWait-lastCleanupWait), false
 }
 
 // checkCleanup gives up a cleanup of which no node has had anything for maxCleanupWait. Otherwise it sets the time of
@@ -86,7 +91,9 @@ func checkCleanup(c *change, run *model.Run, at model.Time) {
 		c.chargeReads(readsPerWrite)
 	}
 	r := *run
-	if r.CleanupCheck = active.Add(maxCleanupWait); r.CleanupCheck > at {
+	r.CleanupCheck = active.Add(maxCleanupWait - lastCleanupWait)
+	if r.CleanupIdle = r.CleanupCheck <= at; !r.CleanupIdle || !run.CleanupIdle {
+		r.CleanupCheck = max(r.CleanupCheck, at.Add(lastCleanupWait))
 		c.putRun(&r)
 		return
 	}

@@ -202,3 +202,12 @@ func TestACancelledRunFailsIfItsCleanupFails(t *testing.T) {
 		t.Errorf("the run is %s: %s", run.State, run.Failure)
 	}
 }
+
+func TestACleanupGetsTimeAfterALateReport(t *testing.T) {
+	l := cleanupLab(t)
+	l.must(model.OpCancelRun, CancelRun{l.now, "r"})
+	l.endTaskOfR("work", model.AttemptCancelled)
+	l.now += 60 * minute // no leader
+	l.must(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{"r"}})
+	l.wantLive("alarm", "clean")
+}

@@ -122,7 +122,10 @@ func putBehind(c *change, run *model.Run, id string) {
 
 // holdChanged is called when a node has given up, lost or started an attempt of a run that was held.
 func holdChanged(c *change, run *model.Run) {
-	if run.Held && run.OverlapPolicy().Exclusive {
+	if !run.Held {
+		return
+	}
+	if spec := c.currentSpec(run.JobKey()); run.OverlapPolicy().Exclusive || spec != nil && spec.Exclusive() {
 		overtakeHeld(c, run.JobKey())
 	}
 }

@@ -114,25 +114,38 @@ func TestAHeldRunIsNotLate(t *testing.T) {
 }
 
 func TestAHeldRunWaitsForAManualRunOfAStricterVersion(t *testing.T) {
-	l := newOriginLab(t, model.OverlapAllow, "")
-	call := l.started(StartRun{Call: true})
-	l.pause("j", true)
-	l.spec.RunOverlap = model.OverlapForbid
-	l.put(l.spec)
-	manual := l.started(StartRun{})
-	l.pause("j", false)
-	l.wantOrder(manual, call)
+	for _, armed := range []bool{false, true} {
+		l := newOriginLab(t, model.OverlapAllow, "")
+		call := l.started(StartRun{Call: true})
+		if armed {
+			l.took(l.arm(l.gate(call), "n1"))
+		}
+		l.pause("j", true)
+		l.spec.RunOverlap = model.OverlapQueue
+		l.put(l.spec)
+		manual := l.started(StartRun{})
+		if armed {
+			l.took(l.report(l.gate(call), ReportNever, ""))
+		}
+		l.pause("j", false)
+		l.wantOrder(manual, call)
+	}
 }
 
 func TestAnUpgradeLetsManualRunsOvertake(t *testing.T) {
 	l := &originLab{lab: emptyLab(t), spec: spec("j", 1)}
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.FeatureOriginRules.Format() - 1})
 	l.node("n1", 1)
-	l.spec.RunOverlap = model.OverlapQueue
+	l.spec.RunOverlap, l.spec.Triggers = model.OverlapQueue, []model.Trigger{{Kind: model.TriggerCall}}
 	l.put(l.spec)
 	l.runPast(model.TriggerBackfill, 10*second)
+	backfill, call := l.newest(), l.started(StartRun{Call: true})
+	l.took(l.arm(l.gate(call), "n1"))
 	l.pause("j", true)
 	manual := l.started(StartRun{})
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
+	l.took(l.report(l.gate(call), ReportNever, ""))
 	l.wantOrder(manual)
+	l.pause("j", false)
+	l.wantOrder(backfill, call)
 }

@@ -331,3 +331,43 @@ func TestWorkThatARetryHasDoneIsNotRetriedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestAnyRunOfASeriesOfRetriesCanEndIt(t *testing.T) {
+	for _, inPlace := range []bool{true, false} {
+		l := newOriginLab(t, model.OverlapAllow, "")
+		first := l.started(StartRun{Call: true})
+		work(l.lab, first.ID, map[string]bool{"main/0": true})
+		second := l.started(StartRun{RetryOf: first.ID})
+		work(l.lab, second.ID, map[string]bool{"main/0": true})
+		if inPlace {
+			l.took(l.retry(first.ID, 1))
+		} else {
+			l.request(StartRun{RetryOf: first.ID})
+		}
+		work(l.lab, l.newest().ID, nil)
+		if err := l.retry(second.ID, 1); sentinel(err) != "conflict" {
+			t.Errorf("in place %v: %v", inPlace, err)
+		}
+	}
+}
+
+func TestARefusedRunCannotRepeatItself(t *testing.T) {
+	l := newOriginLab(t, model.OverlapForbid, "")
+	fire, refused := l.fired("j", on("n1")), l.started(StartRun{})
+	l.took(l.report(l.gate(fire), ReportEnded, model.AttemptSucceeded))
+	if err := l.apply(model.OpStartRun, StartRun{At: l.now, ID: refused.ID, Job: key("j"), RetryOf: refused.ID}).Err; sentinel(err) != "conflict" {
+		t.Error(err)
+	}
+}
+
+func TestALateResultDoesNotResumeARunThatWasRepeated(t *testing.T) {
+	s := onLoss(model.OnLossFail, task("a"), task("next", "a"))
+	s.RunOverlap = model.OverlapAllow
+	l := newLossLab(t, s, true)
+	l.now = max(l.now, l.run.ScheduledAt)
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("j"), RetryOf: l.run.ID})
+	l.took(l.returns(model.AttemptSucceeded))
+	if run := l.view().Run(l.run.ID); !run.State.Ended() || !strings.Contains(run.Reason, "run again repeats its work") {
+		t.Errorf("the run is %s: %s", run.State, run.Reason)
+	}
+}

@@ -271,3 +271,11 @@ func TestARestoreDropsUnconsumedSuccesses(t *testing.T) {
 		}
 	}
 }
+
+func TestNoStallIsReportedForARemovedJob(t *testing.T) {
+	l := healthLab(t, "")
+	c := l.store.state.Load().change(l.index + 1)
+	if notifyStall(c, key("gone"), &model.Cause{Kind: model.CauseQueueFull}, true, l.now); c.notifyStats().Pending != 0 {
+		t.Error("a notification was queued")
+	}
+}

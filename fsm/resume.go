@@ -128,6 +128,9 @@ func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard
 	case run.OverlapPolicy().Exclusive && c.overtaken(run):
 		return nil, nil, "a later run has ended"
 	}
+	if other, _ := c.SuccessorOf(run); other != "" {
+		return nil, nil, "run " + other + " repeats its work"
+	}
 	armed, behind, err := clearWay(c, run)
 	if err != nil {
 		return nil, nil, "another run of the job is active"

@@ -12,6 +12,9 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	if old == nil || old.JobKey() != cmd.Job {
 		return model.Origin{}, fmt.Errorf("run %s: %w", cmd.RetryOf, model.ErrNotFound)
 	}
+	if old.ID == cmd.ID {
+		return model.Origin{}, fmt.Errorf("%w: run %s cannot repeat itself: use another Idempotency-Key", model.ErrConflict, old.ID)
+	}
 	if old.State != model.RunFailed && old.State != model.RunCancelled {
 		return model.Origin{}, fmt.Errorf("%w: run %s is %s, and only a failed or cancelled run can be retried; \"rota run %s\" starts a new run",
 			model.ErrConflict, old.ID, old.State, old.JobKey())
@@ -35,16 +38,31 @@ func (v *View) checkNotRepeated(r *model.Run) error {
 	return fmt.Errorf("%w: run %s has been repeated by run %s, which %s; to do the work once more, use %q", model.ErrConflict, r.ID, other, did, again)
 }
 
-// noteRetry links a new run to the run that it repeats.
+// noteRetry records that a run is about to start as a retry, or to start again. The first run of a series of retries
+// names the latest one, and the run's fire time counts its result.
 func noteRetry(c *change, run *model.Run) {
-	old := *c.Run(run.RetryOf)
-	old.RetriedBy = run.ID
-	c.putRun(&old)
+	if first := c.firstOfRetries(run); first.ID != run.ID {
+		first = new(*first)
+		first.RetriedBy = run.ID
+		c.putRun(first)
+	}
 	adoptTime(c, run)
 }
 
+// firstOfRetries returns the earliest kept run that r repeats, directly or through other retries, or else r itself.
+func (v *View) firstOfRetries(r *model.Run) *model.Run {
+	for r.RetryOf != "" {
+		old := v.Run(r.RetryOf)
+		if old == nil || r.CreateIndex != 0 && old.CreateIndex >= r.CreateIndex { // it is gone, or its ID has been reused
+			break
+		}
+		r = old
+	}
+	return r
+}
+
 // SuccessorOf returns a run that does the work of the ended run r, and is active or has succeeded. did says which of
-// the two it is. That run is a retry of r, or another run of the schedule or of a backfill for the same time.
+// the two it is. That run belongs to the same series of retries, or is another run of the schedule or of a backfill for the same time.
 func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 	check := func(other string, result model.RunState, endedAt model.Time) {
 		if v.RunActive(other) {
@@ -53,8 +71,12 @@ func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 			id, did = other, "has already succeeded"
 		}
 	}
-	for last, next := r, v.Run(r.RetriedBy); next != nil && next.RetryOf == last.ID && next.ID != r.ID; last, next = next, v.Run(next.RetriedBy) {
-		check(next.ID, next.State, max(next.EndedAt, r.EndedAt))
+	first := v.firstOfRetries(r)
+	if latest := v.Run(first.RetriedBy); latest != nil && latest.RetryOf != "" && latest.ID != r.ID {
+		check(latest.ID, latest.State, r.EndedAt)
+	}
+	if first.ID != r.ID {
+		check(first.ID, first.State, r.EndedAt)
 	}
 	if f := v.Fire(r.JobKey(), r.FireTime()); f != nil {
 		check(f.RunID, f.Result, f.EndedAt)

@@ -106,6 +106,9 @@ func countDueEvent(c *change, key model.JobKey, at model.Time) {
 // notifyStall alerts receivers to a stall: with the event missed if work is being lost, and otherwise with slow.
 func notifyStall(c *change, key model.JobKey, stall *model.Cause, losesWork bool, at model.Time) {
 	job := c.Job(key)
+	if job == nil {
+		return // the end of its last run has removed it
+	}
 	e := &model.Event{Name: model.EventSlow, OccurredAt: at, Namespace: key.Namespace, Job: key.Name, Version: job.Version, Reason: stall.Text}
 	if losesWork {
 		e.Name, e.Reason, e.Cause = model.EventMissed, stall.Kind, stall.Text

@@ -29,10 +29,14 @@ func upgradeState(c *change) {
 		}
 		stallIfOrphaned(c, f.JobKey(), since)
 	}
+	var paused []model.JobKey // the runs of one job come together
 	for run := range c.AllActiveRuns() {
 		if c.Job(run.JobKey()).Paused && c.holdsOnPause(run) {
 			holdRun(c, run)
-			holdChanged(c, c.Run(run.ID))
+			paused = append(paused, run.JobKey())
 		}
+	}
+	for _, key := range slices.Compact(paused) {
+		overtakeHeld(c, key)
 	}
 }

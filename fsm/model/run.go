@@ -131,15 +131,17 @@ type Run struct {
 	Resumed int `codec:"rs,omitempty" json:"-"`
 	// RetryOf is the run that this run repeats with the job's current version (retry --latest).
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
-	// RetriedBy is the latest run that repeats this run in that way.
+	// RetriedBy is set in the first run of such a series, and names the retry that was started last.
 	RetriedBy string `codec:"rb,omitempty" json:"retried_by,omitempty"`
 	// Held is set while the run waits for its paused job to be resumed.
 	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
 	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, off if those must not run, and
 	// failed if one of them has failed or found no node.
 	Cleanup string `codec:"cl,omitempty" json:"cleanup,omitempty"`
-	// CleanupCheck is when the leader next checks that a running cleanup makes progress.
+	// CleanupCheck is when the leader next checks that a running cleanup makes progress. CleanupIdle is set if the
+	// last check found none.
 	CleanupCheck Time `codec:"cc,omitempty" json:"-"`
+	CleanupIdle  bool `codec:"cw,omitempty" json:"-"`
 }
 
 // Values of a run's Cleanup.
