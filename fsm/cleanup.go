@@ -92,7 +92,8 @@ func checkCleanup(c *change, run *model.Run, at model.Time) {
 	}
 	r := *run
 	r.CleanupCheck = active.Add(maxCleanupWait - lastCleanupWait)
-	if r.CleanupIdle = r.CleanupCheck <= at; !r.CleanupIdle || !run.CleanupIdle {
+	wasIdle := run.CleanupIdle && active <= run.CleanupCheck.Add(-lastCleanupWait) // and nothing has happened since
+	if r.CleanupIdle = r.CleanupCheck <= at; !r.CleanupIdle || !wasIdle {
 		r.CleanupCheck = max(r.CleanupCheck, at.Add(lastCleanupWait))
 		c.putRun(&r)
 		return

@@ -210,4 +210,9 @@ func TestACleanupGetsTimeAfterALateReport(t *testing.T) {
 	l.now += 60 * minute // no leader
 	l.must(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{"r"}})
 	l.wantLive("alarm", "clean")
+	l.now += second
+	l.endTaskOfR("clean", model.AttemptSucceeded)
+	l.now += 60 * minute
+	l.must(model.OpTimeoutRuns, TimeoutRuns{l.now, []string{"r"}})
+	l.wantLive("alarm", "more")
 }

@@ -10,8 +10,8 @@ import (
 
 // This file passes the success or the deletion of a job to its followers, over several entries if there are many.
 
-// maxQueuedSuccesses bounds the successes of one job in the backlog. Beyond it the oldest one that has not begun is
-// dropped. A follower that is busy keeps no more successes either.
+// maxQueuedSuccesses bounds the successes of one job in the backlog. Beyond it the oldest success that has reached
+// no follower is dropped. A follower that is busy keeps no more successes either.
 const maxQueuedSuccesses = maxDays
 
 // QueuedSuccess is a success that has not reached all followers of its job.

@@ -122,10 +122,7 @@ func putBehind(c *change, run *model.Run, id string) {
 
 // holdChanged is called when a node has given up, lost or started an attempt of a run that was held.
 func holdChanged(c *change, run *model.Run) {
-	if !run.Held {
-		return
-	}
-	if spec := c.currentSpec(run.JobKey()); run.OverlapPolicy().Exclusive || spec != nil && spec.Exclusive() {
+	if run.Held && (run.OverlapPolicy().Exclusive || firstOf(c.unopenedRuns(run.JobKey())) != nil) { // else no run has a condition
 		overtakeHeld(c, run.JobKey())
 	}
 }

@@ -124,6 +124,8 @@ func TestAHeldRunWaitsForAManualRunOfAStricterVersion(t *testing.T) {
 		l.spec.RunOverlap = model.OverlapQueue
 		l.put(l.spec)
 		manual := l.started(StartRun{})
+		l.spec.RunOverlap, l.spec.Schedules = model.OverlapAllow, nil
+		l.put(l.spec)
 		if armed {
 			l.took(l.report(l.gate(call), ReportNever, ""))
 		}

@@ -371,3 +371,17 @@ func TestALateResultDoesNotResumeARunThatWasRepeated(t *testing.T) {
 		t.Errorf("the run is %s: %s", run.State, run.Reason)
 	}
 }
+
+func TestASeriesOfRetriesOutlivesItsFirstRun(t *testing.T) {
+	l := newOriginLab(t, model.OverlapAllow, "")
+	l.spec.History.Runs = 2
+	l.put(l.spec)
+	first := l.started(StartRun{Call: true})
+	work(l.lab, first.ID, map[string]bool{"main/0": true})
+	second := l.started(StartRun{RetryOf: first.ID})
+	work(l.lab, second.ID, map[string]bool{"main/0": true})
+	work(l.lab, l.started(StartRun{RetryOf: first.ID}).ID, nil)
+	if err := l.retry(second.ID, 1); l.view().Run(first.ID) != nil || sentinel(err) != "conflict" {
+		t.Error(err)
+	}
+}

@@ -103,7 +103,10 @@ func continueRun(c *change, rt *model.RunTask, wasOpened bool, endedAt, at model
 // have succeeded.
 func explainNotResumed(c *change, run *model.Run, task, why string) {
 	r := *run
-	r.Reason = fmt.Sprintf("task %s succeeded late, and the run was not resumed because %s; rota retry continues it", task, why)
+	r.Reason = fmt.Sprintf("task %s succeeded late, and the run was not resumed because %s", task, why)
+	if other, _ := c.SuccessorOf(run); other == "" {
+		r.Reason += "; rota retry continues it"
+	}
 	c.putRun(&r)
 	for _, old := range slices.Collect(c.Tasks(r.ID)) {
 		if old.State == model.TaskUpstreamFailed && old.Upstream == task {

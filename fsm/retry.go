@@ -166,7 +166,7 @@ func reactivate(c *change, r *model.Run, at model.Time) {
 	dropRunOf(stats, r)
 	c.putStats(stats)
 	r.Bytes, r.Failure, r.CancelledBy, r.Blocked, r.Cleanup = 0, nil, "", false, ""
-	noteRetry(c, r)
+	adoptTime(c, r)
 	keepResult(c, r)
 }
 

@@ -2,7 +2,10 @@ package fsm
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -38,29 +41,6 @@ func (v *View) checkNotRepeated(r *model.Run) error {
 	return fmt.Errorf("%w: run %s has been repeated by run %s, which %s; to do the work once more, use %q", model.ErrConflict, r.ID, other, did, again)
 }
 
-// noteRetry records that a run is about to start as a retry, or to start again. The first run of a series of retries
-// names the latest one, and the run's fire time counts its result.
-func noteRetry(c *change, run *model.Run) {
-	if first := c.firstOfRetries(run); first.ID != run.ID {
-		first = new(*first)
-		first.RetriedBy = run.ID
-		c.putRun(first)
-	}
-	adoptTime(c, run)
-}
-
-// firstOfRetries returns the earliest kept run that r repeats, directly or through other retries, or else r itself.
-func (v *View) firstOfRetries(r *model.Run) *model.Run {
-	for r.RetryOf != "" {
-		old := v.Run(r.RetryOf)
-		if old == nil || r.CreateIndex != 0 && old.CreateIndex >= r.CreateIndex { // it is gone, or its ID has been reused
-			break
-		}
-		r = old
-	}
-	return r
-}
-
 // SuccessorOf returns a run that does the work of the ended run r, and is active or has succeeded. did says which of
 // the two it is. That run belongs to the same series of retries, or is another run of the schedule or of a backfill for the same time.
 func (v *View) SuccessorOf(r *model.Run) (id, did string) {
@@ -71,12 +51,10 @@ func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 			id, did = other, "has already succeeded"
 		}
 	}
-	first := v.firstOfRetries(r)
-	if latest := v.Run(first.RetriedBy); latest != nil && latest.RetryOf != "" && latest.ID != r.ID {
-		check(latest.ID, latest.State, r.EndedAt)
-	}
-	if first.ID != r.ID {
-		check(first.ID, first.State, r.EndedAt)
+	for _, other := range v.seriesOf(r) {
+		if other.ID != r.ID {
+			check(other.ID, other.State, r.EndedAt)
+		}
 	}
 	if f := v.Fire(r.JobKey(), r.FireTime()); f != nil {
 		check(f.RunID, f.Result, f.EndedAt)
@@ -88,6 +66,17 @@ func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 		id, did = other, "has already succeeded"
 	}
 	return id, did
+}
+
+// seriesOf returns the kept runs that repeat the same first run as r, and that first run.
+func (v *View) seriesOf(r *model.Run) []*model.Run {
+	series := r.SeriesKey()
+	runs := slices.Collect(scan[model.Run](v, tableRuns, bySeries, rowkey.Text(series)))
+	id, _, _ := strings.Cut(series, " ")
+	if first := v.Run(id); first != nil && first.SeriesKey() == series {
+		runs = append(runs, first)
+	}
+	return runs
 }
 
 func errNotDue(run *model.Run) error {

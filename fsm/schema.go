@@ -65,6 +65,8 @@ const (
 	// activeCount counts a job's active runs, and backfillCount the active runs of heal and backfill among them.
 	activeCount   = "active count"
 	backfillCount = "backfill count"
+	// bySeries lists the runs that retry --latest has started, by the run that they all repeat.
+	bySeries = "series"
 	// byReplacing lists the runs that are to make an end of others when their
 	// time comes.
 	byReplacing = "replacing"
@@ -182,6 +184,12 @@ func runIndexes() []*storage.Index {
 				return nil
 			}
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
+		}),
+		storage.IndexOf(bySeries, func(r *model.Run) []byte {
+			if r.Series == "" {
+				return nil
+			}
+			return rowkey.Texts(r.Series, r.ID, 0)
 		}),
 		storage.IndexOf(byReplacing, func(r *model.Run) []byte {
 			if !r.OverlapPolicy().Replaces || r.Opened || r.Held || r.State.Ended() || len(r.Condition) == 0 {

@@ -82,7 +82,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		last = forgetRefused(c, old)
 	}
 	if run.RetryOf != "" {
-		noteRetry(c, run)
+		adoptTime(c, run)
 	}
 	createRun(c, run, spec, last)
 	if !run.ByHand() {

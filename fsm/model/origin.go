@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"maps"
+	"strconv"
 )
 
 // Origin describes what started a run, and which time the run is for. Code that creates a run sets it with
@@ -22,35 +23,46 @@ type Origin struct {
 	UpstreamDay   string
 	// Node is the ID of the node whose boot or path started the run.
 	Node string
-	// RetryOf is the run that this run repeats with a newer version of the job.
-	RetryOf string
+	// RetryOf is the run that this run repeats with a newer version of the job, and Series is its SeriesKey.
+	RetryOf, Series string
 }
 
 // OriginOf returns the origin of a run.
 func OriginOf(r *Run) Origin {
 	return Origin{
 		Trigger: r.Trigger, ScheduledAt: r.ScheduledAt, For: r.For, Jitter: r.Jitter,
-		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin, RetryOf: r.RetryOf,
+		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin,
+		RetryOf: r.RetryOf, Series: r.Series,
 	}
 }
 
 // SetOrigin stores an origin in a new run.
 func (r *Run) SetOrigin(o Origin) {
 	r.Trigger, r.ScheduledAt, r.For, r.Jitter = o.Trigger, o.ScheduledAt, o.For, o.Jitter
-	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin, r.RetryOf = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node, o.RetryOf
+	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node
+	r.RetryOf, r.Series = o.RetryOf, o.Series
 }
 
 // OriginOfRetry returns the origin of a new run that repeats r. It has the same trigger, time, day and node.
 func OriginOfRetry(r *Run) Origin {
 	o := OriginOf(r)
-	o.ScheduledAt, o.For, o.RetryOf = 0, r.FireTime(), r.ID
+	o.ScheduledAt, o.For, o.RetryOf, o.Series = 0, r.FireTime(), r.ID, r.SeriesKey()
 	if o.For == 0 {
 		o.UpstreamAt = r.WorkTime()
 	}
 	return o
 }
 
-// PauseRule says what a pause does to a run that has not started.
+// SeriesKey identifies a run together with all runs that repeat it, directly or through other retries. It is the ID of
+// the first run, a space, and that run's CreateIndex, because an ID can be reused.
+func (r *Run) SeriesKey() string {
+	if r.Series != "" {
+		return r.Series
+	}
+	return r.ID + " " + strconv.FormatUint(r.CreateIndex, 10)
+}
+
+// PauseRule describes the effect of a pause on a run that has not started.
 type PauseRule int
 
 // The rules for a pause.

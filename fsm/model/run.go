@@ -131,8 +131,8 @@ type Run struct {
 	Resumed int `codec:"rs,omitempty" json:"-"`
 	// RetryOf is the run that this run repeats with the job's current version (retry --latest).
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
-	// RetriedBy is set in the first run of such a series, and names the retry that was started last.
-	RetriedBy string `codec:"rb,omitempty" json:"retried_by,omitempty"`
+	// Series is set together with RetryOf; see [Run.SeriesKey].
+	Series string `codec:"se,omitempty" json:"-"`
 	// Held is set while the run waits for its paused job to be resumed.
 	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
 	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, off if those must not run, and
