@@ -220,7 +220,7 @@ func TestExplainer(t *testing.T) {
 			"too large":  {21, func(*model.Task) {}, "needs weight 21, but the largest eligible node has a capacity of 20, so it will never fit"},
 			"constraint": {1, ssd, "no available node has the label disk=ssd (0 of 2 match)"},
 			"both":       {3, named, "1 node excluded: constraint name = n1 is not met; needs weight 3, but no eligible node has more than 2 free (1 node checked); held by on-n1 (run run-n1)"},
-			"soon":       {1, func(*model.Task) {}, "waiting for the leader to choose a node"},
+			"soon":       {1, func(*model.Task) {}, "waits for the leader to place it"},
 		} {
 			w.job(strings.ReplaceAll(name, " ", "-"), 50, tt.weight, tt.change)
 			w.startJob(strings.ReplaceAll(name, " ", "-"), strings.ReplaceAll(name, " ", "-"))

@@ -136,4 +136,4 @@ func (o Outage) Cause() *Cause {
 }
 
 // WaitsForLeader is what a pending shard waits for that has nothing in its way.
-const WaitsForLeader = "waiting for the leader to choose a node"
+const WaitsForLeader = "waits for the leader to place it"
