@@ -362,8 +362,9 @@ func (p *player) awaitEnds() []string {
 	deadline := time.Now().Add(endWithin)
 	for {
 		var active []string
-		for r := range p.c.freshest().Read().AllActiveRuns() {
-			if r.Job != probe {
+		v := p.c.freshest().Read()
+		for r := range v.AllActiveRuns() {
+			if held := r.Held && v.Job(r.JobKey()).Paused; r.Job != probe && !held {
 				active = append(active, fmt.Sprintf("run %s of %s (%s)", r.ID, r.Job, r.State))
 			}
 		}
