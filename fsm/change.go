@@ -48,6 +48,8 @@ type change struct {
 	actor *model.Actor
 	late  lateWork
 	usage map[model.JobKey]*usageList
+	// changedHolds holds the jobs whose queues finishHolds must reorder.
+	changedHolds map[model.JobKey]bool
 	// charged is the cost of the command beside its writes.
 	charged int
 	// atomic is set for work that must be complete at the end of its entry, whatever it costs.
@@ -141,6 +143,7 @@ func (c *change) deleteRun(id string) {
 // nothing acts on them without the run.
 func dropEndedRun(c *change, run *model.Run) {
 	c.remove(tableRuns, run)
+	rememberSuccess(c, run)
 	purgeRun(c, run.ID)
 }
 

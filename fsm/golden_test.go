@@ -212,7 +212,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked"},
 	reflect.TypeFor[RestoreBackup]():      {"Pin"},
 	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
-	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series"},
+	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy"},
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -70,15 +71,16 @@ func releaseHolds(c *change, job *model.Job, at model.Time) {
 
 // parkedRuns returns the held runs of a job if none of them can start any more. It returns nil while a node may
 // still start one, because the order of the queue must not change until then.
-func (v *View) parkedRuns(key model.JobKey) (held []*model.Run) {
-	if job := v.Job(key); job == nil || !job.Paused {
+func (c *change) parkedRuns(key model.JobKey) (held []*model.Run) {
+	if job := c.Job(key); job == nil || !job.Paused {
 		return nil
 	}
-	for run := range v.ActiveRuns(key) {
+	c.chargeReads(c.activeRunCount(key))
+	for run := range c.ActiveRuns(key) {
 		if !run.Held {
 			continue
 		}
-		if len(run.WaitsFor) > 0 || v.anyBegun(run.ID) {
+		if len(run.WaitsFor) > 0 || c.anyBegun(run.ID) {
 			return nil
 		}
 		held = append(held, run)
@@ -120,9 +122,27 @@ func putBehind(c *change, run *model.Run, id string) {
 	addCondition(c, run, id)
 }
 
-// holdChanged is called when a node has given up, lost or started an attempt of a run that was held.
+// holdChanged is called when a node has given up, lost or started an attempt of a run that was held. One command can
+// do that to thousands of attempts, so the job's queue is reordered once, by finishHolds.
 func holdChanged(c *change, run *model.Run) {
-	if run.Held && (run.OverlapPolicy().Exclusive || firstOf(c.unopenedRuns(run.JobKey())) != nil) { // else no run has a condition
-		overtakeHeld(c, run.JobKey())
+	key := run.JobKey()
+	if !run.Held || !run.OverlapPolicy().Exclusive && firstOf(c.unopenedRuns(key)) == nil { // no run has a condition
+		return
 	}
+	if c.changedHolds == nil {
+		c.changedHolds = map[model.JobKey]bool{}
+	}
+	c.changedHolds[key] = true
+}
+
+// finishHolds reorders the queues of the jobs that holdChanged has recorded. It is called at the end of each command.
+func finishHolds(c *change) {
+	if len(c.changedHolds) == 0 {
+		return
+	}
+	byName := func(a, b model.JobKey) int { return cmp.Compare(a.String(), b.String()) }
+	for _, key := range slices.SortedFunc(maps.Keys(c.changedHolds), byName) {
+		overtakeHeld(c, key)
+	}
+	c.changedHolds = nil
 }

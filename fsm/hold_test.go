@@ -151,3 +151,28 @@ func TestAnUpgradeLetsManualRunsOvertake(t *testing.T) {
 	l.pause("j", false)
 	l.wantOrder(backfill, call)
 }
+
+func TestReportsOfAHeldRunTakeLinearWork(t *testing.T) {
+	const n = 500
+	l := labWithNodes(t)
+	sharded := task("main")
+	sharded.Shards = &model.Shards{Count: n, MaxParallel: n}
+	s := watching("j", model.OverlapAllow, sharded)
+	s.Schedules = spec("j", 1).Schedules
+	l.put(s)
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "r", Job: key("j"), Call: true})
+	l.finishBacklog()
+	l.armAll("n1")
+	l.fired("j", on("n2"))
+	l.pause("j", true)
+	l.finishBacklog()
+	cmd := l.reportsOf("n1", n, "")
+	for i := range cmd.Reports {
+		cmd.Reports[i].Kind = ReportNever
+	}
+	before := l.work().Reads
+	applied := ItemsApplied(l.must(model.OpReportAttempts, cmd), len(cmd.Reports))
+	if reads := l.work().Reads - before; applied != n || reads > 30*n {
+		t.Errorf("%d of %d reports were applied, with %d reads", applied, n, reads)
+	}
+}

@@ -385,3 +385,25 @@ func TestASeriesOfRetriesOutlivesItsFirstRun(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestASeriesOfRetriesRemembersASuccessThatHasLeftTheHistory(t *testing.T) {
+	l := newOriginLab(t, model.OverlapAllow, "")
+	l.spec.History.Runs = 2
+	l.put(l.spec)
+	first := l.started(StartRun{Call: true})
+	work(l.lab, first.ID, map[string]bool{"main/0": true})
+	second := l.started(StartRun{RetryOf: first.ID})
+	work(l.lab, second.ID, map[string]bool{"main/0": true})
+	l.took(l.retry(first.ID, 1))
+	work(l.lab, first.ID, nil)
+	work(l.lab, l.started(StartRun{}).ID, nil)
+	if l.view().Run(first.ID) != nil {
+		t.Fatal("the first run is still in the history")
+	}
+	if err := l.retry(second.ID, 1); sentinel(err) != "conflict" {
+		t.Errorf("retry: %v", err)
+	}
+	if err := l.apply(model.OpStartRun, StartRun{At: l.now, ID: "third", Job: key("j"), RetryOf: second.ID}).Err; sentinel(err) != "conflict" {
+		t.Errorf("retry --latest: %v", err)
+	}
+}

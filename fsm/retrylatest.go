@@ -51,6 +51,9 @@ func (v *View) SuccessorOf(r *model.Run) (id, did string) {
 			id, did = other, "has already succeeded"
 		}
 	}
+	if r.RepeatedBy != "" {
+		return r.RepeatedBy, "has already succeeded"
+	}
 	for _, other := range v.seriesOf(r) {
 		if other.ID != r.ID {
 			check(other.ID, other.State, r.EndedAt)
@@ -77,6 +80,21 @@ func (v *View) seriesOf(r *model.Run) []*model.Run {
 		runs = append(runs, first)
 	}
 	return runs
+}
+
+// rememberSuccess is called for a run that has left the history. If it succeeded, the remaining runs of its series
+// record that, so that they still cannot be retried.
+func rememberSuccess(c *change, gone *model.Run) {
+	if gone.State != model.RunSucceeded || !c.supports(model.FeatureOriginRules) {
+		return
+	}
+	for _, other := range c.seriesOf(gone) {
+		if other.RepeatedBy == "" && other.State != model.RunSucceeded {
+			r := *other
+			r.RepeatedBy = gone.ID
+			c.put(tableRuns, &r) // ModifyIndex stays, because continueTrim finds the run that ended last by it
+		}
+	}
 }
 
 func errNotDue(run *model.Run) error {

@@ -360,9 +360,11 @@ func cancelTask(c *change, t *model.RunTask, at model.Time) {
 }
 
 // anyBegun reports whether a node holds something of a run that may have ended already.
-func (v *View) anyBegun(run string) bool {
-	for s := range v.Shards(run) {
-		if s.State.Held() {
+func (c *change) anyBegun(run string) bool {
+	visited := 0
+	defer func() { c.chargeReads(visited) }()
+	for s := range c.Shards(run) {
+		if visited++; s.State.Held() {
 			return true
 		}
 	}

@@ -305,6 +305,7 @@ func execute(c *change, command []byte) (any, error) {
 	}
 	c.actor = e.actor
 	value, err := d.apply(c, e.body)
+	finishHolds(c)
 	c.chargeEntry(e.op)
 	if err != nil {
 		c.draft.Drop()

@@ -133,6 +133,8 @@ type Run struct {
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
 	// Series is set together with RetryOf; see [Run.SeriesKey].
 	Series string `codec:"se,omitempty" json:"-"`
+	// RepeatedBy is a run of the same series that has succeeded. It is set when that run leaves the history.
+	RepeatedBy string `codec:"rb,omitempty" json:"-"`
 	// Held is set while the run waits for its paused job to be resumed.
 	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
 	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, off if those must not run, and

@@ -176,9 +176,12 @@ func (e *explanation) failure(r *model.Run) {
 	case r.Reason != "":
 		e.line("Cause: %s", r.Reason)
 	}
-	if other, did := e.SuccessorOf(r); other != "" && r.State != model.RunSucceeded {
-		e.line("It has been repeated by run %s, which %s", other, did)
-		e.suggest("To see that run: rota status %s", other)
+	successor, did := e.SuccessorOf(r)
+	if successor != "" && r.State != model.RunSucceeded {
+		e.line("It has been repeated by run %s, which %s", successor, did)
+		if e.Run(successor) != nil {
+			e.suggest("To see that run: rota status %s", successor)
+		}
 	}
 	if r.State != model.RunFailed {
 		return
@@ -193,6 +196,10 @@ func (e *explanation) failure(r *model.Run) {
 	}
 	if stats != nil && stats.FailedInRow > 1 && stats.FailingSince != 0 && r.EndedAt >= stats.FailingSince {
 		e.detail("%d runs in a row have failed since %s.", stats.FailedInRow, stats.FailingSince.Seconds())
+	}
+	if successor != "" { // a retry would be refused
+		e.suggest("To see its output: rota logs %s", r.ID)
+		return
 	}
 	if r.LateResult != nil && !r.LateResult.Counted {
 		e.detail("A retry repeats the work whose late result did not count.")
