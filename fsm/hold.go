@@ -142,7 +142,9 @@ func finishHolds(c *change) {
 	}
 	byName := func(a, b model.JobKey) int { return cmp.Compare(a.String(), b.String()) }
 	for _, key := range slices.SortedFunc(maps.Keys(c.changedHolds), byName) {
-		overtakeHeld(c, key)
+		if !c.yieldJob(backlogOvertake, key) {
+			overtakeHeld(c, key)
+		}
 	}
 	c.changedHolds = nil
 }

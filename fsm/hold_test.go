@@ -176,3 +176,21 @@ func TestReportsOfAHeldRunTakeLinearWork(t *testing.T) {
 		t.Errorf("%d of %d reports were applied, with %d reads", applied, n, reads)
 	}
 }
+
+func TestTheBacklogLetsAManualRunOvertake(t *testing.T) {
+	l := newOriginLab(t, model.OverlapQueue, "")
+	call := l.started(StartRun{Call: true})
+	l.took(l.arm(l.gate(call), "n1"))
+	manual := l.started(StartRun{})
+	l.pause("j", true)
+	l.setBudget(1)
+	l.took(l.report(l.gate(call), ReportNever, ""))
+	if got := l.startable(); len(got) > 0 {
+		t.Errorf("a command that had used its budget reordered the queue: %v", got)
+	}
+	l.setBudget(maxWrites)
+	l.finishBacklog()
+	if got := l.startable(); !slices.Equal(got, []string{manual.ID}) {
+		t.Errorf("the runs %v can start, want %s", got, manual.ID)
+	}
+}

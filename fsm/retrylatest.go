@@ -83,9 +83,9 @@ func (v *View) seriesOf(r *model.Run) []*model.Run {
 }
 
 // rememberSuccess is called for a run that has left the history. If it succeeded, the remaining runs of its series
-// record that, so that they still cannot be retried.
+// record that, so that they still cannot be retried. This step does not yield: it writes each kept run at most once.
 func rememberSuccess(c *change, gone *model.Run) {
-	if gone.State != model.RunSucceeded || !c.supports(model.FeatureOriginRules) {
+	if gone.State != model.RunSucceeded || !c.supports(model.FeatureOriginRules) || c.awaitsDeletion(gone) {
 		return
 	}
 	for _, other := range c.seriesOf(gone) {
