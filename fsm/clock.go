@@ -46,6 +46,28 @@ func CheckClock(t model.Time) error {
 	return nil
 }
 
+// MaxRepeatedOutcomes is the most recorded outcomes that one SetClock with Repeat may discard. They are removed in one
+// entry, during which no work starts.
+const MaxRepeatedOutcomes = 200_000
+
+// CheckRepeat refuses to repeat the times between to and now if more than limit outcomes are recorded for them. The
+// leader calls it before it lets the leases lapse.
+func (v *View) CheckRepeat(to, now model.Time, limit int) error {
+	outcomes := 0
+	for job := range v.Jobs(model.JobKey{}) {
+		for f := range v.FiresFrom(job.Key(), to) {
+			if f.ScheduledAt > now {
+				break
+			}
+			if outcomes++; outcomes > limit {
+				return fmt.Errorf("%w: cannot repeat the times since %s, because more than %d outcomes would have to be discarded at once; "+
+					"set cluster time back in smaller steps, or without --repeat", model.ErrInvalid, to.Seconds(), limit)
+			}
+		}
+	}
+	return nil
+}
+
 // applySetClock answers with the Clock that holds then.
 func applySetClock(c *change, cmd *SetClock) (any, error) {
 	s := *c.Settings()

@@ -364,3 +364,22 @@ func TestSetBackAfterARestore(t *testing.T) {
 	l.next("j")
 	l.fired("j", on("n1"))
 }
+
+func TestRepeatingTooManyOutcomesIsRefused(t *testing.T) {
+	l := newLab(t)
+	l.put(spec("a", 1))
+	l.put(spec("b", 1))
+	var times []model.Time
+	for range 3 {
+		times = append(times, l.fired("a", nil).ScheduledAt)
+		l.fired("b", nil)
+	}
+	for _, c := range []struct {
+		to, now model.Time
+		want    string
+	}{{times[0], times[2], "invalid"}, {times[1], times[2], ""}, {times[0], times[1], ""}} {
+		if err := l.view().CheckRepeat(c.to, c.now, 4); (err == nil) != (c.want == "") || err != nil && sentinel(err) != c.want {
+			t.Errorf("repeating %s to %s with a limit of 4: got %v, want %q", c.to, c.now, err, c.want)
+		}
+	}
+}

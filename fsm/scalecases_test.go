@@ -35,17 +35,6 @@ func jobCases() []scaleCase {
 		}
 		return PruneHistory{At: s.now, Jobs: []model.JobKey{key("a")}}
 	}
-	longLedger := noJobs.then(func(s *scaledLab) {
-		job := spec("a", 1)
-		job.History.Outcomes = model.Duration(second)
-		s.put(job)
-		first := s.view().cursor(key("a"), 0).Next
-		for some := range slices.Chunk(listOf(s.of(model.MaxOutcomes), func(i int) FireDecision {
-			return FireDecision{Job: key("a"), Version: 1, Instant: first + model.Time(i), Next: first + model.Time(i+1), Skip: model.ReasonBlackout}
-		}), itemsPerCommand) {
-			s.must(model.OpDecideFires, DecideFires{At: s.now, Decisions: some})
-		}
-	})
 	return []scaleCase{
 		{op: model.OpPutJobs, name: "new jobs", state: allJobs, indivisible: allOrNothing, command: func(s *scaledLab) any {
 			return s.jobs(s.of(requestJobs), func(i int, job *model.JobSpec) { scheduled(i, job); job.Name += "x" })
@@ -58,6 +47,15 @@ func jobCases() []scaleCase {
 		{op: model.OpPutJobs, name: "waiting runs", state: waitingRuns, command: func(s *scaledLab) any {
 			return s.jobs(1, func(_ int, job *model.JobSpec) { job.Name = "a" })
 		}},
+		{op: model.OpPutJobs, name: "dense job", state: noJobs, command: func(s *scaledLab) any {
+			return s.jobs(1, func(_ int, job *model.JobSpec) { *job = s.denseJob() })
+		}},
+		{op: model.OpPutJobs, name: "deleted job with a ledger ahead of the clock", indivisible: allOrNothing,
+			state: longLedger.then(func(s *scaledLab) { s.must(model.OpDeleteJob, DeleteJob{At: later, Job: key("a")}) }),
+			command: func(s *scaledLab) any {
+				s.now = start
+				return s.jobs(1, func(_ int, job *model.JobSpec) { job.Name = "a" })
+			}},
 		{op: model.OpApplyFile, name: "pools", state: armedRuns, indivisible: allOrNothing, command: func(s *scaledLab) any { return model.ApplyFile{Pools: s.pools()} }},
 		{op: model.OpApplyDeclared, name: "calendars", state: noJobs, indivisible: allOrNothing, command: func(s *scaledLab) any { return s.declaring(s.calendars()) }},
 		{op: model.OpApplyDeclared, name: "changed calendars", indivisible: allOrNothing,
@@ -98,6 +96,10 @@ func jobCases() []scaleCase {
 		})},
 		{op: model.OpReleaseJob, name: "one", state: noJobs.then(func(s *scaledLab) { s.putShadow(s.largestJob()) }), command: fixed(ReleaseJob{At: later, Job: key("a")})},
 		{op: model.OpPruneHistory, name: "runs", state: longHistory, command: prune, repeat: true},
+		{op: model.OpPruneHistory, name: "series of retries", command: prune, repeat: true, state: longSeries.then(func(s *scaledLab) {
+			s.must(model.OpStartRun, StartRun{At: s.now, ID: "x", Job: key("a"), RetryOf: numberedName("r", 0)})
+			s.endAll(model.AttemptSucceeded)
+		})},
 		{op: model.OpPruneHistory, name: "ledger", state: longLedger, command: prune, repeat: true},
 		{op: model.OpPruneHistory, name: "largest run", state: failedRun, command: fixed(PruneHistory{At: later.Add(30 * model.Day), Jobs: []model.JobKey{key("a")}})},
 		{op: model.OpQueueBackfills, name: "full queue", state: queuedBackfills, indivisible: boundedInput, command: func(s *scaledLab) any {
@@ -118,6 +120,9 @@ func runCases() []scaleCase {
 	return []scaleCase{
 		{op: model.OpStartRun, name: "largest run", state: largestJob, command: fixed(StartRun{At: later, ID: "x", Job: key("a")})},
 		{op: model.OpStartRun, name: "waiting runs", state: waitingRuns, command: fixed(StartRun{At: later, ID: "x", Job: key("a")})},
+		{op: model.OpStartRun, name: "series of retries", state: longSeries, command: fixed(StartRun{At: later, ID: "x", Job: key("a"), RetryOf: run})},
+		{op: model.OpCancelRun, name: "dense run", state: denseRun, command: cancel},
+		{op: model.OpRetryRun, name: "dense run", state: denseRun.then(func(s *scaledLab) { s.endAll(model.AttemptFailed) }), command: fixed(RetryRun{At: later, ID: run, Number: 1})},
 		{op: model.OpCancelRun, name: "largest run", state: largestRun, command: cancel},
 		{op: model.OpAbortRun, name: "largest run", state: largestRun, command: cancel},
 		{op: model.OpCancelRun, name: "running run", state: runningRun, command: cancel},
@@ -233,6 +238,10 @@ func attemptCases() []scaleCase {
 		{op: model.OpReportAttempts, name: "followers", state: manyFollowersWait, command: succeed},
 		{op: model.OpReportAttempts, name: "fan", state: graph(model.MaxRunShards/model.MaxTasks, func(int) int { return 0 }), command: succeed, repeat: true},
 		{op: model.OpReportAttempts, name: "chain fails", state: graph(1, func(i int) int { return i - 1 }), command: fail},
+		{op: model.OpReportAttempts, name: "dense run", state: denseRun, command: succeed, repeat: true},
+		{op: model.OpReportAttempts, name: "dense run fails", state: denseRun, command: fail, repeat: true},
+		{op: model.OpReportAttempts, name: "late results", state: lostRun(model.MaxRunShards / model.MaxTasks), command: lateResults},
+		{op: model.OpReportAttempts, name: "late result before a chain", state: lostRun(0), indivisible: oneRun, command: lateResults},
 		{op: model.OpReportAttempts, name: "least_loaded", command: succeed, repeat: true, state: noJobs.then(func(s *scaledLab) {
 			job := overlapping(s.manyTasks(1)...)
 			job.Strategy = model.PlaceLeastLoaded
@@ -262,6 +271,37 @@ func attemptCases() []scaleCase {
 			s.startRuns(20)
 		})},
 	}
+}
+
+// lostRun is a run of the most tasks that has failed because its node was lost. Each task has that many shards; with
+// zero, the tasks form a chain.
+func lostRun(shards int) *scaleState {
+	return noJobs.then(func(s *scaledLab) {
+		tasks := s.manyTasks(shards)
+		for i := range tasks {
+			if tasks[i].OnNodeLoss = model.OnLossFail; shards == 0 && i > 0 {
+				tasks[i].DependsOn = []string{tasks[i-1].Name}
+			}
+		}
+		s.put(overlapping(tasks...))
+		s.startRuns(1)
+		s.startAll()
+		for items := s.heldAttempts(); len(items) > 0; items = s.heldAttempts() {
+			s.must(model.OpDisplaceShards, DisplaceShards{At: s.now, Kind: DisplaceLose, Items: items[:min(len(items), itemsPerCommand)]})
+			s.finishBacklog()
+		}
+	})
+}
+
+// lateResults reports the success of the attempts that lostRun has lost.
+func lateResults(s *scaledLab) any {
+	cmd := ReportAttempts{At: s.now, Node: "n1", Incarnation: 1}
+	for shard := range s.store.Read().Shards(numberedName("r", 0)) {
+		if shard.State == model.ShardFailed && len(cmd.Reports) < itemsPerCommand {
+			cmd.Reports = append(cmd.Reports, Report{AttemptRef: shard.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		}
+	}
+	return cmd
 }
 
 func perNodeCuts(s *scaledLab) any {
@@ -359,6 +399,7 @@ func clusterCases() []scaleCase {
 	stagedJobs := allJobs.then((*scaledLab).stage)
 	return []scaleCase{
 		{op: model.OpSetClock, name: "back, many jobs", state: allJobs, indivisible: oneMoment, command: setClock(-model.Duration(3595 * second))},
+		{op: model.OpSetClock, name: "back, ledger", state: ledgerOf(MaxRepeatedOutcomes), indivisible: oneMoment, command: setClock(-model.Duration(3600 * second))},
 		{op: model.OpSetClock, name: "waiting runs", state: waitingRuns, indivisible: oneMoment, command: setClock(model.Day)},
 		{op: model.OpSetClock, name: "running run", state: runningRun, indivisible: oneMoment, command: setClock(model.Day)},
 		{op: model.OpRestoreBackup, name: "many jobs", state: stagedJobs, indivisible: allOrNothing, command: restore},

@@ -79,6 +79,16 @@ func (s *scaledLab) largestJob() model.JobSpec {
 	return job
 }
 
+// denseJob has layerTasks tasks, and further tasks that each depend on all of those.
+func (s *scaledLab) denseJob() model.JobSpec {
+	const layerTasks, dependentTasks = 25, 4000
+	tasks := listOf(layerTasks+s.of(dependentTasks), func(i int) model.Task { return task(numberedName("t", i)) })
+	for i := layerTasks; i < len(tasks); i++ {
+		tasks[i].DependsOn = listOf(layerTasks, func(j int) string { return tasks[j].Name })
+	}
+	return overlapping(tasks...)
+}
+
 func (s *scaledLab) startRuns(n int) {
 	for i := range n {
 		s.took(s.start("a", numberedName("r", i)))
@@ -180,6 +190,21 @@ func (base *scaleState) then(more func(s *scaledLab)) *scaleState {
 	}}
 }
 
+// ledgerOf returns a state in which one job has that many outcomes.
+func ledgerOf(outcomes int) *scaleState {
+	return noJobs.then(func(s *scaledLab) {
+		job := spec("a", 1)
+		job.History.Outcomes = model.Duration(second)
+		s.put(job)
+		first := s.view().cursor(key("a"), 0).Next
+		for some := range slices.Chunk(listOf(s.of(outcomes), func(i int) FireDecision {
+			return FireDecision{Job: key("a"), Version: 1, Instant: first + model.Time(i), Next: first + model.Time(i+1), Skip: model.ReasonBlackout}
+		}), itemsPerCommand) {
+			s.must(model.OpDecideFires, DecideFires{At: s.now, Decisions: some})
+		}
+	})
+}
+
 // The states of scaleCases. Each has the node n1. A single job is named "a", and its runs r000000 and so on.
 var (
 	noJobs      = &scaleState{func(*scaledLab) {}}
@@ -211,6 +236,25 @@ var (
 		s.put(job)
 		s.startRuns(s.of(model.MaxHistoryRuns))
 		s.endAll(model.AttemptSucceeded)
+	}}
+	longLedger = ledgerOf(model.MaxOutcomes)
+	// longSeries has the most runs of a history, each of which has repeated the one before it and failed.
+	longSeries = &scaleState{func(s *scaledLab) {
+		job := overlapping()
+		job.History = model.History{Runs: model.MaxHistoryRuns, Age: model.Duration(second)}
+		s.put(job)
+		previous := ""
+		for i := range s.of(model.MaxHistoryRuns) - 1 {
+			s.must(model.OpStartRun, StartRun{At: s.now, ID: numberedName("r", i), Job: key("a"), RetryOf: previous})
+			s.endAll(model.AttemptFailed)
+			previous = numberedName("r", i)
+		}
+	}}
+	// denseRun has an armed run of two layers of tasks, with as many dependencies between them as fit into a job.
+	denseRun = &scaleState{func(s *scaledLab) {
+		s.put(s.denseJob())
+		s.startRuns(1)
+		s.armAll("n1")
 	}}
 	manyFollowersWait = &scaleState{func(s *scaledLab) {
 		s.put(overlapping())

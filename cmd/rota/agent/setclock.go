@@ -23,6 +23,11 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 	if err != nil {
 		return api.ClockChange{}, 0, err
 	}
+	if s.Repeat && by < 0 {
+		if err := v.CheckRepeat(now.Add(by), now, fsm.MaxRepeatedOutcomes); err != nil {
+			return api.ClockChange{}, 0, err
+		}
+	}
 	change := clockChange(scheduling.PlanClock(v, now, now.Add(by), s.Skip, s.Repeat))
 	change.From, change.To, change.DryRun = now, now.Add(by), s.DryRun
 	if s.DryRun {

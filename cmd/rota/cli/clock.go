@@ -47,7 +47,8 @@ job, as after an outage. With --skip-missed none of them runs.
 Back: due times that come a second time keep their outcome and do not run, even if they
 were skipped or their outcome is not kept. A schedule that is new to a job has
 nothing due in that time either. With --repeat all due times between the new time and
-the old one run, and replace the first outcomes; later times keep theirs.
+the old one run, and replace the first outcomes; later times keep theirs. One
+change can replace at most 200,000 outcomes; go further back in several steps.
 
 It takes about 4 seconds, in which no work starts. What runs goes on, and keeps the time
 that its deadlines leave it. What is due within 5 seconds of the change is committed

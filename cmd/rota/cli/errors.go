@@ -197,7 +197,7 @@ func argumentError(cmd *cobra.Command, args []string, err error) error {
 	case !strings.Contains(cmd.Use, " ") && len(args) > 0:
 		return fmt.Errorf("%q takes no arguments, found %q", cmd.CommandPath(), args[0])
 	case cmd.HasParent():
-		return fmt.Errorf("want \"%s %s\", found %d arguments", cmd.Parent().CommandPath(), cmd.Use, len(args))
+		return fmt.Errorf("want \"%s %s\", found %s", cmd.Parent().CommandPath(), cmd.Use, jobfile.Count(len(args), "argument"))
 	default:
 		return err
 	}

@@ -109,3 +109,17 @@ func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
 	}}})
 	w.why("a", "", "^a succeeded.*still counts as failing: no run for "+(midnight+hour).String())
 }
+
+func TestWhyDoesNotSuggestARetryOfARepeatedRun(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", model.AttemptFailed, 1)
+	failed := first(w.Store.Read().RunsBack(fsmtest.Key("a")))
+	explain := func() string { return fmt.Sprint(w.state().WhyRun(failed, time.UTC)) }
+	if got := explain(); !strings.Contains(got, "rota retry") {
+		t.Errorf("no retry is suggested for a failed run: %s", got)
+	}
+	w.Do(model.OpStartRun, fsm.StartRun{At: w.now + hour/2, ID: "again", Job: failed.JobKey(), RetryOf: failed.ID})
+	if got := explain(); strings.Contains(got, "rota retry") || !strings.Contains(got, "rota status again") {
+		t.Errorf("want the run that repeats it, and no retry: %s", got)
+	}
+}
