@@ -26,8 +26,6 @@ const (
 	backlogUnqueue = "unqueue"
 	// backlogTrim removes the ended runs that are beyond the history limits of a job.
 	backlogTrim = "trim"
-	// backlogOvertake moves the runs of a paused job that wait for held runs ahead of them.
-	backlogOvertake = "overtake"
 	// backlogRun releases the tasks of an active run and creates their shards, or cancels them.
 	backlogRun = "run"
 	// backlogPurge removes the tasks and shards of a run whose own row is already gone.
@@ -130,8 +128,6 @@ func continueItem(c *change, item *BacklogItem, at model.Time) error {
 		unqueueBackfills(c, item.Job, backlogUnqueue)
 	case backlogTrim:
 		continueTrim(c, item.Job)
-	case backlogOvertake:
-		overtakeHeld(c, item.Job)
 	case backlogRun:
 		continueRunWork(c, item.ID, at)
 	case backlogPurge:

@@ -61,7 +61,8 @@ func continueDelete(c *change, key model.JobKey, at model.Time) {
 
 // awaitsDeletion reports whether the job of a run is being deleted. The backlog may not have cancelled the run yet.
 func (v *View) awaitsDeletion(run *model.Run) bool {
-	return v.supports(model.FeatureBacklog) && v.Job(run.JobKey()).Deleting
+	job := v.Job(run.JobKey())
+	return job != nil && job.Deleting && v.supports(model.FeatureBacklog)
 }
 
 // DeletedJob returns what is left of a job that was deleted and not applied again, or nil.

@@ -129,10 +129,28 @@ func holdChanged(c *change, run *model.Run) {
 	if !run.Held || !run.OverlapPolicy().Exclusive && firstOf(c.unopenedRuns(key)) == nil { // no run has a condition
 		return
 	}
+	if c.changedHolds[key] {
+		return
+	}
 	if c.changedHolds == nil {
 		c.changedHolds = map[model.JobKey]bool{}
 	}
 	c.changedHolds[key] = true
+	chargeOvertake(c, run)
+}
+
+// chargeOvertake charges in advance for reordering the queue of a held run's job. The reordering cannot wait in the
+// backlog: other commands rely on the rule that no run waits for a parked run.
+func chargeOvertake(c *change, held *model.Run) {
+	active := c.activeRunCount(held.JobKey())
+	shards := 0
+	for t := range c.Tasks(held.ID) {
+		shards += t.Shards
+	}
+	c.chargeReads(2*active + shards)
+	// Each held run is written once for each run that overtakes it, which is most when half of the queue is held.
+	queued := min(active, MaxQueuedRuns)
+	c.charged += queued + queued*queued/4
 }
 
 // finishHolds reorders the queues of the jobs that holdChanged has recorded. It is called at the end of each command.
@@ -142,9 +160,7 @@ func finishHolds(c *change) {
 	}
 	byName := func(a, b model.JobKey) int { return cmp.Compare(a.String(), b.String()) }
 	for _, key := range slices.SortedFunc(maps.Keys(c.changedHolds), byName) {
-		if !c.yieldJob(backlogOvertake, key) {
-			overtakeHeld(c, key)
-		}
+		overtakeHeld(c, key)
 	}
 	c.changedHolds = nil
 }

@@ -177,20 +177,50 @@ func TestReportsOfAHeldRunTakeLinearWork(t *testing.T) {
 	}
 }
 
-func TestTheBacklogLetsAManualRunOvertake(t *testing.T) {
-	l := newOriginLab(t, model.OverlapQueue, "")
-	call := l.started(StartRun{Call: true})
-	l.took(l.arm(l.gate(call), "n1"))
-	manual := l.started(StartRun{})
-	l.pause("j", true)
-	l.setBudget(1)
-	l.took(l.report(l.gate(call), ReportNever, ""))
-	if got := l.startable(); len(got) > 0 {
-		t.Errorf("a command that had used its budget reordered the queue: %v", got)
+func TestAManualRunOvertakesWhateverTheBudget(t *testing.T) {
+	for _, overlap := range []string{model.OverlapQueue, model.OverlapReplace} {
+		l := newOriginLab(t, overlap, "")
+		call := l.started(StartRun{Call: true})
+		l.took(l.arm(l.gate(call), "n1"))
+		l.pause("j", true)
+		manual := l.started(StartRun{})
+		l.setBudget(1)
+		l.took(l.report(l.gate(call), ReportNever, ""))
+		l.setBudget(maxWrites)
+		l.apply(model.OpReplaceRuns, ReplaceRuns{At: l.now, By: manual.ID})
+		l.pause("j", false)
+		l.wantOrder(manual, call)
 	}
-	l.setBudget(maxWrites)
-	l.finishBacklog()
-	if got := l.startable(); !slices.Equal(got, []string{manual.ID}) {
-		t.Errorf("the runs %v can start, want %s", got, manual.ID)
+}
+
+func TestReorderingManyPausedQueuesTakesSeveralCommands(t *testing.T) {
+	const jobs, manualRuns, budget = 40, 10, 200
+	l := labWithNodes(t)
+	for i := range jobs {
+		s := watching(numberedName("j", i), model.OverlapQueue)
+		l.put(s)
+		l.must(model.OpStartRun, StartRun{At: l.now, ID: s.Name, Job: s.Key(), Call: true})
+		l.took(l.arm(l.gate(l.view().Run(s.Name)), "n1"))
+		for j := range manualRuns {
+			l.took(l.start(s.Name, numberedName(s.Name, j)))
+		}
+		l.pause(s.Name, true)
+	}
+	cmd := l.reportsOf("n1", jobs, "")
+	for i := range cmd.Reports {
+		cmd.Reports[i].Kind = ReportNever
+	}
+	l.setBudget(budget)
+	for len(cmd.Reports) > 0 {
+		before := l.work().Writes
+		cmd.Reports = cmd.Reports[ItemsApplied(l.must(model.OpReportAttempts, cmd), len(cmd.Reports)):]
+		if writes := l.work().Writes - before; writes > 2*budget {
+			t.Errorf("one command wrote %d rows, want at most %d", writes, 2*budget)
+		}
+	}
+	for i := range jobs {
+		if first := l.view().Run(numberedName(numberedName("j", i), 0)); !l.view().ConditionMet(first) {
+			t.Errorf("run %s still waits for %v", first.ID, first.Condition)
+		}
 	}
 }
