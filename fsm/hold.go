@@ -145,12 +145,14 @@ func chargeOvertake(c *change, held *model.Run) {
 	active := c.activeRunCount(held.JobKey())
 	shards := 0
 	for t := range c.Tasks(held.ID) {
-		shards += t.Shards
+		shards += t.Made
 	}
-	c.chargeReads(2*active + shards)
+	reads := 2*active + shards
 	// Each held run is written once for each run that overtakes it, which is most when half of the queue is held.
 	queued := min(active, MaxQueuedRuns)
-	c.charged += queued + queued*queued/4
+	writes := queued + queued*queued/4
+	// The estimate must leave room for the job's other reports, or each of them would take a command of its own.
+	c.charged += min(writes+reads/readsPerWrite, c.draft.budget/2)
 }
 
 // finishHolds reorders the queues of the jobs that holdChanged has recorded. It is called at the end of each command.

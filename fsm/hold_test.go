@@ -224,3 +224,42 @@ func TestReorderingManyPausedQueuesTakesSeveralCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestReplaceSparesHeldRunsWhileANodeHasYetToRespond(t *testing.T) {
+	l := newOriginLab(t, model.OverlapReplace, "")
+	first := l.started(StartRun{Call: true})
+	l.took(l.arm(l.gate(first), "n1"))
+	second := l.started(StartRun{Call: true})
+	l.pause("j", true)
+	manual := l.started(StartRun{})
+	l.apply(model.OpReplaceRuns, ReplaceRuns{At: l.now, By: manual.ID})
+	l.took(l.report(l.gate(first), ReportNever, ""))
+	l.pause("j", false)
+	l.wantOrder(manual, first, second)
+}
+
+func TestALongPausedQueueLeavesBudgetForReports(t *testing.T) {
+	const reports, budget = 50, 1000
+	l := labWithNodes(t)
+	sharded := task("main")
+	sharded.Shards = &model.Shards{Count: reports, MaxParallel: reports}
+	s := watching("j", model.OverlapAllow, sharded)
+	s.Schedules = spec("j", 1).Schedules
+	l.put(s)
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "r", Job: key("j"), Call: true})
+	l.armAll("n1")
+	l.fired("j", on("n2"))
+	for i := range 90 {
+		l.must(model.OpStartRun, StartRun{At: l.now, ID: numberedName("call", i), Job: key("j"), Call: true})
+	}
+	l.pause("j", true)
+	l.finishBacklog()
+	cmd := l.reportsOf("n1", reports, "")
+	for i := range cmd.Reports {
+		cmd.Reports[i].Kind = ReportNever
+	}
+	l.setBudget(budget)
+	if applied := ItemsApplied(l.must(model.OpReportAttempts, cmd), len(cmd.Reports)); applied != reports {
+		t.Errorf("one command applied %d of %d reports", applied, reports)
+	}
+}

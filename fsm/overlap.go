@@ -167,8 +167,9 @@ func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 }
 
 // Replaces reports whether a run whose overlap policy is replace has yet to end one of the runs that it waits for.
+// It never ends a held run, which it overtakes as soon as no node can start that run.
 func (v *View) Replaces(by, run *model.Run) bool {
-	return run.Replaceable(v.Shard(run.ID, run.Gate, 0)) && (by.DoesWorkOf(run) || !v.supports(model.FeatureOriginRules))
+	return !run.Held && run.Replaceable(v.Shard(run.ID, run.Gate, 0)) && (by.DoesWorkOf(run) || !v.supports(model.FeatureOriginRules))
 }
 
 func replaceRun(c *change, run, by *model.Run, at model.Time) {
