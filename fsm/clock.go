@@ -61,7 +61,7 @@ func (v *View) CheckRepeat(to, now model.Time, limit int) error {
 			}
 			if outcomes++; outcomes > limit {
 				return fmt.Errorf("%w: cannot repeat the times since %s, because more than %d outcomes would have to be discarded at once; "+
-					"set cluster time back in smaller steps, or without --repeat", model.ErrInvalid, to.Seconds(), limit)
+					"pause the jobs and set cluster time back in smaller steps, or omit --repeat", model.ErrInvalid, to.Seconds(), limit)
 			}
 		}
 	}

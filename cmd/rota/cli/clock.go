@@ -48,7 +48,8 @@ Back: due times that come a second time keep their outcome and do not run, even 
 were skipped or their outcome is not kept. A schedule that is new to a job has
 nothing due in that time either. With --repeat all due times between the new time and
 the old one run, and replace the first outcomes; later times keep theirs. One
-change can replace at most 200,000 outcomes; go further back in several steps.
+change can replace at most 200,000 outcomes. To go further back, pause the jobs and
+take several steps; otherwise jobs run between the steps.
 
 It takes about 4 seconds, in which no work starts. What runs goes on, and keeps the time
 that its deadlines leave it. What is due within 5 seconds of the change is committed
