@@ -18,6 +18,12 @@ var errBusy = fmt.Errorf("%w: try again in some seconds", model.ErrConflict)
 // so all leases have lapsed when it is proposed, and the next ones count from its index on.
 // That takes some seconds, in which nothing starts and everything that runs goes on.
 func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, uint64, error) {
+	return l.SetClockTo(ctx, cmd, 0)
+}
+
+// SetClockTo is like SetClock, but chooses the correction after the wait for the leases, so that cluster time
+// continues exactly at to. If to is zero, it uses the correction in cmd.
+func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time) (model.Clock, uint64, error) {
 	settings := l.Store.Read().Settings()
 	if err := settings.CheckFormat(model.OpSetClock); err != nil {
 		return model.Clock{}, 0, err
@@ -36,6 +42,9 @@ func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, u
 		return model.Clock{}, 0, fmt.Errorf("%w: the leadership has changed meanwhile; cluster time was not changed", errBusy)
 	}
 	cmd.At = l.Clock.Now()
+	if to != 0 {
+		cmd.Correction = cmd.Was + model.Duration(to-cmd.At)
+	}
 	value, index, err := l.Proposer.Propose(ctx, model.OpSetClock, cmd)
 	if errors.Is(err, model.ErrUnknownFate) {
 		l.giveUpTerm(ctx) // no lease may count that does not know which time holds

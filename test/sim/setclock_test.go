@@ -61,6 +61,39 @@ func TestClockIsPutRight(t *testing.T) {
 	}
 }
 
+// The wait for the leases must not move the point from which scheduled times are repeated, or up to which they are skipped.
+func TestRepeatAndSkipEndAtTheNamedTime(t *testing.T) {
+	for name, tt := range map[string]struct {
+		request api.SetClock
+		by      time.Duration
+		starts  [3]int // one second before the named time, at it, and one second after it
+	}{
+		"repeat": {api.SetClock{Repeat: true}, -5 * time.Second, [3]int{1, 2, 2}},
+		"skip":   {api.SetClock{Skip: true}, time.Minute, [3]int{0, 0, 1}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := NewCluster(t, Options{})
+				c.Apply(everySecond("tick"))
+				c.Run(10 * time.Second)
+				named := time.Now().Add(tt.by).Truncate(time.Second)
+				tt.request.Time = model.At(named)
+				change, _, err := c.Leader().agent.SetClock(context.Background(), tt.request)
+				if err != nil || change.To != tt.request.Time {
+					t.Errorf("cluster time was set to %s, want %s: %v", change.To, tt.request.Time, err)
+				}
+				c.Run(10 * time.Second)
+				for i, want := range tt.starts {
+					at := named.Add(time.Duration(i-1) * time.Second).UTC().Format(time.RFC3339)
+					if got := len(c.startsOf("tick")[at]); got != want {
+						t.Errorf("%s started %d times, want %d", at, got, want)
+					}
+				}
+			})
+		})
+	}
+}
+
 const longWork = 45 * time.Second
 
 // startLong starts work that a wrong deadline would end, and that would be started elsewhere

@@ -34,7 +34,14 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 		return change, 0, nil
 	}
 	was := v.Correction()
-	clock, index, err := term.SetClock(ctx, fsm.SetClock{By: s.By, Was: was, Correction: was + by, Skip: s.Skip, Repeat: s.Repeat})
+	cmd := fsm.SetClock{By: s.By, Was: was, Correction: was + by, Skip: s.Skip, Repeat: s.Repeat}
+	// The change takes a few seconds. They normally count as time that has passed since s.Time, which keeps the clock
+	// accurate. If s.Time decides which scheduled times are repeated or skipped, the clock must continue exactly there.
+	var exact model.Time
+	if s.Repeat && by < 0 || s.Skip && by > 0 {
+		exact = s.Time
+	}
+	clock, index, err := term.SetClockTo(ctx, cmd, exact)
 	if err != nil {
 		return api.ClockChange{}, 0, err
 	}

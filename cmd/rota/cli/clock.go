@@ -49,12 +49,16 @@ were skipped or their outcome is not kept. A schedule that is new to a job has
 nothing due in that time either. With --repeat all due times between the new time and
 the old one run, and replace the first outcomes; later times keep theirs. One
 change can replace at most 200,000 outcomes. To go further back, pause the jobs and
-take several steps; otherwise jobs run between the steps.
+take several steps; otherwise jobs run between the steps. Times that pass during the
+pause are skipped, so let the last step end early enough for you to resume the jobs.
 
-It takes about 4 seconds, in which no work starts. What runs goes on, and keeps the time
-that its deadlines leave it. What is due within 5 seconds of the change is committed
-already, and starts at the moment at which it would have. After the change no history is
-removed for its age until that much time has passed.`,
+The change takes about 4 seconds, in which no work starts. These seconds are added to
+TIME, so that the clock is accurate. When you go back with --repeat or forward with
+--skip-missed, cluster time continues exactly at TIME instead.
+
+Running work continues, and keeps the time that its deadlines leave it. Runs that are due
+within 5 seconds of the change are already committed, and start when they would have.
+After the change, no history is removed for its age until that much time has passed.`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
