@@ -43,6 +43,10 @@ func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time
 	}
 	cmd.At = l.Clock.Now()
 	if to != 0 {
+		if cmd.Correction > cmd.Was && to <= cmd.At { // a change forward must not become a change back
+			l.Leases.Thaw(term, 0)
+			return model.Clock{}, 0, fmt.Errorf("%w: cluster time reached %s during the change, and was not changed; name a later time", model.ErrConflict, to.Seconds())
+		}
 		cmd.Correction = cmd.Was + model.Duration(to-cmd.At)
 	}
 	value, index, err := l.Proposer.Propose(ctx, model.OpSetClock, cmd)

@@ -2,7 +2,9 @@ package sim
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"math"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -82,6 +84,9 @@ func TestRepeatAndSkipEndAtTheNamedTime(t *testing.T) {
 				if err != nil || change.To != tt.request.Time {
 					t.Errorf("cluster time was set to %s, want %s: %v", change.To, tt.request.Time, err)
 				}
+				if seconds := change.To.Time().Sub(change.From.Time()).Abs().Seconds(); math.Abs(float64(change.DueTimes)-seconds) > 1 {
+					t.Errorf("the response counts %d due times in %.1f s", change.DueTimes, seconds)
+				}
 				c.Run(10 * time.Second)
 				for i, want := range tt.starts {
 					at := named.Add(time.Duration(i-1) * time.Second).UTC().Format(time.RFC3339)
@@ -92,6 +97,23 @@ func TestRepeatAndSkipEndAtTheNamedTime(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAChangeForwardNeverGoesBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{})
+		c.Apply(everySecond("tick"))
+		from := time.Now()
+		request := api.SetClock{Time: model.At(from.Add(time.Second)), Skip: true, Repeat: true}
+		if change, _, err := c.Leader().agent.SetClock(context.Background(), request); !errors.Is(err, model.ErrConflict) {
+			t.Errorf("a time that passes during the change: %+v, %v", change, err)
+		}
+		until := time.Now().Add(5 * time.Second)
+		c.Run(7 * time.Second)
+		if v := c.Check("tick", from.Add(time.Second), until, CheckOptions{}); v.Due == 0 || v.Ran != v.Due {
+			t.Errorf("%d of %d due times ran; skipped: %v", v.Ran, v.Due, v.Skipped)
+		}
+	})
 }
 
 const longWork = 45 * time.Second

@@ -45,6 +45,9 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 	if err != nil {
 		return api.ClockChange{}, 0, err
 	}
+	if exact != 0 { // the wait has changed the length of the interval
+		change = clockChange(scheduling.PlanClock(v, clock.From, clock.To, s.Skip, s.Repeat))
+	}
 	change.From, change.To = clock.From, clock.To
 	return change, index, nil
 }

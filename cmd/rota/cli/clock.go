@@ -31,13 +31,7 @@ func (a *app) clockCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *app) setClockCommand() *cobra.Command {
-	var body api.SetClock
-	var yes bool
-	cmd := &cobra.Command{
-		Use:   "set [TIME]",
-		Short: "Set cluster time to that of most nodes' clocks, or to TIME",
-		Long: `Set cluster time to that of most nodes' clocks, or to TIME, such as
+const setClockHelp = `Set cluster time to that of most nodes' clocks, or to TIME, such as
 2026-03-01T02:00:00Z. Without --yes it only shows which due times would be passed over
 or would come a second time, and changes nothing.
 
@@ -52,14 +46,23 @@ change can replace at most 200,000 outcomes. To go further back, pause the jobs 
 take several steps; otherwise jobs run between the steps. Times that pass during the
 pause are skipped, so let the last step end early enough for you to resume the jobs.
 
-The change takes about 4 seconds, in which no work starts. These seconds are added to
-TIME, so that the clock is accurate. When you go back with --repeat or forward with
---skip-missed, cluster time continues exactly at TIME instead.
+The change takes about 4 seconds, and can delay starts. These seconds are added to TIME,
+so that the clock is accurate. When you go back with --repeat or forward with
+--skip-missed, cluster time continues exactly at TIME instead, so the change is that much
+longer or shorter than its preview.
 
 Running work continues, and keeps the time that its deadlines leave it. Runs that are due
 within 5 seconds of the change are already committed, and start when they would have.
-After the change, no history is removed for its age until that much time has passed.`,
-		Args: cobra.MaximumNArgs(1),
+After the change, no history is removed for its age until that much time has passed.`
+
+func (a *app) setClockCommand() *cobra.Command {
+	var body api.SetClock
+	var yes bool
+	cmd := &cobra.Command{
+		Use:   "set [TIME]",
+		Short: "Set cluster time to that of most nodes' clocks, or to TIME",
+		Long:  setClockHelp,
+		Args:  cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return nil
