@@ -22,7 +22,8 @@ func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, u
 }
 
 // SetClockTo is like SetClock, but chooses the correction after the wait for the leases, so that cluster time
-// continues exactly at to. If to is zero, it uses the correction in cmd.
+// continues exactly at to. It uses the correction in cmd if to is zero, or if a change forward would otherwise
+// become a change back because to has passed during the wait.
 func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time) (model.Clock, uint64, error) {
 	settings := l.Store.Read().Settings()
 	if err := settings.CheckFormat(model.OpSetClock); err != nil {
@@ -42,11 +43,7 @@ func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time
 		return model.Clock{}, 0, fmt.Errorf("%w: the leadership has changed meanwhile; cluster time was not changed", errBusy)
 	}
 	cmd.At = l.Clock.Now()
-	if to != 0 {
-		if cmd.Correction > cmd.Was && to <= cmd.At { // a change forward must not become a change back
-			l.Leases.Thaw(term, 0)
-			return model.Clock{}, 0, fmt.Errorf("%w: cluster time reached %s during the change, and was not changed; name a later time", model.ErrConflict, to.Seconds())
-		}
+	if passed := cmd.Correction > cmd.Was && to <= cmd.At; to != 0 && !passed {
 		cmd.Correction = cmd.Was + model.Duration(to-cmd.At)
 	}
 	value, index, err := l.Proposer.Propose(ctx, model.OpSetClock, cmd)

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"sync"
@@ -103,15 +102,18 @@ func TestAChangeForwardNeverGoesBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{})
 		c.Apply(everySecond("tick"))
+		c.Run(2 * time.Second)
 		from := time.Now()
 		request := api.SetClock{Time: model.At(from.Add(time.Second)), Skip: true, Repeat: true}
-		if change, _, err := c.Leader().agent.SetClock(context.Background(), request); !errors.Is(err, model.ErrConflict) {
+		if change, _, err := c.Leader().agent.SetClock(context.Background(), request); err != nil || change.To <= change.From {
 			t.Errorf("a time that passes during the change: %+v, %v", change, err)
 		}
-		until := time.Now().Add(5 * time.Second)
-		c.Run(7 * time.Second)
-		if v := c.Check("tick", from.Add(time.Second), until, CheckOptions{}); v.Due == 0 || v.Ran != v.Due {
-			t.Errorf("%d of %d due times ran; skipped: %v", v.Ran, v.Due, v.Skipped)
+		c.Run(10 * time.Second)
+		for i := range 10 {
+			at := from.Add(time.Duration(i+1) * time.Second).UTC().Format(time.RFC3339)
+			if got := len(c.startsOf("tick")[at]); got != 1 {
+				t.Errorf("%s started %d times, want 1", at, got)
+			}
 		}
 	})
 }
