@@ -55,10 +55,7 @@ const MaxRepeatedOutcomes = 200_000
 func (v *View) CheckRepeat(to, now model.Time, limit int) error {
 	outcomes := 0
 	for job := range v.Jobs(model.JobKey{}) {
-		for f := range v.FiresFrom(job.Key(), to) {
-			if f.ScheduledAt > now {
-				break
-			}
+		for range v.firesBetween(job.Key(), to, now) {
 			if outcomes++; outcomes > limit {
 				return fmt.Errorf("%w: cannot repeat the times since %s, because more than %d outcomes would have to be discarded at once; "+
 					"pause the jobs and set cluster time back in smaller steps, or omit --repeat", model.ErrInvalid, to.Seconds(), limit)

@@ -201,7 +201,7 @@ func rewindJobs(c *change, to model.Time) {
 func forgetFires(c *change, key model.JobKey, after, until model.Time) {
 	stats := c.statsFor(key)
 	before := stats.Fires
-	for _, f := range c.firesBetween(key, after+1, until) {
+	for _, f := range slices.Collect(c.firesBetween(key, after+1, until)) {
 		if f.Outcome == "" || c.RunActive(f.RunID) {
 			continue
 		}
@@ -216,17 +216,6 @@ func forgetFires(c *change, key model.JobKey, after, until model.Time) {
 	if stats.Fires != before {
 		c.putStats(stats)
 	}
-}
-
-// firesBetween returns the kept fires of a job from first to last, inclusive.
-func (v *View) firesBetween(key model.JobKey, first, last model.Time) (fires []*model.Fire) {
-	for f := range v.FiresFrom(key, first) {
-		if f.ScheduledAt > last {
-			break
-		}
-		fires = append(fires, f)
-	}
-	return fires
 }
 
 // findAgain moves a cursor that was rewound to what is due next.

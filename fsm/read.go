@@ -93,6 +93,17 @@ func (v *View) FiresFrom(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
 	return scanFrom[model.Fire](v, tableFires, indexID, rowkey.Job(k), rowkey.Fire(k, t))
 }
 
+// firesBetween yields the kept fires of a job from first to last inclusive, oldest first.
+func (v *View) firesBetween(k model.JobKey, first, last model.Time) iter.Seq[*model.Fire] {
+	return func(yield func(*model.Fire) bool) {
+		for f := range v.FiresFrom(k, first) {
+			if f.ScheduledAt > last || !yield(f) {
+				return
+			}
+		}
+	}
+}
+
 // FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
 func (v *View) FiresBack(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
 	return whileOf(k, backFrom[model.Fire](v, tableFires, indexID, rowkey.Fire(k, t)))
