@@ -225,7 +225,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow", "Basis", "KeepPause"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
 	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf"},
-	reflect.TypeFor[model.Token]():        {"Job"},
+	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves"},
 	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start"},

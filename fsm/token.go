@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -30,7 +31,7 @@ func applyPutToken(c *change, cmd *PutToken) (any, error) {
 		}
 		return nil, fmt.Errorf("%w: there is a token with the ID %s: repeat the request", model.ErrConflict, t.ID)
 	}
-	if err := t.ValidateLogged(c.checkName); err != nil {
+	if err := cmp.Or(t.ValidateLogged(c.checkName), t.CheckFormat(c.Settings())); err != nil {
 		return nil, err
 	}
 	if t.ExpiresAt != 0 && t.ExpiresAt <= cmd.At {

@@ -274,4 +274,6 @@ const (
 	FeatureBacklog Feature = 8
 	// FeatureActiveRunLimit refuses a request for a run if its job has too many runs that are waiting or running.
 	FeatureActiveRunLimit Feature = 8
+	// FeatureTokenLimits allows isolated tokens and request rates.
+	FeatureTokenLimits Feature = 8
 )

@@ -17,8 +17,12 @@ type Token struct {
 	ID   string `codec:"id" json:"id"`
 	Name string `codec:"n" json:"name"`
 	Role string `codec:"r" json:"role"`
-	// Namespaces are those in which an operator may change something; AllNamespaces: all.
+	// Namespaces are those in which an operator may make changes, and those that an isolated token may read. "*" means all.
 	Namespaces []string `codec:"ns,omitempty" json:"namespaces,omitempty"`
+	// Isolated limits the reads of a viewer or an operator to its namespaces.
+	Isolated bool `codec:"is,omitempty" json:"isolated,omitempty"`
+	// Rate is the number of requests per second that each node accepts with this token. 0 means the cluster's token_rate.
+	Rate int `codec:"rt,omitempty" json:"rate,omitempty"`
 	// Users are as whom the jobs run that an operator applies; none: it applies no jobs.
 	Users []string `codec:"u,omitempty" json:"as,omitempty"`
 	// Job is the one that a caller may start.
@@ -32,6 +36,8 @@ type Token struct {
 	RevokedAt   Time   `codec:"ra,omitempty" json:"revoked_at,omitzero"`
 	RevokedBy   string `codec:"rb,omitempty" json:"revoked_by,omitempty"`
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
+	// LastUsedAt is when the token was last used. It can be up to five minutes behind.
+	LastUsedAt Time `codec:"lu,omitempty" json:"last_used_at,omitzero"`
 }
 
 // Roles of tokens.
@@ -52,7 +58,8 @@ const AllNamespaces = "*"
 // Bounds of tokens.
 const (
 	MaxTokens         = 10_000
-	MaxTokenScopes    = 100 // namespaces, and users
+	MaxTokenScopes    = 100       // namespaces, and users
+	MaxTokenRate      = 1_000_000 // requests per second
 	tokenDigestLength = 32
 )
 
@@ -86,8 +93,14 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 		return invalid("role %q: want one of viewer, operator, admin", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
 		return invalid("the digest of its secret has %d bytes, want the %d of SHA-256", len(t.Digest), tokenDigestLength)
-	case t.Role != RoleOperator && len(t.Namespaces) > 0:
-		return invalid("namespaces are for operators: a viewer sees all of them, an admin may change all")
+	case t.Isolated && t.Role != RoleViewer && t.Role != RoleOperator:
+		return invalid("only a viewer or an operator can be isolated")
+	case t.Isolated && len(t.Namespaces) == 0:
+		return invalid("an isolated token needs the namespaces that it may read")
+	case t.Role != RoleOperator && !t.Isolated && len(t.Namespaces) > 0:
+		return invalid("namespaces are for operators and isolated viewers: other viewers read all namespaces, and admins may change all")
+	case t.Rate < 0 || t.Rate > MaxTokenRate:
+		return invalid("rate %d: want 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
 	case t.Role != RoleOperator && len(t.Users) > 0:
 		return invalid("users to run jobs as are for operators: a viewer applies none, an admin's may run as anybody")
 	case t.Role == RoleOperator && len(t.Namespaces) == 0:
@@ -106,6 +119,14 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 		}
 	}
 	return nil
+}
+
+// CheckFormat refuses a token with limits that older nodes of the cluster would drop.
+func (t *Token) CheckFormat(s *Settings) error {
+	if !t.Isolated && t.Rate == 0 {
+		return nil
+	}
+	return s.CheckFeature(FeatureTokenLimits)
 }
 
 // TokenText is what a person holds of a token: "rota_PIN_ID_SECRET".
