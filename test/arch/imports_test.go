@@ -105,9 +105,9 @@ var allowed = map[string][]string{
 
 	"scheduling":                                 {"scheduling/internal/autoscale", "scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
-	"scheduling/executor":                        {"fsm", "fsm/model", "fsm/input", "scheduling/executor/proc", "scheduling/executor/httpcall"},
+	"scheduling/executor":                        {"fsm", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":               {},
-	"scheduling/executor/proc":                   {"fsm/model", "scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns", "scheduling/executor/proc/podman", "scheduling/executor/proc/sysmon"},
+	"scheduling/executor/proc":                   {"fsm/model", "fsm/mask", "scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns", "scheduling/executor/proc/podman", "scheduling/executor/proc/sysmon"},
 	"scheduling/executor/proc/podman":            {"scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns"},
 	"scheduling/executor/proc/podman/podmantest": {},
 	"scheduling/executor/proc/pidns":             {"scheduling/executor/proc/cgroup"},
@@ -123,8 +123,8 @@ var allowed = map[string][]string{
 	"scheduling/workdays":                        {"fsm/model", "fsm/input"},
 	"scheduling/cron":                            {"fsm/input"},
 	"scheduling/match":                           {"fsm/model"},
-	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
-	"scheduling/notifier/send":                   {"fsm/model"},
+	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/mask", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
+	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},
@@ -151,6 +151,7 @@ var allowed = map[string][]string{
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
+	"fsm/mask":          {},
 
 	"fsm/internal/rowkey":  {"fsm/model"},
 	"fsm/internal/storage": {"fsm/internal/rowkey", "fsm/ledger", "fsm/memstore", "fsm/model"},
@@ -165,7 +166,7 @@ var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "cmd/rota/formatho
 var httpHandlers = []string{
 	"transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
 	"transport/httpapi/internal/lookup", "transport/httpapi/internal/auth", "transport/httpapi/internal/pipeline",
-	"transport", "transport/api/...", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog",
+	"transport", "transport/api/...", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
 }
 
 // importers is what the readers of other schedulers' files may use.

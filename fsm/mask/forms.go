@@ -1,0 +1,109 @@
+package mask
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"html"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+)
+
+// Forms returns the distinct forms in which a program may print a secret: the secret itself, each of its lines, and
+// its URL, JSON, HTML and base64 encodings. It returns nil for a secret shorter than [MinLength].
+func Forms(secret string) []string {
+	trimmed := strings.TrimSpace(strings.TrimPrefix(secret, "\uFEFF"))
+	if len(trimmed) < MinLength {
+		return nil
+	}
+	forms := slices.Concat([]string{trimmed, html.EscapeString(trimmed)}, urlForms(trimmed), quotedForms(trimmed), base64Forms(trimmed))
+	if trimmed != secret {
+		forms = append(forms, base64Forms(secret)...)
+	}
+	for line := range strings.Lines(trimmed) {
+		forms = append(forms, strings.TrimSpace(line))
+	}
+	forms = slices.DeleteFunc(forms, func(form string) bool { return len(form) < MinLength })
+	slices.Sort(forms)
+	return slices.Compact(forms)
+}
+
+// urlForms covers the encoders of queries, paths and passwords, which differ in the characters that they keep.
+func urlForms(s string) []string {
+	query := url.QueryEscape(s)
+	strict := strings.ReplaceAll(query, "+", "%20")
+	javaScript := strings.NewReplacer("%21", "!", "%27", "'", "%28", "(", "%29", ")", "%2A", "*").Replace(strict)
+	return []string{
+		query, strict, javaScript, strings.ReplaceAll(strict, "%2F", "/"), lowerEscapes(query), lowerEscapes(strict),
+		url.PathEscape(s), (&url.URL{Path: s}).EscapedPath(), url.User(s).String(),
+	}
+}
+
+// lowerEscapes writes the percent escapes of an encoded string in lower case, as curl does.
+func lowerEscapes(s string) string {
+	b := []byte(s)
+	for i := 0; i+2 < len(b); i++ {
+		if b[i] == '%' {
+			b[i+1] |= 'a' - 'A' // digits already have this bit
+			b[i+2] |= 'a' - 'A'
+		}
+	}
+	return string(b)
+}
+
+// quotedForms covers the JSON encoders of common languages, and the quoting in rota's own errors.
+func quotedForms(s string) []string {
+	var plain strings.Builder
+	encoder := json.NewEncoder(&plain)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(s) // a string can always be encoded
+	forHTML, _ := json.Marshal(s)
+	minimal := unquoted(strings.TrimSpace(plain.String()))
+	ascii := escapeNonASCII(minimal)
+	return []string{minimal, ascii, strings.ReplaceAll(ascii, "/", `\/`), unquoted(string(forHTML)), unquoted(strconv.Quote(s))}
+}
+
+func unquoted(quoted string) string { return quoted[1 : len(quoted)-1] }
+
+func escapeNonASCII(s string) string {
+	var b strings.Builder
+	for _, r := range s {
+		if r < utf8.RuneSelf {
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.String()
+}
+
+// base64Forms covers a secret that is encoded alone, and one that is part of a longer input such as "user:secret". In
+// the second case the encoding depends on the secret's offset modulo 3, and the first and last characters also depend
+// on the neighboring bytes.
+func base64Forms(s string) []string {
+	alone := base64.StdEncoding.EncodeToString([]byte(s))
+	forms := []string{alone}
+	for offset := range 3 {
+		encoded := base64.StdEncoding.EncodeToString(append(make([]byte, offset), s...))
+		forms = append(forms, encoded[(offset*8+5)/6:(offset+len(s))*8/6])
+	}
+	urlSafe := strings.NewReplacer("+", "-", "/", "_")
+	for _, form := range forms {
+		forms = append(forms, urlSafe.Replace(form))
+	}
+	return append(forms, wrapped(forms[1], 64), wrapped(forms[1], 76)) // as openssl and base64 print it
+}
+
+func wrapped(s string, width int) string {
+	var b strings.Builder
+	for ; len(s) > width; s = s[width:] {
+		b.WriteString(s[:width] + "\n")
+	}
+	return b.String() + s
+}
