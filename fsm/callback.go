@@ -68,8 +68,12 @@ func (v *View) startOf(n *model.Notify, runID string) *model.JobStart {
 }
 
 func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, err error) {
+	secrets := slices.Clone(run.ParamSecrets())
 	value := func(name string) (string, error) {
 		if task, ok := model.OutputReference(name); ok {
+			if rt := v.Task(run.ID, task); rt != nil && rt.Masked != nil {
+				secrets = append(secrets, rt.Masked.OutputSecrets...)
+			}
 			return v.Output(run.ID, task)
 		}
 		text, _ := run.Value(name) // it was checked
@@ -89,6 +93,8 @@ func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, er
 		}
 		left -= len(start.Params[name])
 	}
+	slices.Sort(secrets)
+	start.Secrets = slices.Compact(secrets)
 	return start, nil
 }
 

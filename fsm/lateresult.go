@@ -110,6 +110,7 @@ func (c *change) startedByLoss(run *model.Run, s *model.Shard) string {
 // has responded (rule 15).
 func offerResult(c *change, s *model.Shard, r *Report) {
 	s.Offered = &model.OfferedResult{Attempt: r.Attempt, Output: c.clip(r.Output, c.MaxOutput()), Unread: c.clip(r.Unread, model.MaxErrorText)}
+	s.Offered.Masked = c.maskedOf(r, nil)
 	if r.Listed && len(r.Items) <= model.MaxItems && model.TotalBytes(r.Items) <= model.MaxItemBytes {
 		s.Offered.Items, s.Offered.Listed = r.Items, true
 	}
@@ -126,7 +127,7 @@ func acceptOffer(c *change, s *model.Shard, at model.Time) {
 	countUnreplaced(c, s, &Report{
 		AttemptRef: model.AttemptRef{RunID: s.RunID, Task: s.Task, Shard: s.Index, Attempt: a.Number}, Kind: ReportEnded,
 		StartedAt: a.Late.StartedAt, EndedAt: a.Late.EndedAt, ExitResult: a.Late.ExitResult, Error: a.Late.Error, Tail: a.Tail, Truncated: a.Truncated,
-		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread,
+		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked,
 	}, at)
 }
 

@@ -55,6 +55,8 @@ type Report struct {
 	Elsewhere bool        `codec:"el,omitempty" json:"-"`
 	// Used is what its processes took of the machine, if that was measured.
 	Used *model.Use `codec:"us,omitempty" json:"used,omitempty"`
+	// Masked is set if Output or Items contain secrets. It requires FeatureMaskedValues.
+	Masked *model.MaskedOutput `codec:"ms,omitempty" json:"masked,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -209,7 +211,7 @@ func keepOutput(c *change, s *model.Shard, r *Report) {
 	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !fullReports) {
 		return
 	}
-	rt.Output = c.clip(r.Output, c.MaxOutput())
+	rt.Output, rt.Masked = c.clip(r.Output, c.MaxOutput()), c.maskedOf(r, rt.Masked)
 	if fullReports {
 		rt.Unread = c.clip(r.Unread, model.MaxErrorText)
 	}
@@ -217,6 +219,20 @@ func keepOutput(c *change, s *model.Shard, r *Report) {
 		rt.Items, rt.Listed = r.Items, true
 	}
 	c.putTask(&rt)
+}
+
+// maskedOf returns the masked form of the values that a task holds after a report. A report without a list leaves the
+// task's earlier list in place, and therefore also the masked form of that list.
+func (c *change) maskedOf(r *Report, earlier *model.MaskedOutput) *model.MaskedOutput {
+	if !c.supports(model.FeatureMaskedValues) {
+		return nil
+	}
+	if r.Listed || earlier == nil || earlier.Items == nil {
+		return r.Masked
+	}
+	masked := *cmp.Or(r.Masked, &model.MaskedOutput{Output: c.clip(r.Output, c.MaxOutput())})
+	masked.Items, masked.ItemSecrets = earlier.Items, earlier.ItemSecrets
+	return &masked
 }
 
 // reportUnstarted takes the decision of the node that held the gate: the fire

@@ -232,7 +232,7 @@ func redoTask(c *change, old *model.RunTask, hangs int) {
 	if hangs == 0 && (old.Made > 0 || old.Again == againRest) {
 		rt.Again, rt.Done, rt.Nodes, rt.StartedAt = againRest, done, old.Nodes, old.StartedAt
 		rt.Output, rt.Unread, rt.Items, rt.Listed = old.Output, old.Unread, old.Items, old.Listed
-		rt.LeftOut = old.LeftOut
+		rt.LeftOut, rt.Masked = old.LeftOut, old.Masked
 	} else {
 		voidTask(c, old, "the task is run again from the beginning")
 	}

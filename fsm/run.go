@@ -280,6 +280,9 @@ func (v *View) bytesOf(r *model.Run) int {
 	sum := 0
 	for t := range v.Tasks(r.ID) {
 		sum += t.Bytes + len(t.Output)
+		if t.Masked != nil {
+			sum += len(t.Masked.Output) + model.TotalBytes(t.Masked.OutputSecrets)
+		}
 	}
 	return sum
 }

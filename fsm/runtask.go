@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -86,6 +87,9 @@ func dropItems(c *change, run *model.Run) {
 		}
 		if rt := *c.Task(run.ID, s.ItemsFrom); rt.Items != nil {
 			rt.Items = nil
+			if m := rt.Masked; m != nil {
+				rt.Masked = &model.MaskedOutput{Output: m.Output, OutputSecrets: m.OutputSecrets}
+			}
 			c.putTask(&rt)
 		}
 	}
@@ -264,7 +268,7 @@ func (v *View) labelOf(t *model.Task, s *model.Shard) string {
 	case t.Shards == nil || !v.supports(model.FeatureShardLabels):
 		return ""
 	case !t.Shards.PerNode:
-		return t.Shards.LabelOf(t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t)))
+		return t.Shards.LabelOf(t.Shards.Slice(s.Index, s.Count, v.listSource(s.RunID, t).ShownItems()))
 	case s.NodeID != "":
 		return v.NodeName(s.NodeID)
 	}
@@ -283,16 +287,16 @@ func (v *View) Slice(s *model.Shard) Slice {
 	if t == nil {
 		t = &model.Task{}
 	}
-	return t.Shards.Slice(s.Index, s.Count, v.listFor(s.RunID, t))
+	return t.Shards.Slice(s.Index, s.Count, v.listSource(s.RunID, t).Items)
 }
 
-// listFor returns the items that another task of the run has written for t; nil if there are none.
-func (v *View) listFor(run string, t *model.Task) []string {
+// noListSource is a task without items. It is never changed.
+var noListSource = new(model.RunTask)
+
+// listSource returns the task of the run that prints the items of t, or noListSource.
+func (v *View) listSource(run string, t *model.Task) *model.RunTask {
 	if t.Shards == nil || t.Shards.ItemsFrom == "" {
-		return nil
+		return noListSource
 	}
-	if from := v.Task(run, t.Shards.ItemsFrom); from != nil {
-		return from.Items
-	}
-	return nil
+	return cmp.Or(v.Task(run, t.Shards.ItemsFrom), noListSource)
 }

@@ -27,6 +27,8 @@ type StartRun struct {
 	UpstreamAt model.Time `codec:"ua,omitempty"`
 	// RetryOf names a failed or cancelled run whose origin the new run takes. It requires FeatureOriginRules.
 	RetryOf string `codec:"ro,omitempty"`
+	// Masked describes the Params that contain secrets. It requires FeatureMaskedValues.
+	Masked *model.MaskedParams `codec:"ms,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -67,7 +69,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	run := newRun(job, spec, origin, cmd.ID, cmd.At)
-	run.Params = params
+	run.SetParams(params, c.maskedParamsOf(cmd))
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
@@ -124,6 +126,17 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 		return origin, checkNotIdle(job)
 	}
 	return model.Origin{Trigger: model.TriggerManual}, nil
+}
+
+// maskedParamsOf returns the masked form of a command's parameters. A retry takes it from the run that it repeats.
+func (v *View) maskedParamsOf(cmd *StartRun) *model.MaskedParams {
+	switch {
+	case !v.supports(model.FeatureMaskedValues):
+		return nil
+	case cmd.RetryOf != "":
+		return v.Run(cmd.RetryOf).Masked
+	}
+	return cmd.Masked
 }
 
 // defaulted names the params that were not given.

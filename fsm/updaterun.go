@@ -52,10 +52,11 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
 	}
 	r := *run
-	var err error
-	if r.Params, err = spec.ResolveLoggedParams(run.ParamsFor(spec)); err != nil {
+	params, err := spec.ResolveLoggedParams(run.ParamsFor(spec))
+	if err != nil {
 		return nil, err
 	}
+	r.SetParams(params, run.Masked)
 	voidChangedTasks(c, run, old.Spec(), spec, stand)
 	r.Defaulted = defaulted(spec, run.GivenParams())
 	r.Version, r.TasksTotal, r.TasksDone, r.TasksFailed = cmd.Version, len(spec.Tasks), 0, 0

@@ -16,6 +16,8 @@ type JobStart struct {
 	For Time `codec:"f,omitempty"`
 	// Problem says why the values cannot be had; the job is then not started.
 	Problem string `codec:"e,omitempty"`
+	// Secrets are the secrets that Params and Output may contain.
+	Secrets []string `codec:"se,omitempty"`
 }
 
 // MaxStartBytes bounds the values of a JobStart together.

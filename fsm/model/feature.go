@@ -276,4 +276,6 @@ const (
 	FeatureActiveRunLimit Feature = 8
 	// FeatureTokenLimits allows isolated tokens and request rates.
 	FeatureTokenLimits Feature = 8
+	// FeatureMaskedValues stores the masked form of outputs, items and parameters that contain secrets.
+	FeatureMaskedValues Feature = 8
 )

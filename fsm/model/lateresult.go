@@ -25,6 +25,8 @@ type OfferedResult struct {
 	Items  []string `codec:"it,omitempty"`
 	Listed bool     `codec:"li,omitempty"`
 	Unread string   `codec:"ur,omitempty"`
+	// Masked is set if Output or Items contain secrets.
+	Masked *MaskedOutput `codec:"ms,omitempty"`
 }
 
 // LateNote tells the reader of a run that a node reported a result after its attempt was marked as lost.

@@ -160,7 +160,7 @@ func (r *Run) GivenParams() map[string]string {
 	if !r.rules().requested {
 		return nil
 	}
-	given := maps.Clone(r.Params)
+	given := maps.Clone(r.ExactParams())
 	for _, name := range r.Defaulted {
 		delete(given, name)
 	}

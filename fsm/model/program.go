@@ -10,4 +10,6 @@ type Program struct {
 	Env     []string
 	User    string
 	Timeout time.Duration
+	// Secrets are masked in the program's output.
+	Secrets []string
 }

@@ -137,7 +137,7 @@ func (r *Run) Value(name string) (string, bool) {
 		return r.UpstreamDay, true
 	}
 	param, isParam := ParamReference(name)
-	value, has := r.Params[param]
+	value, has := r.ExactParams()[param]
 	return value, isParam && has
 }
 

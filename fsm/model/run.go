@@ -144,6 +144,8 @@ type Run struct {
 	// last check found none.
 	CleanupCheck Time `codec:"cc,omitempty" json:"-"`
 	CleanupIdle  bool `codec:"cw,omitempty" json:"-"`
+	// Masked is set if parameters contain secrets. Params then holds their masked values; see [Run.ExactParams].
+	Masked *MaskedParams `codec:"ms,omitempty" json:"-"`
 }
 
 // Values of a run's Cleanup.
@@ -183,9 +185,9 @@ func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt()
 
 // ParamsFor returns the run's values for those params that another version of its job has too.
 func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
-	kept := map[string]string{}
+	kept, exact := map[string]string{}, r.ExactParams()
 	for i := range spec.Params {
-		if value, ok := r.Params[spec.Params[i].Name]; ok {
+		if value, ok := exact[spec.Params[i].Name]; ok {
 			kept[spec.Params[i].Name] = value
 		}
 	}

@@ -70,4 +70,6 @@ type RunTask struct {
 	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`
 	// Deferred are the indexes of the live shards that are deferred, in their order.
 	Deferred []int `codec:"df,omitempty" json:"-"`
+	// Masked is set if Output or Items contain secrets.
+	Masked *MaskedOutput `codec:"ms,omitempty" json:"-"`
 }

@@ -142,7 +142,7 @@ func (s *JobSpec) Secrets() []string {
 }
 
 // HideValues returns a text in which none of the values stands, but for those of a few letters, which say
-// nothing.
+// nothing. It finds only exact matches; rota itself uses package mask.
 func HideValues(text string, values []string) string {
 	const few = 3
 	// A shorter one may be a part of a longer one, whose rest would stay.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -77,6 +78,9 @@ func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int6
 	r := proc.Result{
 		ID: ref.String(), ExitResult: model.ExitResult{Outcome: string(answer.Outcome)}, Error: answer.Error,
 		StartedMono: began, EndedMono: e.cfg.Clock.Mono(), Tail: answer.Tail, OutputBytes: answer.BodyBytes, Truncated: answer.Truncated,
+	}
+	if set := mask.New(e.secretsOf(ref)); set != nil {
+		r.Tail = set.Tail(answer.Body, httpcall.TailBytes) // the whole body is masked before it is cut
 	}
 	if r.Outcome != model.AttemptSucceeded {
 		r.ExitCode = -1 // there is none, and 0 would look like a success

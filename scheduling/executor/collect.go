@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -28,7 +29,13 @@ func (e *Executor) collectEnded() {
 	}
 	e.mu.Unlock()
 	for a, one := range todo {
-		e.collectOutput(&one.report, one.answer) // reads files: not under the lock
+		secrets := e.secretsOf(one.report.AttemptRef)
+		secrets = append(secrets, e.collectOutput(&one.report, one.answer)...) // reads files: not under the lock
+		set := mask.New(secrets)
+		maskReport(&one.report, set)
+		if v.Settings().Supports(model.FeatureMaskedValues) {
+			one.report.Masked = maskedOutput(&one.report, set)
+		}
 		e.mu.Lock()
 		a.report, a.answer, a.uncollected = &one.report, nil, false
 		e.mu.Unlock()
@@ -39,26 +46,23 @@ func (e *Executor) collectEnded() {
 // a process from its files, of a call from its answer. Of one that failed that is its last
 // line, since a task may run because it did. An output that is not what it must be makes
 // the attempt a failure: it may be retried, and nothing runs on half a list.
-func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
+// It returns the secrets that the supervisor found in that output.
+func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secrets []string) {
 	if r.Kind != fsm.ReportEnded || r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptStartFailed {
-		return
+		return nil
 	}
 	version := e.versionOf(r.RunID)
 	if version == nil {
-		return
+		return nil
 	}
 	_, line := slices.BinarySearch(version.Reads.Lines, r.Task)
 	_, list := slices.BinarySearch(version.Reads.Lists, r.Task)
 	succeeded := r.Outcome == model.AttemptSucceeded
 	list = list && succeeded
 	if !line && !list {
-		return
+		return nil
 	}
-	out := output{read: proc.OpenLogs(e.outputDir(r.AttemptRef)).Tail, limit: e.cfg.Store.Read().MaxOutput()}
-	if answer != nil {
-		out.read = answerOf(answer)
-	}
-	var err error
+	out, secrets, err := e.exactOutput(r.AttemptRef, answer)
 	if r.OutputError != "" {
 		err = errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
 	}
@@ -69,12 +73,30 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) {
 		r.Output, err = out.lastLine(r.Task)
 	}
 	if r.Listed = list && err == nil; err == nil {
-		return
+		return secrets
 	}
 	r.Items, r.Unread = nil, err.Error()
 	if succeeded {
 		r.Outcome, r.Error = model.AttemptFailed, err.Error()
 	}
+	return secrets
+}
+
+// exactOutput opens the unmasked output of an attempt, and returns the secrets that the supervisor found in it.
+func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (out output, secrets []string, err error) {
+	out.limit = e.cfg.Store.Read().MaxOutput()
+	if answer != nil {
+		out.read = answerOf(answer)
+		return out, nil, nil
+	}
+	logs := proc.OpenLogs(e.outputDir(ref))
+	exact, err := logs.Exact()
+	if exact == nil {
+		out.read = logs.Tail
+		return out, nil, err
+	}
+	out.read = func(_ proc.Stream, n int) (proc.Chunk, error) { return exact.Tail(n), nil }
+	return out, exact.Secrets, nil
 }
 
 // versionOf returns the version of its job that a run was made of; nil if it is gone.

@@ -54,7 +54,7 @@ func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	if run.UpstreamDay != "" {
 		env["ROTA_UPSTREAM_DAY"] = run.UpstreamDay
 	}
-	for name, value := range run.Params {
+	for name, value := range run.ExactParams() {
 		env[model.ParamVariable(name)] = value
 	}
 	if err := sc.shardEnvironment(env, task); err != nil {

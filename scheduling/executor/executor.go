@@ -129,6 +129,10 @@ type attempt struct {
 	killed    bool
 	// cancel ends a call of the http driver; nil for a process.
 	cancel context.CancelFunc
+	// secrets are the secret values that the attempt received. They are known only if prepared is true, which means that
+	// this agent started the attempt.
+	secrets  []string
+	prepared bool
 }
 
 // New returns an executor that does nothing before Run.

@@ -28,6 +28,10 @@ type scope struct {
 	node  model.Node
 	// secret opens a secret of the run's namespace.
 	secret func(name string) (string, error)
+	// secrets are the secret values that the attempt has received so far.
+	secrets []string
+	// itemIsName is true if the shard is named after its only item, and its label masks a secret in that item.
+	itemIsName bool
 }
 
 // scopeOf gathers what an attempt on this node knows.
@@ -87,6 +91,9 @@ func (sc *scope) shardName() string {
 	if len(sc.shard.Among) > 0 {
 		return sc.node.Name
 	}
+	if sc.itemIsName {
+		return sc.slice.Items[0]
+	}
 	return cmp.Or(sc.shard.Label, strconv.Itoa(sc.slice.Index))
 }
 
@@ -99,10 +106,17 @@ func (sc *scope) named(name string) (string, error) {
 		return "", fmt.Errorf("${%s}: the run has no such param", name)
 	}
 	if task, ok := model.OutputReference(name); ok {
+		if masked := sc.maskedOutputOf(task); masked != nil {
+			sc.use(masked.OutputSecrets...)
+		}
 		return sc.view.Output(sc.run.ID, task)
 	}
 	if secret, ok := model.SecretReference(name); ok {
-		return sc.secret(secret)
+		value, err := sc.secret(secret)
+		if err == nil {
+			sc.use(value)
+		}
+		return value, err
 	}
 	return "", model.CheckReference(name)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -35,11 +36,14 @@ func (e *Executor) RunCommand(ctx context.Context, c model.Program) error {
 	}
 	r, err := e.runToEnd(ctx, proc.StartRequest{
 		ID: id, Argv: c.Argv, Env: variables, User: cmp.Or(c.User, e.cfg.JobUser), Umask: umask(""), Timeout: c.Timeout, Grace: commandGrace,
+		Secrets: c.Secrets,
 	})
 	if err != nil {
 		return err
 	}
-	return commandError(&r)
+	set := mask.New(c.Secrets)
+	r.Tail = set.Tail(r.Tail, proc.TailBytes)
+	return set.Error(commandError(&r))
 }
 
 // runToEnd starts a process that is no attempt, and waits for its result. Its ID begins with commandPrefix.

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -151,7 +152,7 @@ func (e *Executor) Stored(ref model.AttemptRef) (proc.Logs, error) {
 	if !e.Running(ref) && isEmpty(logs) {
 		return proc.Logs{}, fmt.Errorf("%w: %s", ErrNoLog, ref)
 	}
-	return logs, nil
+	return logs.Masked(mask.New(e.secretsOf(ref)), func() bool { return e.Running(ref) }), nil
 }
 
 // isEmpty reports whether nothing is stored. Where a disk is full there is a file all the

@@ -160,6 +160,9 @@ func sizeOf(r *fsm.Report) int {
 	for _, item := range r.Items {
 		size += len(item)
 	}
+	if m := r.Masked; m != nil {
+		size += len(m.Output) + model.TotalBytes(m.Items) + model.TotalBytes(m.OutputSecrets) + model.TotalBytes(m.ItemSecrets)
+	}
 	return size
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 // TestSecretInTheEnvironment: of the job's own namespace.
@@ -111,4 +112,19 @@ func deafAddress(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return fmt.Sprintf("127.0.0.1:%d", bound.(*unix.SockaddrInet4).Port)
+}
+
+// TestResultOfAnOlderSupervisorIsMasked: such a supervisor ignores the secrets of a request, and may cut one in two.
+func TestResultOfAnOlderSupervisorIsMasked(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a", task: model.Task{Env: map[string]string{"DB": "${secrets.db}"}}})
+		r.after(2 * time.Second)
+		tail := "default-db" + strings.Repeat(".", proc.TailBytes-len("default-db s3cret-default-db")) + " s3cret-default-db"
+		r.procs.endWith(ref, proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Error: `"s3cret-def"...`, Tail: []byte(tail)})
+		r.after(time.Second)
+		got := r.shard(ref.RunID).LastAttempt()
+		if text := strings.ReplaceAll(string(got.Tail), ".", ""); text != "(redacted) (redacted)" || got.Error != `"(redacted)"...` {
+			t.Errorf("tail %q, error %q", text, got.Error)
+		}
+	})
 }

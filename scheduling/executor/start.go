@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -30,6 +31,10 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 	sc := e.scopeOf(v, run, s)
 	written := task
 	task, env, err := e.prepare(sc, written)
+	secrets := sc.usedSecrets()
+	e.mu.Lock()
+	a.secrets, a.prepared = secrets, true
+	e.mu.Unlock()
 	if err != nil {
 		e.failStart(ref, err)
 		return
@@ -44,7 +49,10 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 		ID: ref.String(), Argv: argv(task), Env: env, Dir: task.Dir,
 		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()),
 		StopAfter: time.Duration(task.StopAfter), Expiry: expiry, ContactBase: base,
-		OutputDir: a.dir, OutputLimit: task.OutputLimit,
+		OutputDir: a.dir, OutputLimit: task.OutputLimit, Secrets: secrets,
+	}
+	if len(secrets) > 0 {
+		req.KeepExact = keepExact(v, run, s.Task)
 	}
 	if task.WaitsForNode() {
 		req.ContactBase = 0 // every released supervisor then ignores a lapse of contact (rule 34)
@@ -53,27 +61,33 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 		e.inContainer(&req, task)
 	}
 	e.starts.Go(func() {
-		if written.DirInHome() {
-			home, err := e.homes.Of(req.User)
-			if err != nil {
-				e.endUnstarted(ref, fmt.Sprintf("dir %q: %v", req.Dir, err), model.FaultOfTask)
-				return
-			}
-			req.Dir = home + req.Dir[1:]
-		}
-		if sc.slice.Items != nil {
-			items, _ := sc.items() // prepare has checked it
-			if err := e.giveItems(&req, items); err != nil {
-				e.endUnstarted(ref, err.Error(), model.FaultOfTask)
-				return
-			}
+		if err := e.completeRequest(&req, sc, written); err != nil {
+			e.endUnstarted(ref, err.Error(), model.FaultOfTask)
+			return
 		}
 		e.started(ctx, ref, a, e.cfg.Processes.Start(ctx, req))
 	})
 }
 
+// completeRequest adds the parts of a request that may have to wait for a directory service or a disk.
+func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
+	if written.DirInHome() {
+		home, err := e.homes.Of(req.User)
+		if err != nil {
+			return fmt.Errorf("dir %q: %w", req.Dir, err)
+		}
+		req.Dir = home + req.Dir[1:]
+	}
+	if sc.slice.Items == nil {
+		return nil
+	}
+	items, _ := sc.items() // prepare has checked it
+	return e.giveItems(req, items)
+}
+
 // prepare replaces what the task's texts refer to, and gathers its environment.
 func (e *Executor) prepare(sc *scope, task *model.Task) (*model.Task, []string, error) {
+	sc.useVariables(task)
 	task, err := expandTask(task, sc.value)
 	if err != nil {
 		return nil, nil, err
@@ -113,7 +127,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		return
 	}
 	if ctx.Err() == nil && !errors.Is(err, proc.ErrExpired) {
-		e.cfg.Logger.Warn("start refused", "attempt", ref, "error", err)
+		e.cfg.Logger.Warn("start refused", "attempt", ref, "error", mask.New(a.secrets).Error(err))
 	}
 	if errors.Is(err, proc.ErrInvalid) {
 		e.failStart(ref, err)

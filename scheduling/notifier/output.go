@@ -1,42 +1,46 @@
 package notifier
 
 import (
-	"slices"
-	"strings"
-
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// shown returns the items with their output as a receiver may have it: not at all, or without the secrets of their
-// jobs. It leaves the cluster, for readers who have no token.
+// shown returns the notifications as a receiver gets them.
 func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) []*model.Notification {
+	shown := make([]*model.Notification, len(items))
 	v := n.cfg.Store.Read()
-	items = slices.Clone(items)
 	for i, item := range items {
-		if len(item.Tail) == 0 {
-			continue
-		}
-		copied := *item
-		copied.Tail, items[i] = nil, &copied
-		if version := v.Version(item.JobKey(), item.Version); version != nil && !spec.NoOutput { // else its secrets are not known
-			copied.Tail = []byte(model.HideValues(string(item.Tail), n.secretsOf(v, version.Spec())))
+		// Without its version, the secrets of a job are not known.
+		if shown[i] = n.masked(item); spec.NoOutput || v.Version(item.JobKey(), item.Version) == nil {
+			shown[i].Tail = nil
 		}
 	}
-	return items
+	return shown
 }
 
-// secretsOf returns the values that the secrets of a job have now, and each of their lines.
-func (n *Notifier) secretsOf(v *fsm.View, job *model.JobSpec) (values []string) {
-	for _, name := range job.Secrets() {
-		value, err := n.cfg.Secret(v, job.Namespace, name)
-		if err != nil {
-			continue // the job did not get it either
-		}
-		values = append(values, value)
-		for line := range strings.Lines(value) {
-			values = append(values, strings.TrimSpace(line))
+// masked returns a copy of a notification in which the current secrets of its job are masked. The node that ran the
+// attempt has already masked the values that it used, unless it runs an older version. A notification leaves the
+// cluster, so it is checked again.
+func (n *Notifier) masked(item *model.Notification) *model.Notification {
+	out, v := *item, n.cfg.Store.Read()
+	version := v.Version(item.JobKey(), item.Version)
+	if version == nil || !version.Mentions(model.SecretOpen) {
+		return &out
+	}
+	var values []string
+	for _, name := range version.Spec().Secrets() {
+		if value, err := n.cfg.Secret(v, item.Namespace, name); err == nil { // otherwise the job did not get it either
+			values = append(values, value)
 		}
 	}
-	return values
+	set := mask.New(values)
+	out.Reason, out.Cause = set.Message(item.Reason), set.Message(item.Cause)
+	if len(item.Tail) > 0 {
+		out.Tail = set.Tail(item.Tail, model.MaxTail)
+	}
+	if item.EventAttempt != nil {
+		attempt := *item.EventAttempt
+		attempt.Error, out.EventAttempt = set.Message(attempt.Error), &attempt
+	}
+	return &out
 }

@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/oklog/ulid/v2"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -21,7 +23,7 @@ var errForGood = errors.New("the job is not started")
 // try makes one try for a notify block.
 func (n *Notifier) try(ctx context.Context, to *model.Notification) error {
 	if to.Kind != model.NotifyJob {
-		return n.sender.Notify(ctx, to)
+		return n.sender.Notify(ctx, n.masked(to))
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(to.Target.Limit()))
 	defer cancel()
@@ -37,9 +39,11 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		Notified: true, Upstream: to.RunID, UpstreamAt: to.Start.For,
 	}
 	if run := v.Run(cmd.ID); run == nil || run.Refused() {
+		secrets := mask.New(to.Start.Secrets)
 		if err := giveParams(v, cmd, to); err != nil {
-			return err
+			return secrets.Error(err)
 		}
+		cmd.Masked = maskParams(cmd.Params, secrets)
 		if _, _, err := n.cfg.Propose(ctx, model.OpStartRun, cmd); err != nil {
 			return err
 		}
@@ -82,6 +86,21 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err err
 		return fmt.Errorf("a notify block may give what an operator may: %w", err)
 	}
 	return nil
+}
+
+// maskParams returns the masked form of the params that contain secrets, or nil if none does.
+func maskParams(params map[string]string, secrets *mask.Set) *model.MaskedParams {
+	found := secrets.Find(slices.Collect(maps.Values(params))...)
+	if len(found) == 0 {
+		return nil
+	}
+	masked := &model.MaskedParams{Exact: map[string]string{}, Shown: map[string]string{}, Secrets: found}
+	for name, value := range params {
+		if shown := secrets.Text(value); shown != value {
+			masked.Exact[name], masked.Shown[name] = value, shown
+		}
+	}
+	return masked
 }
 
 // paramsIn takes the params of a job from a JSON object. Other fields are passed over, and so is null.

@@ -28,6 +28,8 @@ type attempt struct {
 	// stopAfter is the lapse, counted from the newest contact.
 	stopAfter time.Duration
 	note      []byte
+	// keepsExact is true if dir may hold an exact file.
+	keepsExact bool
 
 	out      *output
 	pipes    []*pipe
@@ -282,6 +284,9 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 
 // failedStart is the result of an exec that did not happen.
 func (a *attempt) failedStart(text string) *Result {
+	if masking := a.out.masking; masking != nil {
+		text = masking.set.Message(text)
+	}
 	return &Result{
 		ID: a.id, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, Error: text,
 		EndedAt: wall(), EndedMono: Mono(),

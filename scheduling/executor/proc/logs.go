@@ -33,6 +33,8 @@ type Chunk struct {
 // while it is written or after. Safe for concurrent use.
 type Logs struct {
 	Dir string `json:"dir"`
+
+	overlay *overlay // set by Masked
 }
 
 // OpenLogs returns the logs in an attempt's OutputDir. The directory need not
@@ -96,6 +98,9 @@ func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
 	}
 	for range maxLogRaces {
 		c, err := l.readOnce(s, offset, limit)
+		if err == nil && l.overlay != nil {
+			return l.overwrite(s, c)
+		}
 		if !errors.Is(err, fs.ErrNotExist) {
 			return c, err
 		}

@@ -306,6 +306,9 @@ func (m *Manager) Forget(_ context.Context, ids ...string) error {
 		return errors.Join(err, fmt.Errorf("forget: %w", jerr))
 	}
 	for _, a := range drop {
+		if a.keepsExact {
+			removeExact(a.dir)
+		}
 		m.remove(a)
 	}
 	return err

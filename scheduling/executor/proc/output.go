@@ -34,11 +34,13 @@ type output struct {
 	segment int64 // bytes of a full segment
 	limit   int64
 	room    *room
+	masking *masking // nil if the attempt has no secrets
 
 	mu        sync.Mutex
 	out, errs streamFiles
 	tail      []byte
-	total     int64
+	printed   int64 // bytes before masking
+	total     int64 // bytes after masking
 	truncated bool
 	err       error // the files are given up; the tail goes on
 	left      int64 // bytes that were left out for want of room
@@ -70,6 +72,17 @@ func newOutput(dir string, limit int64, room *room) *output {
 func (o *output) write(s *streamFiles, p []byte) (over bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.printed += int64(len(p))
+	if o.masking == nil {
+		o.keep(s, p)
+	} else {
+		o.masking.write(s.name, p, func(masked []byte) { o.keep(s, masked) })
+	}
+	return o.printed > o.limit
+}
+
+// keep adds masked bytes to the tail and to the files.
+func (o *output) keep(s *streamFiles, p []byte) {
 	o.total += int64(len(p))
 	o.keepTail(p)
 	switch {
@@ -80,7 +93,6 @@ func (o *output) write(s *streamFiles, p []byte) (over bool) {
 			o.miss(s, int64(len(p)-n), err)
 		}
 	}
-	return o.total > o.limit
 }
 
 // miss leaves out the next n bytes of a stream. Where there was no room for them there may
@@ -221,10 +233,23 @@ func (o *output) closeFiles() {
 	}
 }
 
+// finishMasking stores the bytes that were held back, and the exact file.
+func (o *output) finishMasking() {
+	for _, s := range []*streamFiles{&o.out, &o.errs} {
+		o.masking.streams[s.name].Flush(func(masked []byte) { o.keep(s, masked) })
+	}
+	if err := o.masking.storeExact(o.dir); err != nil && o.err == nil {
+		o.err = err
+	}
+}
+
 // finish closes the files and puts what is known of the output into a result.
 func (o *output) finish(r *Result) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	if o.masking != nil {
+		o.finishMasking()
+	}
 	o.closeFiles()
 	r.Tail, r.OutputBytes, r.Truncated = o.tail, o.total, o.truncated
 	switch why := o.unstored.Load(); {

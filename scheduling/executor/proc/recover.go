@@ -38,7 +38,7 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 		} else if err != nil {
 			return err
 		}
-		m.attempts[id] = &attempt{id: id, state: Ended, dir: rec.Dir, result: r}
+		m.attempts[id] = &attempt{id: id, state: Ended, dir: rec.Dir, result: r, keepsExact: rec.Dir != ""}
 	}
 	return nil
 }

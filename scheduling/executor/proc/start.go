@@ -51,6 +51,7 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 		chatty: &m.chatty, container: req.Container != nil,
 		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
+	a.out.masking, a.keepsExact = newMasking(&req), req.KeepExact > 0 && req.OutputDir != ""
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	now := Mono()

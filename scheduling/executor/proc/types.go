@@ -114,6 +114,10 @@ type StartRequest struct {
 	// OutputLimit is the most bytes OutputDir holds, both streams together; 0
 	// means DefaultOutputLimit.
 	OutputLimit int64 `json:"output_limit,omitempty"`
+	// Secrets are masked in the output before it is stored, and in the Result.
+	Secrets []string `json:"secrets,omitempty"`
+	// KeepExact is how many bytes at the end of the standard output must remain available unmasked; see [Exact].
+	KeepExact int `json:"keep_exact,omitempty"`
 }
 
 // Reasons for which an attempt is ended; a caller of Kill may use its own.
@@ -145,7 +149,7 @@ type Result struct {
 	EndedMono   int64 `json:"ended_mono"`
 	// Tail is the end of the output, both streams in the order of arrival.
 	Tail []byte `json:"tail,omitempty"`
-	// OutputBytes is what the program printed, kept or not.
+	// OutputBytes is the size of the whole output after masking, kept or not.
 	OutputBytes int64 `json:"output_bytes,omitempty"`
 	// Truncated means that OutputDir does not hold all of it.
 	Truncated bool `json:"truncated,omitempty"`

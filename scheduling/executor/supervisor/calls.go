@@ -68,7 +68,8 @@ func checkText(req proc.StartRequest) error {
 	return nil
 }
 
-// checkKnown refuses what this supervisor would leave out.
+// checkKnown refuses a request that has a field which this supervisor would ignore. Secrets are an exception, because
+// refusing them would stop jobs that ran before the upgrade. The agent masks that output when it is read.
 func (c *Client) checkKnown(req proc.StartRequest) error {
 	for _, f := range []struct {
 		name  string

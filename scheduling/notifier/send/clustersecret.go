@@ -32,20 +32,3 @@ func (s *Sender) open(n *model.Notification) (opened *model.Notification, values
 	out.Target = target
 	return &out, values, nil
 }
-
-// withoutValues hides values in the text of an error: it stands in the log and in the API's answers.
-func withoutValues(err error, values []string) error {
-	if err == nil || len(values) == 0 {
-		return err
-	}
-	return &hidden{err, model.HideValues(err.Error(), values)}
-}
-
-// hidden is an error with another text.
-type hidden struct {
-	cause error
-	text  string
-}
-
-func (e *hidden) Error() string { return e.text }
-func (e *hidden) Unwrap() error { return e.cause }

@@ -80,6 +80,6 @@ func (t *try) command(ctx context.Context) error {
 	return t.sender.cfg.Exec(ctx, model.Program{
 		ID:   fmt.Sprintf("receiver:%s:%d", t.id(), t.Try),
 		Argv: append([]string{t.spec.Command}, t.spec.Args...), Env: environment(env, &t.Items[0].Event, t.Try, body),
-		User: t.spec.User, Timeout: time.Duration(t.spec.Limit()),
+		User: t.spec.User, Timeout: time.Duration(t.spec.Limit()), Secrets: t.values,
 	})
 }

@@ -2,14 +2,13 @@ package send
 
 import (
 	"cmp"
-	"encoding/base64"
 	"errors"
-	"html"
 	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -78,28 +77,25 @@ func (t *try) concealURL() {
 	}
 }
 
-// conceal adds values to those that no error may show, in each form in which a server may repeat them.
+// conceal adds values to those that no error may show.
 func (t *try) conceal(values ...string) {
-	for _, value := range values {
-		if len(value) <= 3 { // model.HideValues leaves these
-			continue
-		}
-		quoted := marshal(value)
-		t.values = append(t.values, value, strings.TrimSpace(value), url.QueryEscape(value), url.PathEscape(value), html.EscapeString(value),
-			string(quoted[1:len(quoted)-1]), base64.StdEncoding.EncodeToString([]byte(value)))
-	}
+	t.values = append(t.values, values...)
 }
 
 // hide returns a text without the secrets, and without longer parts of them: it may have been cut within one.
 func (t *try) hide(text string) string {
 	const part = 12
-	text = model.HideValues(text, t.values)
+	text = mask.New(t.values).Text(text)
 	places := map[string][]int{}
 	for i := 0; i+part <= len(text); i++ {
 		places[text[i:i+part]] = append(places[text[i:i+part]], i)
 	}
 	secret := make([]bool, len(text))
+	var forms []string
 	for _, value := range t.values {
+		forms = append(forms, mask.Forms(value)...)
+	}
+	for _, value := range forms {
 		for i := 0; i+part <= len(value); i++ {
 			for _, at := range places[value[i:i+part]] {
 				copy(secret[at:], slices.Repeat([]bool{true}, part))
@@ -129,3 +125,12 @@ func (t *try) withoutSecrets(err error) error {
 	}
 	return &hidden{err, text}
 }
+
+// hidden is an error with another text.
+type hidden struct {
+	cause error
+	text  string
+}
+
+func (e *hidden) Error() string { return e.text }
+func (e *hidden) Unwrap() error { return e.cause }

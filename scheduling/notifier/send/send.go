@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -62,13 +63,15 @@ func (s *Sender) Notify(ctx context.Context, n *model.Notification) error {
 		return err
 	}
 	if n.Kind != model.NotifyExec {
-		return withoutValues(s.post(ctx, n, values), values)
+		secrets := mask.New(values)
+		return secrets.Error(s.post(ctx, n, secrets))
 	}
 	command, err := commandOf(n)
 	if err != nil {
 		return err
 	}
-	return withoutValues(s.cfg.Exec(ctx, command), values)
+	command.Secrets = values
+	return mask.New(values).Error(s.cfg.Exec(ctx, command))
 }
 
 // try is one try at a receiver.

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,8 +29,8 @@ const (
 )
 
 // post makes one try. The error holds neither the URL, which may be a secret, nor
-// the secret, nor any of the values, also where the answer repeats them.
-func (s *Sender) post(ctx context.Context, n *model.Notification, values []string) error {
+// the secret, nor any of the secrets, also where the answer repeats them.
+func (s *Sender) post(ctx context.Context, n *model.Notification, secrets *mask.Set) error {
 	body, err := Encode(&n.Event)
 	if err != nil {
 		return err
@@ -44,7 +45,7 @@ func (s *Sender) post(ctx context.Context, n *model.Notification, values []strin
 	}
 	req.Header.Set("Content-Type", jsonType)
 	sign(req, &n.Event, n.Tries+1, body, secret, s.cfg.Wall())
-	a, err := s.exchange(req, n.Target.Limit(), func(text string) string { return model.HideValues(text, values) })
+	a, err := s.exchange(req, n.Target.Limit(), secrets.Text)
 	if err != nil {
 		return err
 	}

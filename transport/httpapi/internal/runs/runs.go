@@ -121,7 +121,9 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	}
 	for _, name := range names {
 		if t := tasks[name]; t != nil {
-			row.Tasks = append(row.Tasks, api.Task{RunTask: *t, DependsOn: depends[name], Running: running[name], Items: shards[name]})
+			task := api.Task{RunTask: *t, DependsOn: depends[name], Running: running[name], Items: shards[name]}
+			task.Output = t.ShownOutput()
+			row.Tasks = append(row.Tasks, task)
 		}
 	}
 	return row, newest

@@ -1,0 +1,82 @@
+package model
+
+import (
+	"maps"
+	"slices"
+)
+
+// MaskedOutput accompanies the output or the items of a task if they contain secrets. Later tasks get the exact
+// values, and people see the masked ones. The node that ran the task computes it, because only that node knows the
+// secrets that the attempt used.
+type MaskedOutput struct {
+	// Output is the masked last line.
+	Output string `codec:"o,omitempty" json:"output,omitempty"`
+	// Items are the masked items, each shortened to what the name of a shard needs. It is nil if no item has a secret.
+	Items []string `codec:"i,omitempty" json:"items,omitempty"`
+	// OutputSecrets and ItemSecrets are the parts that were masked. Tasks that read the values mask them too.
+	OutputSecrets []string `codec:"os,omitempty" json:"output_secrets,omitempty"`
+	ItemSecrets   []string `codec:"is,omitempty" json:"item_secrets,omitempty"`
+}
+
+// ShownOutput returns the task's output with its secrets masked.
+func (t *RunTask) ShownOutput() string {
+	if t.Masked != nil {
+		return t.Masked.Output
+	}
+	return t.Output
+}
+
+// ShownItems returns the task's items with their secrets masked, for the names of shards.
+func (t *RunTask) ShownItems() []string {
+	if t.Masked != nil && len(t.Masked.Items) == len(t.Items) {
+		return t.Masked.Items
+	}
+	return t.Items
+}
+
+// MaskedParams describes the parameters of a run that contain secrets. A notify block can pass such values on from the
+// output of a task.
+type MaskedParams struct {
+	// Exact and Shown hold the exact and the masked value of each such parameter.
+	Exact map[string]string `codec:"e,omitempty"`
+	Shown map[string]string `codec:"s,omitempty"`
+	// Secrets are the parts that were masked.
+	Secrets []string `codec:"se,omitempty"`
+}
+
+// SetParams sets the parameters of the run to the given exact values. Params gets the masked form of each value that
+// masked describes; masked may be nil.
+func (r *Run) SetParams(exact map[string]string, masked *MaskedParams) {
+	r.Params, r.Masked = exact, nil
+	if masked == nil {
+		return
+	}
+	r.Params, r.Masked = maps.Clone(exact), &MaskedParams{Exact: map[string]string{}, Shown: map[string]string{}, Secrets: masked.Secrets}
+	for _, name := range slices.Sorted(maps.Keys(masked.Exact)) {
+		if value, ok := exact[name]; ok && value == masked.Exact[name] {
+			r.Params[name], r.Masked.Shown[name], r.Masked.Exact[name] = masked.Shown[name], masked.Shown[name], value
+		}
+	}
+	if len(r.Masked.Exact) == 0 {
+		r.Masked = nil
+	}
+}
+
+// ExactParams returns the values that the tasks of the run get. The caller must not change the map.
+func (r *Run) ExactParams() map[string]string {
+	if r.Masked == nil {
+		return r.Params
+	}
+	exact := map[string]string{}
+	maps.Copy(exact, r.Params)
+	maps.Copy(exact, r.Masked.Exact)
+	return exact
+}
+
+// ParamSecrets returns the secrets that the run's parameters contain.
+func (r *Run) ParamSecrets() []string {
+	if r.Masked == nil {
+		return nil
+	}
+	return r.Masked.Secrets
+}

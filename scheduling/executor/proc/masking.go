@@ -1,0 +1,132 @@
+package proc
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/mask"
+)
+
+// exactFile is the file in an output directory that holds an [Exact].
+const exactFile = "exact.json"
+
+// Exact is the unmasked end of an attempt's standard output, which later tasks read. It is stored only if the request
+// set KeepExact and the stream contained a secret, and only until the agent has reported the attempt.
+type Exact struct {
+	Chunk
+	// Secrets are the secrets of the request that occur in the chunk.
+	Secrets []string `json:"secrets"`
+}
+
+// masking masks the secrets of one attempt in its output. The lock of the output guards it.
+type masking struct {
+	secrets []string
+	set     *mask.Set
+	streams map[Stream]*mask.Stream
+	// exact holds at least the last keep bytes of the standard output, unmasked.
+	exact Chunk
+	keep  int
+}
+
+// newMasking returns nil for a request without secrets.
+func newMasking(req *StartRequest) *masking {
+	set := mask.New(req.Secrets)
+	if set == nil {
+		return nil
+	}
+	return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, streams: map[Stream]*mask.Stream{Stdout: set.Stream(), Stderr: set.Stream()}}
+}
+
+// write calls emit with the masked bytes of p that can be stored now.
+func (m *masking) write(s Stream, p []byte, emit func([]byte)) {
+	if s == Stdout && m.keep > 0 {
+		if len(m.exact.Data) >= 4*m.keep { // trimming rarely keeps the copying cheap
+			m.trimExact()
+		}
+		m.exact.Data = append(m.exact.Data, p...)
+	}
+	m.streams[s].Write(p, emit)
+}
+
+func (m *masking) trimExact() {
+	if over := len(m.exact.Data) - m.keep; over > 0 {
+		m.exact = Chunk{Offset: m.exact.Offset + int64(over), Data: append(m.exact.Data[:0], m.exact.Data[over:]...)}
+	}
+}
+
+// storeExact writes the exact file, if masking has changed a standard output that later tasks read.
+func (m *masking) storeExact(dir string) error {
+	if m.keep == 0 || dir == "" || !m.streams[Stdout].Found() {
+		return nil
+	}
+	m.trimExact()
+	text := string(m.exact.Data)
+	unused := func(secret string) bool { return mask.New([]string{secret}).Text(text) == text }
+	encoded, err := json.Marshal(Exact{Chunk: m.exact, Secrets: slices.DeleteFunc(slices.Clone(m.secrets), unused)})
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, exactFile), encoded, 0o600)
+}
+
+// Exact returns the unmasked end of the standard output. It returns nil if the stored stream is itself exact.
+func (l Logs) Exact() (*Exact, error) {
+	encoded, err := os.ReadFile(filepath.Join(l.Dir, exactFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	exact := new(Exact)
+	if err == nil {
+		err = json.Unmarshal(encoded, exact)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the unmasked output: %w", err)
+	}
+	return exact, nil
+}
+
+// Tail returns the last n bytes, or all bytes if there are fewer.
+func (e *Exact) Tail(n int) Chunk {
+	skip := max(len(e.Data)-n, 0)
+	return Chunk{Offset: e.Offset + int64(skip), Data: e.Data[skip:]}
+}
+
+// removeExact deletes the exact file of an output directory. If that fails, the file is removed with the directory.
+func removeExact(dir string) { _ = os.Remove(filepath.Join(dir, exactFile)) }
+
+// Masked returns logs whose reads overwrite the secrets of the set with asterisks. It protects output that was stored
+// unmasked, by a supervisor older than protocol version 8. growing reports whether the attempt may still print.
+func (l Logs) Masked(set *mask.Set, growing func() bool) Logs {
+	if set != nil {
+		l.overlay = &overlay{set, growing}
+	}
+	return l
+}
+
+type overlay struct {
+	set     *mask.Set
+	growing func() bool
+}
+
+// overwrite masks a chunk. It also reads the bytes around the chunk, because a secret may cross either end.
+func (l Logs) overwrite(s Stream, c Chunk) (Chunk, error) {
+	stored, growing := OpenLogs(l.Dir), l.overlay.growing()
+	from := max(c.Offset-mask.MaxPattern, 0)
+	before, err := stored.Range(s, from, mask.MaxPattern)
+	if err != nil {
+		return Chunk{}, err
+	}
+	after, err := stored.Range(s, c.Offset+int64(len(c.Data)), mask.MaxPattern)
+	if err != nil {
+		return Chunk{}, err
+	}
+	lead := before.Data[:min(max(c.Offset-before.Offset, 0), int64(len(before.Data)))]
+	text := slices.Concat(lead, c.Data, after.Data)
+	l.overlay.set.Overwrite(text, growing)
+	return Chunk{Offset: c.Offset, Data: text[len(lead):][:len(c.Data)]}, nil
+}
