@@ -16,18 +16,19 @@ func TestCheckUsers(t *testing.T) {
 		spec model.JobSpec
 		want string
 	}{
-		"its user":       {spec("a", 0, exec("www")), ""},
-		"another's":      {spec("a", 0, exec("root")), `task "t" runs as root: write user = "www", or one of 33:33`},
-		"none":           {spec("a", 0, exec("")), "names no user"},
-		"a group more":   {spec("a", 0, exec("www:0")), "runs as www:0"},
-		"the second":     {spec("a", 0, exec("www"), model.Task{Name: "u", Command: "true"}), `task "u" names no user`},
-		"a shell":        {spec("a", 0, model.Task{Name: "t", Driver: model.DriverShell, Command: "true"}), "names no user"},
-		"no process":     {spec("a", 0, task("t"), model.Task{Name: "h", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://x"}}), ""},
-		"a hook":         {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyExec, Command: "tell"}}}, "notify[0], an exec, names no user"},
-		"a hook as it":   {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyExec, Command: "tell", User: "33:33"}}}, ""},
-		"a webhook":      {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyWebhook, URL: "http://x", Secret: "s"}}}, ""},
-		"a secret file":  {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyWebhook, URL: "http://x", SecretFile: "/etc/x"}}}, "secret_file is read as"},
-		"unknown driver": {spec("a", 0, model.Task{Name: "t", Driver: "new"}), "names no user"},
+		"its user":        {spec("a", 0, exec("www")), ""},
+		"another's":       {spec("a", 0, exec("root")), `task "t" runs as root: write user = "www", or one of 33:33`},
+		"none":            {spec("a", 0, exec("")), "names no user"},
+		"a group more":    {spec("a", 0, exec("www:0")), "runs as www:0"},
+		"the second":      {spec("a", 0, exec("www"), model.Task{Name: "u", Command: "true"}), `task "u" names no user`},
+		"a shell":         {spec("a", 0, model.Task{Name: "t", Driver: model.DriverShell, Command: "true"}), "names no user"},
+		"no process":      {spec("a", 0, task("t"), model.Task{Name: "h", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://x"}}), ""},
+		"a hook":          {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyExec, Command: "tell"}}}, "notify[0], an exec, names no user"},
+		"a hook as it":    {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyExec, Command: "tell", User: "33:33"}}}, ""},
+		"a webhook":       {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyWebhook, URL: "http://x", Secret: "s"}}}, ""},
+		"a secret file":   {model.JobSpec{Name: "a", Notify: []model.Notify{{Kind: model.NotifyWebhook, URL: "http://x", SecretFile: "/etc/x"}}}, "secret_file is read as"},
+		"a path, no user": {model.JobSpec{Name: "a", Tasks: []model.Task{task("t")}, Triggers: []model.Trigger{{Kind: model.TriggerPath, Path: "/root"}}}, "watched as the agent's user"},
+		"unknown driver":  {spec("a", 0, model.Task{Name: "t", Driver: "new"}), "names no user"},
 	} {
 		err := c.spec.CheckUsers([]string{"www", "33:33"})
 		if (err == nil) != (c.want == "") || !strings.Contains(fmt.Sprint(err), c.want) {

@@ -23,6 +23,9 @@ func (s *JobSpec) CheckUsers(users []string) error {
 			return err
 		}
 	}
+	if slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerPath }) && len(s.Tasks) > 0 && s.WatchingTask() == nil {
+		return fmt.Errorf("job %s: no task runs a process, so its path trigger would be watched as the agent's user: add a task with user = %q", s.Key(), users[0])
+	}
 	for i := range s.Notify {
 		n := &s.Notify[i]
 		if n.SecretFile != "" {

@@ -69,6 +69,18 @@ func (s *JobSpec) Gate() *Task {
 	return &s.Tasks[0]
 }
 
+// WatchingTask returns the task as whose user the job's paths are watched: the gate if it runs a process, and otherwise
+// the first task that does. It returns nil if no task runs a process.
+func (s *JobSpec) WatchingTask() *Task {
+	if gate := s.Gate(); gate.DriverKind().Process {
+		return gate
+	}
+	if i := slices.IndexFunc(s.Tasks, func(t Task) bool { return t.DriverKind().Process }); i >= 0 {
+		return &s.Tasks[i]
+	}
+	return nil
+}
+
 // WatchRules is what the nodes watch for a job, and which nodes do.
 type WatchRules struct {
 	Triggers []Trigger `codec:"t"`

@@ -24,17 +24,23 @@ const (
 // of the inode is left out: on some file systems it changes with a mount.
 type stamp struct{ size, modified, changed int64 }
 
-// listWithin is list that returns when ctx ends. A call into a file system that hangs cannot be ended, so its
-// goroutine stays behind until the kernel lets go of it.
-func listWithin(ctx context.Context, watched string) (map[string]stamp, error) {
+// asOwner calls a function with the file permissions of the user on whose behalf a path is watched.
+type asOwner func(func()) error
+
+// listWithin calls list as the path's owner, and returns when ctx ends. A call into a file system that hangs cannot be
+// interrupted, so its goroutine stays behind until the call returns.
+func listWithin(ctx context.Context, watched string, as asOwner) (map[string]stamp, error) {
 	type answer struct {
 		files map[string]stamp
 		err   error
 	}
 	done := make(chan answer, 1)
 	go func() {
-		files, err := list(watched)
-		done <- answer{files, err}
+		var a answer
+		if err := as(func() { a.files, a.err = list(watched) }); err != nil {
+			a.err = err
+		}
+		done <- a
 	}()
 	select {
 	case a := <-done:

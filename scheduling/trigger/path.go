@@ -41,8 +41,8 @@ type file struct {
 	since time.Time
 }
 
-func newPathSource(path string, delay time.Duration) *pathSource {
-	return &pathSource{list: func(ctx context.Context) (map[string]stamp, error) { return listWithin(ctx, path) }, quiet: cmp.Or(delay, defaultQuiet)}
+func newPathSource(path string, delay time.Duration, as asOwner) *pathSource {
+	return &pathSource{list: func(ctx context.Context) (map[string]stamp, error) { return listWithin(ctx, path, as) }, quiet: cmp.Or(delay, defaultQuiet)}
 }
 
 func (p *pathSource) look(ctx context.Context, logged string) (*sighting, bool, error) {

@@ -34,7 +34,7 @@ func inScene(t *testing.T, delay time.Duration, play func(*scene)) {
 }
 
 func (s *scene) restart(delay time.Duration) {
-	s.source = newPathSource("", delay)
+	s.source = newPathSource("", delay, nil)
 	s.source.list = func(context.Context) (map[string]stamp, error) { return maps.Clone(s.files), nil }
 }
 
@@ -203,7 +203,7 @@ func BenchmarkLook(b *testing.B) {
 		}
 	}
 	b.Run("look", func(b *testing.B) {
-		source := newPathSource(dir, 0)
+		source := newPathSource(dir, 0, func(f func()) error { f(); return nil })
 		for b.Loop() {
 			if _, _, err := source.look(b.Context(), source.digest); err != nil {
 				b.Fatal(err)

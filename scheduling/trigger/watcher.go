@@ -1,6 +1,7 @@
 package trigger
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"slices"
@@ -22,7 +23,7 @@ const (
 	reportTimeout = 5 * time.Second
 )
 
-// Watcher watches the triggers of one node. All fields are required.
+// Watcher watches the triggers of one node. All fields but JobUser and As are required.
 type Watcher struct {
 	Store  *fsm.Store
 	NodeID string
@@ -31,6 +32,10 @@ type Watcher struct {
 	// Report has the leader commit a report. It is called concurrently.
 	Report func(context.Context, model.NoteTrigger) error
 	Logger *slog.Logger
+	// JobUser is the user of tasks that name none; empty means the agent's user.
+	JobUser string
+	// As calls f with the file permissions of a user. If it is nil, paths are read as the agent's user.
+	As func(user string, f func()) error
 }
 
 // watchKey names a trigger under the rules of one epoch.
@@ -109,7 +114,7 @@ type source interface {
 func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	var src source = &bootSource{w.Boot, time.Duration(t.Delay)}
 	if t.Kind == model.TriggerPath {
-		src = newPathSource(t.Path, time.Duration(t.Delay))
+		src = newPathSource(t.Path, time.Duration(t.Delay), w.asUserOf(key.job))
 	}
 	problem := ""
 	for ctx.Err() == nil {
@@ -134,6 +139,31 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 			w.report(ctx, key, logged, s)
 		}
 		tick.Sleep(ctx, min(max(lookEvery, idleShare*took), time.Minute))
+	}
+}
+
+// asUserOf returns a function that reads files as the user of a job's current version. That function must not be called
+// concurrently.
+func (w *Watcher) asUserOf(key model.JobKey) asOwner {
+	var known *model.JobVersion
+	var user string
+	return func(f func()) error {
+		if w.As == nil {
+			f()
+			return nil
+		}
+		v := w.Store.Read()
+		job := v.Job(key)
+		if job == nil {
+			return model.ErrNotFound
+		}
+		if version := v.Version(key, job.Version); version != known {
+			known, user = version, w.JobUser
+			if t := version.Spec().WatchingTask(); t != nil {
+				user = cmp.Or(t.User, w.JobUser)
+			}
+		}
+		return w.As(user, f)
 	}
 }
 

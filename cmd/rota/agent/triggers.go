@@ -14,7 +14,10 @@ const pathTrigger = "/v1/internal/trigger"
 
 // watchTriggers reports this machine's boot and the changes of its paths until ctx ends.
 func (a *Agent) watchTriggers(ctx context.Context) error {
-	w := trigger.Watcher{Store: a.store, NodeID: a.self.ID, Boot: a.seams.Boot, Report: a.nodes.sendTrigger, Logger: a.logger}
+	w := trigger.Watcher{
+		Store: a.store, NodeID: a.self.ID, Boot: a.seams.Boot, Report: a.nodes.sendTrigger, Logger: a.logger,
+		JobUser: a.cfg.JobUser, As: proc.NewInspector().As,
+	}
 	return w.Run(ctx)
 }
 

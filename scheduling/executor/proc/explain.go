@@ -22,7 +22,8 @@ const byteOrderMark = "\xEF\xBB\xBF" // which some editors write before UTF-8
 // the kernel does not say which of folder, program and interpreter it means. It reads
 // files, and may hang where their file system does.
 func explain(path string, req StartRequest, err error) string {
-	if st, serr := os.Stat(req.Dir); serr != nil || !st.IsDir() {
+	// A directory that the user may not reach is reported below, together with the user.
+	if st, serr := os.Stat(req.Dir); serr != nil && !errors.Is(serr, os.ErrPermission) || serr == nil && !st.IsDir() {
 		if serr == nil {
 			serr = unix.ENOTDIR
 		}

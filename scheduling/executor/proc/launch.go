@@ -22,6 +22,8 @@ type launch struct {
 	job forkJob // once the program has been checked
 	// program is what is to run, also if an init is forked instead.
 	program string
+	// cred is the program's user; nil means this process's own.
+	cred *syscall.Credential
 	// decided is set by what goes on with the start: its preflight, or the refusal that came before.
 	decided atomic.Bool
 	// answer is called once, with a refusal, or with nil once a result is sure to
@@ -45,7 +47,7 @@ func (l *launch) queue(f found, err error) {
 	if f.who != nil {
 		req.Env = f.who.environment(req.Env)
 	}
-	l.program = f.path
+	l.program, l.cred = f.path, f.cred
 	l.job = forkJob{path: f.path, cred: f.cred, argv: req.Argv, umask: req.Umask, noNewPrivs: req.NoNewPrivs, privateTmp: req.PrivateTmp}
 	l.forkers().put(turn{ctx: l.ctx, expiry: req.Expiry, run: l.fork, refuse: l.answer})
 }
@@ -127,11 +129,19 @@ func (l *launch) settle(r forkReply) {
 	case r.err != nil:
 		l.a.abandon()
 		l.m.groups.Discard(l.a.group)
-		go func() { l.fail(explain(l.program, l.req, r.err)) }() // it reads the folder, which may hang
+		go func() { l.fail(l.explain(r.err)) }() // it reads files, which may hang
 	default:
 		l.m.run(l.a, l.req, r)
 		l.answer(nil)
 	}
+}
+
+// explain describes a failed exec. It examines files as the attempt's user, because the job's author reads the result.
+func (l *launch) explain(cause error) (text string) {
+	if err := asUser(l.cred, func() { text = explain(l.program, l.req, cause) }); err != nil {
+		return fmt.Sprintf("cannot start %q: %v (%v)", l.program, cause, err)
+	}
+	return text
 }
 
 // isExhausted distinguishes what the kernel could not give from faults of the program.

@@ -1,6 +1,7 @@
 package proc
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -99,7 +100,7 @@ func (l *launch) awaitPreflight(done <-chan struct{}) {
 	}
 }
 
-// find looks up user and program, and reads the program. It may hang.
+// find looks up the user, and then finds and reads the program as that user. It may hang.
 func (m *Manager) find(of lookup) (f found, err error) {
 	select {
 	case m.preflights.running <- struct{}{}:
@@ -118,10 +119,15 @@ func (m *Manager) find(of lookup) (f found, err error) {
 			return f, startFailure{err}
 		}
 	}
-	if f.path, err = lookPath(of.program, of.dir, of.path); err != nil {
+	var missing error
+	err = asUser(f.cred, func() {
+		if f.path, missing = lookPath(of.program, of.dir, of.path); missing == nil {
+			m.touch(f.path, of.dir)
+		}
+	})
+	if err = cmp.Or(err, missing); err != nil {
 		return f, startFailure{err}
 	}
-	m.touch(f.path, of.dir)
 	return f, nil
 }
 

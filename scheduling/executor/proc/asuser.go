@@ -1,0 +1,146 @@
+package proc
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"runtime"
+	"sync"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// asUser calls f with the file permissions of a user, so that f learns nothing about files that the user could not. A
+// nil credential means this process's own user. Goroutines that f starts do not share those permissions.
+func asUser(cred *syscall.Credential, f func()) error {
+	if cred == nil || cred.Uid == 0 {
+		f()
+		return nil
+	}
+	done := make(chan error, 1)
+	go runAs(cred, f, done)
+	return <-done
+}
+
+// runAs calls f on a thread of its own. Credentials belong to a thread, so the rest of the process keeps its own.
+func runAs(cred *syscall.Credential, f func(), done chan<- error) {
+	runtime.LockOSThread()
+	if unix.Gettid() == unix.Getpid() {
+		// A change of credentials would clear the parent-death signal, which the first thread holds for the process.
+		other := make(chan error, 1)
+		go runAs(cred, f, other)
+		err := <-other
+		runtime.UnlockOSThread()
+		done <- err
+		return
+	}
+	own, err := threadRights()
+	if err == nil {
+		if err = own.limitedTo(cred).apply(); err == nil {
+			f()
+		}
+		if own.apply() == nil { // otherwise the thread ends with this goroutine
+			runtime.UnlockOSThread()
+		}
+	}
+	if err != nil {
+		err = fmt.Errorf("cannot read files as uid %d: %w", cred.Uid, err)
+	}
+	done <- err
+}
+
+// rights are the credentials that the kernel checks when a thread accesses a file.
+type rights struct {
+	uid, gid int
+	groups   []int
+	caps     [2]unix.CapUserData
+}
+
+func capHeader() *unix.CapUserHeader {
+	return &unix.CapUserHeader{Version: unix.LINUX_CAPABILITY_VERSION_3}
+}
+
+func threadRights() (r rights, err error) {
+	r.uid, r.gid = os.Geteuid(), os.Getegid()
+	r.groups, err = unix.Getgroups()
+	return r, errors.Join(err, unix.Capget(capHeader(), &r.caps[0]))
+}
+
+// limitedTo returns the rights of a user. They keep only the capabilities that are needed to change back.
+func (r rights) limitedTo(cred *syscall.Credential) rights {
+	r.uid, r.gid, r.groups = int(cred.Uid), int(cred.Gid), nil
+	for _, group := range cred.Groups {
+		r.groups = append(r.groups, int(group))
+	}
+	r.caps[0].Effective &= 1<<unix.CAP_SETUID | 1<<unix.CAP_SETGID
+	r.caps[1].Effective = 0
+	return r
+}
+
+// apply gives the rights to the calling thread alone, unlike the functions of package syscall.
+func (r rights) apply() error {
+	if err := errors.Join(unix.Setgroups(r.groups), unix.Setfsgid(r.gid), unix.Setfsuid(r.uid), unix.Capset(capHeader(), &r.caps[0])); err != nil {
+		return err
+	}
+	// These two calls report no failure, but return the current ID if they are given an invalid one.
+	uid, _ := unix.SetfsuidRetUid(-1)
+	gid, _ := unix.SetfsgidRetGid(-1)
+	if uid != r.uid || gid != r.gid {
+		return unix.EPERM
+	}
+	return nil
+}
+
+// accountLifetime is how long an Inspector uses the result of looking up a user.
+const accountLifetime = time.Minute
+
+// Inspector reads files with the permissions of other users. It is safe for concurrent use.
+type Inspector struct {
+	nss *nss
+
+	mu       sync.Mutex
+	accounts map[string]*account
+	since    time.Time // when accounts was last emptied
+}
+
+// NewInspector returns an Inspector that asks the host's files about users, and then its directory service.
+func NewInspector() *Inspector { return &Inspector{nss: newNSS(), accounts: map[string]*account{}} }
+
+// As calls f with the file permissions of a user (see StartRequest), or with those of this process if user is empty.
+// Goroutines that f starts do not share those permissions. If As returns an error, it has not called f.
+func (in *Inspector) As(user string, f func()) error {
+	if user == "" {
+		return asUser(nil, f)
+	}
+	who, err := in.account(user)
+	if err != nil {
+		return err
+	}
+	cred, err := who.credential(os.Geteuid(), os.Getegid())
+	if err != nil {
+		return err
+	}
+	return asUser(cred, f)
+}
+
+func (in *Inspector) account(user string) (*account, error) {
+	in.mu.Lock()
+	if time.Since(in.since) > accountLifetime {
+		clear(in.accounts)
+		in.since = time.Now()
+	}
+	who := in.accounts[user]
+	in.mu.Unlock()
+	if who != nil {
+		return who, nil
+	}
+	who, err := findUser(user, in.nss.user)
+	if err == nil {
+		in.mu.Lock()
+		defer in.mu.Unlock()
+		in.accounts[user] = who
+	}
+	return who, err
+}
