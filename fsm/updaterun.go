@@ -51,6 +51,11 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand)); why != "" {
 		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
 	}
+	if c.supports(model.FeatureTrustedUpdates) {
+		if err := checkCarriedOutputs(run, old.Spec(), now, stand); err != nil {
+			return nil, err
+		}
+	}
 	r := *run
 	params, err := spec.ResolveLoggedParams(run.ParamsFor(spec))
 	if err != nil {
@@ -86,6 +91,28 @@ func (v *View) mayUpdate(run *model.Run, version uint64) error {
 		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, run.JobKey(), version)
 	case len(run.WaitsFor) > 0:
 		return fmt.Errorf("%w: run %s waits for fires to be retracted: repeat the change in a moment", model.ErrConflict, run.ID)
+	}
+	return nil
+}
+
+// CheckCarriedOutputs refuses to update an active run if the given version of its job would read outputs that a less
+// trusted version has produced. Apply makes the same check, but only with [model.FeatureTrustedUpdates].
+func (v *View) CheckCarriedOutputs(run *model.Run, now *model.JobVersion) error {
+	old := v.Spec(run)
+	if _, gained := now.Spec().GainedUser(old); !gained || run.State.Ended() {
+		return nil
+	}
+	return checkCarriedOutputs(run, old, now, v.progressOf(run, old))
+}
+
+func checkCarriedOutputs(run *model.Run, old *model.JobSpec, now *model.JobVersion, stand map[string]progress) error {
+	user, gained := now.Spec().GainedUser(old)
+	for _, task := range slices.Concat(now.Reads.Lines, now.Reads.Lists) {
+		if gained && stand[task] >= begun {
+			return fmt.Errorf(`%w: run %s cannot go on with version %d: that version has a task that runs as %s, which version %d did not, `+
+				`and it reads the output of task %s, which has already begun: cancel the run, then run "rota retry --latest %[2]s"`,
+				model.ErrConflict, run.ID, now.Version, cmp.Or(user, "the agent's user"), run.Version, task)
+		}
 	}
 	return nil
 }

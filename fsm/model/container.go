@@ -65,17 +65,13 @@ func (c Container) mapTexts(m *textMapper) *Container {
 	return &c
 }
 
-// places yields the texts that decide what runs, and what it sees of the node.
-func (c *Container) places(yield func(*place) bool) bool {
-	if !yield(&place{"the image", c.Image, holdCode}) {
-		return false
-	}
+// places returns the texts that decide which image runs, and which files of the node it sees.
+func (c *Container) places() []place {
+	places := []place{{"the image", c.Image, holdCode}}
 	for _, volume := range c.Volumes {
-		if !yield(&place{"volumes", volume, holdCode}) || !yield(&place{"volumes", volume, holdPath}) {
-			return false
-		}
+		places = append(places, place{"volumes", volume, holdCode}, place{"volumes", volume, holdPath})
 	}
-	return true
+	return places
 }
 
 // CheckContainer refuses a task of the podman driver whose references have made of its texts what no job file may say.

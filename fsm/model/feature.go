@@ -278,4 +278,6 @@ const (
 	FeatureTokenLimits Feature = 8
 	// FeatureMaskedValues stores the masked form of outputs, items and parameters that contain secrets.
 	FeatureMaskedValues Feature = 8
+	// FeatureTrustedUpdates refuses to update a run whose outputs would pass to a version that runs as further users.
+	FeatureTrustedUpdates Feature = 8
 )

@@ -74,7 +74,7 @@ func refersToShard(text string) bool {
 }
 
 // listSuffix makes the name of the task that items_file or items_command stands for.
-const listSuffix = ".items"
+const listSuffix = model.ListSuffix
 
 // addListTask puts the program that prints the items into a task of its own, before the one that is cut by them. It runs
 // where that may, as the same user and within the same bounds.

@@ -40,7 +40,7 @@ func TestRetryLatestChecksParamsAnew(t *testing.T) {
 	for _, who := range []struct {
 		role   string
 		status int
-	}{{"viewer", http.StatusForbidden}, {"operator", http.StatusForbidden}, {"admin", http.StatusOK}} {
+	}{{"viewer", http.StatusForbidden}, {"operator", http.StatusForbidden}, {"admin", http.StatusConflict}} {
 		if rec := w.as(who.role, "POST", "/v1/runs/"+run+"/retry", api.RetryRun{Latest: true}); rec.Code != who.status {
 			t.Errorf("%s: %d %s", who.role, rec.Code, rec.Body)
 		}

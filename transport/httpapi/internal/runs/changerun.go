@@ -117,8 +117,7 @@ func (a *API) SetParallel(w http.ResponseWriter, r *http.Request) error {
 
 func taskOf(r *http.Request) string { return input.Name(r.PathValue("task")) }
 
-// UpdateRun serves POST /v1/runs/{id}/update. The run's params are checked as if they were given to the new version: it
-// may use them where the old one did not.
+// UpdateRun serves POST /v1/runs/{id}/update.
 func (a *API) UpdateRun(w http.ResponseWriter, r *http.Request) error {
 	return a.serveChange(w, r, &struct{}{}, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		version := v.Job(run.JobKey()).Version
@@ -126,11 +125,6 @@ func (a *API) UpdateRun(w http.ResponseWriter, r *http.Request) error {
 		if version == run.Version {
 			return model.OpUpdateRun, cmd, nil
 		}
-		spec := v.Version(run.JobKey(), version).Spec()
-		params := run.ParamsFor(spec)
-		if _, err := spec.ResolveParams(params); err != nil {
-			return 0, nil, err
-		}
-		return model.OpUpdateRun, cmd, auth.CallerOf(r).MayGive(spec, params)
+		return model.OpUpdateRun, cmd, checkUpdate(auth.CallerOf(r), v, run, v.Version(run.JobKey(), version))
 	})
 }

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"math"
 	"net/http"
 	"strconv"
@@ -64,9 +63,7 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	}
 	old := v.Run(id)
 	run, index, err := a.awaitRun(r, fsm.StartRun{Job: old.JobKey(), RetryOf: id}, func(spec *model.JobSpec) (map[string]string, error) {
-		given := old.GivenParams()
-		maps.DeleteFunc(given, func(name, _ string) bool { return spec.Param(name) == nil })
-		return given, nil
+		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
 	})
 	if err != nil {
 		return err
