@@ -6,7 +6,7 @@
 // deleting the old one, with a reload of all agents after each step.
 //
 // HKDF-SHA256 makes from each line a P-256 key for TLS, a key for gossip, an admin's
-// credential, and a key for secrets at rest. None of them gives away the line or another.
+// credential, a key for secrets at rest, and a key for sessions. None of them gives away the line or another.
 //
 // # Connections
 //

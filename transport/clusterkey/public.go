@@ -85,7 +85,8 @@ func (p *PublicKey) Certificate() []byte {
 }
 
 // Server returns how people's connections are answered. Each certificate is made for the name or the
-// address that was called.
+// address that was called. It depends on nothing else, so it stays the same across handshakes, restarts and nodes:
+// a browser remembers an accepted warning by the bytes of the certificate.
 func (p *PublicKey) Server(protocols ...string) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: protocols, SessionTicketsDisabled: true,
@@ -96,11 +97,11 @@ func (p *PublicKey) Server(protocols ...string) *tls.Config {
 func (p *PublicKey) sign(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	names, addresses := namesOf(hello)
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(2), Subject: pkix.Name{CommonName: "rota"}, DNSNames: names, IPAddresses: addresses,
+		SerialNumber: serialOf(fmt.Appendf(nil, "%q %q", names, addresses)), Subject: pkix.Name{CommonName: "rota"}, DNSNames: names, IPAddresses: addresses,
 		NotBefore: notBefore, NotAfter: notAfter,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
-	der, err := x509.CreateCertificate(rand.Reader, template, p.root, &p.private.PublicKey, p.private)
+	der, err := x509.CreateCertificate(nil, template, p.root, &p.private.PublicKey, p.private)
 	if err != nil {
 		return nil, fmt.Errorf("signing a certificate for %v: %w", names, err)
 	}

@@ -25,6 +25,8 @@ type key struct {
 	gossip []byte
 	admin  string
 	seal   []byte
+	// sessions takes the place of seal in [Ring.ForSessions].
+	sessions []byte
 }
 
 // AdminPrefix begins an admin's credential that is made of a key.
@@ -48,6 +50,9 @@ func derive(secret []byte) (*key, error) {
 	}
 	k.admin = AdminPrefix + encode(admin)
 	if k.gossip, err = expand(secret, "gossip"); err != nil {
+		return nil, err
+	}
+	if k.sessions, err = expand(secret, "sessions"); err != nil {
 		return nil, err
 	}
 	k.seal, err = expand(secret, "secrets")

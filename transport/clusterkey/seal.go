@@ -22,6 +22,18 @@ func (k *key) aead() (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
+// ForSessions returns a ring that seals with keys of its own. Anyone who opens the login page can make a node seal a
+// value, and that must not use up the random nonces of the key that protects secrets.
+func (r *Ring) ForSessions() *Ring {
+	other := &Ring{}
+	for _, k := range r.keys {
+		copied := *k
+		copied.seal = k.sessions
+		other.keys = append(other.keys, &copied)
+	}
+	return other
+}
+
 // Seal encrypts a value for a purpose, such as "secret default/db": only [Ring.Open] with the same
 // one gives it back.
 func (r *Ring) Seal(purpose string, value []byte) ([]byte, error) {

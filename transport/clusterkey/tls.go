@@ -2,7 +2,7 @@ package clusterkey
 
 import (
 	"crypto/ecdsa"
-	"crypto/rand"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
@@ -31,12 +31,24 @@ var (
 	notAfter  = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
 )
 
+// serialOf derives a serial number from the content that distinguishes a certificate from the others of its issuer.
+// Firefox refuses a certificate that has the issuer and the serial number of a different one.
+func serialOf(content []byte) *big.Int {
+	sum := sha256.Sum256(content)
+	return new(big.Int).SetBytes(sum[:16])
+}
+
+// selfSigned returns the same certificate for the same key: without randomness the signature follows RFC 6979.
 func selfSigned(private *ecdsa.PrivateKey) (tls.Certificate, error) {
+	public, err := private.PublicKey.Bytes()
+	if err != nil {
+		return tls.Certificate{}, err
+	}
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: NodeName}, DNSNames: []string{NodeName},
+		SerialNumber: serialOf(public), Subject: pkix.Name{CommonName: NodeName}, DNSNames: []string{NodeName},
 		NotBefore: notBefore, NotAfter: notAfter,
 	}
-	der, err := x509.CreateCertificate(rand.Reader, template, template, &private.PublicKey, private)
+	der, err := x509.CreateCertificate(nil, template, template, &private.PublicKey, private)
 	if err != nil {
 		return tls.Certificate{}, fmt.Errorf("signing a certificate: %w", err)
 	}
@@ -80,14 +92,15 @@ func (r *Ring) verify(state tls.ConnectionState) error {
 	return errors.New("the other side shows a certificate that no rota has made")
 }
 
-// namesOf returns what a certificate for a connection should be valid for.
+// namesOf returns the names and addresses for which the certificate of a connection is valid. The node's own address
+// is included only if the client names no host, so that all nodes behind one name present the same certificate.
 func namesOf(hello *tls.ClientHelloInfo) (names []string, addresses []net.IP) {
 	names = []string{"localhost"}
 	if hello.ServerName != "" && hello.ServerName != "localhost" {
 		names = append(names, hello.ServerName)
 	}
 	addresses = []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}
-	if hello.Conn == nil {
+	if hello.Conn == nil || hello.ServerName != "" {
 		return names, addresses
 	}
 	if local, ok := hello.Conn.LocalAddr().(*net.TCPAddr); ok {
