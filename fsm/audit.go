@@ -215,6 +215,8 @@ func subjectOfOperator(v *View, command any) string {
 		return "cluster time: " + cmd.At.Add(cmd.Correction-cmd.Was).String()
 	case *PutToken:
 		return "token " + cmd.Token.Name + ": " + cmd.Token.Role
+	case *EndSessions:
+		return cmd.subject()
 	case *DeleteToken:
 		return "token " + cmd.Name
 	case *PutSecret:

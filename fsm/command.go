@@ -96,6 +96,7 @@ var dispatch = makeDispatch(
 	def(model.OpKeepPublicKey, "keep_public_key", applyKeepPublicKey),
 	def(model.OpPutToken, "put_token", applyPutToken),
 	def(model.OpDeleteToken, "delete_token", applyDeleteToken),
+	def(model.OpEndSessions, "end_sessions", applyEndSessions),
 	def(model.OpPutSecret, "put_secret", applyPutSecret),
 	def(model.OpDeleteSecret, "delete_secret", applyDeleteSecret),
 	def(model.OpNoteOutage, "note_outage", applyNoteOutage),

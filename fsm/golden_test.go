@@ -59,6 +59,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpKeepPublicKey: func() any { return new(KeepPublicKey) },
 	model.OpPutToken:      func() any { return new(PutToken) },
 	model.OpDeleteToken:   func() any { return new(DeleteToken) },
+	model.OpEndSessions:   func() any { return new(EndSessions) },
 	model.OpPutSecret:     func() any { return new(PutSecret) },
 	model.OpDeleteSecret:  func() any { return new(DeleteSecret) },
 

@@ -377,6 +377,10 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 	if v.index%3 == 0 {
 		return a.changeSecret(v, id)
 	}
+	if v.index%6 == 1 {
+		session := model.SessionRef{ID: id, Index: v.index / 2, ExpiresAt: a.now + second}
+		return model.OpEndSessions, []EndSessions{{a.now, name, &session}, {a.now, name, nil}, {a.now, "", nil}}[v.index/6%3]
+	}
 	if a.rng.IntN(3) == 0 {
 		return model.OpDeleteToken, DeleteToken{a.now, "author", name}
 	}

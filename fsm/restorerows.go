@@ -44,6 +44,7 @@ func (s *restoration) take(table table, obj any) error {
 		if row.Success == nil || s.cmd.CatchUp { // otherwise its followers may have run since
 			s.next.load(table, obj)
 		}
+	case *signOut: // restoreSignOuts keeps those of this cluster
 	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
 		// They are about the machines of the other cluster, and about its restores.
 	default:
@@ -123,6 +124,7 @@ func (s *restoration) finish() {
 	s.restoreTokens(settings)
 	s.putSettings(settings)
 	s.restoreNodes()
+	s.restoreSignOuts()
 	s.restoreSecrets()
 	s.restoreAudit()
 	s.restoreNotifications()

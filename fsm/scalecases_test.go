@@ -420,6 +420,8 @@ func clusterCases() []scaleCase {
 			return PutSecret{Namespace: model.DefaultNamespace, Name: "x", Sealed: []byte("x")}
 		})},
 		{op: model.OpPutToken, name: "full", state: fullTables, command: fixed(PutToken{At: later, Token: scaleToken(model.MaxTokens)})},
+		{op: model.OpEndSessions, name: "full", state: signedOut, command: fixed(EndSessions{Name: "x"})},
+		{op: model.OpEndSessions, name: "expired", state: signedOut, command: fixed(EndSessions{At: later.Add(2 * model.MaxSessionLifetime), Name: "x"})},
 		{op: model.OpDeleteToken, name: "full", state: fullTables, command: fixed(DeleteToken{At: later, Name: numberedName("t", 0)})},
 		{op: model.OpPutSecret, name: "full", state: fullTables, command: fixed(PutSecret{Namespace: model.DefaultNamespace, Name: "x", Sealed: make([]byte, model.MaxSecretBytes)})},
 		{op: model.OpDeleteSecret, name: "full", state: fullTables, command: fixed(DeleteSecret{Namespace: model.DefaultNamespace, Name: numberedName("s", 0)})},

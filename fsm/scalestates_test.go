@@ -279,6 +279,12 @@ var (
 		s.must(model.OpApplyFile, model.ApplyFile{Pools: s.pools(), PutJobs: model.PutJobs{At: s.now}})
 		s.putReceivers(s.receivers("https://hooks.example/1")...)
 	}}
+	// signedOut has the most rows of sign-outs.
+	signedOut = &scaleState{func(s *scaledLab) {
+		for i := range s.of(maxSignOuts) {
+			s.must(model.OpEndSessions, EndSessions{At: s.now, Name: numberedName("u", i)})
+		}
+	}}
 	// failingJobs has a receiver with the most alerts and notifications, and the most notifications of notify blocks.
 	failingJobs = &scaleState{func(s *scaledLab) {
 		s.putReceivers(receiver("hook", model.ReceiverWebhook))

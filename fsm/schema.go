@@ -43,6 +43,7 @@ const (
 	tableWatches       // job: its boot and path triggers, and what each node has seen of them
 	tableQuarantines   // job, version, task: the nodes on which it could not start
 	tableBacklog       // job, kind, run or node: work that is left to later entries
+	tableSignOuts      // name: the sessions of a token or person that were ended before they expired
 
 	tableCount
 )
@@ -152,6 +153,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
 	tableOf(tableQuarantines, "quarantines", storage.IndexOf(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 	tableOf(tableBacklog, "backlog", storage.IndexOf(indexID, (*BacklogItem).key), storage.IndexOf(byPending, (*BacklogItem).orderKey)),
+	tableOf(tableSignOuts, "sign_outs", storage.IndexOf(indexID, func(s *signOut) []byte { return signOutKey(s.Name) })),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

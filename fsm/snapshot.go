@@ -70,6 +70,7 @@ var rowTypes = []rowType{
 	{72, tableWatches, func() any { return new(model.Watch) }},
 	{80, tableQuarantines, func() any { return new(model.Quarantine) }},
 	{90, tableBacklog, func() any { return new(BacklogItem) }},
+	{100, tableSignOuts, func() any { return new(signOut) }},
 }
 
 type snapshot struct {

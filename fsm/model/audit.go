@@ -17,7 +17,7 @@ type AuditRow struct {
 // Actor is who asked for a change: it stands in the change's entry of the log, between
 // the envelope and the body. What the scheduler does itself has none.
 type Actor struct {
-	// Kind is "token", "key_file" or "anonymous".
+	// Kind is "token", "oidc", "key_file" or "anonymous".
 	Kind string `codec:"k" json:"kind"`
 	// Name is that of the token. Claimed: it is only what the caller says of itself.
 	Name    string `codec:"n,omitempty" json:"principal,omitempty"`
@@ -29,6 +29,7 @@ type Actor struct {
 // Kinds of actors, by what they have shown.
 const (
 	ActorToken     = "token"
+	ActorOIDC      = "oidc"
 	ActorKeyFile   = "key_file"
 	ActorAnonymous = "anonymous"
 )

@@ -92,6 +92,8 @@ const (
 	OpAbortRun      Opcode = 151 // POST /v1/runs/{id}/cancel with force
 
 	OpContinueBacklog Opcode = 160 // the leader, while work remains that was too large for one entry
+
+	OpEndSessions Opcode = 170 // POST /logout; DELETE /v1/sessions
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -267,6 +267,8 @@ const (
 	FeatureBackfillsResume Feature = 8
 	// FeatureRollbackTargets keeps the version that a rollback goes to, however many versions calendars have made since.
 	FeatureRollbackTargets Feature = 8
+	// FeatureSessions records sign-outs, and allows the actor kind "oidc". Nodes issue no sessions without it.
+	FeatureSessions Feature = 8
 	// FeatureRevivePaused lets a rollback bring back a deleted job in the paused state.
 	FeatureRevivePaused Feature = 8
 	// FeatureBacklog bounds the work of a log entry. A command that has used its budget refuses its remaining items, and
