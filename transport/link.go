@@ -166,7 +166,7 @@ var ErrPlain = errors.New("this cluster is secured, and the request came without
 
 // OnlyTLS passes on what a node may answer over the connection that it came by. Once plain requests
 // are refused, refuse gets an error that wraps ErrPlain for them; questions after a node's health
-// are let through, as load balancers ask them.
+// are let through, as load balancers ask them, and browsers are redirected to https.
 func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), next http.Handler) http.Handler {
 	if l == nil {
 		return next
@@ -178,7 +178,9 @@ func (l *Link) OnlyTLS(refuse func(http.ResponseWriter, *http.Request, error), n
 		}
 		w.Header().Set("Connection", "close") // so that the next one comes with TLS
 		if l.RefusesPlain() {
-			refuse(w, r, ErrPlain)
+			if !redirectToTLS(w, r) {
+				refuse(w, r, ErrPlain)
+			}
 			return
 		}
 		next.ServeHTTP(w, r)
