@@ -135,6 +135,7 @@ func (c *Client) Addr() string { return c.agents.String() }
 func (c *Client) Close() {
 	c.http.CloseIdleConnections()
 	c.pinned.closeIdle()
+	c.secrets.proxies.closeIdle()
 }
 
 // request is one call: what is sent and how long its answer may take.

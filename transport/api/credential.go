@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
@@ -18,34 +19,50 @@ import (
 // all connections use TLS, also to addresses that say http, and the credential never goes out in
 // plain.
 type Credential struct {
-	// Token is the text that "rota token create" has printed.
+	// Token is the text that "rota token create" has printed, or the credential of a session.
 	Token string
 	// Keys are those of the cluster's key file. An agent that speaks no TLS, since its cluster is open,
 	// is then talked to in plain, without a credential; not so at an address that says https.
 	Keys *clusterkey.Ring
 	// User is who the caller says that it is, for the audit where a credential has no name.
 	User string
+	// Roots verify the certificate of a reverse proxy at an address that says https. If it is nil, the system's roots do.
+	Roots *x509.CertPool
+	// RequireTLS makes a client that has neither a token nor keys use TLS with every address.
+	RequireTLS bool
 }
 
 // SetCredential has the client show a credential. Call it before any other method. The error is about
 // the form of the token.
 func (c *Client) SetCredential(credential Credential) error {
-	s := &secrets{user: credential.User}
+	s := &secrets{user: credential.User, requireTLS: credential.RequireTLS}
 	transport := c.http.Transport.(*http.Transport)
+	verifying := &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: credential.Roots}
 	switch {
 	case credential.Token != "":
-		token, err := model.ParseToken(credential.Token)
+		pin, err := pinOf(credential.Token)
 		if err != nil {
 			return err
 		}
-		s.authorization = "Bearer " + credential.Token
-		transport.TLSClientConfig = clusterkey.Pinned(token.Pin)
+		s.authorization, s.proxies.config = "Bearer "+credential.Token, verifying
+		transport.TLSClientConfig = clusterkey.Pinned(pin)
 	case credential.Keys != nil:
 		s.authorization, s.mayBePlain = "Bearer "+credential.Keys.Admin(), true
 		transport.TLSClientConfig = credential.Keys.Client()
+	case credential.Roots != nil:
+		transport.TLSClientConfig = verifying
 	}
 	c.secrets = s
 	return nil
+}
+
+// pinOf returns the pin in a token or in the credential of a session.
+func pinOf(credential string) (string, error) {
+	if session, ok := ParseSession(credential); ok {
+		return session.Pin, nil
+	}
+	token, err := model.ParseToken(credential)
+	return token.Pin, err
 }
 
 // ErrUnproven: a request was not sent, since its answer matters and any program could have made it up.
@@ -57,6 +74,8 @@ type secrets struct {
 	authorization string // empty: it has none, and calls agents as their addresses say
 	user          string
 	mayBePlain    bool
+	requireTLS    bool
+	proxies       proxies
 
 	mu    sync.Mutex
 	plain map[string]bool // the hosts that have answered a call with TLS in plain
@@ -64,7 +83,7 @@ type secrets struct {
 
 // secured returns the URL by which an agent is called.
 func (s *secrets) secured(agent *url.URL) *url.URL {
-	if s.authorization == "" || agent.Scheme != "http" || s.isPlain(agent.Host) {
+	if s.authorization == "" && !s.requireTLS || agent.Scheme != "http" || s.isPlain(agent.Host) {
 		return agent
 	}
 	u := *agent
@@ -91,7 +110,7 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 		req.Header.Set(HeaderUser, url.PathEscape(s.user))
 	}
 	req.Header.Set("User-Agent", program)
-	resp, err := c.httpFor(agent).Do(req)
+	resp, err := c.roundTrip(req, agent)
 	if s.authorization == "" || !errors.Is(err, http.ErrSchemeMismatch) {
 		return resp, explainTLS(agent, err)
 	}
@@ -107,8 +126,8 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 	return nil, errPlain
 }
 
-// errPlain: the agent speaks no TLS, or by now nothing else; the call did nothing, and may be made the
-// other way.
+// errPlain means that the agent speaks no TLS, or by now nothing else, or is behind a proxy. The call did nothing, and
+// may be repeated in the way that the client has just noted.
 var errPlain = errors.New("the agent is to be called in another way")
 
 // forgetPlain has an agent called with TLS again, and reports whether it was not.
@@ -128,8 +147,17 @@ func explainTLS(agent *url.URL, err error) error {
 	if other, ok := errors.AsType[*clusterkey.OtherKeyError](err); ok {
 		return &noAnswer{agent.Host, other}
 	}
+	if proxy, ok := errors.AsType[*untrustedProxy](err); ok {
+		return &noAnswer{agent.Host, proxy}
+	}
+	if errors.Is(err, clusterkey.ErrNotNode) {
+		return &noAnswer{agent.Host, fmt.Errorf("%w: the key file cannot be used through a proxy that terminates TLS; use a token or \"rota login\"", clusterkey.ErrNotNode)}
+	}
+	if invalid, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return &noAnswer{agent.Host, fmt.Errorf("%w: name the certificate authority in $ROTA_CA_FILE; \"rota key cert\" prints that of a cluster", invalid)}
+	}
 	if errors.Is(err, clusterkey.ErrOtherCluster) {
-		return &noAnswer{agent.Host, fmt.Errorf("%w: see $ROTA_TOKEN and $ROTA_ADDR", clusterkey.ErrOtherCluster)}
+		return &noAnswer{agent.Host, fmt.Errorf("%w: see $ROTA_TOKEN and $ROTA_ADDR; the address of a proxy must begin with https://", clusterkey.ErrOtherCluster)}
 	}
 	if certificateRefused(err) {
 		return &noAnswer{agent.Host, errKeyUnknown}
@@ -155,7 +183,8 @@ func certificateRefused(err error) bool {
 func unsent(err error) bool {
 	_, record := errors.AsType[tls.RecordHeaderError](err)
 	_, other := errors.AsType[*clusterkey.OtherKeyError](err)
-	return record || other || errors.Is(err, clusterkey.ErrOtherCluster) || errors.Is(err, errKeyUnknown) || errors.Is(err, http.ErrSchemeMismatch)
+	_, invalid := errors.AsType[*tls.CertificateVerificationError](err)
+	return record || other || invalid || errors.Is(err, clusterkey.ErrNotNode) || errors.Is(err, clusterkey.ErrOtherCluster) || errors.Is(err, errKeyUnknown) || errors.Is(err, http.ErrSchemeMismatch)
 }
 
 // ready asks an agent whether it can take part.

@@ -147,7 +147,7 @@ func (c *Client) lookUpService(ctx context.Context, u *url.URL) ([]*url.URL, err
 	for _, target := range targets {
 		// Without a credential, which knows the cluster, a certificate is all that tells who answers: DNS
 		// must not be able to choose whose.
-		if u.Scheme == "https" && c.secrets.authorization == "" && !within(domain, target.Host) {
+		if c.secrets.secured(u).Scheme == "https" && c.secrets.authorization == "" && !within(domain, target.Host) {
 			return nil, fmt.Errorf("the SRV record of %s leads to %s, whose certificate would prove nothing, since it is not within %s: "+
 				"give the address of an agent, or a token or key file", service, target.Host, domain)
 		}

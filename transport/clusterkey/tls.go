@@ -25,6 +25,9 @@ func (e *OtherKeyError) Error() string {
 	return fmt.Sprintf("it has another key (%s, here %s): copy the key file of one node to all, and reload them", e.Theirs, e.Ours)
 }
 
+// ErrNotNode means that the other side presents a certificate that was not derived from a key file.
+var ErrNotNode = errors.New("the other side shows a certificate that no rota has made")
+
 // Never and forever: clocks of machines may be wrong, and nothing is ever renewed.
 var (
 	notBefore = time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -84,12 +87,12 @@ func (r *Ring) verify(state tls.ConnectionState) error {
 	if r.holds(public) {
 		return nil
 	}
-	if key, ok := public.(*ecdsa.PublicKey); ok {
+	if key, ok := public.(*ecdsa.PublicKey); ok && state.PeerCertificates[0].Subject.CommonName == NodeName {
 		if id, err := idOf(key); err == nil {
 			return &OtherKeyError{Theirs: id, Ours: r.ID()}
 		}
 	}
-	return errors.New("the other side shows a certificate that no rota has made")
+	return ErrNotNode
 }
 
 // namesOf returns the names and addresses for which the certificate of a connection is valid. The node's own address
