@@ -62,6 +62,8 @@ type Config struct {
 	// Origins are the names, or whole origins such as "https://rota.example.com:8443", by which
 	// browsers reach this node, where that is not an address or localhost. See [CheckOrigin].
 	Origins []string
+	// SignIn configures sessions and OIDC. It is optional.
+	SignIn SignIn
 	// Security is about the key file; nil: there is none.
 	Security Security
 	// Advice returns what an operator should do about the cluster, for answers to people; empty:

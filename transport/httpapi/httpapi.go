@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/signin"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -46,6 +47,7 @@ type API struct {
 	runs     *runs.API
 	schedule *schedule.API
 	security *security.API
+	signIn   *signin.API
 }
 
 // New returns the API of a node.
@@ -62,7 +64,7 @@ func (a *API) wire() {
 	cfg := &a.cfg
 	p := pipeline.New(pipeline.Config{
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
-		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins,
+		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits,
 		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Schedule: cfg.Schedule, Waiting: cfg.Waiting},
@@ -80,6 +82,7 @@ func (a *API) wire() {
 	a.runs = &runs.API{Pipeline: p}
 	a.schedule = &schedule.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
 	a.security = &security.API{Pipeline: p, Cluster: cfg.Cluster, Security: cfg.Security}
+	a.signIn = cfg.SignIn.handlers(p)
 	p.Mount(a.routes())
 }
 

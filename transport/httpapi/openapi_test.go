@@ -133,6 +133,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"DELETE", "/v1/jobs/told/backfill", nil},
 		{"POST", "/v1/pause?namespace=*&label=team", nil},
 		{"POST", "/v1/resume?namespace=*&label=team", nil},
+		{"POST", "/v1/sessions/end", api.EndSessions{All: true}},
 		{"PUT", "/v1/secrets/key", api.PutSecret{Value: "s3cret"}},
 		{"POST", "/v1/tokens", api.CreateToken{Name: "ci", Role: model.RoleViewer, Digest: model.TokenDigest("s")}},
 		{"PUT", "/v1/nodes/n2/status", api.NodeStatus{Status: model.NodeDraining}},

@@ -49,7 +49,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/{$}", auth.Viewers, a.health.Root,
 			about{"The page without scripts. A request that accepts text/html is sent to /ui/ instead, with 302", "", none(), raw("text/html")}},
-		{"GET", "/ui/", auth.Viewers, mounted(ui.Handler()),
+		{"GET", "/ui/", auth.Viewers, mounted(ui.HandlerAt(respond.Root)),
 			about{"The web page; its views and files are below this path", "", none(), raw("text/html")}},
 		{"GET", "/ui/tables", auth.Viewers, a.health.GetTables,
 			about{"The page without scripts: nodes, jobs and runs", "refresh", none(), raw("text/html")}},
@@ -231,6 +231,10 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"Create a token", "", jsonBody[api.CreateToken](), created[api.NewToken]()}},
 		{"DELETE", "/v1/tokens/{name}", auth.Admins, p.Write(a.security.RevokeToken),
 			about{"Revoke a token", "", none(), jsonBody[model.Token]()}},
+		{"GET", "/v1/whoami", auth.Callers, a.signIn.WhoAmI,
+			about{"The identity and the rights of the caller", "", none(), jsonBody[api.Identity]()}},
+		{"POST", "/v1/sessions/end", auth.Admins, p.Write(a.signIn.EndSessions),
+			about{"End the sessions of one token or person, or all sessions", "", jsonBody[api.EndSessions](), jsonBody[api.Empty]()}},
 
 		{"GET", "/v1/secrets", auth.Viewers, p.Read(a.security.ListSecrets),
 			about{"List secrets, without their values", listParameters + "namespace", none(), jsonBody[api.List[api.Secret]]()}},
@@ -260,7 +264,7 @@ const anyMethod = "*"
 // routes makes the handler of the whole table.
 func (a *API) routes() *http.ServeMux {
 	paths := map[string]methods{}
-	for _, r := range a.table() {
+	for _, r := range append(a.table(), a.browserRoutes()...) {
 		if paths[r.path] == nil {
 			paths[r.path] = methods{}
 		}
@@ -295,10 +299,11 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 			method = http.MethodGet
 		}
 		to := m.find(method)
-		r, err := a.pipeline.Guard.Admit(r, to.needs)
+		admitted, err := a.pipeline.Guard.Admit(r, to.needs)
 		if err != nil {
-			return err
+			return a.pipeline.Guard.OfferLogin(w, r, err)
 		}
+		r = admitted
 		if r.Method != method {
 			r = withoutFollow(r)
 		}

@@ -23,7 +23,7 @@ func TestRootSendsBrowsersToThePage(t *testing.T) {
 		"": 200, "*/*": 200, "text/*": 200, "text/html;q=0": 200, ";,": 200,
 	} {
 		rec := w.call("GET", "/", nil, "Accept", accept)
-		redirected, shown := rec.Header().Get("Location") == "/ui/", strings.Contains(rec.Body.String(), "<table>")
+		redirected, shown := rec.Header().Get("Location") == "./ui/", strings.Contains(rec.Body.String(), "<table>")
 		if rec.Code != want || redirected != (want == 302) || shown == redirected || rec.Header().Get("Vary") != "Accept" {
 			t.Errorf("Accept %q: %d %v", accept, rec.Code, rec.Header())
 		}
@@ -45,7 +45,7 @@ func TestPageIsMounted(t *testing.T) {
 			t.Errorf("%s: %d %s", path, rec.Code, rec.Body)
 		}
 	}
-	if rec := w.call("GET", "/ui", nil); rec.Code/100 != 3 || rec.Header().Get("Location") != "/ui/" {
+	if rec := w.call("GET", "/ui", nil); rec.Code/100 != 3 || rec.Header().Get("Location") != "./ui/" {
 		t.Errorf("/ui: %d %v", rec.Code, rec.Header())
 	}
 }
@@ -65,7 +65,7 @@ func TestTables(t *testing.T) {
 	rec := w.call("GET", "/ui/tables", nil)
 	page, policy := rec.Body.String(), rec.Header().Get("Content-Security-Policy")
 	for _, want := range []string{
-		`<html lang="en">`, "<title>", "<main>", `href="/ui/"`, `href="/ui/tables?refresh"`, "secure &lt;it&gt;", fmt.Sprint("node n1 sees it at index ", w.store.Index()),
+		`<html lang="en">`, "<title>", "<main>", `href="../ui/"`, `href="../ui/tables?refresh"`, "secure &lt;it&gt;", fmt.Sprint("node n1 sees it at index ", w.store.Index()),
 		"<td>leader</td>", "next (UTC)", "2026-03-01 03:00:00", `<td class="failed">failed</td>`, "&lt;script&gt;alert(1)",
 	} {
 		if !strings.Contains(page, want) {

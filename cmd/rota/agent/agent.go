@@ -164,9 +164,15 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}
+	signIn, err := cfg.SignIn()
+	if err != nil {
+		return nil, err
+	}
+	signIn.Keys = seams.Keys
 	seams.complete()
 	log := logging.New(seams.Logger.Handler())
 	a := &Agent{cfg: cfg, seams: seams, log: log, fatal: make(chan error, 1)}
+	a.web.signIn = signIn
 	a.keep.Store(seams.KeepProcesses)
 	a.cluster = &cluster{
 		timing: *seams.Timing, pace: seams.Pace, logger: log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),

@@ -22,6 +22,7 @@ type web struct {
 	api        *httpapi.API
 	metrics    *metrics.Exporter
 	forwarders []*transport.Forwarder
+	signIn     httpapi.SignIn
 }
 
 // closePlain closes the connections without TLS that stand.
@@ -55,7 +56,7 @@ func (a *Agent) handler() http.Handler {
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()
 	a.web.api = httpapi.New(httpapi.Config{
-		Access: link, Security: &apiSecurity{a.security, a.cluster, a.anonymous}, Origins: a.cfg.Origins, Advice: a.security.Advice,
+		Access: link, Security: &apiSecurity{a.security, a.cluster, a.anonymous}, Origins: a.cfg.Origins, SignIn: a.web.signIn, Advice: a.security.Advice,
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Jobs: a.newCompiler(), Logs: logs{a.executor}, Log: a.log, Backups: a.backups,
 		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,

@@ -47,6 +47,21 @@ data_dir = "/var/lib/rota"
 # localhost.
 # origins = ["rota.example.com"]
 
+# How long a sign-in to the web UI or with "rota login" lasts, from 1m to 30d.
+# session_lifetime = "12h"
+
+# Reverse proxies whose X-Forwarded-For header names the client in the audit log: addresses or networks.
+# trusted_proxies = ["192.0.2.10"]
+
+# Sign-in with an OpenID Connect provider. A group block takes the rights of a token: role,
+# namespaces, as and isolated. See docs/operations/sign-in.md.
+# oidc {
+#   issuer       = "https://id.example.com"
+#   client_id    = "rota"
+#   redirect_url = "https://rota.example.com/login-callback"
+#   group "platform" { role = "admin" }
+# }
+
 # --- Jobs on this node
 
 # Tasks that name no user run as this one. Without it they run as the agent, which is root.

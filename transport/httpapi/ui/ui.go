@@ -39,13 +39,18 @@ var contentTypes = map[string]string{
 
 // Handler serves GET and HEAD of everything below /ui/. It expects the whole path, with that prefix.
 // It may be used concurrently.
-func Handler() http.Handler {
+func Handler() http.Handler { return HandlerAt(nil) }
+
+// HandlerAt is like [Handler] for a server that may be reached under a path prefix. root returns the reference by which
+// the response to a request links to the root of the server; it must end in a slash and be safe in an HTML attribute.
+func HandlerAt(root func(*http.Request) string) http.Handler {
 	files, _ := fs.Sub(dist, "dist") // the name is valid
-	return &handler{files: files}
+	return &handler{files: files, root: root}
 }
 
 type handler struct {
 	files fs.FS
+	root  func(*http.Request) string
 	// loaded maps names to *file. It holds only files that exist.
 	loaded sync.Map
 }
@@ -54,7 +59,7 @@ type handler struct {
 type file struct {
 	body    []byte
 	etag    string
-	gzipped func() []byte
+	gzipped func() []byte // nil if the file is not compressed
 }
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -77,7 +82,21 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	header.Set("Cache-Control", caching)
 	header.Set("Content-Type", contentTypes[path.Ext(name)])
+	if name == shell && h.root != nil {
+		f = f.linkedTo(h.root(r))
+	}
 	f.send(w, r)
+}
+
+// linkedTo returns the shell with its links below root. The scripts derive all other addresses from their own.
+func (f *file) linkedTo(root string) *file {
+	body := bytes.ReplaceAll(f.body, []byte(prefix), []byte(root+prefix[1:]))
+	return &file{body: body, etag: etagOf(body)}
+}
+
+func etagOf(body []byte) string {
+	sum := sha256.Sum256(body)
+	return fmt.Sprintf(`"%x"`, sum[:16])
 }
 
 // fileFor returns the name of the file that answers a path, and its Cache-Control.
@@ -98,9 +117,8 @@ func (h *handler) load(name string) (*file, error) {
 		if err != nil {
 			return nil, err
 		}
-		sum := sha256.Sum256(body)
 		f, _ = h.loaded.LoadOrStore(name, &file{
-			body: body, etag: fmt.Sprintf(`"%x"`, sum[:16]), gzipped: sync.OnceValue(func() []byte { return compress(body) }),
+			body: body, etag: etagOf(body), gzipped: sync.OnceValue(func() []byte { return compress(body) }),
 		})
 	}
 	return f.(*file), nil
@@ -115,7 +133,7 @@ func (f *file) send(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := f.body
-	if acceptsGzip(r) {
+	if f.gzipped != nil && acceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
 		body = f.gzipped()
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"net"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"strings"
 	"time"
@@ -75,6 +74,9 @@ type Caller struct {
 	token *model.Token
 	// credential: the caller has shown one.
 	credential bool
+	// session is nil unless the caller has signed in. sessionText is its credential.
+	session     *Session
+	sessionText string
 }
 
 type callerKey struct{}
@@ -106,7 +108,7 @@ func (a *Guard) Admit(r *http.Request, need Role) (*http.Request, error) {
 	if need == Anybody {
 		return r, nil
 	}
-	if err := a.checkSite(r); err != nil {
+	if err := a.CheckSite(r); err != nil {
 		return nil, err
 	}
 	if need == Nodes && (transport.FromNode(r) || !a.Access.Required()) {
@@ -133,6 +135,15 @@ func (a *Guard) identify(r *http.Request) (*Caller, error) {
 		return c, nil
 	}
 	required := a.Access.Required()
+	if required && a.SessionKeys != nil {
+		session, err := a.sessionOf(r, credential)
+		if err != nil {
+			return nil, err
+		}
+		if session != "" {
+			return c, a.resume(r, c, session)
+		}
+	}
 	token, err := a.tokenOf(r, credential, required)
 	switch {
 	case err != nil:
@@ -261,7 +272,7 @@ func noCredential(credential string) error {
 			"and that it was not revoked long ago; an admin makes another with \"rota token create\"")
 	}
 	return respond.Unauthorized("this cluster wants a credential: set ROTA_TOKEN to what \"rota token create\" has printed, send it as \"Authorization: Bearer TOKEN\", " +
-		"or give it to the browser as the password, with any name")
+		"give it as the password of HTTP Basic with any name, or sign in at /login or with \"rota login\"")
 }
 
 // lacks says what a caller is, and who may do what it asks for.
@@ -299,22 +310,6 @@ func (c *Caller) MayChange(namespace string) error {
 	return respond.Forbidden("token %s is for the namespaces %s, not for %s", c.Name, respond.Few(c.token.Namespaces), namespace)
 }
 
-// AddressOf returns where a request comes from. What it says of that itself is believed of
-// nodes, and in an open cluster.
-func (a *Guard) AddressOf(r *http.Request) string {
-	if transport.FromNode(r) || !a.Access.Required() {
-		hops := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
-		if addr, err := netip.ParseAddr(strings.TrimSpace(hops[len(hops)-1])); err == nil {
-			return addr.Unmap().String()
-		}
-	}
-	host, _, err := net.SplitHostPort(r.RemoteAddr)
-	if err != nil {
-		return ""
-	}
-	return host
-}
-
 // PassedOn returns a request as another node is to get it: with its caller's credential only
 // over TLS.
 func (a *Guard) PassedOn(r *http.Request) *http.Request {
@@ -322,6 +317,11 @@ func (a *Guard) PassedOn(r *http.Request) *http.Request {
 	out := *r
 	if c.Address != "" {
 		out.RemoteAddr = net.JoinHostPort(c.Address, "0") // the forwarder names it
+	}
+	if c.session != nil { // the other node cannot check a cookie's origin, and needs none of the browser's cookies
+		out.Header = r.Header.Clone()
+		out.Header.Del("Cookie")
+		out.Header.Set("Authorization", "Bearer "+c.sessionText)
 	}
 	if !a.Access.Secured() && r.Header.Get("Authorization") != "" {
 		out.Header = r.Header.Clone()

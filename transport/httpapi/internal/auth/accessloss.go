@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"time"
@@ -55,15 +56,26 @@ func (a *Guard) until(ctx context.Context, t model.Time) (context.Context, conte
 // hasAccess reads, of a view, what the access of a caller hangs on, and returns until when it
 // lasts.
 func (a *Guard) hasAccess(v *fsm.View, c *Caller) (expires model.Time, err error) {
-	if c.token != nil {
-		now := v.Token(c.token.ID)
-		if now == nil {
-			return 0, respond.Unauthorized("token %s is no longer there", c.Name)
+	if s := c.session; s != nil {
+		if s.Person == nil {
+			_, err = a.tokenAccess(v, c)
 		}
-		return now.ExpiresAt, checkLive(now, a.Clock())
+		return s.Ref.ExpiresAt, cmp.Or(err, s.check(v, c.Name, a.Clock())) // no session outlasts its token
+	}
+	if c.token != nil {
+		return a.tokenAccess(v, c)
 	}
 	if !c.credential && a.Access.Keyed() && (v.Settings().Secured || a.Access.Required()) {
 		return 0, noCredential("")
 	}
 	return 0, nil
+}
+
+// tokenAccess is hasAccess for the stored token of a caller.
+func (a *Guard) tokenAccess(v *fsm.View, c *Caller) (expires model.Time, err error) {
+	now := v.Token(c.token.ID)
+	if now == nil {
+		return 0, respond.Unauthorized("token %s is no longer there", c.Name)
+	}
+	return now.ExpiresAt, checkLive(now, a.Clock())
 }

@@ -1,13 +1,16 @@
-// Package auth identifies the caller of an API request and decides what the caller may do: roles, the
-// namespaces of a token, cross-site requests, and the loss of access during a long request.
+// Package auth identifies the caller of an API request and decides what the caller may do: roles, sessions,
+// the namespaces of a token, cross-site requests, and the loss of access during a long request.
 package auth
 
 import (
 	"context"
 	"log/slog"
+	"net/netip"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/clusterkey"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 )
 
@@ -26,6 +29,15 @@ type Config struct {
 	// Replayed returns nil once the store holds everything that was committed before this process
 	// started. Until then the store may hold tokens that have since been revoked.
 	Replayed func(context.Context) error
+	SignIn
+}
+
+// SignIn holds the settings for sessions and reverse proxies.
+type SignIn struct {
+	// SessionKeys seal sessions. If it is nil, there are no sessions.
+	SessionKeys     *clusterkey.Ring
+	SessionLifetime time.Duration
+	TrustedProxies  []netip.Prefix
 }
 
 // Guard admits or rejects requests. It is safe for concurrent use.

@@ -70,10 +70,10 @@ func (s *sites) has(header string) bool {
 	return err == nil || host == "localhost" || strings.HasSuffix(host, ".localhost") || s.names[host]
 }
 
-// checkSite refuses changes that a page of another site has a browser make. A browser says
+// CheckSite refuses changes that a page of another site has a browser make. A browser says
 // where the page is from; what sends no Origin is none.
-func (a *Guard) checkSite(r *http.Request) error {
-	if r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions || transport.FromNode(r) {
+func (a *Guard) CheckSite(r *http.Request) error {
+	if isSafe(r.Method) || transport.FromNode(r) {
 		return nil // a node has checked what it passes on
 	}
 	origin := r.Header.Get("Origin")

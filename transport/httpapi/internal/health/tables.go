@@ -20,6 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // TableRows is how many jobs and how many runs the page without scripts shows.
@@ -47,8 +48,10 @@ func timeInUTC(t model.Time) string {
 type tables struct {
 	Style        template.CSS
 	Node, Advice string
-	Refresh      bool
-	Rows         int
+	// Root is the reference to the root of this server.
+	Root    string
+	Refresh bool
+	Rows    int
 	// Replayed: the node has caught up since it started. Until then it has none of the rest.
 	Replayed bool
 	Index    uint64
@@ -64,7 +67,7 @@ func (a *API) Root(w http.ResponseWriter, r *http.Request) error {
 	if !namesHTML(r.Header.Values("Accept")) {
 		return a.sendTables(w, r, false)
 	}
-	http.Redirect(w, r, "/ui/", http.StatusFound)
+	respond.Redirect(w, r, http.StatusFound, "ui/")
 	return nil
 }
 
@@ -90,7 +93,7 @@ func (a *API) GetTables(w http.ResponseWriter, r *http.Request) error {
 
 func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) error {
 	h, content := w.Header(), a.readTables(r.Context())
-	content.Advice, content.Refresh = h.Get(api.HeaderAdvice), refresh
+	content.Advice, content.Refresh, content.Root = h.Get(api.HeaderAdvice), refresh, respond.Root(r)
 	var body bytes.Buffer
 	page, err := tablesTemplate()
 	if err == nil {

@@ -51,6 +51,7 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 	out := r.Clone(context.WithValue(ctx, targetKey{}, to))
 	out.URL = held
 	out.Header.Del("Authorization") // the other node takes this one's word
+	out.Header.Del("Cookie")
 	answer := &missWriter{ResponseWriter: w, header: http.Header{}}
 	a.cfg.ForwardNode.ServeHTTP(answer, out)
 	if to.err != nil && ctx.Err() != nil {

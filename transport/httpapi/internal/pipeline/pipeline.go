@@ -50,6 +50,7 @@ type Config struct {
 	Advice   func() string
 	Access   auth.Access
 	Origins  []string
+	SignIn   auth.SignIn
 
 	Forward, ForwardBundled, ForwardNode http.Handler
 
@@ -85,7 +86,7 @@ func New(cfg Config) *Pipeline {
 	a.encoder.Busy = cfg.Limits.Compressors
 	a.Guard = auth.NewGuard(auth.Config{
 		Access: cfg.Access, Origins: cfg.Origins, Store: cfg.Store, Clock: cfg.Clock, Logger: cfg.Logger, NodeName: cfg.NodeName,
-		Limits: cfg.Limits, Replayed: a.Replayed,
+		Limits: cfg.Limits, Replayed: a.Replayed, SignIn: cfg.SignIn,
 	})
 	return a
 }

@@ -159,6 +159,11 @@ func AnswerOf(err error) (status int, body api.ErrorBody, known bool) {
 // realm makes browsers ask for a name, which does not matter, and a password: the token.
 const realm = `Basic realm="rota"`
 
+var errNoPrompt = errors.New("the browser is not signed in")
+
+// WithoutPrompt marks an [Unauthorized] error, so that its response does not make a browser prompt for a password.
+func WithoutPrompt(err error) error { return fmt.Errorf("%w: %w", errNoPrompt, err) }
+
 // WriteError answers a request with the status and the body that the table has
 // for err.
 func WriteError(w http.ResponseWriter, _ *http.Request, err error) {
@@ -168,6 +173,9 @@ func WriteError(w http.ResponseWriter, _ *http.Request, err error) {
 		w.Header().Set("Retry-After", "1")
 	case http.StatusUnauthorized:
 		w.Header().Set("WWW-Authenticate", realm)
+		if errors.Is(err, errNoPrompt) {
+			w.Header().Set("WWW-Authenticate", `Bearer realm="rota"`)
+		}
 	}
 	// The client is gone if this fails, and nobody else wants to know.
 	_ = JSON(w, status, api.Error{Error: body})

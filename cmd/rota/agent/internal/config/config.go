@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -76,6 +77,12 @@ type Config struct {
 	HTTPCert, HTTPKey string
 	// Origins are names under which browsers reach an open cluster.
 	Origins []string
+	// SessionLifetime is how long a sign-in lasts. Zero means the default.
+	SessionLifetime time.Duration
+	// TrustedProxies are the addresses and networks of reverse proxies whose X-Forwarded-For header is believed.
+	TrustedProxies []string
+	// OIDC is nil if people sign in only with tokens.
+	OIDC *OIDCConfig
 	// Dev: one node that is a cluster by itself, its data in a temporary folder.
 	Dev bool
 }
@@ -118,7 +125,7 @@ func (c *Config) Complete() error {
 	if err := c.completeOutput(); err != nil {
 		return err
 	}
-	if err := c.completeMetrics(); err != nil {
+	if err := cmp.Or(c.completeMetrics(), c.checkSignIn()); err != nil {
 		return err
 	}
 	switch c.Capacity {

@@ -41,6 +41,9 @@ type configFile struct {
 	HTTPCert        *string           `hcl:"http_cert"`
 	HTTPKey         *string           `hcl:"http_key"`
 	Origins         []string          `hcl:"origins,optional"`
+	SessionLifetime *string           `hcl:"session_lifetime"`
+	TrustedProxies  []string          `hcl:"trusted_proxies,optional"`
+	OIDC            *OIDCConfig       `hcl:"oidc,block"`
 	JobUser         *string           `hcl:"job_user"`
 	MetricsMaxJobs  *int              `hcl:"metrics_max_jobs"`
 	MetricsGroup    *string           `hcl:"metrics_group_label"`
@@ -74,6 +77,9 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.HTTPCert, "http-cert", "", "PEM `FILE` with the certificate that browsers are shown")
 	f.StringVar(&c.HTTPKey, "http-key", "", "PEM `FILE` with the key of --http-cert")
 	f.StringArrayVar(&c.Origins, "origin", nil, "`NAME` by which browsers reach an open cluster, besides addresses and localhost; repeatable")
+	c.SessionLifetime = defaultSessionLifetime
+	f.Var((*input.DurationFlag)(&c.SessionLifetime), "session-lifetime", "how long a sign-in to the web UI or with \"rota login\" lasts")
+	f.StringArrayVar(&c.TrustedProxies, "trusted-proxy", nil, "`ADDR` or network of a reverse proxy whose X-Forwarded-For header names the client; repeatable")
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "up to how many jobs each has metrics of its own; with more, each group has")
 	f.StringVar(&c.Metrics.GroupLabel, "metrics-group-label", "", "`KEY` of the label of jobs that divides a namespace into groups, in metrics (default: a namespace is one group)")
@@ -113,6 +119,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.LeaveOnStop, f.LeaveOnStop, given("leave-on-stop"))
 	err = errors.Join(
 		parse(&c.Drain, "drain", f.Drain, given("drain"), input.Duration),
+		parse(&c.SessionLifetime, "session_lifetime", f.SessionLifetime, given("session-lifetime"), input.Duration),
 		parse(&c.OutputMaxAge, "output_max_age", f.OutputMaxAge, given("output-max-age"), input.Duration),
 		parse(&c.OutputMaxSize, "output_max_size", f.OutputMaxSize, given("output-max-size"), jobspec.ParseSize),
 	)
@@ -125,6 +132,16 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	if err != nil {
 		return fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
 	}
+	c.OIDC = f.OIDC
+	c.takeLists(f, given)
+	return nil
+}
+
+// takeLists copies the lists and maps that the file has and no flag overrides.
+func (c *Config) takeLists(f *configFile, given func(flag string) bool) {
+	if f.TrustedProxies != nil && !given("trusted-proxy") {
+		c.TrustedProxies = f.TrustedProxies
+	}
 	if f.Join != nil && !given("join") {
 		c.Join = f.Join
 	}
@@ -134,7 +151,6 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	if f.Labels != nil && !given("label") {
 		c.Labels = f.Labels
 	}
-	return nil
 }
 
 // readConfigFile decodes a file. Its errors wrap ErrBadConfig.

@@ -26,7 +26,7 @@ func TestEverySettingIsExplained(t *testing.T) {
 		}
 	}
 	// A commented setting, or a line of a commented block.
-	inForce := regexp.MustCompile(`(?m)^# ((?:  )?[a-z_]+ *[={].*|})$`).ReplaceAllString(text, "$1")
+	inForce := regexp.MustCompile(`(?m)^# ((?:  )?[a-z_]+ *(?:"\w+" )?[={].*|})$`).ReplaceAllString(text, "$1")
 	for name, text := range map[string]string{"as it is": text, "all in force": inForce} {
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "agent.hcl")

@@ -35,6 +35,9 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 		err = checkReloadedKeys(&cfg, dataDir)
 	}
 	if err == nil {
+		_, err = cfg.SignIn()
+	}
+	if err == nil {
 		_, err = formathold.Read(dataDir)
 	}
 	if err == nil {

@@ -1,0 +1,77 @@
+package oidc
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// NamePrefix begins the name of every person. Token names cannot contain a colon, so the two never collide.
+const NamePrefix = "oidc:"
+
+// DeniedError means that the provider has identified a person who may not sign in. Its message is for that person.
+type DeniedError struct{ reason string }
+
+func (e *DeniedError) Error() string { return e.reason }
+
+func denied(format string, args ...any) error { return &DeniedError{fmt.Sprintf(format, args...)} }
+
+// claims are the claims of an ID token or of a UserInfo response.
+type claims map[string]any
+
+// find returns the claim with that name, or else the nested claim that a name such as realm_access.roles denotes.
+func (c claims) find(name string) any {
+	if value, ok := c[name]; ok {
+		return value
+	}
+	outer, rest, _ := strings.Cut(name, ".")
+	if inner, ok := c[outer].(map[string]any); ok {
+		return claims(inner).find(rest)
+	}
+	return nil
+}
+
+// list returns a claim that is a string or a list of strings.
+func (c claims) list(name string) []string {
+	value := c.find(name)
+	items, ok := value.([]any)
+	if !ok {
+		items = []any{value}
+	}
+	var list []string
+	for _, item := range items {
+		if s, ok := item.(string); ok {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+func (c *Config) usernameClaim() string { return cmp.Or(c.UsernameClaim, "email") }
+func (c *Config) groupsClaim() string   { return cmp.Or(c.GroupsClaim, "groups") }
+
+// personOf returns the name and the rights of a person, in the form of a token that is not stored.
+func (c *Config) personOf(got claims) (*model.Token, error) {
+	claim := c.usernameClaim()
+	name, _ := got.find(claim).(string)
+	verified, stated := got["email_verified"]
+	switch {
+	case name == "":
+		return nil, denied("the provider did not send the claim %q: an admin must add its scope to scopes, or change username_claim", claim)
+	case len(NamePrefix+name) > model.MaxStatusBy || strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }):
+		return nil, denied("the claim %q is longer than %d bytes or has unprintable characters: an admin must change it, or change username_claim",
+			claim, model.MaxStatusBy-len(NamePrefix))
+	case claim == "email" && stated && verified != true && verified != "true":
+		return nil, denied("the provider has not verified the address %s: verify it there, then sign in again", name)
+	}
+	groups := got.list(c.groupsClaim())
+	person := rightsOf(c.Groups, groups)
+	if person == nil {
+		return nil, denied("%s is in no group that has a role in this cluster (groups in the claim %q: %d): ask an admin for access", name, c.groupsClaim(), len(groups))
+	}
+	person.ID, person.Name = NamePrefix+name, NamePrefix+name
+	return person, nil
+}
