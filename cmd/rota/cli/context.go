@@ -29,14 +29,17 @@ type shownContext struct {
 	Current   bool   `json:"current"`
 	Addr      string `json:"addr"`
 	Namespace string `json:"namespace,omitempty"`
-	// Credential is "token", "key file" or empty.
+	// Credential is "token", "session", "key file" or empty.
 	Credential string `json:"credential,omitempty"`
 	KeyFile    string `json:"key_file,omitempty"`
+	CAFile     string `json:"ca_file,omitempty"`
 }
 
 func showContext(name string, c contexts.Context, current bool) shownContext {
-	s := shownContext{Name: name, Current: current, Addr: c.Addr, Namespace: c.Namespace, KeyFile: c.KeyFile}
+	s := shownContext{Name: name, Current: current, Addr: c.Addr, Namespace: c.Namespace, KeyFile: c.KeyFile, CAFile: c.CAFile}
 	switch {
+	case isSession(c.Token):
+		s.Credential = "session"
 	case c.Token != "":
 		s.Credential = "token"
 	case c.KeyFile != "":
@@ -109,7 +112,7 @@ func (a *app) noteAddr(cmd *cobra.Command) {
 }
 
 func (a *app) setContextCommand() *cobra.Command {
-	var tokenFile, keyFile string
+	var tokenFile, keyFile, caFile string
 	cmd := &cobra.Command{
 		Use:   "set NAME --addr ADDRESS",
 		Short: "Make a context, or change what is given of it",
@@ -126,11 +129,15 @@ context that is made becomes the current one.`,
 			if err != nil {
 				return err
 			}
+			if given.CAFile, err = checkedCAFile(cmd, caFile); err != nil {
+				return err
+			}
 			return a.setContext(cmd, input.Name(args[0]), given)
 		},
 	}
 	cmd.Flags().StringVar(&tokenFile, "token-file", "", "`FILE` with the token to show, - for stdin")
 	cmd.Flags().StringVar(&keyFile, "key-file", "", "the cluster's key `FILE`, in place of a token; none for neither")
+	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM `FILE` with the certificate authority of a reverse proxy, if the system does not trust it")
 	return cmd
 }
 
@@ -221,6 +228,9 @@ func (a *app) setContext(cmd *cobra.Command, name string, given contexts.Context
 		}
 		if given.Namespace != "" {
 			c.Namespace = given.Namespace
+		}
+		if given.CAFile != "" {
+			c.CAFile = given.CAFile
 		}
 		if given.Token != "" || given.KeyFile != "" {
 			c.Token, c.KeyFile = given.Token, given.KeyFile

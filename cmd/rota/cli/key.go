@@ -21,11 +21,11 @@ const tokenVariable = "ROTA_TOKEN"
 // another cluster is refused here, and never sent.
 func (a *app) credential() (api.Credential, error) {
 	c := api.Credential{Token: cmp.Or(os.Getenv(tokenVariable), a.used.Token), User: whoami()}
-	if c.Token != "" {
-		return c, nil
+	var err error
+	if c.Roots, err = loadRoots(cmp.Or(os.Getenv(caVariable), a.used.CAFile)); err != nil || c.Token != "" {
+		return c, err
 	}
 	_, named := clusterkey.Path(a.used.KeyFile)
-	var err error
 	if c.Keys, err = clusterkey.Load(a.used.KeyFile); errors.Is(err, fs.ErrPermission) && !named {
 		err = nil // the file is for others; an open cluster wants none
 	}

@@ -44,6 +44,8 @@ type Context struct {
 	// Token and KeyFile are what the commands show; at most one of them is set.
 	Token   string `json:"token,omitempty"`
 	KeyFile string `json:"key_file,omitempty"`
+	// CAFile holds the certificate authority of a reverse proxy, or of the cluster for "rota login".
+	CAFile string `json:"ca_file,omitempty"`
 }
 
 // File is what the file holds.

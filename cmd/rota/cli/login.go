@@ -1,0 +1,173 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"os"
+	"os/exec"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/browserlogin"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// defaultContext is the context that "rota login" creates if none is named.
+const defaultContext = "default"
+
+func isSession(credential string) bool {
+	_, ok := api.ParseSession(credential)
+	return ok
+}
+
+func (a *app) loginCommand() *cobra.Command {
+	var caFile string
+	var noBrowser bool
+	cmd := &cobra.Command{
+		Use:   "login [CONTEXT]",
+		Short: "Sign in with the cluster's OIDC provider",
+		Long: `Signs in with the cluster's OIDC provider in a browser, stores the session in a context, and makes
+that context the current one. Without a name it uses the context that has the address, or the
+current context, or creates the context "default".
+
+The certificate at the address must be trusted by the system or by --ca-file. "rota key cert" prints
+the cluster's own authority. To use a token instead, see "rota context set".`,
+		Example: `  rota login prod --addr https://ops.example.com/rota
+  rota login
+  rota login --no-browser`,
+		Args:              cobra.MaximumNArgs(1),
+		ValidArgsFunction: firstContextName,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			name, target, err := a.loginTarget(cmd, args)
+			if err != nil {
+				return err
+			}
+			if caFile, err = checkedCAFile(cmd, cmp.Or(caFile, os.Getenv(caVariable))); err != nil {
+				return err
+			}
+			target.CAFile = cmp.Or(caFile, target.CAFile)
+			session, err := signIn(cmd, target, noBrowser)
+			if err != nil {
+				return err
+			}
+			return a.storeSession(cmd, name, target, session)
+		},
+	}
+	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM `FILE` with the certificate authority of the cluster or its proxy (default $"+caVariable+" or the context's)")
+	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the address for a browser on another machine, and ask for the code that it shows")
+	return cmd
+}
+
+// loginTarget returns the context that will hold the session.
+func (a *app) loginTarget(cmd *cobra.Command, args []string) (string, contexts.Context, error) {
+	path, err := contexts.Path()
+	if err != nil {
+		return "", contexts.Context{}, err
+	}
+	file, err := contexts.Load(path)
+	if err != nil {
+		return "", contexts.Context{}, err
+	}
+	name := input.Name(cmp.Or(append(args, a.context)...))
+	addr := a.addr
+	if _, exists := file.Contexts[name]; !exists {
+		addr = cmp.Or(addr, os.Getenv(addrVariable))
+	}
+	named := name != ""
+	if !named {
+		name = contextForLogin(file, addr)
+	}
+	target, exists := file.Contexts[name]
+	switch err := model.CheckName(name); {
+	case err != nil || name == noContext:
+		return "", target, usagef(cmd, "%q cannot be the name of a context: choose another", name)
+	case !exists && addr == "":
+		return "", target, usagef(cmd, "there is no context %s: give the cluster's address with --addr", name)
+	case exists && !named && addr != "" && addr != target.Addr:
+		return "", target, usagef(cmd, "context %s is for another address: name a new context, as in \"rota login NAME --addr ADDRESS\"", name)
+	case target.Token != "" && !isSession(target.Token):
+		return "", target, usagef(cmd, "context %s holds a token, which would be lost: name a new context, as in \"rota login NAME --addr ADDRESS\"", name)
+	}
+	target.Addr = cmp.Or(addr, target.Addr)
+	if cmd.Root().PersistentFlags().Changed("namespace") && a.namespace != api.AllNamespaces {
+		target.Namespace = a.namespace
+	}
+	return name, target, nil
+}
+
+// contextForLogin chooses the context if the user has named none. addr is empty if no address is given.
+func contextForLogin(file contexts.File, addr string) string {
+	current := cmp.Or(input.Name(os.Getenv(contextVariable)), file.Current, defaultContext)
+	if addr == "" {
+		return current
+	}
+	for _, name := range append([]string{current}, slices.Sorted(maps.Keys(file.Contexts))...) {
+		if file.Contexts[name].Addr == addr {
+			return name
+		}
+	}
+	return defaultContext
+}
+
+// signIn obtains a session from the cluster of a context.
+func signIn(cmd *cobra.Command, target contexts.Context, noBrowser bool) (api.NewSession, error) {
+	client, err := api.NewClient(target.Addr)
+	if err != nil {
+		return api.NewSession{}, usage(cmd, err)
+	}
+	defer client.Close()
+	roots, err := loadRoots(target.CAFile)
+	if err = errors.Join(err, client.SetCredential(api.Credential{Roots: roots, RequireTLS: true})); err != nil {
+		return api.NewSession{}, err
+	}
+	login, err := browserlogin.Start(cmd.Context(), client)
+	if errors.Is(err, http.ErrSchemeMismatch) {
+		return api.NewSession{}, fmt.Errorf("%s does not use TLS, so its cluster is open and needs no sign-in", target.Addr)
+	}
+	if err != nil {
+		return api.NewSession{}, err
+	}
+	if noBrowser {
+		return login.ByPaste(cmd.Context(), func(address string) {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Open this address in a browser:\n\n  %s\n\nThen paste the code that it shows: ", render.Clean(address))
+		}, cmd.InOrStdin())
+	}
+	return login.ByLoopback(cmd.Context(), func(address string) {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Sign in with the browser. If none opens, open this address on this machine:\n\n  %s\n\n", render.Clean(address))
+		openBrowser(address)
+	})
+}
+
+// openBrowser starts the user's browser if it can. The browser may outlive this command.
+func openBrowser(address string) {
+	browser := exec.Command(cmp.Or(os.Getenv("BROWSER"), "xdg-open"), address) //nolint:gosec,noctx // the user's choice, with an https URL
+	if browser.Start() == nil {
+		_ = browser.Process.Release() // nothing waits for it
+	}
+}
+
+func (a *app) storeSession(cmd *cobra.Command, name string, target contexts.Context, session api.NewSession) error {
+	target.Token, target.KeyFile = session.Credential, ""
+	err := changeContexts(cmd, func(file *contexts.File) error {
+		file.Contexts[name], file.Current = target, name
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, variable := range []string{addrVariable, tokenVariable} {
+		if os.Getenv(variable) != "" {
+			fmt.Fprintf(cmd.ErrOrStderr(), "$%s is set and takes precedence over the context: unset it to use this session.\n", variable)
+		}
+	}
+	return a.say(cmd, session.Identity, "Signed in as %s (%s) until %s. Commands now use context %s.",
+		render.Clean(session.Name), render.Clean(session.Role), expiryText(session.ExpiresAt), name)
+}

@@ -1,0 +1,70 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) logoutCommand() *cobra.Command {
+	var which api.EndSessions
+	cmd := &cobra.Command{
+		Use:   "logout",
+		Short: "End your session, or those of other people",
+		Long: `Ends the session that "rota login" has stored, on every node, and removes it from its context.
+
+With --user or --all, an admin ends the sessions of other people, in browsers too. Tokens stay valid;
+see "rota token revoke".`,
+		Example: `  rota logout
+  rota logout --user oidc:ann@example.com`,
+		Args: cobra.NoArgs,
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if cmd.Flags().Changed("user") && (which.All || which.Name == "") {
+				return usagef(cmd, "give either --user with a name, or --all")
+			}
+			return nil
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			if which == (api.EndSessions{}) {
+				return a.logout(cmd, client)
+			}
+			if err := client.EndSessions(cmd.Context(), which); err != nil {
+				return err
+			}
+			return a.say(cmd, which, "Ended the sessions of %s.", render.Clean(cmp.Or(which.Name, "all users")))
+		}),
+	}
+	cmd.Flags().StringVar(&which.Name, "user", "", "end all sessions of the person or token with this `NAME`, as \"rota audit\" shows it")
+	cmd.Flags().BoolVar(&which.All, "all", false, "end all sessions of the cluster")
+	return cmd
+}
+
+// logout keeps the session in its context if the cluster cannot end it, so that the command can be repeated.
+func (a *app) logout(cmd *cobra.Command, client *api.Client) error {
+	session := cmp.Or(os.Getenv(tokenVariable), a.used.Token)
+	if !isSession(session) {
+		return fmt.Errorf("you are not signed in with \"rota login\": \"rota whoami\" shows the credential in use")
+	}
+	if err := client.Logout(cmd.Context()); err != nil && api.ErrorCode(err) != api.CodeUnauthorized {
+		return fmt.Errorf("the session is still valid: %w", err)
+	}
+	if session == a.used.Token {
+		err := changeContexts(cmd, func(file *contexts.File) error {
+			if c := file.Contexts[a.used.name]; c.Token == session {
+				c.Token = ""
+				file.Contexts[a.used.name] = c
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return a.say(cmd, api.Empty{}, "Signed out.")
+}

@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func (a *app) whoamiCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:     "whoami",
+		Short:   "Show your identity and rights in the cluster",
+		Example: "  rota whoami\n  rota whoami --context prod -o json",
+		Args:    cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			id, err := client.WhoAmI(cmd.Context())
+			if err != nil {
+				return err
+			}
+			return a.showTable(cmd, id, func() *render.Table { return identityTable(id) })
+		}),
+	}
+}
+
+func identityTable(id api.Identity) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "NAME"}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
+	}}
+	role := id.Role
+	if id.Isolated {
+		role += " (isolated)"
+	}
+	t.Add(render.Text(id.Name), render.Text(strings.ReplaceAll(id.Kind, "_", " ")), render.Text(role),
+		render.Text(cmp.Or(strings.Join(id.Namespaces, ","), api.AllNamespaces)), render.Text(strings.Join(id.Users, ",")), render.Text(expiryText(id.ExpiresAt)))
+	return t
+}
+
+func expiryText(t model.Time) string {
+	if t == 0 {
+		return "never"
+	}
+	return t.Time().In(time.Local).Format("2006-01-02 15:04 MST") //nolint:gosmopolitan // for the person at the terminal
+}
