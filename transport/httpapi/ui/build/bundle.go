@@ -65,7 +65,7 @@ func newBundle(root string) (*bundle, error) {
 		return nil, err
 	}
 	script, err := b.add("src/main.tsx", func(o *esbuild.BuildOptions) {
-		o.Splitting, o.Define = true, map[string]string{"WORKER_URL": strconv.Quote(prefix + worker)}
+		o.Splitting, o.Define = true, map[string]string{"WORKER_URL": strconv.Quote("./" + path.Base(worker))}
 	})
 	if err != nil {
 		return nil, err
@@ -97,7 +97,8 @@ func options(root string, entries ...string) esbuild.BuildOptions {
 		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
 		LegalComments: esbuild.LegalCommentsNone, // licenses.txt has the whole texts
 
-		Outdir: assets, PublicPath: prefix + assets,
+		// Without PublicPath the assets refer to each other by relative addresses, and work under any path prefix.
+		Outdir:     assets,
 		EntryNames: "[name]-[hash]", ChunkNames: "[name]-[hash]", AssetNames: "[name]-[hash]",
 	}
 }

@@ -62,7 +62,7 @@ func TestBundle(t *testing.T) {
 	parts := map[string][]string{
 		shell:                {"/ui/assets/main-H.js /ui/assets/main-H.css /ui/assets/icon-H.svg /ui/assets/chunk-H.js"},
 		licenses:             {"@scope/used 1.0.0", "Terms of @scope/used.\n", "Terms of of-worker.\n"},
-		"assets/main-H.js":   {`"/ui/assets/worker-H.js"`, `"/ui/assets/logo-H.svg"`, `import("/ui/assets/lazy-H.js")`},
+		"assets/main-H.js":   {`"./worker-H.js"`, `"./logo-H.svg"`, `import("./lazy-H.js")`},
 		"assets/main-H.css":  {"body{color:red}", ".lazy{"},
 		"assets/lazy-H.js":   {"中文"},
 		"assets/chunk-H.js":  {"[1]"},

@@ -1,4 +1,4 @@
-/** Where the bundled live/worker.ts is served. The build defines it. */
+/** The bundled live/worker.ts, relative to the other assets. The build defines it. */
 declare const WORKER_URL: string;
 
 declare module "*.css";

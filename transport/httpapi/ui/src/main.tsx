@@ -1,4 +1,5 @@
 import { render } from "preact";
+import { prefixLinks } from "./base";
 import { loadLanguage } from "./i18n/i18n";
 import { connect } from "./live/live";
 import { startRouter } from "./router";
@@ -8,6 +9,7 @@ import { startTheme } from "./shell/theme";
 import { startClock } from "./time/clock";
 import "./styles/index.css";
 
+prefixLinks();
 startTheme();
 startRouter();
 startShortcuts();

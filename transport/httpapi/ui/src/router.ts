@@ -1,9 +1,10 @@
 // The address is the state of the page: views read it here, and change it here.
 
 import { computed, signal } from "@preact/signals";
+import { absolute, prefix } from "./base";
 import { url, type Params } from "./urls";
 
-const here = () => location.pathname + location.search;
+const here = () => location.pathname.slice(prefix.length) + location.search;
 
 /** Path and query of what is shown. */
 export const address = signal(here());
@@ -39,7 +40,7 @@ export function navigate(to: string): void {
   if (to === here()) return;
   const place: Place = { link: document.activeElement?.getAttribute("href") ?? null, scroll: main()?.scrollTop ?? 0 };
   history.replaceState(place, "");
-  history.pushState(null, "", location.origin + to);
+  history.pushState(null, "", absolute(to));
   const left = path.value;
   address.value = here();
   if (path.value !== left) restore({ link: null, scroll: 0 });
@@ -49,7 +50,7 @@ export function navigate(to: string): void {
 export function replaceParams(changes: Params): void {
   const to = withParams(changes);
   if (to === here()) return;
-  history.replaceState(history.state, "", location.origin + to);
+  history.replaceState(history.state, "", absolute(to));
   address.value = here();
 }
 
@@ -73,9 +74,9 @@ function followLink(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   const to = link?.getAttribute("href");
   const elsewhere = event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
-  if (!to?.startsWith("/ui/") || link?.hasAttribute("target") || elsewhere || event.defaultPrevented) return;
+  if (!to?.startsWith(`${prefix}/ui/`) || link?.hasAttribute("target") || elsewhere || event.defaultPrevented) return;
   event.preventDefault();
-  navigate(to);
+  navigate(to.slice(prefix.length));
 }
 
 export function startRouter(): void {

@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { asApiError } from "../api/client";
+import { denial, type Right } from "../api/identity";
 import { Dialog } from "../components/Dialog";
 import { Icon, type IconName } from "../components/Icon";
 import { Notice } from "../components/Page";
@@ -13,6 +14,7 @@ import { refresh, writesBlocked } from "../live/live";
 
 export interface Target {
   name: string;
+  requires: Right;
   /** Makes the change, with what was entered into the fields of the action. */
   perform: (form: FormData) => Promise<unknown>;
 }
@@ -30,7 +32,8 @@ export interface Action {
   onDone?: () => void;
 }
 
-const asked = signal<Action | null>(null);
+/** The action in the dialog. `denied` counts the targets that were left out because the caller may not change them. */
+const asked = signal<(Action & { denied: number }) | null>(null);
 
 interface ButtonProps {
   action: Action;
@@ -45,12 +48,14 @@ interface WriteProps {
   shortcut?: string;
   /** There is nothing to do. */
   off?: boolean;
+  /** Why the caller may not make the change. */
+  denied?: string;
   children: ComponentChildren;
 }
 
-/** A button that is off, with the reason, while the cluster takes no changes. */
-export function WriteButton({ onClick, class: kind, shortcut, off = false, children }: WriteProps) {
-  const blocked = writesBlocked.value;
+/** A button that is off, with the reason, while the cluster takes no changes or the caller lacks the right. */
+export function WriteButton({ onClick, class: kind, shortcut, off = false, denied = "", children }: WriteProps) {
+  const blocked = denied || writesBlocked.value;
   const press = () => {
     if (blocked) toast(blocked);
     else if (!off) onClick();
@@ -71,12 +76,15 @@ export function WriteButton({ onClick, class: kind, shortcut, off = false, child
 
 /** Opens the dialog for an action. One without targets has no button. */
 export function ActionButton({ action, primary, shortcut, onDone = action.onDone }: ButtonProps) {
-  if (action.targets.length === 0) return null;
+  const [first] = action.targets;
+  if (!first) return null;
+  const targets = action.targets.filter((target) => !denial(target.requires));
   return (
     <WriteButton
       class={primary ? "primary" : undefined}
       shortcut={shortcut}
-      onClick={() => (asked.value = { ...action, onDone })}
+      denied={targets.length === 0 ? denial(first.requires) : ""}
+      onClick={() => (asked.value = { ...action, targets, denied: action.targets.length - targets.length, onDone })}
     >
       {action.icon && <Icon name={action.icon} />}
       {action.verb}
@@ -112,7 +120,7 @@ async function performAll(
   return failures;
 }
 
-function Form({ action }: { action: Action }) {
+function Form({ action }: { action: Action & { denied: number } }) {
   const [failures, setFailures] = useState<Failures>(new Map());
   const [left, setLeft] = useState<number>();
   const targets = failures.size > 0 ? [...failures.keys()] : action.targets;
@@ -159,6 +167,9 @@ function Form({ action }: { action: Action }) {
           ))}
           {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
         </p>
+        {action.denied > 0 && (
+          <Notice tone="info">{t("Selected rows that you may not change are left out: {n}.", { n: action.denied })}</Notice>
+        )}
         {action.body}
         {[...failures].slice(0, maxFailures).map(([{ name }, message], i) => (
           <Notice key={i} tone="bad">

@@ -6,11 +6,13 @@ import { navigate } from "../router";
 import { timeText } from "../time/format";
 import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
-import { jobApi, jobId, jobLabel, runPage, url, type JobId } from "../urls";
+import { jobApi, jobId, jobLabel, runPage, splitJob, url, type JobId } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
 
+const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
+
 const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>): Target[] =>
-  jobs.map(jobId).map((id) => ({ name: jobLabel(id), perform: () => perform(id) }));
+  jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id), perform: () => perform(id) }));
 
 export const pause = (jobs: Job[]): Action => ({
   verb: t("Pause"),
@@ -94,7 +96,7 @@ export function start(jobs: Job[]): Action {
         throw error;
       }
     };
-    return { name: jobLabel(id), perform };
+    return { name: jobLabel(id), requires: inNamespaceOf(id), perform };
   };
   return {
     verb: t("Run now"),
@@ -113,7 +115,13 @@ export const rollBack = (id: JobId, version: number, changes: SpecChange[]): Act
       {changes.length > 0 && <Changes changes={changes} />}
     </>
   ),
-  targets: [{ name: jobLabel(id), perform: () => send("POST", jobApi(id, "/rollback"), { version }) }],
+  targets: [
+    {
+      name: jobLabel(id),
+      requires: inNamespaceOf(id, "apply"),
+      perform: () => send("POST", jobApi(id, "/rollback"), { version }),
+    },
+  ],
 });
 
 async function healRow({ namespace, job, reason, scheduled_at: from, until }: Fire): Promise<void> {
@@ -137,6 +145,7 @@ export function heal(fires: Fire[]): Action {
     ),
     targets: skipped.map((fire) => ({
       name: `${jobLabel(jobId(fire))} ${timeText(Date.parse(fire.scheduled_at ?? ""), zoneFor(jobId(fire)))}`,
+      requires: inNamespaceOf(jobId(fire)),
       perform: () => healRow(fire),
     })),
   };

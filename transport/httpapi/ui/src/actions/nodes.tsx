@@ -8,7 +8,11 @@ import { field, type Action, type Target } from "./ActionDialog";
 const outOfUse = ["draining", "maintenance", "standby"] as const;
 
 const each = (nodes: Node[], bodyOf: (form: FormData) => SetNodeStatus): Target[] =>
-  nodes.map(({ name }) => ({ name, perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)) }));
+  nodes.map(({ name }) => ({
+    name,
+    requires: { to: "administer" },
+    perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)),
+  }));
 
 /** `all` are the nodes of the cluster. */
 export const drain = (nodes: Node[], all: Node[] = []): Action => ({

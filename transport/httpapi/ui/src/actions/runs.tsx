@@ -10,6 +10,7 @@ export const isActive = (run: RunRecord) => run.state === "pending" || run.state
 const each = (runs: RunRecord[], below: string): Target[] =>
   runs.map((run) => ({
     name: `${jobLabel(jobId(run))} ${shortRun(run.id)}`,
+    requires: { to: "operate", namespace: run.namespace },
     perform: () => send("POST", runApi(run.id, below)),
   }));
 

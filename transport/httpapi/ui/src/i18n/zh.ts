@@ -458,6 +458,22 @@ export const texts = {
   "Paste the text, or drop files here": "粘贴文本，或将文件拖到此处",
   "Remove the files": "移除文件",
   "Put into the editor": "放入编辑器",
+
+  // Signing in, and rights
+  Account: "账户",
+  Name: "名称",
+  "Limited to namespaces": "仅限命名空间",
+  "Changes in namespaces": "可变更的命名空间",
+  "Jobs run as": "作业运行用户",
+  "Valid until": "有效期至",
+  "The browser sends a password with each request. Close it to sign out.": "浏览器随每个请求发送密码。关闭浏览器即可退出登录。",
+  "You are still signed in.": "你仍处于登录状态。",
+  "Sign out": "退出登录",
+  "Only an admin can do this.": "只有管理员可以执行此操作。",
+  "Only an operator or an admin can do this.": "只有操作员或管理员可以执行此操作。",
+  "You can run jobs, but not change their definitions.": "你可以运行作业，但不能修改作业定义。",
+  "You cannot make changes in the namespace {namespace}.": "你无权在命名空间 {namespace} 中进行变更。",
+  "Selected rows that you may not change are left out: {n}.": "已略过你无权变更的所选行：{n}。",
 };
 
 /** Words of the API. */
@@ -601,6 +617,10 @@ export const words: Record<string, string> = {
 
   // The audit
   anonymous: "匿名",
+  oidc: "单点登录",
+  viewer: "查看者",
+  operator: "操作员",
+  admin: "管理员",
   token: "令牌",
   key_file: "密钥文件",
   put_jobs: "应用作业",

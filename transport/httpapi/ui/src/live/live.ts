@@ -1,6 +1,7 @@
 // The tab's side of the event stream: how the node and the leader are, and who wants to hear of which changes.
 
 import { computed, signal } from "@preact/signals";
+import { asset } from "../base";
 import { t } from "../i18n/i18n";
 import type { JobId } from "../urls";
 import { observe, observeLeader } from "./observed";
@@ -66,7 +67,7 @@ function receive({ data: report }: MessageEvent<Report>): void {
 }
 
 export function connect(): void {
-  const script = location.origin + WORKER_URL;
+  const script = asset(WORKER_URL);
   const port = "SharedWorker" in window ? new SharedWorker(script).port : new Worker(script);
   const greet = (greeting: Greeting) => port.postMessage(greeting);
   port.onmessage = receive;

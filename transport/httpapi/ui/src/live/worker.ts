@@ -4,6 +4,8 @@ import type { Event as ApiEvent, Leader } from "../api/schema";
 import { jobId } from "../urls";
 import type { Changes, Greeting, Report, Status } from "./protocol";
 
+/** The URL of the cluster, with the path prefix of a reverse proxy. This script is served from ROOT/ui/assets/. */
+const root = location.origin + new URL("../..", location.href).pathname.slice(0, -1);
 const kinds = "run,fire,job,node,leader,pool,notification,audit";
 /** Milliseconds: between reports of changes, between probes of the node, and of silence until it counts as lost. */
 const batchFor = 100;
@@ -55,7 +57,7 @@ function receive(event: ApiEvent): void {
 
 /** A new stream begins in the present, so the tabs read everything again. */
 function openStream(): void {
-  const source = (stream = new EventSource(`${location.origin}/v1/events?kinds=${kinds}`));
+  const source = (stream = new EventSource(`${root}/v1/events?kinds=${kinds}`));
   source.onopen = () => report({});
   source.addEventListener("reset", () => report({}));
   source.onmessage = (message: MessageEvent<string>) => receive(JSON.parse(message.data) as ApiEvent);
@@ -71,7 +73,7 @@ function closeStream(): void {
 async function probe(): Promise<void> {
   const began = Date.now();
   try {
-    const answer = await fetch(`${location.origin}/v1/leader`, { cache: "no-store", signal: AbortSignal.timeout(lostAfter) });
+    const answer = await fetch(`${root}/v1/leader`, { cache: "no-store", signal: AbortSignal.timeout(lostAfter) });
     const node = answer.headers.get("X-Rota-Node");
     if (node === null) throw new Error("a proxy has answered in place of the node");
     const leader = ((await answer.json()) as Partial<Leader>).name;

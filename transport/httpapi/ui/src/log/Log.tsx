@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { asApiError } from "../api/client";
 import { retryAfter } from "../api/query";
+import { absolute } from "../base";
 import { Icon } from "../components/Icon";
 import { bytesText } from "../components/Meter";
 import { Empty, Loading, Notice } from "../components/Page";
@@ -148,7 +149,7 @@ export function Log({ attempt, job, running, title, actions }: Props) {
           </button>
           <a
             class="button icon-button"
-            href={location.origin + logAddress(attempt)}
+            href={absolute(logAddress(attempt))}
             download={`${attempt.run}-${attempt.task}-${attempt.shard}-${attempt.attempt}.log`}
             aria-label={t("Download")}
             title={t("Download")}

@@ -3,6 +3,7 @@ import { Icon } from "../components/Icon";
 import { language, t } from "../i18n/i18n";
 import { status } from "../live/live";
 import { zoneChoice } from "../time/zone";
+import { Account } from "./Account";
 import { overlay } from "./shortcuts";
 import { themeChoice } from "./theme";
 
@@ -63,6 +64,7 @@ export function Header() {
         onChange={(chosen) => (language.value = chosen)}
       />
       <ThemeButton />
+      <Account />
     </header>
   );
 }

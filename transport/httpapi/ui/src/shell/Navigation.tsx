@@ -1,5 +1,6 @@
 import { Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { asset } from "../base";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import icon from "../icon.svg";
@@ -18,7 +19,7 @@ export function Navigation() {
   return (
     <nav class="navigation" aria-label={t("Pages")} ref={nav}>
       <div class="brand">
-        <img src={icon} alt="" width={24} height={24} />
+        <img src={asset(icon)} alt="" width={24} height={24} />
         rota
       </div>
       {sections.map((section) => (

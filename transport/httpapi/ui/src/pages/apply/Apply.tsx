@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send } from "../../api/client";
+import { denial } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Notice, Page } from "../../components/Page";
@@ -61,6 +62,8 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     setFileError(undefined);
   };
   const fail = (failure: unknown) => setOutcome({ error: asApiError(failure).message });
+  // The file may name other namespaces, so the plan decides about those.
+  const denied = denial({ to: "apply" });
   const canSave = current && plan !== undefined && hasChanges(plan) && !outcome.busy && !saved;
   const save = async () => {
     setOutcome({ busy: true });
@@ -82,7 +85,9 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     <>
       {draft.text !== original.text && !saved && <button onClick={() => setEdits({})}>{t("Discard changes")}</button>}
       <button onClick={() => file.current?.click()}>{t("Open a file")}</button>
-      <button onClick={() => setImporting(true)}>{t("Import")}</button>
+      <button disabled={denied !== ""} title={denied || undefined} onClick={() => setImporting(true)}>
+        {t("Import")}
+      </button>
       {importing && <ImportDialog onImported={edit} onClose={() => setImporting(false)} />}
       <input type="file" hidden ref={file} onChange={(event) => open(event.currentTarget)} />
     </>
@@ -97,7 +102,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
         />
         {t("Shadow mode")}
       </label>
-      <WriteButton class="primary save" off={!canSave} onClick={() => void save().catch(fail)}>
+      <WriteButton class="primary save" off={!canSave} denied={denied} onClick={() => void save().catch(fail)}>
         {t("Save")}
       </WriteButton>
     </>
@@ -146,7 +151,8 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
           {outcome.error && <Notice tone="bad">{outcome.error}</Notice>}
           {fileError && <Notice tone="bad">{fileError}</Notice>}
           {saved && <Saved answer={saved} />}
-          {error && <Diagnostics error={error} onReveal={(place) => setReveal({ ...place })} />}
+          {denied && <Notice tone="info">{denied}</Notice>}
+          {error && !denied && <Diagnostics error={error} onReveal={(place) => setReveal({ ...place })} />}
           {edits.notes && <Notes of={edits.notes} />}
           {plan && !saved && <PlanView plan={plan} />}
         </div>

@@ -1,0 +1,23 @@
+// Who is signed in, and which changes they may make. The server enforces the rights; this only explains them in advance.
+
+import { signal } from "@preact/signals";
+import { t } from "../i18n/i18n";
+import type { Identity } from "./schema";
+
+/** Undefined until the node has responded. Nothing is disabled meanwhile. */
+export const identity = signal<Identity | undefined>(undefined);
+
+/** The right that a change requires. */
+export type Right = { to: "administer" } | { to: "operate" | "apply"; namespace?: string };
+
+/** Why the caller lacks a right; empty if the caller has it. */
+export function denial(right: Right): string {
+  const me = identity.value;
+  if (!me || me.role === "admin") return "";
+  if (right.to === "administer") return t("Only an admin can do this.");
+  if (me.role !== "operator") return t("Only an operator or an admin can do this.");
+  if (right.to === "apply" && !me.as?.length) return t("You can run jobs, but not change their definitions.");
+  const { namespace } = right;
+  if (namespace === undefined || me.namespaces?.some((own) => own === "*" || own === namespace)) return "";
+  return t("You cannot make changes in the namespace {namespace}.", { namespace });
+}
