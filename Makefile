@@ -183,7 +183,7 @@ microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million a
 deps: ## fetch Go modules and npm packages; as root, also install the Debian packages that tests use
 	@$(GO) mod download
 	# Some tests make network namespaces, install packages, play an Ansible role, run the manual's
-	# scripts, drive a browser and run Prometheus: a bare machine may lack the tools.
+	# scripts, drive a browser and run Prometheus and nginx: a bare machine may lack the tools.
 	chromium=$${ROTA_CHROMIUM:-chromium}
 	if [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
 	  tools=
@@ -191,9 +191,10 @@ deps: ## fetch Go modules and npm packages; as root, also install the Debian pac
 	  type podman crun runc catatonit >/dev/null 2>&1 && dpkg -s busybox-static >/dev/null 2>&1 || tools+=" podman crun runc catatonit busybox-static"
 	  type node npm >/dev/null 2>&1 || tools+=" nodejs npm"
 	  type "$$chromium" >/dev/null 2>&1 || tools+=" chromium"
+	  type certutil >/dev/null 2>&1 || tools+=" libnss3-tools"
 	  [ -n "$$(fc-list :lang=zh-cn 2>/dev/null)" ] || tools+=" fontconfig fonts-noto-cjk"
 	  servers=
-	  for name in prometheus prometheus-alertmanager; do # not where the machine has a service of that name
+	  for name in prometheus prometheus-alertmanager nginx; do # not where the machine has a service of that name
 	    type $$name >/dev/null 2>&1 || [ -e /etc/init.d/$$name ] || systemctl cat $$name >/dev/null 2>&1 || servers+=" $$name"
 	  done
 	  # The tests start their own servers: the packages' services are not to start, now or at boot.

@@ -3,6 +3,7 @@ package browser
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/netip"
@@ -30,8 +31,9 @@ type Options struct {
 	// Hosts maps names to loopback addresses. rota.test and other.test are 127.0.0.1 unless they are given.
 	// No other name resolves. Unlike an address, a name is no secure context over plain HTTP.
 	Hosts map[string]string
-	// AcceptCertificate accepts certificates that no authority has signed, such as a cluster's own.
-	AcceptCertificate bool
+	// Authorities are PEM certificates that the browser trusts, such as a cluster's own. Certificate errors are never
+	// ignored.
+	Authorities [][]byte
 }
 
 // Browser is one chromium with its profile.
@@ -58,17 +60,24 @@ func Start(t testing.TB, opts Options) *Browser {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if len(opts.Authorities) > 0 {
+		_, err := exec.LookPath("certutil")
+		needTool(t, "certutil", err)
+	}
 	b := &Browser{origins: map[string]bool{}}
 	// Not t.TempDir: the path of chromium's socket in it has to be short.
 	if b.dir, err = os.MkdirTemp("", "rota-browser-"); err != nil {
 		t.Fatal(err)
 	}
+	if err := trust(t, b.dir, opts.Authorities); err != nil {
+		t.Fatal(errors.Join(err, os.RemoveAll(b.dir)))
+	}
 	// chromedp has the kernel kill chromium when this process dies.
 	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), append(slices.Clone(chromedp.DefaultExecAllocatorOptions[:]),
-		chromedp.ExecPath(program), chromedp.Env("TMPDIR="+b.dir, "XDG_CONFIG_HOME="+b.dir, "XDG_CACHE_HOME="+b.dir),
+		chromedp.ExecPath(program), chromedp.Env("HOME="+b.dir, "TMPDIR="+b.dir, "XDG_CONFIG_HOME="+b.dir, "XDG_CACHE_HOME="+b.dir),
 		chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.Flag("disable-gpu", true), chromedp.Flag("lang", "en-US"),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("no-proxy-server", true),
-		chromedp.Flag("host-resolver-rules", rules), chromedp.Flag("ignore-certificate-errors", opts.AcceptCertificate),
+		chromedp.Flag("host-resolver-rules", rules),
 		chromedp.Flag("disable-back-forward-cache", true), // a page out of it has no load event
 	)...)
 	var stop context.CancelFunc

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"encoding/pem"
 	"fmt"
 	"image/png"
 	"io"
@@ -192,7 +193,7 @@ func TestHarnessExplainsATimeout(t *testing.T) {
 func TestHarnessLogsIn(t *testing.T) {
 	server := httptest.NewTLSServer(sampleSite("secret"))
 	t.Cleanup(server.Close)
-	b := Start(t, Options{AcceptCertificate: true})
+	b := Start(t, Options{Authorities: [][]byte{pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})}})
 	tab := b.NewTab(t)
 	for _, c := range []struct {
 		password           string

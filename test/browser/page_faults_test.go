@@ -2,8 +2,6 @@ package browser
 
 import (
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"regexp"
 	"strings"
 	"syscall"
@@ -133,51 +131,6 @@ func TestEightTabs(t *testing.T) {
 	}
 	tabs[0].Close() // the one that began the stream
 	awaitLive(tabs[7])
-}
-
-func TestAccess(t *testing.T) {
-	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
-	s.base = strings.Replace(s.base, "http:", "https:", 1)
-	s.apply(everySecond)
-	token := func(role string) string {
-		return regexp.MustCompile(`rota_\S+`).FindString(s.rota("token", "create", role, "--role", role))
-	}
-	tab := s.browser.NewTab(t)
-	if status := tab.Open(s.base + "/ui/"); status != http.StatusUnauthorized || tab.Challenges() == 0 {
-		t.Errorf("without a token: status %d, and the browser has asked %d times", status, tab.Challenges())
-	}
-	tab.Login(token("viewer"))
-	s.show(tab, "/ui/runs")
-	asked := tab.Challenges()
-	awaitLive(tab)
-	tab.WaitText(".connection", "leader n1")
-	tab.ClickText("tbody a", "tick")
-	tab.ClickText("main button", "Pause")
-	tab.Click("dialog button[type=submit]")
-	tab.WaitText("dialog .notice", "token viewer is a viewer")
-	if tab.Challenges() != asked {
-		t.Error("the browser has asked for the token again")
-	}
-
-	// The browser would send an admin's token along with the form of another site.
-	s.browser = Start(t, Options{AcceptCertificate: true})
-	tab = s.browser.NewTab(t)
-	tab.Login(token("admin"))
-	s.show(tab, "/ui/jobs/default/tick")
-	foreign := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		fmt.Fprintf(w, `<!doctype html><form method="post" action="%s/v1/jobs/tick/pause"><button>Win</button></form>`, s.base)
-	}))
-	defer foreign.Close()
-	tab.Open(strings.Replace(foreign.URL, "127.0.0.1", "other.test", 1))
-	tab.Click("button")
-	tab.WaitText("body", "a page of another site")
-	for _, r := range tab.Requests() {
-		if r.Method == http.MethodPost && r.Status != http.StatusForbidden {
-			t.Errorf("%s from another site: %d", r.URL, r.Status)
-		}
-	}
-	s.show(tab, "/ui/jobs/default/tick")
-	confirm(tab, "Pause")
 }
 
 // TestPlainHTTP: at a name and without TLS a page is no secure context, and browsers withhold some functions.

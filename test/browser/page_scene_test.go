@@ -37,11 +37,11 @@ type site struct {
 }
 
 func startSite(t *testing.T, opts cluster.Options) *site {
-	s := &site{t: t, browser: Start(t, Options{AcceptCertificate: opts.KeyFile != ""}), Cluster: cluster.Start(t, opts)}
+	s := &site{t: t, Cluster: cluster.Start(t, opts)}
 	if s.node = s.Nodes[0]; len(s.Nodes) > 1 {
 		s.node = s.Followers()[0]
 	}
-	s.base = s.node.Addr(s.Cluster)
+	s.base, s.browser = s.node.Addr(s.Cluster), Start(t, Options{})
 	return s
 }
 

@@ -92,6 +92,9 @@ func (c *Command) PID() int { return c.cmd.Process.Pid }
 // Stdout returns what it has printed so far.
 func (c *Command) Stdout() string { return c.stdout.String() }
 
+// Stderr returns what the command has written to its standard error so far.
+func (c *Command) Stderr() string { return c.stderr.String() }
+
 // Wait returns when the command has ended.
 func (c *Command) Wait() Result {
 	c.t.Helper()
