@@ -34,8 +34,8 @@ type Index struct {
 	Number memstore.Index
 	// Key returns nil for a row that does not belong.
 	Key func(obj any) []byte
-	// counts is set for an index from CountOf, which holds numbers instead of rows.
-	counts bool
+	// amount is set for an index from CountOf or SumOf, which holds numbers instead of rows.
+	amount func(row any) int
 }
 
 // KeyFunc returns an object's key in one index, or nil if it does not belong.
@@ -153,8 +153,8 @@ func (t plainRows) write(db *memstore.DB, key []byte, before, after any, _ func(
 		if after != nil {
 			to = x.Key(after)
 		}
-		if x.counts {
-			x.recount(db, from, to)
+		if x.amount != nil {
+			x.recount(db, from, to, before, after)
 			continue
 		}
 		if from != nil && !bytes.Equal(from, to) {
