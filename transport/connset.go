@@ -24,7 +24,11 @@ type connSet struct {
 	// own, so that callers from elsewhere cannot keep them out.
 	member func(host string) bool
 
+	// evicts is set if a new connection may replace an expendable one; see victimFor.
+	evicts bool
+
 	mu     sync.Mutex
+	uses   uint64 // the latest lastUsed
 	conns  map[net.Conn]*openConn
 	byHost map[string]int
 	counts [2]int // as limits
@@ -35,6 +39,7 @@ type openConn struct {
 	host   string
 	member int // an index of limits and counts
 	secure bool
+	connUse
 }
 
 // newConnSet returns an empty set; member may be nil.
@@ -54,9 +59,19 @@ func (s *connSet) add(c net.Conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	limit := s.limits[open.member]
-	if s.closed || s.counts[open.member] >= limit.all || s.byHost[open.host] >= limit.perHost {
+	if s.closed {
 		return false
 	}
+	if s.counts[open.member] >= limit.all || s.byHost[open.host] >= limit.perHost {
+		victim := s.victimFor(open)
+		if victim == nil {
+			return false
+		}
+		s.removeLocked(victim)
+		victim.Close() // closing a TCP connection does not block
+	}
+	s.uses++
+	open.lastUsed = s.uses
 	s.conns[c] = open
 	s.counts[open.member]++
 	s.byHost[open.host]++
@@ -78,6 +93,10 @@ func (s *connSet) secured(c net.Conn) {
 func (s *connSet) remove(c net.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.removeLocked(c)
+}
+
+func (s *connSet) removeLocked(c net.Conn) {
 	open, ok := s.conns[c]
 	if !ok {
 		return

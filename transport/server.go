@@ -29,8 +29,8 @@ type HTTPConfig struct {
 	Logger  *slog.Logger
 	// Link reports whether TLS is taken beside plain connections; nil: it is not.
 	Link *Link
-	// MaxConns bounds connections; one more is answered with status 503.
-	// Default 1024.
+	// MaxConns bounds connections. One more replaces an idle connection, or is answered with status 503 if there is
+	// none; see [MarkRequest]. Default 1024.
 	MaxConns int
 	// Member reports whether a host is one of the cluster's: such ones have twice MaxConns for
 	// themselves, and each of them three quarters of MaxConns. nil: none is.
@@ -104,15 +104,16 @@ func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
 		refuser: newRefuser(),
 	}
 	base, cancel := context.WithCancel(context.WithValue(context.Background(), closingKey{}, s.closing))
-	s.cancel = cancel
+	s.cancel, s.set.evicts = cancel, true
 	s.server = &http.Server{
-		Handler:           http.MaxBytesHandler(cfg.Handler, cfg.MaxBodyBytes),
+		Handler:           s.set.trackRequests(http.MaxBytesHandler(cfg.Handler, cfg.MaxBodyBytes)),
 		ReadHeaderTimeout: cfg.ReadHeaderTimeout,
 		ReadTimeout:       cfg.ReadTimeout,
 		IdleTimeout:       cfg.IdleTimeout,
 		MaxHeaderBytes:    maxHeaderBytes,
 		ErrorLog:          slog.NewLogLogger(quietHandler{cfg.Logger.Handler()}, slog.LevelWarn),
 		BaseContext:       func(net.Listener) context.Context { return base },
+		ConnContext:       s.set.withConn,
 		ConnState:         s.noteState,
 	}
 	// After the listener is closed, not before: a watcher whose stream ends

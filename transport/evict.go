@@ -1,0 +1,124 @@
+package transport
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"net"
+	"net/http"
+)
+
+// When an HTTP server has no room for a new connection, it closes one that is not serving an authenticated request.
+// Clients must expect that of an idle connection anyway. Without eviction, anyone who can reach the port could lock
+// the admins out by holding connections open.
+
+// connUse says what an HTTP connection is being used for. The mutex of its connSet guards it.
+type connUse struct {
+	// serving counts the requests in progress that must not be interrupted.
+	serving int
+	// authenticated is set once a request on the connection has presented a valid credential.
+	authenticated bool
+	// lastUsed orders the connections by when they were opened or last finished a request.
+	lastUsed uint64
+}
+
+// requestUse is the part of one request in the use of its connection.
+type requestUse struct {
+	set     *connSet
+	conn    *openConn
+	serving bool
+}
+
+type (
+	connKey       struct{}
+	requestUseKey struct{}
+)
+
+// withConn is the ConnContext of an HTTP server.
+func (s *connSet) withConn(ctx context.Context, c net.Conn) context.Context {
+	if secure, ok := c.(*tls.Conn); ok {
+		c = secure.NetConn()
+	}
+	if peeked, ok := c.(*peekedConn); ok {
+		c = peeked.Conn
+	}
+	if counted, ok := c.(*countedConn); ok {
+		c = counted.Conn
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return context.WithValue(ctx, connKey{}, s.conns[c])
+}
+
+// trackRequests protects a connection from eviction while next serves a request on it.
+func (s *connSet) trackRequests(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		conn, _ := r.Context().Value(connKey{}).(*openConn)
+		if conn == nil { // it has just been closed
+			next.ServeHTTP(w, r)
+			return
+		}
+		use := &requestUse{set: s, conn: conn}
+		use.setServing(true)
+		defer use.setServing(false)
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestUseKey{}, use)))
+	})
+}
+
+func (u *requestUse) setServing(serving bool) {
+	u.set.mu.Lock()
+	defer u.set.mu.Unlock()
+	switch {
+	case serving && !u.serving:
+		u.conn.serving++
+	case !serving && u.serving:
+		u.conn.serving--
+	}
+	u.set.uses++
+	u.serving, u.conn.lastUsed = serving, u.set.uses
+}
+
+// MarkRequest tells the [HTTPServer] of a request whether the request has presented a valid credential. If it has not,
+// the server may close its connection to make room for another. A request that is never marked is not interrupted.
+func MarkRequest(r *http.Request, authenticated bool) {
+	use, _ := r.Context().Value(requestUseKey{}).(*requestUse)
+	switch {
+	case use == nil || FromNode(r):
+	case authenticated:
+		use.set.mu.Lock()
+		defer use.set.mu.Unlock()
+		use.conn.authenticated = true
+	default:
+		use.setServing(false)
+	}
+}
+
+// victimFor returns the connection to close so that a new one fits, or nil. It prefers connections that have never
+// authenticated, then the host with the most connections, then the connection that has been unused for longest. The
+// caller holds s.mu.
+func (s *connSet) victimFor(next *openConn) (victim net.Conn) {
+	if !s.evicts || next.member != 0 {
+		return nil
+	}
+	hostIsFull := s.byHost[next.host] >= s.limits[0].perHost
+	var worst *openConn
+	for c, open := range s.conns {
+		if open.serving > 0 || open.member != 0 || hostIsFull && open.host != next.host {
+			continue
+		}
+		if worst == nil || s.compareVictims(open, worst) < 0 {
+			victim, worst = c, open
+		}
+	}
+	return victim
+}
+
+func (s *connSet) compareVictims(a, b *openConn) int {
+	switch {
+	case a.authenticated == b.authenticated:
+		return cmp.Or(cmp.Compare(s.byHost[b.host], s.byHost[a.host]), cmp.Compare(a.lastUsed, b.lastUsed))
+	case b.authenticated:
+		return -1
+	}
+	return 1
+}
