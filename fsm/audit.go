@@ -2,10 +2,8 @@ package fsm
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/memstore"
@@ -14,11 +12,46 @@ import (
 
 // Bounds of the audit.
 const (
+	// MaxAuditRows is the number of rows that are kept of each class.
 	MaxAuditRows    = 10_000
 	maxAuditSubject = 256
-	// auditNames is how many names a subject lists.
-	auditNames = 5
+	// maxPageRows bounds a page: after a restore there are many rows at once.
+	maxPageRows = 512
 )
+
+// auditClass is a part of the audit with a limit of its own. A row pushes out only rows of its class, so a caller
+// cannot erase the record of changes that need more rights than it has.
+type auditClass uint64
+
+const (
+	// auditCluster has the changes that only admins can make, and all rows from before FeatureAuditClasses.
+	auditCluster auditClass = iota
+	// auditJobs has the changes to the jobs, receivers, calendars and secrets of namespaces.
+	auditJobs
+	// auditRuns has the requests to start, stop and repeat runs, and sign-outs, which any viewer can repeat.
+	auditRuns
+	auditClasses
+)
+
+// classShift is the position of the class within auditPage.Last.
+const classShift = 56
+
+// first and last return the range of auditPage.Last for the class.
+func (class auditClass) first() uint64 { return uint64(class) << classShift }
+func (class auditClass) last() uint64  { return (class + 1).first() - 1 }
+
+// auditPage holds the rows of one entry and class: under load a page takes not much more than a row.
+type auditPage struct {
+	// Last has the class in its highest byte, and below it the number of rows that the class has had up to this page.
+	Last uint64            `codec:"l"`
+	Rows []*model.AuditRow `codec:"r"`
+}
+
+// classedRow is a row that has not been committed yet.
+type classedRow struct {
+	*model.AuditRow
+	class auditClass
+}
 
 // record notes who has made the change that was just applied, if it has changed anything.
 func (c *change) record(name string, command any) {
@@ -26,64 +59,138 @@ func (c *change) record(name string, command any) {
 	if about == "" || c.draft.PendingWrites() == 0 {
 		return
 	}
-	c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)})
+	row := &model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)}
+	if c.supports(model.FeatureAuditClasses) {
+		row.Namespaces = joinNamespaces(namespacesOf(&c.View, command))
+	}
+	c.addAudit(row)
 }
 
 // addAudit adds a row. No command reads the audit, so that it need not go through the draft's
 // tables; and none is refused once it has added one.
-func (c *change) addAudit(row *model.AuditRow) { c.draft.audit = append(c.draft.audit, row) }
-
-// auditPage holds the rows of one entry: under load a page takes not much more than a row.
-type auditPage struct {
-	// Last is the number of the last of the rows.
-	Last uint64            `codec:"l"`
-	Rows []*model.AuditRow `codec:"r"`
+func (c *change) addAudit(row *model.AuditRow) {
+	class := auditCluster
+	if c.supports(model.FeatureAuditClasses) {
+		class = classOf(row)
+	}
+	c.draft.audit = append(c.draft.audit, classedRow{row, class})
 }
 
-// maxPageRows bounds a page: after a restore there are many rows at once.
-const maxPageRows = 512
-
-// commitAudit numbers the rows of an entry and adds them. They take the place of the oldest if
-// there are too many.
-func commitAudit(db *memstore.DB, rows []*model.AuditRow) {
+// commitAudit numbers the rows of an entry and adds them. They replace the oldest rows of their class.
+func commitAudit(db *memstore.DB, rows []classedRow) {
 	if len(rows) == 0 {
 		return
 	}
-	pages := primaryOf(tableAudit)
-	last, _ := db.Draft().Last(pages).(*auditPage)
-	for len(rows) > 0 {
-		page := &auditPage{}
-		if last != nil {
-			page.Last = last.Last
+	var newest [auditClasses]*auditPage
+	var seq uint64
+	for class := range auditClasses {
+		if newest[class] = newestPage(db.Draft(), class); newest[class] != nil {
+			seq = max(seq, newest[class].lastSeq())
 		}
-		if last != nil && len(last.Rows) > 0 && len(last.Rows) < maxPageRows && last.Rows[0].Index == rows[0].Index {
-			page.Rows = slices.Clone(last.Rows) // the page does not tell how its commands were applied
-			db.Delete(pages, rowkey.Number(last.Last))
-		}
-		n := min(len(rows), maxPageRows-len(page.Rows))
-		for _, row := range rows[:n] {
-			page.Last++
-			row.Seq = page.Last
-		}
-		page.Rows, rows = append(page.Rows, rows[:n]...), rows[n:]
-		db.Set(pages, rowkey.Number(page.Last), page)
-		last = page
 	}
-	for last.Last > MaxAuditRows {
-		oldest := db.Draft().First(pages).(*auditPage)
-		if oldest.Last+MaxAuditRows > last.Last {
-			return
+	var byClass [auditClasses][]*model.AuditRow
+	for _, row := range rows {
+		seq++
+		row.Seq = seq
+		byClass[row.class] = append(byClass[row.class], row.AuditRow)
+	}
+	for class := range auditClasses {
+		if len(byClass[class]) > 0 {
+			last := appendPages(db, cmp.Or(newest[class], &auditPage{Last: class.first()}), byClass[class])
+			dropOldPages(db, class, last)
 		}
-		db.Delete(pages, rowkey.Number(oldest.Last))
 	}
 }
 
-// Audit yields the changes that people have made, the newest first: the last MaxAuditRows.
+func (p *auditPage) lastSeq() uint64 {
+	if len(p.Rows) == 0 {
+		return 0
+	}
+	return p.Rows[len(p.Rows)-1].Seq
+}
+
+func newestPage(s *memstore.Snapshot, class auditClass) *auditPage {
+	for _, row := range s.Descend(primaryOf(tableAudit), rowkey.Number(class.last())) {
+		if page := row.(*auditPage); page.Last >= class.first() {
+			return page
+		}
+		break
+	}
+	return nil
+}
+
+// appendPages adds rows after the newest page of their class, and returns Last of the final page.
+func appendPages(db *memstore.DB, newest *auditPage, rows []*model.AuditRow) uint64 {
+	pages := primaryOf(tableAudit)
+	for len(rows) > 0 {
+		page := &auditPage{Last: newest.Last}
+		if len(newest.Rows) > 0 && len(newest.Rows) < maxPageRows && newest.Rows[0].Index == rows[0].Index {
+			page.Rows = slices.Clone(newest.Rows) // the page does not tell how its commands were applied
+			db.Delete(pages, rowkey.Number(newest.Last))
+		}
+		n := min(len(rows), maxPageRows-len(page.Rows))
+		page.Last += uint64(n) //nolint:gosec // it is positive
+		page.Rows, rows = append(page.Rows, rows[:n]...), rows[n:]
+		db.Set(pages, rowkey.Number(page.Last), page)
+		newest = page
+	}
+	return newest.Last
+}
+
+// dropOldPages removes the pages of a class that have none of its newest MaxAuditRows rows.
+func dropOldPages(db *memstore.DB, class auditClass, last uint64) {
+	pages := primaryOf(tableAudit)
+	var old []uint64
+	for _, row := range db.Draft().Ascend(pages, nil, rowkey.Number(class.first())) {
+		page := row.(*auditPage)
+		if page.Last+MaxAuditRows > last {
+			break
+		}
+		old = append(old, page.Last)
+	}
+	for _, key := range old {
+		db.Delete(pages, rowkey.Number(key))
+	}
+}
+
+// Audit yields the changes that people have made, the newest first: the last MaxAuditRows of each class.
 func (v *View) Audit() iter.Seq[*model.AuditRow] {
 	return func(yield func(*model.AuditRow) bool) {
 		v.watch.Add(primaryOf(tableAudit), nil)
+		var next [auditClasses]func() (*model.AuditRow, bool)
+		var heads [auditClasses]*model.AuditRow
+		for class := range auditClasses {
+			var stop func()
+			next[class], stop = iter.Pull(v.auditOf(class))
+			defer stop()
+			heads[class], _ = next[class]()
+		}
+		for {
+			newest := 0
+			for class, row := range heads {
+				if row != nil && (heads[newest] == nil || row.Seq > heads[newest].Seq) {
+					newest = class
+				}
+			}
+			if heads[newest] == nil {
+				return
+			}
+			if row, shown := v.Visible(heads[newest]).(*model.AuditRow); shown && !yield(row) {
+				return
+			}
+			heads[newest], _ = next[newest]()
+		}
+	}
+}
+
+// auditOf yields the kept rows of one class, the newest first.
+func (v *View) auditOf(class auditClass) iter.Seq[*model.AuditRow] {
+	return func(yield func(*model.AuditRow) bool) {
 		n := 0
-		for page := range backFrom[auditPage](v, tableAudit, indexID, nil) {
+		for page := range backFrom[auditPage](v, tableAudit, indexID, rowkey.Number(class.last())) {
+			if page.Last < class.first() {
+				return
+			}
 			for _, row := range slices.Backward(page.Rows) {
 				if n++; n > MaxAuditRows || !yield(row) {
 					return
@@ -93,8 +200,7 @@ func (v *View) Audit() iter.Seq[*model.AuditRow] {
 	}
 }
 
-// mergeAudit returns the newest rows of two clusters, or of one at two times, in the order
-// of their times.
+// mergeAudit returns the rows of two clusters, or of one at two times, in the order of their times.
 func mergeAudit(own, backup []*model.AuditRow) []*model.AuditRow {
 	known := make(map[model.AuditRow]bool, len(backup))
 	content := func(row *model.AuditRow) model.AuditRow {
@@ -106,145 +212,12 @@ func mergeAudit(own, backup []*model.AuditRow) []*model.AuditRow {
 		known[content(row)] = true
 	}
 	all := slices.Clone(backup)
+	slices.SortStableFunc(all, func(a, b *model.AuditRow) int { return cmp.Compare(a.Seq, b.Seq) }) // they come class by class
 	for _, row := range own {
 		if !known[content(row)] {
 			all = append(all, row)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *model.AuditRow) int { return cmp.Compare(a.At, b.At) })
-	return all[max(0, len(all)-MaxAuditRows):]
-}
-
-// few lists names, the first ones if there are many.
-func few(names []string) string {
-	if more := len(names) - auditNames; more > 0 {
-		return strings.Join(names[:auditNames], ", ") + fmt.Sprintf(" and %d more", more)
-	}
-	return strings.Join(names, ", ")
-}
-
-// subjectOf returns what a command that was applied has changed, for the audit; "" if people
-// do not give such commands.
-func subjectOf(v *View, command any) string {
-	switch cmd := command.(type) {
-	case *model.PutJobs:
-		return few(jobsOf(cmd))
-	case *model.ApplyFile:
-		return few(contentOf(cmd))
-	case *model.ApplyReceivers:
-		return few(append(receiverNames(cmd.Receivers), contentOf(&cmd.File)...))
-	case *model.ApplyDeclared:
-		return few(slices.Concat(declaredNames(cmd), receiverNames(cmd.Rest.Receivers), contentOf(&cmd.Rest.File)))
-	case *DeleteCalendar:
-		return "calendar " + cmd.Calendar.String()
-	case *ReleaseJob:
-		return "job " + cmd.Job.String()
-	case *DeleteReceiver:
-		return "receiver " + cmd.Receiver.String()
-	case *DeleteJob:
-		return "job " + cmd.Job.String()
-	case *SetPaused:
-		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused)
-	case *StartRun:
-		return "job " + cmd.Job.String() + ": run " + cmd.ID
-	case *CancelRun:
-		return v.nameRun(cmd.ID)
-	case *RetryRun:
-		return v.nameRun(cmd.ID)
-	case *RetryShards:
-		return v.nameRun(cmd.ID) + ", task " + cmd.Task
-	case *SetParallel:
-		return fmt.Sprintf("%s, task %s: max_parallel = %d", v.nameRun(cmd.ID), cmd.Task, cmd.Max)
-	case *UpdateRun:
-		return fmt.Sprintf("%s: version %d", v.nameRun(cmd.ID), cmd.Version)
-	case *QueueBackfills:
-		names := make([]string, len(cmd.Jobs))
-		for i, j := range cmd.Jobs {
-			names[i] = "job " + j.Job.String()
-		}
-		return few(names) + ": " + cmd.Trigger
-	case *PauseMany:
-		if cmd.After != (model.JobKey{}) {
-			return "" // the first command stands for all
-		}
-		return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
-	case *CancelBackfills:
-		return "job " + cmd.Job.String()
-	case *DeletePool:
-		return "pool " + cmd.Name
-	}
-	return subjectOfOperator(v, command)
-}
-
-func declaredNames(cmd *model.ApplyDeclared) (names []string) {
-	for _, r := range declaredIn(cmd) {
-		names = append(names, r.String())
-	}
-	return names
-}
-
-// contentOf names the pools and the jobs of a file.
-func contentOf(cmd *model.ApplyFile) []string {
-	names := make([]string, len(cmd.Pools))
-	for i, p := range cmd.Pools {
-		names[i] = "pool " + p.Name
-	}
-	return append(names, jobsOf(&cmd.PutJobs)...)
-}
-
-// subjectOfOperator is subjectOf for what concerns the cluster and not its jobs.
-func subjectOfOperator(v *View, command any) string {
-	switch cmd := command.(type) {
-	case *SetNodeStatus:
-		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
-	case *DrainNode:
-		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
-	case *ConfirmDead:
-		return "node " + v.NodeName(cmd.ID)
-	case *PutSettings:
-		return "settings"
-	case *PauseHandover:
-		return "leader region " + cmd.Region
-	case *AdvanceScaling:
-		if cmd.To.State == model.ScaleWrittenOff {
-			return "autoscale: request " + cmd.To.Request + " written off"
-		}
-	case *SecureCluster:
-		return "connections of the cluster"
-	case *SetClock:
-		return "cluster time: " + cmd.At.Add(cmd.Correction-cmd.Was).String()
-	case *PutToken:
-		return "token " + cmd.Token.Name + ": " + cmd.Token.Role
-	case *EndSessions:
-		return cmd.subject()
-	case *DeleteToken:
-		return "token " + cmd.Name
-	case *PutSecret:
-		return "secret " + cmd.Namespace + "/" + cmd.Name
-	case *DeleteSecret:
-		return "secret " + cmd.Namespace + "/" + cmd.Name
-	}
-	return ""
-}
-
-func jobsOf(cmd *model.PutJobs) []string {
-	names := make([]string, len(cmd.Jobs))
-	for i := range cmd.Jobs {
-		names[i] = "job " + cmd.Jobs[i].Spec.Key().String()
-	}
-	return names
-}
-
-func (v *View) nameRun(id string) string {
-	if r := v.Run(id); r != nil {
-		return "job " + r.JobKey().String() + ": run " + id
-	}
-	return "run " + id
-}
-
-func pauseOrResume(paused bool) string {
-	if paused {
-		return ": pause"
-	}
-	return ": resume"
+	return all
 }

@@ -49,7 +49,7 @@ func (v *View) Backfill(k model.JobKey, t model.Time) *model.Backfill {
 
 // Backfills yields the requests of a job for the times from t on.
 func (v *View) Backfills(k model.JobKey, t model.Time) iter.Seq[*model.Backfill] {
-	return whileOf(k, from[model.Backfill](v, tableBackfills, indexID, rowkey.Fire(k, t)))
+	return whileOf(v, k, from[model.Backfill](v.Whole(), tableBackfills, indexID, rowkey.Fire(k, t)))
 }
 
 // QueuedBackfills yields the requests of a job that wait for their run, the oldest time first.

@@ -99,6 +99,11 @@ func causeOfOverlap(c *change, f *model.Fire, run *model.Run) *model.Cause {
 	if run != nil && run.Cause.Is(model.CauseReplaced) {
 		return run.Cause
 	}
+	if run == nil {
+		if cause := c.causeOfWaitingQuota(f); cause != nil {
+			return cause
+		}
+	}
 	var blocker *model.Run
 	if run != nil {
 		blocker = c.activeAt(run.Condition, f.ScheduledAt)

@@ -14,7 +14,7 @@ type draft struct {
 	// marked: the state after the entry is one to be compared, see CheckState.
 	marked bool
 	// audit has the rows that the entry adds to it.
-	audit []*model.AuditRow
+	audit []classedRow
 	// budget is that of each command: maxWrites, except in tests.
 	budget int
 	// spent is the cost of the entry's commands so far, and rare counts the commands among them that are not frequent.
@@ -33,7 +33,7 @@ func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
 	d.Commit(db, changed)
 	commitAudit(db, d.audit)
 	for _, row := range d.audit {
-		changed(nil, row)
+		changed(nil, row.AuditRow)
 	}
 	d.audit, d.spent, d.rare = nil, 0, 0
 }

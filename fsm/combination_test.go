@@ -35,7 +35,9 @@ var mixerSteps = []mixerStep{
 	{"fire", 3, (*mixer).fire},
 	{"upstream", 4, func(m *mixer) {
 		m.now += model.Time(m.rng.IntN(2)) * 100 * second
-		m.upstreamSucceeds()
+		if v := m.view(); v.checkWaitingQuota(model.DefaultNamespace) == nil && v.fitsQuota(&model.Shard{Namespace: model.DefaultNamespace, Weight: 1}) {
+			m.upstreamSucceeds()
+		}
 	}},
 	{"manual", 2, func(m *mixer) { m.try(StartRun{}) }},
 	{"call", 3, func(m *mixer) { m.try(StartRun{Call: true}) }},
@@ -54,12 +56,22 @@ var mixerSteps = []mixerStep{
 		m.apply(model.OpRetryRun, RetryRun{m.now, run.ID, run.Retries + 1})
 	}},
 	{"retry --latest", 2, func(m *mixer) { m.try(StartRun{RetryOf: m.anyRun().ID}) }},
+	{"quota", 1, (*mixer).toggleQuota},
 	{"rare", 1, (*mixer).disturb},
 }
 
 func (m *mixer) try(cmd StartRun) {
 	cmd.At, cmd.ID, cmd.Job = m.now, fmt.Sprint("r", m.index), key("j")
 	m.apply(model.OpStartRun, cmd)
+}
+
+// toggleQuota sets tight limits, or removes them.
+func (m *mixer) toggleQuota() {
+	if m.view().Quota(model.DefaultNamespace) != nil {
+		m.must(model.OpDeleteQuota, DeleteQuota{model.DefaultNamespace})
+		return
+	}
+	m.quota(model.QuotaLimits{MaxWeight: new(1), MaxWaiting: new(3)})
 }
 
 func (m *mixer) anyRun() *model.Run {

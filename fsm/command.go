@@ -126,6 +126,9 @@ var dispatch = makeDispatch(
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
 	def(model.OpAbortRun, "abort_run", applyAbortRun),
 	def(model.OpContinueBacklog, "continue_backlog", applyContinueBacklog),
+	def(model.OpPutQuota, "put_quota", applyPutQuota),
+	def(model.OpDeleteQuota, "delete_quota", applyDeleteQuota),
+	def(model.OpNoteTokenUse, "note_token_use", applyNoteTokenUse),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

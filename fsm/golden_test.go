@@ -90,6 +90,10 @@ var commandTypes = map[model.Opcode]func() any{
 
 	model.OpContinueBacklog: func() any { return new(ContinueBacklog) },
 
+	model.OpPutQuota:     func() any { return new(PutQuota) },
+	model.OpDeleteQuota:  func() any { return new(DeleteQuota) },
+	model.OpNoteTokenUse: func() any { return new(NoteTokenUse) },
+
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
 	model.OpRecordMessages: func() any { return new(RecordMessages) },
@@ -247,7 +251,10 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[QueueBackfills]():        {"Failed"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
-	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout"},
+	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout", "TokenRate"},
+	reflect.TypeFor[model.Pause]():           {"Binding"},
+	reflect.TypeFor[PauseMany]():             {"Binding"},
+	reflect.TypeFor[model.AuditRow]():        {"Namespaces"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

@@ -19,6 +19,8 @@ const MaxQueuedRuns = 100
 func queueFull(c *change, job model.JobKey, policy *model.OverlapPolicy, at model.Time) bool {
 	runs := c.ActiveRuns(job)
 	switch {
+	case c.overWaitingQuota(job, policy):
+		return true
 	case policy.Skips || !policy.Exclusive && !c.supports(model.FeatureBoundedWaitingRuns):
 		return false
 	case !policy.Exclusive:

@@ -23,6 +23,9 @@ func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 	case cmd.Paused:
 		pauseJob(c, old, &model.Pause{By: c.actor.String()}, cmd.At)
 	default:
+		if err := c.checkUnbound(cmd.Job, "resumed"); err != nil {
+			return nil, err
+		}
 		resumeJob(c, old, cmd.At)
 	}
 	return nil, nil

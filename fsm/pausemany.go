@@ -18,6 +18,9 @@ type PauseMany struct {
 	Scope  model.PauseScope `codec:"s"`
 	Paused bool             `codec:"p,omitempty"`
 	After  model.JobKey     `codec:"af"`
+	// Binding makes the pause binding, or, in a resume, allows it to end a binding pause. Only admins may set it. It
+	// requires FeatureBindingPauses.
+	Binding bool `codec:"bi,omitempty"`
 }
 
 // PauseProgress is what a PauseMany has done.
@@ -63,7 +66,12 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	i := slices.IndexFunc(s.Pauses, func(p model.Pause) bool {
 		return p.Namespace == cmd.Scope.Namespace && slices.Equal(p.Labels, cmd.Scope.Labels)
 	})
+	binds := cmd.Binding && cmd.Paused && c.supports(model.FeatureBindingPauses)
 	switch {
+	case i >= 0 && s.Pauses[i].Binding && !cmd.Paused && !cmd.Binding:
+		return nil, fmt.Errorf("%w: the pause %s is binding, so only an admin can end it", model.ErrConflict, cmd.Scope)
+	case i >= 0 && binds && !s.Pauses[i].Binding:
+		s.Pauses[i].Binding, s.Pauses[i].Ending, s.Pauses[i].By = true, false, c.actor.String()
 	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
 		return &s.Pauses[i], nil
 	case cmd.After != model.JobKey{}:
@@ -71,11 +79,11 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	case i >= 0:
 		s.Pauses[i].Ending = !cmd.Paused
 	case !cmd.Paused:
-		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses))
+		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses, cmd.Scope))
 	case len(s.Pauses) >= model.MaxPauses:
-		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses))
+		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
 	default:
-		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At}
+		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds}
 		if i = len(s.Pauses); i > 0 {
 			pause.ID += s.Pauses[i-1].ID
 		}
@@ -85,7 +93,11 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	return &s.Pauses[i], nil
 }
 
-func listPauses(pauses []model.Pause) string {
+// listPauses names the pauses that overlap the namespace of a request. Its caller may not be allowed to see the others.
+func listPauses(pauses []model.Pause, request model.PauseScope) string {
+	pauses = slices.DeleteFunc(slices.Clone(pauses), func(p model.Pause) bool {
+		return p.Namespace != "" && request.Namespace != "" && p.Namespace != request.Namespace
+	})
 	if len(pauses) == 0 {
 		return "a job that was paused by its name is resumed by its name"
 	}

@@ -16,7 +16,7 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 		if versions[i], err = newVersion(c, &cmd.Jobs[i].Spec, cmd.At); err != nil {
 			return nil, err
 		}
-		if err := checkPut(c, &cmd.Jobs[i], cmd.At); err != nil {
+		if err := cmp.Or(checkPut(c, &cmd.Jobs[i], cmd.At), c.checkStaysBound(versions[i])); err != nil {
 			return nil, err
 		}
 		key := cmd.Jobs[i].Spec.Key()
@@ -42,7 +42,7 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 		job := c.Job(results[i].Job)
 		results[i].Paused, results[i].Shadow = job.Paused, job.Shadow
 	}
-	if err := cmp.Or(checkWatches(c, cmd.Jobs), c.checkStarts(cmd.Jobs)); err != nil {
+	if err := cmp.Or(checkWatches(c, cmd.Jobs), c.checkStarts(cmd.Jobs), c.checkJobQuotas(results)); err != nil {
 		return nil, err
 	}
 	return results, nil

@@ -381,6 +381,9 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 		session := model.SessionRef{ID: id, Index: v.index / 2, ExpiresAt: a.now + second}
 		return model.OpEndSessions, []EndSessions{{a.now, name, &session}, {a.now, name, nil}, {a.now, "", nil}}[v.index/6%3]
 	}
+	if v.index%7 == 0 {
+		return a.changeQuota(v, id)
+	}
 	if a.rng.IntN(3) == 0 {
 		return model.OpDeleteToken, DeleteToken{a.now, "author", name}
 	}
@@ -389,6 +392,17 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 		t.Namespaces = []string{model.AllNamespaces, model.DefaultNamespace}[a.rng.IntN(2):]
 	}
 	return model.OpPutToken, PutToken{a.now, t}
+}
+
+// changeQuota sets or deletes the quota of the default namespace, or notes the use of a token.
+func (a *author) changeQuota(v *View, token string) (model.Opcode, any) {
+	switch {
+	case v.Quota(model.DefaultNamespace) != nil:
+		return model.OpDeleteQuota, DeleteQuota{model.DefaultNamespace}
+	case v.index%2 == 0:
+		return model.OpNoteTokenUse, NoteTokenUse{a.now, []string{token}}
+	}
+	return model.OpPutQuota, PutQuota{a.now, model.DefaultNamespace, model.QuotaLimits{MaxWeight: new(8), MaxWaiting: new(5), MaxPriority: new(40)}}
 }
 
 // changeSecret makes a secret, seals it anew or deletes it. It draws nothing: what follows in the log

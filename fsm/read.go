@@ -106,12 +106,12 @@ func (v *View) firesBetween(k model.JobKey, first, last model.Time) iter.Seq[*mo
 
 // FiresBack yields the kept fires of a job up to t, newest first. They are not watched.
 func (v *View) FiresBack(k model.JobKey, t model.Time) iter.Seq[*model.Fire] {
-	return whileOf(k, backFrom[model.Fire](v, tableFires, indexID, rowkey.Fire(k, t)))
+	return whileOf(v, k, backFrom[model.Fire](v.Whole(), tableFires, indexID, rowkey.Fire(k, t)))
 }
 
 // RunsBack yields the kept runs of a job, newest first. They are not watched.
 func (v *View) RunsBack(k model.JobKey) iter.Seq[*model.Run] {
-	return whileOf(k, backFrom[model.Run](v, tableRuns, byJob, rowkey.Entered(k, math.MaxUint64, "")))
+	return whileOf(v, k, backFrom[model.Run](v.Whole(), tableRuns, byJob, rowkey.Entered(k, math.MaxUint64, "")))
 }
 
 // Run returns the run, or nil.
@@ -273,6 +273,9 @@ func (v *View) Settings() *model.Settings {
 // Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
 func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
 	return func(yield func(*ledger.Page) bool) {
+		if !v.scope.Has(k.Namespace) {
+			return
+		}
 		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })
 	}
 }

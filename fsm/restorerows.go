@@ -273,7 +273,11 @@ func (s *restoration) restoreSecrets() {
 func (s *restoration) restoreAudit() {
 	own := slices.Collect(s.own.Audit())
 	slices.Reverse(own)
-	for _, row := range mergeAudit(own, s.audit) {
+	rows := mergeAudit(own, s.audit)
+	if !s.supports(model.FeatureAuditClasses) {
+		rows = rows[max(0, len(rows)-MaxAuditRows):]
+	}
+	for _, row := range rows {
 		next := *row
 		s.addAudit(&next)
 	}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"hash/fnv"
@@ -20,7 +21,7 @@ func retry(c *change, old *model.Shard, task *model.Task, at model.Time) bool {
 	s.Tries, s.FailedStarts = s.Tries+1, 0
 	s.Reason = fmt.Sprintf("try %d of %d after %s", s.Tries+1, task.Retry.Attempts, s.Current.Failure())
 	s.NotBefore = at.Add(retryDelay(task.Retry, s.Tries, jitterOf(&s)))
-	s.Line = model.PlaceInLine(s.NotBefore, c.Spec(c.Run(s.RunID)).Rank())
+	s.Line = model.PlaceInLine(s.NotBefore, c.Priority(c.Spec(c.Run(s.RunID))))
 	endAttempt(&s)
 	s.State, s.Why = model.ShardPending, ""
 	requeue(c, &s)
@@ -75,7 +76,7 @@ func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
 	if cmd.Number <= run.Retries {
 		return run, nil
 	}
-	if err := mayRetry(c, run, cmd.At); err != nil {
+	if err := cmp.Or(mayRetry(c, run, cmd.At), c.checkUnbound(run.JobKey(), "retried"), c.checkWaitingQuota(run.Namespace)); err != nil {
 		return nil, err
 	}
 	armed, behind, err := clearWay(c, run)

@@ -31,6 +31,9 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
+	if err := c.checkUnbound(run.JobKey(), "retried"); err != nil {
+		return nil, err
+	}
 	voidBeforeRetry(c, run)
 	if rt.State.Ended() {
 		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)

@@ -220,9 +220,9 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	if !run.Opened || uncut {
 		end = min(end, 1)
 	}
-	line := model.PlaceInLine(at, c.Spec(run).Rank())
+	line := model.PlaceInLine(at, c.Priority(c.Spec(run)))
 	if !run.Opened {
-		line = model.PlaceInLine(max(at, run.NotBefore), c.Spec(run).Rank())
+		line = model.PlaceInLine(max(at, run.NotBefore), c.Priority(c.Spec(run)))
 	}
 	admitDeferred(c, rt, limit, line)
 	for rt.Made < end && rt.Live < limit {

@@ -422,6 +422,11 @@ func clusterCases() []scaleCase {
 		{op: model.OpPutToken, name: "full", state: fullTables, command: fixed(PutToken{At: later, Token: scaleToken(model.MaxTokens)})},
 		{op: model.OpEndSessions, name: "full", state: signedOut, command: fixed(EndSessions{Name: "x"})},
 		{op: model.OpEndSessions, name: "expired", state: signedOut, command: fixed(EndSessions{At: later.Add(2 * model.MaxSessionLifetime), Name: "x"})},
+		{op: model.OpNoteTokenUse, name: "full", state: fullTables, command: func(s *scaledLab) any {
+			return NoteTokenUse{At: later, IDs: listOf(s.of(MaxTokenUses), func(i int) string { return scaleToken(i).ID })}
+		}},
+		{op: model.OpPutQuota, name: "waiting runs", state: waitingRuns, command: fixed(PutQuota{later, model.DefaultNamespace, model.QuotaLimits{MaxWeight: new(1)}})},
+		{op: model.OpDeleteQuota, name: "one", state: noJobs.then(func(s *scaledLab) { s.quota(model.QuotaLimits{MaxJobs: new(1)}) }), command: fixed(DeleteQuota{model.DefaultNamespace})},
 		{op: model.OpDeleteToken, name: "full", state: fullTables, command: fixed(DeleteToken{At: later, Name: numberedName("t", 0)})},
 		{op: model.OpPutSecret, name: "full", state: fullTables, command: fixed(PutSecret{Namespace: model.DefaultNamespace, Name: "x", Sealed: make([]byte, model.MaxSecretBytes)})},
 		{op: model.OpDeleteSecret, name: "full", state: fullTables, command: fixed(DeleteSecret{Namespace: model.DefaultNamespace, Name: numberedName("s", 0)})},

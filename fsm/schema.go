@@ -44,6 +44,7 @@ const (
 	tableQuarantines   // job, version, task: the nodes on which it could not start
 	tableBacklog       // job, kind, run or node: work that is left to later entries
 	tableSignOuts      // name: the sessions of a token or person that were ended before they expired
+	tableQuotas        // namespace: limits on its jobs, runs and weight
 
 	tableCount
 )
@@ -66,6 +67,10 @@ const (
 	// activeCount counts a job's active runs, and backfillCount the active runs of heal and backfill among them.
 	activeCount   = "active count"
 	backfillCount = "backfill count"
+	// namespaceCount holds what each namespace uses of its quota: its jobs, its waiting runs, or the weight of its
+	// held shards. waitingCount counts the waiting runs of each job.
+	namespaceCount = "namespace count"
+	waitingCount   = "waiting count"
 	// bySeries lists the runs that retry --latest has started, by the run that they all repeat.
 	bySeries = "series"
 	// byReplacing lists the runs that are to make an end of others when their
@@ -98,7 +103,9 @@ const (
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
-	tableOf(tableJobs, "jobs", storage.IndexOf(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) })),
+	tableOf(tableJobs, "jobs",
+		storage.IndexOf(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) }),
+		storage.CountOf(namespaceCount, func(j *model.Job) []byte { return rowkey.Text(j.Namespace) })),
 	tableOf(tableDeleted, "deleted",
 		storage.IndexOf(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),
 		storage.IndexOf(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
@@ -154,6 +161,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableQuarantines, "quarantines", storage.IndexOf(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 	tableOf(tableBacklog, "backlog", storage.IndexOf(indexID, (*BacklogItem).key), storage.IndexOf(byPending, (*BacklogItem).orderKey)),
 	tableOf(tableSignOuts, "sign_outs", storage.IndexOf(indexID, func(s *signOut) []byte { return signOutKey(s.Name) })),
+	tableOf(tableQuotas, "quotas", storage.IndexOf(indexID, func(q *model.Quota) []byte { return rowkey.Text(q.Namespace) })),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {
@@ -247,6 +255,18 @@ func runStateIndexes() []*storage.Index {
 			}
 			return rowkey.Job(r.JobKey())
 		}),
+		storage.CountOf(waitingCount, func(r *model.Run) []byte {
+			if !countsAsWaiting(r) {
+				return nil
+			}
+			return rowkey.Job(r.JobKey())
+		}),
+		storage.CountOf(namespaceCount, func(r *model.Run) []byte {
+			if !countsAsWaiting(r) {
+				return nil
+			}
+			return rowkey.Text(r.Namespace)
+		}),
 	}
 }
 
@@ -265,6 +285,12 @@ func shardIndexes() []*storage.Index {
 			}
 			return rowkey.Timed(s.Line, rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
+		storage.SumOf(namespaceCount, func(s *model.Shard) []byte {
+			if !s.State.Held() {
+				return nil
+			}
+			return rowkey.Text(s.Namespace)
+		}, func(s *model.Shard) int { return s.Weight }),
 	}
 }
 

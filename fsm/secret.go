@@ -2,8 +2,10 @@ package fsm
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"iter"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -117,4 +119,30 @@ func (v *View) JobsWithSecret(namespace, name string) []string {
 		}
 	}
 	return jobs
+}
+
+// CheckSecretUsers returns an error if a receiver, or any kept version of a job, passes the secret to something that
+// runs as a user outside the list. Old versions count, because active runs, retries and rollbacks use them.
+func (v *View) CheckSecretUsers(namespace, name string, users []string) error {
+	reference := model.SecretOpen + name + "}"
+	for version := range scan[model.JobVersion](v, tableVersions, indexID, rowkey.Text(namespace)) {
+		if !version.Mentions(reference) || !slices.Contains(version.Spec().Secrets(), name) {
+			continue
+		}
+		if err := version.Spec().CheckUsers(users); err != nil {
+			return fmt.Errorf("version %d of %w", version.Version, err)
+		}
+	}
+	for r := range scan[model.Receiver](v, tableReceivers, indexID, rowkey.Text(namespace)) {
+		if !slices.Contains(r.Spec.Secrets(), name) {
+			continue
+		}
+		if r.Spec.IsHeartbeat() {
+			return errors.New("the cluster's heartbeat uses it")
+		}
+		if err := r.Spec.CheckUsers(users); err != nil {
+			return err
+		}
+	}
+	return nil
 }

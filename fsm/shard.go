@@ -65,7 +65,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
 		return model.ErrStale
 	}
-	if !fitsPools(c, old.Pools) {
+	if !fitsPools(c, old.Pools) || !c.fitsQuota(old) {
 		return model.ErrStale // other work took the room since the plan was made
 	}
 	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation {
@@ -75,8 +75,8 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if run.Cancelling || run.Held || len(run.WaitsFor) > 0 || c.awaitsDeletion(run) {
 		return model.ErrStale
 	}
-	if len(old.Pools) > 0 && !c.ConditionMet(run) {
-		return model.ErrStale // it would hold its pools while it waits for runs that may need them
+	if c.TakesSharedRoom(old.Namespace, old.Pools) && !c.ConditionMet(run) {
+		return model.ErrStale
 	}
 	if len(run.Condition) > 0 && !run.Opened {
 		shrinkCondition(c, run)

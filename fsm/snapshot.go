@@ -71,6 +71,7 @@ var rowTypes = []rowType{
 	{80, tableQuarantines, func() any { return new(model.Quarantine) }},
 	{90, tableBacklog, func() any { return new(BacklogItem) }},
 	{100, tableSignOuts, func() any { return new(signOut) }},
+	{105, tableQuotas, func() any { return new(model.Quota) }},
 }
 
 type snapshot struct {

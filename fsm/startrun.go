@@ -96,7 +96,8 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 // MaxActiveRuns is how many runs of one job may be waiting or running before a request for another run is refused.
 const MaxActiveRuns = 50_000
 
-// checkRoomForRun refuses a run if its job has too many active runs, or if rows of an older run still have its ID.
+// checkRoomForRun refuses a run if its job has too many active runs, if rows of an older run still have its ID, or if a
+// binding pause or a quota forbids it.
 func (v *View) checkRoomForRun(cmd *StartRun) error {
 	if n := v.activeRunCount(cmd.Job); n >= MaxActiveRuns && v.supports(model.FeatureActiveRunLimit) {
 		return fmt.Errorf(`%w: job %s has %d runs that are waiting or running, and the limit is %d: wait until some have ended, or cancel some; "rota why %s" shows what they wait for`,
@@ -105,7 +106,10 @@ func (v *View) checkRoomForRun(cmd *StartRun) error {
 	if v.postponed(backlogPurge, model.JobKey{}, cmd.ID) {
 		return fmt.Errorf("%w: run %s is still being removed from the history: repeat the request in a moment", model.ErrConflict, cmd.ID)
 	}
-	return nil
+	if cmd.Notified { // an event cannot be asked to come back later
+		return nil
+	}
+	return cmp.Or(v.checkUnbound(cmd.Job, "run"), v.checkWaitingQuota(cmd.Job.Namespace))
 }
 
 // originOfRequest returns the origin of the run that a command asks for, or an error if the job may not start so.
@@ -161,6 +165,9 @@ func newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string,
 // admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps
 // ErrOverlap, nothing has changed.
 func admitEventRun(c *change, run *model.Run) error {
+	if !run.ByHand() && c.overWaitingQuota(run.JobKey(), run.OverlapPolicy()) {
+		return fmt.Errorf("%w, and %w", model.ErrOverlap, c.checkWaitingQuota(run.Namespace))
+	}
 	if run.OverlapPolicy().Exclusive {
 		return makeWay(c, run)
 	}

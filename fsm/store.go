@@ -85,6 +85,9 @@ func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
 
+// Settings returns the cluster's settings after the last applied entry. Any goroutine may call it; it does not wait.
+func (s *Store) Settings() *model.Settings { return s.state.Load().settings.Load() }
+
 // RaftTimings returns the timings that the cluster has agreed on by the last applied entry. Any goroutine may call it;
 // it does not wait for an entry that is being applied.
 func (s *Store) RaftTimings() model.RaftTimings {

@@ -24,6 +24,9 @@ type View struct {
 	// format is that of the log, once somebody has asked.
 	format  int
 	catalog *catalog.Catalog
+	// scope and whole are set by Within.
+	scope model.Scope
+	whole *View
 }
 
 // Catalog returns the indexes across jobs of a view from Read or Watch. What is read there is not watched.
@@ -51,7 +54,7 @@ func get[T any](v *View, table table, key []byte) *T {
 		v.watch.Add(l.Indexes[0].Number, key) // no primary key is the beginning of another
 		obj = l.Stored(v.rows, key)
 	}
-	row, _ := obj.(*T)
+	row, _ := v.Visible(obj).(*T)
 	return row
 }
 
@@ -72,7 +75,7 @@ func scanFrom[T any](v *View, table table, index string, prefix, start []byte) i
 		l := layoutOf[table]
 		x := l.Index(index)
 		v.watch.Add(x.Number, prefix)
-		visit := func(obj any) bool { return yield(obj.(*T)) }
+		visit := visibleRows(v, yield)
 		if v.draft != nil {
 			v.draft.Ascend(l.Table, x, prefix, start)(visit)
 		} else {
@@ -96,15 +99,16 @@ func (v *View) counted(table table, index string, key []byte) int {
 func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
-		l.Descend(v.rows, l.Index(index), start)(func(obj any) bool { return yield(obj.(*T)) })
+		l.Descend(v.rows, l.Index(index), start)(visibleRows(v, yield))
 	}
 }
 
-// whileOf yields rows as long as they are of one job.
-func whileOf[T interface{ JobKey() model.JobKey }](k model.JobKey, rows iter.Seq[T]) iter.Seq[T] {
+// whileOf yields rows as long as they are of one job, and none if the view hides that job. The rows must not be
+// filtered, or the scan would go on through the rows of all hidden jobs.
+func whileOf[T interface{ JobKey() model.JobKey }](v *View, k model.JobKey, rows iter.Seq[T]) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		for row := range rows {
-			if row.JobKey() != k || !yield(row) {
+			if row.JobKey() != k || !v.scope.Has(k.Namespace) || !yield(row) {
 				return
 			}
 		}

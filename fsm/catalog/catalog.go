@@ -15,6 +15,15 @@ type Catalog struct {
 	jobs  *btree.BTreeG[*Job]
 	pages *btree.BTreeG[page]
 	runs  *btree.BTreeG[Run]
+	// scope is set by Within.
+	scope model.Scope
+}
+
+// Within returns the catalog without the jobs of namespaces outside the scope.
+func (c *Catalog) Within(scope model.Scope) *Catalog {
+	limited := *c
+	limited.scope = scope
+	return &limited
 }
 
 // Writer keeps a catalog up to date.
@@ -29,13 +38,13 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun)}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun), nil}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
-		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.pages.Clone(), w.draft.runs.Clone()}
+		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.pages.Clone(), w.draft.runs.Clone(), nil}
 		clear(w.fresh)
 	}
 	return w.published

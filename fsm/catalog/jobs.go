@@ -91,11 +91,14 @@ func (j *Job) updateVersion(v *model.JobVersion, removed bool) {
 	}
 }
 
-// Len returns how many jobs there are, deleted ones too.
+// Len returns how many jobs there are, including deleted jobs and those outside the scope.
 func (c *Catalog) Len() int { return c.jobs.Len() }
 
 // Job returns the job of that key, deleted or not; nil if nothing is known of one.
 func (c *Catalog) Job(key model.JobKey) *Job {
+	if !c.scope.Has(key.Namespace) {
+		return nil
+	}
 	j, _ := c.jobs.Get(&Job{Key: key})
 	return j
 }
@@ -114,7 +117,7 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 			if s.Last.Namespace != "" && CompareKeys(j.Key, s.Last) > 0 {
 				return false
 			}
-			return !j.matches(&s) || j.Key == after || yield(j)
+			return !c.scope.Has(j.Key.Namespace) || !j.matches(&s) || j.Key == after || yield(j)
 		})
 	}
 }
@@ -141,7 +144,7 @@ func ownerOf(key model.JobKey) owner { return owner{idOf(key), idOf(key.Namespac
 
 // chooser returns the test of whether a selector chooses the job of an entry; nil if it chooses none.
 func (c *Catalog) chooser(s model.Selector) func(owner) bool {
-	if s.Name == "" && s.Text == "" && len(s.Labels) == 0 && !s.Bounded() {
+	if c.scope == nil && s.Name == "" && s.Text == "" && len(s.Labels) == 0 && !s.Bounded() {
 		all, namespace := s.Namespace == "", idOf(s.Namespace)
 		return func(o owner) bool { return all || o.namespace == namespace }
 	}

@@ -12,6 +12,8 @@ type AuditRow struct {
 	// Command is its name in the log, Subject what it was about.
 	Command string `codec:"co" json:"command"`
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`
+	// Namespaces lists the namespaces that the change affected, separated by commas. "*" means all. It is absent for a change to the cluster itself.
+	Namespaces string `codec:"ns,omitempty" json:"namespaces,omitempty"`
 }
 
 // Actor is who asked for a change: it stands in the change's entry of the log, between

@@ -24,6 +24,7 @@ const (
 	CauseConstraint  = "constraint"
 	CauseCapacity    = "capacity"
 	CausePool        = "pool"
+	CauseQuota       = "quota" // the namespace has reached a limit of its quota
 	CauseNoNode      = "no_node"
 	CauseDrained     = "drained"
 	CauseClockOff    = "clock_off" // the wall clock of a node

@@ -94,6 +94,10 @@ const (
 	OpContinueBacklog Opcode = 160 // the leader, while work remains that was too large for one entry
 
 	OpEndSessions Opcode = 170 // POST /logout; DELETE /v1/sessions
+
+	OpPutQuota     Opcode = 185 // PUT /v1/quotas/{name}
+	OpDeleteQuota  Opcode = 186 // DELETE /v1/quotas/{name}
+	OpNoteTokenUse Opcode = 187 // the leader, for tokens that a node has accepted
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

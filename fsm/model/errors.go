@@ -25,6 +25,8 @@ var (
 	ErrDeleting = errors.New("job is being deleted")
 	// ErrOverlap: the job's overlap policy does not allow another run now.
 	ErrOverlap = errors.New("another run of this job is active")
+	// ErrQuota means that a namespace has reached a limit of its quota.
+	ErrQuota = errors.New("quota exceeded")
 	// ErrEnded: the run has already ended.
 	ErrEnded = errors.New("run has already ended")
 	// ErrFormat: some node runs a version of rota that could not apply the

@@ -282,4 +282,8 @@ const (
 	FeatureMaskedValues Feature = 8
 	// FeatureTrustedUpdates refuses to update a run whose outputs would pass to a version that runs as further users.
 	FeatureTrustedUpdates Feature = 8
+	// FeatureBindingPauses allows a bulk pause that keeps its jobs from being resumed or run by hand.
+	FeatureBindingPauses Feature = 8
+	// FeatureAuditClasses records the namespaces of audit rows, and keeps each class of rows separately.
+	FeatureAuditClasses Feature = 8
 )

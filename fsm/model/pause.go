@@ -42,4 +42,6 @@ type Pause struct {
 	At Time   `codec:"a" json:"paused_at"`
 	// Ending: its jobs are being resumed.
 	Ending bool `codec:"e,omitempty" json:"ending,omitempty"`
+	// Binding means that its jobs cannot be resumed, run or retried until an admin ends the pause.
+	Binding bool `codec:"bi,omitempty" json:"binding,omitempty"`
 }

@@ -48,6 +48,8 @@ type ClusterSettings struct {
 	Autoscale       Autoscale `codec:"as" json:"autoscale,omitzero"`
 	// RaftTimeout replaces the automatic heartbeat and election timeouts of Raft; 0 means automatic.
 	RaftTimeout Duration `codec:"rt,omitempty" json:"raft_timeout,omitempty"`
+	// TokenRate is the number of requests per second that each node accepts from a token that is not an admin's and has no rate of its own. 0 means no limit.
+	TokenRate int `codec:"tr,omitempty" json:"token_rate,omitempty"`
 }
 
 // RegionLatency is the round trip between two regions, in either direction. The
@@ -113,6 +115,9 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 		case i > 0 && s.RegionLatency[i-1].Regions == l.Regions:
 			return invalid("region_latency: %s stand there twice", pair)
 		}
+	}
+	if s.TokenRate < 0 || s.TokenRate > MaxTokenRate {
+		return invalid("token_rate: %d: want 1 to %d requests per second, or 0 for no limit", s.TokenRate, MaxTokenRate)
 	}
 	if s.LeaderRegion != "" {
 		if err := checkName(s.LeaderRegion); err != nil {

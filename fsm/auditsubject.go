@@ -1,0 +1,153 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// auditNames is how many names a subject lists.
+const auditNames = 5
+
+// few lists names, the first ones if there are many.
+func few(names []string) string {
+	if more := len(names) - auditNames; more > 0 {
+		return strings.Join(names[:auditNames], ", ") + fmt.Sprintf(" and %d more", more)
+	}
+	return strings.Join(names, ", ")
+}
+
+// subjectOf returns what a command that was applied has changed, for the audit; "" if people
+// do not give such commands.
+func subjectOf(v *View, command any) string {
+	switch cmd := command.(type) {
+	case *model.PutJobs:
+		return few(jobsOf(cmd))
+	case *model.ApplyFile:
+		return few(contentOf(cmd))
+	case *model.ApplyReceivers:
+		return few(append(receiverNames(cmd.Receivers), contentOf(&cmd.File)...))
+	case *model.ApplyDeclared:
+		return few(slices.Concat(declaredNames(cmd), receiverNames(cmd.Rest.Receivers), contentOf(&cmd.Rest.File)))
+	case *DeleteCalendar:
+		return "calendar " + cmd.Calendar.String()
+	case *ReleaseJob:
+		return "job " + cmd.Job.String()
+	case *DeleteReceiver:
+		return "receiver " + cmd.Receiver.String()
+	case *DeleteJob:
+		return "job " + cmd.Job.String()
+	case *SetPaused:
+		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused)
+	case *StartRun:
+		return "job " + cmd.Job.String() + ": run " + cmd.ID
+	case *CancelRun:
+		return v.nameRun(cmd.ID)
+	case *RetryRun:
+		return v.nameRun(cmd.ID)
+	case *RetryShards:
+		return v.nameRun(cmd.ID) + ", task " + cmd.Task
+	case *SetParallel:
+		return fmt.Sprintf("%s, task %s: max_parallel = %d", v.nameRun(cmd.ID), cmd.Task, cmd.Max)
+	case *UpdateRun:
+		return fmt.Sprintf("%s: version %d", v.nameRun(cmd.ID), cmd.Version)
+	case *QueueBackfills:
+		names := make([]string, len(cmd.Jobs))
+		for i, j := range cmd.Jobs {
+			names[i] = "job " + j.Job.String()
+		}
+		return few(names) + ": " + cmd.Trigger
+	case *PauseMany:
+		if cmd.After != (model.JobKey{}) {
+			return "" // the first command stands for all
+		}
+		if cmd.Paused && cmd.Binding {
+			return "jobs " + cmd.Scope.String() + ": binding pause"
+		}
+		return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
+	case *CancelBackfills:
+		return "job " + cmd.Job.String()
+	case *DeletePool:
+		return "pool " + cmd.Name
+	}
+	return subjectOfOperator(v, command)
+}
+
+func declaredNames(cmd *model.ApplyDeclared) (names []string) {
+	for _, r := range declaredIn(cmd) {
+		names = append(names, r.String())
+	}
+	return names
+}
+
+// contentOf names the pools and the jobs of a file.
+func contentOf(cmd *model.ApplyFile) []string {
+	names := make([]string, len(cmd.Pools))
+	for i, p := range cmd.Pools {
+		names[i] = "pool " + p.Name
+	}
+	return append(names, jobsOf(&cmd.PutJobs)...)
+}
+
+// subjectOfOperator is subjectOf for what concerns the cluster and not its jobs.
+func subjectOfOperator(v *View, command any) string {
+	switch cmd := command.(type) {
+	case *SetNodeStatus:
+		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
+	case *DrainNode:
+		return "node " + v.NodeName(cmd.ID) + ": " + string(cmd.Status)
+	case *ConfirmDead:
+		return "node " + v.NodeName(cmd.ID)
+	case *PutSettings:
+		return "settings"
+	case *PauseHandover:
+		return "leader region " + cmd.Region
+	case *AdvanceScaling:
+		if cmd.To.State == model.ScaleWrittenOff {
+			return "autoscale: request " + cmd.To.Request + " written off"
+		}
+	case *SecureCluster:
+		return "connections of the cluster"
+	case *SetClock:
+		return "cluster time: " + cmd.At.Add(cmd.Correction-cmd.Was).String()
+	case *PutToken:
+		return "token " + cmd.Token.Name + ": " + cmd.Token.Role
+	case *EndSessions:
+		return cmd.subject()
+	case *DeleteToken:
+		return "token " + cmd.Name
+	case *PutQuota:
+		return "quota " + cmd.Namespace
+	case *DeleteQuota:
+		return "quota " + cmd.Namespace
+	case *PutSecret:
+		return "secret " + cmd.Namespace + "/" + cmd.Name
+	case *DeleteSecret:
+		return "secret " + cmd.Namespace + "/" + cmd.Name
+	}
+	return ""
+}
+
+func jobsOf(cmd *model.PutJobs) []string {
+	names := make([]string, len(cmd.Jobs))
+	for i := range cmd.Jobs {
+		names[i] = "job " + cmd.Jobs[i].Spec.Key().String()
+	}
+	return names
+}
+
+func (v *View) nameRun(id string) string {
+	if r := v.Run(id); r != nil {
+		return "job " + r.JobKey().String() + ": run " + id
+	}
+	return "run " + id
+}
+
+func pauseOrResume(paused bool) string {
+	if paused {
+		return ": pause"
+	}
+	return ": resume"
+}

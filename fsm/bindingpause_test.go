@@ -1,0 +1,60 @@
+package fsm
+
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestBindingPause(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	labelled := spec("a", 0)
+	labelled.Labels = map[string]string{"db": "main"}
+	l.put(labelled)
+	l.put(spec("free", 0))
+	l.took(l.start("a", "failed"))
+	l.took(l.report(l.armed("failed", "main", "n1"), ReportEnded, model.AttemptFailed))
+	l.took(l.start("a", "active"))
+	scope, wider := model.PauseScope{Labels: []string{"db"}}, model.PauseScope{Namespace: model.DefaultNamespace, Labels: []string{"db"}}
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: scope, Paused: true})
+	l.pause("a", false) // allowed until the pause is binding
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: scope, Paused: true, Binding: true})
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: scope, Paused: true}) // does not unbind it
+
+	// None of these ways around the pause may resume the job.
+	l.pause("a", true)
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: wider, Paused: true})
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: wider})
+	for _, labelled.Paused = range []bool{true, false} {
+		l.put(labelled)
+	}
+	for name, c := range map[string]struct {
+		op      model.Opcode
+		command any
+	}{
+		"resume":         {model.OpSetPaused, SetPaused{At: l.now, Job: key("a")}},
+		"run":            {model.OpStartRun, StartRun{At: l.now, ID: "new", Job: key("a")}},
+		"retry":          {model.OpRetryRun, RetryRun{l.now, "failed", 1}},
+		"retry --latest": {model.OpStartRun, StartRun{At: l.now, ID: "new", Job: key("a"), RetryOf: "failed"}},
+		"retry shards":   {model.OpRetryShards, RetryShards{At: l.now, ID: "failed", Task: "main", Seen: l.index}},
+		"update":         {model.OpUpdateRun, UpdateRun{l.now, "active", l.view().Job(key("a")).Version}},
+		"other labels":   {model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}}}},
+		"end the pause":  {model.OpPauseMany, PauseMany{At: l.now, Scope: scope}},
+	} {
+		l.wantRefused(name, l.apply(c.op, c.command).Err, model.ErrConflict, "binding")
+	}
+	l.must(model.OpDeleteJob, DeleteJob{l.now, key("a")})
+	l.wantRefused("applying it again without the label", l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}}}).Err, model.ErrConflict, "binding")
+	l.put(labelled)
+	if !l.view().Job(key("a")).Paused {
+		t.Fatal("the job is not paused")
+	}
+	l.took(l.start("free", "other"))
+
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: scope, Binding: true})
+	if l.view().Job(key("a")).Paused {
+		t.Error("the job is still paused after the end of the pause")
+	}
+	l.took(l.start("a", "new"))
+}

@@ -1,0 +1,122 @@
+package fsm
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Within returns a view of the same state in which the rows of namespaces outside the scope do not exist. Rows about
+// the cluster itself remain, without their references to such namespaces. With a nil scope it returns v.
+//
+// All reads of a view pass through one filter, so code that answers a request from such a view needs no checks of its
+// own. The view must not be used to decide what the cluster does.
+func (v *View) Within(scope model.Scope) *View {
+	if scope == nil {
+		return v
+	}
+	limited := *v
+	limited.scope, limited.whole, limited.known, limited.catalog = scope, v.Whole(), nil, v.catalog.Within(scope)
+	return &limited
+}
+
+// Within returns the changes as a view with that scope shows them. It reuses c.Rows.
+func (c Changes) Within(scope model.Scope) Changes {
+	if scope == nil {
+		return c
+	}
+	c.View = c.View.Within(scope)
+	for i := range c.Rows {
+		c.Rows[i].Row = c.View.Visible(c.Rows[i].Row)
+	}
+	c.Rows = slices.DeleteFunc(c.Rows, func(change RowChange) bool { return change.Row == nil })
+	return c
+}
+
+// Whole returns the view that [View.Within] was called on, or v if it is not limited.
+func (v *View) Whole() *View {
+	if v.whole != nil {
+		return v.whole
+	}
+	return v
+}
+
+// Scope returns the namespaces that the view shows.
+func (v *View) Scope() model.Scope { return v.scope }
+
+// Visible returns a row of the state as this view shows it, or nil if the view hides it. Rows of an unlisted type are
+// hidden, so that a new table does not become readable by accident.
+func (v *View) Visible(row any) any {
+	if v.scope == nil {
+		return row
+	}
+	var namespace string
+	switch row := row.(type) {
+	case *model.Pool, *model.ScaleEvent, *NotifyStats, *auditPage: // the rows of a page are filtered by Audit
+		return row
+	case *model.Settings:
+		return v.visibleSettings(row)
+	case *model.Node:
+		return v.visibleNode(row)
+	case *model.AuditRow:
+		return v.visibleAuditRow(row)
+	case *model.RunTask:
+		run := v.Run(row.RunID)
+		if run == nil {
+			return nil
+		}
+		namespace = run.Namespace
+	case *model.Receiver:
+		namespace = row.Spec.Namespace
+	case *model.StoredSecret:
+		namespace = row.Namespace
+	case *model.NamespaceDefaults:
+		namespace = row.Namespace
+	case *model.Quota:
+		namespace = row.Namespace
+	case *BacklogItem:
+		namespace = row.Job.Namespace
+	case interface{ JobKey() model.JobKey }:
+		namespace = row.JobKey().Namespace
+	case interface{ Key() model.JobKey }:
+		namespace = row.Key().Namespace
+	}
+	if !v.scope.Has(namespace) {
+		return nil
+	}
+	return row
+}
+
+func (v *View) visibleSettings(s *model.Settings) *model.Settings {
+	limited := *s
+	limited.Pauses = slices.DeleteFunc(slices.Clone(s.Pauses), func(p model.Pause) bool {
+		return p.Namespace != "" && !v.scope.Has(p.Namespace)
+	})
+	return &limited
+}
+
+func (v *View) visibleNode(n *model.Node) *model.Node {
+	if n.Fault == nil {
+		return n
+	}
+	hidden := func(start model.StartRecord) bool { return !v.scope.Has(start.Namespace) }
+	node, fault := *n, *n.Fault
+	if len(fault.Failed) > 0 && hidden(fault.Failed[0]) { // the reason is the error of that start
+		fault.Reason = "a task of another namespace failed to start"
+	}
+	fault.Failed = slices.DeleteFunc(slices.Clone(fault.Failed), hidden)
+	fault.Worked = slices.DeleteFunc(slices.Clone(fault.Worked), hidden)
+	node.Fault = &fault
+	return &node
+}
+
+// visibleRows wraps the consumer of a scan so that it gets only the rows that the view shows.
+func visibleRows[T any](v *View, yield func(*T) bool) func(any) bool {
+	if v.scope == nil {
+		return func(row any) bool { return yield(row.(*T)) }
+	}
+	return func(row any) bool {
+		shown, ok := v.Visible(row).(*T)
+		return !ok || yield(shown)
+	}
+}

@@ -1,0 +1,42 @@
+package fsm
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Every table must be shown or hidden on purpose. This fails for a new table whose rows Visible does not know.
+func TestVisibleKnowsEveryTable(t *testing.T) {
+	ofCluster := []table{tableSettings, tableNodes, tablePools, tableScaling, tableNotifyStats, tableAudit}
+	forAdmins := []table{tableTokens, tableStaged, tableSignOuts}
+	l := newLab(t)
+	for _, rt := range rowTypes {
+		row := filled(rt.fresh())
+		if task, ok := row.(*model.RunTask); ok {
+			l.putRow(tableRuns, &model.Run{ID: task.RunID, Namespace: task.RunID, State: model.RunSucceeded})
+		}
+		everyString := model.Scope(stringsIn(row))
+		inside, outside := l.view().Within(everyString).Visible(row) != nil, l.view().Within(model.Scope{"none"}).Visible(row) != nil
+		if inside == slices.Contains(forAdmins, rt.table) || outside != slices.Contains(ofCluster, rt.table) {
+			t.Errorf("a row of %s is visible within its namespace: %v, and outside: %v", rt.table, inside, outside)
+		}
+	}
+}
+
+// stringsIn returns the strings of a row and of its nested structs.
+func stringsIn(row any) (found []string) {
+	var walk func(v reflect.Value)
+	walk = func(v reflect.Value) {
+		if v.Kind() == reflect.String {
+			found = append(found, v.String())
+		}
+		for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+			walk(v.Field(i))
+		}
+	}
+	walk(reflect.ValueOf(row).Elem())
+	return append(found, "some namespace")
+}
