@@ -235,12 +235,13 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 	}
 	req := &placement.Request{
 		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
-		Weight: gate.Load(), Pools: gate.Pools, Line: model.PlaceInLine(start, spec.Rank()), Start: start,
+		Weight: gate.Load(), Pools: placement.PoolsWithQuota(p.view, job.Namespace, gate.Load(), gate.Pools),
+		Line: model.PlaceInLine(start, p.view.Priority(spec)), Start: start,
 	}
 	exclusive := model.OverlapPolicyOf(spec.OverlapOf(sched)).Exclusive
 	first := !p.ran[job]
 	p.ran[job] = true
-	if exclusive && len(gate.Pools) > 0 && (!first || hasActive(p.view, job)) {
+	if exclusive && len(req.Pools) > 0 && (!first || hasActive(p.view, job)) {
 		return nil // it must wait for the other runs, or would hold pools that they need
 	}
 	if exclusive {

@@ -78,10 +78,13 @@ func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 	}
 }
 
-// watchRoom has the wait see what may make room: the ends of attempts, nodes, and
+// watchRoom has the wait see what may make room: the ends of attempts, nodes, quotas and
 // pools. To look at the first of each is enough to watch them all.
 func watchRoom(v *fsm.View) {
 	for range v.Pools() {
+		break
+	}
+	for range v.Quotas() {
 		break
 	}
 	for range v.Held() {

@@ -64,7 +64,12 @@ func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*model.Run, 
 		if r.Held || gate == nil || gate.State != model.ShardPending && gate.State != model.ShardArmed || r.NotBefore > now {
 			continue
 		}
-		if cause := explainer.Cause(r, gate); cause != nil && differs(r.Cause, cause) {
+		cause := explainer.Cause(r, gate)
+		if cause == nil {
+			continue
+		}
+		// A stored cause reaches the job's receivers and isolated readers. Others can look up the runs that it lists.
+		if cause.Text = (model.Scope{r.Namespace}).HideHolders(cause.Text); differs(r.Cause, cause) {
 			note.Waits = append(note.Waits, fsm.Wait{RunID: r.ID, Cause: *cause.Bounded()})
 		}
 	}

@@ -25,7 +25,10 @@ type forecaster struct {
 	// calendar is spent on blackouts and coinciding schedules, overlaps on the runs of one job.
 	calendar, overlaps budget
 	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
-	alone     bool
+	alone bool
+	// listed has the jobs that the caller may see. The view has all jobs, because they all take room.
+	listed    *catalog.Catalog
+	scope     model.Scope
 	durations map[catalog.ID]samples
 	active    map[model.JobKey]*model.Run
 }
@@ -44,7 +47,7 @@ const maxSteps = 300_000
 // Make returns the forecast for the state that v shows. An error wraps model.ErrInvalid.
 func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	f := &forecaster{
-		view: v, query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
+		view: v.Whole(), listed: v.Catalog(), scope: v.Scope(), query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
 		timetables: map[timetableKey]*timetable{}, variants: map[variant]*series{},
 	}
 	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
@@ -74,7 +77,7 @@ func (f *forecaster) completeRange() error {
 	q.From = cmp.Or(q.From, q.Now)
 	if q.To == 0 {
 		q.To = q.From.Add(model.Duration(time.Hour))
-		if j := f.view.Catalog().Job(model.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}); j != nil {
+		if j := f.listed.Job(model.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}); j != nil {
 			q.To = q.From.Add(model.Day)
 			if s := f.seriesOf(j, model.Range{From: q.From, To: q.From.Add(maxRange - second)}); s != nil {
 				q.To = max(q.To, s.first.Add(second))

@@ -167,6 +167,12 @@ var futures = map[string]struct {
 	"pool, held by a job out of sight": {poolJobs, func(l *lab) { l.query.Jobs.Text, l.query.From = "b", noon.Add(15*minute) }, []string{"b waits 1/2 12:20 pool db"}},
 	"pool, held now": {`job "a" { ` + tenMinutes + ` TASK pools = { db = 1 } } } job "b" { ` + tenMinutes + ` TASK pools = { db = 1 } } }`,
 		func(l *lab) { l.run("a", noon, 0, 0); l.query.Jobs.Text, l.query.Now = "b", noon.Add(minute) }, []string{"b waits 6/6 12:10 pool db .* a run of a ends$"}},
+	"quota": {`job "a" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 2 } } job "b" { ` + tenMinutes + ` TASK } }
+		job "c" { ` + tenMinutes + ` TASK weight = 3 } } job "d" { namespace = "other"; ` + tenMinutes + ` TASK } }`,
+		func(l *lab) {
+			l.Do(model.OpPutQuota, fsm.PutQuota{Namespace: "default", Limits: model.QuotaLimits{MaxWeight: new(2)}})
+		},
+		[]string{"c waits .*has weight 3, but the weight quota", "b waits 6/6 12:00 the weight quota of namespace default .* a run of a ends", "a runs", "other/d runs"}},
 	"capacity": {`job "a" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } }
 		job "b" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } } job "c" { ` + tenMinutes + ` TASK } }`,
 		withoutN2, []string{"c waits 6/6 12:00 .*capacity 20", "a runs", "b runs"}},
@@ -185,6 +191,17 @@ func TestFuture(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The jobs of other namespaces take room, but a limited view neither lists nor names them.
+func TestFutureWithinAScope(t *testing.T) {
+	l := newLab(t)
+	l.apply(`job "a" { namespace = "another"; expected_duration = "5m"; ` + tenMinutes + ` TASK pools = { db = 1 } } } job "b" { ` + tenMinutes + ` TASK pools = { db = 1 } } }`)
+	f, err := Make(l.Store.Read().Within(model.Scope{"default"}), l.query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantRows(t, f.Future, "b waits 6/6 12:00 pool db .* a run of a job of another namespace ends")
 }
 
 func TestPast(t *testing.T) {

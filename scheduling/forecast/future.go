@@ -15,7 +15,7 @@ func (f *forecaster) future(r model.Range) {
 	f.readRuns()
 	room := f.newRoom()
 	var entries []*entry
-	for j := range f.view.Catalog().Jobs(f.query.Jobs, model.JobKey{}) {
+	for j := range f.listed.Jobs(f.query.Jobs, model.JobKey{}) {
 		if s := f.seriesOf(j, r); s != nil {
 			e := &entry{job: j, count: s.count, series: s, usual: f.usual(j)}
 			e.finding = f.classify(e, room)

@@ -42,7 +42,7 @@ type tally struct {
 
 // past lists what happened in a range that ends now or earlier.
 func (f *forecaster) past(r model.Range) {
-	jobs := slices.Collect(f.view.Catalog().Jobs(f.query.Jobs, model.JobKey{}))
+	jobs := slices.Collect(f.listed.Jobs(f.query.Jobs, model.JobKey{}))
 	var entries []*entry
 	explain := f.ledgerCause
 	for i, t := range f.tallies(jobs, r) {
@@ -96,7 +96,7 @@ func (f *forecaster) tallies(jobs []*catalog.Job, r model.Range) []tally {
 
 // fires yields the ledger of the chosen jobs.
 func (f *forecaster) fires(jobs []*catalog.Job, r model.Range) iter.Seq[catalog.Fire] {
-	c := f.view.Catalog()
+	c := f.listed
 	if c.Few(len(jobs)) {
 		return catalog.FiresOf(f.view, jobs, r)
 	}

@@ -8,9 +8,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// resource is a pool, or the capacity of some nodes. It is given out in the order in which it is asked for.
+// resource is a pool, the weight quota of a namespace, or the capacity of some nodes. It is given out in the order in
+// which it is asked for.
 type resource struct {
 	pool  string
+	quota string   // its namespace
 	nodes []string // IDs
 	limit int
 	// used is what holds has. stuck is the part of it that never ends, stuckBy the job with the heaviest such hold.
@@ -66,14 +68,17 @@ func (r *resource) earliest(t model.Time, weight int) (model.Time, *catalog.Job)
 	return max(t, r.free), r.freedBy
 }
 
-// cause explains a wait for the resource.
-func (r *resource) cause(holder *catalog.Job, until model.Time) func(*entry) *model.Cause {
+// cause explains a wait for the resource. It names the holder only if that is within the scope.
+func (r *resource) cause(holder *catalog.Job, until model.Time, scope model.Scope) func(*entry) *model.Cause {
 	return func(*entry) *model.Cause {
 		c := &model.Cause{Kind: model.CauseCapacity, Text: fmt.Sprintf("the nodes that may take it (capacity %d) would be full", r.limit)}
 		if r.pool != "" {
 			c = &model.Cause{Kind: model.CausePool, Pool: r.pool, Text: fmt.Sprintf("pool %s (limit %d) would be full", r.pool, r.limit)}
 		}
-		if c.Text += " until a run of " + holder.Key.String() + " ends"; until != never {
+		if r.quota != "" {
+			c = &model.Cause{Kind: model.CauseQuota, Text: fmt.Sprintf("the weight quota of namespace %s (limit %d) would be full", r.quota, r.limit)}
+		}
+		if c.Text += " until a run of " + scope.NameOf(holder.Key) + " ends"; until != never {
 			c.Until = until
 			c.Text += ", at about " + until.Seconds()
 		}

@@ -18,9 +18,15 @@ type room struct {
 	// ready has the nodes that would take work, absent the others. why says, by ID, what they are.
 	ready, absent *placement.Cluster
 	why           map[string]string
-	demands       map[model.Needs]*demand
-	// pools is by name, capacities by the IDs of a set of nodes.
-	pools, capacities map[string]*resource
+	demands       map[demandKey]*demand
+	// pools is by name, quotas by namespace, capacities by the IDs of a set of nodes.
+	pools, quotas, capacities map[string]*resource
+}
+
+// demandKey identifies the jobs that have the same demand. quota is nil if their weight is not limited.
+type demandKey struct {
+	needs model.Needs
+	quota *resource
 }
 
 // demand is what some jobs need, held against the room.
@@ -41,8 +47,8 @@ type claim struct {
 
 func (f *forecaster) newRoom() *room {
 	r := &room{
-		view: f.view, why: map[string]string{}, demands: map[model.Needs]*demand{},
-		pools: map[string]*resource{}, capacities: map[string]*resource{},
+		view: f.view, why: map[string]string{}, demands: map[demandKey]*demand{},
+		pools: map[string]*resource{}, quotas: map[string]*resource{}, capacities: map[string]*resource{},
 	}
 	var ready, absent []*model.Node
 	for n := range f.view.Nodes() {
@@ -65,20 +71,25 @@ func (f *forecaster) newRoom() *room {
 	for p := range f.view.Pools() {
 		r.pools[p.Name] = &resource{pool: p.Name, limit: p.Limit}
 	}
+	for q := range f.view.Quotas() {
+		if q.LimitsWeight() {
+			r.quotas[q.Namespace] = &resource{quota: q.Namespace, limit: *q.MaxWeight}
+		}
+	}
 	return r
 }
 
 func (r *room) demandOf(j *catalog.Job) *demand {
-	key := j.Version.Outline().Needs
+	key := demandKey{j.Version.Outline().Needs, r.quotas[j.Key.Namespace]}
 	if d := r.demands[key]; d != nil {
 		return d
 	}
-	needs := key.Decode()
+	needs := key.needs.Decode()
 	d := &demand{graph: needs.Graph}
-	d.claims, d.unmet = r.claimsOf(&needs, &needs.Tasks[0])
+	d.claims, d.unmet = r.claimsOf(&needs, &needs.Tasks[0], key.quota)
 	d.task, d.opens = needs.Tasks[0].Index, d.unmet == nil
 	for i := 1; i < len(needs.Tasks) && d.unmet == nil; i++ {
-		_, d.unmet = r.claimsOf(&needs, &needs.Tasks[i])
+		_, d.unmet = r.claimsOf(&needs, &needs.Tasks[i], key.quota)
 		d.task = needs.Tasks[i].Index
 	}
 	r.demands[key] = d
@@ -86,7 +97,13 @@ func (r *room) demandOf(j *catalog.Job) *demand {
 }
 
 // claimsOf returns what an attempt of a task takes, or why it can never have that.
-func (r *room) claimsOf(job *model.JobNeeds, task *model.TaskNeeds) (claims []claim, unmet *model.Cause) {
+func (r *room) claimsOf(job *model.JobNeeds, task *model.TaskNeeds, quota *resource) (claims []claim, unmet *model.Cause) {
+	if quota != nil {
+		if task.Weight > quota.limit {
+			return nil, &model.Cause{Kind: model.CauseQuota, Text: fmt.Sprintf("has weight %d, but the weight quota of namespace %s is %d", task.Weight, quota.quota, quota.limit)}
+		}
+		claims = append(claims, claim{quota, task.Weight})
+	}
 	for _, use := range task.Pools {
 		switch p := r.pools[use.Name]; {
 		case p == nil: // a pool that is gone bounds nothing

@@ -46,7 +46,7 @@ func (f *forecaster) findWaits(room *room, r model.Range, entries []*entry) {
 	})
 	for _, a := range f.arrivals(contenders, r) {
 		if a.busy <= a.at || !a.part.overlap.Exclusive {
-			a.play()
+			a.play(f.scope)
 		}
 	}
 }
@@ -124,6 +124,9 @@ func (f *forecaster) holdRunning(room *room) {
 		for _, r := range byNode[s.Current.Node] {
 			r.take(hold{j, s.Weight, until})
 		}
+		if quota := room.quotas[s.Namespace]; quota != nil {
+			quota.take(hold{j, s.Weight, until})
+		}
 		for _, use := range s.Pools {
 			if p := room.pools[use.Name]; p != nil {
 				p.take(hold{j, use.Weight, until})
@@ -162,7 +165,7 @@ func (f *forecaster) arrivals(contenders []contender, r model.Range) []arrival {
 }
 
 // play has a run take what it needs. Once it has to wait for one resource, it is not held against the rest.
-func (a arrival) play() {
+func (a arrival) play(scope model.Scope) {
 	for _, c := range a.demand.claims {
 		start, holder := c.earliest(a.at, c.weight)
 		missed := a.part.deadline > 0 && start > a.at.Add(a.part.deadline)
@@ -175,7 +178,7 @@ func (a arrival) play() {
 		}
 		if e := a.entry; e != nil && a.at >= e.series.first {
 			if e.rank != rankEstimated {
-				e.finding = finding{model.VerdictWaits, rankEstimated, a.at, 0, c.cause(holder, start)}
+				e.finding = finding{model.VerdictWaits, rankEstimated, a.at, 0, c.cause(holder, start, scope)}
 				if missed {
 					e.verdict = model.VerdictSkipped
 				}

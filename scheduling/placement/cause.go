@@ -52,6 +52,8 @@ func (e *Explainer) causeNoPlace(run *model.Run, s *model.Shard) *model.Cause {
 		return e.usageOf("pool "+cause.Pool, e.view.Held(), func(s *model.Shard) bool {
 			return slices.ContainsFunc(s.Pools, func(use model.PoolUse) bool { return use.Name == cause.Pool })
 		}).addTo(cause)
+	case cause.Kind == model.CauseQuota:
+		return e.usageOf("quota "+s.Namespace, e.view.Held(), func(other *model.Shard) bool { return other.Namespace == s.Namespace }).addTo(cause)
 	case full != nil:
 		e.usageOfNode(full.node.ID).addTo(cause)
 	}
@@ -162,7 +164,7 @@ func (u *usage) addTo(cause *model.Cause) *model.Cause {
 		names = append(names, "and others")
 	}
 	if len(names) > 0 {
-		cause.Text += "; held by " + strings.Join(names, ", ")
+		cause.Text += model.HeldBy + strings.Join(names, ", ")
 	}
 	return cause
 }

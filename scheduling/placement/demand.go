@@ -52,7 +52,7 @@ func (d *Demand) Helps(s *model.Shard) bool {
 		}
 		d.fits[key] = fits
 	}
-	use := &Request{Pools: s.Pools, Line: s.Line}
+	use := &Request{Pools: PoolsWithQuota(d.view, s.Namespace, s.Weight, s.Pools), Line: s.Line}
 	if !fits || !d.pools.poolsFit(use) {
 		return false
 	}

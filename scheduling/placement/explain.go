@@ -84,9 +84,9 @@ func (c *Cluster) WhyNot(r *Request) string {
 
 // refusal returns why Place found no node, or nil, and a node that could take the work if it held no other.
 func (c *Cluster) refusal(r *Request) (*model.Cause, *candidate) {
-	switch pool, why := c.whyNoPool(r); {
-	case why != "":
-		return &model.Cause{Kind: model.CausePool, Pool: pool, Text: why}, nil
+	switch cause := c.whyNoPool(r); {
+	case cause != nil:
+		return cause, nil
 	case len(c.nodes) == 0:
 		return &model.Cause{Kind: model.CauseNoNode, Text: "no node is ready for work"}, nil
 	case r.Only != "" && c.byID[r.Only] == nil:

@@ -57,7 +57,7 @@ func (c *Cluster) clockIsOff(n *model.Node) bool {
 func (c *Cluster) shardsOf(s *model.Shard) (*model.Shards, int) {
 	if version := c.view.Version(s.JobKey(), s.Version); version != nil {
 		if t := version.Spec().Task(s.Task); t != nil {
-			return t.Shards, version.Spec().Rank()
+			return t.Shards, c.view.Priority(version.Spec())
 		}
 	}
 	return nil, 0

@@ -167,8 +167,8 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 // requestFor returns the request of a pending shard.
 func requestFor(v *fsm.View, run *model.Run, s *model.Shard, rules *Rules, start model.Time) *Request {
 	r := &Request{
-		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Pools: s.Pools, Line: s.Line,
-		Start: start, Only: s.NodeID, Among: s.Among,
+		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Line: s.Line,
+		Pools: PoolsWithQuota(v, s.Namespace, s.Weight, s.Pools), Start: start, Only: s.NodeID, Among: s.Among,
 	}
 	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != model.AttemptNever {
 		r.Avoid = s.Past[n-1].Node

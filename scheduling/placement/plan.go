@@ -88,7 +88,9 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			known = noRoom{}
 			quarantined[task] = known
 		}
-		known.note(run, req, now)
+		if len(s.Pools) == 0 && cluster.poolsFit(req) { // otherwise the nodes may have room
+			known.note(run, req, now)
+		}
 	}
 	return p
 }
@@ -149,7 +151,7 @@ func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Tim
 type noRoom map[*Rules]int
 
 func (n noRoom) note(run *model.Run, r *Request, now model.Time) {
-	if !run.Opened || r.Only != "" || r.Start > now || len(r.Pools) > 0 {
+	if !run.Opened || r.Only != "" || r.Start > now {
 		return
 	}
 	if least, known := n[r.Rules]; !known || r.Weight < least {

@@ -2,7 +2,10 @@ package placement
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -16,18 +19,39 @@ type poolRoom struct {
 	gone bool
 }
 
+// quotaPrefix turns a namespace into the name of a pool that stands for its max_weight. No real pool has such a name.
+// A quota thereby gets the queueing, reservations and explanations of a pool.
+const quotaPrefix = "/"
+
+// PoolsWithQuota returns the pools of an attempt, followed by the quota of its namespace if that limits weight.
+func PoolsWithQuota(v *fsm.View, namespace string, weight int, pools []model.PoolUse) []model.PoolUse {
+	if !v.Quota(namespace).LimitsWeight() {
+		return pools
+	}
+	return append(slices.Clip(pools), model.PoolUse{Name: quotaPrefix + namespace, Weight: weight})
+}
+
 func (c *Cluster) pool(name string) *poolRoom {
 	p := c.pools[name]
 	if p == nil {
-		p = &poolRoom{gone: true}
-		if c.view != nil {
-			if row := c.view.Pool(name); row != nil {
-				p = &poolRoom{limit: row.Limit, free: row.Limit - row.Used}
-			}
-		}
+		p = c.readPool(name)
 		c.pools[name] = p
 	}
 	return p
+}
+
+func (c *Cluster) readPool(name string) *poolRoom {
+	if c.view == nil {
+		return &poolRoom{gone: true}
+	}
+	if namespace, ok := strings.CutPrefix(name, quotaPrefix); ok {
+		if quota := c.view.Quota(namespace); quota.LimitsWeight() {
+			return &poolRoom{limit: *quota.MaxWeight, free: *quota.MaxWeight - c.view.HeldWeight(namespace)}
+		}
+	} else if row := c.view.Pool(name); row != nil {
+		return &poolRoom{limit: row.Limit, free: row.Limit - row.Used}
+	}
+	return &poolRoom{gone: true}
 }
 
 func (p *poolRoom) fits(use model.PoolUse, line model.Time) bool {
@@ -50,18 +74,26 @@ func (c *Cluster) usePools(r *Request) {
 	}
 }
 
-// whyNoPool explains which pool is in the way, if one is.
-func (c *Cluster) whyNoPool(r *Request) (pool, why string) {
+// whyNoPool returns the pool or quota that is in the way, or nil.
+func (c *Cluster) whyNoPool(r *Request) *model.Cause {
 	for _, use := range r.Pools {
-		switch p := c.pool(use.Name); {
-		case p.fits(use, r.Line):
-		case use.Weight > p.limit:
-			return use.Name, fmt.Sprintf("needs %d of pool %s, whose limit is %d, so it will never fit", use.Weight, use.Name, p.limit)
-		case use.Weight <= p.free:
-			return use.Name, fmt.Sprintf("pool %s is reserved for work that has waited longer", use.Name)
-		default:
-			return use.Name, fmt.Sprintf("waiting for pool %s: needs %d, and %d of %d are in use", use.Name, use.Weight, p.limit-p.free, p.limit)
+		p := c.pool(use.Name)
+		if p.fits(use, r.Line) {
+			continue
 		}
+		cause, name := &model.Cause{Kind: model.CausePool, Pool: use.Name}, "pool "+use.Name
+		if namespace, ok := strings.CutPrefix(use.Name, quotaPrefix); ok {
+			cause, name = &model.Cause{Kind: model.CauseQuota}, "the weight quota of namespace "+namespace
+		}
+		switch {
+		case use.Weight > p.limit:
+			cause.Text = fmt.Sprintf("needs %d of %s, whose limit is %d, so it will never fit", use.Weight, name, p.limit)
+		case use.Weight <= p.free:
+			cause.Text = name + " is reserved for work that has waited longer"
+		default:
+			cause.Text = fmt.Sprintf("waiting for %s: needs %d, and %d of %d are in use", name, use.Weight, p.limit-p.free, p.limit)
+		}
+		return cause
 	}
-	return "", ""
+	return nil
 }

@@ -34,7 +34,7 @@ func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (sta
 		return start, jobPaused
 	case len(run.WaitsFor) > 0:
 		return start, firesRetract
-	case len(s.Pools) > 0 && !v.ConditionMet(run):
+	case v.TakesSharedRoom(s.Namespace, s.Pools) && !v.ConditionMet(run):
 		// On its node it would hold what it takes of pools, which those runs may need to end.
 		return start, runsBefore
 	}
