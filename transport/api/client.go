@@ -191,7 +191,25 @@ func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
 }
 
 // send returns the answer if it is a 2xx; its body is the caller's to close.
+// A request that exceeds the rate of its token has changed nothing, and is repeated for a few seconds.
 func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
+	for try := 1; ; try++ {
+		resp, err := c.sendToAny(ctx, r)
+		if ErrorCode(err) != CodeRateLimited || r.stream != nil || try == maxRateTries {
+			return resp, err
+		}
+		select {
+		case <-ctx.Done():
+			return nil, err
+		case <-time.After(time.Second):
+		}
+	}
+}
+
+// maxRateTries is how often a request is sent that exceeds the rate of its token.
+const maxRateTries = 5
+
+func (c *Client) sendToAny(ctx context.Context, r request) (*http.Response, error) {
 	resp, err := c.sendToOne(ctx, r)
 	for range 2 { // another agent, and another way to talk to it
 		if !errors.Is(err, errOther) && !errors.Is(err, errPlain) {

@@ -3,8 +3,11 @@ package api
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -34,6 +37,18 @@ func scopeQuery(s model.PauseScope) url.Values {
 // some may be paused: it is safe to repeat.
 func (c *Client) PauseMany(ctx context.Context, s model.PauseScope, wait time.Duration) (PauseChange, error) {
 	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", scopeQuery(s), wait))
+}
+
+// PauseBinding is PauseMany for a pause that only an admin can end. Until then its jobs cannot be resumed, run or
+// retried. It requires an admin, and also makes an existing pause of the scope binding.
+func (c *Client) PauseBinding(ctx context.Context, s model.PauseScope, wait time.Duration) (PauseChange, error) {
+	query := scopeQuery(s)
+	query.Set("binding", "true")
+	change, err := write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", query, wait))
+	if err == nil && !slices.ContainsFunc(change.Pauses, func(p model.Pause) bool { return p.Binding }) {
+		err = fmt.Errorf("%w: the jobs are paused, but the pause is not binding: upgrade every node, then repeat the request", errors.ErrUnsupported)
+	}
+	return change, err
 }
 
 // ResumeMany resumes exactly the jobs that the pause of this scope has paused, unless another pause has them.

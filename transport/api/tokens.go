@@ -13,8 +13,12 @@ import (
 type CreateToken struct {
 	Name string `json:"name"`
 	Role string `json:"role"`
-	// Namespaces are those of an operator; "*" is all of them.
+	// Namespaces are those of an operator or an isolated viewer; "*" is all of them.
 	Namespaces []string `json:"namespaces,omitempty"`
+	// Isolated limits the reads of a viewer or an operator to its namespaces.
+	Isolated bool `json:"isolated,omitempty"`
+	// Rate is the number of requests per second that each node accepts with the token. 0 means the cluster's token_rate.
+	Rate int `json:"rate,omitempty"`
 	// Users are as whom the jobs run that an operator applies; without any it applies none.
 	Users []string `json:"as,omitempty"`
 	// Job is the one that a token of the role caller may start.

@@ -308,6 +308,8 @@ const (
 	// but not for this.
 	CodeUnauthorized = "unauthorized"
 	CodeForbidden    = "forbidden"
+	CodeRateLimited  = "rate_limited"
+	CodeQuota        = "quota_exceeded"
 	CodeConflict     = "conflict"
 	CodeDeleting     = "deleting"
 	CodeOverlap      = "overlap"

@@ -64,6 +64,8 @@ type Config struct {
 	Origins []string
 	// SignIn configures sessions and OIDC. It is optional.
 	SignIn SignIn
+	// TokenUsed is called for each request that this node accepts with a token. It must not block, and may be nil.
+	TokenUsed func(*model.Token)
 	// Security is about the key file; nil: there is none.
 	Security Security
 	// Advice returns what an operator should do about the cluster, for answers to people; empty:

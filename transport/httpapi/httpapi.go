@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
@@ -66,7 +67,7 @@ func (a *API) wire() {
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
-		Limits: a.limits,
+		Limits: a.limits, TokenUsed: cfg.TokenUsed,
 		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Schedule: cfg.Schedule, Waiting: cfg.Waiting},
 	})
 	a.pipeline = p
@@ -92,6 +93,19 @@ func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.pipeline.Ser
 // Anonymous returns up to 256 clients that have called this node without a credential since it
 // got a key file, most recent first.
 func (a *API) Anonymous() []api.Caller { return a.pipeline.Guard.Anonymous() }
+
+// ScopeOf returns the namespaces that the caller of a request may read. It is for the handlers in [Config].
+func ScopeOf(r *http.Request) model.Scope { return auth.CallerOf(r).Scope() }
+
+// Refuse responds to a request that was rejected before it reached the API, and counts and logs it as the API does.
+func (a *API) Refuse(w http.ResponseWriter, r *http.Request, err error) {
+	a.pipeline.NoteRefusal(r, err)
+	WriteError(w, r, err)
+}
+
+// Refusals returns how many requests this node has refused for lack of a credential, a right, or room within a limit,
+// by error code.
+func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
 
 // Health returns the facts that GET /v1/health is based on. It queries the other nodes and takes
 // less than a second on a LAN.

@@ -134,6 +134,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"POST", "/v1/pause?namespace=*&label=team", nil},
 		{"POST", "/v1/resume?namespace=*&label=team", nil},
 		{"POST", "/v1/sessions/end", api.EndSessions{All: true}},
+		{"PUT", "/v1/quotas/web", model.QuotaLimits{MaxJobs: new(5)}},
 		{"PUT", "/v1/secrets/key", api.PutSecret{Value: "s3cret"}},
 		{"POST", "/v1/tokens", api.CreateToken{Name: "ci", Role: model.RoleViewer, Digest: model.TokenDigest("s")}},
 		{"PUT", "/v1/nodes/n2/status", api.NodeStatus{Status: model.NodeDraining}},
@@ -149,6 +150,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		}
 	}
 	succeed("DELETE", "/v1/pools/db", nil)
+	succeed("DELETE", "/v1/quotas/web", nil)
 	succeed("DELETE", "/v1/calendars/cn", nil)
 	succeed("DELETE", "/v1/receivers/ops", nil)
 	succeed("DELETE", "/v1/secrets/key", nil)

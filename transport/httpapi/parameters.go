@@ -27,6 +27,7 @@ var parameters = map[string]parameter{
 	"again":         {false, "also run for times that have had a run, or may have"},
 	"at":            {"", "a time; without an offset it is in the zone that the job names, or else in tz"},
 	"attempt":       {0, "the number of the attempt; the newest, if it is missing"},
+	"binding":       {false, "keep the jobs from being resumed, run or retried until an admin ends the pause; requires an admin"},
 	"bins":          {false, "answer bins and no items, however few there are"},
 	"brief":         {false, "leave out the shards"},
 	"brief:job":     {false, "leave out last_run and last_ended"},

@@ -93,7 +93,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/jobs/{name}/resume", auth.Operators, p.Write(auth.OfJob(a.jobs.ResumeJob)),
 			about{"End a pause", "namespace", none(), jsonBody[api.Job]()}},
 		{"POST", "/v1/pause", auth.Operators, p.Write(a.jobs.PauseMany(true)),
-			about{"Pause many jobs", "namespace label wait", none(), jsonBody[api.PauseChange]()}},
+			about{"Pause many jobs", "namespace label wait binding", none(), jsonBody[api.PauseChange]()}},
 		{"POST", "/v1/resume", auth.Operators, p.Write(a.jobs.PauseMany(false)),
 			about{"Resume the jobs that such a pause has paused", "namespace label", none(), jsonBody[api.PauseChange]()}},
 
@@ -202,6 +202,12 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List pools", listParameters, none(), jsonBody[api.List[model.Pool]]()}},
 		{"DELETE", "/v1/pools/{name}", auth.Admins, p.Write(a.cluster.DeletePool),
 			about{"Delete a pool that no job names", "", none(), none()}},
+		{"GET", "/v1/quotas", auth.Viewers, p.Read(a.cluster.ListQuotas),
+			about{"List the quotas of namespaces, with their use", listParameters, none(), jsonBody[api.List[api.Quota]]()}},
+		{"PUT", "/v1/quotas/{name}", auth.Admins, p.Write(a.cluster.PutQuota),
+			about{"Replace the limits of a namespace", "", jsonBody[model.QuotaLimits](), jsonBody[api.Quota]()}},
+		{"DELETE", "/v1/quotas/{name}", auth.Admins, p.Write(a.cluster.DeleteQuota),
+			about{"Remove the limits of a namespace", "", none(), none()}},
 		{"GET", "/v1/settings", auth.Viewers, p.Read(a.cluster.GetSettings),
 			about{"The cluster's settings", readParameters, none(), jsonBody[model.Settings]()}},
 		{"PUT", "/v1/settings", auth.Admins, p.Write(a.cluster.PutSettings),
@@ -238,10 +244,10 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/v1/secrets", auth.Viewers, p.Read(a.security.ListSecrets),
 			about{"List secrets, without their values", listParameters + "namespace", none(), jsonBody[api.List[api.Secret]]()}},
-		{"PUT", "/v1/secrets/{name}", auth.Admins, a.security.WriteUnread(a.security.PutSecret),
-			about{"Set a secret", "namespace", jsonBody[api.PutSecret](), jsonBody[api.Secret]()}},
-		{"DELETE", "/v1/secrets/{name}", auth.Admins, p.Write(a.security.DeleteSecret),
-			about{"Delete a secret", "namespace force", none(), none()}},
+		{"PUT", "/v1/secrets/{name}", auth.Appliers, p.Guard.OfSecret(a.security.WriteUnread(a.security.PutSecret)),
+			about{"Set a secret; an operator must be isolated", "namespace", jsonBody[api.PutSecret](), jsonBody[api.Secret]()}},
+		{"DELETE", "/v1/secrets/{name}", auth.Appliers, p.Write(p.Guard.OfSecret(a.security.DeleteSecret)),
+			about{"Delete a secret; an operator must be isolated", "namespace force", none(), none()}},
 
 		{"GET", logs.HeldLogPath, auth.Nodes, a.logs.HeldLogs, about{}},
 		{"GET", logs.HeldMonitorPath, auth.Nodes, a.logs.HeldMonitor, about{}},
@@ -299,15 +305,10 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 			method = http.MethodGet
 		}
 		to := m.find(method)
-		admitted, err := a.pipeline.Guard.Admit(r, to.needs)
-		if err != nil {
-			return a.pipeline.Guard.OfferLogin(w, r, err)
-		}
-		r = admitted
 		if r.Method != method {
 			r = withoutFollow(r)
 		}
-		return pipeline.Normalised(to.checked(known))(w, r)
+		return a.pipeline.Admitted(to.needs, pipeline.Normalised(to.checked(known)))(w, r)
 	}
 }
 

@@ -23,6 +23,9 @@ func (h *Health) checkPauses() api.Finding {
 			continue
 		}
 		text := fmt.Sprintf("jobs are paused: %s ran rota pause %s, %s ago", cmp.Or(p.By, "an operator"), p.PauseScope, h.age(p.At))
+		if p.Binding {
+			text += "; the pause is binding"
+		}
 		if p.Ending {
 			text += ", and its resume has not finished"
 		}

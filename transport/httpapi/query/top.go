@@ -83,7 +83,7 @@ func (t *Top) row(s *model.Shard, since model.Time, waiting string) api.TopShard
 
 // queuedSince returns from when a shard could have started. It decodes the spec.
 func queuedSince(v *fsm.View, r *model.Run, s *model.Shard) model.Time {
-	return max(s.Line.Add(model.HeadStart*model.Duration(v.Spec(r).Rank())), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
+	return max(s.Line.Add(model.HeadStart*model.Duration(v.Priority(v.Spec(r)))), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
 }
 
 // shardWaitsFor returns what keeps a shard of a run from starting; "" if that is not known. The shard may be nil.

@@ -52,7 +52,7 @@ func (a *API) receiverOf(r *http.Request) (*model.ReceiverSpec, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := a.Store.Read().Receiver(key)
+	found := a.View(r).Receiver(key)
 	if found == nil {
 		return nil, fmt.Errorf("receiver %s: %w in the namespace %s: \"rota receivers\" lists them", key.Name, model.ErrNotFound, key.Namespace)
 	}

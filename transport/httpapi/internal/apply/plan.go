@@ -65,7 +65,7 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	for i := range files.Files {
 		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)
 	}
-	put, diagnostics := a.Parser.ParseFiles(a.Store.Read(), &files, ns)
+	put, diagnostics := a.Parser.ParseFiles(a.View(r), &files, ns)
 	if len(diagnostics) > 0 {
 		return put, respond.Refused(diagnostics)
 	}

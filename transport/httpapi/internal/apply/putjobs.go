@@ -162,7 +162,7 @@ func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs,
 	}
 	answer.Items, answer.Index = results.Jobs, index
 	answer.Warnings = slices.Concat(jobs.warnings, a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
-		a.declaredWarnings(v, put, jobs.PutJobs, results))
+		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
 	return answer
 }
 
@@ -182,7 +182,7 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		}
 	} else {
 		var diagnostics []api.Diagnostic
-		put, diagnostics = a.Parser.Parse(a.Store.Read(), filenameOf(r), body, ns)
+		put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns)
 		if len(diagnostics) > 0 {
 			return put, respond.Refused(diagnostics)
 		}

@@ -118,10 +118,11 @@ func (a *Guard) Admit(r *http.Request, need Role) (*http.Request, error) {
 	if err != nil {
 		return nil, err
 	}
+	r = r.WithContext(context.WithValue(r.Context(), callerKey{}, c))
 	if need > c.role {
-		return nil, c.lacks(r, need)
+		return r, c.lacks(r, need) // with its caller, for the log of refusals
 	}
-	return r.WithContext(context.WithValue(r.Context(), callerKey{}, c)), nil
+	return r, nil
 }
 
 // identify finds out who makes a request. In an open cluster everybody may do everything, but

@@ -33,7 +33,7 @@ func (a *Guard) OfRun(h respond.Handler) respond.Handler {
 		if c.role >= Admins {
 			return h(w, r)
 		}
-		v := a.Store.Read()
+		v := a.Store.Read().Within(c.Scope())
 		id, err := lookup.FindRun(v, r.PathValue("id"))
 		if err != nil {
 			return err

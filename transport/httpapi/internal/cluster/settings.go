@@ -45,6 +45,11 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 			return fmt.Errorf("raft_timeout: %w", err)
 		}
 	}
+	if next.TokenRate != 0 {
+		if err := a.Store.Settings().CheckFeature(model.FeatureTokenLimits); err != nil {
+			return fmt.Errorf("token_rate: %w", err)
+		}
+	}
 	_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
 		At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: body.IfIndex, Settings: next,
 	})

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -33,12 +34,12 @@ func (a *API) Events(w http.ResponseWriter, r *http.Request) error {
 	if err := a.Replayed(r.Context()); err != nil {
 		return err
 	}
-	v := a.Store.Read()
+	v := a.View(r)
 	filter, err := eventFilterOf(r.URL.Query(), v)
 	if err != nil {
 		return err
 	}
-	release, err := a.Limits.Events.Take()
+	release, err := a.Take(r, a.Limits.Events)
 	if err != nil {
 		return err
 	}
@@ -52,7 +53,7 @@ func (a *API) Events(w http.ResponseWriter, r *http.Request) error {
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	s := &eventStream{w: w, ctl: http.NewResponseController(w), filter: filter, next: v.Index() + 1}
+	s := &eventStream{w: w, ctl: http.NewResponseController(w), filter: filter, scope: v.Scope(), next: v.Index() + 1}
 	if resumed {
 		s.next = min(s.next, since)
 	} else {
@@ -87,7 +88,7 @@ func (a *API) stream(ctx context.Context, s *eventStream) {
 		poll = time.Tick(leaderPoll)
 	}
 	for {
-		c := a.Store.ChangesFrom(s.next)
+		c := a.Store.ChangesFrom(s.next).Within(s.scope)
 		s.advance(c)
 		if poll != nil {
 			s.sendLeader(a.Cluster.Leader())
@@ -119,6 +120,7 @@ type eventStream struct {
 	w      http.ResponseWriter
 	ctl    *http.ResponseController
 	filter eventFilter
+	scope  model.Scope
 	// next is the first index that the client has not heard of. shown is the state before it, if that is known.
 	next  uint64
 	shown *fsm.View
@@ -167,7 +169,7 @@ func (s *eventStream) send(events ...api.Event) {
 	for i := 0; i < len(events) && s.err == nil; i++ {
 		var data []byte
 		data, s.err = json.Marshal(&events[i])
-		s.write(fmt.Appendf(nil, "id: %d\ndata: %s\n\n", events[i].Index, data))
+		s.write(fmt.Appendf(nil, "id: %d\ndata: %s\n\n", events[i].Index, s.scope.HideHolders(string(data))))
 	}
 }
 

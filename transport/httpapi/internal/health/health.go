@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -25,16 +26,22 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	a.gatherHealth(r.Context(), &h)
+	scope := auth.CallerOf(r).Scope()
+	a.gatherHealth(r.Context(), scope, &h)
 	respond.SetIndex(w, h.View.Index())
-	return respond.JSON(w, http.StatusOK, h.Check())
+	body, err := respond.EncodeJSON(h.Check())
+	if err != nil {
+		return err
+	}
+	respond.SendJSON(w, http.StatusOK, []byte(scope.HideHolders(string(body))))
+	return nil
 }
 
 // Health returns what GET /v1/health goes by. It asks the other nodes, takes less than a second on a LAN, and
 // may be called concurrently.
 func (a *API) Health(ctx context.Context) *query.Health {
 	h := &query.Health{Overdue: api.DefaultOverdue}
-	a.gatherHealth(ctx, h)
+	a.gatherHealth(ctx, nil, h)
 	return h
 }
 
@@ -48,7 +55,7 @@ func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]boo
 }
 
 // gatherHealth adds the facts to a question.
-func (a *API) gatherHealth(ctx context.Context, h *query.Health) {
+func (a *API) gatherHealth(ctx context.Context, scope model.Scope, h *query.Health) {
 	short, cancel := context.WithTimeout(ctx, healthReplayWait)
 	defer cancel()
 	h.CalendarWarning = a.Compiler.CalendarWarning
@@ -57,7 +64,7 @@ func (a *API) gatherHealth(ctx context.Context, h *query.Health) {
 	asking.Go(func() { h.Peers = a.Cluster.Survey(ctx) })
 	c := a.Lookup.NodeStates(ctx)
 	asking.Wait()
-	h.View, h.Now, h.Self = a.Store.Read(), a.Clock(), a.NodeName
+	h.View, h.Now, h.Self = a.Store.Read().Within(scope), a.Clock(), a.NodeName
 	h.Nodes, h.Waiting = c.Members(h.View), a.Lookup.WaitingIn(h.View)
 	if leader, known := a.Cluster.Leader(); known {
 		h.Leader = leader.Name

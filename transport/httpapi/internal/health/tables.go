@@ -92,7 +92,7 @@ func (a *API) GetTables(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) error {
-	h, content := w.Header(), a.readTables(r.Context())
+	h, content := w.Header(), a.readTables(r)
 	content.Advice, content.Refresh, content.Root = h.Get(api.HeaderAdvice), refresh, respond.Root(r)
 	var body bytes.Buffer
 	page, err := tablesTemplate()
@@ -116,14 +116,14 @@ func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) e
 }
 
 // readTables asks no other node, and waits for nothing.
-func (a *API) readTables(ctx context.Context) *tables {
+func (a *API) readTables(r *http.Request) *tables {
 	t := &tables{Style: template.CSS(tablesCSS), Node: a.NodeName, Rows: TableRows} //nolint:gosec // the style is embedded
-	atOnce, cancel := context.WithTimeout(ctx, 0)
+	atOnce, cancel := context.WithTimeout(r.Context(), 0)
 	defer cancel()
 	if t.Replayed = a.Cluster.Replayed(atOnce) == nil; !t.Replayed {
 		return t
 	}
-	v, group := a.Store.Read(), a.Lookup.LocalNodeStates()
+	v, group := a.View(r), a.Lookup.LocalNodeStates()
 	s := a.Lookup.State(v)
 	t.Index, t.Now = v.Index(), s.Now
 	t.Nodes, t.Runs = group.NodesOf(v), lookup.NewestRuns(v, catalog.RunQuery{}, TableRows)

@@ -33,7 +33,7 @@ type backfillRequest struct {
 }
 
 func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool) (*backfillRequest, error) {
-	q, s := r.URL.Query(), a.Lookup.State(a.Store.Read())
+	q, s := r.URL.Query(), a.Lookup.State(a.View(r))
 	jobs, past, badRange := a.Lookup.PastOf(r, s)
 	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
 	dry, badDry := decode.FlagOf(q, decode.DryRun)

@@ -44,8 +44,12 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		if err := cmp.Or(badScope, err); err != nil {
 			return err
 		}
-		before := a.Lookup.State(a.Store.Read())
-		change, err := a.proposePause(r, fsm.PauseMany{Scope: scope, Paused: paused})
+		before := a.Lookup.State(a.View(r))
+		binding, err := bindingOf(r, before.View, paused)
+		if err != nil {
+			return err
+		}
+		change, err := a.proposePause(r, fsm.PauseMany{Scope: scope, Paused: paused, Binding: binding})
 		jobs := model.Selector{Namespace: scope.Namespace, Labels: scope.Labels}
 		if err == nil && paused {
 			err = a.awaitStill(r, jobs, wait)
@@ -53,7 +57,7 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		if err != nil {
 			return err
 		}
-		s := a.Lookup.State(a.Store.Read())
+		s := a.Lookup.State(a.View(r))
 		change.Active, change.Pauses = s.CountRuns(jobs, model.RunPending, model.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
 		change.Waiting = countHeld(s, jobs)
 		change.Active -= change.Waiting
@@ -61,6 +65,23 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		respond.SetIndex(w, s.Index())
 		return respond.JSON(w, http.StatusOK, change)
 	}
+}
+
+// bindingOf returns the Binding of the command for a request, if the caller may make the request.
+func bindingOf(r *http.Request, v *fsm.View, paused bool) (bool, error) {
+	caller := auth.CallerOf(r)
+	binding, err := decode.FlagOf(r.URL.Query(), "binding")
+	switch {
+	case err != nil:
+		return false, err
+	case !paused:
+		return caller.IsAdmin(), nil
+	case !binding:
+		return false, nil
+	case !caller.IsAdmin():
+		return false, respond.Forbidden("token %s cannot make a pause binding: that requires an admin", caller.Name)
+	}
+	return true, v.Settings().CheckFeature(model.FeatureBindingPauses)
 }
 
 // proposePause proposes a command until it has come to the last job.

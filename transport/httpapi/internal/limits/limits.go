@@ -12,6 +12,7 @@ const ReadStall = 30 * time.Second
 // Limits holds the limits of one API server. Only tests change the values of [Default].
 type Limits struct {
 	Blocked, Events, Logs Slots
+	Requests              Slots // requests of any kind with tokens that are not admins'
 	Monitors              Slots // of the logs of agents
 	Large                 Slots // large pages that are being made
 	Backups               Slots
@@ -29,7 +30,7 @@ type Limits struct {
 // Default returns the limits of a node, with all slots free.
 func Default() *Limits {
 	return &Limits{
-		Blocked: NewSlots(2048), Events: NewSlots(64), Logs: NewSlots(256), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
+		Blocked: NewSlots(2048), Events: NewSlots(256), Logs: NewSlots(256), Requests: NewSlots(1024), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
 		Compressors: NewSlots(8), Strangers: NewSlots(64),
 		Pace: 100 * time.Millisecond, Recheck: time.Second,
 		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,

@@ -40,7 +40,7 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if err := a.Replayed(r.Context()); err != nil {
 		return err
 	}
-	id, err := lookup.FindRun(a.Store.Read(), r.PathValue("id"))
+	id, err := lookup.FindRun(a.View(r), r.PathValue("id"))
 	if err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
 
 // serveLog streams a log of this node. What ends before the log does is cut off.
 func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) error {
-	release, err := a.Limits.Logs.Take()
+	release, err := a.Take(r, a.Limits.Logs)
 	if err != nil {
 		return err
 	}

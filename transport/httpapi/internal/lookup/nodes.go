@@ -66,11 +66,13 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 		row.Measured, row.ClockOffset = &load, &load.ClockOffset
 	}
 	row.Status = statusNow(node.Status, model.Health(row.Health))
-	for s := range v.HeldBy(node.ID) {
+	for s := range v.Whole().HeldBy(node.ID) {
 		if s.State == model.ShardRunning {
 			row.Running++
 			row.Load += s.Weight
-			row.Jobs = withJob(row.Jobs, s)
+			if v.Scope().Has(s.Namespace) {
+				row.Jobs = withJob(row.Jobs, s)
+			}
 		} else {
 			row.Armed++
 		}

@@ -22,7 +22,7 @@ func (a *Reader) State(v *fsm.View) *query.State {
 		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}
 	if a.Waiting != nil {
-		waiting := sync.OnceValue(func() func(*model.Shard) string { return a.Waiting(v) })
+		waiting := sync.OnceValue(func() func(*model.Shard) string { return a.WaitingIn(v) })
 		s.Waiting = func(shard *model.Shard) string { return waiting()(shard) }
 	}
 	return s
@@ -79,5 +79,6 @@ func (a *Reader) WaitingIn(v *fsm.View) func(*model.Shard) string {
 	if a.Waiting == nil {
 		return func(*model.Shard) string { return "" }
 	}
-	return a.Waiting(v)
+	waiting := a.Waiting(v.Whole()) // the work of other namespaces takes room too
+	return func(s *model.Shard) string { return v.Scope().HideHolders(waiting(s)) }
 }

@@ -40,7 +40,7 @@ func Target(r *http.Request) (addr string, ok bool) {
 // PassTo has another node answer a request for a log that it holds, by a path between nodes.
 // The error is as that of forwardLog.
 func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.Slots, node *model.Node, held *url.URL) error {
-	release, err := limit.Take()
+	release, err := a.Take(r, limit)
 	if err != nil {
 		return err
 	}

@@ -52,6 +52,8 @@ type Config struct {
 	Origins  []string
 	SignIn   auth.SignIn
 
+	TokenUsed func(*model.Token)
+
 	Forward, ForwardBundled, ForwardNode http.Handler
 
 	Limits *limits.Limits
@@ -75,13 +77,17 @@ type Pipeline struct {
 	bundles transport.BundleServer
 	encoder respond.ReadEncoder
 	handler http.Handler
+
+	shares   limits.Shares
+	rates    limits.Rates
+	refusals *refusals
 }
 
 // New returns a pipeline. Call [Pipeline.Mount] before it serves a request.
 func New(cfg Config) *Pipeline {
 	a := &Pipeline{
 		Store: cfg.Store, Clock: cfg.Clock, Logger: cfg.Logger, NodeName: cfg.NodeName, Limits: cfg.Limits, Lookup: cfg.Lookup,
-		cfg: cfg, unsent: newUnsent(maxUnsent),
+		cfg: cfg, unsent: newUnsent(maxUnsent), refusals: newRefusals(),
 	}
 	a.encoder.Busy = cfg.Limits.Compressors
 	a.Guard = auth.NewGuard(auth.Config{

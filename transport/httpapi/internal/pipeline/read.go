@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -18,7 +20,7 @@ import (
 // Views is what a read sees. Watch remembers what is read through it, for
 // blocking: a listing touches a few whole tables there and reads its rows from
 // Now, so that it does not gather a channel for every row. Now is not older
-// than Watch.
+// than Watch. Both show only the namespaces that the caller may read.
 type Views struct{ Watch, Now *fsm.View }
 
 // Index is what the answer is at least as new as.
@@ -89,6 +91,9 @@ func (a *Pipeline) evaluate(r *http.Request, read Reader, b block) (body []byte,
 		return nil, 0, err
 	}
 	body, err = respond.EncodeJSON(result.Body)
+	if scope := auth.CallerOf(r).Scope(); scope != nil {
+		body = []byte(scope.HideHolders(string(body)))
+	}
 	return body, index, err
 }
 
@@ -135,12 +140,13 @@ func blockOf(q url.Values) (block, error) {
 
 // compute reads, and with a block waits until there is news or the time is up.
 func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64, error) {
+	scope := auth.CallerOf(r).Scope()
 	if b.wait == 0 {
-		v := a.views()
+		v := a.views(scope)
 		result, err := read(v)
 		return result, v.Index(), err
 	}
-	release, err := a.Limits.Blocked.Take()
+	release, err := a.Take(r, a.Limits.Blocked)
 	if err != nil {
 		return Reply{}, 0, err
 	}
@@ -149,24 +155,24 @@ func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64
 	defer cancel()
 	timed, stop := context.WithTimeout(ctx, b.wait)
 	defer stop()
-	result, index, err := a.await(timed, read, b.index)
+	result, index, err := a.await(timed, scope, read, b.index)
 	if cause := context.Cause(ctx); errors.As(cause, new(*respond.Error)) {
 		err = cause // the caller has lost its access
 	}
 	return result, index, err
 }
 
-func (a *Pipeline) views() Views {
+func (a *Pipeline) views(scope model.Scope) Views {
 	watch := a.Store.Watch()
-	return Views{watch, a.Store.Read()}
+	return Views{watch.Within(scope), a.Store.Read().Within(scope)}
 }
 
 // await reads until the answer is newer than after, or ctx ends.
-func (a *Pipeline) await(ctx context.Context, read Reader, after uint64) (Reply, uint64, error) {
+func (a *Pipeline) await(ctx context.Context, scope model.Scope, read Reader, after uint64) (Reply, uint64, error) {
 	// woken: there may be news, though no row says so.
 	woken := false
 	for {
-		v := a.views()
+		v := a.views(scope)
 		result, err := read(v)
 		if err != nil || woken || result.Newest > after || ctx.Err() != nil {
 			return result, v.Index(), err

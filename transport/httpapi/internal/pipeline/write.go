@@ -113,7 +113,7 @@ func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.Vi
 	if check(v) {
 		return true, nil
 	}
-	release, err := a.Limits.Blocked.Take()
+	release, err := a.Take(r, a.Limits.Blocked)
 	if err != nil {
 		return false, err
 	}

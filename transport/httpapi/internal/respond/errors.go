@@ -31,6 +31,8 @@ var (
 	ErrStopped = errors.New("the node is shutting down")
 	// ErrNoNode means that the named node does not exist.
 	ErrNoNode = errors.New("not found")
+	// ErrRate means that a token has exceeded its request rate.
+	ErrRate = errors.New("too many requests")
 	// ErrNoSave means that a backup was requested while the cluster has no leader.
 	ErrNoSave = errors.New("no backup without a leader")
 )
@@ -67,6 +69,8 @@ var table = []row{
 		"use https with a token, which an admin makes with \"rota token create\": the rota program takes it from $ROTA_TOKEN, and uses TLS by itself", false},
 	{model.ErrTooLarge, http.StatusRequestEntityTooLarge, api.CodeTooLarge, "send less at once", false},
 	{model.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
+	{ErrRate, http.StatusTooManyRequests, api.CodeRateLimited, "nothing was changed; try again in a second, or ask an admin for a higher rate", false},
+	{model.ErrQuota, http.StatusConflict, api.CodeQuota, "", false},
 	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
 	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel", false},
 	{model.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
@@ -169,7 +173,7 @@ func WithoutPrompt(err error) error { return fmt.Errorf("%w: %w", errNoPrompt, e
 func WriteError(w http.ResponseWriter, _ *http.Request, err error) {
 	status, body, _ := AnswerOf(err)
 	switch status {
-	case http.StatusServiceUnavailable:
+	case http.StatusServiceUnavailable, http.StatusTooManyRequests:
 		w.Header().Set("Retry-After", "1")
 	case http.StatusUnauthorized:
 		w.Header().Set("WWW-Authenticate", realm)

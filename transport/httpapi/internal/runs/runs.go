@@ -23,7 +23,7 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 	if err := cmp.Or(badBrief, badOutput); err != nil {
 		return nil, err
 	}
-	id, err := lookup.FindRun(a.Store.Read(), r.PathValue("id"))
+	id, err := lookup.FindRun(a.View(r), r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}

@@ -78,6 +78,7 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	caller := auth.CallerOf(r)
 	if err := model.CheckName(key.Name); err != nil {
 		return err
 	}
@@ -88,12 +89,15 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
 	if n := len(body.Value); n == 0 || n > model.MaxSecretBytes {
 		return fmt.Errorf("%w: the value of secret %s has %d bytes, want 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
 	}
+	if err := checkTeamShare(a.Store.Read(), key, len(body.Value)); err != nil && !caller.IsAdmin() {
+		return err
+	}
 	sealed, err := a.Security.Seal(key.Namespace, key.Name, body.Value)
 	if err != nil {
 		return fmt.Errorf("sealing secret %s: %w", key.Name, err)
 	}
 	value, index, err := a.Propose(r, model.OpPutSecret, &fsm.PutSecret{
-		At: a.Clock(), By: auth.CallerOf(r).DisplayName(), Namespace: key.Namespace, Name: key.Name, Sealed: sealed,
+		At: a.Clock(), By: caller.DisplayName(), Namespace: key.Namespace, Name: key.Name, Sealed: sealed,
 	})
 	if err != nil {
 		return err
@@ -101,6 +105,27 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
 	made, _ := value.(*model.StoredSecret)
 	respond.SetIndex(w, index)
 	return respond.JSON(w, http.StatusOK, secretOf(made))
+}
+
+// The secrets that operators may keep in one namespace. The cluster's limits are shared by all namespaces.
+const (
+	maxTeamSecrets     = model.MaxSecrets / 20
+	maxTeamSecretBytes = model.MaxAllSecretBytes / 16
+)
+
+// checkTeamShare refuses a value of that size if the namespace would have more than its share of the cluster's secrets.
+func checkTeamShare(v *fsm.View, key model.JobKey, size int) error {
+	n := 1
+	for other := range v.Within(model.Scope{key.Namespace}).Secrets() {
+		if other.Name != key.Name {
+			n, size = n+1, size+len(other.Sealed)
+		}
+	}
+	if n > maxTeamSecrets || size > maxTeamSecretBytes {
+		return fmt.Errorf("%w: namespace %s would have %d secrets of %d bytes, but an operator can store at most %d secrets and %d bytes: delete some, or ask an admin to set this one",
+			model.ErrQuota, key.Namespace, n, size, maxTeamSecrets, maxTeamSecretBytes)
+	}
+	return nil
 }
 
 // DeleteSecret serves DELETE /v1/secrets/{name}: one that no job uses, unless it is forced.

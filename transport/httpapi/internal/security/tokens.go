@@ -31,6 +31,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	_, _ = rand.Read(id) // it never fails
 	token := model.Token{
 		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
+		Isolated: body.Isolated, Rate: body.Rate,
 		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
 	}
 	if body.ExpiresIn < 0 {
@@ -39,7 +40,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	if body.ExpiresIn > 0 {
 		token.ExpiresAt = now.Add(body.ExpiresIn)
 	}
-	if err := cmp.Or(token.Validate(), checkCalled(a.Store.Read(), token.Job)); err != nil {
+	if err := cmp.Or(token.Validate(), token.CheckFormat(a.Store.Settings()), checkCalled(a.Store.Read(), token.Job)); err != nil {
 		return err
 	}
 	pin := a.Store.Read().Settings().Pin

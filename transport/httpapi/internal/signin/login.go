@@ -83,6 +83,7 @@ func (a *API) refuse(w http.ResponseWriter, r *http.Request, next string, reason
 	if !known {
 		return reason
 	}
+	a.NoteRefusal(r, reason)
 	if status == http.StatusUnauthorized {
 		status = http.StatusForbidden // 401 would require a challenge, and the browser would prompt for a password
 	}

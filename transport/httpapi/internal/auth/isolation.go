@@ -1,0 +1,73 @@
+package auth
+
+import (
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Scope returns the namespaces that the caller may read.
+func (c *Caller) Scope() model.Scope { return c.token.ReadScope() }
+
+// UsedToken returns the token that gives the caller its rights, or nil.
+func (c *Caller) UsedToken() *model.Token { return c.token }
+
+// HasCredential reports whether the caller has presented a valid credential.
+func (c *Caller) HasCredential() bool { return c.credential }
+
+// IsAdmin reports whether the caller may do everything.
+func (c *Caller) IsAdmin() bool { return c.role >= Admins }
+
+// Limited reports whether the caller has a token that is not an admin's.
+func (c *Caller) Limited() bool { return c.token != nil && !c.IsAdmin() }
+
+// MayRead refuses a request that names a namespace outside the caller's scope, whether or not the namespace is in use.
+// It only gives a clearer response than an empty list: the caller's view of the state enforces the scope.
+func (c *Caller) MayRead(r *http.Request) error {
+	scope := c.Scope()
+	if scope == nil {
+		return nil
+	}
+	namespace := input.Name(r.URL.Query().Get("namespace"))
+	if namespace == "" || namespace == model.AllNamespaces || scope.Has(namespace) {
+		return nil
+	}
+	return respond.Forbidden("token %s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
+		c.Name, respond.Few(c.token.Namespaces), namespace)
+}
+
+// OfSecret serves a request only if its caller may change the secret that the path names.
+func (a *Guard) OfSecret(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		key, err := decode.JobKeyOf(r)
+		if err != nil {
+			return err
+		}
+		if err := CallerOf(r).mayChangeSecret(a.Store.Read(), key); err != nil {
+			return err
+		}
+		return h(w, r)
+	}
+}
+
+// mayChangeSecret allows admins, and isolated operators that could have applied everything that uses the secret.
+// Otherwise an operator could pass a value of its choice to a command that runs as another user.
+func (c *Caller) mayChangeSecret(v *fsm.View, secret model.JobKey) error {
+	if c.IsAdmin() {
+		return nil
+	}
+	if !c.token.Isolated || c.role < Appliers {
+		return respond.Forbidden("token %s cannot change secrets: that requires an admin, or an operator that was created with --isolated and --as USER", c.Name)
+	}
+	if err := c.MayChange(secret.Namespace); err != nil {
+		return err
+	}
+	if err := v.CheckSecretUsers(secret.Namespace, secret.Name, c.token.Users); err != nil {
+		return respond.Forbidden("only an admin can change secret %s, because it is used by something that token %s could not apply: %s", secret.Name, c.Name, err)
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// ListQuotas serves GET /v1/quotas, in the order of their namespaces.
+func (a *API) ListQuotas(r *http.Request) (pipeline.Reader, error) {
+	p, err := decode.PageOf(r.URL.Query(), 1)
+	if err != nil {
+		return nil, err
+	}
+	return func(v pipeline.Views) (pipeline.Reply, error) {
+		rows := []api.Quota{}
+		for quota := range v.Watch.Quotas() {
+			if p.After != nil && quota.Namespace <= p.After[0] {
+				continue
+			}
+			if rows = append(rows, api.Quota{Quota: *quota, Used: v.Watch.QuotaUsage(quota.Namespace)}); len(rows) > p.Size {
+				break
+			}
+		}
+		return pipeline.Reply{Body: decode.ListOf(rows, p, v.Index(), func(q *api.Quota) []string { return []string{q.Namespace} })}, nil
+	}, nil
+}
+
+// PutQuota serves PUT /v1/quotas/{name}.
+func (a *API) PutQuota(w http.ResponseWriter, r *http.Request) error {
+	cmd := fsm.PutQuota{At: a.Clock(), Namespace: r.PathValue("name")}
+	if err := decode.Body(r, &cmd.Limits); err != nil {
+		return err
+	}
+	if err := cmp.Or(model.CheckName(cmd.Namespace), cmd.Limits.Validate()); err != nil {
+		return fmt.Errorf("quota: %w", err)
+	}
+	for complete := false; !complete; {
+		value, _, err := a.Propose(r, model.OpPutQuota, &cmd)
+		if err != nil {
+			return err
+		}
+		complete, _ = value.(bool)
+	}
+	v := a.Store.Read()
+	quota := v.Quota(cmd.Namespace)
+	if quota == nil {
+		return fmt.Errorf("%w: the quota of namespace %s was deleted in the meantime", model.ErrConflict, cmd.Namespace)
+	}
+	respond.SetIndex(w, v.Index())
+	return respond.JSON(w, http.StatusOK, api.Quota{Quota: *quota, Used: v.QuotaUsage(cmd.Namespace)})
+}
+
+// DeleteQuota serves DELETE /v1/quotas/{name}.
+func (a *API) DeleteQuota(w http.ResponseWriter, r *http.Request) error {
+	_, index, err := a.Propose(r, model.OpDeleteQuota, &fsm.DeleteQuota{Namespace: r.PathValue("name")})
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, index)
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}

@@ -1,0 +1,89 @@
+package pipeline
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Admitted returns a handler that serves a request only if its caller has the role, and is within the limits of its
+// token. It counts and logs the refusals, including those of h.
+func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		admitted, err := a.Guard.Admit(r, need)
+		if r = cmp.Or(admitted, r); err == nil {
+			err = a.serveWithinLimits(w, r, h)
+		} else {
+			err = a.Guard.OfferLogin(w, r, err)
+		}
+		if err != nil {
+			a.NoteRefusal(r, err)
+		}
+		return err
+	}
+}
+
+func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h respond.Handler) error {
+	caller := auth.CallerOf(r)
+	if a.Guard.Access.Required() {
+		transport.MarkRequest(r, caller.HasCredential())
+	}
+	if err := caller.MayRead(r); err != nil {
+		return err
+	}
+	if a.forwarded(r) { // the first node has applied the limits
+		return h(w, r)
+	}
+	if token := caller.UsedToken(); token != nil {
+		if a.cfg.TokenUsed != nil {
+			a.cfg.TokenUsed(token)
+		}
+		if perSecond := a.rateOf(caller); perSecond > 0 && !a.rates.Allow(token.Name, perSecond, time.Now()) {
+			return fmt.Errorf("%w: token %s may send %d requests per second to each node", respond.ErrRate, token.Name, perSecond)
+		}
+	}
+	if !caller.Limited() {
+		return h(w, r)
+	}
+	release, err := a.Take(r, a.Limits.Requests)
+	if err != nil {
+		return err
+	}
+	defer release()
+	return h(w, r)
+}
+
+// forwarded reports whether another node has passed the request on. In an open cluster anyone can claim that, but
+// there anyone can also omit the token.
+func (a *Pipeline) forwarded(r *http.Request) bool {
+	return transport.FromNode(r) || !a.Guard.Access.Required() && r.Header.Get(transport.ForwardedHeader) != ""
+}
+
+// rateOf returns the requests per second that a caller with a token may send, or 0 if there is no limit.
+func (a *Pipeline) rateOf(caller *auth.Caller) int {
+	if !caller.Limited() {
+		return caller.UsedToken().Rate
+	}
+	return cmp.Or(caller.UsedToken().Rate, a.Store.Settings().TokenRate)
+}
+
+// Take takes one of the slots for a request. A caller that is not an admin gets only a share of them.
+func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), err error) {
+	if caller := auth.CallerOf(r); caller.Limited() {
+		return a.shares.Take(slots, caller.UsedToken().Name)
+	}
+	return slots.Take()
+}
+
+// View returns the current state as the caller of a request may see it. A handler must use it, and not the store,
+// for everything that it looks up or returns before it has checked the caller's right to a namespace.
+func (a *Pipeline) View(r *http.Request) *fsm.View {
+	return a.Store.Read().Within(auth.CallerOf(r).Scope())
+}
