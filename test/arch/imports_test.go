@@ -42,6 +42,8 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
+	"cmd/rota/agent/internal/auditlog":       {"fsm", "fsm/model", "transport/atomicfile", "transport/tick"},
+	"cmd/rota/agent/internal/tokenuse":       {"fsm", "fsm/model", "transport/tick"},
 	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "transport/httpapi/query", "transport/tick"},
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
@@ -89,7 +91,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/respond":  {"transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/decode":   {"transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/lookup":   {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport/httpapi/internal/auth":     {"transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
+	"transport/httpapi/internal/auth":     {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport/httpapi/internal/oidc":     {"transport/httpapi/internal/limits", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/signin":   append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
 	"transport/httpapi/internal/pipeline": httpHandlers,

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"sync"
@@ -85,6 +86,8 @@ type Seams struct {
 	Processes func(onEnd func(proc.Result)) (Processes, error)
 	// KeepProcesses: Stop leaves the processes to the next agent.
 	KeepProcesses bool
+	// AuditOutput gets the rows of the audit if Config.AuditLog is set.
+	AuditOutput io.Writer
 }
 
 // complete fills in the real things.
@@ -227,6 +230,10 @@ func (a *Agent) startLoops() {
 	}
 	run("backups", a.autoBackup.Run)
 	run("triggers", a.watchTriggers)
+	run("token use", a.web.tokenUse.Run)
+	if a.cfg.AuditLog && a.seams.AuditOutput != nil {
+		run("audit log", a.streamAudit)
+	}
 	run("security", a.security.Follow)
 	run("watch of the leader", func(ctx context.Context) error {
 		return a.newNotifier(a.logger).WatchLeader(ctx, leadership{a.cluster})

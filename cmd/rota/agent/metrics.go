@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -21,10 +22,11 @@ func (a *Agent) newMetrics() *metrics.Exporter {
 	node := &nodeMetrics{
 		cluster: a.cluster, secured: a.security.Link().Secured, executor: a.executor, processes: a.processes, comparer: a.comparer,
 		disk: a.disk, backups: a.autoBackup, forwarders: a.web.forwarders,
+		refusals: func() map[string]uint64 { return a.web.api.Refusals() },
 	}
 	return metrics.New(metrics.Config{
 		Settings: a.cfg.Metrics, Store: a.store, Now: a.clock.Now, Role: node.role, Node: node.expose, Logger: a.logger,
-		Health: func(ctx context.Context) *query.Health { return a.web.api.Health(ctx) },
+		Health: func(ctx context.Context) *query.Health { return a.web.api.Health(ctx) }, ScopeOf: httpapi.ScopeOf,
 	})
 }
 
@@ -38,6 +40,7 @@ type nodeMetrics struct {
 	disk       *disk.Watcher
 	backups    *autobackup.Writer
 	forwarders []*transport.Forwarder
+	refusals   func() map[string]uint64
 }
 
 func (m *nodeMetrics) role() metrics.Role {
@@ -53,6 +56,10 @@ func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 	m.exposeState(p, stats)
 	m.exposeTimings(p, stats.Timings)
 	m.exposeTraffic(p, stats)
+	refused := p.Counters("rota_requests_refused_total", "API requests that this node refused for lack of a credential, a right, or room within a limit.", "reason")
+	for reason, n := range m.refusals() {
+		refused(float64(n), reason)
+	}
 	m.backups.Expose(p)
 	exposeUsage(p, "", "this agent", supervisor.OwnUsage())
 	if used, ok := m.supervisorUsage(ctx); ok {

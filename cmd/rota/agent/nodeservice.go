@@ -50,6 +50,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		return done, s.takeReports(ctx, batch)
 	})
 	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) { return done, s.takeTrigger(ctx, n) })
+	post(mux, pathTokenUse, func(ctx context.Context, ids []string) (any, error) { return done, s.takeTokenUse(ctx, ids) })
 	post(mux, pathDrain, func(ctx context.Context, r drainRequest) (any, error) { return done, s.answerDrain(ctx, r) })
 	post(mux, replicas.DigestPath, func(ctx context.Context, r replicas.DigestRequest) (any, error) {
 		return s.comparer.DigestAt(ctx, r.Index)

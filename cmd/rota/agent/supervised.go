@@ -60,7 +60,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	}
 	seams := Seams{
 		Keys: keys, Certificate: certificate,
-		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true,
+		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr,
 		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/tokenuse"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport"
@@ -21,6 +22,7 @@ type web struct {
 	server     *transport.HTTPServer
 	api        *httpapi.API
 	metrics    *metrics.Exporter
+	tokenUse   *tokenuse.Recorder
 	forwarders []*transport.Forwarder
 	signIn     httpapi.SignIn
 }
@@ -55,19 +57,20 @@ func (a *Agent) handler() http.Handler {
 	})
 	a.web.forwarders = []*transport.Forwarder{toLeader, toNode}
 	a.web.metrics = a.newMetrics()
+	a.web.tokenUse = tokenuse.New(a.store, a.clock.Now, a.nodes.sendTokenUse)
 	a.web.api = httpapi.New(httpapi.Config{
 		Access: link, Security: &apiSecurity{a.security, a.cluster, a.anonymous}, Origins: a.cfg.Origins, SignIn: a.web.signIn, Advice: a.security.Advice,
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Jobs: a.newCompiler(), Logs: logs{a.executor}, Log: a.log, Backups: a.backups,
 		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Waiting: a.waiting, Schedule: compileSchedule,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
-		Metrics: a.web.metrics,
+		Metrics: a.web.metrics, TokenUsed: a.web.tokenUse.Used,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
 			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process(), Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
 			Copied: func(h transport.Hello) bool { return a.incarnations.Elsewhere(h.Node, h.Process) },
 		}),
 		Internal: a.nodes.handler(a.autoBackup), Logger: a.logger,
 	})
-	return link.OnlyTLS(httpapi.WriteError, transport.OnlyFor(link, a.self.ID, a.identity.ClusterID, misdirected(a.logger), a.web.api))
+	return link.OnlyTLS(a.web.api.Refuse, transport.OnlyFor(link, a.self.ID, a.identity.ClusterID, misdirected(a.logger), a.web.api))
 }
 
 // misdirected answers requests that were meant for another node, and logs each kind of them once in a while.

@@ -95,6 +95,9 @@ job_user = "rota"
 # debug, info, warn or error. The log goes to the journal.
 # log_level = "info"
 
+# Write each row of the cluster's audit to the log, as a line of JSON, for a log collector to keep.
+# audit_log = false
+
 # Up to this many jobs, each has metrics of its own. With more, the jobs of a namespace share them,
 # or those of a namespace with the same value of a label. Use the same values on every machine.
 # metrics_max_jobs    = 500

@@ -28,7 +28,7 @@ type Role struct {
 	Leader, Voter, KnowsLeader bool
 }
 
-// Config is what an Exporter reads. All fields are required, and the functions may be called concurrently.
+// Config is what an Exporter reads. All fields except ScopeOf are required, and the functions may be called concurrently.
 type Config struct {
 	Settings
 	Store *fsm.Store
@@ -40,6 +40,8 @@ type Config struct {
 	// Node adds the metrics of the node itself, and returns by the end of ctx.
 	Node   func(ctx context.Context, p Page)
 	Logger *slog.Logger
+	// ScopeOf returns the namespaces whose series a request may get. Without it, every request gets all.
+	ScopeOf func(*http.Request) model.Scope
 }
 
 // Exporter is the handler of GET /metrics. Its methods may be called concurrently.
@@ -60,7 +62,7 @@ func New(cfg Config) *Exporter {
 	e := &Exporter{cfg: cfg, tallies: newTallies(cfg.Settings)}
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(collector(e.collect))
-	e.Handler = promhttp.HandlerFor(registry, promhttp.HandlerOpts{
+	e.Handler = scopedHandler(registry, cfg.ScopeOf, promhttp.HandlerOpts{
 		ErrorLog: slog.NewLogLogger(cfg.Logger.Handler(), slog.LevelWarn), ErrorHandling: promhttp.ContinueOnError,
 		CoalesceGather: true, MaxRequestsInFlight: maxScrapes, Timeout: scrapeTimeout,
 	})
@@ -90,6 +92,7 @@ func (e *Exporter) collect(ctx context.Context, p Page) {
 			exportNodes(p, h.Nodes)
 			exportStarts(p, h.Nodes)
 			exportWarnings(p, h)
+			exportQuotas(p, h.View)
 			exportNotifyBlocks(p, h.View.Notifications(0))
 			exportReceivers(p, h.View.Receivers(), e.cfg.Now())
 		}

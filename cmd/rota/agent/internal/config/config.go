@@ -85,6 +85,8 @@ type Config struct {
 	OIDC *OIDCConfig
 	// Dev: one node that is a cluster by itself, its data in a temporary folder.
 	Dev bool
+	// AuditLog writes each row of the cluster's audit to the log, as a line of JSON.
+	AuditLog bool
 }
 
 // Complete fills in defaults and refuses what cannot work.

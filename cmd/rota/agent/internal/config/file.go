@@ -33,6 +33,7 @@ type configFile struct {
 	Labels          map[string]string `hcl:"labels,optional"`
 	Capacity        *string           `hcl:"capacity"`
 	LogLevel        *string           `hcl:"log_level"`
+	AuditLog        *bool             `hcl:"audit_log"`
 	OutputMaxAge    *string           `hcl:"output_max_age"`
 	OutputMaxSize   *string           `hcl:"output_max_size"`
 	LeaveOnStop     *bool             `hcl:"leave_on_stop"`
@@ -67,6 +68,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringToStringVar(&c.Labels, "label", nil, "label of this node as `k=v`; repeatable")
 	f.Var(capacityFlag{&c.Capacity}, "capacity", "weight of the work that may run here at once, or auto: 25 for each core or 12.5 for each GiB of memory, whichever is less (default 100)")
 	f.StringVar(&c.LogLevel, "log-level", "info", "debug, info, warn or error")
+	f.BoolVar(&c.AuditLog, "audit-log", false, "write each row of the cluster's audit to the log, as a line of JSON")
 	c.OutputMaxAge = defaultOutputAge
 	f.Var((*input.DurationFlag)(&c.OutputMaxAge), "output-max-age", "how long output of jobs is kept on this node")
 	c.OutputMaxSize = defaultOutputSize
@@ -116,6 +118,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.JobUser, f.JobUser, given("job-user"))
 	take(&c.Metrics.MaxJobs, f.MetricsMaxJobs, given("metrics-max-jobs"))
 	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))
+	take(&c.AuditLog, f.AuditLog, given("audit-log"))
 	take(&c.LeaveOnStop, f.LeaveOnStop, given("leave-on-stop"))
 	err = errors.Join(
 		parse(&c.Drain, "drain", f.Drain, given("drain"), input.Duration),
