@@ -111,6 +111,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/jobs", `{"receivers": [{"name": "ops", "kind": "command", "command": "/bin/true"}, {"name": "none", "kind": "command", "command": "/bin/true", "on": []}]}`, asJSON)
 	d.call("PUT", "/v1/jobs", `{"calendars": [{"name": "de", "country": "DE"}], "defaults": [{"namespace": "web", "user": "www"}]}`, asJSON)
 	d.call("POST", "/v1/receivers/ops/test", "", asJSON)
+	d.call("PUT", "/v1/quotas/web", `{"max_weight": 5, "max_priority": 0}`, asJSON)
 	d.call("GET", "/v1/timezones?jobs=default/night,default/greet", "", "")
 	if year := d.call("GET", "/v1/jobs/night/calendar?year=2026", "", ""); !bytes.Contains(year, []byte(`"times":["2026-03-29T01:00:00Z"]`)) {
 		t.Errorf("the calendar has no time that stands in for the gap: %s", year)

@@ -12,6 +12,7 @@ import (
 
 func (a *app) pauseCommand() *cobra.Command {
 	var wait time.Duration
+	var binding bool
 	var scope func() model.PauseScope
 	cmd := &cobra.Command{
 		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
@@ -27,10 +28,19 @@ The scheduled times of a paused job are recorded as skipped. This includes the n
 seconds, which were committed in advance, even if you resume the job immediately.
 
 --all pauses the jobs of every namespace, --namespace those of one. --label narrows either
-down, and alone it is about the current namespace. Jobs that are applied meanwhile are paused too.`,
+down, and alone it is about the current namespace. Jobs that are applied meanwhile are paused too.
+
+An admin can make such a bulk pause --binding. Its jobs then cannot be resumed, run or retried by
+anyone until an admin ends the pause with "rota resume" and the same --all, --namespace or --label.`,
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			if binding && len(args) > 0 {
+				return usagef(cmd, "--binding is for a bulk pause: use it with --all, --namespace or --label instead of a job")
+			}
+			return nil
+		},
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if len(args) == 0 {
-				return a.pauseMany(cmd, client, scope(), wait)
+				return a.pauseMany(cmd, client, scope(), wait, binding)
 			}
 			job, err := client.PauseJob(cmd.Context(), a.key(args[0]), wait)
 			if err != nil {
@@ -40,6 +50,7 @@ down, and alone it is about the current namespace. Jobs that are applied meanwhi
 		}),
 	}
 	waitFlag(cmd, &wait)
+	cmd.Flags().BoolVar(&binding, "binding", false, "keep the jobs of a bulk pause from being resumed, run or retried until an admin ends it")
 	scope = a.scopeFlags(cmd)
 	return cmd
 }

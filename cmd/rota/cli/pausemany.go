@@ -32,14 +32,21 @@ func (a *app) scopeFlags(cmd *cobra.Command) func() model.PauseScope {
 	}
 }
 
-func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.PauseScope, wait time.Duration) error {
-	change, err := client.PauseMany(cmd.Context(), scope, wait)
+func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.PauseScope, wait time.Duration, binding bool) error {
+	pause := client.PauseMany
+	if binding {
+		pause = client.PauseBinding
+	}
+	change, err := pause(cmd.Context(), scope, wait)
 	if err != nil {
 		return err
 	}
 	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", jobfile.Count(change.Changed, "job"), scope)}
 	if change.Changed+change.Held == 0 {
 		lines[0] = fmt.Sprintf("No job was paused now (%s): check the flags. The pause stands, for jobs that are applied later too.", scope)
+	}
+	if binding {
+		lines = append(lines, "The pause is binding: its jobs cannot be resumed, run or retried until an admin ends it.")
 	}
 	if change.Skipped > 0 {
 		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), change.SkippedFrom.Seconds()))

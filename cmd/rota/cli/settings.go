@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -55,6 +56,7 @@ func (a *app) settingsCommand() *cobra.Command {
 		},
 		a.leaderRegionCommand(),
 		a.raftTimeoutCommand(),
+		a.tokenRateCommand(),
 	)
 	return cmd
 }
@@ -101,6 +103,25 @@ has lost power or network takes one to three times the timeout.`,
 				return usagef(cmd, "timeout %q: want %s to %s, or auto", args[0], model.MinRaftTimeout, model.MaxRaftTimeoutSetting)
 			}
 			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.RaftTimeout = timeout })
+		}),
+	}
+}
+
+func (a *app) tokenRateCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "token-rate N",
+		Short: "Limit each token to N requests per second on each node; none removes the limit",
+		Long: `Limit each token and each signed-in user to N requests per second on each node. A token may send
+ten seconds' worth of requests at once. The limit does not apply to admins, or to tokens that were
+created with their own --rate.`,
+		Example: "  rota settings token-rate 50\n  rota settings token-rate none",
+		Args:    cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			rate, err := strconv.Atoi(args[0])
+			if args[0] != "none" && (err != nil || rate < 1 || rate > model.MaxTokenRate) {
+				return usagef(cmd, "rate %q: want 1 to %d requests per second, or none", args[0], model.MaxTokenRate)
+			}
+			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.TokenRate = rate })
 		}),
 	}
 }
@@ -162,6 +183,9 @@ func settingsTable(s *model.Settings) *render.Table {
 		add("raft-timeout", timeout)
 	} else if s.Supports(model.FeatureRaftTimings) {
 		add("raft-timeout", "auto, now "+timeout)
+	}
+	if s.TokenRate != 0 {
+		add("token-rate", fmt.Sprintf("%d per second", s.TokenRate))
 	}
 	if s.Autoscale.On() {
 		add("autoscale", fmt.Sprintf("%s, %d to %d nodes; see rota autoscale", s.Autoscale.Provider, s.Autoscale.Min, s.Autoscale.Max))

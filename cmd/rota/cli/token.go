@@ -34,9 +34,13 @@ A viewer sees everything but tokens, values of secrets, backups and the logs of 
 also runs, pauses, cancels and retries jobs in the namespaces that it is given; with --as it applies
 and deletes jobs there, whose tasks must then name one of these users. An admin may do everything.
 
+With --isolated, a viewer or an operator sees only its own namespaces, and an operator with --as
+also manages their secrets.
+
 With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d
+  rota token create web-team --role operator --namespace web --as www-data --isolated --rate 50
   rota token create github --job deploy --namespace web`,
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkNewToken(cmd, &t, job) },
@@ -62,8 +66,10 @@ With --job the token is a caller: it starts that job by its trigger "call", and 
 	flags := cmd.Flags()
 	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(model.Roles, ", "))
 	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
-	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, * for all; may be repeated. With --job, that of the job")
+	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, or that an isolated token may read; * for all; may be repeated. With --job, that of the job")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
+	flags.BoolVar(&t.Isolated, "isolated", false, "let the token read only its own namespaces")
+	flags.IntVar(&t.Rate, "rate", 0, "accept at most `N` requests per second with this token on each node (default: the cluster's token-rate)")
 	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "for how long it is good, such as 90d; without it until it is revoked")
 	return cmd
 }
@@ -86,6 +92,9 @@ func roleOf(t *model.Token) string {
 	if t.Job != nil {
 		return t.Role + " of " + t.Job.String()
 	}
+	if t.Isolated {
+		return "isolated " + t.Role
+	}
 	return t.Role
 }
 
@@ -97,6 +106,9 @@ func rightsOf(t *model.Token) string {
 	}
 	if len(t.Users) > 0 {
 		rights += ", applies jobs as " + strings.Join(t.Users, ", ")
+	}
+	if t.Rate != 0 {
+		rights += fmt.Sprintf(", at most %d requests per second", t.Rate)
 	}
 	if t.ExpiresAt != 0 {
 		rights += ", until " + t.ExpiresAt.Time().Format(time.RFC3339)
@@ -120,11 +132,14 @@ func (a *app) listTokensCommand() *cobra.Command {
 func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "TOKEN"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true},
-		{Title: "CREATED"}, {Title: "BY", Flexible: true}, {Title: "EXPIRES"}, {Title: "STATUS"},
+		{Title: "CREATED"}, {Title: "BY", Flexible: true}, {Title: "EXPIRES"}, {Title: "STATUS"}, {Title: "LAST USED"},
 	}}
 	for i := range tokens {
 		tok := &tokens[i]
-		expires, status := "", "good"
+		expires, status, used := "", "good", ""
+		if tok.LastUsedAt != 0 {
+			used = render.When(tok.LastUsedAt, now)
+		}
 		if tok.ExpiresAt != 0 {
 			expires = render.When(tok.ExpiresAt, now)
 		}
@@ -135,7 +150,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 			status = "revoked"
 		}
 		t.Add(render.Text(tok.Name), render.Text(roleOf(tok)), render.Text(strings.Join(tok.Namespaces, ", ")), render.Text(strings.Join(tok.Users, ", ")),
-			render.Text(render.When(tok.CreatedAt, now)), render.Text(tok.CreatedBy), render.Text(expires), render.Text(status))
+			render.Text(render.When(tok.CreatedAt, now)), render.Text(tok.CreatedBy), render.Text(expires), render.Text(status), render.Text(used))
 	}
 	return t
 }
@@ -161,8 +176,9 @@ func (a *app) auditCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "audit",
 		Short: "List who has changed what, newest first",
-		Long: `Lists the changes that people and their programs have made, newest first; the last 10,000 are
-kept. What the scheduler does by itself is not among them.
+		Long: `Lists the changes that people and their programs have made, newest first. The cluster keeps
+the last 10,000 of each kind: changes to the cluster, changes to jobs, and requests for runs. The
+scheduler's own actions are not listed.
 
 A name that is marked as claimed is what the caller said of itself: it had the key file, or nothing
 at all.`,
