@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -57,4 +58,13 @@ func TestBindingPause(t *testing.T) {
 		t.Error("the job is still paused after the end of the pause")
 	}
 	l.took(l.start("a", "new"))
+}
+
+func TestOperatorsCannotCrowdOutABindingPause(t *testing.T) {
+	l := newLab(t)
+	for i := range model.MaxPauses {
+		l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: model.PauseScope{Namespace: "web", Labels: []string{fmt.Sprint(i)}}, Paused: true})
+	}
+	l.wantRefused("another pause", l.apply(model.OpPauseMany, PauseMany{At: l.now, Paused: true}).Err, model.ErrConflict, "at most 256 pauses")
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
 }

@@ -80,7 +80,7 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 		s.Pauses[i].Ending = !cmd.Paused
 	case !cmd.Paused:
 		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses, cmd.Scope))
-	case len(s.Pauses) >= model.MaxPauses:
+	case len(s.Pauses) >= model.MaxPauses && (!binds || len(s.Pauses) >= 2*model.MaxPauses): // operators cannot use up the room of admins
 		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
 	default:
 		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds}
