@@ -213,7 +213,8 @@ func TestDifferential(t *testing.T) {
 		seeds, steps = 1, 1500
 	}
 	cover := &coverage{map[model.Opcode]int{model.OpBatch: 1, model.OpRestoreBackup: 1}, map[string]int{}} // see TestRestoreRandomStates
-	for seed := range seeds {
+	// Each new kind of command changes what a seed draws, so further seeds make up for what the first ones miss.
+	for seed := 0; seed < seeds || seed < 2*seeds && len(cover.missingEvents()) > 0; seed++ {
 		entries, straight := writeLog(t, uint64(seed), steps, cover)
 		batched := newLab(t)
 		var snap raft.FSMSnapshot
@@ -260,10 +261,16 @@ func checkCoverage(t *testing.T, cover *coverage) {
 			t.Errorf("no command of opcode %d was drawn: see random_test.go", op)
 		}
 	}
-	if testing.Short() || slow {
-		return
+	if missing := cover.missingEvents(); len(missing) > 0 {
+		t.Errorf("%d pairs of state and event were never drawn: %v", len(missing), missing)
 	}
-	var missing []string
+}
+
+// missingEvents returns the pairs of shard state and event that have not been drawn. A short test requires none.
+func (cover *coverage) missingEvents() (missing []string) {
+	if testing.Short() || slow {
+		return nil
+	}
 	for _, state := range []string{
 		"pending", "pending_maybe", "pending_retry", "pending_manual",
 		"armed", "armed_maybe",
@@ -281,7 +288,5 @@ func checkCoverage(t *testing.T, cover *coverage) {
 			missing = append(missing, state)
 		}
 	}
-	if len(missing) > 0 {
-		t.Errorf("%d pairs of state and event were never drawn: %v", len(missing), missing)
-	}
+	return missing
 }
