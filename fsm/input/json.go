@@ -12,10 +12,13 @@ import (
 
 // JSON decodes a text that holds one JSON value. It refuses what the target has no place
 // for, and what encoding/json takes and changes in silence: a key that stands twice, and
-// half a character. Its error is an *Error that names the field.
+// half a character. Its error is an *Error that names the field, or wraps [ErrTooManyValues].
 func JSON(text []byte, into any) error {
 	text, err := Text(text)
 	if err != nil {
+		return err
+	}
+	if err := CheckJSONSize(text, into); err != nil {
 		return err
 	}
 	d := json.NewDecoder(bytes.NewReader(text))

@@ -64,13 +64,16 @@ func (w *walker) value(t reflect.Type) *Error {
 			return errorAt(w.text, at, "%s", half+isHalf)
 		}
 	default:
-		length := bytes.IndexAny(w.text[at:], ",]} \t\r\n")
-		if length < 0 {
-			length = len(w.text) - at
-		}
-		w.at += length
+		w.scalar()
 	}
 	return nil
+}
+
+// scalar passes a number, a boolean or null.
+func (w *walker) scalar() {
+	for w.at < len(w.text) && strings.IndexByte(",]}[{\" \t\r\n", w.text[w.at]) < 0 {
+		w.at++
+	}
 }
 
 // next goes to where the next value, key or closing bracket begins, and returns that.

@@ -28,6 +28,9 @@ type Options struct {
 	// ReadFile returns a file that a calendar in the source of that name lists: see ReadBeside. If it is nil, as
 	// in a server, such a calendar is refused.
 	ReadFile func(source, path string) ([]byte, error)
+	// MaxTokens, if positive, limits the result of CountTokens for all sources and inputs together. It does not apply to a
+	// single source in JSON, whose decoder has its own limit.
+	MaxTokens int
 }
 
 // Decode reads every job, pool and receiver of every source, in their order. The sources
@@ -53,7 +56,7 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 		namespaces: make(map[string]hcl.Range),
 	}
 	d.env.noInputs = opt.NoInputs
-	if d.checkTotal(sources, opt.Inputs) {
+	if d.checkTotal(sources, opt.Inputs) && d.checkTokens(sources, opt) {
 		d.decode(sources, opt.Inputs)
 	}
 	for _, input := range opt.Inputs {
@@ -144,6 +147,21 @@ func (d *decoder) checkTotal(sources []Source, inputs []Input) bool {
 		return true
 	}
 	return false
+}
+
+func (d *decoder) checkTokens(sources []Source, opt Options) bool {
+	if opt.MaxTokens <= 0 || len(sources) == 1 && len(opt.Inputs) == 0 && isJSON(sources[0]) {
+		return true
+	}
+	n := CountTokens(sources...)
+	for _, input := range opt.Inputs {
+		n += CountTokens(input.Source)
+	}
+	if n > opt.MaxTokens {
+		d.refuseAll("Files too large", fmt.Sprintf(`The files have %d words and symbols, and a node parses at most %d in one request. `+
+			`Send fewer at once, or use "rota apply", which parses them on your machine.`, n, opt.MaxTokens))
+	}
+	return n <= opt.MaxTokens
 }
 
 // refuseAll reports what is wrong with the call and stands in no file.

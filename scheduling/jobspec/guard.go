@@ -57,6 +57,15 @@ func checkShape(src Source) *hcl.Diagnostic {
 	return nil
 }
 
+// CountTokens returns an upper bound on the tokens in the sources, without parsing them. The memory that a parser needs
+// depends on that number far more than on the size of the text: HCL takes up to 450 bytes for each token.
+func CountTokens(sources ...Source) (n int) {
+	for _, src := range sources {
+		n += tokensAtMost(src.Bytes)
+	}
+	return n
+}
+
 // tokensAtMost returns a number that a text's tokens cannot pass, without lexing
 // it: its words, and each byte that is no part of a word.
 func tokensAtMost(text []byte) int {

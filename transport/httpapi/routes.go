@@ -308,7 +308,11 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 		if r.Method != method {
 			r = withoutFollow(r)
 		}
-		return a.pipeline.Admitted(to.needs, pipeline.Normalised(to.checked(known)))(w, r)
+		serve := pipeline.Normalised(to.checked(known))
+		if to.needs != auth.Nodes { // each request in a bundle is admitted by itself
+			serve = a.pipeline.LimitBodies(serve)
+		}
+		return a.pipeline.Admitted(to.needs, serve)(w, r)
 	}
 }
 

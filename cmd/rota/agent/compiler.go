@@ -22,6 +22,10 @@ import (
 // compiler is the job file and the time rules, as the API needs them.
 type compiler struct{}
 
+// maxRequestTokens bounds the words and symbols in the files of one request, so that parsing them takes at most 20 times
+// the size of the largest body.
+const maxRequestTokens = 600_000
+
 var _ httpapi.Pinner = compiler{}
 
 func (compiler) Parse(v *fsm.View, name string, body []byte, namespace string) (api.PutJobs, []api.Diagnostic) {
@@ -42,6 +46,7 @@ func (compiler) ParseFiles(v *fsm.View, files *api.PlanRequest, namespace string
 }
 
 func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.PutJobs, []api.Diagnostic) {
+	opt.MaxTokens = maxRequestTokens
 	content, diags := jobspec.Decode(sources, opt)
 	if !diags.HasErrors() {
 		diags = content.CheckPools(v.PoolLimit)
@@ -120,7 +125,12 @@ func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
 		return nil, fmt.Errorf(`for the format %s give either "node", the machine of the files, or "anywhere": true`, of.Format)
 	}
 	in := importer.Input{Format: of.Format}
+	tokens := 0
 	for _, f := range of.Files {
+		tokens += 1 + jobspec.CountTokens(jobspec.Source{Bytes: []byte(f.Text)})
+		if tokens > maxRequestTokens {
+			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxRequestTokens)
+		}
 		in.Files = append(in.Files, draft.File{Name: f.Name, Text: f.Text})
 	}
 	return importer.Convert(draft.Options{Node: of.Node, Timezone: of.Timezone, User: of.User, Kind: of.Kind, Cron: of.Cron, SMTP: of.SMTP}, in)

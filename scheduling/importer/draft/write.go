@@ -28,10 +28,16 @@ type output struct {
 	total     int
 }
 
+// maxEntries bounds the entries of one import, including those that are left out.
+const maxEntries = 5 * jobspec.MaxJobs
+
 // Write makes a formatted job file of the jobs, which it changes. Notes become comments above their jobs. A job
 // with a note of the level Paused is paused. One that is LeftOut, or that rota would refuse, is a comment
 // with its source. The error is ErrTooLarge.
 func Write(jobs []*Job, opt Options) (*model.Imported, error) {
+	if len(jobs) > maxEntries {
+		return nil, ErrTooLarge
+	}
 	o := &output{opt: opt, checker: checker{}, receivers: map[string]string{}, noted: map[model.ImportNote]bool{}}
 	o.Complete, o.Notes = true, []model.ImportNote{}
 	name(jobs)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -21,7 +22,11 @@ func (a *API) ImportJobs(w http.ResponseWriter, r *http.Request) error {
 	for i := range of.Files {
 		of.Files[i].Name = cmp.Or(of.Files[i].Name, of.Format)
 	}
-	imported, err := a.Parser.Import(&of)
+	var imported *model.Imported
+	var err error
+	if busy := a.Parsing(r, func() { imported, err = a.Parser.Import(&of) }); busy != nil {
+		return busy
+	}
 	if err != nil {
 		return respond.BadRequest("%s", err)
 	}

@@ -65,7 +65,11 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	for i := range files.Files {
 		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)
 	}
-	put, diagnostics := a.Parser.ParseFiles(a.View(r), &files, ns)
+	var put api.PutJobs
+	var diagnostics []api.Diagnostic
+	if err := a.Parsing(r, func() { put, diagnostics = a.Parser.ParseFiles(a.View(r), &files, ns) }); err != nil {
+		return put, err
+	}
 	if len(diagnostics) > 0 {
 		return put, respond.Refused(diagnostics)
 	}

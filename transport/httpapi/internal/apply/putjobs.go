@@ -182,7 +182,9 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		}
 	} else {
 		var diagnostics []api.Diagnostic
-		put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns)
+		if err := a.Parsing(r, func() { put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns) }); err != nil {
+			return put, err
+		}
 		if len(diagnostics) > 0 {
 			return put, respond.Refused(diagnostics)
 		}
@@ -238,12 +240,15 @@ func filenameOf(r *http.Request) string {
 	return name
 }
 
+// maxDiagnostics is the number of problems after which the rest of a request is not checked.
+const maxDiagnostics = 100
+
 // compile checks the specs and computes what the command needs.
 func (a *API) compile(r *http.Request, specs []model.JobSpec) (*model.PutJobs, error) {
 	var wrong []api.Diagnostic
 	command := &model.PutJobs{At: a.Clock(), Jobs: make([]model.PutJob, len(specs))}
 	settings := a.Store.Read().Settings()
-	for i := range specs {
+	for i := 0; i < len(specs) && len(wrong) < maxDiagnostics; i++ {
 		spec := &specs[i]
 		if err := errors.Join(r.Context().Err(), settings.CheckSpec(spec)); err != nil {
 			return nil, err
@@ -252,7 +257,7 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec) (*model.PutJobs, e
 		if len(errs) == 0 {
 			errs = a.Validator.Check(spec)
 		}
-		for _, e := range errs {
+		for _, e := range errs[:min(len(errs), maxDiagnostics)] {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", spec.Key(), e)})
 		}
 		if len(errs) > 0 {
@@ -280,7 +285,7 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 	}
 	var wrong []api.Diagnostic
 	note := func(what string, err error) {
-		if err != nil {
+		if err != nil && len(wrong) < maxDiagnostics {
 			wrong = append(wrong, api.Diagnostic{Summary: what + err.Error()})
 		}
 	}

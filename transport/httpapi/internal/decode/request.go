@@ -3,6 +3,7 @@ package decode
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/url"
@@ -126,7 +127,9 @@ func BodyError(err error) error {
 
 // JSON decodes body into v, rejects unknown fields, and normalizes the names in it.
 func JSON(body []byte, v any) error {
-	if err := input.JSON(body, v); err != nil {
+	if err := input.JSON(body, v); errors.Is(err, input.ErrTooManyValues) {
+		return fmt.Errorf("%w: %w", model.ErrTooLarge, err)
+	} else if err != nil {
 		return respond.BadRequest("the body is refused: %s", err)
 	}
 	normaliseBody(v)

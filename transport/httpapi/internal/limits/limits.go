@@ -18,6 +18,9 @@ type Limits struct {
 	Backups               Slots
 	Compressors           Slots         // responses that are being compressed
 	Strangers             Slots         // requests with a token that is not here yet
+	Bodies                *Queue        // requests with a large body
+	Parsers               *Queue        // job files that are being parsed or imported
+	Queued                time.Duration // for which a request waits for one of those slots
 	Pace                  time.Duration // between answers to a blocked read that cannot be dated
 	Recheck               time.Duration // between looks at the index while blocked
 	Beat                  time.Duration // between signs of life in an event stream
@@ -32,6 +35,7 @@ func Default() *Limits {
 	return &Limits{
 		Blocked: NewSlots(2048), Events: NewSlots(256), Logs: NewSlots(256), Requests: NewSlots(1024), Monitors: NewSlots(16), Large: NewSlots(4), Backups: NewSlots(4),
 		Compressors: NewSlots(8), Strangers: NewSlots(64),
+		Bodies: NewQueue(2, 1), Parsers: NewQueue(4, 2), Queued: 20 * time.Second,
 		Pace: 100 * time.Millisecond, Recheck: time.Second,
 		Beat: 10 * time.Second, EventPause: 50 * time.Millisecond,
 		Propose: 10 * time.Second, Release: 30 * time.Second, Stall: ReadStall,

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -54,6 +55,9 @@ func paramsOfCall(body []byte, allowed []string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := input.CheckJSONSize(fields["params"], &fields); err != nil {
+		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, err)
+	}
 	isOther := func(name string, _ json.RawMessage) bool { return !slices.Contains(allowed, input.Name(name)) }
 	var own api.StartRun
 	if len(fields) != 1 || json.Unmarshal(fields["params"], &own.Params) != nil {
@@ -74,17 +78,32 @@ func fieldsOfCall(body []byte, expected bool) (fields map[string]json.RawMessage
 	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\uFEFF")))
 	var err error
 	if bytes.HasPrefix(body, []byte("{")) || bytes.HasPrefix(body, []byte("[")) {
+		if err := input.CheckJSONSize(body, &fields); err != nil {
+			return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, err)
+		}
 		err = json.Unmarshal(body, &fields)
 	} else {
-		var form url.Values
-		form, err = url.ParseQuery(string(body))
-		fields = make(map[string]json.RawMessage, len(form))
-		for name, values := range form {
-			fields[name], _ = json.Marshal(values[len(values)-1]) // a string always can be
-		}
+		fields, err = fieldsOfForm(body)
 	}
 	if err != nil && expected {
 		return nil, respond.BadRequest(`the body is neither an object of JSON, such as {"NAME": "VALUE"}, nor a form as curl -d sends it: %s`, err)
 	}
 	return fields, nil
+}
+
+// maxFormFields bounds the fields of a form.
+const maxFormFields = 10_000
+
+// fieldsOfForm returns the last value of each field of a form, as JSON.
+func fieldsOfForm(body []byte) (map[string]json.RawMessage, error) {
+	if bytes.Count(body, []byte("&")) >= maxFormFields {
+		return nil, fmt.Errorf("the form has more than %d fields", maxFormFields)
+	}
+	form, err := url.ParseQuery(string(body))
+	fields := make(map[string]json.RawMessage, len(form))
+	for name, values := range form {
+		// JSON may take six bytes for one. A value that is cut here is still too long for a parameter.
+		fields[name], _ = json.Marshal(model.ClipWhole(values[len(values)-1], 2*model.MaxParamValue)) // a string can always be encoded
+	}
+	return fields, err
 }

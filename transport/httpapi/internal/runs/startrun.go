@@ -102,8 +102,10 @@ func paramsOf(body *api.StartRun) (map[string]string, error) {
 		var value any
 		d := json.NewDecoder(bytes.NewReader(raw))
 		d.UseNumber()
-		if err := d.Decode(&value); err != nil {
-			return nil, respond.BadRequest("params: %q: %s", name, err)
+		if !bytes.HasPrefix(raw, []byte("{")) && !bytes.HasPrefix(raw, []byte("[")) { // those are refused without being decoded
+			if err := d.Decode(&value); err != nil {
+				return nil, respond.BadRequest("params: %q: %s", name, err)
+			}
 		}
 		switch v := value.(type) {
 		case string:
