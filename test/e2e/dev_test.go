@@ -7,9 +7,11 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 var runLine = regexp.MustCompile(`(?m)^\d\d:\d\d:\d\d\.\d{3}  tick +[0-9A-Z]{26} +succeeded +n[123] `)
@@ -43,6 +45,46 @@ func TestDev(t *testing.T) {
 	}
 	for _, f := range files {
 		t.Errorf("left behind: %s", f.Name())
+	}
+}
+
+var servesLine = regexp.MustCompile(`serves (http://\S+)`)
+
+// TestSecretsInDev stores a secret through each node without a credential, and runs a job with it.
+func TestSecretsInDev(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	dev := cluster.StartProgram(t, []string{"TMPDIR=" + dir}, "dev", "--nodes", "2")
+	defer dev.Wait()
+	defer syscall.Kill(dev.PID(), syscall.SIGTERM) //nolint:errcheck // Wait fails if it keeps running
+	cluster.Eventually(t, settleWithin, "the cluster of rota dev", func() error {
+		if !strings.Contains(dev.Stdout(), "export ROTA_ADDR") {
+			return fmt.Errorf("it has printed %q", dev.Stdout())
+		}
+		return nil
+	})
+	job := filepath.Join(t.TempDir(), "job.hcl")
+	const text = "job \"uses\" {\n task \"t\" {\n driver = \"shell\"\n command = \"test $S = hunter2\"\n env = { S = secret(\"s\") }\n }\n}"
+	if err := os.WriteFile(job, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var addr string
+	for _, node := range servesLine.FindAllStringSubmatch(dev.Stdout(), -1) {
+		addr = node[1]
+		client, err := api.NewClient(addr)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer client.Close()
+		cluster.Eventually(t, settleWithin, "a secret in rota dev", func() error {
+			_, err := client.PutSecret(t.Context(), "default", "s", "hunter2")
+			return err
+		})
+	}
+	for _, args := range [][]string{{"apply", job}, {"run", "--wait", "uses"}} {
+		if r := cluster.StartProgram(t, []string{"ROTA_ADDR=" + addr}, args...).Wait(); r.Code != 0 {
+			t.Errorf("%s: %+v", args[0], r)
+		}
 	}
 }
 

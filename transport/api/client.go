@@ -151,6 +151,8 @@ type request struct {
 	wait time.Duration
 	// onlyTLS: nobody else may read it.
 	onlyTLS bool
+	// onlyLoopback allows a plain connection only to this machine.
+	onlyLoopback bool
 	// checked: where the client can check who answers, since it has the key file, it does. An agent that
 	// speaks no TLS is not asked.
 	checked bool
@@ -235,7 +237,7 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	}
 	switch {
 	case u.Scheme == "https":
-	case r.onlyTLS:
+	case r.onlyTLS, r.onlyLoopback && !isLoopback(base):
 		return nil, c.secrets.explainPlain(base)
 	case r.checked && c.secrets.mayBePlain:
 		return nil, fmt.Errorf("%s: %w", base.Host, ErrUnproven)

@@ -130,15 +130,20 @@ func TestSeveralAgentsWithACredential(t *testing.T) {
 }
 
 // TestSecretsAreNeverSentInPlain: neither without a credential, nor to an agent that speaks no TLS.
+// The client only asks whether the agent belongs to "rota dev".
 func TestSecretsAreNeverSentInPlain(t *testing.T) {
-	addr, seen := securedAgent(t, nil)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet || r.URL.Path != "/v1/secure" || r.Header.Get("Authorization") != "" {
+			t.Errorf("%s %s arrived, with the headers %v", r.Method, r.URL, r.Header)
+		}
+		io.WriteString(w, `{"secured":false}`)
+	}))
+	defer server.Close()
+	addr := server.Listener.Addr().String()
 	for says, credential := range map[string]Credential{"set ROTA_TOKEN": {}, "has no key file": {Keys: newKeys(t)}} {
 		if _, err := clientWith(t, "http://"+addr, credential).PutSecret(t.Context(), "default", "db", "s3cret"); !errors.Is(err, ErrPlain) || !strings.Contains(err.Error(), says) {
 			t.Errorf("%v, want %q", err, says)
 		}
-	}
-	if len(*seen) > 0 {
-		t.Errorf("%d requests arrived", len(*seen))
 	}
 }
 

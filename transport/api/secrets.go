@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -30,12 +31,28 @@ func (c *Client) Secrets(ctx context.Context, namespace string, page Page, opt R
 	return readList[Secret](ctx, c, "/v1/secrets", queryOf("namespace", namespace), page, opt)
 }
 
-// PutSecret makes a secret, or gives it another value. It is sent over TLS alone: else the error wraps
-// [ErrPlain].
+// PutSecret makes a secret, or gives it another value. The value is sent only over TLS, or over loopback to a node of
+// "rota dev". Otherwise the error wraps [ErrPlain].
 func (c *Client) PutSecret(ctx context.Context, namespace, name, value string) (Secret, error) {
-	return writeJSON[Secret](ctx, c, request{
-		method: http.MethodPut, path: "/v1/secrets/" + url.PathEscape(name), query: queryOf("namespace", namespace), onlyTLS: true,
-	}, PutSecret{value})
+	put := request{method: http.MethodPut, path: "/v1/secrets/" + url.PathEscape(name), query: queryOf("namespace", namespace), onlyTLS: true}
+	secret, err := writeJSON[Secret](ctx, c, put, PutSecret{value})
+	if errors.Is(err, ErrPlain) && c.isLocalDev(ctx) {
+		put.onlyTLS, put.onlyLoopback = false, true
+		return writeJSON[Secret](ctx, c, put, PutSecret{value})
+	}
+	return secret, err
+}
+
+// isLocalDev reports whether the client's node is on this machine and belongs to "rota dev".
+func (c *Client) isLocalDev(ctx context.Context) bool {
+	var s Security
+	_, err := c.call(ctx, request{method: http.MethodGet, path: "/v1/secure", onlyLoopback: true}, &s)
+	return err == nil && s.Dev
+}
+
+func isLoopback(agent *url.URL) bool {
+	ip, err := netip.ParseAddr(agent.Hostname())
+	return agent.Hostname() == "localhost" || err == nil && ip.IsLoopback()
 }
 
 // DeleteSecret forgets a secret. CodeConflict means that jobs use it, which the message names; with force

@@ -26,6 +26,8 @@ type Security struct {
 	Tokens int `json:"tokens"`
 	// Unheard names the nodes that did not report their callers.
 	Unheard []string `json:"unheard,omitempty"`
+	// Dev is true for a cluster that "rota dev" has started. It listens only on loopback, and accepts secrets without TLS.
+	Dev bool `json:"dev,omitempty"`
 }
 
 // NodeKey names the keys in a node's key file by four digits each, that which it uses first, with a plus

@@ -82,6 +82,8 @@ type Seams struct {
 	// beside; nil: the cluster's own.
 	Keys        *clusterkey.Ring
 	Certificate *tls.Certificate
+	// DevKeys encrypt the secrets of a cluster that "rota dev" has started; nil on any other node.
+	DevKeys *clusterkey.Ring
 	// Processes replaces the process manager.
 	Processes func(onEnd func(proc.Result)) (Processes, error)
 	// KeepProcesses: Stop leaves the processes to the next agent.

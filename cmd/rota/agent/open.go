@@ -98,7 +98,7 @@ func (a *Agent) open(ctx context.Context) error {
 // openSecurity decides whether this node uses TLS. It runs before Raft and gossip exist.
 func (a *Agent) openSecurity(isNew bool) error {
 	a.security = security.New(security.Config{
-		Keys: a.seams.Keys, NodeName: a.self.Name, DataDir: a.cfg.DataDir, Unreachable: a.cfg.Dev || a.cfg.Loopback(),
+		Keys: a.seams.Keys, DevKeys: a.seams.DevKeys, NodeName: a.self.Name, DataDir: a.cfg.DataDir, Unreachable: a.cfg.Dev || a.cfg.Loopback(),
 		Store: a.store, Now: a.clock.Now, Propose: a.propose, Replayed: a.hasReplayed, ClosePlain: a.closePlain, Pace: a.pace, Logger: a.logger,
 		KnowsLeader: func() bool {
 			id, _ := a.raft.Leader()

@@ -58,8 +58,12 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	if err != nil {
 		return err
 	}
+	devKeys, err := cfg.DevKeys()
+	if err != nil {
+		return err
+	}
 	seams := Seams{
-		Keys: keys, Certificate: certificate,
+		Keys: keys, DevKeys: devKeys, Certificate: certificate,
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr,
 		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {

@@ -72,8 +72,14 @@ type cluster struct {
 	restartAfter, stopWithin time.Duration
 }
 
-// newCluster makes the members, their ports, folders and logs, in dir.
+// keyFile is the name of the throwaway key with which all nodes encrypt secrets.
+const keyFile = "secrets.key"
+
+// newCluster makes the key, and the members with their ports and logs, in dir.
 func newCluster(dir string, nodes int) (*cluster, error) {
+	if err := clusterkey.Create(filepath.Join(dir, keyFile)); err != nil {
+		return nil, fmt.Errorf("making the key for secrets: %w", err)
+	}
 	blocks, err := claimPorts(nodes)
 	if err != nil {
 		return nil, err
@@ -111,7 +117,7 @@ func (c *cluster) agentCommand(program string, m *member) *exec.Cmd {
 	args := []string{
 		"agent", "--name", m.name, "--data-dir", filepath.Join(c.dir, m.name), "--bind", loopback,
 		"--http-port", strconv.Itoa(m.ports.http), "--rpc-port", strconv.Itoa(m.ports.rpc),
-		"--gossip-port", strconv.Itoa(m.ports.gossip), "--key-file", clusterkey.None,
+		"--gossip-port", strconv.Itoa(m.ports.gossip), "--key-file", clusterkey.None, "--dev-key-file", filepath.Join(c.dir, keyFile),
 	}
 	if slices.Index(c.members, m) < maxFounders {
 		args = append(args, "--bootstrap-expect", strconv.Itoa(min(len(c.members), maxFounders)))

@@ -115,7 +115,7 @@ func TestAgentCommand(t *testing.T) {
 	}}
 	got := strings.Join(c.agentCommand("/bin/rota", c.members[1]).Args, " ")
 	want := "/bin/rota agent --name n2 --data-dir /tmp/x/n2 --bind 127.0.0.1 --http-port 4 --rpc-port 5 --gossip-port 6 --key-file none" +
-		" --bootstrap-expect 2 --join 127.0.0.1:3 --join 127.0.0.1:6"
+		" --dev-key-file /tmp/x/secrets.key --bootstrap-expect 2 --join 127.0.0.1:3 --join 127.0.0.1:6"
 	if got != want {
 		t.Errorf("got %s", got)
 	}

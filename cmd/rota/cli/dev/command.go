@@ -38,7 +38,9 @@ func Command(namespace *string) *cobra.Command {
 		Long: `Starts a cluster of agents on the loopback interface, applies the job files and
 shows what runs where. Kill a node, the leader say, with the pid that is shown:
 what ran there dies with it and is run again, other runs go on, and the node is
-started again. Ctrl-C stops everything and leaves nothing behind.`,
+started again. Ctrl-C stops everything and leaves nothing behind.
+
+The cluster needs no login. It has a throwaway key, so "rota secret put" works.`,
 		Example: `  rota dev docs/examples/hello.hcl
   rota dev --nodes 5 --for 30s jobs/ | tee runs.txt`,
 		Args: cobra.ArbitraryArgs,

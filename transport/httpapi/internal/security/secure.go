@@ -31,6 +31,13 @@ type Security interface {
 	Callers(ctx context.Context) (callers []api.Caller, unheard []string)
 }
 
+// dev reports whether the node belongs to "rota dev". It then has a throwaway key for secrets, and listens only on
+// loopback. A [Security] reports that with an optional method.
+func (a *API) dev() bool {
+	node, ok := a.Security.(interface{ Dev() bool })
+	return ok && node.Dev()
+}
+
 // GetSecurity serves GET /v1/secure.
 func (a *API) GetSecurity(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, a.security(r.Context()))
@@ -53,7 +60,7 @@ func (a *API) security(ctx context.Context) api.Security {
 	if a.Security == nil {
 		return s
 	}
-	s.Certificate = string(a.Security.Certificate())
+	s.Certificate, s.Dev = string(a.Security.Certificate()), a.dev()
 	if !s.Secured {
 		callers, unheard := a.Security.Callers(ctx)
 		s.Callers, s.Unheard = append(s.Callers, callers...), unheard

@@ -73,6 +73,8 @@ type Config struct {
 	Metrics metrics.Settings
 	// KeyFile is that of the cluster's key; empty: it is looked for, see clusterkey.Path.
 	KeyFile string
+	// DevKeyFile is the throwaway key of "rota dev". It only encrypts secrets: the cluster stays open.
+	DevKeyFile string
 	// HTTPCert and HTTPKey are PEM files with what browsers are shown.
 	HTTPCert, HTTPKey string
 	// Origins are names under which browsers reach an open cluster.

@@ -76,6 +76,8 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.BoolVar(&c.LeaveOnStop, "leave-on-stop", false, "leave the cluster for good when stopped")
 	f.Var((*input.DurationFlag)(&c.Drain), "drain", "when stopped, take no more work and let what runs go on for up to this `SPAN`")
 	f.StringVar(&c.KeyFile, "key-file", "", KeyFileUsage)
+	f.StringVar(&c.DevKeyFile, devKeyFlag, "", "`FILE` with a throwaway key that encrypts secrets and leaves the cluster open")
+	f.Lookup(devKeyFlag).Hidden = true // only "rota dev" gives it
 	f.StringVar(&c.HTTPCert, "http-cert", "", "PEM `FILE` with the certificate that browsers are shown")
 	f.StringVar(&c.HTTPKey, "http-key", "", "PEM `FILE` with the key of --http-cert")
 	f.StringArrayVar(&c.Origins, "origin", nil, "`NAME` by which browsers reach an open cluster, besides addresses and localhost; repeatable")

@@ -39,3 +39,21 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	}
 	return keys, &certificate, nil
 }
+
+const devKeyFlag = "dev-key-file"
+
+// DevKeys reads the throwaway key of "rota dev", and returns nil if there is none. Such a node accepts secrets without
+// TLS, so it must be unreachable from other machines and have no real key.
+func (c *Config) DevKeys() (*clusterkey.Ring, error) {
+	if c.DevKeyFile == "" {
+		return nil, nil
+	}
+	if !c.Loopback() || c.KeyFile != clusterkey.None {
+		return nil, fmt.Errorf("%w: --%s needs a loopback address as --bind, and --key-file none: use \"rota dev\", which sets them", ErrBadConfig, devKeyFlag)
+	}
+	keys, err := clusterkey.Load(c.DevKeyFile)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrBadConfig, err)
+	}
+	return keys, nil
+}

@@ -1,6 +1,7 @@
 package security
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,16 +16,22 @@ import (
 // sealedAtOnce is how many secrets a new leader reseals at a time.
 const sealedAtOnce = 16
 
+// secretKeys returns the keys that encrypt secrets, or nil.
+func (s *Manager) secretKeys() *clusterkey.Ring { return cmp.Or(s.cfg.Keys, s.cfg.DevKeys) }
+
+// Dev reports whether the node belongs to "rota dev".
+func (s *Manager) Dev() bool { return s.cfg.DevKeys != nil }
+
 // OpenSecret opens a secret that the cluster keeps, with the key file of this node.
 func (s *Manager) OpenSecret(v *fsm.View, namespace, name string) (string, error) {
 	secret := v.Secret(namespace, name)
 	switch {
 	case secret == nil:
 		return "", model.NoSecret(namespace, name)
-	case s.cfg.Keys == nil:
+	case s.secretKeys() == nil:
 		return "", fmt.Errorf("secret %s: %s has no key file to open it with: copy %s from another node there, and reload the agent", name, s.cfg.NodeName, clusterkey.DefaultPath)
 	}
-	value, err := s.cfg.Keys.Open(model.SecretPurpose(namespace, name), secret.Sealed)
+	value, err := s.secretKeys().Open(model.SecretPurpose(namespace, name), secret.Sealed)
 	if err != nil {
 		return "", fmt.Errorf("secret %s: on %s it %w: add the line of that key to the key file (after a restore it is in that of the backup's day) and reload the agent, "+
 			"or put the secret again with \"rota secret put\"", name, s.cfg.NodeName, err)
@@ -34,7 +41,7 @@ func (s *Manager) OpenSecret(v *fsm.View, namespace, name string) (string, error
 
 // Seal implements httpapi.Security.
 func (s *Manager) Seal(namespace, name, value string) ([]byte, error) {
-	return s.cfg.Keys.Seal(model.SecretPurpose(namespace, name), []byte(value))
+	return s.secretKeys().Seal(model.SecretPurpose(namespace, name), []byte(value))
 }
 
 // tendSecrets reseals what is not sealed with the first key of the key file, so that the others can be

@@ -30,7 +30,9 @@ const publicKeyPurpose = "public key"
 // Config holds the settings of a Manager and its dependencies.
 type Config struct {
 	// Keys is nil if the node has no key file.
-	Keys     *clusterkey.Ring
+	Keys *clusterkey.Ring
+	// DevKeys, if set, take the place of Keys for secrets, and for nothing else.
+	DevKeys  *clusterkey.Ring
 	NodeName string
 	DataDir  string
 	// Unreachable is true if other machines cannot reach this node, so that an open cluster is no danger.
