@@ -74,9 +74,9 @@ func applyEndSessions(c *change, cmd *EndSessions) (any, error) {
 	if old := c.signOut(name); old != nil {
 		row = *old
 	}
-	row.Until = max(row.Until, cmd.At.Add(model.MaxSessionLifetime))
 	if session == nil {
-		row.Before, row.Ended = c.index, nil
+		row.Ended = nil
+		row.endBefore(c.index, cmd.At)
 	} else {
 		row.add(*session, cmd.At, c.index)
 	}
@@ -87,12 +87,18 @@ func applyEndSessions(c *change, cmd *EndSessions) (any, error) {
 // add lists a session as ended. If the list is full, Before takes the place of its oldest session.
 func (s *signOut) add(session model.SessionRef, now model.Time, index uint64) {
 	s.Ended = slices.DeleteFunc(slices.Clone(s.Ended), func(e model.SessionRef) bool { return e.ExpiresAt <= now })
-	s.Ended = append(s.Ended, session)
+	s.Ended, s.Until = append(s.Ended, session), max(s.Until, session.ExpiresAt)
 	if len(s.Ended) <= maxEndedSessions {
 		return
 	}
 	slices.SortStableFunc(s.Ended, func(a, b model.SessionRef) int { return cmp.Compare(a.Index, b.Index) })
-	s.Before, s.Ended = max(s.Before, min(s.Ended[0].Index+1, index)), s.Ended[1:]
+	s.endBefore(min(s.Ended[0].Index+1, index), now)
+	s.Ended = s.Ended[1:]
+}
+
+// endBefore ends the sessions with a lower index. Their expiry is unknown, so the row stays for the longest lifetime.
+func (s *signOut) endBefore(index uint64, now model.Time) {
+	s.Before, s.Until = max(s.Before, index), max(s.Until, now.Add(model.MaxSessionLifetime))
 }
 
 // makeSignOutRoom removes some expired rows, and reports whether another row fits.

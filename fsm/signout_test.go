@@ -89,6 +89,21 @@ func TestSignOutsAreBounded(t *testing.T) {
 	}
 }
 
+func TestSignOutLastsAsLongAsItsSessions(t *testing.T) {
+	l := newLab(t)
+	session := l.session("s")
+	l.signOut("ann", session)
+	l.must(model.OpEndSessions, EndSessions{At: l.now, Name: "bob"})
+	l.now = session.ExpiresAt - 1
+	if l.signOut("cy", l.session("t")); !l.view().SessionEnded("ann", session) {
+		t.Error("a sign-out was forgotten before its session expired")
+	}
+	l.now++
+	if l.signOut("di", l.session("u")); l.view().signOut("ann") != nil || !l.view().SessionEnded("bob", session) {
+		t.Error("want the row of the expired session removed, and the row for all sessions of a name kept")
+	}
+}
+
 func TestRestoreKeepsSignOuts(t *testing.T) {
 	l := newLab(t)
 	ended, kept := l.session("ended"), l.session("kept")
