@@ -185,6 +185,12 @@ func TestSignInBehindProxy(t *testing.T) {
 	tab.WaitText("dialog", "www-data")
 	keepPicture(tab, "account")
 	tab.Press("Escape")
+	tab.ClickText("nav a", "Apply")
+	tab.WaitFor("a new job goes into the person's namespace", `document.querySelector("input[placeholder=web]") !== null`)
+	tab.SetViewport(360, 700, true)
+	keepPicture(tab, "phone")
+	expectEval(t, tab, `document.querySelector(".account").getBoundingClientRect().right <= 360`, true)
+	tab.SetViewport(1280, 800, false)
 	if audit := p.rota("audit"); !strings.Contains(audit, "oidc:wendy@example.com") {
 		t.Errorf("the audit log does not name the person:\n%s", audit)
 	}

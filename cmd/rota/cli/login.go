@@ -148,7 +148,7 @@ func signIn(cmd *cobra.Command, target contexts.Context, noBrowser bool) (api.Ne
 
 // openBrowser starts the user's browser if it can. The browser may outlive this command.
 func openBrowser(address string) {
-	browser := exec.Command(cmp.Or(os.Getenv("BROWSER"), "xdg-open"), address) //nolint:gosec,noctx // the user's choice, with an https URL
+	browser := exec.Command(cmp.Or(os.Getenv("BROWSER"), "xdg-open"), address)
 	if browser.Start() == nil {
 		_ = browser.Process.Release() // nothing waits for it
 	}

@@ -45,5 +45,5 @@ func expiryText(t model.Time) string {
 	if t == 0 {
 		return "never"
 	}
-	return t.Time().In(time.Local).Format("2006-01-02 15:04 MST") //nolint:gosmopolitan // for the person at the terminal
+	return t.Time().In(time.Local).Format("2006-01-02 15:04 MST")
 }

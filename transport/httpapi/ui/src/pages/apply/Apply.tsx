@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send } from "../../api/client";
-import { denial } from "../../api/identity";
+import { denial, homeNamespace } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Notice, Page } from "../../components/Page";
@@ -85,7 +85,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
     <>
       {draft.text !== original.text && !saved && <button onClick={() => setEdits({})}>{t("Discard changes")}</button>}
       <button onClick={() => file.current?.click()}>{t("Open a file")}</button>
-      <button disabled={denied !== ""} title={denied || undefined} onClick={() => setImporting(true)}>
+      <button aria-disabled={denied !== ""} title={denied || undefined} onClick={() => setImporting(!denied)}>
         {t("Import")}
       </button>
       {importing && <ImportDialog onImported={edit} onClose={() => setImporting(false)} />}
@@ -167,7 +167,7 @@ export function Apply() {
   const address = job ? jobApi(job, "/source") : null;
   const source = useQuery<VersionSource>(address, { on: ["job"], job });
   const { namespace, name } = splitJob(job);
-  const chosen = param("ns").trim() || namespace;
+  const chosen = param("ns").trim() || (job ? namespace : homeNamespace());
   return (
     <Page title={t("Apply")} fill>
       {source.data?.verified === false && (
