@@ -6,7 +6,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"io"
-	"log"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -46,7 +46,7 @@ func TestTokenThroughProxy(t *testing.T) {
 				}
 				io.WriteString(w, "{}")
 			}))
-			proxy.TLS, proxy.Config.ErrorLog = c.server, log.New(io.Discard, "", 0)
+			proxy.TLS, proxy.Config.ErrorLog = c.server, slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
 			proxy.StartTLS()
 			defer proxy.Close()
 			client, err := NewClientOver(c.addr, func(ctx context.Context, network, _ string) (net.Conn, error) {

@@ -110,7 +110,7 @@ func (a *Guard) newSession() *Session {
 	}
 }
 
-func clockChanges(v *fsm.View) uint64 { return uint64(v.Settings().ClockOrZero().Changes) }
+func clockChanges(v *fsm.View) uint64 { return v.Settings().ClockOrZero().Changes }
 
 // Credential returns the string with which the holder of a session authenticates.
 func (a *Guard) Credential(s *Session) (string, error) {
