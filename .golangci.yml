@@ -143,7 +143,7 @@ linters:
       - path: (scheduling/executor/proc/(exit|journal|orphans|processscan|cgroup/kill)|cmd/rota/cli/dev/cluster)\.go
         linters: [forbidigo]
       # Findings in code from commit f4a0ae80. They are reported again if the complexity grows.
-      - text: complexity 23 of func `\(\*(Autoscale\)\.validate|Token\)\.ValidateLogged)`
+      - text: complexity 23 of func `\(\*Autoscale\)\.validate`
         linters: [gocyclo]
 
 issues:

@@ -28,7 +28,7 @@ const (
 	auditCluster auditClass = iota
 	// auditJobs has the changes to the jobs, receivers, calendars and secrets of namespaces.
 	auditJobs
-	// auditRuns has the requests to start, stop and repeat runs, and sign-outs, which any viewer can repeat.
+	// auditRuns has the requests to start, stop and repeat runs.
 	auditRuns
 	auditClasses
 )

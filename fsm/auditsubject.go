@@ -60,19 +60,23 @@ func subjectOf(v *View, command any) string {
 		}
 		return few(names) + ": " + cmd.Trigger
 	case *PauseMany:
-		if cmd.After != (model.JobKey{}) {
-			return "" // the first command stands for all
-		}
-		if cmd.Paused && cmd.Binding {
-			return "jobs " + cmd.Scope.String() + ": binding pause"
-		}
-		return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
+		return cmd.subject()
 	case *CancelBackfills:
 		return "job " + cmd.Job.String()
 	case *DeletePool:
 		return "pool " + cmd.Name
 	}
 	return subjectOfOperator(v, command)
+}
+
+func (cmd *PauseMany) subject() string {
+	switch {
+	case cmd.After != model.JobKey{}:
+		return "" // the first command stands for all
+	case cmd.Paused && cmd.Binding:
+		return "jobs " + cmd.Scope.String() + ": binding pause"
+	}
+	return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
 }
 
 func declaredNames(cmd *model.ApplyDeclared) (names []string) {
@@ -112,6 +116,13 @@ func subjectOfOperator(v *View, command any) string {
 		return "connections of the cluster"
 	case *SetClock:
 		return "cluster time: " + cmd.At.Add(cmd.Correction-cmd.Was).String()
+	}
+	return subjectOfAccess(command)
+}
+
+// subjectOfAccess is subjectOf for tokens, sessions, quotas and secrets.
+func subjectOfAccess(command any) string {
+	switch cmd := command.(type) {
 	case *PutToken:
 		return "token " + cmd.Token.Name + ": " + cmd.Token.Role
 	case *EndSessions:

@@ -65,7 +65,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
 		return model.ErrStale
 	}
-	if !fitsPools(c, old.Pools) || !c.fitsQuota(old) {
+	if !hasRoomFor(c, old) {
 		return model.ErrStale // other work took the room since the plan was made
 	}
 	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation {
@@ -90,6 +90,9 @@ func arm(c *change, p *Placement, at model.Time) error {
 	c.putShard(&s)
 	return nil
 }
+
+// hasRoomFor reports whether the pools and the quota of a pending shard have room for it.
+func hasRoomFor(c *change, s *model.Shard) bool { return fitsPools(c, s.Pools) && c.fitsQuota(s) }
 
 // nextFence returns a number above that of every earlier attempt of the shard.
 // The index alone is not: one entry may hold several commands.

@@ -65,6 +65,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.failOn("n1", model.FaultOfTask)
 	l.failOn("n1", model.FaultOfNode)
 	l.putRow(tableBacklog, &BacklogItem{Kind: backlogTrim, Job: key("failing"), Index: l.index})
+	l.must(model.OpEndSessions, EndSessions{At: l.now, Name: "ci"})
 	l.quota(model.QuotaLimits{MaxWeight: new(100)})
 	snap, err := l.store.Snapshot()
 	if err != nil {

@@ -73,7 +73,7 @@ func TestText(t *testing.T) {
 
 func TestCutSecrets(t *testing.T) {
 	set := New([]string{"correct-horse"})
-	if got := set.Tail([]byte("ect-horse and correct-ho"), 25); string(got) != "(redacted) and (redacted)" {
+	if got := set.Tail([]byte("ect-horse and correct-ho"), 25); string(got) != "(redacted) and (redacted)" { //nolint:misspell // the end of a secret
 		t.Errorf("Tail: %s", got)
 	}
 	err := set.Error(fmt.Errorf("line %.12q: %w", "pw=correct-horse", fs.ErrInvalid))

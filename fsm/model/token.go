@@ -93,14 +93,21 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 		return invalid("role %q: want one of viewer, operator, admin", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
 		return invalid("the digest of its secret has %d bytes, want the %d of SHA-256", len(t.Digest), tokenDigestLength)
+	case t.Rate < 0 || t.Rate > MaxTokenRate:
+		return invalid("rate %d: want 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
+	}
+	return t.validateRights(checkName, invalid)
+}
+
+// validateRights checks the namespaces and users of a token whose role is valid.
+func (t *Token) validateRights(checkName func(string) error, invalid func(format string, args ...any) error) error {
+	switch {
 	case t.Isolated && t.Role != RoleViewer && t.Role != RoleOperator:
 		return invalid("only a viewer or an operator can be isolated")
 	case t.Isolated && len(t.Namespaces) == 0:
 		return invalid("an isolated token needs the namespaces that it may read")
 	case t.Role != RoleOperator && !t.Isolated && len(t.Namespaces) > 0:
 		return invalid("namespaces are for operators and isolated viewers: other viewers read all namespaces, and admins may change all")
-	case t.Rate < 0 || t.Rate > MaxTokenRate:
-		return invalid("rate %d: want 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
 	case t.Role != RoleOperator && len(t.Users) > 0:
 		return invalid("users to run jobs as are for operators: a viewer applies none, an admin's may run as anybody")
 	case t.Role == RoleOperator && len(t.Namespaces) == 0:

@@ -8,7 +8,7 @@ import (
 
 // topLevel is everything that may stand in the repository's first folder.
 var topLevel = []string{
-	"cmd", "docs", "fsm", "membership", "scheduling", "test", "transport", ".ci",
+	"cmd", "docs", "fsm", "membership", "scheduling", "test", "transport", ".ci", ".github",
 	"go.mod", "go.sum", "LICENSE", "README.md", "CHANGELOG.md", "CONTRIBUTING.md",
 	"Makefile", ".gitignore", ".golangci.yml",
 	".git",        // a folder, or a file in a worktree

@@ -14,7 +14,7 @@ var teamMutants = []mutant{
 	},
 	{
 		name: "quota-not-enforced", promise: "P9", breaks: "two plans together exceed the weight quota of a namespace",
-		edits: []edit{{"fsm/shard.go", " || !c.fitsQuota(old)", ""}},
+		edits: []edit{{"fsm/shard.go", " && c.fitsQuota(s)", ""}},
 		test:  "TestWeightQuotaIsNeverExceeded", in: "./fsm",
 	},
 	{

@@ -48,14 +48,14 @@ func TestRequestRates(t *testing.T) {
 		if forwarded.TLS = certified; w.serve(forwarded).Code != http.StatusOK {
 			t.Error("a request that another node has accepted was counted again")
 		}
-		time.Sleep(3 * time.Second) // virtual time
+		time.Sleep(3 * time.Second) //nolint:forbidigo // virtual time
 		want("slow", 3)
 
 		w.must(model.OpPutSettings, &fsm.PutSettings{At: start, Settings: model.ClusterSettings{TokenRate: 2}})
 		want("viewer", 20)
 		want("operator", 20)
 		want("admin", 40)
-		time.Sleep(time.Hour)
+		time.Sleep(time.Hour) //nolint:forbidigo // virtual time
 		want("slow", 10)
 	})
 }

@@ -22,7 +22,7 @@ func TestOutputIsMaskedBeforeItIsStoredOrCut(t *testing.T) {
 	padding := strings.Repeat(".", TailBytes-len("t-horse corr"))
 	o.write(&o.out, []byte("a corr"))
 	o.write(&o.errs, []byte("b correct-horse\n"))
-	o.write(&o.out, []byte("ect-horse"+padding+" corr"))
+	o.write(&o.out, []byte("ect-horse"+padding+" corr")) //nolint:misspell // the end of a secret
 	var r Result
 	o.finish(&r)
 	if got := readAll(t, dir, Stdout); got != "a (redacted)"+padding+" corr" {

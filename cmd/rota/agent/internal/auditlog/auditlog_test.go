@@ -39,10 +39,10 @@ func TestStreamContinuesAfterARestart(t *testing.T) {
 			ctx, stop := context.WithCancel(t.Context())
 			go func() { _ = stream.Run(ctx) }()
 			for range 2 {
-				time.Sleep(time.Second) // virtual time
+				time.Sleep(time.Second) //nolint:forbidigo // virtual time
 				change(1)
 			}
-			time.Sleep(time.Second)
+			time.Sleep(time.Second) //nolint:forbidigo // virtual time
 			stop()
 			synctest.Wait()
 		}

@@ -30,7 +30,7 @@ func TestUseIsRecordedOnceInAWhile(t *testing.T) {
 		for range 11 * 6 { // eleven minutes of virtual time
 			r.Used(s.Store.Read().Token("a"))
 			r.Used(&model.Token{ID: "not in the state"})
-			time.Sleep(10 * time.Second)
+			time.Sleep(10 * time.Second) //nolint:forbidigo // virtual time
 		}
 		if n, last := len(reports), s.Store.Read().Token("a").LastUsedAt; n != 3 || now().Sub(last) > resolution {
 			t.Errorf("%d reports, want 3; the last use is %s ago", n, now().Sub(last))
