@@ -5,7 +5,7 @@ var teamMutants = []mutant{
 	{
 		name: "scope-shows-all-rows", promise: "P9", breaks: "an isolated token reads the rows of other namespaces",
 		edits: []edit{{"fsm/scope.go", "if !v.scope.Has(namespace) {", `if namespace == "" {`}},
-		test:  "TestIsolatedTokens", in: "./transport/httpapi",
+		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
 	},
 	{
 		name: "causes-name-other-teams", promise: "P9", breaks: "a cause names the job of another namespace to an isolated token",
