@@ -40,3 +40,21 @@ func TestWorkBeyondAQuotaWaits(t *testing.T) {
 		t.Errorf("%d shards were placed on the two free places after the quota was deleted", n)
 	}
 }
+
+func TestWorkBeyondAQuotaReservesNoPool(t *testing.T) {
+	greedy, modest := overlapping("greedy"), overlapping("modest")
+	greedy.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: 1}}
+	modest.Namespace, modest.Tasks[0].Pools = "other", greedy.Tasks[0].Pools
+	s := newSite(t, 10, overlapping("unused"))
+	s.Do(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 10}}})
+	s.Put(s.now, greedy, modest)
+	s.Do(model.OpPutQuota, fsm.PutQuota{Namespace: model.DefaultNamespace, Limits: model.QuotaLimits{MaxWeight: new(1)}})
+	s.start("greedy")
+	s.start("greedy")
+	s.place()
+	s.now = s.now.Add(model.Day)
+	s.Do(model.OpStartRun, fsm.StartRun{At: s.now, ID: "later", Job: modest.Key()})
+	if placed := s.place(); len(placed) != 1 || placed[0].RunID != "later" {
+		t.Errorf("placed %+v, want the other namespace's run", placed)
+	}
+}

@@ -61,8 +61,14 @@ func (c *Cluster) couldRun(r *Request) bool {
 	})
 }
 
+// reservePools reserves the pools of a request. Work that exceeds the quota of its namespace reserves only that quota,
+// because it must not keep other namespaces from a pool that it could not use anyway.
 func (c *Cluster) reservePools(r *Request) {
-	for _, use := range r.Pools {
+	uses := r.Pools
+	if last := uses[len(uses)-1]; strings.HasPrefix(last.Name, quotaPrefix) && !c.pool(last.Name).fits(last, r.Line) {
+		uses = uses[len(uses)-1:]
+	}
+	for _, use := range uses {
 		if p := c.pool(use.Name); p.reserved == nil {
 			p.reserved = &r.Line
 		}
