@@ -43,3 +43,24 @@ func (v *View) checkStaysBound(next *model.JobVersion) error {
 	}
 	return v.checkUnbound(next.JobKey(), "given other labels")
 }
+
+// holdSparedRuns holds the waiting runs that an ordinary pause lets start, if the job is under a binding pause. They
+// start when the job is resumed.
+func holdSparedRuns(c *change, version *model.JobVersion) {
+	key := version.JobKey()
+	if c.bindingPauseOf(version) == nil || !c.Job(key).Paused {
+		return
+	}
+	c.chargeReads(c.activeRunCount(key))
+	for run := range c.ActiveRuns(key) {
+		if run.OnPause() == model.PauseSpares {
+			holdRun(c, run)
+		}
+	}
+	overtakeHeld(c, key)
+}
+
+// outlastsPause reports whether a run waits for the resume if a pause has retracted one of its attempts.
+func (v *View) outlastsPause(run *model.Run) bool {
+	return v.holdsOnPause(run) || v.supports(model.FeatureBindingPauses) && run.OnPause() == model.PauseSpares
+}

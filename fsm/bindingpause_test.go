@@ -68,3 +68,35 @@ func TestOperatorsCannotCrowdOutABindingPause(t *testing.T) {
 	l.wantRefused("another pause", l.apply(model.OpPauseMany, PauseMany{At: l.now, Paused: true}).Err, model.ErrConflict, "at most 256 pauses")
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
 }
+
+// Runs that people have asked for, and that have not started, wait for the end of a binding pause and are not lost.
+func TestBindingPauseHoldsWaitingRuns(t *testing.T) {
+	for _, resumeFirst := range []bool{false, true} {
+		l := newLab(t)
+		l.node("n1", 1)
+		for _, name := range []string{"pending", "armed"} {
+			l.put(spec(name, 0))
+			l.took(l.start(name, name))
+		}
+		l.armed("armed", "main", "n1")
+		shard := func(run string) *model.Shard { return l.view().Shard(run, "main", 0) }
+		l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
+		if !resumeFirst {
+			l.took(l.report(shard("armed"), ReportNever, ""))
+		}
+		for _, run := range []string{"pending", "armed"} {
+			if l.arm(shard(run), "n1") == nil || shard(run).State == model.ShardArmed {
+				t.Errorf("run %s can start during the pause", run)
+			}
+		}
+		l.must(model.OpPauseMany, PauseMany{At: l.now, Binding: true})
+		if resumeFirst {
+			l.took(l.report(shard("armed"), ReportNever, ""))
+		}
+		for _, run := range []string{"pending", "armed"} {
+			if err := l.arm(shard(run), "n1"); err != nil {
+				t.Errorf("run %s after the pause: %v", run, err)
+			}
+		}
+	}
+}

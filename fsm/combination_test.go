@@ -45,7 +45,8 @@ var mixerSteps = []mixerStep{
 	{"event", 2, func(m *mixer) { m.happens("j", authorNodes[m.rng.IntN(2)], []string{inbox, "boot"}[m.rng.IntN(2)]) }},
 	{"backfill", 2, func(m *mixer) { m.runPast(model.TriggerBackfill, model.Time(1+m.rng.IntN(50))*second) }},
 	{"pause", 2, func(m *mixer) { m.pause("j", true) }},
-	{"resume", 3, func(m *mixer) { m.pause("j", false) }},
+	{"resume", 3, (*mixer).resume},
+	{"bind", 1, (*mixer).bind},
 	{"apply", 1, func(m *mixer) { m.applyChange(fmt.Sprint(m.rng.IntN(3))) }},
 	{"cancel", 1, func(m *mixer) { m.apply(model.OpCancelRun, CancelRun{m.now, m.anyRun().ID}) }},
 	{"update", 1, func(m *mixer) {
@@ -63,6 +64,20 @@ var mixerSteps = []mixerStep{
 func (m *mixer) try(cmd StartRun) {
 	cmd.At, cmd.ID, cmd.Job = m.now, fmt.Sprint("r", m.index), key("j")
 	m.apply(model.OpStartRun, cmd)
+}
+
+// bind puts the job, but not its upstream job, under a binding pause.
+func (m *mixer) bind() {
+	if m.rng.IntN(2) == 0 {
+		m.must(model.OpPauseMany, PauseMany{At: m.now, Scope: boundJobs, Paused: true, Binding: true})
+	}
+}
+
+var boundJobs = model.PauseScope{Labels: []string{"bound"}}
+
+func (m *mixer) resume() {
+	m.apply(model.OpPauseMany, PauseMany{At: m.now, Scope: boundJobs, Binding: true}) // there may be no such pause
+	m.pause("j", false)
 }
 
 // toggleQuota sets tight limits, or removes them.
@@ -199,7 +214,7 @@ func (m *mixer) check(step string) {
 	running := 0
 	for run := range v.ActiveRuns(key("j")) {
 		m.before[run.ID] = run
-		byPerson := run.Trigger == model.TriggerManual || run.Retries > 0 || run.RetryOf != ""
+		byPerson := (run.Trigger == model.TriggerManual || run.IsRetry()) && len(v.Settings().Pauses) == 0
 		for s := range v.Shards(run.ID) {
 			if s.State == model.ShardArmed && run.State == model.RunPending && !byPerson && v.Job(key("j")).Paused && firstOf(v.Backlog()) == nil {
 				m.t.Errorf("the job is paused, and run %s (%s) can start", run.ID, run.Trigger)
@@ -254,7 +269,7 @@ func (m *mixer) checkRecovered() {
 
 // checkHang lets the job be due while none of its runs ends. The cluster must then count as degraded.
 func (m *mixer) checkHang() {
-	m.pause("j", false)
+	m.resume()
 	for range 4 {
 		m.now += 60 * minute
 		m.settle("")
@@ -263,7 +278,8 @@ func (m *mixer) checkHang() {
 		m.settle("")
 	}
 	overdue := slices.ContainsFunc(m.runsOf("j"), func(r *model.Run) bool { return r.Overdue(m.now - 5*minute) })
-	if stats := m.view().Stats(key("j")); !stats.Failing() && (!overdue || m.spec.RunOverlap != model.OverlapReplace) {
+	mayWait := m.spec.RunOverlap == model.OverlapReplace || m.view().Quota(model.DefaultNamespace) != nil
+	if stats := m.view().Stats(key("j")); !stats.Failing() && (!overdue || !mayWait) {
 		m.t.Errorf("the job keeps being due and never succeeds, and nothing shows that: %+v", stats)
 	}
 }
@@ -293,7 +309,7 @@ func TestFeaturesInCombination(t *testing.T) {
 		l := newOriginLab(t, model.OverlapPolicies()[seed%4], []string{model.AfterSameDay, ""}[seed/4%2])
 		m := &mixer{originLab: l, rng: rand.New(rand.NewPCG(uint64(seed), 2)), before: map[string]*model.Run{}}
 		m.spec.Tasks = []model.Task{task("a"), task("b"), ifStopped(task("c", "a"), model.RunIfAllDone)}[:1+seed/8%2*2]
-		m.spec.History.Runs = 1000
+		m.spec.History.Runs, m.spec.Labels = 1000, map[string]string{"bound": "yes"}
 		m.applyChange("")
 		m.putReceivers(receiver("hook", model.ReceiverWebhook))
 		if seed%3 == 2 {

@@ -92,7 +92,7 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	run := c.Run(s.RunID)
 	requeue(c, &s)
 	holdChanged(c, run)
-	if why == model.WhyPause && c.holdsOnPause(run) {
+	if why == model.WhyPause && c.outlastsPause(run) {
 		why = "" // the run is held, or the job has been resumed in the meantime
 	}
 	if run.Cancelling {
@@ -147,7 +147,7 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		notifyAttempt(c, model.EventLost, &s, &s.Current, reason, at)
 	}
 	paused := job != nil && job.Paused && !(c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand())
-	paused = (paused || why == model.WhyPause) && !c.holdsOnPause(run)
+	paused = (paused || why == model.WhyPause) && !c.outlastsPause(run)
 	stop := job == nil || paused || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip

@@ -220,6 +220,9 @@ func TestOnlyAdminsBindAPause(t *testing.T) {
 	for _, path := range []string{"/v1/resume?namespace=default", "/v1/resume?namespace=default&binding", "/v1/jobs/a/resume", "/v1/jobs/a/run"} {
 		wantError(t, w.as("operator", "POST", path, nil), 409, api.CodeConflict, "binding")
 	}
+	if why := w.as("operator", "GET", "/v1/jobs/a/why", nil).Body.String(); !strings.Contains(why, "binding") || strings.Contains(why, "rota resume a") {
+		t.Errorf("why: %s", why)
+	}
 	if change := answer[api.PauseChange](t, w.as("admin", "POST", "/v1/resume?namespace=default", nil), 200); change.Changed != 1 {
 		t.Errorf("the admin resumed %d jobs", change.Changed)
 	}
