@@ -189,7 +189,7 @@ func noteConditions(c *change, cleared, raised []model.Condition, at model.Time)
 		}
 		for i := range raised {
 			if cond := &raised[i]; c.Unannounced(c.Receiver(key), cond) {
-				n := &model.Notification{Event: ConditionEvent(key.Namespace, cond, at)}
+				n := &model.Notification{Event: ConditionEvent(key.Namespace, c.conditionFor(key.Namespace, cond), at)}
 				openAlert(c, key, n)
 				queueFor(c, key, n)
 			}

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -101,13 +102,27 @@ func (v *View) visibleNode(n *model.Node) *model.Node {
 	}
 	hidden := func(start model.StartRecord) bool { return !v.scope.Has(start.Namespace) }
 	node, fault := *n, *n.Fault
-	if len(fault.Failed) > 0 && hidden(fault.Failed[0]) { // the reason is the error of that start
-		fault.Reason = "a task of another namespace failed to start"
-	}
+	fault.Reason = n.Fault.ReasonFor(v.scope)
 	fault.Failed = slices.DeleteFunc(slices.Clone(fault.Failed), hidden)
 	fault.Worked = slices.DeleteFunc(slices.Clone(fault.Worked), hidden)
 	node.Fault = &fault
 	return &node
+}
+
+// conditionFor returns a condition as the receivers of a namespace get it: without the error of another namespace's task.
+func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Condition {
+	if cond.Event != model.EventNodeFaulty || !v.supports(model.FeatureTokenLimits) {
+		return cond
+	}
+	node := v.NodeByName(cond.Subject)
+	if node == nil || node.Fault == nil {
+		return cond
+	}
+	shown := *cond
+	if text, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason); quotes {
+		shown.Text = text + node.Fault.ReasonFor(model.Scope{namespace})
+	}
+	return &shown
 }
 
 // visibleRows wraps the consumer of a scan so that it gets only the rows that the view shows.

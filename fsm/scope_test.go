@@ -40,3 +40,16 @@ func stringsIn(row any) (found []string) {
 	walk(reflect.ValueOf(row).Elem())
 	return append(found, "some namespace")
 }
+
+func TestFaultAlertsDoNotQuoteOtherNamespaces(t *testing.T) {
+	l := newLab(t)
+	l.putRow(tableNodes, &model.Node{ID: "n1", Name: "n1", Fault: &model.NodeFault{
+		Reason: "cannot start /srv/payroll", ProbeError: "too many processes", Failed: []model.StartRecord{{Namespace: "payroll"}},
+	}})
+	cond := &model.Condition{Event: model.EventNodeFaulty, Subject: "n1", Text: "node n1 is faulty: cannot start /srv/payroll"}
+	for namespace, want := range map[string]string{"payroll": cond.Text, "web": "node n1 is faulty: too many processes"} {
+		if got := l.view().conditionFor(namespace, cond).Text; got != want {
+			t.Errorf("for %s: %s", namespace, got)
+		}
+	}
+}

@@ -276,7 +276,8 @@ const (
 	FeatureBacklog Feature = 8
 	// FeatureActiveRunLimit refuses a request for a run if its job has too many runs that are waiting or running.
 	FeatureActiveRunLimit Feature = 8
-	// FeatureTokenLimits allows isolated tokens and request rates.
+	// FeatureTokenLimits allows isolated tokens and request rates, and keeps the errors of tasks out of the alerts of other
+	// namespaces.
 	FeatureTokenLimits Feature = 8
 	// FeatureMaskedValues stores the masked form of outputs, items and parameters that contain secrets.
 	FeatureMaskedValues Feature = 8

@@ -35,8 +35,21 @@ func (s Scope) NameOf(job JobKey) string {
 	return job.String()
 }
 
-// holderList matches such a list, also if its end was cut off. It stops at a quote, so it can be applied to JSON.
-var holderList = regexp.MustCompile(HeldBy + `[^";\\]*`)
+// ReasonFor returns the reason of a node's fault for a reader with that scope. The reason is the error of a task, which
+// may name its files, so readers from other namespaces get the error of the node's own probe instead.
+func (f *NodeFault) ReasonFor(scope Scope) string {
+	switch {
+	case len(f.Failed) == 0 || scope.Has(f.Failed[0].Namespace):
+		return f.Reason
+	case f.ProbeError != "":
+		return f.ProbeError
+	}
+	return "a task of another namespace failed to start"
+}
+
+// holderList matches such a list, also if its end was cut off. It stops at a quote, so it can be applied to JSON. It
+// requires the form of the first item, so that it leaves other text alone.
+var holderList = regexp.MustCompile(HeldBy + `(?:` + hiddenHolder + `|[^\s";\\]+) \(run [^";\\]*`)
 
 // HideHolders removes the names of jobs outside the scope from the causes in a string.
 func (s Scope) HideHolders(text string) string {

@@ -13,8 +13,7 @@ func TestHideHolders(t *testing.T) {
 		{"full; held by ops/b (run 2); node n1 is drained", "full; held by " + hidden + " (run 2); node n1 is drained"},
 		{`{"text":"full; held by ops/b (run 2)","job":"a, b"}`, `{"text":"full; held by ` + hidden + ` (run 2)","job":"a, b"}`},
 		{"full; held by web/a (run 1), ops/bac…", "full; held by web/a (run 1), " + hidden},
-		{"full; held by op…", "full; held by " + hidden},
-		{"full; held by web/a…", "full; held by web/a…"},
+		{"echo lock busy; held by $PID", "echo lock busy; held by $PID"},
 		{"full; held by " + hidden + " (run 2)", "full; held by " + hidden + " (run 2)"},
 	} {
 		if got := (Scope{"web"}).HideHolders(c.text); got != c.want {

@@ -16,7 +16,7 @@ const maxHolders = 3
 // Cause returns what keeps a shard from starting that is due and pending or armed; nil if nothing is seen to.
 func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
-		cause := e.absence(n)
+		cause := e.absence(n, s.Namespace)
 		cause.Text = "the run was assigned to node " + n.Name + ", which is " + cause.Text
 		return &cause
 	}
@@ -68,7 +68,7 @@ func (e *Explainer) addAbsent(cause *model.Cause, r *Request, first bool) {
 		if e.cluster.byID[n.ID] != nil || n.Status == model.NodeLeft || !mayEverTake(n, r.Rules, r.Weight) || !bound.pass(nil, &candidate{node: n}, r) {
 			continue
 		}
-		why := e.absence(n)
+		why := e.absence(n, r.Job.Namespace)
 		if first && len(groups) == 0 {
 			cause.Kind, cause.Node, cause.By, cause.Offset = why.Kind, why.Node, why.By, why.Offset
 		}
@@ -93,13 +93,13 @@ func absentText(g *model.NodeGroup) string {
 	return nodes(g.Count) + " could run it, but each is " + g.Reason
 }
 
-// absence returns why a node gets no work, in words that follow "the node is".
-func (e *Explainer) absence(n *model.Node) model.Cause {
+// absence returns why a node gets no work, in words that follow "the node is", for a job of that namespace.
+func (e *Explainer) absence(n *model.Node, namespace string) model.Cause {
 	cause := model.Cause{Kind: model.CauseNodeLost, Text: "unreachable"}
 	if n.Status.Drains() {
 		cause = model.Cause{Kind: model.CauseDrained, By: n.StatusSetBy, Text: "set to " + string(n.Status) + model.By(n.StatusSetBy)}
 	} else if n.Status == model.NodeFaulty {
-		cause = model.Cause{Kind: model.CauseNodeFaulty, Text: "faulty: " + n.Fault.Reason}
+		cause = model.Cause{Kind: model.CauseNodeFaulty, Text: "faulty: " + n.Fault.ReasonFor(model.Scope{namespace})}
 	} else if e.facts.Fault != nil {
 		if fault := e.facts.Fault(n.ID); fault != nil {
 			cause = *fault

@@ -11,8 +11,8 @@ import (
 var sound = filter{
 	kind: model.CauseNodeFaulty,
 	pass: func(c *Cluster, n *candidate, r *Request) bool { return n.node.Fault == nil || !c.hasAlternative(r) },
-	why: func(_ *Cluster, n *candidate, _ *Request) string {
-		return "processes fail to start on " + n.node.Name + ": " + n.node.Fault.Reason
+	why: func(_ *Cluster, n *candidate, r *Request) string {
+		return "processes fail to start on " + n.node.Name + ": " + n.node.Fault.ReasonFor(model.Scope{r.Job.Namespace})
 	},
 }
 

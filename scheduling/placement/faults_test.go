@@ -193,3 +193,20 @@ func TestANodeWithAFaultGetsItsOwnWorkWhileOthersAreFull(t *testing.T) {
 		t.Errorf("%+v", placed)
 	}
 }
+
+func TestCausesDoNotQuoteTheErrorsOfOtherNamespaces(t *testing.T) {
+	web := overlapping("web")
+	web.Namespace = "web"
+	s := newSite(t, 1, overlapping("broken"), overlapping("other"), web)
+	s.start("broken")
+	first := s.place()[0]
+	s.start("other")
+	s.start("other")
+	s.place()
+	s.fail(first, model.FaultOfNode)
+	s.Do(model.OpStartRun, fsm.StartRun{At: s.now, ID: "later", Job: web.Key()})
+	v := s.Store.Read()
+	if why := NewExplainer(v, s.facts(), s.now).WhyPending(v.Shard("later", "main", 0)); !strings.Contains(why, "a task of another namespace failed to start") {
+		t.Error(why)
+	}
+}
