@@ -187,3 +187,15 @@ func TestQuotaAfterRestore(t *testing.T) {
 		t.Errorf("quota %+v, usage %+v", v.Quota(model.DefaultNamespace), v.QuotaUsage(model.DefaultNamespace))
 	}
 }
+
+func TestWaitingQuotaRefusesRetriesOfShards(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	l.put(spec("a", 0))
+	l.put(spec("b", 0))
+	l.took(l.start("a", "failed"))
+	l.took(l.report(l.armed("failed", "main", "n1"), ReportEnded, model.AttemptFailed))
+	l.took(l.start("b", "waiting"))
+	l.quota(model.QuotaLimits{MaxWaiting: new(1)})
+	l.wantRefused("a retry", l.apply(model.OpRetryShards, RetryShards{At: l.now, ID: "failed", Task: "main", Seen: l.index}).Err, model.ErrQuota, "max_waiting")
+}

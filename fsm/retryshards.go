@@ -34,6 +34,9 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if err := c.checkUnbound(run.JobKey(), "retried"); err != nil {
 		return nil, err
 	}
+	if err := c.checkWaitingQuota(run.Namespace); err != nil && run.State.Ended() {
+		return nil, err
+	}
 	voidBeforeRetry(c, run)
 	if rt.State.Ended() {
 		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)
