@@ -61,6 +61,7 @@ func (c *change) record(name string, command any) {
 	}
 	row := &model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)}
 	if c.supports(model.FeatureAuditClasses) {
+		row.Subject = model.ClipWhole(about+detailsOf(command), maxAuditSubject)
 		row.Namespaces = joinNamespaces(namespacesOf(&c.View, command))
 	}
 	c.addAudit(row)

@@ -102,3 +102,19 @@ func reflectField(command any, name string) string {
 	}
 	return ""
 }
+
+func TestAuditRecordsRightsAndLimits(t *testing.T) {
+	l := newLab(t)
+	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann", At: l.now}
+	token := newToken("ci", model.RoleOperator, "web", "ops")
+	token.Users, token.Isolated = []string{"root"}, true
+	l.must(model.OpPutToken, PutToken{l.now, token})
+	l.quota(model.QuotaLimits{MaxJobs: new(0), MaxWeight: new(5)})
+	want := []string{
+		"2 ann put_quota: quota default (max_weight=5 max_jobs=0)",
+		"1 ann put_token: token ci: operator (as=root isolated=true namespaces=web,ops)",
+	}
+	if diff := cmp.Diff(want, auditOf(l.view())); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

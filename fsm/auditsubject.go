@@ -162,3 +162,40 @@ func pauseOrResume(paused bool) string {
 	}
 	return ": resume"
 }
+
+// detailsOf returns the rights or limits that a command has set, to follow its subject. It returns "" for other
+// commands.
+func detailsOf(command any) string {
+	var details []string
+	add := func(set bool, name string, value any) {
+		if set {
+			details = append(details, fmt.Sprint(name, "=", value))
+		}
+	}
+	addLimit := func(name string, limit *int) {
+		if limit != nil {
+			add(true, name, *limit)
+		}
+	}
+	switch cmd := command.(type) {
+	case *PutToken:
+		t := &cmd.Token
+		add(len(t.Users) > 0, "as", strings.Join(t.Users, ","))
+		add(t.Isolated, "isolated", true)
+		add(t.Rate != 0, "rate", t.Rate)
+		add(t.ExpiresAt != 0, "expires", t.ExpiresAt.Seconds())
+		add(t.Job != nil, "job", t.Job)
+		add(len(t.Namespaces) > 0, "namespaces", strings.Join(t.Namespaces, ","))
+	case *PutQuota:
+		addLimit("max_weight", cmd.Limits.MaxWeight)
+		addLimit("max_jobs", cmd.Limits.MaxJobs)
+		addLimit("max_waiting", cmd.Limits.MaxWaiting)
+		addLimit("max_priority", cmd.Limits.MaxPriority)
+	case *PutSettings:
+		add(cmd.Settings.TokenRate != 0, "token_rate", cmd.Settings.TokenRate)
+	}
+	if len(details) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(details, " ") + ")"
+}
