@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
@@ -49,4 +50,16 @@ func TestLargeBodiesOfOneCallerLockNobodyOut(t *testing.T) {
 	answer[api.Run](t, first(), http.StatusCreated)
 	answer[api.Run](t, second(), http.StatusCreated)
 	answer[api.Run](t, run("operator", large), http.StatusCreated)
+}
+
+func TestRoutesWithoutABodyTakeNoSlot(t *testing.T) {
+	w, _ := secured(t)
+	w.api.limits.Bodies, w.api.limits.Queued = limits.NewQueue(0, 0), time.Millisecond
+	w.lenient = true
+	for _, route := range []string{"GET /v1/jobs", "GET /healthz", "POST /login", "POST /v1/jobs/a/pause"} {
+		method, path, _ := strings.Cut(route, " ")
+		if rec := w.as("operator", method, path, strings.Repeat(" ", 2*pipeline.SmallBody)); rec.Code == http.StatusServiceUnavailable {
+			t.Errorf("%s has waited for a slot", route)
+		}
+	}
 }

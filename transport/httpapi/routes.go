@@ -309,7 +309,11 @@ func (a *API) admitted(m methods, known []string) respond.Handler {
 			r = withoutFollow(r)
 		}
 		serve := pipeline.Normalised(to.checked(known))
-		if to.needs != auth.Nodes { // each request in a bundle is admitted by itself
+		switch {
+		case to.needs == auth.Nodes: // each request in a bundle is admitted by itself
+		case len(to.about.takes.contents) == 0:
+			serve = pipeline.OnlySmallBodies(serve)
+		default:
 			serve = a.pipeline.LimitBodies(serve)
 		}
 		return a.pipeline.Admitted(to.needs, serve)(w, r)

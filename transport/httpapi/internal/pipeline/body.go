@@ -37,6 +37,19 @@ func (a *Pipeline) LimitBodies(h respond.Handler) respond.Handler {
 	}
 }
 
+// OnlySmallBodies is for routes that need no large body. Their requests take no slot, so that neither a stream nor a
+// caller without a credential can hold one.
+func OnlySmallBodies(h respond.Handler) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if r.ContentLength != 0 {
+			limited := *r
+			limited.Body = http.MaxBytesReader(w, r.Body, SmallBody)
+			r = &limited
+		}
+		return h(w, r)
+	}
+}
+
 // withHead returns a copy of a request whose body begins again with the bytes that were read from it.
 func withHead(r *http.Request, head []byte) *http.Request {
 	whole := *r
