@@ -135,6 +135,9 @@ func parseItems(b []byte) ([]string, error) {
 	}
 	var list []json.RawMessage
 	if err := json.Unmarshal(b, &list); err != nil {
+		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok { // its message quotes a character, which may be of a secret
+			err = fmt.Errorf("it is not valid JSON at byte %d", syntax.Offset)
+		}
 		return nil, fmt.Errorf("its output is no list of items: want one JSON array on the standard output and nothing else: %w", err)
 	}
 	if list == nil {
