@@ -133,7 +133,7 @@ func startProxiedSite(t *testing.T) *proxiedSite {
 	keyFile := cluster.NewKeyFile(t)
 	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
 	settings := strings.NewReplacer("https://id.example.com", issuer, "https://ops.example.com/rota", p.proxy.url,
-		"/etc/rota/oidc-secret", writeFile(t, filepath.Join(t.TempDir(), "secret"), []byte(secret+"\n"))).Replace(example(t, "hcl"))
+		"/etc/rota/oidc-secret", writeFile(t, filepath.Join(t.TempDir(), "secret"), []byte(secret+"\n"))).Replace(example(t, "hcl agent"))
 	for _, n := range c.Nodes {
 		n.Set(fmt.Sprintf("key_file = %q\n%s", keyFile, settings))
 		n.Start()

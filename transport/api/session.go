@@ -58,6 +58,10 @@ type Identity struct {
 	Users []string `json:"as,omitempty"`
 	// Isolated is true if the caller can read only its namespaces.
 	Isolated bool `json:"isolated,omitempty"`
+	// Job is the only job that a token of the role caller may start.
+	Job *model.JobKey `json:"job,omitempty"`
+	// Rate is the token's own limit in requests per second.
+	Rate int `json:"rate,omitempty"`
 	// Session is true if the caller has signed in, and can therefore sign out.
 	Session bool `json:"session,omitempty"`
 	// ExpiresAt is when the session or token expires.

@@ -41,7 +41,7 @@ func TestRequestRates(t *testing.T) {
 		want("viewer", 40) // there is no limit by default
 		want("slow", 10)
 		rec := w.as("slow", "GET", "/v1/version", nil)
-		if wantError(t, rec, 429, api.CodeRateLimited, "token slow may send 1 requests per second"); rec.Header().Get("Retry-After") == "" {
+		if wantError(t, rec, 429, api.CodeRateLimited, "token slow is limited to 1 per second"); rec.Header().Get("Retry-After") == "" {
 			t.Error("there is no Retry-After")
 		}
 		forwarded := request(t, "GET", "/v1/version", nil, "Authorization", "Bearer "+tokenText("slow"))

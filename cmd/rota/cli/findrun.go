@@ -24,6 +24,9 @@ func (a *app) findRun(ctx context.Context, client *api.Client, notes io.Writer, 
 		return run, notFound
 	}
 	list, err := client.Runs(ctx, api.RunFilter{Namespace: a.namespace, Job: name}, api.Page{PerPage: newestOf}, api.Read{})
+	if api.ErrorCode(err) == api.CodeForbidden && !api.IsRunID(name) { // the token cannot read this namespace
+		return run, err
+	}
 	if err != nil && api.ErrorCode(err) != api.CodeNotFound {
 		return run, notFound
 	}
@@ -54,6 +57,8 @@ func (a *app) explainNoRun(ctx context.Context, client *api.Client, name string,
 		return &noRunError{err, fmt.Sprintf("%q is a job; which of its runs is meant must be said by its ID: \"rota runs %s\" lists them", name, name)}
 	case api.ErrorCode(jobErr) == api.CodeNotFound:
 		return a.noSuchRun(name, err)
+	case api.ErrorCode(jobErr) == api.CodeForbidden && !api.IsRunID(name):
+		return jobErr
 	}
 	return err
 }

@@ -30,7 +30,9 @@ func (a *app) showNode(cmd *cobra.Command, client *api.Client, name string) erro
 		if len(d.Attempts) > 0 {
 			lines = append(append(lines, ""), topRunning(&api.Top{Time: d.Time, Running: d.Attempts}).Lines(screen)...)
 		}
-		if more := d.Node.Running - len(d.Attempts); more > 0 {
+		if more := d.Node.Running - len(d.Attempts); more > 0 && len(d.Attempts) == 0 {
+			lines = append(lines, "", fmt.Sprintf("Running attempts of other namespaces: %d", more))
+		} else if more > 0 {
 			lines = append(lines, fmt.Sprintf("and %d more", more))
 		}
 		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -43,6 +44,9 @@ The cluster keeps it sealed with the key file, and shows it to nobody.`,
 			made, err := client.PutSecret(cmd.Context(), a.namespace, args[0], value)
 			if err != nil {
 				return err
+			}
+			if mask.Forms(value) == nil {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Warning: the value has fewer than %d bytes, so it is not masked in the output of jobs.\n", mask.MinLength)
 			}
 			return a.say(cmd, made, "Put secret %s in the namespace %s.", made.Name, made.Namespace)
 		}),

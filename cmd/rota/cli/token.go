@@ -87,15 +87,19 @@ func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
 	return checkChoice(cmd, "role", model.Roles)
 }
 
-// roleOf returns a token's role, with the job of a caller.
+// roleOf returns a token's role, with its isolation, the job of a caller, and its own rate.
 func roleOf(t *model.Token) string {
-	if t.Job != nil {
-		return t.Role + " of " + t.Job.String()
-	}
+	role := t.Role
 	if t.Isolated {
-		return "isolated " + t.Role
+		role = "isolated " + role
 	}
-	return t.Role
+	if t.Job != nil {
+		role += " of " + t.Job.String()
+	}
+	if t.Rate != 0 {
+		role += fmt.Sprintf(" (%d/s)", t.Rate)
+	}
+	return role
 }
 
 // rightsOf says in a line what a token is good for.
@@ -106,9 +110,6 @@ func rightsOf(t *model.Token) string {
 	}
 	if len(t.Users) > 0 {
 		rights += ", applies jobs as " + strings.Join(t.Users, ", ")
-	}
-	if t.Rate != 0 {
-		rights += fmt.Sprintf(", at most %d requests per second", t.Rate)
 	}
 	if t.ExpiresAt != 0 {
 		rights += ", until " + t.ExpiresAt.Time().Format(time.RFC3339)

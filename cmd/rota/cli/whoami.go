@@ -32,9 +32,9 @@ func identityTable(id api.Identity) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "NAME"}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
 	}}
-	role := id.Role
-	if id.Isolated {
-		role += " (isolated)"
+	role := roleOf(&model.Token{Role: id.Role, Job: id.Job, Isolated: id.Isolated, Rate: id.Rate})
+	if id.Job != nil {
+		id.Namespaces = []string{id.Job.Namespace}
 	}
 	t.Add(render.Text(id.Name), render.Text(strings.ReplaceAll(id.Kind, "_", " ")), render.Text(role),
 		render.Text(cmp.Or(strings.Join(id.Namespaces, ","), api.AllNamespaces)), render.Text(strings.Join(id.Users, ",")), render.Text(expiryText(id.ExpiresAt)))

@@ -186,5 +186,5 @@ func (c *Caller) Identity() api.Identity {
 
 // IdentityOf describes the rights of a token or person.
 func IdentityOf(kind string, t *model.Token) api.Identity {
-	return api.Identity{Kind: kind, Name: t.Name, Role: t.Role, Namespaces: t.Namespaces, Users: t.Users, Isolated: t.Isolated, ExpiresAt: t.ExpiresAt}
+	return api.Identity{Kind: kind, Name: t.Name, Role: t.Role, Namespaces: t.Namespaces, Users: t.Users, Isolated: t.Isolated, Job: t.Job, Rate: t.Rate, ExpiresAt: t.ExpiresAt}
 }

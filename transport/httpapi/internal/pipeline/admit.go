@@ -46,7 +46,7 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 			a.cfg.TokenUsed(token)
 		}
 		if perSecond := a.rateOf(caller); perSecond > 0 && !a.rates.Allow(token.Name, perSecond, time.Now()) {
-			return fmt.Errorf("%w: token %s may send %d requests per second to each node", respond.ErrRate, token.Name, perSecond)
+			return fmt.Errorf("%w: token %s is limited to %d per second on each node", respond.ErrRate, token.Name, perSecond)
 		}
 	}
 	if !caller.Limited() {
