@@ -114,13 +114,15 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 	if cond.Event != model.EventNodeFaulty || !v.supports(model.FeatureTokenLimits) {
 		return cond
 	}
-	node := v.NodeByName(cond.Subject)
-	if node == nil || node.Fault == nil {
-		return cond
-	}
 	shown := *cond
-	if text, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason); quotes {
-		shown.Text = text + node.Fault.ReasonFor(model.Scope{namespace})
+	shown.Text = "processes fail to start on node " + cond.Subject
+	if node := v.NodeByName(cond.Subject); node != nil && node.Fault != nil {
+		// The leader's wording is kept if it quotes the current fault. It may have been cut, or be about an earlier one.
+		prefix, quotes := strings.CutSuffix(cond.Text, node.Fault.Reason)
+		if !quotes {
+			prefix = shown.Text + ": "
+		}
+		shown.Text = prefix + node.Fault.ReasonFor(model.Scope{namespace})
 	}
 	return &shown
 }

@@ -3,6 +3,7 @@ package fsm
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -50,6 +51,12 @@ func TestFaultAlertsDoNotQuoteOtherNamespaces(t *testing.T) {
 	for namespace, want := range map[string]string{"payroll": cond.Text, "web": "node n1 is faulty: too many processes"} {
 		if got := l.view().conditionFor(namespace, cond).Text; got != want {
 			t.Errorf("for %s: %s", namespace, got)
+		}
+	}
+	for _, cond.Subject = range []string{"n1", "forgotten"} {
+		cond.Text = "node n1 is faulty: cannot start /srv/pay" // cut off
+		if got := l.view().conditionFor("web", cond).Text; strings.Contains(got, "/srv") {
+			t.Errorf("for node %s: %s", cond.Subject, got)
 		}
 	}
 }
