@@ -44,20 +44,34 @@ func (v *View) checkStaysBound(next *model.JobVersion) error {
 	return v.checkUnbound(next.JobKey(), "given other labels")
 }
 
-// holdSparedRuns holds the waiting runs that an ordinary pause lets start, if the job is under a binding pause. They
-// start when the job is resumed.
-func holdSparedRuns(c *change, version *model.JobVersion) {
-	key := version.JobKey()
-	if c.bindingPauseOf(version) == nil || !c.Job(key).Paused {
+// WaitsForResume reports whether a run is held, or has not started and is under a binding pause. The latter is not
+// stored in the run: no run of the job can start, so the order of its queue does not have to change.
+func (v *View) WaitsForResume(run *model.Run) bool {
+	if run.Held || run.State != model.RunPending || len(v.Settings().Pauses) == 0 {
+		return run.Held
+	}
+	version := v.LatestVersion(run.JobKey())
+	return version != nil && v.bindingPauseOf(version) != nil
+}
+
+// retractBoundRuns takes back the armed attempts of the runs that an ordinary pause lets start, if the job is under a
+// binding pause.
+func retractBoundRuns(c *change, version *model.JobVersion) {
+	if c.bindingPauseOf(version) == nil {
 		return
 	}
-	c.chargeReads(c.activeRunCount(key))
+	key := version.JobKey()
+	c.chargeReads(2 * c.activeRunCount(key))
 	for run := range c.ActiveRuns(key) {
-		if run.OnPause() == model.PauseSpares {
-			holdRun(c, run)
+		if run.State != model.RunPending || run.OnPause() != model.PauseSpares {
+			continue
+		}
+		for s := range c.Shards(run.ID) {
+			if s.State == model.ShardArmed {
+				retract(c, s, model.WhyPause)
+			}
 		}
 	}
-	overtakeHeld(c, key)
 }
 
 // outlastsPause reports whether a run waits for the resume if a pause has retracted one of its attempts.

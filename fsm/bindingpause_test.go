@@ -79,6 +79,7 @@ func TestBindingPauseHoldsWaitingRuns(t *testing.T) {
 			l.took(l.start(name, name))
 		}
 		l.armed("armed", "main", "n1")
+		l.pause("pending", true) // stays paused, which does not keep a manual run from starting
 		shard := func(run string) *model.Shard { return l.view().Shard(run, "main", 0) }
 		l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
 		if !resumeFirst {
@@ -99,4 +100,16 @@ func TestBindingPauseHoldsWaitingRuns(t *testing.T) {
 			}
 		}
 	}
+}
+
+// An ordinary pause lets a late success resume a run that a person has started. A binding pause does not.
+func TestBindingPauseKeepsALateSuccessFromResumingARun(t *testing.T) {
+	bothStarts(t, onLoss(model.OnLossFail, task("a"), task("next", "a")), func(l *lossLab) {
+		manual := *l.view().Run(l.run.ID)
+		manual.Trigger = model.TriggerManual
+		l.putRow(tableRuns, &manual)
+		l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
+		l.took(l.returns(model.AttemptSucceeded))
+		l.want(model.RunFailed, model.ShardSucceeded, true, "counts")
+	})
 }

@@ -50,7 +50,7 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 		progress.Next = job.Key()
 		pauseOneOfMany(c, job, pause, cmd.At, &progress)
 		if pause.Binding && !job.Deleting {
-			holdSparedRuns(c, c.Version(job.Key(), job.Version))
+			retractBoundRuns(c, c.Version(job.Key(), job.Version))
 		}
 	}
 	if pause.Ending {
@@ -147,5 +147,5 @@ func joinPause(c *change, version, before *model.JobVersion, at model.Time) {
 	if pause := c.pauseOf(version, before); pause != nil && !c.Job(version.JobKey()).Paused {
 		pauseJob(c, c.Job(version.JobKey()), pause, at)
 	}
-	holdSparedRuns(c, version)
+	retractBoundRuns(c, version)
 }

@@ -124,7 +124,7 @@ func wayToResume(c *change, run *model.Run, at model.Time) (armed []*model.Shard
 		return nil, nil, "it was stopped"
 	case !run.State.Ended():
 		return nil, nil, ""
-	case c.Job(run.JobKey()).Paused && !run.ByHand():
+	case c.Job(run.JobKey()).Paused && (!run.ByHand() || c.checkUnbound(run.JobKey(), "resumed") != nil):
 		return nil, nil, "the job is paused"
 	case run.Deadline != 0 && at >= run.Deadline:
 		return nil, nil, "the job's timeout has passed"

@@ -94,6 +94,7 @@ func jobCases() []scaleCase {
 				s.must(model.OpDecideFires, cmd)
 			}
 		})},
+		{op: model.OpPauseMany, name: "binding", state: waitingRuns, command: fixed(PauseMany{At: later, Paused: true, Binding: true})},
 		{op: model.OpReleaseJob, name: "one", state: noJobs.then(func(s *scaledLab) { s.putShadow(s.largestJob()) }), command: fixed(ReleaseJob{At: later, Job: key("a")})},
 		{op: model.OpPruneHistory, name: "runs", state: longHistory, command: prune, repeat: true},
 		{op: model.OpPruneHistory, name: "series of retries", command: prune, repeat: true, state: longSeries.then(func(s *scaledLab) {

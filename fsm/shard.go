@@ -72,7 +72,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
-	if run.Cancelling || run.Held || len(run.WaitsFor) > 0 || c.awaitsDeletion(run) {
+	if run.Cancelling || c.WaitsForResume(run) || len(run.WaitsFor) > 0 || c.awaitsDeletion(run) {
 		return model.ErrStale
 	}
 	if c.TakesSharedRoom(old.Namespace, old.Pools) && !c.ConditionMet(run) {

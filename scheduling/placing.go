@@ -22,6 +22,7 @@ func (l *Leader) place(ctx context.Context) error {
 		began := l.Clock.Mono()
 		ready := l.Leases.Changed()
 		v := l.Store.Watch()
+		v.Settings() // the end of a binding pause changes no shard
 		snapshot := l.Store.Read()
 		plan := l.planner().Plan(v, snapshot, placement.NewCluster(snapshot, l.facts(), l.Clock.NowIn(snapshot)))
 		planned := l.Clock.Mono()

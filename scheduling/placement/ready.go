@@ -30,7 +30,7 @@ func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (sta
 	}
 	start = max(now, run.StartFrom(s))
 	switch {
-	case run.Held:
+	case v.WaitsForResume(run):
 		return start, jobPaused
 	case len(run.WaitsFor) > 0:
 		return start, firesRetract

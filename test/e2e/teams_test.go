@@ -66,10 +66,12 @@ func TestTeamsShareACluster(t *testing.T) {
 	}
 	says("the admin's view", func() cluster.Result { return c.CLI(node, "why", "deploy", "--namespace", "web") }, "invoices")
 
-	must(c.CLI(node, "quotas", "set", "billing", "--weight", "none"))
-	says("the run that waited for the quota", func() cluster.Result { return billing("", "why", "reminders") }, "has been running")
 	must(c.CLI(node, "pause", "--all", "--binding"))
+	must(c.CLI(node, "quotas", "set", "billing", "--weight", "none"))
 	says("a resume", func() cluster.Result { return web("", "resume", "deploy") }, "binding pause")
+	says("the run that waited for the quota", func() cluster.Result { return billing("", "ready") }, "waiting for the job to be resumed")
+	must(c.CLI(node, "resume", "--all"))
+	says("the run that waited for the pause", func() cluster.Result { return billing("", "why", "reminders") }, "has been running")
 	says("the last use", func() cluster.Result { return c.CLI(node, "token", "list", "-o", "json") }, "last_used_at")
 	cluster.Eventually(t, settleWithin, "the audit in the log", func() error {
 		if log := c.Followers()[1].Log(); !strings.Contains(log, `"command":"put_secret","subject":"secret web/key","namespaces":"web"}`) {

@@ -46,7 +46,10 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if change.Changed+change.Held == 0 {
 		lines[0] = fmt.Sprintf("No job was paused now (%s): check the flags. The pause stands, for jobs that are applied later too.", scope)
 	}
-	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool { return p.Binding && p.PauseScope.String() == scope.String() }) {
+	labels := slices.Compact(slices.Sorted(slices.Values(scope.Labels)))
+	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool {
+		return p.Binding && p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels)
+	}) {
 		lines = append(lines, "The pause is binding: its jobs cannot be resumed, run or retried until an admin ends it.")
 	}
 	if change.Skipped > 0 {

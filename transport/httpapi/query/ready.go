@@ -108,7 +108,7 @@ func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string)
 }
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
-	if r.Held {
+	if t.View.WaitsForResume(r) {
 		return api.WaitsJob, "waiting for the job to be resumed"
 	}
 	for blocker := range t.View.Blockers(r) {

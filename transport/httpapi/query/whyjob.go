@@ -69,7 +69,7 @@ func (e *explanation) paused(job *model.Job) {
 	e.because(e.PauseCause(job))
 	held := 0
 	for r := range e.ActiveRuns(job.Key()) {
-		if r.Held {
+		if e.WaitsForResume(r) {
 			held++
 		}
 	}

@@ -114,7 +114,7 @@ func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
 func outstanding(v *fsm.View, key model.JobKey) []*model.Shard {
 	var gates []*model.Shard
 	for run := range v.ActiveRuns(key) {
-		if run.Held {
+		if v.WaitsForResume(run) {
 			for s := range v.Shards(run.ID) {
 				if startable(s) {
 					gates = append(gates, s)

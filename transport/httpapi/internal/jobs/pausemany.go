@@ -120,7 +120,7 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 
 func countHeld(s *query.State, jobs model.Selector) (n int) {
 	for run := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}}) {
-		if run.Row.Held {
+		if s.WaitsForResume(run.Row) {
 			n++
 		}
 	}
