@@ -109,7 +109,7 @@ func joinNamespaces(namespaces []string) string {
 // its subject is withheld, because it may name their jobs.
 func (v *View) visibleAuditRow(row *model.AuditRow) any {
 	all := strings.Split(row.Namespaces, ",")
-	own := slices.DeleteFunc(slices.Clone(all), func(ns string) bool { return ns != model.AllNamespaces && !v.scope.Has(ns) })
+	own := slices.DeleteFunc(slices.Clone(all), func(ns string) bool { return ns != model.AllNamespaces && !v.Scope().Has(ns) })
 	switch {
 	case len(own) == 0:
 		return nil

@@ -273,7 +273,7 @@ func (v *View) Settings() *model.Settings {
 // Pages yields the ledger of a job as it is stored, oldest first. It is not watched, and not for Apply.
 func (v *View) Pages(k model.JobKey) iter.Seq[*ledger.Page] {
 	return func(yield func(*ledger.Page) bool) {
-		if !v.scope.Has(k.Namespace) {
+		if !v.Scope().Has(k.Namespace) {
 			return
 		}
 		v.rows.Ascend(primaryOf(tableFires), rowkey.Job(k), rowkey.Job(k))(func(_ string, p any) bool { return yield(p.(*ledger.Page)) })

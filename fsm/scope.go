@@ -17,7 +17,7 @@ func (v *View) Within(scope model.Scope) *View {
 		return v
 	}
 	limited := *v
-	limited.scope, limited.whole, limited.known, limited.catalog = scope, v.Whole(), nil, v.catalog.Within(scope)
+	limited.scope, limited.whole, limited.known, limited.catalog = &scope, v.Whole(), nil, v.catalog.Within(scope)
 	return &limited
 }
 
@@ -43,7 +43,12 @@ func (v *View) Whole() *View {
 }
 
 // Scope returns the namespaces that the view shows.
-func (v *View) Scope() model.Scope { return v.scope }
+func (v *View) Scope() model.Scope {
+	if v.scope == nil {
+		return nil
+	}
+	return *v.scope
+}
 
 // Visible returns a row of the state as this view shows it, or nil if the view hides it. Rows of an unlisted type are
 // hidden, so that a new table does not become readable by accident.
@@ -82,7 +87,7 @@ func (v *View) Visible(row any) any {
 	case interface{ Key() model.JobKey }:
 		namespace = row.Key().Namespace
 	}
-	if !v.scope.Has(namespace) {
+	if !v.Scope().Has(namespace) {
 		return nil
 	}
 	return row
@@ -91,7 +96,7 @@ func (v *View) Visible(row any) any {
 func (v *View) visibleSettings(s *model.Settings) *model.Settings {
 	limited := *s
 	limited.Pauses = slices.DeleteFunc(slices.Clone(s.Pauses), func(p model.Pause) bool {
-		return p.Namespace != "" && !v.scope.Has(p.Namespace)
+		return p.Namespace != "" && !v.Scope().Has(p.Namespace)
 	})
 	return &limited
 }
@@ -100,9 +105,9 @@ func (v *View) visibleNode(n *model.Node) *model.Node {
 	if n.Fault == nil {
 		return n
 	}
-	hidden := func(start model.StartRecord) bool { return !v.scope.Has(start.Namespace) }
+	hidden := func(start model.StartRecord) bool { return !v.Scope().Has(start.Namespace) }
 	node, fault := *n, *n.Fault
-	fault.Reason = n.Fault.ReasonFor(v.scope)
+	fault.Reason = n.Fault.ReasonFor(v.Scope())
 	fault.Failed = slices.DeleteFunc(slices.Clone(fault.Failed), hidden)
 	fault.Worked = slices.DeleteFunc(slices.Clone(fault.Worked), hidden)
 	node.Fault = &fault

@@ -24,8 +24,8 @@ type View struct {
 	// format is that of the log, once somebody has asked.
 	format  int
 	catalog *catalog.Catalog
-	// scope and whole are set by Within.
-	scope model.Scope
+	// scope and whole are set by Within. scope is a pointer, so that View stays comparable.
+	scope *model.Scope
 	whole *View
 }
 
@@ -108,7 +108,7 @@ func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[
 func whileOf[T interface{ JobKey() model.JobKey }](v *View, k model.JobKey, rows iter.Seq[T]) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		for row := range rows {
-			if row.JobKey() != k || !v.scope.Has(k.Namespace) || !yield(row) {
+			if row.JobKey() != k || !v.Scope().Has(k.Namespace) || !yield(row) {
 				return
 			}
 		}

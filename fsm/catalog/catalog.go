@@ -15,16 +15,18 @@ type Catalog struct {
 	jobs  *btree.BTreeG[*Job]
 	pages *btree.BTreeG[page]
 	runs  *btree.BTreeG[Run]
-	// scope is set by Within.
-	scope model.Scope
+	// scope is set by Within. It is a pointer, so that Catalog stays comparable.
+	scope *model.Scope
 }
 
 // Within returns the catalog without the jobs of namespaces outside the scope.
 func (c *Catalog) Within(scope model.Scope) *Catalog {
 	limited := *c
-	limited.scope = scope
+	limited.scope = &scope
 	return &limited
 }
+
+func (c *Catalog) shows(namespace string) bool { return c.scope == nil || c.scope.Has(namespace) }
 
 // Writer keeps a catalog up to date.
 type Writer struct {

@@ -96,7 +96,7 @@ func (c *Catalog) Len() int { return c.jobs.Len() }
 
 // Job returns the job of that key, deleted or not; nil if nothing is known of one.
 func (c *Catalog) Job(key model.JobKey) *Job {
-	if !c.scope.Has(key.Namespace) {
+	if !c.shows(key.Namespace) {
 		return nil
 	}
 	j, _ := c.jobs.Get(&Job{Key: key})
@@ -117,7 +117,7 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 			if s.Last.Namespace != "" && CompareKeys(j.Key, s.Last) > 0 {
 				return false
 			}
-			return !c.scope.Has(j.Key.Namespace) || !j.matches(&s) || j.Key == after || yield(j)
+			return !c.shows(j.Key.Namespace) || !j.matches(&s) || j.Key == after || yield(j)
 		})
 	}
 }
