@@ -136,7 +136,7 @@ func compareModules(t *testing.T, tool string, old, now goModule) {
 		change := changedType.FindStringSubmatch(line)
 		switch {
 		case change != nil && slices.ContainsFunc(identifier.FindAllString(change[1], -1), func(name string) bool { return moved[name] }):
-		case newestFormat.MatchString(line):
+		case newestVersion.MatchString(line):
 		default:
 			t.Error(strings.TrimSpace(line))
 		}
@@ -145,8 +145,9 @@ func compareModules(t *testing.T, tool string, old, now goModule) {
 
 var (
 	identifier = regexp.MustCompile(`\w+`)
-	// newestFormat matches the one constant whose value is meant to change between releases.
-	newestFormat = regexp.MustCompile(`^- \./fsm(/model)?\.Format: value changed`)
+	// newestVersion matches the constants whose values are meant to change between releases: the newest log format and
+	// the newest protocol of the supervisor.
+	newestVersion = regexp.MustCompile(`^- \./(fsm(/model)?\.Format|scheduling/executor/supervisor\.Version|cmd/rota/agent\.SupervisorProtocol): value changed`)
 )
 
 // load returns the module's importable packages by import path.
@@ -220,7 +221,7 @@ func (m typeMoves) describe(o types.Object) map[string]string {
 	facts := map[string]string{"": m.format(o.Type())}
 	switch o := o.(type) {
 	case *types.Const:
-		if o.Name() != "Format" {
+		if o.Name() != "Format" && o.Name() != "SupervisorProtocol" && o.Pkg().Name()+"."+o.Name() != "supervisor.Version" {
 			facts[" (value)"] = o.Val().ExactString()
 		}
 	case *types.TypeName:
