@@ -63,13 +63,8 @@ func retractBoundRuns(c *change, version *model.JobVersion) {
 	key := version.JobKey()
 	c.chargeReads(2 * c.activeRunCount(key))
 	for run := range c.ActiveRuns(key) {
-		if run.State != model.RunPending || run.OnPause() != model.PauseSpares {
-			continue
-		}
-		for s := range c.Shards(run.ID) {
-			if s.State == model.ShardArmed {
-				retract(c, s, model.WhyPause)
-			}
+		if run.State == model.RunPending && run.OnPause() == model.PauseSpares {
+			retractHeld(c, run.ID)
 		}
 	}
 }

@@ -113,3 +113,22 @@ func TestBindingPauseKeepsALateSuccessFromResumingARun(t *testing.T) {
 		l.want(model.RunFailed, model.ShardSucceeded, true, "counts")
 	})
 }
+
+func TestARunThatWaitsForABindingPauseReplacesNothing(t *testing.T) {
+	l := newLab(t)
+	l.node("n1", 1)
+	s := spec("a", 0)
+	s.RunOverlap = model.OverlapReplace
+	l.put(s)
+	l.took(l.start("a", "running"))
+	l.took(l.report(l.armed("running", "main", "n1"), ReportStarted, ""))
+	l.took(l.start("a", "waiting"))
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
+	if l.apply(model.OpReplaceRuns, ReplaceRuns{l.now, "waiting"}); l.view().Run("running").Cancelling {
+		t.Error("the run that had started was cancelled")
+	}
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Binding: true})
+	if l.must(model.OpReplaceRuns, ReplaceRuns{l.now, "waiting"}); !l.view().Run("running").Cancelling {
+		t.Error("it was not replaced after the pause")
+	}
+}

@@ -6,7 +6,7 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // stops those of a run that is being cancelled, and otherwise releases tasks and creates shards.
 func continueRunWork(c *change, id string, at model.Time) {
 	run := c.Run(id)
-	if run != nil && run.Held {
+	if run != nil && c.WaitsForResume(run) {
 		retractHeld(c, id)
 	}
 	switch {

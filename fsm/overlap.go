@@ -153,7 +153,7 @@ type ReplaceRuns struct {
 
 func applyReplaceRuns(c *change, cmd *ReplaceRuns) (any, error) {
 	by := c.Run(cmd.By)
-	if by == nil || by.Opened || by.Held || by.Cancelling || by.State.Ended() || !by.OverlapPolicy().Replaces {
+	if by == nil || by.Opened || c.WaitsForResume(by) || by.Cancelling || by.State.Ended() || !by.OverlapPolicy().Replaces {
 		return nil, model.ErrStale
 	}
 	if gate := c.Shard(by.ID, by.Gate, 0); gate == nil || gate.State == model.ShardRetracting {

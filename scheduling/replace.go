@@ -40,7 +40,7 @@ func (l *Leader) replacing(v *fsm.View) (due []string, wake model.Time) {
 			wake = model.Earliest(wake, run.NotBefore)
 			continue
 		}
-		if quiet.ConditionMet(run) {
+		if v.WaitsForResume(run) || quiet.ConditionMet(run) {
 			continue
 		}
 		wake = model.Earliest(wake, now.Add(model.Duration(replacePoll)))

@@ -130,7 +130,7 @@ func (h *Health) checkWaiting() api.Finding {
 	longest := shortlist[*model.Run]{size: maxProblems}
 	for r := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []model.RunState{model.RunPending}}) {
 		since := max(r.Row.CreatedAt, r.Row.NotBefore)
-		if since >= before || r.Row.Retries > 0 || r.Row.Held {
+		if since >= before || r.Row.Retries > 0 || h.View.WaitsForResume(r.Row) {
 			continue
 		}
 		if r.Row.OnPause() == model.PauseHolds {

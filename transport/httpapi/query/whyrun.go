@@ -104,6 +104,9 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 		e.suggest("To start it: rota resume %s", e.argument())
 		return r.Cause
 	}
+	if e.WaitsForResume(r) {
+		return causef(model.CausePaused, "%s, and the pause is binding", e.PauseCause(e.job.Row))
+	}
 	if r.NotBefore > e.Now {
 		return causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
