@@ -4,7 +4,7 @@ package main
 var teamMutants = []mutant{
 	{
 		name: "scope-shows-all-rows", promise: "P9", breaks: "an isolated token reads the rows of other namespaces",
-		edits: []edit{{"fsm/scope.go", "if !v.scope.Has(namespace) {", `if namespace == "" {`}},
+		edits: []edit{{"fsm/scope.go", "if !v.Scope().Has(namespace) {", `if namespace == "" {`}},
 		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
 	},
 	{
