@@ -219,7 +219,7 @@ func (p *proxiedSite) loginOnCommandLine() {
 	if r := login.Wait(); r.Code != 0 {
 		p.t.Fatalf("rota login: exit code %d: %s", r.Code, r.Stderr)
 	}
-	p.expect(nil, "operator (isolated)", "whoami")
+	p.expect(nil, "isolated operator", "whoami")
 	p.expect(nil, "aused", "pause", "web/tick")
 
 	stored, err := os.ReadFile(filepath.Join(p.home, "rota", "contexts.json"))
