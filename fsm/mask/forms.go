@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"html"
 	"net/url"
 	"slices"
 	"strconv"
@@ -14,13 +13,14 @@ import (
 )
 
 // Forms returns the distinct forms in which a program may print a secret: the secret itself, each of its lines, and
-// its URL, JSON, HTML and base64 encodings. It returns nil for a secret shorter than [MinLength].
+// its URL, JSON, HTML, shell and base64 encodings. Encodings are not combined, so their number does not depend on the
+// secret. Forms returns nil for a secret shorter than [MinLength].
 func Forms(secret string) []string {
 	trimmed := strings.TrimSpace(strings.TrimPrefix(secret, "\uFEFF"))
 	if len(trimmed) < MinLength {
 		return nil
 	}
-	forms := slices.Concat([]string{trimmed, html.EscapeString(trimmed)}, urlForms(trimmed), quotedForms(trimmed), base64Forms(trimmed))
+	forms := slices.Concat([]string{trimmed}, urlForms(trimmed), quotedForms(trimmed), htmlForms(trimmed), shellForms(trimmed), base64Forms(trimmed))
 	if trimmed != secret {
 		forms = append(forms, base64Forms(secret)...)
 	}
@@ -37,8 +37,10 @@ func urlForms(s string) []string {
 	query := url.QueryEscape(s)
 	strict := strings.ReplaceAll(query, "+", "%20")
 	javaScript := strings.NewReplacer("%21", "!", "%27", "'", "%28", "(", "%29", ")", "%2A", "*").Replace(strict)
+	php := strings.ReplaceAll(query, "~", "%7E")
+	webForm := strings.ReplaceAll(php, "%2A", "*") // also Java's URLEncoder
 	return []string{
-		query, strict, javaScript, strings.ReplaceAll(strict, "%2F", "/"), lowerEscapes(query), lowerEscapes(strict),
+		query, strict, javaScript, php, webForm, strings.ReplaceAll(strict, "%2F", "/"), lowerEscapes(query), lowerEscapes(strict),
 		url.PathEscape(s), (&url.URL{Path: s}).EscapedPath(), url.User(s).String(),
 	}
 }
@@ -78,6 +80,62 @@ func escapeNonASCII(s string) string {
 		}
 		for _, unit := range utf16.AppendRune(nil, r) {
 			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.String()
+}
+
+// htmlForms covers the HTML and XML encoders of common languages, which differ in how they write quotation marks.
+func htmlForms(s string) (forms []string) {
+	text := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(s)
+	for _, replacements := range [][]string{
+		{},                                         // XML text
+		{`"`, "&quot;"},                            // XML attributes
+		{`"`, "&quot;", "'", "&apos;"},             // XML, jq
+		{`"`, "&quot;", "'", "&#x27;"},             // Python
+		{`"`, "&quot;", "'", "&#039;"},             // PHP
+		{`"`, "&quot;", "'", "&#39;"},              // Ruby, Perl
+		{`"`, "&#34;", "'", "&#39;"},               // Go, Jinja
+		{`"`, "&#34;", "'", "&#39;", "+", "&#43;"}, // Go's html/template
+	} {
+		forms = append(forms, strings.NewReplacer(replacements...).Replace(text))
+	}
+	return forms
+}
+
+// shellForms covers the ways in which a value is quoted for a shell, without the enclosing quotation marks.
+func shellForms(s string) []string {
+	dollarQuoted := strings.NewReplacer(`\`, `\\`, "'", `\'`, "\n", `\n`, "\r", `\r`, "\t", `\t`).Replace(s)
+	backslashed := backslashBefore(s, " !\"$&'()*,;<>?[\\]^`{|}")
+	return []string{
+		strings.ReplaceAll(s, "'", `'\''`),                                 // bash -x
+		strings.ReplaceAll(s, "'", `'"'"'`),                                // Python's shlex.quote
+		backslashBefore(s, "\"$\\`"),                                       // export -p
+		strings.NewReplacer("=~", `=\~`, ":~", `:\~`).Replace(backslashed), // printf %q
+		dollarQuoted,                // $'...', and also a string that Python or Node.js prints in single quotes
+		octalNonASCII(dollarQuoted), // $'...' in the C locale
+	}
+}
+
+// backslashBefore escapes the given ASCII characters.
+func backslashBefore(s, special string) string {
+	var b strings.Builder
+	for _, c := range []byte(s) {
+		if strings.IndexByte(special, c) >= 0 {
+			b.WriteByte('\\')
+		}
+		b.WriteByte(c)
+	}
+	return b.String()
+}
+
+func octalNonASCII(s string) string {
+	var b strings.Builder
+	for _, c := range []byte(s) {
+		if c < utf8.RuneSelf {
+			b.WriteByte(c)
+		} else {
+			fmt.Fprintf(&b, `\%03o`, c)
 		}
 	}
 	return b.String()

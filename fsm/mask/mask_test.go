@@ -34,6 +34,46 @@ func TestTextMasksEachForm(t *testing.T) {
 	}
 }
 
+func TestTextMasksEachQuoting(t *testing.T) {
+	const secret = `it's "ö" <&> +$x\~*!`
+	set := New([]string{secret})
+	for name, form := range map[string]string{
+		"Go html":               `it&#39;s &#34;ö&#34; &lt;&amp;&gt; +$x\~*!`,
+		"Go html/template":      `it&#39;s &#34;ö&#34; &lt;&amp;&gt; &#43;$x\~*!`,
+		"Python html.escape":    `it&#x27;s &quot;ö&quot; &lt;&amp;&gt; +$x\~*!`,
+		"PHP htmlspecialchars":  `it&#039;s &quot;ö&quot; &lt;&amp;&gt; +$x\~*!`,
+		"Ruby CGI.escapeHTML":   `it&#39;s &quot;ö&quot; &lt;&amp;&gt; +$x\~*!`,
+		"XML":                   `it&apos;s &quot;ö&quot; &lt;&amp;&gt; +$x\~*!`,
+		"XML attribute":         `it's &quot;ö&quot; &lt;&amp;&gt; +$x\~*!`,
+		"XML text":              `it's "ö" &lt;&amp;&gt; +$x\~*!`,
+		"bash -x":               `it'\''s "ö" <&> +$x\~*!`,
+		"Python shlex.quote":    `it'"'"'s "ö" <&> +$x\~*!`,
+		"bash export -p":        `it's \"ö\" <&> +\$x\\~*!`,
+		"bash printf %q":        `it\'s\ \"ö\"\ \<\&\>\ +\$x\\~\*\!`,
+		"bash printf %q, ASCII": `it\'s "\303\266" <&> +$x\\~*!`,
+		"Python repr":           `it\'s "ö" <&> +$x\\~*!`,
+		"URLSearchParams":       `it%27s+%22%C3%B6%22+%3C%26%3E+%2B%24x%5C%7E*%21`,
+		"PHP urlencode":         `it%27s+%22%C3%B6%22+%3C%26%3E+%2B%24x%5C%7E%2A%21`,
+	} {
+		if got := set.Text("a " + form + " b"); got != "a (redacted) b" {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+// Each form costs memory and time, so an encoding must add a form only if it changes the secret.
+func TestNumberOfForms(t *testing.T) {
+	var printable string
+	for c := byte(' '); c <= '~'; c++ {
+		printable += string(c)
+	}
+	for secret, limit := range map[string]int{"CorrectHorse1": 5, "ö\t" + printable: 48} {
+		if forms := Forms(secret); len(forms) > limit {
+			t.Errorf("%q has %d forms, want at most %d", secret, len(forms), limit)
+		}
+	}
+}
+
 func TestTextMasksBase64OfALongerInput(t *testing.T) {
 	const secret = "correct-horse-battery"
 	for _, user := range []string{"ab:", "abc:", "abcd:"} {
