@@ -70,6 +70,14 @@ func (n *Network) spread(r Distances) {
 	}
 }
 
+// endLoss stops the loss of packets and keeps the round trips. Several losses in a row can delay a write by seconds, so
+// the time limits for a recovery hold only without loss.
+func (n *Network) endLoss() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.distances.Loss = 0
+}
+
 // parseDistances reads three round trips and the loss in percent.
 func parseDistances(args []string) (r Distances, err error) {
 	if len(args) != 4 {

@@ -23,10 +23,10 @@ const (
 // it is on a wire: nothing arrives and no connection closes. All methods may be
 // called concurrently.
 type Network struct {
-	gossip    *memnet.Network
-	distances Distances // constant once the network is used
+	gossip *memnet.Network
 
 	mu        sync.Mutex
+	distances Distances
 	listeners map[string]*listener
 	conns     map[*conn]bool
 	cuts      map[link]bool
@@ -252,7 +252,10 @@ func (n *Network) dial(ctx context.Context, ip, addr string) (net.Conn, error) {
 		case <-changed:
 		}
 	}
-	if handshake := n.distances.transit(out) + n.distances.transit(back); handshake > 0 && !tick.Sleep(ctx, handshake) {
+	n.mu.Lock()
+	handshake := n.distances.transit(out) + n.distances.transit(back)
+	n.mu.Unlock()
+	if handshake > 0 && !tick.Sleep(ctx, handshake) {
 		return nil, fmt.Errorf("no answer from %s: %w", addr, ctx.Err())
 	}
 	n.mu.Lock()

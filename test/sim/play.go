@@ -60,7 +60,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == fsm.Format })
 	p.c.nextSecond(0) // so that steps can aim at instants
 	p.began = time.Now()
-	p.must("apply", "n1", probe, "every=1s", "overlap=allow", "misfire=skip", "work=10ms", "stop_after=5s", "grace=1s")
+	p.applyProbe()
 	for _, step := range s.Steps {
 		p.until(p.began.Add(step.At))
 		p.c.Trace.Note("", "STEP %s", step)
@@ -72,6 +72,12 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	verdict := check.Check(p.finish())
 	p.checkLedger()
 	return verdict
+}
+
+// applyProbe creates the probe job and waits until it exists, so that an early fault cannot interrupt the request.
+func (p *player) applyProbe() {
+	p.must("apply", "n1", probe, "every=1s", "overlap=allow", "misfire=skip", "work=10ms", "stop_after=5s", "grace=1s")
+	p.c.Wait("the probe job", time.Minute, func() bool { return p.c.freshest().Read().Job(jobNamed(probe)) != nil })
 }
 
 // checkLedger: each skip has its cause, and the account balances.
@@ -229,6 +235,7 @@ func (p *player) finish() check.Evidence {
 func (p *player) heal() {
 	p.c.Trace.Note("", "HEAL")
 	p.c.Net.Heal()
+	p.c.Net.endLoss()
 	for _, n := range p.c.nodes {
 		n.hung.Open()
 		n.ice.Open()
