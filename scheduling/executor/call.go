@@ -53,12 +53,22 @@ func holdsSecret(text string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { _, ok := model.SecretReference(name); return ok })
 }
 
-// shownURL returns what errors call the URL of a call that holds secrets; "" for one without.
+// shownURL returns the URL of a call as errors show it, or "" if the URL contains no secret. A reference to a secret
+// stays a reference, and a secret that came through an output, an item or a parameter is masked.
 func (sc *scope) shownURL(call *model.HTTPCall) string {
-	if !holdsSecret(call.URL) {
+	set, hidden := mask.New(slices.Clone(sc.secrets)), holdsSecret(call.URL)
+	shown, err := model.ExpandText(call.URL, func(name string) (string, error) {
+		value, err := sc.shown(name)
+		if _, isSecret := model.SecretReference(name); isSecret {
+			return value, err
+		}
+		masked := set.Text(value)
+		hidden = hidden || masked != value
+		return masked, err
+	}, maxExpanded)
+	if !hidden {
 		return ""
 	}
-	shown, err := model.ExpandText(call.URL, sc.shown, maxExpanded)
 	if err != nil {
 		return call.URL // as it is written, which gives nothing away
 	}

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -83,6 +84,42 @@ func TestErrorsDoNotShowSecrets(t *testing.T) {
 	}
 	if got := sc.shownURL(&model.HTTPCall{URL: "http://host/${run.id}"}); got != "" {
 		t.Errorf("a URL without secrets is shown as %q", got)
+	}
+}
+
+func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, password, _ := r.BasicAuth()
+		fmt.Fprintln(w, r.RequestURI, r.URL.Path, r.URL.Query(), password, r.Header.Get("Authorization"))
+	}))
+	defer server.Close()
+	e := newRig(t).Executor
+	for _, c := range []struct{ url, secret string }{
+		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu"},
+		{server.URL + "/?key=${secrets.tok}", "Zebra&Zulu=Zinc+%5Aone"},
+		{server.URL + "/${secrets.tok}", "Zebra Zulu/Zinc?Zone"},
+		{"${secrets.tok}", strings.Replace(server.URL, "//", "//user:Zebra%21@", 1) + "/Zulu?key=Zinc"},
+	} {
+		sc := testScope()
+		sc.secret = func(string) (string, error) { return c.secret, nil }
+		task, _, err := e.prepare(sc, &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: c.url}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		answer := httpcall.New().Do(t.Context(), httpcall.Call{URL: task.HTTP.URL})
+		if got := mask.New(sc.usedSecrets()).Text(string(answer.Body)); !strings.Contains(string(answer.Body), "Zebra") || strings.Contains(got, "Z") {
+			t.Errorf("%s: the response %q is shown as %q; error %q", c.secret, answer.Body, got, answer.Error)
+		}
+	}
+}
+
+// Package url escapes a URL that it prints, so a secret can no longer be found in an error that has the exact URL.
+func TestPassedSecretIsMaskedInTheShownURL(t *testing.T) {
+	sc := testScope()
+	sc.run.Params = map[string]string{"key": "id-Zebra#Zulu Zinc"}
+	sc.use("Zebra#Zulu Zinc")
+	if got, want := sc.shownURL(&model.HTTPCall{URL: "http://host/${params.key}"}), "http://host/id-(redacted)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

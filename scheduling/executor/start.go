@@ -92,6 +92,9 @@ func (e *Executor) prepare(sc *scope, task *model.Task) (*model.Task, []string, 
 	if err != nil {
 		return nil, nil, err
 	}
+	if task.HTTP != nil {
+		sc.use(mask.New(sc.secrets).URLParts(task.HTTP.URL)...)
+	}
 	if task.Container != nil {
 		if err := task.CheckContainer(); err != nil {
 			return nil, nil, err

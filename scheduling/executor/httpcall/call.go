@@ -44,14 +44,16 @@ func (c Call) Check() error {
 	u, err := url.Parse(c.URL)
 	switch {
 	case err != nil && c.ShownURL != "":
-		return fmt.Errorf("%w: url %q cannot be read once the secrets stand in it", ErrInvalid, c.ShownURL)
+		return fmt.Errorf("%w: url %q is not valid after its secrets are inserted: remove line breaks from their values, and percent-encode special characters", ErrInvalid, c.ShownURL)
 	case err != nil:
 		return fmt.Errorf("%w: url: %w", ErrInvalid, withoutURL(err))
-	case u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "":
-		return fmt.Errorf("%w: url %q must be absolute, with http or https", ErrInvalid, c.name(u))
+	case (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "":
+		_, err = c.request()
+		return err
+	case c.ShownURL != "":
+		return fmt.Errorf("%w: url %q must be absolute, with http or https, after its secrets are inserted", ErrInvalid, c.ShownURL)
 	}
-	_, err = c.request()
-	return err
+	return fmt.Errorf("%w: url %q must be absolute, with http or https", ErrInvalid, u.Redacted())
 }
 
 // name returns what errors call a URL: that of the call, or one that it was led to.
