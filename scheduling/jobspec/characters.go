@@ -131,9 +131,9 @@ func blankOut(text []byte) {
 // plainLineEnds takes the CR out of the line ends in texts of several lines: they are
 // those of the file, and shells take a CR for a part of the command. One that is written
 // as \r stays.
-func plainLineEnds(root hclsyntax.Node, src []byte) {
-	crlf := []byte("\r\n")
-	if !bytes.Contains(src, crlf) {
+func plainLineEnds(root hclsyntax.Node, s section) {
+	src, crlf := s.src.Bytes, []byte("\r\n")
+	if !bytes.Contains(s.text(), crlf) {
 		return
 	}
 	_ = hclsyntax.VisitAll(root, func(node hclsyntax.Node) hcl.Diagnostics {

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -28,9 +27,8 @@ type Options struct {
 	// ReadFile returns a file that a calendar in the source of that name lists: see ReadBeside. If it is nil, as
 	// in a server, such a calendar is refused.
 	ReadFile func(source, path string) ([]byte, error)
-	// MaxTokens, if positive, limits the result of CountTokens for all sources and inputs together. It does not apply to a
-	// single source in JSON, whose decoder has its own limit.
-	MaxTokens int
+	// Limits are the additional limits of a server.
+	Limits Limits
 }
 
 // Decode reads every job, pool and receiver of every source, in their order. The sources
@@ -43,7 +41,11 @@ func Decode(sources []Source, opt Options) (Content, hcl.Diagnostics) {
 
 // decode is Decode with a limit of the work that expressions do.
 func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) {
-	report := &reporter{}
+	return newDecoder(opt, work).run(sources, opt.Inputs)
+}
+
+func newDecoder(opt Options, work int) *decoder {
+	report := &reporter{detach: opt.Limits.ParsedTokens > 0}
 	d := &decoder{
 		namespace:  cmp.Or(opt.Namespace, model.DefaultNamespace),
 		seen:       make(map[model.JobKey]hcl.Range),
@@ -51,18 +53,24 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 		receivers:  make(map[model.JobKey]hcl.Range),
 		calendars:  make(map[model.JobKey]hcl.Range),
 		readFile:   opt.ReadFile,
+		limits:     opt.Limits,
 		report:     report,
 		env:        newEnv(report, work),
 		namespaces: make(map[string]hcl.Range),
 	}
-	d.env.noInputs = opt.NoInputs
-	if d.checkTotal(sources, opt.Inputs) && d.checkTokens(sources, opt) {
-		d.decode(sources, opt.Inputs)
+	d.env.noInputs, d.env.generated.limit = opt.NoInputs, opt.Limits.GeneratedBlocks
+	d.sectionTokens = max(opt.Limits.ParsedTokens/sectionsInLimit, 1)
+	return d
+}
+
+func (d *decoder) run(sources []Source, inputs []Input) (Content, hcl.Diagnostics) {
+	if d.checkTotal(sources, inputs) && d.checkTokens(sources, inputs) {
+		d.decode(sources, inputs)
 	}
-	for _, input := range opt.Inputs {
+	for _, input := range inputs {
 		sources = append(slices.Clip(sources), input.Source)
 	}
-	diags := report.result(sources)
+	diags := d.report.result(sources)
 	if diags.HasErrors() {
 		return Content{}, diags
 	}
@@ -83,12 +91,13 @@ type decoder struct {
 	calendars  map[model.JobKey]hcl.Range
 	readFile   func(source, path string) ([]byte, error)
 	namespaces map[string]hcl.Range
-}
 
-// file is a source and its syntax; the body of one in JSON is empty.
-type file struct {
-	src  Source
-	body *hclsyntax.Body
+	limits         Limits
+	tasks          int  // in the jobs so far
+	inSections     bool // whether the files are read in two passes; see file.go
+	sectionTokens  int  // the usual size of a section
+	keptTokens     int  // those of the inputs, and those that the first pass has kept
+	deferredTokens int  // the most that the first pass has deferred of any one section
 }
 
 // decode reads the sources one after the other, or, where some may declare what
@@ -149,21 +158,6 @@ func (d *decoder) checkTotal(sources []Source, inputs []Input) bool {
 	return false
 }
 
-func (d *decoder) checkTokens(sources []Source, opt Options) bool {
-	if opt.MaxTokens <= 0 || len(sources) == 1 && len(opt.Inputs) == 0 && isJSON(sources[0]) {
-		return true
-	}
-	n := CountTokens(sources...)
-	for _, input := range opt.Inputs {
-		n += CountTokens(input.Source)
-	}
-	if n > opt.MaxTokens {
-		d.refuseAll("Files too large", fmt.Sprintf(`The files have %d words and symbols, and a node parses at most %d in one request. `+
-			`Send fewer at once, or use "rota apply", which parses them on your machine.`, n, opt.MaxTokens))
-	}
-	return n <= opt.MaxTokens
-}
-
 // refuseAll reports what is wrong with the call and stands in no file.
 func (d *decoder) refuseAll(summary, detail string) {
 	d.report.add(&hcl.Diagnostic{Severity: hcl.DiagError, Summary: summary, Detail: detail})
@@ -196,29 +190,6 @@ func (d *decoder) guard(src Source, step func()) {
 
 const unreadable = "Unreadable file"
 
-// open reads the syntax of one source.
-func (d *decoder) open(src Source) {
-	if isJSON(src) {
-		d.files = append(d.files, file{src, &hclsyntax.Body{}})
-		return
-	}
-	parsed, diags := Parse(src)
-	if diags.HasErrors() {
-		hintAtImport(diags, src.Bytes)
-	}
-	d.report.add(diags...)
-	if diags.HasErrors() {
-		return
-	}
-	body, ok := parsed.Body.(*hclsyntax.Body)
-	if !ok {
-		d.report.errorf(fileStart(src), unreadable, "Job files are written in HCL's native syntax.")
-		return
-	}
-	d.report.add(d.env.written.read(body, src.Bytes)...)
-	d.files = append(d.files, file{src, body})
-}
-
 // read reads the jobs of one source.
 func (d *decoder) read(f file) {
 	if isJSON(f.src) {
@@ -226,6 +197,7 @@ func (d *decoder) read(f file) {
 		return
 	}
 	start := fileStart(f.src)
+	d.env.generated.count = 0
 	top := openBody(d.env, d.env.root, f.src.Bytes, "", fileSchema, f.body, start)
 	if len(f.body.Blocks) == 0 && top.ok() {
 		d.reportNoJobs(start, "in this file")
@@ -235,8 +207,10 @@ func (d *decoder) read(f file) {
 		d.report.errorf(unused[0].DefRange, "Defaults without jobs", "Defaults hold for the jobs of their own file, and this one has none. "+
 			`For all jobs of a namespace, put them into a block: namespace %q { defaults { … } }.`, d.namespace)
 	}
+	generatedAtTop := d.env.generated.count
 	for _, block := range top.blocks {
-		switch block.Type {
+		d.env.generated.count = generatedAtTop
+		switch block = d.load(f, block); block.Type {
 		case namespaceBlock:
 			d.namespaceDefaults(top, block)
 		case "pool":
@@ -254,8 +228,11 @@ func (d *decoder) read(f file) {
 	}
 }
 
-// countJob returns false for a job too many.
+// countJob returns false if no further job may be decoded.
 func (d *decoder) countJob(at hcl.Range) bool {
+	if d.tooManyTasks() {
+		return false
+	}
 	if d.jobs++; d.jobs > MaxJobs {
 		d.report.errorf(at, "Too many jobs", "Use at most %d jobs in one call.", MaxJobs)
 		return false
@@ -275,35 +252,6 @@ func (d *decoder) reportNoJobs(at hcl.Range, where string) {
 		`A job is a block that begins with: job "name" {`, where)
 }
 
-func checkSize(src Source) *hcl.Diagnostic {
-	if len(src.Bytes) <= MaxSourceBytes {
-		return nil
-	}
-	return &hcl.Diagnostic{
-		Severity: hcl.DiagError,
-		Summary:  "File too large",
-		Detail:   fmt.Sprintf("%s has %d bytes: use at most %d, or several files.", src.Name, len(src.Bytes), MaxSourceBytes),
-		Subject:  fileStart(src).Ptr(),
-	}
-}
-
-// Parse reads the syntax of a file in HCL, within the limits of job files. The agent's
-// configuration is such a file, too.
-func Parse(src Source) (*hcl.File, hcl.Diagnostics) {
-	if problem := checkSize(src); problem != nil {
-		return nil, hcl.Diagnostics{problem}
-	}
-	if problem := checkShape(src); problem != nil {
-		return nil, hcl.Diagnostics{problem}
-	}
-	file, diags := hclsyntax.ParseConfig(src.Bytes, src.Name, hcl.InitialPos)
-	if body, ok := file.Body.(*hclsyntax.Body); ok && !diags.HasErrors() {
-		plainLineEnds(body, src.Bytes)
-		diags = append(diags, normaliseNames(body, src.Bytes)...)
-	}
-	return file, diags
-}
-
 // job reads one job block and adds it to the specs.
 func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	j := decodeJob(file, block, d.namespace)
@@ -311,6 +259,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 		defaults.Fill(&j.spec)
 	}
 	j.validate()
+	d.countTasks(len(j.spec.Tasks), block.DefRange)
 	if !d.claim(j.spec.Key(), block.DefRange) {
 		return
 	}

@@ -98,6 +98,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	if spec.Namespace == "" {
 		spec.Namespace = d.namespace
 	}
+	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
 	broken := append(spec.Validate(), CheckJob(spec)...)
 	for _, e := range broken {

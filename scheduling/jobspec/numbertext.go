@@ -41,13 +41,13 @@ const maxForms = int(big.ToPositiveInf)
 var unusual = regexp.MustCompile(`\b0[0-9]|\.[0-9]*0\b`)
 
 // read notes the numbers of a syntax tree. It returns warnings alone.
-func (w *written) read(root hclsyntax.Node, src []byte) hcl.Diagnostics {
-	if !unusual.Match(src) {
+func (w *written) read(root hclsyntax.Node, s section) hcl.Diagnostics {
+	if !unusual.Match(s.text()) {
 		return nil
 	}
 	return hclsyntax.VisitAll(root, func(node hclsyntax.Node) hcl.Diagnostics {
 		if literal, ok := node.(*hclsyntax.LiteralValueExpr); ok {
-			return w.readNumber(literal, src)
+			return w.readNumber(literal, s.src.Bytes)
 		}
 		return nil
 	})

@@ -15,16 +15,29 @@ const maxDiagnostics = 100
 type reporter struct {
 	diags   hcl.Diagnostics
 	dropped int
+	// detach makes add drop all references to syntax trees, so that a problem does not keep a tree in memory.
+	detach bool
 }
 
 func (r *reporter) add(diags ...*hcl.Diagnostic) {
 	for _, d := range diags {
-		if len(r.diags) < maxDiagnostics {
-			r.diags = append(r.diags, explain(d))
-		} else {
+		switch {
+		case len(r.diags) >= maxDiagnostics:
 			r.dropped++
+		case r.detach:
+			r.diags = append(r.diags, detached(explain(d)))
+		default:
+			r.diags = append(r.diags, explain(d))
 		}
 	}
+}
+
+func detached(d *hcl.Diagnostic) *hcl.Diagnostic {
+	copied := &hcl.Diagnostic{Severity: d.Severity, Summary: d.Summary, Detail: d.Detail}
+	if d.Subject != nil {
+		copied.Subject = d.Subject.Ptr()
+	}
+	return copied
 }
 
 func (r *reporter) errorf(at hcl.Range, summary, format string, args ...any) {

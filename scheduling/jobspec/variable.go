@@ -145,7 +145,7 @@ func (d *decoder) collect(values map[string]given, declared map[string]*variable
 		return false
 	}
 	if body, ok := file.Body.(*hclsyntax.Body); ok {
-		d.report.add(d.env.written.read(body, input.Source.Bytes)...)
+		d.report.add(d.env.written.read(body, wholeOf(input.Source))...)
 	}
 	attrs, diags := file.Body.JustAttributes()
 	d.report.add(diags...)
@@ -231,7 +231,7 @@ func (v *variable) read(g given, kind cty.Type) (cty.Value, bool) {
 			v.report.add(problem)
 			return cty.NilVal, false
 		}
-		v.report.add(v.env.written.read(parsed, g.text.Bytes)...)
+		v.report.add(v.env.written.read(parsed, wholeOf(*g.text))...)
 		expr = parsed
 	}
 	return v.env.evaluate(expr, v.env.constants(), nil)

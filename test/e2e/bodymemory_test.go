@@ -19,8 +19,9 @@ const (
 	mib       = 1 << 20
 	bodyLimit = 16 * mib
 	fileLimit = 4 * mib
-	// tokenLimit is the size of a text that has as many words and symbols as a node parses, if each byte is one.
-	tokenLimit = 600_000 - 10
+	// blockLimit and importLimit are the sizes of the largest block and import, if each byte is a word or symbol.
+	blockLimit  = 300_000 - 10
+	importLimit = 600_000 - 10
 )
 
 // filled returns head, as many units as fit into size bytes, and tail. A %d in the unit is replaced by its number.
@@ -82,8 +83,14 @@ var (
 	realJob  = `{"name":"j%d","schedules":[{"cron":"0 3 * * *"}],"tasks":[{"name":"t","command":"` + strings.Repeat("x", 700) + `"}]},`
 	lastJob  = `{"name":"a","tasks":[{"name":"t","command":"x"}]}]}`
 	tenTasks = `{"name":"j%d","tasks":[` + filled(320, "", `{"name":"t%d","command":"x"},`, "") + `{"name":"t","command":"x"}]},`
+	hclTasks = "job \"j%d\" {\n" + filled(2500, "", "task \"t%d\" {command=\"x\"}\n", "") + "}\n"
 	padding  = strings.Repeat(" ", bodyLimit-mib)
 )
+
+func dynamicTasks(thousands int) string {
+	return fmt.Sprintf("job \"a\" {\n dynamic \"task\" {\n for_each = flatten([for a in range(%d) : range(1000)])\n"+
+		" labels = [\"t${task.key}\"]\n content { command = \"x\" }\n }\n}\n", thousands)
+}
 
 // requestsAtTheLimits are as expensive as the limits allow.
 var requestsAtTheLimits = []largeRequest{
@@ -94,18 +101,29 @@ var requestsAtTheLimits = []largeRequest{
 	{"params", "POST /v1/jobs/hook/run", 422, bodyOf(4*mib, `{"params":{`, `"%d":0,`, `"a":0}}`)},
 	{"nested param", "POST /v1/jobs/hook/run", 400, bodyOf(bodyLimit, `{"params":{"p":[`, `{},`, `0]}}`)},
 	{"long field", "POST /v1/jobs/hook/call", 201, bodyOf(bodyLimit, `a=`, `<`, `a`)},
-	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, `locals { a = [`, `1,`, `1] }`)},
-	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, ``, "a\n", ``)},
+	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, `locals { a = [`, `1,`, `1] }`)},
+	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, ``, "a\n", ``)},
 	{"HCL jobs", "PUT /v1/jobs hcl", 200, bodyOf(fileLimit, ``, "job \"j%d\" {\n  schedule { cron = \"0 3 * * *\" }\n  task \"t\" { command = \""+strings.Repeat("x", 360)+"\" }\n}\n", ``)},
-	{"plan", "POST /v1/plan", 422, func() string {
-		return filesOf(map[string]any{}, 4, filled(tokenLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
+	{"HCL tasks", "PUT /v1/jobs hcl", 200, bodyOf(9*mib/4, ``, hclTasks, ``)},
+	{"HCL too many tasks", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, ``)},
+	{"HCL tasks and a list", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(blockLimit-50_000, `job "a" { a = [`, `1,`, `1] }`))},
+	{"HCL tasks and empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(600_000, "job \"a\" {\n", "spread{}\n", "}"))},
+	{"HCL tasks and dynamic", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, dynamicTasks(30))},
+	{"HCL too dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(90) }},
+	{"HCL values", "PUT /v1/jobs hcl", 422, bodyOf(8000, ``, "locals { a%d = [for a in range(90) : range(1000)] }\n", ``)},
+	{"HCL texts", "PUT /v1/jobs hcl", 422, bodyOf(80_000, "locals { s = format(\"%100000s\", \"\") }\n", "locals { a%d = \"${local.s}${local.s}\" }\n", ``)},
+	{"plan of long lists", "POST /v1/plan", 422, func() string {
+		return filesOf(map[string]any{}, 4, filled(990_000, ``, filled(99_000, `job "j@@-%d" { a = [`, `1,`, "1] }\n"), ``))
 	}},
-	{"crontab", "POST /v1/import", 400, importOf("crontab", "", "x\n", "", tokenLimit)},
-	{"systemd", "POST /v1/import", 200, importOf("systemd", "[Timer]\n", "a=b\n", "", tokenLimit)},
-	{"dkron", "POST /v1/import", 400, importOf("dkron", "[", "{},", "{}]", tokenLimit)},
-	{"kubernetes", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", tokenLimit)},
-	{"nomad", "POST /v1/import", 200, importOf("nomad", `job "a" { a = [`, "1,", "1] }", tokenLimit)},
-	{"xxl-job", "POST /v1/import", 400, importOf("xxl-job", "INSERT INTO xxl_job_info (id) VALUES ", "(1),", "(1);", tokenLimit)},
+	{"plan", "POST /v1/plan", 422, func() string {
+		return filesOf(map[string]any{}, 4, filled(blockLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
+	}},
+	{"crontab", "POST /v1/import", 400, importOf("crontab", "", "x\n", "", importLimit)},
+	{"systemd", "POST /v1/import", 200, importOf("systemd", "[Timer]\n", "a=b\n", "", importLimit)},
+	{"dkron", "POST /v1/import", 400, importOf("dkron", "[", "{},", "{}]", importLimit)},
+	{"kubernetes", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", importLimit)},
+	{"nomad", "POST /v1/import", 200, importOf("nomad", `job "a" { a = [`, "1,", "1] }", importLimit)},
+	{"xxl-job", "POST /v1/import", 400, importOf("xxl-job", "INSERT INTO xxl_job_info (id) VALUES ", "(1),", "(1);", importLimit)},
 }
 
 // memoryOf returns a size from the status file of a process, in bytes.

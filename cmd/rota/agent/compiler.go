@@ -22,9 +22,10 @@ import (
 // compiler is the job file and the time rules, as the API needs them.
 type compiler struct{}
 
-// maxRequestTokens bounds the words and symbols in the files of one request, so that parsing them takes at most 20 times
-// the size of the largest body.
-const maxRequestTokens = 600_000
+// These limits keep the memory that the files of one request take below 20 times the size of the largest body.
+var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, ParsedTokens: 300_000, GeneratedBlocks: 30_000, Tasks: 100_000}
+
+const maxImportTokens = 600_000
 
 var _ httpapi.Pinner = compiler{}
 
@@ -46,7 +47,7 @@ func (compiler) ParseFiles(v *fsm.View, files *api.PlanRequest, namespace string
 }
 
 func parseJobs(v *fsm.View, sources []jobspec.Source, opt jobspec.Options) (api.PutJobs, []api.Diagnostic) {
-	opt.MaxTokens = maxRequestTokens
+	opt.Limits = jobFileLimits
 	content, diags := jobspec.Decode(sources, opt)
 	if !diags.HasErrors() {
 		diags = content.CheckPools(v.PoolLimit)
@@ -128,8 +129,8 @@ func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
 	tokens := 0
 	for _, f := range of.Files {
 		tokens += 1 + jobspec.CountTokens(jobspec.Source{Bytes: []byte(f.Text)})
-		if tokens > maxRequestTokens {
-			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxRequestTokens)
+		if tokens > maxImportTokens {
+			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxImportTokens)
 		}
 		in.Files = append(in.Files, draft.File{Name: f.Name, Text: f.Text})
 	}
