@@ -95,6 +95,7 @@ func TestAccess(t *testing.T) {
 	confirm(tab, "Pause")
 	signOut(tab)
 	tab.WaitText(".notice", "You are signed out")
+	s.expectDraftsBelongToTheirUser(t, tab)
 	if tab.Challenges() != 0 {
 		t.Error("the browser has prompted for a password")
 	}
@@ -187,6 +188,17 @@ func TestSignInBehindProxy(t *testing.T) {
 	tab.Press("Escape")
 	tab.ClickText("nav a", "Apply")
 	tab.WaitFor("a new job goes into the person's namespace", `document.querySelector("input[placeholder=web]") !== null`)
+	typeDraft(tab, "# by wendy")
+	p.rota("logout", "--user", "oidc:wendy@example.com")
+	tab.ClickText("a", "Sign in with Example SSO")
+	tab.WaitText(editor, "# by wendy")
+	for _, width := range []int{1360, 1200, 1160, 880, 760} {
+		tab.SetViewport(width, 800, false)
+		keepPicture(tab, fmt.Sprint("header", width))
+		if Eval[bool](tab, `[...document.querySelectorAll(".header, .connection, .connection span")].some((e) => e.scrollWidth > e.clientWidth)`) {
+			t.Errorf("the header is clipped at a width of %d", width)
+		}
+	}
 	tab.SetViewport(360, 700, true)
 	keepPicture(tab, "phone")
 	expectEval(t, tab, `document.querySelector(".account").getBoundingClientRect().right <= 360`, true)

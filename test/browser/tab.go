@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/cdproto/fetch"
 	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/inspector"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
@@ -177,6 +178,12 @@ func (tab *Tab) Reload() {
 	old := Eval[string](tab, "String(performance.timeOrigin)")
 	send(tab, page.Reload, page.ReloadParams{})
 	tab.WaitFor("the reload", fmt.Sprintf(`String(performance.timeOrigin) !== %q && document.readyState === "complete"`, old))
+}
+
+// ClearCookies deletes the cookies of all tabs.
+func (tab *Tab) ClearCookies() {
+	tab.t.Helper()
+	send(tab, network.ClearBrowserCookies, cdp.Empty{})
 }
 
 // Back goes one entry back in the history, within the document or to another.

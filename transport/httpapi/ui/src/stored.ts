@@ -22,6 +22,15 @@ export function store(area: Area, name: string, value: unknown): void {
   }
 }
 
+/** Removes every value that `store` has written. Other applications at this host keep their values. */
+export function clear(area: Area): void {
+  try {
+    for (const key of Object.keys(window[area])) if (key.startsWith("rota.")) window[area].removeItem(key);
+  } catch {
+    // Storage is switched off, so it holds nothing.
+  }
+}
+
 /** A choice of the person at this browser. All tabs share it. */
 export function preference<T extends string>(name: string, choices: readonly T[], initial: T): Signal<T> {
   const read = () => choices.find((choice) => choice === load("localStorage", name)) ?? initial;

@@ -2,6 +2,7 @@ import { absolute } from "../base";
 import { t } from "../i18n/i18n";
 import { address } from "../router";
 import { url } from "../urls";
+import { releaseTabs } from "./owner";
 import type { Diagnostic, ErrorBody } from "./schema";
 
 /** A request that failed. Its message is for people. Status 0 means that no answer came. */
@@ -36,7 +37,7 @@ export async function signOut(): Promise<void> {
     leaving = false;
     throw new ApiError(response ? `HTTP ${response.status}` : t("The node does not answer."));
   }
-  sessionStorage.clear(); // drafts of job files
+  releaseTabs();
   showLogin(response.ok || response.status === 401 ? "signed-out" : "unconfirmed");
 }
 

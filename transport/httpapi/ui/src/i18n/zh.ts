@@ -544,6 +544,7 @@ export const words: Record<string, string> = {
   regions: "区域",
   upgrade: "升级",
   calendars: "日历",
+  quotas: "配额",
   backups: "备份",
   pauses: "批量暂停",
   receivers: "通知接收方",

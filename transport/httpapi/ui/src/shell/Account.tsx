@@ -1,10 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import { identity } from "../api/identity";
+import { claimTab } from "../api/owner";
 import { useQuery } from "../api/query";
 import type { Identity } from "../api/schema";
 import { Icon } from "../components/Icon";
 import { toast } from "../components/Toasts";
 import { t, word } from "../i18n/i18n";
+import { observed } from "../live/observed";
 import type * as Later from "./later";
 
 const nameOf = (me: Identity) => me.name?.replace(/^oidc:/, "") ?? word(me.kind);
@@ -16,7 +18,9 @@ export function Account() {
   const open = () =>
     void import("./later").then(setOpened, () => toast(t("This part of the page could not be loaded. Reload it.")));
   useEffect(() => {
-    if (me) identity.value = me;
+    if (!me) return;
+    identity.value = me;
+    if (claimTab(me)) observed.value = [];
   }, [me]);
   if (!me || me.kind === "anonymous") return null;
   return (

@@ -14,7 +14,7 @@ function Connection() {
     <div class="connection">
       <span class={`dot ${tone}`} />
       <strong>{reachable ? t("Live") : t("Offline")}</strong>
-      {node && <span>{t("node {node}", { node })}</span>}
+      {node && <span class="via">{t("node {node}", { node })}</span>}
       {reachable && leader !== undefined && <span>{leader ? t("leader {node}", { node: leader }) : t("no leader")}</span>}
     </div>
   );

@@ -4,9 +4,10 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send } from "../../api/client";
 import { denial, homeNamespace } from "../../api/identity";
+import { owner } from "../../api/owner";
 import { useQuery } from "../../api/query";
 import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
-import { Await, Card, Notice, Page } from "../../components/Page";
+import { Await, Card, Loading, Notice, Page } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh, writesBlocked } from "../../live/live";
 import { param, replaceParams } from "../../router";
@@ -43,7 +44,7 @@ interface Outcome {
 
 /** `version` is that of the job whose source `original` is. Until something is typed the editor follows it. */
 function Workbench({ original, version, namespace }: { original: Draft; version?: number; namespace: string }) {
-  // What was typed outlives a reload of this tab, until it is saved or discarded.
+  // What was typed survives a reload of this tab and the end of a session, until it is saved or discarded.
   const draftName = `draft ${param("job")}`;
   const [edits, setEdits] = useState<Edits>(() => ({ ...(load("sessionStorage", draftName) as Edits | undefined) }));
   const [outcome, setOutcome] = useState<Outcome>({});
@@ -176,11 +177,13 @@ export function Apply() {
           <a href={jobPage(job, "source", { form: "json" })}>{t("What runs")}</a>
         </Notice>
       )}
-      {job ? (
+      {!owner.value ? (
+        <Loading />
+      ) : job ? (
         <Await of={source.error || source.of === address ? source : {}}>
           {({ text, form, version }) => (
             <Workbench
-              key={job}
+              key={owner.value + job}
               version={version}
               original={{ name: `${name}.${form}`, text, variables: "" }}
               namespace={chosen}
@@ -188,7 +191,7 @@ export function Apply() {
           )}
         </Await>
       ) : (
-        <Workbench original={{ name: "jobs.hcl", text: example, variables: "" }} namespace={chosen} />
+        <Workbench key={owner.value} original={{ name: "jobs.hcl", text: example, variables: "" }} namespace={chosen} />
       )}
     </Page>
   );
