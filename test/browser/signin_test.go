@@ -215,6 +215,7 @@ func TestSignInBehindProxy(t *testing.T) {
 	p.loginOnCommandLine()
 	signOut(tab)
 	tab.WaitText(".notice", "You are signed out")
+	p.denyLoginOnCommandLine()
 	p.loseProviderAndLeader(tab)
 }
 
@@ -248,6 +249,24 @@ func (p *proxiedSite) loginOnCommandLine() {
 			}
 			return nil
 		})
+	}
+}
+
+// denyLoginOnCommandLine signs in as a person who is in no group. It deletes the browser's cookies.
+func (p *proxiedSite) denyLoginOnCommandLine() {
+	login := p.start(nil, "login")
+	address := awaitMatch(p.t, login.Stderr, `(https://\S+)\n`)
+	p.browser.Allow("http://127.0.0.1:" + regexp.MustCompile(`port=(\d+)`).FindStringSubmatch(address)[1])
+	tab := p.browser.NewTab(p.t)
+	tab.ClearCookies()
+	tab.Open(address)
+	tab.Click("input[name=login]")
+	tab.Type("stranger")
+	tab.Press("Enter")
+	tab.WaitText("body", "The rota command has stopped")
+	tab.Close()
+	if r := login.Wait(); r.Code != 1 || !strings.Contains(r.Stderr, "groups_claim") {
+		p.t.Errorf("rota login: exit code %d: %s", r.Code, r.Stderr)
 	}
 }
 

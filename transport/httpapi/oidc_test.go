@@ -153,7 +153,7 @@ func TestOIDCForTheCommandLine(t *testing.T) {
 	exchange := func(verifier string) *httptest.ResponseRecorder {
 		return w.call("POST", "/login-cli", api.LoginCode{Code: shown[1], Verifier: verifier})
 	}
-	wantError(t, exchange("another"), 403, api.CodeForbidden)
+	wantError(t, exchange("another"), 400, api.CodeBadRequest)
 	asSession := "rotasession_" + strings.Repeat("p", 26) + "_" + shown[1]
 	wantError(t, w.call("GET", "/v1/whoami", nil, "Authorization", "Bearer "+asSession), 401, api.CodeUnauthorized)
 	session := answer[api.NewSession](t, exchange("verifier"), 200)
@@ -161,5 +161,15 @@ func TestOIDCForTheCommandLine(t *testing.T) {
 		t.Errorf("signed in as %q, but the session is of %q", session.Name, id.Name)
 	}
 	w.advance(5 * time.Minute)
-	wantError(t, exchange("verifier"), 403, api.CodeForbidden)
+	wantError(t, exchange("verifier"), 400, api.CodeBadRequest)
+
+	for suffix, reason := range map[string]string{"": "is in no group", "&error=access_denied": "access_denied", "x": "was invalid"} {
+		cookie, callback = p.authorize(w, "port=4000&challenge="+base64.RawURLEncoding.EncodeToString(challenge[:]), map[string]any{"groups": "other"})
+		rec = w.call("GET", callback+suffix, nil, "Cookie", cookie)
+		if shown = strings.Split(rec.Header().Get("Refresh"), "http://127.0.0.1:4000/?code="); len(shown) != 2 || !strings.Contains(rec.Body.String(), reason) {
+			t.Fatalf("%d %v %s", rec.Code, rec.Header(), rec.Body)
+		}
+		wantError(t, exchange("another"), 400, api.CodeBadRequest)
+		wantError(t, exchange("verifier"), 403, api.CodeForbidden, reason)
+	}
 }

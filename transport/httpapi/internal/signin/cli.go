@@ -29,9 +29,12 @@ type cliRequest struct {
 	Port int64 `codec:"p,omitempty"`
 }
 
-// code is what the browser passes to "rota login". It is useless without the secret behind the challenge.
+// code is the result of a sign-in, which the browser passes to "rota login". It is useless without the secret behind
+// the challenge.
 type code struct {
+	// Session is nil if the sign-in has failed, and Failure is then the reason.
 	Session   *auth.Session `codec:"s"`
+	Failure   string        `codec:"f,omitempty"`
 	Challenge []byte        `codec:"c"`
 	ExpiresAt model.Time    `codec:"e"`
 }
@@ -57,20 +60,47 @@ func (a *API) StartCLI(w http.ResponseWriter, r *http.Request) error {
 // user of the machine has prepared must not obtain a session unnoticed.
 func (a *API) handOver(w http.ResponseWriter, r *http.Request, to *cliRequest, session *auth.Session) error {
 	if _, err := a.Guard.Credential(session); err != nil {
-		return a.refuse(w, r, home, err)
+		return a.refuseCLI(w, r, to, err)
 	}
-	sealed, err := a.seal(codePurpose, code{Session: session, Challenge: to.Challenge, ExpiresAt: a.Clock().Add(model.Duration(codeLifetime))})
+	content, err := a.cliPage(to, code{Session: session})
 	if err != nil {
 		return err
 	}
-	content := page{Person: session.Person.Name, Code: sealed}
-	if to.Port != 0 {
-		content.Loopback = fmt.Sprintf("http://127.0.0.1:%d/?code=%s", to.Port, sealed)
-	}
+	content.Person = session.Person.Name
 	return a.sendPage(w, r, http.StatusOK, content)
 }
 
-// FinishCLI serves POST /login-cli. It exchanges a code for the credential of its session.
+// refuseCLI shows why a sign-in has failed, and passes the reason to "rota login" so that it stops waiting. The page
+// redirects by itself, because its code grants nothing.
+func (a *API) refuseCLI(w http.ResponseWriter, r *http.Request, to *cliRequest, reason error) error {
+	status, body, known := respond.AnswerOf(reason)
+	if !known {
+		return reason
+	}
+	a.NoteRefusal(r, reason)
+	content, err := a.cliPage(to, code{Failure: body.Message})
+	if err != nil {
+		return err
+	}
+	if content.Error = body.Message; content.Loopback != "" {
+		w.Header().Set("Refresh", "0; url="+content.Loopback)
+	}
+	return a.sendPage(w, r, status, content)
+}
+
+// cliPage returns a page with the sealed result of a sign-in.
+func (a *API) cliPage(to *cliRequest, result code) (page, error) {
+	result.Challenge, result.ExpiresAt = to.Challenge, a.Clock().Add(model.Duration(codeLifetime))
+	sealed, err := a.seal(codePurpose, result)
+	content := page{Code: sealed}
+	if to.Port != 0 {
+		content.Loopback = fmt.Sprintf("http://127.0.0.1:%d/?code=%s", to.Port, sealed)
+	}
+	return content, err
+}
+
+// FinishCLI serves POST /login-cli. It exchanges a code for the credential of its session. The status is 400 for
+// an invalid code, and 403 for the code of a sign-in that has failed.
 func (a *API) FinishCLI(w http.ResponseWriter, r *http.Request) error {
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
 	var body api.LoginCode
@@ -83,7 +113,10 @@ func (a *API) FinishCLI(w http.ResponseWriter, r *http.Request) error {
 	var got code
 	digest := sha256.Sum256([]byte(body.Verifier))
 	if !a.open(codePurpose, body.Code, &got) || a.Clock() >= got.ExpiresAt || subtle.ConstantTimeCompare(digest[:], got.Challenge) != 1 {
-		return respond.Forbidden("the code is incomplete, has expired, or belongs to another sign-in: run \"rota login\" again")
+		return respond.BadRequest("the code is incomplete, has expired, or belongs to another sign-in: run \"rota login\" again")
+	}
+	if got.Session == nil {
+		return respond.Forbidden("%s", got.Failure)
 	}
 	credential, err := a.Guard.Credential(got.Session)
 	if err != nil {

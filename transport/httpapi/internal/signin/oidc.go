@@ -59,7 +59,7 @@ func (a *API) StartOIDC(w http.ResponseWriter, r *http.Request) error {
 	}
 	var address string
 	if started.Secrets, address, err = a.Provider.Start(r.Context()); err != nil {
-		return a.refuse(w, r, started.Next, a.providerError(r, err))
+		return a.fail(w, r, &started, a.providerError(r, err))
 	}
 	sealed, err := a.seal(attemptPurpose, started)
 	if err != nil {
@@ -84,18 +84,26 @@ func (a *API) Callback(w http.ResponseWriter, r *http.Request) error {
 	}
 	a.Guard.SetCookie(w, attemptPurpose, "", 0)
 	if query.Has("error") {
-		return a.refuse(w, r, started.Next, respond.Forbidden("the identity provider refused the sign-in (%.60q, %.200q): try again, or ask an admin",
+		return a.fail(w, r, &started, respond.Forbidden("the identity provider refused the sign-in (%.60q, %.200q): try again, or ask an admin",
 			query.Get("error"), query.Get("error_description")))
 	}
 	person, err := a.Provider.Finish(r.Context(), started.Secrets, query.Get("code"))
 	if err != nil {
-		return a.refuse(w, r, started.Next, a.providerError(r, err))
+		return a.fail(w, r, &started, a.providerError(r, err))
 	}
 	session := a.Guard.SignInPerson(person)
 	if started.CLI != nil {
 		return a.handOver(w, r, started.CLI, session)
 	}
 	return a.enter(w, r, session, person.Name, started.Next)
+}
+
+// fail reports the failure of a sign-in to the browser, and to "rota login" if that command has started it.
+func (a *API) fail(w http.ResponseWriter, r *http.Request, started *attempt, reason error) error {
+	if started.CLI != nil {
+		return a.refuseCLI(w, r, started.CLI, reason)
+	}
+	return a.refuse(w, r, started.Next, reason)
 }
 
 // providerError logs a failed sign-in, and returns the error that the browser may see.

@@ -67,7 +67,7 @@ func (a *API) sendPage(w http.ResponseWriter, r *http.Request, status int, conte
 // texts are the messages of the page in one language. Errors are in English, as in the web UI.
 type texts struct {
 	Language, Title, Token, TokenHelp, Submit, WithProvider, Or, Failed string
-	CLITitle, CLIWarning, CLIContinue, CLIPaste                         string
+	CLITitle, CLIWarning, CLIContinue, CLIPaste, CLIStop                string
 	// Notices are selected by the parameter notice.
 	Notices map[string]string
 }
@@ -87,6 +87,7 @@ var english = texts{
 	CLIWarning:  "Continue only if you have just run “rota login” yourself. The command will act as:",
 	CLIContinue: "Continue",
 	CLIPaste:    "Paste this code into the terminal. Do not give it to anyone else.",
+	CLIStop:     "If “rota login” is still waiting, press Ctrl-C in its terminal.",
 	Notices: map[string]string{
 		"ended":       "Your session has ended. Sign in again.",
 		"signed-out":  "You are signed out.",
@@ -101,6 +102,7 @@ var chinese = texts{
 	CLIWarning:  "仅当你刚刚亲自运行了“rota login”时才继续。该命令将使用以下身份：",
 	CLIContinue: "继续",
 	CLIPaste:    "请将此代码粘贴到终端，不要交给他人。",
+	CLIStop:     "如果“rota login”仍在等待，请在其终端中按 Ctrl-C。",
 	Notices: map[string]string{
 		"ended":       "会话已结束，请重新登录。",
 		"signed-out":  "你已退出登录。",

@@ -31,6 +31,15 @@ const (
 	maxCode = 16 << 10
 )
 
+// errFailed means that the cluster has confirmed that this sign-in has failed.
+var errFailed = errors.New("the sign-in failed")
+
+// outcome is the end of a sign-in.
+type outcome struct {
+	session api.NewSession
+	err     error
+}
+
 // Login is one sign-in.
 type Login struct {
 	client   *api.Client
@@ -60,7 +69,11 @@ func (l *Login) address(port int) string {
 }
 
 func (l *Login) finish(ctx context.Context, code string) (api.NewSession, error) {
-	return l.client.FinishLogin(ctx, api.LoginCode{Code: code, Verifier: l.verifier})
+	session, err := l.client.FinishLogin(ctx, api.LoginCode{Code: code, Verifier: l.verifier})
+	if api.ErrorCode(err) == api.CodeForbidden {
+		return session, fmt.Errorf("%w: %s", errFailed, err.Error()) // not wrapped, because no credential was refused
+	}
+	return session, err
 }
 
 // ByPaste calls show with the URL for the browser, and reads the code as one line from in.
@@ -81,7 +94,8 @@ func ignoreEOF(err error) error {
 }
 
 // ByLoopback calls show with the URL for the browser, and waits for the browser to deliver the code. A request with a
-// wrong code does not end the wait, because any local program or web page can send one.
+// wrong code does not end the wait, because any local program or web page can send one. The code of a failed
+// sign-in does.
 func (l *Login) ByLoopback(ctx context.Context, show func(address string)) (api.NewSession, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("the browser did not finish signing in within %s: run \"rota login\" again, "+
 		"with --no-browser if the browser runs on another machine", timeout))
@@ -90,23 +104,23 @@ func (l *Login) ByLoopback(ctx context.Context, show func(address string)) (api.
 	if err != nil {
 		return api.NewSession{}, fmt.Errorf("listening for the browser: %w; use --no-browser", err)
 	}
-	sessions := make(chan api.NewSession, 1)
-	server := &http.Server{Handler: l.receiver(ctx, sessions), ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: maxCode}
+	outcomes := make(chan outcome, 1)
+	server := &http.Server{Handler: l.receiver(ctx, outcomes), ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: maxCode}
 	var serving sync.WaitGroup
 	serving.Go(func() { _ = server.Serve(listener) }) // it returns when the server is closed
 	defer serving.Wait()
 	defer server.Close()
 	show(l.address(listener.Addr().(*net.TCPAddr).Port))
 	select {
-	case session := <-sessions:
-		return session, nil
+	case o := <-outcomes:
+		return o.session, o.err
 	case <-ctx.Done():
 		return api.NewSession{}, context.Cause(ctx)
 	}
 }
 
-// receiver exchanges the codes that arrive, and sends the first session after the browser has its whole response.
-func (l *Login) receiver(ctx context.Context, sessions chan<- api.NewSession) http.Handler {
+// receiver exchanges the codes that arrive, and sends the first outcome after the browser has its whole response.
+func (l *Login) receiver(ctx context.Context, outcomes chan<- outcome) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		code := r.URL.Query().Get("code")
 		if code == "" {
@@ -114,17 +128,20 @@ func (l *Login) receiver(ctx context.Context, sessions chan<- api.NewSession) ht
 			return
 		}
 		session, err := l.finish(ctx, code)
-		if err != nil {
+		done := "The rota command is signed in. You can close this tab.\n"
+		if errors.Is(err, errFailed) {
+			done = "The rota command has stopped, because " + err.Error() + ".\n"
+		} else if err != nil {
 			http.Error(w, "Sign-in failed: "+err.Error(), http.StatusForbidden)
 			return
 		}
-		const done = "The rota command is signed in. You can close this tab.\n"
+		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		w.Header().Set("Content-Length", strconv.Itoa(len(done)))
-		_, _ = io.WriteString(w, done) // the session is valid even if the browser is gone
+		_, _ = io.WriteString(w, done) // the outcome is valid even if the browser is gone
 		_ = http.NewResponseController(w).Flush()
 		select {
-		case sessions <- session:
+		case outcomes <- outcome{session, err}:
 		default:
 		}
 	})
