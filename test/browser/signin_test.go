@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -130,7 +131,7 @@ func startProxiedSite(t *testing.T) *proxiedSite {
 	const secret = "client secret"
 	p := &proxiedSite{proxy: newProxy(t), home: t.TempDir()}
 	var issuer string
-	p.provider, issuer = startProvider(t, p.proxy.url+"/login-callback", secret, `{"wendy": ["staff", "web-team"]}`)
+	p.provider, issuer = startProvider(t, p.proxy.url+"/login-callback", secret, `{"wendy": ["staff", "web-team"], "stranger": ["sales"]}`)
 	keyFile := cluster.NewKeyFile(t)
 	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
 	settings := strings.NewReplacer("https://id.example.com", issuer, "https://ops.example.com/rota", p.proxy.url,
@@ -267,6 +268,9 @@ func (p *proxiedSite) denyLoginOnCommandLine() {
 	tab.Close()
 	if r := login.Wait(); r.Code != 1 || !strings.Contains(r.Stderr, "groups_claim") {
 		p.t.Errorf("rota login: exit code %d: %s", r.Code, r.Stderr)
+	}
+	if !slices.ContainsFunc(p.Nodes, func(n *cluster.Node) bool { return strings.Contains(n.Log(), "groups=sales") }) {
+		p.t.Error("no agent has logged the person's groups")
 	}
 }
 

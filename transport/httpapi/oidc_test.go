@@ -120,6 +120,7 @@ func TestOIDCRefusals(t *testing.T) {
 		"issuer":     {map[string]any{"iss": "https://other.test"}, "was invalid"},
 		"expired":    {map[string]any{"exp": 1}, "was invalid"},
 		"no group":   {map[string]any{"groups": "other", "email": "<b>"}, "is in no group"},
+		"no claim":   {map[string]any{"groups": nil}, "check scopes and groups_claim"},
 		"unverified": {map[string]any{"email_verified": false}, "has not verified"},
 		"no name":    {map[string]any{"email": ""}, "did not send the claim"},
 		"escape":     {map[string]any{"email": "a\x1b[2J"}, "unprintable"},

@@ -3,6 +3,8 @@ package oidc
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -13,11 +15,13 @@ import (
 const NamePrefix = "oidc:"
 
 // DeniedError means that the provider has identified a person who may not sign in. Its message is for that person.
-type DeniedError struct{ reason string }
+type DeniedError struct {
+	reason string
+	// Groups and Claims are the groups and the names of the claims that the provider has sent, for the agent's log.
+	Groups, Claims []string
+}
 
 func (e *DeniedError) Error() string { return e.reason }
-
-func denied(format string, args ...any) error { return &DeniedError{fmt.Sprintf(format, args...)} }
 
 // claims are the claims of an ID token or of a UserInfo response.
 type claims map[string]any
@@ -57,6 +61,10 @@ func (c *Config) groupsClaim() string   { return cmp.Or(c.GroupsClaim, "groups")
 func (c *Config) personOf(got claims) (*model.Token, error) {
 	claim := c.usernameClaim()
 	name, _ := got.find(claim).(string)
+	groups := got.list(c.groupsClaim())
+	denied := func(format string, args ...any) error {
+		return &DeniedError{reason: fmt.Sprintf(format, args...), Groups: groups, Claims: slices.Sorted(maps.Keys(got))}
+	}
 	verified, stated := got["email_verified"]
 	switch {
 	case name == "":
@@ -67,10 +75,14 @@ func (c *Config) personOf(got claims) (*model.Token, error) {
 	case claim == "email" && stated && verified != true && verified != "true":
 		return nil, denied("the provider has not verified the address %s: verify it there, then sign in again", name)
 	}
-	groups := got.list(c.groupsClaim())
 	person := rightsOf(c.Groups, groups)
+	if person == nil && len(groups) == 0 {
+		return nil, denied("%s is in no group, or the provider did not send the groups in the claim %q: "+
+			"ask an admin for access, or to check scopes and groups_claim in the agent's configuration", name, c.groupsClaim())
+	}
 	if person == nil {
-		return nil, denied("%s is in no group that has a role in this cluster (groups in the claim %q: %d): ask an admin for access", name, c.groupsClaim(), len(groups))
+		return nil, denied("%s is in no group that has a role in this cluster: ask an admin for access. The agent's log lists the groups that the provider sent; "+
+			"if one is missing, the admin should check scopes and groups_claim in the agent's configuration", name)
 	}
 	person.ID, person.Name = NamePrefix+name, NamePrefix+name
 	return person, nil

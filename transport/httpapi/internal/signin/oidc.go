@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -20,6 +21,8 @@ const (
 	attemptLifetime = 10 * time.Minute
 	// maxLoggedError bounds an error that may quote the provider's response.
 	maxLoggedError = 500
+	// maxLoggedList bounds a list of groups or claims.
+	maxLoggedList = 4000
 )
 
 // attempt is the content of the cookie of a sign-in that is in progress.
@@ -109,14 +112,19 @@ func (a *API) fail(w http.ResponseWriter, r *http.Request, started *attempt, rea
 // providerError logs a failed sign-in, and returns the error that the browser may see.
 func (a *API) providerError(r *http.Request, err error) error {
 	reason := model.ClipWhole(err.Error(), maxLoggedError)
-	if _, denied := errors.AsType[*oidc.DeniedError](err); denied {
-		a.Logger.Info("sign-in denied", "address", a.Guard.AddressOf(r), "reason", reason)
+	if denied, ok := errors.AsType[*oidc.DeniedError](err); ok {
+		a.Logger.Info("sign-in denied", "address", a.Guard.AddressOf(r), "reason", reason,
+			"groups", listForLog(denied.Groups), "claims", listForLog(denied.Claims))
 		return respond.Forbidden("%s", reason)
 	}
 	if _, fresh := a.failures.Pass("provider", time.Now()); fresh { // anyone can cause these
 		a.Logger.Warn("sign-in with the OIDC provider failed", "address", a.Guard.AddressOf(r), "error", reason)
 	}
 	return errProvider
+}
+
+func listForLog(names []string) string {
+	return model.ClipWhole(strings.Join(names, ", "), maxLoggedList)
 }
 
 // seal encrypts a value for a cookie or a URL.
