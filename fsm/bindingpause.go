@@ -20,38 +20,70 @@ func (v *View) bindingPauseOf(version *model.JobVersion) *model.Pause {
 	return nil
 }
 
-// checkUnbound refuses an action on a job that is under a binding pause. The action completes "so it cannot be".
-func (v *View) checkUnbound(key model.JobKey, action string) error {
+// BindingPause returns an active binding pause that includes a job, or nil.
+func (v *View) BindingPause(key model.JobKey) *model.Pause {
 	if len(v.Settings().Pauses) == 0 {
 		return nil
 	}
-	version := v.LatestVersion(key)
-	if version == nil {
-		return nil
-	}
-	if p := v.bindingPauseOf(version); p != nil {
-		return fmt.Errorf(`%w: job %s is under a binding pause (set%s at %s), so it cannot be %s: an admin ends the pause with "rota resume %s"`,
-			model.ErrConflict, key, model.By(p.By), p.At.Seconds(), action, p.PauseScope)
+	if version := v.LatestVersion(key); version != nil {
+		return v.bindingPauseOf(version)
 	}
 	return nil
 }
 
-// checkStaysBound refuses a new version whose labels would take its job out of a binding pause.
-func (v *View) checkStaysBound(next *model.JobVersion) error {
-	if v.bindingPauseOf(next) != nil {
-		return nil
+// checkUnbound refuses an action on a job that is under a binding pause. The action completes "so it cannot be".
+func (v *View) checkUnbound(key model.JobKey, action string) error {
+	if p := v.BindingPause(key); p != nil {
+		return boundError(p, key, action)
 	}
-	return v.checkUnbound(next.JobKey(), "given other labels")
+	return nil
+}
+
+func boundError(p *model.Pause, key model.JobKey, action string) error {
+	return fmt.Errorf(`%w: job %s is under a binding pause (set%s at %s), so it cannot be %s: an admin ends the pause with "rota resume %s"`,
+		model.ErrConflict, key, model.By(p.By), p.At.Seconds(), action, p.PauseScope)
+}
+
+// checkStaysBound refuses a new version whose labels would take its job out of a binding pause. It is not enough that
+// another binding pause includes the new version, because that pause may end first.
+func (v *View) checkStaysBound(next *model.JobVersion) error {
+	pauses := v.Settings().Pauses
+	for i := range pauses {
+		p := &pauses[i]
+		if !p.Binding || p.Ending || p.Has(next) {
+			continue
+		}
+		if old := v.LatestVersion(next.JobKey()); old != nil && p.Has(old) {
+			return boundError(p, next.JobKey(), "given other labels")
+		}
+	}
+	return nil
 }
 
 // WaitsForResume reports whether a run is held, or has not started and is under a binding pause. The latter is not
 // stored in the run: no run of the job can start, so the order of its queue does not have to change.
 func (v *View) WaitsForResume(run *model.Run) bool {
-	if run.Held || run.State != model.RunPending || len(v.Settings().Pauses) == 0 {
-		return run.Held
+	return run.Held || run.State == model.RunPending && v.BindingPause(run.JobKey()) != nil
+}
+
+// ResumeAwaited describes the event for which a run waits if WaitsForResume is true. A run that is not held starts when
+// the binding pause ends, even if its job stays paused.
+func (v *View) ResumeAwaited(run *model.Run) string {
+	if p := v.BindingPause(run.JobKey()); p != nil {
+		return fmt.Sprintf("waiting for an admin to end the binding pause (rota resume %s)", p.PauseScope)
 	}
-	version := v.LatestVersion(run.JobKey())
-	return version != nil && v.bindingPauseOf(version) != nil
+	return "waiting for the job to be resumed"
+}
+
+// BindingPauseCause returns the binding pause that keeps a run from starting, as a cause, or nil. The job may have been
+// paused earlier and by someone else, so this differs from PauseCause.
+func (v *View) BindingPauseCause(run *model.Run) *model.Cause {
+	p := v.BindingPause(run.JobKey())
+	if p == nil || run.State != model.RunPending {
+		return nil
+	}
+	text := fmt.Sprintf("a binding pause was set%s at %s, with %s", model.By(p.By), p.At.Seconds(), p.PauseScope)
+	return &model.Cause{Kind: model.CausePaused, Text: text, By: p.By, From: p.At}
 }
 
 // retractBoundRuns takes back the armed attempts of the runs that an ordinary pause lets start, if the job is under a

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -130,5 +131,35 @@ func TestARunThatWaitsForABindingPauseReplacesNothing(t *testing.T) {
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Binding: true})
 	if l.must(model.OpReplaceRuns, ReplaceRuns{l.now, "waiting"}); !l.view().Run("running").Cancelling {
 		t.Error("it was not replaced after the pause")
+	}
+}
+
+func TestASecondBindingPauseDoesNotFreeTheLabels(t *testing.T) {
+	l := newLab(t)
+	labelled := spec("a", 0)
+	labelled.Labels = map[string]string{"db": "main"}
+	l.put(labelled)
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: model.PauseScope{Labels: []string{"db"}}, Paused: true, Binding: true})
+	err := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}}}).Err
+	l.wantRefused("removing the label", err, model.ErrConflict, "--label db")
+}
+
+func TestAManualRunIsLateUnderABindingPause(t *testing.T) {
+	l := alertLab(t, receiver("ops", model.ReceiverSlack))
+	l.put(spec("a", 0))
+	l.took(l.start("a", "manual"))
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true})
+	l.now += second
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
+	cause := l.view().BindingPauseCause(l.view().Run("manual"))
+	if cause.From != l.now {
+		t.Errorf("the pause became binding at %s, not at %s", l.now, cause.From)
+	}
+	l.must(model.OpNoteWaits, NoteWaits{Waits: []Wait{{RunID: "manual", Cause: *cause}}})
+	l.now = l.now.Add(model.DefaultLateAfter)
+	l.must(model.OpNoteLateRuns, NoteLateRuns{l.now, []string{"manual"}})
+	if alert := l.wantEvents("ops", "late a")[0]; !strings.Contains(alert.Cause, "binding pause") {
+		t.Errorf("the cause is %q", alert.Cause)
 	}
 }

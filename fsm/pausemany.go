@@ -74,7 +74,7 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	case i >= 0 && s.Pauses[i].Binding && !cmd.Paused && !cmd.Binding:
 		return nil, fmt.Errorf("%w: the pause %s is binding, so only an admin can end it", model.ErrConflict, cmd.Scope)
 	case i >= 0 && binds && !s.Pauses[i].Binding:
-		s.Pauses[i].Binding, s.Pauses[i].Ending, s.Pauses[i].By = true, false, c.actor.String()
+		s.Pauses[i].Binding, s.Pauses[i].Ending, s.Pauses[i].By, s.Pauses[i].At = true, false, c.actor.String(), cmd.At
 	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
 		return &s.Pauses[i], nil
 	case cmd.After != model.JobKey{}:

@@ -15,6 +15,9 @@ const maxHolders = 3
 
 // Cause returns what keeps a shard from starting that is due and pending or armed; nil if nothing is seen to.
 func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
+	if cause := e.view.BindingPauseCause(run); cause != nil {
+		return cause
+	}
 	if n := e.view.Node(s.Current.Node); n != nil && !e.inTouch(n) {
 		cause := e.absence(n, s.Namespace)
 		cause.Text = "the run was assigned to node " + n.Name + ", which is " + cause.Text

@@ -36,7 +36,7 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	case s.State != model.ShardPending || waits == runEnds:
 		return ""
 	case waits == jobPaused:
-		return "waiting for the job to be resumed"
+		return e.view.ResumeAwaited(run)
 	case s.Deferred:
 		return "waiting because max_parallel is reached"
 	case waits == firesRetract:

@@ -18,7 +18,7 @@ const (
 	// runsBefore: earlier runs of its job have to end first. A shard that takes nothing of
 	// a pool waits for them on its node instead.
 	runsBefore
-	// jobPaused: its run is held until the job is resumed.
+	// jobPaused: its run is held until the job is resumed, or waits for the end of a binding pause.
 	jobPaused
 )
 

@@ -69,7 +69,7 @@ func TestTeamsShareACluster(t *testing.T) {
 	must(c.CLI(node, "pause", "--all", "--binding"))
 	must(c.CLI(node, "quotas", "set", "billing", "--weight", "none"))
 	says("a resume", func() cluster.Result { return web("", "resume", "deploy") }, "binding pause")
-	says("the run that waited for the quota", func() cluster.Result { return billing("", "ready") }, "waiting for the job to be resumed")
+	says("the run that waited for the quota", func() cluster.Result { return billing("", "ready") }, "waiting for an admin to end the binding pause")
 	must(c.CLI(node, "resume", "--all"))
 	says("the run that waited for the pause", func() cluster.Result { return billing("", "why", "reminders") }, "has been running")
 	says("the last use", func() cluster.Result { return c.CLI(node, "token", "list", "-o", "json") }, "last_used_at")

@@ -212,6 +212,7 @@ func TestTeamsManageTheirOwnSecrets(t *testing.T) {
 func TestOnlyAdminsBindAPause(t *testing.T) {
 	w, _ := secured(t)
 	w.putJob(spec("a"), 0)
+	waiting := w.manual("a", 1)
 	wantError(t, w.as("operator", "POST", "/v1/pause?namespace=default&binding", nil), 403, api.CodeForbidden, "requires an admin")
 	change := answer[api.PauseChange](t, w.as("admin", "POST", "/v1/pause?namespace=default&binding", nil), 200)
 	if len(change.Pauses) != 1 || !change.Pauses[0].Binding {
@@ -220,8 +221,11 @@ func TestOnlyAdminsBindAPause(t *testing.T) {
 	for _, path := range []string{"/v1/resume?namespace=default", "/v1/resume?namespace=default&binding", "/v1/jobs/a/resume", "/v1/jobs/a/run"} {
 		wantError(t, w.as("operator", "POST", path, nil), 409, api.CodeConflict, "binding")
 	}
-	if why := w.as("operator", "GET", "/v1/jobs/a/why", nil).Body.String(); !strings.Contains(why, "binding") || strings.Contains(why, "rota resume a") {
-		t.Errorf("why: %s", why)
+	for _, path := range []string{"/v1/jobs/a/why", "/v1/runs/" + waiting + "/why", "/v1/tasks/ready"} {
+		body := w.as("operator", "GET", path, nil).Body.String()
+		if !strings.Contains(body, "binding") || !strings.Contains(body, "rota resume --namespace default") || strings.Contains(body, "rota resume a") {
+			t.Errorf("%s: %s", path, body)
+		}
 	}
 	if change := answer[api.PauseChange](t, w.as("admin", "POST", "/v1/resume?namespace=default", nil), 200); change.Changed != 1 {
 		t.Errorf("the admin resumed %d jobs", change.Changed)

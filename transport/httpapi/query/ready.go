@@ -109,7 +109,7 @@ func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string)
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
 	if t.View.WaitsForResume(r) {
-		return api.WaitsJob, "waiting for the job to be resumed"
+		return api.WaitsJob, t.View.ResumeAwaited(r)
 	}
 	for blocker := range t.View.Blockers(r) {
 		return api.WaitsRun, "waiting for run " + blocker.ID + " of the same job to end"

@@ -76,12 +76,10 @@ func (e *explanation) paused(job *model.Job) {
 	if held > 0 {
 		e.line("Runs that are waiting for the resume: %d", held)
 	}
-	for _, p := range e.Settings().Pauses {
-		if p.Binding && p.Has(e.job.Version) {
-			e.line("The pause is binding: the job cannot be resumed, run or retried")
-			e.suggest("An admin can end the pause: rota resume %s", p.PauseScope)
-			return
-		}
+	if p := e.BindingPause(job.Key()); p != nil {
+		e.line("The pause is binding: the job cannot be resumed, run or retried")
+		e.suggest("An admin can end the pause: rota resume %s", p.PauseScope)
+		return
 	}
 	for _, p := range e.Settings().Pauses {
 		if p.ID == job.PauseID {

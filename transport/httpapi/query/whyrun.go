@@ -100,12 +100,13 @@ func (e *explanation) nameRun(r *model.Run) string {
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
 // have changed since.
 func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
+	if cause := e.BindingPauseCause(r); cause != nil {
+		e.suggest("An admin can end the pause: rota resume %s", e.BindingPause(r.JobKey()).PauseScope)
+		return cause
+	}
 	if r.Held {
 		e.suggest("To start it: rota resume %s", e.argument())
 		return r.Cause
-	}
-	if e.WaitsForResume(r) {
-		return causef(model.CausePaused, "%s, and the pause is binding", e.PauseCause(e.job.Row))
 	}
 	if r.NotBefore > e.Now {
 		return causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
