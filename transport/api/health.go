@@ -34,6 +34,7 @@ const (
 	CheckBackups   = "backups"
 	CheckUpgrade   = "upgrade"
 	CheckPauses    = "pauses"
+	CheckQuotas    = "quotas"
 	CheckFailing   = "failing"
 	CheckMissed    = "missed"
 	CheckWaiting   = "waiting"
@@ -48,7 +49,7 @@ func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
-		CheckLogWrite, CheckElections, CheckTimings,
+		CheckLogWrite, CheckElections, CheckTimings, CheckQuotas,
 	}
 }
 

@@ -23,7 +23,7 @@ func (w *world) wantHealth(query, status, summary string) api.ClusterHealth {
 	w.t.Helper()
 	h := get[api.ClusterHealth](w, "/v1/health?"+query)
 	if h.Status != status || !strings.Contains(h.Summary, summary) {
-		w.t.Fatalf("?%s is %s: %s; want %s: %s", query, h.Status, h.Summary, status, summary)
+		w.t.Fatalf("?%s is %s: %s; want %s: %s\n%+v", query, h.Status, h.Summary, status, summary, h.Findings)
 	}
 	return h
 }
@@ -79,4 +79,15 @@ func TestHealthFindsAStalledRun(t *testing.T) {
 	w.api.wire()
 	w.wantHealth("", api.HealthDegraded, "job a has been waiting for 6m0s: task second")
 	w.wantHealth("overdue=7m", api.HealthOK, "")
+}
+
+func TestHealthReportsFullQuotas(t *testing.T) {
+	w := healthyWorld(t)
+	w.putJob(spec("a"), 0)
+	w.must(model.OpPutQuota, &fsm.PutQuota{At: start, Namespace: "default", Limits: model.QuotaLimits{MaxJobs: new(2), MaxWaiting: new(1)}})
+	w.wantHealth("skip=quorum,backups", api.HealthOK, "n1 is the leader")
+	w.manual("a", 1)
+	w.wantHealth("skip=quorum,backups", api.HealthOK, "namespace default has reached its quota: waiting runs 1 of 1")
+	w.wantHealth("skip=quorum,backups&namespace=other", api.HealthOK, "n1 is the leader")
+	w.wantHealth("skip=quorum,backups,quotas", api.HealthOK, "n1 is the leader")
 }

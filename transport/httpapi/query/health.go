@@ -81,6 +81,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckBackups, measured, h.checkBackups},
 		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade},
 		{api.CheckPauses, current, h.checkPauses},
+		{api.CheckQuotas, current && first(h.View.Quotas()) != nil, h.checkQuotas},
 		{api.CheckFailing, current, h.checkFailing},
 		{api.CheckMissed, current, h.checkMissed},
 		{api.CheckWaiting, current, h.checkWaiting},
@@ -110,7 +111,9 @@ func summariseHealth(h *api.ClusterHealth) {
 		h.Summary = h.Leader + " is the leader; " + describeQuorum(h.Quorum)
 		return
 	}
-	h.Status, h.Summary = worst.Status, worst.Text
+	if h.Summary = worst.Text; worst.Status != api.HealthInfo { // information does not make the cluster unhealthy
+		h.Status = worst.Status
+	}
 	joint := "; also: "
 	for _, f := range h.Findings[1:] {
 		if f.Count > 0 && (f.Status != api.HealthInfo || worst.Status == api.HealthInfo) {

@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -32,6 +33,38 @@ func (h *Health) checkPauses() api.Finding {
 		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
 	}
 	return wording{ok: "no bulk pause is active", many: "bulk pauses are active", advice: "to end a bulk pause, run rota resume with the same flags"}.finding(found, len(found))
+}
+
+// checkQuotas reports the namespaces that have reached a limit. A quota that is full is working as intended, so this is
+// only information; checkWaiting reports the runs that wait too long because of it.
+func (h *Health) checkQuotas() api.Finding {
+	var found []api.Problem
+	for q := range h.View.Quotas() {
+		if q.Namespace != cmp.Or(h.Jobs.Namespace, q.Namespace) {
+			continue
+		}
+		if full := fullLimits(q, h.View.QuotaUsage(q.Namespace)); len(full) > 0 {
+			found = append(found, api.Problem{Namespace: q.Namespace, Text: "namespace " + q.Namespace + " has reached its quota: " + strings.Join(full, ", ")})
+		}
+	}
+	f := wording{ok: "no quota is full", many: "quotas are full", advice: "see rota quotas; an admin raises a limit with rota quotas set"}.finding(found, len(found))
+	if f.Count > 0 {
+		f.Status = api.HealthInfo
+	}
+	return f
+}
+
+// fullLimits describes the limits of a quota that have been reached.
+func fullLimits(q *model.Quota, usage model.QuotaUsage) (full []string) {
+	check := func(name string, used int, limit *int) {
+		if limit != nil && used >= *limit {
+			full = append(full, fmt.Sprintf("%s %d of %d", name, used, *limit))
+		}
+	}
+	check("weight", usage.Weight, q.MaxWeight)
+	check("jobs", usage.Jobs, q.MaxJobs)
+	check("waiting runs", usage.Waiting, q.MaxWaiting)
+	return full
 }
 
 // checkCalendars reports lists of days that end too soon. No work has gone wrong by that yet.
@@ -133,7 +166,7 @@ func (h *Health) checkWaiting() api.Finding {
 		if since >= before || r.Row.Retries > 0 || h.View.WaitsForResume(r.Row) {
 			continue
 		}
-		if r.Row.OnPause() == model.PauseHolds {
+		if r.Row.OnPause() == model.PauseHolds || r.Row.Cause.Is(model.CausePaused) {
 			since = max(since, h.View.Job(r.Row.JobKey()).ResumedAt)
 		}
 		if since < before {
@@ -188,7 +221,7 @@ func (h *Health) addStalled(runs *shortlist[*model.Run], before model.Time) map[
 		if first[s.RunID] != nil || !chosen(s.JobKey()) {
 			continue
 		}
-		if r := h.View.Run(s.RunID); r.State == model.RunRunning || r.Retries > 0 {
+		if r := h.View.Run(s.RunID); r.State == model.RunRunning || r.Retries > 0 && !h.View.WaitsForResume(r) {
 			first[r.ID] = s
 			if since := queuedSince(h.View, r, s); since < before {
 				runs.add(since, r)
