@@ -1,16 +1,11 @@
 package proc
 
 import (
-	"crypto/rand"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm/mask"
 )
@@ -84,46 +79,4 @@ func TestUnmaskedLogsAreMaskedWhenRead(t *testing.T) {
 			t.Errorf("at %d: %q, %v", offset, c.Data, err)
 		}
 	}
-}
-
-// BenchmarkMasking reports the processor time for 100 MB of output with secrets, divided by the time without. "all"
-// counts the supervisor and cat, and "supervisor" only the former.
-func BenchmarkMasking(b *testing.B) {
-	var text strings.Builder
-	for i := 0; text.Len() < 1e6; i++ {
-		fmt.Fprintf(&text, "2026-03-01T10:%02d:00Z INFO copied row %d of table orders to %s\n", i%60, i, rand.Text())
-	}
-	file := filepath.Join(b.TempDir(), "text")
-	if err := os.WriteFile(file, []byte(text.String()), 0o600); err != nil {
-		b.Fatal(err)
-	}
-	for _, length := range []int{8, 12, 20, 40} {
-		b.Run(fmt.Sprintf("three secrets of %d bytes", length), func(b *testing.B) {
-			var secrets []string
-			for range 3 {
-				secrets = append(secrets, (rand.Text() + rand.Text())[:length])
-			}
-			h := newHarness(b, Options{})
-			var own, all [2]time.Duration
-			for b.Loop() {
-				for i, list := range [][]string{nil, secrets} {
-					dir, before := b.TempDir(), ownCPUTime()
-					r := h.run(StartRequest{ID: rand.Text(), Argv: append([]string{"cat"}, slices.Repeat([]string{file}, 100)...), OutputDir: dir, OutputLimit: 1 << 30, Secrets: list})
-					used := ownCPUTime() - before
-					own[i], all[i] = own[i]+used, all[i]+used+r.CPUTime
-					if err := os.RemoveAll(dir); err != nil {
-						b.Fatal(err)
-					}
-				}
-			}
-			b.ReportMetric(float64(all[1])/float64(all[0]), "ratio-all")
-			b.ReportMetric(float64(own[1])/float64(own[0]), "ratio-supervisor")
-		})
-	}
-}
-
-func ownCPUTime() time.Duration {
-	var used unix.Rusage
-	_ = unix.Getrusage(unix.RUSAGE_SELF, &used) // the arguments are valid
-	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
 }
