@@ -175,3 +175,19 @@ func FuzzStream(f *testing.F) {
 		}
 	})
 }
+
+// The length of the shortest secret decides the distance between the samples.
+func TestSecretIsFoundAtEveryPosition(t *testing.T) {
+	const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+	for length := MinLength; length <= maxStride+gramBytes; length++ {
+		set := New([]string{letters[:length]})
+		for position := range 4*maxStride + 1 {
+			for _, following := range []int{0, 1, 300} {
+				before, after := strings.Repeat(".", position), strings.Repeat(".", following)
+				if got := set.Text(before + letters[:length] + after); got != before+Marker+after {
+					t.Fatalf("a secret of %d bytes at %d, followed by %d bytes: %s", length, position, following, got)
+				}
+			}
+		}
+	}
+}

@@ -14,10 +14,10 @@ const (
 	// gramBytes is the size of the samples that the search takes from a text.
 	gramBytes = MinLength
 	// maxStride is the longest distance between two samples: a filter entry has one bit for each offset.
-	maxStride = 16
+	maxStride = 32
 	// The filter has 2^minFilterBits to 2^maxFilterBits entries, and about filterSlack for each gram.
-	minFilterBits, maxFilterBits = 13, 21
-	filterSlack                  = 128
+	minFilterBits, maxFilterBits = 12, 20
+	filterSlack                  = 16
 )
 
 // index finds patterns without examining every byte of a text. Each occurrence of a pattern contains one sample that
@@ -26,8 +26,8 @@ type index struct {
 	patterns [][]byte // sorted
 	stride   int
 	// filter maps the hash of a gram to the set of offsets at which a pattern has that gram.
-	filter []uint16
-	// quick is a second filter, which is cheaper to consult. It is 1 for the quickHash of each gram.
+	filter []uint32
+	// quick is a second filter, which is cheaper to consult. It has the quickBit of each gram at its quickHash.
 	quick [1 << 16]uint8
 	// first is true for the bytes with which a pattern begins.
 	first [256]bool
@@ -43,12 +43,12 @@ func newIndex(secrets []string) *index {
 	slices.SortFunc(x.patterns, bytes.Compare)
 	x.patterns = slices.CompactFunc(x.patterns, bytes.Equal)
 	size := min(max(bits.Len(uint(len(x.patterns)*x.stride*filterSlack)), minFilterBits), maxFilterBits) //nolint:gosec // not negative
-	x.filter = make([]uint16, 1<<size)
+	x.filter = make([]uint32, 1<<size)
 	for _, p := range x.patterns {
 		x.first[p[0]] = true
 		for offset := range x.stride {
 			x.filter[hash(p[offset:])&(len(x.filter)-1)] |= 1 << offset
-			x.quick[quickHash(p[offset:])] = 1
+			x.quick[quickHash(p[offset:])] |= quickBit(p[offset:])
 		}
 	}
 	return x
@@ -72,18 +72,35 @@ func hash(b []byte) int {
 	return int(uint64(binary.LittleEndian.Uint32(b)) * 0x9E3779B97F4A7C15 >> (64 - maxFilterBits))
 }
 
-func quickHash(b []byte) uint16 { return uint16(binary.LittleEndian.Uint32(b) * 0x85EBCA6B >> 16) }
+func quickHash(b []byte) uint64 { return uint64(binary.LittleEndian.Uint32(b)*0x85EBCA6B) >> 16 }
+
+// quickBit returns one of eight bits. It lets an entry of the quick filter reject most other grams with the same hash,
+// which matters when long secrets make the larger filter too big for the processor's cache.
+func quickBit(b []byte) uint8 { return 1 << (hash(b) >> (maxFilterBits - 3)) }
+
+// offsetsOf returns the set of offsets at which a pattern may have the gram with which b begins.
+func (x *index) offsetsOf(b []byte) uint32 {
+	if x.quick[quickHash(b)]&quickBit(b) == 0 {
+		return 0
+	}
+	return x.filter[hash(b)&(len(x.filter)-1)]
+}
+
+// mayBegin returns false if no pattern begins as b does. It saves most binary searches. b must not be empty.
+func (x *index) mayBegin(b []byte) bool {
+	return x.first[b[0]] && (len(b) < gramBytes || x.offsetsOf(b)&1 != 0)
+}
 
 // matches yields the start and the end of the longest pattern at each position of a text, in the order of the starts.
 func (x *index) matches(text []byte) iter.Seq2[int, int] {
 	return func(yield func(start, end int) bool) {
 		for at := x.stride - 1; ; at += x.stride {
-			var offsets uint16
+			var offsets uint32
 			if at, offsets = x.nextSample(text, at); offsets == 0 {
 				return
 			}
 			for offsets != 0 {
-				offset := bits.Len16(offsets) - 1
+				offset := bits.Len32(offsets) - 1
 				offsets &^= 1 << offset
 				if n := x.longestAt(text[at-offset:]); n > 0 && !yield(at-offset, at-offset+n) {
 					return
@@ -95,14 +112,14 @@ func (x *index) matches(text []byte) iter.Seq2[int, int] {
 
 // nextSample returns the first sample from the given position on that passes both filters, with its entry in filter.
 // The entry is 0 at the end of the text.
-func (x *index) nextSample(text []byte, at int) (int, uint16) {
+func (x *index) nextSample(text []byte, at int) (int, uint32) {
 	for at+gramBytes <= len(text) {
 		at = len(text) - len(x.skip(text[at:]))
 		for range 4 {
 			if at+gramBytes > len(text) {
 				break
 			}
-			if offsets := x.filter[hash(text[at:])&(len(x.filter)-1)]; offsets != 0 && x.quick[quickHash(text[at:])] != 0 {
+			if offsets := x.offsetsOf(text[at:]); offsets != 0 {
 				return at, offsets
 			}
 			at += x.stride
@@ -134,7 +151,7 @@ func (x *index) after(text []byte) int {
 
 // longestAt returns the length of the longest pattern with which text begins, or 0.
 func (x *index) longestAt(text []byte) int {
-	for len(text) >= MinLength && x.first[text[0]] {
+	for len(text) >= MinLength && x.mayBegin(text) {
 		i := x.after(text)
 		if i == 0 {
 			break
@@ -156,7 +173,7 @@ func (x *index) longestAt(text []byte) int {
 func (x *index) unfinished(text []byte) int {
 	for n := min(len(text), MaxPattern-1); n > 0; n-- {
 		end := text[len(text)-n:]
-		if !x.first[end[0]] {
+		if !x.mayBegin(end) {
 			continue
 		}
 		if i := x.after(end); i < len(x.patterns) && bytes.HasPrefix(x.patterns[i], end) {
