@@ -72,7 +72,10 @@ func hash(b []byte) int {
 	return int(uint64(binary.LittleEndian.Uint32(b)) * 0x9E3779B97F4A7C15 >> (64 - maxFilterBits))
 }
 
-func quickHash(b []byte) uint64 { return uint64(binary.LittleEndian.Uint32(b)*0x85EBCA6B) >> 16 }
+// quickHash returns 16 bits that depend on the first gramBytes bytes.
+func quickHash(b []byte) uint64 {
+	return uint64(binary.LittleEndian.Uint32(b)) * (0x85EBCA6B << 32) >> 48
+}
 
 // quickBit returns one of eight bits. It lets an entry of the quick filter reject most other grams with the same hash,
 // which matters when long secrets make the larger filter too big for the processor's cache.
