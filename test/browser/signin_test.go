@@ -280,6 +280,8 @@ func (p *proxiedSite) loseProviderAndLeader(tab *Tab) {
 	token := p.token("oncall", "--role", "admin")
 	env := []string{"ROTA_ADDR=" + p.base, "ROTA_TOKEN=" + token}
 	p.expect(env, "certificate is not trusted", "whoami")
+	p.expect(env, "must begin with https://", "whoami", "--addr", strings.TrimPrefix(originOf(p.base), "https://"))
+	p.expect(append(env, "ROTA_CA_FILE="+p.proxy.caFile), "probably came from a proxy", "whoami", "--addr", originOf(p.base)+"/other")
 	p.expect(append(env, "ROTA_CA_FILE="+p.proxy.caFile), "oncall", "whoami")
 
 	for _, n := range p.Nodes {

@@ -180,6 +180,10 @@ func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
 		return 0, err
 	}
 	defer resp.Body.Close()
+	if isWebPage(resp) {
+		return 0, fmt.Errorf("%s responded with a web page, which may be the web UI or a proxy's login page: "+
+			"use the address of the cluster, without /ui/ and the path after it", c.Addr())
+	}
 	index, _ := strconv.ParseUint(resp.Header.Get(HeaderIndex), 10, 64)
 	if out == nil {
 		_, err = io.Copy(io.Discard, io.LimitReader(resp.Body, maxAnswer))
@@ -346,8 +350,8 @@ func rootOf(err error) error {
 	return err
 }
 
-// statusError reads the body of an answer that is not 2xx. A body that is not
-// ours, from a proxy say, is kept as the message, cut short.
+// statusError reads the body of a response that is not 2xx. A web page is summarized, and any other body that is not
+// an error of the API is truncated and kept as the message.
 func statusError(resp *http.Response) error {
 	raw, err := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody))
 	var body Error
@@ -358,6 +362,9 @@ func statusError(resp *http.Response) error {
 			return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: message + " (" + b.Message + ")", Err: errors.ErrUnsupported}
 		}
 		return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: b.Message, Diagnostics: b.Diagnostics}
+	}
+	if isWebPage(resp) || bytes.HasPrefix(bytes.TrimSpace(raw), []byte("<")) {
+		return &StatusError{Status: resp.StatusCode, Code: CodeInternal, Message: describeErrorPage(resp, raw), Err: err}
 	}
 	text := strings.TrimSpace(string(raw))
 	if len(text) > 200 {

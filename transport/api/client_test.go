@@ -144,8 +144,8 @@ func TestStatusError(t *testing.T) {
 			api.StatusError{Status: 404, Code: "not_found", Message: "job backup: not found"}},
 		{"diagnostics", 422, api.Error{Error: api.ErrorBody{Code: "invalid", Message: "bad", Diagnostics: diagnostics}},
 			api.StatusError{Status: 422, Code: "invalid", Message: "bad", Diagnostics: diagnostics}},
-		{"a proxy's", 502, "<html>bad gateway",
-			api.StatusError{Status: 502, Code: "internal", Message: `the agent answered 502 Bad Gateway: "<html>bad gateway"`}},
+		{"plain text", 502, "bad gateway",
+			api.StatusError{Status: 502, Code: "internal", Message: `the agent answered 502 Bad Gateway: "bad gateway"`}},
 		{"redirect", 307, "",
 			api.StatusError{Status: 307, Code: "internal", Message: `the agent answered 307 Temporary Redirect: ""`}},
 	}
@@ -155,7 +155,7 @@ func TestStatusError(t *testing.T) {
 				w.Header().Set("Location", "/elsewhere")
 				w.WriteHeader(tt.status)
 				raw, _ := json.Marshal(tt.body)
-				_, _ = w.Write([]byte(strings.NewReplacer(`\u003c`, "<", `\u003e`, ">").Replace(string(raw))))
+				_, _ = w.Write(raw)
 			})
 			_, err := c.Leader(t.Context())
 			var got *api.StatusError
@@ -169,6 +169,23 @@ func TestStatusError(t *testing.T) {
 				t.Errorf("code %q", api.ErrorCode(err))
 			}
 		})
+	}
+}
+
+func TestWebPagesAreSummarized(t *testing.T) {
+	for status, want := range map[int]string{
+		200: "without /ui/",
+		400: `400 Bad Request ("502 Bad Gateway"), so it probably came from a proxy`,
+		413: "directly to a node",
+		502: "502 Bad Gateway, so it probably came from a proxy",
+	} {
+		c := newClient(t, func(w http.ResponseWriter, _ *http.Request) {
+			w.WriteHeader(status)
+			_, _ = w.Write([]byte("<html>\r\n<head><title>502 Bad\nGateway</title></head></html>"))
+		})
+		if _, err := c.Leader(t.Context()); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "<") {
+			t.Errorf("status %d: got %v, want %q", status, err, want)
+		}
 	}
 }
 

@@ -159,6 +159,10 @@ func explainTLS(agent *url.URL, err error) error {
 	if errors.Is(err, clusterkey.ErrOtherCluster) {
 		return &noAnswer{agent.Host, fmt.Errorf("%w: see $ROTA_TOKEN and $ROTA_ADDR; the address of a proxy must begin with https://", clusterkey.ErrOtherCluster)}
 	}
+	if helloRefused(err) {
+		return &noAnswer{agent.Host, fmt.Errorf("%w (%s): begin the address of a proxy with https://, and use a token or \"rota login\", "+
+			"because the key file does not work through a proxy", errHelloRefused, rootOf(err).Error())}
+	}
 	if certificateRefused(err) {
 		return &noAnswer{agent.Host, errKeyUnknown}
 	}
@@ -174,9 +178,21 @@ var errKeyUnknown = errors.New("the node does not know the first key of this key
 // certificateRefused reports whether the other side has ended a handshake over the client's certificate.
 func certificateRefused(err error) bool {
 	const badCertificate tls.AlertError = 42
+	return isAlert(err, badCertificate)
+}
+
+var errHelloRefused = errors.New("the server refused the TLS handshake, so it is probably a proxy and not an agent")
+
+// helloRefused reports whether the other side has refused the TLS version or the server name that agents accept.
+func helloRefused(err error) bool {
+	const protocolVersion, unrecognizedName tls.AlertError = 70, 112
+	return isAlert(err, protocolVersion) || isAlert(err, unrecognizedName)
+}
+
+func isAlert(err error, want tls.AlertError) bool {
 	alert, ok := errors.AsType[*net.OpError](err)
 	// crypto/tls has a type of its own for alerts that come over TCP, with the same texts.
-	return ok && alert.Op == "remote error" && alert.Err.Error() == badCertificate.Error()
+	return ok && alert.Op == "remote error" && alert.Err.Error() == want.Error()
 }
 
 // unsent reports whether err came about before a request was sent.
@@ -184,7 +200,8 @@ func unsent(err error) bool {
 	_, record := errors.AsType[tls.RecordHeaderError](err)
 	_, other := errors.AsType[*clusterkey.OtherKeyError](err)
 	_, invalid := errors.AsType[*tls.CertificateVerificationError](err)
-	return record || other || invalid || errors.Is(err, clusterkey.ErrNotNode) || errors.Is(err, clusterkey.ErrOtherCluster) || errors.Is(err, errKeyUnknown) || errors.Is(err, http.ErrSchemeMismatch)
+	return record || other || invalid || errors.Is(err, clusterkey.ErrNotNode) || errors.Is(err, clusterkey.ErrOtherCluster) || errors.Is(err, errKeyUnknown) ||
+		errors.Is(err, errHelloRefused) || errors.Is(err, http.ErrSchemeMismatch)
 }
 
 // ready asks an agent whether it can take part.

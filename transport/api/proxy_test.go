@@ -71,3 +71,22 @@ func TestTokenThroughProxy(t *testing.T) {
 		})
 	}
 }
+
+func TestProxyWithoutTLS13IsExplained(t *testing.T) {
+	proxy := httptest.NewUnstartedServer(http.NotFoundHandler())
+	proxy.TLS, proxy.Config.ErrorLog = &tls.Config{MaxVersion: tls.VersionTLS12}, slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
+	proxy.StartTLS()
+	defer proxy.Close()
+	client, err := NewClient(proxy.Listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	token := model.TokenText{Pin: strings.Repeat("p", 26), ID: strings.Repeat("i", 16), Secret: strings.Repeat("s", 52)}.String()
+	if err := client.SetCredential(Credential{Token: token}); err != nil {
+		t.Fatal(err)
+	}
+	if err := client.EndSessions(t.Context(), EndSessions{All: true}); err == nil || !strings.Contains(err.Error(), "address of a proxy with https://") {
+		t.Errorf("got %v", err)
+	}
+}
