@@ -2,7 +2,6 @@ import { absolute } from "../base";
 import { t } from "../i18n/i18n";
 import { address } from "../router";
 import { url } from "../urls";
-import { releaseTabs } from "./owner";
 import type { Diagnostic, ErrorBody } from "./schema";
 
 /** A request that failed. Its message is for people. Status 0 means that no answer came. */
@@ -19,26 +18,14 @@ export class ApiError extends Error {
 export const asApiError = (error: unknown) => (error instanceof ApiError ? error : new ApiError(String(error)));
 
 /** Longer than the 30 s for which the API waits for a pause or a manual run. */
-const timeout = 45_000;
+export const timeout = 45_000;
 
-/** True once the page is on its way to the login page. */
-let leaving = false;
+/** `leaving` is true once the page is on its way to the login page. */
+export const session = { leaving: false };
 
-function showLogin(notice: string, next = ""): void {
-  leaving = true;
+export function showLogin(notice: string, next = ""): void {
+  session.leaving = true;
   location.assign(absolute(url("/login", { notice, next: next.slice(1) })));
-}
-
-/** Ends the session. It throws if the request has not reached a node, because the browser then keeps its cookie. */
-export async function signOut(): Promise<void> {
-  leaving = true;
-  const response = await fetch(absolute("/logout"), { method: "POST", signal: AbortSignal.timeout(timeout) }).catch(() => null);
-  if (!response?.headers.has("X-Rota-Node") || response.status === 403) {
-    leaving = false;
-    throw new ApiError(response ? `HTTP ${response.status}` : t("The node does not answer."));
-  }
-  releaseTabs();
-  showLogin(response.ok || response.status === 401 ? "signed-out" : "unconfirmed");
 }
 
 /** Fetches a path of this node, and throws an ApiError unless that succeeds. */
@@ -54,7 +41,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   });
   if (answer.ok) return answer;
   // A node that offers sessions sends this challenge instead of Basic.
-  if (answer.headers.get("WWW-Authenticate")?.startsWith("Bearer") && !leaving) showLogin("ended", address.value);
+  if (answer.headers.get("WWW-Authenticate")?.startsWith("Bearer") && !session.leaving) showLogin("ended", address.value);
   const body = (await answer.json().catch(() => null)) as { error?: ErrorBody } | null;
   throw new ApiError(body?.error?.message ?? `HTTP ${answer.status}`, answer.status, body?.error?.diagnostics);
 }

@@ -21,9 +21,3 @@ export function denial(right: Right): string {
   if (namespace === undefined || me.namespaces?.some((own) => own === "*" || own === namespace)) return "";
   return t("You cannot make changes in the namespace {namespace}.", { namespace });
 }
-
-/** The namespace for a new job: the default one, unless the caller may only use others. */
-export function homeNamespace(): string {
-  const own = identity.value?.namespaces ?? [];
-  return own.includes("*") || own.includes("default") ? "default" : (own[0] ?? "default");
-}

@@ -17,10 +17,3 @@ export function claimTab(me: Identity): boolean {
   owner.value = next;
   return changed;
 }
-
-/** Deletes the data of this tab. Other tabs delete theirs when they next call `claimTab`. */
-export function releaseTabs(): void {
-  store("localStorage", "signedOutAt", Date.now());
-  clear("sessionStorage");
-  store("sessionStorage", "owner", ""); // the page may store more data before it is left
-}

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
-import { asApiError, signOut } from "../api/client";
+import { asApiError } from "../api/client";
 import type { Identity } from "../api/schema";
+import { signOut } from "../api/signOut";
 import { Dialog } from "../components/Dialog";
 import { Notice } from "../components/Page";
 import { t, word } from "../i18n/i18n";

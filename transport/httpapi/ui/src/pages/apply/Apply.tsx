@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send } from "../../api/client";
-import { denial, homeNamespace } from "../../api/identity";
+import { denial, identity } from "../../api/identity";
 import { owner } from "../../api/owner";
 import { useQuery } from "../../api/query";
 import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
@@ -162,6 +162,12 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   );
 }
 
+/** The namespace for a new job: the default one, unless the caller may only use others. */
+function homeNamespace(): string {
+  const own = identity.value?.namespaces ?? [];
+  return own.includes("*") || own.includes("default") ? "default" : (own[0] ?? "default");
+}
+
 /** Edits a job file: a new one, or the job that `job` in the address names. */
 export function Apply() {
   const job = param("job");
@@ -183,7 +189,7 @@ export function Apply() {
         <Await of={source.error || source.of === address ? source : {}}>
           {({ text, form, version }) => (
             <Workbench
-              key={owner.value + job}
+              key={[owner.value, job].join()}
               version={version}
               original={{ name: `${name}.${form}`, text, variables: "" }}
               namespace={chosen}
