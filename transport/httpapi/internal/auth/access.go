@@ -283,17 +283,19 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	case need == Nodes:
 		return respond.Forbidden("%s is between nodes, and takes the key file's certificate alone", what)
 	case c.role == Anybody:
-		return respond.Forbidden("token %s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Name, c.token.Role)
+		return respond.Forbidden("%s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Subject(), c.token.Role)
 	case c.role == Callers:
-		return respond.Forbidden("token %s may call the job %s, and nothing else: POST /v1/jobs/%s/call?namespace=%s", c.Name, c.token.Job, c.token.Job.Name, c.token.Job.Namespace)
+		return respond.Forbidden("%s may call the job %s, and nothing else: POST /v1/jobs/%s/call?namespace=%s", c.Subject(), c.token.Job, c.token.Job.Name, c.token.Job.Namespace)
+	case c.role == Operators && need == Appliers && c.Kind == model.ActorOIDC:
+		return respond.Forbidden("%s is an operator who cannot apply or delete jobs: %s requires a group with the setting \"as\", or an admin", c.Subject(), what)
 	case c.role == Operators && need == Appliers:
-		return respond.Forbidden("token %s is an operator that applies and deletes no jobs: %s takes one that was made with --as USER, or an admin", c.Name, what)
+		return respond.Forbidden("%s is an operator that applies and deletes no jobs: %s takes one that was made with --as USER, or an admin", c.Subject(), what)
 	}
 	wanted := "an admin"
 	if need == Operators || need == Appliers {
 		wanted = "an operator or an admin"
 	}
-	return respond.Forbidden("token %s is %s: %s takes %s", c.Name, roleWithArticle(c.token.Role), what, wanted)
+	return respond.Forbidden("%s is %s: %s takes %s", c.Subject(), roleWithArticle(c.token.Role), what, wanted)
 }
 
 func roleWithArticle(role string) string {
@@ -308,7 +310,7 @@ func (c *Caller) MayChange(namespace string) error {
 	if c.role >= Admins || c.token.Covers(namespace) {
 		return nil
 	}
-	return respond.Forbidden("token %s is for the namespaces %s, not for %s", c.Name, respond.Few(c.token.Namespaces), namespace)
+	return respond.Forbidden("%s is for the namespaces %s, not for %s", c.Subject(), respond.Few(c.token.Namespaces), namespace)
 }
 
 // PassedOn returns a request as another node is to get it: with its caller's credential only

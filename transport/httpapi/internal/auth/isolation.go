@@ -36,8 +36,8 @@ func (c *Caller) MayRead(r *http.Request) error {
 	if namespace == "" || namespace == model.AllNamespaces || scope.Has(namespace) {
 		return nil
 	}
-	return respond.Forbidden("token %s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
-		c.Name, respond.Few(c.token.Namespaces), namespace)
+	return respond.Forbidden("%s is limited to the namespaces %s, and cannot use %.128q: choose one of them with --namespace",
+		c.Subject(), respond.Few(c.token.Namespaces), namespace)
 }
 
 // OfSecret serves a request only if its caller may change the secret that the path names.
@@ -61,13 +61,13 @@ func (c *Caller) mayChangeSecret(v *fsm.View, secret model.JobKey) error {
 		return nil
 	}
 	if !c.token.Isolated || c.role < Appliers {
-		return respond.Forbidden("token %s cannot change secrets: that requires an admin, or an operator that was created with --isolated and --as USER", c.Name)
+		return respond.Forbidden("%s cannot change secrets: that requires an admin, or an isolated operator with a user to run jobs as (--isolated and --as USER, or the same settings of a group)", c.Subject())
 	}
 	if err := c.MayChange(secret.Namespace); err != nil {
 		return err
 	}
 	if err := v.CheckSecretUsers(secret.Namespace, secret.Name, c.token.Users); err != nil {
-		return respond.Forbidden("only an admin can change secret %s, because it is used by something that token %s could not apply: %s", secret.Name, c.Name, err)
+		return respond.Forbidden("only an admin can change secret %s, because it is used by something that %s could not apply: %s", secret.Name, c.Subject(), err)
 	}
 	return nil
 }

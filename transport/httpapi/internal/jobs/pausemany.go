@@ -79,7 +79,7 @@ func bindingOf(r *http.Request, v *fsm.View, paused bool) (bool, error) {
 	case !binding:
 		return false, nil
 	case !caller.IsAdmin():
-		return false, respond.Forbidden("token %s cannot make a pause binding: that requires an admin", caller.Name)
+		return false, respond.Forbidden("%s cannot make a pause binding: that requires an admin", caller.Subject())
 	}
 	return true, v.Settings().CheckFeature(model.FeatureBindingPauses)
 }

@@ -19,13 +19,13 @@ type share struct {
 }
 
 // Take takes a slot for a token that is not an admin's. One token gets a quarter of the slots, and all such tokens
-// together get seven eighths. The error wraps ErrBusy.
+// together get seven eighths. token names the token or user as an error message does. The error wraps ErrBusy.
 func (s *Shares) Take(slots Slots, token string) (release func(), err error) {
 	own, all := share{slots, token}, share{slots: slots}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if limit := max(cap(slots)/4, 1); s.taken[own] >= limit {
-		return nil, fmt.Errorf("%w: token %s has %d open on this node, which is the limit for one token", ErrBusy, token, limit)
+		return nil, fmt.Errorf("%w: %s has %d open on this node, which is the limit for one token or user", ErrBusy, token, limit)
 	}
 	if s.taken[all] >= cap(slots)-cap(slots)/8 {
 		return nil, ErrBusy

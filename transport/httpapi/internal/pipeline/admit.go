@@ -46,7 +46,7 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 			a.cfg.TokenUsed(token)
 		}
 		if perSecond := a.rateOf(caller); perSecond > 0 && !a.rates.Allow(token.Name, perSecond, time.Now()) {
-			return fmt.Errorf("%w: token %s is limited to %d per second on each node", respond.ErrRate, token.Name, perSecond)
+			return fmt.Errorf("%w: %s is limited to %d per second on each node", respond.ErrRate, caller.Subject(), perSecond)
 		}
 	}
 	if !caller.Limited() {
@@ -77,7 +77,7 @@ func (a *Pipeline) rateOf(caller *auth.Caller) int {
 // Take takes one of the slots for a request. A caller that is not an admin gets only a share of them.
 func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), err error) {
 	if caller := auth.CallerOf(r); caller.Limited() {
-		return a.shares.Take(slots, caller.UsedToken().Name)
+		return a.shares.Take(slots, caller.Subject())
 	}
 	return slots.Take()
 }
