@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -81,6 +82,7 @@ func (a *app) loginTarget(cmd *cobra.Command, args []string) (string, contexts.C
 	if _, exists := file.Contexts[name]; !exists {
 		addr = cmp.Or(addr, os.Getenv(addrVariable))
 	}
+	addr = trimBrowserPath(addr)
 	named := name != ""
 	if !named {
 		name = contextForLogin(file, addr)
@@ -102,6 +104,12 @@ func (a *app) loginTarget(cmd *cobra.Command, args []string) (string, contexts.C
 	}
 	return name, target, nil
 }
+
+// browserAddress matches the address of the login page or of a view of the web UI. Its group is the cluster's address.
+var browserAddress = regexp.MustCompile(`^(https?://[^/?#]+[^?#]*?)/(?:ui(?:[/?#].*)?|login(?:[?#].*)?)$`)
+
+// trimBrowserPath returns the cluster's address if addr was copied from a browser, and otherwise addr.
+func trimBrowserPath(addr string) string { return browserAddress.ReplaceAllString(addr, "$1") }
 
 // contextForLogin chooses the context if the user has named none. addr is empty if no address is given.
 func contextForLogin(file contexts.File, addr string) string {

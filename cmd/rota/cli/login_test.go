@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -59,6 +60,7 @@ func TestLoginWithoutBrowser(t *testing.T) {
 		{"bad\n", "--addr " + addr + " --ca-file " + caFile, "wrong code"},
 		{" good\r\n", "--addr " + addr + " --ca-file " + caFile, "Commands now use context default"},
 		{"good\n", "", "Commands now use context default"},
+		{"good\n", "--addr " + addr + "/ui/", "Commands now use context default"},
 		{"good\n", "--addr 192.0.2.2", "is for another address"},
 	} {
 		var out bytes.Buffer
@@ -74,5 +76,38 @@ func TestLoginWithoutBrowser(t *testing.T) {
 	file, err := contexts.Load(path)
 	if want := (contexts.Context{Addr: addr, Token: credential, CAFile: caFile}); err != nil || file.Current != "default" || file.Contexts["default"] != want {
 		t.Errorf("stored %+v, %v", file, err)
+	}
+}
+
+func TestTrimBrowserPath(t *testing.T) {
+	for given, want := range map[string]string{
+		"https://h/ui":                        "https://h",
+		"https://h/rota/ui/jobs/web/ui?ns=a":  "https://h/rota",
+		"https://h:7700/login?next=ui%2Fjobs": "https://h:7700",
+		"https://ui/uild":                     "https://ui/uild",
+		"https://ui":                          "https://ui",
+	} {
+		if got := trimBrowserPath(given); got != want {
+			t.Errorf("%s: got %s, want %s", given, got, want)
+		}
+	}
+}
+
+func TestLogoutWarnsOfAnUnknownPerson(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var rows api.List[model.AuditRow]
+		if r.URL.Query().Get("principal") == "oidc:ann" {
+			rows.Items = make([]model.AuditRow, 1)
+		}
+		_ = json.NewEncoder(w).Encode(rows)
+	}))
+	defer server.Close()
+	for name, warns := range map[string]bool{"oidc:ann": false, "oidc:anne": true, "ci": false} {
+		var out bytes.Buffer
+		code := Main(t.Context(), New(nil, api.Version{}, nil), []string{"logout", "--addr", server.URL, "--user", name}, nil, &out, &out)
+		if code != 0 || strings.Contains(out.String(), "check the spelling") != warns {
+			t.Errorf("%s: exit code %d: %s", name, code, &out)
+		}
 	}
 }

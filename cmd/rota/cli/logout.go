@@ -2,13 +2,16 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -37,12 +40,27 @@ see "rota token revoke".`,
 			if err := client.EndSessions(cmd.Context(), which); err != nil {
 				return err
 			}
+			if isUnknownPerson(cmd.Context(), client, which.Name) {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Warning: the audit log has no change by %s, so check the spelling, including upper and lower case. "+
+					"The cluster keeps no list of people; the agents' logs have a line \"signed in\" with each name.\n", render.Clean(which.Name))
+				return a.say(cmd, which, "Ended the sessions of %s, if there were any.", render.Clean(which.Name))
+			}
 			return a.say(cmd, which, "Ended the sessions of %s.", render.Clean(cmp.Or(which.Name, "all users")))
 		}),
 	}
 	cmd.Flags().StringVar(&which.Name, "user", "", "end all sessions of the person or token with this `NAME`, as \"rota audit\" shows it")
 	cmd.Flags().BoolVar(&which.All, "all", false, "end all sessions of the cluster")
 	return cmd
+}
+
+// isUnknownPerson reports whether a name is that of a person who does not appear in the audit log. That is not an error,
+// because sessions are not stored and the person may only have read. The agent checks the names of tokens.
+func isUnknownPerson(ctx context.Context, client *api.Client, name string) bool {
+	if !strings.HasPrefix(name, model.ActorOIDC+":") {
+		return false
+	}
+	rows, err := client.Audit(ctx, api.AuditFilter{Principal: name}, api.Page{PerPage: 1}, api.Read{})
+	return err == nil && len(rows.Items) == 0
 }
 
 // logout keeps the session in its context if the cluster cannot end it, so that the command can be repeated.
