@@ -10,11 +10,13 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // What "rota doctor" needs to know of an agent, whether one runs or not. Nothing here changes anything.
@@ -32,6 +34,12 @@ func LinkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
 		link.Secure()
 	}
 	return link, nil
+}
+
+// OIDCOf returns the OIDC provider of a configuration, or nil if it has none. It reads the files that the oidc block names.
+func OIDCOf(cfg *Config) (*httpapi.OIDC, error) {
+	settings, err := (*config.Config)(cfg).SignIn()
+	return settings.OIDC, err
 }
 
 // Runs reports whether an agent holds the data dir. The error wraps fs.ErrPermission if this user may

@@ -35,6 +35,7 @@ func checks() []check {
 		{"isolation", false, checkIsolation},
 		{"podman", false, checkPodman},
 		{"job-user", true, checkJobUser},
+		{"oidc", true, checkOIDC},
 		{"service", false, checkService},
 	}
 }

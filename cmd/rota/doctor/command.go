@@ -30,8 +30,9 @@ func Command() *cobra.Command {
 		Use:   "doctor",
 		Short: "Check this machine before it joins a cluster, and its node afterwards",
 		Long: `Check this machine before it joins a cluster, and its node afterwards: settings, name, key,
-ports, the way to the other nodes and back, clock, time zones, disk, and what limits of jobs
-need. It works whether the agent runs or not, takes up to 15 seconds, and changes nothing.
+ports, the way to the other nodes and back, clock, time zones, disk, the OIDC provider, and the
+requirements of job limits. It works whether the agent runs or not, takes up to 15 seconds, and
+changes nothing.
 
 Each line is ok, warn, fail or skip, with the cure below it. Run it as root: without, some
 checks are skipped. -o json prints a list of check, result, text and cure.

@@ -98,6 +98,14 @@ func (p *Provider) discover(ctx context.Context) (*gooidc.Provider, error) {
 	return p.known.Load().Provider, nil
 }
 
+// Check reads the provider's discovery document, as a sign-in does. It cannot check the client's ID or secret.
+func (c *Config) Check(ctx context.Context) error {
+	if _, err := gooidc.NewProvider(gooidc.ClientContext(ctx, New(*c).client), c.Issuer); err != nil {
+		return fmt.Errorf("reading the discovery document of %s: %w", c.Issuer, err)
+	}
+	return nil
+}
+
 // Attempt holds the secrets of one sign-in between its start and the callback, which may reach another node.
 type Attempt struct {
 	State       string `codec:"s"`
