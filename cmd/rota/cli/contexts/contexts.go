@@ -132,7 +132,7 @@ func cause(err error) error {
 func Change(ctx context.Context, path string, change func(*File) error) error {
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return fmt.Errorf("making the folder of the contexts: %w", err)
+		return fmt.Errorf("making the directory of the contexts: %w", err)
 	}
 	unlock, err := lock(ctx, filepath.Join(dir, "contexts.lock"))
 	if err != nil {

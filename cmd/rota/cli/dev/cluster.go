@@ -246,5 +246,5 @@ func removeDir(dir string) error {
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
-	return fmt.Errorf("removing the folder of the nodes: %w", err)
+	return fmt.Errorf("removing the directory of the nodes: %w", err)
 }

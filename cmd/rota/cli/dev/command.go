@@ -67,7 +67,7 @@ The cluster needs no login. It has a throwaway key, so "rota secret put" works.`
 	flags := cmd.Flags()
 	flags.IntVar(&o.nodes, "nodes", 3, "how many nodes")
 	flags.Var((*input.DurationFlag)(&o.until), "for", "stop after this time (default: at Ctrl-C)")
-	flags.BoolVar(&o.keep, "keep", false, "keep the folder with the nodes' data and logs")
+	flags.BoolVar(&o.keep, "keep", false, "keep the directory with the nodes' data and logs")
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }

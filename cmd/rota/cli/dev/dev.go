@@ -36,7 +36,7 @@ func run(ctx context.Context, o options) (err error) {
 
 	dir, err := os.MkdirTemp("", "rota-dev-")
 	if err != nil {
-		return fmt.Errorf("making a folder for the nodes: %w", err)
+		return fmt.Errorf("making a directory for the nodes: %w", err)
 	}
 	defer func() {
 		if o.keep {

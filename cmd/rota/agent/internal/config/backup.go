@@ -49,7 +49,7 @@ func (b *backupBlock) read() (BackupConfig, error) {
 	case c.Keep < 1 || c.Keep > maxBackupKeep:
 		return c, fmt.Errorf("backup: keep = %d: want 1 to %d", c.Keep, maxBackupKeep)
 	case !filepath.IsAbs(c.Dir):
-		return c, fmt.Errorf("backup: dir = %q: want the whole path of a folder, such as /var/backups/rota", c.Dir)
+		return c, fmt.Errorf("backup: dir = %q: want the whole path of a directory, such as /var/backups/rota", c.Dir)
 	}
 	return c, nil
 }

@@ -89,10 +89,16 @@ type Config struct {
 	Dev bool
 	// AuditLog writes each row of the cluster's audit to the log, as a line of JSON.
 	AuditLog bool
+	// File is the configuration file, if there is one. FileSettings maps each flag whose value came from that file to the
+	// name of its setting.
+	File         string
+	FileSettings map[string]string
 }
 
 // Complete fills in defaults and refuses what cannot work.
-func (c *Config) Complete() error {
+func (c *Config) Complete() error { return c.blameFile(c.complete()) }
+
+func (c *Config) complete() error {
 	if c.Name == "" {
 		host, err := os.Hostname()
 		if err != nil {
@@ -107,7 +113,7 @@ func (c *Config) Complete() error {
 		return fmt.Errorf("%w: --name: %w", ErrBadConfig, err)
 	}
 	if c.DataDir == "" {
-		return fmt.Errorf("%w: --data-dir is missing: give the folder for this node's state, or --dev for a throw-away node", ErrBadConfig)
+		return fmt.Errorf("%w: --data-dir is missing: give the directory for this node's state, or --dev for a throw-away node", ErrBadConfig)
 	}
 	dir, err := filepath.Abs(c.DataDir)
 	if err != nil {
@@ -115,7 +121,7 @@ func (c *Config) Complete() error {
 	}
 	c.DataDir = dir
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: --data-dir %s is a file: want a folder", ErrBadConfig, dir)
+		return fmt.Errorf("%w: --data-dir %s is a file: want a directory", ErrBadConfig, dir)
 	}
 	if err := c.completeAddresses(); err != nil {
 		return err
@@ -298,7 +304,7 @@ func (c *Config) OutputDir() string { return filepath.Join(c.DataDir, "output") 
 func (c *Config) level() (slog.Level, error) {
 	var level slog.Level
 	if err := level.UnmarshalText([]byte(c.LogLevel)); err != nil {
-		return 0, fmt.Errorf("%w: --log-level %q: want debug, info, warn or error", ErrBadConfig, c.LogLevel)
+		return 0, c.blameFile(fmt.Errorf("%w: --log-level %q: want debug, info, warn or error", ErrBadConfig, c.LogLevel))
 	}
 	return level, nil
 }

@@ -55,7 +55,7 @@ type configFile struct {
 // AddFlags adds the flags that set the fields of a Config, with their defaults.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Name, "name", "", "the node's name, unique in the cluster (default: the host name)")
-	f.StringVar(&c.DataDir, "data-dir", "", "folder for this node's state")
+	f.StringVar(&c.DataDir, "data-dir", "", "directory for this node's state")
 	f.StringVar(&c.Bind, "bind", "127.0.0.1", "`IP` to listen on")
 	f.StringVar(&c.Advertise, "advertise", "", "`IP` that the other nodes reach (default: --bind)")
 	f.IntVar(&c.HTTPPort, "http-port", DefaultHTTPPort, "port of the API and of calls between nodes")
@@ -87,7 +87,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "up to how many jobs each has metrics of its own; with more, each group has")
 	f.StringVar(&c.Metrics.GroupLabel, "metrics-group-label", "", "`KEY` of the label of jobs that divides a namespace into groups, in metrics (default: a namespace is one group)")
-	f.BoolVar(&c.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary folder")
+	f.BoolVar(&c.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary directory")
 }
 
 // LoadFile reads an HCL file into the configuration. What was given as a flag
@@ -98,6 +98,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 		return err
 	}
 	given := flags.Changed
+	c.File, c.FileSettings = path, f.settingsUsed(given)
 	take(&c.Name, f.Name, given("name"))
 	take(&c.DataDir, f.DataDir, given("data-dir"))
 	take(&c.Bind, f.Bind, given("bind"))

@@ -31,7 +31,7 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	case c.HTTPCert == "" || c.HTTPKey == "":
 		return nil, nil, fmt.Errorf("%w: --http-cert and --http-key belong together: give both", ErrBadConfig)
 	case keys == nil:
-		return nil, nil, fmt.Errorf("%w: --http-cert needs a key file: make one with \"rota keygen\"", ErrBadConfig)
+		return nil, nil, c.blameFile(fmt.Errorf("%w: --http-cert needs a key file: make one with \"rota keygen\"", ErrBadConfig))
 	}
 	certificate, err := tls.LoadX509KeyPair(c.HTTPCert, c.HTTPKey)
 	if err != nil {

@@ -74,8 +74,8 @@ some of its nodes ran an old version.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&r.cfg.DataDir, "data-dir", "", "folder of the stopped agent's state")
-	f.StringVar(&r.file, "config", "", "take the folder and the key file from this `FILE` of the agent's settings")
+	f.StringVar(&r.cfg.DataDir, "data-dir", "", "directory of the stopped agent's state")
+	f.StringVar(&r.file, "config", "", "take the directory and the key file from this `FILE` of the agent's settings")
 	f.StringVar(&r.cfg.KeyFile, "key-file", "", config.KeyFileUsage)
 	f.StringArrayVar(&r.survivors, "survivor", nil, "`LINE` that this command prints on another survivor; repeatable")
 	f.StringArrayVar(&r.lost, "lost", nil, "`NODE` that is gone for good, with its disk; repeatable")
