@@ -19,8 +19,8 @@ func few(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// subjectOf returns what a command that was applied has changed, for the audit; "" if people
-// do not give such commands.
+// subjectOf names the object that an applied command has changed, for the audit log. It returns "" for commands that
+// users do not issue.
 func subjectOf(v *View, command any) string {
 	switch cmd := command.(type) {
 	case *model.PutJobs:

@@ -71,7 +71,7 @@ func (v *View) Quotas() iter.Seq[*model.Quota] {
 	return scan[model.Quota](v, tableQuotas, indexID, nil)
 }
 
-// QuotaUsage returns what a namespace uses, whether or not it has a quota.
+// QuotaUsage returns the current usage of a namespace, whether or not it has a quota.
 func (v *View) QuotaUsage(namespace string) model.QuotaUsage {
 	return model.QuotaUsage{Weight: v.HeldWeight(namespace), Jobs: v.jobsIn(namespace), Waiting: v.waitingIn(namespace)}
 }

@@ -12,7 +12,7 @@ import (
 // Clients must expect that of an idle connection anyway. Without eviction, anyone who can reach the port could lock
 // the admins out by holding connections open.
 
-// connUse says what an HTTP connection is being used for. The mutex of its connSet guards it.
+// connUse records the current use of an HTTP connection. The mutex of its connSet guards it.
 type connUse struct {
 	// serving counts the requests in progress that must not be interrupted.
 	serving int

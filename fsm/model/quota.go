@@ -23,7 +23,7 @@ type QuotaLimits struct {
 	MaxPriority *int `codec:"p,omitempty" json:"max_priority,omitempty"`
 }
 
-// QuotaUsage is what a namespace currently uses of each limit.
+// QuotaUsage holds a namespace's current usage of each limit.
 type QuotaUsage struct {
 	Weight  int `json:"weight"`
 	Jobs    int `json:"jobs"`
