@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/url"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -23,6 +24,7 @@ func (s *Sender) open(n *model.Notification) (opened *model.Notification, values
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
 			return nil, nil, fmt.Errorf("the url %s is none, once the secrets stand in it: want a form such as https://host/path", n.Target.URL)
 		}
+		values = append(values, mask.New(values).URLParts(target.URL)...)
 		values = append(values, u.RequestURI(), u.Path)
 		if target.To() != n.Target.To() {
 			values = append(values, u.Hostname())
