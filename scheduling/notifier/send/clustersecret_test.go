@@ -11,7 +11,7 @@ import (
 
 func TestErrorOfANotifyBlockHidesPartsOfASecret(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.Error(w, "unknown key "+r.URL.Query().Get("key"), http.StatusForbidden)
+		http.Error(w, "unknown key "+r.URL.Query().Get("key")+" in the query", http.StatusForbidden)
 	}))
 	defer server.Close()
 	r := newRig(t, "webhook")
