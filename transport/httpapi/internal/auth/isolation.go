@@ -61,7 +61,8 @@ func (c *Caller) mayChangeSecret(v *fsm.View, secret model.JobKey) error {
 		return nil
 	}
 	if !c.token.Isolated || c.role < Appliers {
-		return respond.Forbidden("%s cannot change secrets: that requires an admin, or an isolated operator with a user to run jobs as (--isolated and --as USER, or the same settings of a group)", c.Subject())
+		return respond.Forbidden("%s cannot change secrets: that requires an admin, or an isolated operator with a user to run jobs as "+
+			"(--isolated and --as USER, or the same settings of a group)", c.Subject())
 	}
 	if err := c.MayChange(secret.Namespace); err != nil {
 		return err
