@@ -16,7 +16,7 @@ const maxProviderError = 300
 // warning, because jobs and tokens do not depend on it.
 func checkOIDC(ctx context.Context, m *machine) []Finding {
 	if m.cfg.OIDC == nil {
-		return nil
+		return []Finding{ok("none: this node has no oidc block")}
 	}
 	provider, err := agent.OIDCOf(&m.cfg)
 	if errors.Is(err, fs.ErrPermission) && !m.root {
