@@ -45,7 +45,7 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 }
 
 func newDecoder(opt Options, work int) *decoder {
-	report := &reporter{detach: opt.Limits.ParsedTokens > 0}
+	report := &reporter{detach: opt.Limits.HeldTokens > 0}
 	d := &decoder{
 		namespace:  cmp.Or(opt.Namespace, model.DefaultNamespace),
 		seen:       make(map[model.JobKey]hcl.Range),
@@ -58,8 +58,8 @@ func newDecoder(opt Options, work int) *decoder {
 		env:        newEnv(report, work),
 		namespaces: make(map[string]hcl.Range),
 	}
-	d.env.noInputs, d.env.generated.limit = opt.NoInputs, opt.Limits.GeneratedBlocks
-	d.sectionTokens = max(opt.Limits.ParsedTokens/sectionsInLimit, 1)
+	d.env.noInputs, d.env.memory.limit = opt.NoInputs, opt.Limits.HeldTokens
+	d.sectionTokens = max(opt.Limits.HeldTokens/sectionsInLimit, 1)
 	return d
 }
 
@@ -93,11 +93,9 @@ type decoder struct {
 	namespaces map[string]hcl.Range
 
 	limits         Limits
-	tasks          int  // in the jobs so far
 	inSections     bool // whether the files are read in two passes; see file.go
 	sectionTokens  int  // the usual size of a section
-	keptTokens     int  // those of the inputs, and those that the first pass has kept
-	deferredTokens int  // the most that the first pass has deferred of any one section
+	generatedAtTop int  // the top-level blocks that dynamic blocks have generated in the current file
 }
 
 // decode reads the sources one after the other, or, where some may declare what
@@ -192,12 +190,12 @@ const unreadable = "Unreadable file"
 
 // read reads the jobs of one source.
 func (d *decoder) read(f file) {
+	d.env.memory.generated, d.generatedAtTop = 0, 0
 	if isJSON(f.src) {
 		d.readJSON(f.src)
 		return
 	}
 	start := fileStart(f.src)
-	d.env.generated.count = 0
 	top := openBody(d.env, d.env.root, f.src.Bytes, "", fileSchema, f.body, start)
 	if len(f.body.Blocks) == 0 && top.ok() {
 		d.reportNoJobs(start, "in this file")
@@ -207,9 +205,9 @@ func (d *decoder) read(f file) {
 		d.report.errorf(unused[0].DefRange, "Defaults without jobs", "Defaults hold for the jobs of their own file, and this one has none. "+
 			`For all jobs of a namespace, put them into a block: namespace %q { defaults { … } }.`, d.namespace)
 	}
-	generatedAtTop := d.env.generated.count
+	d.generatedAtTop = d.env.memory.generated
 	for _, block := range top.blocks {
-		d.env.generated.count = generatedAtTop
+		d.env.memory.generated = d.generatedAtTop
 		switch block = d.load(f, block); block.Type {
 		case namespaceBlock:
 			d.namespaceDefaults(top, block)
@@ -230,7 +228,7 @@ func (d *decoder) read(f file) {
 
 // countJob returns false if no further job may be decoded.
 func (d *decoder) countJob(at hcl.Range) bool {
-	if d.tooManyTasks() {
+	if d.env.memory.reported {
 		return false
 	}
 	if d.jobs++; d.jobs > MaxJobs {

@@ -70,7 +70,10 @@ func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (bloc
 	if f.kind != "" { // Top-level blocks are decoded one at a time, so their contents do not add up.
 		blocksPerTurn += staticBlocks(content)
 	}
-	blocks, ok = d.turns(block, content, name, each, blocksPerTurn)
+	if !f.env.countGenerated(blocksPerTurn*each.LengthInt(), block.DefRange()) {
+		return nil, false
+	}
+	blocks, ok = d.turns(block, content, name, each)
 	if f.scopes == nil {
 		f.scopes = d.scopes
 	} else {
@@ -80,7 +83,7 @@ func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (bloc
 }
 
 // turns makes a block for each element.
-func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name string, each cty.Value, blocksPerTurn int) (blocks hclsyntax.Blocks, ok bool) {
+func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name string, each cty.Value) (blocks hclsyntax.Blocks, ok bool) {
 	defer func() {
 		if fault := recover(); fault != nil {
 			blocks, ok = nil, false
@@ -90,7 +93,6 @@ func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name str
 	outside := f.scope
 	defer func() { f.scope = outside }()
 	f.scopes = map[*hclsyntax.Body]*scope{}
-	f.env.generated.add(blocksPerTurn*each.LengthInt(), block.DefRange())
 	for it := each.ElementIterator(); it.Next(); {
 		f.env.meter.spend(turnCost+content.EndRange.End.Byte-content.SrcRange.Start.Byte, block.DefRange())
 		key, value := it.Element()

@@ -13,12 +13,12 @@ import (
 type env struct {
 	report *reporter
 	// noInputs is that of Options.
-	noInputs  bool
-	meter     *meter
-	generated blockCounter
-	root      *scope
-	vars      map[string]cty.Value
-	locals    map[string]cty.Value
+	noInputs bool
+	meter    *meter
+	memory   memory
+	root     *scope
+	vars     map[string]cty.Value
+	locals   map[string]cty.Value
 	// failedVars and failedLocals have no value, which was reported.
 	failedVars, failedLocals map[string]bool
 	// localBlocks are the declared local values, those without a value yet too.

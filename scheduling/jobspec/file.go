@@ -21,12 +21,8 @@ type file struct {
 	deferred map[hcl.Body]section
 }
 
-const (
-	// sectionsInLimit is the ratio of Limits.ParsedTokens to the usual size of a section.
-	sectionsInLimit = 20
-	// headerTokens is the memory that the header of a deferred block takes, counted in tokens.
-	headerTokens = 3
-)
+// sectionsInLimit is the ratio of Limits.HeldTokens to the usual size of a section.
+const sectionsInLimit = 40
 
 // Parse reads the syntax of a file in HCL, within the limits of job files. The agent's
 // configuration is such a file, too.
@@ -56,6 +52,8 @@ func checkSize(src Source) *hcl.Diagnostic {
 func (d *decoder) open(src Source) {
 	f := file{src: src, body: &hclsyntax.Body{}}
 	switch problem := checkSize(src); {
+	case d.env.memory.reported:
+		return
 	case isJSON(src):
 	case problem != nil:
 		d.syntaxProblems(src, problem)
@@ -105,20 +103,20 @@ func (d *decoder) syntaxProblems(src Source, diags ...*hcl.Diagnostic) {
 // openSections is the first pass over a file. It stops at the first section that has an error.
 func (d *decoder) openSections(f *file) bool {
 	f.body.Attributes, f.deferred = hclsyntax.Attributes{}, map[hcl.Body]section{}
+	held := &d.env.memory
 	for start := hcl.InitialPos; start.Byte < len(f.src.Bytes); {
-		s, tokens, fits := nextSection(f.src, start, d.sectionTokens, d.limits.ParsedTokens-d.keptTokens)
-		if !fits {
-			d.reportTooMuchSyntax(s)
-			return false
+		// A section may always have the usual size, because many tiny ones would take too much time.
+		s, tokens, fits := nextSection(f.src, start, d.sectionTokens, max(held.limit-held.kept-held.tasks*taskTokens, d.sectionTokens))
+		if fits {
+			body := d.parse(s)
+			if body == nil {
+				return false
+			}
+			kept := min(tokens, f.keep(body))
+			held.kept, held.deferred = held.kept+kept, max(held.deferred, tokens-kept)
 		}
-		body := d.parse(s)
-		if body == nil {
-			return false
-		}
-		kept := min(tokens, f.keep(body))
-		d.keptTokens, d.deferredTokens = d.keptTokens+kept, max(d.deferredTokens, tokens-kept)
-		if d.keptTokens+d.deferredTokens > d.limits.ParsedTokens { // The second pass would exceed the limit.
-			d.reportTooMuchSyntax(s)
+		if !fits || held.exceeded() {
+			held.refuse(d.report, hcl.Range{Filename: f.src.Name, Start: start, End: start})
 			return false
 		}
 		start = s.after()

@@ -39,9 +39,17 @@ func checkShape(src Source) *hcl.Diagnostic {
 			Subject:  fileStart(src).Ptr(),
 		}
 	}
-	tokens, _ := hclsyntax.LexConfig(src.Bytes, src.Name, hcl.InitialPos)
+	tokens, comment := wholeOf(src).lex()
 	if problem := checkCharacters(src, tokens); problem != nil {
 		return problem
+	}
+	if comment != nil {
+		return &hcl.Diagnostic{
+			Severity: hcl.DiagError,
+			Summary:  "Unclosed comment",
+			Detail:   "A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.",
+			Subject:  comment,
+		}
 	}
 	g := &guard{}
 	for i := range tokens {
@@ -57,7 +65,7 @@ func checkShape(src Source) *hcl.Diagnostic {
 	return nil
 }
 
-// CountTokens returns an upper bound on the tokens in the sources, without parsing them. The memory that a parser needs
+// CountTokens estimates the tokens in the sources from above, without parsing them. The memory that a parser needs
 // depends on that number far more than on the size of the text: HCL takes up to 450 bytes for each token.
 func CountTokens(sources ...Source) (n int) {
 	for _, src := range sources {
@@ -66,19 +74,24 @@ func CountTokens(sources ...Source) (n int) {
 	return n
 }
 
-// tokensAtMost returns a number that a text's tokens cannot pass, without lexing
-// it: its words, and each byte that is no part of a word.
+// tokensAtMost estimates the tokens of a text from above, without lexing it. It counts the words, the numbers, and each
+// other byte except blanks and the CR of a CRLF. Only a string that consists of blanks has a token that is not counted.
 func tokensAtMost(text []byte) int {
-	n, inWord := 0, false
-	for _, c := range text {
-		word := c == '_' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z'
-		space := c == ' ' || c == '\t' || c == '\r'
-		if !space && !(word && inWord) {
+	n, inWord, inNumber := 0, false, false
+	for i, c := range text {
+		letter, digit := c == '_' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z', '0' <= c && c <= '9'
+		continues := inWord && (letter || digit) || inNumber && digit
+		if !continues && !isBlankAt(text, i) {
 			n++
 		}
-		inWord = word
+		inWord = letter || inWord && digit
+		inNumber = digit && !inWord
 	}
 	return n
+}
+
+func isBlankAt(text []byte, i int) bool {
+	return text[i] == ' ' || text[i] == '\t' || text[i] == '\r' && i+1 < len(text) && text[i+1] == '\n'
 }
 
 // guard walks the tokens of a file.

@@ -13,68 +13,86 @@ type Limits struct {
 	// Tokens limits the result of CountTokens for all sources and inputs together. It does not apply to a single source
 	// in JSON, whose decoder has its own limit.
 	Tokens int
-	// ParsedTokens limits the tokens whose syntax is in memory at one time: those of one top-level block, and those of
-	// all inputs, variables, local values, defaults and top-level dynamic blocks.
-	ParsedTokens int
-	// GeneratedBlocks limits the blocks that dynamic blocks generate within one top-level block, together with the
-	// top-level blocks that they generate in its file.
-	GeneratedBlocks int
-	// Tasks limits the tasks of all jobs together.
-	Tasks int
+	// HeldTokens limits what is in memory at one time, counted in tokens: the syntax of the largest top-level block and
+	// of all inputs, variables, local values, defaults and top-level dynamic blocks, the headers of the other top-level
+	// blocks, the decoded tasks, and the blocks that dynamic blocks have generated for the current job.
+	HeldTokens int
 }
 
-const parseLocallyHint = `Send less at once, or use "rota apply", which parses the files on your machine.`
+// These constants are the memory of other things than syntax, counted in tokens.
+const (
+	headerTokens    = 3
+	taskTokens      = 5
+	generatedTokens = 12
+)
+
+const (
+	filesTooLarge    = "Files too large"
+	parseLocallyHint = `Send fewer jobs at once, or use "rota apply", which parses files of up to 1 MiB each on your machine.`
+)
+
+// memory applies Limits.HeldTokens.
+type memory struct {
+	limit int
+	// kept counts the tokens of the inputs, and those that the first pass has kept.
+	kept int
+	// deferred is the largest number of tokens that the first pass has deferred of any one section.
+	deferred int
+	// tasks counts the decoded tasks, and generated the generated blocks that are still in use.
+	tasks, generated int
+	reported         bool
+}
+
+func (m *memory) exceeded() bool {
+	return m.limit > 0 && m.kept+m.deferred+m.tasks*taskTokens+m.generated*generatedTokens > m.limit
+}
+
+// refuse reports that the limit is exceeded at a place. Only the first call has an effect.
+func (m *memory) refuse(report *reporter, at hcl.Range) {
+	if !m.reported {
+		report.errorf(at, filesTooLarge, "A node holds at most %d words and symbols of a request at one time. The largest block, all "+
+			"variables, local values and defaults, and %d for each task count toward that limit. It is exceeded here, or this block "+
+			"lacks its closing brace. %s", m.limit, taskTokens, parseLocallyHint)
+	}
+	m.reported = true
+}
 
 // checkTokens applies the limits that need no parsing, and decides whether the sources are parsed in sections.
 func (d *decoder) checkTokens(sources []Source, inputs []Input) bool {
 	if d.limits == (Limits{}) || len(sources) == 1 && len(inputs) == 0 && isJSON(sources[0]) {
 		return true
 	}
+	held := &d.env.memory
 	for _, input := range inputs {
-		d.keptTokens += CountTokens(input.Source)
+		held.kept += CountTokens(input.Source)
 	}
-	total := d.keptTokens + CountTokens(sources...)
-	d.inSections = d.limits.ParsedTokens > 0 && total > d.sectionTokens
+	total := held.kept + CountTokens(sources...)
+	d.inSections = held.limit > 0 && total > d.sectionTokens
 	refuse := func(what string, n, limit int) bool {
 		if limit <= 0 || n <= limit {
 			return false
 		}
-		d.refuseAll("Files too large", fmt.Sprintf("The %s have %d words and symbols, and a node parses at most %d in one request. %s",
+		d.refuseAll(filesTooLarge, fmt.Sprintf("The %s have %d words and symbols, and a node parses at most %d in one request. %s",
 			what, n, limit, parseLocallyHint))
 		return true
 	}
-	return !refuse("files", total, d.limits.Tokens) && !refuse("values of the variables", d.keptTokens, d.limits.ParsedTokens)
+	return !refuse("files", total, d.limits.Tokens) && !refuse("values of the variables", held.kept, held.limit)
 }
 
-// countTasks adds the tasks of a job to the total, and reports the job that exceeds the limit.
+// countTasks adds the tasks of a decoded job to the total. They take the place of the blocks that were generated for it.
 func (d *decoder) countTasks(n int, at hcl.Range) {
-	if d.tasks += n; d.tooManyTasks() {
-		d.report.errorf(at, "Too many tasks", "A node accepts at most %d tasks in one request. Send fewer jobs at once.", d.limits.Tasks)
+	held := &d.env.memory
+	if held.tasks, held.generated = held.tasks+n, d.generatedAtTop; held.exceeded() {
+		held.refuse(d.report, at)
 	}
 }
 
-func (d *decoder) tooManyTasks() bool { return d.limits.Tasks > 0 && d.tasks > d.limits.Tasks }
-
-const blockTooLarge = "Block too large"
-
-func (d *decoder) reportTooMuchSyntax(s section) {
-	d.report.errorf(hcl.Range{Filename: s.src.Name, Start: s.start, End: s.start}, blockTooLarge,
-		"A node parses at most %d words and symbols for one block and all variables, local values and defaults together. "+
-			"The block that begins here exceeds that limit, or lacks its closing brace. %s", d.limits.ParsedTokens, parseLocallyHint)
-}
-
-// blockCounter applies Limits.GeneratedBlocks.
-type blockCounter struct{ limit, count int }
-
-// add counts n blocks, and ends the evaluation if there are too many.
-func (c *blockCounter) add(n int, at hcl.Range) {
-	switch c.count += n; {
-	case c.limit <= 0 || c.count <= c.limit:
-	case c.count-n > c.limit:
-		panic(&abort{}) // It has been reported.
-	default:
-		stop(at, blockTooLarge, "A node generates at most %d blocks for one job. %s", c.limit, parseLocallyHint)
+// countGenerated adds n blocks that a dynamic block is about to generate, and reports whether they fit.
+func (e *env) countGenerated(n int, at hcl.Range) bool {
+	if e.memory.generated += n; e.memory.exceeded() {
+		e.memory.refuse(e.report, at)
 	}
+	return !e.memory.reported
 }
 
 // staticBlocks returns the number of blocks within a body at any depth, without the contents of dynamic blocks.

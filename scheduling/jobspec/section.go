@@ -19,6 +19,23 @@ func wholeOf(src Source) section { return section{src, hcl.InitialPos, len(src.B
 
 func (s section) text() []byte { return s.src.Bytes[s.start.Byte:s.end] }
 
+// lex returns the tokens of a section. If the section ends within a comment, the last token before the end is that
+// comment, and openComment is the place of its first two characters.
+//
+// HCL's lexer reads to the end of the text for each "/*" that is not closed, and then treats it as code, which takes
+// quadratic time. lex therefore closes such a comment first.
+func (s section) lex() (_ hclsyntax.Tokens, openComment *hcl.Range) {
+	text := s.text()
+	if last := bytes.LastIndex(text, []byte("/*")); last >= 0 && !bytes.Contains(text[last+2:], []byte("*/")) {
+		tokens, _ := hclsyntax.LexConfig(slices.Concat(text, []byte(" */")), s.src.Name, s.start)
+		if t := tokens[len(tokens)-2]; t.Type == hclsyntax.TokenComment && bytes.HasPrefix(t.Bytes, []byte("/*")) {
+			return tokens, part(t.Range, 0, 2).Ptr()
+		}
+	}
+	tokens, _ := hclsyntax.LexConfig(text, s.src.Name, s.start)
+	return tokens, nil
+}
+
 // check applies checkShape to a section that starts at the beginning of a line.
 func (s section) check() *hcl.Diagnostic {
 	problem := checkShape(Source{Name: s.src.Name, Bytes: s.text()})
@@ -47,29 +64,29 @@ func (s section) parse() (*hcl.File, hcl.Diagnostics) {
 }
 
 // nextSection returns the section that begins at start, and the number of its tokens. It takes as many top-level blocks
-// as fit into size tokens, but at least one. fits is false if that block has more than limit tokens.
+// as fit into size tokens, but at least one. fits is false if that block has more than limit tokens. limit must not be
+// less than size.
 //
 // Even the tokens of a large file take too much memory, so nextSection lexes only a window, which grows until it
 // contains the end of a block.
 func nextSection(src Source, start hcl.Pos, size, limit int) (_ section, tokens int, fits bool) {
 	window := section{src, start, start.Byte}
-	for step := size; tokens <= limit; step = max(size, min(2*step, limit/4)) {
+	for step := size; ; step = min(4*step, max(limit-tokens, 10*size)) {
 		window.end = skipTokens(src.Bytes, window.end, step)
-		lexed, _ := hclsyntax.LexConfig(window.text(), src.Name, start)
+		lexed, _ := window.lex()
 		tokens = len(lexed)
-		if window.end == len(src.Bytes) && tokens <= min(size, limit) {
+		atEnd := window.end == len(src.Bytes)
+		if atEnd && tokens <= size {
 			return window, tokens, true
 		}
-		if n := boundary(src, lexed, min(size, limit)); n > 0 {
-			window.end, tokens = lexed[n-1].Range.End.Byte, n
-		} else if window.end < len(src.Bytes) {
-			continue
+		if n := boundary(src, lexed, size); n > 0 {
+			window.end = lexed[n-1].Range.End.Byte
+			return window, n, n <= limit
 		}
-		if tokens <= limit {
-			return window, tokens, true
+		if atEnd || tokens > limit {
+			return window, tokens, tokens <= limit
 		}
 	}
-	return window, tokens, false
 }
 
 // after returns the position that follows a section which ends with a line.
@@ -101,10 +118,6 @@ func boundary(src Source, tokens hclsyntax.Tokens, size int) (found int) {
 			depth++
 		case hclsyntax.TokenCBrace, hclsyntax.TokenCBrack, hclsyntax.TokenCParen, hclsyntax.TokenCQuote, hclsyntax.TokenCHeredoc:
 			depth = max(depth-1, 0)
-		case hclsyntax.TokenSlash:
-			if bytes.HasPrefix(src.Bytes[t.Range.End.Byte:], []byte("*")) {
-				return found // This comment ends beyond the window, so its text was lexed as code.
-			}
 		case hclsyntax.TokenNewline, hclsyntax.TokenComment:
 			if depth == 0 && bytes.HasSuffix(t.Bytes, []byte("\n")) && canStartSection(src.Bytes[t.Range.End.Byte:]) {
 				found = i + 1

@@ -9,11 +9,12 @@ import (
 	"testing"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
 // decodeInSections decodes a source in sections of about size tokens, without a limit on the size of a block.
 func decodeInSections(src Source, size int) (Content, hcl.Diagnostics) {
-	d := newDecoder(Options{Limits: Limits{ParsedTokens: maxTokens}}, testWork)
+	d := newDecoder(Options{Limits: Limits{HeldTokens: maxTokens}}, testWork)
 	d.sectionTokens = size
 	return d.run([]Source{src}, nil)
 }
@@ -85,28 +86,31 @@ func TestLimitsOfAServer(t *testing.T) {
 			" content {\n command = \"x\"\n retry { attempts = 2 }\n }\n }\n}\n", name, tasks)
 	}
 	const jsonJobs = `{"jobs":[{"name":"%s","tasks":[{"name":"a","command":"x"},{"name":"b","command":"x"}]}]}`
-	parsed := Limits{ParsedTokens: 1000}
+	parsed := Limits{HeldTokens: 1000}
 	for name, c := range map[string]struct {
 		files  []string
 		value  string
 		limits Limits
 		want   string
 	}{
-		"many small blocks":       {files: []string{manyJobs(100)}, limits: parsed},
-		"many words in a string":  {files: []string{"job \"a\" {\n task \"t\" {\n driver = \"shell\"\n command = \"" + strings.Repeat("a ", 3000) + "\"\n }\n}\n"}, limits: parsed},
-		"a large block":           {files: []string{long(500) + manyJobs(2)}, limits: parsed, want: blockTooLarge},
-		"a missing brace":         {files: []string{"job \"a\" {\n" + manyJobs(100)}, limits: parsed, want: blockTooLarge},
-		"locals that add up":      {files: []string{list("a", 300), list("b", 300), manyJobs(1)}, limits: parsed, want: blockTooLarge},
-		"a block and then locals": {files: []string{long(300) + list("a", 300)}, limits: parsed, want: blockTooLarge},
-		"headers that add up":     {files: []string{strings.Repeat("a {}\n", 1000)}, limits: parsed, want: blockTooLarge},
-		"a large value":           {files: []string{manyJobs(1)}, value: strings.Repeat("1,", 600), limits: parsed, want: "Files too large"},
-		"too many tokens":         {files: []string{manyJobs(100)}, limits: Limits{Tokens: 1000}, want: "Files too large"},
-		"generated in two jobs":   {files: []string{generated("a", 5) + generated("b", 5)}, limits: Limits{GeneratedBlocks: 10}},
-		"too many generated":      {files: []string{generated("a", 6)}, limits: Limits{GeneratedBlocks: 10}, want: blockTooLarge},
-		"enough tasks":            {files: []string{manyJobs(10)}, limits: Limits{Tasks: 10}},
-		"too many tasks":          {files: []string{manyJobs(20)}, limits: Limits{Tasks: 10}, want: "Too many tasks"},
+		"many small blocks":        {files: []string{manyJobs(100)}, limits: parsed},
+		"a long comment":           {files: []string{"/*\n" + manyJobs(100) + "*/\n" + manyJobs(1)}, limits: parsed},
+		"unclosed comments":        {files: []string{strings.Repeat("/* ", 100_000)}, limits: Limits{HeldTokens: 600_000}, want: "Unclosed comment"},
+		"carriage returns":         {files: []string{strings.Repeat("\r", 2000)}, limits: parsed, want: filesTooLarge},
+		"blank lines at the limit": {files: []string{list("a", 490) + strings.Repeat("\n", 2000)}, limits: parsed, want: filesTooLarge},
+		"many words in a string":   {files: []string{"job \"a\" {\n task \"t\" {\n driver = \"shell\"\n command = \"" + strings.Repeat("a ", 3000) + "\"\n }\n}\n"}, limits: parsed},
+		"a large block":            {files: []string{long(500) + manyJobs(2)}, limits: parsed, want: filesTooLarge},
+		"a missing brace":          {files: []string{"job \"a\" {\n" + manyJobs(100)}, limits: parsed, want: filesTooLarge},
+		"locals that add up":       {files: []string{list("a", 300), list("b", 300), manyJobs(1)}, limits: parsed, want: filesTooLarge},
+		"a block and then locals":  {files: []string{long(300) + list("a", 300)}, limits: parsed, want: filesTooLarge},
+		"headers that add up":      {files: []string{strings.Repeat("a {}\n", 1000)}, limits: parsed, want: filesTooLarge},
+		"a large value":            {files: []string{manyJobs(1)}, value: strings.Repeat("1,", 600), limits: parsed, want: filesTooLarge},
+		"too many tokens":          {files: []string{manyJobs(100)}, limits: Limits{Tokens: 1000}, want: filesTooLarge},
+		"generated in two jobs":    {files: []string{generated("a", 25) + generated("b", 25)}, limits: parsed},
+		"too many generated":       {files: []string{generated("a", 50)}, limits: parsed, want: filesTooLarge},
+		"too many tasks":           {files: []string{manyJobs(150)}, limits: parsed, want: filesTooLarge},
 		"too many tasks in JSON": {
-			files: []string{fmt.Sprintf(jsonJobs, "a"), fmt.Sprintf(jsonJobs, "b"), fmt.Sprintf(jsonJobs, "c")}, limits: Limits{Tasks: 3}, want: "Too many tasks",
+			files: []string{fmt.Sprintf(jsonJobs, "a"), fmt.Sprintf(jsonJobs, "b"), fmt.Sprintf(jsonJobs, "c")}, limits: Limits{HeldTokens: 15}, want: filesTooLarge,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -139,10 +143,20 @@ func TestSectionsReleaseTheirSyntax(t *testing.T) {
 	}
 	before, during := liveHeap(), 0
 	Decode([]Source{{Name: "f", Bytes: text.Bytes()}}, Options{
-		Limits:   Limits{ParsedTokens: 20_000},
+		Limits:   Limits{HeldTokens: 20_000},
 		ReadFile: func(string, string) ([]byte, error) { during = liveHeap(); return nil, nil },
 	})
 	if during == 0 || during-before > 20*text.Len() {
 		t.Errorf("%d bytes are live while a file of %d bytes is decoded", during-before, text.Len())
+	}
+}
+
+func TestCountTokensIsAnUpperBound(t *testing.T) {
+	for _, unit := range []string{"\r", "\r\n", "1a ", "1e1e ", "1.5_ ", "a1 ", "\x00", "é ", `"${a} ${a}"`} {
+		src := Source{Bytes: []byte(strings.Repeat(unit, 10))}
+		tokens, _ := hclsyntax.LexConfig(src.Bytes, "", hcl.InitialPos)
+		if got, want := CountTokens(src), len(tokens)-1; got < want {
+			t.Errorf("%q: counted %d of %d tokens", unit, got, want)
+		}
 	}
 }

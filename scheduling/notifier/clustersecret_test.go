@@ -91,7 +91,7 @@ func TestASecretThatIsNoURL(t *testing.T) {
 		defer r.lead()()
 		r.end("j")
 		r.after(time.Millisecond)
-		if text := r.lastErrors(); !strings.Contains(text, "the url ${secrets.hook} is none") || strings.Contains(text, "s3cret") {
+		if text := r.lastErrors(); !strings.Contains(text, "the url ${secrets.hook} is not valid") || strings.Contains(text, "s3cret") {
 			t.Errorf("it says %s", text)
 		}
 	})

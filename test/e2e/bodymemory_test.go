@@ -19,9 +19,8 @@ const (
 	mib       = 1 << 20
 	bodyLimit = 16 * mib
 	fileLimit = 4 * mib
-	// blockLimit and importLimit are the sizes of the largest block and import, if each byte is a word or symbol.
-	blockLimit  = 300_000 - 10
-	importLimit = 600_000 - 10
+	// tokenLimit is the size of the largest block or import, if each byte is a word or symbol.
+	tokenLimit = 600_000 - 20
 )
 
 // filled returns head, as many units as fit into size bytes, and tail. A %d in the unit is replaced by its number.
@@ -101,29 +100,35 @@ var requestsAtTheLimits = []largeRequest{
 	{"params", "POST /v1/jobs/hook/run", 422, bodyOf(4*mib, `{"params":{`, `"%d":0,`, `"a":0}}`)},
 	{"nested param", "POST /v1/jobs/hook/run", 400, bodyOf(bodyLimit, `{"params":{"p":[`, `{},`, `0]}}`)},
 	{"long field", "POST /v1/jobs/hook/call", 201, bodyOf(bodyLimit, `a=`, `<`, `a`)},
-	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, `locals { a = [`, `1,`, `1] }`)},
-	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, ``, "a\n", ``)},
+	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, `locals { a = [`, `1,`, `1] }`)},
+	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, ``, "a\n", ``)},
 	{"HCL jobs", "PUT /v1/jobs hcl", 200, bodyOf(fileLimit, ``, "job \"j%d\" {\n  schedule { cron = \"0 3 * * *\" }\n  task \"t\" { command = \""+strings.Repeat("x", 360)+"\" }\n}\n", ``)},
-	{"HCL tasks", "PUT /v1/jobs hcl", 200, bodyOf(9*mib/4, ``, hclTasks, ``)},
+	{"HCL tasks", "PUT /v1/jobs hcl", 200, bodyOf(11*mib/4, ``, hclTasks, ``)},
 	{"HCL too many tasks", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, ``)},
-	{"HCL tasks and a list", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(blockLimit-50_000, `job "a" { a = [`, `1,`, `1] }`))},
-	{"HCL tasks and empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(600_000, "job \"a\" {\n", "spread{}\n", "}"))},
-	{"HCL tasks and dynamic", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, dynamicTasks(30))},
+	{"HCL tasks and a list", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(100_000, `job "a" { a = [`, `1,`, `1] }`))},
+	{"HCL tasks and empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(250_000, "job \"a\" {\n", "spread{}\n", "}"))},
+	{"HCL tasks and dynamic", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, dynamicTasks(10))},
+	{"HCL dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(49) }},
 	{"HCL too dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(90) }},
+	{"HCL empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(1_340_000, "job \"a\" {\n", "spread{}\n", "}")},
+	{"HCL large job", "PUT /v1/jobs hcl", 200, bodyOf(mib, "job \"a\" {\n", "task \"t%d\" {\n command = \"/bin/echo\"\n args = [\"a\", \"b\", \"c\", \"d\"]\n timeout = \"10m\"\n dir = \"/var/lib/example\"\n}\n", "}")},
+	{"HCL comment", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, "/*", "a ", "*/\n")},
+	{"HCL carriage returns", "PUT /v1/jobs hcl", 422, bodyOf(3*mib, "", "\r", "")},
+	{"HCL blank lines", "PUT /v1/jobs hcl", 422, bodyOf(3*mib, filled(tokenLimit-20_000, `locals { a = [`, `1,`, "1] }\n"), "\n", "")},
 	{"HCL values", "PUT /v1/jobs hcl", 422, bodyOf(8000, ``, "locals { a%d = [for a in range(90) : range(1000)] }\n", ``)},
 	{"HCL texts", "PUT /v1/jobs hcl", 422, bodyOf(80_000, "locals { s = format(\"%100000s\", \"\") }\n", "locals { a%d = \"${local.s}${local.s}\" }\n", ``)},
 	{"plan of long lists", "POST /v1/plan", 422, func() string {
 		return filesOf(map[string]any{}, 4, filled(990_000, ``, filled(99_000, `job "j@@-%d" { a = [`, `1,`, "1] }\n"), ``))
 	}},
 	{"plan", "POST /v1/plan", 422, func() string {
-		return filesOf(map[string]any{}, 4, filled(blockLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
+		return filesOf(map[string]any{}, 4, filled(tokenLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
 	}},
-	{"crontab", "POST /v1/import", 400, importOf("crontab", "", "x\n", "", importLimit)},
-	{"systemd", "POST /v1/import", 200, importOf("systemd", "[Timer]\n", "a=b\n", "", importLimit)},
-	{"dkron", "POST /v1/import", 400, importOf("dkron", "[", "{},", "{}]", importLimit)},
-	{"kubernetes", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", importLimit)},
-	{"nomad", "POST /v1/import", 200, importOf("nomad", `job "a" { a = [`, "1,", "1] }", importLimit)},
-	{"xxl-job", "POST /v1/import", 400, importOf("xxl-job", "INSERT INTO xxl_job_info (id) VALUES ", "(1),", "(1);", importLimit)},
+	{"crontab", "POST /v1/import", 400, importOf("crontab", "", "x\n", "", tokenLimit)},
+	{"systemd", "POST /v1/import", 200, importOf("systemd", "[Timer]\n", "a=b\n", "", tokenLimit)},
+	{"dkron", "POST /v1/import", 400, importOf("dkron", "[", "{},", "{}]", tokenLimit)},
+	{"kubernetes", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", tokenLimit)},
+	{"nomad", "POST /v1/import", 200, importOf("nomad", `job "a" { a = [`, "1,", "1] }", tokenLimit)},
+	{"xxl-job", "POST /v1/import", 400, importOf("xxl-job", "INSERT INTO xxl_job_info (id) VALUES ", "(1),", "(1);", tokenLimit)},
 }
 
 // memoryOf returns a size from the status file of a process, in bytes.

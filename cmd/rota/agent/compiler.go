@@ -23,7 +23,7 @@ import (
 type compiler struct{}
 
 // These limits keep the memory that the files of one request take below 20 times the size of the largest body.
-var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, ParsedTokens: 300_000, GeneratedBlocks: 30_000, Tasks: 100_000}
+var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, HeldTokens: 600_000}
 
 const maxImportTokens = 600_000
 

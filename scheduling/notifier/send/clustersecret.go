@@ -22,7 +22,7 @@ func (s *Sender) open(n *model.Notification) (opened *model.Notification, values
 	if target.URL != n.Target.URL {
 		u, err := url.Parse(target.URL)
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-			return nil, nil, fmt.Errorf("the url %s is none, once the secrets stand in it: want a form such as https://host/path", n.Target.URL)
+			return nil, nil, fmt.Errorf("the url %s is not valid after its secrets are inserted: use a form such as https://host/path", n.Target.URL)
 		}
 		values = append(values, mask.New(values).URLParts(target.URL)...)
 		values = append(values, u.RequestURI(), u.Path)

@@ -22,3 +22,15 @@ func TestErrorOfANotifyBlockHidesPartsOfASecret(t *testing.T) {
 		t.Errorf("got %v, want the server's answer without the secret", err)
 	}
 }
+
+func TestErrorOfAReceiverHidesPartsOfASecret(t *testing.T) {
+	for path, secret := range map[string]string{"/hook/${secrets.k}": "HUSHabc#rest-of-it", "/?key=${secrets.k}": "first&HUSHname=x"} {
+		r := newRig(t, "webhook")
+		r.secrets["k"] = secret
+		r.serve(path, func(w http.ResponseWriter, _ *http.Request) {
+			part := secret[strings.Index(secret, "HUSH"):]
+			http.Error(w, "unknown "+part[:strings.IndexAny(part, "#=")]+" in the request", http.StatusForbidden)
+		})
+		fails(t, r.send(failure("a")), "unknown (redacted) in the request")
+	}
+}

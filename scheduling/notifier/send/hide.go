@@ -43,6 +43,7 @@ func (t *try) open() error {
 	if t.url, err = parseURL(address); err != nil {
 		return errors.New("url, with its secrets in place: " + err.Error())
 	}
+	t.conceal(mask.New(t.values).URLParts(strings.TrimSpace(address))...)
 	t.concealURL()
 	return nil
 }

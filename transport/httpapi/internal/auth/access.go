@@ -289,7 +289,7 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	case c.role == Operators && need == Appliers && c.Kind == model.ActorOIDC:
 		return respond.Forbidden("%s is an operator who cannot apply or delete jobs: %s requires a group with the setting \"as\", or an admin", c.Subject(), what)
 	case c.role == Operators && need == Appliers:
-		return respond.Forbidden("%s is an operator that applies and deletes no jobs: %s takes one that was made with --as USER, or an admin", c.Subject(), what)
+		return respond.Forbidden("%s is an operator that cannot apply or delete jobs: %s requires a token that was created with --as USER, or an admin", c.Subject(), what)
 	}
 	wanted := "an admin"
 	if need == Operators || need == Appliers {
