@@ -39,7 +39,7 @@ func checkShape(src Source) *hcl.Diagnostic {
 			Subject:  fileStart(src).Ptr(),
 		}
 	}
-	tokens, comment := wholeOf(src).lex()
+	tokens, _, comment := wholeOf(src).lex()
 	if problem := checkCharacters(src, tokens); problem != nil {
 		return problem
 	}

@@ -3,6 +3,7 @@ package jobspec
 import (
 	"bytes"
 	"slices"
+	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -19,21 +20,21 @@ func wholeOf(src Source) section { return section{src, hcl.InitialPos, len(src.B
 
 func (s section) text() []byte { return s.src.Bytes[s.start.Byte:s.end] }
 
-// lex returns the tokens of a section. If the section ends within a comment, the last token before the end is that
-// comment, and openComment is the place of its first two characters.
+// lex returns the tokens of a section and the number of the lexer's errors. If the section ends within a comment, the
+// last token before the end is that comment, and openComment is the place of its first two characters.
 //
 // HCL's lexer reads to the end of the text for each "/*" that is not closed, and then treats it as code, which takes
 // quadratic time. lex therefore closes such a comment first.
-func (s section) lex() (_ hclsyntax.Tokens, openComment *hcl.Range) {
+func (s section) lex() (_ hclsyntax.Tokens, errors int, openComment *hcl.Range) {
 	text := s.text()
 	if last := bytes.LastIndex(text, []byte("/*")); last >= 0 && !bytes.Contains(text[last+2:], []byte("*/")) {
-		tokens, _ := hclsyntax.LexConfig(slices.Concat(text, []byte(" */")), s.src.Name, s.start)
+		tokens, diags := hclsyntax.LexConfig(slices.Concat(text, []byte(" */")), s.src.Name, s.start)
 		if t := tokens[len(tokens)-2]; t.Type == hclsyntax.TokenComment && bytes.HasPrefix(t.Bytes, []byte("/*")) {
-			return tokens, part(t.Range, 0, 2).Ptr()
+			return tokens, len(diags), part(t.Range, 0, 2).Ptr()
 		}
 	}
-	tokens, _ := hclsyntax.LexConfig(text, s.src.Name, s.start)
-	return tokens, nil
+	tokens, diags := hclsyntax.LexConfig(text, s.src.Name, s.start)
+	return tokens, len(diags), nil
 }
 
 // check applies checkShape to a section that starts at the beginning of a line.
@@ -73,7 +74,7 @@ func nextSection(src Source, start hcl.Pos, size, limit int) (_ section, tokens 
 	window := section{src, start, start.Byte}
 	for step := size; ; step = min(4*step, max(limit-tokens, 10*size)) {
 		window.end = skipTokens(src.Bytes, window.end, step)
-		lexed, _ := window.lex()
+		lexed, errors, _ := window.lex()
 		tokens = len(lexed)
 		atEnd := window.end == len(src.Bytes)
 		if atEnd && tokens <= size {
@@ -83,7 +84,7 @@ func nextSection(src Source, start hcl.Pos, size, limit int) (_ section, tokens 
 			window.end = lexed[n-1].Range.End.Byte
 			return window, n, n <= limit
 		}
-		if atEnd || tokens > limit {
+		if atEnd || tokens > limit || errors > maxDiagnostics { // Each error takes as much memory as several tokens.
 			return window, tokens, tokens <= limit
 		}
 	}
@@ -94,13 +95,16 @@ func (s section) after() hcl.Pos {
 	return hcl.Pos{Line: s.start.Line + bytes.Count(s.text(), []byte("\n")), Column: 1, Byte: s.end}
 }
 
-// skipTokens returns the offset up to which the text after from has at most n tokens.
+// skipTokens returns the offset up to which the text after from has about n tokens. It does not divide a character.
 func skipTokens(text []byte, from, n int) int {
 	end := from
 	for n > 0 && end < len(text) {
 		next := min(end+n, len(text)) // No byte is more than one token.
 		n -= tokensAtMost(text[end:next])
 		end = next
+	}
+	for limit := min(end+utf8.UTFMax, len(text)); end < limit && !utf8.RuneStart(text[end]); {
+		end++
 	}
 	return end
 }

@@ -74,7 +74,7 @@ var oversizedRequests = []largeRequest{
 	{"keys of a call", "POST /v1/jobs/hook/call", 413, bodyOf(bodyLimit, `{`, `"%d":0,`, `"a":0}`)},
 	{"fields of a form", "POST /v1/jobs/hook/call", 400, bodyOf(bodyLimit, ``, `%d&`, `a`)},
 	{"lines of HCL", "PUT /v1/jobs hcl", 422, bodyOf(mib, ``, "a\n", ``)},
-	{"files of a plan", "POST /v1/plan", 422, func() string { return filesOf(map[string]any{}, 3, filled(mib/2, `locals { a@@ = [`, `1,`, `1] }`)) }},
+	{"files of a plan", "POST /v1/plan", 422, func() string { return filesOf(map[string]any{}, 5, filled(mib-9, `locals { a@@ = [`, `1,`, `1] }`)) }},
 	{"values of YAML", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", fileLimit)},
 }
 
@@ -123,11 +123,15 @@ var requestsAtTheLimits = []largeRequest{
 	{"plan", "POST /v1/plan", 422, func() string {
 		return filesOf(map[string]any{}, 4, filled(tokenLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
 	}},
+	{"plan of too many locals", "POST /v1/plan", 422, func() string {
+		return filesOf(map[string]any{}, 3, filled(mib/2, `locals { a@@ = [`, `1,`, `1] }`))
+	}},
 	{"crontab", "POST /v1/import", 400, importOf("crontab", "", "x\n", "", tokenLimit)},
 	{"systemd", "POST /v1/import", 200, importOf("systemd", "[Timer]\n", "a=b\n", "", tokenLimit)},
 	{"dkron", "POST /v1/import", 400, importOf("dkron", "[", "{},", "{}]", tokenLimit)},
 	{"kubernetes", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", tokenLimit)},
 	{"nomad", "POST /v1/import", 200, importOf("nomad", `job "a" { a = [`, "1,", "1] }", tokenLimit)},
+	{"nomad errors", "POST /v1/import", 400, importOf("nomad", "", "\r", "", tokenLimit)},
 	{"xxl-job", "POST /v1/import", 400, importOf("xxl-job", "INSERT INTO xxl_job_info (id) VALUES ", "(1),", "(1);", tokenLimit)},
 }
 

@@ -257,7 +257,7 @@ func TestApplierKeepsToItsUsers(t *testing.T) {
 		"a hook":             {api.PutJobs{Jobs: []model.JobSpec{hook}}, "notify[0]"},
 		"another namespace":  {api.PutJobs{Jobs: []model.JobSpec{elsewhere}}, "not for ops"},
 		"one of two":         {api.PutJobs{Jobs: []model.JobSpec{job("www"), elsewhere}}, "not for ops"},
-		"a pool":             {api.PutJobs{Jobs: []model.JobSpec{job("www")}, Pools: []model.PutPool{{Name: "db", Limit: 1}}}, "pools are an admin's"},
+		"a pool":             {api.PutJobs{Jobs: []model.JobSpec{job("www")}, Pools: []model.PutPool{{Name: "db", Limit: 1}}}, "only an admin may change pools"},
 	} {
 		for _, path := range []string{"/v1/jobs", "/v1/jobs?dry_run"} {
 			if rec := w.as("applier", "PUT", path, c.body); rec.Code != 403 || !strings.Contains(rec.Body.String(), strings.ReplaceAll(c.want, `"`, `\"`)) {

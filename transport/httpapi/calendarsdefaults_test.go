@@ -103,7 +103,7 @@ func TestDefaultsOfANamespace(t *testing.T) {
 		{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "https://host/", Secret: "hidden-value"},
 		{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/page", User: "root"},
 	}}}}
-	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Defaults: d}), 403, api.CodeForbidden, "an admin's")
+	wantError(t, w.as("applier", "PUT", "/v1/jobs", api.PutJobs{Defaults: d}), 403, api.CodeForbidden, "only an admin")
 	body := `{"jobs": [], "defaults": [{"user": "www", "notify": [{"kind": "webhook", "on": ["failure"], "url": "https://host/", "secret": "hidden-value"},
 		{"kind": "exec", "on": ["failure"], "command": "/bin/page", "user": "root"}]}]}`
 	if got := answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", body, "Content-Type", "application/json"), 200).Warnings; len(got) != 1 || !strings.Contains(got[0], "applied again") {

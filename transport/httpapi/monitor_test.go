@@ -177,7 +177,7 @@ func TestMonitorEndsWithItsToken(t *testing.T) {
 			here := httptest.NewServer(w.api)
 			t.Cleanup(here.Close)
 			path := api.MonitorPath + "?log_level=warn&node=" + node
-			wantError(t, w.as("operator", "GET", path, nil), 403, api.CodeForbidden, "takes an admin")
+			wantError(t, w.as("operator", "GET", path, nil), 403, api.CodeForbidden, "requires an admin")
 
 			resp := open(t, here, path, "Authorization", "Bearer "+tokenText("admin"))
 			if all := w.log.followed() + holder.log.followed(); node == "n2" && all != 1 {

@@ -62,7 +62,7 @@ func TestOperatorsKeepToTheirReceivers(t *testing.T) {
 	asRoot, theirs := own, own
 	asRoot.User, theirs.Namespace = "", "other"
 	beat := model.ReceiverSpec{Name: model.HeartbeatName, Kind: "healthchecks", URL: "https://host/", Every: 60e9}
-	for want, spec := range map[string]model.ReceiverSpec{"names no user": asRoot, "other": theirs, "heartbeat is an admin's": beat} {
+	for want, spec := range map[string]model.ReceiverSpec{"names no user": asRoot, "other": theirs, "only an admin may change or test the heartbeat": beat} {
 		wantError(t, w.as("applier", "PUT", "/v1/jobs", receivers(spec)), 403, api.CodeForbidden, want)
 	}
 	answer[api.PutAnswer](t, w.as("applier", "PUT", "/v1/jobs", receivers(own)), 200)

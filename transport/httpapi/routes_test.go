@@ -207,7 +207,7 @@ func TestBundledRequestsAreAdmitted(t *testing.T) {
 		token, _ := model.ParseToken(tokenText(name))
 		return follower.call("POST", "/v1/jobs/a/run", nil, auth.TokenHeader, token.ID)
 	}
-	wantError(t, as("viewer"), 403, api.CodeForbidden, "takes an operator")
+	wantError(t, as("viewer"), 403, api.CodeForbidden, "requires an operator")
 	if run := answer[api.Run](t, as("operator"), 201); leader.store.Read().Run(run.ID) == nil {
 		t.Error("the leader has no such run")
 	}

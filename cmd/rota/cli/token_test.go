@@ -55,8 +55,8 @@ func TestTokenCreate(t *testing.T) {
 
 // TestRefusedCredential: people are told which token it was about.
 func TestRefusedCredential(t *testing.T) {
-	serve(t, map[string]http.HandlerFunc{"GET /v1/jobs": refuse(403, api.CodeForbidden, "token ci is a viewer: GET /v1/jobs takes an admin")})
-	if got := execute(t.Context(), "", "jobs"); got.code != 1 || got.stderr != "Error: 403: token ci is a viewer: GET /v1/jobs takes an admin.\n" {
+	serve(t, map[string]http.HandlerFunc{"GET /v1/jobs": refuse(403, api.CodeForbidden, "token ci is a viewer: GET /v1/jobs requires an admin")})
+	if got := execute(t.Context(), "", "jobs"); got.code != 1 || got.stderr != "Error: 403: token ci is a viewer: GET /v1/jobs requires an admin.\n" {
 		t.Error(got)
 	}
 	var b bytes.Buffer

@@ -281,7 +281,7 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	what := r.Method + " " + r.URL.Path
 	switch {
 	case need == Nodes:
-		return respond.Forbidden("%s is between nodes, and takes the key file's certificate alone", what)
+		return respond.Forbidden("%s is only for nodes, and requires the key file's certificate", what)
 	case c.role == Anybody:
 		return respond.Forbidden("%s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Subject(), c.token.Role)
 	case c.role == Callers:
@@ -295,7 +295,7 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	if need == Operators || need == Appliers {
 		wanted = "an operator or an admin"
 	}
-	return respond.Forbidden("%s is %s: %s takes %s", c.Subject(), roleWithArticle(c.token.Role), what, wanted)
+	return respond.Forbidden("%s is %s: %s requires %s", c.Subject(), roleWithArticle(c.token.Role), what, wanted)
 }
 
 func roleWithArticle(role string) string {

@@ -57,7 +57,7 @@ func (c *Caller) MayApplyJob(spec *model.JobSpec) error {
 		return err
 	}
 	if err := spec.CheckUsers(c.token.Users); err != nil {
-		return respond.Forbidden("%s applies jobs that run as %s alone: %s", c.Subject(), respond.Few(c.token.Users), err)
+		return respond.Forbidden("%s may apply only jobs that run as %s: %s", c.Subject(), respond.Few(c.token.Users), err)
 	}
 	return nil
 }
@@ -68,9 +68,9 @@ func (c *Caller) MayDeclare(put *api.PutJobs) error {
 	case c.role >= Admins:
 		return nil
 	case len(put.Pools) > 0:
-		return respond.Forbidden("%s is an operator, and pools are an admin's: leave the pool blocks out of the file; its tasks may name pools that there are", c.Subject())
+		return respond.Forbidden("%s is an operator, and only an admin may change pools: remove the pool blocks from the file; its tasks may use existing pools", c.Subject())
 	case len(put.Defaults) > 0: // they decide as whom the jobs of others run
-		return respond.Forbidden("%s is an operator, and the defaults of a namespace are an admin's: leave the namespace blocks out; a file may have defaults for its own jobs", c.Subject())
+		return respond.Forbidden("%s is an operator, and only an admin may change the defaults of a namespace: remove the namespace blocks; a file may have defaults for its own jobs", c.Subject())
 	}
 	for i := range put.Calendars {
 		if err := c.MayChange(put.Calendars[i].Namespace); err != nil {
@@ -82,7 +82,7 @@ func (c *Caller) MayDeclare(put *api.PutJobs) error {
 			return err
 		}
 		if err := put.Receivers[i].CheckUsers(c.token.Users); err != nil {
-			return respond.Forbidden("%s applies commands that run as %s alone: %s", c.Subject(), respond.Few(c.token.Users), err)
+			return respond.Forbidden("%s may apply only commands that run as %s: %s", c.Subject(), respond.Few(c.token.Users), err)
 		}
 	}
 	return nil
@@ -91,7 +91,7 @@ func (c *Caller) MayDeclare(put *api.PutJobs) error {
 // MayUse keeps operators to the receivers of their namespaces. The heartbeat is the whole cluster's.
 func (c *Caller) MayUse(r *model.ReceiverSpec) error {
 	if c.role < Admins && r.IsHeartbeat() {
-		return respond.Forbidden("%s is an operator, and the heartbeat is an admin's", c.Subject())
+		return respond.Forbidden("%s is an operator, and only an admin may change or test the heartbeat", c.Subject())
 	}
 	return c.MayChange(r.Namespace)
 }
