@@ -107,6 +107,9 @@ func (d *decoder) decode(sources []Source, inputs []Input) {
 			d.guard(src, func() { d.open(src) })
 		}
 	}
+	if d.env.memory.reported { // Files were left out, so references to their declarations would fail.
+		return
+	}
 	d.variables(inputs)
 	d.localValues()
 	if shared {

@@ -107,16 +107,22 @@ func (d *decoder) openSections(f *file) bool {
 	for start := hcl.InitialPos; start.Byte < len(f.src.Bytes); {
 		// A section may always have the usual size, because many tiny ones would take too much time.
 		s, tokens, fits := nextSection(f.src, start, d.sectionTokens, max(held.limit-held.kept-held.tasks*taskTokens, d.sectionTokens))
-		if fits {
-			body := d.parse(s)
-			if body == nil {
-				return false
+		at := hcl.Range{Filename: f.src.Name, Start: start, End: start}
+		if !fits {
+			if mistake := lex(s).mistakeBefore(s.end); mistake != nil {
+				d.syntaxProblems(f.src, mistake)
+			} else {
+				held.refuse(d.report, at, "Check that this block has its closing brace. "+parseLocallyHint)
 			}
-			kept := min(tokens, f.keep(body))
-			held.kept, held.deferred = held.kept+kept, max(held.deferred, tokens-kept)
+			return false
 		}
-		if !fits || held.exceeded() {
-			held.refuse(d.report, hcl.Range{Filename: f.src.Name, Start: start, End: start})
+		body := d.parse(s)
+		if body == nil {
+			return false
+		}
+		kept := min(tokens, f.keep(body))
+		if held.kept, held.deferred = held.kept+kept, max(held.deferred, tokens-kept); held.exceeded() {
+			held.refuse(d.report, at, parseLocallyHint)
 			return false
 		}
 		start = s.after()

@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strconv"
 
@@ -23,6 +24,9 @@ const (
 	maxProducts    = 20 // of one attribute, quotients included
 	maxNumberBytes = 32
 	maxExponent    = 20
+	// maxLiterals bounds the consecutive pieces of plain text in a string, which HCL joins in quadratic time. A piece ends
+	// at each line end, $ and %.
+	maxLiterals = 50_000
 	// maxTokens bounds what the parser keeps of a source, about a hundred bytes
 	// a token. No file within MaxFileBytes can have more.
 	maxTokens = MaxFileBytes
@@ -39,27 +43,21 @@ func checkShape(src Source) *hcl.Diagnostic {
 			Subject:  fileStart(src).Ptr(),
 		}
 	}
-	tokens, _, comment := wholeOf(src).lex()
-	if problem := checkCharacters(src, tokens); problem != nil {
+	l := lex(wholeOf(src))
+	if problem := checkCharacters(src, l.tokens); problem != nil {
 		return problem
 	}
-	if comment != nil {
-		return &hcl.Diagnostic{
-			Severity: hcl.DiagError,
-			Summary:  "Unclosed comment",
-			Detail:   "A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.",
-			Subject:  comment,
-		}
+	if problem := cmp.Or(l.unclosed(), checkComplexity(l.tokens)); problem != nil {
+		return cmp.Or(l.mistakeBefore(problem.Subject.Start.Byte), problem)
 	}
+	return nil
+}
+
+func checkComplexity(tokens hclsyntax.Tokens) *hcl.Diagnostic {
 	g := &guard{}
 	for i := range tokens {
 		if problem := g.next(&tokens[i]); problem != "" {
-			return &hcl.Diagnostic{
-				Severity: hcl.DiagError,
-				Summary:  "Too complex",
-				Detail:   problem,
-				Subject:  tokens[i].Range.Ptr(),
-			}
+			return errorAt(tokens[i].Range, "Too complex", problem)
 		}
 	}
 	return nil
@@ -100,6 +98,7 @@ type guard struct {
 	inExpr    int // how many of open are part of an expression
 	operators int // in the current attribute
 	products  int // in the current attribute
+	literals  int // consecutive pieces of plain text
 	previous  hclsyntax.TokenType
 }
 
@@ -140,6 +139,8 @@ func (g *guard) next(t *hclsyntax.Token) string {
 		return fmt.Sprintf("Brackets and blocks are nested more than %d deep here.", maxNesting)
 	case g.operators > maxOperators:
 		return fmt.Sprintf("This attribute has more than %d operators, indexes and template directives.", maxOperators)
+	case g.literals > maxLiterals:
+		return fmt.Sprintf("This text has more than %d lines, dollar signs and percent signs. Put it into a file on the nodes.", maxLiterals)
 	case g.products > maxProducts:
 		return fmt.Sprintf("This attribute has more than %d multiplications and divisions.", maxProducts)
 	}
@@ -170,6 +171,9 @@ func (g *guard) pop(closer hclsyntax.TokenType) {
 
 // count counts a token that may nest an expression without a bracket.
 func (g *guard) count(t hclsyntax.TokenType) {
+	if g.literals++; t != hclsyntax.TokenStringLit && t != hclsyntax.TokenQuotedLit {
+		g.literals = 0
+	}
 	switch t {
 	case hclsyntax.TokenStar, hclsyntax.TokenSlash:
 		g.products++

@@ -48,11 +48,11 @@ func (m *memory) exceeded() bool {
 }
 
 // refuse reports that the limit is exceeded at a place. Only the first call has an effect.
-func (m *memory) refuse(report *reporter, at hcl.Range) {
+func (m *memory) refuse(report *reporter, at hcl.Range, advice string) {
 	if !m.reported {
-		report.errorf(at, filesTooLarge, "A node holds at most %d words and symbols of a request at one time. The largest block, all "+
-			"variables, local values and defaults, and %d for each task count toward that limit. It is exceeded here, or this block "+
-			"lacks its closing brace. %s", m.limit, taskTokens, parseLocallyHint)
+		report.errorf(at, filesTooLarge, "A node holds at most %d words and symbols of a request at one time, and that is exceeded here. "+
+			"The largest block counts, as do all variables, local values and defaults, %d for each task, and %d for each generated block. %s",
+			m.limit, taskTokens, generatedTokens, advice)
 	}
 	m.reported = true
 }
@@ -83,14 +83,14 @@ func (d *decoder) checkTokens(sources []Source, inputs []Input) bool {
 func (d *decoder) countTasks(n int, at hcl.Range) {
 	held := &d.env.memory
 	if held.tasks, held.generated = held.tasks+n, d.generatedAtTop; held.exceeded() {
-		held.refuse(d.report, at)
+		held.refuse(d.report, at, "Send fewer jobs at once.")
 	}
 }
 
 // countGenerated adds n blocks that a dynamic block is about to generate, and reports whether they fit.
 func (e *env) countGenerated(n int, at hcl.Range) bool {
 	if e.memory.generated += n; e.memory.exceeded() {
-		e.memory.refuse(e.report, at)
+		e.memory.refuse(e.report, at, `Generate fewer blocks, or use "rota apply", which expands them on your machine.`)
 	}
 	return !e.memory.reported
 }

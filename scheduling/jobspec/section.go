@@ -20,23 +20,6 @@ func wholeOf(src Source) section { return section{src, hcl.InitialPos, len(src.B
 
 func (s section) text() []byte { return s.src.Bytes[s.start.Byte:s.end] }
 
-// lex returns the tokens of a section and the number of the lexer's errors. If the section ends within a comment, the
-// last token before the end is that comment, and openComment is the place of its first two characters.
-//
-// HCL's lexer reads to the end of the text for each "/*" that is not closed, and then treats it as code, which takes
-// quadratic time. lex therefore closes such a comment first.
-func (s section) lex() (_ hclsyntax.Tokens, errors int, openComment *hcl.Range) {
-	text := s.text()
-	if last := bytes.LastIndex(text, []byte("/*")); last >= 0 && !bytes.Contains(text[last+2:], []byte("*/")) {
-		tokens, diags := hclsyntax.LexConfig(slices.Concat(text, []byte(" */")), s.src.Name, s.start)
-		if t := tokens[len(tokens)-2]; t.Type == hclsyntax.TokenComment && bytes.HasPrefix(t.Bytes, []byte("/*")) {
-			return tokens, len(diags), part(t.Range, 0, 2).Ptr()
-		}
-	}
-	tokens, diags := hclsyntax.LexConfig(text, s.src.Name, s.start)
-	return tokens, len(diags), nil
-}
-
 // check applies checkShape to a section that starts at the beginning of a line.
 func (s section) check() *hcl.Diagnostic {
 	problem := checkShape(Source{Name: s.src.Name, Bytes: s.text()})
@@ -74,17 +57,17 @@ func nextSection(src Source, start hcl.Pos, size, limit int) (_ section, tokens 
 	window := section{src, start, start.Byte}
 	for step := size; ; step = min(4*step, max(limit-tokens, 10*size)) {
 		window.end = skipTokens(src.Bytes, window.end, step)
-		lexed, errors, _ := window.lex()
-		tokens = len(lexed)
+		lexed := lex(window)
+		tokens = len(lexed.tokens)
 		atEnd := window.end == len(src.Bytes)
 		if atEnd && tokens <= size {
 			return window, tokens, true
 		}
-		if n := boundary(src, lexed, size); n > 0 {
-			window.end = lexed[n-1].Range.End.Byte
+		if n := boundary(src, lexed.tokens, size); n > 0 {
+			window.end = lexed.tokens[n-1].Range.End.Byte
 			return window, n, n <= limit
 		}
-		if atEnd || tokens > limit || errors > maxDiagnostics { // Each error takes as much memory as several tokens.
+		if atEnd || tokens > limit || len(lexed.errors) > maxDiagnostics { // Each error takes as much memory as several tokens.
 			return window, tokens, tokens <= limit
 		}
 	}

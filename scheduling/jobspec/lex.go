@@ -1,0 +1,90 @@
+package jobspec
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// lexed is the result of lexing a section.
+type lexed struct {
+	tokens hclsyntax.Tokens
+	errors hcl.Diagnostics
+	// inComment is true if the section ends within a comment, which is then the last token before the end.
+	inComment bool
+}
+
+// lex returns the tokens of a section.
+//
+// HCL's lexer reads to the end of the text for each "/*" that is not closed, and then treats it as code, which takes
+// quadratic time. lex therefore closes such a comment first.
+func lex(s section) lexed {
+	text := s.text()
+	if last := bytes.LastIndex(text, []byte("/*")); last >= 0 && !bytes.Contains(text[last+2:], []byte("*/")) {
+		tokens, diags := hclsyntax.LexConfig(slices.Concat(text, []byte(" */")), s.src.Name, s.start)
+		comment, end := &tokens[len(tokens)-2], &tokens[len(tokens)-1]
+		if comment.Type == hclsyntax.TokenComment && bytes.HasPrefix(comment.Bytes, []byte("/*")) {
+			comment.Range.End.Byte, end.Range.Start.Byte, end.Range.End.Byte = s.end, s.end, s.end
+			return lexed{tokens, diags, true}
+		}
+	}
+	tokens, diags := hclsyntax.LexConfig(text, s.src.Name, s.start)
+	return lexed{tokens, diags, false}
+}
+
+// unclosed reports a comment or heredoc that is still open at the end. The parser would take quadratic time for it, and
+// would report the end of the file.
+func (l lexed) unclosed() *hcl.Diagnostic {
+	var heredocs []*hclsyntax.Token
+	for i := range l.tokens {
+		if t := &l.tokens[i]; t.Type == hclsyntax.TokenOHeredoc {
+			heredocs = append(heredocs, t)
+		} else if t.Type == hclsyntax.TokenCHeredoc && len(heredocs) > 0 {
+			heredocs = heredocs[:len(heredocs)-1]
+		}
+	}
+	switch {
+	case l.inComment:
+		return errorAt(part(l.tokens[len(l.tokens)-2].Range, 0, 2), "Unclosed comment",
+			"A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.")
+	case len(heredocs) > 0:
+		return errorAt(part(heredocs[0].Range, 0, 2), "Unclosed heredoc", fmt.Sprintf(
+			"The text that begins here has no end. End it with a line that has only %s, and close each ${ and %%{ within it.",
+			bytes.Trim(heredocs[0].Bytes, "<-\r\n")))
+	}
+	return nil
+}
+
+// mistakeBefore returns the first invalid character, open string or mismatched bracket before an offset, or nil. After
+// such a mistake the tokens are not what the author meant, so it is the cause of any later problem.
+func (l lexed) mistakeBefore(offset int) *hcl.Diagnostic {
+	var first *hcl.Diagnostic
+	if len(l.errors) > 0 && l.errors[0].Subject.Start.Byte < offset {
+		first, offset = l.errors[0], l.errors[0].Subject.Start.Byte
+	}
+	var open []*hclsyntax.Token
+	for i := 0; i < len(l.tokens) && l.tokens[i].Range.Start.Byte < offset; i++ {
+		switch t := &l.tokens[i]; {
+		case closers[t.Type] != 0:
+			open = append(open, t)
+		case !isCloser(t.Type) || len(open) == 0:
+		case closers[open[len(open)-1].Type] == t.Type:
+			open = open[:len(open)-1]
+		default:
+			opener := open[len(open)-1]
+			return errorAt(opener.Range, "Mismatched bracket", fmt.Sprintf("This %s is not closed before the next unmatched %s.", opener.Bytes, t.Bytes))
+		}
+	}
+	return first
+}
+
+func isCloser(t hclsyntax.TokenType) bool {
+	return t == hclsyntax.TokenCBrace || t == hclsyntax.TokenCBrack || t == hclsyntax.TokenCParen || t == hclsyntax.TokenTemplateSeqEnd
+}
+
+func errorAt(at hcl.Range, summary, detail string) *hcl.Diagnostic {
+	return &hcl.Diagnostic{Severity: hcl.DiagError, Summary: summary, Detail: detail, Subject: &at}
+}
