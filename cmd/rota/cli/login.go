@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -82,13 +83,16 @@ func (a *app) loginTarget(cmd *cobra.Command, args []string) (string, contexts.C
 	if _, exists := file.Contexts[name]; !exists {
 		addr = cmp.Or(addr, os.Getenv(addrVariable))
 	}
-	addr = trimBrowserPath(addr)
+	addr = loginAddress(addr)
 	named := name != ""
 	if !named {
 		name = contextForLogin(file, addr)
 	}
 	target, exists := file.Contexts[name]
+	target.Addr = loginAddress(target.Addr)
 	switch err := model.CheckName(name); {
+	case err != nil && strings.ContainsAny(name, ":/."):
+		return "", target, usagef(cmd, "%q cannot be the name of a context: give an address with --addr, as in \"rota login NAME --addr ADDRESS\"", name)
 	case err != nil || name == noContext:
 		return "", target, usagef(cmd, "%q cannot be the name of a context: choose another", name)
 	case !exists && addr == "":
@@ -111,6 +115,27 @@ var browserAddress = regexp.MustCompile(`^(https?://[^/?#]+[^?#]*?)/(?:ui(?:[/?#
 // trimBrowserPath returns the cluster's address if addr was copied from a browser, and otherwise addr.
 func trimBrowserPath(addr string) string { return browserAddress.ReplaceAllString(addr, "$1") }
 
+// loginAddress returns a list of addresses in the form in which login uses and stores them. Each begins with https://,
+// because a session works through a proxy only at such an address. An invalid address is left for the client to report.
+func loginAddress(list string) string {
+	if i := strings.IndexAny(list, "?#"); i > 0 { // the query of a view of the web UI may contain commas
+		list = list[:i]
+	}
+	addrs := strings.Split(list, ",")
+	for i, addr := range addrs {
+		addr = strings.TrimSpace(addr)
+		if strings.Contains(addr, "/") && !strings.Contains(addr, "://") { // as in a browser, the default port is 443
+			addr = "https://" + addr
+		}
+		if client, err := api.NewClient(trimBrowserPath(addr)); err == nil {
+			_, rest, _ := strings.Cut(client.Addr(), "://")
+			addrs[i] = "https://" + rest
+			client.Close()
+		}
+	}
+	return strings.Join(addrs, ",")
+}
+
 // contextForLogin chooses the context if the user has named none. addr is empty if no address is given.
 func contextForLogin(file contexts.File, addr string) string {
 	current := cmp.Or(input.Name(os.Getenv(contextVariable)), file.Current, defaultContext)
@@ -118,7 +143,7 @@ func contextForLogin(file contexts.File, addr string) string {
 		return current
 	}
 	for _, name := range append([]string{current}, slices.Sorted(maps.Keys(file.Contexts))...) {
-		if file.Contexts[name].Addr == addr {
+		if loginAddress(file.Contexts[name].Addr) == addr {
 			return name
 		}
 	}

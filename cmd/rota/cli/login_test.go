@@ -61,6 +61,8 @@ func TestLoginWithoutBrowser(t *testing.T) {
 		{" good\r\n", "--addr " + addr + " --ca-file " + caFile, "Commands now use context default"},
 		{"good\n", "", "Commands now use context default"},
 		{"good\n", "--addr " + addr + "/ui/", "Commands now use context default"},
+		{"good\n", "--addr " + strings.TrimPrefix(addr, "https://"), "Commands now use context default"},
+		{"good\n", addr, "give an address with --addr"},
 		{"good\n", "--addr 192.0.2.2", "is for another address"},
 	} {
 		var out bytes.Buffer
@@ -79,15 +81,23 @@ func TestLoginWithoutBrowser(t *testing.T) {
 	}
 }
 
-func TestTrimBrowserPath(t *testing.T) {
+func TestLoginAddress(t *testing.T) {
 	for given, want := range map[string]string{
 		"https://h/ui":                        "https://h",
 		"https://h/rota/ui/jobs/web/ui?ns=a":  "https://h/rota",
 		"https://h:7700/login?next=ui%2Fjobs": "https://h:7700",
 		"https://ui/uild":                     "https://ui/uild",
+		"":                                    "",
+		"h":                                   "https://h:7700",
+		"h:8443/rota":                         "https://h:8443/rota",
+		"h/rota/ui/runs?state=failed,running": "https://h/rota",
+		"h/ui/":                               "https://h",
+		"http://a:1/, b":                      "https://a:1,https://b:7700",
+		"_rota._tcp.example.com":              "https://_rota._tcp.example.com",
+		"ftp://h":                             "ftp://h",
 		"https://ui":                          "https://ui",
 	} {
-		if got := trimBrowserPath(given); got != want {
+		if got := loginAddress(given); got != want {
 			t.Errorf("%s: got %s, want %s", given, got, want)
 		}
 	}
