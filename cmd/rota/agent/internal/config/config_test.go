@@ -219,12 +219,15 @@ func TestConfigFileErrors(t *testing.T) {
 		"fence, no time":    {"fence {\n  command = [\"/f\"]\n  timeout = \"0s\"\n}\n", "fence: timeout = 0s: want 1s to"},
 		"backup, nowhere":   {"backup {\n}\n", "agent.conf:1"},
 		"backup, twice":     {"backup {\n  dir = \"/a\"\n}\nbackup {\n  dir = \"/b\"\n}\n", "agent.conf:4"},
+		"two mistakes":      {"bnd = 1\ncapcity = 3\n", "\"bind\"?\n  line 2: Unsupported argument"},
+		"many mistakes":     {strings.Repeat("x {}\n", maxConfigErrors+2), "\n  and 2 more"},
+		"two bad values":    {"capacity = \"x\"\nbackup {\n  dir = \"b\"\n}\n", "\nbackup: dir"},
 		"too large":         {strings.Repeat("#", maxConfigFile+1), "at most"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := load(t, tt.file)
-			if !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), tt.says) {
-				t.Errorf("error %v, want one that says %s", err, tt.says)
+			if !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), tt.says) || strings.Count(err.Error(), "agent.conf") != 1 {
+				t.Errorf("error %v, want one that names the file once and says %s", err, tt.says)
 			}
 		})
 	}

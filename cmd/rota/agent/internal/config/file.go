@@ -1,10 +1,14 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/gohcl"
 	"github.com/spf13/pflag"
 
@@ -15,6 +19,9 @@ import (
 
 // maxConfigFile bounds a configuration file.
 const maxConfigFile = 1 << 20
+
+// maxConfigErrors bounds the errors that are shown for a configuration file.
+const maxConfigErrors = 10
 
 // configFile is the agent's configuration file; every attribute has the name of
 // its flag.
@@ -109,9 +116,10 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.BootstrapExpect, f.BootstrapExpect, given("bootstrap-expect"))
 	take(&c.Region, f.Region, given("region"))
 	take(&c.Zone, f.Zone, given("zone"))
+	var badCapacity, badBackup, badFence error
 	if f.Capacity != nil && !given("capacity") {
 		if err := (capacityFlag{&c.Capacity}).Set(*f.Capacity); err != nil {
-			return fmt.Errorf("%w: --config %s: capacity = %w", ErrBadConfig, path, err)
+			badCapacity = fmt.Errorf("capacity = %w", err)
 		}
 	}
 	take(&c.LogLevel, f.LogLevel, given("log-level"))
@@ -123,18 +131,16 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))
 	take(&c.AuditLog, f.AuditLog, given("audit-log"))
 	take(&c.LeaveOnStop, f.LeaveOnStop, given("leave-on-stop"))
+	c.Backup, badBackup = f.Backup.read()
+	c.Fence, badFence = f.Fence.read()
 	err = errors.Join(
+		badCapacity,
 		parse(&c.Drain, "drain", f.Drain, given("drain"), input.Duration),
 		parse(&c.SessionLifetime, "session_lifetime", f.SessionLifetime, given("session-lifetime"), input.Duration),
 		parse(&c.OutputMaxAge, "output_max_age", f.OutputMaxAge, given("output-max-age"), input.Duration),
 		parse(&c.OutputMaxSize, "output_max_size", f.OutputMaxSize, given("output-max-size"), jobspec.ParseSize),
+		badBackup, badFence,
 	)
-	if err == nil {
-		c.Backup, err = f.Backup.read()
-	}
-	if err == nil {
-		c.Fence, err = f.Fence.read()
-	}
 	if err != nil {
 		return fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
 	}
@@ -176,22 +182,40 @@ func readConfigFile(path string) (*configFile, error) {
 		return nil, fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
 	}
 	var f configFile
-	if err := decodeHCL(path, src, &f); err != nil {
-		return nil, fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
+	if diags := decodeHCL(path, src, &f); diags.HasErrors() {
+		return nil, fmt.Errorf("%w: --config %s%s", ErrBadConfig, path, strings.ReplaceAll(listErrors(diags), " at "+path+":", " at line "))
 	}
 	return &f, nil
 }
 
-// decodeHCL reads src whatever the file is called; diagnostics name it as it is.
-func decodeHCL(path string, src []byte, into any) error {
+// decodeHCL reads src as HCL, regardless of the file's extension.
+func decodeHCL(path string, src []byte, into any) hcl.Diagnostics {
 	file, diags := jobspec.Parse(jobspec.Source{Name: path, Bytes: src})
 	if diags.HasErrors() {
 		return diags
 	}
-	if diags := gohcl.DecodeBody(file.Body, nil, into); diags.HasErrors() {
-		return diags
+	return gohcl.DecodeBody(file.Body, nil, into)
+}
+
+// listErrors formats the diagnostics of a file in the order of their positions. The result follows the file's name.
+func listErrors(diags hcl.Diagnostics) string {
+	rangeOf := func(d *hcl.Diagnostic) hcl.Range {
+		r := *cmp.Or(d.Subject, &hcl.Range{Start: hcl.InitialPos, End: hcl.InitialPos})
+		r.Filename = ""
+		return r
 	}
-	return nil
+	if len(diags) == 1 {
+		return fmt.Sprintf("%s: %s; %s", rangeOf(diags[0]), diags[0].Summary, diags[0].Detail)
+	}
+	slices.SortStableFunc(diags, func(a, b *hcl.Diagnostic) int { return rangeOf(a).Start.Byte - rangeOf(b).Start.Byte })
+	lines := []string{fmt.Sprintf(" has %d errors:", len(diags))}
+	for _, d := range diags[:min(len(diags), maxConfigErrors)] {
+		lines = append(lines, fmt.Sprintf("line %d: %s; %s", rangeOf(d).Start.Line, d.Summary, d.Detail))
+	}
+	if len(diags) > maxConfigErrors {
+		lines = append(lines, fmt.Sprintf("and %d more", len(diags)-maxConfigErrors))
+	}
+	return strings.Join(lines, "\n  ")
 }
 
 // parse is take for an attribute that is written as a text.
