@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/transport/api"
@@ -52,6 +53,9 @@ func (c *Config) Validate() error {
 		return errors.New("there is no group block, so nobody could sign in: add one for each group that gets a role")
 	}
 	for i := range c.Groups {
+		if name := c.Groups[i].Name; slices.ContainsFunc(c.Groups[:i], func(g Group) bool { return g.Name == name }) {
+			return fmt.Errorf("group %q has more than one block: combine them into one", name)
+		}
 		if err := c.Groups[i].validate(); err != nil {
 			return err
 		}

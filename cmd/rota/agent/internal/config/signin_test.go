@@ -40,6 +40,7 @@ oidc {
 		{"viewer", "operator", `group "staff": an operator needs the namespaces`},
 		{"viewer", "caller", `group "staff": role "caller"`},
 		{`group "staff" { role = "viewer" }`, "", "nobody could sign in"},
+		{`group "staff"`, "group \"staff\" { role = \"admin\" }\ngroup \"staff\"", `group "staff" has more than one block`},
 		{"/private", "/public", "run chmod o="},
 		{"/private", "/missing", "no such file"},
 		{"client_secret_file", "ca_file", "contains no certificate"},
