@@ -26,6 +26,19 @@ import (
 type fakeProvider struct {
 	*httptest.Server
 	key *ecdsa.PrivateKey
+	// secret is the client's secret, which must be in the header. It is empty for a public client.
+	secret string
+}
+
+// refusal returns the error code for a request for tokens, or "".
+func (p *fakeProvider) refusal(r *http.Request) string {
+	if _, secret, _ := r.BasicAuth(); secret != p.secret {
+		return "invalid_client"
+	}
+	if strings.HasSuffix(r.PostFormValue("code"), "-expired") {
+		return "invalid_grant"
+	}
+	return ""
 }
 
 func newSigningKey(t *testing.T) *ecdsa.PrivateKey {
@@ -45,6 +58,11 @@ func startFakeProvider(t *testing.T) (*fakeProvider, SignIn) {
 			return
 		}
 		w.Header().Set("Content-Type", "application/json")
+		if refusal := p.refusal(r); refusal != "" {
+			w.WriteHeader(http.StatusBadRequest)
+			_ = json.NewEncoder(w).Encode(map[string]string{"error": refusal})
+			return
+		}
 		_ = json.NewEncoder(w).Encode(map[string]string{"access_token": "a", "id_token": r.PostFormValue("code")})
 	}))
 	t.Cleanup(p.Close)
@@ -98,6 +116,26 @@ func TestOIDCCallbackOnAnotherNode(t *testing.T) {
 	restarted := withSessions(t, testCluster, settings)
 	if rec := restarted.call("GET", "/login-oidc", nil); rec.Code != http.StatusBadGateway || restarted.signIn("viewer") == "" {
 		t.Errorf("while the provider is down: %d %s", rec.Code, rec.Body)
+	}
+}
+
+func TestOIDCClientSecret(t *testing.T) {
+	p, settings := startFakeProvider(t)
+	p.secret = "right"
+	for _, c := range []struct {
+		secret, codeSuffix, says string
+		status                   int
+	}{
+		{"right", "", "", http.StatusSeeOther},
+		{"wrong", "", "an admin must check client_id and client_secret_file", http.StatusBadGateway},
+		{"right", "-expired", "try again", http.StatusBadGateway},
+	} {
+		settings.OIDC.ClientSecret = c.secret
+		w := withSessions(t, testCluster, settings)
+		cookie, callback := p.authorize(w, "", nil)
+		if rec := w.call("GET", callback+c.codeSuffix, nil, "Cookie", cookie); rec.Code != c.status || !strings.Contains(rec.Body.String(), c.says) {
+			t.Errorf("%+v: got %d %s", c, rec.Code, rec.Body)
+		}
 	}
 }
 

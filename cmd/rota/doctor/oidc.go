@@ -29,5 +29,5 @@ func checkOIDC(ctx context.Context, m *machine) []Finding {
 		return []Finding{warn("check issuer and ca_file in "+m.file+", and that this machine can reach the provider",
 			"nobody can sign in with the provider: %s", model.ClipWhole(err.Error(), maxProviderError))}
 	}
-	return []Finding{ok("the provider at %s is reachable", provider.Issuer)}
+	return []Finding{ok("the provider at %s is reachable; the client ID and secret are not checked until someone signs in", provider.Issuer)}
 }

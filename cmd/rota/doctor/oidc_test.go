@@ -20,7 +20,7 @@ func TestOIDCProvider(t *testing.T) {
 		result      Result
 		says        string
 	}{
-		{"", "", OK, "is reachable"},
+		{"", "", OK, "is reachable; the client ID and secret are not checked"},
 		{"/other", "", Warn, "did not match"},
 		{"", `client_secret_file = "/no/such/file"`, Fail, "client_secret_file"},
 	} {

@@ -122,11 +122,7 @@ func (p *Provider) oauth(provider *gooidc.Provider, attempt Attempt) *oauth2.Con
 	if !slices.Contains(scopes, gooidc.ScopeOpenID) {
 		scopes = append([]string{gooidc.ScopeOpenID}, scopes...)
 	}
-	endpoint := provider.Endpoint()
-	if p.cfg.ClientSecret == "" {
-		endpoint.AuthStyle = oauth2.AuthStyleInParams
-	}
-	return &oauth2.Config{ClientID: p.cfg.ClientID, ClientSecret: p.cfg.ClientSecret, Endpoint: endpoint, RedirectURL: attempt.RedirectURL, Scopes: scopes}
+	return &oauth2.Config{ClientID: p.cfg.ClientID, ClientSecret: p.cfg.ClientSecret, Endpoint: provider.Endpoint(), RedirectURL: attempt.RedirectURL, Scopes: scopes}
 }
 
 // Start begins a sign-in, and returns the provider's address to which the browser is redirected.
@@ -153,7 +149,7 @@ func (p *Provider) Finish(ctx context.Context, attempt Attempt, code string) (*m
 		return nil, err
 	}
 	ctx = gooidc.ClientContext(ctx, p.client)
-	tokens, err := p.oauth(provider, attempt).Exchange(ctx, code, oauth2.VerifierOption(attempt.Verifier))
+	tokens, err := redeem(ctx, p.oauth(provider, attempt), code, attempt.Verifier)
 	if err != nil {
 		return nil, fmt.Errorf("redeeming the code: %w", err)
 	}
@@ -170,6 +166,32 @@ func (p *Provider) Finish(ctx context.Context, attempt Attempt, code string) (*m
 		return nil, err
 	}
 	return p.cfg.personOf(got)
+}
+
+// ErrClientRefused means that the provider did not accept the client's ID or secret.
+var ErrClientRefused = errors.New("the provider refused the client's credentials")
+
+// redeem exchanges a code for tokens. It sends a secret in the header first, and then in the body. Package oauth2 can do
+// that too, but it returns only the second error, which blames the client if the provider accepts only the header.
+func redeem(ctx context.Context, cfg *oauth2.Config, code, verifier string) (tokens *oauth2.Token, err error) {
+	styles := []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams}
+	if cfg.ClientSecret == "" {
+		styles = styles[1:]
+	}
+	var badCode, badClient error
+	for _, cfg.Endpoint.AuthStyle = range styles {
+		if tokens, err = cfg.Exchange(ctx, code, oauth2.VerifierOption(verifier)); err == nil {
+			return tokens, nil
+		}
+		switch refusal, ok := errors.AsType[*oauth2.RetrieveError](err); {
+		case !ok:
+		case refusal.ErrorCode == "invalid_grant":
+			badCode = err
+		case refusal.ErrorCode == "invalid_client", refusal.ErrorCode == "unauthorized_client", refusal.Response.StatusCode == http.StatusUnauthorized:
+			badClient = fmt.Errorf("%w: %w", ErrClientRefused, err)
+		}
+	}
+	return nil, cmp.Or(badCode, badClient, err)
 }
 
 // claimsOf returns the claims of an ID token. Many providers send the name or the groups only in UserInfo.

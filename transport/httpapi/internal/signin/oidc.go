@@ -40,6 +40,10 @@ var (
 	errProvider   = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
 		Code: api.CodeUnreachable, Message: "the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token",
 	}}
+	errClientRefused = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
+		Code: api.CodeUnreachable, Message: "the identity provider refused this cluster's client credentials: " +
+			"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token",
+	}}
 )
 
 func (a *API) awaitProvider(ctx context.Context) error {
@@ -119,6 +123,9 @@ func (a *API) providerError(r *http.Request, err error) error {
 	}
 	if _, fresh := a.failures.Pass("provider", time.Now()); fresh { // anyone can cause these
 		a.Logger.Warn("sign-in with the OIDC provider failed", "address", a.Guard.AddressOf(r), "error", reason)
+	}
+	if errors.Is(err, oidc.ErrClientRefused) {
+		return errClientRefused
 	}
 	return errProvider
 }
