@@ -148,6 +148,19 @@ func TestWaitingQuota(t *testing.T) {
 	l.wantRefused("a retry", l.apply(model.OpRetryRun, RetryRun{l.now, "r1", 1}).Err, model.ErrQuota, "max_waiting")
 }
 
+// The manual states this bound: runs that were created ahead of their time are kept, and no others are added.
+func TestWaitingQuotaKeepsRunsThatWereCreatedAhead(t *testing.T) {
+	l := newLab(t)
+	l.put(withOverlap("a", 1, model.OverlapQueue))
+	l.quota(model.QuotaLimits{MaxWaiting: new(1)})
+	first := l.fired("a", nil)
+	l.fired("a", nil)
+	l.must(model.OpNoteWaits, NoteWaits{Waits: []Wait{{first.ID, model.Cause{Kind: model.CauseQuota, Text: "full"}}}})
+	if run, err := l.decide("a", nil); run != nil || err != nil || count(l.view().ActiveRuns(key("a"))) != 2 {
+		t.Errorf("want the two earlier runs and no new run, got %v, %v", run, err)
+	}
+}
+
 func TestPriorityQuota(t *testing.T) {
 	l := newLab(t)
 	urgent := spec("urgent", 0)
