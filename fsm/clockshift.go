@@ -69,7 +69,7 @@ func shiftJobs(c *change, by model.Duration) {
 	for old := range c.Jobs(model.JobKey{}) {
 		if old.PausedAt != 0 && back != 0 {
 			j := *old
-			shift(back, &j.PausedAt, &j.ResumedAt)
+			shift(back, &j.PausedAt, &j.ResumedAt, &j.NamedPauseAt)
 			c.putJob(&j)
 		}
 	}

@@ -15,10 +15,8 @@ func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 		return nil, err
 	}
 	switch {
-	case cmd.Paused && old.PauseID != 0: // from now on it is paused by its name
-		job := *old
-		job.PauseID = 0
-		c.putJob(&job)
+	case cmd.Paused && old.PauseID != 0:
+		keepPausedByName(c, *old, cmd.At)
 	case old.Paused == cmd.Paused:
 	case cmd.Paused:
 		pauseJob(c, old, &model.Pause{By: c.actor.String()}, cmd.At)
@@ -42,15 +40,23 @@ func pauseAsDeclared(c *change, version *model.JobVersion, was, is bool, at mode
 	case is && !job.Paused:
 		pauseJob(c, &job, &model.Pause{By: c.actor.String()}, at)
 	case is:
-		job.PauseID = 0
-		c.putJob(&job)
+		keepPausedByName(c, job, at)
 	case !job.Paused:
 	case many != nil:
-		job.PauseID = many.ID
+		job.PauseID, job.NamedPauseBy, job.NamedPauseAt = many.ID, "", 0
 		c.putJob(&job)
 	default:
 		resumeJob(c, &job, at)
 	}
+}
+
+// keepPausedByName makes a paused job independent of its bulk pause, so that it must be resumed by name.
+func keepPausedByName(c *change, job model.Job, at model.Time) {
+	if job.PauseID != 0 && c.supports(model.FeatureCurrentPause) {
+		job.NamedPauseBy, job.NamedPauseAt = c.actor.String(), at
+	}
+	job.PauseID = 0
+	c.putJob(&job)
 }
 
 // pauseJob pauses a job that is not paused. The pause of that job alone has no ID.
@@ -67,6 +73,7 @@ func pauseJob(c *change, old *model.Job, pause *model.Pause, at model.Time) {
 func resumeJob(c *change, old *model.Job, at model.Time) {
 	job := *old
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
+	job.NamedPauseBy, job.NamedPauseAt = "", 0
 	c.putJob(&job)
 	releaseHolds(c, &job, at)
 	c.chargeReads(c.activeRunCount(job.Key()))
@@ -78,15 +85,22 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 	}
 }
 
-// PauseCause returns the last pause of a job as the cause of what it skips.
+// PauseCause returns the pause that applies to a job as a cause. If the job has been resumed, it returns the last pause.
 func (v *View) PauseCause(j *model.Job) *model.Cause {
-	text := "the job was paused" + model.By(j.PausedBy) + " at " + j.PausedAt.Seconds()
+	by, at, scope := j.PausedBy, j.PausedAt, ""
+	if j.NamedPauseAt != 0 {
+		by, at = j.NamedPauseBy, j.NamedPauseAt
+	}
 	for _, p := range v.Settings().Pauses {
 		if p.ID == j.PauseID {
-			text += ", with " + p.String()
+			scope = ", with " + p.String()
+			if v.supports(model.FeatureCurrentPause) {
+				by, at = p.By, p.At
+			}
 		}
 	}
-	return &model.Cause{Kind: model.CausePaused, Text: text, By: j.PausedBy, From: j.PausedAt, Until: j.ResumedAt}
+	text := "the job was paused" + model.By(by) + " at " + at.Seconds() + scope
+	return &model.Cause{Kind: model.CausePaused, Text: text, By: by, From: at, Until: j.ResumedAt}
 }
 
 // pauseRuns applies a pause to each run that has not started, as its origin requires. Runs that have started

@@ -175,13 +175,14 @@ func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpe
 // pauseAsBefore pauses a job that has come back, if it was paused when it was deleted. A job that was part of a bulk
 // pause is resumed with that pause if it is still active; any other job must be resumed by its name.
 func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
+	by := cmp.Or(deleted.NamedPauseBy, deleted.PausedBy)
 	switch job := c.Job(deleted.Key()); {
 	case !deleted.Paused:
 	case !job.Paused:
-		pauseJob(c, job, &model.Pause{By: deleted.PausedBy}, at)
+		pauseJob(c, job, &model.Pause{By: by}, at)
 	case deleted.PauseID == 0 && job.PauseID != 0:
 		byName := *job
-		byName.PauseID, byName.PausedBy = 0, deleted.PausedBy
+		byName.PauseID, byName.PausedBy = 0, by
 		c.putJob(&byName)
 	}
 }

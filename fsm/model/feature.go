@@ -285,6 +285,8 @@ const (
 	FeatureTrustedUpdates Feature = 8
 	// FeatureBindingPauses allows a bulk pause that keeps its jobs from being resumed or run by hand.
 	FeatureBindingPauses Feature = 8
+	// FeatureCurrentPause makes causes name the pause that now applies to a job, not the pause that first stopped it.
+	FeatureCurrentPause Feature = 8
 	// FeatureAuditClasses records the namespaces of audit rows, and keeps each class of rows separately.
 	FeatureAuditClasses Feature = 8
 )

@@ -35,6 +35,10 @@ type Job struct {
 	// Shadow: nothing but a person starts the job; each due time is recorded as skipped. ReleasedAt is when that ended.
 	Shadow     bool `codec:"sh,omitempty" json:"shadow,omitempty"`
 	ReleasedAt Time `codec:"re,omitempty" json:"released_at,omitzero"`
+	// NamedPauseBy and NamedPauseAt record who paused the job by name while a bulk pause had already paused it, and when.
+	// PausedAt cannot record that, because it bounds the skipped times.
+	NamedPauseBy string `codec:"nb,omitempty" json:"-"`
+	NamedPauseAt Time   `codec:"na,omitempty" json:"-"`
 }
 
 // SkippedByRestore reports whether an instant was due between the backup that the job comes
