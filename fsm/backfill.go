@@ -93,7 +93,12 @@ func (v *View) BackfillsBlocked(k model.JobKey) string {
 	if why := BackfillObstacle(v.Version(k, job.Version).Spec()); why != "" {
 		return why
 	}
-	if job.Paused {
+	switch commands, staysPaused := v.Unbinding(job); {
+	case commands != "" && staysPaused:
+		return fmt.Sprintf(`the job is under a binding pause: the queue continues after an admin runs "%s" and the job is then resumed by name`, commands)
+	case commands != "":
+		return fmt.Sprintf(`the job is under a binding pause: the queue continues after an admin runs "%s"`, commands)
+	case job.Paused:
 		return `the job is paused: "rota resume" continues the queue`
 	}
 	return ""

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -31,17 +32,43 @@ func (v *View) BindingPause(key model.JobKey) *model.Pause {
 	return nil
 }
 
+// Unbinding returns the commands with which an admin ends all binding pauses of a job, or "" if the job has none.
+// staysPaused reports whether the job is still paused after those commands, by name or by an ordinary bulk pause.
+func (v *View) Unbinding(job *model.Job) (commands string, staysPaused bool) {
+	var list []string
+	version, endsOwnPause := v.Version(job.Key(), job.Version), false
+	for _, p := range v.Settings().Pauses {
+		switch {
+		case p.Ending || !p.Has(version):
+		case p.Binding:
+			list = append(list, "rota resume "+p.String())
+			endsOwnPause = endsOwnPause || p.ID == job.PauseID
+		default:
+			staysPaused = true
+		}
+	}
+	return strings.Join(list, " && "), job.Paused && (staysPaused || !endsOwnPause)
+}
+
 // checkUnbound refuses an action on a job that is under a binding pause. The action completes "so it cannot be".
 func (v *View) checkUnbound(key model.JobKey, action string) error {
 	if p := v.BindingPause(key); p != nil {
-		return boundError(p, key, action)
+		return boundError(p, key, "it cannot be "+action)
 	}
 	return nil
 }
 
-func boundError(p *model.Pause, key model.JobKey, action string) error {
-	return fmt.Errorf(`%w: job %s is under a binding pause (set%s at %s), so it cannot be %s: an admin ends the pause with "rota resume %s"`,
-		model.ErrConflict, key, model.By(p.By), p.At.Seconds(), action, p.PauseScope)
+// checkRunsUnbound refuses to update a run of a job that is under a binding pause.
+func (v *View) checkRunsUnbound(key model.JobKey) error {
+	if p := v.BindingPause(key); p != nil {
+		return boundError(p, key, "its runs cannot be updated")
+	}
+	return nil
+}
+
+func boundError(p *model.Pause, key model.JobKey, consequence string) error {
+	return fmt.Errorf(`%w: job %s is under a binding pause (set%s at %s), so %s: an admin ends the pause with "rota resume %s"`,
+		model.ErrConflict, key, model.By(p.By), p.At.Seconds(), consequence, p.PauseScope)
 }
 
 // checkStaysBound refuses a new version whose labels would take its job out of a binding pause. It is not enough that
@@ -54,7 +81,7 @@ func (v *View) checkStaysBound(next *model.JobVersion) error {
 			continue
 		}
 		if old := v.LatestVersion(next.JobKey()); old != nil && p.Has(old) {
-			return boundError(p, next.JobKey(), "given other labels")
+			return boundError(p, next.JobKey(), "it cannot be given other labels")
 		}
 	}
 	return nil

@@ -46,6 +46,7 @@ func TestBindingPause(t *testing.T) {
 	} {
 		l.wantRefused(name, l.apply(c.op, c.command).Err, model.ErrConflict, "binding")
 	}
+	l.wantRefused("updating a pending run", l.apply(model.OpUpdateRun, UpdateRun{l.now, "active", l.view().Job(key("a")).Version}).Err, model.ErrConflict, "its runs cannot be updated")
 	l.must(model.OpDeleteJob, DeleteJob{l.now, key("a")})
 	l.wantRefused("applying it again without the label", l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("a", 0)}}}).Err, model.ErrConflict, "binding")
 	l.put(labelled)

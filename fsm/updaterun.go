@@ -43,7 +43,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	if err := c.mayUpdate(run, cmd.Version); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(c.checkUpdateSize(run), c.checkUnbound(run.JobKey(), "updated while it runs")); err != nil {
+	if err := cmp.Or(c.checkUpdateSize(run), c.checkRunsUnbound(run.JobKey())); err != nil {
 		return nil, err
 	}
 	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)

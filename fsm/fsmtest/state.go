@@ -32,10 +32,21 @@ func NewOf(tb testing.TB, format int) *State {
 
 // Entry puts a command into the log, and returns its answer and its index.
 func (s *State) Entry(op model.Opcode, command any) (fsm.Result, uint64) {
+	return s.apply(fsm.Encode(op, command))
+}
+
+// DoBy puts a command of a token into the log that must not be refused.
+func (s *State) DoBy(token string, op model.Opcode, command any) {
+	s.tb.Helper()
+	if result, _ := s.apply(fsm.EncodeBy(&model.Actor{Kind: model.ActorToken, Name: token}, op, command)); result.Err != nil {
+		s.tb.Errorf("opcode %d: %v", op, result.Err)
+	}
+}
+
+func (s *State) apply(data []byte) (fsm.Result, uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.index++
-	data := fsm.Encode(op, command)
 	fsm.Stamp(data, s.Store.Clock())
 	return s.Store.Apply(&raft.Log{Index: s.index, Type: raft.LogCommand, Data: data}).(fsm.Result), s.index
 }

@@ -18,6 +18,8 @@ type PauseChange struct {
 	// Changed counts the jobs that were paused or resumed, Held those in the scope that something else has paused.
 	Changed int `json:"changed"`
 	Held    int `json:"held"`
+	// Unchanged counts the jobs that the same pause had already paused, if a pause is repeated.
+	Unchanged int `json:"unchanged,omitempty"`
 	// Active counts the runs in the scope that go on: those that have started, or that a person has asked for.
 	Active int `json:"active"`
 	// Waiting counts the runs in the scope that wait until their job is resumed.

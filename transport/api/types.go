@@ -53,6 +53,10 @@ type Job struct {
 type Run struct {
 	model.Run
 	Tasks []Task `json:"tasks,omitempty"`
+	// BindingPause is the binding pause that keeps a pending run from starting.
+	BindingPause *model.Pause `json:"binding_pause,omitempty"`
+	// ConditionEnded lists the runs in the condition of a pending run that have already ended.
+	ConditionEnded []string `json:"condition_ended,omitempty"`
 }
 
 // Task is a task of a run with its shards.

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -229,5 +230,21 @@ func TestOnlyAdminsBindAPause(t *testing.T) {
 	}
 	if change := answer[api.PauseChange](t, w.as("admin", "POST", "/v1/resume?namespace=default", nil), 200); change.Changed != 1 {
 		t.Errorf("the admin resumed %d jobs", change.Changed)
+	}
+}
+
+func TestRunUnderABindingPause(t *testing.T) {
+	w, _ := secured(t)
+	queued := spec("a")
+	queued.RunOverlap = model.OverlapQueue
+	w.putJob(queued, 0)
+	first, second := w.manual("a", 1), w.manual("a", 2)
+	answer[api.PauseChange](t, w.as("admin", "POST", "/v1/pause?namespace=default&binding", nil), 200)
+	w.must(model.OpCancelRun, fsm.CancelRun{At: start, ID: first})
+	if run := answer[api.Run](t, w.as("operator", "GET", "/v1/runs/"+second, nil), 200); run.BindingPause == nil || !slices.Equal(run.ConditionEnded, []string{first}) {
+		t.Errorf("pause %v, condition %v, ended %v", run.BindingPause, run.Condition, run.ConditionEnded)
+	}
+	if change := answer[api.PauseChange](t, w.as("operator", "POST", "/v1/pause?namespace=default", nil), 200); change.Unchanged != 1 {
+		t.Errorf("the repeated pause: %+v", change)
 	}
 }

@@ -43,14 +43,18 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 		return err
 	}
 	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", jobfile.Count(change.Changed, "job"), scope)}
-	if change.Changed+change.Held == 0 {
+	if change.Changed == 0 && change.Unchanged > 0 {
+		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, jobfile.Count(change.Unchanged, "job"))
+	} else if change.Changed+change.Held == 0 {
 		lines[0] = fmt.Sprintf("No job was paused now (%s): check the flags. The pause stands, for jobs that are applied later too.", scope)
 	}
+	advice := "To go on: rota resume "
 	labels := slices.Compact(slices.Sorted(slices.Values(scope.Labels)))
 	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool {
 		return p.Binding && p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels)
 	}) {
 		lines = append(lines, "The pause is binding: its jobs cannot be resumed, run or retried until an admin ends it.")
+		advice = "An admin can end the pause: rota resume "
 	}
 	if change.Skipped > 0 {
 		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), change.SkippedFrom.Seconds()))
@@ -64,7 +68,7 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if change.Active > 0 {
 		lines = append(lines, fmt.Sprintf(`Continuing, because they have started or were started by hand: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
 	}
-	return a.sayLines(cmd, change, append(lines, "To go on: rota resume "+scope.String()))
+	return a.sayLines(cmd, change, append(lines, advice+scope.String()))
 }
 
 func (a *app) resumeMany(cmd *cobra.Command, client *api.Client, scope model.PauseScope) error {

@@ -125,7 +125,7 @@ func whyNotStarted(ctx context.Context, client *api.Client, id string) string {
 }
 
 func reasonToWait(run *api.Run) string {
-	if why := waitsFor(&run.Run); why != "" {
+	if why := waitsFor(run); why != "" {
 		return " " + why
 	}
 	for t := range run.Tasks {

@@ -94,7 +94,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 		state += ": " + render.Clean(reason)
 	}
 	line("State", state)
-	line("Waits", waitsFor(r))
+	line("Waits", waitsFor(s.run))
 	if r.LateResult != nil {
 		line("Note", render.Clean(r.LateResult.Text))
 	}
@@ -164,16 +164,23 @@ func (s *runStatus) instant(t model.Time) string {
 }
 
 // waitsFor says what keeps a whole run from starting; "" if nothing does.
-func waitsFor(r *model.Run) string {
+func waitsFor(r *api.Run) string {
+	earlier := slices.DeleteFunc(slices.Clone(r.Condition), func(id string) bool { return slices.Contains(r.ConditionEnded, id) })
 	switch {
+	case r.BindingPause != nil:
+		text := render.Clean(fmt.Sprintf("until an admin ends the binding pause (rota resume %s)", r.BindingPause.PauseScope))
+		if r.Held {
+			text += " and the job is resumed"
+		}
+		return text
 	case r.Held:
 		return "until the job is resumed"
 	case r.Opened || r.State.Ended():
 		return ""
 	case len(r.WaitsFor) > 0:
 		return "for scheduled runs to be withdrawn from their nodes: " + strings.Join(r.WaitsFor, ", ")
-	case len(r.Condition) > 0:
-		return fmt.Sprintf("for earlier runs to end (overlap = %q): %s", r.Overlap, strings.Join(r.Condition, ", "))
+	case len(earlier) > 0:
+		return fmt.Sprintf("for earlier runs to end (overlap = %q): %s", r.Overlap, strings.Join(earlier, ", "))
 	default:
 		return ""
 	}

@@ -77,8 +77,12 @@ func (e *explanation) paused(job *model.Job) {
 		e.line("Runs that are waiting for the resume: %d", held)
 	}
 	if p := e.BindingPause(job.Key()); p != nil {
-		e.line("The pause is binding: the job cannot be resumed, run or retried")
-		e.suggest("An admin can end the pause: rota resume %s", p.PauseScope)
+		if p.ID == job.PauseID {
+			e.line("The pause is binding: the job cannot be resumed, run or retried")
+		} else {
+			e.line("A binding pause was also set%s at %s, with %s: the job cannot be resumed, run or retried", model.By(p.By), p.At.Seconds(), p.PauseScope)
+		}
+		e.suggestUnbinding(true)
 		return
 	}
 	for _, p := range e.Settings().Pauses {
@@ -87,6 +91,16 @@ func (e *explanation) paused(job *model.Job) {
 		}
 	}
 	e.suggest("To resume it: rota resume %s", e.argument())
+}
+
+// suggestUnbinding names the commands that end the job's binding pauses. If needsResume is true, it adds the command
+// that resumes a job which stays paused after them.
+func (e *explanation) suggestUnbinding(needsResume bool) {
+	if commands, staysPaused := e.Unbinding(e.job.Row); needsResume && staysPaused {
+		e.suggest("An admin can end the binding pause: %s. The job then stays paused. To resume it: rota resume %s", commands, e.argument())
+	} else {
+		e.suggest("An admin can end the pause: %s", commands)
+	}
 }
 
 // explainLive explains a job that is neither paused nor deleted.

@@ -101,12 +101,12 @@ func (e *explanation) nameRun(r *model.Run) string {
 // have changed since.
 func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if cause := e.BindingPauseCause(r); cause != nil {
-		e.suggest("An admin can end the pause: rota resume %s", e.BindingPause(r.JobKey()).PauseScope)
+		e.suggestUnbinding(r.Held)
 		return cause
 	}
 	if r.Held {
 		e.suggest("To start it: rota resume %s", e.argument())
-		return r.Cause
+		return e.PauseCause(e.Job(r.JobKey())) // the pause that is stored in the run may have ended
 	}
 	if r.NotBefore > e.Now {
 		return causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)

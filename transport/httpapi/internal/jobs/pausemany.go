@@ -61,6 +61,9 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 		change.Active, change.Pauses = s.CountRuns(jobs, model.RunPending, model.RunRunning), append([]model.Pause{}, s.Settings().Pauses...)
 		change.Waiting = countHeld(s, jobs)
 		change.Active -= change.Waiting
+		if paused {
+			change.Unchanged = countPausedWith(before, scope)
+		}
 		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
 		respond.SetIndex(w, s.Index())
 		return respond.JSON(w, http.StatusOK, change)
@@ -116,6 +119,21 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 		return err
 	}
 	return unsettled(a.Store.Read(), "paused with the others", left[0], outstanding)
+}
+
+// countPausedWith counts the jobs that the pause of a scope has paused.
+func countPausedWith(s *query.State, scope model.PauseScope) (n int) {
+	for _, p := range s.Settings().Pauses {
+		if p.Namespace != scope.Namespace || !slices.Equal(p.Labels, scope.Labels) {
+			continue
+		}
+		for j := range s.Catalog().Jobs(model.Selector{Namespace: scope.Namespace, Labels: scope.Labels}, model.JobKey{}) {
+			if j.Row != nil && j.Row.PauseID == p.ID {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 func countHeld(s *query.State, jobs model.Selector) (n int) {

@@ -85,6 +85,10 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 // brief one has no shards, and is as new as its run alone.
 func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	row := api.Run{Run: *run}
+	if run.State == model.RunPending {
+		row.BindingPause = now.BindingPause(run.JobKey())
+		row.ConditionEnded = slices.DeleteFunc(slices.Clone(run.Condition), now.RunActive)
+	}
 	newest := run.ModifyIndex
 	shards := map[string][]api.Shard{}
 	running := map[string]int{}

@@ -1,0 +1,18 @@
+package cli
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestRepeatingABindingPause(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{"POST /v1/pause": answer(200, api.PauseChange{Unchanged: 2, Pauses: []model.Pause{{Binding: true}}})})
+	got := execute(t.Context(), "", "pause", "--all").stdout
+	if !strings.Contains(got, "already active, and has paused 2 jobs") || !strings.Contains(got, "An admin can end the pause: rota resume --all") {
+		t.Error(got)
+	}
+}
