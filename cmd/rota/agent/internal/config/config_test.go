@@ -219,9 +219,9 @@ func TestConfigFileErrors(t *testing.T) {
 		"fence, no time":    {"fence {\n  command = [\"/f\"]\n  timeout = \"0s\"\n}\n", "fence: timeout = 0s: want 1s to"},
 		"backup, nowhere":   {"backup {\n}\n", "agent.conf:1"},
 		"backup, twice":     {"backup {\n  dir = \"/a\"\n}\nbackup {\n  dir = \"/b\"\n}\n", "agent.conf:4"},
-		"two mistakes":      {"bnd = 1\ncapcity = 3\n", "\"bind\"?\n  line 2: Unsupported argument"},
-		"many mistakes":     {strings.Repeat("x {}\n", maxConfigErrors+2), "\n  and 2 more"},
-		"two bad values":    {"capacity = \"x\"\nbackup {\n  dir = \"b\"\n}\n", "\nbackup: dir"},
+		"two mistakes":      {"bnd = 1\ncapcity = 3\n", "\"bind\"? Line 2: Unsupported argument"},
+		"many mistakes":     {strings.Repeat("x {}\n", maxConfigErrors+2), "2 more are not shown"},
+		"two bad values":    {"capacity = \"x\"\nbackup {\n  dir = \"b\"\n}\n", "; backup: dir"},
 		"too large":         {strings.Repeat("#", maxConfigFile+1), "at most"},
 	} {
 		t.Run(name, func(t *testing.T) {

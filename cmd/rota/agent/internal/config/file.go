@@ -142,7 +142,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 		badBackup, badFence,
 	)
 	if err != nil {
-		return fmt.Errorf("%w: --config %s: %w", ErrBadConfig, path, err)
+		return fmt.Errorf("%w: --config %s: %s", ErrBadConfig, path, strings.ReplaceAll(err.Error(), "\n", "; "))
 	}
 	c.OIDC = f.OIDC
 	c.takeLists(f, given)
@@ -210,12 +210,12 @@ func listErrors(diags hcl.Diagnostics) string {
 	slices.SortStableFunc(diags, func(a, b *hcl.Diagnostic) int { return rangeOf(a).Start.Byte - rangeOf(b).Start.Byte })
 	lines := []string{fmt.Sprintf(" has %d errors:", len(diags))}
 	for _, d := range diags[:min(len(diags), maxConfigErrors)] {
-		lines = append(lines, fmt.Sprintf("line %d: %s; %s", rangeOf(d).Start.Line, d.Summary, d.Detail))
+		lines = append(lines, fmt.Sprintf("Line %d: %s; %s", rangeOf(d).Start.Line, d.Summary, d.Detail))
 	}
 	if len(diags) > maxConfigErrors {
-		lines = append(lines, fmt.Sprintf("and %d more", len(diags)-maxConfigErrors))
+		lines = append(lines, fmt.Sprintf("%d more are not shown.", len(diags)-maxConfigErrors))
 	}
-	return strings.Join(lines, "\n  ")
+	return strings.Join(lines, " ")
 }
 
 // parse is take for an attribute that is written as a text.
