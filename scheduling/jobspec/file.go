@@ -1,6 +1,7 @@
 package jobspec
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"slices"
@@ -72,7 +73,11 @@ func (d *decoder) open(src Source) {
 
 // parse checks and parses a section. It returns nil after it has reported an error.
 func (d *decoder) parse(s section) *hclsyntax.Body {
-	if problem := s.check(); problem != nil {
+	problem := s.check()
+	if problem == nil && d.inSections {
+		problem = s.checkStrings()
+	}
+	if problem != nil {
 		d.syntaxProblems(s.src, problem)
 		return nil
 	}
@@ -109,7 +114,8 @@ func (d *decoder) openSections(f *file) bool {
 		s, tokens, fits := nextSection(f.src, start, d.sectionTokens, max(held.limit-held.kept-held.tasks*taskTokens, d.sectionTokens))
 		at := hcl.Range{Filename: f.src.Name, Start: start, End: start}
 		if !fits {
-			if mistake := lex(s).mistakeBefore(s.end); mistake != nil {
+			// The end of s may divide a token, which then looks like a mistake.
+			if mistake := lex(s).mistakeBefore(s.start.Byte + bytes.LastIndexByte(s.text(), '\n')); mistake != nil {
 				d.syntaxProblems(f.src, mistake)
 			} else {
 				held.refuse(d.report, at, "Check that this block has its closing brace. "+parseLocallyHint)

@@ -24,9 +24,6 @@ const (
 	maxProducts    = 20 // of one attribute, quotients included
 	maxNumberBytes = 32
 	maxExponent    = 20
-	// maxLiterals bounds the consecutive pieces of plain text in a string, which HCL joins in quadratic time. A piece ends
-	// at each line end, $ and %.
-	maxLiterals = 50_000
 	// maxTokens bounds what the parser keeps of a source, about a hundred bytes
 	// a token. No file within MaxFileBytes can have more.
 	maxTokens = MaxFileBytes
@@ -98,7 +95,6 @@ type guard struct {
 	inExpr    int // how many of open are part of an expression
 	operators int // in the current attribute
 	products  int // in the current attribute
-	literals  int // consecutive pieces of plain text
 	previous  hclsyntax.TokenType
 }
 
@@ -139,8 +135,6 @@ func (g *guard) next(t *hclsyntax.Token) string {
 		return fmt.Sprintf("Brackets and blocks are nested more than %d deep here.", maxNesting)
 	case g.operators > maxOperators:
 		return fmt.Sprintf("This attribute has more than %d operators, indexes and template directives.", maxOperators)
-	case g.literals > maxLiterals:
-		return fmt.Sprintf("This text has more than %d lines, dollar signs and percent signs. Put it into a file on the nodes.", maxLiterals)
 	case g.products > maxProducts:
 		return fmt.Sprintf("This attribute has more than %d multiplications and divisions.", maxProducts)
 	}
@@ -171,9 +165,6 @@ func (g *guard) pop(closer hclsyntax.TokenType) {
 
 // count counts a token that may nest an expression without a bracket.
 func (g *guard) count(t hclsyntax.TokenType) {
-	if g.literals++; t != hclsyntax.TokenStringLit && t != hclsyntax.TokenQuotedLit {
-		g.literals = 0
-	}
 	switch t {
 	case hclsyntax.TokenStar, hclsyntax.TokenSlash:
 		g.products++

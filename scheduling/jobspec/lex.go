@@ -38,24 +38,40 @@ func lex(s section) lexed {
 // unclosed reports a comment or heredoc that is still open at the end. The parser would take quadratic time for it, and
 // would report the end of the file.
 func (l lexed) unclosed() *hcl.Diagnostic {
-	var heredocs []*hclsyntax.Token
+	var open []*hclsyntax.Token // heredocs, and the template sequences within them
+	var suspect *hclsyntax.Token
 	for i := range l.tokens {
-		if t := &l.tokens[i]; t.Type == hclsyntax.TokenOHeredoc {
-			heredocs = append(heredocs, t)
-		} else if t.Type == hclsyntax.TokenCHeredoc && len(heredocs) > 0 {
-			heredocs = heredocs[:len(heredocs)-1]
+		switch t := &l.tokens[i]; {
+		case t.Type == hclsyntax.TokenOHeredoc, len(open) > 0 && closers[t.Type] == hclsyntax.TokenTemplateSeqEnd:
+			open = append(open, t)
+		case len(open) > 1 && t.Type == hclsyntax.TokenTemplateSeqEnd:
+			// A sequence that lacks its brace takes the next one, and with it the end of the heredoc.
+			if opener := open[len(open)-1]; suspect == nil && opener.Range.Start.Line < t.Range.Start.Line {
+				suspect = opener
+			}
+			open = open[:len(open)-1]
+		case len(open) > 0 && t.Type == hclsyntax.TokenCHeredoc:
+			open, suspect = open[:len(open)-1], nil
 		}
 	}
 	switch {
+	case len(open) > 0 && suspect != nil:
+		return openSequence(suspect)
+	case len(open) > 1:
+		return openSequence(open[1])
 	case l.inComment:
 		return errorAt(part(l.tokens[len(l.tokens)-2].Range, 0, 2), "Unclosed comment",
 			"A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.")
-	case len(heredocs) > 0:
-		return errorAt(part(heredocs[0].Range, 0, 2), "Unclosed heredoc", fmt.Sprintf(
-			"The text that begins here has no end. End it with a line that has only %s, and close each ${ and %%{ within it.",
-			bytes.Trim(heredocs[0].Bytes, "<-\r\n")))
+	case len(open) == 1:
+		return errorAt(part(open[0].Range, 0, 2), "Unclosed heredoc", fmt.Sprintf(
+			"The text that begins here has no end. End it with a line that has only %s, followed by a line break.", bytes.Trim(open[0].Bytes, "<-\r\n")))
 	}
 	return nil
+}
+
+func openSequence(opener *hclsyntax.Token) *hcl.Diagnostic {
+	return errorAt(opener.Range, "Unclosed template sequence", fmt.Sprintf(
+		"This %[1]s{ has no closing brace; a # or // within it begins a comment. If it is meant for the shell, write %[1]s%[1]s{.", opener.Bytes[:1]))
 }
 
 // mistakeBefore returns the first invalid character, open string or mismatched bracket before an offset, or nil. After

@@ -25,14 +25,38 @@ func TestMistakesAreReportedWhereTheyStand(t *testing.T) {
 	}
 }
 
-func TestParseRefusesWhatWouldTakeQuadraticTime(t *testing.T) {
+func TestParseExplainsUnclosedTexts(t *testing.T) {
 	for text, want := range map[string]string{
-		"/* caf\xe9\n": "Unclosed comment",
-		"a = <<EOT\n" + strings.Repeat("x\n", maxLiterals+1) + "EOT\n": "Too complex",
-		`a = "` + strings.Repeat("$x", maxLiterals) + `"`:              "Too complex",
+		"/* caf\xe9\n":      "f:1,1-3: Unclosed comment",
+		"a = <<EOT\nx\nEOT": "followed by a line break",
+		"b {\n a = <<EOT\nx\necho ${f##*/}\nEOT\n}\n": "f:4,6-8: Unclosed template sequence",
+		"a = <<EOT\n${a}\necho ${HOME\nEOT\n":         "f:3,6-8: Unclosed template sequence",
 	} {
-		if _, diags := Parse(Source{Name: "f", Bytes: []byte(text)}); len(diags) != 1 || diags[0].Summary != want {
-			t.Errorf("%.20q: got %v, want %q", text, diags, want)
+		if _, diags := Parse(Source{Name: "f", Bytes: []byte(text)}); len(diags) != 1 || !strings.Contains(diags.Error(), want) {
+			t.Errorf("%q: got %v, want %q", text, diags, want)
+		}
+	}
+}
+
+func TestServerRefusesVeryLongStrings(t *testing.T) {
+	server := Options{Limits: Limits{HeldTokens: 600_000}}
+	for _, text := range []string{"a = <<EOT\n" + strings.Repeat("x\n", maxLiterals+1) + "EOT\n", `a = "` + strings.Repeat("$x", maxLiterals) + `"`} {
+		src := Source{Name: "f", Bytes: []byte(text)}
+		if _, diags := Decode([]Source{src}, server); len(diags) != 1 || diags[0].Summary != "Text too long" {
+			t.Errorf("%.20q: got %v", text, diags)
+		}
+		if problem := checkShape(src); problem != nil {
+			t.Errorf("%.20q is refused without a server's limits: %v", text, problem)
+		}
+	}
+}
+
+func TestEndOfAWindowIsNoMistake(t *testing.T) {
+	for shift := range 24 {
+		text := "locals {\n x = [" + strings.Repeat("-", shift) + "1," + strings.Repeat(`"a\"b\n",`, 2000) + "]\n}\n"
+		_, diags := Decode([]Source{{Name: "f", Bytes: []byte(text)}}, Options{Limits: Limits{HeldTokens: 4000}})
+		if len(diags) != 1 || diags[0].Summary != filesTooLarge {
+			t.Errorf("shift %d: got %v", shift, diags)
 		}
 	}
 }

@@ -76,7 +76,16 @@ func (d *decoder) checkTokens(sources []Source, inputs []Input) bool {
 			what, n, limit, parseLocallyHint))
 		return true
 	}
-	return !refuse("files", total, d.limits.Tokens) && !refuse("values of the variables", held.kept, held.limit)
+	if refuse("files", total, d.limits.Tokens) || refuse("values of the variables", held.kept, held.limit) {
+		return false
+	}
+	for _, input := range inputs {
+		if problem := CheckStrings(input.Source); problem != nil {
+			d.report.add(problem)
+			return false
+		}
+	}
+	return true
 }
 
 // countTasks adds the tasks of a decoded job to the total. They take the place of the blocks that were generated for it.
@@ -104,4 +113,29 @@ func staticBlocks(body *hclsyntax.Body) int {
 		}
 	}
 	return n
+}
+
+// maxLiterals is a server's limit on the consecutive pieces of plain text in a string, which HCL joins in quadratic time.
+// A piece ends with each line, and before and after each $ and %.
+const maxLiterals = 50_000
+
+// CheckStrings reports a string in an HCL source that would take a server too long to parse. The caller must have limited
+// the result of CountTokens.
+func CheckStrings(src Source) *hcl.Diagnostic { return wholeOf(src).checkStrings() }
+
+func (s section) checkStrings() *hcl.Diagnostic {
+	if len(s.text()) <= maxLiterals {
+		return nil
+	}
+	l, literals := lex(s), 0
+	for i := range l.tokens {
+		t := &l.tokens[i]
+		if literals++; t.Type != hclsyntax.TokenStringLit && t.Type != hclsyntax.TokenQuotedLit {
+			literals = 0
+		} else if literals > maxLiterals {
+			return errorAt(t.Range, "Text too long", fmt.Sprintf("A node parses at most %d lines of one string, where each $ and %% counts as "+
+				"two more. Use the command line, which parses the file on your machine.", maxLiterals))
+		}
+	}
+	return nil
 }

@@ -128,9 +128,15 @@ func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
 	in := importer.Input{Format: of.Format}
 	tokens := 0
 	for _, f := range of.Files {
-		tokens += 1 + jobspec.CountTokens(jobspec.Source{Bytes: []byte(f.Text)})
+		src := jobspec.Source{Name: f.Name, Bytes: []byte(f.Text)}
+		tokens += 1 + jobspec.CountTokens(src)
 		if tokens > maxImportTokens {
 			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxImportTokens)
+		}
+		if of.Format == "nomad" {
+			if problem := jobspec.CheckStrings(src); problem != nil {
+				return nil, problem
+			}
 		}
 		in.Files = append(in.Files, draft.File{Name: f.Name, Text: f.Text})
 	}
