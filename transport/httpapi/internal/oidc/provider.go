@@ -178,20 +178,21 @@ func redeem(ctx context.Context, cfg *oauth2.Config, code, verifier string) (tok
 	if cfg.ClientSecret == "" {
 		styles = styles[1:]
 	}
-	var badCode, badClient error
+	var badCode, outage, badClient error
 	for _, cfg.Endpoint.AuthStyle = range styles {
 		if tokens, err = cfg.Exchange(ctx, code, oauth2.VerifierOption(verifier)); err == nil {
 			return tokens, nil
 		}
 		switch refusal, ok := errors.AsType[*oauth2.RetrieveError](err); {
-		case !ok:
+		case !ok, refusal.Response.StatusCode >= http.StatusInternalServerError, refusal.Response.StatusCode == http.StatusTooManyRequests:
+			outage = err
 		case refusal.ErrorCode == "invalid_grant":
 			badCode = err
 		case refusal.ErrorCode == "invalid_client", refusal.ErrorCode == "unauthorized_client", refusal.Response.StatusCode == http.StatusUnauthorized:
 			badClient = fmt.Errorf("%w: %w", ErrClientRefused, err)
 		}
 	}
-	return nil, cmp.Or(badCode, badClient, err)
+	return nil, cmp.Or(badCode, outage, badClient, err)
 }
 
 // claimsOf returns the claims of an ID token. Many providers send the name or the groups only in UserInfo.
