@@ -218,7 +218,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[RestoreBackup]():      {"Pin"},
 	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked"},
-	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt"},
+	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
