@@ -45,11 +45,9 @@ func (l lexed) unclosed() *hcl.Diagnostic {
 		case t.Type == hclsyntax.TokenOHeredoc, len(open) > 0 && closers[t.Type] == hclsyntax.TokenTemplateSeqEnd:
 			open = append(open, t)
 		case len(open) > 1 && t.Type == hclsyntax.TokenTemplateSeqEnd:
-			// A sequence that lacks its brace takes the next one, and with it the end of the heredoc.
-			if opener := open[len(open)-1]; suspect == nil && opener.Range.Start.Line < t.Range.Start.Line {
-				suspect = opener
-			}
 			open = open[:len(open)-1]
+		case len(open) > 1 && suspect == nil && t.Type == hclsyntax.TokenIdent && bytes.Equal(t.Bytes, markerOf(open[0])):
+			suspect = open[1] // A sequence that lacks its brace has read the end of the heredoc as a name.
 		case len(open) > 0 && t.Type == hclsyntax.TokenCHeredoc:
 			open, suspect = open[:len(open)-1], nil
 		}
@@ -64,10 +62,12 @@ func (l lexed) unclosed() *hcl.Diagnostic {
 			"A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.")
 	case len(open) == 1:
 		return errorAt(part(open[0].Range, 0, 2), "Unclosed heredoc", fmt.Sprintf(
-			"The text that begins here has no end. End it with a line that has only %s, followed by a line break.", bytes.Trim(open[0].Bytes, "<-\r\n")))
+			"The text that begins here has no end. End it with a line that has only %s, followed by a line break.", markerOf(open[0])))
 	}
 	return nil
 }
+
+func markerOf(heredoc *hclsyntax.Token) []byte { return bytes.Trim(heredoc.Bytes, "<-\r\n") }
 
 func openSequence(opener *hclsyntax.Token) *hcl.Diagnostic {
 	return errorAt(opener.Range, "Unclosed template sequence", fmt.Sprintf(

@@ -27,8 +27,10 @@ func TestMistakesAreReportedWhereTheyStand(t *testing.T) {
 
 func TestParseExplainsUnclosedTexts(t *testing.T) {
 	for text, want := range map[string]string{
-		"/* caf\xe9\n":      "f:1,1-3: Unclosed comment",
-		"a = <<EOT\nx\nEOT": "followed by a line break",
+		"/* caf\xe9\n":                                "f:1,1-3: Unclosed comment",
+		"a = <<EOT\n${f(\n1)}\n":                      "f:1,5-7: Unclosed heredoc",
+		"a = <<EOT\n${f(\n1)}\necho ${f##*/}\nEOT\n":  "f:4,6-8: Unclosed template sequence",
+		"a = <<EOT\nx\nEOT":                           "followed by a line break",
 		"b {\n a = <<EOT\nx\necho ${f##*/}\nEOT\n}\n": "f:4,6-8: Unclosed template sequence",
 		"a = <<EOT\n${a}\necho ${HOME\nEOT\n":         "f:3,6-8: Unclosed template sequence",
 	} {
@@ -57,6 +59,17 @@ func TestEndOfAWindowIsNoMistake(t *testing.T) {
 		_, diags := Decode([]Source{{Name: "f", Bytes: []byte(text)}}, Options{Limits: Limits{HeldTokens: 4000}})
 		if len(diags) != 1 || diags[0].Summary != filesTooLarge {
 			t.Errorf("shift %d: got %v", shift, diags)
+		}
+	}
+}
+
+func TestOnlyParsedValuesHaveALimitOnStrings(t *testing.T) {
+	value := Input{Variable: "v", Source: Source{Bytes: []byte(`["` + strings.Repeat("%x", maxLiterals) + `"]`)}}
+	for kind, refused := range map[string]bool{"string": false, "list(string)": true} {
+		src := Source{Name: "f", Bytes: []byte("variable \"v\" { type = " + kind + " }\n" + manyJobs(1))}
+		_, diags := Decode([]Source{src}, Options{Inputs: []Input{value}, Limits: Limits{HeldTokens: 600_000}})
+		if diags.HasErrors() != refused || refused && diags[0].Summary != "Text too long" {
+			t.Errorf("%s: got %v", kind, diags)
 		}
 	}
 }

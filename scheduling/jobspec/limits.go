@@ -76,16 +76,7 @@ func (d *decoder) checkTokens(sources []Source, inputs []Input) bool {
 			what, n, limit, parseLocallyHint))
 		return true
 	}
-	if refuse("files", total, d.limits.Tokens) || refuse("values of the variables", held.kept, held.limit) {
-		return false
-	}
-	for _, input := range inputs {
-		if problem := CheckStrings(input.Source); problem != nil {
-			d.report.add(problem)
-			return false
-		}
-	}
-	return true
+	return !refuse("files", total, d.limits.Tokens) && !refuse("values of the variables", held.kept, held.limit)
 }
 
 // countTasks adds the tasks of a decoded job to the total. They take the place of the blocks that were generated for it.
@@ -138,4 +129,16 @@ func (s section) checkStrings() *hcl.Diagnostic {
 		}
 	}
 	return nil
+}
+
+// stringsFit applies CheckStrings to an input that a server is about to parse, and reports the problem.
+func (e *env) stringsFit(src Source) bool {
+	if e.memory.limit <= 0 {
+		return true
+	}
+	problem := CheckStrings(src)
+	if problem != nil {
+		e.report.add(problem)
+	}
+	return problem == nil
 }

@@ -139,6 +139,9 @@ func (d *decoder) collect(values map[string]given, declared map[string]*variable
 		}
 		return true
 	}
+	if !d.env.stringsFit(input.Source) {
+		return false
+	}
 	file, diags := Parse(input.Source)
 	d.report.add(diags...)
 	if diags.HasErrors() {
@@ -225,6 +228,9 @@ func (v *variable) read(g given, kind cty.Type) (cty.Value, bool) {
 		}
 		if kind == cty.String {
 			return cty.StringVal(string(g.text.Bytes)), true
+		}
+		if !v.env.stringsFit(*g.text) {
+			return cty.NilVal, false
 		}
 		parsed, problem := parseExpression(*g.text)
 		if problem != nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -134,6 +135,7 @@ func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
 			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxImportTokens)
 		}
 		if of.Format == "nomad" {
+			src.Bytes = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(f.Text)) // as the importer reads it
 			if problem := jobspec.CheckStrings(src); problem != nil {
 				return nil, problem
 			}
