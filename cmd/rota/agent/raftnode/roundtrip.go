@@ -16,6 +16,18 @@ type roundTrips [3]struct {
 	at   time.Time
 }
 
+// add records a request that has just returned. Requests that overlap count as one sample, because they may all have
+// waited for the end of the same outage.
+func (r *roundTrips) add(took time.Duration) {
+	now := time.Now()
+	if now.Add(-took).Before(r[0].at) {
+		r[0].took = min(r[0].took, took)
+		return
+	}
+	copy(r[1:], r[:])
+	r[0].took, r[0].at = took, now
+}
+
 // estimate returns the shortest recent round trip, because a longer request may have waited for a new connection, a
 // lost packet or a disk. It needs two samples.
 func (r *roundTrips) estimate() (shortest time.Duration, known bool) {
@@ -34,8 +46,7 @@ func (c *contacts) measured(id raft.ServerID, took time.Duration) time.Duration 
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	r := &c.of(id).roundTrips
-	copy(r[1:], r[:])
-	r[0].took, r[0].at = took, time.Now()
+	r.add(took)
 	if estimate, known := r.estimate(); known {
 		return estimate
 	}

@@ -200,14 +200,18 @@ func TestOneFarVoterDoesNotLengthenANodesOwnTimings(t *testing.T) {
 				t.Errorf("%s: %s, want %s", when, got, d)
 			}
 		}
-		c.measured("learner", 1)
-		c.measured("learner", 1)
-		c.measured("far", time.Second)
+		request := func(id raft.ServerID, took time.Duration) {
+			time.Sleep(took)
+			c.measured(id, took)
+		}
+		request("learner", 1)
+		request("learner", 1)
+		request("far", time.Second)
 		want("after one sample", 0)
-		c.measured("far", 300*time.Millisecond)
+		request("far", 300*time.Millisecond)
 		want("with only the far voter", 300*time.Millisecond)
-		c.measured("near", time.Millisecond)
-		c.measured("near", 2*time.Millisecond)
+		request("near", time.Millisecond)
+		request("near", 2*time.Millisecond)
 		want("with both voters", time.Millisecond)
 		time.Sleep(sampleLife + 1)
 		want("after the samples have expired", 0)
