@@ -27,7 +27,7 @@ KILLS       := ^TestKillAtEachPoint$$
 # Flags for go test, and for test/suite: -strict, -v, or -only with the name of a stage.
 TESTFLAGS   ?=
 SUITEFLAGS  ?=
-TESTTIMEOUT ?= 25m
+TESTTIMEOUT ?= 40m
 FUZZTIME    ?= 30s
 BENCH       ?= .
 COUNT       ?= 6

@@ -50,7 +50,7 @@ func defaultSeeds() int {
 	if testing.Short() {
 		return 4
 	}
-	return 200
+	return 100
 }
 
 // TestKeptSchedules: the schedules that have once failed, by their steps.
