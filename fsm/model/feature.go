@@ -289,4 +289,6 @@ const (
 	FeatureCurrentPause Feature = 8
 	// FeatureAuditClasses records the namespaces of audit rows, and keeps each class of rows separately.
 	FeatureAuditClasses Feature = 8
+	// FeatureWorkers allows nodes that run jobs without holding a replica, and the tokens with which they join.
+	FeatureWorkers Feature = 8
 )

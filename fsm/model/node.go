@@ -14,6 +14,9 @@ type Node struct {
 	Zone        string            `codec:"z,omitempty" json:"zone,omitempty"`
 	Labels      map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
 	Capacity    int               `codec:"c" json:"capacity"`
+	// Worker is true for a machine that only runs jobs. It has no replica and no address, and takes no part in Raft or
+	// gossip. Every other node is a server.
+	Worker bool `codec:"wk,omitempty" json:"worker,omitempty"`
 	// OS and Arch are the machine's, as Go calls them: linux, amd64.
 	OS   string `codec:"os,omitempty" json:"os,omitempty"`
 	Arch string `codec:"ar,omitempty" json:"arch,omitempty"`
