@@ -38,7 +38,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	if old != nil && old.Incarnation > n.Incarnation {
 		return nil, fmt.Errorf("%w: node %s is known with incarnation %d, this is %d", model.ErrStale, n.Name, old.Incarnation, n.Incarnation)
 	}
-	for other := range c.Nodes() {
+	for other := range c.nodesNamed(n.Name) {
 		if other.Name == n.Name && other.ID != n.ID {
 			retireNode(c, other, cmd.At)
 		}

@@ -61,15 +61,7 @@ func (v *View) nodeWithFault(id string, fault uint64) (*model.Node, error) {
 
 // MayBeFaulty reports whether so many more nodes may be faulty: never a majority of those in use.
 func (v *View) MayBeFaulty(more int) bool {
-	faulty, ready := 0, 0
-	for n := range v.Nodes() {
-		if n.Status == model.NodeFaulty {
-			faulty++
-		} else if n.Status == model.NodeReady {
-			ready++
-		}
-	}
-	return faulty+more <= ready-more
+	return v.CountNodes(model.NodeFaulty)+more <= v.CountNodes(model.NodeReady)-more
 }
 
 func applyMarkFaulty(c *change, cmd *MarkFaulty) (any, error) {

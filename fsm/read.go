@@ -230,12 +230,27 @@ func (v *View) NodeName(id string) string {
 
 // NodeByName returns the node of that name, or nil.
 func (v *View) NodeByName(name string) *model.Node {
-	for n := range v.Nodes() {
-		if n.Name == name {
-			return n
-		}
+	if n := firstOf(v.nodesNamed(name)); n != nil && n.Name == name { // a name with a zero byte can match another key
+		return n
 	}
 	return nil
+}
+
+func (v *View) nodesNamed(name string) iter.Seq[*model.Node] {
+	return scan[model.Node](v, tableNodes, byName, rowkey.Text(name))
+}
+
+// Servers yields the nodes that are not workers, in the order of their IDs. It does not visit the workers.
+func (v *View) Servers() iter.Seq[*model.Node] { return scan[model.Node](v, tableNodes, byServer, nil) }
+
+// RevokedNodes yields the nodes whose lease is revoked, in the order of their IDs.
+func (v *View) RevokedNodes() iter.Seq[*model.Node] {
+	return scan[model.Node](v, tableNodes, byRevoked, nil)
+}
+
+// CountNodes returns how many nodes have the given status. It does not visit them.
+func (v *View) CountNodes(status model.NodeStatus) int {
+	return v.counted(tableNodes, statusCount, rowkey.Text(string(status)))
 }
 
 // Nodes yields every node.

@@ -97,8 +97,13 @@ const (
 	byLane     = "lane"
 	// byIncident lists the alerts of a receiver by their incidents.
 	byIncident = "incident"
-	// byName orders the tokens by their names.
+	// byName orders the tokens and the nodes by their names.
 	byName = "name"
+	// byServer lists the nodes that are not workers, and byRevoked the nodes whose lease is revoked.
+	byServer  = "server"
+	byRevoked = "revoked"
+	// statusCount counts the nodes of each status.
+	statusCount = "status count"
 )
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
@@ -127,7 +132,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
 	storage.OfRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
-	tableOf(tableNodes, "nodes", storage.IndexOf(indexID, func(n *model.Node) []byte { return rowkey.Text(n.ID) })),
+	tableOf(tableNodes, "nodes", nodeIndexes()...),
 	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
 	tableOf(tableSettings, "settings", storage.IndexOf(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
 	tableOf(tablePools, "pools", storage.IndexOf(indexID, func(p *model.Pool) []byte { return rowkey.Text(p.Name) })),
@@ -178,6 +183,26 @@ func numbered(tables []*storage.Layout) (_ []*storage.Layout, byTable [tableCoun
 
 // primaryOf returns the number of a table's primary index.
 func primaryOf(t table) memstore.Index { return layoutOf[t].Indexes[0].Number }
+
+func nodeIndexes() []*storage.Index {
+	return []*storage.Index{
+		storage.IndexOf(indexID, func(n *model.Node) []byte { return rowkey.Text(n.ID) }),
+		storage.IndexOf(byName, func(n *model.Node) []byte { return rowkey.Texts(n.Name, n.ID, 0) }),
+		storage.IndexOf(byServer, func(n *model.Node) []byte {
+			if n.Worker {
+				return nil
+			}
+			return rowkey.Text(n.ID)
+		}),
+		storage.IndexOf(byRevoked, func(n *model.Node) []byte {
+			if n.Revoked == nil {
+				return nil
+			}
+			return rowkey.Text(n.ID)
+		}),
+		storage.CountOf(statusCount, func(n *model.Node) []byte { return rowkey.Text(string(n.Status)) }),
+	}
+}
 
 func runIndexes() []*storage.Index {
 	return []*storage.Index{
