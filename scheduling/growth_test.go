@@ -104,3 +104,49 @@ func TestHeartbeatsShareALookAtTheNodes(t *testing.T) {
 		}
 	})
 }
+
+// workerBeat is the leader's side of a worker's heartbeat.
+func workerBeat(l *Leases, id string, offset time.Duration) {
+	l.ObserveWorker(id)
+	l.ObserveClock(id, offset)
+	l.Heartbeat(id, 1, 1)
+}
+
+// Computing the median allocates, so the allocations show whether it was kept.
+func TestAWorkersHeartbeatKeepsTheClockMedian(t *testing.T) {
+	l, _ := tableOf(t, 3)
+	workerBeat(l, "w", 0)
+	if allocs := testing.AllocsPerRun(10, func() { workerBeat(l, "w", 0); l.Ready("w") }); allocs > 0 {
+		t.Errorf("%.0f allocations for a heartbeat", allocs)
+	}
+}
+
+func TestWorkersCannotOutvoteTheClocksOfServers(t *testing.T) {
+	for servers, wantOff := range map[int]bool{1: false, 2: true, 3: true} {
+		l, ids := tableOf(t, servers)
+		for i := range 10 {
+			workerBeat(l, fmt.Sprint("w", i), time.Hour)
+		}
+		if l.ClockIsOff(ids[0]) {
+			t.Errorf("%d servers: the clock of a server counts as wrong", servers)
+		}
+		if _, ready := l.Ready("w0"); ready == wantOff {
+			t.Errorf("%d servers: a worker that is an hour ahead is ready: %v", servers, ready)
+		}
+	}
+}
+
+func BenchmarkWorkerHeartbeat(b *testing.B) {
+	for _, workers := range []int{200, 2000} {
+		b.Run(fmt.Sprint("workers=", workers), func(b *testing.B) {
+			l, _ := tableOf(b, 3)
+			for i := range workers {
+				workerBeat(l, fmt.Sprint("w", i), 0)
+			}
+			for b.Loop() {
+				workerBeat(l, "w0", 0)
+				l.Ready("w0")
+			}
+		})
+	}
+}

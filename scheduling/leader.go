@@ -95,6 +95,11 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	}
 	l.Leases.Open(barrier, ids)
 	l.Leases.resumeWaits(nodes)
+	for _, n := range nodes {
+		if n.Worker {
+			l.Leases.ObserveWorker(n.ID)
+		}
+	}
 	defer l.Leases.Close()
 	g, ctx := errgroup.WithContext(ctx)
 	for _, loop := range []func(context.Context) error{

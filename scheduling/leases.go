@@ -2,6 +2,7 @@ package scheduling
 
 import (
 	"fmt"
+	"maps"
 	"sync"
 	"time"
 
@@ -21,8 +22,9 @@ type Leases struct {
 	barrier  uint64
 	verified int64 // mono noted before the last successful quorum check; 0: none yet
 	nodes    map[string]*lease
+	servers  map[string]*lease // the rows of nodes that are not known to be workers
 	changed  chan struct{}
-	clocks   mostClocks // zero once a clock or a contact has changed
+	clocks   mostClocks // zero once the clock or the contact of a server has changed
 	// revocations outlives terms: see WatchRevocations.
 	revocations map[string]revocation
 }
@@ -54,6 +56,8 @@ type lease struct {
 	applied uint64
 	// reports is true once applied is known. catchingUp is true while it is far behind the node's return or the election.
 	reports, catchingUp bool
+	// worker is true if the node's clock does not count for the median.
+	worker bool
 }
 
 // maxBacklog is how many entries a node may lack when it gets work. One that has more to fetch would start it late.
@@ -61,7 +65,7 @@ const maxBacklog = 100
 
 // NewLeases returns a closed table. mono is the monotonic clock in nanoseconds.
 func NewLeases(mono func() int64, timing Timing) *Leases {
-	return &Leases{mono: mono, timing: timing, nodes: map[string]*lease{}, changed: make(chan struct{})}
+	return &Leases{mono: mono, timing: timing, nodes: map[string]*lease{}, servers: map[string]*lease{}, changed: make(chan struct{})}
 }
 
 // Open begins a term: every node counts as granted at this moment (rule 6).
@@ -74,6 +78,7 @@ func (l *Leases) Open(barrier uint64, nodes []string) {
 	for _, id := range nodes {
 		l.nodes[id] = &lease{answered: l.mono(), floor: barrier}
 	}
+	l.servers = maps.Clone(l.nodes)
 	l.notify()
 }
 
@@ -117,7 +122,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	}
 	now := l.mono()
 	n := l.leaseOf(node)
-	l.clocks = mostClocks{}
+	l.invalidateClocks(n)
 	n.said, n.saidLife = now, incarnation
 	// A registration with the index of the revocation came after it, in the same entry.
 	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
@@ -149,9 +154,23 @@ func (l *Leases) leaseOf(node string) *lease {
 	n := l.nodes[node]
 	if n == nil {
 		n = &lease{answered: l.mono(), floor: l.barrier}
-		l.nodes[node], l.clocks = n, mostClocks{}
+		l.nodes[node], l.servers[node], l.clocks = n, n, mostClocks{}
 	}
 	return n
+}
+
+// ObserveWorker records that a node is a worker. Call it before each Heartbeat of a worker: the table counts every
+// other node as a server.
+func (l *Leases) ObserveWorker(node string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.open {
+		return
+	}
+	if n := l.leaseOf(node); !n.worker {
+		n.worker, l.clocks = true, mostClocks{}
+		delete(l.servers, node)
+	}
 }
 
 func (l *Leases) lapsed(n *lease, now int64) bool { return now >= n.answered+int64(l.timing.Lease) }

@@ -71,7 +71,7 @@ type revocation struct {
 func (l *Leases) WatchRevocations(ctx context.Context, store *fsm.Store) error {
 	for ctx.Err() == nil {
 		v := store.Watch()
-		l.noteRevocations(slices.Collect(v.Nodes()))
+		l.noteRevocations(slices.Collect(v.RevokedNodes()))
 		_ = v.Wait(ctx) // the error only says that ctx has ended
 	}
 	return nil

@@ -28,12 +28,19 @@ func (l *Leases) ObserveClock(node string, offset time.Duration) {
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
 		n.offset, n.observed = offset, true
+		l.invalidateClocks(n)
+	}
+}
+
+// invalidateClocks discards the cached median if the node counts for it. The caller holds the lock.
+func (l *Leases) invalidateClocks(n *lease) {
+	if !n.worker {
 		l.clocks = mostClocks{}
 	}
 }
 
-// ClockIsOff reports whether a node's wall clock is far from those of most nodes
-// that are in touch. It compares wall clocks, not with cluster time: a cluster
+// ClockIsOff reports whether a node's wall clock is far from those of most reachable
+// servers. It compares wall clocks, not with cluster time: a cluster
 // whose time is wrong, because its first leader's was, has nothing against its
 // nodes.
 func (l *Leases) ClockIsOff(node string) bool { return l.ClockOffBy(node) != 0 }
@@ -52,13 +59,18 @@ func (l *Leases) clockOffBy(n *lease) time.Duration {
 		return 0
 	}
 	most := l.mostClocks()
-	if off := n.offset - most.offset; most.count >= clockQuorum && off.Abs() > clockLimit {
+	compared := most.count
+	if n.worker && most.agreed {
+		compared++ // two servers that agree outvote a worker
+	}
+	if off := n.offset - most.offset; compared >= clockQuorum && off.Abs() > clockLimit {
 		return off
 	}
 	return 0
 }
 
-// mostClocks is what the wall clocks of the nodes in touch come to.
+// mostClocks summarizes the wall clocks of the reachable servers. Workers do not count: they are not trusted, and
+// there may be thousands.
 type mostClocks struct {
 	offset time.Duration // their median, from uncorrected cluster time
 	count  int
@@ -76,7 +88,7 @@ func (l *Leases) mostClocks() mostClocks {
 	}
 	var offsets []model.Duration
 	inTouch, until := 0, now+int64(l.timing.Lease)
-	for _, n := range l.nodes {
+	for _, n := range l.servers {
 		lapse := max(n.answered, n.heard) + int64(l.timing.Lease)
 		if now >= lapse {
 			continue

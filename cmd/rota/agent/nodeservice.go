@@ -122,6 +122,9 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
+	if hb.Node.Worker {
+		s.leases.ObserveWorker(hb.Node.ID)
+	}
 	s.leases.ObserveClock(hb.Node.ID, hb.Offset)
 	s.leases.ObserveApplied(hb.Node.ID, hb.Applied)
 	if hb.Stopping {
@@ -130,7 +133,8 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	}
 	g := s.leases.Heartbeat(hb.Node.ID, hb.Node.Incarnation, registered)
 	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: g}
-	if term := s.term.Load(); term != nil {
+	// The list grows with the cluster, and only servers use it.
+	if term := s.term.Load(); term != nil && !hb.Node.Worker {
 		answer.Unhealthy = term.RecentlyUnhealthy()
 	}
 	return answer, nil
