@@ -24,8 +24,9 @@ type RegionTrip struct {
 
 // NewRegions makes the table of a cluster's nodes. measured is the estimate
 // between two nodes, by ID; nodes that are down count: what is near a region is
-// asked when all of it is.
+// asked when all of it is. Workers are ignored, because they measure no round trips.
 func NewRegions(nodes []*model.Node, measured func(a, b string) (time.Duration, bool), declared []model.RegionLatency) *Regions {
+	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n *model.Node) bool { return n.Worker })
 	samples := map[[2]string][]time.Duration{}
 	for i, a := range nodes {
 		for _, b := range nodes[:i] {

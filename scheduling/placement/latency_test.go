@@ -45,3 +45,12 @@ func TestRegions(t *testing.T) {
 		t.Errorf("listed %v", listed)
 	}
 }
+
+func TestRegionsIgnoreWorkers(t *testing.T) {
+	nodes := []*model.Node{{ID: "a1", Region: "a"}, {ID: "w1", Region: "b", Worker: true}, {ID: "b1", Region: "b"}}
+	pairs := 0
+	NewRegions(nodes, func(_, _ string) (time.Duration, bool) { pairs++; return 0, false }, nil)
+	if pairs != 1 {
+		t.Errorf("%d pairs were measured, want that of the two servers", pairs)
+	}
+}

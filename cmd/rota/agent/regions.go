@@ -40,10 +40,10 @@ func (c *cluster) voterRoundTrip() time.Duration {
 	return longest
 }
 
-// knownNodes lists the nodes that have not left, by name.
+// knownNodes lists the servers that have not left, by name. Workers do not gossip, so their round trips are unknown.
 func knownNodes(v *fsm.View) []*model.Node {
 	var nodes []*model.Node
-	for n := range v.Nodes() {
+	for n := range v.Servers() {
 		if n.Status != model.NodeLeft {
 			nodes = append(nodes, n)
 		}
