@@ -23,8 +23,7 @@ func (l *Leader) place(ctx context.Context) error {
 		ready := l.Leases.Changed()
 		v := l.Store.Watch()
 		v.Settings() // the end of a binding pause changes no shard
-		snapshot := l.Store.Read()
-		plan := l.planner().Plan(v, snapshot, placement.NewCluster(snapshot, l.facts(), l.Clock.NowIn(snapshot)))
+		plan := l.planPending(v)
 		planned := l.Clock.Mono()
 		switch {
 		case !plan.Empty():
@@ -38,6 +37,16 @@ func (l *Leader) place(ctx context.Context) error {
 		l.throttle(ctx, planned, planGap(time.Duration(planned-began)))
 	}
 	return nil
+}
+
+// planPending plans for the pending shards of v. If there are none, as after each plan that placed them all, it does
+// not look at the nodes.
+func (l *Leader) planPending(v *fsm.View) *placement.Plan {
+	for range v.Pending() {
+		snapshot := l.Store.Read()
+		return l.planner().Plan(v, snapshot, placement.NewCluster(snapshot, l.facts(), l.Clock.NowIn(snapshot)))
+	}
+	return &placement.Plan{}
 }
 
 // planner plans for what waits for a place.

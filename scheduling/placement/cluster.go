@@ -23,6 +23,14 @@ type Cluster struct {
 	pools    map[string]*poolRoom
 	uses     map[ruleKey]model.Use
 	last     lookedUp
+	regions  map[string]bool
+	rankings map[requestClass]*ranking
+	// quarantined caches quarantinedNodes.
+	quarantined map[*model.Quarantine]map[string]bool
+	// taken lists a node each time that work is placed on it or its room is reserved.
+	taken []*candidate
+	// reservations is true once the room of any node is reserved.
+	reservations bool
 	// quarantines: some task has one. faults: some candidate has one, and so takes only what no other may.
 	quarantines, faults bool
 }
@@ -115,11 +123,12 @@ func emptyCluster(v *fsm.View, now model.Time) *Cluster {
 	return &Cluster{
 		view: v, now: now, byID: map[string]*candidate{}, eligible: map[*Rules]*eligible{},
 		tasks: map[taskKey]*taskLoad{}, pools: map[string]*poolRoom{}, uses: map[ruleKey]model.Use{},
+		quarantined: map[*model.Quarantine]map[string]bool{},
 	}
 }
 
 func (c *Cluster) add(n *model.Node) {
-	cand := &candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation, booked: map[model.Time]int{}}
+	cand := &candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation}
 	c.nodes = append(c.nodes, cand)
 	c.byID[n.ID] = cand
 }
@@ -129,6 +138,9 @@ func (c *candidate) take(at model.Time, weight int, now model.Time) {
 	if at <= now {
 		c.busy += weight
 		return
+	}
+	if c.booked == nil {
+		c.booked = map[model.Time]int{}
 	}
 	c.booked[at] += weight
 }

@@ -26,6 +26,32 @@ type eligible struct {
 	distance []time.Duration
 }
 
+// indexOf returns the position of a node in nodes. n may be nil.
+func (e *eligible) indexOf(n *candidate) (i int, found bool) {
+	if n == nil {
+		return 0, false
+	}
+	return slices.BinarySearchFunc(e.nodes, n.place, func(other *candidate, place int) int { return other.place - place })
+}
+
+// only narrows the list to one node. The result is empty if n is nil or not eligible.
+func (e *eligible) only(n *candidate) *eligible {
+	i, found := e.indexOf(n)
+	if !found {
+		return &eligible{}
+	}
+	return &eligible{e.nodes[i : i+1], e.points[i : i+1], e.distance[i : i+1]}
+}
+
+// nodesFor returns the eligible nodes of a request: at most one if it is bound to a node.
+func (c *Cluster) nodesFor(r *Request) []*candidate {
+	may := c.eligibleFor(r.Rules)
+	if r.Only != "" {
+		return may.only(c.byID[r.Only]).nodes
+	}
+	return may.nodes
+}
+
 func (c *Cluster) eligibleFor(rules *Rules) *eligible {
 	if v := c.eligible[rules]; v != nil {
 		return v

@@ -20,7 +20,7 @@ var sound = filter{
 var unquarantined = filter{
 	kind: model.CauseQuarantined,
 	pass: func(c *Cluster, n *candidate, r *Request) bool {
-		return c.quarantineOf(r).On(n.node.ID, c.now) == nil || !c.hasAlternative(r)
+		return !c.quarantinedNodes(r)[n.node.ID] || !c.hasAlternative(r)
 	},
 	why: func(c *Cluster, n *candidate, r *Request) string {
 		return "the task is quarantined there: " + c.quarantineOf(r).On(n.node.ID, c.now).Reason
@@ -46,13 +46,32 @@ func (c *Cluster) quarantineOf(r *Request) *model.Quarantine {
 	return c.last.quarantine
 }
 
+// quarantinedNodes returns the IDs of the nodes on which a request's task is quarantined now.
+func (c *Cluster) quarantinedNodes(r *Request) map[string]bool {
+	q := c.quarantineOf(r)
+	if q == nil {
+		return nil
+	}
+	ids := c.quarantined[q]
+	if ids == nil {
+		ids = map[string]bool{}
+		for _, n := range q.Nodes {
+			if c.now < n.Until {
+				ids[n.Node] = true
+			}
+		}
+		c.quarantined[q] = ids
+	}
+	return ids
+}
+
 // hasAlternative reports whether a node may take the work, once it has room, on which it is not known to fail.
 func (c *Cluster) hasAlternative(r *Request) bool {
-	q := c.quarantineOf(r)
+	quarantined := c.quarantinedNodes(r)
 	if !c.last.known {
 		c.last.known = true
-		c.last.alternative = slices.ContainsFunc(c.eligibleFor(r.Rules).nodes, func(n *candidate) bool {
-			return n.node.ID != r.failedOn && n.node.Fault == nil && q.On(n.node.ID, c.now) == nil &&
+		c.last.alternative = slices.ContainsFunc(c.nodesFor(r), func(n *candidate) bool {
+			return n.node.ID != r.failedOn && n.node.Fault == nil && !quarantined[n.node.ID] &&
 				r.Weight <= n.node.Capacity && bound.pass(c, n, r)
 		})
 	}
@@ -61,12 +80,7 @@ func (c *Cluster) hasAlternative(r *Request) bool {
 
 // whyNotOthers returns, for the reason of a placement, on how many nodes the task is quarantined; "" if on none.
 func (c *Cluster) whyNotOthers(r *Request) string {
-	q, count := c.quarantineOf(r), 0
-	for i := 0; q != nil && i < len(q.Nodes); i++ {
-		if c.now < q.Nodes[i].Until {
-			count++
-		}
-	}
+	count := len(c.quarantinedNodes(r))
 	if count == 0 {
 		return ""
 	}

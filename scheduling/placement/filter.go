@@ -2,7 +2,6 @@ package placement
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -25,7 +24,8 @@ var nodeFilters = []filter{inRegion, constraints}
 
 // workFilters depend on what the nodes hold. A node passes them in this order, and
 // the first that it does not pass is the one that counts in the explanation: what
-// no waiting mends stands first, and room last.
+// no waiting mends stands first, and room last. A field of the request that a filter
+// or a scorer reads must be part of requestClass.
 var workFilters = []filter{bound, sound, unquarantined, perNode, unreserved, capacity}
 
 // usualFilters are those of them that can refuse a node while there is neither a fault nor a quarantine.
@@ -90,10 +90,8 @@ func (r *Rules) unmet(n *candidate) string {
 // bound: a shard that is for one node goes nowhere else.
 var bound = filter{
 	kind: model.CauseConstraint,
-	pass: func(_ *Cluster, n *candidate, r *Request) bool {
-		return (r.Only == "" || r.Only == n.node.ID) && (len(r.Among) == 0 || slices.Contains(r.Among, n.node.ID))
-	},
-	why: func(*Cluster, *candidate, *Request) string { return "the shard is bound to another node" },
+	pass: func(_ *Cluster, n *candidate, r *Request) bool { return r.allows(n.node.ID) },
+	why:  func(*Cluster, *candidate, *Request) string { return "the shard is bound to another node" },
 }
 
 // perNode: at most max_per_node attempts of a task are on one node.

@@ -3,6 +3,7 @@ package placement
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,6 +38,25 @@ type Request struct {
 	Among []string
 	// failedOn is a node on which it has just failed, which the log does not show yet.
 	failedOn string
+	// among is Among as a set. It is made when a long list is first searched.
+	among map[string]bool
+}
+
+// allows reports whether Only and Among permit a node.
+func (r *Request) allows(node string) bool {
+	const longList = 16
+	switch {
+	case r.Only != "" && r.Only != node:
+		return false
+	case len(r.Among) < longList:
+		return len(r.Among) == 0 || slices.Contains(r.Among, node)
+	case r.among == nil:
+		r.among = make(map[string]bool, len(r.Among))
+		for _, id := range r.Among {
+			r.among[id] = true
+		}
+	}
+	return r.among[node]
 }
 
 // choice is a node that passed every filter.
@@ -56,22 +76,7 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 	if !c.poolsFit(r) {
 		return nil
 	}
-	var best choice
-	fits := 0
-	may, filters := c.eligibleFor(r.Rules), usualFilters
-	if c.faults || c.quarantines {
-		filters = workFilters
-	}
-	for i, n := range may.nodes {
-		if firstRefusal(filters, c, n, r) != nil {
-			continue
-		}
-		fits++
-		one := choice{n, may.points[i], may.points[i] + sum(workScorers, c, n, r), may.distance[i]}
-		if best.node == nil || compare(&one, &best, r) > 0 {
-			best = one
-		}
-	}
+	best, fits := c.choose(r)
 	if fits == 0 {
 		return nil
 	}
@@ -82,9 +87,49 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 	return p
 }
 
+// choose returns the best node for a request, and how many nodes pass the filters.
+func (c *Cluster) choose(r *Request) (best choice, fits int) {
+	may := c.eligibleFor(r.Rules)
+	if r.Only != "" {
+		return c.bestOf(may.only(c.byID[r.Only]), r)
+	}
+	if k := c.rankingFor(may, r); k != nil {
+		return k.best(c, r)
+	}
+	return c.bestOf(may, r)
+}
+
+// bestOf rates each of the nodes.
+func (c *Cluster) bestOf(may *eligible, r *Request) (best choice, fits int) {
+	for i := range may.nodes {
+		one := c.rate(may, i, r)
+		if one.node == nil {
+			continue
+		}
+		fits++
+		if best.node == nil || compare(&one, &best, r) > 0 {
+			best = one
+		}
+	}
+	return best, fits
+}
+
+// rate scores one of the eligible nodes. It returns the zero choice if a filter refuses the node.
+func (c *Cluster) rate(may *eligible, i int, r *Request) choice {
+	n, filters := may.nodes[i], usualFilters
+	if c.faults || c.quarantines {
+		filters = workFilters
+	}
+	if firstRefusal(filters, c, n, r) != nil {
+		return choice{}
+	}
+	return choice{n, may.points[i], may.points[i] + sum(workScorers, c, n, r), may.distance[i]}
+}
+
 // take adds what was placed to the snapshot.
 func (c *Cluster) take(n *candidate, r *Request) {
 	n.take(r.Start, r.Weight, c.now)
+	c.taken = append(c.taken, n)
 	c.usePools(r)
 	if r.Rules.goesByLoad() {
 		n.inUse = new(plus(c.inUse(n), c.expectedOf(r)))

@@ -71,7 +71,7 @@ func BenchmarkPlace(b *testing.B) {
 			s.Tasks[i].MaxPerNode = 1000
 		}
 	}
-	for _, nodes := range []int{5, 50, 200} {
+	for _, nodes := range []int{5, 50, 200, 2000} {
 		for _, shards := range []int{1_000, 10_000} {
 			for name, change := range map[string]func(*model.JobSpec){"plain": nil, "rules": rules} {
 				b.Run(fmt.Sprintf("nodes=%d/shards=%d/%s", nodes, shards, name), func(b *testing.B) {

@@ -2,6 +2,7 @@ package placement
 
 import (
 	"fmt"
+	"maps"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -94,9 +95,7 @@ func TestPlacementProperties(t *testing.T) {
 func replay(to, from *Cluster) {
 	for id, n := range from.byID {
 		to.byID[id].busy, to.byID[id].total = n.busy, n.total
-		for at, weight := range n.booked {
-			to.byID[id].booked[at] = weight
-		}
+		to.byID[id].booked = maps.Clone(n.booked)
 	}
 }
 

@@ -45,6 +45,17 @@ func (c *Cluster) distance(n *candidate, h region) time.Duration {
 	return unknownDistance
 }
 
+// hasRegion reports whether any node of the snapshot is in a region.
+func (c *Cluster) hasRegion(name string) bool {
+	if c.regions == nil {
+		c.regions = map[string]bool{}
+		for _, n := range c.nodes {
+			c.regions[n.node.Region] = true
+		}
+	}
+	return c.regions[name]
+}
+
 // whyRegion returns where work with a region went, and why.
 func (c *Cluster) whyRegion(n *candidate, r *Request) string {
 	if r.Rules == nil || r.Rules.region.name == "" {
@@ -55,10 +66,8 @@ func (c *Cluster) whyRegion(n *candidate, r *Request) string {
 		return "in the job's region; "
 	}
 	why := "no node in region " + preferred.name + " is ready"
-	for _, other := range c.nodes {
-		if other.node.Region == preferred.name {
-			why = "no node in region " + preferred.name + " can run it"
-		}
+	if c.hasRegion(preferred.name) {
+		why = "no node in region " + preferred.name + " can run it"
 	}
 	where := "region " + n.node.Region
 	if n.node.Region == "" {

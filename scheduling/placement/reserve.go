@@ -33,7 +33,7 @@ func (c *Cluster) reserve(r *Request) {
 		return
 	}
 	var full []*candidate
-	for _, n := range c.eligibleFor(r.Rules).nodes {
+	for _, n := range c.nodesFor(r) {
 		if n.node.Capacity >= r.Weight && firstRefusal(workFilters, c, n, r) == &workFilters[len(workFilters)-1] {
 			full = append(full, n)
 		}
@@ -43,7 +43,8 @@ func (c *Cluster) reserve(r *Request) {
 	})
 	many := 1 << min(overdue/reserveStep, 16)
 	for _, n := range full[:min(many, len(full))] {
-		n.reserved = &r.Line
+		n.reserved, c.reservations = &r.Line, true
+		c.taken = append(c.taken, n)
 	}
 }
 
@@ -56,9 +57,7 @@ func (c *Cluster) couldRun(r *Request) bool {
 			return false
 		}
 	}
-	return slices.ContainsFunc(c.eligibleFor(r.Rules).nodes, func(n *candidate) bool {
-		return n.node.Capacity >= r.Weight && (r.Only == "" || r.Only == n.node.ID)
-	})
+	return slices.ContainsFunc(c.nodesFor(r), func(n *candidate) bool { return n.node.Capacity >= r.Weight })
 }
 
 // reservePools reserves the pools of a request. Work that exceeds the quota of its namespace reserves only that quota,

@@ -1,0 +1,119 @@
+package placement
+
+import "github.com/rota-scheduler/rota/fsm/model"
+
+const (
+	// minRanked is the number of eligible nodes from which a ranking is cheaper than rating them all for each request.
+	minRanked = 32
+	// maxRankings bounds the classes that a snapshot remembers. Beyond it, the snapshot forgets them all.
+	maxRankings = 64
+)
+
+// requestClass holds everything of a request that filters and scorers read, except With and Avoid. All requests of
+// one class rate a node alike.
+type requestClass struct {
+	rules      *Rules
+	namespace  string
+	weight     int
+	start      model.Time
+	quarantine *model.Quarantine
+	// task is set if the rules depend on the task's other attempts or on its expected use.
+	task ruleKey
+	// line is set if the room of any node is reserved.
+	line model.Time
+}
+
+// ranking is a tournament among the eligible nodes for one class of requests. Placing work changes the rating of one
+// node, so the next best node is found in logarithmic time. The result is always that of Cluster.bestOf.
+type ranking struct {
+	may *eligible
+	// tree has the rating of node i at len(may.nodes)+i. Position p holds the better of 2p and 2p+1, so the best is at 1.
+	tree []choice
+	fits int
+	// seen is how much of Cluster.taken the tree reflects.
+	seen int
+	// preferred are the With and Avoid of the previous request.
+	preferred [2]*candidate
+}
+
+// rankingFor returns the ranking for a request, or nil if each node has to be rated. The first request of a class gets
+// none, because it is often the only one. Spreads have none, because one placement changes the scores of many nodes.
+func (c *Cluster) rankingFor(may *eligible, r *Request) *ranking {
+	if len(may.nodes) < minRanked || len(r.Among) > 0 || r.Rules != nil && len(r.Rules.spreads) > 0 {
+		return nil
+	}
+	class := requestClass{rules: r.Rules, namespace: r.Job.Namespace, weight: r.Weight, start: r.Start, quarantine: c.quarantineOf(r)}
+	if r.Rules.counts() || r.Rules.goesByLoad() {
+		class.task = ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task}
+	}
+	if c.reservations {
+		class.line = r.Line
+	}
+	if k := c.rankings[class]; k != nil {
+		return k
+	}
+	if c.rankings == nil || len(c.rankings) == maxRankings {
+		c.rankings = map[requestClass]*ranking{}
+	}
+	c.rankings[class] = &ranking{may: may}
+	return nil
+}
+
+// best brings the ranking up to date for a request, and returns its best node and how many nodes pass the filters.
+func (k *ranking) best(c *Cluster, r *Request) (best choice, fits int) {
+	preferred := [2]*candidate{c.byID[r.With], c.byID[r.Avoid]}
+	if changed := c.taken[k.seen:]; k.tree == nil || len(changed) > len(k.may.nodes)/8 {
+		k.build(c, r)
+	} else {
+		for _, nodes := range [][]*candidate{changed, k.preferred[:], preferred[:]} {
+			for _, n := range nodes {
+				k.update(c, n, r)
+			}
+		}
+	}
+	k.seen, k.preferred = len(c.taken), preferred
+	return k.tree[1], k.fits
+}
+
+func (k *ranking) build(c *Cluster, r *Request) {
+	size := len(k.may.nodes)
+	if k.tree == nil {
+		k.tree = make([]choice, 2*size)
+	}
+	for i := range size {
+		k.rate(c, i, r)
+	}
+	for p := size - 1; p > 0; p-- {
+		k.play(p, r)
+	}
+}
+
+// update rates a node again, and replays the matches on its way to the root. n may be nil.
+func (k *ranking) update(c *Cluster, n *candidate, r *Request) {
+	i, found := k.may.indexOf(n)
+	if !found {
+		return
+	}
+	k.rate(c, i, r)
+	for p := (len(k.may.nodes) + i) / 2; p > 0; p /= 2 {
+		k.play(p, r)
+	}
+}
+
+func (k *ranking) rate(c *Cluster, i int, r *Request) {
+	leaf := &k.tree[len(k.may.nodes)+i]
+	if leaf.node != nil {
+		k.fits--
+	}
+	if *leaf = c.rate(k.may, i, r); leaf.node != nil {
+		k.fits++
+	}
+}
+
+func (k *ranking) play(p int, r *Request) {
+	a, b := &k.tree[2*p], &k.tree[2*p+1]
+	if a.node == nil || b.node != nil && compare(b, a, r) > 0 {
+		a = b
+	}
+	k.tree[p] = *a
+}
