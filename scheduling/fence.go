@@ -50,12 +50,13 @@ func (l *Leader) fence(ctx context.Context) error {
 	return nil
 }
 
-// lostNodes returns the nodes whose lease has lapsed and that hold what may still run; none if
-// those that are silent are no minority.
+// lostNodes returns the servers whose lease has lapsed and that hold work that may still run, or none unless the silent
+// servers are a minority. Workers are neither counted nor fenced: the workers of a whole site may be cut off, and no
+// peer could confirm that they are still running.
 func (l *Leader) lostNodes(v *fsm.View) []*model.Node {
 	var lost []*model.Node
 	silent, all := 0, 0
-	for n := range v.Nodes() {
+	for n := range v.Servers() {
 		holds := mayStillRun(v, n)
 		if n.Status == model.NodeLeft || n.Gone() && !holds {
 			continue
@@ -86,9 +87,9 @@ func mayStillRun(v *fsm.View, n *model.Node) bool {
 	return false
 }
 
-// successor returns the name of a node that works at the address of a lost one; "" if none does.
+// successor returns the name of a server that works at the address of a lost one; "" if none does.
 func (l *Leader) successor(n *model.Node) string {
-	for other := range l.Store.Read().Nodes() {
+	for other := range l.Store.Read().Servers() {
 		if other.ID != n.ID && other.HTTPAddr == n.HTTPAddr && !other.Gone() && !l.isSilent(other.ID) {
 			return other.Name
 		}
