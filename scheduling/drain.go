@@ -10,11 +10,10 @@ import (
 // maxEvictions bounds one entry of the log; what is left follows at the next look.
 const maxEvictions = 1000
 
-// evict ends what still runs on a node whose time to become empty is over. The
-// node itself kills it and reports that; a node that cannot is a lost one.
-func (l *Leader) evict(ctx context.Context, v *fsm.View, n *model.Node) {
+// evictions returns the attempts that still run on a node whose drain has reached its deadline.
+func (l *Leader) evictions(v *fsm.View, n *model.Node) []model.AttemptRef {
 	if n.EvictAt == 0 || n.Status == model.NodeReady || l.Clock.NowIn(v) < n.EvictAt {
-		return
+		return nil
 	}
 	var items []model.AttemptRef
 	for s := range v.HeldBy(n.ID) {
@@ -22,6 +21,12 @@ func (l *Leader) evict(ctx context.Context, v *fsm.View, n *model.Node) {
 			items = append(items, s.Ref())
 		}
 	}
+	return items
+}
+
+// evict asks a node to stop its evictions. The node kills them and reports that; a node that cannot is a lost node.
+func (l *Leader) evict(ctx context.Context, v *fsm.View, n *model.Node) {
+	items := l.evictions(v, n)
 	if len(items) == 0 {
 		return
 	}

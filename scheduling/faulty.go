@@ -18,49 +18,87 @@ const (
 	// maxProofRuns and maxProofShards bound the search for such starts.
 	maxProofRuns   = 100
 	maxProofShards = 1000
+	// maxProofSearches bounds these searches in one heartbeat interval, for when starts fail on thousands of nodes.
+	maxProofSearches = 64
 )
 
-// watchFaults is the loop that makes nodes faulty, and ready again. It has no state of its own: faults are in the
-// log, and each heartbeat brings the latest probe.
+// watchFaults is the loop that makes nodes faulty, and ready again. Faults are in the log, and each heartbeat brings
+// the latest probe.
 func (l *Leader) watchFaults(ctx context.Context) error {
+	if l.Load == nil {
+		return nil
+	}
+	resumeAfter := ""
 	for tick.Wait(ctx, l.Timing.Heartbeat) {
-		for n := range l.Store.Read().Nodes() {
-			if n.Fault != nil && l.Load != nil {
-				l.reconcileFault(ctx, l.Store.Read(), n)
-			}
-		}
+		l.clearFaults(ctx)
+		resumeAfter = l.markFaults(ctx, resumeAfter)
 	}
 	return nil
 }
 
-// reconcileFault acts on a node's probe. A probe has nothing of any job, so no mistake of a job makes it fail.
-func (l *Leader) reconcileFault(ctx context.Context, v *fsm.View, n *model.Node) {
+// probeOf returns the latest probe of a node's fault, or nil. A probe has nothing of any job, so no mistake in a job
+// makes it fail.
+func (l *Leader) probeOf(n *model.Node) *model.Probe {
+	if n.Fault == nil {
+		return nil
+	}
 	load, heard := l.Load(n.ID)
-	probe, now := n.Probed(&load), l.Clock.NowIn(v)
-	switch {
-	case n.Status == model.NodeFaulty && !v.MayBeFaulty(0):
-		l.Logger.Warn("a faulty node is in use again: other nodes have gone, and most would be faulty", "peer", n.Name)
-		l.clearFault(ctx, n, now)
-	case !heard || probe == nil:
-	case probe.Error == "":
-		if now < n.Fault.NotBefore {
-			return
+	if !heard {
+		return nil
+	}
+	return n.Probed(&load)
+}
+
+// clearFaults clears the faults of nodes whose probe has passed, and as many others as it takes to leave at most half
+// of the nodes in use faulty.
+func (l *Leader) clearFaults(ctx context.Context) {
+	v, decisions := l.Store.Read(), newFanOut()
+	defer decisions.wait()
+	now, restored := l.Clock.NowIn(v), 0
+	for n := range v.Nodes() {
+		switch probe := l.probeOf(n); {
+		case n.Fault == nil:
+			continue
+		case n.Status == model.NodeFaulty && !v.MayBeFaulty(-restored):
+			l.Logger.Warn("a faulty node is in use again: other nodes have gone, and most would be faulty", "peer", n.Name)
+		case probe != nil && probe.Error == "" && now >= n.Fault.NotBefore:
+			l.Logger.Info("starts work on a node again", "peer", n.Name)
+		default:
+			continue
 		}
-		l.Logger.Info("starts work on a node again", "peer", n.Name)
-		l.clearFault(ctx, n, now)
-	case n.Status == model.NodeReady && v.MayBeFaulty(1):
-		worked := startsElsewhere(v, n.Fault)
-		if len(worked) == 0 {
-			return
+		if n.Status == model.NodeFaulty {
+			restored++
 		}
-		l.Logger.Warn("node is faulty: its starts fail, and those of others work", "peer", n.Name, "reason", n.Fault.Reason, "probe", probe.Error)
-		l.commit(ctx, model.OpMarkFaulty, fsm.MarkFaulty{At: now, ID: n.ID, Fault: probe.Fault, ProbeError: probe.Error, Worked: worked},
-			"a node was not marked as faulty; trying again", "peer", n.Name)
+		decisions.start(func() {
+			l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "a node's fault was not cleared; trying again", "peer", n.Name)
+		})
 	}
 }
 
-func (l *Leader) clearFault(ctx context.Context, n *model.Node, now model.Time) {
-	l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "a node's fault was not cleared; trying again", "peer", n.Name)
+// markFaults marks the nodes as faulty whose probes fail while starts work elsewhere. It considers the nodes whose ID
+// is greater than after. If it reaches maxProofSearches, it returns the ID after which the next call is to continue.
+func (l *Leader) markFaults(ctx context.Context, after string) (resumeAfter string) {
+	v, decisions := l.Store.Read(), newFanOut()
+	defer decisions.wait()
+	marked, searches := 0, 0
+	for n := range v.Nodes() {
+		probe := l.probeOf(n)
+		if probe == nil || probe.Error == "" || n.ID <= after || n.Status != model.NodeReady || !v.MayBeFaulty(marked+1) {
+			continue
+		}
+		if worked := startsElsewhere(v, n.Fault); len(worked) > 0 {
+			marked++
+			l.Logger.Warn("node is faulty: its starts fail, and those of others work", "peer", n.Name, "reason", n.Fault.Reason, "probe", probe.Error)
+			cmd := fsm.MarkFaulty{At: l.Clock.NowIn(v), ID: n.ID, Fault: probe.Fault, ProbeError: probe.Error, Worked: worked}
+			decisions.start(func() {
+				l.commit(ctx, model.OpMarkFaulty, cmd, "a node was not marked as faulty; trying again", "peer", n.Name)
+			})
+		}
+		if searches++; searches == maxProofSearches {
+			return n.ID
+		}
+	}
+	return ""
 }
 
 // startsElsewhere returns some processes that have started on nodes without a fault, since about when this one began.

@@ -100,23 +100,29 @@ func (l *Leader) ready(node string) (incarnation uint64, ok bool) {
 	return incarnation, ok
 }
 
-// markGone gives up on a node that has left, or one that has been silent for
-// long, unless a person has taken it out of use. The status that an agent sets itself
-// when it stops does not count as that: it may never be back.
-func (l *Leader) markGone(ctx context.Context, n *model.Node) {
-	answered, ok := l.Leases.Contact(n.ID)
-	if !ok || n.Status == model.NodeLeft {
-		return
-	}
-	quiet := time.Duration(l.Clock.Mono() - answered)
-	status := model.NodeDown
+// goneStatus returns the status to record for a node that has left or has been silent for long, or "" if its status
+// stays. A silent node keeps a status that an operator has set. It does not keep the status that its agent set when
+// it stopped, because that agent may never return.
+func (l *Leader) goneStatus(n *model.Node) model.NodeStatus {
+	quiet := l.lastContact(n.ID)
 	switch {
-	case l.gossip(n.ID) == model.GossipLeft && quiet >= l.Timing.leaseExpiry():
-		status = model.NodeLeft
+	case n.Status == model.NodeLeft:
+		return ""
+	case quiet >= l.Timing.leaseExpiry() && l.gossip(n.ID) == model.GossipLeft:
+		return model.NodeLeft
 	case n.Status != model.NodeReady && n.Status != model.NodeFaulty && n.StatusLife == 0, quiet < l.Timing.goneAfter():
+		return ""
+	}
+	return model.NodeDown
+}
+
+// markGone records the node's goneStatus, if it has one.
+func (l *Leader) markGone(ctx context.Context, n *model.Node) {
+	status := l.goneStatus(n)
+	if status == "" {
 		return
 	}
-	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", quiet)
+	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", l.lastContact(n.ID))
 	l.commit(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: n.ID, Status: status, By: "cluster", Seen: n.ModifyIndex},
 		"a node's status was not changed; trying again", "peer", n.Name)
 }

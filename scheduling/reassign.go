@@ -19,12 +19,19 @@ const reassignLooks = 2
 // has reached its deadline.
 func (l *Leader) reassign(ctx context.Context) error {
 	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
-		v := l.Store.Read()
+		v, decisions := l.Store.Read(), newFanOut()
 		for n := range v.Nodes() {
-			l.reassignFrom(ctx, v, n)
-			l.markGone(ctx, n)
-			l.evict(ctx, v, n)
+			if l.classify(v, n).empty() && l.goneStatus(n) == "" && len(l.evictions(v, n)) == 0 {
+				continue
+			}
+			decisions.start(func() {
+				v := l.Store.Read() // a view belongs to one goroutine
+				l.reassignFrom(ctx, v, n)
+				l.markGone(ctx, n)
+				l.evict(ctx, v, n)
+			})
 		}
+		decisions.wait()
 		l.revokeSilent(ctx, l.Store.Read())
 	}
 	return nil

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -18,7 +20,7 @@ type Registrar struct {
 	propose ProposeFunc
 	now     func() model.Time
 	logger  *slog.Logger
-	queue   chan model.Node
+	queue   chan *model.Node
 
 	mu     sync.Mutex
 	queued map[string]bool
@@ -27,8 +29,11 @@ type Registrar struct {
 // registerTimeout bounds one registration; the next heartbeat tries again.
 const registerTimeout = 5 * time.Second
 
-// maxRegistrations bounds the queue: a cluster has fifty nodes.
-const maxRegistrations = 256
+// maxRegistrations bounds the queue. It holds more than the log accepts between two heartbeats of a node.
+const maxRegistrations = 2048
+
+// maxInFlight is how many registrations are proposed concurrently. One log entry applies at most this many.
+const maxInFlight = 32
 
 // ProposeFunc commits a command and returns its result and log index.
 type ProposeFunc func(ctx context.Context, op model.Opcode, command any) (any, uint64, error)
@@ -37,7 +42,7 @@ type ProposeFunc func(ctx context.Context, op model.Opcode, command any) (any, u
 func New(store *fsm.Store, now func() model.Time, logger *slog.Logger, propose ProposeFunc) *Registrar {
 	return &Registrar{
 		store: store, propose: propose, now: now, logger: logger,
-		queue: make(chan model.Node, maxRegistrations), queued: map[string]bool{},
+		queue: make(chan *model.Node, maxRegistrations), queued: map[string]bool{},
 	}
 }
 
@@ -57,7 +62,7 @@ func (r *Registrar) See(n model.Node) {
 		return
 	}
 	select {
-	case r.queue <- n:
+	case r.queue <- new(n):
 		r.queued[n.ID] = true
 	default: // full: the next heartbeat comes soon
 	}
@@ -69,17 +74,22 @@ func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
 		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
-		a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
+		a.Worker == b.Worker && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
 }
 
-// Run registers until ctx ends.
+// Run registers until ctx ends. It proposes different nodes concurrently, so that they share log entries.
 func (r *Registrar) Run(ctx context.Context) error {
+	var inFlight errgroup.Group
+	inFlight.SetLimit(maxInFlight)
 	for {
 		select {
 		case <-ctx.Done():
-			return nil
+			return inFlight.Wait()
 		case n := <-r.queue:
-			r.register(ctx, n)
+			inFlight.Go(func() error {
+				r.register(ctx, *n)
+				return nil
+			})
 		}
 	}
 }

@@ -3,6 +3,7 @@ package registrar
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"sync/atomic"
 	"testing"
@@ -112,6 +113,30 @@ func TestARegistrationThatFailsIsTriedAgain(t *testing.T) {
 		}
 		if len(d.queued) != 0 {
 			t.Errorf("%d nodes are still queued", len(d.queued))
+		}
+	})
+}
+
+func TestRegistrationsShareLogEntries(t *testing.T) {
+	atDesk(t, func(t *testing.T, d *desk) {
+		const nodes = 2000
+		committed := make(chan struct{})
+		d.propose = func(context.Context, model.Opcode, any) (any, uint64, error) {
+			d.tries.Add(1)
+			<-committed
+			return nil, 0, nil
+		}
+		for i := range nodes {
+			d.See(model.Node{ID: fmt.Sprint("id", i), Name: fmt.Sprint("n", i)})
+		}
+		synctest.Wait()
+		if got := d.tries.Load(); got != maxInFlight {
+			t.Errorf("%d registrations are in flight, want %d", got, maxInFlight)
+		}
+		close(committed)
+		synctest.Wait()
+		if got := d.tries.Load(); got != nodes {
+			t.Errorf("%d of %d nodes were registered after one heartbeat each", got, nodes)
 		}
 	})
 }
