@@ -32,7 +32,7 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 	shiftQuarantines(c, by)
 	shiftHandoverPause(c, by)
 	shiftDeliveries(c, by)
-	for _, old := range slices.Collect(c.Watches()) {
+	for _, old := range slices.Collect(c.WatchedJobs()) {
 		w := *old
 		shift(by, &w.Since)
 		c.put(tableWatches, &w)

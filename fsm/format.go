@@ -23,8 +23,12 @@ func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
 	s := *c.Settings()
 	if cmd.Format > s.Format {
 		upgrade := !s.Supports(model.FeatureOriginRules) && model.FeatureOriginRules.InFormat(cmd.Format)
+		moveMarks := !s.Supports(model.FeatureMarkRows) && model.FeatureMarkRows.InFormat(cmd.Format)
 		s.Format, c.format = cmd.Format, cmd.Format
 		c.putSettings(&s)
+		if moveMarks {
+			moveMarksToRows(c)
+		}
 		if upgrade {
 			upgradeState(c)
 		}

@@ -194,6 +194,7 @@ func applyForgetNodes(c *change, cmd *ForgetNodes) (any, error) {
 			continue
 		}
 		c.remove(tableNodes, n)
+		forgetMarks(c, id)
 	}
 	return results, nil
 }

@@ -45,6 +45,7 @@ func (s *restoration) take(table table, obj any) error {
 			s.next.load(table, obj)
 		}
 	case *signOut: // restoreSignOuts keeps those of this cluster
+	case *model.JobMark: // events since the backup may have had their runs
 	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
 		// They are about the machines of the other cluster, and about its restores.
 	default:

@@ -40,7 +40,8 @@ const (
 	tableAlerts        // job, receiver, event, subject: a problem that is not over
 	tableCalendars     // namespace, name: working days and days off
 	tableDefaults      // namespace: what its jobs get when they are applied
-	tableWatches       // job: its boot and path triggers, and what each node has seen of them
+	tableWatches       // job: its boot and path triggers
+	tableMarks         // job, node, trigger: what the node has seen of the trigger
 	tableQuarantines   // job, version, task: the nodes on which it could not start
 	tableBacklog       // job, kind, run or node: work that is left to later entries
 	tableSignOuts      // name: the sessions of a token or person that were ended before they expired
@@ -78,10 +79,10 @@ const (
 	byReplacing = "replacing"
 	// byDeadline orders the runs that may time out.
 	byDeadline = "deadline"
-	// byNode lists the shards that a node holds.
+	// byNode lists the shards that a node holds, and its marks of triggers.
 	byNode = "node"
 	// byPending lists the shards that wait for a place, in the order of the queue, queued backfills, follows
-	// with a success that has no day yet, and the backlog in its order.
+	// with a success that has no day yet, due marks, and the backlog in its order.
 	byPending = "pending"
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
 	// try, and deleted jobs by when they were.
@@ -163,6 +164,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableCalendars, "calendars", storage.IndexOf(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
 	tableOf(tableDefaults, "defaults", storage.IndexOf(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
 	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
+	tableOf(tableMarks, "marks", markIndexes()...),
 	tableOf(tableQuarantines, "quarantines", storage.IndexOf(indexID, func(q *model.Quarantine) []byte { return quarantineKey(q.JobKey(), q.Version, q.Task) })),
 	tableOf(tableBacklog, "backlog", storage.IndexOf(indexID, (*BacklogItem).key), storage.IndexOf(byPending, (*BacklogItem).orderKey)),
 	tableOf(tableSignOuts, "sign_outs", storage.IndexOf(indexID, func(s *signOut) []byte { return signOutKey(s.Name) })),

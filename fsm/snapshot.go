@@ -72,6 +72,7 @@ var rowTypes = []rowType{
 	{90, tableBacklog, func() any { return new(BacklogItem) }},
 	{100, tableSignOuts, func() any { return new(signOut) }},
 	{105, tableQuotas, func() any { return new(model.Quota) }},
+	{120, tableMarks, func() any { return new(model.JobMark) }},
 }
 
 type snapshot struct {

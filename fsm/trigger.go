@@ -2,37 +2,27 @@ package fsm
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // maxSeen bounds what a node reports of a trigger, in bytes.
 const maxSeen = 128
 
-// Watch returns the row of a job with boot or path triggers, or nil.
-func (v *View) Watch(job model.JobKey) *model.Watch {
-	return get[model.Watch](v, tableWatches, rowkey.Job(job))
-}
-
-// Watches yields them all.
-func (v *View) Watches() iter.Seq[*model.Watch] {
-	return scan[model.Watch](v, tableWatches, indexID, nil)
-}
-
 // putWatch brings the row of a job in line with its rules; nil means that it has none.
 func putWatch(c *change, job model.JobKey, rules *model.WatchRules, at model.Time) {
-	old := c.Watch(job)
+	old := c.watchRow(job)
 	switch {
 	case rules == nil && old != nil:
 		c.remove(tableWatches, old)
+		resetMarkRows(c, job, nil)
 	case rules == nil, old != nil && sameEncoding(&old.Rules, rules):
 	default:
 		w := &model.Watch{Namespace: job.Namespace, Job: job.Name, Rules: *rules, Epoch: c.index, Since: at}
 		if old != nil {
 			w.Marks = marksFor(rules, old.Marks)
+			resetMarkRows(c, job, rules)
 		}
 		c.put(tableWatches, w)
 	}
@@ -43,7 +33,7 @@ func putWatch(c *change, job model.JobKey, rules *model.WatchRules, at model.Tim
 // look like an event.
 func marksFor(rules *model.WatchRules, old []model.Mark) (marks []model.Mark) {
 	for _, m := range old {
-		if hasTrigger(rules, m.Trigger) && m.RunID != "" {
+		if rules != nil && hasTrigger(rules, m.Trigger) && m.RunID != "" {
 			marks = append(marks, model.Mark{Node: m.Node, Trigger: m.Trigger, RunID: m.RunID})
 		}
 	}
@@ -56,32 +46,30 @@ func hasTrigger(rules *model.WatchRules, name string) bool {
 
 // checkWatches refuses a command that has brought too many jobs with boot or path triggers.
 func checkWatches(c *change, jobs []model.PutJob) error {
-	if slices.ContainsFunc(jobs, func(p model.PutJob) bool { return len(p.Spec.Triggers) > 0 }) && count(c.Watches()) > model.MaxWatchedJobs {
+	if slices.ContainsFunc(jobs, func(p model.PutJob) bool { return len(p.Spec.Triggers) > 0 }) && count(c.WatchedJobs()) > model.MaxWatchedJobs {
 		return fmt.Errorf("%w: at most %d jobs of a cluster may have a boot or path trigger", model.ErrInvalid, model.MaxWatchedJobs)
 	}
 	return nil
 }
 
 func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
-	old := c.Watch(cmd.Job)
+	old := c.WatchOn(cmd.Job, cmd.Node)
 	if old == nil || old.Epoch != cmd.Epoch || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was || c.Node(cmd.Node) == nil {
 		return nil, model.ErrStale
 	}
 	if cmd.Seen == "" || cmd.Seen == cmd.Was || len(cmd.Seen) > maxSeen || !hasTrigger(&old.Rules, cmd.Trigger) {
 		return nil, fmt.Errorf("%w: report on a trigger of job %s", model.ErrInvalid, cmd.Job)
 	}
-	w := *old
-	w.Marks = slices.DeleteFunc(slices.Clone(old.Marks), func(m model.Mark) bool { return c.Node(m.Node) == nil })
-	if w.Find(cmd.Node, cmd.Trigger) < 0 {
-		w.Marks = append(w.Marks, model.Mark{Node: cmd.Node, Trigger: cmd.Trigger})
+	m, job := model.Mark{Node: cmd.Node, Trigger: cmd.Trigger}, c.Job(cmd.Job)
+	if i := old.Find(cmd.Node, cmd.Trigger); i >= 0 {
+		m = old.Marks[i]
 	}
-	m, job := &w.Marks[w.Find(cmd.Node, cmd.Trigger)], c.Job(cmd.Job)
 	m.Seen = cmd.Seen
-	happened := cmd.Event && (cmd.Was != "" || w.Since.Add(cmd.Age) < cmd.At)
+	happened := cmd.Event && (cmd.Was != "" || old.Since.Add(cmd.Age) < cmd.At)
 	at := max(cmd.At.Add(-cmd.Age), 1)
 	unwanted := job.Shadow || m.Kind() == model.TriggerBoot && (job.SkippedByPause(at) || job.SkippedByShadow(at))
 	m.Due = m.Due || happened && !unwanted
-	c.put(tableWatches, &w)
+	putReportedMark(c, cmd.Job, m)
 	startTriggered(c, job, cmd.At)
 	if happened && !unwanted && c.hasActiveRuns(cmd.Job) {
 		countDueEvent(c, cmd.Job, cmd.At)
@@ -93,14 +81,13 @@ func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 // What cannot start now stays due: this is called again when the job is resumed, at the end of each of its runs, and
 // when a node becomes ready.
 func startTriggered(c *change, job *model.Job, at model.Time) {
-	w := c.Watch(job.Key())
+	w := c.watchRow(job.Key())
 	if w == nil || job.Deleting || job.Paused {
 		return
 	}
 	spec := c.Version(job.Key(), job.Version).Spec()
-	for i := range w.Marks {
-		m := c.Watch(job.Key()).Marks[i]
-		if !m.Due || c.RunActive(m.RunID) || !c.isReady(m.Node) {
+	for m := range c.dueMarks(w) {
+		if c.RunActive(m.RunID) || !c.isReady(m.Node) {
 			continue
 		}
 		if c.yieldJob(backlogStart, job.Key()) {
@@ -112,7 +99,7 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 			return
 		}
 		m.Due, m.RunID = false, run.ID
-		putMark(c, job.Key(), i, m)
+		putMark(c, job.Key(), m)
 		createRun(c, run, spec, model.AttemptRef{})
 	}
 }
@@ -124,34 +111,24 @@ func (v *View) isReady(node string) bool {
 
 // startTriggeredOn starts what has waited for a node to be ready.
 func startTriggeredOn(c *change, node string, at model.Time) {
-	for _, w := range slices.Collect(c.Watches()) {
-		if !slices.ContainsFunc(w.Marks, func(m model.Mark) bool { return m.Due && m.Node == node }) {
-			continue
-		}
+	for _, job := range c.jobsDueOn(node) {
 		if c.yieldID(backlogNode, node) {
 			return
 		}
-		startTriggered(c, c.Job(w.JobKey()), at)
+		startTriggered(c, c.Job(job), at)
 	}
-}
-
-func putMark(c *change, job model.JobKey, i int, m model.Mark) {
-	w := *c.Watch(job)
-	w.Marks = slices.Clone(w.Marks)
-	w.Marks[i] = m
-	c.put(tableWatches, &w)
 }
 
 // triggerAgain makes the mark of a run due again that could not start after all.
 func triggerAgain(c *change, run *model.Run, reason string) {
-	w := c.Watch(run.JobKey())
+	w := c.WatchOn(run.JobKey(), run.Origin)
 	if w == nil || run.Retries > 0 || reason == model.ReasonPaused && run.Trigger == model.TriggerBoot {
 		return
 	}
-	for i, m := range w.Marks {
+	for _, m := range w.Marks {
 		if m.RunID == run.ID && m.Seen != "" { // else the rules have changed since
 			m.Due = true
-			putMark(c, run.JobKey(), i, m)
+			putMark(c, run.JobKey(), m)
 		}
 	}
 }

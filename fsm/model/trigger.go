@@ -111,6 +111,7 @@ type Watch struct {
 	// Epoch is the index of the log at which the rules began to hold, Since the time. Earlier events start nothing.
 	Epoch uint64 `codec:"e"`
 	Since Time   `codec:"s"`
+	// Marks is stored only before FeatureMarkRows. After that the view fills it in from the JobMark rows.
 	Marks []Mark `codec:"m,omitempty"`
 }
 
@@ -131,6 +132,18 @@ type Mark struct {
 	// RunID is the latest run that it has started.
 	RunID string `codec:"r,omitempty"`
 }
+
+// JobMark is the row in which a mark is stored from FeatureMarkRows on.
+type JobMark struct {
+	Namespace string `codec:"ns"`
+	Job       string `codec:"j"`
+	Mark      Mark   `codec:"m"`
+	// DueIndex is the log index at which the mark became due; 0 if it is not due.
+	DueIndex uint64 `codec:"d,omitempty"`
+}
+
+// JobKey returns the name of the job.
+func (m *JobMark) JobKey() JobKey { return JobKey{m.Namespace, m.Job} }
 
 // Kind returns that of the mark's trigger.
 func (m *Mark) Kind() string {

@@ -66,7 +66,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 				loops.Go(func() { w.watch(one, key, t) })
 			}
 		}
-		tick.Sleep(ctx, lookEvery/5) // each report changes the table
+		tick.Sleep(ctx, lookEvery/5) // many jobs may be applied in a row
 		_ = v.Wait(ctx)
 	}
 	return nil
@@ -76,7 +76,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 func (w *Watcher) wanted(v *fsm.View) map[watchKey]model.Trigger {
 	wanted := map[watchKey]model.Trigger{}
 	node := v.Node(w.NodeID)
-	for row := range v.Watches() {
+	for row := range v.WatchedJobs() {
 		if node == nil || !Watches(node, &row.Rules) {
 			continue
 		}
@@ -118,7 +118,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	}
 	problem := ""
 	for ctx.Err() == nil {
-		row, began := w.Store.Read().Watch(key.job), time.Now()
+		row, began := w.Store.Read().WatchOn(key.job, w.NodeID), time.Now()
 		if row == nil || row.Epoch != key.epoch {
 			tick.Sleep(ctx, lookEvery) // Run is about to end this
 			continue

@@ -19,7 +19,7 @@ var importMutants = []mutant{
 	},
 	{
 		name: "boot-at-apply", promise: "P4", breaks: "applying a job runs it for the boot before",
-		edits: []edit{{"fsm/trigger.go", "w.Since.Add(cmd.Age) < cmd.At", "true"}},
+		edits: []edit{{"fsm/trigger.go", "old.Since.Add(cmd.Age) < cmd.At", "true"}},
 		test:  "TestBootTrigger", in: "./test/sim",
 	},
 	{
