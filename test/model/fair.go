@@ -11,14 +11,13 @@ const (
 // fair goes on from s without another fault, always with the step that is soonest,
 // and returns what is broken by then, with the steps that led there. States in
 // good are known to end well; those on the way are added.
-func (m *Model) fair(s State, good *seen) (Broken, []string) {
-	calm := *m
-	calm.Until = farFuture
-	end := min(int(s.Now)+fairTicks, farFuture)
+func fair[S comparable](m system[S], s S, good *seen) (Broken, []string) {
+	calm := m.endless()
+	end := min(int(m.now(&s))+fairTicks, farFuture)
 	var path []uint64
 	trace := []string{"from here on, without another fault:"}
-	for steps := 0; int(s.Now) < end && steps < fairSteps; steps++ {
-		h := good.hash(&s)
+	for steps := 0; int(m.now(&s)) < end && steps < fairSteps; steps++ {
+		h := hashOf(good, &s)
 		if good.has(h) || calm.final(&s) {
 			for _, p := range append(path, h) {
 				good.add(p)
@@ -26,13 +25,13 @@ func (m *Model) fair(s State, good *seen) (Broken, []string) {
 			return "", nil
 		}
 		path = append(path, h)
-		next, a := calm.soonest(&s)
+		next, a := soonest(calm, &s)
 		if a == nil {
 			break
 		}
-		trace = append(trace, stepText(a, &next))
+		trace = append(trace, stepText(a, m.now(&next)))
 		if b := calm.Check(&s, &next); b != "" {
-			return b, append(trace, next.String())
+			return b, append(trace, m.describe(&next))
 		}
 		s = next
 	}
@@ -40,14 +39,14 @@ func (m *Model) fair(s State, good *seen) (Broken, []string) {
 	if len(trace) > kept {
 		trace = append(trace[:kept], "...")
 	}
-	return NeverFinishes, append(trace, s.String())
+	return NeverFinishes, append(trace, m.describe(&s))
 }
 
 // soonest returns the step that comes first when all goes well, or nil.
-func (m *Model) soonest(s *State) (State, *Action) {
-	var next State
+func soonest[S comparable](m system[S], s *S) (S, *Action) {
+	var next S
 	var best *Action
-	m.Steps(s, func(a *Action, n *State) {
+	m.Steps(s, func(a *Action, n *S) {
 		if a.fault() || (best != nil && a.priority() >= best.priority()) {
 			return
 		}

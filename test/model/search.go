@@ -39,26 +39,30 @@ type parent struct {
 }
 
 // search is a breadth-first search under way.
-type search struct {
-	*Model
+type search[S comparable] struct {
+	system[S]
 	limits  Limits
 	seen    *seen
 	fairly  *seen
 	parents []parent
-	next    []State
+	next    []S
 	result  Result
 }
 
 // Search visits every state that can be reached, the nearest first, so that the
 // trace to a broken invariant is as short as any.
 func (m *Model) Search(limits Limits) Result {
+	return searchAll[State](m, limits)
+}
+
+func searchAll[S comparable](m system[S], limits Limits) Result {
 	begin := time.Now()
-	f := search{Model: m, limits: limits, seen: newSeen(18), fairly: newSeen(12)}
+	f := search[S]{system: m, limits: limits, seen: newSeen(18), fairly: newSeen(12)}
 	first := m.initial()
-	f.seen.add(f.seen.hash(&first))
+	f.seen.add(hashOf(f.seen, &first))
 	f.parents = []parent{{}}
 	f.result = Result{States: 1, Complete: true}
-	level, base := []State{first}, 0
+	level, base := []S{first}, 0
 	for len(level) > 0 && f.result.Broken == "" {
 		reached := len(f.parents)
 		for i := range level {
@@ -80,9 +84,9 @@ func (m *Model) Search(limits Limits) Result {
 }
 
 // expand visits what follows a state, and reports whether nothing is broken there.
-func (f *search) expand(s *State, number uint32) bool {
+func (f *search[S]) expand(s *S, number uint32) bool {
 	step := -1
-	f.Steps(s, func(a *Action, n *State) {
+	f.Steps(s, func(a *Action, n *S) {
 		step++
 		if f.result.Broken != "" {
 			return
@@ -92,7 +96,7 @@ func (f *search) expand(s *State, number uint32) bool {
 			f.fail(b, number, step, nil)
 			return
 		}
-		if !f.seen.add(f.seen.hash(n)) {
+		if !f.seen.add(hashOf(f.seen, n)) {
 			return
 		}
 		f.result.States++
@@ -101,7 +105,7 @@ func (f *search) expand(s *State, number uint32) bool {
 		f.next = append(f.next, *n)
 		if f.limits.FairEvery > 0 && f.result.States%f.limits.FairEvery == 0 {
 			f.result.Fair++
-			if b, rest := f.fair(*n, f.fairly); b != "" {
+			if b, rest := fair(f.system, *n, f.fairly); b != "" {
 				f.fail(b, number, step, rest)
 			}
 		}
@@ -109,7 +113,7 @@ func (f *search) expand(s *State, number uint32) bool {
 	return f.result.Broken == ""
 }
 
-func (f *search) fail(b Broken, number uint32, step int, rest []string) {
+func (f *search[S]) fail(b Broken, number uint32, step int, rest []string) {
 	f.result.Broken, f.result.Complete = b, false
 	f.result.Trace = append(f.trace(number, step), rest...)
 }

@@ -14,7 +14,8 @@ func newSeen(bits int) *seen {
 	return &seen{seed: maphash.MakeSeed(), slots: make([]uint64, 1<<bits)}
 }
 
-func (t *seen) hash(s *State) uint64 { return max(maphash.Comparable(t.seed, *s), 1) }
+// hashOf returns the hash under which t keeps a state. It is never 0, which marks a free slot.
+func hashOf[S comparable](t *seen, s *S) uint64 { return max(maphash.Comparable(t.seed, *s), 1) }
 
 // add takes a hash into the set, and reports whether it is new.
 func (t *seen) add(h uint64) bool {

@@ -6,33 +6,33 @@ import (
 )
 
 // stepText tells a step, or the time that has come.
-func stepText(a *Action, next *State) string {
+func stepText(a *Action, now uint8) string {
 	if a.Kind == tick {
-		return fmt.Sprintf("t=%d", next.Now)
+		return fmt.Sprintf("t=%d", now)
 	}
 	return "    " + a.String()
 }
 
 // trace tells the way to a state and one of its steps.
-func (f *search) trace(number uint32, step int) []string {
+func (f *search[S]) trace(number uint32, step int) []string {
 	way := []uint16{uint16(step)}
 	for i := number; i != 0; i = f.parents[i].state {
 		way = append(way, f.parents[i].step)
 	}
 	s := f.initial()
-	lines := []string{fmt.Sprintf("t=%d", s.Now)}
+	lines := []string{fmt.Sprintf("t=%d", f.now(&s))}
 	for i := len(way) - 1; i >= 0; i-- {
-		var next State
+		var next S
 		n := -1
-		f.Steps(&s, func(a *Action, after *State) {
+		f.Steps(&s, func(a *Action, after *S) {
 			if n++; n == int(way[i]) {
 				next = *after
-				lines = append(lines, stepText(a, after))
+				lines = append(lines, stepText(a, f.now(after)))
 			}
 		})
 		s = next
 	}
-	return append(lines, s.String())
+	return append(lines, f.describe(&s))
 }
 
 // String shows what matters of a state, a line for each run and executor.

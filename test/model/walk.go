@@ -29,8 +29,12 @@ func (a *Action) weight() int {
 
 // Walk takes random schedules, as many as limits allow states.
 func (m *Model) Walk(limits Limits, seed uint64) Result {
+	return walkAll[State](m, limits, seed)
+}
+
+func walkAll[S comparable](m system[S], limits Limits, seed uint64) Result {
 	begin := time.Now()
-	w := walker{Model: m, rand: rand.New(rand.NewPCG(seed, seed)), good: newSeen(12)}
+	w := walker[S]{system: m, rand: rand.New(rand.NewPCG(seed, seed)), good: newSeen(12)}
 	for !limits.passed(w.result.States) && w.result.Broken == "" {
 		w.walk()
 		w.result.States++
@@ -39,17 +43,17 @@ func (m *Model) Walk(limits Limits, seed uint64) Result {
 	return w.result
 }
 
-type walker struct {
-	*Model
+type walker[S comparable] struct {
+	system[S]
 	rand   *rand.Rand
 	good   *seen
 	result Result
 	steps  []Action
-	states []State
+	states []S
 }
 
 // walk takes one schedule to its end.
-func (w *walker) walk() {
+func (w *walker[S]) walk() {
 	s := w.initial()
 	var trace []string
 	for range walkSteps {
@@ -60,9 +64,9 @@ func (w *walker) walk() {
 		next := w.states[i]
 		w.result.Steps++
 		w.result.Seen[w.steps[i].Kind]++
-		trace = append(trace, stepText(&w.steps[i], &next))
+		trace = append(trace, stepText(&w.steps[i], w.now(&next)))
 		if b := w.Check(&s, &next); b != "" {
-			w.result.Broken, w.result.Trace = b, append(trace, next.String())
+			w.result.Broken, w.result.Trace = b, append(trace, w.describe(&next))
 			return
 		}
 		s = next
@@ -70,18 +74,18 @@ func (w *walker) walk() {
 			continue
 		}
 		w.result.Fair++
-		if b, rest := w.fair(s, w.good); b != "" {
-			w.result.Broken, w.result.Trace = b, append(append(trace, s.String()), rest...)
+		if b, rest := fair(w.system, s, w.good); b != "" {
+			w.result.Broken, w.result.Trace = b, append(append(trace, w.describe(&s)), rest...)
 			return
 		}
 	}
 }
 
 // choose picks one of the steps that are possible, or -1.
-func (w *walker) choose(s *State) int {
+func (w *walker[S]) choose(s *S) int {
 	w.steps, w.states = w.steps[:0], w.states[:0]
 	total := 0
-	w.Steps(s, func(a *Action, n *State) {
+	w.Steps(s, func(a *Action, n *S) {
 		w.steps, w.states = append(w.steps, *a), append(w.states, *n)
 		total += a.weight()
 	})
