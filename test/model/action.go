@@ -77,6 +77,41 @@ const (
 	clearRevocation
 	nonVoterConfirms
 	oldResponseConfirms
+
+	// The remaining kinds occur only in scenes with a worker.
+	networkDelay
+	relayApplies
+	relayHangs
+	replicaSticks
+	relayStops
+	primaryEnds
+	promoteStandby
+	sendSlice
+	sendDelta
+	sendUnchanged
+	claimUnchanged
+	installUpdate
+	installPart
+	workerBeats
+	leaderGrants
+	deposedGrants
+	relayGrants
+	grantArrives
+	leaderChanges
+	registerAgent
+	decideHost
+	enterHost
+	workerRestarts
+	workerReboots
+	cloneBoots
+	forgeReport
+	workerStarts
+	workerExits
+	workerDecides
+	workerReports
+	reportArrives
+	serverStarts
+	confirmDead
 	kindCount
 )
 
@@ -162,6 +197,40 @@ var kinds = [kindCount]kindInfo{
 	clearRevocation:     {normal, 1, "the log clears the revocation of {node}"},
 	nonVoterConfirms:    {fault, 0, "A NODE WITHOUT A VOTE CONFIRMS {node} as the leader"},
 	oldResponseConfirms: {fault, 0, "AN OLD RESPONSE CONFIRMS {node} as the leader"},
+
+	networkDelay:   {fault, 9, "A TICK PASSES WHILE HEARTBEATS ARE ON THE NETWORK"},
+	relayApplies:   {normal, 2, "{relay} applies the log"},
+	relayHangs:     {fault, 0, "{RELAY} HANGS"},
+	replicaSticks:  {fault, 0, "THE REPLICA OF {RELAY} GETS STUCK"},
+	relayStops:     {normal, 2, "{relay} stops relaying, because its replica lags"},
+	primaryEnds:    {fault, 0, "THE PRIMARY CONNECTION OF {host} ENDS: it subscribes on {relay}"},
+	promoteStandby: {normal, 2, "{host} makes {relay} its primary and subscribes there"},
+	sendSlice:      {normal, 2, "{relay} sends {host} its full slice"},
+	sendDelta:      {normal, 2, "{relay} sends {host} a delta"},
+	sendUnchanged:  {normal, 2, "{relay} tells {host} that its slice is unchanged"},
+	claimUnchanged: {fault, 0, "{RELAY} TELLS {host} THAT ITS SLICE IS UNCHANGED through the last index of the leader"},
+	installUpdate:  {normal, 2, "{host} installs the update"},
+	installPart:    {fault, 0, "{host} INSTALLS ONLY THE ROW of {run}"},
+	workerBeats:    {normal, 1, "{host} sends a heartbeat through {relay}"},
+	leaderGrants:   {normal, 1, "{relay} forwards the heartbeat of {host}, and the leader grants a lease"},
+	deposedGrants:  {fault, 0, "THE DEPOSED LEADER GRANTS {host} a lease through {relay}"},
+	relayGrants:    {fault, 0, "{RELAY} GRANTS {host} a lease by itself"},
+	grantArrives:   {normal, 1, "{host} receives the grant from {relay}"},
+	leaderChanges:  {fault, 0, "ANOTHER SERVER IS ELECTED"},
+	registerAgent:  {normal, 1, "the log registers the new incarnation of {host}"},
+	decideHost:     {normal, 7, "leader decides to register {host} as a different host"},
+	enterHost:      {normal, 7, "the log takes the registration of the different host"},
+	workerRestarts: {fault, 0, "THE AGENT OF {host} RESTARTS"},
+	workerReboots:  {fault, 0, "{host} REBOOTS"},
+	cloneBoots:     {fault, 0, "A CLONE OF A'S DISK BOOTS"},
+	forgeReport:    {fault, 0, "ANOTHER WORKER REPORTS {run} as killed, in the name of A"},
+	workerStarts:   {normal, 5, "{host} starts {run}"},
+	workerExits:    {normal, 8, "{run} on {host} exits well"},
+	workerDecides:  {normal, 6, "{host} decides about {run}: {entry}"},
+	workerReports:  {normal, 3, "{host} reports {run}: {entry}"},
+	reportArrives:  {normal, 3, "the report of {host} reaches the log ({entry})"},
+	serverStarts:   {normal, 5, "B starts {run}"},
+	confirmDead:    {normal, 7, "a person confirms that the registered host is gone: {run} is lost"},
 }
 
 // none stands where an action has no such argument.
@@ -214,6 +283,7 @@ func (a *Action) String() string {
 	}
 	return strings.NewReplacer(
 		"{node}", nodeName(a.Node), "{other}", nodeName(a.Other), "{cut}", cut,
+		"{host}", hostName(a.Node), "{relay}", relayName(a.Other), "{RELAY}", strings.ToUpper(relayName(a.Other)),
 		"{run}", shardName(a.Shard), "{RUN}", strings.ToUpper(shardName(a.Shard)), "{entry}", a.Entry.String(),
 	).Replace(kinds[a.Kind].text)
 }

@@ -115,6 +115,9 @@ type Config struct {
 	// ManualWhilePaused: a manual run may be asked for although the job is paused.
 	ManualWhilePaused bool
 
+	// Worker makes node A a worker. Such a scene has its own states and steps: see worker_state.go.
+	Worker *WorkerScene
+
 	// Off are the rules left out.
 	Off RuleSet
 }

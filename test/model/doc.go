@@ -50,6 +50,7 @@
 //   - lostnode.go: revoked leases, late results, and tasks that wait for their node
 //   - actions_*.go: the steps, by who takes them: time and faults, connections,
 //     heartbeats, supervisors, agents, the leader, people
+//   - worker_*.go: the states, steps and promises of the scenes in which node A is a worker
 //   - invariants.go: what must never be, and what must be in the end
 //   - configs*.go: bounded scenes, each around one race; configs.go explains their names
 //   - search.go, walk.go, fair.go: breadth first, random schedules, and whether
@@ -78,4 +79,24 @@
 // agent that replays an older prefix of the log after a restart; a supervisor that is stopped
 // alone; the gap between the last check and the exec; retries with backoff; catch-up runs;
 // what capacity does to placement; resuming a job; more jobs than one.
+//
+// # Workers
+//
+// The scenes "k:" and "all-worker" check rules W1 to W8. They have a state of their own, with
+// two relays, a clone of the worker, and at most two runs. The scenes "k:long-" are too large
+// for the tests; only the check command searches them.
+//
+// These scenes keep rules 2 to 5, 13, 14, 16, 19, 23, 27 and 34 in a simpler form. Of those,
+// only Floor and Hold can be switched off there. They have these further bounds:
+//
+//   - A start is one step, and a supervisor kills exactly at stop_after. The waits have no
+//     margin, so a lease that is one tick too long breaks a promise.
+//   - One update is under way at a time. A change of the primary drops it, which stands for
+//     the check of the subscription number.
+//   - One heartbeat is under way through each relay. The time between a relay and the leader
+//     counts as network time.
+//   - A relay stops at some time after its replica has fallen behind; the limit of 2 s is not
+//     modeled. Progress is promised only if at most one relay fails.
+//   - There are no pauses, manual runs, revocations, late results or trigger notes, and no
+//     clone of a machine's memory.
 package model

@@ -15,6 +15,9 @@ const (
 	PauseBroken   Broken = "a fire started after the pause was answered"
 	ForNothing    Broken = "a run was cancelled for one that is being taken back"
 	Repeated      Broken = "work that is known to have succeeded runs again"
+	TwoLeases     Broken = "two hosts hold the lease of one worker"
+	LeaseLapsed   Broken = "a worker lost its lease although one of its relays works"
+	MissedEarly   Broken = "a fire is missed before its deadline although the network is fast"
 	NeverFinishes Broken = "something never ends although the faults are over"
 )
 

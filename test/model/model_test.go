@@ -103,6 +103,20 @@ var holding = []struct {
 	{"l:result-pause", 188761, 799472},
 	{"l:result-graph", 201047, 752167},
 	{"l:wait", 434606, 1886511},
+	{"k:blocker", 21326, 76571},
+	{"k:switch", 11970, 48040},
+	{"k:restart", 25497, 76728},
+	{"k:held", 2694, 8389},
+	{"k:elect", 23939, 75666},
+	{"k:clock", 1407, 3950},
+	{"k:clock-network", 15122, 50362},
+	{"k:standby", 97139, 257683},
+	{"k:forge", 1329, 3781},
+	{"k:clone", 20559, 63607},
+	{"k:clone-wait", 6070, 17325},
+	{"k:clone-restart", 29525, 92450},
+	{"k:reboot", 5154, 14239},
+	{"k:reboot-wait", 2882, 7360},
 }
 
 // With every rule in force nothing is broken in any state of these scenes, and all
@@ -167,6 +181,20 @@ var needed = [ruleCount]struct {
 	LateAsksBack:    {"l:result", StillAlive, 10987, 0},
 	OwnResultFirst:  {"l:result", Repeated, 6125, 0},
 	WaitForProof:    {"l:wait", TwoAttempts, 24376, 0},
+
+	WholeSlice:        {"k:blocker", TwoRuns, 1958, 0},
+	NoOlderSlice:      {"k:switch", AfterOutcome, 12924, 0},
+	DeltasFirst:       {"k:restart", TwoAttempts, 28330, 0},
+	LeaderGrants:      {"k:held", TwoAttempts, 2597, 0},
+	LeaseFromSend:     {"k:held", TwoAttempts, 1242, 0},
+	HeldNarrowsSample: {"k:clock", MissedEarly, 372, 0},
+	HeldNotInLease:    {"k:held", TwoAttempts, 1263, 0},
+	Standby:           {"k:standby", LeaseLapsed, 427, 0},
+	LaggingRelayStops: {"k:standby", NeverFinishes, 35, 5},
+	SessionIdentity:   {"k:forge", TwoAttempts, 226, 0},
+	OneHost:           {"k:clone", TwoLeases, 18, 0},
+	EmptyBeforeHost:   {"k:clone", TwoOutcomes, 9591, 0},
+	HostReports:       {"k:clone-restart", TwoAttempts, 22165, 0},
 }
 
 // Each rule, left out, leads to a trace that breaks a promise.
@@ -183,6 +211,27 @@ func TestEachRuleIsNeeded(t *testing.T) {
 				t.Fatalf("without %s in %s after %d states: %q is broken, want %q", rule, want.config, r.States, r.Broken, want.broken)
 			}
 			t.Logf("%d states, %s:\n%s", r.States, r.Broken, strings.Join(r.Trace, "\n"))
+		})
+	}
+}
+
+// The registration of a different host (rule W8) also depends on these rules, in other ways than needed shows.
+func TestHostChangeNeeds(t *testing.T) {
+	for _, tt := range []struct {
+		rule   Rule
+		config string
+		broken Broken
+	}{
+		{EmptyBeforeHost, "k:clone-wait", TwoAttempts}, // no wait is long enough for a task that is never fenced
+		{Hold, "k:clone", TwoLeases},
+	} {
+		t.Run(tt.rule.String(), func(t *testing.T) {
+			c := configNamed(t, tt.config)
+			c.Off = c.Off.Add(tt.rule)
+			m := Model{Config: c}
+			if r := m.Search(Limits{}); r.Broken != tt.broken {
+				t.Errorf("without %s in %s: %q is broken, want %q", tt.rule, tt.config, r.Broken, tt.broken)
+			}
 		})
 	}
 }

@@ -95,6 +95,32 @@ const (
 	OwnResultFirst
 	// WaitForProof: an attempt that lost contact never kills is replaced while it runs.
 	WaitForProof
+	// WholeSlice (W1): a worker sees a run before the run that blocks it, and starts both at the same time.
+	WholeSlice
+	// NoOlderSlice (W2): a lagging relay shows an attempt as armed after it has ended, and the worker starts it again.
+	NoOlderSlice
+	// DeltasFirst (W3): a worker passes the floor of its lease with a slice that still has a moved attempt.
+	DeltasFirst
+	// LeaderGrants (W4): a relay renews a lease that the leader considers lapsed.
+	LeaderGrants
+	// LeaseFromSend (W4): a response that a relay held for long gives a lease that outlasts the leader's wait.
+	LeaseFromSend
+	// HeldNarrowsSample (W5): a relay's holding time counts as clock uncertainty, and a fire is missed too early.
+	HeldNarrowsSample
+	// HeldNotInLease (W5): a relay's holding time extends the lease beyond the leader's wait.
+	HeldNotInLease
+	// Standby (W6): a worker whose primary relay hangs loses its lease.
+	Standby
+	// LaggingRelayStops (W6): a relay whose replica is stuck keeps a worker's lease alive, but never sends it work.
+	LaggingRelayStops
+	// SessionIdentity (W7): another worker reports a running attempt as killed.
+	SessionIdentity
+	// OneHost (W8): a clone gets a lease while the original still has one.
+	OneHost
+	// EmptyBeforeHost (W8): a clone that has only waited for W reports on attempts that the original has started.
+	EmptyBeforeHost
+	// HostReports (W8): a host that is not registered reports the attempts of the registered host as killed.
+	HostReports
 	ruleCount
 )
 
@@ -104,6 +130,8 @@ var ruleNames = [ruleCount]string{
 	"StartRecord", "OrphansDie", "RebootMaybe", "OneDecider", "MaybeWaits", "AskBack", "CancelWaits", "CancelFinal",
 	"ReplacerWanted", "GateFirst", "FreshRun", "OneLine", "ProvenLife", "ProvenHost",
 	"VotersOnly", "FreshCheck", "ClearFirst", "LateCounts", "LateAsksBack", "OwnResultFirst", "WaitForProof",
+	"WholeSlice", "NoOlderSlice", "DeltasFirst", "LeaderGrants", "LeaseFromSend", "HeldNarrowsSample", "HeldNotInLease",
+	"Standby", "LaggingRelayStops", "SessionIdentity", "OneHost", "EmptyBeforeHost", "HostReports",
 }
 
 func (r Rule) String() string { return ruleNames[r] }

@@ -52,6 +52,9 @@ type search[S comparable] struct {
 // Search visits every state that can be reached, the nearest first, so that the
 // trace to a broken invariant is as short as any.
 func (m *Model) Search(limits Limits) Result {
+	if m.Worker != nil {
+		return searchAll[workerState](newWorkerModel(m), limits)
+	}
 	return searchAll[State](m, limits)
 }
 

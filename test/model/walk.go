@@ -29,6 +29,9 @@ func (a *Action) weight() int {
 
 // Walk takes random schedules, as many as limits allow states.
 func (m *Model) Walk(limits Limits, seed uint64) Result {
+	if m.Worker != nil {
+		return walkAll[workerState](newWorkerModel(m), limits, seed)
+	}
 	return walkAll[State](m, limits, seed)
 }
 
