@@ -294,12 +294,7 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 
 // MaxOutput returns the most bytes of a last line that a report may carry. Programs that
 // know only older formats cut it to MaxTail.
-func (v *View) MaxOutput() int {
-	if v.supports(model.FeatureLongOutput) {
-		return model.MaxOutput
-	}
-	return model.MaxTail
-}
+func (v *View) MaxOutput() int { return v.Settings().MaxOutput() }
 
 // keepEnd puts into an attempt what its node reports of its end.
 func keepEnd(c *change, a *model.Attempt, r *Report) {

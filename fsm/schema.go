@@ -81,6 +81,8 @@ const (
 	byDeadline = "deadline"
 	// byNode lists the shards that a node holds, and its marks of triggers.
 	byNode = "node"
+	// byAwaited lists the shards by the node from which they await the result of a lost attempt.
+	byAwaited = "awaited"
 	// byPending lists the shards that wait for a place, in the order of the queue, queued backfills, follows
 	// with a success that has no day yet, due marks, and the backlog in its order.
 	byPending = "pending"
@@ -306,6 +308,7 @@ func shardIndexes() []*storage.Index {
 			}
 			return rowkey.Held(s.Current.Node, rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
+		storage.IndexOf(byAwaited, awaitedKey),
 		storage.IndexOf(byPending, func(s *model.Shard) []byte {
 			if s.State != model.ShardPending || s.Deferred {
 				return nil

@@ -38,6 +38,13 @@ func (v *View) Index() uint64 { return v.index }
 // Watched returns what is watched of a view from Store.Watch. Unlike the view it keeps no old state in memory.
 func (v *View) Watched() *memstore.Watch { return v.watch }
 
+// Watching returns a view of the same state that remembers what is read through it, as one from Store.Watch does.
+func (v *View) Watching() *View {
+	watching := *v
+	watching.watch = v.rows.Watch()
+	return &watching
+}
+
 // Wait returns nil once something has changed that was read through a view from Store.Watch, or one of the other
 // channels can be read, and the error of ctx if that ends first. Channels may be nil. It may return for nothing.
 func (v *View) Wait(ctx context.Context, others ...<-chan struct{}) error {

@@ -143,3 +143,11 @@ type Security struct {
 	// PublicKey is the key behind the pin, sealed by the key file.
 	PublicKey []byte `codec:"pk,omitempty" json:"-"`
 }
+
+// MaxOutput returns the maximum length of the line that a task passes to later tasks in the cluster's log format.
+func (s *Settings) MaxOutput() int {
+	if s.Supports(FeatureLongOutput) {
+		return MaxOutput
+	}
+	return MaxTail
+}

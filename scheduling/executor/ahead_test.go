@@ -65,7 +65,7 @@ func TestAheadIsBounded(t *testing.T) {
 		for range 2 * maxStaleAhead {
 			r.ahead[new(model.Shard)] = 1
 		}
-		r.reconcile(context.Background(), r.store.Watch())
+		r.reconcile(context.Background(), r.cfg.State.Watch())
 		if n := len(r.ahead); n > maxStaleAhead {
 			t.Errorf("%d are kept", n)
 		}
@@ -86,7 +86,7 @@ func BenchmarkPass(b *testing.B) {
 	r.cfg.Clock = still{r.clock.Now() - model.Time(time.Hour)}
 	b.ReportAllocs()
 	for b.Loop() {
-		r.reconcile(b.Context(), r.store.Watch())
+		r.reconcile(b.Context(), r.cfg.State.Watch())
 	}
 }
 

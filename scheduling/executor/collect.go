@@ -2,11 +2,11 @@ package executor
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -14,7 +14,7 @@ import (
 // collectEnded completes the reports of attempts that have ended since. It waits
 // for the log to show their runs: an agent that has just started may have less.
 func (e *Executor) collectEnded() {
-	v := e.cfg.Store.Read()
+	v := e.cfg.State.Read()
 	caughtUp := e.cfg.Lease.CaughtUp(v.Index())
 	type ended struct {
 		report fsm.Report
@@ -51,14 +51,12 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 	if r.Kind != fsm.ReportEnded || r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptStartFailed {
 		return nil
 	}
-	version := e.versionOf(r.RunID)
-	if version == nil {
+	definition := e.definitionOf(r.AttemptRef)
+	if definition == nil {
 		return nil
 	}
-	_, line := slices.BinarySearch(version.Reads.Lines, r.Task)
-	_, list := slices.BinarySearch(version.Reads.Lists, r.Task)
 	succeeded := r.Outcome == model.AttemptSucceeded
-	list = list && succeeded
+	line, list := definition.PassesLine, definition.PassesList && succeeded
 	if !line && !list {
 		return nil
 	}
@@ -67,7 +65,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 		err = errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
 	}
 	if err == nil && list {
-		r.Items, err = out.items(version.Spec().ItemsFormatOf(r.Task))
+		r.Items, err = out.items(definition.ItemsFormat)
 	}
 	if err == nil && line {
 		r.Output, err = out.lastLine(r.Task)
@@ -84,7 +82,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 
 // exactOutput opens the unmasked output of an attempt, and returns the secrets that the supervisor found in it.
 func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (out output, secrets []string, err error) {
-	out.limit = e.cfg.Store.Read().MaxOutput()
+	out.limit = e.cfg.State.Read().Settings().MaxOutput()
 	if answer != nil {
 		out.read = answerOf(answer)
 		return out, nil, nil
@@ -99,12 +97,12 @@ func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (o
 	return out, exact.Secrets, nil
 }
 
-// versionOf returns the version of its job that a run was made of; nil if it is gone.
-func (e *Executor) versionOf(runID string) *model.JobVersion {
-	v := e.cfg.Store.Read()
-	run := v.Run(runID)
-	if run == nil {
+// definitionOf returns the task of an attempt, or nil if the state no longer has it.
+func (e *Executor) definitionOf(ref model.AttemptRef) *nodestate.Definition {
+	v := e.cfg.State.Read()
+	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
+	if s == nil {
 		return nil
 	}
-	return v.Version(run.JobKey(), run.Version)
+	return v.Definition(s)
 }

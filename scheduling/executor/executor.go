@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -28,8 +29,10 @@ type Clock interface {
 	Mono() int64
 }
 
-// Config is what an executor needs. All fields are required.
+// Config is what an executor needs. All fields are required unless their comment says otherwise.
 type Config struct {
+	// State is what the executor decides by. If it is nil, the executor reads Store and opens secrets with Secret.
+	State       nodestate.State
 	Store       *fsm.Store
 	Processes   proc.Processes
 	Clock       Clock
@@ -39,8 +42,7 @@ type Config struct {
 	Incarnation uint64
 	// Capacity is the weight that may run at once.
 	Capacity int
-	// JobUser is as whom processes run whose job names no user; empty means as the agent. It
-	// is the one field that may be.
+	// JobUser is as whom processes run whose job names no user; empty means as the agent.
 	JobUser string
 	// Secret opens a secret with the key file of this node. Its error says what to do.
 	Secret func(v *fsm.View, namespace, name string) (string, error)
@@ -137,6 +139,9 @@ type attempt struct {
 
 // New returns an executor that does nothing before Run.
 func New(cfg Config) *Executor {
+	if cfg.State == nil {
+		cfg.State = nodestate.Full{Store: cfg.Store, NodeID: cfg.NodeID, OpenSecret: cfg.Secret}
+	}
 	return &Executor{
 		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
@@ -299,7 +304,7 @@ func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.Report {
 	if e.knowsFaults() {
 		rep.Fault = e.faultOf(ref, r)
 	}
-	if e.cfg.Store.Read().Settings().Supports(model.FeatureResourceUsage) {
+	if e.cfg.State.Read().Settings().Supports(model.FeatureResourceUsage) {
 		rep.Used = useOf(r)
 	}
 	if r.Outcome == model.AttemptKilled {
@@ -330,7 +335,7 @@ func (e *Executor) reconcileLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
 		woken, renewed := e.woken(), e.cfg.Lease.Renewed()
 		began := e.cfg.Clock.Mono()
-		v := e.cfg.Store.Watch()
+		v := e.cfg.State.Watch()
 		rc := e.reconcile(ctx, v)
 		ended := e.cfg.Clock.Mono()
 		if !rc.leaseless {
@@ -369,7 +374,7 @@ func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration,
 }
 
 // wait returns when the store, the process manager or the clock asks for a reconcile.
-func (e *Executor) wait(ctx context.Context, v *fsm.View, next model.Time, also ...<-chan struct{}) {
+func (e *Executor) wait(ctx context.Context, v nodestate.View, next model.Time, also ...<-chan struct{}) {
 	if next != 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, max(next.Sub(e.cfg.Clock.Now()), 0))

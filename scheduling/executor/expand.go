@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 )
 
 const (
@@ -21,13 +21,11 @@ const (
 
 // scope is what an attempt's references can mean.
 type scope struct {
-	view  *fsm.View
+	view  nodestate.View
 	run   *model.Run
 	shard *model.Shard
-	slice fsm.Slice
+	slice *nodestate.Share
 	node  model.Node
-	// secret opens a secret of the run's namespace.
-	secret func(name string) (string, error)
 	// secrets are the secret values that the attempt has received so far.
 	secrets []string
 	// itemIsName is true if the shard is named after its only item, and its label masks a secret in that item.
@@ -35,10 +33,9 @@ type scope struct {
 }
 
 // scopeOf gathers what an attempt on this node knows.
-func (e *Executor) scopeOf(v *fsm.View, run *model.Run, s *model.Shard) *scope {
-	sc := &scope{view: v, run: run, shard: s, slice: v.Slice(s), node: model.Node{ID: e.cfg.NodeID, Name: e.cfg.NodeName}}
-	sc.secret = func(name string) (string, error) { return e.cfg.Secret(v, run.Namespace, name) }
-	if n := v.Node(e.cfg.NodeID); n != nil {
+func (e *Executor) scopeOf(v nodestate.View, run *model.Run, s *model.Shard) *scope {
+	sc := &scope{view: v, run: run, shard: s, slice: v.Share(s), node: model.Node{ID: e.cfg.NodeID, Name: e.cfg.NodeName}}
+	if n := v.Self(); n != nil {
 		sc.node = *n
 		sc.node.Name = e.cfg.NodeName
 	}
@@ -106,19 +103,21 @@ func (sc *scope) named(name string) (string, error) {
 		return "", fmt.Errorf("${%s}: the run has no such param", name)
 	}
 	if task, ok := model.OutputReference(name); ok {
-		if masked := sc.maskedOutputOf(task); masked != nil {
-			sc.use(masked.OutputSecrets...)
-		}
-		return sc.view.Output(sc.run.ID, task)
+		return sc.receive(sc.view.Output(sc.run.ID, task))
 	}
 	if secret, ok := model.SecretReference(name); ok {
-		value, err := sc.secret(secret)
-		if err == nil {
-			sc.use(value)
-		}
-		return value, err
+		return sc.receive(sc.view.Secret(sc.run.Namespace, secret))
 	}
 	return "", model.CheckReference(name)
+}
+
+// receive returns the text of a value, and records the secrets in it.
+func (sc *scope) receive(v *nodestate.Value) (string, error) {
+	sc.use(v.Secrets...)
+	if v.Error != "" {
+		return "", errors.New(v.Error)
+	}
+	return v.Text, nil
 }
 
 // shown is value for a text that people see: a secret stays a reference.

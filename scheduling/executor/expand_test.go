@@ -11,14 +11,17 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 )
+
+func secretByName(_ *fsm.View, _, name string) (string, error) { return "s3cret-" + name, nil }
 
 func testScope() *scope {
 	return &scope{
-		view:  fsm.NewStore(nil).Read(),
+		view:  nodestate.Full{Store: fsm.NewStore(nil), OpenSecret: secretByName}.Read(),
 		run:   &model.Run{ID: "R", Job: "j", Namespace: "ns", Version: 3, ScheduledAt: 1e9, Trigger: "after", UpstreamRunID: "U", Params: map[string]string{"day": "${run.id}"}},
 		shard: &model.Shard{RunID: "R", Task: "t", Index: 1, Current: model.Attempt{Number: 4}},
-		slice: fsm.Slice{Index: 1, Count: 3, Start: -5, End: 7, Items: []string{"a", `b"`}},
+		slice: &nodestate.Share{Slice: model.Slice{Index: 1, Count: 3, Start: -5, End: 7, Items: []string{"a", `b"`}}},
 		node:  model.Node{ID: "id", Name: "n1", Region: "cn", Zone: "z", Labels: map[string]string{"disk.type": "ssd"}},
 	}
 }

@@ -25,7 +25,7 @@ const (
 
 // knowsFaults reports whether the cluster accepts faults in reports.
 func (e *Executor) knowsFaults() bool {
-	return e.cfg.Store.Read().Settings().Supports(model.FeatureNodeFaults)
+	return e.cfg.State.Read().Settings().Supports(model.FeatureNodeFaults)
 }
 
 // isNodeRefusal reports whether a start was refused for want of something that every start needs.
@@ -62,10 +62,8 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 	case r.Outcome == model.AttemptStartFailed:
 		return model.FaultOfTask
 	case r.Outcome == model.AttemptFailed && e.isShellFault(r.ExitCode):
-		if version := e.versionOf(ref.RunID); version != nil {
-			if t := version.Spec().Task(ref.Task); t != nil && t.DriverKind().Script {
-				return model.FaultOfTask
-			}
+		if d := e.definitionOf(ref); d != nil && d.Task.DriverKind().Script {
+			return model.FaultOfTask
 		}
 	}
 	return ""
@@ -73,7 +71,7 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 
 // isShellFault reports whether an exit code means that a shell could not run a program.
 func (e *Executor) isShellFault(code int) bool {
-	return code == model.ExitNotFound || code == model.ExitNotExecutable && e.cfg.Store.Read().Settings().Supports(model.FeatureNotExecutableFaults)
+	return code == model.ExitNotFound || code == model.ExitNotExecutable && e.cfg.State.Read().Settings().Supports(model.FeatureNotExecutableFaults)
 }
 
 // useOf returns what a process has used; nil if that was not measured, as by an older supervisor.
@@ -94,8 +92,8 @@ func (e *Executor) probeLoop(ctx context.Context) error {
 	var pause time.Duration
 	var due int64 // mono
 	for number := 1; ctx.Err() == nil; {
-		v := e.cfg.Store.Watch()
-		n, last := v.Node(e.cfg.NodeID), e.probed.Load()
+		v := e.cfg.State.Watch()
+		n, last := v.Self(), e.probed.Load()
 		switch now := e.cfg.Clock.Mono(); {
 		case n == nil || n.Fault == nil:
 			e.probed.Store(nil)
@@ -107,7 +105,7 @@ func (e *Executor) probeLoop(ctx context.Context) error {
 				pause = firstProbePause
 			}
 			problem := e.probe(ctx, fmt.Sprintf("%sprobe:%d:%d", commandPrefix, e.cfg.Incarnation, number), n.Fault.Kind)
-			e.probed.Store(&model.Probe{Fault: n.Fault.Index, At: e.cfg.Clock.Now().Add(v.Correction()), Error: model.ClipWhole(problem, model.MaxErrorText)})
+			e.probed.Store(&model.Probe{Fault: n.Fault.Index, At: e.cfg.Clock.Now().Add(correctionIn(v)), Error: model.ClipWhole(problem, model.MaxErrorText)})
 			due = e.cfg.Clock.Mono() + int64(pause)
 			number++
 		}

@@ -2,42 +2,24 @@ package executor
 
 import (
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 // use records secrets that the attempt receives.
 func (sc *scope) use(secrets ...string) { sc.secrets = append(sc.secrets, secrets...) }
 
-// maskedOutputOf returns nil unless the values that a task of the run passes on contain secrets.
-func (sc *scope) maskedOutputOf(task string) *model.MaskedOutput {
-	if rt := sc.view.Task(sc.run.ID, task); rt != nil {
-		return rt.Masked
-	}
-	return nil
-}
-
 // useVariables records the secrets in the parameters and the items, which an attempt gets without a reference.
-func (sc *scope) useVariables(task *model.Task) {
+func (sc *scope) useVariables() {
 	sc.use(sc.run.ParamSecrets()...)
-	if task.Shards == nil || task.Shards.ItemsFrom == "" {
-		return
-	}
-	masked := sc.maskedOutputOf(task.Shards.ItemsFrom)
-	if masked == nil {
-		return
-	}
-	items := strings.Join(sc.slice.Items, "\x00")
-	for _, secret := range masked.ItemSecrets {
-		if strings.Contains(items, secret) {
-			sc.use(secret)
-			sc.itemIsName = len(sc.slice.Items) == 1 && len(items) <= model.MaxNameLength && len(task.Shards.Names) == 0
-		}
+	sc.use(sc.slice.Secrets...)
+	if items := sc.slice.Items; len(sc.slice.Secrets) > 0 && len(items) == 1 {
+		sc.itemIsName = len(items[0]) <= model.MaxNameLength && !sc.view.Definition(sc.shard).NamesShards
 	}
 }
 
@@ -48,12 +30,11 @@ func (sc *scope) usedSecrets() []string {
 }
 
 // keepExact returns how many bytes of a task's standard output later tasks read.
-func keepExact(v *fsm.View, run *model.Run, task string) int {
-	reads := &v.Version(run.JobKey(), run.Version).Reads
-	if _, found := slices.BinarySearch(reads.Lists, task); found {
+func keepExact(d *nodestate.Definition) int {
+	switch {
+	case d.PassesList:
 		return model.MaxItemBytes
-	}
-	if _, found := slices.BinarySearch(reads.Lines, task); found {
+	case d.PassesLine:
 		return model.MaxOutput + blanks
 	}
 	return 0
@@ -68,18 +49,18 @@ func (e *Executor) secretsOf(ref model.AttemptRef) []string {
 		return slices.Clip(a.secrets)
 	}
 	e.mu.Unlock()
-	v := e.cfg.Store.Read()
+	v := e.cfg.State.Read()
 	run, shard := v.Run(ref.RunID), v.Shard(ref.RunID, ref.Task, ref.Shard)
-	if run == nil || shard == nil || v.Spec(run) == nil {
+	if run == nil || shard == nil || !v.HasInputs(shard) {
 		return nil
 	}
-	task := v.Spec(run).Task(ref.Task)
-	if task == nil {
+	definition := v.Definition(shard)
+	if definition == nil {
 		return nil
 	}
 	sc := e.scopeOf(v, run, shard)
-	sc.useVariables(task)
-	for _, text := range task.Texts() {
+	sc.useVariables()
+	for _, text := range definition.Task.Texts() {
 		names, _ := model.References(text) // the job was validated
 		for _, name := range names {
 			_, _ = sc.value(name) // it records the secrets; a value that is missing has none

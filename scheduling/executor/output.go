@@ -101,7 +101,7 @@ func (e *Executor) outputDir(ref model.AttemptRef) string {
 	}
 	e.mu.Unlock()
 	old := e.attemptDir(ref.RunID, ref) // as earlier versions named it
-	run := e.cfg.Store.Read().Run(ref.RunID)
+	run := e.cfg.State.Read().Run(ref.RunID)
 	if run == nil {
 		return old
 	}

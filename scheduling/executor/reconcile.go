@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -35,16 +36,16 @@ func (rc *reconciliation) wakeAt(t model.Time) {
 // that it no longer does. Only the list of held attempts is watched: whatever
 // concerns an attempt changes it. Everything is decided by one later snapshot: a lease
 // may count for that one and not yet for the view that is watched.
-func (e *Executor) reconcile(ctx context.Context, v *fsm.View) reconciliation {
-	for range v.HeldBy(e.cfg.NodeID) {
+func (e *Executor) reconcile(ctx context.Context, v nodestate.View) reconciliation {
+	for range v.Held() {
 		break // to read the first is to watch them all
 	}
 	v.Settings() // and the clock
-	snapshot := e.cfg.Store.Read()
-	rc := reconciliation{correction: snapshot.Correction()}
+	snapshot := e.cfg.State.Read()
+	rc := reconciliation{correction: correctionIn(snapshot)}
 	rc.now = e.now(&rc)
 	e.round++
-	for s := range snapshot.HeldBy(e.cfg.NodeID) {
+	for s := range snapshot.Held() {
 		if e.stillAhead(s, &rc) {
 			continue // most of what a node holds
 		}
@@ -67,11 +68,14 @@ func (e *Executor) reconcile(ctx context.Context, v *fsm.View) reconciliation {
 	return rc
 }
 
+// correctionIn returns what a view adds to the clock.
+func correctionIn(v nodestate.View) model.Duration { return v.Settings().ClockOrZero().Correction }
+
 // now returns cluster time by the correction of the snapshot that decides.
 func (e *Executor) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
 
 // reconcileNew decides about an attempt of which this node knows nothing yet.
-func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, s *model.Shard, rc *reconciliation) {
+func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.View, s *model.Shard, rc *reconciliation) {
 	ref := s.Ref()
 	run := snapshot.Run(s.RunID)
 	switch {
@@ -81,7 +85,7 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch *fsm.View, 
 		return // the process manager would take it for the one that has ended
 	case e.waits(run, s, rc):
 		return
-	case snapshot.Spec(run) == nil:
+	case snapshot.Definition(s) == nil:
 		return // impossible: as above
 	case s.Current.Incarnation < e.cfg.Incarnation && !e.cfg.Lease.CaughtUp(snapshot.Index()):
 		rc.leaseless = true // a log that is being replayed shows what was, not what is
@@ -122,7 +126,7 @@ func (e *Executor) beforeBoot(run *model.Run, s *model.Shard, rc *reconciliation
 }
 
 // reconcileGate decides about the shard by which its run happens or not (rule 8).
-func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View, run *model.Run, s *model.Shard, rc *reconciliation) {
+func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
 		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
@@ -140,15 +144,14 @@ func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch *fsm.View,
 }
 
 // watchCondition wakes the reconciler when one of the runs ends.
-func watchCondition(watch *fsm.View, run *model.Run) {
-	for _, id := range run.Condition {
-		watch.Run(id)
+func watchCondition(watch nodestate.View, run *model.Run) {
+	for range watch.Blockers(run) { //nolint:revive // reading the runs is what watches them
 	}
 }
 
 // conditionMet reports whether every run that this one must not overlap with has
 // ended, as far as this node can know (rule 23). Not knowing counts as running.
-func (e *Executor) conditionMet(v *fsm.View, run *model.Run) bool {
+func (e *Executor) conditionMet(v nodestate.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if !e.endedHere(v, other) {
 			return false
@@ -160,11 +163,11 @@ func (e *Executor) conditionMet(v *fsm.View, run *model.Run) bool {
 // endedHere: the run is one shard, its attempt is this node's, and it ended in
 // a way after which no other can follow. One that failed may be tried again
 // elsewhere, so it does not count.
-func (e *Executor) endedHere(v *fsm.View, run *model.Run) bool {
-	if run.TasksTotal != 1 {
+func (e *Executor) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
+	if run.OnlyTask == "" {
 		return false
 	}
-	s := v.Shard(run.ID, run.Gate, 0)
+	s := v.Shard(run.ID, run.OnlyTask, 0)
 	if s == nil || s.Count > 1 || !s.State.Held() || s.Current.Node != e.cfg.NodeID {
 		return false
 	}
@@ -184,7 +187,7 @@ func (e *Executor) endedHere(v *fsm.View, run *model.Run) bool {
 }
 
 // tryStart starts an attempt if the lease and this node's room allow it.
-func (e *Executor) tryStart(ctx context.Context, v *fsm.View, run *model.Run, s *model.Shard, rc *reconciliation) {
+func (e *Executor) tryStart(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	bounded := run.StartDeadline != 0 && !run.Opened && !s.Maybe
 	if bounded {
 		rc.wakeAt(run.StartDeadline + 1)
@@ -311,8 +314,9 @@ func (e *Executor) kill(ctx context.Context, ref model.AttemptRef, reason string
 // has ended it returns, to be forgotten; what lives is killed (rule 28). A store that
 // is still catching up has not seen its own attempts yet. The result of an attempt that was marked as lost is kept,
 // and reported, until the log has it (rule 33).
-func (e *Executor) release(ctx context.Context, v, watch *fsm.View, rc *reconciliation) (forget []string) {
+func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
+		rc.leaseless = true // nothing else may wake the reconciler once it has caught up
 		return nil
 	}
 	var kill []model.AttemptRef
@@ -380,7 +384,7 @@ func (e *Executor) waits(run *model.Run, s *model.Shard, rc *reconciliation) boo
 }
 
 // holds reports whether the log binds an attempt to this node.
-func (e *Executor) holds(v *fsm.View, ref model.AttemptRef) bool {
+func (e *Executor) holds(v nodestate.View, ref model.AttemptRef) bool {
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State.Held() && s.Current.Node == e.cfg.NodeID && s.Ref() == ref
 }

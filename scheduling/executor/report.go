@@ -204,7 +204,7 @@ func (e *Executor) Retract(ctx context.Context) {
 }
 
 func (e *Executor) holdsUnstarted() bool {
-	for s := range e.cfg.Store.Read().HeldBy(e.cfg.NodeID) {
+	for s := range e.cfg.State.Read().Held() {
 		if s.State != model.ShardRunning {
 			return true
 		}
@@ -215,7 +215,7 @@ func (e *Executor) holdsUnstarted() bool {
 const flushPoll = 10 * time.Millisecond
 
 func (e *Executor) hasUnreported() bool {
-	v := e.cfg.Store.Read()
+	v := e.cfg.State.Read()
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for ref, a := range e.attempts {

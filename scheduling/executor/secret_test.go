@@ -11,8 +11,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -71,7 +73,6 @@ func TestErrorsDoNotShowSecrets(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	defer server.Close()
 	sc := testScope()
-	sc.secret = func(name string) (string, error) { return "s3cret-" + name, nil }
 	call := &model.HTTPCall{URL: server.URL + "/${run.id}/${secrets.path}?${secrets.q}"}
 	task, err := expandTask(&model.Task{HTTP: call}, sc.value)
 	if err != nil {
@@ -101,7 +102,7 @@ func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
 		{"${secrets.tok}", strings.Replace(server.URL, "//", "//user:Zebra%21@", 1) + "/Zulu?key=Zinc"},
 	} {
 		sc := testScope()
-		sc.secret = func(string) (string, error) { return c.secret, nil }
+		sc.view = nodestate.Full{Store: fsm.NewStore(nil), OpenSecret: func(*fsm.View, string, string) (string, error) { return c.secret, nil }}.Read()
 		task, _, err := e.prepare(sc, &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: c.url}})
 		if err != nil {
 			t.Fatal(err)

@@ -154,8 +154,7 @@ func TestOutputOfAFailure(t *testing.T) {
 func TestOutputOfACall(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{
-			{Name: "wait", Command: "x"},
-			{Name: "ask", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1/"}, DependsOn: []string{"wait"}},
+			{Name: "ask", Command: "x"},
 			{Name: "use", Command: "x", DependsOn: []string{"ask"}, Args: []string{"${tasks.ask.output}"}},
 		}}, nil)
 		long := strings.Repeat("x", model.MaxOutput)

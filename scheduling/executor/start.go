@@ -11,13 +11,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 // start hands an attempt to the process manager on a goroutine of its own: a fork
 // must not hold up the decisions about the others.
-func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *model.Shard, base, expiry int64) {
-	task := v.Spec(run).Task(s.Task)
+func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, base, expiry int64) {
+	definition := v.Definition(s)
+	task := definition.Task
 	ref := s.Ref()
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1, dir: e.runOutputDir(run, ref)}
 	e.mu.Lock()
@@ -52,7 +54,7 @@ func (e *Executor) start(ctx context.Context, v *fsm.View, run *model.Run, s *mo
 		OutputDir: a.dir, OutputLimit: task.OutputLimit, Secrets: secrets,
 	}
 	if len(secrets) > 0 {
-		req.KeepExact = keepExact(v, run, s.Task)
+		req.KeepExact = keepExact(definition)
 	}
 	if task.WaitsForNode() {
 		req.ContactBase = 0 // every released supervisor then ignores a lapse of contact (rule 34)
@@ -87,7 +89,7 @@ func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *m
 
 // prepare replaces what the task's texts refer to, and gathers its environment.
 func (e *Executor) prepare(sc *scope, task *model.Task) (*model.Task, []string, error) {
-	sc.useVariables(task)
+	sc.useVariables()
 	task, err := expandTask(task, sc.value)
 	if err != nil {
 		return nil, nil, err

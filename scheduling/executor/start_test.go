@@ -101,7 +101,7 @@ func TestJudgesTheStateThatTheLeaseCountsFor(t *testing.T) {
 		r := newRig(t)
 		ref := r.fire(job{name: "a"})
 		r.after(time.Second)
-		v := r.store.Watch()
+		v := r.cfg.State.Watch()
 		r.apply(model.OpDisplaceShards, fsm.DisplaceShards{At: r.clock.Now(), Kind: fsm.DisplaceMove, Items: []model.AttemptRef{ref}})
 		r.grant()
 		r.reconcile(context.Background(), v)

@@ -110,7 +110,7 @@ var allowed = map[string][]string{
 
 	"scheduling":                                 {"scheduling/internal/autoscale", "scheduling/trigger", "fsm", "fsm/model", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
-	"scheduling/executor":                        {"fsm", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall"},
+	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall"},
 	"scheduling/executor/httpcall":               {},
 	"scheduling/executor/proc":                   {"fsm/model", "fsm/mask", "scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns", "scheduling/executor/proc/podman", "scheduling/executor/proc/sysmon"},
 	"scheduling/executor/proc/podman":            {"scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns"},
@@ -153,6 +153,7 @@ var allowed = map[string][]string{
 	"fsm/catalog":       {"fsm/model", "fsm/ledger"},
 	"fsm/ledger":        {"fsm/model"},
 	"fsm/memstore":      {},
+	"fsm/nodestate":     {"fsm", "fsm/model"},
 	"fsm/model":         {"fsm/input"},
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},

@@ -1,0 +1,154 @@
+package nodestate
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// OpenSecret returns the value of a secret. Its error explains what to do.
+type OpenSecret func(v *fsm.View, namespace, name string) (string, error)
+
+// Full is the State of a node that has a replica.
+type Full struct {
+	Store      *fsm.Store
+	NodeID     string
+	OpenSecret OpenSecret
+}
+
+// Read implements State.
+func (f Full) Read() View { return &fullView{f.Store.Read(), f.NodeID, f.OpenSecret} }
+
+// Watch implements State.
+func (f Full) Watch() View { return &fullView{f.Store.Watch(), f.NodeID, f.OpenSecret} }
+
+type fullView struct {
+	replica    *fsm.View
+	node       string
+	openSecret OpenSecret
+}
+
+func (v *fullView) Index() uint64                { return v.replica.Index() }
+func (v *fullView) Settings() *model.Settings    { return v.replica.Settings() }
+func (v *fullView) Self() *model.Node            { return v.replica.Node(v.node) }
+func (v *fullView) Held() iter.Seq[*model.Shard] { return v.replica.HeldBy(v.node) }
+func (v *fullView) Run(id string) *model.Run     { return v.replica.Run(id) }
+func (v *fullView) HasInputs(*model.Shard) bool  { return true }
+
+func (v *fullView) Shard(run, task string, index int) *model.Shard {
+	return v.replica.Shard(run, task, index)
+}
+
+func (v *fullView) Wait(ctx context.Context, others ...<-chan struct{}) error {
+	return v.replica.Wait(ctx, others...)
+}
+
+func (v *fullView) Definition(s *model.Shard) *Definition {
+	return definitionOf(v.versionOf(s.RunID), s.Task)
+}
+
+// versionOf returns the version of a run's job, or nil if the run or the version no longer exists.
+func (v *fullView) versionOf(runID string) *model.JobVersion {
+	run := v.replica.Run(runID)
+	if run == nil {
+		return nil
+	}
+	return v.replica.Version(run.JobKey(), run.Version)
+}
+
+// definitionOf returns nil if the version is nil or has no such task.
+func definitionOf(version *model.JobVersion, name string) *Definition {
+	if version == nil {
+		return nil
+	}
+	spec := version.Spec()
+	d := &Definition{Task: spec.Task(name)}
+	if d.Task == nil {
+		return nil
+	}
+	_, d.PassesLine = slices.BinarySearch(version.Reads.Lines, name)
+	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {
+		d.ItemsFormat = spec.ItemsFormatOf(name)
+	}
+	if d.Task.Shards != nil {
+		task, shards := *d.Task, *d.Task.Shards
+		d.NamesShards = len(shards.Names) > 0
+		shards.Items, shards.Names = nil, nil
+		task.Shards, d.Task = &shards, &task
+	}
+	return d
+}
+
+func (v *fullView) Blockers(run *model.Run) iter.Seq[*Blocker] {
+	return func(yield func(*Blocker) bool) {
+		for other := range v.replica.Blockers(run) {
+			if !yield(blockerOf(other.ID, other)) {
+				return
+			}
+		}
+	}
+}
+
+// blockerOf describes the run with the given ID. run is nil if it no longer exists.
+func blockerOf(id string, run *model.Run) *Blocker {
+	switch {
+	case run == nil || run.State.Ended():
+		return &Blocker{ID: id, Ended: true}
+	case run.TasksTotal == 1:
+		return &Blocker{ID: id, OnlyTask: run.Gate}
+	}
+	return &Blocker{ID: id}
+}
+
+func (v *fullView) Share(s *model.Shard) *Share {
+	share := &Share{Slice: v.replica.Slice(s)}
+	if len(share.Items) == 0 {
+		return share
+	}
+	source := v.itemsSource(s, v.Definition(s))
+	if source == nil || source.Masked == nil {
+		return share
+	}
+	items := strings.Join(share.Items, "\x00")
+	for _, secret := range source.Masked.ItemSecrets {
+		if strings.Contains(items, secret) {
+			share.Secrets = append(share.Secrets, secret)
+		}
+	}
+	return share
+}
+
+// itemsSource returns the task whose output lists the items of a shard, or nil. d may be nil.
+func (v *fullView) itemsSource(s *model.Shard, d *Definition) *model.RunTask {
+	if d == nil || d.Task.Shards == nil || d.Task.Shards.ItemsFrom == "" {
+		return nil
+	}
+	return v.replica.Task(s.RunID, d.Task.Shards.ItemsFrom)
+}
+
+func (v *fullView) Output(run, task string) *Value {
+	value := valueOf(v.replica.Output(run, task))
+	if source := v.replica.Task(run, task); source != nil && source.Masked != nil {
+		value.Secrets = source.Masked.OutputSecrets
+	}
+	return value
+}
+
+func (v *fullView) Secret(namespace, name string) *Value {
+	value := valueOf(v.openSecret(v.replica, namespace, name))
+	if value.Error == "" {
+		value.Secrets = []string{value.Text}
+	}
+	return value
+}
+
+func valueOf(text string, err error) *Value {
+	if err != nil {
+		return &Value{Error: err.Error()}
+	}
+	return &Value{Text: text}
+}
