@@ -94,6 +94,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpDeleteQuota:  func() any { return new(DeleteQuota) },
 	model.OpNoteTokenUse: func() any { return new(NoteTokenUse) },
 
+	model.OpRegisterWorker: func() any { return new(RegisterWorker) },
+
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
 	model.OpRecordMessages: func() any { return new(RecordMessages) },
@@ -214,7 +216,7 @@ func filled(v any) any {
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Task]():         {"NoNewPrivs", "PrivateTmp", "Container", "RunIfStopped"},
-	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker"},
+	reflect.TypeFor[model.Node]():         {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment"},
 	reflect.TypeFor[RestoreBackup]():      {"Pin"},
 	reflect.TypeFor[model.Fire]():         {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run]():          {"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked"},
@@ -230,7 +232,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow", "Basis", "KeepPause"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone"},
 	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked"},
-	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt"},
+	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves"},
 	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start"},

@@ -38,6 +38,9 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	if old != nil && old.Incarnation > n.Incarnation {
 		return nil, fmt.Errorf("%w: node %s is known with incarnation %d, this is %d", model.ErrStale, n.Name, old.Incarnation, n.Incarnation)
 	}
+	if old != nil && old.Removed() {
+		return nil, fmt.Errorf("%w: worker %s was removed", model.ErrStale, old.Name)
+	}
 	for other := range c.nodesNamed(n.Name) {
 		if other.Name == n.Name && other.ID != n.ID {
 			retireNode(c, other, cmd.At)
@@ -118,6 +121,8 @@ func setStatus(c *change, cmd *DrainNode) error {
 	switch {
 	case old == nil:
 		return fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
+	case old.Removed() && cmd.Status != model.NodeLeft:
+		return fmt.Errorf("%w: worker %s was removed: to join again, it needs an empty data directory and a valid token", model.ErrConflict, old.Name)
 	case cmd.Life != 0 && cmd.Life < old.Incarnation:
 		return fmt.Errorf("%w: node %s is in its life %d, this is meant for %d", model.ErrStale, old.Name, old.Incarnation, cmd.Life)
 	}

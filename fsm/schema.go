@@ -107,7 +107,11 @@ const (
 	byRevoked = "revoked"
 	// statusCount counts the nodes of each status.
 	statusCount = "status count"
+	// workerCount counts the workers, under workerCountKey.
+	workerCount = "worker count"
 )
+
+var workerCountKey = rowkey.Text("workers")
 
 // layouts has the tables in the order in which they are written: the catalog needs jobs before versions.
 var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
@@ -203,6 +207,12 @@ func nodeIndexes() []*storage.Index {
 				return nil
 			}
 			return rowkey.Text(n.ID)
+		}),
+		storage.CountOf(workerCount, func(n *model.Node) []byte {
+			if !n.Worker {
+				return nil
+			}
+			return workerCountKey
 		}),
 		storage.CountOf(statusCount, func(n *model.Node) []byte { return rowkey.Text(string(n.Status)) }),
 	}

@@ -32,7 +32,7 @@ func applySecureCluster(c *change, cmd *SecureCluster) (any, error) {
 func (v *View) WithoutKey(key string) []string {
 	var names []string
 	for n := range v.Nodes() {
-		if n.Status != model.NodeLeft && n.Key != key {
+		if !n.Worker && n.Status != model.NodeLeft && n.Key != key {
 			names = append(names, n.Name)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 type connLimit struct{ all, perHost int }
 
 // memberLimit is that of the cluster's own hosts where others may make limit connections. At the HTTP
-// port's default it leaves one host 768, and a node makes at most 577: 64 calls, 256 through each of its
+// port's default it leaves one host 768, and a node makes at most 705: 64 calls, 128 for workers, 256 through each of its
 // two forwarders, and the watch of its peer. All programs of a machine count as its node, so no host
 // may come near to taking all.
 func memberLimit(limit int) connLimit {

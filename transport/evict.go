@@ -36,6 +36,13 @@ type (
 
 // withConn is the ConnContext of an HTTP server.
 func (s *connSet) withConn(ctx context.Context, c net.Conn) context.Context {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return context.WithValue(ctx, connKey{}, s.conns[acceptedConn(c)])
+}
+
+// acceptedConn returns the connection that the listener accepted, by which a connSet knows it.
+func acceptedConn(c net.Conn) net.Conn {
 	if secure, ok := c.(*tls.Conn); ok {
 		c = secure.NetConn()
 	}
@@ -45,9 +52,7 @@ func (s *connSet) withConn(ctx context.Context, c net.Conn) context.Context {
 	if counted, ok := c.(*countedConn); ok {
 		c = counted.Conn
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return context.WithValue(ctx, connKey{}, s.conns[c])
+	return c
 }
 
 // trackRequests protects a connection from eviction while next serves a request on it.

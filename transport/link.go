@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -25,6 +26,7 @@ type Link struct {
 	node    *tls.Config // answers nodes, and people with the key file
 	client  *tls.Config
 	people  atomic.Pointer[tls.Config]
+	workers atomic.Pointer[workerAccess]
 	browser *tls.Config // an owner's own certificate; nil: none
 	secured atomic.Bool
 	strict  atomic.Bool
@@ -95,15 +97,21 @@ func (l *Link) noteCall() {
 }
 
 // ShowPeople sets the key that people's connections see. Until then it is that of the nodes.
-func (l *Link) ShowPeople(key *clusterkey.PublicKey) { l.people.Store(key.Server(protocol)) }
+// Workers see the same key.
+func (l *Link) ShowPeople(key *clusterkey.PublicKey) {
+	l.people.Store(key.Server(protocol))
+	l.workers.Store(&workerAccess{pin: key.Pin(), config: key.ForWorkers()})
+}
 
-// server answers by the name that is asked for.
-func (l *Link) server() *tls.Config {
+// server answers by the name and the protocol that are asked for. workers is nil if workers are not served.
+func (l *Link) server(workers WorkerHandler) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12,
 		GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 			people := l.people.Load()
 			switch {
+			case workers != nil && slices.Contains(hello.SupportedProtos, clusterkey.WorkerProtocol):
+				return l.forWorker(hello, workers), nil
 			case hello.ServerName == clusterkey.NodeName:
 				return l.node, nil
 			case hello.ServerName != clusterkey.PublicName && l.browser != nil:

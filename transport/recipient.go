@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+
+	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
 // What a request from node to node says of whom it is for. Nodes of the first release say
@@ -45,7 +47,9 @@ func address(h http.Header, node string, cluster func() string) {
 
 // FromNode reports whether a request comes over a connection whose certificate was checked against
 // the key file.
-func FromNode(r *http.Request) bool { return r.TLS != nil && len(r.TLS.PeerCertificates) > 0 }
+func FromNode(r *http.Request) bool {
+	return r.TLS != nil && len(r.TLS.PeerCertificates) > 0 && r.TLS.NegotiatedProtocol != clusterkey.WorkerProtocol
+}
 
 // OnlyFor passes on the requests that are for a node of a cluster, and those that do not say
 // whom they are for. Others go to refuse, with an error that wraps ErrMisdirected; the answer's

@@ -2,6 +2,7 @@ package transport
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"log/slog"
 	"net"
@@ -9,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
 const (
@@ -29,6 +32,8 @@ type HTTPConfig struct {
 	Logger  *slog.Logger
 	// Link reports whether TLS is taken beside plain connections; nil: it is not.
 	Link *Link
+	// Workers serves the connections of workers, which requires Link. It may be nil.
+	Workers WorkerHandler
 	// MaxConns bounds connections. One more replaces an idle connection, or is answered with status 503 if there is
 	// none; see [MarkRequest]. Default 1024.
 	MaxConns int
@@ -116,6 +121,9 @@ func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
 		ConnContext:       s.set.withConn,
 		ConnState:         s.noteState,
 	}
+	if cfg.Workers != nil {
+		s.server.TLSNextProto = map[string]func(*http.Server, *tls.Conn, http.Handler){clusterkey.WorkerProtocol: s.serveWorker}
+	}
 	// After the listener is closed, not before: a watcher whose stream ends
 	// comes back at once, and must then find nobody.
 	s.server.RegisterOnShutdown(func() { close(s.closing) })
@@ -128,7 +136,7 @@ func (s *HTTPServer) Start(ln net.Listener) {
 	s.start.Do(func() {
 		ln = &limitListener{Listener: ln, set: s.set, refuser: s.refuser, logger: s.cfg.Logger}
 		if s.cfg.Link != nil {
-			ln = newSniffListener(ln, s.cfg.Link, s.set, s.cfg.ReadHeaderTimeout)
+			ln = newSniffListener(ln, s.cfg.Link, s.cfg.Workers, s.set, s.cfg.ReadHeaderTimeout)
 		}
 		go s.serve(ln)
 	})

@@ -65,6 +65,7 @@ func (l *Link) acceptedNode(conn net.Conn) (served net.Conn, secure bool, err er
 type sniffListener struct {
 	net.Listener
 	link    *Link
+	server  *tls.Config
 	set     *connSet
 	timeout time.Duration
 	ready   chan net.Conn
@@ -75,8 +76,8 @@ type sniffListener struct {
 	start   sync.Once
 }
 
-func newSniffListener(next net.Listener, link *Link, set *connSet, timeout time.Duration) *sniffListener {
-	s := &sniffListener{Listener: next, link: link, set: set, timeout: timeout, ready: make(chan net.Conn), failed: make(chan error)}
+func newSniffListener(next net.Listener, link *Link, workers WorkerHandler, set *connSet, timeout time.Duration) *sniffListener {
+	s := &sniffListener{Listener: next, link: link, server: link.server(workers), set: set, timeout: timeout, ready: make(chan net.Conn), failed: make(chan error)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	return s
 }
@@ -99,7 +100,6 @@ func (s *sniffListener) Accept() (net.Conn, error) {
 
 func (s *sniffListener) serve() {
 	defer s.workers.Done()
-	server := s.link.server()
 	for {
 		conn, err := s.Listener.Accept()
 		if err != nil {
@@ -113,18 +113,18 @@ func (s *sniffListener) serve() {
 		s.workers.Add(1)
 		go func() {
 			defer s.workers.Done()
-			s.sniff(conn, server)
+			s.sniff(conn)
 		}()
 	}
 }
 
-func (s *sniffListener) sniff(conn net.Conn, server *tls.Config) {
+func (s *sniffListener) sniff(conn net.Conn) {
 	release := context.AfterFunc(s.ctx, func() { conn.Close() })
 	if err := conn.SetReadDeadline(time.Now().Add(s.timeout)); err != nil {
 		conn.Close()
 		return
 	}
-	served, secure, err := s.link.accepted(conn, server)
+	served, secure, err := s.link.accepted(conn, s.server)
 	if err == nil {
 		err = conn.SetReadDeadline(time.Time{})
 	}

@@ -98,6 +98,8 @@ const (
 	OpPutQuota     Opcode = 185 // PUT /v1/quotas/{name}
 	OpDeleteQuota  Opcode = 186 // DELETE /v1/quotas/{name}
 	OpNoteTokenUse Opcode = 187 // the leader, for tokens that a node has accepted
+
+	OpRegisterWorker Opcode = 210 // the leader, when a worker enrolls or its agent has restarted
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

@@ -17,6 +17,8 @@ type Node struct {
 	// Worker is true for a machine that only runs jobs. It has no replica and no address, and takes no part in Raft or
 	// gossip. Every other node is a server.
 	Worker bool `codec:"wk,omitempty" json:"worker,omitempty"`
+	// Enrollment is set for a worker.
+	Enrollment *Enrollment `codec:"en,omitempty" json:"enrollment,omitempty"`
 	// OS and Arch are the machine's, as Go calls them: linux, amd64.
 	OS   string `codec:"os,omitempty" json:"os,omitempty"`
 	Arch string `codec:"ar,omitempty" json:"arch,omitempty"`

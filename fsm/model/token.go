@@ -17,7 +17,8 @@ type Token struct {
 	ID   string `codec:"id" json:"id"`
 	Name string `codec:"n" json:"name"`
 	Role string `codec:"r" json:"role"`
-	// Namespaces are those in which an operator may make changes, and those that an isolated token may read. "*" means all.
+	// Namespaces are those in which an operator may make changes, those that an isolated token may read, and those whose
+	// jobs the workers of a join token may run. "*" means all.
 	Namespaces []string `codec:"ns,omitempty" json:"namespaces,omitempty"`
 	// Isolated limits the reads of a viewer or an operator to its namespaces.
 	Isolated bool `codec:"is,omitempty" json:"isolated,omitempty"`
@@ -27,6 +28,8 @@ type Token struct {
 	Users []string `codec:"u,omitempty" json:"as,omitempty"`
 	// Job is the one that a caller may start.
 	Job *JobKey `codec:"j,omitempty" json:"job,omitempty"`
+	// Place is the region, zone and labels of the workers that enroll with a join token.
+	Place *WorkerPlace `codec:"pl,omitempty" json:"place,omitempty"`
 	// Digest is TokenDigest of the secret.
 	Digest    []byte `codec:"d" json:"-"`
 	CreatedAt Time   `codec:"ca" json:"created_at"`
@@ -89,14 +92,32 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 		return invalid("a token for one job has the role %s, not %s", RoleCaller, Clip(t.Role, 40))
 	case t.Job != nil && cmp.Or(checkName(t.Job.Namespace), checkName(t.Job.Name)) != nil:
 		return invalid("job %q is no name of a job", Clip(t.Job.String(), MaxNameLength))
-	case t.Job == nil && !slices.Contains(Roles, t.Role):
-		return invalid("role %q: want one of viewer, operator, admin", Clip(t.Role, 40))
+	case t.Job == nil && t.Role != RoleWorker && !slices.Contains(Roles, t.Role):
+		return invalid("role %q: want one of viewer, operator, admin, worker", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
 		return invalid("the digest of its secret has %d bytes, want the %d of SHA-256", len(t.Digest), tokenDigestLength)
 	case t.Rate < 0 || t.Rate > MaxTokenRate:
 		return invalid("rate %d: want 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
 	}
+	if problem := t.workerProblem(checkName); problem != "" {
+		return invalid("%s", problem)
+	}
 	return t.validateRights(checkName, invalid)
+}
+
+// workerProblem explains why the fields that concern workers are invalid. It returns "" if they are valid.
+func (t *Token) workerProblem(checkName func(string) error) string {
+	switch {
+	case t.Role != RoleWorker && t.Place != nil:
+		return "a region, a zone and labels are only for the role worker"
+	case t.Role != RoleWorker:
+		return ""
+	case len(t.Namespaces) == 0:
+		return fmt.Sprintf("a join token needs the namespaces whose jobs its workers may run: name each, or %q for all", AllNamespaces)
+	case t.Rate != 0 || len(t.Users) > 0:
+		return "a join token gives no access to the API, so it has no rate and no users"
+	}
+	return t.Place.validate(checkName)
 }
 
 // validateRights checks the namespaces and users of a token whose role is valid.
@@ -106,7 +127,7 @@ func (t *Token) validateRights(checkName func(string) error, invalid func(format
 		return invalid("only a viewer or an operator can be isolated")
 	case t.Isolated && len(t.Namespaces) == 0:
 		return invalid("an isolated token needs the namespaces that it may read")
-	case t.Role != RoleOperator && !t.Isolated && len(t.Namespaces) > 0:
+	case t.Role != RoleOperator && t.Role != RoleWorker && !t.Isolated && len(t.Namespaces) > 0:
 		return invalid("namespaces are for operators and isolated viewers: other viewers read all namespaces, and admins may change all")
 	case t.Role != RoleOperator && len(t.Users) > 0:
 		return invalid("users to run jobs as are for operators: a viewer applies none, an admin's may run as anybody")
@@ -130,6 +151,9 @@ func (t *Token) validateRights(checkName func(string) error, invalid func(format
 
 // CheckFormat refuses a token with limits that older nodes of the cluster would drop.
 func (t *Token) CheckFormat(s *Settings) error {
+	if t.Role == RoleWorker {
+		return s.CheckFeature(FeatureWorkers)
+	}
 	if !t.Isolated && t.Rate == 0 {
 		return nil
 	}

@@ -15,5 +15,8 @@
 // names, dates and issuer mean nothing, so clocks do not matter. For every other name a node
 // shows people its [PublicKey], which no certificate is asked for.
 //
+// A worker has no key file. It presents a [WorkerKey] of its own, and recognizes a server by the
+// [PublicKey] that its join token names.
+//
 // A [Ring] and a [PublicKey] never change and may be used concurrently.
 package clusterkey

@@ -282,6 +282,8 @@ func (c *Caller) lacks(r *http.Request, need Role) error {
 	switch {
 	case need == Nodes:
 		return respond.Forbidden("%s is only for nodes, and requires the key file's certificate", what)
+	case c.role == Anybody && c.token.Role == model.RoleWorker:
+		return respond.Forbidden("%s is a join token: it is only for \"rota agent --worker\", and gives no access to the API", c.Subject())
 	case c.role == Anybody:
 		return respond.Forbidden("%s has the role %q, which this node does not know: upgrade the node, or have an admin make a token of another role", c.Subject(), c.token.Role)
 	case c.role == Callers:

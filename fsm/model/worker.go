@@ -1,0 +1,115 @@
+package model
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// RoleWorker is the role of a join token. It lets a machine enroll as a worker, and gives no access to the API.
+const RoleWorker = "worker"
+
+// Limits on workers.
+const (
+	// MaxWorkers is the maximum number of workers that a cluster knows, including those that are down or were removed.
+	MaxWorkers = 20_000
+	// MaxWorkerLabelBytes is the maximum size of the labels of a join token. Every worker has a copy.
+	MaxWorkerLabelBytes = 4 << 10
+	// maxWorkerText is the maximum length of each string with which a worker describes itself.
+	maxWorkerText = 128
+)
+
+// WorkerPlace is the location that a join token gives its workers. A worker cannot choose it: it could otherwise
+// attract jobs, and with them their secrets.
+type WorkerPlace struct {
+	// Region is the region of the workers.
+	Region string `codec:"r,omitempty" json:"region,omitempty"`
+	// Zone is their zone within the region.
+	Zone string `codec:"z,omitempty" json:"zone,omitempty"`
+	// Labels are their labels.
+	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
+}
+
+// Enrollment records how a worker joined the cluster.
+type Enrollment struct {
+	// Token is the name of the join token.
+	Token string `codec:"t" json:"token"`
+	// Namespaces are those whose jobs the worker may run. "*" means all.
+	Namespaces []string `codec:"ns" json:"namespaces"`
+	// Host identifies the boot of the machine and the data directory of the registered incarnation (rule W8).
+	Host string `codec:"h" json:"-"`
+}
+
+// Accepts reports whether the jobs of a namespace may run on the node. Only a join token restricts that.
+func (n *Node) Accepts(namespace string) bool {
+	e := n.Enrollment
+	return e == nil || slices.Contains(e.Namespaces, namespace) || slices.Contains(e.Namespaces, AllNamespaces)
+}
+
+// Removed reports whether the node is a worker whose access was revoked. Unlike a server, it cannot join again with
+// the same identity.
+func (n *Node) Removed() bool { return n.Worker && n.Status == NodeLeft }
+
+// WorkerDescription is what a worker may say about itself.
+type WorkerDescription struct {
+	Name        string `codec:"n" json:"name"`
+	Incarnation uint64 `codec:"in" json:"incarnation"`
+	// Host becomes that of its Enrollment.
+	Host string `codec:"h" json:"host"`
+	// The following fields have the same meaning as in Node.
+	Capacity  int    `codec:"c" json:"capacity"`
+	OS        string `codec:"os" json:"os"`
+	Arch      string `codec:"ar" json:"arch"`
+	Version   string `codec:"v" json:"version"`
+	Format    int    `codec:"f" json:"format"`
+	Limits    string `codec:"li,omitempty" json:"limits,omitempty"`
+	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
+	Podman    bool   `codec:"pm,omitempty" json:"podman,omitempty"`
+}
+
+// Validate checks everything except the name, whose rules depend on the log format.
+func (d *WorkerDescription) Validate() error {
+	notASCII := func(r rune) bool { return r < ' ' || r > '~' }
+	for _, text := range []string{d.Host, d.OS, d.Arch, d.Version, d.Limits, d.Isolation} {
+		if len(text) > maxWorkerText || strings.ContainsFunc(text, notASCII) {
+			return fmt.Errorf("%w: the worker describes itself as %q: want at most %d printable ASCII characters", ErrInvalid, Clip(text, 40), maxWorkerText)
+		}
+	}
+	switch {
+	case d.Host == "" || d.Incarnation == 0:
+		return fmt.Errorf("%w: the worker names no host or no incarnation", ErrInvalid)
+	case d.Capacity < 1 || d.Capacity > MaxWeight:
+		return fmt.Errorf("%w: capacity %d: want 1 to %d", ErrInvalid, d.Capacity, MaxWeight)
+	}
+	return nil
+}
+
+// validate returns the reason why a join token cannot have this place, or "". p may be nil.
+func (p *WorkerPlace) validate(checkName func(string) error) string {
+	if p == nil {
+		return ""
+	}
+	if p.Region != "" && checkName(p.Region) != nil {
+		return "region: " + checkName(p.Region).Error()
+	}
+	if badLabelText(p.Zone) || len(p.Zone) > maxWorkerText {
+		return fmt.Sprintf("zone %q: want at most %d bytes of UTF-8 without control characters", Clip(p.Zone, 40), maxWorkerText)
+	}
+	size := 0
+	for _, key := range slices.Sorted(maps.Keys(p.Labels)) {
+		if value := p.Labels[key]; key == "" || badLabelText(key) || badLabelText(value) {
+			return fmt.Sprintf("label %q: want KEY=VALUE in UTF-8, without control characters", Clip(key+"="+value, 80))
+		}
+		size += len(key) + len(p.Labels[key])
+	}
+	if size > MaxWorkerLabelBytes {
+		return fmt.Sprintf("the labels take %d bytes, at most %d are allowed", size, MaxWorkerLabelBytes)
+	}
+	return ""
+}
+
+func badLabelText(text string) bool {
+	return !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r >= 0x7f && r < 0xa0 })
+}

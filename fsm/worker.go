@@ -1,0 +1,106 @@
+package fsm
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// RegisterWorker enrolls a worker, or records a new incarnation of one. It is safe to repeat. The proposer has checked
+// that the worker holds the key from which its ID is derived, and the secret of the token.
+type RegisterWorker struct {
+	At     model.Time              `codec:"at"`
+	ID     string                  `codec:"id"`
+	Worker model.WorkerDescription `codec:"w"`
+	// Token is the ID of a join token. It is ignored for a worker that is already enrolled.
+	Token string `codec:"t,omitempty"`
+}
+
+func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
+	d := &cmd.Worker
+	if err := cmp.Or(d.Validate(), c.checkName(d.Name)); err != nil {
+		return nil, err
+	}
+	n := model.Node{
+		ID: cmd.ID, Name: d.Name, Incarnation: d.Incarnation, Worker: true, Capacity: d.Capacity, OS: d.OS, Arch: d.Arch,
+		Version: d.Version, Format: d.Format, Limits: d.Limits, Isolation: d.Isolation, Podman: d.Podman,
+	}
+	var enrollment model.Enrollment
+	if old := c.Node(cmd.ID); old != nil {
+		if err := CheckReturningWorker(old, d); err != nil {
+			return nil, err
+		}
+		enrollment, n.Region, n.Zone, n.Labels = *old.Enrollment, old.Region, old.Zone, old.Labels
+	} else {
+		token, err := c.joinToken(cmd.Token, cmd.At)
+		if err != nil {
+			return nil, err
+		}
+		place := cmp.Or(token.Place, &model.WorkerPlace{})
+		enrollment, n.Region, n.Zone, n.Labels = model.Enrollment{Token: token.Name, Namespaces: token.Namespaces}, place.Region, place.Zone, place.Labels
+	}
+	enrollment.Host, n.Enrollment = d.Host, &enrollment
+	if err := checkWorkerName(c, &n); err != nil {
+		return nil, err
+	}
+	return applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n})
+}
+
+// CheckReturningWorker returns an error that wraps [model.ErrConflict] if a worker can never register under the
+// identity of the given row.
+func CheckReturningWorker(row *model.Node, d *model.WorkerDescription) error {
+	switch {
+	case row.Enrollment == nil:
+		return fmt.Errorf("%w: node %s is not a worker", model.ErrConflict, row.Name)
+	case row.Removed():
+		return fmt.Errorf("%w: worker %s was removed from the cluster, or replaced by a worker of the same name: "+
+			"to join again, empty its data directory and start it with a valid token", model.ErrConflict, d.Name)
+	case d.Incarnation < row.Incarnation || d.Incarnation == row.Incarnation && d.Host != row.Enrollment.Host:
+		return fmt.Errorf("%w: the data directory of this worker is a copy of that of worker %s, which has been started since: "+
+			"empty the directory, so that this worker joins with an identity of its own", model.ErrConflict, row.Name)
+	}
+	return nil
+}
+
+// joinToken returns the token with which a new worker may enroll.
+func (c *change) joinToken(id string, now model.Time) (*model.Token, error) {
+	token := c.token(id)
+	if err := CheckJoinToken(token, now); err != nil {
+		return nil, err
+	}
+	if c.counted(tableNodes, workerCount, workerCountKey) >= model.MaxWorkers {
+		return nil, fmt.Errorf("%w: the cluster knows %d workers, which is the maximum; it forgets a worker a week after it went down or was removed", model.ErrConflict, model.MaxWorkers)
+	}
+	return token, nil
+}
+
+// CheckJoinToken returns an error that wraps [model.ErrConflict] unless a worker may enroll with the token, which may
+// be nil.
+func CheckJoinToken(t *model.Token, now model.Time) error {
+	const fix = `create one with "rota token create NAME --role worker --namespace NAMESPACE"`
+	switch {
+	case t == nil:
+		return fmt.Errorf("%w: the cluster does not know this worker or its join token: check that the whole token was copied, or %s", model.ErrConflict, fix)
+	case t.Role != model.RoleWorker:
+		return fmt.Errorf("%w: token %s has the role %s, and a worker needs a join token: %s", model.ErrConflict, t.Name, t.Role, fix)
+	case t.RevokedAt != 0:
+		return fmt.Errorf("%w: join token %s was revoked at %s: %s", model.ErrConflict, t.Name, t.RevokedAt, fix)
+	case !t.Live(now):
+		return fmt.Errorf("%w: join token %s expired at %s: %s", model.ErrConflict, t.Name, t.ExpiresAt, fix)
+	}
+	return nil
+}
+
+// checkWorkerName keeps a worker from taking the name of another node, which would retire that node and attract the
+// jobs that name it. A reinstalled machine may replace a worker that joined with a token of the same name.
+func checkWorkerName(c *change, n *model.Node) error {
+	for other := range c.nodesNamed(n.Name) {
+		sameToken := other.Enrollment != nil && other.Enrollment.Token == n.Enrollment.Token
+		if other.ID != n.ID && other.Status != model.NodeLeft && !sameToken {
+			return fmt.Errorf(`%w: the name %s belongs to another node: start this worker with another --name, or run "rota node remove %[2]s" if that node is gone`,
+				model.ErrConflict, n.Name)
+		}
+	}
+	return nil
+}
