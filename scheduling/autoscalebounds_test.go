@@ -147,3 +147,26 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestALargeClusterGrowsInBoundedChanges(t *testing.T) {
+	bubble(t, func(w *world) {
+		p := w.leader().scaler().PlanScaling(w.store.Read(), scaling(3000, 5000), []LoadSample{{At: w.now(), Nodes: 3, Capacity: 300}}, 0)
+		if len(p.Steps) != model.MaxNodes {
+			t.Errorf("%d steps, want %d: %q", len(p.Steps), model.MaxNodes, p.Explanation)
+		}
+	})
+}
+
+func TestMachinesThatJoinTogetherAreNotedTogether(t *testing.T) {
+	bubble(t, func(w *world) {
+		p := &fakeProvider{}
+		_, stop := overloaded(w, scaling(21, 21), p)
+		defer stop()
+		w.after(5 * time.Minute)
+		w.addWorkers(p.bought())
+		w.after(3 * time.Second)
+		if e := w.lastScale(); len(e.Steps) != 20 || !e.Ended() {
+			t.Errorf("after all machines have joined: %+v", e)
+		}
+	})
+}

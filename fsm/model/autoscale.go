@@ -67,7 +67,11 @@ const (
 
 // Bounds of the autoscaler's settings.
 const (
-	MaxNodes         = 1000
+	// MaxNodes bounds the nodes of one change of size. Before FeatureLargeAutoscale it also bounds the settings.
+	MaxNodes = 1000
+	// MaxScaledNodes bounds max and max_per_hour.
+	MaxScaledNodes = 10_000
+
 	maxScaleHours    = 24
 	maxProviderArgs  = 64
 	maxProviderBytes = 4 << 10
@@ -88,6 +92,10 @@ const defaultJoinWithin = Duration(900e9)
 // AdmitAutoscale refuses settings that the cluster may not write yet. A default that a client has read and sends back
 // is taken out.
 func (s *Settings) AdmitAutoscale(a *Autoscale) error {
+	large := func(h ScaleHours) bool { return h.Max > MaxNodes }
+	if a.On() && (max(a.Max, a.MaxPerHour) > MaxNodes || slices.ContainsFunc(a.Hours, large)) && !s.Supports(FeatureLargeAutoscale) {
+		return fmt.Errorf("%w: more than %d nodes need log format %d, the cluster writes %d", ErrFormat, MaxNodes, FeatureLargeAutoscale.Format(), s.Format)
+	}
 	if s.Supports(FeatureScalingLimits) {
 		return nil
 	}
@@ -130,7 +138,7 @@ func (a *Autoscale) validate() error {
 		text string
 	}{
 		{slices.Contains([]string{ProviderStandby, ProviderExec, ProviderWebhook}, a.Provider), fmt.Sprintf("provider %.40q: want standby, exec or webhook", a.Provider)},
-		{a.Min >= 1 && a.Min <= a.Max && a.Max <= MaxNodes, fmt.Sprintf("min %d, max %d: want 1 <= min <= max <= %d", a.Min, a.Max, MaxNodes)},
+		{a.Min >= 1 && a.Min <= a.Max && a.Max <= MaxScaledNodes, fmt.Sprintf("min %d, max %d: want 1 <= min <= max <= %d", a.Min, a.Max, MaxScaledNodes)},
 		{d.DownAt > 0 && d.DownAt < d.UpAt && d.UpAt <= 10, fmt.Sprintf("scale_down_at %g, scale_up_at %g: want 0 < scale_down_at < scale_up_at <= 10", d.DownAt, d.UpAt)},
 		{d.Step > 0 && d.Step <= 1, fmt.Sprintf("step %g: want more than 0, at most 1", d.Step)},
 		{d.Window >= minScaleWindow && d.Window <= maxScaleWindow, fmt.Sprintf("window %s: want %s to %s", d.Window, minScaleWindow, maxScaleWindow)},
@@ -139,7 +147,7 @@ func (a *Autoscale) validate() error {
 		{d.DrainFor > 0 && d.DrainFor <= maxScaleWindow, fmt.Sprintf("drain_for %s: want more than 0, at most %s", d.DrainFor, maxScaleWindow)},
 		{d.Timeout >= minProviderCall && d.Timeout <= maxProviderCall, fmt.Sprintf("timeout %s: want %s to %s", d.Timeout, minProviderCall, maxProviderCall)},
 		{d.JoinWithin >= minScaleWindow && d.JoinWithin <= maxScaleWindow, fmt.Sprintf("join_within %s: want %s to %s", d.JoinWithin, minScaleWindow, maxScaleWindow)},
-		{a.MaxPerHour >= 0 && a.MaxPerHour <= MaxNodes, fmt.Sprintf("max_per_hour %d: want 1 to %d", a.MaxPerHour, MaxNodes)},
+		{a.MaxPerHour >= 0 && a.MaxPerHour <= MaxScaledNodes, fmt.Sprintf("max_per_hour %d: want 1 to %d", a.MaxPerHour, MaxScaledNodes)},
 		{len(a.Hours) <= maxScaleHours, fmt.Sprintf("hours: %d of them, at most %d are taken", len(a.Hours), maxScaleHours)},
 		{(a.Provider == ProviderExec) == (len(a.Command) > 0), "command: want a program for the provider exec, and none for others"},
 		{len(a.Command) <= maxProviderArgs && TotalBytes(a.Command) <= maxProviderBytes, fmt.Sprintf("command: at most %d words of %d bytes together", maxProviderArgs, maxProviderBytes)},
@@ -152,8 +160,8 @@ func (a *Autoscale) validate() error {
 	}
 	v := &validator{}
 	for i, h := range a.Hours {
-		if v.hours(indexed("hours", i), &h.Hours); h.Min < 1 || h.Min > h.Max || h.Max > MaxNodes {
-			v.add(indexed("hours", i), "min %d, max %d: want 1 <= min <= max <= %d", h.Min, h.Max, MaxNodes)
+		if v.hours(indexed("hours", i), &h.Hours); h.Min < 1 || h.Min > h.Max || h.Max > MaxScaledNodes {
+			v.add(indexed("hours", i), "min %d, max %d: want 1 <= min <= max <= %d", h.Min, h.Max, MaxScaledNodes)
 		}
 	}
 	if len(v.errs) > 0 {

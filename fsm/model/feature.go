@@ -289,6 +289,8 @@ const (
 	FeatureCurrentPause Feature = 8
 	// FeatureAuditClasses records the namespaces of audit rows, and keeps each class of rows separately.
 	FeatureAuditClasses Feature = 8
+	// FeatureLargeAutoscale allows bounds of the autoscaler above MaxNodes.
+	FeatureLargeAutoscale Feature = 8
 	// FeatureMarkRows stores each node's marks of triggers in rows of their own, and starts due marks oldest first.
 	FeatureMarkRows Feature = 8
 	// FeatureWorkers allows nodes that run jobs without holding a replica, and the tokens with which they join.

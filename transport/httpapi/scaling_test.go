@@ -64,3 +64,12 @@ func TestADryRunOfScalingChangesNothing(t *testing.T) {
 		t.Errorf("the cluster now runs %q", command)
 	}
 }
+
+func TestLargeBoundsOfScalingWaitForTheirFormat(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureLargeAutoscale.Format() - 1})
+	body := json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5000}}`)
+	wantError(t, w.call("PUT", "/v1/settings", body), 409, api.CodeUpgrading, "more than 1000 nodes")
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	answer[model.Settings](t, w.call("PUT", "/v1/settings", body), 200)
+}

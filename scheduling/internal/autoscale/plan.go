@@ -76,6 +76,7 @@ func (l *Scaler) PlanScaling(v *fsm.View, s model.Autoscale, samples []LoadSampl
 		p.explain("the bounds are %d to %d nodes", s.Min, s.Max)
 	}
 	d := DecideScale(ScaleInput{Now: now.At, Settings: s, Samples: samples, LastChange: last})
+	d.Delta = min(max(d.Delta, -model.MaxNodes), model.MaxNodes) // the rest follows in later changes
 	p.Load, p.Reason = d.Load, d.Reason
 	switch {
 	case d.Delta > 0:

@@ -95,10 +95,11 @@ func isFinal(err error) bool {
 	return slices.ContainsFunc([]error{ErrTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
 }
 
-func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) {
+func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) (ok bool) {
 	from := &e.Steps[i]
-	l.Commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
+	_, ok = l.Commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
 		"a step was not recorded; it is taken again", "request", from.Request)
+	return ok
 }
 
 // boughtNodes returns the nodes that have joined for a request, as far as they are known still.
@@ -113,21 +114,33 @@ func boughtNodes(v *fsm.View) (nodes []*model.Node) {
 	return nodes
 }
 
-// noteJoined takes a node that has joined since a request for the machine of that, one at a time, and reports whether
-// there was one. A node does not know its request: any new one counts.
+// noteJoined records, for the nodes that have joined since a request, that they are the machines of its steps. It
+// reports whether there was such a node. A node does not know its request, so any new node counts.
 func (l *Scaler) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 	for e := range v.ScaleEvents() {
-		i := slices.IndexFunc(e.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleJoining || s.State == model.ScaleMissing })
-		if i < 0 {
-			continue
+		var open []int
+		counted := map[string]bool{}
+		for i, s := range e.Steps {
+			if counted[s.Node] = true; s.State == model.ScaleJoining || s.State == model.ScaleMissing {
+				open = append(open, i)
+			}
 		}
 		for n := range v.Nodes() {
-			if n.JoinedAt >= e.At && !slices.ContainsFunc(e.Steps, func(s model.ScaleStep) bool { return s.Node == n.ID }) {
-				to := e.Steps[i]
-				to.State, to.Node, to.Name, to.Error = model.ScaleDone, n.ID, n.Name, ""
-				l.recordStep(ctx, e, i, to)
-				return true
+			if len(open) == 0 {
+				break
 			}
+			if n.JoinedAt < e.At || counted[n.ID] {
+				continue
+			}
+			to := e.Steps[open[0]]
+			to.State, to.Node, to.Name, to.Error = model.ScaleDone, n.ID, n.Name, ""
+			if found = true; !l.recordStep(ctx, e, open[0], to) {
+				break
+			}
+			open = open[1:]
+		}
+		if found {
+			return true
 		}
 	}
 	return false
