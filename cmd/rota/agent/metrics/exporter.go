@@ -89,8 +89,10 @@ func (e *Exporter) collect(ctx context.Context, p Page) {
 		h := e.cfg.Health(ctx)
 		exportHealth(p, h)
 		if role.Leader {
-			exportNodes(p, h.Nodes)
-			exportStarts(p, h.Nodes)
+			named := namedNodes(h.Nodes)
+			exportNodes(p, named)
+			exportStarts(p, named)
+			exportWorkers(p, h.Nodes)
 			exportWarnings(p, h)
 			exportQuotas(p, h.View)
 			exportNotifyBlocks(p, h.View.Notifications(0))

@@ -1,0 +1,42 @@
+package metrics
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+func TestWorkersAreSummarized(t *testing.T) {
+	nodes := []api.Node{{Node: model.Node{Name: "server", Status: model.NodeReady}}}
+	for i := range 2000 {
+		worker := model.Node{Name: fmt.Sprint("w", i), Worker: true, Region: "east", Status: model.NodeReady}
+		if i%4 == 0 {
+			worker.Region, worker.Status = "west", model.NodeDown
+		}
+		nodes = append(nodes, api.Node{Node: worker, Quarantined: i % 2})
+	}
+	l := newLab(t)
+	n := l.node(byJob)
+	n.cfg.Health = func(context.Context) *query.Health { return &query.Health{View: l.Store.Read(), Nodes: nodes} }
+	n.leading.Store(true)
+	p := n.scrape()
+	p.want(t, 1500, "rota_workers", `region="east"`, `status="ready"`)
+	p.want(t, 500, "rota_workers", `region="west"`, `status="down"`)
+	p.want(t, 1000, "rota_workers_quarantined_tasks", `region="east"`)
+	p.want(t, 1, "rota_node_status", `node="server"`)
+	p.want(t, 1, "rota_node_status", `node="w0"`, `status="down"`)
+	series := 0
+	for key := range p {
+		if strings.Contains(key, `node="w`) {
+			series++
+		}
+	}
+	if series != maxNamedWorkers {
+		t.Errorf("%d series name a worker, want %d", series, maxNamedWorkers)
+	}
+}
