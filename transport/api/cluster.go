@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"net/url"
 
@@ -22,6 +23,27 @@ func (c *Client) DeletePool(ctx context.Context, name string) error {
 // Nodes lists the cluster's nodes.
 func (c *Client) Nodes(ctx context.Context, page Page, opt Read) (List[Node], error) {
 	return readList[Node](ctx, c, "/v1/nodes", url.Values{}, page, opt)
+}
+
+// AllNodes returns the nodes of all pages, in the order of their names. The pages are read one after the other, so
+// they may show different moments.
+func (c *Client) AllNodes(ctx context.Context) ([]Node, error) {
+	const perPage = 1000
+	var all []Node
+	for page := (Page{PerPage: perPage}); ; {
+		list, err := c.Nodes(ctx, page, Read{})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, list.Items...)
+		switch list.NextPageToken {
+		case "":
+			return all, nil
+		case page.Token:
+			return nil, fmt.Errorf("the list of nodes does not end: the page after %q is that page again", page.Token)
+		}
+		page.Token = list.NextPageToken
+	}
 }
 
 // SetNodeStatus changes what an operator says of a node: ready, draining,

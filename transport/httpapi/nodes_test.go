@@ -90,3 +90,16 @@ func TestConfirmDead(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 }
+
+func TestAPageOfNodesBuildsOnlyItsRows(t *testing.T) {
+	allocations := func(nodes int) float64 {
+		w := newWorld(t)
+		for n := range nodes {
+			w.node(n + 1)
+		}
+		return testing.AllocsPerRun(3, func() { w.call("GET", "/v1/nodes?per_page=2", nil) })
+	}
+	if few, many := allocations(10), allocations(500); many > few+250 {
+		t.Errorf("%.0f allocations among 500 nodes, %.0f among 10", many, few)
+	}
+}

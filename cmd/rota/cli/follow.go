@@ -220,9 +220,9 @@ func (f *follower) announceRetries(run *api.Run) {
 func (f *follower) nodeName(ctx context.Context, id string) string {
 	if f.names == nil && id != "" {
 		f.names = map[string]string{}
-		if nodes, err := f.client.Nodes(ctx, api.Page{}, api.Read{}); err == nil {
-			for i := range nodes.Items {
-				f.names[nodes.Items[i].ID] = nodes.Items[i].Name
+		if nodes, err := f.client.AllNodes(ctx); err == nil {
+			for i := range nodes {
+				f.names[nodes[i].ID] = nodes[i].Name
 			}
 		}
 	}

@@ -110,9 +110,9 @@ const emptyWait = 10 * time.Second
 // cannot answer, because it is replaced say, it tries again, up to retryTimeout.
 func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node, error) {
 	var after uint64
-	heard := time.Now()
+	heard, page := time.Now(), api.Page{PerPage: pageSize}
 	for node.Running+node.Armed > 0 {
-		list, err := client.Nodes(ctx, api.Page{PerPage: pageSize}, api.Read{After: after, Wait: emptyWait})
+		list, err := client.Nodes(ctx, page, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
 			tick.Sleep(ctx, pollInterval) // the next try says how ctx ended
 			continue
@@ -123,6 +123,10 @@ func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node
 		heard = time.Now()
 		after = list.Index
 		i := slices.IndexFunc(list.Items, func(n api.Node) bool { return n.ID == node.ID })
+		if i < 0 && list.NextPageToken != "" && list.NextPageToken != page.Token {
+			after, page.Token = 0, list.NextPageToken
+			continue
+		}
 		if i < 0 {
 			return node, fmt.Errorf("node %s is gone", node.Name)
 		}

@@ -69,3 +69,24 @@ func TestNoLeaderNamesTheWayOut(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestCommandsFindANodeOnALaterPage(t *testing.T) {
+	busy, empty := someNodes()[1], someNodes()[1]
+	empty.Running, empty.Armed = 0, 0
+	serve(t, map[string]http.HandlerFunc{
+		"PUT /v1/nodes/n2/status": answer(200, busy),
+		"GET /v1/settings":        answer(200, map[string]int{"format": 1}),
+		"GET /v1/nodes": func(w http.ResponseWriter, r *http.Request) {
+			list := api.List[api.Node]{Items: someNodes()[:1], NextPageToken: "second"}
+			if r.FormValue("page_token") == "second" {
+				list = api.List[api.Node]{Items: []api.Node{empty}}
+			}
+			answer(200, list)(w, r)
+		},
+	})
+	for want, args := range map[string][]string{"It is empty.": {"node", "drain", "n2", "--wait"}, "n2": {"upgrade"}} {
+		if got := execute(t.Context(), "", args...); got.code != 0 || !strings.Contains(got.stdout, want) {
+			t.Errorf("%q: %v", args, got)
+		}
+	}
+}

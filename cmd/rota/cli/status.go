@@ -35,8 +35,8 @@ show its newest run.`,
 			}
 			return a.show(cmd, run, func(w io.Writer, screen render.Screen) error {
 				s := runStatus{run: &run, names: map[string]string{}, now: a.now(), screen: screen}
-				if nodes, err := client.Nodes(cmd.Context(), api.Page{}, api.Read{}); err == nil {
-					s.nameNodes(nodes.Items)
+				if nodes, err := client.AllNodes(cmd.Context()); err == nil {
+					s.nameNodes(nodes)
 				}
 				return s.write(w)
 			})

@@ -56,11 +56,11 @@ From then on the previous version no longer starts. To try a version first, run
 			if err != nil {
 				return err
 			}
-			nodes, err := client.Nodes(cmd.Context(), api.Page{}, api.Read{})
+			nodes, err := client.AllNodes(cmd.Context())
 			if err != nil {
 				return err
 			}
-			status := upgradeStatusOf(settings.Format, nodes.Items)
+			status := upgradeStatusOf(settings.Format, nodes)
 			return a.show(cmd, status, status.write)
 		}),
 	}

@@ -119,11 +119,11 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 		client.OnNoLeader(func(since time.Time) { c.noLeader = since })
 		c.version, _ = client.Version(ctx) // without it nothing is known of the supervisor, as with an older agent
 	}
-	list, err := client.Nodes(ctx, api.Page{PerPage: maxNodes}, api.Read{})
+	nodes, err := client.AllNodes(ctx)
 	if err != nil {
 		return err
 	}
-	c.nodes = list.Items
+	c.nodes = nodes
 	if settings, err := client.Settings(ctx, api.Read{}); err == nil && !own {
 		c.id = settings.Cluster
 	}
@@ -148,11 +148,8 @@ func (m *machine) untold() string {
 	return "no other node answers"
 }
 
-const (
-	maxNodes = 1000
-	// maxAsked is how many machines are asked, one after the other.
-	maxAsked = 8
-)
+// maxAsked is how many machines are asked, one after the other.
+const maxAsked = 8
 
 // learnPeers adds what the cluster knows of the other nodes to what the settings say.
 func (m *machine) learnPeers() {

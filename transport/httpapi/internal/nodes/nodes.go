@@ -22,17 +22,20 @@ func (a *API) ListNodes(r *http.Request) (pipeline.Reader, error) {
 		return nil, err
 	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.Node{}
+		var nodes []*model.Node
 		var newest uint64
-		c := a.Lookup.NodeStates(r.Context())
 		for node := range v.Watch.Nodes() {
 			if p.After == nil || node.Name > p.After[0] {
-				rows = append(rows, c.NodeOf(v.Watch, node))
+				nodes = append(nodes, node)
 				newest = max(newest, node.ModifyIndex)
 			}
 		}
-		slices.SortFunc(rows, func(a, b api.Node) int { return cmp.Compare(a.Name, b.Name) })
-		rows = rows[:min(len(rows), p.Size+1)]
+		slices.SortFunc(nodes, func(a, b *model.Node) int { return cmp.Compare(a.Name, b.Name) })
+		// Only the nodes of the page get a row, because a row reads and watches all that its node holds.
+		rows, c := []api.Node{}, a.Lookup.NodeStates(r.Context())
+		for _, node := range nodes[:min(len(nodes), p.Size+1)] {
+			rows = append(rows, c.NodeOf(v.Watch, node))
+		}
 		list := decode.ListOf(rows, p, v.Index(), func(n *api.Node) []string { return []string{n.Name} })
 		return pipeline.Reply{Body: list, Newest: newest}, nil
 	}, nil
