@@ -96,7 +96,7 @@ func (c *cluster) deposedAndSilent(node string) bool {
 // isSilent reports whether another node has stopped sending on its connection to this one.
 func (c *cluster) isSilent(node string) bool {
 	if c.incarnations.LastHeard(node).IsZero() { // this agent may have just started
-		return c.Health()[node] != ""
+		return c.isUnhealthy(node)
 	}
 	return c.incarnations.Silent(node, 0)
 }
@@ -104,7 +104,7 @@ func (c *cluster) isSilent(node string) bool {
 // isLost reports whether a node has been silent for longer than a restart of its agent takes, and the leader cannot
 // reach it either. Requests for that node fail at once, so that many of them together do not wait long.
 func (c *cluster) isLost(node string) bool {
-	return c.incarnations.Silent(node, nodeWait) && c.Health()[node] != ""
+	return c.incarnations.Silent(node, nodeWait) && c.isUnhealthy(node)
 }
 
 // hasStopped reports whether gossip takes a member for one that answers no more. One that has left goes on for a moment.

@@ -18,6 +18,11 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 	for _, m := range c.gossip.Members() {
 		alive[m.ID] = m.Status == membership.StatusAlive && unhealthy[m.ID] != model.HealthDown
 	}
+	for n := range v.Nodes() {
+		if n.Worker { // it does not gossip
+			alive[n.ID] = n.Revoked == nil && unhealthy[n.ID] != model.HealthDown
+		}
+	}
 	ready := func(id string) (uint64, bool) {
 		n := v.Node(id)
 		return n.Incarnation, alive[id]

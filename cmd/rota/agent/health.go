@@ -39,6 +39,14 @@ func (c *cluster) Health() map[string]model.Health {
 	return found
 }
 
+// isUnhealthy reports whether Health lists a node. On the leader it does not look at the other nodes.
+func (c *cluster) isUnhealthy(node string) bool {
+	if term := c.term.Load(); term != nil && c.IsLeader() {
+		return c.store.Read().Node(node) != nil && term.Health(node) != model.HealthOK
+	}
+	return c.Health()[node] != ""
+}
+
 // gossipOf returns what this node's gossip believes of another.
 func (c *cluster) gossipOf(id string) model.Gossip {
 	m, _ := c.gossip.Member(id)

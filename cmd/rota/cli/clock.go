@@ -202,7 +202,7 @@ func clockJobs(c *api.ClockChange) *render.Table {
 func warnOfTime(w io.Writer, nodes []api.Node) {
 	var offsets []model.Duration
 	for i := range nodes {
-		if m := nodes[i].Measured; m != nil {
+		if m := nodes[i].Measured; m != nil && !nodes[i].Worker {
 			offsets = append(offsets, m.ClockOffset)
 		}
 	}

@@ -10,10 +10,7 @@ import (
 // awaitedNodes returns a problem for each silent node that holds a task with on_node_loss = "wait". That includes
 // nodes that were drained or removed, because no timeout ends such a wait.
 func (h *Health) awaitedNodes() (found []api.Problem) {
-	for n := range h.View.Nodes() {
-		if n.Revoked == nil {
-			continue
-		}
+	for n := range h.View.RevokedNodes() {
 		var jobs []string
 		for s := range h.View.HeldBy(n.ID) {
 			if h.View.WaitsForNode(s) {

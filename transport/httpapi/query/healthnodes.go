@@ -102,14 +102,17 @@ func (h *Health) checkState() api.Finding {
 	})
 }
 
-// checkClocks compares each wall clock with most others, as the leader does, and those with cluster time.
+// checkClocks compares each wall clock with those of most servers, as the leader does, and those with cluster time.
 func (h *Health) checkClocks() api.Finding {
 	nodes := h.measured()
 	offsets := make([]model.Duration, len(nodes))
+	var ofServers []model.Duration
 	for i := range nodes {
-		offsets[i] = nodes[i].Measured.ClockOffset
+		if offsets[i] = nodes[i].Measured.ClockOffset; !nodes[i].Worker {
+			ofServers = append(ofServers, offsets[i])
+		}
 	}
-	reference, agreed := model.MostClocks(offsets, len(offsets))
+	reference, agreed := model.MostClocks(ofServers, len(ofServers))
 	name := "the other clocks"
 	if !agreed {
 		reference, name = 0, "cluster time"

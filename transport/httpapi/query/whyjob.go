@@ -2,6 +2,7 @@ package query
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -236,6 +237,17 @@ func (e *explanation) next() {
 	}
 }
 
+// maxNamedNodes bounds the nodes that one sentence names.
+const maxNamedNodes = 50
+
+// someNodes joins the names of nodes, and counts those beyond maxNamedNodes.
+func someNodes(names []string) string {
+	if more := len(names) - maxNamedNodes; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamedNodes], ", "), more)
+	}
+	return strings.Join(names, ", ")
+}
+
 // watched adds which nodes watch the job's boot and path triggers, and where an event waits.
 func (e *explanation) watched() {
 	w := e.Watch(e.job.Key)
@@ -256,12 +268,12 @@ func (e *explanation) watched() {
 		}
 		slices.Sort(nodes)
 		if len(nodes) > 0 {
-			e.detail("Trigger %s is watched on %s.", t, strings.Join(nodes, ", "))
+			e.detail("Trigger %s is watched on %s.", t, someNodes(nodes))
 		} else {
 			e.line("No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)", t)
 		}
 		if len(due) > 0 {
-			e.line("An event of this trigger on %s is waiting until the job can start another run", strings.Join(due, ", "))
+			e.line("An event of this trigger on %s is waiting until the job can start another run", someNodes(due))
 		}
 	}
 }

@@ -26,7 +26,9 @@ func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
 	for n := range v.Nodes() {
 		if load, heard := loads[n.ID]; heard {
 			answer.Nodes = append(answer.Nodes, api.NodeClock{Node: n.Name, Time: answer.Time.Add(load.ClockOffset), Offset: load.ClockOffset})
-			ahead = append(ahead, load.ClockOffset)
+			if !n.Worker {
+				ahead = append(ahead, load.ClockOffset)
+			}
 		}
 	}
 	slices.SortFunc(answer.Nodes, func(a, b api.NodeClock) int { return cmp.Compare(a.Node, b.Node) })

@@ -70,7 +70,7 @@ func checkLeaderRegion(v *fsm.View, region string) error {
 		return err
 	}
 	regions := map[string]bool{}
-	for n := range v.Nodes() {
+	for n := range v.Servers() { // a worker cannot lead
 		if n.Region != "" && n.Status != model.NodeLeft {
 			regions[n.Region] = true
 		}

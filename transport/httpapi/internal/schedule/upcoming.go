@@ -95,7 +95,11 @@ func (a *API) forecastNodes(q *model.ForecastQuery, v *fsm.View, without []strin
 	gossip, health := a.Cluster.Gossip(), a.Cluster.Health()
 	known := map[string]bool{}
 	for n := range v.Nodes() {
-		q.Down[n.ID] = gossip[n.ID] != model.GossipAlive || health[n.ID] == model.HealthDown
+		silent := gossip[n.ID] != model.GossipAlive
+		if n.Worker { // it does not gossip
+			silent = n.Revoked != nil
+		}
+		q.Down[n.ID] = silent || health[n.ID] == model.HealthDown
 		if !n.Gone() && (slices.Contains(without, n.Name) || slices.Contains(without, n.ID)) {
 			q.Without[n.ID] = true
 		}
