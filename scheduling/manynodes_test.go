@@ -136,23 +136,30 @@ func (d directLog) Propose(_ context.Context, op model.Opcode, command any) (any
 	return result.Value, index, result.Err
 }
 
+// leaderOfWorkers returns a leader whose workers are all ready, and stay so because its clock does not advance.
+func leaderOfWorkers(tb testing.TB, nodes int) (*fsmtest.State, *Leader) {
+	state, mono := fsmtest.New(tb), func() int64 { return int64(time.Hour) }
+	l := NewLeader(Config{
+		Store: state.Store, Proposer: directLog{state}, Clock: NewClock(time.Now, mono), Leases: NewLeases(mono, DefaultTiming()),
+		Timing: DefaultTiming(), Logger: slog.New(slog.DiscardHandler),
+	})
+	l.Leases.Open(1, nil)
+	l.Leases.Verified(mono())
+	now := l.Clock.Now()
+	for i := range nodes {
+		state.Register(now, fmt.Sprint("w", i), 1, 100)
+		workerBeat(l.Leases, fmt.Sprint("w", i), 0)
+	}
+	return state, l
+}
+
 // BenchmarkPerNodeRun is the leader's work for one run of a per_node task: its plans, and applying them and the
 // reports that each node sends of its start and its end. The time should be proportional to the nodes.
 func BenchmarkPerNodeRun(b *testing.B) {
 	for _, nodes := range []int{200, 2000} {
 		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
-			state, mono := fsmtest.New(b), func() int64 { return int64(time.Hour) }
-			l := NewLeader(Config{
-				Store: state.Store, Proposer: directLog{state}, Clock: NewClock(time.Now, mono), Leases: NewLeases(mono, DefaultTiming()),
-				Timing: DefaultTiming(), Logger: slog.New(slog.DiscardHandler),
-			})
-			l.Leases.Open(1, nil)
-			l.Leases.Verified(mono())
+			state, l := leaderOfWorkers(b, nodes)
 			now := l.Clock.Now()
-			for i := range nodes {
-				state.Register(now, fmt.Sprint("w", i), 1, 100)
-				workerBeat(l.Leases, fmt.Sprint("w", i), 0)
-			}
 			spec := specOf("each")
 			spec.Tasks[0].Shards = &model.Shards{PerNode: true}
 			state.Put(now, spec)
@@ -179,5 +186,29 @@ func BenchmarkPerNodeRun(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// BenchmarkPlanOneRun is what one wake-up of the placement loop costs. It is proportional to the nodes.
+func BenchmarkPlanOneRun(b *testing.B) {
+	for _, nodes := range []int{200, 2000} {
+		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
+			state, l := leaderOfWorkers(b, nodes)
+			state.Put(l.Clock.Now(), specOf("one"))
+			for run := 0; b.Loop(); run++ {
+				state.Do(model.OpStartRun, fsm.StartRun{At: l.Clock.Now(), ID: fmt.Sprint("R", run), Job: key("one")})
+				l.commitPlan(b.Context(), l.planPending(state.Store.Watch()))
+			}
+		})
+	}
+}
+
+func TestAPlanDoesNotAllocateForEachNode(t *testing.T) {
+	const nodes = 500
+	state, l := leaderOfWorkers(t, nodes)
+	state.Put(l.Clock.Now(), specOf("one"))
+	state.Do(model.OpStartRun, fsm.StartRun{At: l.Clock.Now(), ID: "R", Job: key("one")})
+	if allocs := testing.AllocsPerRun(3, func() { l.planPending(state.Store.Watch()) }); allocs > nodes/2 {
+		t.Errorf("%.0f allocations for %d nodes", allocs, nodes)
 	}
 }

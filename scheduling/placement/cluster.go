@@ -14,6 +14,7 @@ type Cluster struct {
 	view    *fsm.View
 	nodes   []*candidate // in the order of their IDs
 	byID    map[string]*candidate
+	spare   []candidate // allocated together, for add to use
 	now     model.Time
 	latency Latency
 	facts   Facts
@@ -102,7 +103,8 @@ func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
 
 // readyNodes returns a snapshot of the nodes that are ready and in touch, without what they hold.
 func readyNodes(v *fsm.View, ready Readiness, now model.Time) *Cluster {
-	c := emptyCluster(v, now)
+	c, most := emptyCluster(v, now), v.CountNodes(model.NodeReady)
+	c.nodes, c.byID, c.spare = make([]*candidate, 0, most), make(map[string]*candidate, most), make([]candidate, most)
 	for n := range v.Nodes() {
 		if n.Status != model.NodeReady {
 			continue
@@ -128,7 +130,11 @@ func emptyCluster(v *fsm.View, now model.Time) *Cluster {
 }
 
 func (c *Cluster) add(n *model.Node) {
-	cand := &candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation}
+	if len(c.spare) == 0 {
+		c.spare = make([]candidate, 1)
+	}
+	cand := &c.spare[0]
+	*cand, c.spare = candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation}, c.spare[1:]
 	c.nodes = append(c.nodes, cand)
 	c.byID[n.ID] = cand
 }

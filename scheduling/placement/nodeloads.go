@@ -129,11 +129,13 @@ func NewNodeLoads(store *fsm.Store) *NodeLoads {
 func (l *NodeLoads) of(node string) *nodeLoad {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	known := loads{}
-	if last := l.nodes[node]; last != nil {
-		if !last.changed() {
-			return last.nodeLoad
-		}
+	var known loads
+	switch last := l.nodes[node]; {
+	case last == nil:
+		known = loads{}
+	case !last.changed():
+		return last.nodeLoad
+	default:
 		known = last.known
 	}
 	v := l.store.Watch()
