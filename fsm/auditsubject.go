@@ -186,6 +186,9 @@ func detailsOf(command any) string {
 		add(t.ExpiresAt != 0, "expires", t.ExpiresAt.Seconds())
 		add(t.Job != nil, "job", t.Job)
 		add(len(t.Namespaces) > 0, "namespaces", strings.Join(t.Namespaces, ","))
+		if place := t.Place.String(); place != "" {
+			details = append(details, place)
+		}
 	case *PutQuota:
 		addLimit("max_weight", cmd.Limits.MaxWeight)
 		addLimit("max_jobs", cmd.Limits.MaxJobs)

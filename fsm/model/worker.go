@@ -32,6 +32,27 @@ type WorkerPlace struct {
 	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
 }
 
+// String returns the place as "region=R zone=Z labels=K=V,K=V", without the parts that are not set. p may be nil.
+func (p *WorkerPlace) String() string {
+	if p == nil {
+		return ""
+	}
+	var parts, labels []string
+	if p.Region != "" {
+		parts = append(parts, "region="+p.Region)
+	}
+	if p.Zone != "" {
+		parts = append(parts, "zone="+p.Zone)
+	}
+	for _, key := range slices.Sorted(maps.Keys(p.Labels)) {
+		labels = append(labels, key+"="+p.Labels[key])
+	}
+	if len(labels) > 0 {
+		parts = append(parts, "labels="+strings.Join(labels, ","))
+	}
+	return strings.Join(parts, " ")
+}
+
 // Enrollment records how a worker joined the cluster.
 type Enrollment struct {
 	// Token is the name of the join token.

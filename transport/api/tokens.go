@@ -13,7 +13,7 @@ import (
 type CreateToken struct {
 	Name string `json:"name"`
 	Role string `json:"role"`
-	// Namespaces are those of an operator or an isolated viewer; "*" is all of them.
+	// Namespaces are those of an operator, an isolated viewer or the workers of a join token; "*" is all of them.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Isolated limits the reads of a viewer or an operator to its namespaces.
 	Isolated bool `json:"isolated,omitempty"`
@@ -23,6 +23,8 @@ type CreateToken struct {
 	Users []string `json:"as,omitempty"`
 	// Job is the one that a token of the role caller may start.
 	Job *model.JobKey `json:"job,omitempty"`
+	// Place is the region, zone and labels of the workers that enroll with a token of the role worker.
+	Place *model.WorkerPlace `json:"place,omitempty"`
 	// ExpiresIn is for how long the token is good; 0: until it is revoked.
 	ExpiresIn model.Duration `json:"expires_in,omitempty"`
 	// Digest is the SHA-256 of a secret that the client makes, 52 characters of a to z and
@@ -59,9 +61,22 @@ func (c *Client) Tokens(ctx context.Context, page Page, opt Read) (List[model.To
 	return readList[model.Token](ctx, c, "/v1/tokens", url.Values{}, page, opt)
 }
 
-// RevokeToken makes an end of the token of that name, and of what it has open.
+// RevokedToken is the response of DELETE /v1/tokens/{name}.
+type RevokedToken struct {
+	model.Token
+	// Workers is the number of workers that enrolled with a join token of this name. They remain in the cluster.
+	Workers int `json:"workers,omitempty"`
+}
+
+// RevokeToken revokes the token with that name, and ends the requests that were made with it.
 func (c *Client) RevokeToken(ctx context.Context, name string) (model.Token, error) {
-	return write[model.Token](ctx, c, request{method: http.MethodDelete, path: "/v1/tokens/" + url.PathEscape(name)})
+	revoked, err := c.RevokeTokenWithDetails(ctx, name)
+	return revoked.Token, err
+}
+
+// RevokeTokenWithDetails is like [Client.RevokeToken], and also reports how many workers enrolled with the token.
+func (c *Client) RevokeTokenWithDetails(ctx context.Context, name string) (RevokedToken, error) {
+	return write[RevokedToken](ctx, c, request{method: http.MethodDelete, path: "/v1/tokens/" + url.PathEscape(name)})
 }
 
 // AuditFilter says which changes to list. Zero fields do not restrict.

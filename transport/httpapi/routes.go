@@ -236,7 +236,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/tokens", auth.Admins, p.Write(a.security.CreateToken),
 			about{"Create a token", "", jsonBody[api.CreateToken](), created[api.NewToken]()}},
 		{"DELETE", "/v1/tokens/{name}", auth.Admins, p.Write(a.security.RevokeToken),
-			about{"Revoke a token", "", none(), jsonBody[model.Token]()}},
+			about{"Revoke a token", "", none(), jsonBody[api.RevokedToken]()}},
 		{"GET", "/v1/whoami", auth.Callers, a.signIn.WhoAmI,
 			about{"The identity and the rights of the caller", "", none(), jsonBody[api.Identity]()}},
 		{"POST", "/v1/sessions/end", auth.Admins, p.Write(a.signIn.EndSessions),

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -24,6 +26,7 @@ func (a *app) tokenCommand() *cobra.Command {
 func (a *app) createTokenCommand() *cobra.Command {
 	var t api.CreateToken
 	var job string
+	var place model.WorkerPlace
 	cmd := &cobra.Command{
 		Use:   "create NAME --role ROLE|--job JOB",
 		Short: "Make a token, and print it once",
@@ -37,41 +40,75 @@ and deletes jobs there, whose tasks must then name one of these users. An admin 
 With --isolated, a viewer or an operator sees only its own namespaces, and an operator with --as
 also manages their secrets.
 
-With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.`,
+With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.
+
+With --role worker the token is a join token: it lets machines enroll as workers, and gives no
+access to the API. The workers run only jobs of the token's namespaces, and get their region, zone
+and labels from the token. Workers require a secured cluster.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d
   rota token create web-team --role operator --namespace web --as www-data --isolated --rate 50
-  rota token create github --job deploy --namespace web`,
-		Args:    cobra.ExactArgs(1),
-		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkNewToken(cmd, &t, job) },
+  rota token create github --job deploy --namespace web
+  rota token create gpu-farm --role worker --namespace ml --region eu --label gpu=yes --expires 1d`,
+		Args: cobra.ExactArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			return cmp.Or(checkNewToken(cmd, &t, job), setWorkerPlace(cmd, &t, &place))
+		},
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			t.Name = args[0]
-			use := "set ROTA_TOKEN to it"
-			if job != "" {
-				key := a.key(job)
-				if len(t.Namespaces) > 0 {
-					key.Namespace = t.Namespaces[0]
-				}
-				t.Role, t.Job, t.Namespaces = model.RoleCaller, &key, nil
-				use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
-			}
-			made, err := client.CreateToken(cmd.Context(), t)
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s.\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)), use)
-			return a.say(cmd, made, "%s", made.Text)
+			return a.createToken(cmd, client, t, job)
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(model.Roles, ", "))
+	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(tokenRoles(), ", "))
 	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
-	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, or that an isolated token may read; * for all; may be repeated. With --job, that of the job")
+	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, that of the job")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
 	flags.BoolVar(&t.Isolated, "isolated", false, "let the token read only its own namespaces")
 	flags.IntVar(&t.Rate, "rate", 0, "accept at most `N` requests per second with this token on each node (default: the cluster's token-rate)")
 	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "for how long it is good, such as 90d; without it until it is revoked")
+	flags.StringVar(&place.Region, "region", "", "`REGION` of the workers that enroll with the token")
+	flags.StringVar(&place.Zone, "zone", "", "`ZONE` of the workers that enroll with the token")
+	flags.StringToStringVar(&place.Labels, "label", nil, "label of the workers that enroll with the token, as `KEY=VALUE`; may be repeated")
 	return cmd
+}
+
+// tokenRoles returns the values of --role.
+func tokenRoles() []string { return append(slices.Clone(model.Roles), model.RoleWorker) }
+
+func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateToken, job string) error {
+	use := "set ROTA_TOKEN to it."
+	if job != "" {
+		key := a.key(job)
+		if len(t.Namespaces) > 0 {
+			key.Namespace = t.Namespaces[0]
+		}
+		t.Role, t.Job, t.Namespaces = model.RoleCaller, &key, nil
+		use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s.", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
+	}
+	if t.Role == model.RoleWorker {
+		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:7700 --token-file FILE --data-dir DIR"
+	}
+	made, err := client.CreateToken(cmd.Context(), t)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)), use)
+	return a.say(cmd, made, "%s", made.Text)
+}
+
+// setWorkerPlace checks --region, --zone and --label, and adds them to the request if any is given.
+func setWorkerPlace(cmd *cobra.Command, t *api.CreateToken, place *model.WorkerPlace) error {
+	switch text := place.String(); {
+	case text == "":
+		return nil
+	case t.Role != model.RoleWorker:
+		return usagef(cmd, "--region, --zone and --label are only for --role worker")
+	case !utf8.ValidString(text):
+		return usagef(cmd, "%q is not UTF-8: give --region, --zone and --label in UTF-8", text)
+	}
+	t.Place = place
+	return nil
 }
 
 func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
@@ -79,12 +116,12 @@ func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
 		return usagef(cmd, "--job makes a token for that job alone: leave out --role and --as, and give one --namespace at most")
 	}
 	if t.Role == "" && job == "" {
-		return usagef(cmd, "--role is missing: want one of %s", strings.Join(model.Roles, ", "))
+		return usagef(cmd, "--role is missing: want one of %s", strings.Join(tokenRoles(), ", "))
 	}
 	if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
 		return usagef(cmd, "--expires %s: want more than 0, or leave it out for a token that holds until it is revoked", time.Duration(t.ExpiresIn))
 	}
-	return checkChoice(cmd, "role", model.Roles)
+	return checkChoice(cmd, "role", tokenRoles())
 }
 
 // roleOf returns a token's role, with its isolation, the job of a caller, and its own rate.
@@ -95,6 +132,9 @@ func roleOf(t *model.Token) string {
 	}
 	if t.Job != nil {
 		role += " of " + t.Job.String()
+	}
+	if place := t.Place.String(); place != "" {
+		role += " (" + place + ")"
 	}
 	if t.Rate != 0 {
 		role += fmt.Sprintf(" (%d/s)", t.Rate)
@@ -160,11 +200,19 @@ func (a *app) revokeTokenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "revoke NAME",
 		Short: "Revoke a token, and end the logs and events that are open by it",
-		Args:  cobra.ExactArgs(1),
+		Long: `Revoke a token, and end the log and event streams that were opened with it.
+
+Revoking a join token keeps new workers from enrolling. Workers that have already enrolled keep
+running jobs: use "rota node remove" to revoke their access.`,
+		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			revoked, err := client.RevokeToken(cmd.Context(), args[0])
+			revoked, err := client.RevokeTokenWithDetails(cmd.Context(), args[0])
 			if err != nil {
 				return err
+			}
+			if revoked.Workers > 0 {
+				return a.say(cmd, revoked, "Revoked token %s. This does not affect the workers that enrolled with it (%d): remove a worker with \"rota node remove NODE\".",
+					revoked.Name, revoked.Workers)
 			}
 			return a.say(cmd, revoked, "Revoked token %s.", revoked.Name)
 		}),

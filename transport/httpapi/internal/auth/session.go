@@ -83,6 +83,8 @@ func (a *Guard) SignInWithToken(r *http.Request, credential string) (*Session, s
 		return nil, "", err
 	case token == nil:
 		return nil, "", noCredential("unknown")
+	case token.Role == model.RoleWorker:
+		return nil, "", respond.Forbidden("token %s is a join token for workers: sign in with the token of a viewer, an operator or an admin", token.Name)
 	case token.Role == model.RoleCaller:
 		return nil, "", respond.Forbidden("token %s can only call one job: sign in with the token of a viewer, an operator or an admin", token.Name)
 	}

@@ -31,7 +31,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	_, _ = rand.Read(id) // it never fails
 	token := model.Token{
 		ID: model.TokenPart(id), Name: body.Name, Role: body.Role, Namespaces: body.Namespaces, Users: body.Users, Job: body.Job,
-		Isolated: body.Isolated, Rate: body.Rate,
+		Isolated: body.Isolated, Rate: body.Rate, Place: body.Place,
 		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
 	}
 	if body.ExpiresIn < 0 {
@@ -39,6 +39,11 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	}
 	if body.ExpiresIn > 0 {
 		token.ExpiresAt = now.Add(body.ExpiresIn)
+	}
+	if token.Role == model.RoleWorker {
+		if err := a.prepareJoinToken(&token); err != nil {
+			return err
+		}
 	}
 	if err := cmp.Or(token.Validate(), token.CheckFormat(a.Store.Settings()), checkCalled(a.Store.Read(), token.Job)); err != nil {
 		return err
@@ -77,8 +82,9 @@ func (a *API) RevokeToken(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	token, _ := value.(*model.Token)
 	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, value)
+	return respond.JSON(w, http.StatusOK, api.RevokedToken{Token: *token, Workers: enrolledWith(a.Store.Read(), token.Name)})
 }
 
 // ListTokens serves GET /v1/tokens, in the order of their names.

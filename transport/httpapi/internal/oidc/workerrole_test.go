@@ -1,0 +1,15 @@
+package oidc
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestGroupCannotHaveTheRoleWorker(t *testing.T) {
+	g := Group{Name: "ops", Role: model.RoleWorker, Namespaces: []string{"*"}}
+	if err := g.validate(); err == nil || !strings.HasSuffix(err.Error(), "want one of viewer, operator, admin") {
+		t.Errorf("got %v, want the role to be refused", err)
+	}
+}
