@@ -2,6 +2,7 @@ package placement
 
 import (
 	"fmt"
+	"slices"
 	"syscall"
 	"testing"
 
@@ -33,6 +34,9 @@ func benchStore(b *testing.B, nodes, pending, held int, change func(*model.JobSp
 	}
 	state.Do(model.OpPutJobs, model.PutJobs{At: 1, Jobs: []model.PutJob{{Spec: spec}}})
 	state.Do(model.OpStartRun, fsm.StartRun{At: 1, ID: "RUN", Job: spec.Key()})
+	for len(slices.Collect(state.Store.Read().Backlog())) > 0 {
+		state.Do(model.OpContinueBacklog, fsm.ContinueBacklog{At: 1})
+	}
 	n := 0
 	for s := range state.Store.Read().Pending() {
 		if n++; n > held {
