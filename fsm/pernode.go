@@ -11,6 +11,7 @@ func (v *View) uncut(t *model.Task, rt *model.RunTask) bool {
 	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supports(model.FeatureLeaderCutsPerNodeTasks)
 }
 
+// readyNodes is used only before FeatureLeaderCutsPerNodeTasks, when every node accepts every job.
 func (v *View) readyNodes() []string {
 	var ids []string
 	for n := range v.Nodes() {
@@ -48,8 +49,8 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	}
 	seen := map[string]bool{}
 	for _, id := range cut.Nodes {
-		if c.Node(id) == nil || seen[id] {
-			return model.ErrStale // forgotten since the leader looked
+		if n := c.Node(id); n == nil || seen[id] || !n.Accepts(old.Namespace) {
+			return model.ErrStale // forgotten or changed since the leader looked
 		}
 		seen[id] = true
 	}

@@ -68,7 +68,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if !hasRoomFor(c, old) {
 		return model.ErrStale // other work took the room since the plan was made
 	}
-	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation || !node.Accepts(old.Namespace) {
+	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation || !c.MayRun(node, old.JobKey(), old.Version) {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)

@@ -61,6 +61,9 @@ func applyNoteTrigger(c *change, cmd *model.NoteTrigger) (any, error) {
 		return nil, fmt.Errorf("%w: report on a trigger of job %s", model.ErrInvalid, cmd.Job)
 	}
 	m, job := model.Mark{Node: cmd.Node, Trigger: cmd.Trigger}, c.Job(cmd.Job)
+	if !c.MayRun(c.Node(cmd.Node), cmd.Job, job.Version) {
+		return nil, fmt.Errorf("%w: the node may not run job %s", model.ErrStale, cmd.Job)
+	}
 	if i := old.Find(cmd.Node, cmd.Trigger); i >= 0 {
 		m = old.Marks[i]
 	}
@@ -87,7 +90,7 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 	}
 	spec := c.Version(job.Key(), job.Version).Spec()
 	for m := range c.dueMarks(w) {
-		if c.RunActive(m.RunID) || !c.isReady(m.Node) {
+		if c.RunActive(m.RunID) || !c.isReady(m.Node) || !c.MayRun(c.Node(m.Node), job.Key(), job.Version) {
 			continue
 		}
 		if c.yieldJob(backlogStart, job.Key()) {

@@ -104,3 +104,16 @@ func checkWorkerName(c *change, n *model.Node) error {
 	}
 	return nil
 }
+
+// MayRun reports whether a node may be given a version of a job, apart from the job's constraints: the node accepts the
+// job's namespace and understands its spec.
+func (v *View) MayRun(n *model.Node, job model.JobKey, version uint64) bool {
+	if !n.Accepts(job.Namespace) {
+		return false
+	}
+	if !n.Worker || n.Understands(v.Settings().Format) { // no job has a newer format, so the spec need not be decoded
+		return true
+	}
+	content := v.Version(job, version)
+	return content != nil && n.Understands(content.Spec().Format())
+}

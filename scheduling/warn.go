@@ -80,9 +80,25 @@ func (w *warnings) ofBackfills(v *fsm.View, jobs []model.PutJob) {
 // ofTriggers: a boot or a path that no node watches starts nothing, and nothing would show that.
 func (w *warnings) ofTriggers(v *fsm.View, jobs []model.PutJob) {
 	for i := range jobs {
-		rules := jobs[i].Spec.WatchRules()
-		if rules != nil && !slices.ContainsFunc(slices.Collect(v.Nodes()), func(n *model.Node) bool { return !n.Gone() && trigger.Watches(n, rules) }) {
-			w.addf("job %s: no node watches its triggers: none is in its region and meets its constraints", jobs[i].Spec.Key())
+		spec := &jobs[i].Spec
+		rules := spec.WatchRules()
+		if rules == nil {
+			continue
+		}
+		format, watched, refused := spec.Format(), false, false
+		for n := range v.Nodes() {
+			accepts := n.Accepts(spec.Namespace) && n.Understands(format)
+			refused = refused || !n.Gone() && !accepts
+			if watched = !n.Gone() && accepts && trigger.Watches(n, rules); watched {
+				break
+			}
+		}
+		switch {
+		case watched:
+		case refused:
+			w.addf("job %s: no node watches its triggers: none that accepts the job is in its region and meets its constraints", spec.Key())
+		default:
+			w.addf("job %s: no node watches its triggers: none is in its region and meets its constraints", spec.Key())
 		}
 	}
 }

@@ -69,6 +69,17 @@ func (s *State) Register(at model.Time, id string, incarnation uint64, capacity 
 	}})
 }
 
+// Enroll makes a worker whose name is its ID, with a join token of the same name. It has a capacity of 100.
+func (s *State) Enroll(at model.Time, id string, format int, namespaces ...string) {
+	s.tb.Helper()
+	s.Do(model.OpPutToken, fsm.PutToken{At: at, Token: model.Token{
+		ID: id, Name: id, Role: model.RoleWorker, Namespaces: namespaces, Digest: model.TokenDigest(id),
+	}})
+	s.Do(model.OpRegisterWorker, fsm.RegisterWorker{At: at, ID: id, Token: id, Worker: model.WorkerDescription{
+		Name: id, Incarnation: 1, Host: id, Capacity: 100, Format: format,
+	}})
+}
+
 // Put applies jobs. Their schedules have the form every.
 func (s *State) Put(at model.Time, specs ...model.JobSpec) {
 	s.tb.Helper()

@@ -19,6 +19,8 @@ type Node struct {
 	Worker bool `codec:"wk,omitempty" json:"worker,omitempty"`
 	// Enrollment is set for a worker.
 	Enrollment *Enrollment `codec:"en,omitempty" json:"enrollment,omitempty"`
+	// NoJobs is true for a server that runs no jobs and watches no triggers.
+	NoJobs bool `codec:"nj,omitempty" json:"no_jobs,omitempty"`
 	// OS and Arch are the machine's, as Go calls them: linux, amd64.
 	OS   string `codec:"os,omitempty" json:"os,omitempty"`
 	Arch string `codec:"ar,omitempty" json:"arch,omitempty"`

@@ -73,6 +73,10 @@ type JobNeeds struct {
 	Tasks []TaskNeeds `codec:"t"`
 	// Graph: the job has more than one task.
 	Graph bool `codec:"g,omitempty"`
+	// Namespace and Format, the log format of the spec, decide which workers accept the job. They are not part of
+	// [Needs], which many jobs share: the caller of Decode sets them.
+	Namespace string `codec:"-"`
+	Format    int    `codec:"-"`
 }
 
 // TaskNeeds is what an attempt of a task needs.

@@ -63,11 +63,16 @@ type Enrollment struct {
 	Host string `codec:"h" json:"-"`
 }
 
-// Accepts reports whether the jobs of a namespace may run on the node. Only a join token restricts that.
+// Accepts reports whether the jobs of a namespace may run on the node. A worker accepts the namespaces of its
+// join token. A server accepts all namespaces, or none if NoJobs is set.
 func (n *Node) Accepts(namespace string) bool {
 	e := n.Enrollment
-	return e == nil || slices.Contains(e.Namespaces, namespace) || slices.Contains(e.Namespaces, AllNamespaces)
+	return !n.NoJobs && (e == nil || slices.Contains(e.Namespaces, namespace) || slices.Contains(e.Namespaces, AllNamespaces))
 }
+
+// Understands reports whether the node can run a job whose [JobSpec.Format] is format. Every server can, because the
+// cluster's log format waits for the servers. It does not wait for workers.
+func (n *Node) Understands(format int) bool { return !n.Worker || format <= n.Format }
 
 // Removed reports whether the node is a worker whose access was revoked. Unlike a server, it cannot join again with
 // the same identity.

@@ -18,7 +18,11 @@ type room struct {
 	// ready has the nodes that would take work, absent the others. why says, by ID, what they are.
 	ready, absent *placement.Cluster
 	why           map[string]string
-	demands       map[demandKey]*demand
+	// runners is the number of ready nodes that run jobs. workers is true if there is a worker, and oldWorkers if
+	// a worker does not know the cluster's log format.
+	runners             int
+	workers, oldWorkers bool
+	demands             map[demandKey]*demand
 	// pools is by name, quotas by namespace, capacities by the IDs of a set of nodes.
 	pools, quotas, capacities map[string]*resource
 }
@@ -27,6 +31,9 @@ type room struct {
 type demandKey struct {
 	needs model.Needs
 	quota *resource
+	// namespace and format are set only if they can make a difference to a worker.
+	namespace string
+	format    int
 }
 
 // demand is what some jobs need, held against the room.
@@ -51,7 +58,9 @@ func (f *forecaster) newRoom() *room {
 		pools: map[string]*resource{}, quotas: map[string]*resource{}, capacities: map[string]*resource{},
 	}
 	var ready, absent []*model.Node
+	format := f.view.Settings().Format
 	for n := range f.view.Nodes() {
+		r.workers, r.oldWorkers = r.workers || n.Worker, r.oldWorkers || !n.Understands(format)
 		switch {
 		case n.Gone():
 			continue
@@ -62,7 +71,9 @@ func (f *forecaster) newRoom() *room {
 		case n.Status != model.NodeReady:
 			r.why[n.ID] = string(n.Status)
 		default:
-			ready = append(ready, n)
+			if ready = append(ready, n); !n.NoJobs {
+				r.runners++
+			}
 			continue
 		}
 		absent = append(absent, n)
@@ -80,11 +91,18 @@ func (f *forecaster) newRoom() *room {
 }
 
 func (r *room) demandOf(j *catalog.Job) *demand {
-	key := demandKey{j.Version.Outline().Needs, r.quotas[j.Key.Namespace]}
+	key := demandKey{needs: j.Version.Outline().Needs, quota: r.quotas[j.Key.Namespace]}
+	if r.workers {
+		key.namespace = j.Key.Namespace
+	}
+	if r.oldWorkers {
+		key.format = j.Version.Spec().Format()
+	}
 	if d := r.demands[key]; d != nil {
 		return d
 	}
 	needs := key.needs.Decode()
+	needs.Namespace, needs.Format = key.namespace, key.format
 	d := &demand{graph: needs.Graph}
 	d.claims, d.unmet = r.claimsOf(&needs, &needs.Tasks[0], key.quota)
 	d.task, d.opens = needs.Tasks[0].Index, d.unmet == nil
@@ -133,7 +151,7 @@ func (r *room) noNode(job *model.JobNeeds, task model.TaskNeeds, why string) *mo
 	task.Weight = 0
 	if nodes, _ := r.ready.Feasible(job, &task); len(nodes) > 0 {
 		c.Kind = model.CauseCapacity
-	} else if nodes, _ = r.ready.Feasible(&model.JobNeeds{}, &model.TaskNeeds{}); len(nodes) == 0 {
+	} else if r.runners == 0 {
 		c.Kind = model.CauseNoNode
 	}
 	return c

@@ -30,6 +30,8 @@ type Cluster struct {
 	quarantined map[*model.Quarantine]map[string]bool
 	// taken lists a node each time that work is placed on it or its room is reserved.
 	taken []*candidate
+	// selective is true if a node may refuse some jobs: a worker, or a server that runs none.
+	selective bool
 	// reservations is true once the room of any node is reserved.
 	reservations bool
 	// quarantines: some task has one. faults: some candidate has one, and so takes only what no other may.
@@ -137,6 +139,7 @@ func (c *Cluster) add(n *model.Node) {
 	*cand, c.spare = candidate{node: n, place: len(c.nodes), incarnation: n.Incarnation}, c.spare[1:]
 	c.nodes = append(c.nodes, cand)
 	c.byID[n.ID] = cand
+	c.selective = c.selective || n.Worker || n.NoJobs
 }
 
 func (c *candidate) take(at model.Time, weight int, now model.Time) {

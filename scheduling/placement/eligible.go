@@ -53,6 +53,9 @@ func (c *Cluster) nodesFor(r *Request) []*candidate {
 }
 
 func (c *Cluster) eligibleFor(rules *Rules) *eligible {
+	if !c.selective && rules.isPlain() {
+		rules = nil // all nodes are eligible, in every namespace
+	}
 	if v := c.eligible[rules]; v != nil {
 		return v
 	}
@@ -86,6 +89,7 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 		return nil
 	}
 	var found []string
+	book := NewRuleBook()
 	for i := range jobs {
 		spec := &jobs[i].Spec
 		inRegion := func(n *candidate) bool { return n.node.Region == spec.Region }
@@ -93,7 +97,8 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
 		}
 		for t := range spec.Tasks {
-			if text := c.warning(spec, &spec.Tasks[t]); text != "" {
+			task := &spec.Tasks[t]
+			if text := c.warning(spec, task, book.share(compileRules(spec, task))); text != "" {
 				found = append(found, text)
 			}
 		}
@@ -102,18 +107,23 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 }
 
 // warning returns what keeps a task from every node of the cluster; "" if nothing does.
-func (c *Cluster) warning(spec *model.JobSpec, t *model.Task) string {
-	rules := compileRules(spec, t)
-	may := c.nodes
-	if rules != nil {
-		may = c.eligibleFor(rules).nodes
+func (c *Cluster) warning(spec *model.JobSpec, t *model.Task, rules *Rules) string {
+	may := c.eligibleFor(rules).nodes
+	if !rules.plain {
 		delete(c.eligible, rules) // of this task alone
 	}
 	largest := 0
 	for _, n := range may {
 		largest = max(largest, n.node.Capacity)
 	}
+	if len(may) == 0 {
+		if why := c.whyNoneAdmits(rules); why != "" {
+			return fmt.Sprintf("job %s, task %q: no node accepts the job (%s); it would wait until one does", spec.Key(), t.Name, why)
+		}
+	}
 	switch {
+	case len(may) > model.MaxShards && t.Shards.ForEachNode():
+		return fmt.Sprintf("job %s, task %q: %d nodes may take it, but a task has at most %d shards; the other nodes would be left out", spec.Key(), t.Name, len(may), model.MaxShards)
 	case len(may) == 0 && rules.podman:
 		return fmt.Sprintf("job %s, task %q: no node has podman and meets its constraints; it would wait until one does", spec.Key(), t.Name)
 	case len(may) == 0:

@@ -123,7 +123,7 @@ func (c *Cluster) refusalOfNodes(r *Request) (cause *model.Cause, busy *candidat
 	for _, g := range others {
 		reasons = append(reasons, nodes(g.Count)+" excluded: "+g.Reason)
 	}
-	if len(others) == 1 && len(full) == 0 && r.Rules != nil && inRegion.pass(c, c.nodes[0], r) && !constraints.pass(c, c.nodes[0], r) {
+	if len(others) == 1 && len(full) == 0 && r.Rules.failsOnlyConstraints(c, c.nodes[0], r) {
 		reasons[0] = r.Rules.whyNoneMeets(c.nodes)
 	}
 	if len(full) > 0 {
@@ -131,6 +131,11 @@ func (c *Cluster) refusalOfNodes(r *Request) (cause *model.Cause, busy *candidat
 	}
 	cause.Text, cause.Nodes = strings.Join(reasons, "; "), slices.Concat(others, noRoom)
 	return cause, busy
+}
+
+// failsOnlyConstraints reports whether constraints is the first node filter that a node fails. r may be nil.
+func (r *Rules) failsOnlyConstraints(c *Cluster, n *candidate, request *Request) bool {
+	return r != nil && admitted.pass(c, n, request) && inRegion.pass(c, n, request) && !constraints.pass(c, n, request)
 }
 
 func whyNoRoom(full []*candidate, r *Request) string {

@@ -20,7 +20,7 @@ type filter struct {
 
 // nodeFilters depend on the task's rules and the node alone. They are asked once
 // for each node and each [Rules] of a snapshot: not for each shard.
-var nodeFilters = []filter{inRegion, constraints}
+var nodeFilters = []filter{admitted, inRegion, constraints}
 
 // workFilters depend on what the nodes hold. A node passes them in this order, and
 // the first that it does not pass is the one that counts in the explanation: what

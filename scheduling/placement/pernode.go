@@ -22,7 +22,11 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	for n := range c.view.Nodes() {
 		byPerson := n.Status.Drains() && n.StatusLife == 0
-		if n.Status == model.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) || len(cut.Nodes) == model.MaxShards {
+		if n.Status == model.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) {
+			continue
+		}
+		if len(cut.Nodes) == model.MaxShards {
+			cut.LeftOut = append(cut.LeftOut, n.Name)
 			continue
 		}
 		switch works := n.Status == model.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n); {

@@ -176,7 +176,7 @@ func preferred(c *candidate, r *Request) int {
 // still says what was true when the decision was made.
 func (c *Cluster) whyHere(best *choice, fits int, r *Request) string {
 	free, capacity := best.node.free(r.Start), best.node.node.Capacity
-	if fits > 1 && r.Rules == nil && r.Only == "" && r.With == "" && r.Avoid == "" { // no rule or preference had a say
+	if fits > 1 && r.Rules.isPlain() && r.Only == "" && r.With == "" && r.Avoid == "" { // no rule or preference had a say
 		return fmt.Sprintf("chosen from %d nodes: most free capacity (%d/%d)%s", fits, free, capacity, c.whyNotOthers(r))
 	}
 	room := c.whyRegion(best.node, r) + fmt.Sprintf("free capacity %d/%d", free, capacity) + c.whyNotOthers(r)
@@ -193,7 +193,7 @@ func (c *Cluster) whyHere(best *choice, fits int, r *Request) string {
 
 // parts lists the scores that made a decision where there is more than one.
 func (c *Cluster) parts(best *choice, r *Request) string {
-	if r.Rules == nil {
+	if r.Rules.isPlain() {
 		return ""
 	}
 	var b strings.Builder

@@ -12,6 +12,9 @@ import (
 // nothing. It never changes, so that what follows from it and a node alone is
 // found out once for each snapshot.
 type Rules struct {
+	kind jobKind
+	// plain is true if the task asks only for a node that accepts its job.
+	plain       bool
 	constraints []*match.Rule
 	affinities  []affinity
 	spreads     []model.Spread
@@ -32,9 +35,9 @@ type affinity struct {
 // holds for each of its tasks, but for one that has nothing to do.
 func compileRules(spec *model.JobSpec, task *model.Task) *Rules {
 	if task.Shards.Empty() {
-		return nil
+		return &Rules{kind: kindOf(spec), plain: true}
 	}
-	r := &Rules{maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
+	r := &Rules{kind: kindOf(spec), maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
 	for _, p := range []*model.Placing{&spec.Placing, &task.Placing} {
 		for i := range p.Constraints {
 			r.constraints = append(r.constraints, r.compile(&p.Constraints[i]))
@@ -45,11 +48,12 @@ func compileRules(spec *model.JobSpec, task *model.Task) *Rules {
 		}
 		r.spreads = append(r.spreads, p.Spreads...)
 	}
-	if len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman && !r.byLoad {
-		return nil
-	}
+	r.plain = len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman && !r.byLoad
 	return r
 }
+
+// isPlain reports whether the rules have no constraints and no preferences. r may be nil.
+func (r *Rules) isPlain() bool { return r == nil || r.plain }
 
 func (r *Rules) compile(c *model.Constraint) *match.Rule {
 	rule, err := match.Compile(c)
@@ -70,6 +74,8 @@ const maxCompiled = 20_000
 type RuleBook struct {
 	mu       sync.Mutex
 	compiled map[ruleKey]compiledRules
+	// plain holds the rules that all plain tasks of one kind of job share, so that they also share the caches of a snapshot.
+	plain map[jobKind]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
 	// of a run, and their shards, come one after the other.
 	last        versionKey
@@ -96,7 +102,24 @@ type ruleKey struct {
 }
 
 // NewRuleBook returns a book without rules.
-func NewRuleBook() *RuleBook { return &RuleBook{compiled: map[ruleKey]compiledRules{}} }
+func NewRuleBook() *RuleBook {
+	return &RuleBook{compiled: map[ruleKey]compiledRules{}, plain: map[jobKind]*Rules{}}
+}
+
+// share returns the book's instance of plain rules, and other rules as they are.
+func (b *RuleBook) share(r *Rules) *Rules {
+	if !r.plain {
+		return r
+	}
+	if shared := b.plain[r.kind]; shared != nil {
+		return shared
+	}
+	if len(b.plain) >= maxCompiled {
+		clear(b.plain)
+	}
+	b.plain[r.kind] = r
+	return r
+}
 
 // Of returns the rules of a task in one version of its job. Tasks that ask nothing by
 // themselves share those of their job, and so what was found out about them.
@@ -127,13 +150,13 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 // compile makes the rules of a task, or finds those of its job.
 func (b *RuleBook) compile(key ruleKey, content *model.JobVersion, spec *model.JobSpec, t *model.Task) *Rules {
 	if asks(t) {
-		return compileRules(spec, t)
+		return b.share(compileRules(spec, t))
 	}
 	key.task = ""
 	if found, known := b.compiled[key]; known && found.from == content {
 		return found.rules
 	}
-	rules := compileRules(spec, t)
+	rules := b.share(compileRules(spec, t))
 	b.keep(key, compiledRules{content, rules})
 	return rules
 }

@@ -87,13 +87,14 @@ func (w *Watcher) wanted(v *fsm.View) map[watchKey]model.Trigger {
 	return wanted
 }
 
-// Watches reports whether a node watches the triggers of a job.
+// Watches reports whether a node watches the triggers of a job. For a worker, the caller must also check that it may run
+// the job ([fsm.View.MayRun]).
 func Watches(node *model.Node, rules *model.WatchRules) bool {
 	unmet := func(c model.Constraint) bool {
 		rule, err := match.Compile(&c)
 		return err != nil || !rule.Holds(node)
 	}
-	return (rules.Region == "" || rules.Region == node.Region) && !slices.ContainsFunc(rules.Constraints, unmet)
+	return !node.NoJobs && (rules.Region == "" || rules.Region == node.Region) && !slices.ContainsFunc(rules.Constraints, unmet)
 }
 
 // sighting is a state of a trigger that the log should have.

@@ -161,7 +161,7 @@ func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	}
 	machines := 0
 	for node := range v.Nodes() {
-		if node.Status != model.NodeLeft {
+		if node.Status != model.NodeLeft && !node.NoJobs {
 			machines++
 		}
 	}

@@ -149,10 +149,10 @@ func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Nod
 	return like
 }
 
-// inUse lists the nodes that are ready and in touch.
+// inUse lists the nodes that run jobs and are ready and reachable.
 func (l *Scaler) inUse(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
-		if n.Status == model.NodeReady && l.Health(n.ID) != model.HealthDown {
+		if n.Status == model.NodeReady && !n.NoJobs && l.Health(n.ID) != model.HealthDown {
 			nodes = append(nodes, n)
 		}
 	}
@@ -162,7 +162,7 @@ func (l *Scaler) inUse(v *fsm.View) (nodes []*model.Node) {
 // onStandby lists the nodes that could be put into use.
 func (l *Scaler) onStandby(v *fsm.View) (nodes []*model.Node) {
 	for n := range v.Nodes() {
-		if n.Status == model.NodeStandby && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
+		if n.Status == model.NodeStandby && !n.NoJobs && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
 			nodes = append(nodes, n)
 		}
 	}

@@ -129,7 +129,7 @@ func (l *Scaler) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 			if len(open) == 0 {
 				break
 			}
-			if n.JoinedAt < e.At || counted[n.ID] {
+			if n.JoinedAt < e.At || n.NoJobs || counted[n.ID] {
 				continue
 			}
 			to := e.Steps[open[0]]

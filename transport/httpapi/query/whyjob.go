@@ -257,6 +257,9 @@ func (e *explanation) watched() {
 	for _, t := range w.Rules.Triggers {
 		var nodes, due []string
 		for _, m := range w.Marks {
+			if n := e.Node(m.Node); n != nil && (n.Removed() || !n.Accepts(w.Namespace)) {
+				continue
+			}
 			if m.Trigger == t.String() && m.Seen == model.SeenNothing {
 				nodes = append(nodes, e.NodeName(m.Node)+" (no matching file)")
 			} else if m.Trigger == t.String() && m.Seen != "" {

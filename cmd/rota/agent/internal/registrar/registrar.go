@@ -53,6 +53,7 @@ func (r *Registrar) See(n model.Node) {
 		n.Key = "" // older programs would drop it
 	}
 	n.Podman = n.Podman && v.Settings().Supports(model.FeatureContainers) // likewise
+	n.NoJobs = n.NoJobs && v.Settings().Supports(model.FeatureWorkers)
 	if known := v.Node(n.ID); known != nil && sameNode(known, &n) || v.Settings().CheckName(n.Name) != nil {
 		return
 	}
@@ -74,7 +75,7 @@ func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
 		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
-		a.Worker == b.Worker && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
+		a.Worker == b.Worker && a.NoJobs == b.NoJobs && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
 }
 
 // Run registers until ctx ends. It proposes different nodes concurrently, so that they share log entries.
