@@ -25,7 +25,7 @@ type Cluster struct {
 	uses     map[ruleKey]model.Use
 	last     lookedUp
 	regions  map[string]bool
-	rankings map[requestClass]*ranking
+	rankings map[requestClass]*classRankings
 	// quarantined caches quarantinedNodes.
 	quarantined map[*model.Quarantine]map[string]bool
 	// taken lists a node each time that work is placed on it or its room is reserved.

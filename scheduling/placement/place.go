@@ -93,8 +93,8 @@ func (c *Cluster) choose(r *Request) (best choice, fits int) {
 	if r.Only != "" {
 		return c.bestOf(may.only(c.byID[r.Only]), r)
 	}
-	if k := c.rankingFor(may, r); k != nil {
-		return k.best(c, r)
+	if groups := c.rankingsFor(may, r); groups != nil {
+		return c.bestRanked(groups, r)
 	}
 	return c.bestOf(may, r)
 }

@@ -75,9 +75,10 @@ func BenchmarkPlace(b *testing.B) {
 			s.Tasks[i].MaxPerNode = 1000
 		}
 	}
+	zones := func(s *model.JobSpec) { s.Spreads = []model.Spread{{Attribute: "zone"}} }
 	for _, nodes := range []int{5, 50, 200, 2000} {
 		for _, shards := range []int{1_000, 10_000} {
-			for name, change := range map[string]func(*model.JobSpec){"plain": nil, "rules": rules} {
+			for name, change := range map[string]func(*model.JobSpec){"plain": nil, "rules": rules, "zones": zones} {
 				b.Run(fmt.Sprintf("nodes=%d/shards=%d/%s", nodes, shards, name), func(b *testing.B) {
 					if shards > nodes*1000 {
 						b.Skip("more than fit")

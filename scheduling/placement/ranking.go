@@ -1,10 +1,16 @@
 package placement
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"encoding/binary"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 const (
 	// minRanked is the number of eligible nodes from which a ranking is cheaper than rating them all for each request.
 	minRanked = 32
+	// minGroupSize is the least average number of nodes in the rankings of one class.
+	minGroupSize = 8
 	// maxRankings bounds the classes that a snapshot remembers. Beyond it, the snapshot forgets them all.
 	maxRankings = 64
 )
@@ -23,8 +29,16 @@ type requestClass struct {
 	line model.Time
 }
 
-// ranking is a tournament among the eligible nodes for one class of requests. Placing work changes the rating of one
-// node, so the next best node is found in logarithmic time. The result is always that of Cluster.bestOf.
+// classRankings holds the rankings of one class of requests. Without spreads there is one. With spreads there is one
+// for each combination of attribute values, because a placement changes the spread score of all those nodes alike.
+type classRankings struct {
+	// requests counts the requests of the class so far.
+	requests int
+	groups   []*ranking
+}
+
+// ranking is a tournament among nodes that have the same spread score, which its ratings leave out. Placing work
+// changes the rating of one node, so the next best node is found in logarithmic time.
 type ranking struct {
 	may *eligible
 	// tree has the rating of node i at len(may.nodes)+i. Position p holds the better of 2p and 2p+1, so the best is at 1.
@@ -36,10 +50,10 @@ type ranking struct {
 	preferred [2]*candidate
 }
 
-// rankingFor returns the ranking for a request, or nil if each node has to be rated. The first request of a class gets
-// none, because it is often the only one. Spreads have none, because one placement changes the scores of many nodes.
-func (c *Cluster) rankingFor(may *eligible, r *Request) *ranking {
-	if len(may.nodes) < minRanked || len(r.Among) > 0 || r.Rules != nil && len(r.Rules.spreads) > 0 {
+// rankingsFor returns the rankings for a request, or nil if each node has to be rated. The first request of a class
+// gets none, because it is often the only one.
+func (c *Cluster) rankingsFor(may *eligible, r *Request) []*ranking {
+	if len(may.nodes) < minRanked || len(r.Among) > 0 {
 		return nil
 	}
 	class := requestClass{rules: r.Rules, namespace: r.Job.Namespace, weight: r.Weight, start: r.Start, quarantine: c.quarantineOf(r)}
@@ -49,14 +63,58 @@ func (c *Cluster) rankingFor(may *eligible, r *Request) *ranking {
 	if c.reservations {
 		class.line = r.Line
 	}
-	if k := c.rankings[class]; k != nil {
-		return k
+	k := c.rankings[class]
+	if k == nil {
+		if c.rankings == nil || len(c.rankings) == maxRankings {
+			c.rankings = map[requestClass]*classRankings{}
+		}
+		k = &classRankings{}
+		c.rankings[class] = k
 	}
-	if c.rankings == nil || len(c.rankings) == maxRankings {
-		c.rankings = map[requestClass]*ranking{}
+	if k.requests++; k.requests == 2 {
+		k.groups = c.groupBySpreads(may, r)
 	}
-	c.rankings[class] = &ranking{may: may}
-	return nil
+	return k.groups
+}
+
+// groupBySpreads divides the nodes by the values of the attributes that a request is spread over. It returns nil if
+// the groups are too small to save any work, as for a spread over the names of nodes.
+func (c *Cluster) groupBySpreads(may *eligible, r *Request) (groups []*ranking) {
+	if r.Rules == nil || len(r.Rules.spreads) == 0 {
+		return []*ranking{{may: may}}
+	}
+	byValues, spreads := map[string]*eligible{}, c.spreadLoads(r)
+	for i, n := range may.nodes {
+		var values []byte
+		for s := range spreads {
+			values = binary.AppendVarint(values, int64(spreads[s].values[n.place]))
+		}
+		group := byValues[string(values)]
+		if group == nil {
+			if len(groups) == len(may.nodes)/minGroupSize {
+				return nil
+			}
+			group = &eligible{}
+			byValues[string(values)], groups = group, append(groups, &ranking{may: group})
+		}
+		group.nodes, group.points, group.distance = append(group.nodes, n), append(group.points, may.points[i]), append(group.distance, may.distance[i])
+	}
+	return groups
+}
+
+// bestRanked returns what bestOf would return for all nodes of the rankings.
+func (c *Cluster) bestRanked(groups []*ranking, r *Request) (best choice, fits int) {
+	for _, k := range groups {
+		one, passed := k.best(c, r)
+		if passed == 0 {
+			continue
+		}
+		fits += passed
+		if one.score += spread.score(c, one.node, r); best.node == nil || compare(&one, &best, r) > 0 {
+			best = one
+		}
+	}
+	return best, fits
 }
 
 // best brings the ranking up to date for a request, and returns its best node and how many nodes pass the filters.
@@ -106,6 +164,7 @@ func (k *ranking) rate(c *Cluster, i int, r *Request) {
 		k.fits--
 	}
 	if *leaf = c.rate(k.may, i, r); leaf.node != nil {
+		leaf.score -= spread.score(c, leaf.node, r)
 		k.fits++
 	}
 }

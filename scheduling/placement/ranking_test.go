@@ -17,6 +17,7 @@ func variedCluster(random *rand.Rand) *Cluster {
 		n := &model.Node{
 			ID: fmt.Sprintf("n%03d", i), Capacity: 1 + random.IntN(12), Region: fmt.Sprint("r", random.IntN(2)), Zone: fmt.Sprint("z", random.IntN(4)),
 		}
+		n.Name = n.ID
 		if random.IntN(100) == 0 {
 			n.Fault, c.faults = &model.NodeFault{}, true
 		}
@@ -34,6 +35,8 @@ func TestARankingChoosesLikeAFullScan(t *testing.T) {
 		compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Constraints: []model.Constraint{zone}}}),
 		compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Affinities: []model.Affinity{{Constraint: zone}}}}),
 		compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Spreads: []model.Spread{{Attribute: "zone"}}}}),
+		compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Spreads: []model.Spread{{Attribute: "zone"}, {Attribute: "region"}}}}),
+		compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Spreads: []model.Spread{{Attribute: "name"}}}}),
 	}
 	for seed := range uint64(40) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -68,20 +71,27 @@ func TestPlacingRatesEachNodeAFewTimes(t *testing.T) {
 	rated, filters := 0, usualFilters
 	defer func() { usualFilters = filters }()
 	usualFilters = append([]filter{{pass: func(*Cluster, *candidate, *Request) bool { rated++; return true }}}, filters...)
-	for _, bound := range []bool{false, true} {
+	byZone := compileRules(&model.JobSpec{}, &model.Task{Placing: model.Placing{Spreads: []model.Spread{{Attribute: "zone"}}}})
+	for _, kind := range []string{"plain", "bound", "spread"} {
 		c := farm(slices.Repeat([]int{10}, nodes)...)
+		for i, n := range c.nodes {
+			n.node.Zone = fmt.Sprint("z", i%3)
+		}
 		rated = 0
 		for _, n := range c.nodes {
 			r := &Request{Weight: 1, Start: noon}
-			if bound {
+			switch kind {
+			case "bound":
 				r.Only = n.node.ID
+			case "spread":
+				r.Rules = byZone
 			}
 			if c.Place(r) == nil {
 				t.Fatal("no place")
 			}
 		}
 		if rated > 4*nodes {
-			t.Errorf("bound: %v: %d ratings for %d shards on as many nodes", bound, rated, nodes)
+			t.Errorf("%s: %d ratings for %d shards on as many nodes", kind, rated, nodes)
 		}
 	}
 }
