@@ -32,7 +32,7 @@ func (w *world) addWorkers(count int) (ids []string) {
 	for i := range count {
 		id := fmt.Sprintf("w%04d", i)
 		ids = append(ids, id)
-		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Worker: true}})
+		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Worker: true, Format: model.Format}})
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: spec.Key()})
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
 		w.report(id, fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
