@@ -72,9 +72,9 @@ type Revocation struct {
 }
 
 // RegisteredAt returns a log index at which the given incarnation of the node is registered and may get a lease. It
-// returns 0 if the node has to register first, or is nil.
+// returns 0 if the node has to register first, was removed, or is nil.
 func (n *Node) RegisteredAt(incarnation uint64) uint64 {
-	if n == nil || n.Incarnation != incarnation || n.Revoked != nil {
+	if n == nil || n.Incarnation != incarnation || n.Revoked != nil || n.Removed() {
 		return 0
 	}
 	return n.ModifyIndex

@@ -78,3 +78,15 @@ func TestRevokingJoinTokenCountsItsWorkers(t *testing.T) {
 		t.Errorf("got %+v, want a revoked token with 2 workers", got)
 	}
 }
+
+func TestRemoveWorkerThatIsInContact(t *testing.T) {
+	w, _ := secured(t)
+	w.token(joinToken())
+	w.enroll("w1")
+	for range 2 {
+		if got := answer[api.Node](t, w.as("admin", "POST", "/v1/nodes/w1/remove", api.RemoveNode{}), 200); got.Status != model.NodeLeft {
+			t.Errorf("the worker is %s", got.Status)
+		}
+	}
+	wantError(t, w.as("admin", "PUT", "/v1/nodes/w1/status", api.NodeStatus{Status: model.NodeReady}), 409, api.CodeConflict, "worker w1 was removed")
+}

@@ -9,17 +9,21 @@ import (
 func (a *app) nodeRemoveCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "remove NODE",
-		Short: "Take a node out of the cluster whose machine is gone for good",
+		Short: "Remove a server that is gone for good, or revoke a worker's access",
 		Long: `Take a node out of the cluster whose machine is gone for good: it loses its vote within
 seconds and is listed as left. What it may still run is started elsewhere once its own
 supervisor must have ended it: 40.5 s after its last contact, or later if the task has a
 longer stop_after. If the machine is off, "rota node confirm-dead NODE" spares the wait.
 A task with on_node_loss = "wait" is not started elsewhere until you run that command.
 
-A node that is in contact is refused: empty it with "rota node drain NODE --wait", stop
+A server that is in contact is refused: empty it with "rota node drain NODE --wait", stop
 its agent, then remove it. So is one without which the live voters would be no majority.
 To remove a node twice changes nothing. If its machine comes back with its disk, it
-joins again by itself.`,
+joins again by itself.
+
+A worker is removed at once, even if it is in contact: it loses its access, and its supervisor
+stops its jobs. To let them finish, drain it first. It can join again only with an empty data
+directory and a valid join token, so also revoke the token if you no longer trust the machine.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: whoami()})

@@ -54,7 +54,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if node.Status == model.NodeLeft && a.Cluster.Gossip()[node.ID] != model.GossipAlive {
+	if node.Status == model.NodeLeft && !node.Worker && a.Cluster.Gossip()[node.ID] != model.GossipAlive { // Apply refuses a removed worker
 		return fmt.Errorf("%w: node %s has left the cluster and is not in contact, so it stays as it is: "+
 			"start the agent on its machine, and it joins again by itself", model.ErrConflict, node.Name)
 	}

@@ -29,13 +29,17 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	}
 	index := uint64(0)
 	if node.Status != model.NodeLeft {
-		c := a.Lookup.NodeStates(r.Context())
-		if err := c.MayRemove(node); err != nil {
-			return err
+		command := &fsm.SetNodeStatus{At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, decode.DefaultBy)}
+		// Removing a worker revokes its access, so the worker must not be able to prevent it by staying in contact or
+		// by registering again.
+		if !node.Worker {
+			states := a.Lookup.NodeStates(r.Context())
+			if err := states.MayRemove(node); err != nil {
+				return err
+			}
+			command.Seen = node.ModifyIndex
 		}
-		if _, index, err = a.Propose(r, model.OpSetNodeStatus, &fsm.SetNodeStatus{
-			At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, decode.DefaultBy), Seen: node.ModifyIndex,
-		}); err != nil {
+		if _, index, err = a.Propose(r, model.OpSetNodeStatus, command); err != nil {
 			return err
 		}
 		a.awaitVoteless(r.Context(), node.ID)
