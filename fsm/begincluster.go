@@ -6,10 +6,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// BeginCluster makes the state one of a new cluster, of which only one node is a member: all jobs,
-// runs and history stay, the other nodes are marked as left, and what they held is lost: the caller
-// has made sure that none of it runs any more. It is for the store of a node that does not run;
-// what is in the log already must have been applied.
+// BeginCluster makes the state one of a new cluster, whose only server is the given node. All jobs, runs and history
+// stay. The other servers are marked as left, while workers keep their enrollment. The attempts of all other nodes,
+// including workers, are marked as lost: the caller has made sure that none of them still runs. The node's agent must
+// be stopped, and the whole log must have been applied.
 //
 // The lost nodes may have applied entries that this one never had. So the index leaves room for
 // them, as after a restore: no fence and no ID of a run that they gave comes again.
@@ -34,7 +34,7 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 			lost.Items = append(lost.Items, s.Ref())
 		}
 		_, _ = applyDisplaceShards(c, &lost) // what it refuses has ended with something before it
-		if n.Status != model.NodeLeft {
+		if n.Status != model.NodeLeft && !n.Worker {
 			retireNode(c, n, at)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling"
 )
 
@@ -51,7 +52,8 @@ it prints to this one with --survivor.
   rota recover --data-dir /var/lib/rota --lost n2 --lost n3 --yes
 
 Jobs, runs and history stay. The other survivors join the new cluster as new nodes, once
-"rota recover --start-over --yes" has put their old state aside.
+"rota recover --start-over --yes" has put their old state aside. Workers stay enrolled and
+reconnect. The command waits until their jobs must have stopped, as it does for servers.
 
 It is refused while a leader is known or a majority is there, once another node has been
 recovered, and on a data dir that is in use, damaged, or written by a newer version. --force
@@ -81,7 +83,7 @@ some of its nodes ran an old version.`,
 	f.StringArrayVar(&r.lost, "lost", nil, "`NODE` that is gone for good, with its disk; repeatable")
 	f.BoolVar(&r.yes, "yes", false, "do it")
 	f.BoolVar(&r.force, "force", false, "recover here although another survivor has more")
-	f.BoolVar(&r.othersOff, "others-are-off", false, "do not wait: no job of the old cluster runs on any other machine")
+	f.BoolVar(&r.othersOff, "others-are-off", false, "do not wait: no job of the old cluster runs on any other server or worker")
 	f.BoolVar(&r.startOver, "start-over", false, "instead, put the state of this survivor aside, so that it joins the new cluster as a new node")
 	return cmd
 }
@@ -140,10 +142,10 @@ func (r *recovery) decide(ctx context.Context, n *stoppedNode, began time.Time) 
 	if err != nil {
 		return err
 	}
-	return r.done(who, cluster)
+	return r.done(who, cluster, countWorkers(n.store.Read()))
 }
 
-// awaitFence waits until every node of the old cluster has ended what it ran. One that is merely
+// awaitFence waits until every server and worker of the old cluster has stopped its jobs. A node that is merely
 // cut off may hold work of which this node's log knows nothing, so that the new cluster could not
 // wait for it as rule 19 has it do for work that it knows of.
 func (r *recovery) awaitFence(ctx context.Context, n *stoppedNode, began time.Time) error {
@@ -194,7 +196,17 @@ func (r *recovery) putAside(n *stoppedNode, who *roster) error {
 		"The old state is in "+kept+"; remove it once nobody wants to look into it.\nStart the agent, with --join of a node of the new cluster: it joins as a new node.")
 }
 
-func (r *recovery) done(who *roster, cluster string) error {
+// countWorkers returns the number of workers that have access to the cluster.
+func countWorkers(v *fsm.View) (count int) {
+	for n := range v.Nodes() {
+		if n.Worker && !n.Removed() {
+			count++
+		}
+	}
+	return count
+}
+
+func (r *recovery) done(who *roster, cluster string, workers int) error {
 	var rest []string
 	for _, e := range who.Servers {
 		if e.there() && e.Here != hereSelf {
@@ -204,6 +216,10 @@ func (r *recovery) done(who *roster, cluster string) error {
 	text := "This node is a cluster of its own now, " + cluster + ". Start its agent: jobs fire again.\n"
 	if len(rest) > 0 {
 		text += "On each other survivor (" + strings.Join(rest, ", ") + ") stop the agent, run \"rota recover --data-dir DIR --start-over --yes\", and start it again: it joins as a new node.\n"
+	}
+	if workers > 0 {
+		text += fmt.Sprintf("The workers (%d) stay enrolled and reconnect. The latest changes may be missing, so check \"rota nodes\" and \"rota token list\", "+
+			"and repeat any recent removal of a worker or revocation of a token.\n", workers)
 	}
 	text += "Never start a lost machine again with its old disk: a majority of them would go on as the old cluster, and run all jobs too."
 	return r.say(map[string]any{"changed": true, "cluster": cluster, "start_over": rest}, text)
