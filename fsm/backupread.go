@@ -35,15 +35,17 @@ type BackupInfo struct {
 	Size      int64  `json:"size"`
 	StateSize int64  `json:"state_size"`
 	Checksum  string `json:"sha256"`
-	// Nodes are the names of those that were members.
-	Nodes         []string `json:"nodes"`
-	Jobs          int      `json:"jobs"`
-	Paused        int      `json:"paused"`
-	Pools         int      `json:"pools"`
-	Runs          int      `json:"runs"`
-	ActiveRuns    int      `json:"active_runs"`
-	Fires         int      `json:"fires"`
-	Notifications int      `json:"notifications"`
+	// Nodes are the names of the servers that were members.
+	Nodes []string `json:"nodes"`
+	// Workers is the number of workers that were members.
+	Workers       int `json:"workers,omitempty"`
+	Jobs          int `json:"jobs"`
+	Paused        int `json:"paused"`
+	Pools         int `json:"pools"`
+	Runs          int `json:"runs"`
+	ActiveRuns    int `json:"active_runs"`
+	Fires         int `json:"fires"`
+	Notifications int `json:"notifications"`
 	// Settings is the row of the cluster that it is of.
 	Settings model.Settings `json:"settings"`
 }
@@ -69,7 +71,11 @@ func (i *BackupInfo) count(obj any) {
 	case *model.Settings:
 		i.Settings = *row
 	case *model.Node:
-		if row.Status != model.NodeLeft {
+		switch {
+		case row.Status == model.NodeLeft:
+		case row.Worker:
+			i.Workers++
+		default:
 			i.Nodes = append(i.Nodes, row.Name)
 		}
 	case *model.Job:

@@ -151,6 +151,9 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	add("made", "%s (%s)", info.CreatedAt.Time().Format(time.RFC3339), render.When(info.CreatedAt, now))
 	add("by", "%s, rota %s", info.Node, info.RotaVersion)
 	add("cluster of", "%s", strings.Join(info.Nodes, ", "))
+	if info.Workers > 0 {
+		add("workers", "%d", info.Workers)
+	}
 	add("jobs", "%d, %d paused", info.Jobs, info.Paused)
 	add("runs", "%d, %d active", info.Runs, info.ActiveRuns)
 	add("fires", "%d", info.Fires)

@@ -49,7 +49,10 @@ and its hold. Holds are shown only while the leader runs a version that supports
 
 When every node announces a newer format, the leader writes a backup and raises the format.
 From then on the previous version no longer starts. To try a version first, run
-"rota upgrade hold" on every node before you install it.`,
+"rota upgrade hold" on every node before you install it.
+
+Workers are not listed, because the log format does not wait for them. A worker gets no job
+that uses a feature which its version lacks. "rota nodes" shows the versions of workers.`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			settings, err := client.Settings(cmd.Context(), api.Read{})
@@ -71,7 +74,7 @@ From then on the previous version no longer starts. To try a version first, run
 func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 	status := &upgradeStatus{Format: format, Nodes: []upgradeNode{}}
 	for _, n := range nodes {
-		if n.Status == model.NodeLeft {
+		if n.Status == model.NodeLeft || n.Worker {
 			continue
 		}
 		row := upgradeNode{Name: n.Name, Version: n.Version, Format: n.Format}

@@ -47,7 +47,7 @@ func (a *API) security(ctx context.Context) api.Security {
 	v := a.Store.Read()
 	settings := v.Settings()
 	s := api.Security{Secured: settings.Secured || a.Guard.Access.Required(), Pin: settings.Pin, Nodes: []api.NodeKey{}, Callers: []api.Caller{}}
-	for n := range v.Nodes() {
+	for n := range v.Servers() { // workers have no key file
 		if n.Status != model.NodeLeft {
 			s.Nodes = append(s.Nodes, api.NodeKey{Name: n.Name, Key: n.Key, Status: n.Status})
 		}
