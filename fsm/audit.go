@@ -30,6 +30,8 @@ const (
 	auditJobs
 	// auditRuns has the requests to start, stop and repeat runs.
 	auditRuns
+	// auditWorkers has the enrollments of workers, which any holder of a join token can cause.
+	auditWorkers
 	auditClasses
 )
 

@@ -19,6 +19,8 @@ func classOf(row *model.AuditRow) auditClass {
 	switch {
 	case slices.Contains(runCommands, row.Command):
 		return auditRuns
+	case row.Command == registerWorkerName:
+		return auditWorkers
 	case row.Namespaces == "" || row.Command == "put_quota" || row.Command == "delete_quota":
 		return auditCluster
 	}

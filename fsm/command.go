@@ -129,7 +129,7 @@ var dispatch = makeDispatch(
 	def(model.OpPutQuota, "put_quota", applyPutQuota),
 	def(model.OpDeleteQuota, "delete_quota", applyDeleteQuota),
 	def(model.OpNoteTokenUse, "note_token_use", applyNoteTokenUse),
-	def(model.OpRegisterWorker, "register_worker", applyRegisterWorker),
+	def(model.OpRegisterWorker, registerWorkerName, applyRegisterWorker),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -384,6 +384,9 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 	if v.index%7 == 0 {
 		return a.changeQuota(v, id)
 	}
+	if v.index%6 == 2 && v.index%4 == 0 {
+		return a.enrollWorker(v, id)
+	}
 	if a.rng.IntN(3) == 0 {
 		return model.OpDeleteToken, DeleteToken{a.now, "author", name}
 	}
@@ -392,6 +395,15 @@ func (a *author) changeToken(v *View) (model.Opcode, any) {
 		t.Namespaces = []string{model.AllNamespaces, model.DefaultNamespace}[a.rng.IntN(2):]
 	}
 	return model.OpPutToken, PutToken{a.now, t}
+}
+
+// enrollWorker makes a join token, or registers a worker with it.
+func (a *author) enrollWorker(v *View, id string) (model.Opcode, any) {
+	token := newToken("farm", model.RoleWorker, "web")
+	if v.Token(token.ID) == nil && v.index%24 == 8 {
+		return model.OpPutToken, PutToken{a.now, token}
+	}
+	return model.OpRegisterWorker, RegisterWorker{At: a.now, ID: "worker-" + id, Token: token.ID, Worker: workerNamed("worker", 1+v.index%5)}
 }
 
 // changeQuota sets or deletes the quota of the default namespace, or notes the use of a token.

@@ -426,6 +426,7 @@ func clusterCases() []scaleCase {
 		{op: model.OpNoteTokenUse, name: "full", state: fullTables, command: func(s *scaledLab) any {
 			return NoteTokenUse{At: later, IDs: listOf(s.of(MaxTokenUses), func(i int) string { return scaleToken(i).ID })}
 		}},
+		{op: model.OpRegisterWorker, name: "full", state: fullTables.then(func(s *scaledLab) { s.joinToken("farm") }), command: fixed(enrollment(later, "w", "farm"))},
 		{op: model.OpPutQuota, name: "waiting runs", state: waitingRuns, command: fixed(PutQuota{later, model.DefaultNamespace, model.QuotaLimits{MaxWeight: new(1)}})},
 		{op: model.OpDeleteQuota, name: "one", state: noJobs.then(func(s *scaledLab) { s.quota(model.QuotaLimits{MaxJobs: new(1)}) }), command: fixed(DeleteQuota{model.DefaultNamespace})},
 		{op: model.OpDeleteToken, name: "full", state: fullTables, command: fixed(DeleteToken{At: later, Name: numberedName("t", 0)})},

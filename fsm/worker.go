@@ -17,6 +17,9 @@ type RegisterWorker struct {
 	Token string `codec:"t,omitempty"`
 }
 
+// registerWorkerName is the name of the command, which also identifies enrollments in the audit.
+const registerWorkerName = "register_worker"
+
 func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 	d := &cmd.Worker
 	if err := cmp.Or(d.Validate(), c.checkName(d.Name)); err != nil {
@@ -27,7 +30,8 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 		Version: d.Version, Format: d.Format, Limits: d.Limits, Isolation: d.Isolation, Podman: d.Podman,
 	}
 	var enrollment model.Enrollment
-	if old := c.Node(cmd.ID); old != nil {
+	old := c.Node(cmd.ID)
+	if old != nil {
 		if err := CheckReturningWorker(old, d); err != nil {
 			return nil, err
 		}
@@ -44,7 +48,22 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 	if err := checkWorkerName(c, &n); err != nil {
 		return nil, err
 	}
-	return applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n})
+	if _, err := applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n}); err != nil {
+		return nil, err
+	}
+	if old == nil {
+		auditEnrollment(c, &n, cmd.At)
+	}
+	return nil, nil
+}
+
+// auditEnrollment records a new worker in the audit, as a change that its join token has made.
+func auditEnrollment(c *change, n *model.Node, at model.Time) {
+	actor := model.Actor{Kind: model.ActorToken, Name: n.Enrollment.Token, At: at}
+	if c.actor != nil {
+		actor.Address = c.actor.Address
+	}
+	c.addAudit(&model.AuditRow{Index: c.index, Actor: actor, Command: registerWorkerName, Subject: "worker " + n.Name})
 }
 
 // CheckReturningWorker returns an error that wraps [model.ErrConflict] if a worker can never register under the

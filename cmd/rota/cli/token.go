@@ -226,8 +226,8 @@ func (a *app) auditCommand() *cobra.Command {
 		Use:   "audit",
 		Short: "List who has changed what, newest first",
 		Long: `Lists the changes that people and their programs have made, newest first. The cluster keeps
-the last 10,000 of each kind: changes to the cluster, changes to jobs, and requests for runs. The
-scheduler's own actions are not listed.
+the last 10,000 of each kind: changes to the cluster, changes to jobs, requests for runs, and
+enrollments of workers. The scheduler's own actions are not listed.
 
 A name that is marked as claimed is what the caller said of itself: it had the key file, or nothing
 at all.`,
