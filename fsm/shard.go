@@ -68,7 +68,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if !hasRoomFor(c, old) {
 		return model.ErrStale // other work took the room since the plan was made
 	}
-	if node == nil || node.Status != model.NodeReady || node.Incarnation != p.Incarnation || !c.MayRun(node, old.JobKey(), old.Version) {
+	if !takesShard(c, node, p.Incarnation, old) {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
@@ -89,6 +89,11 @@ func arm(c *change, p *Placement, at model.Time) error {
 	}
 	c.putShard(&s)
 	return nil
+}
+
+// takesShard reports whether a node is ready in the given incarnation and may run the shard's job. n may be nil.
+func takesShard(c *change, n *model.Node, incarnation uint64, s *model.Shard) bool {
+	return n != nil && n.Status == model.NodeReady && n.Incarnation == incarnation && c.MayRun(n, s.JobKey(), s.Version)
 }
 
 // hasRoomFor reports whether the pools and the quota of a pending shard have room for it.

@@ -62,7 +62,8 @@ and labels from the token. Workers require a secured cluster.`,
 	flags := cmd.Flags()
 	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(tokenRoles(), ", "))
 	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
-	flags.StringArrayVar(&t.Namespaces, "namespace", nil, "`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, that of the job")
+	flags.StringArrayVar(&t.Namespaces, "namespace", nil,
+		"`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, that of the job")
 	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
 	flags.BoolVar(&t.Isolated, "isolated", false, "let the token read only its own namespaces")
 	flags.IntVar(&t.Rate, "rate", 0, "accept at most `N` requests per second with this token on each node (default: the cluster's token-rate)")
