@@ -15,6 +15,8 @@ type RegisterWorker struct {
 	Worker model.WorkerDescription `codec:"w"`
 	// Token is the ID of a join token. It is ignored for a worker that is already enrolled.
 	Token string `codec:"t,omitempty"`
+	// Replaces is the registered host, if the worker has another. The proposer has checked that it has no lease (rule W8).
+	Replaces string `codec:"r,omitempty"`
 }
 
 // registerWorkerName is the name of the command, which also identifies enrollments in the audit.
@@ -34,6 +36,9 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 	if old != nil {
 		if err := CheckReturningWorker(old, d); err != nil {
 			return nil, err
+		}
+		if host := old.Enrollment.Host; host != d.Host && (host != cmd.Replaces || c.HoldsAny(old.ID)) {
+			return nil, fmt.Errorf("%w: another host of worker %s may still be running", model.ErrStale, old.Name)
 		}
 		enrollment, n.Region, n.Zone, n.Labels = *old.Enrollment, old.Region, old.Zone, old.Labels
 	} else {

@@ -7,18 +7,24 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+// Source has the functions that a feed needs besides the state.
+type Source struct {
+	OpenSecret OpenSecret
+	// Watches reports whether a node watches the triggers of a job.
+	Watches func(*model.Node, *model.Watch) bool
+}
+
 // Feed computes the updates of one worker's slice. It belongs to one goroutine at a time.
 type Feed struct {
-	node       string
-	openSecret OpenSecret
+	node    string
+	source  Source
+	watched watchedJobs
 	// sent is the slice after the latest update; nil before the first.
 	sent map[Key]*fedRow
 }
 
 // NewFeed returns a feed whose first update is the whole slice.
-func NewFeed(node string, openSecret OpenSecret) *Feed {
-	return &Feed{node: node, openSecret: openSecret}
-}
+func NewFeed(node string, source Source) *Feed { return &Feed{node: node, source: source} }
 
 // fedRow is a row of a slice on the server. It never changes.
 type fedRow struct {
@@ -35,13 +41,20 @@ type sources [3]any
 
 // Cache lets the feeds of several workers share the rows that they have in common, such as the run of a task with a
 // shard on every node. Use a new Cache for each state.
-type Cache map[Key]*fedRow
+type Cache struct {
+	rows    map[Key]*fedRow
+	watches []*model.Watch
+}
 
 // Next returns the update from the previous state to that of v. It reads every row that the slice depends on, so a
 // watching view notices each later change.
-func (f *Feed) Next(v *fsm.View, cache Cache) Update {
-	b := builder{view: fullView{v, f.node, f.openSecret}, sent: f.sent, cache: cache, rows: make(map[Key]*fedRow, len(f.sent))}
+func (f *Feed) Next(v *fsm.View, cache *Cache) Update {
+	if cache.rows == nil {
+		cache.rows = map[Key]*fedRow{}
+	}
+	b := builder{view: fullView{v, f.node, f.source.OpenSecret}, sent: f.sent, cache: cache, rows: make(map[Key]*fedRow, len(f.sent))}
 	b.build()
+	b.addTriggers(b.view.Self(), &f.watched, f.source.Watches)
 	update := Update{Index: v.Index(), Whole: f.sent == nil}
 	for key, row := range b.rows {
 		if old := f.sent[key]; old == nil || !bytes.Equal(old.data, row.data) {
@@ -61,7 +74,7 @@ func (f *Feed) Next(v *fsm.View, cache Cache) Update {
 type builder struct {
 	view       fullView
 	sent, rows map[Key]*fedRow
-	cache      Cache
+	cache      *Cache
 }
 
 func (b *builder) build() {
@@ -121,8 +134,8 @@ func (b *builder) addHeld(s *model.Shard) {
 // add adds the row with the given key. It calls value only if no row from the same sources is known. A nil value means
 // that the state has no such row.
 func add[T any](b *builder, key Key, from sources, value func() *T) *fedRow {
-	shared := key.Kind != kindSelf && key.Kind != kindShard && key.Kind != kindShare
-	for _, row := range []*fedRow{b.rows[key], b.sent[key], b.cache[key]} {
+	shared := key.Kind != kindSelf && key.Kind != kindShard && key.Kind != kindShare && key.Kind != kindTrigger
+	for _, row := range []*fedRow{b.rows[key], b.sent[key], b.cache.rows[key]} {
 		if row != nil && row.sources == from {
 			b.rows[key] = row
 			return row
@@ -135,8 +148,8 @@ func add[T any](b *builder, key Key, from sources, value func() *T) *fedRow {
 			row.definition, row.references = d, referencesOf(d)
 		}
 	}
-	if b.rows[key] = row; shared && b.cache != nil {
-		b.cache[key] = row
+	if b.rows[key] = row; shared {
+		b.cache.rows[key] = row
 	}
 	return row
 }

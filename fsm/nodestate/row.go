@@ -21,6 +21,7 @@ const (
 	kindDefinition Kind = 8  // job, task, version
 	kindOutput     Kind = 9  // run, task
 	kindSecret     Kind = 10 // namespace, name
+	kindTrigger    Kind = 11 // namespace, job
 )
 
 // newValue makes an empty value for each kind of row.
@@ -35,6 +36,7 @@ var newValue = map[Kind]func() any{
 	kindDefinition: func() any { return new(Definition) },
 	kindOutput:     func() any { return new(Value) },
 	kindSecret:     func() any { return new(Value) },
+	kindTrigger:    func() any { return new(triggerRow) },
 }
 
 // Key identifies a row of a slice.

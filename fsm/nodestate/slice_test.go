@@ -19,6 +19,8 @@ const (
 
 func openSecret(_ *fsm.View, _, name string) (string, error) { return "value-of-" + name, nil }
 
+var source = Source{OpenSecret: openSecret, Watches: func(_ *model.Node, w *model.Watch) bool { return w.Job == "watched" }}
+
 func armPending(state *fsmtest.State, nodes ...string) {
 	arm := fsm.ArmShards{At: now}
 	for i, s := range slices.Collect(state.Store.Read().Pending()) {
@@ -56,7 +58,7 @@ func install(t *testing.T, s *Slice, u Update) {
 }
 
 func TestAnUpdateWithoutAnyOneRowIsRefused(t *testing.T) {
-	whole := NewFeed(worker, openSecret).Next(blockedRun(t, nil).Store.Read(), nil)
+	whole := NewFeed(worker, source).Next(blockedRun(t, nil).Store.Read(), new(Cache))
 	if !slices.ContainsFunc(whole.Put, func(r Row) bool { return r.Key.Kind == kindBlocker }) {
 		t.Fatalf("the update has no blocker: %+v", whole)
 	}
@@ -77,9 +79,9 @@ func TestAnUpdateWithoutAnyOneRowIsRefused(t *testing.T) {
 
 func TestAnOlderUpdateIsRefused(t *testing.T) {
 	state, s := blockedRun(t, nil), NewSlice(worker)
-	older := NewFeed(worker, openSecret).Next(state.Store.Read(), nil)
+	older := NewFeed(worker, source).Next(state.Store.Read(), new(Cache))
 	state.Do(model.OpDisplaceShards, fsm.DisplaceShards{At: now, Kind: fsm.DisplaceMove, Items: []model.AttemptRef{{RunID: "second", Task: "main", Attempt: 1}}})
-	install(t, s, NewFeed(worker, openSecret).Next(state.Store.Read(), nil))
+	install(t, s, NewFeed(worker, source).Next(state.Store.Read(), new(Cache)))
 	if err := s.Install(&older); !errors.Is(err, ErrOlder) {
 		t.Errorf("error = %v, want ErrOlder", err)
 	}
@@ -90,7 +92,7 @@ func TestAnOlderUpdateIsRefused(t *testing.T) {
 
 func TestAReadOutsideTheSlicePanics(t *testing.T) {
 	s := NewSlice(worker)
-	install(t, s, NewFeed(worker, openSecret).Next(blockedRun(t, nil).Store.Read(), nil))
+	install(t, s, NewFeed(worker, source).Next(blockedRun(t, nil).Store.Read(), new(Cache)))
 	v := s.Read()
 	for name, read := range map[string]func(){
 		"blockers": func() { _ = slices.Collect(v.Blockers(&model.Run{ID: "first"})) },
@@ -118,7 +120,7 @@ func TestALostAttemptKeepsItsRowsButNotItsSecret(t *testing.T) {
 		report(state, node, ref, fsm.ReportStarted)
 		state.Do(model.OpDisplaceShards, fsm.DisplaceShards{At: now, Kind: fsm.DisplaceLose, Items: []model.AttemptRef{ref}})
 		armPending(state, other)
-		update, s := NewFeed(worker, openSecret).Next(state.Store.Read(), nil), NewSlice(worker)
+		update, s := NewFeed(worker, source).Next(state.Store.Read(), new(Cache)), NewSlice(worker)
 		install(t, s, update)
 		if shard := s.Read().Shard("second", "main", 0); !shard.AwaitsResult(1, worker) || s.Read().Definition(shard) == nil {
 			t.Errorf("after %d losses the slice does not show that the result is awaited: %+v", attempt+1, shard)
@@ -134,10 +136,10 @@ func TestTheProgressOfOtherShardsIsNotSent(t *testing.T) {
 	gate := model.AttemptRef{RunID: "first", Task: "main", Attempt: 1}
 	report(state, other, gate, fsm.ReportStarted)
 	armPending(state, worker, other)
-	feed := NewFeed(worker, openSecret)
-	feed.Next(state.Store.Read(), nil)
+	feed := NewFeed(worker, source)
+	feed.Next(state.Store.Read(), new(Cache))
 	report(state, other, gate, fsm.ReportEnded)
-	if update := feed.Next(state.Store.Read(), nil); !update.Empty() {
+	if update := feed.Next(state.Store.Read(), new(Cache)); !update.Empty() {
 		t.Errorf("the end of another node's shard has changed the slice: %+v", update)
 	}
 }

@@ -45,6 +45,15 @@ type View interface {
 	// Secret returns a secret that a task refers to.
 	Secret(namespace, name string) *Value
 
+	// WatchedJobs yields the jobs with boot or path triggers, in no particular order. It may omit those that the node
+	// does not watch. The marks in the results must not be used.
+	WatchedJobs() iter.Seq[*model.Watch]
+	// WatchOn returns the triggers of a job that WatchedJobs yields, with the marks of the node, or nil.
+	WatchOn(job model.JobKey) *model.Watch
+	// TriggerUser returns the user as whom the paths of such a job are read. It is empty if the job names no user. ok is
+	// false if there is no such job.
+	TriggerUser(job model.JobKey) (user string, ok bool)
+
 	// Wait returns nil once something that was read through a view from Watch has changed, or one of the channels can
 	// be read. It returns the error of ctx if that ends first. Channels may be nil. It may return early.
 	Wait(ctx context.Context, others ...<-chan struct{}) error

@@ -23,7 +23,7 @@ func TestASliceDecidesLikeTheFullStore(t *testing.T) {
 	seen, dir := map[string]int{}, t.TempDir()
 	for seed := range uint64(8) {
 		c := newRandomCluster(t, seed)
-		w := &fedSlice{feed: nodestate.NewFeed(self, openPlainSecret), slice: nodestate.NewSlice(self)}
+		w := &fedSlice{feed: nodestate.NewFeed(self, nodestate.Source{OpenSecret: openPlainSecret}), slice: nodestate.NewSlice(self)}
 		full := nodestate.Full{Store: c.Store, NodeID: self, OpenSecret: openPlainSecret}
 		for step := range 250 {
 			c.step()
@@ -55,7 +55,7 @@ func (w *fedSlice) follow(t *testing.T, store *fsm.Store) {
 	t.Helper()
 	noticed := w.watched == nil || w.watched.Watched().Changed()
 	w.watched = store.Watch()
-	sent := w.feed.Next(w.watched, nodestate.Cache{})
+	sent := w.feed.Next(w.watched, new(nodestate.Cache))
 	if !sent.Empty() && !noticed {
 		t.Fatalf("the slice has changed although nothing that its feed had read has: %+v", sent)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -23,8 +24,10 @@ const (
 	reportTimeout = 5 * time.Second
 )
 
-// Watcher watches the triggers of one node. All fields but JobUser and As are required.
+// Watcher watches the triggers of one node. All fields but State, JobUser and As are required.
 type Watcher struct {
+	// State replaces Store if it is not nil.
+	State  nodestate.State
 	Store  *fsm.Store
 	NodeID string
 	// Boot returns the ID of the machine's boot, and how long ago that was.
@@ -51,7 +54,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 	defer loops.Wait()
 	running := map[watchKey]context.CancelFunc{}
 	for ctx.Err() == nil {
-		v := w.Store.Watch()
+		v := w.state().Watch()
 		wanted := w.wanted(v)
 		for key, stop := range running {
 			if _, still := wanted[key]; !still {
@@ -72,10 +75,17 @@ func (w *Watcher) Run(ctx context.Context) error {
 	return nil
 }
 
+func (w *Watcher) state() nodestate.State {
+	if w.State != nil {
+		return w.State
+	}
+	return nodestate.Full{Store: w.Store, NodeID: w.NodeID}
+}
+
 // wanted returns the triggers that this node is to watch.
-func (w *Watcher) wanted(v *fsm.View) map[watchKey]model.Trigger {
+func (w *Watcher) wanted(v nodestate.View) map[watchKey]model.Trigger {
 	wanted := map[watchKey]model.Trigger{}
-	node := v.Node(w.NodeID)
+	node := v.Self()
 	for row := range v.WatchedJobs() {
 		if node == nil || !Watches(node, &row.Rules) {
 			continue
@@ -119,7 +129,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	}
 	problem := ""
 	for ctx.Err() == nil {
-		row, began := w.Store.Read().WatchOn(key.job, w.NodeID), time.Now()
+		row, began := w.state().Read().WatchOn(key.job), time.Now()
 		if row == nil || row.Epoch != key.epoch {
 			tick.Sleep(ctx, lookEvery) // Run is about to end this
 			continue
@@ -143,28 +153,18 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	}
 }
 
-// asUserOf returns a function that reads files as the user of a job's current version. That function must not be called
-// concurrently.
+// asUserOf returns a function that reads files as the user of a job's current version.
 func (w *Watcher) asUserOf(key model.JobKey) asOwner {
-	var known *model.JobVersion
-	var user string
 	return func(f func()) error {
 		if w.As == nil {
 			f()
 			return nil
 		}
-		v := w.Store.Read()
-		job := v.Job(key)
-		if job == nil {
+		user, ok := w.state().Read().TriggerUser(key)
+		if !ok {
 			return model.ErrNotFound
 		}
-		if version := v.Version(key, job.Version); version != known {
-			known, user = version, w.JobUser
-			if t := version.Spec().WatchingTask(); t != nil {
-				user = cmp.Or(t.User, w.JobUser)
-			}
-		}
-		return w.As(user, f)
+		return w.As(cmp.Or(user, w.JobUser), f)
 	}
 }
 

@@ -37,7 +37,7 @@ var allowed = map[string][]string{
 	"cmd/rota/formathold":                {"transport/atomicfile"},
 	"cmd/rota/backupfile":                {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
-		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/input", "cmd/rota/backupfile",
+		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile",
 	},
 	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
@@ -70,6 +70,9 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/restore":        {"cmd/rota/agent/internal/proposer", "fsm", "fsm/model", "scheduling", "transport", "transport/httpapi"},
 	"cmd/rota/agent/internal/security":       {"cmd/rota/agent/internal/datadir", "fsm", "fsm/model", "membership", "transport", "transport/clusterkey"},
 	"cmd/rota/agent/internal/supervision":    {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/systemd", "scheduling", "scheduling/executor/proc", "scheduling/executor/proc/sysmon", "scheduling/executor/supervisor"},
+	"cmd/rota/agent/internal/relay":          {"cmd/rota/agent/internal/wire", "fsm", "fsm/input", "fsm/memstore", "fsm/model", "fsm/nodestate", "transport", "transport/clusterkey", "transport/tick"},
+	"cmd/rota/agent/internal/uplink":         {"cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/wire", "fsm/model", "fsm/nodestate", "transport", "transport/atomicfile", "transport/clusterkey", "transport/tick"},
+	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model"},
@@ -121,7 +124,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/supervisor":             {"scheduling/executor/proc", "scheduling/executor/proc/sysmon", "scheduling/executor/failpoint"},
 	"scheduling/executor/failpoint":              {},
 	"scheduling/forecast":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/ledger", "scheduling/cron", "scheduling/cronspec", "scheduling/placement"},
-	"scheduling/trigger":                         {"fsm", "fsm/model", "scheduling/match", "transport/tick"},
+	"scheduling/trigger":                         {"fsm", "fsm/nodestate", "fsm/model", "scheduling/match", "transport/tick"},
 	"scheduling/provider":                        {"fsm/model"},
 	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send"},
 	"scheduling/cronspec":                        {"fsm/model", "scheduling/cron", "scheduling/workdays"},

@@ -51,13 +51,15 @@ type Options struct {
 
 // Cluster is a set of agents.
 type Cluster struct {
-	Nodes []*Node
+	// Nodes are the servers, and Workers those that NewWorker has made.
+	Nodes, Workers []*Node
 
 	t       testing.TB
 	spawner *spawner
 	ports   ports
 	ips     []string
 	keyFile string
+	opts    Options
 }
 
 // New makes a cluster whose agents are down.
@@ -75,7 +77,7 @@ func New(t testing.TB, opts Options) *Cluster {
 	if opts.Program == "" {
 		opts.Program = Binary(t)
 	}
-	c := &Cluster{t: t, spawner: newSpawner(t), keyFile: opts.KeyLater}
+	c := &Cluster{t: t, spawner: newSpawner(t), keyFile: opts.KeyLater, opts: opts}
 	if opts.Network == nil {
 		c.ips = loopback(opts.Nodes)
 		c.ports = claimPorts(t, c.ips)
@@ -124,10 +126,11 @@ func Start(t testing.TB, opts Options) *Cluster {
 
 // end kills every agent and, if the test failed, shows what they said.
 func (c *Cluster) end() {
-	for _, n := range c.Nodes {
+	all := slices.Concat(c.Nodes, c.Workers)
+	for _, n := range all {
 		n.end()
 	}
-	for _, n := range c.Nodes {
+	for _, n := range all {
 		if n.log == nil {
 			continue
 		}

@@ -9,20 +9,16 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/memberlist"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
@@ -88,6 +84,8 @@ type Seams struct {
 	Processes func(onEnd func(proc.Result)) (Processes, error)
 	// KeepProcesses: Stop leaves the processes to the next agent.
 	KeepProcesses bool
+	// NoDiskWatch keeps a simulated worker from measuring the disk.
+	NoDiskWatch bool
 	// AuditOutput gets the rows of the audit if Config.AuditLog is set.
 	AuditOutput io.Writer
 }
@@ -126,9 +124,7 @@ type Processes interface {
 // may be called concurrently.
 type Agent struct {
 	*cluster
-	cfg   config.Config
-	seams Seams
-	log   *logging.Log
+	runner
 
 	security     *security.Manager
 	formats      *logformat.Tracker
@@ -141,22 +137,10 @@ type Agent struct {
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar
 	peers        *peers.Watcher
-	disk         *disk.Watcher
-	executor     *executor.Executor
-	processes    Processes
+	relay        *relay.Relay
+	relayCalls   *relayCalls
 	stream       *transport.StreamLayer
 	web          web
-
-	// keep: a stop leaves the processes alone.
-	keep     atomic.Bool
-	unlock   func() error // of the data dir
-	loops    *errgroup.Group
-	endLoops context.CancelFunc
-	work     *errgroup.Group // the executor, which stops before the loops
-	endWork  context.CancelFunc
-	fatal    chan error // of one
-	stop     sync.Once
-	stopErr  error
 }
 
 // Start starts a node and returns when it listens; it may have no leader yet.
@@ -169,18 +153,19 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}
+	if cfg.Worker {
+		return nil, fmt.Errorf("%w: a worker is started with StartWorker", config.ErrBadConfig)
+	}
 	signIn, err := cfg.SignIn()
 	if err != nil {
 		return nil, err
 	}
 	signIn.Keys = seams.Keys
-	seams.complete()
-	log := logging.New(seams.Logger.Handler())
-	a := &Agent{cfg: cfg, seams: seams, log: log, fatal: make(chan error, 1)}
-	a.web.signIn = signIn
-	a.keep.Store(seams.KeepProcesses)
+	a := &Agent{}
+	a.init(cfg, seams)
+	a.web.signIn, seams = signIn, a.seams
 	a.cluster = &cluster{
-		timing: *seams.Timing, pace: seams.Pace, logger: log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
+		timing: *seams.Timing, pace: seams.Pace, logger: a.log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
 		clock: scheduling.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
 		leases: scheduling.NewLeases(seams.Mono, *seams.Timing),
 	}
@@ -196,28 +181,9 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	return a, nil
 }
 
-// fail ends the node for a fault that it cannot go on with.
-func (a *Agent) fail(err error) {
-	select {
-	case a.fatal <- err:
-	default:
-	}
-}
-
 // startLoops starts every goroutine that belongs to the agent itself.
 func (a *Agent) startLoops() {
-	var ctx context.Context
-	ctx, a.endLoops = context.WithCancel(context.Background())
-	a.loops, ctx = errgroup.WithContext(ctx)
-	run := func(name string, loop func(context.Context) error) {
-		a.loops.Go(func() error {
-			err := loop(ctx)
-			if err != nil && ctx.Err() == nil {
-				a.fail(fmt.Errorf("%s: %w", name, err))
-			}
-			return err
-		})
-	}
+	run := a.beginLoops()
 	run("proposer", a.proposer.Run)
 	run("registrar", a.registrar.Run)
 	run("leadership", a.lead)
@@ -231,7 +197,7 @@ func (a *Agent) startLoops() {
 		run("format hold", a.followHold)
 	}
 	run("backups", a.autoBackup.Run)
-	run("triggers", a.watchTriggers)
+	run("triggers", func(ctx context.Context) error { return a.watchTriggers(ctx, a.self.ID, a.nodes.sendTrigger) })
 	run("token use", a.web.tokenUse.Run)
 	if a.cfg.AuditLog && a.seams.AuditOutput != nil {
 		run("audit log", a.streamAudit)
@@ -240,17 +206,8 @@ func (a *Agent) startLoops() {
 	run("watch of the leader", func(ctx context.Context) error {
 		return a.newNotifier(a.logger).WatchLeader(ctx, leadership{a.cluster})
 	})
-
-	var work context.Context
-	work, a.endWork = context.WithCancel(context.Background())
-	a.work, work = errgroup.WithContext(work)
-	a.work.Go(func() error {
-		err := a.executor.Run(work)
-		if err != nil && work.Err() == nil {
-			a.fail(fmt.Errorf("executor: %w", err))
-		}
-		return err
-	})
+	run("relay", a.relay.Run)
+	a.startExecutor()
 }
 
 func (a *Agent) watchHTTP(ctx context.Context) error {
@@ -263,16 +220,7 @@ func (a *Agent) watchHTTP(ctx context.Context) error {
 }
 
 // Wait returns when ctx ends or the node fails, after it has stopped.
-func (a *Agent) Wait(ctx context.Context) error {
-	final := context.WithoutCancel(ctx)
-	select {
-	case <-ctx.Done():
-		a.logger.Info("stopping")
-		return a.Stop(final)
-	case cause := <-a.fatal:
-		return a.stopFailed(final, cause)
-	}
-}
+func (a *Agent) Wait(ctx context.Context) error { return a.wait(ctx, a.Stop) }
 
 // Fatal returns the channel on which a fault arrives that the node cannot go on
 // with; the receiver should call Stop.

@@ -256,6 +256,11 @@ func (c *cluster) Namesakes() map[string][]string {
 
 // callLeader posts to the leader, or calls local if that is this node.
 func (c *cluster) callLeader(ctx context.Context, path string, in, out any, local func() error) error {
+	return c.callLeaderWith(ctx, c.caller, path, in, out, local)
+}
+
+// callLeaderWith is callLeader over the connections of another caller.
+func (c *cluster) callLeaderWith(ctx context.Context, caller *transport.Caller, path string, in, out any, local func() error) error {
 	if c.IsLeader() {
 		return local()
 	}
@@ -263,7 +268,7 @@ func (c *cluster) callLeader(ctx context.Context, path string, in, out any, loca
 	if !ok || leader.ID == c.self.ID {
 		return transport.ErrNoLeader
 	}
-	return c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodPost, path, in, out)
+	return caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodPost, path, in, out)
 }
 
 // isMember reports whether a node of the cluster is at that IP. None is known before gossip has begun.
@@ -297,15 +302,6 @@ func (c *cluster) apply(ctx context.Context, entry []byte) (raftnode.Applied, er
 		applied.Index = c.store.IndexOf(applied.Index)
 	}
 	return applied, err
-}
-
-// held counts the attempts that the log binds to this node.
-func (c *cluster) held() int {
-	n := 0
-	for range c.store.Read().HeldBy(c.self.ID) {
-		n++
-	}
-	return n
 }
 
 // statsTimeout bounds one round of asking every node for its raft statistics.

@@ -35,8 +35,15 @@ Three machines form a cluster by starting, on each, with its own address:
 
 A node that joins later leaves --bootstrap-expect out.
 
+A worker only runs jobs. It holds no copy of the cluster's state and no key file, and it
+listens on no port. It enrolls once, with a token from "rota token create --role worker":
+
+  rota agent --worker --data-dir /var/lib/rota --token-file /etc/rota/token \
+    --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13
+
 Exit codes: 0 stopped by a signal; 1 the first start failed, or the stop was not clean; 2
-settings; 3 the data dir cannot be used. A service manager should not retry 2 and 3.`,
+settings; 3 the data dir cannot be used, or the cluster refuses the worker. A service
+manager should not retry 2 and 3.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			// A Go program that panics exits with 2, which is also what bad settings do, and

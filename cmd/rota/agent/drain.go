@@ -32,21 +32,33 @@ type drainRequest struct {
 // this life of the agent. An error is a fault that the node cannot go on with, at
 // once: a leader whose disk hangs must not lead on for as long as its work takes.
 func (a *Agent) Drain(ctx context.Context, limit time.Duration) error {
+	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
+	return a.drain(ctx, limit, func(ctx context.Context) (final bool, err error) {
+		err = a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
+		refused, ok := errors.AsType[*transport.APIError](err)
+		return errors.Is(err, model.ErrFormat) || ok && refused.Status == http.StatusConflict, err
+	})
+}
+
+// askToDrain asks the leader once to give a node no more work. final is true if asking again would not help.
+type askToDrain func(ctx context.Context) (final bool, err error)
+
+func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain) error {
 	if limit <= 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	a.logger.Info("draining before the stop", "limit", limit)
+	r.log.Slog().Info("draining before the stop", "limit", limit)
 	drained := make(chan struct{})
 	go func() {
 		defer close(drained)
-		a.untilEmpty(ctx)
+		r.untilEmpty(ctx, ask)
 	}()
 	select {
 	case <-drained:
 		return nil
-	case cause := <-a.fatal:
+	case cause := <-r.fatal:
 		cancel()
 		<-drained
 		return cause
@@ -54,48 +66,43 @@ func (a *Agent) Drain(ctx context.Context, limit time.Duration) error {
 }
 
 // untilEmpty returns when this node holds nothing any more, or with ctx.
-func (a *Agent) untilEmpty(ctx context.Context) {
-	if err := a.askForNoWork(ctx); err != nil {
-		a.logger.Warn("the cluster may go on to give this node work; stopping all the same", "error", err)
+func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
+	if err := r.askForNoWork(ctx, ask); err != nil {
+		r.log.Slog().Warn("the cluster may go on to give this node work; stopping all the same", "error", err)
 		return
 	}
 	ran := time.Now() // when work was last seen to run here
-	for held := a.held(); held > 0; held = a.held() {
-		if a.executor.Load() > 0 {
+	for held := r.held(); held > 0; held = r.held() {
+		if r.executor.Load() > 0 {
 			ran = time.Now()
 		}
 		if time.Since(ran) > settleTimeout {
-			a.logger.Warn("nothing runs here any more, and the cluster does not take note of that; stopping all the same", "attempts", held)
+			r.log.Slog().Warn("nothing runs here any more, and the cluster does not take note of that; stopping all the same", "attempts", held)
 			return
 		}
 		select {
 		case <-ctx.Done():
-			a.logger.Warn("the time to drain is over; what still runs is ended", "attempts", held)
+			r.log.Slog().Warn("the time to drain is over; what still runs is ended", "attempts", held)
 			return
 		case <-time.After(drainPoll):
 		}
 	}
-	a.logger.Info("drained")
+	r.log.Slog().Info("drained")
 }
 
 // askForNoWork tries until the leader has taken note, has refused, or ctx ends; or,
 // while there is no leader, until nothing runs here: when a whole cluster is
 // stopped, the last nodes find none.
-func (a *Agent) askForNoWork(ctx context.Context) error {
-	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
+func (r *runner) askForNoWork(ctx context.Context, ask askToDrain) error {
 	for {
-		err := a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
-		var refused *transport.APIError
-		if err == nil || errors.Is(err, model.ErrFormat) || (errors.As(err, &refused) && refused.Status == http.StatusConflict) {
-			return err
-		}
-		if a.executor.Load() == 0 {
+		final, err := ask(ctx)
+		if err == nil || final || r.executor.Load() == 0 {
 			return err
 		}
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("%w: %w", ctx.Err(), err)
-		case <-time.After(a.timing.Heartbeat):
+		case <-time.After(r.seams.Timing.Heartbeat):
 		}
 	}
 }

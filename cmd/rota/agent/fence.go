@@ -60,6 +60,9 @@ func (c *cluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (in
 		return 0, fmt.Errorf("%w: node %s is not dead, it answers this request", model.ErrConflict, n.Name)
 	}
 	life := c.store.Read().LatestLife(n)
+	if heard, _ := c.leases.Said(n.ID); n.Worker && heard != 0 && timeSince(c.clock, heard) < c.timing.Lease {
+		return 0, fmt.Errorf("%w: worker %s is not dead, it sends heartbeats: stop the machine, then repeat this after 10 s", model.ErrConflict, n.Name)
+	}
 	if names := c.heardBy(ctx, n.ID); len(names) > 0 {
 		return 0, fmt.Errorf("%w: node %s is not dead, it is in touch with %s: stop the machine, then repeat this after 10 s", model.ErrConflict, n.Name, strings.Join(names, ", "))
 	}

@@ -3,10 +3,8 @@ package agent
 import (
 	"context"
 	"errors"
-	"fmt"
 	"hash/crc32"
 	"net/http"
-	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
@@ -16,15 +14,11 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
-
-// supervisorTimeout is how long the process manager may take to answer.
-const supervisorTimeout = time.Second
 
 const (
 	// heartbeatIntervals is how many intervals a heartbeat may take: a later
@@ -61,19 +55,15 @@ type heartbeatAnswer struct {
 // leader grants it.
 type heartbeats struct {
 	*cluster
-	processes Processes
-	executor  *executor.Executor
-	formats   *logformat.Tracker
-	comparer  *replicas.Comparer
-	backups   *autobackup.Writer
-	disk      *disk.Watcher
-	kept      *clockfile.Keeper
-	nodes     *nodeService // answers if this node leads
-	meter     load.Meter
-	// silent: the process manager does not answer, and that was logged.
-	silent atomic.Bool
-	// clockOff: the wall clock is far from cluster time, and that was logged.
-	clockOff atomic.Bool
+	keeper   leaseKeeper
+	executor *executor.Executor
+	formats  *logformat.Tracker
+	comparer *replicas.Comparer
+	backups  *autobackup.Writer
+	disk     *disk.Watcher
+	kept     *clockfile.Keeper
+	nodes    *nodeService // answers if this node leads
+	meter    load.Meter
 }
 
 // run sends heartbeats until ctx ends.
@@ -82,7 +72,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 	// Heartbeats that queue at the leader would be poor samples of its clock.
 	shift := int(crc32.ChecksumIEEE([]byte(h.self.ID)) % heartbeatShifts)
 	for ctx.Err() == nil {
-		if err := h.confirmedDead(); err != nil {
+		if err := confirmedDead(h.store.Read().Node(h.self.ID), h.self.Incarnation); err != nil {
 			return err
 		}
 		sysmon.Sweep()
@@ -127,7 +117,7 @@ func refusalOf(err error) string {
 // send asks the leader for a lease, and passes what it grants on to the
 // executor and to the process manager (rule 3).
 func (h *heartbeats) send(ctx context.Context) error {
-	if err := h.askProcesses(ctx); err != nil {
+	if err := h.keeper.askProcesses(ctx); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
@@ -151,63 +141,8 @@ func (h *heartbeats) send(ctx context.Context) error {
 	h.clock.Sample(answer.Now, sent, received)
 	h.unhealthy.Store(&unhealthy{nodes: answer.Unhealthy, at: received})
 	h.kept.Save()
-	h.warnOfClock()
-	base := h.lease.Renew(sent, answer.Grant)
-	if answer.Contact {
-		base = sent - int64(answer.Age)
+	if h.hasReplayed() { // before that, the log may still hold a correction
+		h.keeper.warnOfClock()
 	}
-	if base == 0 {
-		return nil
-	}
-	if err := h.processes.Contact(ctx, base); err != nil {
-		return fmt.Errorf("passing contact on: %w", err)
-	}
-	return nil
-}
-
-// askProcesses returns an error unless the process manager answers: one that is
-// frozen ends nothing when contact is lost, so its node must not seem alive. A
-// contact at 0 renews nothing.
-func (h *heartbeats) askProcesses(ctx context.Context) error {
-	limited, cancel := context.WithTimeout(ctx, supervisorTimeout)
-	defer cancel()
-	err := h.processes.Contact(limited, 0)
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	if silent := err != nil; h.silent.Swap(silent) != silent {
-		if silent {
-			h.logger.Error("the supervisor does not answer; heartbeats wait for it", "error", err)
-		} else {
-			h.logger.Info("the supervisor answers again")
-		}
-	}
-	return err
-}
-
-// warnOfClock says, once each time it begins and ends, that this machine's wall
-// clock is not cluster time.
-func (h *heartbeats) warnOfClock() {
-	if !h.hasReplayed() {
-		return // the log may hold a correction
-	}
-	offset := h.clock.WallOffset()
-	off := offset.Abs() > scheduling.ClockWarn
-	if h.clockOff.Swap(off) == off {
-		return
-	}
-	if off {
-		h.logger.Warn("this machine's wall clock is not cluster time; see to its time synchronisation", "offset", offset)
-	} else {
-		h.logger.Info("this machine's wall clock is cluster time again", "offset", offset)
-	}
-}
-
-// confirmedDead returns an error if the log says that this agent's machine was ended. All that it is
-// given under this incarnation is taken from it at once, so its supervisor has to start it again.
-func (h *heartbeats) confirmedDead() error {
-	if n := h.store.Read().Node(h.self.ID); n != nil && n.DeadLife >= h.self.Incarnation {
-		return fmt.Errorf("this node was confirmed as dead while it ran, by %s: what it held was started elsewhere; it goes on with its next start", n.DeadBy)
-	}
-	return nil
+	return h.keeper.renew(ctx, sent, answer.Grant)
 }

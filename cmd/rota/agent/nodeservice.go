@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -70,6 +71,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		index, hash := s.store.Hash()
 		return replicas.Digest{Index: index, Hash: hash}, nil
 	})
+	s.serveWorkers(mux)
 	mux.HandleFunc("POST "+transport.DialBackPath, s.dialBack())
 	return mux
 }
@@ -122,22 +124,29 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
-	if hb.Node.Worker {
-		s.leases.ObserveWorker(hb.Node.ID)
-	}
-	s.leases.ObserveClock(hb.Node.ID, hb.Offset)
-	s.leases.ObserveApplied(hb.Node.ID, hb.Applied)
-	if hb.Stopping {
-		s.leases.Retire(hb.Node.ID, hb.Node.Incarnation)
-		return heartbeatAnswer{Now: s.clock.Uncorrected().Now()}, nil
-	}
-	g := s.leases.Heartbeat(hb.Node.ID, hb.Node.Incarnation, registered)
-	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: g}
-	// The list grows with the cluster, and only servers use it.
-	if term := s.term.Load(); term != nil && !hb.Node.Worker {
+	grant := s.grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
+	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: grant}
+	if term := s.term.Load(); term != nil && !hb.Stopping {
 		answer.Unhealthy = term.RecentlyUnhealthy()
 	}
 	return answer, nil
+}
+
+// grant records the heartbeat of a server or a worker, and returns its lease. registered is as for Leases.Heartbeat.
+func (s *nodeService) grant(node string, incarnation, registered uint64, hb *wire.Heartbeat) model.Grant {
+	s.leases.ObserveClock(node, hb.Offset)
+	s.leases.ObserveApplied(node, hb.Applied)
+	if hb.Stopping {
+		s.leases.Retire(node, incarnation)
+		return model.Grant{}
+	}
+	return s.leases.Heartbeat(node, incarnation, registered)
+}
+
+// hasLease reports whether a node may still have a lease. It is true outside a term.
+func (c *cluster) hasLease(node string) bool {
+	answered, ok := c.leases.Contact(node)
+	return !ok || timeSince(c.clock, answered) < c.timing.Lease+c.timing.Margin
 }
 
 // ErrNameTaken: a live node of another identity has the same name.
@@ -151,8 +160,7 @@ func (s *nodeService) nameIsFree(n model.Node) error {
 	if holder == nil || holder.ID == n.ID {
 		return nil
 	}
-	answered, ok := s.leases.Contact(holder.ID)
-	if !ok || s.clock.Mono()-answered < int64(s.timing.Lease+s.timing.Margin) || s.keepsName(holder, &n) {
+	if s.hasLease(holder.ID) || s.keepsName(holder, &n) {
 		return fmt.Errorf("%w: %w: %s belongs to the node at %s: start this one with another --name", model.ErrConflict, ErrNameTaken, n.Name, holder.HTTPAddr)
 	}
 	return nil

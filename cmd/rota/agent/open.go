@@ -1,7 +1,6 @@
 package agent
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,8 +16,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
@@ -32,9 +29,9 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -81,12 +78,13 @@ func (a *Agent) open(ctx context.Context) error {
 		return errors.Join(err, http.Close())
 	}
 	a.makeParts()
-	if err := a.openExecutor(ctx); err != nil {
+	a.state = nodestate.Full{Store: a.store, NodeID: a.self.ID, OpenSecret: a.security.OpenSecret}
+	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports}); err != nil {
 		return errors.Join(err, http.Close())
 	}
 	a.heartbeats = &heartbeats{
 		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
-		executor: a.executor, processes: a.processes,
+		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}
 	if err := a.openGossip(); err != nil {
 		return errors.Join(err, http.Close())
@@ -137,8 +135,8 @@ func (a *Agent) makeParts() {
 		Now:   func() time.Time { return a.clock.Now().Time() },
 		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
 	})
-	a.disk = disk.NewWatcher(a.cfg.DataDir, a.cfg.OutputDir(), func(bytes, inodes int64) { a.executor.MakeRoom(bytes, inodes) }, a.logger)
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
+	a.openRelay()
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {
@@ -167,24 +165,6 @@ func (a *Agent) dropIdentityWithoutState() error {
 		return err
 	}
 	a.logger.Warn("the raft state of this node is gone; it joins as a new node", "dir", a.cfg.RaftDir())
-	return nil
-}
-
-// lockDataDir keeps a second agent off the data dir until this process ends.
-func (a *Agent) lockDataDir(ctx context.Context) error {
-	if err := os.MkdirAll(a.cfg.DataDir, 0o700); err != nil {
-		return fmt.Errorf("making the data dir: %w", err)
-	}
-	path := filepath.Join(a.cfg.DataDir, datadir.LockName)
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil {
-		return fmt.Errorf("locking the data dir: %w", err)
-	}
-	if !datadir.LockFile(ctx, f) {
-		f.Close()
-		return datadir.InUse(a.cfg.DataDir)
-	}
-	a.unlock = f.Close
 	return nil
 }
 
@@ -225,34 +205,6 @@ func (a *Agent) openRaft() error {
 		return err
 	}
 	return a.identity.Open(a.raft)
-}
-
-func (a *Agent) openExecutor(ctx context.Context) error {
-	// What an earlier agent has started may end before the executor exists.
-	made := make(chan struct{})
-	onEnd := func(r proc.Result) {
-		<-made
-		a.executor.Ended(r)
-	}
-	var err error
-	if a.seams.Processes != nil {
-		a.processes, err = a.seams.Processes(onEnd)
-	} else {
-		a.processes, err = proc.New(ctx, proc.Options{
-			Dir: filepath.Join(a.cfg.DataDir, "exec"), StopAfter: a.timing.StopAfter, OnEnd: onEnd, Logger: a.logger, OutputRoot: a.cfg.OutputDir(),
-		})
-	}
-	if err != nil {
-		return err
-	}
-	a.executor = executor.New(executor.Config{
-		Store: a.store, Processes: a.processes, Clock: a.clock.Uncorrected(), Lease: a.lease,
-		NodeID: a.self.ID, NodeName: a.self.Name, Incarnation: a.self.Incarnation, Capacity: a.self.Capacity, JobUser: a.cfg.JobUser,
-		OutputDir: a.cfg.OutputDir(), OutputMaxAge: a.cfg.OutputMaxAge, OutputMaxBytes: a.cfg.OutputMaxSize,
-		ItemsDir: cmp.Or(a.seams.ItemsDir, "/dev/shm"), Secret: a.security.OpenSecret, Report: a.nodes.sendReports, Logger: a.logger,
-	})
-	close(made)
-	return nil
 }
 
 func (a *Agent) openGossip() error {

@@ -19,7 +19,7 @@ func TestAnIdentityNeedsItsState(t *testing.T) {
 		"state there": {raft: true, kept: true}, "state gone": {},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a := &Agent{cfg: config.Config{DataDir: t.TempDir()}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
+			a := &Agent{runner: runner{cfg: config.Config{DataDir: t.TempDir()}}, cluster: &cluster{logger: slog.New(slog.DiscardHandler)}}
 			id := filepath.Join(a.cfg.DataDir, "node-id")
 			if err := os.WriteFile(id, []byte("x"), 0o600); err != nil {
 				t.Fatal(err)
@@ -45,9 +45,9 @@ func TestAnIdentityNeedsItsState(t *testing.T) {
 // TestAForbiddenPortIsAMistakeInTheSettings, while one that is taken may be free later.
 func TestAForbiddenPortIsAMistakeInTheSettings(t *testing.T) {
 	for cause, lasting := range map[error]bool{syscall.EACCES: true, syscall.EADDRINUSE: false} {
-		a := &Agent{seams: Seams{Listen: func(string) (net.Listener, error) {
+		a := &Agent{runner: runner{seams: Seams{Listen: func(string) (net.Listener, error) {
 			return nil, &net.OpError{Op: "listen", Err: os.NewSyscallError("bind", cause)}
-		}}}
+		}}}}
 		if _, err := a.listen("--http-port", "127.0.0.1:80"); err == nil || errors.Is(err, config.ErrBadConfig) != lasting {
 			t.Errorf("%v: %v", cause, err)
 		}

@@ -37,14 +37,6 @@ func (a *Agent) Stop(ctx context.Context) error {
 	return a.stopErr
 }
 
-// stopFailed stops a node that cannot go on because of cause, and returns soon
-// whatever hangs: to the others a leader leads until its process ends, even one
-// whose disk no longer takes anything.
-func (a *Agent) stopFailed(ctx context.Context, cause error) error {
-	a.logger.Error("stopping: this node cannot go on", "error", cause)
-	return errors.Join(cause, within(failedTimeout, func() error { return a.Stop(ctx) }))
-}
-
 // within returns what stop does, or ErrStopHangs when that takes too long; stop
 // then goes on until the process ends, which should be now.
 func within(limit time.Duration, stop func() error) error {
@@ -65,14 +57,10 @@ func within(limit time.Duration, stop func() error) error {
 // being taken.
 func (a *Agent) shutdown(ctx context.Context) error {
 	a.lease.Drop()
-	var errs []error
-	bounded := func(what string, limit time.Duration, step func(context.Context) error) {
-		ctx, cancel := context.WithTimeout(ctx, limit)
-		defer cancel()
-		if err := step(ctx); err != nil {
-			errs = append(errs, fmt.Errorf("%s: %w", what, err))
-		}
+	if a.relay != nil {
+		a.relay.Close() // its workers change to their standby at once
 	}
+	steps := stopSteps{ctx: ctx}
 	if a.executor != nil && a.endWork != nil {
 		a.retract(ctx)
 	}
@@ -82,33 +70,61 @@ func (a *Agent) shutdown(ctx context.Context) error {
 		}
 	}
 	keep := a.keep.Load()
-	if a.processes != nil && !keep {
-		bounded("ending the processes", killTimeout, a.processes.Close)
+	flush := flushTimeout
+	if a.raft != nil {
+		flush = a.raft.Extend(flush)
 	}
-	if a.executor != nil && a.endWork != nil {
-		flush, cancel := context.WithTimeout(ctx, a.raft.Extend(flushTimeout))
-		a.executor.Flush(flush)
-		cancel()
-		a.endWork()
-		errs = append(errs, ignoreCancel(a.work.Wait()))
-	}
+	a.stopWork(&steps, keep, flush)
 	if a.gossip != nil && a.cfg.LeaveOnStop && !keep {
-		bounded("leaving the cluster", leaveTimeout, a.gossip.Leave)
+		steps.run("leaving the cluster", leaveTimeout, a.gossip.Leave)
 	}
 	if a.web.server != nil {
-		bounded("closing the HTTP server", serverTimeout, a.web.server.Shutdown)
+		steps.run("closing the HTTP server", serverTimeout, a.web.server.Shutdown)
 	}
 	if a.endLoops != nil {
 		a.endLoops()
-		errs = append(errs, ignoreCancel(a.loops.Wait()))
+		steps.add(ignoreCancel(a.loops.Wait()))
 	}
 	if a.gossip != nil {
-		errs = append(errs, a.gossip.Shutdown())
+		steps.add(a.gossip.Shutdown())
 	}
 	if a.raft != nil {
-		bounded("stopping Raft", raftStopTimeout, a.raft.Shutdown)
+		steps.run("stopping Raft", raftStopTimeout, a.raft.Shutdown)
 	}
-	return errors.Join(append(errs, a.release())...)
+	steps.add(a.release())
+	return steps.err
+}
+
+// stopSteps collects the errors of the steps of a stop. No step keeps the next from being taken.
+type stopSteps struct {
+	ctx context.Context
+	err error
+}
+
+// run takes a step with a time limit.
+func (s *stopSteps) run(what string, limit time.Duration, step func(context.Context) error) {
+	ctx, cancel := context.WithTimeout(s.ctx, limit)
+	defer cancel()
+	if err := step(ctx); err != nil {
+		s.add(fmt.Errorf("%s: %w", what, err))
+	}
+}
+
+func (s *stopSteps) add(err error) { s.err = errors.Join(s.err, err) }
+
+// stopWork ends the processes unless keep is true, waits up to flush for their reports, and stops the executor.
+func (r *runner) stopWork(steps *stopSteps, keep bool, flush time.Duration) {
+	if r.processes != nil && !keep {
+		steps.run("ending the processes", killTimeout, r.processes.Close)
+	}
+	if r.endWork == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(steps.ctx, flush)
+	defer cancel()
+	r.executor.Flush(ctx)
+	r.endWork()
+	steps.add(ignoreCancel(r.work.Wait()))
 }
 
 // release lets go of connections to other nodes and, last, of the data dir.
@@ -118,6 +134,9 @@ func (a *Agent) release() error {
 	}
 	if a.caller != nil {
 		a.caller.Close()
+	}
+	if a.relayCalls != nil {
+		a.relayCalls.close()
 	}
 	if a.unlock == nil {
 		return nil

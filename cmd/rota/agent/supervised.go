@@ -54,22 +54,21 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	}
 	supervision.WarnOfHost(client.Host(), logger)
 	version.SupervisorProtocol = client.Host().Version
-	keys, certificate, err := cfg.Keys()
-	if err != nil {
-		return err
-	}
-	devKeys, err := cfg.DevKeys()
-	if err != nil {
-		return err
-	}
 	seams := Seams{
-		Keys: keys, DevKeys: devKeys, Certificate: certificate,
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr,
 		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
 			return client, nil
 		},
+	}
+	if !cfg.Worker {
+		if seams.Keys, seams.Certificate, err = cfg.Keys(); err != nil {
+			return err
+		}
+		if seams.DevKeys, err = cfg.DevKeys(); err != nil {
+			return err
+		}
 	}
 	if !cfg.Dev {
 		seams.Synchronised = bootstrapclock.KernelSynchronised
@@ -78,24 +77,47 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	return withStatus(serve(cmd.Context(), cfg, client, seams))
 }
 
+// node is a running server or worker.
+type node interface {
+	Drain(ctx context.Context, limit time.Duration) error
+	Stop(ctx context.Context) error
+	StopAll(ctx context.Context) error
+}
+
+// startNode starts a server or a worker, as the configuration says.
+func startNode(ctx context.Context, cfg config.Config, seams Seams) (node, *runner, error) {
+	if cfg.Worker {
+		w, err := startWorker(ctx, cfg, seams)
+		if err != nil {
+			return nil, nil, err
+		}
+		return w, &w.runner, nil
+	}
+	a, err := start(ctx, cfg, seams)
+	if err != nil {
+		return nil, nil, err
+	}
+	return a, &a.runner, nil
+}
+
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a
 // stop by the supervisor ends the processes: they outlive every other end.
 func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, seams Seams) error {
 	if order := disk.AwaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
 		return nil // the supervisor ends the processes itself if it stops
 	}
-	a, err := start(ctx, cfg, seams)
+	n, r, err := startNode(ctx, cfg, seams)
 	if err != nil {
 		return err
 	}
 	final := context.WithoutCancel(ctx)
 	if err := client.Ready(ctx); err != nil && ctx.Err() == nil {
-		return errors.Join(err, a.Stop(final))
+		return errors.Join(err, n.Stop(final))
 	}
 	order := supervisor.Handover
 	select {
-	case cause := <-a.Fatal():
-		return a.stopFailed(final, cause)
+	case cause := <-r.fatal:
+		return r.stopFailed(final, cause, n.Stop)
 	case order = <-client.Orders():
 	case <-ctx.Done():
 		select {
@@ -104,12 +126,12 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 		}
 	}
 	if order == supervisor.Stop {
-		a.logger.Info("stopping")
-		if fault := a.Drain(final, cfg.Drain); fault != nil {
-			return a.stopFailed(final, fault)
+		r.log.Slog().Info("stopping")
+		if fault := n.Drain(final, cfg.Drain); fault != nil {
+			return r.stopFailed(final, fault, n.Stop)
 		}
-		return a.StopAll(final)
+		return n.StopAll(final)
 	}
-	a.logger.Info("stopping; the processes stay for the next agent")
-	return a.Stop(final)
+	r.log.Slog().Info("stopping; the processes stay for the next agent")
+	return n.Stop(final)
 }

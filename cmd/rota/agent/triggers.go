@@ -13,10 +13,10 @@ import (
 const pathTrigger = "/v1/internal/trigger"
 
 // watchTriggers reports this machine's boot and the changes of its paths until ctx ends.
-func (a *Agent) watchTriggers(ctx context.Context) error {
+func (r *runner) watchTriggers(ctx context.Context, node string, report func(context.Context, model.NoteTrigger) error) error {
 	w := trigger.Watcher{
-		Store: a.store, NodeID: a.self.ID, Boot: a.seams.Boot, Report: a.nodes.sendTrigger, Logger: a.logger,
-		JobUser: a.cfg.JobUser, As: proc.NewInspector().As,
+		State: r.state, NodeID: node, Boot: r.seams.Boot, Report: report, Logger: r.log.Slog(),
+		JobUser: r.cfg.JobUser, As: proc.NewInspector().As,
 	}
 	return w.Run(ctx)
 }

@@ -35,7 +35,7 @@ func (a *Agent) closePlain() {
 
 func (a *Agent) openWeb(l net.Listener) {
 	a.web.server = transport.NewHTTPServer(transport.HTTPConfig{
-		Handler: a.handler(), Link: a.security.Link(), Member: a.isMember, Logger: a.logger, MaxBodyBytes: fsm.MaxBackupBytes,
+		Handler: a.handler(), Link: a.security.Link(), Workers: a.relay, Member: a.isMember, Logger: a.logger, MaxBodyBytes: fsm.MaxBackupBytes,
 	})
 	a.web.server.Start(l)
 }

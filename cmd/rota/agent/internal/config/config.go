@@ -85,6 +85,11 @@ type Config struct {
 	TrustedProxies []string
 	// OIDC is nil if people sign in only with tokens.
 	OIDC *OIDCConfig
+	// Worker is true for a node that only runs jobs. TokenFile has the token with which it enrolls.
+	Worker    bool
+	TokenFile string
+	// NoJobs is true for a server that runs no jobs.
+	NoJobs bool
 	// Dev: one node that is a cluster by itself, its data in a temporary folder.
 	Dev bool
 	// AuditLog writes each row of the cluster's audit to the log, as a line of JSON.
@@ -123,7 +128,7 @@ func (c *Config) complete() error {
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 		return fmt.Errorf("%w: --data-dir %s is a file: want a directory", ErrBadConfig, dir)
 	}
-	if err := c.completeAddresses(); err != nil {
+	if err := c.completeRole(); err != nil {
 		return err
 	}
 	if c.BootstrapExpect < 0 || c.BootstrapExpect > 5 {
@@ -291,7 +296,7 @@ func (c *Config) Node(id string, incarnation uint64, version string) model.Node 
 		ID: id, Name: c.Name, Incarnation: incarnation, HTTPAddr: c.httpAddr(), RaftAddr: c.RaftAddr(),
 		Region: c.Region, Zone: c.Zone, Labels: c.Labels, Capacity: c.Capacity,
 		OS: runtime.GOOS, Arch: runtime.GOARCH,
-		Version: version, Status: model.NodeReady,
+		Version: version, Status: model.NodeReady, NoJobs: c.NoJobs,
 	}
 }
 

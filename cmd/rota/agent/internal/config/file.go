@@ -55,6 +55,9 @@ type configFile struct {
 	JobUser         *string           `hcl:"job_user"`
 	MetricsMaxJobs  *int              `hcl:"metrics_max_jobs"`
 	MetricsGroup    *string           `hcl:"metrics_group_label"`
+	Worker          *bool             `hcl:"worker"`
+	TokenFile       *string           `hcl:"token_file"`
+	NoJobs          *bool             `hcl:"no_jobs"`
 	Backup          *backupBlock      `hcl:"backup,block"`
 	Fence           *fenceBlock       `hcl:"fence,block"`
 }
@@ -94,6 +97,9 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "up to how many jobs each has metrics of its own; with more, each group has")
 	f.StringVar(&c.Metrics.GroupLabel, "metrics-group-label", "", "`KEY` of the label of jobs that divides a namespace into groups, in metrics (default: a namespace is one group)")
+	f.BoolVar(&c.Worker, "worker", false, "only run jobs: hold no state of the cluster and listen on no port; --join then names the API ports of servers")
+	f.StringVar(&c.TokenFile, "token-file", "", "`FILE` with the join token with which a worker enrolls")
+	f.BoolVar(&c.NoJobs, "no-jobs", false, "run no jobs on this server")
 	f.BoolVar(&c.Dev, "dev", false, "run one node that is a cluster by itself, its data in a temporary directory")
 }
 
@@ -131,6 +137,9 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))
 	take(&c.AuditLog, f.AuditLog, given("audit-log"))
 	take(&c.LeaveOnStop, f.LeaveOnStop, given("leave-on-stop"))
+	take(&c.Worker, f.Worker, given("worker"))
+	take(&c.TokenFile, f.TokenFile, given("token-file"))
+	take(&c.NoJobs, f.NoJobs, given("no-jobs"))
 	c.Backup, badBackup = f.Backup.read()
 	c.Fence, badFence = f.Fence.read()
 	err = errors.Join(

@@ -15,7 +15,7 @@ func Local(file string) (addr, keyFile string) {
 	}
 	ip := net.ParseIP(cfg.Bind)
 	switch {
-	case ip == nil:
+	case ip == nil || cfg.Worker:
 		return "", ""
 	case ip.IsUnspecified() && ip.To4() != nil:
 		ip = net.IPv4(127, 0, 0, 1)

@@ -32,6 +32,13 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 		err = fmt.Errorf("%w: its data dir is %s, that of the settings %s", supervision.ErrOtherSupervisor, dataDir, cfg.DataDir)
 	}
 	if err == nil {
+		err = datadir.CheckRole(dataDir, cfg.Worker)
+	}
+	if err == nil && cfg.Worker {
+		_, err = cfg.JoinToken(true)
+		return err
+	}
+	if err == nil {
 		err = checkReloadedKeys(&cfg, dataDir)
 	}
 	if err == nil {

@@ -1,0 +1,87 @@
+package config
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport/clusterkey"
+)
+
+// maxTokenFile limits how much of a token file is read.
+const maxTokenFile = 4 << 10
+
+// completeRole checks the settings that differ between a server and a worker.
+func (c *Config) completeRole() error {
+	if !c.Worker {
+		if c.TokenFile != "" {
+			return fmt.Errorf("%w: --token-file is for workers: add --worker, or leave it out. A server joins with the cluster's key file", ErrBadConfig)
+		}
+		return c.completeAddresses()
+	}
+	const fromToken, serverOnly = `comes from the join token of a worker: give it to "rota token create" instead`, "is only for servers: leave it out on a worker"
+	for _, setting := range []struct {
+		name    string
+		set     bool
+		problem string
+	}{
+		{"--region", c.Region != "", fromToken}, {"--zone", c.Zone != "", fromToken}, {"--label", len(c.Labels) > 0, fromToken},
+		{"--dev", c.Dev, serverOnly}, {"--bootstrap-expect", c.BootstrapExpect != 0, serverOnly}, {"--no-jobs", c.NoJobs, serverOnly},
+		{"--key-file", c.KeyFile != "" && c.KeyFile != clusterkey.None, "makes a machine an admin of the cluster: a worker uses --token-file instead"},
+		{"--http-cert", c.HTTPCert != "" || c.HTTPKey != "", serverOnly}, {"--audit-log", c.AuditLog, serverOnly},
+		{"the backup block", c.Backup.Dir != "", serverOnly}, {"the fence block", len(c.Fence.Command) > 0, serverOnly}, {"the oidc block", c.OIDC != nil, serverOnly},
+	} {
+		if setting.set {
+			return fmt.Errorf("%w: %s %s", ErrBadConfig, setting.name, setting.problem)
+		}
+	}
+	_, err := c.Servers()
+	return err
+}
+
+// Servers returns the servers that a worker connects to first.
+func (c *Config) Servers() (membership.ServerList, error) {
+	if len(c.Join) == 0 {
+		return membership.ServerList{}, fmt.Errorf("%w: --join is missing: a worker needs the address of at least one server", ErrBadConfig)
+	}
+	list, err := membership.ParseServerList(c.Join, DefaultHTTPPort)
+	if err != nil {
+		return list, fmt.Errorf("%w: --join %w", ErrBadConfig, err)
+	}
+	return list, nil
+}
+
+// JoinToken reads the token file. A worker that has enrolled needs no token, and then gets the zero value if there is
+// no file.
+func (c *Config) JoinToken(enrolled bool) (model.TokenText, error) {
+	if c.TokenFile == "" && !enrolled {
+		return model.TokenText{}, fmt.Errorf(`%w: --token-file is missing: a new worker needs a file with the token that "rota token create NAME --role worker" has printed`, ErrBadConfig)
+	}
+	token, err := readToken(c.TokenFile)
+	if err != nil && !(enrolled && errors.Is(err, fs.ErrNotExist)) {
+		return token, c.blameFile(fmt.Errorf("%w: --token-file %s: %s", ErrBadConfig, c.TokenFile, strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+	}
+	return token, nil
+}
+
+func readToken(path string) (model.TokenText, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return model.TokenText{}, errors.Unwrap(err) // the caller names the file
+	}
+	defer f.Close()
+	data, err := io.ReadAll(io.LimitReader(f, maxTokenFile))
+	if err == nil {
+		data, err = input.Text(data)
+	}
+	if err != nil {
+		return model.TokenText{}, err
+	}
+	return model.ParseToken(strings.TrimSpace(string(data)))
+}

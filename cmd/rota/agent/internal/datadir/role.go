@@ -1,0 +1,38 @@
+package datadir
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"syscall"
+)
+
+// WorkerFile holds the identity of a worker. A server's data directory does not have it.
+const WorkerFile = "worker.json"
+
+// ErrOtherRole means that a worker was started on a server's data directory, or a server on a worker's.
+var ErrOtherRole = errors.New("the data directory belongs to a node with another role")
+
+// CheckRole returns an error that wraps ErrOtherRole if the directory was used in the other role.
+func CheckRole(dir string, worker bool) error {
+	name, problem := WorkerFile, "%s is that of a worker: add --worker, or empty the directory to make this machine a server"
+	if worker {
+		name, problem = "raft", "%s is that of a server: remove that node from the cluster and empty the directory to make this machine a worker"
+	}
+	if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+		return fmt.Errorf("%w: "+problem, ErrOtherRole, dir)
+	}
+	return nil
+}
+
+// HostOf returns a string that identifies a data directory on a running machine. It differs in a copy of the
+// directory, in a clone of the machine, and after a reboot. Two agents with the same host cannot run at the same time,
+// because both need the same lock.
+func HostOf(dir, bootID string) (string, error) {
+	var lock syscall.Stat_t
+	if err := syscall.Stat(filepath.Join(dir, LockName), &lock); err != nil {
+		return "", fmt.Errorf("identifying the data directory: %w", err)
+	}
+	return fmt.Sprintf("%s/%x/%x", bootID, lock.Dev, lock.Ino), nil
+}

@@ -1,0 +1,70 @@
+package uplink
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
+)
+
+// maxCalls is how many requests may wait for their responses. The server handles no more at a time.
+const maxCalls = 4
+
+var errTooManyCalls = errors.New("too many requests wait for the server")
+
+// ErrRequestRefused means that repeating a request would fail again.
+var ErrRequestRefused = errors.New("the server has refused the request")
+
+// Call asks the leader for an operation, through the primary. After an error the operation may have taken effect.
+func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) error {
+	data, err := json.Marshal(body)
+	if err != nil {
+		return err
+	}
+	s, number, result, err := u.beginCall()
+	if err != nil {
+		return err
+	}
+	s.conn.SendBulk(wire.KindRequest, wire.Request{Number: number, Operation: operation, Body: data}, nil)
+	// The call keeps its place until the response arrives, even if ctx ends. That limits what is queued on a slow link.
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-s.conn.Closed():
+		return fmt.Errorf("the session with server %s has ended", s.server.ServerName)
+	case response := <-result:
+		switch {
+		case response.Refused:
+			return fmt.Errorf("%w: %s", ErrRequestRefused, response.Error)
+		case response.Error != "":
+			return fmt.Errorf("server %s: %s", s.server.ServerName, response.Error)
+		}
+		return nil
+	}
+}
+
+func (u *Uplink) beginCall() (s *session, number uint64, result chan wire.Response, err error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	switch {
+	case u.primary == nil:
+		return nil, 0, nil, ErrNoSession
+	case len(u.primary.calls) >= maxCalls:
+		return nil, 0, nil, errTooManyCalls
+	}
+	u.requests++
+	result = make(chan wire.Response, 1)
+	u.primary.calls[u.requests] = result
+	return u.primary, u.requests, result, nil
+}
+
+func (u *Uplink) takeResponse(s *session, response wire.Response) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if result := s.calls[response.Number]; result != nil {
+		delete(s.calls, response.Number)
+		result <- response
+	}
+}

@@ -1,0 +1,108 @@
+package uplink
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
+)
+
+// Limits on the size of a server's messages. The largest is a whole slice.
+const (
+	maxWelcome = 1 << 20
+	maxMessage = 1 << 30
+)
+
+// session is a connection to one server.
+type session struct {
+	conn   *wire.Conn
+	addr   string
+	server wire.Welcome
+
+	// The mutex of the Uplink guards the following fields.
+
+	// answered is the number of the latest heartbeat that the server has answered while it was up to date.
+	answered uint64
+	// progress is the connection's progress at the latest heartbeat.
+	progress uint64
+	// calls has a channel for each request that waits for its response.
+	calls map[uint64]chan wire.Response
+}
+
+// readWelcome reads the server's first message. A refusal is returned as an error of the type *wire.Refusal.
+func (s *session) readWelcome() error {
+	m, err := s.conn.Receive(maxWelcome)
+	switch {
+	case err != nil:
+		return fmt.Errorf("the server has not responded: %w", err)
+	case m.Kind == wire.KindRefusal:
+		return refusalIn(m)
+	case m.Kind != wire.KindWelcome:
+		return wire.ErrProtocol
+	}
+	return m.Decode(&s.server)
+}
+
+func refusalIn(m wire.Message) error {
+	refusal := new(wire.Refusal)
+	if err := m.Decode(refusal); err != nil {
+		return err
+	}
+	return refusal
+}
+
+// serve handles the messages of a session until it ends.
+func (u *Uplink) serve(s *session) {
+	var err error
+	for err == nil {
+		var m wire.Message
+		if m, err = s.conn.Receive(maxMessage); err == nil {
+			err = u.handle(s, m)
+		}
+	}
+	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.Final {
+		u.fail(refusal)
+	}
+	u.drop(s, err)
+}
+
+func (u *Uplink) handle(s *session, m wire.Message) error {
+	switch m.Kind {
+	case wire.KindGrant:
+		received := u.cfg.Mono()
+		var grant wire.Grant
+		if err := m.Decode(&grant); err != nil {
+			return err
+		}
+		u.takeGrant(s, &grant, received)
+	case wire.KindUpdate:
+		var update wire.Update
+		if err := m.Decode(&update); err != nil {
+			return err
+		}
+		return u.install(s, &update)
+	case wire.KindResponse:
+		var response wire.Response
+		if err := m.Decode(&response); err != nil {
+			return err
+		}
+		u.takeResponse(s, response)
+	case wire.KindRefusal:
+		return refusalIn(m)
+	}
+	return nil
+}
+
+// install applies an update of the primary. The updates of a former primary belong to another sequence of changes.
+func (u *Uplink) install(s *session, update *wire.Update) error {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if s != u.primary {
+		return nil
+	}
+	if err := u.cfg.Slice.Install(update); err != nil {
+		u.cfg.Logger.Error("a server has sent a state that cannot be used; changing to another server", "server", s.server.ServerName, "error", err)
+		return err
+	}
+	return nil
+}

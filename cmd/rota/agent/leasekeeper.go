@@ -1,0 +1,87 @@
+package agent
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/executor"
+)
+
+// supervisorTimeout is how long the process manager may take to answer.
+const supervisorTimeout = time.Second
+
+// leaseKeeper has the steps of a heartbeat that are the same on a server and on a worker.
+type leaseKeeper struct {
+	lease     *executor.Lease
+	clock     *scheduling.Clock
+	processes Processes
+	logger    *slog.Logger
+	// silent is true while the process manager does not answer, and clockOff while the wall clock is far from cluster
+	// time. Each change is logged.
+	silent, clockOff atomic.Bool
+}
+
+// renew passes a grant on to the executor and to the process manager. sent is the monotonic time at which the
+// heartbeat was sent (rule 3).
+func (k *leaseKeeper) renew(ctx context.Context, sent int64, grant model.Grant) error {
+	base := k.lease.Renew(sent, grant)
+	if grant.Contact {
+		base = sent - int64(grant.Age)
+	}
+	if base == 0 {
+		return nil
+	}
+	if err := k.processes.Contact(ctx, base); err != nil {
+		return fmt.Errorf("passing contact on: %w", err)
+	}
+	return nil
+}
+
+// askProcesses returns an error unless the process manager answers: one that is
+// frozen ends nothing when contact is lost, so its node must not seem alive. A
+// contact at 0 renews nothing.
+func (k *leaseKeeper) askProcesses(ctx context.Context) error {
+	limited, cancel := context.WithTimeout(ctx, supervisorTimeout)
+	defer cancel()
+	err := k.processes.Contact(limited, 0)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if silent := err != nil; k.silent.Swap(silent) != silent {
+		if silent {
+			k.logger.Error("the supervisor does not answer; heartbeats wait for it", "error", err)
+		} else {
+			k.logger.Info("the supervisor answers again")
+		}
+	}
+	return err
+}
+
+// warnOfClock logs when this machine's wall clock starts or stops differing from cluster time. Call it only once the
+// node's state shows the correction of the clock.
+func (k *leaseKeeper) warnOfClock() {
+	offset := k.clock.WallOffset()
+	off := offset.Abs() > scheduling.ClockWarn
+	if k.clockOff.Swap(off) == off {
+		return
+	}
+	if off {
+		k.logger.Warn("this machine's wall clock is not cluster time; see to its time synchronisation", "offset", offset)
+	} else {
+		k.logger.Info("this machine's wall clock is cluster time again", "offset", offset)
+	}
+}
+
+// confirmedDead returns an error if the node's row, which may be nil, says that the machine of this incarnation was
+// shut down. All work is then taken from the incarnation at once, so the supervisor has to start the agent again.
+func confirmedDead(row *model.Node, incarnation uint64) error {
+	if row != nil && row.DeadLife >= incarnation {
+		return fmt.Errorf("this node was confirmed as dead while it ran, by %s: what it held was started elsewhere; it goes on with its next start", row.DeadBy)
+	}
+	return nil
+}

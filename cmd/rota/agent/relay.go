@@ -1,0 +1,78 @@
+package agent
+
+import (
+	"context"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/trigger"
+	"github.com/rota-scheduler/rota/transport"
+)
+
+// openRelay makes the relay of this server.
+func (a *Agent) openRelay() {
+	caller := func() *transport.Caller {
+		return transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
+	}
+	a.relayCalls = &relayCalls{nodeService: a.nodes, heartbeats: caller(), requests: caller()}
+	a.relay = relay.New(relay.Config{
+		Self: a.self, Store: a.store, Leader: a.relayCalls, Ready: a.Replayed, Mono: a.clock.Mono, Interval: a.timing.Heartbeat, Logger: a.logger,
+		Source: nodestate.Source{OpenSecret: a.security.OpenSecret, Watches: func(n *model.Node, w *model.Watch) bool {
+			return n.Accepts(w.Namespace) && trigger.Watches(n, &w.Rules)
+		}},
+	})
+}
+
+// relayCalls implements relay.Leader. Its connections are separate from those of the server's own calls, and from each
+// other, so that a burst of reports cannot delay any heartbeat.
+type relayCalls struct {
+	*nodeService
+	heartbeats, requests *transport.Caller
+}
+
+func (c *relayCalls) close() {
+	c.heartbeats.Close()
+	c.requests.Close()
+}
+
+func (c *relayCalls) Register(ctx context.Context, r relay.Registration) (result relay.Registered, err error) {
+	err = c.callLeaderWith(ctx, c.requests, pathWorkerRegister, r, &result, func() (err error) {
+		result, err = c.registerWorker(ctx, r)
+		return err
+	})
+	return result, err
+}
+
+func (c *relayCalls) Heartbeats(ctx context.Context, batch []relay.Heartbeat) (grants relay.Grants, err error) {
+	err = c.callLeaderWith(ctx, c.heartbeats, pathWorkerHeartbeats, batch, &grants, func() (err error) {
+		grants, err = c.grantWorkers(batch)
+		return err
+	})
+	return grants, err
+}
+
+func (c *relayCalls) Report(ctx context.Context, batch fsm.ReportAttempts) error {
+	return c.callLeaderWith(ctx, c.requests, pathReports, batch, nil, func() error { return c.takeReports(ctx, batch) })
+}
+
+func (c *relayCalls) NoteTrigger(ctx context.Context, note model.NoteTrigger) error {
+	return c.callLeaderWith(ctx, c.requests, pathTrigger, note, nil, func() error { return c.takeTrigger(ctx, note) })
+}
+
+func (c *relayCalls) Drain(ctx context.Context, node string, incarnation uint64) error {
+	r := drainRequest{Node: node, Incarnation: incarnation}
+	return c.callLeaderWith(ctx, c.requests, pathDrain, r, nil, func() error { return c.answerDrain(ctx, r) })
+}
+
+func (c *relayCalls) Leave(ctx context.Context, node string, incarnation uint64) error {
+	r := drainRequest{Node: node, Incarnation: incarnation}
+	return c.callLeaderWith(ctx, c.requests, pathWorkerLeave, r, nil, func() error { return c.removeWorker(ctx, r) })
+}
+
+func timeSince(clock *scheduling.Clock, mono int64) time.Duration {
+	return time.Duration(clock.Mono() - mono)
+}

@@ -1,0 +1,168 @@
+package agent
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+// runner is what a server and a worker have in common: the data directory, the executor with its processes, and the
+// goroutines of the agent.
+type runner struct {
+	cfg   config.Config
+	seams Seams
+	log   *logging.Log
+
+	// state is what concerns this node, whether it comes from a replica or from a slice.
+	state     nodestate.State
+	disk      *disk.Watcher
+	executor  *executor.Executor
+	processes Processes
+
+	// keep is true if a stop leaves the processes to the next agent.
+	keep     atomic.Bool
+	unlock   func() error // of the data dir
+	loops    *errgroup.Group
+	endLoops context.CancelFunc
+	work     *errgroup.Group // the executor, which stops before the loops
+	endWork  context.CancelFunc
+	fatal    chan error // of one
+	stop     sync.Once
+	stopErr  error
+}
+
+// init completes the seams, and prepares the runner. cfg must be complete.
+func (r *runner) init(cfg config.Config, seams Seams) {
+	seams.complete()
+	r.cfg, r.seams, r.log, r.fatal = cfg, seams, logging.New(seams.Logger.Handler()), make(chan error, 1)
+	r.keep.Store(seams.KeepProcesses)
+	r.disk = disk.NewWatcher(cfg.DataDir, cfg.OutputDir(), func(bytes, inodes int64) { r.executor.MakeRoom(bytes, inodes) }, r.log.Slog())
+}
+
+// fail ends the node for a fault that it cannot go on with.
+func (r *runner) fail(err error) {
+	select {
+	case r.fatal <- err:
+	default:
+	}
+}
+
+// lockDataDir keeps a second agent off the data dir until this process ends.
+func (r *runner) lockDataDir(ctx context.Context) error {
+	if err := os.MkdirAll(r.cfg.DataDir, 0o700); err != nil {
+		return fmt.Errorf("making the data dir: %w", err)
+	}
+	path := filepath.Join(r.cfg.DataDir, datadir.LockName)
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return fmt.Errorf("locking the data dir: %w", err)
+	}
+	if !datadir.LockFile(ctx, f) {
+		f.Close()
+		return datadir.InUse(r.cfg.DataDir)
+	}
+	r.unlock = f.Close
+	return datadir.CheckRole(r.cfg.DataDir, r.cfg.Worker)
+}
+
+// openExecutor makes the executor of the node self. It adds the runner's own settings to cfg.
+func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executor.Config) error {
+	// What an earlier agent has started may end before the executor exists.
+	made := make(chan struct{})
+	onEnd := func(result proc.Result) {
+		<-made
+		r.executor.Ended(result)
+	}
+	var err error
+	if r.seams.Processes != nil {
+		r.processes, err = r.seams.Processes(onEnd)
+	} else {
+		r.processes, err = proc.New(ctx, proc.Options{
+			Dir: filepath.Join(r.cfg.DataDir, "exec"), StopAfter: r.seams.Timing.StopAfter, OnEnd: onEnd, Logger: r.log.Slog(), OutputRoot: r.cfg.OutputDir(),
+		})
+	}
+	if err != nil {
+		return err
+	}
+	cfg.State, cfg.Processes, cfg.Logger = r.state, r.processes, r.log.Slog()
+	cfg.NodeID, cfg.NodeName, cfg.Incarnation, cfg.Capacity, cfg.JobUser = self.ID, self.Name, self.Incarnation, self.Capacity, r.cfg.JobUser
+	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
+	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
+	r.executor = executor.New(cfg)
+	close(made)
+	return nil
+}
+
+// beginLoops returns a function that starts a goroutine of the agent. An error of such a loop ends the node.
+func (r *runner) beginLoops() (run func(name string, loop func(context.Context) error)) {
+	var ctx context.Context
+	ctx, r.endLoops = context.WithCancel(context.Background())
+	r.loops, ctx = errgroup.WithContext(ctx)
+	return func(name string, loop func(context.Context) error) {
+		r.loops.Go(func() error {
+			err := loop(ctx)
+			if err != nil && ctx.Err() == nil {
+				r.fail(fmt.Errorf("%s: %w", name, err))
+			}
+			return err
+		})
+	}
+}
+
+func (r *runner) startExecutor() {
+	var work context.Context
+	work, r.endWork = context.WithCancel(context.Background())
+	r.work, work = errgroup.WithContext(work)
+	r.work.Go(func() error {
+		err := r.executor.Run(work)
+		if err != nil && work.Err() == nil {
+			r.fail(fmt.Errorf("executor: %w", err))
+		}
+		return err
+	})
+}
+
+// held counts the attempts that the log binds to this node.
+func (r *runner) held() int {
+	n := 0
+	for range r.state.Read().Held() {
+		n++
+	}
+	return n
+}
+
+// stopFailed stops a node that cannot go on because of cause, and returns soon
+// whatever hangs: to the others a leader leads until its process ends, even one
+// whose disk no longer takes anything.
+func (r *runner) stopFailed(ctx context.Context, cause error, stop func(context.Context) error) error {
+	r.log.Slog().Error("stopping: this node cannot go on", "error", cause)
+	return errors.Join(cause, within(failedTimeout, func() error { return stop(ctx) }))
+}
+
+// wait returns when ctx ends or the node fails, after it has called stop.
+func (r *runner) wait(ctx context.Context, stop func(context.Context) error) error {
+	final := context.WithoutCancel(ctx)
+	select {
+	case <-ctx.Done():
+		r.log.Slog().Info("stopping")
+		return stop(final)
+	case cause := <-r.fatal:
+		return r.stopFailed(final, cause, stop)
+	}
+}

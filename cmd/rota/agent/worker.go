@@ -1,0 +1,212 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/transport/dnsname"
+)
+
+// Worker is a running node that has no replica. It runs the jobs that the leader places on it, and only makes outgoing
+// connections. Its exported methods may be called concurrently.
+type Worker struct {
+	runner
+	self   model.Node
+	logger *slog.Logger
+	clock  *scheduling.Clock
+	lease  *executor.Lease
+
+	identity   *uplink.Identity
+	uplink     *uplink.Uplink
+	heartbeats *workerHeartbeats
+	// triggerCalls has a slot for each report on a trigger. Many triggers must not keep out the reports of attempts.
+	triggerCalls chan struct{}
+}
+
+// StartWorker starts a worker. It returns before the worker has reached a server; if the cluster refuses the worker,
+// that is reported on Fatal. ctx limits only the start. The caller must call Wait or Stop.
+func StartWorker(ctx context.Context, cfg Config, seams Seams) (*Worker, error) {
+	cfg.Worker = true
+	return startWorker(ctx, config.Config(cfg), seams)
+}
+
+func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, error) {
+	if err := cfg.Complete(); err != nil {
+		return nil, err
+	}
+	w := &Worker{triggerCalls: make(chan struct{}, 2)}
+	w.init(cfg, seams)
+	w.logger, w.clock, w.lease = w.log.Slog(), scheduling.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
+	if err := w.open(ctx); err != nil {
+		return nil, errors.Join(err, w.Stop(context.WithoutCancel(ctx)))
+	}
+	w.logger.Info("worker started", "name", cfg.Name, "id", w.self.ID, "incarnation", w.self.Incarnation, "version", seams.Build.Version)
+	cfg.Warn(w.logger)
+	run := w.beginLoops()
+	run("connection to the cluster", w.uplink.Run)
+	run("heartbeat", w.heartbeats.run)
+	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.sendTrigger) })
+	if !w.seams.NoDiskWatch {
+		run("disk", w.disk.Run)
+	}
+	w.startExecutor()
+	return w, nil
+}
+
+// open opens the parts in order. Stop closes those that were opened before an error.
+func (w *Worker) open(ctx context.Context) (err error) {
+	if err := w.lockDataDir(ctx); err != nil {
+		return err
+	}
+	if w.identity, err = uplink.StartIncarnation(w.cfg.DataDir); err != nil {
+		return err
+	}
+	w.self = w.cfg.Node(w.identity.Key.ID(), w.identity.Incarnation, w.seams.Build.Version)
+	slice := nodestate.NewSlice(w.self.ID)
+	w.state = slice
+	w.clock.CorrectBy(func() model.Duration { return slice.Read().Settings().ClockOrZero().Correction })
+	kept := clockfile.NewKeeper(w.clock, w.cfg.DataDir, w.logger)
+	kept.Restore()
+	if err := w.openUplink(slice); err != nil {
+		return err
+	}
+	if err := w.openExecutor(ctx, &w.self, executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports}); err != nil {
+		return err
+	}
+	w.heartbeats = &workerHeartbeats{Worker: w, kept: kept, keeper: leaseKeeper{lease: w.lease, clock: w.clock, processes: w.processes, logger: w.logger}}
+	return nil
+}
+
+func (w *Worker) openUplink(slice *nodestate.Slice) error {
+	token, err := w.cfg.JoinToken(w.identity.Membership().Pin != "")
+	if err != nil {
+		return err
+	}
+	servers, err := w.cfg.Servers()
+	if err != nil {
+		return err
+	}
+	boot, _, err := w.seams.Boot()
+	if err != nil {
+		return fmt.Errorf("reading the ID of this boot, by which the cluster tells a worker from its clones: %w", err)
+	}
+	host, err := datadir.HostOf(w.cfg.DataDir, boot)
+	if err != nil {
+		return err
+	}
+	dial, resolver := new(net.Dialer).DialContext, dnsname.System()
+	if w.seams.Dial != nil {
+		dial, resolver = w.seams.Dial, dnsname.Over(dnsname.DialFunc(w.seams.Dial))
+	}
+	w.uplink = uplink.New(uplink.Config{
+		Identity: w.identity, Token: token, Dial: dial, Slice: slice, Mono: w.seams.Mono, Interval: w.seams.Timing.Heartbeat, Logger: w.logger,
+		Resolve: func(ctx context.Context) ([]string, error) { return servers.Resolve(ctx, resolver) },
+		Worker: model.WorkerDescription{
+			Name: w.self.Name, Incarnation: w.self.Incarnation, Host: host, Capacity: w.self.Capacity, OS: w.self.OS, Arch: w.self.Arch,
+			Version: w.self.Version, Format: w.seams.Format, Limits: w.seams.Limits, Isolation: w.seams.Isolation, Podman: w.seams.Podman,
+		},
+	})
+	return nil
+}
+
+// ID returns the worker's node ID.
+func (w *Worker) ID() string { return w.self.ID }
+
+// Servers returns the names of the worker's primary and standby relays. A name is empty if there is no such session.
+func (w *Worker) Servers() (primary, standby string) { return w.uplink.Servers() }
+
+func (w *Worker) sendReports(ctx context.Context, reports []fsm.Report) error {
+	err := w.uplink.Call(ctx, wire.OpReport, reports)
+	if errors.Is(err, uplink.ErrRequestRefused) {
+		w.logger.Warn("reports were refused", "error", err)
+	}
+	return err
+}
+
+func (w *Worker) sendTrigger(ctx context.Context, note model.NoteTrigger) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case w.triggerCalls <- struct{}{}:
+		defer func() { <-w.triggerCalls }()
+	}
+	return w.uplink.Call(ctx, wire.OpTrigger, note)
+}
+
+// Fatal returns the channel on which a fault arrives that the worker cannot go on with. The receiver should call Stop.
+func (w *Worker) Fatal() <-chan error { return w.fatal }
+
+// Wait returns when ctx ends or the worker fails, after it has stopped.
+func (w *Worker) Wait(ctx context.Context) error { return w.wait(ctx, w.Stop) }
+
+// Drain is like [Agent.Drain].
+func (w *Worker) Drain(ctx context.Context, limit time.Duration) error {
+	return w.drain(ctx, limit, func(ctx context.Context) (final bool, err error) {
+		ctx, cancel := context.WithTimeout(ctx, settleTimeout)
+		defer cancel()
+		err = w.uplink.Call(ctx, wire.OpDrain, nil)
+		return errors.Is(err, uplink.ErrRequestRefused), err
+	})
+}
+
+// StopAll is Stop, and ends the processes that Seams.KeepProcesses would keep.
+func (w *Worker) StopAll(ctx context.Context) error {
+	w.keep.Store(false)
+	return w.Stop(ctx)
+}
+
+// Stop stops the worker. It may be called more than once.
+func (w *Worker) Stop(ctx context.Context) error {
+	w.stop.Do(func() { w.stopErr = w.shutdown(ctx) })
+	return w.stopErr
+}
+
+// shutdown takes the same steps as that of a server (rule 7).
+func (w *Worker) shutdown(ctx context.Context) error {
+	w.lease.Drop()
+	steps := stopSteps{ctx: ctx}
+	keep := w.keep.Load()
+	if w.endWork != nil {
+		steps.run("returning the armed attempts", 2*retractTimeout, func(ctx context.Context) error {
+			w.heartbeats.send(ctx)
+			w.executor.Retract(ctx)
+			return nil
+		})
+	}
+	w.stopWork(&steps, keep, flushTimeout)
+	if w.endLoops != nil {
+		if w.cfg.LeaveOnStop && !keep {
+			steps.run("leaving the cluster", leaveTimeout, w.leave)
+		}
+		w.endLoops()
+		_ = w.loops.Wait() // an error of a loop was reported on Fatal
+	}
+	if w.unlock != nil {
+		steps.add(w.unlock())
+	}
+	return steps.err
+}
+
+// leave has the leader remove this worker, and deletes its identity, which the cluster will refuse from then on.
+func (w *Worker) leave(ctx context.Context) error {
+	err := w.uplink.Call(ctx, wire.OpLeave, nil)
+	if errors.Is(err, uplink.ErrNoSession) {
+		return err
+	}
+	// The relay ends the session when it sees the removal, possibly before it has responded.
+	return w.identity.Forget()
+}
