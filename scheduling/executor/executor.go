@@ -62,6 +62,10 @@ type Config struct {
 
 // Executor runs the attempts that this node holds.
 type Executor struct {
+	// adoptionDone is the channel of Adopted.
+	adoptionDone chan struct{}
+	adoptionOnce sync.Once
+
 	cfg  Config
 	send chan struct{} // of one: there is something new to report
 	// wanted, of one, is how much room old output is to make.
@@ -143,7 +147,8 @@ func New(cfg Config) *Executor {
 		cfg.State = nodestate.Full{Store: cfg.Store, NodeID: cfg.NodeID, OpenSecret: cfg.Secret}
 	}
 	return &Executor{
-		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
+		adoptionDone: make(chan struct{}),
+		cfg:          cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir),
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
@@ -158,6 +163,7 @@ func (e *Executor) Run(ctx context.Context) error {
 		return err
 	}
 	e.adoptItemFiles()
+	e.adoptionOnce.Do(func() { close(e.adoptionDone) })
 	defer e.starts.Wait()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return e.reconcileLoop(ctx) })

@@ -148,7 +148,21 @@ func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream stri
 
 // Stored returns what this node holds of an attempt's output. Errors as of Output.
 func (e *Executor) Stored(ref model.AttemptRef) (proc.Logs, error) {
-	logs := proc.OpenLogs(e.outputDir(ref))
+	return e.storedIn(e.outputDir(ref), ref)
+}
+
+// StoredOfRun is like Stored for a run that the node's state may no longer contain. createIndex is the CreateIndex of
+// that run.
+func (e *Executor) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
+	return e.storedIn(e.runOutputDir(&model.Run{ID: ref.RunID, CreateIndex: createIndex}, ref), ref)
+}
+
+// Adopted returns a channel that is closed once Run has taken over the attempts of an earlier agent. Until then,
+// Running does not know them.
+func (e *Executor) Adopted() <-chan struct{} { return e.adoptionDone }
+
+func (e *Executor) storedIn(dir string, ref model.AttemptRef) (proc.Logs, error) {
+	logs := proc.OpenLogs(dir)
 	if !e.Running(ref) && isEmpty(logs) {
 		return proc.Logs{}, fmt.Errorf("%w: %s", ErrNoLog, ref)
 	}

@@ -48,6 +48,12 @@ type (
 	StreamStart = logs.StreamStart
 	// LogPart is a range of a stream with its content.
 	LogPart = logs.LogPart
+	// Output reads the output of attempts in all the ways that the API needs.
+	Output = logs.Output
+	// Workers connects a server to the workers of its cluster, to read their logs.
+	Workers = logs.Workers
+	// WorkerLogs is a worker's side of those connections.
+	WorkerLogs = logs.WorkerLogs
 )
 
 // Names of HTTP headers.
@@ -95,3 +101,6 @@ func ForwardError(w http.ResponseWriter, r *http.Request, err error) {
 // Target returns the address of the node that a request is to be forwarded to. It is the Resolve
 // of Config.ForwardNode.
 func Target(r *http.Request) (addr string, ok bool) { return pipeline.Target(r) }
+
+// ErrTooManyLogs is wrapped by an error of [Workers] when too many logs of workers are being read.
+var ErrTooManyLogs = logs.ErrTooManyLogs

@@ -31,6 +31,8 @@ type Config struct {
 	Schedule query.Compiler
 	Logs     LogSource
 	Log      AgentLog
+	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.
+	Workers Workers
 	// Forward passes a request to the leader. Where it is a
 	// transport.Forwarder, its OnError must be [ForwardError].
 	Forward http.Handler

@@ -33,6 +33,8 @@ type nodeService struct {
 	bootstrapper *bootstrapper
 	anonymous    func() []api.Caller
 	dial         transport.DialFunc
+	// hasSession reports whether a worker has a session with this server.
+	hasSession func(worker string) bool
 }
 
 // Paths of calls between nodes.
@@ -71,6 +73,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		index, hash := s.store.Hash()
 		return replicas.Digest{Index: index, Hash: hash}, nil
 	})
+	get(mux, pathWorkerConnected, func(r *http.Request) (any, error) { return s.hasSession(r.FormValue("node")), nil })
 	s.serveWorkers(mux)
 	mux.HandleFunc("POST "+transport.DialBackPath, s.dialBack())
 	return mux

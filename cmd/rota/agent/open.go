@@ -137,6 +137,7 @@ func (a *Agent) makeParts() {
 	})
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 	a.openRelay()
+	a.nodes.hasSession = a.relay.Connected
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {

@@ -20,7 +20,18 @@ import (
 )
 
 // logs is the output on this node, as the API needs it.
-type logs struct{ executor *executor.Executor }
+type logs struct {
+	executor *executor.Executor
+	// runIndex is the CreateIndex of the run on a worker, which may have forgotten the run. It is 0 on a server.
+	runIndex uint64
+}
+
+func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
+	if l.runIndex != 0 {
+		return l.executor.StoredOfRun(ref, l.runIndex)
+	}
+	return l.executor.Stored(ref)
+}
 
 var (
 	_ httpapi.ChunkSource    = logs{}
@@ -52,7 +63,7 @@ func noLog(err error) error {
 
 // Chunks implements httpapi.ChunkSource.
 func (l logs) Chunks(ref model.AttemptRef, from []httpapi.StreamStart, follow bool) (httpapi.ChunkCopier, error) {
-	files, err := l.executor.Stored(ref)
+	files, err := l.stored(ref)
 	if err != nil {
 		return nil, noLog(err)
 	}
@@ -94,7 +105,7 @@ func startOf(files proc.Logs, start httpapi.StreamStart) (int64, error) {
 
 // Part implements httpapi.PartSource.
 func (l logs) Part(ref model.AttemptRef, from httpapi.StreamStart, limit int64) (p httpapi.LogPart, err error) {
-	files, err := l.executor.Stored(ref)
+	files, err := l.stored(ref)
 	p.Stream = from.Stream
 	if err == nil && limit > 0 {
 		err = readPart(files, from, int(limit), &p)

@@ -13,4 +13,6 @@ type API struct {
 	// Logs reads the output of attempts, and Log follows the agent's own log.
 	Logs LogSource
 	Log  AgentLog
+	// Workers reaches the logs of workers. It may be nil.
+	Workers Workers
 }

@@ -24,16 +24,23 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.Attem
 	if node == nil || node.Status == model.NodeDown || node.Status == model.NodeLeft {
 		return pipeline.ErrNodeGone
 	}
+	if node.Worker {
+		return a.forwardToWorker(w, r, ref, l, node.ID)
+	}
 	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
 		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
 			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version knows no offset, limit or format: leave them out, or upgrade it",
 		}}
 	}
 	return a.PassTo(w, r, a.Limits.Logs, node, &url.URL{
-		Path: fmt.Sprintf("/v1/internal/logs/%s/%s/%d/%d", ref.RunID, ref.Task, ref.Shard, ref.Attempt),
+		Path: heldLogPath(ref),
 		// Only what was understood here is passed on.
 		RawQuery: l.values().Encode(),
 	})
+}
+
+func heldLogPath(ref model.AttemptRef) string {
+	return fmt.Sprintf("/v1/internal/logs/%s/%s/%d/%d", ref.RunID, ref.Task, ref.Shard, ref.Attempt)
 }
 
 // HeldLogs serves HeldLogPath.
@@ -58,5 +65,8 @@ func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
 		*n = int(v)
 	}
 	nameAttempt(w, ref) // an older node that asks does not
+	if r.URL.Query().Has(workerParameter) {
+		return a.relayWorkerLog(w, r, ref, l)
+	}
 	return a.serveLog(w, r, ref, l)
 }

@@ -165,6 +165,11 @@ func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.Attempt
 		return err
 	}
 	defer release()
+	return a.sendLog(w, r, ref, l)
+}
+
+// sendLog responds with a log from a.Logs. The caller holds a slot.
+func (a *API) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) (err error) {
 	if l.part {
 		return a.servePart(w, r, ref, &l)
 	}
@@ -239,11 +244,21 @@ func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, 
 // errFound ends a search.
 var errFound = errors.New("found")
 
+// startFinder is a ChunkSource that cannot stop copying early, and therefore finds the offset of a start itself.
+type startFinder interface {
+	findStart(ref model.AttemptRef, start StreamStart) (int64, error)
+}
+
 // fixStart gives a start by tail the offset that it stands for: that of the first piece
 // from there, or 0 where nothing has been written.
 func fixStart(ctx context.Context, source ChunkSource, ref model.AttemptRef, start *StreamStart) error {
 	if start.Offset >= 0 {
 		return nil
+	}
+	if finder, ok := source.(startFinder); ok {
+		offset, err := finder.findStart(ref, *start)
+		start.Offset = offset
+		return err
 	}
 	from := *start
 	if start.Tail == 0 {

@@ -32,7 +32,7 @@ func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
 	if name == "" || name == a.NodeName || name == a.NodeID {
 		return a.HeldMonitor(w, r)
 	}
-	level, _, err := logLevelOf(r)
+	levelName, level, err := logLevelOf(r)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,12 @@ func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
 	if node == nil {
 		return fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
 	}
-	err = a.PassTo(w, r, a.Limits.Monitors, node, &url.URL{Path: HeldMonitorPath, RawQuery: url.Values{"log_level": {level}}.Encode()})
+	held := &url.URL{Path: HeldMonitorPath, RawQuery: url.Values{"log_level": {levelName}}.Encode()}
+	if node.Worker {
+		err = a.viaRelay(w, r, a.Limits.Monitors, node.ID, held, func() error { return a.monitorWorker(w, r, node.ID, level) })
+	} else {
+		err = a.PassTo(w, r, a.Limits.Monitors, node, held)
+	}
 	switch {
 	case errors.Is(err, pipeline.ErrNodeGone):
 		return unreachable(`node %s cannot be reached for its log, which no other node has: "rota nodes" shows whether it is down; `+
@@ -71,6 +76,9 @@ func (a *API) HeldMonitor(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if worker := r.URL.Query().Get(workerParameter); worker != "" && r.URL.Path == HeldMonitorPath {
+		return pipeline.ReportGone(w, a.monitorWorker(w, r, worker, level))
+	}
 	release, err := a.Limits.Monitors.Take()
 	if err != nil {
 		return err
@@ -79,32 +87,38 @@ func (a *API) HeldMonitor(w http.ResponseWriter, r *http.Request) error {
 	ctx, cancel := a.Guard.Lasting(r)
 	defer cancel()
 
-	form := a.textLines
-	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	if strings.Contains(r.Header.Get("Accept"), api.ChunkType) {
-		form = a.jsonLines
-		w.Header().Set("Content-Type", api.ChunkType)
-	}
-	w.Header().Set("X-Content-Type-Options", "nosniff")
-	w.Header().Set("Cache-Control", "no-store")
+	asJSON := wantsJSONLines(r)
+	setMonitorHeaders(w, asJSON)
 	if r.Method == http.MethodHead {
 		return nil
 	}
 	unread := &unreadLines{filled: make(chan struct{}, 1)}
-	stop := a.Log.Follow(form(unread, level))
+	stop := a.Log.Follow(lineHandler(unread, level, a.NodeName, asJSON))
 	defer stop()
-	unread.copyTo(ctx, w, slog.New(form(w, slog.LevelWarn)))
+	unread.copyTo(ctx, w, slog.New(lineHandler(w, slog.LevelWarn, a.NodeName, asJSON)))
 	return pipeline.Ended(ctx, r, nil)
 }
 
-// textLines returns a handler that writes lines as they stand on the node's stderr.
-func (a *API) textLines(w io.Writer, level slog.Level) slog.Handler {
-	return slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}).WithAttrs([]slog.Attr{slog.String("node", a.NodeName)})
+func wantsJSONLines(r *http.Request) bool {
+	return strings.Contains(r.Header.Get("Accept"), api.ChunkType)
 }
 
-// jsonLines returns a handler that writes an object a line.
-func (a *API) jsonLines(w io.Writer, level slog.Level) slog.Handler {
-	return slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level, ReplaceAttr: asText}).WithAttrs([]slog.Attr{slog.String("node", a.NodeName)})
+func setMonitorHeaders(w http.ResponseWriter, asJSON bool) {
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	if asJSON {
+		w.Header().Set("Content-Type", api.ChunkType)
+	}
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.Header().Set("Cache-Control", "no-store")
+}
+
+// lineHandler returns a handler that writes one line for each record: a JSON object, or text as on the node's stderr.
+func lineHandler(w io.Writer, level slog.Level, node string, asJSON bool) slog.Handler {
+	attrs := []slog.Attr{slog.String("node", node)}
+	if asJSON {
+		return slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level, ReplaceAttr: asText}).WithAttrs(attrs)
+	}
+	return slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}).WithAttrs(attrs)
 }
 
 // asText has JSON show a value as the text of the log does: a duration is no number, and what
@@ -164,8 +178,12 @@ func (u *unreadLines) copyTo(ctx context.Context, w http.ResponseWriter, report 
 		if _, err := w.Write(lines); err != nil {
 			return
 		}
-		if dropped > 0 {
-			report.Warn("lines of the log are missing here: their reader was too slow", "lines", dropped)
-		}
+		reportDropped(report, dropped)
+	}
+}
+
+func reportDropped(report *slog.Logger, dropped int) {
+	if dropped > 0 {
+		report.Warn("lines of the log are missing here: their reader was too slow", "lines", dropped)
 	}
 }

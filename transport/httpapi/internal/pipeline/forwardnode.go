@@ -61,19 +61,33 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 		a.Logger.Debug("the node that holds a log cannot be asked", "peer", node.Name, "path", held.Path, "error", to.err)
 		return ErrNodeGone
 	}
+	if answer.gone {
+		return ErrNodeGone
+	}
 	if answer.missed {
 		return model.ErrNotFound
 	}
 	return nil
 }
 
-// missWriter passes an answer on, unless it is 404: that is swallowed, so that
-// another answer can be given.
+// ReportGone is for the handlers of requests from PassTo. If err wraps ErrNodeGone, it responds so that PassTo returns
+// that error too. It returns any other error.
+func ReportGone(w http.ResponseWriter, err error) error {
+	if !errors.Is(err, ErrNodeGone) {
+		return err
+	}
+	w.WriteHeader(http.StatusGone)
+	return nil
+}
+
+// missWriter passes a response on, unless its status is 404 or 410. Such a response is discarded, so that the caller
+// can give another.
 type missWriter struct {
 	http.ResponseWriter
 	header http.Header
 	begun  bool
 	missed bool
+	gone   bool // the status was 410
 }
 
 func (w *missWriter) Header() http.Header { return w.header }
@@ -83,7 +97,8 @@ func (w *missWriter) WriteHeader(status int) {
 		return
 	}
 	w.begun = true
-	if w.missed = status == http.StatusNotFound; w.missed {
+	w.gone = status == http.StatusGone
+	if w.missed = status == http.StatusNotFound || w.gone; w.missed {
 		return
 	}
 	h := w.ResponseWriter.Header()

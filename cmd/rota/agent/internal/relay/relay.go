@@ -55,6 +55,7 @@ type Relay struct {
 	batcher  *batcher
 	follower *follower
 	repeats  transport.Repeats
+	streams  streams
 
 	mu sync.Mutex
 	// sessions has the admitted sessions of each worker, the oldest first.

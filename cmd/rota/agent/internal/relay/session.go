@@ -51,6 +51,10 @@ func (r *Relay) ServeWorker(conn *tls.Conn, admitted func()) {
 		r.cfg.Logger.Debug("a worker's connection ended before its first message", "remote", s.remote, "error", err)
 		return
 	}
+	if hello.Stream != "" {
+		r.serveStream(conn, hello.Stream, s.node, admitted)
+		return
+	}
 	if refusal := r.admit(s.node, hello); refusal != nil {
 		s.refuse(refusal)
 		return

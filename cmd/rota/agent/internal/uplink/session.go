@@ -87,6 +87,8 @@ func (u *Uplink) handle(s *session, m wire.Message) error {
 			return err
 		}
 		u.takeResponse(s, response)
+	case wire.KindOpenStream:
+		return u.startStream(s, m)
 	case wire.KindRefusal:
 		return refusalIn(m)
 	}

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
@@ -15,7 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// Config is what an uplink needs. All fields except Token are required.
+// Config is what an uplink needs. All fields except Token and ServeStream are required.
 type Config struct {
 	Identity *Identity
 	// Token is the join token. A worker needs it only to enroll.
@@ -24,6 +25,8 @@ type Config struct {
 	// Resolve returns the addresses that --join names. It may return some addresses together with an error.
 	Resolve func(ctx context.Context) ([]string, error)
 	Dial    func(ctx context.Context, network, addr string) (net.Conn, error)
+	// ServeStream serves a connection that a server has asked for, until that or ctx ends.
+	ServeStream func(ctx context.Context, conn net.Conn)
 	// Slice receives the updates.
 	Slice *nodestate.Slice
 	// Mono is the monotonic clock in nanoseconds.
@@ -43,6 +46,8 @@ type Uplink struct {
 	failed        chan error
 	repeats       transport.Repeats
 	readers       sync.WaitGroup
+	// streams counts the streams that are being opened or served.
+	streams atomic.Int32
 
 	mu               sync.Mutex
 	primary, standby *session

@@ -18,16 +18,17 @@ type Kind uint8
 
 // The kinds of messages. Their numbers never change.
 const (
-	KindHello     Kind = 1
-	KindWelcome   Kind = 2
-	KindRefusal   Kind = 3
-	KindPing      Kind = 4
-	KindHeartbeat Kind = 5
-	KindGrant     Kind = 6
-	KindSubscribe Kind = 7
-	KindUpdate    Kind = 8
-	KindRequest   Kind = 9
-	KindResponse  Kind = 10
+	KindHello      Kind = 1
+	KindWelcome    Kind = 2
+	KindRefusal    Kind = 3
+	KindPing       Kind = 4
+	KindHeartbeat  Kind = 5
+	KindGrant      Kind = 6
+	KindSubscribe  Kind = 7
+	KindUpdate     Kind = 8
+	KindRequest    Kind = 9
+	KindResponse   Kind = 10
+	KindOpenStream Kind = 11
 )
 
 // Sessions that are otherwise idle exchange pings. Both numbers count heartbeat intervals.
@@ -51,6 +52,8 @@ type Hello struct {
 	TokenSecret string `codec:"ts,omitempty"`
 	// Waited is how long this agent has been running without a session.
 	Waited time.Duration `codec:"wa,omitempty"`
+	// Stream is the ID from an OpenStream message, if the connection is that stream instead of a session.
+	Stream string `codec:"st,omitempty"`
 }
 
 // Welcome accepts a session.
