@@ -48,6 +48,9 @@ func examine(ctx context.Context, file string, sys system, emit func([]Finding) 
 	}
 	m.back = sync.OnceValue(func() []backAnswer { return m.askBack(ctx) })
 	all := checks()
+	if m.cfg.Worker {
+		all = workerChecks()
+	}
 	found := make([]<-chan []Finding, len(all))
 	for i, c := range all {
 		if c.settings && m.settingsErr != nil {

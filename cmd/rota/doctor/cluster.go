@@ -156,7 +156,7 @@ func (m *machine) learnPeers() {
 	for i := range m.cluster.nodes {
 		n := &m.cluster.nodes[i]
 		host, _, err := net.SplitHostPort(n.HTTPAddr)
-		if err != nil || n.Status == model.NodeLeft || m.isSelf(n) || m.isHTTP(n.HTTPAddr) {
+		if err != nil || n.Worker || n.Status == model.NodeLeft || m.isSelf(n) || m.isHTTP(n.HTTPAddr) {
 			continue
 		}
 		found := peer{name: n.Name, host: host, http: n.HTTPAddr, raft: n.RaftAddr, gossip: joinPort(host, m.cfg.GossipPort)}

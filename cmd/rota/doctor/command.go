@@ -34,6 +34,9 @@ ports, the way to the other nodes and back, clock, time zones, disk, the OIDC pr
 requirements of job limits. It works whether the agent runs or not, takes up to 15 seconds, and
 changes nothing.
 
+On a worker it checks the join token, the worker's identity and the connection to each server
+instead of the key and the ports.
+
 Each line is ok, warn, fail or skip, with the cure below it. Run it as root: without, some
 checks are skipped. -o json prints a list of check, result, text and cure.
 

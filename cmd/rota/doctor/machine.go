@@ -46,6 +46,9 @@ type machine struct {
 	// back returns what each of peers says that was asked to connect to this machine; the first call asks.
 	back func() []backAnswer
 
+	// worker is filled in only on a worker, which has no keys, claims or peers.
+	worker worker
+
 	unit    map[string]string // properties of the service; nil: there is none
 	unitErr error
 }
@@ -56,6 +59,10 @@ func prepare(ctx context.Context, file string, sys system) *machine {
 	m := &machine{system: sys, file: file}
 	m.unit, m.unitErr = sys.service(ctx)
 	if m.cfg, m.settingsErr = agent.LoadConfig(file); m.settingsErr != nil {
+		return m
+	}
+	if m.cfg.Worker {
+		m.prepareWorker(ctx)
 		return m
 	}
 	m.id, _ = membership.ReadNodeID(m.cfg.DataDir) // none: it is new

@@ -84,12 +84,22 @@ func memberFinding(m *machine) Finding {
 	return ok("node %s is %s, at %s", self.Name, self.Status, self.HTTPAddr)
 }
 
-func checkName(_ context.Context, m *machine) []Finding {
-	name := m.cfg.Name
-	another := `name = "…" in ` + m.file + ", unique in the cluster"
-	if name == "localhost" || strings.HasPrefix(name, "localhost.") {
-		return []Finding{fail(another, "the node is called %s, as every machine calls itself", name)}
+// renameCure is the fix for a name that cannot be used.
+func (m *machine) renameCure() string { return `name = "…" in ` + m.file + ", unique in the cluster" }
+
+// checkHostName returns a failure if the node has the name that every machine has, and otherwise nil.
+func checkHostName(m *machine) []Finding {
+	if name := m.cfg.Name; name == "localhost" || strings.HasPrefix(name, "localhost.") {
+		return []Finding{fail(m.renameCure(), "the node is called %s, as every machine calls itself", name)}
 	}
+	return nil
+}
+
+func checkName(_ context.Context, m *machine) []Finding {
+	if found := checkHostName(m); found != nil {
+		return found
+	}
+	name, another := m.cfg.Name, m.renameCure()
 	if m.cluster.err != nil && !m.isAlone() {
 		return []Finding{ok("%s; whether another node has this name is not known: %s", name, m.untold())}
 	}
@@ -100,6 +110,12 @@ func checkName(_ context.Context, m *machine) []Finding {
 	for i := range m.cluster.nodes {
 		n := &m.cluster.nodes[i]
 		if n.Name != name || m.isSelf(n) {
+			continue
+		}
+		if n.Worker && isLive(n) {
+			return []Finding{fail(another, "%s is the name of a worker", name)}
+		}
+		if n.Worker {
 			continue
 		}
 		if m.isHTTP(n.HTTPAddr) { // from before its data dir was emptied

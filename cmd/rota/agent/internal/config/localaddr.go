@@ -34,6 +34,12 @@ func LocalDataDir(file string) string {
 	return cfg.DataDir
 }
 
+// IsWorker reports whether a configuration file is that of a worker. It returns false if the file cannot be used.
+func IsWorker(file string) bool {
+	cfg, err := readFile(file)
+	return err == nil && cfg.Worker
+}
+
 // readFile returns the defaults and the settings of a file, without validating them.
 func readFile(file string) (*Config, error) {
 	var cfg Config
