@@ -39,6 +39,7 @@ func run() int {
 	version.SupervisorProtocol = agent.SupervisorProtocol
 	root := cli.NewWithOptions(cli.Options{
 		Agent: agent.Command(version), Version: version, Local: localNode, LocalDataDir: localDataDir, ConfiguredNode: configuredNode,
+		IsWorker: func() bool { return agent.IsWorker(setup.DefaultFile) },
 	})
 	root.AddCommand(agent.RecoverCommand(), setup.Command(), doctor.Command())
 	return cli.Main(ctx, root, os.Args[1:], os.Stdin, os.Stdout, os.Stderr, agent.ErrBadConfig, setup.ErrUsage)

@@ -62,6 +62,9 @@ func (a *app) healthCommand() *cobra.Command {
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 		q.Jobs = jobs(nil)
 		h, err := askHealth(cmd.Context(), client, q, timeout)
+		if a.used.onWorker && h.Status == api.HealthDown {
+			h.Summary = errOnWorker.Error()
+		}
 		if err == nil {
 			err = a.show(cmd, h, func(w io.Writer, screen render.Screen) error { return writeHealth(w, &h, screen) })
 		}

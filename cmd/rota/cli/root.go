@@ -44,6 +44,8 @@ type app struct {
 	localDataDir func() string
 	// configuredNode is Options.ConfiguredNode.
 	configuredNode func(file string) (string, LocalNode)
+	// isWorker is Options.IsWorker.
+	isWorker func() bool
 }
 
 // LocalNode returns the address of the node that this machine's service runs, and its key file if that
@@ -67,11 +69,13 @@ type Options struct {
 	LocalDataDir func() string
 	// ConfiguredNode is like LocalDataDir and Local for the agent that uses the given configuration file. It may be nil.
 	ConfiguredNode func(file string) (dataDir string, node LocalNode)
+	// IsWorker reports whether this machine is set up as a worker, which serves no API. It may be nil.
+	IsWorker func() bool
 }
 
 // NewWithOptions is like [New].
 func NewWithOptions(o Options) *cobra.Command {
-	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir, configuredNode: o.ConfiguredNode}
+	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir, configuredNode: o.ConfiguredNode, isWorker: o.IsWorker}
 	return a.root(o.Agent)
 }
 

@@ -30,6 +30,8 @@ const (
 type used struct {
 	known bool   // it has been found out
 	name  string // empty: none is used
+	// onWorker is true if no address was given, and this machine is a worker.
+	onWorker bool
 	contexts.Context
 }
 
@@ -67,6 +69,7 @@ func (a *app) useContext(cmd *cobra.Command) error {
 	a.used.known = true
 	if a.local != nil && a.used.Addr == "" && a.addr == "" && os.Getenv(addrVariable) == "" && !answersByDefault() {
 		a.used.Context = a.localNode()
+		a.used.onWorker = a.used.Addr == "" && a.isWorker != nil && a.isWorker()
 	}
 	if a.used.Namespace != "" && !cmd.Root().PersistentFlags().Changed("namespace") {
 		a.namespace = a.used.Namespace
@@ -127,8 +130,15 @@ func unknownContext(name string, file contexts.File) error {
 	return fmt.Errorf("there is no context %s: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(file.Contexts)), ", "))
 }
 
+// errOnWorker replaces the advice to start an agent, which would not help on a worker.
+var errOnWorker = fmt.Errorf("%w here: this machine is a worker, and a worker serves no API. Run the command on a server, or name one with "+
+	`--addr or ROTA_ADDR. "rota doctor" checks this worker`, api.ErrNoServer)
+
 // inContext says of an error which context it is about, where that may be the cause.
 func (a *app) inContext(err error) error {
+	if a.used.onWorker && errors.Is(err, api.ErrNoServer) {
+		return errOnWorker
+	}
 	code := api.ErrorCode(err)
 	if a.used.name == "" || code != api.CodeUnauthorized && code != api.CodeForbidden &&
 		!errors.Is(err, api.ErrNoServer) && !errors.Is(err, clusterkey.ErrOtherCluster) {
