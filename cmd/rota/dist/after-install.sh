@@ -24,6 +24,20 @@ protocol() {
 # What the agent of this machine says that it is, whatever root works with otherwise.
 running() { env -u ROTA_ADDR -u ROTA_TOKEN rota --context none version --agent -o json 2>/dev/null; }
 
+# Succeeds once the agent runs the new program. A worker has no API to ask, so its process is examined instead.
+replaced() { # PID of the supervisor, new version
+  if ! grep -Eq '^[[:space:]]*worker[[:space:]]*=[[:space:]]*true' "$settings"; then
+    [ "$(running | grep '"version"')" = "$2" ]
+    return
+  fi
+  # During the reload, the new program also runs to check the settings.
+  [ "$(systemctl show --property ActiveState --value rota.service)" = active ] || return 1
+  for status in $(grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status); do
+    if [ "${status%status}exe" -ef /usr/bin/rota ]; then return 0; fi
+  done
+  return 1
+}
+
 # Jobs go on: the running agent makes room for the new program.
 upgrade() { # PID of the supervisor
   program=$(tr '\0' '\n' <"/proc/$1/cmdline" | head -n 1)
@@ -36,7 +50,7 @@ rota:   ln -sf /usr/bin/rota $program && systemctl reload rota" >&2
   new=$(rota version -o json | grep '"version"')
   systemctl reload --no-block rota.service || true
   for _ in $(seq 30); do
-    if [ "$(running | grep '"version"')" = "$new" ]; then
+    if replaced "$1" "$new"; then
       echo "rota: the agent was replaced; jobs go on."
       now=$(protocol /usr/bin/rota)
       if [ "$before" != "$now" ]; then
