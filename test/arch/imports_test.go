@@ -23,7 +23,7 @@ const (
 var allowed = map[string][]string{
 	"cmd/rota":       {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor"},
 	"cmd/rota/dist":  {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
-	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "transport/atomicfile"},
+	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
 		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/formathold", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/model",
 	},

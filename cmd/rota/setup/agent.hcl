@@ -32,6 +32,19 @@ data_dir = "/var/lib/rota"
 # rpc_port    = 7701
 # gossip_port = 7702
 
+# --- Workers
+
+# A worker only runs jobs. It holds no copy of the cluster's state and no key file, and listens on
+# no port. Its "join" names servers, with their HTTP port if that is not 7700. Its region, zone and
+# labels come from its join token.
+# worker = false
+
+# The file with a worker's join token, such as "/etc/rota/token". It is needed only to enroll.
+# token_file = ""
+
+# Set this on a server to keep jobs off it, for example in a cluster that has workers.
+# no_jobs = false
+
 # --- Access
 
 # The cluster's key: with it everything is encrypted, and nobody gets in without a credential.

@@ -26,15 +26,18 @@ var ErrUsage = errors.New("cannot set this machine up")
 
 // options are the flags of "rota init".
 type options struct {
-	file, keyFile string
-	name          string
-	address       string
-	machines      []string
-	join          []string
-	region, zone  string
-	hasFirst      bool // another machine of --machines is the first, and has the key
-	open          bool
-	force         bool
+	file, keyFile  string
+	name           string
+	address        string
+	machines       []string
+	join           []string
+	region, zone   string
+	hasFirst       bool // another machine of --machines is the first, and has the key
+	open           bool
+	force          bool
+	worker, noJobs bool
+	tokenFile      string // "-" is stdin
+	stdin          io.Reader
 }
 
 // Command returns "rota init".
@@ -56,6 +59,11 @@ A machine that joins a cluster needs a copy of the cluster's key, and the addres
 
   rota init --join 192.0.2.11
 
+A worker only runs jobs. It needs the addresses of servers and a join token, but no key. The token
+is stored next to the configuration file:
+
+  rota init --worker --join 192.0.2.11,192.0.2.12,192.0.2.13 --token-file token.txt
+
 What was written before is left alone if it says the same, and replaced only with --force.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -63,6 +71,7 @@ What was written before is left alone if it says the same, and replaced only wit
 			if err != nil {
 				return err
 			}
+			o.stdin = cmd.InOrStdin()
 			var q *questions
 			if interactive(cmd.InOrStdin()) {
 				q = &questions{ctx: cmd.Context(), in: bufio.NewReader(cmd.InOrStdin()), out: cmd.ErrOrStderr()}
@@ -70,6 +79,11 @@ What was written before is left alone if it says the same, and replaced only wit
 			return o.setUp(cmd.Context(), q, cmd.OutOrStdout(), host)
 		},
 	}
+	o.addFlags(cmd)
+	return cmd
+}
+
+func (o *options) addFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringSliceVar(&o.machines, "machines", nil, "`ADDRESSES` of all machines of a new cluster, this one among them, separated by commas")
 	f.StringSliceVar(&o.join, "join", nil, "`ADDRESSES` of nodes of the cluster that this machine is to join")
@@ -81,7 +95,9 @@ What was written before is left alone if it says the same, and replaced only wit
 	f.StringVar(&o.keyFile, "key-file", "", "`FILE` of the cluster's key (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
 	f.BoolVar(&o.open, "open", false, "make a cluster without a key: anyone who reaches its ports can run programs on it")
 	f.BoolVar(&o.force, "force", false, "replace a configuration file that says something else; the old one is kept as FILE.old")
-	return cmd
+	f.BoolVar(&o.worker, "worker", false, "set this machine up as a worker of the servers in --join")
+	f.StringVar(&o.tokenFile, "token-file", "", "`FILE` with the worker's join token, or - for standard input")
+	f.BoolVar(&o.noJobs, "no-jobs", false, "run no jobs on this server")
 }
 
 // host is what is known of this machine.
@@ -112,11 +128,17 @@ func thisHost() (host, error) {
 
 // setUp asks for what is missing, and makes a node of this machine.
 func (o *options) setUp(ctx context.Context, q *questions, out io.Writer, h host) error {
+	if err := o.checkRole(); err != nil {
+		return err
+	}
 	if len(o.machines) > 0 && len(o.join) > 0 {
 		return fmt.Errorf("%w: --machines is for a new cluster and --join for one that there is: give one of them", ErrUsage)
 	}
 	if dir := Nearest(filepath.Dir(o.file)); h.access(dir, unix.W_OK) != nil { // before anybody copies a key in vain
 		return fmt.Errorf("%w: this user may not write to %s: run this as root, or name another file with --config", ErrUsage, dir)
+	}
+	if o.worker {
+		return o.setUpWorker(out, h)
 	}
 	if err := o.ask(q, h); err != nil {
 		return err

@@ -32,11 +32,13 @@ type plan struct {
 	expect             int  // 0: the node joins
 	makesKey           bool // else it takes one that was copied
 	others             []string
+	noJobs             bool
+	tokenFile          string // set only for a worker
 }
 
-// plan works out what the options mean on this machine. It changes nothing.
-func (o *options) plan(ctx context.Context, h host) (*plan, error) {
-	p := &plan{name: o.name, region: o.region, zone: o.zone, file: o.file}
+// namedPlan returns a plan with the validated name, region and zone of the node.
+func (o *options) namedPlan(h host) (*plan, error) {
+	p := &plan{name: o.name, region: o.region, zone: o.zone, file: o.file, noJobs: o.noJobs}
 	if p.name == "" {
 		p.name = h.name
 	}
@@ -50,6 +52,15 @@ func (o *options) plan(ctx context.Context, h host) (*plan, error) {
 		if err := input.CheckName(*text, maxName); err != nil {
 			return nil, fmt.Errorf("%w: %s %q: %w", ErrUsage, flag, *text, err)
 		}
+	}
+	return p, nil
+}
+
+// plan works out what the options mean for a server on this machine. It changes nothing.
+func (o *options) plan(ctx context.Context, h host) (*plan, error) {
+	p, err := o.namedPlan(h)
+	if err != nil {
+		return nil, err
 	}
 	if !o.open {
 		p.keyFile, _ = clusterkey.Path(o.keyFile)

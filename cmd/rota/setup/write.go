@@ -58,6 +58,14 @@ func (p *plan) settings() []byte {
 		line := []byte("\njob_user = ")
 		text = bytes.Replace(text, line, append([]byte("\n# "), line[1:]...), 1)
 	}
+	if p.noJobs {
+		set("no_jobs", "true")
+	}
+	if p.tokenFile != "" {
+		set("worker", "true")
+		setText("token_file", p.tokenFile)
+		return text
+	}
 	switch p.keyFile {
 	case clusterkey.DefaultPath:
 	case "":
@@ -231,6 +239,9 @@ func (p *plan) flags() string {
 		flags += " --open"
 	default:
 		flags += " --key-file " + p.keyFile
+	}
+	if p.noJobs {
+		flags += " --no-jobs"
 	}
 	if p.file != DefaultFile {
 		flags += " --config " + p.file
