@@ -37,7 +37,7 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 		if err := CheckReturningWorker(old, d); err != nil {
 			return nil, err
 		}
-		if host := old.Enrollment.Host; host != d.Host && (host != cmd.Replaces || c.HoldsAny(old.ID)) {
+		if host := old.Enrollment.Host; host != d.Host && (host != cmd.Replaces || c.HoldsAny(old.ID) && !model.Rebooted(host, d.Host)) {
 			return nil, fmt.Errorf("%w: another host of worker %s may still be running", model.ErrStale, old.Name)
 		}
 		enrollment, n.Region, n.Zone, n.Labels = *old.Enrollment, old.Region, old.Zone, old.Labels

@@ -25,13 +25,14 @@ var (
 // has been running.
 func (l *Leader) RegisterWorker(ctx context.Context, cmd fsm.RegisterWorker, waited time.Duration) (index uint64, err error) {
 	if row := l.Store.Read().Node(cmd.ID); row != nil && row.Enrollment != nil && row.Enrollment.Host != cmd.Worker.Host {
+		rebooted := model.Rebooted(row.Enrollment.Host, cmd.Worker.Host)
 		// Check before the hold too: a clone that keeps trying must not cost the original its heartbeats.
-		if err := l.checkHostGone(cmd.ID, waited); err != nil {
+		if err := l.checkHostGone(cmd.ID, waited, rebooted); err != nil {
 			return 0, err
 		}
 		l.Leases.Hold(cmd.ID)
 		defer func() { l.Leases.Settle(cmd.ID, index, !errors.Is(err, model.ErrUnknownFate)) }()
-		if err := l.checkHostGone(cmd.ID, waited); err != nil {
+		if err := l.checkHostGone(cmd.ID, waited, rebooted); err != nil {
 			return 0, err
 		}
 		cmd.Replaces = row.Enrollment.Host
@@ -41,13 +42,13 @@ func (l *Leader) RegisterWorker(ctx context.Context, cmd fsm.RegisterWorker, wai
 	return index, err
 }
 
-// checkHostGone returns nil if the registered host of a worker has no lease and no attempts.
-func (l *Leader) checkHostGone(node string, waited time.Duration) error {
+// checkHostGone returns nil if the registered host of a worker has no lease, and no attempts that may still run.
+func (l *Leader) checkHostGone(node string, waited time.Duration, rebooted bool) error {
 	heard, _ := l.Leases.Said(node)
 	switch {
 	case heard != 0 && waited > time.Duration(l.Clock.Mono()-heard)+l.Timing.leaseExpiry():
 		return ErrHostInUse
-	case !l.isSilent(node) || l.Store.Read().HoldsAny(node):
+	case !l.isSilent(node) || !rebooted && l.Store.Read().HoldsAny(node):
 		return ErrHostMayRun
 	}
 	return nil

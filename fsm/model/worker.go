@@ -59,7 +59,7 @@ type Enrollment struct {
 	Token string `codec:"t" json:"token"`
 	// Namespaces are those whose jobs the worker may run. "*" means all.
 	Namespaces []string `codec:"ns" json:"namespaces"`
-	// Host identifies the boot of the machine and the data directory of the registered incarnation (rule W8).
+	// Host is that of the registered incarnation; see WorkerHost.
 	Host string `codec:"h" json:"-"`
 }
 
@@ -77,6 +77,18 @@ func (n *Node) Understands(format int) bool { return !n.Worker || format <= n.Fo
 // Removed reports whether the node is a worker whose access was revoked. Unlike a server, it cannot join again with
 // the same identity.
 func (n *Node) Removed() bool { return n.Worker && n.Status == NodeLeft }
+
+// WorkerHost returns the host of a worker (rule W8). hardware identifies the machine and may be empty, boot identifies
+// its current boot, and lock the lock file of the data directory. Two agents with the same host cannot run at the same
+// time, because both need that lock.
+func WorkerHost(hardware, boot, lock string) string { return hardware + "/" + boot + "/" + lock }
+
+// Rebooted reports whether two hosts are different boots of the same machine. Everything that ran on the earlier one has
+// then ended.
+func Rebooted(host, other string) bool {
+	a, b := strings.Split(host, "/"), strings.Split(other, "/")
+	return len(a) == 3 && len(b) == 3 && a[0] != "" && a[0] == b[0] && a[1] != b[1]
+}
 
 // WorkerDescription is what a worker may say about itself.
 type WorkerDescription struct {

@@ -84,6 +84,8 @@ type Seams struct {
 	Processes func(onEnd func(proc.Result)) (Processes, error)
 	// KeepProcesses: Stop leaves the processes to the next agent.
 	KeepProcesses bool
+	// Hardware identifies the machine of a worker across reboots; empty means that nothing does.
+	Hardware string
 	// NoDiskWatch keeps a simulated worker from measuring the disk.
 	NoDiskWatch bool
 	// AuditOutput gets the rows of the audit if Config.AuditLog is set.

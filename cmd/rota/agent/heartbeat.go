@@ -117,7 +117,7 @@ func refusalOf(err error) string {
 // send asks the leader for a lease, and passes what it grants on to the
 // executor and to the process manager (rule 3).
 func (h *heartbeats) send(ctx context.Context) error {
-	if err := h.keeper.askProcesses(ctx); err != nil {
+	if err := h.keeper.askProcesses(ctx, 0); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
@@ -144,5 +144,5 @@ func (h *heartbeats) send(ctx context.Context) error {
 	if h.hasReplayed() { // before that, the log may still hold a correction
 		h.keeper.warnOfClock()
 	}
-	return h.keeper.renew(ctx, sent, answer.Grant)
+	return h.keeper.passContact(ctx, h.keeper.renew(sent, answer.Grant))
 }

@@ -26,13 +26,17 @@ type leaseKeeper struct {
 	silent, clockOff atomic.Bool
 }
 
-// renew passes a grant on to the executor and to the process manager. sent is the monotonic time at which the
-// heartbeat was sent (rule 3).
-func (k *leaseKeeper) renew(ctx context.Context, sent int64, grant model.Grant) error {
-	base := k.lease.Renew(sent, grant)
-	if grant.Contact {
-		base = sent - int64(grant.Age)
+// renew passes a grant on to the executor, and returns the base of the node's contact, or 0 if the grant gives none.
+// sent is the monotonic time at which the heartbeat was sent (rule 3).
+func (k *leaseKeeper) renew(sent int64, grant model.Grant) (base int64) {
+	if base = k.lease.Renew(sent, grant); grant.Contact {
+		return sent - int64(grant.Age)
 	}
+	return base
+}
+
+// passContact passes a result of renew on to the process manager.
+func (k *leaseKeeper) passContact(ctx context.Context, base int64) error {
 	if base == 0 {
 		return nil
 	}
@@ -43,12 +47,12 @@ func (k *leaseKeeper) renew(ctx context.Context, sent int64, grant model.Grant) 
 }
 
 // askProcesses returns an error unless the process manager answers: one that is
-// frozen ends nothing when contact is lost, so its node must not seem alive. A
-// contact at 0 renews nothing.
-func (k *leaseKeeper) askProcesses(ctx context.Context) error {
+// frozen ends nothing when contact is lost, so its node must not seem alive. The
+// question is a contact with the given base, and a base of 0 renews nothing.
+func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 	limited, cancel := context.WithTimeout(ctx, supervisorTimeout)
 	defer cancel()
-	err := k.processes.Contact(limited, 0)
+	err := k.processes.Contact(limited, base)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
@@ -62,7 +63,9 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 			return client, nil
 		},
 	}
-	if !cfg.Worker {
+	if cfg.Worker {
+		seams.Hardware = datadir.Hardware(os.DirFS("/sys"))
+	} else {
 		if seams.Keys, seams.Certificate, err = cfg.Keys(); err != nil {
 			return err
 		}

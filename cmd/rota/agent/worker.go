@@ -104,10 +104,11 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 	if err != nil {
 		return fmt.Errorf("reading the ID of this boot, by which the cluster tells a worker from its clones: %w", err)
 	}
-	host, err := datadir.HostOf(w.cfg.DataDir, boot)
+	host, err := datadir.LockID(w.cfg.DataDir)
 	if err != nil {
 		return err
 	}
+	host = model.WorkerHost(w.seams.Hardware, boot, host)
 	dial, resolver := new(net.Dialer).DialContext, dnsname.System()
 	if w.seams.Dial != nil {
 		dial, resolver = w.seams.Dial, dnsname.Over(dnsname.DialFunc(w.seams.Dial))

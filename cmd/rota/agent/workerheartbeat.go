@@ -2,6 +2,7 @@ package agent
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
@@ -15,12 +16,19 @@ import (
 // loadEvery is how often a heartbeat carries the worker's load. The load is most of a heartbeat's size.
 const loadEvery = 4
 
+// saveClockEvery is how often a response is followed by saving cluster time.
+const saveClockEvery = 120
+
 // workerHeartbeats keeps the lease of a worker.
 type workerHeartbeats struct {
 	*Worker
 	keeper leaseKeeper
 	kept   *clockfile.Keeper
 	meter  load.Meter
+	// responses counts those that were taken. It belongs to run.
+	responses int
+	// contact is the latest base of contact.
+	contact atomic.Int64
 }
 
 // run sends heartbeats and takes their responses until ctx ends. The intervals count from the start of the agent, not
@@ -51,7 +59,7 @@ func (h *workerHeartbeats) run(ctx context.Context) error {
 func (h *workerHeartbeats) send(ctx context.Context) { h.sendWith(ctx, true) }
 
 func (h *workerHeartbeats) sendWith(ctx context.Context, withLoad bool) {
-	if h.keeper.askProcesses(ctx) != nil {
+	if h.keeper.askProcesses(ctx, h.contact.Load()) != nil {
 		return
 	}
 	hb := wire.Heartbeat{Applied: h.state.Read().Index(), Offset: h.clock.Uncorrected().WallOffset(), Stopping: h.lease.Dropped()}
@@ -71,13 +79,19 @@ func (h *workerHeartbeats) measure() *model.NodeLoad {
 // take uses a response for the clock (rule W5) and for the lease (rule W4).
 func (h *workerHeartbeats) take(ctx context.Context, r *uplink.Response) {
 	h.clock.Sample(r.Now, r.NotBefore, max(r.NotAfter, r.NotBefore))
-	h.kept.Save()
+	// Only the reports of the next agent depend on the saved time, so it need not follow the jitter of every sample.
+	if h.responses++; h.responses%saveClockEvery == 1 {
+		h.kept.Save()
+	}
 	if h.lease.CaughtUp(h.state.Read().Index()) {
 		h.keeper.warnOfClock()
 	}
-	ctx, cancel := context.WithTimeout(ctx, supervisorTimeout)
-	defer cancel()
-	if err := h.keeper.renew(ctx, r.Sent, r.Lease); err != nil {
-		h.logger.Debug("heartbeat failed", "error", err)
+	previous := h.contact.Load()
+	base := max(h.keeper.renew(r.Sent, r.Lease), previous)
+	h.contact.Store(base)
+	// The next heartbeat passes the contact to the supervisor anyway, and a second call would be a large part of an idle
+	// worker's cost. Only after an interruption may the jobs be about to be killed.
+	if base-previous > int64(h.seams.Timing.Lease/2) {
+		_ = h.keeper.askProcesses(ctx, base) // it logs its failure
 	}
 }

@@ -26,13 +26,11 @@ func CheckRole(dir string, worker bool) error {
 	return nil
 }
 
-// HostOf returns a string that identifies a data directory on a running machine. It differs in a copy of the
-// directory, in a clone of the machine, and after a reboot. Two agents with the same host cannot run at the same time,
-// because both need the same lock.
-func HostOf(dir, bootID string) (string, error) {
+// LockID identifies the lock file of a data directory until the machine reboots. A copy of the directory has another ID.
+func LockID(dir string) (string, error) {
 	var lock syscall.Stat_t
 	if err := syscall.Stat(filepath.Join(dir, LockName), &lock); err != nil {
 		return "", fmt.Errorf("identifying the data directory: %w", err)
 	}
-	return fmt.Sprintf("%s/%x/%x", bootID, lock.Dev, lock.Ino), nil
+	return fmt.Sprintf("%x:%x", lock.Dev, lock.Ino), nil
 }
