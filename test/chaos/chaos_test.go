@@ -57,6 +57,7 @@ func scenarios() []scenario {
 		{"secure", true, secure},
 		{"hung-stderr", false, hungStderr},
 		{"closed-stderr", false, closedStderr},
+		{"workers", false, workers},
 	}
 }
 

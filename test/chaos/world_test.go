@@ -63,8 +63,13 @@ func newWorld(t *testing.T, r *rand.Rand, opts cluster.Options) *world {
 // begin is newWorld for nodes that are in the network that the options name, if any.
 func begin(t *testing.T, r *rand.Rand, opts cluster.Options) *world {
 	t.Helper()
-	w := &world{t: t, r: r, network: opts.Network, states: map[uint64]seenState{}}
-	w.c = cluster.Start(t, opts)
+	return underLoad(t, r, cluster.Start(t, opts), opts.Network)
+}
+
+// underLoad starts the load on a running cluster. network may be nil.
+func underLoad(t *testing.T, r *rand.Rand, c *cluster.Cluster, network *cluster.Network) *world {
+	t.Helper()
+	w := &world{t: t, r: r, c: c, network: network, states: map[uint64]seenState{}}
 	w.load = startLoad(t, w.c)
 	w.editors = startEditors(w)
 	w.callers = startCallers(w)

@@ -92,7 +92,7 @@ func (c *Cluster) gatherState(e *check.Evidence, wanted func(fsm.JobKey) bool) {
 func (c *Cluster) freshest() *fsm.Store {
 	best := c.nodes[0].store
 	for _, n := range c.nodes {
-		if n.store.Index() > best.Index() {
+		if n.store != nil && n.store.Index() > best.Index() {
 			best = n.store
 		}
 	}

@@ -34,6 +34,9 @@ func newClients(c *Cluster) *clients {
 		if err != nil {
 			c.t.Fatal(err)
 		}
+		if c.keys != nil {
+			_ = client.SetCredential(api.Credential{Keys: c.keys}) // only a token can be malformed
+		}
 		l.apis[n.Name] = client
 	}
 	return l

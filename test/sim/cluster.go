@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
 // Options describe a cluster.
@@ -22,6 +23,8 @@ type Options struct {
 	// Founders are the nodes that NewCluster starts; the others join when the test
 	// starts them. All if zero.
 	Founders int
+	// Workers is the number of workers. If there are any, only they run jobs.
+	Workers int
 	// Stretch multiplies every timeout, so that days of virtual time cost no
 	// more than hours; 1 if zero.
 	Stretch int
@@ -59,7 +62,10 @@ type Cluster struct {
 	t      *testing.T
 	opts   Options
 	start  time.Time
-	nodes  []*Node
+	// nodes are the servers.
+	nodes, workers []*Node
+	keys           *clusterkey.Ring
+	tokenFile      string
 }
 
 // NewCluster starts a cluster and waits until it has a leader that every node
@@ -94,11 +100,13 @@ func NewCluster(t *testing.T, opts Options) *Cluster {
 		n.super = newSupervisor(n, c.Timing.StopAfter, opts.Work)
 		c.nodes = append(c.nodes, n)
 	}
+	c.addWorkers(root)
 	for _, n := range c.nodes[:opts.Founders] {
 		n.Start()
 	}
 	t.Cleanup(func() { c.end(root) })
 	c.Wait("every node is ready for work", c.scale(60*time.Second), c.settled)
+	c.enrollWorkers()
 	c.nextSecond(0)
 	return c
 }
@@ -123,7 +131,7 @@ func (c *Cluster) scale(d time.Duration) time.Duration { return d * time.Duratio
 
 // node returns the host of that name.
 func (c *Cluster) node(name string) *Node {
-	for _, n := range c.nodes {
+	for _, n := range c.hosts() {
 		if n.Name == name {
 			return n
 		}
@@ -134,14 +142,14 @@ func (c *Cluster) node(name string) *Node {
 
 // isolate cuts a node off from all others.
 func (c *Cluster) isolate(n *Node) {
-	for _, other := range c.nodes {
+	for _, other := range c.hosts() {
 		if other != n {
 			c.Net.Cut(n.IP, other.IP)
 		}
 	}
 }
 
-// Nodes returns every host.
+// Nodes returns the host of every server.
 func (c *Cluster) Nodes() []*Node { return c.nodes }
 
 // Leader returns the node that serves a term, or nil.
@@ -160,8 +168,8 @@ func (c *Cluster) settled() bool {
 	if leader == nil {
 		return false
 	}
-	for _, n := range c.nodes {
-		if n.Up() && !leader.agent.Ready(n.agent.ID()) {
+	for _, n := range c.hosts() {
+		if n.Up() && !leader.agent.Ready(n.running().ID()) {
 			return false
 		}
 	}
@@ -232,7 +240,7 @@ func (c *Cluster) Wait(what string, limit time.Duration, condition func() bool) 
 // end stops everything and lets the last timers run out.
 func (c *Cluster) end(root string) {
 	c.Net.Heal()
-	for _, n := range c.nodes {
+	for _, n := range c.hosts() {
 		n.drop()
 		n.super.stop()
 	}

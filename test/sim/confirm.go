@@ -14,8 +14,8 @@ import (
 func (p *player) confirmWiped() {
 	const within = 8 * time.Second
 	present := map[string]bool{}
-	for _, n := range p.c.nodes {
-		present[n.agent.ID()] = true
+	for _, n := range p.c.hosts() {
+		present[n.running().ID()] = true
 	}
 	p.clients.wg.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), within)

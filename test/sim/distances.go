@@ -98,8 +98,8 @@ func parseDistances(args []string) (r Distances, err error) {
 
 // separate cuts the hosts for which inside is true off from all others.
 func (c *Cluster) separate(inside func(*Node) bool) {
-	for _, a := range c.nodes {
-		for _, b := range c.nodes {
+	for _, a := range c.hosts() {
+		for _, b := range c.hosts() {
 			if inside(a) && !inside(b) {
 				c.Net.Cut(a.IP, b.IP)
 			}
@@ -115,13 +115,13 @@ func (c *Cluster) cutRegion(n *Node) {
 // strand cuts a running node and the nodes that it knows as non-voters off from the other voters.
 func (c *Cluster) strand(n *Node) {
 	voters := n.agent.Voters()
-	c.separate(func(other *Node) bool { return other == n || other.Up() && !voters[other.agent.ID()] })
+	c.separate(func(other *Node) bool { return other == n || other.Up() && !voters[other.running().ID()] })
 }
 
 // mendAll ends every cut.
 func (c *Cluster) mendAll() {
-	for i, a := range c.nodes {
-		for _, b := range c.nodes[:i] {
+	for i, a := range c.hosts() {
+		for _, b := range c.hosts()[:i] {
 			c.Net.Mend(a.IP, b.IP)
 		}
 	}

@@ -106,7 +106,7 @@ func (g *generator) cutOff(at time.Duration) {
 // aimed takes a node away in the instant of a fire: what is due may have started,
 // and nobody was told. It stays away for longer than the others wait.
 func (g *generator) aimed(at time.Duration) {
-	v := g.anyNode()
+	v := g.anyRunner()
 	at = at.Truncate(time.Second) + time.Duration(g.IntN(16)-4)*time.Millisecond
 	away := time.Duration(4000+g.IntN(8000)) * time.Millisecond
 	switch g.IntN(5) {
@@ -127,7 +127,7 @@ func (g *generator) aimed(at time.Duration) {
 // leader has moved.
 func (g *generator) distant(at time.Duration) {
 	g.leaders++
-	leader, v := fmt.Sprintf("L%d", g.leaders), g.anyNode()
+	leader, v := fmt.Sprintf("L%d", g.leaders), g.anyHost()
 	g.crowd()
 	g.add(at, "delay", leader, v, g.ms(850, 985))
 	for range 3 {

@@ -20,13 +20,19 @@ type generator struct {
 	crowded bool
 	wiped   bool
 	nodes   int
+	workers int
 	spread  bool // over regions
 }
 
 // Generate makes a random schedule: a few jobs, faults that begin and end, and
 // people who change things meanwhile. Equal seeds give equal schedules.
-func Generate(seed uint64) Schedule {
-	g := &generator{Rand: rand.New(rand.NewPCG(seed, 1))}
+func Generate(seed uint64) Schedule { return generate(seed, 0) }
+
+// GenerateWithWorkers is like Generate, but the jobs run on three workers, and faults hit them as well as the servers.
+func GenerateWithWorkers(seed uint64) Schedule { return generate(seed, 3) }
+
+func generate(seed uint64, workers int) Schedule {
+	g := &generator{Rand: rand.New(rand.NewPCG(seed, 1)), workers: workers}
 	g.length = time.Duration(15+g.IntN(25)) * time.Second
 	g.layout()
 	for i := range 3 + g.IntN(3) {
@@ -76,13 +82,29 @@ func (g *generator) span() time.Duration {
 
 func (g *generator) anyNode() string { return fmt.Sprintf("n%d", 1+g.IntN(g.nodes)) }
 
+// anyRunner is a node that runs jobs.
+func (g *generator) anyRunner() string {
+	if g.workers == 0 {
+		return g.anyNode()
+	}
+	return fmt.Sprintf("w%d", 1+g.IntN(g.workers))
+}
+
+// anyHost is a server or a worker.
+func (g *generator) anyHost() string {
+	if g.workers > 0 && g.chance(35) {
+		return g.anyNode()
+	}
+	return g.anyRunner()
+}
+
 // victim is a node, often the one that leads then.
 func (g *generator) victim() string {
 	if g.chance(40) {
 		g.leaders++
 		return fmt.Sprintf("L%d", g.leaders)
 	}
-	return g.anyNode()
+	return g.anyHost()
 }
 
 // machines makes the network and the disks as slow as real ones, mostly.
@@ -148,7 +170,7 @@ func (g *generator) action(at time.Duration) {
 	case 9:
 		g.add(at, "retry", n, job)
 	case 10:
-		g.add(at, "drain", n, g.anyNode())
+		g.add(at, "drain", n, g.anyRunner())
 		which := g.steps[len(g.steps)-1].Args[1]
 		g.add(at+g.span(), "ready", g.anyNode(), which)
 	}
@@ -214,7 +236,11 @@ func (g *generator) job(name string) string {
 		add("graph=%d", 2+g.IntN(2))
 	}
 	if g.chance(15) {
-		add("only=%s", pick(g, "n1", "n2|n3", "n1|n2"))
+		only := pick(g, "n1", "n2|n3", "n1|n2")
+		if g.workers > 0 {
+			only = strings.ReplaceAll(only, "n", "w")
+		}
+		add("only=%s", only)
 	}
 	switch {
 	case g.chance(10):

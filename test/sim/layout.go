@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// layOut sets the options that the steps "nodes", "regions" and "slow-timings" of a schedule describe. They hold from
+// layOut sets the options that the steps "nodes", "workers", "regions" and "slow-timings" of a schedule describe. They hold from
 // the bootstrap on.
 func layOut(opts *Options, s Schedule) (err error) {
 	for _, step := range s.Steps {
@@ -19,6 +19,8 @@ func layOut(opts *Options, s Schedule) (err error) {
 			if opts.Nodes, err = strconv.Atoi(step.Args[0]); err == nil && len(step.Args) > 1 {
 				opts.Founders, err = strconv.Atoi(step.Args[1])
 			}
+		case step.Verb == "workers" && len(step.Args) > 0:
+			opts.Workers, err = strconv.Atoi(step.Args[0])
 		case step.Verb == "regions":
 			opts.Distances, err = parseDistances(step.Args)
 		case step.Verb == "slow-timings":
@@ -56,6 +58,9 @@ func (g *generator) layout() {
 		g.add(0, "nodes", fmt.Sprint(g.nodes, g.nodes-1))
 	case 5:
 		g.add(0, "nodes", "5")
+	}
+	if g.workers > 0 {
+		g.add(0, "workers", strconv.Itoa(g.workers))
 	}
 	if g.spread = g.chance(30); g.spread {
 		trips := pick(g, []string{"40ms", "120ms", "250ms"}, []string{"40ms", "120ms", "250ms"}, []string{"2ms", "30ms", "30ms"}, []string{"150ms", "150ms", "150ms"})

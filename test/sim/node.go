@@ -38,7 +38,9 @@ type Node struct {
 	booted   atomic.Int64 // when the machine was started, in nanoseconds of the cluster's time
 	off      bool         // it has no power
 	wiped    bool         // it has lost its disk once
-	agent    *agent.Agent
+	isWorker bool
+	agent    *agent.Agent  // of a server
+	worker   *agent.Worker // of a worker
 	dead     chan struct{} // closed with the agent's life
 	// store is the replica of the agent that runs, or ran last.
 	store *fsm.Store
@@ -53,6 +55,10 @@ func (n *Node) Start() {
 	c := n.cluster
 	c.t.Helper()
 	n.Boot()
+	if n.isWorker {
+		n.startWorker()
+		return
+	}
 	gossip, err := c.Net.gossip.Transport(n.IP + ":7702")
 	if err != nil {
 		c.t.Fatalf("starting %s: %v", n.Name, err)
@@ -76,31 +82,38 @@ func (n *Node) Start() {
 	n.dead = make(chan struct{})
 	d := &disk{n.logs, n, n.dead}
 	stores := raftnode.Stores{Log: d, Stable: d, Snapshots: n.snaps}
+	seams := n.seams()
+	seams.Listen, seams.Gossip, seams.Keys = c.Net.listen, gossip, c.keys
+	seams.GossipTiming = membership.Timing{
+		ProbeInterval: time.Second * f, ProbeTimeout: 500 * time.Millisecond * f, GossipInterval: 200 * time.Millisecond * f,
+		PushPullInterval: 10 * time.Second * f, RejoinInterval: 5 * time.Second * f,
+	}
+	seams.Synchronised, seams.Machine, seams.Pace, seams.CompareEvery = synchronised, n.Name, f, c.opts.CompareEvery
+	seams.Stores, seams.RaftTimings, seams.StallTimeout = &stores, &raftTimings, c.opts.StallTimeout*f
 	a, err := agent.Start(context.Background(), agent.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
-		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name],
-	}, agent.Seams{
-		Build: api.Version{Version: "sim"}, Format: c.opts.Formats[n.Name], Logger: slog.New(&traceHandler{logHandler{node: n.Name, t: c.t}, c.Trace}),
-		Wall: func() time.Time { return time.Now().Add(time.Duration(n.offset.Load())) }, Mono: n.mono, Timing: &c.Timing,
-		Listen: c.Net.listen, Dial: c.Net.dialer(n.IP, n.dead), Gossip: gossip, ItemsDir: n.dir,
-		GossipTiming: membership.Timing{
-			ProbeInterval: time.Second * f, ProbeTimeout: 500 * time.Millisecond * f, GossipInterval: 200 * time.Millisecond * f,
-			PushPullInterval: 10 * time.Second * f, RejoinInterval: 5 * time.Second * f,
-		},
-		Boot: func() (string, time.Duration, error) {
-			return strconv.FormatInt(n.booted.Load(), 10), time.Duration(n.mono()), nil
-		},
-		Synchronised: synchronised, Machine: n.Name,
-		Pace: f, CompareEvery: c.opts.CompareEvery,
-		Stores: &stores, RaftTimings: &raftTimings, StallTimeout: c.opts.StallTimeout * f,
-		Processes: func(onEnd func(proc.Result)) (agent.Processes, error) {
-			return n.super.Open(onEnd), nil
-		},
-	})
+		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name], NoJobs: len(c.workers) > 0,
+	}, seams)
 	if err != nil {
 		c.t.Fatalf("starting %s: %v", n.Name, err)
 	}
 	n.agent, n.store = a, a.Store()
+}
+
+// seams returns the clocks, the network and the supervisor of the host, for the agent whose life has just begun.
+func (n *Node) seams() agent.Seams {
+	c := n.cluster
+	return agent.Seams{
+		Build: api.Version{Version: "sim"}, Format: c.opts.Formats[n.Name], Logger: slog.New(&traceHandler{logHandler{node: n.Name, t: c.t}, c.Trace}),
+		Wall: func() time.Time { return time.Now().Add(time.Duration(n.offset.Load())) }, Mono: n.mono, Timing: &c.Timing,
+		Dial: c.Net.dialer(n.IP, n.dead), ItemsDir: n.dir,
+		Boot: func() (string, time.Duration, error) {
+			return strconv.FormatInt(n.booted.Load(), 10), time.Duration(n.mono()), nil
+		},
+		Processes: func(onEnd func(proc.Result)) (agent.Processes, error) {
+			return n.super.Open(onEnd), nil
+		},
+	}
 }
 
 // expects is how many nodes the agent founds a cluster with.
@@ -132,7 +145,7 @@ func (n *Node) Move(ip string) {
 }
 
 // Up reports whether an agent runs on the host.
-func (n *Node) Up() bool { return n.agent != nil }
+func (n *Node) Up() bool { return n.running() != nil }
 
 // Store is the replica of the agent that runs, or ran last.
 func (n *Node) Store() *fsm.Store { return n.store }
@@ -194,31 +207,31 @@ func (n *Node) Stop() {
 }
 
 func (n *Node) shutdown() error {
-	if n.agent == nil {
+	if !n.Up() {
 		return nil
 	}
-	err := n.agent.Stop(context.Background())
-	n.agent = nil
+	err := n.running().Stop(context.Background())
+	n.agent, n.worker = nil, nil
 	n.die()
 	return err
 }
 
 // drop ends an agent that was killed: every step of its stop gives up at once.
 func (n *Node) drop() {
-	if n.agent == nil {
+	if !n.Up() {
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	n.die()
-	_ = n.agent.Stop(ctx) // it could do nothing
-	n.agent = nil
+	_ = n.running().Stop(ctx) // it could do nothing
+	n.agent, n.worker = nil, nil
 }
 
 // die ends what the agent has under way with its disk and its network. One that
 // is frozen dies like any other.
 func (n *Node) die() {
-	if n.agent == nil && n.dead == nil {
+	if n.dead == nil {
 		return
 	}
 	select {

@@ -121,7 +121,7 @@ func (p *player) node(args []string, i int) (*Node, error) {
 		}
 		return p.leaders[name], nil
 	}
-	for _, n := range p.c.nodes {
+	for _, n := range p.c.hosts() {
 		if n.Name == name {
 			return n, nil
 		}
@@ -174,10 +174,10 @@ func (p *player) until(t time.Time) {
 const restartAfter = time.Second
 
 func (p *player) tend() {
-	for _, n := range p.c.nodes {
+	for _, n := range p.c.hosts() {
 		if n.Up() {
 			select {
-			case err := <-n.agent.Fatal():
+			case err := <-n.running().Fatal():
 				p.c.Trace.Note(n.Name, "the agent gives up: %v", err)
 				n.Crash()
 				p.failed[n] = time.Now()
@@ -236,7 +236,7 @@ func (p *player) heal() {
 	p.c.Trace.Note("", "HEAL")
 	p.c.Net.Heal()
 	p.c.Net.endLoss()
-	for _, n := range p.c.nodes {
+	for _, n := range p.c.hosts() {
 		n.hung.Open()
 		n.ice.Open()
 		n.super.Thaw()
@@ -247,7 +247,7 @@ func (p *player) heal() {
 		}
 		p.clients.wg.Go(func() { p.makeReady(n.Name) })
 	}
-	if slices.ContainsFunc(p.c.nodes, func(n *Node) bool { return n.wiped }) {
+	if slices.ContainsFunc(p.c.hosts(), func(n *Node) bool { return n.wiped }) {
 		p.confirmWiped()
 	}
 }
@@ -284,6 +284,11 @@ func (p *player) lookAtNodes(r *check.Recovery) {
 			r.Indexes[n.Name] = min(n.store.Index(), goal)
 			equal = equal && r.Indexes[n.Name] == goal
 		}
+		for _, n := range p.c.workers {
+			if !n.wiped && (leader == nil || !n.Up() || !leader.agent.Ready(n.worker.ID())) {
+				r.Unready = append(r.Unready, n.Name)
+			}
+		}
 		if equal && len(r.Leaders) == 1 && len(r.Unready) == 0 || time.Now().After(deadline) {
 			return
 		}
@@ -303,7 +308,7 @@ func (p *player) ghosts() map[string]bool {
 		if node.Gone() {
 			continue // it lost its disk and is another node now, so that only rule 19 ends what it held
 		}
-		if n := p.c.node(node.Name); !n.super.alive(s.Ref().String()) {
+		if n := p.c.node(node.Name); !(n.isWorker && n.wiped) && !n.super.alive(s.Ref().String()) {
 			found[s.Ref().String()+" on "+node.Name] = true
 		}
 	}

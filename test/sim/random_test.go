@@ -32,8 +32,13 @@ func number(t *testing.T, name string, otherwise int) int {
 // TestRandomSchedules: every promise holds under random schedules of faults and
 // of people who change things. ROTA_SIM_SEEDS says how many, ROTA_SIM_FIRST which
 // comes first, ROTA_SIM_SEED names one to run alone.
-func TestRandomSchedules(t *testing.T) {
-	first, count := number(t, "ROTA_SIM_FIRST", 1), number(t, "ROTA_SIM_SEEDS", defaultSeeds())
+func TestRandomSchedules(t *testing.T) { playSeeds(t, Generate, 1) }
+
+// TestRandomSchedulesWithWorkers plays a fifth as many schedules in which the jobs run on workers.
+func TestRandomSchedulesWithWorkers(t *testing.T) { playSeeds(t, GenerateWithWorkers, 5) }
+
+func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
+	first, count := number(t, "ROTA_SIM_FIRST", 1), max(number(t, "ROTA_SIM_SEEDS", defaultSeeds())/fewer, 1)
 	if one := number(t, "ROTA_SIM_SEED", 0); one != 0 {
 		first, count = one, 1
 	}
@@ -41,7 +46,7 @@ func TestRandomSchedules(t *testing.T) {
 		seed := first + i
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			playAndJudge(t, Generate(uint64(seed)))
+			playAndJudge(t, generate(uint64(seed)))
 		})
 	}
 }
@@ -50,7 +55,7 @@ func defaultSeeds() int {
 	if testing.Short() {
 		return 4
 	}
-	return 100
+	return 80
 }
 
 // TestKeptSchedules: the schedules that have once failed, by their steps.

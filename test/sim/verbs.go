@@ -13,10 +13,11 @@ import (
 // as a start of a node that is up, does nothing: a schedule from which steps were
 // taken is still one.
 //
-// A node is named n1, n2, …, or L1, L2, …: whoever leads when that name is first
+// A server is named n1, n2, …, a worker w1, w2, …; a server may also be L1, L2, …: whoever leads when that name is first
 // used, from then on.
 var verbs = map[string]func(p *player, args []string) error{
 	"nodes":        beforeStart,
+	"workers":      beforeStart,
 	"regions":      beforeStart,
 	"slow-timings": beforeStart,
 
@@ -64,7 +65,7 @@ var verbs = map[string]func(p *player, args []string) error{
 
 	"isolate": onHost(func(p *player, n *Node, _ []string) error { p.c.isolate(n); return nil }),
 	"rejoin": onHost(func(p *player, n *Node, _ []string) error {
-		for _, other := range p.c.nodes {
+		for _, other := range p.c.hosts() {
 			p.c.Net.Mend(n.IP, other.IP)
 		}
 		return nil

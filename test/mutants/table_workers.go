@@ -1,0 +1,83 @@
+package main
+
+const (
+	relayDir  = "cmd/rota/agent/internal/relay"
+	uplinkDir = "cmd/rota/agent/internal/uplink"
+)
+
+// workerMutants break the rules W1 to W8, and the limits on what a worker receives.
+var workerMutants = []mutant{
+	{
+		name: "worker-partial-slice", breaks: "a worker installs an update that lacks a run which blocks one of its runs.",
+		promise: "overlap (rule W1).",
+		edits:   []edit{{"fsm/nodestate/slice.go", `for _, id := range value.Condition {`, `for _, id := range value.Condition[:0] {`}},
+		test:    "^TestAnUpdateWithoutAnyOneRowIsRefused$", in: "./fsm/nodestate",
+	},
+	{
+		name: "worker-older-slice", breaks: "a worker installs a slice that is older than its own.",
+		promise: "one attempt at a time (rule W2).",
+		edits:   []edit{{"fsm/nodestate/slice.go", `if u.Index < old.index {`, `if false {`}},
+		test:    "^TestAnOlderUpdateIsRefused$", in: "./fsm/nodestate",
+	},
+	{
+		name: "worker-lagging-subscription", breaks: "a relay sends a slice before its replica has reached the worker's.",
+		promise: "one attempt at a time (rule W2).",
+		edits:   []edit{{relayDir + "/follow.go", ` || v.Index() < sub.from`, ``}},
+		test:    "^TestALaggingRelaySendsNoOlderSlice$", in: "./" + relayDir,
+	},
+	{
+		name: "worker-unchanged-too-early", breaks: "a relay reports a slice as unchanged through an index that it has not applied.",
+		promise: "one attempt at a time (rule W3).",
+		edits:   []edit{{relayDir + "/follow.go", "	floor := sub.floor.Load()\n", "	floor := sub.floor.Load()\n	update.Index = max(update.Index, floor)\n"}},
+		test:    "^TestTheSliceReachesTheFloorOnlyWithTheReplica$", in: "./" + relayDir,
+	},
+	{
+		name: "worker-lease-from-receipt", breaks: "a worker's lease counts from when the response arrived.",
+		promise: "one attempt at a time (rule W4).",
+		edits:   []edit{{"cmd/rota/agent/workerheartbeat.go", `renew(r.Sent,`, `renew(r.NotAfter,`}},
+		test:    "^TestAWorkersContactCountsFromTheSending$", in: "./test/sim",
+	},
+	{
+		name: "worker-held-time-in-lease", breaks: "the time for which a relay held a heartbeat is added to the lease.",
+		promise: "one attempt at a time (rule W5).",
+		edits:   []edit{{uplinkDir + "/heartbeat.go", `Sent: sent,`, `Sent: sent + int64(grant.HeldBefore),`}},
+		test:    "^TestHoldingTimesNarrowTheSampleButNotTheLease$", in: "./" + uplinkDir,
+	},
+	{
+		name: "worker-no-standby", breaks: "an unanswered heartbeat is not sent to the standby.",
+		promise: "the loss of one server costs no running job (rule W6).",
+		edits:   []edit{{uplinkDir + "/heartbeat.go", "	if unanswered {\n", "	if false {\n"}},
+		test:    "^TestAWorkerOutlastsItsRelay$", in: "./test/sim",
+	},
+	{
+		name: "worker-keeps-lagging-relay", breaks: "a worker stays with a relay whose replica has stopped.",
+		promise: "a dead server delays no fire (rule W6).",
+		edits:   []edit{{uplinkDir + "/heartbeat.go", `if !grant.Lagging {`, `if true {`}},
+		test:    "^TestAWorkerOutlastsItsRelay$", in: "./test/sim",
+	},
+	{
+		name: "worker-foreign-report", breaks: "a relay forwards a report in the name of the node that holds the attempt.",
+		promise: "one attempt at a time (rule W7).",
+		edits: []edit{{relayDir + "/requests.go", "		if isForeign(v, s.node, ref) {\n",
+			"		if own.Node = v.Shard(ref.RunID, ref.Task, ref.Shard).Current.Node; false {\n"}},
+		test: "^TestAReportOnAnotherNodesAttemptIsRefused$", in: "./" + relayDir,
+	},
+	{
+		name: "worker-clone-beside-original", breaks: "a clone is registered while the original has a lease.",
+		promise: "one attempt at a time (rule W8).",
+		edits:   []edit{{"scheduling/workerhost.go", `!l.isSilent(node) || `, ``}},
+		test:    "^TestACloneOfAnIdleWorkerIsRefused$", in: "./test/sim",
+	},
+	{
+		name: "worker-clone-takes-work", breaks: "a clone is taken for the original after a reboot, while that still runs its work.",
+		promise: "one attempt at a time (rule W8).",
+		edits:   []edit{{"fsm/model/worker.go", ` && a[0] == b[0] && a[1] != b[1]`, ``}},
+		test:    "^TestACloneWaitsForTheOriginalsWork$", in: "./test/sim",
+	},
+	{
+		name: "worker-secret-after-loss", breaks: "a worker keeps receiving the secrets of an attempt that was taken from it.",
+		promise: "no secret outside the job that uses it (P9).",
+		edits:   []edit{{"fsm/nodestate/feed.go", `b.addShard(s, kindPastRun)`, "b.addShard(s, kindPastRun)\n			b.addHeld(s)"}},
+		test:    "^TestALostAttemptKeepsItsRowsButNotItsSecret$", in: "./fsm/nodestate",
+	},
+}
