@@ -1,0 +1,226 @@
+package bench
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/test/cluster"
+)
+
+// TestSimulatedWorkers measures three real servers with simulated workers: 2,000 at full size, or as many as
+// ROTA_WORKERS says. Every fourth worker is in the site that is cut off later.
+func TestSimulatedWorkers(t *testing.T) {
+	given, _ := strconv.Atoi(os.Getenv("ROTA_WORKERS"))
+	count := cmp.Or(given, size(2000, 20))
+	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
+	near, far := c.JoinToken("near", "--namespace", "*", "--label", "site=near"), c.JoinToken("far", "--namespace", "*", "--label", "site=far")
+	f := newFleet(t, c)
+	for _, n := range []int{count / 4, count / 2, count}[size(0, 2):] {
+		began := time.Now()
+		f.grow(n, func(i int) string { return []string{far, near, near, near}[i%4] })
+		f.awaitContact(f.workers, 0)
+		t.Logf("%d workers have enrolled, the latest within %s", n, time.Since(began).Round(time.Millisecond))
+		f.measureIdle()
+	}
+	f.measurePerNode("short", 0)
+	run := f.measurePerNode("long", time.Hour)
+	f.measureLoss("leader", c.Leader())
+	f.measureLoss("relay", c.Followers()[0])
+	f.measureRestart()
+	if starts := len(f.startsOf("long")); starts != count {
+		t.Errorf("the running job was started %d times on %d workers", starts, count)
+	}
+	if _, err := c.Client(0).CancelRun(t.Context(), run); err != nil {
+		t.Fatal(err)
+	}
+	gently(t, "the run has ended", func() error { return idle(t.Context(), c.Client(0), "long") })
+	f.measureCut()
+}
+
+func (f *fleet) label(what string) string {
+	return fmt.Sprintf("%d simulated workers: %s", len(f.workers), what)
+}
+
+// awaitSessions returns when every worker has a primary and a standby.
+func (f *fleet) awaitSessions() {
+	cluster.Eventually(f.t, 3*time.Minute, "two sessions for every worker", func() error {
+		for _, w := range f.workers {
+			if _, standby := w.agent.Servers(); standby == "" {
+				return fmt.Errorf("%s has no standby", w.name)
+			}
+		}
+		return nil
+	})
+}
+
+func (f *fleet) measureIdle() {
+	f.awaitSessions()
+	used := shareOfCore(f.t, f.cluster.Nodes, time.Duration(size(10_000, 200))*time.Millisecond)
+	total := used.agents + used.supervisors
+	result(f.t, row{
+		what: f.label("three idle servers"), bar: "linear",
+		measured: fmt.Sprintf("%.1f%% of one core, %.1f%% per 1,000 workers; %s", total, 1000*total/float64(len(f.workers)), memory(f.t, f.cluster)),
+	})
+}
+
+func simTask(runsFor time.Duration) fsm.Task {
+	return fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/simulated", Args: []string{strconv.FormatInt(runsFor.Milliseconds(), 10)}}
+}
+
+// measurePerNode runs a task on every worker, and returns the ID of the run.
+func (f *fleet) measurePerNode(name string, runsFor time.Duration) string {
+	t, client := f.t, f.cluster.Leader().Client()
+	task := simTask(runsFor)
+	task.Shards = &model.Shards{PerNode: true, AbsentNodes: model.AbsentWait}
+	spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{task}}
+	put(t, client, []fsm.JobSpec{spec})
+	began := time.Now()
+	run, err := client.RunJob(t.Context(), spec.Key(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var starts []simStart
+	gently(t, "a start on every worker", func() error {
+		if starts = f.startsOf(name); len(starts) < len(f.workers) {
+			return fmt.Errorf("%d so far", len(starts))
+		}
+		return nil
+	})
+	result(t, row{what: f.label("last start of a " + name + " per_node task"), bar: "5 s", measured: starts[len(starts)-1].at.Sub(began).Round(time.Millisecond).String()})
+	if runsFor == 0 {
+		gently(t, "the run has ended", func() error { return idle(t.Context(), client, name) })
+	}
+	return run.ID
+}
+
+// checkNoLoss fails if a worker has killed a job, or was without contact for so long that its supervisor would have.
+func (f *fleet) checkNoLoss() (longestGap time.Duration) {
+	for _, w := range f.workers {
+		longestGap = max(longestGap, time.Duration(w.processes.longestGap.Swap(0)))
+		if w.processes.kills.Swap(0) > 0 {
+			f.t.Errorf("%s has killed its job", w.name)
+		}
+	}
+	if longestGap >= scheduling.DefaultTiming().StopAfter {
+		f.t.Errorf("a worker was without contact for %s", longestGap)
+	}
+	return longestGap.Round(time.Millisecond)
+}
+
+func (f *fleet) measureLoss(role string, server *cluster.Node) {
+	f.awaitSessions()
+	f.checkNoLoss()
+	server.Kill()
+	f.awaitContact(f.workers, proc.Mono())
+	f.awaitSessions()
+	result(f.t, row{what: f.label(role + " killed"), bar: "no running job lost", measured: fmt.Sprint("none lost; longest time without contact ", f.checkNoLoss())})
+	server.Start()
+	f.cluster.WaitReady()
+}
+
+func (f *fleet) measureRestart() {
+	f.each(f.workers, (*simWorker).crash)
+	began := proc.Mono()
+	f.each(f.workers, (*simWorker).start)
+	f.awaitContact(f.workers, began)
+	result(f.t, row{what: f.label("all agents restarted at once"), bar: "all back in 60 s", measured: time.Duration(proc.Mono() - began).Round(time.Millisecond).String()})
+	f.checkNoLoss()
+	f.awaitSessions()
+}
+
+// measureCut compares the fires of the near site before and while the far site is cut off with work running on it.
+func (f *fleet) measureCut() {
+	t, client := f.t, f.cluster.Leader().Client()
+	jobs, span := size(50, 2), time.Duration(size(50, 2))*time.Second
+	everySecond := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}
+	site := func(list []fsm.JobSpec, name string) []fsm.JobSpec {
+		for i := range list {
+			list[i].Constraints = []model.Constraint{{Attribute: "label.site", Value: name}}
+		}
+		return list
+	}
+	busy := site(specs(1, "busy", fsm.Schedule{At: []fsm.Time{model.At(time.Now().Add(time.Second))}}, simTask(time.Hour)), "far")
+	busy[0].Tasks[0].Shards = &model.Shards{PerNode: true}
+	put(t, client, slices.Concat(busy, site(specs(jobs, "near", everySecond, simTask(0)), "near"), site(specs(jobs/2, "far", everySecond, simTask(0)), "far")))
+	start := time.Now().Add(span / 5)
+	cluster.Until(t, start.Add(span/5))
+	var cut []*simWorker
+	for w := range slices.Chunk(f.workers, 4) {
+		w[0].cut.Store(true)
+		cut = append(cut, w[0])
+	}
+	cutAt := time.Now()
+	cluster.Until(t, cutAt.Add(span))
+	healed := time.Now()
+	for _, w := range cut {
+		w.cut.Store(false)
+	}
+	f.awaitContact(cut, proc.Mono())
+	back := time.Since(healed)
+	var before, during []time.Duration
+	for _, s := range f.startsOf("near") {
+		if late := s.at.Sub(s.scheduled); s.scheduled.After(cutAt) && s.scheduled.Before(healed) {
+			during = append(during, late)
+		} else if s.scheduled.After(start) && s.scheduled.Before(cutAt) {
+			before = append(before, late)
+		}
+	}
+	if want := jobs * (int(span.Seconds()) - 1); len(during) < want {
+		t.Errorf("%d fires have started in the other site, want at least %d", len(during), want)
+	}
+	result(t, row{what: f.label("a quarter cut off, lateness of the others' fires"), bar: "as before", measured: cluster.Percentiles(during), floor: cluster.Percentiles(before)})
+	result(t, row{what: f.label("that quarter is back after"), bar: "60 s", measured: back.Round(time.Millisecond).String()})
+}
+
+// TestIdleWorker compares a real worker with an idle server, first without jobs and then with many that are not due.
+func TestIdleWorker(t *testing.T) {
+	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
+	w := c.StartWorker("w1", c.JoinToken("all", "--namespace", "*"))
+	span := time.Duration(size(30_000, 200)) * time.Millisecond
+	for _, jobs := range []int{0, size(50_000, 10)} {
+		put(t, c.Client(0), specs(jobs, "idle", fsm.Schedule{Cron: "0 3 1 1 *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}))
+		cluster.Until(t, time.Now().Add(span/2)) // it has settled
+		var worker share
+		measured := make(chan struct{})
+		go func() {
+			defer close(measured)
+			worker = shareOfCore(t, []*cluster.Node{w}, span)
+		}()
+		servers := shareOfCore(t, c.Nodes, span)
+		<-measured
+		own, server := worker.agents+worker.supervisors, (servers.agents+servers.supervisors)/float64(len(c.Nodes))
+		result(t, row{
+			what: fmt.Sprintf("a real idle worker, %d jobs", jobs), bar: "15 MiB private; half a server's processor time",
+			measured: fmt.Sprintf("%.1f MiB; %.3f%% of one core", mib(privateMemory(t, w)), own),
+			floor:    fmt.Sprintf("a server: %.3f%%", server), ratio: fmt.Sprintf("%.2f", own/server),
+		})
+	}
+}
+
+// privateMemory returns the memory that a node's agent and supervisor have written to. The pages of the executable are
+// left out: they belong to the page cache, which the kernel can drop.
+func privateMemory(t *testing.T, n *cluster.Node) (total int) {
+	for _, pid := range []int{n.PID(), n.AgentPID()} {
+		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.Lines(string(status)) {
+			var kib int
+			if _, err := fmt.Sscanf(line, "RssAnon: %d kB", &kib); err == nil {
+				total += kib << 10
+			}
+		}
+	}
+	return total
+}
