@@ -9,12 +9,20 @@ rota_packages: "{{ playbook_dir }}/packages"
 # The group of the inventory whose machines are the cluster.
 rota_group: rota
 
+# The group whose machines are workers of that cluster. They only run jobs, get no key and listen on no port.
+rota_worker_group: rota_workers
+
+# The join token for new workers, from "rota token create NAME --role worker". Keep it in a vault. Workers with
+# different labels or namespaces need different tokens.
+rota_worker_token: ""
+
 # Where the other machines reach this one: an IP address, or a name that they all know. Set it for a
 # machine if it is not how Ansible reaches it.
 rota_address: "{{ ansible_host | default(inventory_hostname) }}"
 
 # Settings of the agent, by their names in /etc/rota/agent.hcl; /usr/share/rota/agent.hcl explains each.
-# They win over those that the role makes: bind, advertise, join, bootstrap_expect, data_dir, job_user.
+# They win over those that the role makes: bind, advertise, join, bootstrap_expect, data_dir, job_user,
+# and on workers also worker and token_file.
 # null leaves one out.
 rota_settings: {}
 #  capacity: auto

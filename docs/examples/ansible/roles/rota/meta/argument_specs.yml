@@ -5,6 +5,7 @@ argument_specs:
     description:
       - Installs the package, shares the cluster's key, writes the settings, and starts the service.
       - Play it with C(serial) of 1, so that upgrades and changes reach one node after the other.
+      - Play it on the workers after the servers. Workers can be played in batches.
     options:
       rota_version:
         description: The version to install, as in the names of the packages.
@@ -17,6 +18,14 @@ argument_specs:
         description: The group of the inventory whose machines are the cluster.
         type: str
         default: rota
+      rota_worker_group:
+        description: The group of the inventory whose machines are workers.
+        type: str
+        default: rota_workers
+      rota_worker_token:
+        description: The join token for new workers.
+        type: str
+        no_log: true
       rota_address:
         description: Where the other machines reach this one.
         type: str

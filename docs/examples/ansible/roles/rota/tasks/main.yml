@@ -6,6 +6,18 @@
       {{ inventory_hostname }} is not in the group {{ rota_group }} of the inventory: put it there, or set
       rota_group to the group whose machines are the cluster.
     quiet: true
+  when: not rota_is_worker
+
+- name: Check that this worker has servers, and is not one of them
+  ansible.builtin.assert:
+    that:
+      - groups[rota_group] | default([]) | length > 0
+      - inventory_hostname not in groups[rota_group]
+    fail_msg: >-
+      {{ inventory_hostname }} is in the group {{ rota_worker_group }}, so the group {{ rota_group }} must list its
+      servers and must not contain {{ inventory_hostname }}.
+    quiet: true
+  when: rota_is_worker
 
 - name: Look for the program
   ansible.builtin.stat:
@@ -22,6 +34,11 @@
   block:
     - name: Share the cluster's key
       ansible.builtin.import_tasks: key.yml
+      when: not rota_is_worker
+
+    - name: Give the worker its join token
+      ansible.builtin.include_tasks: token.yml
+      when: rota_is_worker
 
     - name: Write the settings
       ansible.builtin.template:
