@@ -80,6 +80,9 @@ func retireNode(c *change, n *model.Node, at model.Time) {
 	gone := *n
 	gone.Name = n.Name + "." + n.ID[:min(8, len(n.ID))]
 	gone.Status = model.NodeLeft
+	if gone.Worker && !gone.Removed() { // a worker that was replaced loses its access, even if the autoscaler had stopped it
+		gone.StatusSetBy = ""
+	}
 	if c.supports(model.FeatureNodeRetirementTime) {
 		gone.StatusSetAt = at
 	}
@@ -121,6 +124,8 @@ func setStatus(c *change, cmd *DrainNode) error {
 	switch {
 	case old == nil:
 		return fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
+	case old.Removed() && cmd.Status == model.NodeLeft && cmd.By == model.ByAutoscaler:
+		return nil // a late command of the autoscaler must not restore the access of a removed worker
 	case old.Removed() && cmd.Status != model.NodeLeft:
 		return fmt.Errorf("%w: worker %s was removed: to join again, it needs an empty data directory and a valid token", model.ErrConflict, old.Name)
 	case cmd.Life != 0 && cmd.Life < old.Incarnation:

@@ -75,8 +75,14 @@ func (n *Node) Accepts(namespace string) bool {
 func (n *Node) Understands(format int) bool { return !n.Worker || format <= n.Format }
 
 // Removed reports whether the node is a worker whose access was revoked. Unlike a server, it cannot join again with
-// the same identity.
-func (n *Node) Removed() bool { return n.Worker && n.Status == NodeLeft }
+// the same identity. A worker that the autoscaler has stopped keeps its access, because the provider may only have
+// switched its machine off.
+func (n *Node) Removed() bool {
+	return n.Worker && n.Status == NodeLeft && n.StatusSetBy != ByAutoscaler
+}
+
+// ByAutoscaler is the StatusSetBy of a status that the autoscaler has set.
+const ByAutoscaler = "autoscale"
 
 // WorkerHost returns the host of a worker (rule W8). hardware identifies the machine and may be empty, boot identifies
 // its current boot, and lock the lock file of the data directory. Two agents with the same host cannot run at the same

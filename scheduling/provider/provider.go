@@ -54,6 +54,8 @@ type nodeInfo struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
 	HTTP string `json:"http"`
+	// Worker is true for a worker, whose HTTP is empty.
+	Worker bool `json:"worker,omitempty"`
 }
 
 // New returns the provider that settings name.
@@ -74,13 +76,16 @@ func (p *Provider) Add(ctx context.Context, name string) error {
 
 // Remove asks for a node to be stopped for good.
 func (p *Provider) Remove(ctx context.Context, name string, n *model.Node) error {
-	return p.send(ctx, request{Action: actionRemove, Request: name, Node: &nodeInfo{n.ID, n.Name, n.HTTPAddr}})
+	return p.send(ctx, request{Action: actionRemove, Request: name, Node: &nodeInfo{n.ID, n.Name, n.HTTPAddr, n.Worker}})
 }
 
 func runCommand(ctx context.Context, argv []string, r request) error {
 	env := []string{"ROTA_SCALE_ACTION=" + r.Action, "ROTA_SCALE_REQUEST=" + r.Request}
 	if r.Node != nil {
 		env = append(env, "ROTA_SCALE_NODE="+r.Node.Name, "ROTA_SCALE_NODE_ID="+r.Node.ID, "ROTA_SCALE_NODE_HTTP="+r.Node.HTTP)
+		if r.Node.Worker {
+			env = append(env, "ROTA_SCALE_NODE_WORKER=1")
+		}
 	}
 	return run(ctx, argv, env)
 }

@@ -3,6 +3,7 @@ package autoscale
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -171,8 +172,8 @@ func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	return max(min(n, s.Max-machines), 0)
 }
 
-// PlanRemovals makes the steps of shrinking by n, as far as that is safe: the nodes that hold least, without a vote
-// before those with one.
+// PlanRemovals makes the steps of shrinking by n, as far as that is safe: workers before servers, servers without a
+// vote before those with one, and then the nodes that hold least.
 func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) {
 	// Above max no cooldown holds: the same node would be drained again at once.
 	if last := lastScaling(v); last != nil && last.Kind == model.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
@@ -181,11 +182,13 @@ func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n i
 		return
 	}
 	needs, nodes, held := l.needs(v, s, map[string]bool{}), l.inUse(v), map[string]int{}
+	needs.inUse = slices.Values(slices.Clone(nodes)) // the sorted order would begin every search with the nodes that are gone
 	for h := range v.Held() {
 		held[h.Current.Node] += h.Weight
 	}
 	slices.SortFunc(nodes, func(a, b *model.Node) int {
-		return cmp.Or(compareBools(needs.voters[a.ID], needs.voters[b.ID]), cmp.Compare(held[a.ID], held[b.ID]), strings.Compare(a.ID, b.ID))
+		return cmp.Or(compareBools(b.Worker, a.Worker), compareBools(needs.voters[a.ID], needs.voters[b.ID]),
+			cmp.Compare(held[a.ID], held[b.ID]), strings.Compare(a.ID, b.ID))
 	})
 	for _, node := range nodes {
 		if len(p.Steps) == n {
@@ -218,7 +221,7 @@ func compareBools(a, b bool) int {
 // nodeNeeds is what the cluster needs its nodes for, beside their capacity.
 type nodeNeeds struct {
 	leader string
-	inUse  []*model.Node
+	inUse  iter.Seq[*model.Node]
 	// voters has all that vote, live those of them that are in touch. Both are empty where nodes that are given up go on voting.
 	voters, live map[string]bool
 	// gone are the nodes that count as given up.
@@ -226,7 +229,7 @@ type nodeNeeds struct {
 }
 
 func (l *Scaler) needs(v *fsm.View, s *model.Autoscale, gone map[string]bool) *nodeNeeds {
-	needs := &nodeNeeds{leader: l.Self, inUse: l.inUse(v), live: map[string]bool{}, gone: gone}
+	needs := &nodeNeeds{leader: l.Self, inUse: l.eachInUse(v), live: map[string]bool{}, gone: gone}
 	if l.Voters != nil && s.Buys() {
 		needs.voters = l.Voters()
 	}
@@ -238,9 +241,7 @@ func (l *Scaler) needs(v *fsm.View, s *model.Autoscale, gone map[string]bool) *n
 
 // whyKeep returns why a node may not be given up; "" if it may.
 func (needs *nodeNeeds) whyKeep(n *model.Node) string {
-	beside := func(other *model.Node) bool {
-		return other.ID != n.ID && other.Region == n.Region && !needs.gone[other.ID]
-	}
+	sameRegion := func(other *model.Node) bool { return other.Region == n.Region }
 	others, leaving := 0, false
 	for id := range needs.voters {
 		if leaving = leaving || needs.gone[id]; needs.live[id] && id != n.ID {
@@ -250,12 +251,40 @@ func (needs *nodeNeeds) whyKeep(n *model.Node) string {
 	switch {
 	case n.ID == needs.leader:
 		return "it leads"
-	case n.Region != "" && !slices.ContainsFunc(needs.inUse, beside):
+	case n.Region != "" && !needs.anotherStays(n, sameRegion):
 		return "it is the last node of region " + n.Region
 	case needs.voters[n.ID] && leaving:
 		return "it votes, and another voter is given up"
 	case needs.voters[n.ID] && others <= len(needs.voters)/2:
 		return fmt.Sprintf("the quorum needs its vote: %d others of %d voters are in touch", others, len(needs.voters))
 	}
+	return needs.whyKeepForNamespaces(n)
+}
+
+// whyKeepForNamespaces keeps the last node that accepts a namespace, whose jobs could otherwise run nowhere.
+func (needs *nodeNeeds) whyKeepForNamespaces(n *model.Node) string {
+	namespaces := []string{model.AllNamespaces}
+	if n.Enrollment != nil {
+		namespaces = n.Enrollment.Namespaces
+	}
+	for _, namespace := range namespaces {
+		switch {
+		case needs.anotherStays(n, func(other *model.Node) bool { return other.Accepts(namespace) }):
+		case namespace != model.AllNamespaces:
+			return "it is the last node that accepts namespace " + namespace
+		case n.Worker || needs.anotherStays(n, func(other *model.Node) bool { return other.Worker }):
+			return "it is the last node that accepts all namespaces"
+		}
+	}
 	return ""
+}
+
+// anotherStays reports whether a matching node other than n stays in use.
+func (needs *nodeNeeds) anotherStays(n *model.Node, matches func(*model.Node) bool) bool {
+	for other := range needs.inUse {
+		if other.ID != n.ID && !needs.gone[other.ID] && matches(other) {
+			return true
+		}
+	}
+	return false
 }

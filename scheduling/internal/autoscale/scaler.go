@@ -2,7 +2,9 @@ package autoscale
 
 import (
 	"context"
+	"iter"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -150,13 +152,17 @@ func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Nod
 }
 
 // inUse lists the nodes that run jobs and are ready and reachable.
-func (l *Scaler) inUse(v *fsm.View) (nodes []*model.Node) {
-	for n := range v.Nodes() {
-		if n.Status == model.NodeReady && !n.NoJobs && l.Health(n.ID) != model.HealthDown {
-			nodes = append(nodes, n)
+func (l *Scaler) inUse(v *fsm.View) []*model.Node { return slices.Collect(l.eachInUse(v)) }
+
+// eachInUse is inUse for searches that usually end early.
+func (l *Scaler) eachInUse(v *fsm.View) iter.Seq[*model.Node] {
+	return func(yield func(*model.Node) bool) {
+		for n := range v.Nodes() {
+			if n.Status == model.NodeReady && !n.NoJobs && l.Health(n.ID) != model.HealthDown && !yield(n) {
+				return
+			}
 		}
 	}
-	return nodes
 }
 
 // onStandby lists the nodes that could be put into use.

@@ -20,7 +20,7 @@ const (
 	maxScaleTries = 10
 	maxScaleCalls = 4
 	// StatusSetter is who sets the status of nodes.
-	StatusSetter = "autoscale"
+	StatusSetter = model.ByAutoscaler
 )
 
 // leaveWithin is how long a node that was given up may still be heard of.

@@ -28,7 +28,7 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	index := uint64(0)
-	if node.Status != model.NodeLeft {
+	if node.Status != model.NodeLeft || node.Worker && !node.Removed() {
 		command := &fsm.SetNodeStatus{At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, decode.DefaultBy)}
 		// Removing a worker revokes its access, so the worker must not be able to prevent it by staying in contact or
 		// by registering again.
@@ -38,6 +38,8 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 				return err
 			}
 			command.Seen = node.ModifyIndex
+		} else if command.By == model.ByAutoscaler { // that name would let the worker keep its access
+			command.By += " (API)"
 		}
 		if _, index, err = a.Propose(r, model.OpSetNodeStatus, command); err != nil {
 			return err

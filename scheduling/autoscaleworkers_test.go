@@ -1,0 +1,80 @@
+package scheduling
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestWorkersAreRemovedBeforeServers(t *testing.T) {
+	for name, tt := range map[string]struct {
+		n      int
+		noJobs bool
+		want   string
+	}{
+		"workers first":                        {3, false, "w1 w2 w3"},
+		"then a server":                        {9, false, "w1 w2 w3 n2"},
+		"the last worker of a namespace stays": {9, true, "w1"},
+	} {
+		bubble(t, func(w *world) {
+			for _, id := range []string{"n1", "n2"} {
+				w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, NoJobs: tt.noJobs}})
+			}
+			for id, namespace := range map[string]string{"w1": "web", "w2": "web", "w3": "data"} {
+				w.state.Enroll(w.now(), id, model.Format, namespace)
+			}
+			w.open("n1", "n2", "w1", "w2", "w3")
+			p, s := &ScalePlan{}, scaling(1, 9)
+			w.leader().scaler().PlanRemovals(p, w.store.Read(), &s, tt.n)
+			var got []string
+			for _, step := range p.Steps {
+				got = append(got, step.Name)
+			}
+			if !slices.Equal(got, strings.Fields(tt.want)) {
+				t.Errorf("%s: %v, want %s; %q", name, got, tt.want, p.Explanation)
+			}
+		})
+	}
+}
+
+// A provider may only switch a machine off, and later start the same machine for another request.
+func TestStoppedWorkerReturns(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		w.state.Enroll(w.now(), "w1", model.Format, "*")
+		w.open("n1", "w1")
+		p := &fakeProvider{}
+		defer w.lead(scaled(w, scaling(1, 1), p).autoscale, w.beating("n1"))()
+		w.after(2 * time.Minute)
+		if n := w.store.Read().Node("w1"); n.Status != model.NodeLeft || n.Removed() || len(p.requests) != 1 {
+			t.Fatalf("after scaling in: %+v, requests %v", n, p.requests)
+		}
+		w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: scaling(2, 2)}})
+		w.after(10 * time.Minute)
+		w.apply(model.OpRegisterWorker, fsm.RegisterWorker{At: w.now(), ID: "w1", Replaces: "w1", Worker: model.WorkerDescription{
+			Name: "w1", Incarnation: 2, Host: "rebooted", Capacity: 100, Format: model.Format,
+		}})
+		w.after(5 * time.Second)
+		if e := w.lastScale(); e.Kind != model.ScaleUp || e.Steps[0].State != model.ScaleDone || e.Steps[0].Name != "w1" {
+			t.Errorf("after scaling out: %+v", e)
+		}
+	})
+}
+
+func TestDemandCountsOnlyAcceptedNamespaces(t *testing.T) {
+	for namespace, want := range map[string]int{model.DefaultNamespace: 7, "other": 0} {
+		bubble(t, func(w *world) {
+			w.state.Enroll(w.now(), "w1", model.Format, namespace)
+			w.open("w1")
+			w.heavy(7, "work")
+			s := scaling(1, 9)
+			if got := w.leader().scaler().Sample(w.store.Read(), &s, w.now()); got.Waiting != want || got.Uncounted != 7-want {
+				t.Errorf("workers for %s: %+v, want a waiting weight of %d", namespace, got, want)
+			}
+		})
+	}
+}
