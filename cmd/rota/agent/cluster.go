@@ -52,6 +52,9 @@ type cluster struct {
 	handover *handover.Mover
 	hold     *logformat.Hold
 	loads    load.Table
+	// loadsCache and contactsCache hold what this node, as a follower, last fetched from the leader.
+	loadsCache    tableCache[model.NodeLoad]
+	contactsCache tableCache[api.NodeContact]
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations
 

@@ -61,7 +61,7 @@ const pathContacts = "/v1/internal/contacts"
 
 // Contacts holds, by node ID, the leader's record of heartbeats. It is empty when there is no leader to ask.
 func (c *cluster) Contacts(ctx context.Context) map[string]api.NodeContact {
-	return fromLeader(ctx, c, pathContacts, c.heardContacts)
+	return fromLeader(ctx, c, pathContacts, &c.contactsCache, c.heardContacts)
 }
 
 // heardContacts is, on the leader, that record in cluster time.

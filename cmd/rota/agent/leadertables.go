@@ -3,7 +3,10 @@ package agent
 import (
 	"context"
 	"net/http"
+	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/singleflight"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
@@ -28,19 +31,71 @@ func (c *cluster) heardLoads() map[string]model.NodeLoad {
 // Loads holds, by node ID, the loads that the leader has heard of. It is empty when
 // there is no leader to ask.
 func (c *cluster) Loads(ctx context.Context) map[string]model.NodeLoad {
-	return fromLeader(ctx, c, pathLoads, c.heardLoads)
+	return fromLeader(ctx, c, pathLoads, &c.loadsCache, c.heardLoads)
 }
 
 // fromLeader returns a table of the leader's, which is local if this node leads; nil if there is no leader to ask.
-func fromLeader[T any](ctx context.Context, c *cluster, path string, local func() map[string]T) (found map[string]T) {
+// The caller must not modify the table.
+func fromLeader[T any](ctx context.Context, c *cluster, path string, cache *tableCache[T], local func() map[string]T) map[string]T {
 	if c.IsLeader() {
 		return local()
 	}
-	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
-	defer cancel()
 	leader, ok := c.Leader()
-	if !ok || leader.ID == c.self.ID || c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {
+	if !ok || leader.ID == c.self.ID {
 		return nil
 	}
-	return found
+	return cache.get(ctx, leader.ID, func(ctx context.Context) (found map[string]T) {
+		ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
+		defer cancel()
+		if c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {
+			return nil
+		}
+		return found
+	})
+}
+
+const (
+	// largeTable is the number of nodes from which a follower reuses a table of the leader.
+	largeTable = 100
+	// tableMaxAge is how long it does so. It is well below the lease, so that a valid lease is not shown as expired.
+	tableMaxAge = time.Second
+)
+
+// tableCache limits how often a follower fetches a large table from the leader, however many clients poll it. Small
+// tables are fetched for every request. The zero value is ready for use.
+type tableCache[T any] struct {
+	last    atomic.Pointer[fetchedTable[T]]
+	fetches singleflight.Group
+}
+
+type fetchedTable[T any] struct {
+	rows   map[string]T
+	leader string
+	at     time.Time
+}
+
+// get returns a recent table of the given leader. fetch returns nil if it fails, and must limit its own duration.
+func (c *tableCache[T]) get(ctx context.Context, leader string, fetch func(context.Context) map[string]T) map[string]T {
+	refresh := func(ctx context.Context) map[string]T {
+		rows := fetch(ctx)
+		if rows != nil {
+			c.last.Store(&fetchedTable[T]{rows, leader, time.Now()})
+		}
+		return rows
+	}
+	switch last := c.last.Load(); {
+	case last == nil || len(last.rows) < largeTable:
+		return refresh(ctx)
+	case last.leader == leader && time.Since(last.at) < tableMaxAge:
+		return last.rows
+	}
+	// Other requests wait for the same fetch, so it continues if this request is cancelled.
+	shared := c.fetches.DoChan(leader, func() (any, error) { return refresh(context.WithoutCancel(ctx)), nil })
+	select {
+	case result := <-shared:
+		rows, _ := result.Val.(map[string]T)
+		return rows
+	case <-ctx.Done():
+		return nil
+	}
 }
