@@ -117,6 +117,10 @@ type Condition struct {
 	Text string `codec:"t,omitempty"`
 }
 
+// WorkersSubject, followed by a region, is the subject of a condition about many workers of that region. No node can
+// have such a name.
+const WorkersSubject = "workers/"
+
 // IsCondition reports whether a time without a leader was long enough to be an event.
 func (o *Outage) IsCondition() bool { return o.Until >= o.From.Add(ConditionFor) }
 

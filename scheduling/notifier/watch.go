@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -127,6 +128,8 @@ func endOf(t topic, reports bool) string {
 		return "autoscaling goes on"
 	case t.subject == "":
 		return "cluster time agrees with the clocks of the nodes again"
+	case strings.HasPrefix(t.subject, model.WorkersSubject):
+		return "the outage of " + t.subject + " is over; any worker that is still unreachable gets its own alert"
 	case !reports:
 		return "node " + t.subject + " was taken out of use"
 	case t.event == model.EventClockOff:

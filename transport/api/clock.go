@@ -18,6 +18,8 @@ type Clock struct {
 	Offset *model.Duration `json:"offset,omitempty"`
 	Wrong  bool            `json:"wrong"`
 	Nodes  []NodeClock     `json:"nodes"`
+	// MoreWorkers counts the workers that Nodes omits. It lists only the 20 whose clocks are furthest from cluster time.
+	MoreWorkers int `json:"more_workers,omitempty"`
 	// LastSet is the last change by an operator; nil if there was none, or a restore since.
 	LastSet *model.Clock `json:"last_set,omitempty"`
 }

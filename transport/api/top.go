@@ -16,8 +16,10 @@ const (
 type Top struct {
 	// Time is cluster time.
 	Time model.Time `json:"time"`
-	// Nodes have their whole load, whichever jobs are chosen.
+	// Nodes have their whole load, whichever jobs are chosen. Only the 20 busiest workers are listed, after the servers.
 	Nodes []Node `json:"nodes"`
+	// Workers has the totals of all workers. It is absent if there are none, or if one node was requested.
+	Workers *NodeTotals `json:"workers,omitempty"`
 	// Running has those that have run longest, of RunningTotal.
 	Running      []TopShard `json:"running"`
 	RunningTotal int        `json:"running_total"`

@@ -19,6 +19,9 @@ type parameter struct {
 	text string
 }
 
+// nodeFilters are the parameters that select nodes.
+const nodeFilters = " role region label:node state:node health q:node id attention"
+
 // parameters describes those of the query and, with a capital, the headers of requests. Which
 // requests have them stands with the routes. A name with several meanings has a suffix behind a colon.
 var parameters = map[string]parameter{
@@ -27,6 +30,7 @@ var parameters = map[string]parameter{
 	"again":         {false, "also run for times that have had a run, or may have"},
 	"at":            {"", "a time; without an offset it is in the zone that the job names, or else in tz"},
 	"attempt":       {0, "the number of the attempt; the newest, if it is missing"},
+	"attention":     {false, "only nodes that are unreachable, cannot start work, or have quarantined tasks, a nearly full disk or a wrong clock"},
 	"binding":       {false, "keep the jobs from being resumed, run or retried until an admin ends the pause; requires an admin"},
 	"bins":          {false, "answer bins and no items, however few there are"},
 	"brief":         {false, "leave out the shards"},
@@ -44,12 +48,15 @@ var parameters = map[string]parameter{
 	"from:version":  {uint64(0), "the older version; the one before to, if it is missing"},
 	"group:due":     {"", "with step, also count by job, ns or label:KEY"},
 	"group:row":     {"", "what a row is: job (if it is missing), ns, label:KEY, node or all"},
+	"health":        {"", "ok, suspect or down; several with commas"},
+	"id":            {"", "at most 100 node IDs, separated by commas"},
 	"index":         {uint64(0), "a log index: a read waits until there is something newer, and events begin there"},
 	"job":           {"", "the name of a job"},
 	"job:cron":      {"", "the name of the job whose H and ~ are meant"},
 	"jobs":          {"", "at most 200 jobs, each as namespace/name, separated by commas"},
 	"kinds":         {"", "some of run, fire, job, node, leader, pool, notification and audit, separated by commas. Without it the first four; with a namespace, job or run the first three"},
 	"label":         {"", "only jobs with this label: key=value, or key; may be repeated"},
+	"label:node":    {"", "only nodes with this label: key=value, or key; may be repeated"},
 	"lang":          {"", "en or zh; en, if it is missing"},
 	"last":          {"", "only jobs up to this one, inclusive, which is written as first"},
 	"limit:due":     {0, "how many jobs and groups to answer: 100 if it is missing, at most 10,000"},
@@ -76,9 +83,12 @@ var parameters = map[string]parameter{
 	"principal":     {"", "who has made the change: a name, or a kind such as anonymous"},
 	"px":            {0, "how many bins a row has at most: 500 if it is missing, at most 4,000"},
 	"q":             {"", "a part of the name of the jobs, in any letter case"},
+	"q:node":        {"", "a part of the name of the nodes, in any letter case"},
 	"reason":        {"", "overlap, missed, paused, blackout, calendar, superseded, lost or restored; several with commas"},
 	"reason:run":    {"", "the kind of the cause of a wait or a failure, or a part of its text"},
 	"refresh":       {false, "have the browser load it again every 10 s"},
+	"region":        {"", "only nodes in this region"},
+	"role":          {"", "server or worker"},
 	"run:events":    {"", "the ID of a run, or a beginning of it"},
 	"runs":          {0, "how many columns to answer: 50 if it is missing, at most 1,000"},
 	"schedule":      {0, "the place of one schedule block, from 0; all, if it is missing"},
@@ -90,6 +100,7 @@ var parameters = map[string]parameter{
 	"state":         {"", "pending, running, succeeded, failed or cancelled; several with commas"},
 	"state:job":     {"", "active, paused, failing, late or missed; several with commas"},
 	"status":        {model.NotificationStatus(""), "the status of the notifications"},
+	"state:node":    {"", "the status of the nodes: ready, draining, maintenance, standby, faulty, suspect, down or left; several with commas"},
 	"stderr_offset": {int64(0), "where to go on in stderr, in bytes"},
 	"stdout_offset": {int64(0), "where to go on in stdout, in bytes"},
 	"step":          {model.Duration(0), "count the times to come in bins of this width, at most 10,000 bins"},

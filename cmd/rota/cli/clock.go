@@ -113,7 +113,11 @@ func writeClock(w io.Writer, c *api.Clock, screen render.Screen) error {
 	for _, n := range c.Nodes {
 		t.Add(render.Text(n.Node), render.Text(n.Time.Time().Format(time.RFC3339)), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
 	}
-	return t.Write(w, screen)
+	if err := t.Write(w, screen); err != nil || c.MoreWorkers == 0 {
+		return err
+	}
+	_, err := fmt.Fprintf(w, "Workers that are not listed, because their clocks are closer to cluster time: %d\n", c.MoreWorkers)
+	return err
 }
 
 // ahead says in words where one clock is from another.

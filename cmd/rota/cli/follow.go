@@ -218,11 +218,14 @@ func (f *follower) announceRetries(run *api.Run) {
 
 // nodeName returns the name of a node; "" if it cannot be had.
 func (f *follower) nodeName(ctx context.Context, id string) string {
-	if f.names == nil && id != "" {
+	if f.names == nil {
 		f.names = map[string]string{}
-		if nodes, err := f.client.AllNodes(ctx); err == nil {
-			for i := range nodes {
-				f.names[nodes[i].ID] = nodes[i].Name
+	}
+	if _, asked := f.names[id]; !asked && id != "" {
+		f.names[id] = ""
+		if nodes, err := findNodes(ctx, f.client, api.NodeFilter{IDs: []string{id}}, 0); err == nil {
+			for i := range nodes.Items {
+				f.names[nodes.Items[i].ID] = nodes.Items[i].Name
 			}
 		}
 	}

@@ -112,7 +112,7 @@ func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node
 	var after uint64
 	heard, page := time.Now(), api.Page{PerPage: pageSize}
 	for node.Running+node.Armed > 0 {
-		list, err := client.Nodes(ctx, page, api.Read{After: after, Wait: emptyWait})
+		list, err := client.FindNodes(ctx, api.NodeFilter{IDs: []string{node.ID}}, page, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
 			tick.Sleep(ctx, pollInterval) // the next try says how ctx ended
 			continue

@@ -57,8 +57,12 @@ func nodeFacts(n *api.Node, now time.Time) []nodeFact {
 	if by := setBy(n, now); by != "" {
 		status += ", set by " + by
 	}
-	return []nodeFact{
-		{"Node", n.Name + ", " + nodeRole(n) + ", at " + n.HTTPAddr},
+	identity := []nodeFact{{"Node", n.Name + ", " + nodeRole(n) + ", at " + n.HTTPAddr}}
+	if e := n.Enrollment; e != nil {
+		labels := strings.TrimPrefix((&model.WorkerPlace{Labels: n.Labels}).String(), "labels=")
+		identity = []nodeFact{{"Node", n.Name + ", worker"}, {"Join token", e.Token}, {"Namespaces", strings.Join(e.Namespaces, ", ")}, {"Labels", labels}}
+	}
+	return append(identity, []nodeFact{
 		{"Status", status},
 		{"Last contact", lastContact(n, now)},
 		{"Place", strings.Trim(n.Region+"/"+n.Zone, "/")},
@@ -68,7 +72,7 @@ func nodeFacts(n *api.Node, now time.Time) []nodeFact {
 		{"Disk", diskCell(n.Measured).Text},
 		{"Limits", n.Limits},
 		{"Version", n.Version},
-	}
+	}...)
 }
 
 func faultFacts(n *api.Node, now time.Time) []nodeFact {

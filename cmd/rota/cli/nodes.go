@@ -16,6 +16,7 @@ import (
 
 func (a *app) nodesCommand() *cobra.Command {
 	var rtt bool
+	var options nodesOptions
 	cmd := &cobra.Command{
 		Use:   "nodes [NODE]",
 		Short: "List the nodes, their health and their load, or show one",
@@ -25,14 +26,22 @@ data dir), the jobs that run there, which key of the key file each uses (KEY), a
 limits of tasks each can enforce (LIMITS). A clock that is 100 ms or more from cluster
 time is shown too. -o json has more.
 
+If there are more than 20 workers, the table has only the servers. It is followed by the
+totals of the workers in each region, and by the workers that need attention. --all, any
+filter and -o json list every node that matches.
+
 With NODE: the attempts that run there, the tasks that are quarantined there, and for a
 faulty node the reason, the proof and the latest probe.`,
-		Args: cobra.MaximumNArgs(1),
+		Example: "  rota nodes --role worker --region eu --label gpu=yes\n  rota nodes --status suspect,down\n  rota nodes --summary",
+		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if rtt && len(args) > 0 {
 				return usagef(cmd, "--rtt shows all nodes: leave the name out")
 			}
-			return nil
+			if (rtt || len(args) > 0) && (options.all || options.summary || !options.filter.IsZero()) {
+				return usagef(cmd, "--all, --summary and filters apply to the list of nodes: they cannot be used with NODE or --rtt")
+			}
+			return checkChoice(cmd, "role", []string{api.NodeRoleServer, api.NodeRoleWorker})
 		},
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if len(args) > 0 {
@@ -41,19 +50,14 @@ faulty node the reason, the proof and the latest probe.`,
 			if rtt {
 				return a.showRTT(cmd, client)
 			}
-			var all []api.Node
-			defer func() {
-				warnOfTime(cmd.ErrOrStderr(), all)
-				warnOfFaults(cmd.ErrOrStderr(), all)
-			}()
-			return listing[api.Node]{table: nodesTable, fetch: func(page api.Page) (api.List[api.Node], error) {
-				list, err := client.Nodes(cmd.Context(), page, api.Read{})
-				all = append(all, list.Items...)
-				return list, err
-			}}.show(a, cmd)
+			if options.summary {
+				return a.showNodeSummary(cmd, client, options.filter)
+			}
+			return a.listNodes(cmd, client, &options)
 		}),
 	}
 	cmd.Flags().BoolVar(&rtt, "rtt", false, "show the round trips between nodes and between regions instead")
+	options.addTo(cmd)
 	return cmd
 }
 
@@ -195,6 +199,8 @@ func agoText(t model.Time, now time.Time) string {
 
 func nodeRole(n *api.Node) string {
 	switch {
+	case n.Worker:
+		return "worker"
 	case n.Leader:
 		return "leader"
 	case n.Voter:

@@ -35,13 +35,35 @@ show its newest run.`,
 			}
 			return a.show(cmd, run, func(w io.Writer, screen render.Screen) error {
 				s := runStatus{run: &run, names: map[string]string{}, now: a.now(), screen: screen}
-				if nodes, err := client.AllNodes(cmd.Context()); err == nil {
-					s.nameNodes(nodes)
+				if nodes, err := findNodes(cmd.Context(), client, nodesOfRun(&run), 0); err == nil {
+					s.nameNodes(nodes.Items)
 				}
 				return s.write(w)
 			})
 		}),
 	}
+}
+
+// nodesOfRun returns a filter that includes the nodes of all attempts of a run.
+func nodesOfRun(run *api.Run) api.NodeFilter {
+	ids := map[string]bool{}
+	for i := range run.Tasks {
+		for j := range run.Tasks[i].Items {
+			shard := &run.Tasks[i].Items[j]
+			ids[shard.Current.Node], ids[shard.NodeID] = true, true
+			for k := range shard.Past {
+				ids[shard.Past[k].Node] = true
+			}
+		}
+	}
+	delete(ids, "")
+	switch {
+	case len(ids) == 0:
+		return api.NodeFilter{Role: api.NodeRoleServer} // no name is needed, and this list is short
+	case len(ids) > api.MaxNodeIDs:
+		return api.NodeFilter{}
+	}
+	return api.NodeFilter{IDs: slices.Sorted(maps.Keys(ids))}
 }
 
 // runStatus writes a run for people.

@@ -28,7 +28,12 @@ func topLines(top *api.Top, warning string, screen render.Screen) []string {
 	if warning != "" {
 		lines = append(lines, line(warning, render.Bad))
 	}
-	sections := []topSection{{topNodes(top).Lines(screen), len(top.Nodes)}}
+	nodes := len(top.Nodes)
+	if top.Workers != nil {
+		lines = append(lines, line(groupLine("Workers", top.Workers), render.Dim))
+		nodes += max(top.Workers.Nodes-api.MaxListedWorkers, 0)
+	}
+	sections := []topSection{{topNodes(top).Lines(screen), nodes}}
 	if top.RunningTotal > 0 {
 		sections = append(sections, topSection{topRunning(top).Lines(screen), top.RunningTotal})
 	}

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -24,6 +25,13 @@ import (
 type upgradeStatus struct {
 	Format int           `json:"format"`
 	Nodes  []upgradeNode `json:"nodes"`
+	// Workers counts the workers by version, most common first.
+	Workers []workerVersion `json:"workers,omitempty"`
+}
+
+type workerVersion struct {
+	Version string `json:"version"`
+	Count   int    `json:"count"`
 }
 
 type upgradeNode struct {
@@ -51,8 +59,8 @@ When every node announces a newer format, the leader writes a backup and raises 
 From then on the previous version no longer starts. To try a version first, run
 "rota upgrade hold" on every node before you install it.
 
-Workers are not listed, because the log format does not wait for them. A worker gets no job
-that uses a feature which its version lacks. "rota nodes" shows the versions of workers.`,
+Workers are only counted by version, because the log format does not wait for them. A worker
+gets no job that uses a feature which its version lacks.`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			settings, err := client.Settings(cmd.Context(), api.Read{})
@@ -73,8 +81,13 @@ that uses a feature which its version lacks. "rota nodes" shows the versions of 
 
 func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 	status := &upgradeStatus{Format: format, Nodes: []upgradeNode{}}
+	versions := map[string]int{}
 	for _, n := range nodes {
-		if n.Status == model.NodeLeft || n.Worker {
+		if n.Status == model.NodeLeft {
+			continue
+		}
+		if n.Worker {
+			versions[n.Version]++
 			continue
 		}
 		row := upgradeNode{Name: n.Name, Version: n.Version, Format: n.Format}
@@ -83,6 +96,12 @@ func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 		}
 		status.Nodes = append(status.Nodes, row)
 	}
+	for version, count := range versions {
+		status.Workers = append(status.Workers, workerVersion{version, count})
+	}
+	slices.SortFunc(status.Workers, func(a, b workerVersion) int {
+		return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.Version, b.Version))
+	})
 	return status
 }
 
@@ -96,6 +115,24 @@ func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
 		t.Add(render.Text(n.Name), render.Text(n.Version), render.Text(strconv.Itoa(n.Format)), render.Text(hold))
 	}
 	if _, err := fmt.Fprintf(w, "The cluster writes log format %d.\n", s.Format); err != nil {
+		return err
+	}
+	if err := t.Write(w, screen); err != nil || len(s.Workers) == 0 {
+		return err
+	}
+	t = &render.Table{Columns: []render.Column{{Title: "WORKERS", Right: true}, {Title: "VERSION", Flexible: true}}}
+	others := 0
+	for i, v := range s.Workers {
+		if i < api.MaxListedWorkers {
+			t.Add(render.Text(strconv.Itoa(v.Count)), render.Text(v.Version))
+		} else {
+			others += v.Count
+		}
+	}
+	if others > 0 {
+		t.Add(render.Text(strconv.Itoa(others)), render.Text("(other versions)"))
+	}
+	if _, err := fmt.Fprintln(w, "\nThe log format does not wait for workers."); err != nil {
 		return err
 	}
 	return t.Write(w, screen)

@@ -112,6 +112,8 @@ func nameOf(e *model.Event) string {
 	switch {
 	case e.Job != "":
 		return e.JobKey().String()
+	case isAboutNode(e) && strings.HasPrefix(e.Subject, model.WorkersSubject):
+		return "the group " + e.Subject
 	case isAboutNode(e):
 		return "node " + e.Subject
 	case e.Subject != "":

@@ -14,11 +14,12 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		}
 	}
 	add(model.EventNodeLost, wording{}.ofNodes(h.Nodes, func(n *api.Node) string {
-		if n.Status != model.NodeDown && n.Status != model.NodeSuspect {
+		if n.Worker || !n.Unreachable() {
 			return ""
 		}
 		return h.nodeProblem(n)
 	}))
+	found = append(found, h.lostWorkerConditions()...)
 	reporting = map[string]bool{}
 	for _, n := range h.measured() {
 		reporting[n.Name] = true

@@ -60,7 +60,7 @@ type PeerBackups struct {
 func (h *Health) Check() api.ClusterHealth {
 	answer := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
 	current := !h.Behind
-	measured := current && len(h.measured()) > 0
+	measured := current && len(h.measuredServers()) > 0
 	recorded := h.View.Settings().Supports(model.FeatureRaftTimings)
 	for _, c := range []struct {
 		name     string

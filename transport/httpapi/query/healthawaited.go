@@ -32,13 +32,12 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 
 // withAwaited returns the finding about nodes, with the problems of awaited nodes before the others.
 func (h *Health) withAwaited(found []api.Problem) api.Finding {
-	for i := range h.Nodes {
-		n := &h.Nodes[i]
-		if text := h.nodeProblem(n); text != "" && !slices.ContainsFunc(found, func(p api.Problem) bool { return p.Node == n.Name }) {
-			found = append(found, api.Problem{Node: n.Name, Text: text})
-		}
+	awaited := map[string]bool{}
+	for _, p := range found {
+		awaited[p.Node] = true
 	}
+	others, count := h.nodeProblems(awaited)
 	return wording{
 		many: "nodes are unhealthy", advice: "bring the node back; if its machine is off, run: rota node confirm-dead " + found[0].Node,
-	}.finding(found, len(found))
+	}.finding(append(found, others...), len(found)+count)
 }

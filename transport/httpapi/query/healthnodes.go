@@ -15,6 +15,16 @@ func (h *Health) measured() []api.Node {
 	return slices.DeleteFunc(slices.Clone(h.Nodes), func(n api.Node) bool { return n.Measured == nil })
 }
 
+// measuredServers is measured without the workers, for the checks of replicas, Raft and backups.
+func (h *Health) measuredServers() (servers []api.Node) {
+	for i := range h.Nodes {
+		if n := &h.Nodes[i]; n.Measured != nil && !n.Worker {
+			servers = append(servers, *n)
+		}
+	}
+	return servers
+}
+
 // ofNodes returns the result of a check of each node. problem returns "" if there is none.
 func (w wording) ofNodes(nodes []api.Node, problem func(*api.Node) string) api.Finding {
 	var found []api.Problem
@@ -28,22 +38,33 @@ func (w wording) ofNodes(nodes []api.Node, problem func(*api.Node) string) api.F
 
 // checkNodes leaves out nodes that were taken out of use: they may be switched off.
 func (h *Health) checkNodes() api.Finding {
-	ready, unused := 0, ""
+	var all, workers api.NodeTotals
+	unused, runsJobs := "", false
 	for i := range h.Nodes {
-		if n := &h.Nodes[i]; n.Status == model.NodeReady {
-			ready++
+		n := &h.Nodes[i]
+		countNode(&all, n)
+		runsJobs = runsJobs || n.Status == model.NodeReady && !n.NoJobs
+		if n.Worker {
+			countNode(&workers, n)
 		} else if n.Status.Drains() || n.Status == model.NodeFaulty {
 			unused += fmt.Sprintf("; %s: %s", n.Name, n.Status)
 		}
 	}
+	if workers.Nodes > 0 {
+		unused += "; workers: " + workers.Statuses()
+	}
 	if awaited := h.awaitedNodes(); len(awaited) > 0 {
 		return h.withAwaited(awaited)
 	}
-	f := wording{
-		ok: fmt.Sprintf("%d ready%s", ready, unused), many: "nodes are unhealthy",
+	w := wording{
+		ok: fmt.Sprintf("%d ready%s", all.Ready, unused), many: "nodes are unhealthy",
 		advice: "run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME",
-	}.ofNodes(h.Nodes, h.nodeProblem)
-	if f.Count == 0 && ready == 0 {
+	}
+	if workers.Unreachable > 0 {
+		w.advice = "list them with rota nodes --attention; " + w.advice
+	}
+	f := w.finding(h.nodeProblems(nil))
+	if f.Count == 0 && !runsJobs {
 		return wording{advice: "run rota nodes to see the status of each node and who set it"}.finding([]api.Problem{{Text: "no node is ready for work" + unused}}, 1)
 	}
 	return f
@@ -94,7 +115,7 @@ func sumOf(nodes []api.Node, count func(*api.Node) int) (sum int) {
 func (h *Health) checkState() api.Finding {
 	return wording{
 		ok: "no replica is known to differ", many: "nodes report a difference", advice: "see that node's log for instructions",
-	}.ofNodes(h.measured(), func(n *api.Node) string {
+	}.ofNodes(h.measuredServers(), func(n *api.Node) string {
 		if !n.Measured.StateDiffers {
 			return ""
 		}
@@ -163,7 +184,7 @@ func (h *Health) checkDisks() api.Finding {
 
 func (h *Health) checkBackups() api.Finding {
 	f := wording{many: "nodes cannot write backups", advice: "check the directory in the node's backup block; the node retries automatically"}.
-		ofNodes(h.measured(), func(n *api.Node) string {
+		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.BackupError == "" {
 				return ""
 			}

@@ -53,7 +53,7 @@ func (h *Health) checkLeader() api.Finding {
 		f.Text, f.Advice = h.whyNoLeader()
 	case h.Behind:
 		f.Text = fmt.Sprintf("node %s has not caught up with leader %s since it started, so the other checks were skipped", h.Self, h.Leader)
-	case len(h.measured()) == 0:
+	case len(h.measuredServers()) == 0:
 		f.Text = fmt.Sprintf("node %s is not receiving node status from leader %s", h.Self, h.Leader)
 	default:
 		return api.Finding{Status: api.HealthOK, Text: h.Leader + " is the leader"}

@@ -16,7 +16,7 @@ const (
 
 // checkLogWrite finds the nodes whose writes to the log are slow enough to delay jobs.
 func (h *Health) checkLogWrite() api.Finding {
-	nodes, ok := h.measured(), "no disk is known to be slow"
+	nodes, ok := h.measuredServers(), "no disk is known to be slow"
 	if slowest := slowestWrite(nodes); slowest > 0 {
 		ok = "writes to the log take at most " + brief(slowest)
 	}
@@ -52,7 +52,7 @@ func (h *Health) checkElections() api.Finding {
 // checkTimings reports Raft's timings, and the current measurements of the voters.
 func (h *Health) checkTimings() api.Finding {
 	s := h.View.Settings()
-	voters := slices.DeleteFunc(h.measured(), func(n api.Node) bool { return !n.Voter })
+	voters := slices.DeleteFunc(h.measuredServers(), func(n api.Node) bool { return !n.Voter })
 	var roundTrip model.Duration
 	for i := range voters {
 		roundTrip = max(roundTrip, voters[i].Measured.VoterRoundTrip)

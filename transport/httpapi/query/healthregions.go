@@ -121,7 +121,7 @@ func (h *Health) describeLeaderRegion(l regionLayout) (text, advice string) {
 		return "the leader is in the preferred region " + region, ""
 	}
 	text = "the leader is outside the preferred region " + region
-	ready := slices.ContainsFunc(h.Nodes, func(n api.Node) bool { return n.Region == region && n.Status == model.NodeReady })
+	ready := slices.ContainsFunc(h.Nodes, func(n api.Node) bool { return !n.Worker && n.Region == region && n.Status == model.NodeReady })
 	switch {
 	case l.servers[region] == 0:
 		return text + ", which has no nodes", "add a node there, or choose another region with rota settings leader-region"

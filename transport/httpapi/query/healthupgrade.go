@@ -11,7 +11,7 @@ import (
 
 // upgradePending reports whether the check of upgrades applies.
 func (h *Health) upgradePending() bool {
-	return slices.ContainsFunc(h.measured(), func(n api.Node) bool {
+	return slices.ContainsFunc(h.measuredServers(), func(n api.Node) bool {
 		return n.Measured.FormatHold != 0 || n.Measured.UpgradeError != ""
 	})
 }
@@ -19,7 +19,7 @@ func (h *Health) upgradePending() bool {
 // checkUpgrade reports what keeps the log format from rising. A hold is deliberate, so its status is info.
 func (h *Health) checkUpgrade() api.Finding {
 	failed := wording{many: "nodes cannot write a backup", advice: "fix that directory, or run rota leader transfer; the leader tries again every 30s"}.
-		ofNodes(h.measured(), func(n *api.Node) string {
+		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.UpgradeError == "" {
 				return ""
 			}
@@ -30,7 +30,7 @@ func (h *Health) checkUpgrade() api.Finding {
 	}
 	format := h.View.Settings().Format
 	var holding, outdated, idle []string
-	for _, n := range h.measured() {
+	for _, n := range h.measuredServers() {
 		switch held := n.Measured.FormatHold; {
 		case held >= model.Format:
 			idle = append(idle, n.Name)

@@ -21,9 +21,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
-// TableRows is how many jobs and how many runs the page without scripts shows.
+// TableRows is how many workers, jobs and runs the page without scripts shows.
 const TableRows = 50
 
 var (
@@ -57,6 +58,7 @@ type tables struct {
 	Index    uint64
 	Now      model.Time
 	Nodes    []api.Node
+	Summary  api.NodeSummary
 	Jobs     []api.Job
 	Runs     []*model.Run
 }
@@ -127,10 +129,23 @@ func (a *API) readTables(r *http.Request) *tables {
 	s := a.Lookup.State(v)
 	t.Index, t.Now = v.Index(), s.Now
 	t.Nodes, t.Runs = group.NodesOf(v), lookup.NewestRuns(v, catalog.RunQuery{}, TableRows)
+	t.Summary = query.SummariseNodes(t.Nodes)
+	t.Nodes = query.LimitWorkers(t.Nodes, TableRows, urgency)
 	for job := range s.JobsIn(model.Selector{}, nil, model.JobKey{}) {
 		if t.Jobs = append(t.Jobs, a.Lookup.JobOf(v, job.Row, s.Now)); len(t.Jobs) == TableRows {
 			break
 		}
 	}
 	return t
+}
+
+// urgency ranks the workers that need attention first, and those that have left last.
+func urgency(n *api.Node) int {
+	switch {
+	case n.NeedsAttention():
+		return 1
+	case n.Status == model.NodeLeft:
+		return -1
+	}
+	return 0
 }

@@ -39,6 +39,10 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 		}
 		top, c := t.Shards(), a.Lookup.NodeStates(r.Context())
 		top.Nodes = slices.DeleteFunc(c.Members(v.Now), func(n api.Node) bool { return t.NodeID != "" && n.ID != t.NodeID })
+		if workers := query.SummariseNodes(top.Nodes).Workers; workers.Nodes > 0 && t.NodeID == "" {
+			top.Workers = &workers
+			top.Nodes = query.LimitWorkers(top.Nodes, api.MaxListedWorkers, func(n *api.Node) int { return n.Load })
+		}
 		return pipeline.Reply{Body: top}, nil
 	}, nil
 }

@@ -56,6 +56,12 @@ func (c *NodeStates) NodesOf(v *fsm.View) []api.Node {
 	return rows
 }
 
+// StatusOf returns the status and the health that NodeOf would report.
+func (c *NodeStates) StatusOf(node *model.Node) (model.NodeStatus, model.Health) {
+	health := cmp.Or(c.health[node.ID], model.HealthOK)
+	return statusNow(node.Status, health), health
+}
+
 // NodeOf returns the API representation of a node.
 func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 	row := api.Node{

@@ -21,20 +21,34 @@ func (a *API) ListNodes(r *http.Request) (pipeline.Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+	f, err := filterOf(r.URL.Query())
+	if err != nil {
+		return nil, err
+	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
+		c := a.Lookup.NodeStates(r.Context())
 		var nodes []*model.Node
 		var newest uint64
 		for node := range v.Watch.Nodes() {
 			if p.After == nil || node.Name > p.After[0] {
-				nodes = append(nodes, node)
-				newest = max(newest, node.ModifyIndex)
+				newest = max(newest, node.ModifyIndex) // also of a node that no longer matches
+				if f.matches(node, &c) {
+					nodes = append(nodes, node)
+				}
 			}
 		}
 		slices.SortFunc(nodes, func(a, b *model.Node) int { return cmp.Compare(a.Name, b.Name) })
 		// Only the nodes of the page get a row, because a row reads and watches all that its node holds.
-		rows, c := []api.Node{}, a.Lookup.NodeStates(r.Context())
-		for _, node := range nodes[:min(len(nodes), p.Size+1)] {
-			rows = append(rows, c.NodeOf(v.Watch, node))
+		rows := []api.Node{}
+		for _, node := range nodes {
+			if f.attention {
+				if row := c.NodeOf(v.Now, node); !row.NeedsAttention() {
+					continue
+				}
+			}
+			if rows = append(rows, c.NodeOf(v.Watch, node)); len(rows) > p.Size {
+				break
+			}
 		}
 		list := decode.ListOf(rows, p, v.Index(), func(n *api.Node) []string { return []string{n.Name} })
 		return pipeline.Reply{Body: list, Newest: newest}, nil
@@ -54,7 +68,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if node.Status == model.NodeLeft && !node.Worker && a.Cluster.Gossip()[node.ID] != model.GossipAlive { // Apply refuses a removed worker
+	if node.Status == model.NodeLeft && !node.Removed() && a.Cluster.Gossip()[node.ID] != model.GossipAlive { // Apply refuses a removed worker
 		return fmt.Errorf("%w: node %s has left the cluster and is not in contact, so it stays as it is: "+
 			"start the agent on its machine, and it joins again by itself", model.ErrConflict, node.Name)
 	}

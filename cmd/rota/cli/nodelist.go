@@ -1,0 +1,157 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// nodesOptions are the flags that select what `rota nodes` lists.
+type nodesOptions struct {
+	filter       api.NodeFilter
+	all, summary bool
+}
+
+func (o *nodesOptions) addTo(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.BoolVar(&o.all, "all", false, "list every node, however many workers there are")
+	f.BoolVar(&o.summary, "summary", false, "show the totals of the workers by region, label and version instead")
+	f.StringVar(&o.filter.Role, "role", "", "only nodes with this `ROLE`: server or worker")
+	f.StringVar(&o.filter.Region, "region", "", "only nodes in this `REGION`")
+	f.StringArrayVar(&o.filter.Labels, "label", nil, "only nodes with this label, as `KEY=VALUE` or KEY; may be repeated")
+	f.StringSliceVar(&o.filter.Statuses, "status", nil, "only nodes with this `STATUS`, such as ready or down; several with commas")
+	f.StringSliceVar(&o.filter.Health, "health", nil, "only nodes with this `HEALTH`: ok, suspect or down; several with commas")
+	f.StringVar(&o.filter.Text, "search", "", "only nodes whose name contains `TEXT`")
+	f.BoolVar(&o.filter.Attention, "attention", false, "only nodes that are unreachable, cannot start work, or have quarantined tasks, a nearly full disk or a wrong clock")
+}
+
+// findNodes returns the first limit nodes that match a filter, or all of them if limit is 0.
+func findNodes(ctx context.Context, client *api.Client, filter api.NodeFilter, limit int) (api.List[api.Node], error) {
+	return collect(limit, func(page api.Page) (api.List[api.Node], error) {
+		return client.FindNodes(ctx, filter, page, api.Read{})
+	})
+}
+
+// errManyWorkers stops a listing that would be too long to read.
+var errManyWorkers = errors.New("too many workers to list")
+
+func (a *app) listNodes(cmd *cobra.Command, client *api.Client, o *nodesOptions) error {
+	var all []api.Node
+	workers, brief, empty := 0, !o.all && o.filter.IsZero() && a.output != outputJSON, ""
+	if !o.filter.IsZero() {
+		empty = "No node matches."
+	}
+	err := listing[api.Node]{table: nodesTable, empty: empty, fetch: func(page api.Page) (api.List[api.Node], error) {
+		list, err := client.FindNodes(cmd.Context(), o.filter, page, api.Read{})
+		all = append(all, list.Items...)
+		for i := range list.Items {
+			if list.Items[i].Worker {
+				workers++
+			}
+		}
+		if brief && workers > api.MaxListedWorkers {
+			return list, errManyWorkers
+		}
+		return list, err
+	}}.show(a, cmd)
+	if errors.Is(err, errManyWorkers) {
+		all, err = a.showFleet(cmd, client)
+	}
+	warnOfTime(cmd.ErrOrStderr(), all)
+	warnOfFaults(cmd.ErrOrStderr(), all)
+	return err
+}
+
+// showFleet shows the servers, the totals of the workers, and the first workers that need attention. It returns the
+// nodes that it has listed.
+func (a *app) showFleet(cmd *cobra.Command, client *api.Client) ([]api.Node, error) {
+	ctx := cmd.Context()
+	servers, err := findNodes(ctx, client, api.NodeFilter{Role: api.NodeRoleServer}, 0)
+	if err != nil {
+		return nil, err
+	}
+	summary, err := client.NodeSummary(ctx, api.NodeFilter{})
+	if err != nil {
+		return nil, err
+	}
+	troubled, err := findNodes(ctx, client, api.NodeFilter{Role: api.NodeRoleWorker, Attention: true}, api.MaxListedWorkers)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(servers.Items, troubled.Items), a.show(cmd, summary, func(w io.Writer, screen render.Screen) error {
+		lines := append(nodesTable(servers.Items, a.now()).Lines(screen), "", groupLine("Workers", &summary.Workers))
+		lines = append(lines, groupLines("REGION", summary.Regions, screen)...)
+		if len(troubled.Items) > 0 {
+			lines = append(append(lines, ""), troubledTable(troubled.Items, a.now()).Lines(screen)...)
+		}
+		if troubled.NextPageToken != "" {
+			lines = append(lines, "More workers need attention: rota nodes --attention")
+		}
+		lines = append(lines, "", "List every node with --all, filter with --region, --label, --status or --search, or see totals by label with --summary.")
+		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+		return err
+	})
+}
+
+func troubledTable(workers []api.Node, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "NEEDS ATTENTION"}, {Title: "STATUS"}, {Title: "CONTACT", Right: true}, {Title: "DISK", Right: true},
+		{Title: "CLOCK", Right: true}, {Title: "RUNNING", Right: true}, {Title: "PLACE", Flexible: true},
+	}}
+	for i := range workers {
+		n := &workers[i]
+		t.Add(render.Text(n.Name), render.Cell{Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(lastContact(n, now)),
+			diskCell(n.Measured), clockCell(n.Measured), render.Text(strconv.Itoa(n.Running)), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")))
+	}
+	return t
+}
+
+func (a *app) showNodeSummary(cmd *cobra.Command, client *api.Client, filter api.NodeFilter) error {
+	s, err := client.NodeSummary(cmd.Context(), filter)
+	if err != nil {
+		return err
+	}
+	return a.show(cmd, s, func(w io.Writer, screen render.Screen) error {
+		lines := slices.Concat([]string{groupLine("Servers", &s.Servers), groupLine("Workers", &s.Workers)},
+			groupLines("REGION", s.Regions, screen), groupLines("LABEL", s.Labels, screen), groupLines("VERSION", s.Versions, screen))
+		if s.Truncated {
+			lines = append(lines, "", fmt.Sprintf("Each table has only the %d largest groups. Use a filter to see others.", api.MaxNodeGroups))
+		}
+		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+		return err
+	})
+}
+
+func groupLine(title string, g *api.NodeTotals) string {
+	return fmt.Sprintf("%s: %s; load %d/%d", title, g.Statuses(), g.Load, g.Capacity)
+}
+
+// groupLines returns an empty line and a table of groups of workers, or nothing if there are no groups.
+func groupLines(title string, groups []api.NodeTotals, screen render.Screen) []string {
+	if len(groups) == 0 {
+		return nil
+	}
+	t := &render.Table{Columns: []render.Column{{Title: title, Flexible: true}}}
+	for _, title := range []string{"WORKERS", "READY", "UNREACHABLE", "FAULTY", "OUT OF USE", "RUNNING", "LOAD"} {
+		t.Columns = append(t.Columns, render.Column{Title: title, Right: true})
+	}
+	for _, g := range groups {
+		row := []render.Cell{render.Text(cmp.Or(g.Name, "(none)"))}
+		for _, count := range []int{g.Nodes, g.Ready, g.Unreachable, g.Faulty, g.OutOfUse, g.Running} {
+			row = append(row, render.Text(strconv.Itoa(count)))
+		}
+		t.Add(append(row, render.Text(fmt.Sprintf("%d/%d", g.Load, g.Capacity)))...)
+	}
+	return append([]string{""}, t.Lines(screen)...)
+}

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestNodesWithManyWorkers(t *testing.T) {
+	servers, workers := someNodes(), []api.Node{}
+	for i := range 30 {
+		workers = append(workers, api.Node{Node: model.Node{Name: fmt.Sprint("w", i), Worker: true, Region: "eu", Status: model.NodeReady}})
+	}
+	workers[7].Status = model.NodeDown
+	group := api.NodeTotals{Name: "eu", Nodes: 30, Ready: 29, Unreachable: 1, Capacity: 2900, Load: 12, Running: 3}
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/nodes/summary": answer(200, api.NodeSummary{Workers: group, Regions: []api.NodeTotals{group}}),
+		"GET /v1/nodes": func(w http.ResponseWriter, r *http.Request) {
+			switch q := r.URL.Query(); {
+			case q.Has("attention"):
+				pages(workers[7:8])(w, r)
+			case q.Get("role") == api.NodeRoleServer:
+				pages(servers)(w, r)
+			default:
+				pages(append(someNodes(), workers...))(w, r)
+			}
+		},
+	})
+	for flags, listsAll := range map[string]bool{"": false, "--all": true, "-o json": true, "--region eu": true} {
+		r := execute(t.Context(), "", append([]string{"nodes"}, strings.Fields(flags)...)...)
+		if r.code != exitDone || !strings.Contains(r.stdout, "w7") || strings.Contains(r.stdout, "w29") != listsAll ||
+			strings.Contains(r.stdout, "Workers: 29 ready, 1 unreachable; load 12/2900") == listsAll {
+			t.Errorf("rota nodes %s: %s", flags, r)
+		}
+	}
+}
