@@ -14,15 +14,15 @@ const each = (nodes: Node[], bodyOf: (form: FormData) => SetNodeStatus): Target[
     perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)),
   }));
 
-/** `all` are the nodes of the cluster. */
-export const drain = (nodes: Node[], all: Node[] = []): Action => ({
+/** `ready` is the number of ready nodes in the cluster, if it is known. */
+export const drain = (nodes: Node[], ready = Infinity): Action => ({
   verb: t("Drain"),
   icon: "pause",
   dangerous: true,
   body: (
     <>
       <p>{t("No new work is placed there, and what has not started goes elsewhere.")}</p>
-      {all.every((node) => node.status !== "ready" || nodes.some(({ id }) => id === node.id)) && (
+      {nodes.filter(({ status }) => status === "ready").length >= ready && (
         <Notice tone="warn">{t("No node would be left that takes work: nothing could start.")}</Notice>
       )}
       <label class="field">

@@ -1,5 +1,5 @@
 import { useQuery } from "../api/query";
-import type { Autoscale as Answer, AutoscaleSettings, NodeList, ScaleEvent, ScaleHours } from "../api/schema";
+import type { Autoscale as Answer, AutoscaleSettings, NodeSummary, ScaleEvent, ScaleHours } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Meter } from "../components/Meter";
 import { Await, Card, Empty, Facts, Notice, Page } from "../components/Page";
@@ -52,17 +52,15 @@ function Missing({ events }: { events: ScaleEvent[] }) {
 }
 
 function Settings({ settings: s }: { settings: AutoscaleSettings }) {
-  const ready = useQuery<NodeList>("/v1/nodes", { on: ["node", "run"], every: 5000 }).data?.items.filter(
-    (node) => node.status === "ready",
-  );
-  const sum = (of: "load" | "capacity") => ready?.reduce((all, node) => all + node[of], 0) ?? 0;
+  const nodes = useQuery<NodeSummary>("/v1/nodes/summary", { on: ["node", "run"], every: 5000 }).data;
+  const sum = (of: "ready" | "load" | "capacity") => (nodes ? nodes.servers[of] + nodes.workers[of] : 0);
   return (
     <div class="card padded">
       <Facts
         rows={[
           [t("Provider"), s.provider ? word(s.provider) : t("off")],
-          [t("Nodes ready"), ready && String(ready.length)],
-          [t("Load"), ready && <Meter used={sum("load")} limit={sum("capacity")} />],
+          [t("Nodes ready"), nodes && String(sum("ready"))],
+          [t("Load"), nodes && <Meter used={sum("load")} limit={sum("capacity")} />],
           [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
           [t("Other bounds"), s.hours?.map(hoursText).join(" · ")],
           [t("Most in an hour"), s.max_per_hour],

@@ -34,16 +34,20 @@ const columns = (): Column<Happening>[] => [
   { title: t("Run"), width: 134, show: "minor", cell: ({ run }) => <RunLink id={run} /> },
 ];
 
+const notReady = "draining,maintenance,standby,faulty,down,left";
+
 /** Leaders, nodes and notifications: what the cluster remembers of them, and what this tab has seen. */
 export function Events() {
   const outages = useQuery<OutageList>("/v1/outages", { on: ["leader"], every: 10_000 });
-  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"] });
+  const nodes = useQuery<NodeList>("/v1/nodes?role=server&per_page=1000", { on: ["node"] });
+  // Thousands of workers that are ready would hide all other events.
+  const workers = useQuery<NodeList>(`/v1/nodes?role=worker&state=${notReady}&per_page=1000`, { on: ["node"] });
   const notifications = useQuery<NotificationList>("/v1/notifications?namespace=*&per_page=1000", { on: ["notification"] });
-  const answers = [outages, nodes, notifications];
+  const answers = [outages, nodes, workers, notifications];
   const all = [
     ...observed.value,
     ...(outages.data?.items.map(ofOutage) ?? []),
-    ...(nodes.data?.items.map((node) => ofNode(node, node.set_status)) ?? []),
+    ...[nodes, workers].flatMap(({ data }) => data?.items.map((node) => ofNode(node, node.set_status)) ?? []),
     ...(notifications.data?.items.map((notification) => ofNotification(notification)) ?? []),
   ];
   const rows = [...new Map(all.map((happening) => [happening.id, happening])).values()]

@@ -13,7 +13,6 @@ import { path } from "../router";
 import { Banner } from "./Banner";
 import type * as Later from "./later";
 import { Header } from "./Header";
-import { Help } from "./Help";
 import { Navigation } from "./Navigation";
 import { Palette } from "./Palette";
 import { overlay } from "./shortcuts";
@@ -36,14 +35,14 @@ const pages = new Map<string, () => JSX.Element>([
 
 const later = signal<typeof Later | "failed" | undefined>(undefined);
 
-function whenLoaded(view: (loaded: typeof Later) => JSX.Element): JSX.Element {
+function whenLoaded(view: (loaded: typeof Later) => JSX.Element, meanwhile = <Loading />): JSX.Element {
   if (later.value === "failed") return <Notice tone="bad">{t("This part of the page could not be loaded. Reload it.")}</Notice>;
   if (later.value) return view(later.value);
   import("./later").then(
     (loaded) => (later.value = loaded),
     () => (later.value = "failed"),
   );
-  return <Loading />;
+  return meanwhile;
 }
 
 function partsOf(address: string): string[] {
@@ -91,7 +90,7 @@ export function App() {
         <View key={partsOf(path.value)[0]} />
       </main>
       {overlay.value === "palette" && <Palette />}
-      {overlay.value === "help" && <Help />}
+      {overlay.value === "help" && whenLoaded(({ Help }) => <Help />, <></>)}
       <ActionDialog />
       <Toasts />
     </>

@@ -32,7 +32,7 @@ function NodeLost({ nodes }: { nodes: Node[] }) {
 /** Says across all views when the node or the leader is lost. */
 export function Banner() {
   // Read while the node answers: afterwards there is no way to learn where the others are.
-  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"], every: 3000 });
+  const nodes = useQuery<NodeList>("/v1/nodes?role=server", { on: ["node"], every: 3000 });
   useEffect(() => observeHealth(nodes.data?.items ?? []), [nodes.data]);
   return (
     <div class="banners" role="alert">

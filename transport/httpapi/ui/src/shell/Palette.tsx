@@ -19,16 +19,16 @@ const runIdStart = /^[0-7][0-9A-HJKMNP-TV-Z]{5,25}$/i;
 
 function useEntries(text: string): Entry[] {
   const jobs = useQuery<JobList>(text ? url("/v1/jobs", { namespace: "*", q: text, per_page: 8, brief: true }) : null);
-  const nodes = useQuery<NodeList>("/v1/nodes");
+  const nodes = useQuery<NodeList>(text ? url("/v1/nodes", { q: text, per_page: 5 }) : null);
   const fits = (label: string) => label.toLowerCase().includes(text.toLowerCase());
   const jobIds = (jobs.data?.items ?? []).map(jobId).filter((id) => paramOf(jobs, "q") === text || fits(id));
-  const names = text ? (nodes.data?.items ?? []).map(({ name }) => name).filter(fits) : [];
+  const names = (nodes.data?.items ?? []).map(({ name }) => name).filter(fits);
   return [
     ...sections
       .filter(({ title }) => fits(title) || fits(t(title)))
       .map(({ icon, title, path }) => ({ icon, label: t(title), to: path })),
     ...jobIds.map((id): Entry => ({ icon: "jobs", label: jobLabel(id), to: jobPage(id) })),
-    ...names.slice(0, 5).map((name): Entry => ({ icon: "nodes", label: name, to: nodePage(name) })),
+    ...names.map((name): Entry => ({ icon: "nodes", label: name, to: nodePage(name) })),
     ...(runIdStart.test(text)
       ? [{ icon: "play" as const, label: t("Run {id}", { id: text.toUpperCase() }), to: runPage(text) }]
       : []),

@@ -13,3 +13,4 @@ export { Pools } from "../pages/Pools";
 export { Run } from "../pages/run/Run";
 export { Runs } from "../pages/Runs";
 export { AccountDialog } from "./AccountDialog";
+export { Help } from "./Help";

@@ -8,6 +8,7 @@ import type { Imported, ImportNote, JobFile, NodeList } from "../../api/schema";
 import { Dialog } from "../../components/Dialog";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
+import { url } from "../../urls";
 import { readFile } from "./readFile";
 
 const formats = {
@@ -58,15 +59,31 @@ function Select({ name, label, options }: { name: string; label: string; options
   );
 }
 
-/** What the files do not say themselves. */
-function Options({ format }: { format: string }) {
-  const nodes = useQuery<NodeList>("/v1/nodes?per_page=1000").data?.items ?? [];
-  const names = nodes.filter(({ status }) => status !== "left").map(({ name }): [string, string] => [name, name]);
+/** Offers all nodes, or a search if there are more than fit on one page. */
+function NodeChoice() {
+  const [text, setText] = useState("");
+  const list = useQuery<NodeList>(url("/v1/nodes", { q: text.trim() })).data;
+  const names = (list?.items ?? []).filter(({ status }) => status !== "left").map(({ name }): [string, string] => [name, name]);
+  const [searches, setSearches] = useState(false);
+  if (list?.next_page_token && !searches) setSearches(true);
   return (
     <>
-      {ofMachine(format) && (
-        <Select key={names.length} name="node" label={t("Node")} options={[...names, [anyNode, t("Any node")]]} />
+      {searches && (
+        <label class="field">
+          {t("Filter by name")}
+          <input type="search" autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
+        </label>
       )}
+      <Select key={names.join()} name="node" label={t("Node")} options={[...names, [anyNode, t("Any node")]]} />
+    </>
+  );
+}
+
+/** What the files do not say themselves. */
+function Options({ format }: { format: string }) {
+  return (
+    <>
+      {ofMachine(format) && <NodeChoice />}
       <label class="field">
         {t("Time zone")}
         <input name="timezone" placeholder="UTC" autocomplete="off" />

@@ -11,7 +11,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
-import { ClockOffset, Fault, Lease, placeOf, roleOf, useNodes } from "./Nodes";
+import { ClockOffset, Fault, Lease, live, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
 
 function Bytes({ total, available }: { total: number; available: number }) {
   return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
@@ -68,8 +68,10 @@ function NodeFacts({ node }: { node: ApiNode }) {
           [t("Last contact"), <Relative at={node.last_contact} />],
           [t("Lease"), <Lease node={node} />],
           [t("Clock"), <ClockOffset node={node} />],
-          [t("Log index"), node.applied_index && <span class="ticking">{count(node.applied_index)}</span>],
+          [t("Log index"), !node.worker && node.applied_index && <span class="ticking">{count(node.applied_index)}</span>],
           [t("Address"), node.http],
+          [t("Join token"), node.enrollment?.token],
+          [t("Namespaces"), node.enrollment?.namespaces.join(", ")],
           [t("Region"), placeOf(node)],
           [t("Version"), [node.version, node.os, node.arch].filter(Boolean).join(" · ")],
           [t("Joined"), <Time at={node.joined_at} />],
@@ -100,18 +102,20 @@ function LatestRuns({ node }: { node: string }) {
 }
 
 export function Node({ name }: { name: string }) {
-  const answer = useNodes();
-  const node = answer.data?.items.find((each) => each.name === name || each.id === name);
+  const details = useQuery<NodeDetails>(nodeApi(name, "/details"), live);
+  const summary = useSummary().data;
+  const node = details.data?.node;
+  const answer = details.error?.status === 404 ? { data: {} } : details;
   const nodes = node ? [node] : [];
   const actions = (
     <>
       <ActionButton primary action={putInUse(nodes)} />
-      <ActionButton action={drain(nodes, answer.data?.items)} />
+      <ActionButton action={drain(nodes, readyIn(summary))} />
     </>
   );
   return (
     <Page title={node?.name ?? name} aside={node && <Badge state={node.status} />} actions={actions}>
-      <Await of={answer}>
+      <Await<object> of={answer}>
         {() =>
           node ? (
             <>

@@ -1,24 +1,32 @@
 import { BulkActions } from "../../actions/ActionDialog";
 import { drain, putInUse } from "../../actions/nodes";
-import { useQuery } from "../../api/query";
-import type { Node, NodeList } from "../../api/schema";
+import { useQuery, type Freshness } from "../../api/query";
+import type { Node, NodeList, NodeSummary } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { Filters, TextFilter, WordFilter } from "../../components/Filters";
 import { Meter } from "../../components/Meter";
-import { Failure, Notice, Page } from "../../components/Page";
+import { Card, Failure, Notice, Page } from "../../components/Page";
 import { useSelection } from "../../components/selection";
 import { Table, type Column } from "../../components/Table";
 import { millis, None } from "../../components/Time";
 import { count, t } from "../../i18n/i18n";
+import { param, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { durationText } from "../../time/format";
 import { parseDuration } from "../../time/wallclock";
-import { nodePage } from "../../urls";
+import { nodePage, url } from "../../urls";
 import { RoundTrips } from "./RoundTrips";
+import { WorkerTotals } from "./WorkerTotals";
 
 /** Health, load and leases are the leader's, and in no event. */
-export const useNodes = () => useQuery<NodeList>("/v1/nodes?per_page=1000", { on: ["node", "leader"], every: 1000 });
+export const live: Freshness = { on: ["node", "leader"], every: 1000 };
 
-export const roleOf = (node: Node) => (node.leader ? t("leader") : node.voter ? t("voter") : t("no vote"));
+export const useSummary = () => useQuery<NodeSummary>("/v1/nodes/summary", { on: ["node"], every: 3000 });
+
+export const readyIn = (summary?: NodeSummary) => summary && summary.servers.ready + summary.workers.ready;
+
+export const roleOf = (node: Node) =>
+  node.worker ? t("worker") : node.leader ? t("leader") : node.voter ? t("voter") : t("no vote");
 
 export const placeOf = ({ region, zone }: Node) => [region, zone].filter(Boolean).join(" / ");
 
@@ -79,28 +87,79 @@ const columns = (): Column<Node>[] => [
   { title: t("Version"), show: "minor", cell: ({ version }) => <span title={version}>{version}</span> },
 ];
 
+const pageSize = 100;
+const statuses = ["ready", "suspect,down", "faulty", "draining", "maintenance", "standby", "left"];
+
+/** One page of the workers that match the filters in the address. */
+function Workers({ summary }: { summary: NodeSummary }) {
+  const filter = { q: param("q").trim(), region: param("region").trim(), label: param("label").trim(), state: param("state") };
+  const address = url("/v1/nodes", { role: "worker", ...filter, page_token: param("page"), per_page: pageSize });
+  const workers = useQuery<NodeList>(address, live);
+  const selection = useSelection(workers, ({ name }) => name);
+  const next = workers.data?.next_page_token;
+  return (
+    <Card
+      title={t("Workers")}
+      class="workers"
+      actions={
+        <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
+      }
+    >
+      <Filters>
+        <TextFilter name="q" label={t("Filter by name")} main />
+        <TextFilter name="region" label={t("Region")} />
+        <TextFilter name="label" label={t("Label: key=value")} />
+        <WordFilter name="state" label={t("Status")} all={t("Any state")} words={statuses} />
+      </Filters>
+      <Failure of={workers} />
+      <Table
+        label={t("Workers")}
+        columns={columns().filter(({ title }) => title !== t("Role"))}
+        rows={workers.data?.items ?? (workers.error && [])}
+        outdated={workers.of !== address}
+        keyOf={({ name }) => name}
+        selection={selection}
+        empty={t("No worker matches.")}
+      />
+      {(next || param("page")) && (
+        <div class="pager">
+          {param("page") && <a href={withParams({ page: null })}>{t("First page")}</a>}
+          {next && <a href={withParams({ page: next })}>{t("Next page")}</a>}
+        </div>
+      )}
+    </Card>
+  );
+}
+
 export function Nodes() {
-  const nodes = useNodes();
-  const selection = useSelection(nodes, ({ name }) => name);
+  const servers = useQuery<NodeList>("/v1/nodes?role=server&per_page=1000", live);
+  const summary = useSummary().data;
+  const selection = useSelection(servers, ({ name }) => name);
   return (
     <Page
       title={t("Nodes")}
       actions={
-        <BulkActions selection={selection} actions={[drain(selection.rows, nodes.data?.items), putInUse(selection.rows)]} />
+        <BulkActions selection={selection} actions={[drain(selection.rows, readyIn(summary)), putInUse(selection.rows)]} />
       }
     >
-      <Failure of={nodes} />
-      {nodes.data?.items.map((node) => (
+      <Failure of={servers} />
+      {servers.data?.items.map((node) => (
         <Fault key={node.id} node={node} />
       ))}
       <Table
         label={t("Nodes")}
         columns={columns()}
-        rows={nodes.data?.items ?? (nodes.error && [])}
+        rows={servers.data?.items ?? (servers.error && [])}
         keyOf={({ name }) => name}
         selection={selection}
         empty=""
       />
+      {summary && summary.workers.nodes + summary.workers.left > 0 && (
+        <>
+          <WorkerTotals summary={summary} />
+          <Workers summary={summary} />
+        </>
+      )}
       <RoundTrips />
     </Page>
   );

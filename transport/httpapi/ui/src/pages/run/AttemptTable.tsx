@@ -1,4 +1,4 @@
-import { useMemo } from "preact/hooks";
+import { useCallback, useMemo, useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { NodeList, Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -11,7 +11,7 @@ import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { now } from "../../time/clock";
 import { durationText } from "../../time/format";
-import { jobId } from "../../urls";
+import { jobId, url } from "../../urls";
 import { shareOf, type Span } from "../timeline/span";
 import { hasLog, type Try } from "./attempts";
 import { maxLogs, showing } from "./Logs";
@@ -32,9 +32,23 @@ function whyOf({ task, why }: Try): string {
   return why || (unmet?.length ? t("after {job}", { job: unmet.slice(0, 5).join(", ") + (unmet.length > 5 ? ", …" : "") }) : "");
 }
 
+/** The API takes this many IDs in one request. */
+const maxIds = 100;
+
+/** The names of nodes by ID. If the attempts are on too many nodes, it covers the rows from `first` to `last`. */
+function useNodeNames(tries: Try[], first: number, last: number): Map<string, string> {
+  const idsOf = (rows: Try[]) => [...new Set(rows.flatMap(({ attempt }) => attempt?.node || []))];
+  const all = useMemo(() => idsOf(tries), [tries]);
+  const ids = all.length > maxIds ? idsOf(tries.slice(first, last + 1)).slice(0, maxIds) : all;
+  const nodes = useQuery<NodeList>(ids.length > 0 ? url("/v1/nodes", { id: [...ids].sort().join() }) : null, { on: ["node"] });
+  return new Map(nodes.data?.items.map(({ id, name }) => [id, name]));
+}
+
 /** Every attempt of a run on one axis, with its node and the reason for where it stands. */
 export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; shown: Try[] }) {
-  const nodes = useQuery<NodeList>("/v1/nodes", { on: ["node"] }).data?.items;
+  const [[first, last], setRange] = useState([0, maxIds]);
+  const onRange = useCallback((first: number, last: number) => setRange([first, last]), []);
+  const names = useNodeNames(tries, first, last);
   const from = useMemo(
     () => tries.reduce((least, one) => Math.min(least, millis(one.attempt?.started_at) || Infinity), Infinity),
     [tries],
@@ -61,7 +75,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       title: t("Node"),
       width: 100,
       show: "minor",
-      cell: (one) => <NodeLinks names={[nodes?.find(({ id }) => id === one.attempt?.node)?.name]} />,
+      cell: (one) => <NodeLinks names={[names.get(one.attempt?.node ?? "")]} />,
     },
     { title: t("Course"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
     {
@@ -95,6 +109,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       label={t("Attempts")}
       columns={columns}
       rows={tries}
+      onRange={onRange}
       keyOf={({ key }) => key}
       isCurrent={(one) => shown.includes(one)}
       empty=""
