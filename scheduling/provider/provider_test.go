@@ -87,7 +87,7 @@ func TestWebhook(t *testing.T) {
 	if err := errors.Join(p.Add(t.Context(), "a"), p.Remove(t.Context(), "b", node)); err != nil {
 		t.Error(err)
 	}
-	if len(got) != 2 || got[0].Action != "add" || got[0].Node != nil || got[1].Action != "remove" || *got[1].Node != (nodeInfo{"id-7", "n7", "192.0.2.7:7700"}) {
+	if len(got) != 2 || got[0].Action != "add" || got[0].Node != nil || got[1].Action != "remove" || *got[1].Node != (nodeInfo{ID: "id-7", Name: "n7", HTTP: "192.0.2.7:7700"}) {
 		t.Errorf("%+v", got)
 	}
 	for _, status = range []int{http.StatusConflict, http.StatusFound, http.StatusInternalServerError} {
