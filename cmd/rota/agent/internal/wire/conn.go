@@ -61,18 +61,20 @@ type Conn struct {
 
 	mu           sync.Mutex
 	urgent, bulk []*outgoing
-	// writing is true while a goroutine empties the queues.
-	writing bool
-	closed  chan struct{}
-	close   sync.Once
+	// queued wakes the goroutine that writes.
+	queued chan struct{}
+	closed chan struct{}
+	close  sync.Once
 
 	// continued counts the frames of large messages, in both directions.
 	continued atomic.Uint64
 }
 
-// NewConn takes over a connection. Receive fails after the peer has been silent for idle.
+// NewConn takes over a connection. Receive fails after the peer has been silent for idle. The caller must call Close.
 func NewConn(conn net.Conn, idle time.Duration) *Conn {
-	return &Conn{conn: conn, idle: idle, closed: make(chan struct{})}
+	c := &Conn{conn: conn, idle: idle, queued: make(chan struct{}, 1), closed: make(chan struct{})}
+	go c.write()
+	return c
 }
 
 // Send queues a small message, which may overtake those of SendBulk.
@@ -106,22 +108,28 @@ func (c *Conn) enqueue(queue *[]*outgoing, out *outgoing) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	*queue = append(*queue, out)
-	if !c.writing {
-		c.writing = true
-		go c.write() // it ends when the queues are empty or the connection is closed
+	select {
+	case c.queued <- struct{}{}:
+	default:
 	}
 	return len(*queue)
 }
 
+// write empties the queues until the connection is closed.
 func (c *Conn) write() {
 	for {
 		frame, written, ok := c.nextFrame()
 		if !ok {
-			return
+			select {
+			case <-c.queued:
+				continue
+			case <-c.closed:
+				return
+			}
 		}
 		if _, err := c.conn.Write(frame); err != nil {
 			c.Close()
-			return // writing stays true, so nothing is written again
+			return
 		}
 		if written != nil {
 			written()
@@ -137,7 +145,7 @@ func (c *Conn) nextFrame() (frame []byte, written func(), ok bool) {
 	if len(c.urgent) == 0 {
 		queue = &c.bulk
 	}
-	if c.writing = len(*queue) > 0; !c.writing {
+	if len(*queue) == 0 {
 		return nil, nil, false
 	}
 	out := (*queue)[0]

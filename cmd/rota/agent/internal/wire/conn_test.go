@@ -65,6 +65,7 @@ type readerConn struct {
 }
 
 func (c readerConn) Read(p []byte) (int, error)    { return c.input.Read(p) }
+func (readerConn) Close() error                    { return nil }
 func (readerConn) SetReadDeadline(time.Time) error { return nil }
 
 func FuzzReceive(f *testing.F) {
@@ -73,6 +74,7 @@ func FuzzReceive(f *testing.F) {
 	f.Fuzz(func(t *testing.T, input []byte) {
 		const limit = maxPayload
 		c := NewConn(readerConn{input: bytes.NewReader(input)}, time.Minute)
+		defer c.Close()
 		for m, err := c.Receive(limit); err == nil; m, err = c.Receive(limit) {
 			if len(m.payload) > limit {
 				t.Fatalf("a message has %d bytes", len(m.payload))
