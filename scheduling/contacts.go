@@ -1,5 +1,7 @@
 package scheduling
 
+import "github.com/rota-scheduler/rota/fsm/model"
+
 // NodeContact is the leader's record of a node's heartbeats. Times are of the monotonic clock, in nanoseconds.
 type NodeContact struct {
 	// Heartbeat is when the latest came.
@@ -30,4 +32,18 @@ func (l *Leases) Contacts() map[string]NodeContact {
 		}
 	}
 	return found
+}
+
+// workersInContact returns a function that reports whether a node is a worker whose heartbeats are being answered. That
+// is true for almost all nodes of a large cluster, and is far cheaper to check than their health.
+func (l *Leader) workersInContact() func(*model.Node) bool {
+	since := l.Clock.Mono() - int64(l.Timing.suspectAfter())
+	return func(n *model.Node) bool { return n.Worker && l.Leases.answeredAfter(n.ID, since) }
+}
+
+func (l *Leases) answeredAfter(node string, mono int64) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	n := l.nodes[node]
+	return n != nil && n.answered > mono
 }

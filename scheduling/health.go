@@ -24,8 +24,9 @@ func (l *Leader) Health(node string) model.Health {
 // Unhealthy holds, by ID, the nodes of the log whose Health is not ok; nil if there are none.
 func (l *Leader) Unhealthy() map[string]model.Health {
 	return l.unhealthyOf(func(yield func(string) bool) {
+		inContact := l.workersInContact()
 		for n := range l.Store.Read().Nodes() {
-			if !yield(n.ID) {
+			if !inContact(n) && !yield(n.ID) {
 				return
 			}
 		}

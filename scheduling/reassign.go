@@ -19,8 +19,11 @@ const reassignLooks = 2
 // has reached its deadline.
 func (l *Leader) reassign(ctx context.Context) error {
 	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
-		v, decisions := l.Store.Read(), newFanOut()
+		v, decisions, inContact := l.Store.Read(), newFanOut(), l.workersInContact()
 		for n := range v.Nodes() {
+			if n.EvictAt == 0 && n.DeadLife == 0 && inContact(n) {
+				continue
+			}
 			if l.classify(v, n).empty() && l.goneStatus(n) == "" && len(l.evictions(v, n)) == 0 {
 				continue
 			}
