@@ -81,7 +81,7 @@ func (b *builder) build() {
 	v := &b.view
 	settings, self := v.Settings(), v.Self()
 	add(b, Key{Kind: kindSettings}, sources{settings}, func() *model.Settings { return settingsForWorker(settings) })
-	add(b, Key{Kind: kindSelf}, sources{self}, func() *model.Node { return self })
+	add(b, Key{Kind: kindSelf}, sources{self}, func() *model.Node { return nodeForWorker(self) })
 	for s := range v.Held() {
 		b.addHeld(s)
 	}

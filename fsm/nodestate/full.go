@@ -93,6 +93,12 @@ func (v *fullView) Blockers(run *model.Run) iter.Seq[*Blocker] {
 	}
 }
 
+func (v *fullView) WatchCondition(run *model.Run) {
+	for _, id := range run.Condition {
+		v.replica.Run(id)
+	}
+}
+
 // blockerOf describes the run with the given ID. run is nil if it no longer exists.
 func blockerOf(id string, run *model.Run) *Blocker {
 	switch {

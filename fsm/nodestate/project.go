@@ -14,6 +14,16 @@ func settingsForWorker(s *model.Settings) *model.Settings {
 	return out
 }
 
+// nodeForWorker returns nil for nil. The evidence of a fault names the work of other nodes and namespaces.
+func nodeForWorker(n *model.Node) *model.Node {
+	if n == nil || n.Fault == nil {
+		return n
+	}
+	out := *n
+	out.Fault = &model.NodeFault{Index: n.Fault.Index, Kind: n.Fault.Kind}
+	return &out
+}
+
 // runForWorker returns nil for nil. Without withInputs, the result only identifies the run.
 func runForWorker(r *model.Run, withInputs bool) *model.Run {
 	if r == nil {

@@ -83,6 +83,9 @@ func (v *sliceView) Secret(namespace, name string) *Value {
 	return require[Value](v, Key{Kind: kindSecret, Owner: namespace, Name: name})
 }
 
+// WatchCondition has nothing to do, because every change of a slice ends Wait.
+func (*sliceView) WatchCondition(*model.Run) {}
+
 func (v *sliceView) Wait(ctx context.Context, others ...<-chan struct{}) error {
 	cases := make([]reflect.SelectCase, 0, 2+len(others))
 	for _, ch := range append([]<-chan struct{}{ctx.Done(), v.changed}, others...) {

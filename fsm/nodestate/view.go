@@ -54,6 +54,8 @@ type View interface {
 	// false if there is no such job.
 	TriggerUser(job model.JobKey) (user string, ok bool)
 
+	// WatchCondition makes the end of a run's blockers end Wait. The run may come from a later view.
+	WatchCondition(run *model.Run)
 	// Wait returns nil once something that was read through a view from Watch has changed, or one of the channels can
 	// be read. It returns the error of ctx if that ends first. Channels may be nil. It may return early.
 	Wait(ctx context.Context, others ...<-chan struct{}) error

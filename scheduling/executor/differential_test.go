@@ -128,7 +128,8 @@ func decide(t *testing.T, c *randomCluster, state nodestate.State, known map[str
 	if err := e.adopt(ctx); err != nil {
 		t.Fatal(err)
 	}
-	rc := e.reconcile(ctx, state.Watch())
+	// The view that is watched may be older than the one that decides, and an empty slice is the oldest.
+	rc := e.reconcile(ctx, nodestate.NewSlice(self).Watch())
 	e.starts.Wait()
 	e.collectEnded()
 	d := decisions{Starts: procs.requests, Kills: procs.killed, Forgotten: slices.Sorted(slices.Values(procs.forgotten)), Next: rc.next, Load: e.Load()}

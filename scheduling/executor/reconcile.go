@@ -104,7 +104,7 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.V
 	case !e.conditionMet(snapshot, run):
 		// It was opened on what its first node knew. That node may have been lost
 		// with the end of an earlier run, which is then run again (rule 20).
-		watchCondition(watch, run)
+		watch.WatchCondition(run)
 	default:
 		e.tryStart(ctx, snapshot, run, s, rc)
 	}
@@ -136,16 +136,10 @@ func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch nodestate.
 	case run.OverlapPolicy().Skips && !s.Maybe:
 		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportSkipped}, rc)
 	default:
-		watchCondition(watch, run)
+		watch.WatchCondition(run)
 		if run.StartDeadline != 0 && !s.Maybe {
 			rc.wakeAt(run.StartDeadline + 1)
 		}
-	}
-}
-
-// watchCondition wakes the reconciler when one of the runs ends.
-func watchCondition(watch nodestate.View, run *model.Run) {
-	for range watch.Blockers(run) { //nolint:revive // reading the runs is what watches them
 	}
 }
 
