@@ -232,6 +232,9 @@ func (s *restoration) restoreTokens(settings *model.Settings) {
 		live = live || own.Live(s.cmd.At)
 		n++
 	}
+	for n := range s.own.Nodes() {
+		live = live || n.Worker && !n.Removed() // a worker recognizes its servers by the same key
+	}
 	backup := s.result.Backup
 	if !live && backup.Pin != "" && s.cmd.Pin == backup.Pin {
 		settings.Pin, settings.PublicKey = backup.Pin, backup.PublicKey

@@ -50,7 +50,7 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 		enrollment, n.Region, n.Zone, n.Labels = model.Enrollment{Token: token.Name, Namespaces: token.Namespaces}, place.Region, place.Zone, place.Labels
 	}
 	enrollment.Host, n.Enrollment = d.Host, &enrollment
-	if err := checkWorkerName(c, &n); err != nil {
+	if err := checkWorkerName(c, &n, old == nil); err != nil {
 		return nil, err
 	}
 	if _, err := applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n}); err != nil {
@@ -94,7 +94,7 @@ func (c *change) joinToken(id string, now model.Time) (*model.Token, error) {
 		return nil, err
 	}
 	if c.counted(tableNodes, workerCount, workerCountKey) >= model.MaxWorkers {
-		return nil, fmt.Errorf("%w: the cluster knows %d workers, which is the maximum; it forgets a worker a week after it went down or was removed", model.ErrConflict, model.MaxWorkers)
+		return nil, fmt.Errorf("%w: the cluster knows %d workers, which is the maximum; it forgets a worker a week after it went down or was removed, once no kept run names it", model.ErrConflict, model.MaxWorkers)
 	}
 	return token, nil
 }
@@ -117,11 +117,12 @@ func CheckJoinToken(t *model.Token, now model.Time) error {
 }
 
 // checkWorkerName keeps a worker from taking the name of another node, which would retire that node and attract the
-// jobs that name it. A reinstalled machine may replace a worker that joined with a token of the same name.
-func checkWorkerName(c *change, n *model.Node) error {
+// jobs that name it. A reinstalled machine may replace a worker that joined with a token of the same name. Only a
+// new worker may do that, because only its token has just been checked.
+func checkWorkerName(c *change, n *model.Node, enrolls bool) error {
 	for other := range c.nodesNamed(n.Name) {
-		sameToken := other.Enrollment != nil && other.Enrollment.Token == n.Enrollment.Token
-		if other.ID != n.ID && other.Status != model.NodeLeft && !sameToken {
+		replaces := enrolls && other.Enrollment != nil && other.Enrollment.Token == n.Enrollment.Token
+		if other.ID != n.ID && other.Status != model.NodeLeft && !replaces {
 			return fmt.Errorf(`%w: the name %s belongs to another node: start this worker with another --name, or run "rota node remove %[2]s" if that node is gone`,
 				model.ErrConflict, n.Name)
 		}

@@ -192,3 +192,25 @@ func TestRestoreKeepsOnlyOwnWorkers(t *testing.T) {
 		t.Errorf("the workers %q have access after the restore: %+v", enrolled, result)
 	}
 }
+
+func TestAnEnrolledWorkerCannotTakeTheNameOfAnother(t *testing.T) {
+	l := labWithWorker(t)
+	l.must(model.OpRegisterWorker, enrollment(l.now, "other", "farm"))
+	if err := l.apply(model.OpRegisterWorker, RegisterWorker{At: l.now, ID: "other", Worker: workerNamed("w", 2)}).Err; !errors.Is(err, model.ErrConflict) {
+		t.Errorf("error = %v, want a conflict", err)
+	}
+}
+
+func TestRestoreKeepsTheKeyThatWorkersKnow(t *testing.T) {
+	old := newLab(t)
+	old.must(model.OpKeepPublicKey, KeepPublicKey{Pin: "old", Sealed: []byte("sealed")})
+	l := founded(t)
+	l.must(model.OpKeepPublicKey, KeepPublicKey{Pin: "new", Sealed: []byte("own")})
+	l.joinToken("farm")
+	l.must(model.OpRegisterWorker, enrollment(l.now, "w", "farm"))
+	l.must(model.OpDeleteToken, DeleteToken{At: l.now, Name: "farm"})
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
+	if pin := l.view().Settings().Pin; pin != "new" {
+		t.Errorf("the servers now have the key %q, which the worker does not know", pin)
+	}
+}
