@@ -58,8 +58,8 @@ var workerMutants = []mutant{
 	{
 		name: "worker-foreign-report", breaks: "a relay forwards a report in the name of the node that holds the attempt.",
 		promise: "one attempt at a time (rule W7).",
-		edits: []edit{{relayDir + "/requests.go", "		if isForeign(v, s.node, ref) {\n",
-			"		if own.Node = v.Shard(ref.RunID, ref.Task, ref.Shard).Current.Node; false {\n"}},
+		edits: []edit{{relayDir + "/reports.go", "		switch open, err := checkReport(v, s.node, r, now); {\n",
+			"		own.Node = v.Shard(r.RunID, r.Task, r.Shard).Current.Node\n		switch open, err := checkReport(v, own.Node, r, now); {\n"}},
 		test: "^TestAReportOnAnotherNodesAttemptIsRefused$", in: "./" + relayDir,
 	},
 	{

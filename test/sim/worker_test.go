@@ -150,3 +150,14 @@ func TestARebootedWorkerNeedsNoConfirmation(t *testing.T) {
 		c.Wait("the job runs again", 10*time.Second, func() bool { return len(c.longStarts()) == 2 })
 	})
 }
+
+// TestARemovedWorkerKillsItsJobs uses a task that its supervisor would never kill.
+func TestARemovedWorkerKillsItsJobs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, w := busyWorker(t, model.OnLossWait)
+		c.Propose(model.OpSetNodeStatus, func(now fsm.Time) any {
+			return fsm.SetNodeStatus{At: now, ID: w.worker.ID(), Status: model.NodeLeft}
+		})
+		c.Wait("the job is killed", 15*time.Second, func() bool { return !c.longStarts()[0].End.IsZero() })
+	})
+}

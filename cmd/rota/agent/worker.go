@@ -57,7 +57,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	w.logger.Info("worker started", "name", cfg.Name, "id", w.self.ID, "incarnation", w.self.Incarnation, "version", seams.Build.Version)
 	cfg.Warn(w.logger)
 	run := w.beginLoops()
-	run("connection to the cluster", w.uplink.Run)
+	run("connection to the cluster", w.connect)
 	run("heartbeat", w.heartbeats.run)
 	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.sendTrigger) })
 	if !w.seams.NoDiskWatch {
@@ -123,6 +123,19 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 		},
 	})
 	return nil
+}
+
+// connect keeps the sessions until ctx ends or the cluster refuses the worker. The jobs of a worker that was removed or
+// replaced are killed at once: the supervisor alone would let them run until stop_after, and some of them forever.
+func (w *Worker) connect(ctx context.Context) error {
+	err := w.uplink.Run(ctx)
+	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.KillJobs {
+		w.lease.Drop()
+		steps := stopSteps{ctx: context.WithoutCancel(ctx), err: err}
+		steps.run("ending the processes", killTimeout, w.processes.Close)
+		return steps.err
+	}
+	return err
 }
 
 // ID returns the worker's node ID.

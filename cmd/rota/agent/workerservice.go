@@ -60,23 +60,20 @@ func (s *nodeService) registerWorker(ctx context.Context, r relay.Registration) 
 // checkRegistration makes the checks that Apply cannot make, and those that spare the log an entry.
 func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	v := s.store.Read()
-	err := model.CheckName(r.Worker.Name)
 	if row := v.Node(r.ID); row != nil {
 		r.TokenID = "" // its secret is not checked
-		err = errors.Join(err, fsm.CheckReturningWorker(row, &r.Worker))
-	} else {
-		token := v.Token(r.TokenID)
-		if token != nil && !token.HasSecret(r.TokenSecret) {
-			token = nil
-		}
-		err = errors.Join(err, fsm.CheckJoinToken(token, s.clock.Now()))
+		return relay.CheckReturning(row, &r.Worker)
 	}
-	if err != nil {
+	token := v.Token(r.TokenID)
+	if token != nil && !token.HasSecret(r.TokenSecret) {
+		token = nil
+	}
+	if err := fsm.CheckJoinToken(token, s.clock.Now()); err != nil {
 		return relay.RefusalOf(err)
 	}
 	// The name passes to a reinstalled machine only after its predecessor has lost its lease and its work.
 	holder := v.NodeByName(r.Worker.Name)
-	if holder != nil && holder.ID != r.ID && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
+	if holder != nil && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
 		return &wire.Refusal{Reason: "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker"}
 	}
 	return nil

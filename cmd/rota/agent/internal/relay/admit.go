@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -42,8 +43,8 @@ func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 	if refusal := checkVersion(hello); refusal != nil {
 		return refusal
 	}
-	if err := hello.Worker.Validate(); err != nil {
-		return final("%v", err)
+	if err := cmp.Or(hello.Worker.Validate(), model.CheckName(hello.Worker.Name)); err != nil {
+		return RefusalOf(err)
 	}
 	if err := r.cfg.Ready(ctx); err != nil {
 		return &wire.Refusal{Reason: "server " + r.cfg.Self.Name + " has not caught up with the cluster yet"}
@@ -54,6 +55,9 @@ func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 	}
 	if isRegistered(v.Node(node), &hello.Worker) {
 		return nil // the leader is not needed, so workers can change their relays during an election
+	}
+	if v.Node(node) != nil && r.budgets.spend(ctx, node, registrationCost) != nil {
+		return &wire.Refusal{Reason: errOverBudget.Error()}
 	}
 	result, err := r.cfg.Leader.Register(ctx, Registration{node, hello.Worker, hello.TokenID, hello.TokenSecret, hello.Waited})
 	if err != nil {
@@ -106,12 +110,22 @@ func (s *session) checkAccess(row *model.Node) *wire.Refusal {
 	}
 	if row.Incarnation > s.worker.Incarnation && !row.Removed() {
 		// Usually nobody reads this, because the machine has rebooted and the session is left over.
-		return final("a newer agent has registered as worker %s: if the earlier agent is still running, one of the two has a copy of the other's data directory", row.Name)
+		refusal := final("a newer agent has registered as worker %s: if the earlier agent is still running, one of the two has a copy of the other's data directory", row.Name)
+		refusal.KillJobs = true
+		return refusal
 	}
-	if err := fsm.CheckReturningWorker(row, &s.worker); err != nil {
-		return RefusalOf(err)
+	return CheckReturning(row, &s.worker)
+}
+
+// CheckReturning returns a refusal if a worker can never register under the identity of the given row.
+func CheckReturning(row *model.Node, d *model.WorkerDescription) *wire.Refusal {
+	err := fsm.CheckReturningWorker(row, d)
+	if err == nil {
+		return nil
 	}
-	return nil
+	refusal := RefusalOf(err)
+	refusal.KillJobs = true
+	return refusal
 }
 
 // RefusalOf returns the final refusal for an error of the worker's registration.

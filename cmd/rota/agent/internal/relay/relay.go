@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/time/rate"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
@@ -38,6 +39,8 @@ type Config struct {
 	Source nodestate.Source
 	// Ready returns nil once the replica is not older than it was when this agent started. It may wait for that.
 	Ready func(ctx context.Context) error
+	// Now is cluster time without its correction.
+	Now func() model.Time
 	// Mono is the monotonic clock in nanoseconds.
 	Mono func() int64
 	// Interval is the time between two heartbeats of a worker.
@@ -54,7 +57,9 @@ type Relay struct {
 
 	batcher  *batcher
 	follower *follower
+	budgets  budgets
 	repeats  transport.Repeats
+	refusals *rate.Limiter
 	streams  streams
 
 	mu sync.Mutex
@@ -65,6 +70,7 @@ type Relay struct {
 // New returns a relay. It serves workers only while Run is running.
 func New(cfg Config) *Relay {
 	r := &Relay{cfg: cfg, batcher: newBatcher(&cfg), follower: newFollower(&cfg), sessions: map[string][]*session{}}
+	r.refusals = rate.NewLimiter(1, 20)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	return r
 }
@@ -130,9 +136,11 @@ func (r *Relay) ForeignWorker(remote net.Addr) {
 	r.logRefusal("", remote, &wire.Refusal{Reason: "its join token was made for another cluster", Final: true})
 }
 
-// logRefusal logs why a worker was refused, at most once in a while for each reason. name may be empty.
+// logRefusal logs why a worker was refused. name may be empty. Anyone can cause a refusal, so the rate of these lines is
+// limited, and the same reason is logged only once in a while.
 func (r *Relay) logRefusal(name string, remote net.Addr, refusal *wire.Refusal) {
-	if held, ok := r.repeats.Pass(refusal.Reason, time.Now()); ok {
-		r.cfg.Logger.Warn("refused a worker", "worker", model.Clip(name, model.MaxNameLength), "remote", remote, "reason", refusal.Reason, "repeats", held)
+	reason := model.ClipWhole(refusal.Reason, model.MaxErrorText)
+	if held, ok := r.repeats.Pass(reason, time.Now()); ok && r.refusals.Allow() {
+		r.cfg.Logger.Warn("refused a worker", "worker", model.Clip(name, model.MaxNameLength), "remote", remote, "reason", reason, "repeats", held)
 	}
 }

@@ -24,7 +24,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-const interval = 500 * time.Millisecond
+const (
+	interval = 500 * time.Millisecond
+	// now is the cluster time of every scene.
+	now = model.Time(time.Hour)
+)
 
 // scene is a relay in virtual time. The test writes its log, and plays the leader and the workers.
 type scene struct {
@@ -57,6 +61,7 @@ func play(t *testing.T, test func(s *scene)) {
 		s.Do(model.OpPutToken, fsm.PutToken{At: 1, Token: model.Token{ID: "t", Name: "t", Role: model.RoleWorker, Namespaces: []string{"*"}, Digest: model.TokenDigest("")}})
 		s.relay = New(Config{
 			Store: s.Store, Leader: s, Ready: func(context.Context) error { return nil }, Interval: interval, Logger: slog.New(slog.NewTextHandler(s, nil)),
+			Now:    func() model.Time { return now },
 			Mono:   func() int64 { return int64(time.Since(s.began)) },
 			Source: nodestate.Source{OpenSecret: func(_ *fsm.View, _, name string) (string, error) { return "value-of-" + name, nil }},
 		})
@@ -124,6 +129,7 @@ func (s *scene) connectAs(key *clusterkey.WorkerKey, d model.WorkerDescription) 
 	c := &client{Conn: wire.NewConn(tls.Client(near, key.Client(s.key.Pin())), time.Hour), id: key.ID(), messages: map[wire.Kind][]any{}}
 	c.Send(wire.KindHello, wire.Hello{MinVersion: wire.MinVersion, Version: wire.Version, Worker: d})
 	go func() {
+		defer c.Close()
 		for m, err := c.Receive(1 << 20); err == nil; m, err = c.Receive(1 << 20) {
 			into := map[wire.Kind]any{wire.KindUpdate: new(wire.Update), wire.KindGrant: new(wire.Grant), wire.KindResponse: new(wire.Response), wire.KindRefusal: new(wire.Refusal)}[m.Kind]
 			if into != nil && m.Decode(into) == nil {
@@ -248,17 +254,53 @@ func TestAReportOnAnotherNodesAttemptIsRefused(t *testing.T) {
 	play(t, func(s *scene) {
 		a, b := s.connect("a"), s.connect("b")
 		own, foreign := s.arm("own", a), s.arm("foreign", b)
-		body := must(json.Marshal([]fsm.Report{{AttemptRef: foreign, Kind: fsm.ReportKilled}, {AttemptRef: own, Kind: fsm.ReportStarted}}))
-		a.SendBulk(wire.KindRequest, wire.Request{Operation: wire.OpReport, Body: body}, nil)
-		responses := take[wire.Response](a, wire.KindResponse)
-		if len(responses) != 1 || !responses[0].Refused || !strings.Contains(responses[0].Error, foreign.String()) {
-			t.Errorf("responses = %+v, want a refusal that names the attempt", responses)
+		response := a.report(fsm.Report{AttemptRef: foreign, Kind: fsm.ReportKilled}, fsm.Report{AttemptRef: own, Kind: fsm.ReportStarted})
+		if !response.Refused || !strings.Contains(response.Error, foreign.String()) {
+			t.Errorf("response = %+v, want a refusal that names the attempt", response)
 		}
 		if len(s.reports) != 1 || s.reports[0].Node != a.id || len(s.reports[0].Reports) != 1 || s.reports[0].Reports[0].AttemptRef != own {
 			t.Errorf("the leader has received %+v", s.reports)
 		}
 		if log := s.log.String(); !strings.Contains(log, "worker=a") || !strings.Contains(log, foreign.String()) {
 			t.Errorf("the server's log does not name the worker and the attempt: %s", log)
+		}
+	})
+}
+
+// report sends reports, and returns the response.
+func (c *client) report(reports ...fsm.Report) *wire.Response {
+	c.SendBulk(wire.KindRequest, wire.Request{Operation: wire.OpReport, Body: must(json.Marshal(reports))}, nil)
+	return take[wire.Response](c, wire.KindResponse)[0]
+}
+
+func TestReportsAreBoundedBeforeTheyReachTheLog(t *testing.T) {
+	play(t, func(s *scene) {
+		c, huge := s.connect("a"), strings.Repeat("x", 200<<10)
+		own := s.arm("own", c)
+		response := c.report(fsm.Report{AttemptRef: model.AttemptRef{RunID: huge}}, fsm.Report{
+			AttemptRef: own, Kind: fsm.ReportEnded, StartedAt: -now, EndedAt: 1000 * now, Error: huge, Tail: []byte(huge), ExitResult: model.ExitResult{Signal: huge, Note: huge},
+			Output: huge, Items: []string{huge}, Listed: true, Masked: &model.MaskedOutput{Output: huge},
+		})
+		if size := len(model.Marshal(s.reports)); response.Error != "" || size > 2*model.MaxTail {
+			t.Fatalf("response %+v; the leader has received %d bytes", response, size)
+		}
+		if r := s.reports[0].Reports[0]; r.StartedAt != 3 || r.EndedAt != now {
+			t.Errorf("the attempt was armed at 3 and it is now %d, but it ran from %d to %d", now, r.StartedAt, r.EndedAt)
+		}
+	})
+}
+
+func TestAWorkerCannotFloodTheLog(t *testing.T) {
+	var b budgets
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		for range (budgetBurst + 10*budgetPerSecond) / registrationCost {
+			if err := b.spend(t.Context(), "a", registrationCost); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := b.spend(t.Context(), "b", budgetBurst); err != nil || time.Since(began).Round(time.Second) != 10*time.Second {
+			t.Errorf("took %s, error %v; want 10 s, all of them for the first worker", time.Since(began), err)
 		}
 	})
 }
@@ -273,7 +315,7 @@ func TestOnlyTheRegisteredProcessHasASession(t *testing.T) {
 			t.Errorf("a clone with the same incarnation: refusals = %+v", refusals)
 		}
 		s.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 3, ID: key.ID(), Status: model.NodeLeft})
-		if refusals := take[wire.Refusal](original, wire.KindRefusal); len(refusals) != 1 || !refusals[0].Final || s.relay.Connected(key.ID()) {
+		if refusals := take[wire.Refusal](original, wire.KindRefusal); len(refusals) != 1 || !refusals[0].Final || !refusals[0].KillJobs || s.relay.Connected(key.ID()) {
 			t.Errorf("a removed worker: refusals = %+v, connected = %t", refusals, s.relay.Connected(key.ID()))
 		}
 	})

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
@@ -20,12 +19,9 @@ const (
 	maxRequests = 4
 	// requestIntervals is how many heartbeat intervals a request may take.
 	requestIntervals = 10
-	// maxReports limits the reports of one request. The executor sends at most 500.
-	maxReports = 1000
+	// maxNote limits the body of a report on a trigger, which contains the path.
+	maxNote = 8 * model.MaxTriggerPath
 )
-
-// errForeignAttempt means that a worker has reported on an attempt that was placed on another node.
-var errForeignAttempt = errors.New("the attempt was not placed on this worker")
 
 // startRequest handles a request without delaying the session's heartbeats.
 func (s *session) startRequest(request wire.Request) {
@@ -61,6 +57,9 @@ func (s *session) forward(ctx context.Context, request *wire.Request) error {
 	if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {
 		return fmt.Errorf("%w: %w", model.ErrConflict, refusal)
 	}
+	if err := s.relay.budgets.spend(ctx, s.node, len(request.Body)); err != nil {
+		return err
+	}
 	switch request.Operation {
 	case wire.OpReport:
 		var reports []fsm.Report
@@ -70,10 +69,13 @@ func (s *session) forward(ctx context.Context, request *wire.Request) error {
 		return s.forwardReports(ctx, reports)
 	case wire.OpTrigger:
 		var note model.NoteTrigger
+		if len(request.Body) > maxNote {
+			return fmt.Errorf("%w: the report on a trigger has %d bytes, at most %d are allowed", model.ErrInvalid, len(request.Body), maxNote)
+		}
 		if err := decodeBody(request.Body, &note); err != nil {
 			return err
 		}
-		note.Node = s.node
+		note.Node, note.Age = s.node, max(note.Age, 0)
 		if !s.relay.cfg.Source.WatchesJob(s.relay.cfg.Store.Read(), s.node, note.Job) {
 			return fmt.Errorf("%w: this worker does not watch the triggers of job %s", model.ErrStale, model.Clip(note.Job.String(), 2*model.MaxNameLength))
 		}
@@ -95,44 +97,4 @@ func decodeBody(body []byte, into any) error {
 		return fmt.Errorf("%w: the body of the request: %w", model.ErrInvalid, err)
 	}
 	return nil
-}
-
-// forwardReports forwards the reports on the worker's own attempts. Apply would ignore the others as well, but silently,
-// because it cannot tell them from reports that are only late.
-func (s *session) forwardReports(ctx context.Context, reports []fsm.Report) error {
-	if len(reports) > maxReports {
-		return fmt.Errorf("%w: %d reports, at most %d are allowed", model.ErrInvalid, len(reports), maxReports)
-	}
-	v := s.relay.cfg.Store.Read()
-	own := fsm.ReportAttempts{Node: s.node, Incarnation: s.worker.Incarnation}
-	var foreign error
-	for i := range reports {
-		ref := reports[i].AttemptRef
-		if isForeign(v, s.node, ref) {
-			foreign = fmt.Errorf("the report on attempt %s was refused: %w", ref, errForeignAttempt)
-			continue
-		}
-		own.Reports = append(own.Reports, reports[i])
-	}
-	if foreign != nil {
-		if _, ok := s.relay.repeats.Pass(s.node, time.Now()); ok {
-			s.relay.cfg.Logger.Warn("a worker has reported on the attempt of another node; if that recurs, remove the worker", "worker", s.worker.Name, "remote", s.remote, "error", foreign)
-		}
-	}
-	if len(own.Reports) > 0 {
-		if err := s.relay.cfg.Leader.Report(ctx, own); err != nil {
-			return err
-		}
-	}
-	return foreign
-}
-
-// isForeign reports whether the log shows an attempt on another node than the given one.
-func isForeign(v *fsm.View, node string, ref model.AttemptRef) bool {
-	shard := v.Shard(ref.RunID, ref.Task, ref.Shard)
-	if shard == nil {
-		return false
-	}
-	attempt := shard.Attempt(ref.Attempt)
-	return attempt != nil && attempt.Node != node
 }

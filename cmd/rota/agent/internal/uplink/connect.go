@@ -46,7 +46,7 @@ func (u *Uplink) connect(ctx context.Context) {
 		if sessions == 2 {
 			u.awaitLoss(ctx, nil)
 			// All workers of a server lose their session together. This pause spreads their handshakes.
-			tick.Sleep(ctx, rand.N(time.Duration(1+3*u.sessionCount())*u.cfg.Interval)) //nolint:gosec // jitter
+			tick.Sleep(ctx, rand.N(time.Duration(1+9*u.sessionCount())*u.cfg.Interval)) //nolint:gosec // jitter
 			continue
 		}
 		if u.tryAll(ctx, u.candidates(ctx)) {

@@ -99,7 +99,9 @@ func (c *Conn) SendBulk(kind Kind, message any, written func()) {
 func (c *Conn) Refuse(refusal *Refusal) {
 	timer := time.AfterFunc(c.idle/IdleIntervals*2, c.Close)
 	defer timer.Stop()
-	c.enqueue(&c.urgent, &outgoing{kind: KindRefusal, rest: model.Marshal(Refusal{model.ClipWhole(refusal.Reason, maxPayload/2), refusal.Final}), written: c.Close})
+	short := *refusal
+	short.Reason = model.ClipWhole(short.Reason, maxPayload/2)
+	c.enqueue(&c.urgent, &outgoing{kind: KindRefusal, rest: model.Marshal(short), written: c.Close})
 	<-c.closed
 }
 
@@ -169,7 +171,7 @@ func (c *Conn) Receive(limit int) (Message, error) {
 		switch {
 		case err != nil:
 			return Message{}, err
-		case !more && (c.partial == nil || kind != c.partialKind):
+		case !more && len(c.frame) <= limit && (c.partial == nil || kind != c.partialKind):
 			return Message{kind, c.frame}, nil
 		case c.partial != nil && kind != c.partialKind:
 			return Message{}, fmt.Errorf("%w: two large messages are interleaved", ErrProtocol)

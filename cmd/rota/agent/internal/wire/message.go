@@ -72,6 +72,8 @@ type Refusal struct {
 	Reason string `codec:"r" json:"reason"`
 	// Final is true if the worker should stop, because trying again cannot help.
 	Final bool `codec:"f,omitempty" json:"final,omitempty"`
+	// KillJobs is true if the cluster no longer counts this process as the worker, so that its jobs must not continue.
+	KillJobs bool `codec:"k,omitempty" json:"kill_jobs,omitempty"`
 }
 
 func (r *Refusal) Error() string { return r.Reason }
