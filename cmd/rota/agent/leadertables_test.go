@@ -25,7 +25,7 @@ func TestOnlyLargeTablesAreReused(t *testing.T) {
 			}
 			get("a")
 			get("a")
-			time.Sleep(tableMaxAge) // advances the fake clock
+			<-time.After(tableMaxAge) // advances the fake clock
 			get("a")
 			get("a")
 			get("b")
