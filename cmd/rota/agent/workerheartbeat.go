@@ -14,7 +14,7 @@ import (
 )
 
 // loadEvery is how often a heartbeat carries the worker's load. The load is most of a heartbeat's size.
-const loadEvery = 4
+const loadEvery = 8
 
 // saveClockEvery is how often a response is followed by saving cluster time.
 const saveClockEvery = 120

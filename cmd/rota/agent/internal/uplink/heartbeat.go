@@ -10,9 +10,9 @@ import (
 const (
 	// keptHeartbeats is how many heartbeats can be answered. The lease of an older one would have expired.
 	keptHeartbeats = 16
-	// standbyLead is by how many heartbeats the standby must be ahead to replace the primary. After an election both
-	// answer the same heartbeat, in either order.
-	standbyLead = 2
+	// standbyLead is by how many heartbeats the standby must be ahead to replace the primary. The standby keeps the
+	// lease meanwhile. A lower value would make workers reconnect whenever a server is briefly busy, which adds to its load.
+	standbyLead = 4
 )
 
 var errPrimarySilent = errors.New("it has not passed on the leader's responses, or its state is out of date")
