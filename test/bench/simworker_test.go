@@ -7,7 +7,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,10 +60,7 @@ func newFleet(t *testing.T, c *cluster.Cluster) *fleet {
 		dir = t.TempDir()
 	}
 	f := &fleet{t: t, cluster: c, dir: dir}
-	// Nor would they share one heap, whose collections delay all of them together.
-	gcPercent := debug.SetGCPercent(800)
 	t.Cleanup(func() {
-		debug.SetGCPercent(gcPercent)
 		f.each(f.workers, (*simWorker).crash)
 		os.RemoveAll(dir)
 	})

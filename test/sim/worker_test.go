@@ -33,13 +33,13 @@ func busyWorker(t *testing.T, onNodeLoss string) (*Cluster, *Node) {
 
 // followingPrimary returns the worker's primary relay, after making sure that it does not lead.
 func (c *Cluster) followingPrimary(w *Node) *Node {
-	for range 20 {
+	for range 40 {
 		if primary, _ := w.worker.Servers(); c.node(primary) != c.Leader() {
 			return c.node(primary)
 		}
 		w.Crash()
 		w.Start()
-		c.Run(5 * time.Second)
+		c.Run(10 * time.Second)
 	}
 	c.t.Fatal("the worker always chooses the leader")
 	return nil

@@ -13,7 +13,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
-	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // ErrRefused means that the cluster has refused the worker for good.
@@ -24,8 +23,14 @@ const (
 	// dialIntervals limits a TCP connection and its handshake, and welcomeIntervals the wait for the server's decision.
 	dialIntervals    = 20
 	welcomeIntervals = 30
-	// nextIntervals is how long an attempt may be pending before the next address is tried as well.
+	// nextIntervals is how long an address may take to accept a TCP connection before the next one is tried as well, and
+	// busyIntervals how long it may then take to open the session. A server that is slow because thousands of workers
+	// connect at once must not cause further handshakes.
 	nextIntervals = 2
+	busyIntervals = 10
+	// standbyIntervals is the longest random pause before a standby is opened. All workers of a server lose their session
+	// together, and after an outage the primaries of other workers are more urgent.
+	standbyIntervals = 10
 	// The pause between two rounds over all addresses doubles up to these limits. It stays short for a worker without any
 	// session, whose jobs are killed after stop_after.
 	maxPauseAlone   = 8
@@ -42,29 +47,33 @@ const (
 // connect opens sessions whenever there are fewer than two, until ctx ends.
 func (u *Uplink) connect(ctx context.Context) {
 	for failures := 0; ctx.Err() == nil; {
-		sessions := u.sessionCount()
-		if sessions == 2 {
+		if u.sessionCount() == 2 {
 			u.awaitLoss(ctx, nil)
-			// All workers of a server lose their session together. This pause spreads their handshakes.
-			tick.Sleep(ctx, rand.N(time.Duration(1+9*u.sessionCount())*u.cfg.Interval)) //nolint:gosec // jitter
-			continue
-		}
-		if u.tryAll(ctx, u.candidates(ctx)) {
 			failures = 0
 			continue
 		}
-		limit := maxPauseAlone
-		if sessions > 0 {
-			limit = maxPauseStandby
-		}
-		pause := min(u.cfg.Interval/2<<min(failures, 8), time.Duration(limit)*u.cfg.Interval)
-		failures++
-		timer := time.NewTimer(pause/2 + rand.N(pause/2)) //nolint:gosec // jitter
-		if u.awaitLoss(ctx, timer.C) {
-			failures = 0
-		}
+		timer := time.NewTimer(u.pause(failures))
+		lost := u.awaitLoss(ctx, timer.C)
 		timer.Stop()
+		if failures++; lost || u.tryAll(ctx, u.candidates(ctx)) {
+			failures = 0
+		}
 	}
+}
+
+// pause returns a random time to wait before a round over the addresses, after so many rounds have failed.
+func (u *Uplink) pause(failures int) time.Duration {
+	interval, alone := u.cfg.Interval, u.sessionCount() == 0
+	var longest time.Duration
+	switch {
+	case alone && failures == 0:
+		return 0
+	case alone:
+		longest = min(interval/4<<min(failures, 8), maxPauseAlone*interval)
+	default:
+		longest = min(standbyIntervals*interval<<min(failures, 8), maxPauseStandby*interval)
+	}
+	return longest/4 + rand.N(longest*3/4) //nolint:gosec // jitter
 }
 
 // awaitLoss waits until a session ends, and reports whether one has. timeout may be nil.
@@ -105,9 +114,9 @@ func (u *Uplink) tryAll(ctx context.Context, addrs []string) (opened bool) {
 	for (len(addrs) > 0 && ctx.Err() == nil) || pending > 0 {
 		var next <-chan time.Time
 		if len(addrs) > 0 && ctx.Err() == nil && pending < maxAttempts {
-			addr := addrs[0]
-			addrs, pending, next = addrs[1:], pending+1, time.After(nextIntervals*u.cfg.Interval)
-			go func() { results <- u.try(ctx, addr) }()
+			addr, timer := addrs[0], time.NewTimer(nextIntervals*u.cfg.Interval)
+			addrs, pending, next = addrs[1:], pending+1, timer.C
+			go func() { results <- u.try(ctx, addr, func() { timer.Reset(busyIntervals * u.cfg.Interval) }) }()
 		}
 		select {
 		case ok := <-results:
@@ -121,9 +130,10 @@ func (u *Uplink) tryAll(ctx context.Context, addrs []string) (opened bool) {
 	return opened
 }
 
-// try opens a session to one address, and reports whether the uplink now uses it.
-func (u *Uplink) try(ctx context.Context, addr string) bool {
-	s, err := u.open(ctx, addr)
+// try opens a session to one address, and reports whether the uplink now uses it. It calls connected once
+// the address has accepted the TCP connection.
+func (u *Uplink) try(ctx context.Context, addr string, connected func()) bool {
+	s, err := u.open(ctx, addr, connected)
 	refusal, refused := errors.AsType[*wire.Refusal](err)
 	switch {
 	case err == nil:
@@ -140,10 +150,10 @@ func (u *Uplink) try(ctx context.Context, addr string) bool {
 }
 
 // open connects to a server, and returns once it has welcomed the worker.
-func (u *Uplink) open(ctx context.Context, addr string) (*session, error) {
+func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*session, error) {
 	known := u.cfg.Identity.Membership()
 	pin := cmp.Or(known.Pin, u.cfg.Token.Pin)
-	secure, err := u.dial(ctx, addr, pin)
+	secure, err := u.dial(ctx, addr, pin, connected)
 	if err != nil {
 		return nil, explainHandshake(err, addr, known.Pin != "")
 	}
@@ -185,13 +195,14 @@ func (u *Uplink) hello(cluster string) wire.Hello {
 	return hello
 }
 
-func (u *Uplink) dial(ctx context.Context, addr, pin string) (*tls.Conn, error) {
+func (u *Uplink) dial(ctx context.Context, addr, pin string, connected func()) (*tls.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, dialIntervals*u.cfg.Interval)
 	defer cancel()
 	conn, err := u.cfg.Dial(ctx, "tcp", addr)
 	if err != nil {
 		return nil, err
 	}
+	connected()
 	if tcp, ok := conn.(*net.TCPConn); ok {
 		_ = tcp.SetWriteBuffer(sendBuffer) // the default works too
 	}

@@ -58,7 +58,7 @@ func (u *Uplink) startStream(s *session, m wire.Message) error {
 func (u *Uplink) serveStream(ctx context.Context, addr, id string, deadline time.Time) error {
 	dialing, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
-	conn, err := u.dial(dialing, addr, u.cfg.Identity.Membership().Pin)
+	conn, err := u.dial(dialing, addr, u.cfg.Identity.Membership().Pin, func() {})
 	if err != nil {
 		return err
 	}
