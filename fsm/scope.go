@@ -102,15 +102,26 @@ func (v *View) visibleSettings(s *model.Settings) *model.Settings {
 }
 
 func (v *View) visibleNode(n *model.Node) *model.Node {
-	if n.Fault == nil {
+	if n.Fault == nil && n.Enrollment == nil {
 		return n
 	}
-	hidden := func(start model.StartRecord) bool { return !v.Scope().Has(start.Namespace) }
-	node, fault := *n, *n.Fault
-	fault.Reason = n.Fault.ReasonFor(v.Scope())
-	fault.Failed = slices.DeleteFunc(slices.Clone(fault.Failed), hidden)
-	fault.Worked = slices.DeleteFunc(slices.Clone(fault.Worked), hidden)
-	node.Fault = &fault
+	node := *n
+	if n.Fault != nil {
+		hidden := func(start model.StartRecord) bool { return !v.Scope().Has(start.Namespace) }
+		fault := *n.Fault
+		fault.Reason = n.Fault.ReasonFor(v.Scope())
+		fault.Failed = slices.DeleteFunc(slices.Clone(fault.Failed), hidden)
+		fault.Worked = slices.DeleteFunc(slices.Clone(fault.Worked), hidden)
+		node.Fault = &fault
+	}
+	if n.Enrollment != nil { // it stays set, because a node without an enrollment accepts all namespaces
+		enrollment := *n.Enrollment
+		enrollment.Token = ""
+		enrollment.Namespaces = slices.DeleteFunc(slices.Clone(enrollment.Namespaces), func(namespace string) bool {
+			return namespace != model.AllNamespaces && !v.Scope().Has(namespace)
+		})
+		node.Enrollment = &enrollment
+	}
 	return &node
 }
 

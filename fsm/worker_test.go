@@ -214,3 +214,22 @@ func TestRestoreKeepsTheKeyThatWorkersKnow(t *testing.T) {
 		t.Errorf("the servers now have the key %q, which the worker does not know", pin)
 	}
 }
+
+func TestScopeHidesTheEnrollmentOfOtherNamespaces(t *testing.T) {
+	l := newLab(t)
+	for id, tt := range map[string]struct{ all, visible []string }{
+		"shared":  {[]string{"db", "web"}, []string{"web"}},
+		"foreign": {[]string{"db"}, []string{}},
+		"any":     {[]string{"*"}, []string{"*"}},
+	} {
+		l.must(model.OpPutToken, PutToken{l.now, newToken(id, model.RoleWorker, tt.all...)})
+		l.must(model.OpRegisterWorker, enrollment(l.now, id, id))
+		got := l.view().Within(model.Scope{"web"}).Node(id).Enrollment
+		if diff := cmp.Diff(&model.Enrollment{Namespaces: tt.visible, Host: "host"}, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", id, diff)
+		}
+		if stored := l.view().Node(id).Enrollment; stored.Token != id || !slices.Equal(stored.Namespaces, tt.all) {
+			t.Errorf("%s: the stored row was changed: %+v", id, stored)
+		}
+	}
+}
