@@ -32,6 +32,7 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 		Version: d.Version, Format: d.Format, Limits: d.Limits, Isolation: d.Isolation, Podman: d.Podman,
 	}
 	var enrollment model.Enrollment
+	var checkedToken string
 	old := c.Node(cmd.ID)
 	if old != nil {
 		if err := CheckReturningWorker(old, d); err != nil {
@@ -46,11 +47,12 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		checkedToken = token.Name
 		place := cmp.Or(token.Place, &model.WorkerPlace{})
 		enrollment, n.Region, n.Zone, n.Labels = model.Enrollment{Token: token.Name, Namespaces: token.Namespaces}, place.Region, place.Zone, place.Labels
 	}
 	enrollment.Host, n.Enrollment = d.Host, &enrollment
-	if err := checkWorkerName(c, &n, old == nil); err != nil {
+	if err := c.CheckWorkerName(n.ID, n.Name, checkedToken); err != nil {
 		return nil, err
 	}
 	if _, err := applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n}); err != nil {
@@ -116,15 +118,19 @@ func CheckJoinToken(t *model.Token, now model.Time) error {
 	return nil
 }
 
-// checkWorkerName keeps a worker from taking the name of another node, which would retire that node and attract the
-// jobs that name it. A reinstalled machine may replace a worker that joined with a token of the same name. Only a
-// new worker may do that, because only its token has just been checked.
-func checkWorkerName(c *change, n *model.Node, enrolls bool) error {
-	for other := range c.nodesNamed(n.Name) {
-		replaces := enrolls && other.Enrollment != nil && other.Enrollment.Token == n.Enrollment.Token
-		if other.ID != n.ID && other.Status != model.NodeLeft && !replaces {
+// CheckWorkerName returns an error that wraps [model.ErrConflict] if the worker with the given ID may not take a name.
+// Taking the name of another node would retire that node and attract the jobs that name it. A worker that the
+// autoscaler has stopped keeps its name, because it keeps its access.
+//
+// A reinstalled machine may replace a worker that joined with a token of the same name. token is the name of the join
+// token of a new worker. It is empty for an enrolled worker, whose token is no longer checked.
+func (v *View) CheckWorkerName(id, name, token string) error {
+	for other := range v.nodesNamed(name) {
+		taken := other.Status != model.NodeLeft || other.Worker && !other.Removed()
+		replaces := token != "" && other.Enrollment != nil && other.Enrollment.Token == token
+		if other.ID != id && taken && !replaces {
 			return fmt.Errorf(`%w: the name %s belongs to another node: start this worker with another --name, or run "rota node remove %[2]s" if that node is gone`,
-				model.ErrConflict, n.Name)
+				model.ErrConflict, name)
 		}
 	}
 	return nil

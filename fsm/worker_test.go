@@ -233,3 +233,23 @@ func TestScopeHidesTheEnrollmentOfOtherNamespaces(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoppedWorkerKeepsItsName(t *testing.T) {
+	l := labWithWorker(t)
+	l.joinToken("other")
+	l.must(model.OpRegisterWorker, enrollment(l.now, "peer", "farm"))
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "w", Status: model.NodeLeft, By: model.ByAutoscaler})
+	takeName := func(id, token string) error {
+		command := enrollment(l.now, id, token)
+		command.Worker = workerNamed("w", 2)
+		return l.apply(model.OpRegisterWorker, command).Err
+	}
+	for id, token := range map[string]string{"peer": "farm", "stranger": "other"} {
+		if err := takeName(id, token); !errors.Is(err, model.ErrConflict) || l.view().Node("w").Removed() {
+			t.Errorf("%s: error = %v, want a conflict", id, err)
+		}
+	}
+	if err := takeName("reinstalled", "farm"); err != nil {
+		t.Errorf("a new worker with the same token was refused: %v", err)
+	}
+}

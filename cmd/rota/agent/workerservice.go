@@ -62,7 +62,10 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	v := s.store.Read()
 	if row := v.Node(r.ID); row != nil {
 		r.TokenID = "" // its secret is not checked
-		return relay.CheckReturning(row, &r.Worker)
+		if refusal := relay.CheckReturning(row, &r.Worker); refusal != nil {
+			return refusal
+		}
+		return checkWorkerName(v, r, "")
 	}
 	token := v.Token(r.TokenID)
 	if token != nil && !token.HasSecret(r.TokenSecret) {
@@ -75,6 +78,14 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	holder := v.NodeByName(r.Worker.Name)
 	if holder != nil && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
 		return &wire.Refusal{Reason: "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker"}
+	}
+	return checkWorkerName(v, r, token.Name)
+}
+
+// checkWorkerName refuses a name that Apply would refuse.
+func checkWorkerName(v *fsm.View, r *relay.Registration, token string) *wire.Refusal {
+	if err := v.CheckWorkerName(r.ID, r.Worker.Name, token); err != nil {
+		return relay.RefusalOf(err)
 	}
 	return nil
 }
