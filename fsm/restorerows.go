@@ -217,6 +217,9 @@ func (s *restoration) restoreNodes() {
 			continue
 		}
 		n.Status, n.StatusSetAt = model.NodeLeft, cmp.Or(n.StatusSetAt, s.cmd.At)
+		if n.Worker {
+			n.StatusSetBy = "" // a worker that the autoscaler has stopped would keep its access
+		}
 		s.putNode(n)
 	}
 }

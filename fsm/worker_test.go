@@ -253,3 +253,16 @@ func TestAStoppedWorkerKeepsItsName(t *testing.T) {
 		t.Errorf("a new worker with the same token was refused: %v", err)
 	}
 }
+
+func TestRestoreRevokesAStoppedWorkerWithARetiredName(t *testing.T) {
+	old := labWithWorker(t)
+	old.put(spec("j", 1))
+	old.fired("j", on("w"))
+	old.must(model.OpRegisterWorker, RegisterWorker{At: old.now, ID: "w", Worker: workerNamed("looks-retired.w", 1)})
+	old.must(model.OpSetNodeStatus, SetNodeStatus{At: old.now, ID: "w", Status: model.NodeLeft, By: model.ByAutoscaler})
+	l := founded(t)
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
+	if n := l.view().Node("w"); n == nil || !n.Removed() {
+		t.Errorf("the worker of the backup is %+v, want it removed", n)
+	}
+}
