@@ -78,3 +78,28 @@ func TestDemandCountsOnlyAcceptedNamespaces(t *testing.T) {
 		})
 	}
 }
+
+func TestWorkersOfOtherNamespacesAreNotScaled(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		for _, id := range []string{"a1", "a2"} {
+			w.state.Enroll(w.now(), id, model.Format, "other")
+		}
+		w.open("n1", "a1", "a2", "w1")
+		w.after(time.Second)
+		s := scaling(4, 4)
+		stop := w.lead(scaled(w, s, &fakeProvider{}).autoscale, w.beating("n1"), w.beating("a1"), w.beating("a2"), w.beating("w1"))
+		defer stop()
+		w.after(10 * time.Second)
+		w.state.Enroll(w.now(), "w1", model.Format, "web")
+		w.after(5 * time.Second)
+		v, scaler := w.store.Read(), w.leader().scaler()
+		if got := scaler.Sample(v, &s, w.now()); got.Nodes != 2 || got.Capacity != 200 {
+			t.Errorf("got %+v, want only n1 and w1", got)
+		}
+		p := &ScalePlan{}
+		if scaler.PlanRemovals(p, v, &s, 9); !slices.Equal(p.Names(), []string{"w1"}) {
+			t.Errorf("%q would be removed, want only w1", p.Names())
+		}
+	})
+}

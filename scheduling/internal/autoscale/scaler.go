@@ -106,19 +106,19 @@ func lastScaling(v *fsm.View) (last *model.ScaleEvent) {
 	return last
 }
 
-// Sample counts what runs, and what waits for nothing but room on a machine.
+// Sample measures the fleet: its capacity, the work that runs on it, and the work that waits only for room.
 func (l *Scaler) Sample(v *fsm.View, settings *model.Autoscale, now model.Time) LoadSample {
-	s := LoadSample{At: now}
-	for _, n := range l.inUse(v) {
+	s, f := LoadSample{At: now}, l.fleet(v, settings)
+	for _, n := range l.inUse(v, f) {
 		s.Nodes++
 		s.Capacity += n.Capacity
 	}
 	for h := range v.Held() {
-		if h.State == model.ShardRunning {
+		if h.State == model.ShardRunning && !f.excludes(v.Node(h.Current.Node)) {
 			s.Running += h.Weight
 		}
 	}
-	demand := placement.NewDemand(v, l.Rules, l.newMachines(v, settings), now)
+	demand := placement.NewDemand(v, l.Rules, l.newMachines(v, settings, f), now)
 	for p := range v.Pending() {
 		if demand.Helps(p) {
 			s.Waiting += p.Weight
@@ -132,16 +132,16 @@ func (l *Scaler) Sample(v *fsm.View, settings *model.Autoscale, now model.Time) 
 
 // newMachines lists what one more node is taken to be like. It is one on standby; or like those that the provider has
 // made before, else like those in use, under another name.
-func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Node) {
+func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale, f fleet) (like []*model.Node) {
 	if !s.Buys() {
 		if like = l.onStandby(v); len(like) == 0 {
-			return l.inUse(v) // or one would be parked, and be taken again for what waits
+			return l.inUse(v, f) // or one would be parked, and be taken again for what waits
 		}
 		return like
 	}
 	nodes := boughtNodes(v)
 	if len(nodes) == 0 {
-		nodes = l.inUse(v)
+		nodes = l.inUse(v, f)
 	}
 	for _, n := range nodes {
 		other := *n
@@ -151,10 +151,12 @@ func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Nod
 	return like
 }
 
-// inUse lists the nodes that run jobs and are ready and reachable.
-func (l *Scaler) inUse(v *fsm.View) []*model.Node { return slices.Collect(l.eachInUse(v)) }
+// inUse lists the nodes of the fleet that are in use.
+func (l *Scaler) inUse(v *fsm.View, f fleet) []*model.Node {
+	return slices.DeleteFunc(slices.Collect(l.eachInUse(v)), f.excludes)
+}
 
-// eachInUse is inUse for searches that usually end early.
+// eachInUse yields the nodes that run jobs and are ready and reachable, including those outside the fleet.
 func (l *Scaler) eachInUse(v *fsm.View) iter.Seq[*model.Node] {
 	return func(yield func(*model.Node) bool) {
 		for n := range v.Nodes() {
