@@ -95,11 +95,14 @@ func (c *change) joinToken(id string, now model.Time) (*model.Token, error) {
 	if err := CheckJoinToken(token, now); err != nil {
 		return nil, err
 	}
-	if c.counted(tableNodes, workerCount, workerCountKey) >= model.MaxWorkers {
-		return nil, fmt.Errorf("%w: the cluster knows %d workers, which is the maximum; it forgets a worker a week after it went down or was removed, once no kept run names it", model.ErrConflict, model.MaxWorkers)
+	if c.CountWorkers() >= model.MaxWorkers {
+		return nil, model.ErrTooManyWorkers
 	}
 	return token, nil
 }
+
+// CountWorkers returns how many workers the cluster knows, whatever their status. It does not visit them.
+func (v *View) CountWorkers() int { return v.counted(tableNodes, workerCount, workerCountKey) }
 
 // CheckJoinToken returns an error that wraps [model.ErrConflict] unless a worker may enroll with the token, which may
 // be nil.

@@ -1,6 +1,7 @@
 package scheduling
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -32,6 +33,7 @@ func (l *Leader) prune(ctx context.Context) error {
 		l.pruneJobs(ctx, l.overdue(), false)
 		l.forgetDeleted(ctx, model.MaxDeletedJobs)
 		l.forgetNodes(ctx, &nodes)
+		l.forgetLeftWorkers(ctx, keepWorkers)
 	}
 }
 
@@ -118,6 +120,8 @@ const (
 	// searchEvery is how often the runs are searched for the machines that they name. To
 	// look at all of them costs as much as there are.
 	searchEvery = time.Hour
+	// keepWorkers is the number of workers above which those that have left are forgotten before keepNodeFor is over.
+	keepWorkers = model.MaxWorkers * 9 / 10
 )
 
 // nodeRows is the state of the loop that forgets nodes.
@@ -145,6 +149,43 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 		return
 	}
 	l.commit(ctx, model.OpForgetNodes, forget, "nodes were not forgotten; trying again in an hour", "nodes", len(forget.IDs))
+}
+
+// forgetLeftWorkers makes room for enrollments while the cluster knows more than keep workers. It forgets no more than
+// the excess, oldest first, because a row is all that keeps a removed worker from enrolling again. Workers that the
+// autoscaler has stopped come last, because they may return.
+func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) {
+	v := l.Store.Read()
+	excess := v.CountWorkers() - keep
+	if excess <= 0 {
+		return
+	}
+	var left []*model.Node
+	for n := range v.Nodes() {
+		if n.Worker && n.Status == model.NodeLeft && !v.HoldsAny(n.ID) {
+			left = append(left, n)
+		}
+	}
+	if len(left) == 0 {
+		return
+	}
+	slices.SortStableFunc(left, func(a, b *model.Node) int { return cmp.Compare(a.StatusSetAt, b.StatusSetAt) })
+	named := nodesOfRuns(v)
+	var removed, stopped []string
+	for _, n := range left {
+		switch {
+		case named[n.ID]:
+		case n.Removed():
+			removed = append(removed, n.ID)
+		default:
+			stopped = append(stopped, n.ID)
+		}
+	}
+	ids := slices.Concat(removed, stopped)
+	for some := range slices.Chunk(ids[:min(excess, len(ids))], pruneBatch) {
+		l.Logger.Warn("the number of workers is near its limit; forgetting workers that have left", "workers", len(some), "limit", model.MaxWorkers)
+		l.commit(ctx, model.OpForgetNodes, fsm.ForgetNodes{IDs: some}, "workers were not forgotten; trying again in a minute")
+	}
 }
 
 // longGone lists the nodes whose time in the list is over. A voter stays for as long as

@@ -51,3 +51,35 @@ func (d directly) Propose(_ context.Context, op model.Opcode, command any) (any,
 	result, index := d.Entry(op, command)
 	return result.Value, index, result.Err
 }
+
+func TestLeftWorkersAreForgottenNearTheLimit(t *testing.T) {
+	state := fsmtest.New(t)
+	state.Put(1, fsmtest.Spec("a"))
+	for _, id := range []string{"live", "named", "removed", "stopped"} {
+		state.Enroll(1, id, model.Format, "*")
+	}
+	ref := model.AttemptRef{RunID: "run", Task: "main"}
+	state.Do(model.OpStartRun, fsm.StartRun{At: 2, ID: ref.RunID, Job: fsmtest.Key("a")})
+	state.Do(model.OpArmShards, fsm.ArmShards{At: 2, Placements: []fsm.Placement{{AttemptRef: ref, Node: "named", Incarnation: 1}}})
+	ref.Attempt = 1
+	state.Do(model.OpReportAttempts, fsm.ReportAttempts{Node: "named", Incarnation: 1, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: 2, EndedAt: 3}}})
+	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 4, ID: "named", Status: model.NodeLeft})
+	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 5, ID: "stopped", Status: model.NodeLeft, By: model.ByAutoscaler})
+	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 6, ID: "removed", Status: model.NodeLeft})
+	bubble(t, func(w *world) {
+		l := NewLeader(Config{Store: state.Store, Proposer: directly{state}, Clock: w.clock, Logger: slog.New(slog.DiscardHandler)})
+		for _, step := range []struct {
+			keep int
+			want []string
+		}{{4, []string{"live", "named", "removed", "stopped"}}, {3, []string{"live", "named", "stopped"}}, {0, []string{"live", "named"}}} {
+			l.forgetLeftWorkers(t.Context(), step.keep)
+			var got []string
+			for n := range state.Store.Read().Nodes() {
+				got = append(got, n.ID)
+			}
+			if !slices.Equal(got, step.want) {
+				t.Errorf("%+v: got %q", step, got)
+			}
+		}
+	})
+}

@@ -21,6 +21,10 @@ const (
 	maxWorkerText = 128
 )
 
+// ErrTooManyWorkers is the ErrConflict of an enrollment while the cluster knows MaxWorkers workers. It is temporary.
+var ErrTooManyWorkers = fmt.Errorf(`%w: the cluster knows %d workers, which is the maximum; to make room, remove workers that are gone with "rota node remove": `+
+	"they are forgotten within a minute, unless a kept run names them", ErrConflict, MaxWorkers)
+
 // WorkerPlace is the location that a join token gives its workers. A worker cannot choose it: it could otherwise
 // attract jobs, and with them their secrets.
 type WorkerPlace struct {

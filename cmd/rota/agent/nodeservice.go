@@ -34,7 +34,8 @@ type nodeService struct {
 	anonymous    func() []api.Caller
 	dial         transport.DialFunc
 	// hasSession reports whether a worker has a session with this server.
-	hasSession func(worker string) bool
+	hasSession  func(worker string) bool
+	enrollments registrar.EnrollmentLimiter
 }
 
 // Paths of calls between nodes.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
@@ -79,7 +80,16 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	if holder != nil && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
 		return &wire.Refusal{Reason: "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker"}
 	}
-	return checkWorkerName(v, r, token.Name)
+	if refusal := checkWorkerName(v, r, token.Name); refusal != nil {
+		return refusal
+	}
+	if v.CountWorkers() >= model.MaxWorkers {
+		return relay.RefusalOf(model.ErrTooManyWorkers)
+	}
+	if !s.enrollments.Allow(token.ID, time.Now()) {
+		return &wire.Refusal{Reason: "too many workers have enrolled with join token " + token.Name + " in a short time: wait, or use several tokens"}
+	}
+	return nil
 }
 
 // checkWorkerName refuses a name that Apply would refuse.

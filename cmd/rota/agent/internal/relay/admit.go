@@ -3,6 +3,7 @@ package relay
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -128,7 +129,7 @@ func CheckReturning(row *model.Node, d *model.WorkerDescription) *wire.Refusal {
 	return refusal
 }
 
-// RefusalOf returns the final refusal for an error of the worker's registration.
+// RefusalOf returns the refusal for an error of the worker's registration. It is final unless the cluster is full.
 func RefusalOf(err error) *wire.Refusal {
-	return &wire.Refusal{Reason: trimKind(err), Final: true}
+	return &wire.Refusal{Reason: trimKind(err), Final: !errors.Is(err, model.ErrTooManyWorkers)}
 }

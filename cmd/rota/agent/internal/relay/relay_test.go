@@ -320,3 +320,9 @@ func TestOnlyTheRegisteredProcessHasASession(t *testing.T) {
 		}
 	})
 }
+
+func TestAWorkerKeepsTryingWhileTheClusterIsFull(t *testing.T) {
+	if RefusalOf(model.ErrTooManyWorkers).Final || !RefusalOf(model.ErrConflict).Final {
+		t.Error("want every conflict to be final, except that of a full cluster")
+	}
+}
