@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -64,6 +65,8 @@ type heartbeats struct {
 	kept     *clockfile.Keeper
 	nodes    *nodeService // answers if this node leads
 	meter    load.Meter
+
+	noJobs registrar.NoJobsWarning
 }
 
 // run sends heartbeats until ctx ends.
@@ -143,6 +146,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	h.kept.Save()
 	if h.hasReplayed() { // before that, the log may still hold a correction
 		h.keeper.warnOfClock()
+		h.noJobs.Check(h.logger, &h.self, h.store.Settings())
 	}
 	return h.keeper.passContact(ctx, h.keeper.renew(sent, answer.Grant))
 }
