@@ -59,7 +59,7 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 		}
 		rules := pl.Rules.Of(snapshot, s.JobKey(), s.Version, s.Task)
 		task := ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}
-		if full.now(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
+		if full.now(run, s, rules, now) || !cluster.faults && full.forBase(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
 			p.Waiting = true
 			continue
 		}
@@ -89,7 +89,7 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			quarantined[task] = known
 		}
 		if len(s.Pools) == 0 && cluster.poolsFit(req) { // otherwise the nodes may have room
-			known.note(run, req, now)
+			known.note(run, req, cluster)
 		}
 	}
 	return p
@@ -147,16 +147,28 @@ func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Tim
 
 // noRoom holds, for each rules, the least weight for which no node had room at once
 // in this plan. Thousands of shards, or of tasks of one run, must not cost a search of
-// the cluster for each of them at every end of one.
+// the cluster for each of them at every end of one. The key nil means that no node at all had room.
 type noRoom map[*Rules]int
 
-func (n noRoom) note(run *model.Run, r *Request, now model.Time) {
-	if !run.Opened || r.Only != "" || r.Start > now {
+func (n noRoom) note(run *model.Run, r *Request, c *Cluster) {
+	if !run.Opened || r.Only != "" || r.Start > c.now {
 		return
 	}
-	if least, known := n[r.Rules]; !known || r.Weight < least {
-		n[r.Rules] = r.Weight
+	n.lower(r.Rules, r.Weight)
+	if !c.selective && r.Rules.isPlain() { // every node was considered
+		n.lower(nil, r.Weight)
 	}
+}
+
+func (n noRoom) lower(rules *Rules, weight int) {
+	if least, known := n[rules]; !known || weight < least {
+		n[rules] = weight
+	}
+}
+
+// forBase reports whether a shard would find no place even without its constraints.
+func (n noRoom) forBase(run *model.Run, s *model.Shard, rules *Rules, now model.Time) bool {
+	return rules != nil && rules.base != nil && n.now(run, s, rules.base, now)
 }
 
 // now reports whether a shard that could start at once surely finds no place. A gate is

@@ -14,7 +14,9 @@ import (
 type Rules struct {
 	kind jobKind
 	// plain is true if the task asks only for a node that accepts its job.
-	plain       bool
+	plain bool
+	// base holds the least demanding rules of the namespace, which admit every node that these rules admit. It may be nil.
+	base        *Rules
 	constraints []*match.Rule
 	affinities  []affinity
 	spreads     []model.Spread
@@ -106,9 +108,10 @@ func NewRuleBook() *RuleBook {
 	return &RuleBook{compiled: map[ruleKey]compiledRules{}, plain: map[jobKind]*Rules{}}
 }
 
-// share returns the book's instance of plain rules, and other rules as they are.
+// share returns the book's instance of plain rules, and other rules with their base set.
 func (b *RuleBook) share(r *Rules) *Rules {
 	if !r.plain {
+		r.base = b.share(&Rules{kind: jobKind{r.kind.namespace, model.BaseFormat}, plain: true})
 		return r
 	}
 	if shared := b.plain[r.kind]; shared != nil {
