@@ -326,3 +326,13 @@ func TestAWorkerKeepsTryingWhileTheClusterIsFull(t *testing.T) {
 		t.Error("want every conflict to be final, except that of a full cluster")
 	}
 }
+
+func TestTheTimesOfAnEndedRunMayPrecedeItsArming(t *testing.T) {
+	const armed, ended = now / 2, now / 4
+	for state, want := range map[model.RunState][2]model.Time{model.RunRunning: {armed, armed}, model.RunFailed: {1, ended}} {
+		r := fsm.Report{StartedAt: -1, EndedAt: ended}
+		if boundTimes(&r, &model.Run{State: state}, armed, now); [2]model.Time{r.StartedAt, r.EndedAt} != want {
+			t.Errorf("%s: from %d to %d, want %d", state, r.StartedAt, r.EndedAt, want)
+		}
+	}
+}

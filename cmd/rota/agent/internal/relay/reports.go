@@ -71,15 +71,22 @@ func checkReport(v *fsm.View, node string, r *fsm.Report, now model.Time) (open 
 	case !attempt.Awaited && (attempt != &shard.Current || !shard.State.Held()):
 		return false, nil // the report was repeated, or is late
 	}
-	// Alerts, timeouts and following jobs wait for these times.
-	armed := attempt.ArmedAt.Add(-v.Correction())
-	for _, t := range []*model.Time{&r.StartedAt, &r.EndedAt} {
-		if *t != 0 && (*t < armed.Add(-clockTolerance) || *t > now.Add(clockTolerance)) {
-			*t = min(max(*t, armed), now)
-		}
-	}
+	boundTimes(r, run, attempt.ArmedAt.Add(-v.Correction()), now)
 	clipTexts(r)
 	return true, checkOutput(r, v.Version(run.JobKey(), run.Version))
+}
+
+// boundTimes corrects impossible times in a report, because alerts, timeouts and following jobs wait for them.
+func boundTimes(r *fsm.Report, run *model.Run, armed, now model.Time) {
+	earliest := model.Time(1)
+	if !run.State.Ended() { // a correction of the clock moves ArmedAt only in active runs
+		earliest = max(earliest, armed)
+	}
+	for _, t := range []*model.Time{&r.StartedAt, &r.EndedAt} {
+		if *t != 0 && (*t < max(earliest.Add(-clockTolerance), 1) || *t > now.Add(clockTolerance)) {
+			*t = min(max(*t, earliest), now)
+		}
+	}
 }
 
 func clipTexts(r *fsm.Report) {
