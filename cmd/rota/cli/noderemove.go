@@ -22,8 +22,9 @@ To remove a node twice changes nothing. If its machine comes back with its disk,
 joins again by itself.
 
 A worker is removed at once, even if it is in contact: it loses its access, and its supervisor
-stops its jobs. To let them finish, drain it first. It can join again only with an empty data
-directory and a valid join token, so also revoke the token if you no longer trust the machine.`,
+stops its jobs. To let them finish, drain it first. With a valid join token it can enroll again:
+at once with an empty data directory, and otherwise after the cluster has forgotten it. So also
+revoke the token if you no longer trust the machine.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: whoami()})
