@@ -93,6 +93,8 @@ type NodeTotals struct {
 	Nodes int `json:"nodes"`
 	// Ready counts the nodes with the status ready.
 	Ready int `json:"ready"`
+	// ReadyForJobs counts the ready nodes that run jobs.
+	ReadyForJobs int `json:"ready_for_jobs"`
 	// Unreachable counts the nodes that are suspect or down.
 	Unreachable int `json:"unreachable"`
 	// Faulty counts the nodes with the status faulty.

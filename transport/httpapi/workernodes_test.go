@@ -39,9 +39,17 @@ func TestNodeFilters(t *testing.T) {
 	for _, query := range []string{"role=voter", "state=gone", "health=x", "label==x", "id=" + strings.Repeat("a,", api.MaxNodeIDs+1)} {
 		wantError(t, w.call("GET", "/v1/nodes?"+query, nil), 400, api.CodeBadRequest, "")
 	}
-	want := api.NodeTotals{Name: "gpu=yes", Nodes: 60, Ready: 59, Unreachable: 1, Capacity: 590}
+	want := api.NodeTotals{Name: "gpu=yes", Nodes: 60, Ready: 59, ReadyForJobs: 59, Unreachable: 1, Capacity: 590}
 	if s := get[api.NodeSummary](w, "/v1/nodes/summary"); len(s.Labels) != 1 || s.Labels[0] != want || s.Regions[0].Name != "eu" {
 		t.Errorf("summary %+v, want the label %+v", s, want)
+	}
+}
+
+func TestSummaryCountsTheNodesThatRunJobs(t *testing.T) {
+	w := healthyWorld(t)
+	w.must(model.OpRegisterNode, &fsm.RegisterNode{At: start, Node: model.Node{ID: "idle", Name: "idle", Incarnation: 1, Capacity: 10, NoJobs: true}})
+	if got := get[api.NodeSummary](w, "/v1/nodes/summary").Servers; got.Ready != 2 || got.ReadyForJobs != 1 {
+		t.Errorf("got %+v, want two ready servers, one of which runs jobs", got)
 	}
 }
 

@@ -41,6 +41,7 @@ func countNode(g *api.NodeTotals, n *api.Node) {
 		g.Ready++
 		g.Load += n.Load
 		if !n.NoJobs {
+			g.ReadyForJobs++
 			g.Capacity += n.Capacity
 		}
 	case n.Unreachable():

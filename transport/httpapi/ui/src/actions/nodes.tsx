@@ -22,7 +22,7 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
   body: (
     <>
       <p>{t("No new work is placed there, and what has not started goes elsewhere.")}</p>
-      {nodes.filter(({ status }) => status === "ready").length >= ready && (
+      {nodes.filter((node) => node.status === "ready" && !node.no_jobs).length >= ready && (
         <Notice tone="warn">{t("No node would be left that takes work: nothing could start.")}</Notice>
       )}
       <label class="field">

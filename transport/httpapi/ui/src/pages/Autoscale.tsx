@@ -53,13 +53,13 @@ function Missing({ events }: { events: ScaleEvent[] }) {
 
 function Settings({ settings: s }: { settings: AutoscaleSettings }) {
   const nodes = useQuery<NodeSummary>("/v1/nodes/summary", { on: ["node", "run"], every: 5000 }).data;
-  const sum = (of: "ready" | "load" | "capacity") => (nodes ? nodes.servers[of] + nodes.workers[of] : 0);
+  const sum = (of: "ready_for_jobs" | "load" | "capacity") => (nodes ? nodes.servers[of] + nodes.workers[of] : 0);
   return (
     <div class="card padded">
       <Facts
         rows={[
           [t("Provider"), s.provider ? word(s.provider) : t("off")],
-          [t("Nodes ready"), nodes && String(sum("ready"))],
+          [t("Nodes ready"), nodes && String(sum("ready_for_jobs"))],
           [t("Load"), nodes && <Meter used={sum("load")} limit={sum("capacity")} />],
           [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
           [t("Other bounds"), s.hours?.map(hoursText).join(" · ")],

@@ -23,7 +23,7 @@ export const live: Freshness = { on: ["node", "leader"], every: 1000 };
 
 export const useSummary = () => useQuery<NodeSummary>("/v1/nodes/summary", { on: ["node"], every: 3000 });
 
-export const readyIn = (summary?: NodeSummary) => summary && summary.servers.ready + summary.workers.ready;
+export const readyIn = (summary?: NodeSummary) => summary && summary.servers.ready_for_jobs + summary.workers.ready_for_jobs;
 
 export const roleOf = (node: Node) =>
   node.worker ? t("worker") : node.leader ? t("leader") : node.voter ? t("voter") : t("no vote");
