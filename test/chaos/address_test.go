@@ -3,7 +3,6 @@ package chaos
 import (
 	"fmt"
 	"math/rand/v2"
-	"os/exec"
 	"testing"
 	"time"
 
@@ -13,10 +12,7 @@ import (
 // newAddresses: every machine comes back at another address, and then two of them at each other's,
 // which nobody but the machines themselves can tell.
 func newAddresses(t *testing.T, r *rand.Rand) {
-	// On the loopback of this process's own network, where an address is anybody's.
-	if out, err := exec.CommandContext(t.Context(), "ip", "link", "set", "lo", "up").CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
+	useLoopback(t) // where an address is anybody's
 	w := begin(t, r, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
 	for _, to := range []map[int]string{
 		{0: "127.0.0.81", 1: "127.0.0.82", 2: "127.0.0.83"},

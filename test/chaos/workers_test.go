@@ -17,6 +17,7 @@ func workers(t *testing.T, r *rand.Rand) {
 	if hurried() {
 		count = 8
 	}
+	useLoopback(t)
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
 	token := c.JoinToken("chaos", "--namespace", "*")
 	for i := range count {

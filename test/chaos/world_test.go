@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os/exec"
 	"slices"
 	"sync"
 	"testing"
@@ -299,4 +300,12 @@ func (w *world) fireOnTime(healed time.Time) error {
 		}
 	}
 	return errors.New("no instant after the healing was started on time")
+}
+
+// useLoopback brings up the loopback interface of this process's own network.
+func useLoopback(t *testing.T) {
+	t.Helper()
+	if out, err := exec.CommandContext(t.Context(), "ip", "link", "set", "lo", "up").CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
 }
