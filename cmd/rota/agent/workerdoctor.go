@@ -11,6 +11,9 @@ import (
 // WorkerIdentityFile is the name of the file in a worker's data directory that holds its private key.
 const WorkerIdentityFile = datadir.WorkerFile
 
+// WorkerRefusalFile is the name of the file in a worker's data directory that says why the cluster refuses the worker.
+const WorkerRefusalFile = datadir.RefusalFile
+
 // WorkerIdentity is what the data directory of a worker says about it. It contains no secret.
 type WorkerIdentity struct {
 	// ID is the node ID. It is empty if no worker has started on the directory.
@@ -34,6 +37,9 @@ func ReadWorkerIdentity(dataDir string) (WorkerIdentity, error) {
 	known := identity.Membership()
 	return WorkerIdentity{ID: identity.Key.ID(), Pin: known.Pin, Servers: known.Servers}, nil
 }
+
+// ReadWorkerRefusal returns the reason why the cluster last refused a worker, or "" if the worker has connected since.
+func ReadWorkerRefusal(dataDir string) string { return uplink.ReadRefusal(dataDir) }
 
 // JoinToken reads a worker's token file. If the worker has enrolled and there is no file, it returns the zero value.
 func (c *Config) JoinToken(enrolled bool) (model.TokenText, error) {

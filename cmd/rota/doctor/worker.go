@@ -20,6 +20,8 @@ type worker struct {
 	tokenErr    error
 	// runsErr is why it is unknown whether the agent is running.
 	runsErr error
+	// refusal is why the cluster has refused the agent's latest attempt to connect. It is empty if there is no refusal.
+	refusal string
 
 	servers    []server
 	resolveErr error
@@ -51,6 +53,7 @@ func (m *machine) prepareWorker(ctx context.Context) {
 	w := &m.worker
 	m.running, w.runsErr = agent.Runs(m.cfg.DataDir)
 	w.identity, w.identityErr = agent.ReadWorkerIdentity(m.cfg.DataDir)
+	w.refusal = agent.ReadWorkerRefusal(m.cfg.DataDir)
 	// A worker whose identity cannot be read may have enrolled, so a missing token is not known to be a fault.
 	w.token, w.tokenErr = m.cfg.JoinToken(w.enrolled() || w.identityErr != nil)
 	m.probeServers(ctx)
@@ -59,6 +62,10 @@ func (m *machine) prepareWorker(ctx context.Context) {
 func checkWorkerAgent(_ context.Context, m *machine) []Finding {
 	const journal = "journalctl -u rota -n 50"
 	switch w := &m.worker; {
+	case w.refusal != "" && !m.running && w.runsErr == nil:
+		return []Finding{fail("fix the cause, then run: systemctl start rota", "the agent is not running, and the cluster last refused this worker: %s", w.refusal)}
+	case w.refusal != "":
+		return []Finding{fail("fix the cause; the agent keeps trying, and "+journal+" shows its attempts", "the cluster refuses this worker: %s", w.refusal)}
 	case w.runsErr != nil:
 		return []Finding{skip("run this as root: %v", w.runsErr)}
 	case !m.running && w.identity.ID == "" && w.identityErr == nil:
@@ -109,6 +116,8 @@ func checkToken(_ context.Context, m *machine) []Finding {
 		return []Finding{skip("run this as root: this user may not read %s", path)}
 	case w.tokenErr != nil:
 		return []Finding{fail(create+m.file, "%s", reason(w.tokenErr))}
+	case w.token.Pin == "" && w.refusal != "":
+		return []Finding{skip("there is no token, which the worker needs if it has to enroll again")}
 	case w.token.Pin == "" && w.enrolled():
 		return []Finding{ok("none; the worker has enrolled and no longer needs a token")}
 	case w.token.Pin == "":
@@ -118,6 +127,8 @@ func checkToken(_ context.Context, m *machine) []Finding {
 	case w.enrolled() && w.token.Pin != w.identity.Pin:
 		return []Finding{warn("to move the worker to the token's cluster, stop it and empty "+m.cfg.DataDir+"; otherwise delete "+path,
 			"%s is for another cluster than the one in which the worker has enrolled", path)}
+	case w.refusal != "":
+		return []Finding{skip("%s; only the cluster can check it, and the cluster refuses this worker", path)}
 	case w.enrolled():
 		return []Finding{ok("%s; the worker has enrolled and no longer needs it", path)}
 	}

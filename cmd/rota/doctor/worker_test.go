@@ -62,6 +62,21 @@ func TestWorker(t *testing.T) {
 	want(t, found, "servers", Fail, "is unreachable")
 }
 
+func TestRefusedWorker(t *testing.T) {
+	const reason = "the worker has enrolled in another cluster"
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	token := "rota_" + strings.Repeat("a", 26) + "_" + strings.Repeat("a", 16) + "_" + strings.Repeat("a", 52)
+	file, dataDir := workerSettings(t, server.Listener.Addr().String(), token, 0o600)
+	if err := os.WriteFile(filepath.Join(dataDir, agent.WorkerRefusalFile), []byte(reason), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	found := look(t, file, healthy())
+	want(t, found, "agent", Fail, "not running", reason)
+	want(t, found, "token", Skip, "refuses this worker")
+	want(t, checkWorkerAgent(t.Context(), &machine{running: true, worker: worker{refusal: reason}}), "", Fail, "keeps trying", reason)
+}
+
 func TestServerDoesNotDialWorkers(t *testing.T) {
 	w := api.Node{Node: model.Node{ID: "b", Name: "n1", Worker: true, HTTPAddr: "192.0.2.20:7700", Status: model.NodeReady}, Health: string(model.HealthOK)}
 	m := &machine{id: "a", cfg: agent.Config{Name: "n1"}, cluster: cluster{nodes: []api.Node{w}}}

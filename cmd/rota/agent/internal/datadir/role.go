@@ -11,6 +11,9 @@ import (
 // WorkerFile holds the identity of a worker. A server's data directory does not have it.
 const WorkerFile = "worker.json"
 
+// RefusalFile holds the reason why the cluster last refused a worker. It is deleted when the worker opens a session.
+const RefusalFile = "refusal.txt"
+
 // ErrOtherRole means that a worker was started on a server's data directory, or a server on a worker's.
 var ErrOtherRole = errors.New("the data directory belongs to a node with another role")
 

@@ -135,8 +135,12 @@ func (u *Uplink) tryAll(ctx context.Context, addrs []string) (opened bool) {
 func (u *Uplink) try(ctx context.Context, addr string, connected func()) bool {
 	s, err := u.open(ctx, addr, connected)
 	refusal, refused := errors.AsType[*wire.Refusal](err)
+	if refused && ctx.Err() == nil {
+		u.saveRefusal(refusal)
+	}
 	switch {
 	case err == nil:
+		defer u.clearRefusal()
 		return u.adopt(s)
 	case ctx.Err() != nil:
 	case refused && refusal.Final:

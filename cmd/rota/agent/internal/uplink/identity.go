@@ -43,6 +43,8 @@ type Identity struct {
 	path string
 	mu   sync.Mutex
 	file identityFile
+	// refusalMu serializes the changes of datadir.RefusalFile.
+	refusalMu sync.Mutex
 }
 
 // ReadIdentity reads the identity in a data directory without changing it. It returns nil if there is none.

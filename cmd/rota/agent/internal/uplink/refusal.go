@@ -1,0 +1,45 @@
+package uplink
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
+	"github.com/rota-scheduler/rota/transport/atomicfile"
+)
+
+// ReadRefusal returns the reason why the cluster last refused the worker of a data directory. The reason is empty if the
+// worker has had a session since, or if the file cannot be read.
+func ReadRefusal(dir string) string {
+	reason, _ := os.ReadFile(filepath.Join(dir, datadir.RefusalFile)) // the file is only a diagnostic aid
+	return string(reason)
+}
+
+// saveRefusal keeps the reason of a refusal for "rota doctor". It ignores a temporary refusal while the worker has a
+// session with another server.
+func (u *Uplink) saveRefusal(refusal *wire.Refusal) {
+	id := u.cfg.Identity
+	id.refusalMu.Lock()
+	defer id.refusalMu.Unlock()
+	dir := filepath.Dir(id.path)
+	if !refusal.Final && u.sessionCount() > 0 || ReadRefusal(dir) == refusal.Reason {
+		return
+	}
+	if err := atomicfile.Write(filepath.Join(dir, datadir.RefusalFile), []byte(refusal.Reason), atomicfile.Options{Perm: 0o600, SingleWriter: true}); err != nil {
+		u.warn("the reason of the cluster's refusal was not saved", "", err)
+	}
+}
+
+// clearRefusal deletes the saved reason. The caller has adopted a session, so no slower attempt saves a temporary refusal
+// afterwards.
+func (u *Uplink) clearRefusal() {
+	id := u.cfg.Identity
+	id.refusalMu.Lock()
+	defer id.refusalMu.Unlock()
+	if err := os.Remove(filepath.Join(filepath.Dir(id.path), datadir.RefusalFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		u.warn("the reason of an earlier refusal was not deleted", "", err)
+	}
+}
