@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -186,12 +187,7 @@ them; take its nodes out of use first, so that nothing runs there.`,
 				return err
 			}
 			defer f.Close()
-			if args[0] != stdio { // what comes by a stream is checked by the leader alone
-				if _, err := inspect(args[0], f); err != nil {
-					return err
-				}
-			}
-			r, err := client.Restore(cmd.Context(), f, opt)
+			r, info, err := restore(cmd.Context(), client, args[0], f, opt)
 			if err != nil {
 				return err
 			}
@@ -205,6 +201,9 @@ them; take its nodes out of use first, so that nothing runs there.`,
 			if r.Tokens > 0 {
 				text += fmt.Sprintf(" %d tokens of the backup do not work here, as this cluster has another key file or had tokens of its own: make new ones with rota token create.", r.Tokens)
 			}
+			if info != nil && info.Workers > 0 {
+				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)
+			}
 			return a.say(cmd, r, "%s", text)
 		}),
 	}
@@ -213,4 +212,27 @@ them; take its nodes out of use first, so that nothing runs there.`,
 	flags.BoolVar(&opt.CatchUp, "catch-up", false, "make up for what was due since the backup, as each job's misfire policy says")
 	flags.BoolVar(&opt.Force, "force", false, "replace the jobs that the cluster has, and all that is known of them")
 	return cmd
+}
+
+// restore sends a backup to the cluster, and also returns a summary of it. A file is checked before it is sent. Standard
+// input can be read only once, so only the leader rejects it, and its summary is nil if this program cannot read it.
+func restore(ctx context.Context, client *api.Client, name string, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, *fsm.BackupInfo, error) {
+	if name != stdio {
+		info, err := inspect(name, backup)
+		if err != nil {
+			return model.RestoreResult{}, nil, err
+		}
+		result, err := client.Restore(ctx, backup, opt)
+		return result, info, err
+	}
+	copied, sent := io.Pipe()
+	summary := make(chan *fsm.BackupInfo)
+	go func() {
+		info, _ := fsm.InspectBackup(copied)
+		_, _ = io.Copy(io.Discard, copied) // the upload must not block
+		summary <- info
+	}()
+	result, err := client.Restore(ctx, io.TeeReader(backup, sent), opt)
+	sent.Close()
+	return result, <-summary, err
 }

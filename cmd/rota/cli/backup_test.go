@@ -86,6 +86,40 @@ func TestBackupCommands(t *testing.T) {
 	}
 }
 
+func TestRestoreMentionsWorkers(t *testing.T) {
+	store, index := fsm.NewStore(func(err error) { t.Error(err) }), uint64(0)
+	apply := func(op model.Opcode, command any) {
+		index++
+		if err := store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: fsm.Encode(op, command)}).(fsm.Result).Err; err != nil {
+			t.Fatal(err)
+		}
+	}
+	token := model.Token{ID: strings.Repeat("a", 16), Name: "farm", Role: model.RoleWorker, Namespaces: []string{"*"}, Digest: model.TokenDigest("x")}
+	worker := model.WorkerDescription{Name: "w1", Incarnation: 1, Host: "h", Capacity: 10, Format: model.Format}
+	apply(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	apply(model.OpPutToken, &fsm.PutToken{At: at(0), Token: token})
+	apply(model.OpRegisterWorker, &fsm.RegisterWorker{At: at(0), ID: "w1", Token: token.ID, Worker: worker})
+	var b strings.Builder
+	if err := store.Read().WriteBackup(&b, model.BackupHeader{CreatedAt: at(0), Node: "n1"}); err != nil {
+		t.Fatal(err)
+	}
+	serve(t, map[string]http.HandlerFunc{"POST /v1/backup/restore": func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.Copy(io.Discard, r.Body)
+		answer(200, model.RestoreResult{})(w, r)
+	}})
+	for backup, want := range map[string]bool{b.String(): true, someBackup(t): false} {
+		file := filepath.Join(t.TempDir(), "backup")
+		if err := os.WriteFile(file, []byte(backup), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{file, stdio} {
+			if got := execute(t.Context(), backup, "backup", "restore", name); got.code != 0 || strings.Contains(got.stdout, "had workers (1)") != want {
+				t.Errorf("%s: want a note on workers: %t, got %v", name, want, got)
+			}
+		}
+	}
+}
+
 // TestNodeWithoutBackup: who looks at the nodes sees that one of them cannot write backups.
 func TestNodeWithoutBackup(t *testing.T) {
 	n := someNodes()[0]
