@@ -38,3 +38,12 @@ func TestNodesWithManyWorkers(t *testing.T) {
 		}
 	}
 }
+
+func TestNodesShowsAServerWithoutJobs(t *testing.T) {
+	nodes := someNodes()[:1]
+	nodes[0].NoJobs = true
+	serve(t, map[string]http.HandlerFunc{"GET /v1/nodes": pages(nodes)})
+	if got := execute(t.Context(), "", "nodes"); !strings.Contains(got.stdout, "no jobs") || strings.Contains(got.stdout, "/100") {
+		t.Errorf("want the load %q: %v", "no jobs", got)
+	}
+}

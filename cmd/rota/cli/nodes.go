@@ -77,7 +77,7 @@ func nodesTable(nodes []api.Node, now time.Time) *render.Table {
 	for i := range nodes {
 		n := &nodes[i]
 		row := []render.Cell{render.Text(n.Name), {Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(setBy(n, now)),
-			render.Text(nodeRole(n)), gossipCell(n), render.Text(lastContact(n, now)), render.Text(fmt.Sprintf("%d/%d", n.Load, n.Capacity)),
+			render.Text(nodeRole(n)), gossipCell(n), render.Text(lastContact(n, now)), render.Text(nodeLoad(n)),
 			render.Text(cpuOf(n.Measured)), render.Text(memoryOf(n.Measured)), diskCell(n.Measured), clockCell(n.Measured), render.Text(fmt.Sprint(n.Running)), render.Text(fmt.Sprint(n.Armed)),
 			render.Text(strings.Join(n.Jobs, ",")), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version)}
 		if keyed {
@@ -86,6 +86,14 @@ func nodesTable(nodes []api.Node, now time.Time) *render.Table {
 		t.Add(row...)
 	}
 	return t
+}
+
+// nodeLoad returns the reserved weight and the capacity of a node, or says that the node runs no jobs.
+func nodeLoad(n *api.Node) string {
+	if n.NoJobs {
+		return "no jobs"
+	}
+	return fmt.Sprintf("%d/%d", n.Load, n.Capacity)
 }
 
 // gossipCell is what gossip says of a node, and who else has its name.

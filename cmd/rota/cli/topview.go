@@ -86,9 +86,9 @@ func topNodes(top *api.Top) *render.Table {
 	}}
 	for i := range top.Nodes {
 		n := &top.Nodes[i]
-		load, bar := render.Text(fmt.Sprintf("%d/%d", n.Load, n.Capacity)), loadBar(n.Load, max(n.Capacity, 1))
+		load, bar := render.Text(nodeLoad(n)), loadBar(n.Load, max(n.Capacity, 1))
 		if n.NoJobs {
-			load, bar = render.Text("no jobs"), render.Text("")
+			bar = render.Text("")
 		}
 		t.Add(render.Text(n.Name), render.Cell{Text: string(n.Status), Style: render.NodeStyle(n.Status)}, render.Text(nodeRole(n)), load, bar,
 			render.Text(fmt.Sprint(n.Running)), render.Text(cpuOf(n.Measured)), render.Text(memoryOf(n.Measured)))
