@@ -12,7 +12,7 @@ import (
 
 func TestJoinTokenCommands(t *testing.T) {
 	token := model.Token{Name: "farm", Role: model.RoleWorker, Namespaces: []string{"ml"}, Place: &model.WorkerPlace{Region: "eu"}}
-	serve(t, map[string]http.HandlerFunc{
+	server := serve(t, map[string]http.HandlerFunc{
 		"POST /v1/tokens": func(w http.ResponseWriter, r *http.Request) {
 			var body api.CreateToken
 			if err := json.NewDecoder(r.Body).Decode(&body); err != nil {
@@ -23,12 +23,13 @@ func TestJoinTokenCommands(t *testing.T) {
 		"GET /v1/tokens":         answer(200, api.List[model.Token]{Items: []model.Token{token}}),
 		"DELETE /v1/tokens/farm": answer(200, api.RevokedToken{Token: token, Workers: 3}),
 	})
+	port := server.URL[strings.LastIndex(server.URL, ":")+1:]
 	const create = "token create farm --role worker --namespace ml"
 	for _, c := range []struct {
 		args, want string
 		code       int
 	}{
-		{create, "rota agent --worker --join SERVER:7700 --token-file FILE --data-dir DIR", 0},
+		{create, "rota agent --worker --join SERVER:" + port + " --token-file FILE --data-dir DIR", 0},
 		{create + " --region eu --zone a --label k=v --label gpu=yes", "worker (region=eu zone=a labels=gpu=yes,k=v) in ml", 0},
 		{create + " --zone \xff", "is not UTF-8", 2},
 		{"token create ci --role viewer --region eu", "only for --role worker", 2},

@@ -87,15 +87,24 @@ func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateTo
 		t.Role, t.Job, t.Namespaces = model.RoleCaller, &key, nil
 		use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s.", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
 	}
-	if t.Role == model.RoleWorker {
-		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:7700 --token-file FILE --data-dir DIR"
-	}
 	made, err := client.CreateToken(cmd.Context(), t)
 	if err != nil {
 		return err
 	}
+	if t.Role == model.RoleWorker {
+		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:" + serverPort(client) + " --token-file FILE --data-dir DIR"
+	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)), use)
 	return a.say(cmd, made, "%s", made.Text)
+}
+
+// serverPort returns the port of the server that the client has used, or the default port if its address names none. The
+// host is of no use to other machines, because it is often a loopback address.
+func serverPort(client *api.Client) string {
+	if u, err := url.Parse(client.Addr()); err == nil && u.Port() != "" {
+		return u.Port()
+	}
+	return api.DefaultPort
 }
 
 // setWorkerPlace checks --region, --zone and --label, and adds them to the request if any is given.
