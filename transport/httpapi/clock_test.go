@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,4 +32,23 @@ func TestClock(t *testing.T) {
 	}
 	w.leaderless.Store(true)
 	wantError(t, w.call("PUT", "/v1/clock", json.RawMessage(`{}`)), 503, api.CodeNoLeader)
+}
+
+func TestClockSortsWorkersAndOmitsThoseThatLeft(t *testing.T) {
+	w, _ := secured(t)
+	w.node(1)
+	w.token(joinToken())
+	w.loads = map[string]api.NodeLoad{"id-1": {}}
+	for i, name := range []string{"a1", "w1", "w2", "w3"} {
+		w.enroll(name)
+		w.loads[name] = api.NodeLoad{ClockOffset: model.Duration(i)}
+	}
+	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "w3", Status: model.NodeLeft})
+	var names []string
+	for _, n := range answer[api.Clock](t, w.as("admin", "GET", "/v1/clock", nil), 200).Nodes {
+		names = append(names, n.Node)
+	}
+	if got, want := strings.Join(names, " "), "a1 n1 w1 w2"; got != want {
+		t.Errorf("nodes = %s, want %s", got, want)
+	}
 }

@@ -89,6 +89,9 @@ func (c fakeCluster) Health() map[string]model.Health {
 }
 
 func (c fakeCluster) Loads(context.Context) map[string]api.NodeLoad {
+	if c.w.loads != nil {
+		return c.w.loads
+	}
 	return map[string]api.NodeLoad{"id-1": {Average: 0.5, Cores: 4, Weight: 7}}
 }
 

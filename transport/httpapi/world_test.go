@@ -48,6 +48,8 @@ type world struct {
 	voters     atomic.Int32
 	logs       fakeLogs
 	log        fakeLog
+	// loads, if set, replaces the measurements that the leader has received.
+	loads map[string]api.NodeLoad
 	// lenient: requests may be accepted that the OpenAPI document does not allow.
 	lenient bool
 }

@@ -25,6 +25,9 @@ func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
 	var ahead []model.Duration
 	var workers []api.NodeClock
 	for n := range v.Nodes() {
+		if n.Worker && n.Status == model.NodeLeft {
+			continue
+		}
 		load, heard := loads[n.ID]
 		clock := api.NodeClock{Node: n.Name, Time: answer.Time.Add(load.ClockOffset), Offset: load.ClockOffset}
 		if heard && n.Worker {
@@ -33,12 +36,12 @@ func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
 			answer.Nodes, ahead = append(answer.Nodes, clock), append(ahead, load.ClockOffset)
 		}
 	}
-	slices.SortFunc(answer.Nodes, func(a, b api.NodeClock) int { return cmp.Compare(a.Node, b.Node) })
 	slices.SortFunc(workers, func(a, b api.NodeClock) int {
 		return cmp.Or(cmp.Compare(max(b.Offset, -b.Offset), max(a.Offset, -a.Offset)), cmp.Compare(a.Node, b.Node))
 	})
 	listed := min(len(workers), api.MaxListedWorkers)
 	answer.Nodes, answer.MoreWorkers = append(answer.Nodes, workers[:listed]...), len(workers)-listed
+	slices.SortFunc(answer.Nodes, func(a, b api.NodeClock) int { return cmp.Compare(a.Node, b.Node) })
 	if offset, agreed := model.MostClocks(ahead, len(ahead)); agreed {
 		answer.Offset = &offset
 		answer.Wrong = max(offset, -offset) > model.ClockWrong
