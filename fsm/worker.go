@@ -48,6 +48,9 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 			return nil, err
 		}
 		checkedToken = token.Name
+		if _, err := applyNoteTokenUse(c, &NoteTokenUse{At: cmd.At, IDs: []string{token.ID}}); err != nil {
+			return nil, err
+		}
 		place := cmp.Or(token.Place, &model.WorkerPlace{})
 		enrollment, n.Region, n.Zone, n.Labels = model.Enrollment{Token: token.Name, Namespaces: token.Namespaces}, place.Region, place.Zone, place.Labels
 	}
