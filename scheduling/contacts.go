@@ -47,3 +47,12 @@ func (l *Leases) answeredAfter(node string, mono int64) bool {
 	n := l.nodes[node]
 	return n != nil && n.answered > mono
 }
+
+// hasStopped reports whether a node is a worker whose agent has announced its stop, and which has been silent for a lease
+// since. The other servers notice when a server's agent exits, but nobody can connect to a worker.
+func (l *Leases) hasStopped(node string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	n := l.nodes[node]
+	return n != nil && n.worker && n.retired != 0 && n.retired >= n.saidLife && l.mono()-n.said >= int64(l.timing.Lease)
+}

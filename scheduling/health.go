@@ -17,6 +17,9 @@ func (l *Leader) Health(node string) model.Health {
 	if !ok {
 		return model.HealthOK
 	}
+	if l.Leases.hasStopped(node) {
+		return model.HealthDown
+	}
 	_, refused := l.refusal(node)
 	return classifyHealth(time.Duration(l.Clock.Mono()-answered), refused, l.gossip(node), l.Timing)
 }
