@@ -233,6 +233,14 @@ func TestWorkersAreRefused(t *testing.T) {
 	refused(clone, "is a copy of that of worker original")
 	c.WaitWorkers(original)
 
+	leaving := c.StartWorker("leaving", token, "--leave-on-stop")
+	leaving.Stop()
+	if log := leaving.Log(); strings.Contains(log, "was removed") {
+		t.Errorf("a worker that leaves has logged its removal as a problem:\n%s", log)
+	}
+	leaving.Start()
+	c.WaitWorkers(leaving)
+
 	ask(t, c, server, "node", "remove", "original")
 	refused(original, "worker original was removed")
 }

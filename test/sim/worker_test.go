@@ -161,3 +161,31 @@ func TestARemovedWorkerKillsItsJobs(t *testing.T) {
 		c.Wait("the job is killed", 15*time.Second, func() bool { return !c.longStarts()[0].End.IsZero() })
 	})
 }
+
+// TestAStoppedWorkerIsDownSoon matters to the autoscaler, which waits for that before its next decision.
+func TestAStoppedWorkerIsDownSoon(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Workers: 1})
+		w := c.workers[0]
+		id := w.worker.ID()
+		w.Stop()
+		c.Wait("the worker is down", 5*time.Second, func() bool { return c.Leader().agent.Health()[id] == model.HealthDown })
+		w.Start()
+		c.Wait("the worker is back", 5*time.Second, func() bool { return c.Leader().agent.Health()[id] == "" })
+	})
+}
+
+// TestARefusedWorkerStopsAtOnce has work armed that the worker can no longer return.
+func TestARefusedWorkerStopsAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, w := busyWorker(t, "")
+		c.Propose(model.OpSetNodeStatus, func(now fsm.Time) any {
+			return fsm.SetNodeStatus{At: now, ID: w.worker.ID(), Status: model.NodeLeft}
+		})
+		c.Wait("the worker is refused", 5*time.Second, func() bool { return len(w.worker.Fatal()) > 0 })
+		began := time.Now()
+		if w.Stop(); time.Since(began) > time.Second {
+			t.Errorf("the stop took %s", time.Since(began))
+		}
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
@@ -18,6 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
@@ -33,6 +35,8 @@ type Worker struct {
 	identity   *uplink.Identity
 	uplink     *uplink.Uplink
 	heartbeats *workerHeartbeats
+	// disconnected is true once the uplink has ended, so that a stop need not wait for the cluster.
+	disconnected atomic.Bool
 	// triggerCalls has a slot for each report on a trigger. Many triggers must not keep out the reports of attempts.
 	triggerCalls chan struct{}
 }
@@ -56,6 +60,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	}
 	w.logger.Info("worker started", "name", cfg.Name, "id", w.self.ID, "incarnation", w.self.Incarnation, "version", seams.Build.Version)
 	cfg.Warn(w.logger)
+	w.startExecutor()
 	run := w.beginLoops()
 	run("connection to the cluster", w.connect)
 	run("heartbeat", w.heartbeats.run)
@@ -63,7 +68,6 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	if !w.seams.NoDiskWatch {
 		run("disk", w.disk.Run)
 	}
-	w.startExecutor()
 	return w, nil
 }
 
@@ -125,15 +129,29 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 	return nil
 }
 
-// connect keeps the sessions until ctx ends or the cluster refuses the worker. The jobs of a worker that was removed or
-// replaced are killed at once: the supervisor alone would let them run until stop_after, and some of them forever.
+// connect keeps the sessions until ctx ends or the cluster refuses the worker.
 func (w *Worker) connect(ctx context.Context) error {
 	err := w.uplink.Run(ctx)
+	w.disconnected.Store(true)
 	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.KillJobs {
-		w.lease.Drop()
-		steps := stopSteps{ctx: context.WithoutCancel(ctx), err: err}
-		steps.run("ending the processes", killTimeout, w.processes.Close)
-		return steps.err
+		return errors.Join(err, w.killJobs(context.WithoutCancel(ctx)))
+	}
+	return err
+}
+
+// killJobs has the supervisor kill the jobs of a worker that was removed or replaced. On its own it would let them run
+// until stop_after, and some of them forever.
+func (w *Worker) killJobs(ctx context.Context) error {
+	w.lease.Drop()
+	w.endWork()
+	_ = w.work.Wait() // no start is in progress after this; the stop reports its error
+	ctx, cancel := context.WithTimeout(ctx, killTimeout)
+	defer cancel()
+	list, err := w.processes.List(ctx)
+	for _, process := range list {
+		if process.State == proc.Starting || process.State == proc.Running {
+			err = errors.Join(err, w.processes.Kill(ctx, process.ID, proc.ReasonLost))
+		}
 	}
 	return err
 }
@@ -194,15 +212,17 @@ func (w *Worker) Stop(ctx context.Context) error {
 func (w *Worker) shutdown(ctx context.Context) error {
 	w.lease.Drop()
 	steps := stopSteps{ctx: ctx}
-	keep := w.keep.Load()
-	if w.endWork != nil {
+	keep, flush := w.keep.Load(), flushTimeout
+	if w.disconnected.Load() {
+		flush = 0
+	} else if w.endWork != nil {
 		steps.run("returning the armed attempts", 2*retractTimeout, func(ctx context.Context) error {
 			w.heartbeats.send(ctx)
 			w.executor.Retract(ctx)
 			return nil
 		})
 	}
-	w.stopWork(&steps, keep, flushTimeout)
+	w.stopWork(&steps, keep, flush)
 	if w.endLoops != nil {
 		if w.cfg.LeaveOnStop && !keep {
 			steps.run("leaving the cluster", leaveTimeout, w.leave)
@@ -218,9 +238,8 @@ func (w *Worker) shutdown(ctx context.Context) error {
 
 // leave has the leader remove this worker, and deletes its identity, which the cluster will refuse from then on.
 func (w *Worker) leave(ctx context.Context) error {
-	err := w.uplink.Call(ctx, wire.OpLeave, nil)
-	if errors.Is(err, uplink.ErrNoSession) {
-		return err
+	if err := w.uplink.Leave(ctx); errors.Is(err, uplink.ErrNoSession) {
+		return fmt.Errorf(`%w, so the worker stays enrolled: run "rota node remove %s" to remove it`, err, w.self.Name)
 	}
 	// The relay ends the session when it sees the removal, possibly before it has responded.
 	return w.identity.Forget()

@@ -142,7 +142,7 @@ func (u *Uplink) try(ctx context.Context, addr string, connected func()) bool {
 	case err == nil:
 		defer u.clearRefusal()
 		return u.adopt(s)
-	case ctx.Err() != nil:
+	case ctx.Err() != nil || u.isClosed():
 	case refused && refusal.Final:
 		u.fail(refusal)
 	case u.sessionCount() == 0:

@@ -68,3 +68,11 @@ func (u *Uplink) takeResponse(s *session, response wire.Response) {
 		result <- response
 	}
 }
+
+// Leave asks the leader to remove the worker. The sessions then end, and the uplink opens no others.
+func (u *Uplink) Leave(ctx context.Context) error {
+	u.mu.Lock()
+	u.closed = true
+	u.mu.Unlock()
+	return u.Call(ctx, wire.OpLeave, nil)
+}

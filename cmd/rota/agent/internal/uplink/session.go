@@ -60,7 +60,8 @@ func (u *Uplink) serve(s *session) {
 			err = u.handle(s, m)
 		}
 	}
-	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.Final {
+	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.Final && !u.isClosed() {
+		u.saveRefusal(refusal)
 		u.fail(refusal)
 	}
 	u.drop(s, err)

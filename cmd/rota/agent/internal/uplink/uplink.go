@@ -131,6 +131,12 @@ func (u *Uplink) Servers() (primary, standby string) {
 	return primary, standby
 }
 
+func (u *Uplink) isClosed() bool {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	return u.closed
+}
+
 func (u *Uplink) sessionCount() int {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -154,7 +160,7 @@ func (u *Uplink) uses(addr string) bool {
 func (u *Uplink) adopt(s *session) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if u.standby != nil || u.primary != nil && u.primary.server.ServerID == s.server.ServerID {
+	if u.closed || u.standby != nil || u.primary != nil && u.primary.server.ServerID == s.server.ServerID {
 		s.conn.Close()
 		return false
 	}
