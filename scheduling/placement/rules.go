@@ -15,6 +15,9 @@ type Rules struct {
 	kind jobKind
 	// plain is true if the task asks only for a node that accepts its job.
 	plain bool
+	// terms encodes what other rules ask of a node. It is empty if they are plain, or depend on the task's other attempts or
+	// its expected use.
+	terms string
 	// base holds the least demanding rules of the namespace, which admit every node that these rules admit. It may be nil.
 	base        *Rules
 	constraints []*match.Rule
@@ -51,6 +54,9 @@ func compileRules(spec *model.JobSpec, task *model.Task) *Rules {
 		r.spreads = append(r.spreads, p.Spreads...)
 	}
 	r.plain = len(r.constraints)+len(r.affinities)+len(r.spreads)+r.maxPerNode == 0 && r.region.name == "" && !r.podman && !r.byLoad
+	if !r.plain && !r.counts() && !r.byLoad {
+		r.terms = string(model.Marshal([]any{spec.Placing, task.Placing, r.region.name, r.region.required, r.podman}))
+	}
 	return r
 }
 
@@ -76,13 +82,18 @@ const maxCompiled = 20_000
 type RuleBook struct {
 	mu       sync.Mutex
 	compiled map[ruleKey]compiledRules
-	// plain holds the rules that all plain tasks of one kind of job share, so that they also share the caches of a snapshot.
-	plain map[jobKind]*Rules
+	// shared holds one instance of the rules that tasks have in common, so that they also share the caches of a snapshot.
+	shared map[sharedKey]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
 	// of a run, and their shards, come one after the other.
 	last        versionKey
 	lastIndex   uint64
 	lastContent *model.JobVersion
+}
+
+type sharedKey struct {
+	kind  jobKind
+	terms string
 }
 
 // compiledRules are rules with what they were compiled from: a job that was
@@ -105,22 +116,24 @@ type ruleKey struct {
 
 // NewRuleBook returns a book without rules.
 func NewRuleBook() *RuleBook {
-	return &RuleBook{compiled: map[ruleKey]compiledRules{}, plain: map[jobKind]*Rules{}}
+	return &RuleBook{compiled: map[ruleKey]compiledRules{}, shared: map[sharedKey]*Rules{}}
 }
 
-// share returns the book's instance of plain rules, and other rules with their base set.
+// share returns the book's instance of rules that are equal for several tasks, and sets the base of rules that are not plain.
 func (b *RuleBook) share(r *Rules) *Rules {
 	if !r.plain {
-		r.base = b.share(&Rules{kind: jobKind{r.kind.namespace, model.BaseFormat}, plain: true})
-		return r
+		if r.base = b.share(&Rules{kind: jobKind{r.kind.namespace, model.BaseFormat}, plain: true}); r.terms == "" {
+			return r
+		}
 	}
-	if shared := b.plain[r.kind]; shared != nil {
+	key := sharedKey{r.kind, r.terms}
+	if shared := b.shared[key]; shared != nil {
 		return shared
 	}
-	if len(b.plain) >= maxCompiled {
-		clear(b.plain)
+	if len(b.shared) >= maxCompiled {
+		clear(b.shared)
 	}
-	b.plain[r.kind] = r
+	b.shared[key] = r
 	return r
 }
 
