@@ -1,7 +1,5 @@
 package scheduling
 
-import "github.com/rota-scheduler/rota/fsm/model"
-
 // NodeContact is the leader's record of a node's heartbeats. Times are of the monotonic clock, in nanoseconds.
 type NodeContact struct {
 	// Heartbeat is when the latest came.
@@ -36,16 +34,16 @@ func (l *Leases) Contacts() map[string]NodeContact {
 
 // workersInContact returns a function that reports whether a node is a worker whose heartbeats are being answered. That
 // is true for almost all nodes of a large cluster, and is far cheaper to check than their health.
-func (l *Leader) workersInContact() func(*model.Node) bool {
+func (l *Leader) workersInContact() func(node string) bool {
 	since := l.Clock.Mono() - int64(l.Timing.suspectAfter())
-	return func(n *model.Node) bool { return n.Worker && l.Leases.answeredAfter(n.ID, since) }
+	return func(node string) bool { return l.Leases.workerAnsweredAfter(node, since) }
 }
 
-func (l *Leases) answeredAfter(node string, mono int64) bool {
+func (l *Leases) workerAnsweredAfter(node string, mono int64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
-	return n != nil && n.answered > mono
+	return n != nil && n.worker && n.answered > mono
 }
 
 // hasStopped reports whether a node is a worker whose agent has announced its stop, and which has been silent for a lease

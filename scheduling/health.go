@@ -29,7 +29,7 @@ func (l *Leader) Unhealthy() map[string]model.Health {
 	return l.unhealthyOf(func(yield func(string) bool) {
 		inContact := l.workersInContact()
 		for n := range l.Store.Read().Nodes() {
-			if !inContact(n) && !yield(n.ID) {
+			if !inContact(n.ID) && !yield(n.ID) {
 				return
 			}
 		}
@@ -96,8 +96,8 @@ func (l *Leader) refusal(node string) (Refusal, bool) {
 
 // ready returns which incarnation of a node work may be armed for. A node whose
 // agent is known to be gone is not, although its lease has not lapsed yet.
-func (l *Leader) ready(node string) (incarnation uint64, ok bool) {
-	incarnation, ok = l.Leases.Ready(node)
+func (l *Leader) ready(node string, now int64) (incarnation uint64, ok bool) {
+	incarnation, ok = l.Leases.readyAt(node, now)
 	if note, refused := l.refusal(node); refused && incarnation <= note.Incarnation {
 		return 0, false
 	}

@@ -177,11 +177,14 @@ func (l *Leases) lapsed(n *lease, now int64) bool { return now >= n.answered+int
 
 // Ready returns the incarnation to arm work for, or false while this leader has
 // not answered the node lately or the node is still catching up with the log.
-func (l *Leases) Ready(node string) (incarnation uint64, ok bool) {
+func (l *Leases) Ready(node string) (incarnation uint64, ok bool) { return l.readyAt(node, l.mono()) }
+
+// readyAt is Ready at a monotonic time that the caller has just read.
+func (l *Leases) readyAt(node string, now int64) (incarnation uint64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
-	if !l.open || l.freezer.frozen || n == nil || n.incarnation <= n.retired || n.holds > 0 || n.quarantined || l.lapsed(n, l.mono()) || l.clockIsOff(n) {
+	if !l.open || l.freezer.frozen || n == nil || n.incarnation <= n.retired || n.holds > 0 || n.quarantined || l.lapsed(n, now) || l.clockOffBy(n, now) != 0 {
 		return 0, false
 	}
 	if n.catchingUp {

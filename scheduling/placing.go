@@ -54,11 +54,14 @@ func (l *Leader) planner() *placement.Planner {
 	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
 }
 
-// facts are what this leader knows of the nodes beyond the log.
+// facts are what this leader knows of the nodes beyond the log. They serve one snapshot, and read the clock once for all of
+// its nodes, because that is a system call.
 func (l *Leader) facts() placement.Facts {
+	now, inContact := l.Leases.mono(), l.workersInContact()
 	return placement.Facts{
-		NodeLoads: l.loads, Ready: l.ready, Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
-		Suspect:     func(node string) bool { return l.Health(node) != model.HealthOK },
+		NodeLoads: l.loads, Load: l.Load, Fault: l.fault, Latency: placement.LatencyOf(l.Regions),
+		Ready:       func(node string) (uint64, bool) { return l.ready(node, now) },
+		Suspect:     func(node string) bool { return !inContact(node) && l.Health(node) != model.HealthOK },
 		LastContact: l.lastContact,
 	}
 }

@@ -21,7 +21,7 @@ func (l *Leader) reassign(ctx context.Context) error {
 	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
 		v, decisions, inContact := l.Store.Read(), newFanOut(), l.workersInContact()
 		for n := range v.Nodes() {
-			if n.EvictAt == 0 && n.DeadLife == 0 && inContact(n) {
+			if n.EvictAt == 0 && n.DeadLife == 0 && inContact(n.ID) {
 				continue
 			}
 			if l.classify(v, n).empty() && l.goneStatus(n) == "" && len(l.evictions(v, n)) == 0 {

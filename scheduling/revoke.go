@@ -23,7 +23,7 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 	var cmd fsm.RevokeLeases
 	inContact := l.workersInContact()
 	for n := range v.Nodes() {
-		if len(cmd.Nodes) == maxRevocations || inContact(n) || !l.needsRevocation(v, n) {
+		if len(cmd.Nodes) == maxRevocations || inContact(n.ID) || !l.needsRevocation(v, n) {
 			continue
 		}
 		l.Leases.Hold(n.ID)

@@ -49,16 +49,14 @@ func (l *Leases) ClockIsOff(node string) bool { return l.ClockOffBy(node) != 0 }
 func (l *Leases) ClockOffBy(node string) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.clockOffBy(l.nodes[node])
+	return l.clockOffBy(l.nodes[node], l.mono())
 }
 
-func (l *Leases) clockIsOff(n *lease) bool { return l.clockOffBy(n) != 0 }
-
-func (l *Leases) clockOffBy(n *lease) time.Duration {
+func (l *Leases) clockOffBy(n *lease, now int64) time.Duration {
 	if n == nil || !n.observed {
 		return 0
 	}
-	most := l.mostClocks()
+	most := l.mostClocks(now)
 	compared := most.count
 	if n.worker && most.agreed {
 		compared++ // two servers that agree outvote a worker
@@ -81,8 +79,7 @@ type mostClocks struct {
 
 // mostClocks sorts the clocks only if one has changed, come or gone since the last call: a plan asks for
 // every node. The caller holds the lock.
-func (l *Leases) mostClocks() mostClocks {
-	now := l.mono()
+func (l *Leases) mostClocks(now int64) mostClocks {
 	if now < l.clocks.until {
 		return l.clocks
 	}
@@ -107,7 +104,7 @@ func (l *Leases) mostClocks() mostClocks {
 // most of them agree about that.
 func (l *Leader) WallClocks() (offset time.Duration, agreed bool) {
 	l.Leases.mu.Lock()
-	most := l.Leases.mostClocks()
+	most := l.Leases.mostClocks(l.Leases.mono())
 	l.Leases.mu.Unlock()
 	return most.offset - time.Duration(l.Store.Clock().Correction), most.agreed
 }
