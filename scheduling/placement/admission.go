@@ -13,6 +13,7 @@ type jobKind struct {
 	format int
 }
 
+// kindOf reads every task of the job, so call it once for each job and not for each task.
 func kindOf(spec *model.JobSpec) jobKind { return jobKind{spec.Namespace, spec.Format()} }
 
 // admitted excludes servers that run no jobs, and workers whose join token or version does not allow the job.

@@ -96,9 +96,10 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 		if spec.Region != "" && spec.RegionPolicy != model.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
 			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
 		}
+		kind := kindOf(spec)
 		for t := range spec.Tasks {
 			task := &spec.Tasks[t]
-			if text := c.warning(spec, task, book.share(compileRules(spec, task))); text != "" {
+			if text := c.warning(spec, task, book.share(compileRulesAs(kind, spec, task))); text != "" {
 				found = append(found, text)
 			}
 		}

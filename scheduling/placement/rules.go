@@ -39,10 +39,15 @@ type affinity struct {
 // compileRules returns what a task of a job asks of its nodes. What the job asks
 // holds for each of its tasks, but for one that has nothing to do.
 func compileRules(spec *model.JobSpec, task *model.Task) *Rules {
+	return compileRulesAs(kindOf(spec), spec, task)
+}
+
+// compileRulesAs is compileRules for callers that compile many tasks of one job and have determined its kind once.
+func compileRulesAs(kind jobKind, spec *model.JobSpec, task *model.Task) *Rules {
 	if task.Shards.Empty() {
-		return &Rules{kind: kindOf(spec), plain: true}
+		return &Rules{kind: kind, plain: true}
 	}
-	r := &Rules{kind: kindOf(spec), maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
+	r := &Rules{kind: kind, maxPerNode: task.MaxPerNode, region: regionOf(spec), podman: task.DriverKind().Image, byLoad: spec.ByLoad(task)}
 	for _, p := range []*model.Placing{&spec.Placing, &task.Placing} {
 		for i := range p.Constraints {
 			r.constraints = append(r.constraints, r.compile(&p.Constraints[i]))
@@ -89,6 +94,9 @@ type RuleBook struct {
 	last        versionKey
 	lastIndex   uint64
 	lastContent *model.JobVersion
+	// kind is the kind of kindContent, the version whose tasks were compiled last.
+	kind        jobKind
+	kindContent *model.JobVersion
 }
 
 type sharedKey struct {
@@ -165,14 +173,17 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 
 // compile makes the rules of a task, or finds those of its job.
 func (b *RuleBook) compile(key ruleKey, content *model.JobVersion, spec *model.JobSpec, t *model.Task) *Rules {
+	if b.kindContent != content {
+		b.kind, b.kindContent = kindOf(spec), content
+	}
 	if asks(t) {
-		return b.share(compileRules(spec, t))
+		return b.share(compileRulesAs(b.kind, spec, t))
 	}
 	key.task = ""
 	if found, known := b.compiled[key]; known && found.from == content {
 		return found.rules
 	}
-	rules := b.share(compileRules(spec, t))
+	rules := b.share(compileRulesAs(b.kind, spec, t))
 	b.keep(key, compiledRules{content, rules})
 	return rules
 }
