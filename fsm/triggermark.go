@@ -87,7 +87,7 @@ func (v *View) withMarks(row *model.Watch, prefix []byte) *model.Watch {
 	return &w
 }
 
-// dueMarks yields the marks of a job that are due. With rows for marks, the one that has waited longest comes first.
+// dueMarks yields the marks of a job that are due. If marks are stored in their own rows, the longest-waiting mark comes first.
 // Each mark is read again when its turn comes, because starting a run can change later marks.
 func (v *View) dueMarks(row *model.Watch) iter.Seq[model.Mark] {
 	return func(yield func(model.Mark) bool) {

@@ -128,7 +128,7 @@ func decide(t *testing.T, c *randomCluster, state nodestate.State, known map[str
 	if err := e.adopt(ctx); err != nil {
 		t.Fatal(err)
 	}
-	// The view that is watched may be older than the one that decides, and an empty slice is the oldest.
+	// The watched view may be older than the view used for decisions. An empty slice is the oldest possible view.
 	rc := e.reconcile(ctx, nodestate.NewSlice(self).Watch())
 	e.starts.Wait()
 	e.collectEnded()

@@ -46,9 +46,9 @@ func (k *leaseKeeper) passContact(ctx context.Context, base int64) error {
 	return nil
 }
 
-// askProcesses returns an error unless the process manager answers: one that is
-// frozen ends nothing when contact is lost, so its node must not seem alive. The
-// question is a contact with the given base, and a base of 0 renews nothing.
+// askProcesses returns an error unless the process manager responds. A frozen
+// manager cannot stop processes when contact is lost, so its node must not appear alive.
+// The request renews the contact from the given base; a base of 0 does not renew it.
 func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 	limited, cancel := context.WithTimeout(ctx, supervisorTimeout)
 	defer cancel()

@@ -23,7 +23,7 @@ const (
 // workerStreams implements httpapi.Workers for a server.
 type workerStreams struct{ *Agent }
 
-// RelayOf asks the other servers concurrently, so that one that hangs does not delay the result.
+// RelayOf asks the other servers concurrently, so that an unresponsive server does not delay the result.
 func (a workerStreams) RelayOf(ctx context.Context, worker string) string {
 	if a.relay.Connected(worker) {
 		return a.self.ID

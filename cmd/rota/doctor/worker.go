@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// worker is what the checks know about a machine whose settings make it a worker.
+// worker holds the facts that the checks need on a machine configured as a worker.
 type worker struct {
 	identity    agent.WorkerIdentity
 	identityErr error
@@ -149,5 +149,5 @@ func checkNoKey(_ context.Context, m *machine) []Finding {
 	if _, err := os.Stat(path); err != nil {
 		return nil
 	}
-	return []Finding{warn("rm "+path, "a worker does not need %s, and whoever reads it is an admin of the cluster", path)}
+	return []Finding{warn("rm "+path, "a worker does not need %s, and anyone who can read it has admin access to the cluster", path)}
 }

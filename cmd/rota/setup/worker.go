@@ -170,7 +170,7 @@ func (p *plan) explainWorker(out io.Writer, written bool) error {
 	fmt.Fprintf(&b, "Its join token is in %s, which only its owner can read.\n", p.tokenFile)
 	key := filepath.Join(filepath.Dir(p.file), filepath.Base(clusterkey.DefaultPath))
 	if _, err := os.Stat(key); err == nil {
-		fmt.Fprintf(&b, "Delete %s: a worker does not need it, and whoever reads it is an admin of the cluster.\n", key)
+		fmt.Fprintf(&b, "Delete %s: a worker does not need it, and anyone who can read it has admin access to the cluster.\n", key)
 	}
 	fmt.Fprintf(&b, "\nStart it:\n\n  %s\n", p.start())
 	b.WriteString("\nThen \"rota nodes\" on a server lists it, and \"rota doctor\" here checks its connection.\n")

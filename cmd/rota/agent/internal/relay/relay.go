@@ -17,7 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// Leader is what a relay asks the leader for, wherever that is.
+// Leader sends a relay's requests to the current leader, which may be this server.
 type Leader interface {
 	// Register enrolls a worker or records its new incarnation. A refusal is a result, not an error.
 	Register(ctx context.Context, r Registration) (Registered, error)
@@ -30,7 +30,7 @@ type Leader interface {
 	Leave(ctx context.Context, node string, incarnation uint64) error
 }
 
-// Config is what a relay needs. All fields are required.
+// Config holds the dependencies of a relay. All fields are required.
 type Config struct {
 	Self   model.Node
 	Store  *fsm.Store
