@@ -44,9 +44,9 @@ var workerMutants = []mutant{
 		test:    "^TestHoldingTimesNarrowTheSampleButNotTheLease$", in: "./" + uplinkDir,
 	},
 	{
-		name: "worker-no-standby", breaks: "an unanswered heartbeat is not sent to the standby.",
+		name: "worker-no-standby", breaks: "no heartbeat is sent to the standby while the primary does not answer.",
 		promise: "the loss of one server costs no running job (rule W6).",
-		edits:   []edit{{uplinkDir + "/heartbeat.go", "	if unanswered {\n", "	if false {\n"}},
+		edits:   []edit{{uplinkDir + "/heartbeat.go", "		target = u.standby\n", ""}},
 		test:    "^TestAWorkerOutlastsItsRelay$", in: "./test/sim",
 	},
 	{

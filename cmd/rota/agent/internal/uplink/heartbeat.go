@@ -30,8 +30,10 @@ type Response struct {
 // Responses returns the channel of the responses to heartbeats.
 func (u *Uplink) Responses() <-chan Response { return u.responses }
 
-// Heartbeat sends a heartbeat without waiting for its response. If the previous heartbeat is unanswered, it goes to the
-// standby too (rule W6). The caller must call it in every interval.
+// Heartbeat sends a heartbeat without waiting for its response. The caller must call it in every interval.
+//
+// While the primary does not answer, the heartbeats alternate between the two sessions (rule W6). Sending each to both
+// would double the load on the servers just when they are slow, and so keep them slow.
 func (u *Uplink) Heartbeat(hb wire.Heartbeat) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -39,21 +41,20 @@ func (u *Uplink) Heartbeat(hb wire.Heartbeat) {
 	if u.primary == nil {
 		return
 	}
-	unanswered := u.primary.answered < u.heartbeats
-	u.heartbeats++
-	hb.Number, u.sent[u.heartbeats%keptHeartbeats] = u.heartbeats, u.cfg.Mono()
-	u.primary.conn.Send(wire.KindHeartbeat, hb)
-	ping := u.heartbeats%wire.PingIntervals == 0
-	if unanswered && ping {
-		u.primary.conn.Send(wire.KindPing, struct{}{}) // the session is not at fault if there is no leader
+	target, unanswered := u.primary, u.primary.answered < u.primary.asked
+	if unanswered && u.primary.asked == u.heartbeats && u.standby != nil {
+		target = u.standby
 	}
-	if u.standby == nil {
+	u.heartbeats++
+	hb.Number, target.asked, u.sent[u.heartbeats%keptHeartbeats] = u.heartbeats, u.heartbeats, u.cfg.Mono()
+	target.conn.Send(wire.KindHeartbeat, hb)
+	if u.heartbeats%wire.PingIntervals != 0 {
 		return
 	}
 	if unanswered {
-		u.standby.conn.Send(wire.KindHeartbeat, hb)
+		u.primary.conn.Send(wire.KindPing, struct{}{}) // the session is not at fault if there is no leader
 	}
-	if ping {
+	if u.standby != nil {
 		u.standby.conn.Send(wire.KindPing, struct{}{})
 	}
 }

@@ -67,3 +67,20 @@ func TestUpdatesOfAFormerPrimaryAreIgnored(t *testing.T) {
 		t.Errorf("error %v, index %d; want the update ignored", err, u.cfg.Slice.Read().Index())
 	}
 }
+
+func TestSlowServersGetNoExtraHeartbeats(t *testing.T) {
+	u, primary, standby := twoSessions(t, new(int64))
+	expect := func(onPrimary, onStandby uint64) {
+		t.Helper()
+		if u.Heartbeat(wire.Heartbeat{}); primary.asked != onPrimary || standby.asked != onStandby {
+			t.Fatalf("the primary got heartbeat %d and the standby %d, want %d and %d", primary.asked, standby.asked, onPrimary, onStandby)
+		}
+	}
+	expect(1, 0)
+	expect(1, 2)
+	expect(3, 2)
+	expect(3, 4)
+	expect(5, 4)
+	u.takeGrant(primary, &wire.Grant{Number: 5}, 0)
+	expect(6, 4)
+}

@@ -21,8 +21,9 @@ type session struct {
 
 	// The mutex of the Uplink guards the following fields.
 
-	// answered is the number of the latest heartbeat that the server has answered while it was up to date.
-	answered uint64
+	// asked is the number of the latest heartbeat that was sent to the server, and answered the number of the latest one
+	// that the server has answered while it was up to date.
+	asked, answered uint64
 	// progress is the connection's progress at the latest heartbeat.
 	progress uint64
 	// calls has a channel for each request that waits for its response.

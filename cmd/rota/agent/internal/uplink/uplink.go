@@ -53,7 +53,7 @@ type Uplink struct {
 	primary, standby *session
 	// welcomed is true once this agent has had a session. closed is true once it opens no more.
 	welcomed, closed bool
-	// heartbeats and requests count those that were sent.
+	// heartbeats and requests are the numbers of heartbeats and requests sent.
 	heartbeats, requests uint64
 	// sent has the monotonic times of the latest heartbeats, by their number.
 	sent [keptHeartbeats]int64
