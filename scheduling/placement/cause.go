@@ -47,21 +47,45 @@ func (e *Explainer) causeNoPlace(run *model.Run, s *model.Shard) *model.Cause {
 		e.reserveRoom()
 	}
 	r := e.request(run, s, e.now)
-	cause, full := e.cluster.refusal(r)
-	switch {
+	switch cause := e.cluster.whyNoPool(r); {
 	case cause == nil:
-		return nil
+		return e.causeNoNode(r)
 	case cause.Kind == model.CausePool:
 		return e.usageOf("pool "+cause.Pool, e.view.Held(), func(s *model.Shard) bool {
 			return slices.ContainsFunc(s.Pools, func(use model.PoolUse) bool { return use.Name == cause.Pool })
 		}).addTo(cause)
-	case cause.Kind == model.CauseQuota:
+	default:
 		return e.usageOf("quota "+s.Namespace, e.view.Held(), func(other *model.Shard) bool { return other.Namespace == s.Namespace }).addTo(cause)
-	case full != nil:
-		e.usageOfNode(full.node.ID).addTo(cause)
 	}
-	e.addAbsent(cause, r, full == nil)
-	return cause
+}
+
+// causeKey identifies the requests that the nodes refuse for the same reasons.
+type causeKey struct {
+	class requestClass
+	only  string
+}
+
+// causeNoNode returns why no node takes a request, or nil. It examines the nodes once for each class of requests, because
+// hundreds of runs may wait for the same reason.
+func (e *Explainer) causeNoNode(r *Request) *model.Cause {
+	key := causeKey{e.cluster.classOf(r), r.Only}
+	cause, known := e.causes[key]
+	if !known || len(r.Among) > 0 {
+		var full *candidate
+		if cause, full = e.cluster.whyNoNode(r); full != nil {
+			e.usageOfNode(full.node.ID).addTo(cause)
+		}
+		if cause != nil {
+			e.addAbsent(cause, r, full == nil)
+		}
+		if len(r.Among) == 0 {
+			e.causes[key] = cause
+		}
+	}
+	if cause == nil {
+		return nil
+	}
+	return new(*cause) // the caller may change its text
 }
 
 // addAbsent adds the nodes that may take the work and are not in use. If no other may, they are the cause.

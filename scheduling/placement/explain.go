@@ -21,11 +21,12 @@ type Explainer struct {
 	rules   *RuleBook
 	cluster *Cluster // made for the first that needs it
 	usages  map[string]*usage
+	causes  map[causeKey]*model.Cause
 }
 
 // NewExplainer returns an explainer of the state that v shows.
 func NewExplainer(v *fsm.View, facts Facts, now model.Time) *Explainer {
-	return &Explainer{view: v, facts: facts, now: now, rules: NewRuleBook(), usages: map[string]*usage{}}
+	return &Explainer{view: v, facts: facts, now: now, rules: NewRuleBook(), usages: map[string]*usage{}, causes: map[causeKey]*model.Cause{}}
 }
 
 // WhyPending returns what a pending shard waits for; "" if it does not wait.
@@ -78,15 +79,16 @@ func (e *Explainer) request(run *model.Run, s *model.Shard, start model.Time) *R
 
 // WhyNot explains why Place found no node; it is "" if there is one.
 func (c *Cluster) WhyNot(r *Request) string {
-	cause, _ := c.refusal(r)
+	cause := c.whyNoPool(r)
+	if cause == nil {
+		cause, _ = c.whyNoNode(r)
+	}
 	return cause.String()
 }
 
-// refusal returns why Place found no node, or nil, and a node that could take the work if it held no other.
-func (c *Cluster) refusal(r *Request) (*model.Cause, *candidate) {
-	switch cause := c.whyNoPool(r); {
-	case cause != nil:
-		return cause, nil
+// whyNoNode returns why the nodes refuse a request, or nil, and a node that could take the work if it held no other.
+func (c *Cluster) whyNoNode(r *Request) (*model.Cause, *candidate) {
+	switch {
 	case len(c.nodes) == 0:
 		return &model.Cause{Kind: model.CauseNoNode, Text: "no node is ready for work"}, nil
 	case r.Only != "" && c.byID[r.Only] == nil:

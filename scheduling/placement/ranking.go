@@ -29,6 +29,17 @@ type requestClass struct {
 	line model.Time
 }
 
+func (c *Cluster) classOf(r *Request) requestClass {
+	class := requestClass{rules: r.Rules, namespace: r.Job.Namespace, weight: r.Weight, start: r.Start, quarantine: c.quarantineOf(r)}
+	if r.Rules.counts() || r.Rules.goesByLoad() {
+		class.task = ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task}
+	}
+	if c.reservations {
+		class.line = r.Line
+	}
+	return class
+}
+
 // classRankings holds the rankings of one class of requests. Without spreads there is one. With spreads there is one
 // for each combination of attribute values, because a placement changes the spread score of all those nodes alike.
 type classRankings struct {
@@ -56,13 +67,7 @@ func (c *Cluster) rankingsFor(may *eligible, r *Request) []*ranking {
 	if len(may.nodes) < minRanked || len(r.Among) > 0 {
 		return nil
 	}
-	class := requestClass{rules: r.Rules, namespace: r.Job.Namespace, weight: r.Weight, start: r.Start, quarantine: c.quarantineOf(r)}
-	if r.Rules.counts() || r.Rules.goesByLoad() {
-		class.task = ruleKey{versionKey{r.Job, r.Version}, r.Ref.Task}
-	}
-	if c.reservations {
-		class.line = r.Line
-	}
+	class := c.classOf(r)
 	k := c.rankings[class]
 	if k == nil {
 		if c.rankings == nil || len(c.rankings) == maxRankings {
