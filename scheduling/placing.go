@@ -54,8 +54,8 @@ func (l *Leader) planner() *placement.Planner {
 	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
 }
 
-// facts are what this leader knows of the nodes beyond the log. They serve one snapshot, and read the clock once for all of
-// its nodes, because that is a system call.
+// facts returns the leader's information about nodes that is not in the log. Use the result for one snapshot only,
+// because it reads the clock once.
 func (l *Leader) facts() placement.Facts {
 	now, inContact := l.Leases.mono(), l.workersInContact()
 	return placement.Facts{

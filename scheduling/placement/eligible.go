@@ -111,7 +111,7 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 func (c *Cluster) warning(spec *model.JobSpec, t *model.Task, rules *Rules) string {
 	may := c.eligibleFor(rules).nodes
 	if !rules.plain {
-		delete(c.eligible, rules) // of this task alone
+		delete(c.eligible, rules) // the cache would otherwise grow with the number of tasks
 	}
 	largest := 0
 	for _, n := range may {

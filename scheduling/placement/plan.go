@@ -145,9 +145,8 @@ func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Tim
 	return false
 }
 
-// noRoom holds, for each rules, the least weight for which no node had room at once
-// in this plan. Thousands of shards, or of tasks of one run, must not cost a search of
-// the cluster for each of them at every end of one. The key nil means that no node at all had room.
+// noRoom records, for each set of rules, the smallest weight that no node could take in this plan. It avoids a search
+// of all nodes for each waiting shard. The key nil means that no node at all had room.
 type noRoom map[*Rules]int
 
 func (n noRoom) note(run *model.Run, r *Request, c *Cluster) {

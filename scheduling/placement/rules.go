@@ -15,8 +15,8 @@ type Rules struct {
 	kind jobKind
 	// plain is true if the task asks only for a node that accepts its job.
 	plain bool
-	// terms encodes what other rules ask of a node. It is empty if they are plain, or depend on the task's other attempts or
-	// its expected use.
+	// terms encodes the constraints and preferences, so that equal rules can be shared. It is empty for plain rules, and
+	// for rules that depend on the task's other attempts or its expected use.
 	terms string
 	// base holds the least demanding rules of the namespace, which admit every node that these rules admit. It may be nil.
 	base        *Rules
@@ -176,7 +176,7 @@ func (b *RuleBook) compile(key ruleKey, content *model.JobVersion, spec *model.J
 	if b.kindContent != content {
 		b.kind, b.kindContent = kindOf(spec), content
 	}
-	if asks(t) {
+	if asks(t) || t.Shards.Empty() { // an empty task runs nothing, so the constraints of its job do not apply to it
 		return b.share(compileRulesAs(b.kind, spec, t))
 	}
 	key.task = ""
