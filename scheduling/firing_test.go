@@ -224,6 +224,30 @@ func TestWaitsForARetractedFireWithoutProposing(t *testing.T) {
 	})
 }
 
+func TestFiresThatAreCloseShareAPass(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		for i := range 100 {
+			schedule := every(time.Second)
+			schedule.Jitter = model.Duration(time.Second)
+			w.put(specOf(fmt.Sprint("j", i), schedule))
+		}
+		w.open("n1")
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		passes := 0
+		for step := range 300 { // as if some change woke the loop every 10 ms
+			w.after(10 * time.Millisecond)
+			if decisions, _ := f.collect(w.store.Read()); len(decisions) > 0 {
+				f.propose(t.Context(), decisions)
+				passes += step / 200 // only the third second counts, after the start
+			}
+		}
+		if most := int(time.Second/gather) + 1; passes == 0 || passes > most {
+			t.Errorf("%d passes in a second, want at most %d", passes, most)
+		}
+	})
+}
+
 // What a pass costs follows the fires that are due, not the jobs there are.
 func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 	bubble(t, func(w *world) {
