@@ -87,7 +87,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.Refusal,
 		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
-		Load: func(node string) (model.NodeLoad, bool) { return a.loads.Of(node, a.clock.Mono()) },
+		Load: a.loads.Of,
 	})
 	a.term.Store(leader)
 	defer a.term.Store(nil)

@@ -52,6 +52,8 @@ func measure() model.NodeLoad {
 type Table struct {
 	mu    sync.Mutex
 	nodes map[string]heardLoad
+	// latest is the time of the latest note.
+	latest int64
 }
 
 type heardLoad struct {
@@ -69,15 +71,17 @@ func (l *Table) Note(node string, load model.NodeLoad, mono int64) {
 	if l.nodes == nil {
 		l.nodes = map[string]heardLoad{}
 	}
-	l.nodes[node] = heardLoad{load, mono}
+	l.nodes[node], l.latest = heardLoad{load, mono}, max(l.latest, mono)
 }
 
-// Of returns the last load of a node, and whether it is recent enough to use.
-func (l *Table) Of(node string, mono int64) (model.NodeLoad, bool) {
+// Of returns the last load of a node, and whether it is recent enough to use. It is called for every node of a
+// placement, so it does not read the clock but compares with the latest note. The leader notes its own load in every
+// heartbeat interval.
+func (l *Table) Of(node string) (model.NodeLoad, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	heard, ok := l.nodes[node]
-	return heard.NodeLoad, ok && mono-heard.at < int64(forgetLoad)
+	return heard.NodeLoad, ok && l.latest-heard.at < int64(forgetLoad)
 }
 
 // All returns every load that counts, and forgets the others.

@@ -25,10 +25,12 @@ func TestMeasure(t *testing.T) {
 func TestLoadsAreForgotten(t *testing.T) {
 	var l Table
 	l.Note("n1", model.NodeLoad{Average: 1.5}, 0)
-	if got, ok := l.Of("n1", int64(forgetLoad)-1); !ok || got.Average != 1.5 || len(l.All(int64(forgetLoad)-1)) != 1 {
+	l.Note("n2", model.NodeLoad{}, int64(forgetLoad)-1)
+	if got, ok := l.Of("n1"); !ok || got.Average != 1.5 || len(l.All(int64(forgetLoad)-1)) != 2 {
 		t.Errorf("%+v %v", got, ok)
 	}
-	if _, ok := l.Of("n1", int64(forgetLoad)); ok || len(l.All(int64(forgetLoad))) != 0 || len(l.nodes) != 0 {
+	l.Note("n2", model.NodeLoad{}, int64(forgetLoad))
+	if _, ok := l.Of("n1"); ok || len(l.All(int64(forgetLoad))) != 1 || len(l.nodes) != 1 {
 		t.Error("it still counts")
 	}
 }
