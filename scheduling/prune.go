@@ -23,6 +23,7 @@ func (l *Leader) prune(ctx context.Context) error {
 	tick := time.NewTicker(pruneEvery)
 	defer tick.Stop()
 	var nodes nodeRows
+	var searchWorkers time.Time
 	for {
 		select {
 		case <-ctx.Done():
@@ -33,7 +34,9 @@ func (l *Leader) prune(ctx context.Context) error {
 		l.pruneJobs(ctx, l.overdue(), false)
 		l.forgetDeleted(ctx, model.MaxDeletedJobs)
 		l.forgetNodes(ctx, &nodes)
-		l.forgetLeftWorkers(ctx, keepWorkers)
+		if now := time.Now(); now.After(searchWorkers) && l.forgetLeftWorkers(ctx, keepWorkers) {
+			searchWorkers = now.Add(searchEvery)
+		}
 	}
 }
 
@@ -152,13 +155,15 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 }
 
 // forgetLeftWorkers makes room for enrollments while the cluster knows more than keep workers. It forgets no more than
-// the excess, oldest first, because a row is all that keeps a removed worker from enrolling again. Workers that the
-// autoscaler has stopped come last, because they may return.
-func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) {
+// the excess, oldest first, because only its row prevents a removed worker from enrolling again with the same key.
+// Workers that the autoscaler has stopped come last, because they may return.
+//
+// It reports whether it has searched all runs in vain. That is too expensive to repeat every minute.
+func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) (inVain bool) {
 	v := l.Store.Read()
 	excess := v.CountWorkers() - keep
 	if excess <= 0 {
-		return
+		return false
 	}
 	var left []*model.Node
 	for n := range v.Nodes() {
@@ -167,7 +172,7 @@ func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) {
 		}
 	}
 	if len(left) == 0 {
-		return
+		return false
 	}
 	slices.SortStableFunc(left, func(a, b *model.Node) int { return cmp.Compare(a.StatusSetAt, b.StatusSetAt) })
 	named := nodesOfRuns(v)
@@ -186,6 +191,7 @@ func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) {
 		l.Logger.Warn("the number of workers is near its limit; forgetting workers that have left", "workers", len(some), "limit", model.MaxWorkers)
 		l.commit(ctx, model.OpForgetNodes, fsm.ForgetNodes{IDs: some}, "workers were not forgotten; trying again in a minute")
 	}
+	return len(ids) == 0
 }
 
 // longGone lists the nodes whose time in the list is over. A voter stays for as long as

@@ -81,5 +81,8 @@ func TestLeftWorkersAreForgottenNearTheLimit(t *testing.T) {
 				t.Errorf("%+v: got %q", step, got)
 			}
 		}
+		if !l.forgetLeftWorkers(t.Context(), 0) {
+			t.Error("a search that frees nothing would be repeated every minute")
+		}
 	})
 }
