@@ -238,9 +238,8 @@ func (w *Worker) shutdown(ctx context.Context) error {
 
 // leave has the leader remove this worker, and deletes its identity, which the cluster will refuse from then on.
 func (w *Worker) leave(ctx context.Context) error {
-	if err := w.uplink.Leave(ctx); errors.Is(err, uplink.ErrNoSession) {
-		return fmt.Errorf(`%w, so the worker stays enrolled: run "rota node remove %s" to remove it`, err, w.self.Name)
+	if err := w.uplink.Leave(ctx); err != nil {
+		return fmt.Errorf(`%w, so the worker may still be enrolled: run "rota node remove %s" to remove it`, err, w.self.Name)
 	}
-	// The relay ends the session when it sees the removal, possibly before it has responded.
 	return w.identity.Forget()
 }

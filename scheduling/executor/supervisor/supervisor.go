@@ -200,7 +200,7 @@ func (s *supervisor) awaitReload() (again bool) {
 	if !s.busy() {
 		return false
 	}
-	s.Logger.Error("the agent refuses to run; jobs go on until contact lapses; SIGHUP tries again")
+	s.Logger.Error("the agent refuses to run; waiting for the running jobs to end; send SIGHUP to try again")
 	s.state(Ready, "the agent refuses to run; see the log, mend the cause and reload")
 	tick := time.NewTicker(reloadPoll)
 	defer tick.Stop()

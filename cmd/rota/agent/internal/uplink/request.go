@@ -12,7 +12,10 @@ import (
 // maxCalls is how many requests may wait for their responses. The server handles no more at a time.
 const maxCalls = 4
 
-var errTooManyCalls = errors.New("too many requests wait for the server")
+var (
+	errTooManyCalls = errors.New("too many requests wait for the server")
+	errSessionEnded = errors.New("the session has ended")
+)
 
 // ErrRequestRefused means that repeating a request would fail again.
 var ErrRequestRefused = errors.New("the server has refused the request")
@@ -33,7 +36,7 @@ func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) e
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-s.conn.Closed():
-		return fmt.Errorf("the session with server %s has ended", s.server.ServerName)
+		return fmt.Errorf("server %s: %w", s.server.ServerName, errSessionEnded)
 	case response := <-result:
 		switch {
 		case response.Refused:
@@ -69,10 +72,15 @@ func (u *Uplink) takeResponse(s *session, response wire.Response) {
 	}
 }
 
-// Leave asks the leader to remove the worker. The sessions then end, and the uplink opens no others.
+// Leave asks the leader to remove the worker. The uplink adopts no new sessions afterwards.
 func (u *Uplink) Leave(ctx context.Context) error {
 	u.mu.Lock()
 	u.closed = true
 	u.mu.Unlock()
-	return u.Call(ctx, wire.OpLeave, nil)
+	err := u.Call(ctx, wire.OpLeave, nil)
+	// A relay that sees the removal refuses the worker's requests and ends its session, possibly before it has responded.
+	if errors.Is(err, errSessionEnded) || errors.Is(err, ErrRequestRefused) {
+		return nil
+	}
+	return err
 }
