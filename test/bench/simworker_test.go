@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -60,7 +61,10 @@ func newFleet(t *testing.T, c *cluster.Cluster) *fleet {
 		dir = t.TempDir()
 	}
 	f := &fleet{t: t, cluster: c, dir: dir}
+	// Nor would they share one garbage collector, which delays them all at once.
+	gcPercent := debug.SetGCPercent(800)
 	t.Cleanup(func() {
+		debug.SetGCPercent(gcPercent)
 		f.each(f.workers, (*simWorker).crash)
 		os.RemoveAll(dir)
 	})
@@ -94,9 +98,14 @@ func (w *simWorker) start() (err error) {
 	cfg := agent.Config{Name: w.name, DataDir: filepath.Join(w.fleet.dir, w.name), TokenFile: w.token, Join: w.fleet.cluster.HTTPAddrs()}
 	w.agent, err = agent.StartWorker(context.Background(), cfg, agent.Seams{
 		Build: api.Version{Version: "simulated"}, Logger: slog.New(slog.DiscardHandler), Dial: w.dial, ItemsDir: cfg.DataDir,
-		KeepProcesses: true, NoDiskWatch: true, Processes: w.processes.open,
+		KeepProcesses: true, NoDiskWatch: true, Processes: w.processes.open, Load: simLoad,
 	})
 	return err
+}
+
+// simLoad is the load of a simulated worker. Thousands of them would otherwise measure the same machine.
+func simLoad(int64) model.NodeLoad {
+	return model.NodeLoad{Cores: 8, Average: 0.25, MemoryTotal: 32 << 30, MemoryAvailable: 24 << 30}
 }
 
 // crash ends the agent without giving it time to notify anyone.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
@@ -88,6 +89,8 @@ type Seams struct {
 	Hardware string
 	// NoDiskWatch keeps a simulated worker from measuring the disk.
 	NoDiskWatch bool
+	// Load replaces measuring the load of the machine.
+	Load func(mono int64) model.NodeLoad
 	// AuditOutput gets the rows of the audit if Config.AuditLog is set.
 	AuditOutput io.Writer
 }
@@ -106,6 +109,9 @@ func (s *Seams) complete() {
 	if s.Timing == nil {
 		timing := scheduling.DefaultTiming()
 		s.Timing = &timing
+	}
+	if s.Load == nil {
+		s.Load = new(load.Meter).Read
 	}
 	s.Pace = max(s.Pace, 1)
 	s.Format = cmp.Or(s.Format, model.Format)

@@ -10,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
@@ -64,7 +63,7 @@ type heartbeats struct {
 	disk     *disk.Watcher
 	kept     *clockfile.Keeper
 	nodes    *nodeService // answers if this node leads
-	meter    load.Meter
+	measure  func(mono int64) model.NodeLoad
 
 	noJobs registrar.NoJobsWarning
 }
@@ -125,7 +124,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
 	defer cancel()
-	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.meter.Read(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
+	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.measure(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()

@@ -83,6 +83,7 @@ func (a *Agent) open(ctx context.Context) error {
 		return errors.Join(err, http.Close())
 	}
 	a.heartbeats = &heartbeats{
+		measure: a.seams.Load,
 		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
 		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -24,8 +23,7 @@ type workerHeartbeats struct {
 	*Worker
 	keeper leaseKeeper
 	kept   *clockfile.Keeper
-	meter  load.Meter
-	// responses counts those that were taken. It belongs to run.
+	// responses counts the processed responses. Only run uses it.
 	responses int
 	// contact is the latest base of contact.
 	contact atomic.Int64
@@ -70,7 +68,7 @@ func (h *workerHeartbeats) sendWith(ctx context.Context, withLoad bool) {
 }
 
 func (h *workerHeartbeats) measure() *model.NodeLoad {
-	measured := h.meter.Read(h.clock.Mono())
+	measured := h.seams.Load(h.clock.Mono())
 	measured.Weight, measured.Probe = h.executor.Load(), h.executor.Probe()
 	h.disk.Report(&measured)
 	return &measured
