@@ -46,11 +46,20 @@ func (l *Leases) workerAnsweredAfter(node string, mono int64) bool {
 	return n != nil && n.worker && n.answered > mono
 }
 
-// hasStopped reports whether a node is a worker whose agent has announced its stop, and which has been silent for a lease
+// ObserveExit records that a worker's agent is stopping, and that no other agent is going to take over its jobs.
+func (l *Leases) ObserveExit(node string, incarnation uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if n := l.nodes[node]; n != nil {
+		n.exited = max(n.exited, incarnation)
+	}
+}
+
+// hasStopped reports whether a node is a worker whose agent has announced its exit, and which has been silent for a lease
 // since. The other servers notice when a server's agent exits, but nobody can connect to a worker.
 func (l *Leases) hasStopped(node string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
-	return n != nil && n.worker && n.retired != 0 && n.retired >= n.saidLife && l.mono()-n.said >= int64(l.timing.Lease)
+	return n != nil && n.worker && n.exited != 0 && n.exited >= n.saidLife && l.mono()-n.said >= int64(l.timing.Lease)
 }

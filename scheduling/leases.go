@@ -43,6 +43,8 @@ type lease struct {
 	revoked uint64
 	// retired is the newest incarnation that gave its right to start work up.
 	retired uint64
+	// exited is the newest incarnation of a worker that has stopped without a successor.
+	exited uint64
 	// said is when its latest heartbeat came, of the incarnation saidLife, whatever was answered.
 	said     int64
 	saidLife uint64

@@ -212,3 +212,18 @@ func TestAPlanDoesNotAllocateForEachNode(t *testing.T) {
 		t.Errorf("%.0f allocations for %d nodes", allocs, nodes)
 	}
 }
+
+func TestOnlyAWorkerThatExitsIsDownAtOnce(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.open("exited", "reloaded")
+		for _, id := range []string{"exited", "reloaded"} {
+			w.leases.ObserveWorker(id)
+			w.leases.Retire(id, 1)
+		}
+		w.leases.ObserveExit("exited", 1)
+		w.after(2 * w.timing.Lease)
+		if l := w.leader(); l.Health("exited") != model.HealthDown || l.Health("reloaded") == model.HealthDown {
+			t.Errorf("exited is %s and reloaded is %s, want only the first down", l.Health("exited"), l.Health("reloaded"))
+		}
+	})
+}

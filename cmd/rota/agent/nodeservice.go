@@ -140,6 +140,9 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 func (s *nodeService) grant(node string, incarnation, registered uint64, hb *wire.Heartbeat) model.Grant {
 	s.leases.ObserveClock(node, hb.Offset)
 	s.leases.ObserveApplied(node, hb.Applied)
+	if hb.Exiting {
+		s.leases.ObserveExit(node, incarnation)
+	}
 	if hb.Stopping {
 		s.leases.Retire(node, incarnation)
 		return model.Grant{}

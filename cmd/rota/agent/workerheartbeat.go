@@ -61,6 +61,7 @@ func (h *workerHeartbeats) sendWith(ctx context.Context, withLoad bool) {
 		return
 	}
 	hb := wire.Heartbeat{Applied: h.state.Read().Index(), Offset: h.clock.Uncorrected().WallOffset(), Stopping: h.lease.Dropped()}
+	hb.Exiting = hb.Stopping && !h.keep.Load()
 	if withLoad {
 		hb.Load = h.measure()
 	}

@@ -88,6 +88,8 @@ type Heartbeat struct {
 	Offset time.Duration `codec:"o" json:"o"`
 	// Stopping is true once the worker has given up its lease (rule 7).
 	Stopping bool `codec:"s,omitempty" json:"s,omitempty"`
+	// Exiting is true if the worker is stopping, and no other agent is going to take over its jobs.
+	Exiting bool `codec:"e,omitempty" json:"e,omitempty"`
 	// Load is nil in most heartbeats.
 	Load *model.NodeLoad `codec:"l,omitempty" json:"l,omitempty"`
 }
