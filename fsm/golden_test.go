@@ -242,7 +242,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo"},
 	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
-	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin"},
+	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[model.Alert]():        {"For"},

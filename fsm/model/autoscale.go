@@ -41,6 +41,8 @@ type Autoscale struct {
 	MaxPerHour int `codec:"ph,omitempty" json:"max_per_hour,omitempty"`
 	// JoinWithin is how long a machine that was asked for may take to join.
 	JoinWithin Duration `codec:"jw,omitempty" json:"join_within,omitempty"`
+	// WorkerTokens are the names of the join tokens whose workers the autoscaler manages. It ignores all other workers.
+	WorkerTokens []string `codec:"wt,omitempty" json:"worker_tokens,omitempty"`
 }
 
 // ScaleHours has the bounds of the cluster for a part of the day.
@@ -87,6 +89,14 @@ func (a *Autoscale) On() bool { return a.Provider != "" }
 // Buys reports whether the provider makes machines, which then have to join.
 func (a *Autoscale) Buys() bool { return a.On() && a.Provider != ProviderStandby }
 
+// Ignores reports whether a node, which may be nil, is a worker that the autoscaler neither counts nor removes.
+func (a *Autoscale) Ignores(n *Node) bool {
+	return n != nil && n.Enrollment != nil && !slices.Contains(a.WorkerTokens, n.Enrollment.Token)
+}
+
+// maxWorkerTokens limits Autoscale.WorkerTokens.
+const maxWorkerTokens = 100
+
 const defaultJoinWithin = Duration(900e9)
 
 // AdmitAutoscale refuses settings that the cluster may not write yet. A default that a client has read and sends back
@@ -95,6 +105,9 @@ func (s *Settings) AdmitAutoscale(a *Autoscale) error {
 	large := func(h ScaleHours) bool { return h.Max > MaxNodes }
 	if a.On() && (max(a.Max, a.MaxPerHour) > MaxNodes || slices.ContainsFunc(a.Hours, large)) && !s.Supports(FeatureLargeAutoscale) {
 		return fmt.Errorf("%w: more than %d nodes need log format %d, the cluster writes %d", ErrFormat, MaxNodes, FeatureLargeAutoscale.Format(), s.Format)
+	}
+	if len(a.WorkerTokens) > 0 && !s.Supports(FeatureWorkers) {
+		return fmt.Errorf("%w: worker_tokens needs log format %d, the cluster writes %d", ErrFormat, FeatureWorkers.Format(), s.Format)
 	}
 	if s.Supports(FeatureScalingLimits) {
 		return nil
@@ -129,6 +142,14 @@ func setDefault[T float64 | Duration](field *T, value T) {
 }
 
 func (a *Autoscale) validate() error {
+	isNoName := func(name string) bool {
+		_, err := ParseToken(name)
+		return err == nil || CheckLoggedName(name) != nil
+	}
+	// The message does not repeat the value, which may be the token itself.
+	if len(a.WorkerTokens) > maxWorkerTokens || slices.ContainsFunc(a.WorkerTokens, isNoName) {
+		return fmt.Errorf(`%w: autoscale: worker_tokens: want the names of at most %d join tokens, as "rota token list" shows them`, ErrInvalid, maxWorkerTokens)
+	}
 	if !a.On() {
 		return nil
 	}

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -39,6 +40,7 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 		return new(json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,` + more + `}}`))
 	}
 	wantError(t, w.call("PUT", "/v1/settings", put(`"max_per_hour":2`)), 409, api.CodeUpgrading, "log format 7")
+	wantError(t, w.call("PUT", "/v1/settings", put(`"worker_tokens":["cloud"]`)), 409, api.CodeUpgrading, "log format 8")
 	if s := answer[model.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
 		t.Errorf("older nodes would leave out %s", s.Autoscale.JoinWithin)
 	}
@@ -72,4 +74,13 @@ func TestLargeBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 	wantError(t, w.call("PUT", "/v1/settings", body), 409, api.CodeUpgrading, "more than 1000 nodes")
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	answer[model.Settings](t, w.call("PUT", "/v1/settings", body), 200)
+}
+
+func TestAJoinTokenIsNotAcceptedAsItsName(t *testing.T) {
+	w := newWorld(t)
+	token := model.TokenText{Pin: strings.Repeat("a", 26), ID: strings.Repeat("b", 16), Secret: strings.Repeat("c", 52)}
+	rec := w.call("PUT", "/v1/settings", new(json.RawMessage(`{"autoscale":{"worker_tokens":["`+token.String()+`"]}}`)))
+	if wantError(t, rec, 422, api.CodeInvalid, "rota token list"); strings.Contains(rec.Body.String(), token.Secret) {
+		t.Error("the error repeats the secret")
+	}
 }

@@ -93,6 +93,9 @@ the last of a region. At most one voter goes at a time, and only while the rest 
 all. Each is drained for --drain-for, checked again, handed to the provider, and left once it is
 silent. To keep a node, set it ready: none is then given up for --down-cooldown.
 
+The autoscaler manages the servers that run jobs, and the workers that have enrolled with one of the
+join tokens that --worker-tokens names. Other workers do not count, and are never removed.
+
 The provider adds and removes machines:
 
 standby uses nodes whose status is standby, and parks nodes there.
@@ -145,6 +148,7 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 	} {
 		f.Var((*input.DurationFlag)(field.to), name, field.usage)
 	}
+	f.StringSliceVar(&given.WorkerTokens, "worker-tokens", nil, `names of the join tokens whose workers are managed, or "" for none`)
 	f.StringVar(&given.URL, "url", "", "where the webhook provider posts to")
 	f.BoolVar(&dryRun, "dry-run", false, "show what these settings would do at the present load, and change nothing")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error { return hours.parse(cmd) }
@@ -180,7 +184,29 @@ func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*mo
 			fmt.Fprintf(notes, "Warning: %q is not found on this machine, or is a relative path. Each node that may lead has to find it.\n", now.Command[0])
 		}
 	}
+	if now.On() {
+		noteWorkerTokens(cmd, client, now.WorkerTokens)
+	}
 	return nil
+}
+
+// noteWorkerTokens warns if the autoscaler would ignore workers by mistake. It prints nothing if it cannot list the tokens.
+func noteWorkerTokens(cmd *cobra.Command, client *api.Client, names []string) {
+	list, err := collect(0, func(page api.Page) (api.List[model.Token], error) {
+		return client.Tokens(cmd.Context(), page, api.Read{})
+	})
+	if err != nil {
+		return
+	}
+	tokens := slices.DeleteFunc(list.Items, func(t model.Token) bool { return t.Role != model.RoleWorker })
+	if len(names) == 0 && len(tokens) > 0 {
+		fmt.Fprintln(cmd.ErrOrStderr(), "The autoscaler ignores all workers. To let it manage workers, name their join tokens with --worker-tokens.")
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(tokens, func(t model.Token) bool { return t.Name == name }) {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: there is no join token %q. \"rota token list\" shows the names.\n", name)
+		}
+	}
 }
 
 // shareFlag is a number that may be written in percent.
@@ -224,6 +250,7 @@ func mergeScaling(cmd *cobra.Command, s, given *model.Autoscale, command []strin
 	take("timeout", func() { s.Timeout = given.Timeout })
 	take("max-per-hour", func() { s.MaxPerHour = given.MaxPerHour })
 	take("join-within", func() { s.JoinWithin = given.JoinWithin })
+	take("worker-tokens", func() { s.WorkerTokens = given.WorkerTokens })
 	take("url", func() { s.URL = given.URL })
 	if len(command) > 0 {
 		s.Command = command
@@ -313,6 +340,9 @@ func describeScaling(s *model.Autoscale) string {
 		s.Min, s.Max, by, s.UpAt, s.DownAt, render.Span(time.Duration(s.Window)), s.Step))
 	if s.MaxPerHour > 0 {
 		text += fmt.Sprintf("\nAt most %d are added in an hour.", s.MaxPerHour)
+	}
+	if len(s.WorkerTokens) > 0 {
+		text += "\nIt manages the workers of these join tokens: " + render.Clean(strings.Join(s.WorkerTokens, ", ")) + "."
 	}
 	for _, h := range s.Hours {
 		text += "\nOther bounds: " + render.Clean(fmt.Sprintf("%s (%s)", h, cmp.Or(h.Timezone, "UTC")))

@@ -125,6 +125,7 @@ func TestGolden(t *testing.T) {
 		{name: "nodes rtt", args: "nodes --rtt"},
 		{name: "autoscale", args: "autoscale"},
 		{name: "autoscale set", args: "autoscale set --provider exec --min 2 --max 9 -- /usr/local/bin/machines --zone a"},
+		{name: "autoscale set with an unknown token", args: "autoscale set --provider standby --min 2 --max 9 --worker-tokens cloud"},
 		{name: "autoscale set dry run", args: "autoscale set --min 2 --dry-run"},
 		{name: "autoscale off", args: "autoscale off"},
 		{name: "settings", args: "settings"},

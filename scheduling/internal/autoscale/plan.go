@@ -120,12 +120,12 @@ func (l *Scaler) planAdditions(p *ScalePlan, v *fsm.View, s *model.Autoscale, n 
 		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
 	}
 	if s.Buys() {
-		if p.Steps = make([]model.ScaleStep, affordable(p, v, s, l.fleet(v, s), n)); len(p.Steps) > 0 {
+		if p.Steps = make([]model.ScaleStep, affordable(p, v, s, n)); len(p.Steps) > 0 {
 			p.explain("the provider %s is asked for %d, and each has %s to join", s.Provider, len(p.Steps), s.JoinWithin)
 		}
 		return
 	}
-	nodes := l.onStandby(v)
+	nodes := l.onStandby(v, s)
 	if len(nodes) < n {
 		p.hinder("%d nodes are on standby and in order", len(nodes))
 	}
@@ -155,14 +155,14 @@ func askedInHour(v *fsm.View, now model.Time) (n int) {
 }
 
 // affordable returns how many of n machines may be bought beside those that exist.
-func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, f fleet, n int) int {
+func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	if missing := v.MissingMachines(); len(missing) > 0 {
 		p.hinder("nothing is bought while machines that were asked for have not joined (%d): see rota autoscale resume", len(missing))
 		return 0
 	}
 	machines := 0
 	for node := range v.Nodes() {
-		if node.Status != model.NodeLeft && !node.NoJobs && !f.excludes(node) {
+		if node.Status != model.NodeLeft && !node.NoJobs && !s.Ignores(node) {
 			machines++
 		}
 	}
@@ -183,7 +183,7 @@ func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n i
 	}
 	needs, nodes, held := l.needs(v, s, map[string]bool{}), slices.Collect(l.eachInUse(v)), map[string]int{}
 	needs.inUse = slices.Values(slices.Clone(nodes)) // the sorted order would begin every search with the nodes that are gone
-	nodes = slices.DeleteFunc(nodes, l.fleet(v, s).excludes)
+	nodes = slices.DeleteFunc(nodes, s.Ignores)
 	for h := range v.Held() {
 		held[h.Current.Node] += h.Weight
 	}

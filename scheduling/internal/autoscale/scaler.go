@@ -106,19 +106,19 @@ func lastScaling(v *fsm.View) (last *model.ScaleEvent) {
 	return last
 }
 
-// Sample measures the fleet: its capacity, the work that runs on it, and the work that waits only for room.
+// Sample measures the managed nodes: their capacity, the work that runs on them, and the work that waits only for room.
 func (l *Scaler) Sample(v *fsm.View, settings *model.Autoscale, now model.Time) LoadSample {
-	s, f := LoadSample{At: now}, l.fleet(v, settings)
-	for _, n := range l.inUse(v, f) {
+	s := LoadSample{At: now}
+	for _, n := range l.inUse(v, settings) {
 		s.Nodes++
 		s.Capacity += n.Capacity
 	}
 	for h := range v.Held() {
-		if h.State == model.ShardRunning && !f.excludes(v.Node(h.Current.Node)) {
+		if h.State == model.ShardRunning && !settings.Ignores(v.Node(h.Current.Node)) {
 			s.Running += h.Weight
 		}
 	}
-	demand := placement.NewDemand(v, l.Rules, l.newMachines(v, settings, f), now)
+	demand := placement.NewDemand(v, l.Rules, l.newMachines(v, settings), now)
 	for p := range v.Pending() {
 		if demand.Helps(p) {
 			s.Waiting += p.Weight
@@ -132,16 +132,16 @@ func (l *Scaler) Sample(v *fsm.View, settings *model.Autoscale, now model.Time) 
 
 // newMachines lists what one more node is taken to be like. It is one on standby; or like those that the provider has
 // made before, else like those in use, under another name.
-func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale, f fleet) (like []*model.Node) {
+func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale) (like []*model.Node) {
 	if !s.Buys() {
-		if like = l.onStandby(v); len(like) == 0 {
-			return l.inUse(v, f) // or one would be parked, and be taken again for what waits
+		if like = l.onStandby(v, s); len(like) == 0 {
+			return l.inUse(v, s) // or one would be parked, and be taken again for what waits
 		}
 		return like
 	}
-	nodes := boughtNodes(v)
+	nodes := slices.DeleteFunc(boughtNodes(v), s.Ignores)
 	if len(nodes) == 0 {
-		nodes = l.inUse(v, f)
+		nodes = l.inUse(v, s)
 	}
 	for _, n := range nodes {
 		other := *n
@@ -151,12 +151,12 @@ func (l *Scaler) newMachines(v *fsm.View, s *model.Autoscale, f fleet) (like []*
 	return like
 }
 
-// inUse lists the nodes of the fleet that are in use.
-func (l *Scaler) inUse(v *fsm.View, f fleet) []*model.Node {
-	return slices.DeleteFunc(slices.Collect(l.eachInUse(v)), f.excludes)
+// inUse lists the managed nodes that are in use.
+func (l *Scaler) inUse(v *fsm.View, s *model.Autoscale) []*model.Node {
+	return slices.DeleteFunc(slices.Collect(l.eachInUse(v)), s.Ignores)
 }
 
-// eachInUse yields the nodes that run jobs and are ready and reachable, including those outside the fleet.
+// eachInUse yields the nodes that run jobs and are ready and reachable, including ignored workers.
 func (l *Scaler) eachInUse(v *fsm.View) iter.Seq[*model.Node] {
 	return func(yield func(*model.Node) bool) {
 		for n := range v.Nodes() {
@@ -168,9 +168,9 @@ func (l *Scaler) eachInUse(v *fsm.View) iter.Seq[*model.Node] {
 }
 
 // onStandby lists the nodes that could be put into use.
-func (l *Scaler) onStandby(v *fsm.View) (nodes []*model.Node) {
+func (l *Scaler) onStandby(v *fsm.View, s *model.Autoscale) (nodes []*model.Node) {
 	for n := range v.Nodes() {
-		if n.Status == model.NodeStandby && !n.NoJobs && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
+		if n.Status == model.NodeStandby && !n.NoJobs && !s.Ignores(n) && l.Health(n.ID) == model.HealthOK && n.Fault == nil {
 			nodes = append(nodes, n)
 		}
 	}

@@ -115,7 +115,7 @@ func boughtNodes(v *fsm.View) (nodes []*model.Node) {
 }
 
 // noteJoined records, for the nodes that have joined since a request, that they are the machines of its steps. It
-// reports whether there was such a node. A node does not know its request, so any new node counts.
+// reports whether there was such a node. A node does not know its request, so any new node counts, unless it is ignored.
 func (l *Scaler) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 	for e := range v.ScaleEvents() {
 		var open []int
@@ -129,7 +129,7 @@ func (l *Scaler) noteJoined(ctx context.Context, v *fsm.View) (found bool) {
 			if len(open) == 0 {
 				break
 			}
-			if n.JoinedAt < e.At || n.NoJobs || counted[n.ID] {
+			if n.JoinedAt < e.At || n.NoJobs || counted[n.ID] || v.Settings().Autoscale.Ignores(n) {
 				continue
 			}
 			to := e.Steps[open[0]]

@@ -21,6 +21,9 @@ func (h *Health) checkScaling() api.Finding {
 	case len(missing) > 0:
 		text = fmt.Sprintf("scaling out is suspended: %d of the requested machines did not join (first request: %s)", len(missing), missing[0])
 		w.advice = "terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume"
+		if h.View.CountWorkers() > 0 {
+			w.advice += "; a worker counts only if rota autoscale set --worker-tokens names its join token"
+		}
 	default:
 		text = h.failedScaling()
 	}
