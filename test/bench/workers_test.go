@@ -32,8 +32,7 @@ func TestSimulatedWorkers(t *testing.T) {
 		t.Logf("%d workers have enrolled, the latest within %s", n, time.Since(began).Round(time.Millisecond))
 		f.measureIdle()
 	}
-	f.measurePerNode("short", 0)
-	run := f.measurePerNode("long", time.Hour)
+	run := f.measurePerNode()
 	f.measureLoss("leader", c.Leader())
 	f.measureLoss("relay", c.Followers()[0])
 	if starts := len(f.startsOf("long")); starts != count {
@@ -77,8 +76,20 @@ func simTask(runsFor time.Duration) fsm.Task {
 	return fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/simulated", Args: []string{strconv.FormatInt(runsFor.Milliseconds(), 10)}}
 }
 
-// measurePerNode runs a task on every worker, and returns the ID of the run.
-func (f *fleet) measurePerNode(name string, runsFor time.Duration) string {
+// measurePerNode runs a task on every worker several times. The last run continues, and its ID is returned.
+func (f *fleet) measurePerNode() string {
+	var times []time.Duration
+	for i := range size(9, 1) {
+		_, took := f.runPerNode(fmt.Sprintf("short-%d", i), 0)
+		times = append(times, took)
+	}
+	run, took := f.runPerNode("long", time.Hour)
+	result(f.t, row{what: f.label("last start of a per_node task"), bar: "5 s", measured: cluster.Percentiles(append(times, took))})
+	return run
+}
+
+// runPerNode runs a task on every worker. It returns the ID of the run, and the time until the last start.
+func (f *fleet) runPerNode(name string, runsFor time.Duration) (string, time.Duration) {
 	t, client := f.t, f.cluster.Leader().Client()
 	task := simTask(runsFor)
 	task.Shards = &model.Shards{PerNode: true, AbsentNodes: model.AbsentWait}
@@ -96,11 +107,10 @@ func (f *fleet) measurePerNode(name string, runsFor time.Duration) string {
 		}
 		return nil
 	})
-	result(t, row{what: f.label("last start of a " + name + " per_node task"), bar: "5 s", measured: starts[len(starts)-1].at.Sub(began).Round(time.Millisecond).String()})
 	if runsFor == 0 {
 		gently(t, "the run has ended", func() error { return idle(t.Context(), client, name) })
 	}
-	return run.ID
+	return run.ID, starts[len(starts)-1].at.Sub(began)
 }
 
 // checkNoLoss fails if a worker has killed a job, or was without contact for so long that its supervisor would have.
@@ -165,7 +175,7 @@ func (f *fleet) measureCut() {
 		cut = append(cut, w[0])
 	}
 	cutAt := time.Now()
-	cluster.Until(t, cutAt.Add(span))
+	used := shareOfCore(t, f.cluster.Nodes, span)
 	healed := time.Now()
 	for _, w := range cut {
 		w.cut.Store(false)
@@ -184,6 +194,7 @@ func (f *fleet) measureCut() {
 		t.Errorf("%d fires have started in the other site, want at least %d", len(during), want)
 	}
 	result(t, row{what: f.label("a quarter cut off, lateness of the others' fires"), bar: "as before", measured: cluster.Percentiles(during), floor: cluster.Percentiles(before)})
+	result(t, row{what: f.label("three servers during the cut"), measured: fmt.Sprintf("%.0f%% of one core", used.agents+used.supervisors)})
 	result(t, row{what: f.label("that quarter is back after"), bar: "60 s", measured: back.Round(time.Millisecond).String()})
 }
 
