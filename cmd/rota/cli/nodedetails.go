@@ -66,13 +66,25 @@ func nodeFacts(n *api.Node, now time.Time) []nodeFact {
 		{"Status", status},
 		{"Last contact", lastContact(n, now)},
 		{"Place", strings.Trim(n.Region+"/"+n.Zone, "/")},
-		{"Reserved", fmt.Sprintf("weight %d of %d; %d running, %d armed", n.Load, n.Capacity, n.Running, n.Armed)},
+		{"Reserved", reserved(n)},
 		{"CPU", cpuOf(n.Measured)},
 		{"Memory", memoryOf(n.Measured)},
 		{"Disk", diskCell(n.Measured).Text},
 		{"Limits", n.Limits},
 		{"Version", n.Version},
 	}...)
+}
+
+// reserved describes the work that a node holds. A server may still hold work from before it was set to run no jobs.
+func reserved(n *api.Node) string {
+	held := fmt.Sprintf("%d running, %d armed", n.Running, n.Armed)
+	switch {
+	case !n.NoJobs:
+		return fmt.Sprintf("weight %d of %d; %s", n.Load, n.Capacity, held)
+	case n.Running+n.Armed > 0:
+		return "the server accepts no jobs (--no-jobs); " + held
+	}
+	return "the server accepts no jobs (--no-jobs)"
 }
 
 func faultFacts(n *api.Node, now time.Time) []nodeFact {

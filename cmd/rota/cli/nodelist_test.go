@@ -42,8 +42,10 @@ func TestNodesWithManyWorkers(t *testing.T) {
 func TestNodesShowsAServerWithoutJobs(t *testing.T) {
 	nodes := someNodes()[:1]
 	nodes[0].NoJobs = true
-	serve(t, map[string]http.HandlerFunc{"GET /v1/nodes": pages(nodes)})
-	if got := execute(t.Context(), "", "nodes"); !strings.Contains(got.stdout, "no jobs") || strings.Contains(got.stdout, "/100") {
-		t.Errorf("want the load %q: %v", "no jobs", got)
+	serve(t, map[string]http.HandlerFunc{"GET /v1/nodes": pages(nodes), "GET /v1/nodes/n1/details": answer(200, api.NodeDetails{Node: nodes[0]})})
+	for _, args := range [][]string{{"nodes"}, {"nodes", "n1"}} {
+		if got := execute(t.Context(), "", args...); !strings.Contains(got.stdout, "no jobs") || strings.Contains(got.stdout, "/100") || strings.Contains(got.stdout, "of 100") {
+			t.Errorf("rota %v: want the load %q: %v", args, "no jobs", got)
+		}
 	}
 }
