@@ -2,6 +2,7 @@ package agent
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"sync/atomic"
 	"time"
@@ -44,7 +45,7 @@ func fromLeader[T any](ctx context.Context, c *cluster, path string, cache *tabl
 	if !ok || leader.ID == c.self.ID {
 		return nil
 	}
-	return cache.get(ctx, leader.ID, func(ctx context.Context) (found map[string]T) {
+	return cache.get(ctx, tableSource{leader.ID, c.store.Clock().Correction}, func(ctx context.Context) (found map[string]T) {
 		ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 		defer cancel()
 		if c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {
@@ -68,29 +69,36 @@ type tableCache[T any] struct {
 	fetches singleflight.Group
 }
 
+// tableSource identifies the tables that can replace each other. Their times and offsets are relative to cluster time,
+// so a table is outdated once that time has been set.
+type tableSource struct {
+	leader     string
+	correction model.Duration
+}
+
 type fetchedTable[T any] struct {
 	rows   map[string]T
-	leader string
+	source tableSource
 	at     time.Time
 }
 
-// get returns a recent table of the given leader. fetch returns nil if it fails, and must limit its own duration.
-func (c *tableCache[T]) get(ctx context.Context, leader string, fetch func(context.Context) map[string]T) map[string]T {
+// get returns a recent table from the given source. fetch returns nil if it fails, and must limit its own duration.
+func (c *tableCache[T]) get(ctx context.Context, source tableSource, fetch func(context.Context) map[string]T) map[string]T {
 	refresh := func(ctx context.Context) map[string]T {
 		rows := fetch(ctx)
 		if rows != nil {
-			c.last.Store(&fetchedTable[T]{rows, leader, time.Now()})
+			c.last.Store(&fetchedTable[T]{rows, source, time.Now()})
 		}
 		return rows
 	}
 	switch last := c.last.Load(); {
 	case last == nil || len(last.rows) < largeTable:
 		return refresh(ctx)
-	case last.leader == leader && time.Since(last.at) < tableMaxAge:
+	case last.source == source && time.Since(last.at) < tableMaxAge:
 		return last.rows
 	}
 	// Other requests wait for the same fetch, so it continues if this request is cancelled.
-	shared := c.fetches.DoChan(leader, func() (any, error) { return refresh(context.WithoutCancel(ctx)), nil })
+	shared := c.fetches.DoChan(fmt.Sprint(source), func() (any, error) { return refresh(context.WithoutCancel(ctx)), nil })
 	select {
 	case result := <-shared:
 		rows, _ := result.Val.(map[string]T)

@@ -6,15 +6,17 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 func TestOnlyLargeTablesAreReused(t *testing.T) {
-	for size, want := range map[int]int{largeTable - 1: 5, largeTable: 3} {
+	for size, want := range map[int]int{largeTable - 1: 6, largeTable: 4} {
 		synctest.Test(t, func(t *testing.T) {
 			var cache tableCache[int]
 			fetches := 0
-			get := func(leader string) {
-				cache.get(t.Context(), leader, func(context.Context) map[string]int {
+			get := func(leader string, correction model.Duration) {
+				cache.get(t.Context(), tableSource{leader, correction}, func(context.Context) map[string]int {
 					fetches++
 					rows := map[string]int{}
 					for i := range size {
@@ -23,12 +25,13 @@ func TestOnlyLargeTablesAreReused(t *testing.T) {
 					return rows
 				})
 			}
-			get("a")
-			get("a")
+			get("a", 0)
+			get("a", 0)
 			<-time.After(tableMaxAge) // advances the fake clock
-			get("a")
-			get("a")
-			get("b")
+			get("a", 0)
+			get("a", 0)
+			get("b", 0)
+			get("b", 1e9) // cluster time was set
 			if fetches != want {
 				t.Errorf("a table of %d nodes was fetched %d times, want %d", size, fetches, want)
 			}

@@ -52,7 +52,10 @@ func (a *app) listNodes(cmd *cobra.Command, client *api.Client, o *nodesOptions)
 	if !o.filter.IsZero() {
 		empty = "No node matches."
 	}
-	err := listing[api.Node]{table: nodesTable, empty: empty, fetch: func(page api.Page) (api.List[api.Node], error) {
+	table := func(nodes []api.Node, _ time.Time) *render.Table {
+		return nodesTable(nodes, a.clusterTime(cmd.Context(), client))
+	}
+	err := listing[api.Node]{table: table, empty: empty, fetch: func(page api.Page) (api.List[api.Node], error) {
 		list, err := client.FindNodes(cmd.Context(), o.filter, page, api.Read{})
 		all = append(all, list.Items...)
 		for i := range list.Items {
@@ -73,6 +76,15 @@ func (a *app) listNodes(cmd *cobra.Command, client *api.Client, o *nodesOptions)
 	return err
 }
 
+// clusterTime returns the time against which the times of nodes are measured. It can be far from the local clock, for
+// example after "rota clock set". If the server does not report it, the local clock is the best estimate.
+func (a *app) clusterTime(ctx context.Context, client *api.Client) time.Time {
+	if clock, err := client.Clock(ctx); err == nil && clock.Time != 0 {
+		return clock.Time.Time()
+	}
+	return a.now()
+}
+
 // showFleet shows the servers, the totals of the workers, and the first workers that need attention. It returns the
 // nodes that it has listed.
 func (a *app) showFleet(cmd *cobra.Command, client *api.Client) ([]api.Node, error) {
@@ -90,10 +102,11 @@ func (a *app) showFleet(cmd *cobra.Command, client *api.Client) ([]api.Node, err
 		return nil, err
 	}
 	return slices.Concat(servers.Items, troubled.Items), a.show(cmd, summary, func(w io.Writer, screen render.Screen) error {
-		lines := append(nodesTable(servers.Items, a.now()).Lines(screen), "", groupLine("Workers", &summary.Workers))
+		now := a.clusterTime(ctx, client)
+		lines := append(nodesTable(servers.Items, now).Lines(screen), "", groupLine("Workers", &summary.Workers))
 		lines = append(lines, groupLines("REGION", summary.Regions, screen)...)
 		if len(troubled.Items) > 0 {
-			lines = append(append(lines, ""), troubledTable(troubled.Items, a.now()).Lines(screen)...)
+			lines = append(append(lines, ""), troubledTable(troubled.Items, now).Lines(screen)...)
 		}
 		if troubled.NextPageToken != "" {
 			lines = append(lines, "More workers need attention: rota nodes --attention")

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,6 +47,21 @@ func TestNodesShowsAServerWithoutJobs(t *testing.T) {
 	for _, args := range [][]string{{"nodes"}, {"nodes", "n1"}} {
 		if got := execute(t.Context(), "", args...); !strings.Contains(got.stdout, "no jobs") || strings.Contains(got.stdout, "/100") || strings.Contains(got.stdout, "of 100") {
 			t.Errorf("rota %v: want the load %q: %v", args, "no jobs", got)
+		}
+	}
+}
+
+func TestNodesMeasuresContactInClusterTime(t *testing.T) {
+	const clusterTime = model.Time(1e18) // years behind the local clock
+	lost := api.Node{Node: model.Node{Name: "w", Worker: true, Status: model.NodeDown}, NodeContact: api.NodeContact{LastContact: clusterTime - 7e9}}
+	for _, workers := range []int{1, api.MaxListedWorkers + 1} {
+		serve(t, map[string]http.HandlerFunc{
+			"GET /v1/nodes":         pages(slices.Repeat([]api.Node{lost}, workers)),
+			"GET /v1/nodes/summary": answer(200, api.NodeSummary{}),
+			"GET /v1/clock":         answer(200, api.Clock{Time: clusterTime}),
+		})
+		if got := execute(t.Context(), "", "nodes"); strings.Count(got.stdout, " 7s ago") != strings.Count(got.stdout, " ago") || !strings.Contains(got.stdout, " ago") {
+			t.Errorf("with %d workers, want the contact %q: %v", workers, "7s ago", got)
 		}
 	}
 }
