@@ -28,10 +28,15 @@ func (c *Client) Nodes(ctx context.Context, page Page, opt Read) (List[Node], er
 // AllNodes returns the nodes of all pages, in the order of their names. The pages are read one after the other, so
 // they may show different moments.
 func (c *Client) AllNodes(ctx context.Context) ([]Node, error) {
+	return c.FindAllNodes(ctx, NodeFilter{})
+}
+
+// FindAllNodes is like [Client.AllNodes], but returns only the nodes that match a filter.
+func (c *Client) FindAllNodes(ctx context.Context, filter NodeFilter) ([]Node, error) {
 	const perPage = 1000
 	var all []Node
 	for page := (Page{PerPage: perPage}); ; {
-		list, err := c.Nodes(ctx, page, Read{})
+		list, err := c.FindNodes(ctx, filter, page, Read{})
 		if err != nil {
 			return nil, err
 		}

@@ -63,7 +63,8 @@ func (m *machine) isHere(host, gossip string) bool {
 // cluster is what running nodes say of it.
 type cluster struct {
 	// err is why nothing is known.
-	err   error
+	err error
+	// nodes are the servers, and any worker that has this machine's name. No check needs the other workers.
 	nodes []api.Node
 	// health holds the findings of the cluster's health, or nil.
 	health []api.Finding
@@ -119,11 +120,14 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 		client.OnNoLeader(func(since time.Time) { c.noLeader = since })
 		c.version, _ = client.Version(ctx) // without it nothing is known of the supervisor, as with an older agent
 	}
-	nodes, err := client.AllNodes(ctx)
+	nodes, err := client.FindAllNodes(ctx, api.NodeFilter{Role: api.NodeRoleServer})
 	if err != nil {
 		return err
 	}
 	c.nodes = nodes
+	if namesake, err := client.NodeDetails(ctx, m.cfg.Name); err == nil && namesake.Node.Worker {
+		c.nodes = append(c.nodes, namesake.Node)
+	}
 	if settings, err := client.Settings(ctx, api.Read{}); err == nil && !own {
 		c.id = settings.Cluster
 	}

@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"crypto/tls"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -9,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -85,5 +88,32 @@ func TestServerDoesNotDialWorkers(t *testing.T) {
 	}
 	if found := checkName(t.Context(), m); found[0].Result != Fail || !strings.Contains(found[0].Text, "a worker") {
 		t.Errorf("a worker has the server's name: %+v", found)
+	}
+}
+
+func TestServerFetchesOnlyTheWorkerWithItsName(t *testing.T) {
+	server := api.Node{Node: model.Node{ID: "a", Name: "n2"}}
+	namesake := api.Node{Node: model.Node{ID: "b", Name: "n1", Worker: true}}
+	node := serve(t, "127.0.0.1:0", func(w http.ResponseWriter, r *http.Request) {
+		var response any
+		switch {
+		case r.URL.Path == "/v1/nodes/n1/details":
+			response = api.NodeDetails{Node: namesake}
+		case r.URL.Path != "/v1/nodes":
+			w.WriteHeader(http.StatusNotFound)
+		case r.URL.Query().Get("role") == api.NodeRoleServer:
+			response = api.List[api.Node]{Items: []api.Node{server}}
+		default:
+			response = api.List[api.Node]{Items: []api.Node{namesake, server, {Node: model.Node{ID: "c", Name: "w1", Worker: true}}}}
+		}
+		_ = json.NewEncoder(w).Encode(response)
+	})
+	defer node.Close()
+	m := &machine{system: healthy(), cfg: agent.Config{Name: "n1"}}
+	if err := m.ask(t.Context(), node.Listener.Addr().String(), false); err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff([]api.Node{server, namesake}, m.cluster.nodes); diff != "" {
+		t.Errorf("the nodes (-want +got):\n%s", diff)
 	}
 }
