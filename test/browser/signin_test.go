@@ -83,6 +83,8 @@ func TestAccess(t *testing.T) {
 	enterToken(tab, s.token("vera", "--role", "viewer"))
 	awaitLive(tab)
 	tab.WaitText(".account", "vera")
+	// People who control the browser by voice say the visible text, so the accessible name must contain it.
+	expectEval(t, tab, `[document.querySelector(".account")].flatMap((b) => [b.textContent, b.ariaLabel])`, []string{"vera viewer", "Account: vera viewer"})
 	expectEval(t, tab, "location.pathname + document.cookie", "/ui/runs")
 	tab.ClickText("tbody a", "tick")
 	expectDisabled(tab, "Pause", "Only an operator")

@@ -25,10 +25,9 @@ export function Account() {
   if (!me || me.kind === "anonymous") return null;
   return (
     <>
-      <button class="account" aria-label={`${t("Account")}: ${nameOf(me)}`} onClick={open}>
+      <button class="account" aria-label={`${t("Account")}: ${nameOf(me)} ${word(me.role)}`} onClick={open}>
         <Icon name="person" />
-        <span>{nameOf(me)}</span>
-        <small>{word(me.role)}</small>
+        <span>{nameOf(me)}</span> <small>{word(me.role)}</small>
       </button>
       {opened && <opened.AccountDialog me={me} onClose={() => setOpened(undefined)} />}
     </>
