@@ -126,8 +126,9 @@ func (v *View) visibleNode(n *model.Node) *model.Node {
 }
 
 // conditionFor returns a condition as the receivers of a namespace get it: without the error of another namespace's task.
+// A condition about a group of workers quotes no error.
 func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Condition {
-	if cond.Event != model.EventNodeFaulty || !v.supports(model.FeatureTokenLimits) {
+	if cond.Event != model.EventNodeFaulty || model.IsWorkersSubject(cond.Subject) || !v.supports(model.FeatureTokenLimits) {
 		return cond
 	}
 	shown := *cond

@@ -59,4 +59,8 @@ func TestFaultAlertsDoNotQuoteOtherNamespaces(t *testing.T) {
 			t.Errorf("for node %s: %s", cond.Subject, got)
 		}
 	}
+	cond.Subject, cond.Text = model.WorkersSubject+"eu", "9 of 10 workers in region eu cannot start work"
+	if got := l.view().conditionFor("web", cond).Text; got != cond.Text {
+		t.Errorf("for a group of workers: %s", got)
+	}
 }

@@ -1,6 +1,9 @@
 package model
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Events of jobs that only receivers get.
 const (
@@ -120,6 +123,12 @@ type Condition struct {
 // WorkersSubject, followed by a region, is the subject of a condition about many workers of that region. No node can
 // have such a name.
 const WorkersSubject = "workers/"
+
+// AllWorkersSubject is the subject of a condition about the workers of many regions.
+const AllWorkersSubject = WorkersSubject + "*"
+
+// IsWorkersSubject reports whether the subject of a condition is a group of workers.
+func IsWorkersSubject(subject string) bool { return strings.HasPrefix(subject, WorkersSubject) }
 
 // IsCondition reports whether a time without a leader was long enough to be an event.
 func (o *Outage) IsCondition() bool { return o.Until >= o.From.Add(ConditionFor) }

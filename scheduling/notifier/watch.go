@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -100,7 +99,8 @@ func raise(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, co
 	}
 }
 
-// clear adds the conditions that have alerts and are over. Of clock and disk of a lost node nothing is known.
+// clear adds the conditions that have alerts and are over. The alerts of a lost node stay open, because nothing is
+// known about its clock and disk. The lost workers of a group may be others than those that its other alerts are about.
 func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, reporting map[string]bool) {
 	over := map[topic]time.Time{}
 	for _, r := range receivers {
@@ -108,7 +108,8 @@ func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model
 			t := topic{a.Name, a.Subject}
 			_, holds := w.holding[t]
 			_, lost := w.holding[topic{model.EventNodeLost, a.Subject}]
-			if _, seen := over[t]; holds || seen || lost && a.Name != model.EventReceiverFailing {
+			unknown := lost && a.Name != model.EventReceiverFailing && !model.IsWorkersSubject(a.Subject)
+			if _, seen := over[t]; holds || seen || unknown {
 				continue
 			}
 			if lasts(over, w.over, t) && len(cmd.Cleared) < maxNoted {
@@ -128,8 +129,8 @@ func endOf(t topic, reports bool) string {
 		return "autoscaling goes on"
 	case t.subject == "":
 		return "cluster time agrees with the clocks of the nodes again"
-	case strings.HasPrefix(t.subject, model.WorkersSubject):
-		return "the outage of " + t.subject + " is over; any worker that is still unreachable gets its own alert"
+	case model.IsWorkersSubject(t.subject):
+		return "the alert " + t.event + " for the group " + t.subject + " is over; any workers that still have the problem are reported separately"
 	case !reports:
 		return "node " + t.subject + " was taken out of use"
 	case t.event == model.EventClockOff:

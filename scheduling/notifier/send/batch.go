@@ -80,6 +80,10 @@ func pathOf(e *model.Event) string {
 		return "runs/" + url.PathEscape(e.RunID)
 	case e.Job != "":
 		return jobPath(e)
+	case e.Subject == model.AllWorkersSubject || e.Subject == model.WorkersSubject:
+		return "nodes"
+	case isAboutNode(e) && model.IsWorkersSubject(e.Subject):
+		return "nodes?region=" + url.QueryEscape(strings.TrimPrefix(e.Subject, model.WorkersSubject))
 	case isAboutNode(e):
 		return "nodes/" + url.PathEscape(e.Subject)
 	}

@@ -81,7 +81,11 @@ func (b *Batch) single(en *entry) *note {
 		}
 	}
 	fact("Reason", reasonOf(e))
-	fact("Next", advice[e.Name])
+	if model.IsWorkersSubject(e.Subject) && model.IsProblem(e.Name) {
+		fact("Next", "run rota nodes --attention to list the workers, and look for a cause that they share")
+	} else {
+		fact("Next", advice[e.Name])
+	}
 	if a := e.EventAttempt; a != nil {
 		if !strings.Contains(e.Reason, a.Error) {
 			fact("Error", a.Error)
@@ -112,7 +116,7 @@ func nameOf(e *model.Event) string {
 	switch {
 	case e.Job != "":
 		return e.JobKey().String()
-	case isAboutNode(e) && strings.HasPrefix(e.Subject, model.WorkersSubject):
+	case isAboutNode(e) && model.IsWorkersSubject(e.Subject):
 		return "the group " + e.Subject
 	case isAboutNode(e):
 		return "node " + e.Subject

@@ -60,6 +60,8 @@ func TestTitles(t *testing.T) {
 		{items{a, lost}, "node n2 is lost; 1 other problem", "nodes", true},
 		{items{lost, recovery(condition("disk_full", "n2"))}, "node n2 is lost", "nodes", true},
 		{items{recovery(lost)}, "node n2 recovered", "nodes/n2", false},
+		{items{condition("node_lost", "workers/eu")}, "the group workers/eu is lost", "nodes?region=eu", true},
+		{items{recovery(condition("disk_full", "workers/*"))}, "the group workers/* recovered", "nodes", false},
 		{items{recovery(condition("receiver_failing", "mail"))}, "receiver mail recovered", "", false},
 		{items{condition("no_leader", "")}, "the cluster has no leader", "", true},
 		{items{event("test", "")}, "the cluster sends a test message", "", false},

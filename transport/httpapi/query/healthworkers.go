@@ -10,60 +10,65 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-const (
-	// namedWorkers is how many unreachable workers of a region a problem names.
-	namedWorkers = 3
-	// maxWorkerAlerts is how many unreachable workers of a region get an alert each. More get one alert together.
-	maxWorkerAlerts = 5
-)
+// namedWorkers is how many workers the description of a group names.
+const namedWorkers = 3
 
-// regionLoss lists the unreachable workers of a region, out of total workers.
-type regionLoss struct {
-	region string
-	total  int
-	lost   []*api.Node
+// workerVerbs completes "1 of 10 workers" and "2 of 10 workers" for each event that workers can cause.
+var workerVerbs = map[string]struct{ one, many string }{
+	model.EventNodeLost:   {"is unreachable", "are unreachable"},
+	model.EventNodeFaulty: {"cannot start work", "cannot start work"},
+	model.EventClockOff:   {"has a clock that is out of sync", "have a clock that is out of sync"},
+	model.EventDiskFull:   {"has a nearly full disk", "have a nearly full disk"},
 }
 
-// lostWorkers returns the regions that have unreachable workers, the largest loss first.
-func (h *Health) lostWorkers() (losses []*regionLoss) {
-	regions := map[string]*regionLoss{}
+// workerGroup lists the workers that have the same problem, out of total workers.
+type workerGroup struct {
+	// subject is the subject of the group's alert, and place completes "10 workers".
+	subject, place string
+	total          int
+	affected       []*api.Node
+}
+
+// affectedRegions returns a group for each region that has affected workers, the largest group first.
+func (h *Health) affectedRegions(isAffected func(*api.Node) bool) (groups []*workerGroup) {
+	regions := map[string]*workerGroup{}
 	for i := range h.Nodes {
 		n := &h.Nodes[i]
 		if !n.Worker {
 			continue
 		}
-		r := regions[n.Region]
-		if r == nil {
-			r = &regionLoss{region: n.Region}
-			regions[n.Region] = r
+		g := regions[n.Region]
+		if g == nil {
+			g = &workerGroup{subject: model.WorkersSubject + n.Region, place: "in region " + n.Region}
+			if regions[n.Region] = g; n.Region == "" {
+				g.place = "without a region"
+			}
 		}
-		if r.total++; n.Unreachable() {
-			if r.lost = append(r.lost, n); len(r.lost) == 1 {
-				losses = append(losses, r)
+		if g.total++; isAffected(n) {
+			if g.affected = append(g.affected, n); len(g.affected) == 1 {
+				groups = append(groups, g)
 			}
 		}
 	}
-	slices.SortFunc(losses, func(a, b *regionLoss) int {
-		return cmp.Or(cmp.Compare(len(b.lost), len(a.lost)), cmp.Compare(a.region, b.region))
+	slices.SortFunc(groups, func(a, b *workerGroup) int {
+		return cmp.Or(cmp.Compare(len(b.affected), len(a.affected)), cmp.Compare(a.subject, b.subject))
 	})
-	return losses
+	return groups
 }
 
-func (r *regionLoss) problem() api.Problem {
+// problem describes the group. It quotes no error, because an error may belong to another namespace than the reader's.
+func (g *workerGroup) problem(event string) api.Problem {
 	var p api.Problem
 	var names []string
-	for _, n := range r.lost[:min(len(r.lost), namedWorkers)] {
+	for _, n := range g.affected[:min(len(g.affected), namedWorkers)] {
 		names = append(names, n.Name)
 	}
-	place, verb := "in region "+r.region, "are"
-	if r.region == "" {
-		place = "without a region"
+	verb := workerVerbs[event].many
+	if len(g.affected) == 1 {
+		p.Node, verb = names[0], workerVerbs[event].one
 	}
-	if len(r.lost) == 1 {
-		p.Node, verb = names[0], "is"
-	}
-	p.Text = fmt.Sprintf("%d of %d workers %s %s unreachable: %s", len(r.lost), r.total, place, verb, strings.Join(names, ", "))
-	if more := len(r.lost) - len(names); more > 0 {
+	p.Text = fmt.Sprintf("%d of %d workers %s %s: %s", len(g.affected), g.total, g.place, verb, strings.Join(names, ", "))
+	if more := len(g.affected) - len(names); more > 0 {
 		p.Text += fmt.Sprintf(" and %d more", more)
 	}
 	return p
@@ -80,43 +85,16 @@ func (h *Health) nodeProblems(reported map[string]bool) (found []api.Problem, co
 		}
 	}
 	count = len(found)
-	for _, r := range h.lostWorkers() {
+	for _, region := range h.affectedRegions((*api.Node).Unreachable) {
 		before := count
-		for _, n := range r.lost {
+		for _, n := range region.affected {
 			if !reported[n.Name] {
 				count++
 			}
 		}
 		if count > before {
-			found = append(found, r.problem())
+			found = append(found, region.problem(model.EventNodeLost))
 		}
 	}
 	return found, count
-}
-
-// lostWorkerConditions returns a condition for each unreachable worker, or one for a region that has many. A worker
-// with an open alert keeps its own condition, because its alerts would otherwise be resolved while it is still lost.
-func (h *Health) lostWorkerConditions() (found []model.Condition) {
-	losses := h.lostWorkers()
-	if len(losses) == 0 {
-		return nil
-	}
-	alerted := map[string]bool{}
-	for receiver := range h.View.Receivers() {
-		for alert := range h.View.ConditionAlerts(receiver.Spec.Key()) {
-			alerted[alert.Subject] = true
-		}
-	}
-	for _, r := range losses {
-		together := len(r.lost) > maxWorkerAlerts
-		if together {
-			found = append(found, model.Condition{Event: model.EventNodeLost, Subject: model.WorkersSubject + r.region, Text: r.problem().Text})
-		}
-		for _, n := range r.lost {
-			if !together || alerted[n.Name] {
-				found = append(found, model.Condition{Event: model.EventNodeLost, Subject: n.Name, Text: h.nodeProblem(n)})
-			}
-		}
-	}
-	return found
 }
