@@ -20,7 +20,7 @@ const (
 	maxWaits = 256
 )
 
-// explainWaits is the loop that puts into the log what late runs wait for, once for each kind of cause. If there
+// explainWaits is the loop that puts into the log what late runs wait for, whenever that changes. If there
 // are too many for one look, the next goes on behind them.
 func (l *Leader) explainWaits(ctx context.Context) error {
 	late := catalog.RunQuery{States: []model.RunState{model.RunPending}}
@@ -32,9 +32,21 @@ func (l *Leader) explainWaits(ctx context.Context) error {
 		if late.After = nil; len(runs) == maxWaits {
 			late.After = runs[maxWaits-1]
 		}
-		l.noteWaits(ctx, v, runs, func(was, is *model.Cause) bool { return !was.Is(is.Kind) })
+		l.noteWaits(ctx, v, runs, causeChanged)
 	}
 	return nil
+}
+
+// causeChanged reports whether a new cause is worth an entry in the log. Apart from its kind, only the reasons for which
+// nodes are excluded count. The number of those nodes changes too often in a large cluster, and so does their load.
+func causeChanged(was, is *model.Cause) bool {
+	if !was.Is(is.Kind) {
+		return true
+	}
+	excludesAnew := func(g model.NodeGroup) bool {
+		return g.Kind == model.CauseConstraint && !slices.ContainsFunc(was.Nodes, func(old model.NodeGroup) bool { return old.Reason == g.Reason })
+	}
+	return !is.Is(model.CauseCapacity) && len(was.Nodes) < model.MaxCauseItems && slices.ContainsFunc(is.Bounded().Nodes, excludesAnew)
 }
 
 // explainMisses notes what gates wait for that are about to be given up.

@@ -91,6 +91,8 @@ func (c *Cluster) whyNoNode(r *Request) (*model.Cause, *candidate) {
 	switch {
 	case len(c.nodes) == 0:
 		return &model.Cause{Kind: model.CauseNoNode, Text: "no node is ready for work"}, nil
+	case !slices.ContainsFunc(c.nodes, func(n *candidate) bool { return !n.node.NoJobs }):
+		return &model.Cause{Kind: model.CauseNoNode, Text: "no worker is ready for work, and the servers run no jobs (--no-jobs)"}, nil
 	case r.Only != "" && c.byID[r.Only] == nil:
 		return &model.Cause{Kind: model.CauseNoNode, Text: "the shard is bound to a node that is not ready"}, nil
 	}

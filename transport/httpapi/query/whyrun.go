@@ -265,8 +265,17 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 		cause = troubles[0] // it says more
 	}
 	unknown := causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
-	e.causeLine(fmt.Sprintf("Started %s late", lasted(due, started)), cmp.Or(cause, unknown))
+	label := fmt.Sprintf("Started %s late", lasted(due, started))
+	if lackedANode(cause) { // the text is in the present tense, and may name other nodes than the one that has the run now
+		label += ", when a node became available. Until then"
+	}
+	e.causeLine(label, cmp.Or(cause, unknown))
 	e.addTroubles(troubles, cause)
+}
+
+// lackedANode reports whether a run waited because no reachable node could take it.
+func lackedANode(cause *model.Cause) bool {
+	return cause.Is(model.CauseNoNode) || cause.Is(model.CauseNodeLost) || cause.Is(model.CauseConstraint)
 }
 
 // places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
