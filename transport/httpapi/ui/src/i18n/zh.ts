@@ -361,6 +361,8 @@ export const texts = {
   "Join token": "加入令牌",
   Namespaces: "命名空间",
   "No worker matches.": "没有符合条件的工作节点。",
+  "no jobs": "不运行作业",
+  "Showing {shown} of {n} worker|Showing {shown} of {n} workers": "显示 {shown} 个，共 {n} 个工作节点",
   "First page": "第一页",
   "Next page": "下一页",
   Label: "标签",

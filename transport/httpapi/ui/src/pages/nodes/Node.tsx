@@ -11,7 +11,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
-import { ClockOffset, Fault, Lease, live, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
+import { ClockOffset, Fault, Lease, live, Load, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
 
 function Bytes({ total, available }: { total: number; available: number }) {
   return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
@@ -53,7 +53,7 @@ function NodeFacts({ node }: { node: ApiNode }) {
       <div class="card padded">
         <Facts
           rows={[
-            [t("Load"), <Meter used={node.load} limit={node.capacity} />],
+            [t("Load"), <Load node={node} />],
             [t("Processors"), m && <Meter used={m.average} limit={m.cores} text={`${m.average.toFixed(2)} / ${m.cores}`} />],
             [t("Memory"), m && <Bytes total={m.memory_total} available={m.memory_available} />],
             [t("Disk"), m && <Bytes total={m.disk_total} available={m.disk_available} />],

@@ -3,7 +3,7 @@ import { drain, putInUse } from "../../actions/nodes";
 import { useQuery, type Freshness } from "../../api/query";
 import type { Node, NodeList, NodeSummary } from "../../api/schema";
 import { Badge } from "../../components/Badge";
-import { Filters, TextFilter, WordFilter } from "../../components/Filters";
+import { Filters, jobFilter, TextFilter, WordFilter } from "../../components/Filters";
 import { Meter } from "../../components/Meter";
 import { Card, Failure, Notice, Page } from "../../components/Page";
 import { useSelection } from "../../components/selection";
@@ -14,14 +14,15 @@ import { param, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { durationText } from "../../time/format";
 import { parseDuration } from "../../time/wallclock";
-import { nodePage, url } from "../../urls";
+import { nodePage, url, type Params } from "../../urls";
 import { RoundTrips } from "./RoundTrips";
 import { WorkerTotals } from "./WorkerTotals";
 
 /** Health, load and leases are the leader's, and in no event. */
 export const live: Freshness = { on: ["node", "leader"], every: 1000 };
 
-export const useSummary = () => useQuery<NodeSummary>("/v1/nodes/summary", { on: ["node"], every: 3000 });
+export const useSummary = (filter: Params = {}) =>
+  useQuery<NodeSummary>(url("/v1/nodes/summary", filter), { on: ["node"], every: 3000 });
 
 export const readyIn = (summary?: NodeSummary) => summary && summary.servers.ready_for_jobs + summary.workers.ready_for_jobs;
 
@@ -41,6 +42,10 @@ export function ClockOffset({ node }: { node: Node }) {
   const offset = parseDuration(node.clock_offset ?? "");
   return Number.isNaN(offset) ? <None /> : <span class="ticking">{(offset <= -0.5 ? "−" : "+") + durationText(offset)}</span>;
 }
+
+/** The reserved weight and the capacity of a node, unless it is a server that runs no jobs. */
+export const Load = ({ node }: { node: Node }) =>
+  node.no_jobs ? <>{t("no jobs")}</> : <Meter used={node.load} limit={node.capacity} />;
 
 export function Share({ total = 0, available = 0 }: { total?: number; available?: number }) {
   return total ? (
@@ -67,7 +72,7 @@ const columns = (): Column<Node>[] => [
   },
   { title: t("Status"), width: 130, cell: (node) => <Badge state={node.status} /> },
   { title: t("Role"), width: 84, cell: (node) => (node.leader ? <strong>{roleOf(node)}</strong> : roleOf(node)) },
-  { title: t("Load"), width: 180, cell: (node) => <Meter used={node.load} limit={node.capacity} /> },
+  { title: t("Load"), width: 180, cell: (node) => <Load node={node} /> },
   { title: t("Running"), width: 80, show: "minor", cell: (node) => count(node.running) },
   {
     title: t("Memory"),
@@ -81,7 +86,7 @@ const columns = (): Column<Node>[] => [
     show: "wide",
     cell: ({ measured: m }) => <Share total={m?.disk_total} available={m?.disk_available} />,
   },
-  { title: t("Lease"), width: 100, show: "minor", cell: (node) => <Lease node={node} /> },
+  { title: t("Lease"), width: 116, show: "minor", cell: (node) => <Lease node={node} /> },
   { title: t("Clock"), width: 90, show: "wide", cell: (node) => <ClockOffset node={node} /> },
   { title: t("Region"), show: "minor", cell: (node) => placeOf(node) || <None /> },
   { title: t("Version"), show: "minor", cell: ({ version }) => <span title={version}>{version}</span> },
@@ -92,11 +97,14 @@ const statuses = ["ready", "suspect,down", "faulty", "draining", "maintenance", 
 
 /** One page of the workers that match the filters in the address. */
 function Workers({ summary }: { summary: NodeSummary }) {
-  const filter = { q: param("q").trim(), region: param("region").trim(), label: param("label").trim(), state: param("state") };
+  const { q, label } = jobFilter();
+  const filter = { q, label, region: param("region").trim(), state: param("state") };
+  const matching = useSummary(filter).data?.workers;
   const address = url("/v1/nodes", { role: "worker", ...filter, page_token: param("page"), per_page: pageSize });
   const workers = useQuery<NodeList>(address, live);
   const selection = useSelection(workers, ({ name }) => name);
   const next = workers.data?.next_page_token;
+  const shown = workers.data?.items.length ?? 0;
   return (
     <Card
       title={t("Workers")}
@@ -113,6 +121,7 @@ function Workers({ summary }: { summary: NodeSummary }) {
       </Filters>
       <Failure of={workers} />
       <Table
+        key={address} // another page or filter is shown from its top
         label={t("Workers")}
         columns={columns().filter(({ title }) => title !== t("Role"))}
         rows={workers.data?.items ?? (workers.error && [])}
@@ -121,12 +130,15 @@ function Workers({ summary }: { summary: NodeSummary }) {
         selection={selection}
         empty={t("No worker matches.")}
       />
-      {(next || param("page")) && (
-        <div class="pager">
-          {param("page") && <a href={withParams({ page: null })}>{t("First page")}</a>}
-          {next && <a href={withParams({ page: next })}>{t("Next page")}</a>}
-        </div>
-      )}
+      <div class="pager">
+        {shown > 0 && matching && (
+          <span>
+            {t("Showing {shown} of {n} worker|Showing {shown} of {n} workers", { shown, n: matching.nodes + matching.left })}
+          </span>
+        )}
+        {next && <a href={withParams({ page: next })}>{t("Next page")}</a>}
+        {param("page") && <a href={withParams({ page: null })}>{t("First page")}</a>}
+      </div>
     </Card>
   );
 }

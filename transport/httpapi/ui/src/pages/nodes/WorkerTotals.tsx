@@ -25,13 +25,28 @@ function GroupName({ by, name }: { by: Grouping; name: string }) {
   );
 }
 
-const alarming = (state: string, n: number) => (n > 0 ? <Badge state={state}>{count(n)}</Badge> : "0");
+/** The number of workers of a group that have a problem. Where the list can be filtered by the group, it links to them. */
+function Affected({ by, name, states, n }: { by: Grouping; name: string; states: string[]; n: number }) {
+  if (n === 0) return <>0</>;
+  const badge = <Badge state={states.at(-1) ?? ""}>{count(n)}</Badge>;
+  if (by === "version" || !name) return badge;
+  return <a href={filtered({ q: null, region: null, label: null, [by]: name, state: states.join() })}>{badge}</a>;
+}
 
 const columns = (by: Grouping): Column<NodeTotals>[] => [
   { title: titleOf(by), cell: ({ name }) => <GroupName by={by} name={name} /> },
   { title: t("Ready"), width: 130, cell: ({ ready, nodes }) => `${count(ready)} / ${count(nodes)}` },
-  { title: t("Unreachable"), width: 120, cell: ({ unreachable }) => alarming("down", unreachable) },
-  { title: t("Faulty"), width: 100, show: "minor", cell: ({ faulty }) => alarming("faulty", faulty) },
+  {
+    title: t("Unreachable"),
+    width: 120,
+    cell: ({ name, unreachable }) => <Affected by={by} name={name} states={["suspect", "down"]} n={unreachable} />,
+  },
+  {
+    title: t("Faulty"),
+    width: 100,
+    show: "minor",
+    cell: ({ name, faulty }) => <Affected by={by} name={name} states={["faulty"]} n={faulty} />,
+  },
   { title: t("Out of use"), width: 110, show: "minor", cell: (group) => count(group.out_of_use) },
   { title: t("Running"), width: 90, show: "minor", cell: ({ running }) => count(running) },
   { title: t("Load"), width: 240, cell: ({ load, capacity }) => <Meter used={load} limit={capacity} /> },
