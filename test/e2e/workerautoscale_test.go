@@ -16,7 +16,7 @@ import (
 func awaitScaleRequest(t *testing.T, dir, action string) (node string, complete func()) {
 	t.Helper()
 	var request []string
-	cluster.Eventually(t, scaleWithin, "a request to "+action+" a machine", func() error {
+	cluster.Eventually(t, settleWithin, "a request to "+action+" a machine", func() error {
 		notes, err := filepath.Glob(filepath.Join(dir, "*,"+action+",*"))
 		if len(notes) == 0 {
 			return errors.Join(err, errors.New("the provider was not called"))
@@ -31,7 +31,7 @@ func awaitScaleRequest(t *testing.T, dir, action string) (node string, complete 
 // are still the voters.
 func awaitScaled(t *testing.T, c *cluster.Cluster, changes int) {
 	t.Helper()
-	cluster.Eventually(t, scaleWithin, "the end of the change", func() error {
+	cluster.Eventually(t, settleWithin, "the end of the change", func() error {
 		s, err := c.Leader().Client().Autoscale(t.Context())
 		if err == nil && (len(s.Events) != changes || !s.Events[0].Ended() || s.Events[0].Steps[0].State != model.ScaleDone) {
 			err = fmt.Errorf("the changes are %+v", s.Events)
@@ -53,7 +53,7 @@ func TestAutoscaleWorkers(t *testing.T) {
 	work := oneTask("work", notes.task("main", `echo $ROTA_NODE >> $NOTES; until test -e $GATE; do sleep 0.05; done`))
 	put(t, c.Client(0), work)
 	runs := []string{runJob(t, c.Client(0), "work"), runJob(t, c.Client(0), "work")}
-	ask(t, c, c.Nodes[0], "autoscale", "set", "--provider", "exec", "--min", "1", "--max", "2",
+	ask(t, c, c.Nodes[0], "autoscale", "set", "--provider", "exec", "--worker-tokens", "edge", "--min", "1", "--max", "2",
 		"--window", "5s", "--up-cooldown", "1s", "--down-cooldown", "1s", "--", "/bin/sh", "-c", askScript, dir)
 
 	_, complete := awaitScaleRequest(t, dir, "add")
