@@ -9,12 +9,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -59,7 +57,6 @@ func TestWhyARunWaitsForAWorker(t *testing.T) {
 	awaitSuccess(t, c, run)
 
 	stopped.Stop()
-	cluster.Until(t, time.Now().Add(scheduling.DefaultTiming().Lease)) // the leader may assign work to it until then
 	run = runJob(t, c.Client(0), "waits")
 	awaitOutput(t, c, "Cause: node stopped could run it, but is unreachable", "why", run)
 	cluster.Until(t, status(t, c, c.Nodes[0], run).CreatedAt.Add(model.LateAfter).Time())

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -186,6 +187,30 @@ func TestARefusedWorkerStopsAtOnce(t *testing.T) {
 		began := time.Now()
 		if w.Stop(); time.Since(began) > time.Second {
 			t.Errorf("the stop took %s", time.Since(began))
+		}
+	})
+}
+
+// TestAStoppedWorkerGetsNoWork stops the worker at several points of its heartbeat interval. Work that the leader gave to a
+// stopped worker would wait until it counts as lost.
+func TestAStoppedWorkerGetsNoWork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Workers: 1})
+		job := everySecond("manual")
+		job.Schedules = nil
+		c.Apply(job)
+		w := c.workers[0]
+		for i := range 25 {
+			c.Run(time.Second + time.Duration(i)*c.Timing.Heartbeat/25)
+			w.Stop()
+			id := fmt.Sprint("run", i)
+			c.Propose(model.OpStartRun, func(now fsm.Time) any { return fsm.StartRun{At: now, ID: id, Job: jobNamed("manual")} })
+			c.Run(time.Second)
+			for s := range c.freshest().Read().Held() {
+				t.Fatalf("%s was assigned to the stopped worker", s.RunID)
+			}
+			w.Start()
+			c.Wait("the run has ended", time.Minute, func() bool { return c.freshest().Read().Run(id).State.Ended() })
 		}
 	})
 }

@@ -24,11 +24,16 @@ type leaseKeeper struct {
 	// silent is true while the process manager does not answer, and clockOff while the wall clock is far from cluster
 	// time. Each change is logged.
 	silent, clockOff atomic.Bool
+	// declined is the monotonic time at which the heartbeat was sent that the leader last answered without a lease.
+	declined atomic.Int64
 }
 
 // renew passes a grant on to the executor, and returns the base of the node's contact, or 0 if the grant gives none.
 // sent is the monotonic time at which the heartbeat was sent (rule 3).
 func (k *leaseKeeper) renew(sent int64, grant model.Grant) (base int64) {
+	if !grant.OK {
+		k.declined.Store(sent)
+	}
 	if base = k.lease.Renew(sent, grant); grant.Contact {
 		return sent - int64(grant.Age)
 	}

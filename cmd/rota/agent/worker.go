@@ -21,6 +21,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dnsname"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Worker is a running node that has no replica. It runs the jobs that the leader places on it, and only makes outgoing
@@ -217,7 +218,7 @@ func (w *Worker) shutdown(ctx context.Context) error {
 		flush = 0
 	} else if w.endWork != nil {
 		steps.run("returning the armed attempts", 2*retractTimeout, func(ctx context.Context) error {
-			w.heartbeats.send(ctx)
+			w.announceStop(ctx)
 			w.executor.Retract(ctx)
 			return nil
 		})
@@ -234,6 +235,19 @@ func (w *Worker) shutdown(ctx context.Context) error {
 		steps.add(w.unlock())
 	}
 	return steps.err
+}
+
+// announceStop notifies the leader that the lease is dropped, and waits a limited time for its response. An idle worker
+// would otherwise exit before the leader knows, and the work that is then assigned to it would wait until it counts as lost.
+func (w *Worker) announceStop(ctx context.Context) {
+	const poll = 5 * time.Millisecond
+	ctx, cancel := context.WithTimeout(ctx, retractTimeout)
+	defer cancel()
+	began := w.seams.Mono()
+	w.heartbeats.send(ctx)
+	for w.heartbeats.keeper.declined.Load() < began && ctx.Err() == nil {
+		tick.Sleep(ctx, poll)
+	}
 }
 
 // leave has the leader remove this worker, and deletes its identity, which the cluster will refuse from then on.
