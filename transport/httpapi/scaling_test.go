@@ -67,6 +67,16 @@ func TestADryRunOfScalingChangesNothing(t *testing.T) {
 	}
 }
 
+func TestADryRunOfScalingKeepsTheWorkerTokens(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,"worker_tokens":["real"]}}`)), 200)
+	answer[api.ScalePlan](t, w.call("POST", "/v1/autoscale/plan", json.RawMessage(`{"worker_tokens":["tried"]}`)), 200)
+	if names := w.store.Read().Settings().Autoscale.WorkerTokens; names[0] != "real" {
+		t.Errorf("the cluster now manages the workers of %q", names)
+	}
+}
+
 func TestLargeBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 	w := newWorld(t)
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureLargeAutoscale.Format() - 1})

@@ -85,7 +85,7 @@ func decodeScaling(r *http.Request, s *model.Autoscale) error {
 		*s = given
 		return nil
 	}
-	s.Command = slices.Clone(s.Command)
+	s.Command, s.WorkerTokens = slices.Clone(s.Command), slices.Clone(s.WorkerTokens) // decoding would overwrite the stored lists
 	if given.Hours != nil {
 		s.Hours = nil
 	}
