@@ -98,6 +98,7 @@ func (v *View) visibleSettings(s *model.Settings) *model.Settings {
 	limited.Pauses = slices.DeleteFunc(slices.Clone(s.Pauses), func(p model.Pause) bool {
 		return p.Namespace != "" && !v.Scope().Has(p.Namespace)
 	})
+	limited.Autoscale.WorkerTokens = nil
 	return &limited
 }
 

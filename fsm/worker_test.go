@@ -266,3 +266,11 @@ func TestRestoreRevokesAStoppedWorkerWithARetiredName(t *testing.T) {
 		t.Errorf("the worker of the backup is %+v, want it removed", n)
 	}
 }
+
+func TestScopeHidesTheAutoscalersJoinTokens(t *testing.T) {
+	l := newLab(t)
+	l.must(model.OpPutSettings, PutSettings{At: l.now, Settings: model.ClusterSettings{Autoscale: model.Autoscale{WorkerTokens: []string{"farm"}}}})
+	if scoped, whole := l.view().Within(model.Scope{"web"}).Settings().Autoscale, l.view().Settings().Autoscale; len(scoped.WorkerTokens) != 0 || len(whole.WorkerTokens) != 1 {
+		t.Errorf("an isolated reader sees %q, and others see %q", scoped.WorkerTokens, whole.WorkerTokens)
+	}
+}
