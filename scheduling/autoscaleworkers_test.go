@@ -132,3 +132,21 @@ func TestIgnoredWorkersStayOnStandby(t *testing.T) {
 		}
 	})
 }
+
+func TestARemovalIsCalledOffOnceItsWorkerIsIgnored(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100)
+		w.state.Enroll(w.now(), "w1", model.Format, "*")
+		w.open("n1", "w1")
+		p := &fakeProvider{}
+		defer w.lead(scaled(w, scalingWorkers(1, 1), p).autoscale, w.beating("n1"), w.beating("w1"))()
+		for i := 0; i < 1000 && w.store.Read().Node("w1").Status != model.NodeDraining; i++ {
+			w.after(10 * time.Millisecond)
+		}
+		w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: scaling(1, 1)}})
+		w.after(time.Minute)
+		if n := w.store.Read().Node("w1"); n.Status != model.NodeReady || len(p.requests) > 0 || w.lastScale().Steps[0].State != model.ScaleFailed {
+			t.Errorf("w1 is %s after the requests %v and the decision %+v", n.Status, p.requests, w.lastScale())
+		}
+	})
+}

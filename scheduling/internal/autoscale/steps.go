@@ -28,6 +28,7 @@ const leaveWithin = model.Duration(10 * time.Minute)
 
 var (
 	errNoStandby = errors.New(model.ScaleCalledOff + "the node is not on standby any more")
+	errIgnored   = errors.New(model.ScaleCalledOff + "its join token is no longer in worker_tokens")
 	// ErrTakenBack cancels the removal of a node whose status someone else has changed.
 	ErrTakenBack = errors.New(model.ScaleCalledOff + "its status was changed by somebody else")
 	errTurnedOff = errors.New(model.ScaleCalledOff + "autoscaling was turned off")
@@ -92,7 +93,7 @@ func unanswered(step *model.ScaleStep) bool {
 }
 
 func isFinal(err error) bool {
-	return slices.ContainsFunc([]error{ErrTakenBack, errNoStandby, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
+	return slices.ContainsFunc([]error{ErrTakenBack, errNoStandby, errIgnored, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
 }
 
 func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) (ok bool) {
@@ -180,6 +181,9 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 		if !settings.On() {
 			return "", errTurnedOff
 		}
+		if settings.Ignores(n) {
+			return "", errIgnored
+		}
 		if why := l.needs(v, settings, goneBefore(e, step)).whyKeep(n); why != "" {
 			return "", fmt.Errorf("%w: %s", errNeeded, why)
 		}
@@ -225,6 +229,8 @@ func (l *Scaler) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep
 			return nil // an earlier leader was as far
 		case n == nil || n.Status != model.NodeStandby:
 			return fmt.Errorf("%w: %s", errNoStandby, step.Name)
+		case s.Ignores(n):
+			return errIgnored
 		}
 		return l.setStatus(ctx, n.ID, model.NodeReady)
 	}
