@@ -154,12 +154,13 @@ func (b *batcher) forward(ctx context.Context, batch []waiting) {
 	}
 }
 
-// retry queues again the heartbeats that their workers have not replaced yet. A new leader thus hears of every worker
-// at once, and the workers need not send more heartbeats during an election.
+// retry queues again the heartbeats that their workers have not replaced yet. That takes two intervals, because a worker
+// without responses alternates between its sessions. A new leader thus hears of every worker at once, and answers it
+// through both relays, so that the worker keeps its primary.
 func (b *batcher) retry(batch []waiting) {
 	var recent []waiting
 	for _, w := range batch {
-		if b.cfg.Mono()-w.received < int64(b.cfg.Interval) {
+		if b.cfg.Mono()-w.received < int64(2*b.cfg.Interval) {
 			recent = append(recent, w)
 		} else {
 			w.session.heartbeats.Add(-1)

@@ -235,9 +235,9 @@ func TestHeartbeatsWaitForTheLeader(t *testing.T) {
 		c := s.connect("a")
 		s.locked(func() { s.leading = false })
 		c.Send(wire.KindHeartbeat, wire.Heartbeat{Number: 1})
-		pass(2 * interval)
+		pass(3 * interval)
 		c.Send(wire.KindHeartbeat, wire.Heartbeat{Number: 2, Load: &model.NodeLoad{Average: math.NaN(), StateDiffers: true, Cores: 4}})
-		const election = interval / 2
+		const election = interval * 3 / 2 // the next heartbeat has gone to the other relay
 		pass(election)
 		s.locked(func() { s.leading = true })
 		grants := take[wire.Grant](c, wire.KindGrant)
