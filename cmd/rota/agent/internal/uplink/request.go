@@ -12,10 +12,7 @@ import (
 // maxCalls is how many requests may wait for their responses. The server handles no more at a time.
 const maxCalls = 4
 
-var (
-	errTooManyCalls = errors.New("too many requests wait for the server")
-	errSessionEnded = errors.New("the session has ended")
-)
+var errTooManyCalls = errors.New("too many requests wait for the server")
 
 // ErrRequestRefused means that repeating a request would fail again.
 var ErrRequestRefused = errors.New("the server has refused the request")
@@ -36,7 +33,10 @@ func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) e
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-s.conn.Closed():
-		return fmt.Errorf("server %s: %w", s.server.ServerName, errSessionEnded)
+		if s.refused.Load() {
+			return fmt.Errorf("%w: server %s no longer accepts this worker", ErrRequestRefused, s.server.ServerName)
+		}
+		return fmt.Errorf("the session with server %s has ended", s.server.ServerName)
 	case response := <-result:
 		switch {
 		case response.Refused:
@@ -78,8 +78,8 @@ func (u *Uplink) Leave(ctx context.Context) error {
 	u.closed = true
 	u.mu.Unlock()
 	err := u.Call(ctx, wire.OpLeave, nil)
-	// A relay that sees the removal refuses the worker's requests and ends its session, possibly before it has responded.
-	if errors.Is(err, errSessionEnded) || errors.Is(err, ErrRequestRefused) {
+	// A relay that sees the removal refuses the worker, possibly before it has responded.
+	if errors.Is(err, ErrRequestRefused) {
 		return nil
 	}
 	return err

@@ -3,6 +3,7 @@ package uplink
 import (
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 )
@@ -18,6 +19,8 @@ type session struct {
 	conn   *wire.Conn
 	addr   string
 	server wire.Welcome
+	// refused is true once the server has ended the session with a final refusal.
+	refused atomic.Bool
 
 	// The mutex of the Uplink guards the following fields.
 
@@ -61,9 +64,11 @@ func (u *Uplink) serve(s *session) {
 			err = u.handle(s, m)
 		}
 	}
-	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.Final && !u.isClosed() {
-		u.saveRefusal(refusal)
-		u.fail(refusal)
+	if refusal, ok := errors.AsType[*wire.Refusal](err); ok && refusal.Final {
+		if s.refused.Store(true); !u.isClosed() {
+			u.saveRefusal(refusal)
+			u.fail(refusal)
+		}
 	}
 	u.drop(s, err)
 }
