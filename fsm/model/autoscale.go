@@ -141,7 +141,7 @@ func setDefault[T float64 | Duration](field *T, value T) {
 	}
 }
 
-func (a *Autoscale) validate() error {
+func (a *Autoscale) validateWorkerTokens() error {
 	isNoName := func(name string) bool {
 		_, err := ParseToken(name)
 		return err == nil || CheckLoggedName(name) != nil
@@ -150,6 +150,10 @@ func (a *Autoscale) validate() error {
 	if len(a.WorkerTokens) > maxWorkerTokens || slices.ContainsFunc(a.WorkerTokens, isNoName) {
 		return fmt.Errorf(`%w: autoscale: worker_tokens: want the names of at most %d join tokens, as "rota token list" shows them`, ErrInvalid, maxWorkerTokens)
 	}
+	return nil
+}
+
+func (a *Autoscale) validate() error {
 	if !a.On() {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -130,7 +131,7 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 	if d := s.RaftTimeout; d != 0 && (d < MinRaftTimeout || d > MaxRaftTimeoutSetting) {
 		return invalid("raft_timeout: %s: want %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeoutSetting)
 	}
-	return s.Autoscale.validate()
+	return cmp.Or(s.Autoscale.validateWorkerTokens(), s.Autoscale.validate())
 }
 
 // Security is how the cluster's connections are secured. All of it is the cluster's own, whatever
