@@ -73,7 +73,7 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	}
 	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
-		// Only an instant within the horizon begins a pass. Otherwise a busy cluster would make a pass for each fire.
+		// Only a fire within the horizon begins a pass. Otherwise a busy cluster would make a pass for each fire.
 		if cur.Next > until || plan == nil && cur.Next > ahead {
 			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break

@@ -158,8 +158,8 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 // the excess, oldest first, because only its row prevents a removed worker from enrolling again with the same key.
 // Workers that the autoscaler has stopped come last, because they may return.
 //
-// It reports whether it has searched all runs in vain. That is too expensive to repeat every minute.
-func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) (inVain bool) {
+// It reports whether it has searched all runs and found no worker to forget. That is too expensive to repeat every minute.
+func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) (foundNone bool) {
 	v := l.Store.Read()
 	excess := v.CountWorkers() - keep
 	if excess <= 0 {

@@ -61,7 +61,7 @@ func newFleet(t *testing.T, c *cluster.Cluster) *fleet {
 		dir = t.TempDir()
 	}
 	f := &fleet{t: t, cluster: c, dir: dir}
-	// Nor would they share one garbage collector, which delays them all at once.
+	// Real workers do not share a garbage collector, which would delay them all at once.
 	gcPercent := debug.SetGCPercent(800)
 	t.Cleanup(func() {
 		debug.SetGCPercent(gcPercent)

@@ -201,7 +201,7 @@ func (s *supervisor) awaitReload() (again bool) {
 		return false
 	}
 	s.Logger.Error("the agent refuses to run; waiting for the running jobs to end; send SIGHUP to try again")
-	s.state(Ready, "the agent refuses to run; see the log, mend the cause and reload")
+	s.state(Ready, "the agent refuses to run; see the log, fix the cause and reload")
 	tick := time.NewTicker(reloadPoll)
 	defer tick.Stop()
 	for s.busy() {
