@@ -27,6 +27,8 @@ type watcher struct {
 	*Notifier
 	// holding is since when each condition has held, over since when each that has alerts has not.
 	holding, over map[topic]time.Time
+	// ofWorkers has the conditions of workers that had lasted at the previous check.
+	ofWorkers []model.Condition
 }
 
 // watch runs until ctx ends. Without receivers it does nothing.
@@ -59,9 +61,12 @@ func (w *watcher) noteConditions(ctx context.Context) {
 	cmd := &fsm.NoteConditions{At: w.cfg.Now()}
 	receivers := slices.Collect(v.Receivers())
 	holding := map[topic]time.Time{}
-	for _, cond := range found {
-		if lasts(holding, w.holding, topic{cond.Event, cond.Subject}) || silentForLong(v, &cond) {
-			raise(cmd, v, receivers, cond)
+	for _, o := range groupWorkers(v, receivers, w.observe(v, found, holding)) {
+		if model.IsWorkersSubject(o.Subject) {
+			holding[topic{o.Event, o.Subject}] = time.Now()
+		}
+		if o.lasted {
+			raise(cmd, v, receivers, o.Condition)
 		}
 	}
 	for _, cond := range failingReceivers(receivers, cmd.At) { // they have lasted
@@ -73,6 +78,29 @@ func (w *watcher) noteConditions(ctx context.Context) {
 	if len(cmd.Raised)+len(cmd.Cleared) > 0 {
 		w.commit(ctx, model.OpNoteConditions, cmd, func() { cmd.At = w.cfg.Now() })
 	}
+}
+
+// observe records in holding since when each condition has held. It adds the earlier conditions of workers that are now
+// lost, so that the alert of their group stays open while nothing is known about them.
+func (w *watcher) observe(v *fsm.View, found []model.Condition, holding map[topic]time.Time) (all []observed) {
+	earlier := w.ofWorkers
+	w.ofWorkers = nil
+	add := func(cond model.Condition) {
+		lasted := lasts(holding, w.holding, topic{cond.Event, cond.Subject}) || silentForLong(v, &cond)
+		if all = append(all, observed{cond, lasted}); lasted && workerNamed(v, cond.Subject) != nil {
+			w.ofWorkers = append(w.ofWorkers, cond)
+		}
+	}
+	for _, cond := range found {
+		add(cond)
+	}
+	for _, cond := range earlier {
+		_, holds := holding[topic{cond.Event, cond.Subject}]
+		if _, lost := holding[topic{model.EventNodeLost, cond.Subject}]; lost && !holds {
+			add(cond)
+		}
+	}
+	return all
 }
 
 // lasts carries since when a topic has been seen over from the look before, and reports whether that is long
@@ -100,7 +128,7 @@ func raise(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, co
 }
 
 // clear adds the conditions that have alerts and are over. The alerts of a lost node stay open, because nothing is
-// known about its clock and disk. The lost workers of a group may be others than those that its other alerts are about.
+// known about its clock and disk. This does not apply to groups, because a group's alerts can refer to different workers.
 func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, reporting map[string]bool) {
 	over := map[topic]time.Time{}
 	for _, r := range receivers {
@@ -130,7 +158,7 @@ func endOf(t topic, reports bool) string {
 	case t.subject == "":
 		return "cluster time agrees with the clocks of the nodes again"
 	case model.IsWorkersSubject(t.subject):
-		return "the alert " + t.event + " for the group " + t.subject + " is over; any workers that still have the problem are reported separately"
+		return "the alert " + t.event + " for the group " + t.subject + " is over; any workers that still have the problem, or are unreachable, are reported separately"
 	case !reports:
 		return "node " + t.subject + " was taken out of use"
 	case t.event == model.EventClockOff:

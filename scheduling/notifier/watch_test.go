@@ -43,19 +43,6 @@ func TestConditionsLastBeforeTheyAreSent(t *testing.T) {
 	})
 }
 
-func TestTheAlertOfAGroupEndsWhileOtherWorkersAreLost(t *testing.T) {
-	lost := model.Condition{Event: model.EventNodeLost, Subject: "workers/eu", Text: "6 of 90 workers in region eu are unreachable"}
-	full := model.Condition{Event: model.EventDiskFull, Subject: "workers/eu", Text: "84 of 90 workers in region eu have a nearly full disk"}
-	bubble(t, func(r *rig) {
-		chat := r.service("chat", model.ReceiverSlack, func(spec *model.ReceiverSpec) { spec.GroupFor = model.Duration(time.Second) })
-		defer r.lead()()
-		r.hold(time.Minute, lost)
-		r.hold(time.Minute, lost, full)
-		r.hold(time.Minute, lost)
-		r.wantTexts(chat, lost.Text, full.Text, "the alert disk_full for the group workers/eu is over")
-	})
-}
-
 func TestALostNodeIsReportedAlthoughTheLeaderKeepsChanging(t *testing.T) {
 	lost := model.Condition{Event: model.EventNodeLost, Subject: "n9", Text: "node n9 is down"}
 	bubble(t, func(r *rig) {

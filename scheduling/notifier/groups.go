@@ -1,0 +1,137 @@
+package notifier
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+const (
+	// maxRegionAlerts is how many workers of a region get an alert each for one event. Further workers share one alert.
+	maxRegionAlerts = 5
+	// maxWorkerAlerts is how many alerts the workers of all regions get for one event. Further alerts are merged into one.
+	maxWorkerAlerts = 10
+)
+
+// observed is a condition that holds now.
+type observed struct {
+	model.Condition
+	// lasted is true if it has held for long enough to be reported.
+	lasted bool
+}
+
+// workerNamed returns the worker with the given name, or nil.
+func workerNamed(v *fsm.View, name string) *model.Node {
+	if n := v.NodeByName(name); n != nil && n.Worker {
+		return n
+	}
+	return nil
+}
+
+// groupWorkers replaces the conditions of many workers with conditions of groups, so that the number of open alerts is
+// bounded. Each worker keeps its own timer, so an alert is raised even if the size of a group keeps changing.
+func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []observed) (grouped []observed) {
+	byEvent := map[string]map[string][]observed{}
+	for _, o := range all {
+		n := workerNamed(v, o.Subject)
+		if n == nil {
+			grouped = append(grouped, o)
+			continue
+		}
+		if byEvent[o.Event] == nil {
+			byEvent[o.Event] = map[string][]observed{}
+		}
+		byEvent[o.Event][n.Region] = append(byEvent[o.Event][n.Region], o)
+	}
+	for _, event := range slices.Sorted(maps.Keys(byEvent)) {
+		grouped = append(grouped, newGrouper(v, receivers, event, byEvent[event]).conditions()...)
+	}
+	return grouped
+}
+
+// grouper chooses the subjects under which the workers with one event are reported.
+type grouper struct {
+	event string
+	// affected has the conditions of the workers by region, and totals the number of workers in each region.
+	affected map[string][]observed
+	totals   map[string]int
+	// open has the workers and groups that have an open alert. openIn counts these workers by region.
+	open   map[string]bool
+	openIn map[string]int
+}
+
+func newGrouper(v *fsm.View, receivers []*model.Receiver, event string, affected map[string][]observed) *grouper {
+	g := &grouper{event: event, affected: affected, totals: map[string]int{}, open: map[string]bool{}, openIn: map[string]int{}}
+	for _, r := range receivers {
+		for a := range v.ConditionAlerts(r.Spec.Key()) {
+			if a.Name == event && (model.IsWorkersSubject(a.Subject) || workerNamed(v, a.Subject) != nil) {
+				g.open[a.Subject] = true
+			}
+		}
+	}
+	for n := range v.Nodes() {
+		if n.Worker && n.Status != model.NodeLeft {
+			g.totals[n.Region]++
+			if g.open[n.Name] {
+				g.openIn[n.Region]++
+			}
+		}
+	}
+	return g
+}
+
+// conditions returns the conditions to report. A subject with an open alert keeps its own condition, because that alert
+// would otherwise be resolved while the problem lasts. The members of a group that is no longer needed are left out until
+// its alert has ended.
+func (g *grouper) conditions() []observed {
+	regions := slices.Sorted(maps.Keys(g.affected))
+	var found []observed
+	for _, region := range regions {
+		subject := model.WorkersSubject + region
+		alerted, others := g.split(g.affected[region])
+		if len(others) > 0 && g.openIn[region]+len(others) > maxRegionAlerts {
+			others = []observed{g.merge(subject, []string{region}, others)}
+		} else if g.open[subject] {
+			others = nil
+		}
+		found = append(append(found, alerted...), others...)
+	}
+	alerted, others := g.split(found)
+	open := len(g.open)
+	if g.open[model.AllWorkersSubject] {
+		open--
+	}
+	if len(others) > 0 && open+len(others) > maxWorkerAlerts {
+		others = []observed{g.merge(model.AllWorkersSubject, regions, others)}
+	} else if g.open[model.AllWorkersSubject] {
+		others = nil
+	}
+	return append(alerted, others...)
+}
+
+// split separates the conditions that have an open alert from the others.
+func (g *grouper) split(list []observed) (alerted, others []observed) {
+	for _, o := range list {
+		if g.open[o.Subject] {
+			alerted = append(alerted, o)
+		} else {
+			others = append(others, o)
+		}
+	}
+	return alerted, others
+}
+
+// merge returns the condition that replaces those of members. Its text counts all affected workers of the regions.
+func (g *grouper) merge(subject string, regions []string, members []observed) observed {
+	group := model.WorkerGroup{Event: g.event, Regions: regions}
+	for _, region := range regions {
+		group.Total += g.totals[region]
+		for _, o := range g.affected[region] {
+			group.Names = append(group.Names, o.Subject)
+		}
+	}
+	lasted := slices.ContainsFunc(members, func(o observed) bool { return o.lasted })
+	return observed{model.Condition{Event: g.event, Subject: subject, Text: group.String()}, lasted}
+}
