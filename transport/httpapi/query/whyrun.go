@@ -273,9 +273,10 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 	e.addTroubles(troubles, cause)
 }
 
-// lackedANode reports whether a run waited because no reachable node could take it.
+// lackedANode reports whether a run waited because no reachable node could take it. A run that was only moved off a lost
+// node has a cause of the same kind, but one that lists no nodes.
 func lackedANode(cause *model.Cause) bool {
-	return cause.Is(model.CauseNoNode) || cause.Is(model.CauseNodeLost) || cause.Is(model.CauseConstraint)
+	return cause.Is(model.CauseNoNode) || cause.Is(model.CauseConstraint) || cause.Is(model.CauseNodeLost) && len(cause.Nodes) > 0
 }
 
 // places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
