@@ -20,8 +20,8 @@ const (
 	maxWaits = 256
 )
 
-// explainWaits is the loop that puts into the log what late runs wait for, whenever that changes. If there
-// are too many for one look, the next goes on behind them.
+// explainWaits records why late runs are waiting; see causeChanged. If one pass cannot cover all runs, the next pass
+// continues after the last run.
 func (l *Leader) explainWaits(ctx context.Context) error {
 	late := catalog.RunQuery{States: []model.RunState{model.RunPending}}
 	for tick.Wait(ctx, time.Duration(waitLook)) {

@@ -24,7 +24,7 @@ type leaseKeeper struct {
 	// silent is true while the process manager does not answer, and clockOff while the wall clock is far from cluster
 	// time. Each change is logged.
 	silent, clockOff atomic.Bool
-	// declined is the monotonic time at which the heartbeat was sent that the leader last answered without a lease.
+	// declined is the monotonic send time of the last heartbeat for which the leader granted no lease.
 	declined atomic.Int64
 }
 

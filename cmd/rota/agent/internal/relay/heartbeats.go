@@ -154,9 +154,9 @@ func (b *batcher) forward(ctx context.Context, batch []waiting) {
 	}
 }
 
-// retry queues again the heartbeats that their workers have not replaced yet. That takes two intervals, because a worker
-// without responses alternates between its sessions. A new leader thus hears of every worker at once, and answers it
-// through both relays, so that the worker keeps its primary.
+// retry queues again the heartbeats that their workers have not replaced yet. A worker without responses alternates
+// between its sessions, so each relay receives a heartbeat every two intervals. A new leader thus hears of every worker at
+// once, and answers it through both relays, so that the worker keeps its primary.
 func (b *batcher) retry(batch []waiting) {
 	var recent []waiting
 	for _, w := range batch {

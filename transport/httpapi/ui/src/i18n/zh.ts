@@ -359,7 +359,7 @@ export const texts = {
   Workers: "工作节点",
   worker: "工作节点",
   "Join token": "加入令牌",
-  "Workers of join tokens": "所管理工作节点的加入令牌",
+  "Managed join tokens": "所管理工作节点的加入令牌",
   Namespaces: "命名空间",
   "No worker matches.": "没有符合条件的工作节点。",
   "no jobs": "不运行作业",

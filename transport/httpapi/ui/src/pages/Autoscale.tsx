@@ -64,7 +64,7 @@ function Settings({ settings: s }: { settings: AutoscaleSettings }) {
           [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
           [t("Other bounds"), s.hours?.map(hoursText).join(" · ")],
           [t("Most in an hour"), s.max_per_hour],
-          [t("Workers of join tokens"), s.worker_tokens?.join(", ")],
+          [t("Managed join tokens"), s.worker_tokens?.join(", ")],
           [t("Up above"), s.provider && percent(s.scale_up_at)],
           [t("Down below"), s.provider && percent(s.scale_down_at)],
           [t("Window"), s.provider && settingText(s.window)],
