@@ -27,6 +27,11 @@ func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
 	if h := get[api.ClusterHealth](w, "/v1/health?skip=nodes"); !stuck() || h.Findings[0].Check != api.CheckScaling || h.Findings[0].Count != 1 {
 		t.Errorf("%+v", h)
 	}
+	w.must(model.OpPutToken, &fsm.PutToken{At: start, Token: model.Token{ID: "t", Name: "t", Role: model.RoleWorker, Namespaces: []string{"*"}, Digest: model.TokenDigest("")}})
+	w.must(model.OpRegisterWorker, &fsm.RegisterWorker{At: start, ID: "w", Token: "t", Worker: model.WorkerDescription{Name: "w", Incarnation: 1, Host: "h", Capacity: 1, Format: model.Format}})
+	if f := get[api.ClusterHealth](w, "/v1/health?skip=nodes").Findings[0]; !strings.Contains(f.Problems[0].Text, "worker w has joined since then") {
+		t.Errorf("a worker of an ignored token is not mentioned: %+v", f)
+	}
 	after := answer[api.Autoscale](t, w.call("POST", "/v1/autoscale/resume", nil), 200)
 	if stuck() || after.Events[0].Steps[0].State != model.ScaleWrittenOff {
 		t.Errorf("%+v", after)

@@ -33,6 +33,9 @@ func (a *app) autoscaleCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if slices.ContainsFunc(s.Events, func(e model.ScaleEvent) bool { return len(e.Missing()) > 0 }) {
+				defer noteWorkerTokens(cmd, client, s.Settings.WorkerTokens)
+			}
 			return a.show(cmd, s, func(w io.Writer, screen render.Screen) error { return a.writeScaling(w, &s, screen) })
 		}),
 	}
@@ -168,7 +171,9 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 // setScaling changes the settings, and notes what they come to.
 func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*model.Autoscale)) error {
 	var now model.Autoscale
+	var earlierTokens []string
 	err := a.changeSettings(cmd, client, func(s *model.ClusterSettings) {
+		earlierTokens = slices.Clone(s.Autoscale.WorkerTokens)
 		change(&s.Autoscale)
 		now = s.Autoscale.WithDefaults()
 	})
@@ -185,9 +190,17 @@ func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*mo
 		}
 	}
 	if now.On() {
+		noteDroppedTokens(notes, earlierTokens, now.WorkerTokens)
 		noteWorkerTokens(cmd, client, now.WorkerTokens)
 	}
 	return nil
+}
+
+// noteDroppedTokens warns about the workers that the autoscaler has stopped managing.
+func noteDroppedTokens(w io.Writer, before, after []string) {
+	if dropped := slices.DeleteFunc(before, func(name string) bool { return slices.Contains(after, name) }); len(dropped) > 0 {
+		fmt.Fprintf(w, "Warning: the workers of %s no longer count for --min and --max, so the autoscaler may add nodes to replace them.\n", render.Clean(few(dropped)))
+	}
 }
 
 // noteWorkerTokens warns if the autoscaler would ignore workers by mistake. It prints nothing if it cannot list the tokens.
@@ -250,7 +263,7 @@ func mergeScaling(cmd *cobra.Command, s, given *model.Autoscale, command []strin
 	take("timeout", func() { s.Timeout = given.Timeout })
 	take("max-per-hour", func() { s.MaxPerHour = given.MaxPerHour })
 	take("join-within", func() { s.JoinWithin = given.JoinWithin })
-	take("worker-tokens", func() { s.WorkerTokens = given.WorkerTokens })
+	take("worker-tokens", func() { s.WorkerTokens = strings.Fields(strings.Join(given.WorkerTokens, " ")) })
 	take("url", func() { s.URL = given.URL })
 	if len(command) > 0 {
 		s.Command = command
@@ -260,17 +273,22 @@ func mergeScaling(cmd *cobra.Command, s, given *model.Autoscale, command []strin
 // planScale shows what settings would do; change may be nil.
 func (a *app) planScale(cmd *cobra.Command, client *api.Client, change func(*model.Autoscale)) error {
 	var settings *model.Autoscale
+	var earlierTokens []string
 	if change != nil {
 		s, err := client.Settings(cmd.Context(), api.Read{Consistent: true})
 		if err != nil {
 			return err
 		}
-		settings = &s.Autoscale
+		settings, earlierTokens = &s.Autoscale, slices.Clone(s.Autoscale.WorkerTokens)
 		change(settings)
 	}
 	p, err := client.PlanAutoscale(cmd.Context(), settings)
 	if err != nil {
 		return err
+	}
+	if settings != nil {
+		noteDroppedTokens(cmd.ErrOrStderr(), earlierTokens, settings.WorkerTokens)
+		noteWorkerTokens(cmd, client, settings.WorkerTokens)
 	}
 	if len(p.Steps) == 0 { // of an older leader
 		p.Steps = []string{p.Reason}

@@ -126,6 +126,7 @@ func TestGolden(t *testing.T) {
 		{name: "autoscale", args: "autoscale"},
 		{name: "autoscale set", args: "autoscale set --provider exec --min 2 --max 9 -- /usr/local/bin/machines --zone a"},
 		{name: "autoscale set with an unknown token", args: "autoscale set --provider standby --min 2 --max 9 --worker-tokens cloud"},
+		{name: "autoscale dry run with an unknown token", args: "autoscale set --worker-tokens cloud --dry-run"},
 		{name: "autoscale set dry run", args: "autoscale set --min 2 --dry-run"},
 		{name: "autoscale off", args: "autoscale off"},
 		{name: "settings", args: "settings"},

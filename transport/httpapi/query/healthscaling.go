@@ -21,8 +21,9 @@ func (h *Health) checkScaling() api.Finding {
 	case len(missing) > 0:
 		text = fmt.Sprintf("scaling out is suspended: %d of the requested machines did not join (first request: %s)", len(missing), missing[0])
 		w.advice = "terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume"
-		if h.View.CountWorkers() > 0 {
-			w.advice += "; a worker counts only if rota autoscale set --worker-tokens names its join token"
+		if name := h.ignoredNewcomer(); name != "" {
+			text += "; worker " + name + " has joined since then, but the autoscaler ignores its join token"
+			w.advice = "if that worker is a requested machine, add its join token with rota autoscale set --worker-tokens; otherwise " + w.advice
 		}
 	default:
 		text = h.failedScaling()
@@ -31,6 +32,23 @@ func (h *Health) checkScaling() api.Finding {
 		return w.finding(nil, 0)
 	}
 	return w.finding([]api.Problem{{Text: text}}, 1)
+}
+
+// ignoredNewcomer returns the name of a worker that may be a missing machine, but that the autoscaler ignores, or "".
+func (h *Health) ignoredNewcomer() string {
+	v := h.View.Whole() // an isolated reader sees no join tokens
+	for e := range v.ScaleEvents() {
+		if len(e.Missing()) == 0 {
+			continue
+		}
+		for n := range v.Nodes() {
+			if n.JoinedAt >= e.At && !n.Gone() && v.Settings().Autoscale.Ignores(n) {
+				return n.Name
+			}
+		}
+		break
+	}
+	return ""
 }
 
 // failedScaling describes a step whose calls fail, or that has failed in the last change that has ended; "" if there is none.
