@@ -65,7 +65,7 @@ func checkWorkerAgent(_ context.Context, m *machine) []Finding {
 	case w.refusal != "" && !m.running && w.runsErr == nil:
 		return []Finding{fail("fix the cause, then run: systemctl start rota", "the agent is not running, and the cluster last refused this worker: %s", w.refusal)}
 	case w.refusal != "":
-		return []Finding{fail("fix the cause; the agent keeps trying, and "+journal+" shows its attempts", "the cluster refuses this worker: %s", w.refusal)}
+		return []Finding{fail("fix the cause; the agent keeps trying, and "+journal+" shows its attempts", "the cluster has not admitted this worker yet: %s", w.refusal)}
 	case w.runsErr != nil:
 		return []Finding{skip("run this as root: %v", w.runsErr)}
 	case !m.running && w.identity.ID == "" && w.identityErr == nil:
@@ -128,7 +128,7 @@ func checkToken(_ context.Context, m *machine) []Finding {
 		return []Finding{warn("to move the worker to the token's cluster, stop it and empty "+m.cfg.DataDir+"; otherwise delete "+path,
 			"%s is for another cluster than the one in which the worker has enrolled", path)}
 	case w.refusal != "":
-		return []Finding{skip("%s; only the cluster can check it, and the cluster refuses this worker", path)}
+		return []Finding{skip("%s; only the cluster can check it, and the cluster has not admitted this worker", path)}
 	case w.enrolled():
 		return []Finding{ok("%s; the worker has enrolled and no longer needs it", path)}
 	}

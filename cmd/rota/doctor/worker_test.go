@@ -76,7 +76,7 @@ func TestRefusedWorker(t *testing.T) {
 	}
 	found := look(t, file, healthy())
 	want(t, found, "agent", Fail, "not running", reason)
-	want(t, found, "token", Skip, "refuses this worker")
+	want(t, found, "token", Skip, "has not admitted this worker")
 	want(t, checkWorkerAgent(t.Context(), &machine{running: true, worker: worker{refusal: reason}}), "", Fail, "keeps trying", reason)
 }
 

@@ -227,7 +227,7 @@ func explainHandshake(err error, addr string, enrolled bool) error {
 		return errors.New("the server belongs to another cluster than this worker: correct --join, or empty the data directory to join that cluster")
 	case errors.Is(err, clusterkey.ErrOtherCluster):
 		return &wire.Refusal{Final: true, Reason: "the join token was made for another cluster than the one at " + addr + ": correct --join, or create a token in that cluster"}
-	case errors.Is(err, errHandshake):
+	case errors.Is(err, errHandshake) && !enrolled: // for an enrolled worker, the server is more likely down or frozen
 		return fmt.Errorf("%w: check that --join names the HTTP port (7700 by default) of a server in a secured cluster, and that no proxy terminates TLS", err)
 	}
 	return err
