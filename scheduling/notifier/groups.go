@@ -15,13 +15,6 @@ const (
 	maxWorkerAlerts = 10
 )
 
-// observed is a condition that holds now.
-type observed struct {
-	model.Condition
-	// lasted is true if it has held for long enough to be reported.
-	lasted bool
-}
-
 // workerNamed returns the worker with the given name, or nil.
 func workerNamed(v *fsm.View, name string) *model.Node {
 	if n := v.NodeByName(name); n != nil && n.Worker {
@@ -31,19 +24,19 @@ func workerNamed(v *fsm.View, name string) *model.Node {
 }
 
 // groupWorkers replaces the conditions of many workers with conditions of groups, so that the number of open alerts is
-// bounded. Each worker keeps its own timer, so an alert is raised even if the size of a group keeps changing.
-func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []observed) (grouped []observed) {
-	byEvent := map[string]map[string][]observed{}
-	for _, o := range all {
-		n := workerNamed(v, o.Subject)
+// bounded. It must be given only conditions that have lasted, so that short problems neither open nor prolong an alert.
+func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Condition) (grouped []model.Condition) {
+	byEvent := map[string]map[string][]model.Condition{}
+	for _, cond := range all {
+		n := workerNamed(v, cond.Subject)
 		if n == nil {
-			grouped = append(grouped, o)
+			grouped = append(grouped, cond)
 			continue
 		}
-		if byEvent[o.Event] == nil {
-			byEvent[o.Event] = map[string][]observed{}
+		if byEvent[cond.Event] == nil {
+			byEvent[cond.Event] = map[string][]model.Condition{}
 		}
-		byEvent[o.Event][n.Region] = append(byEvent[o.Event][n.Region], o)
+		byEvent[cond.Event][n.Region] = append(byEvent[cond.Event][n.Region], cond)
 	}
 	for _, event := range slices.Sorted(maps.Keys(byEvent)) {
 		grouped = append(grouped, newGrouper(v, receivers, event, byEvent[event]).conditions()...)
@@ -55,14 +48,14 @@ func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []observed) (gro
 type grouper struct {
 	event string
 	// affected has the conditions of the workers by region, and totals the number of workers in each region.
-	affected map[string][]observed
+	affected map[string][]model.Condition
 	totals   map[string]int
 	// open has the workers and groups that have an open alert. openIn counts these workers by region.
 	open   map[string]bool
 	openIn map[string]int
 }
 
-func newGrouper(v *fsm.View, receivers []*model.Receiver, event string, affected map[string][]observed) *grouper {
+func newGrouper(v *fsm.View, receivers []*model.Receiver, event string, affected map[string][]model.Condition) *grouper {
 	g := &grouper{event: event, affected: affected, totals: map[string]int{}, open: map[string]bool{}, openIn: map[string]int{}}
 	for _, r := range receivers {
 		for a := range v.ConditionAlerts(r.Spec.Key()) {
@@ -85,14 +78,14 @@ func newGrouper(v *fsm.View, receivers []*model.Receiver, event string, affected
 // conditions returns the conditions to report. A subject with an open alert keeps its own condition, because that alert
 // would otherwise be resolved while the problem lasts. The members of a group that is no longer needed are left out until
 // its alert has ended.
-func (g *grouper) conditions() []observed {
+func (g *grouper) conditions() []model.Condition {
 	regions := slices.Sorted(maps.Keys(g.affected))
-	var found []observed
+	var found []model.Condition
 	for _, region := range regions {
 		subject := model.WorkersSubject + region
 		alerted, others := g.split(g.affected[region])
 		if len(others) > 0 && g.openIn[region]+len(others) > maxRegionAlerts {
-			others = []observed{g.merge(subject, []string{region}, others)}
+			others = []model.Condition{g.merge(subject, []string{region})}
 		} else if g.open[subject] {
 			others = nil
 		}
@@ -104,7 +97,7 @@ func (g *grouper) conditions() []observed {
 		open--
 	}
 	if len(others) > 0 && open+len(others) > maxWorkerAlerts {
-		others = []observed{g.merge(model.AllWorkersSubject, regions, others)}
+		others = []model.Condition{g.merge(model.AllWorkersSubject, regions)}
 	} else if g.open[model.AllWorkersSubject] {
 		others = nil
 	}
@@ -112,26 +105,25 @@ func (g *grouper) conditions() []observed {
 }
 
 // split separates the conditions that have an open alert from the others.
-func (g *grouper) split(list []observed) (alerted, others []observed) {
-	for _, o := range list {
-		if g.open[o.Subject] {
-			alerted = append(alerted, o)
+func (g *grouper) split(list []model.Condition) (alerted, others []model.Condition) {
+	for _, cond := range list {
+		if g.open[cond.Subject] {
+			alerted = append(alerted, cond)
 		} else {
-			others = append(others, o)
+			others = append(others, cond)
 		}
 	}
 	return alerted, others
 }
 
-// merge returns the condition that replaces those of members. Its text counts all affected workers of the regions.
-func (g *grouper) merge(subject string, regions []string, members []observed) observed {
+// merge returns the condition of a group. Its text counts all affected workers of the regions.
+func (g *grouper) merge(subject string, regions []string) model.Condition {
 	group := model.WorkerGroup{Event: g.event, Regions: regions}
 	for _, region := range regions {
 		group.Total += g.totals[region]
-		for _, o := range g.affected[region] {
-			group.Names = append(group.Names, o.Subject)
+		for _, cond := range g.affected[region] {
+			group.Names = append(group.Names, cond.Subject)
 		}
 	}
-	lasted := slices.ContainsFunc(members, func(o observed) bool { return o.lasted })
-	return observed{model.Condition{Event: g.event, Subject: subject, Text: group.String()}, lasted}
+	return model.Condition{Event: g.event, Subject: subject, Text: group.String()}
 }

@@ -26,7 +26,12 @@ func withWorkers(t *testing.T, workers, regions int, test func(r *rig)) {
 			}})
 		}
 		r.service("chat", model.ReceiverSlack, func(*model.ReceiverSpec) {})
-		defer r.lead()()
+		stop := r.lead()
+		defer func() { stop() }()
+		r.elect = func() {
+			stop()
+			stop = r.lead()
+		}
 		test(r)
 	})
 }
@@ -80,12 +85,8 @@ func TestAlertsAboutWorkersAreBounded(t *testing.T) {
 
 func TestTheAlertOfAGroupCountsItsWorkers(t *testing.T) {
 	withWorkers(t, 40, 2, func(r *rig) {
-		var all []observed
-		for _, c := range ofWorkers(model.EventDiskFull, 0, 12) {
-			all = append(all, observed{Condition: c})
-		}
 		const want = "6 of 20 workers in region r1 have a nearly full disk: w0001, w0003, w0005 and 3 more"
-		if got := groupWorkers(r.store.Read(), nil, all); len(got) != 2 || got[1].Text != want {
+		if got := groupWorkers(r.store.Read(), nil, ofWorkers(model.EventDiskFull, 0, 12)); len(got) != 2 || got[1].Text != want {
 			t.Errorf("got %+v, want the text %q", got, want)
 		}
 	})
@@ -120,5 +121,36 @@ func TestTheLastWorkersOfAGroupGetTheirOwnAlerts(t *testing.T) {
 		r.wantAlerts(model.EventDiskFull, "workers/r0")
 		r.after(20 * time.Second)
 		r.wantAlerts(model.EventDiskFull, "w0000")
+	})
+}
+
+func TestShortProblemsNeitherOpenNorProlongTheAlertOfAGroup(t *testing.T) {
+	withWorkers(t, 30, 1, func(r *rig) {
+		lost := func(first, end int) []model.Condition { return ofWorkers(model.EventNodeLost, first, end) }
+		r.hold(28*time.Second, lost(0, 5)...)
+		r.hold(6*time.Second, lost(0, 10)...)
+		r.wantAlerts(model.EventNodeLost, firstFive)
+		r.hold(time.Minute, lost(0, 6)...)
+		r.wantAlerts(model.EventNodeLost, firstFive+" workers/r0")
+		for i := 10; i < 13; i++ {
+			r.hold(20*time.Second, lost(0, 5)...)
+			r.hold(4*time.Second, append(lost(0, 5), lost(i, i+1)...)...)
+		}
+		r.wantAlerts(model.EventNodeLost, firstFive)
+	})
+}
+
+func TestTheAlertOfAGroupOutlastsInterruptions(t *testing.T) {
+	withWorkers(t, 10, 1, func(r *rig) {
+		full := ofWorkers(model.EventDiskFull, 0, 10)
+		r.hold(time.Minute, full...)
+		for _, interrupt := range []func(){func() {}, r.elect} {
+			interrupt()
+			r.hold(10 * time.Second) // there are no measurements for a while
+			for range 30 {
+				r.hold(2*time.Second, full...)
+				r.wantAlerts(model.EventDiskFull, "workers/r0")
+			}
+		}
 	})
 }

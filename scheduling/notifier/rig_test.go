@@ -47,6 +47,8 @@ type rig struct {
 	exec   func(context.Context, model.Program) error
 	// conditions are the problems that nodes have.
 	conditions []model.Condition
+	// elect changes the leader in a test that uses withWorkers.
+	elect func()
 }
 
 func bubble(t *testing.T, test func(r *rig)) {

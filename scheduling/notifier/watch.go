@@ -27,13 +27,14 @@ type watcher struct {
 	*Notifier
 	// holding is since when each condition has held, over since when each that has alerts has not.
 	holding, over map[topic]time.Time
-	// ofWorkers has the conditions of workers that had lasted at the previous check.
-	ofWorkers []model.Condition
+	workers       workerProblems
+	// began is when this node became the leader.
+	began time.Time
 }
 
 // watch runs until ctx ends. Without receivers it does nothing.
 func (n *Notifier) watch(ctx context.Context) {
-	w := &watcher{Notifier: n}
+	w := &watcher{Notifier: n, workers: workerProblems{}, began: time.Now()}
 	for n.awaitReceivers(ctx) && tick.Sleep(ctx, watchEvery) {
 		w.noteLateRuns(ctx)
 		w.noteConditions(ctx)
@@ -61,13 +62,18 @@ func (w *watcher) noteConditions(ctx context.Context) {
 	cmd := &fsm.NoteConditions{At: w.cfg.Now()}
 	receivers := slices.Collect(v.Receivers())
 	holding := map[topic]time.Time{}
-	for _, o := range groupWorkers(v, receivers, w.observe(v, found, holding)) {
-		if model.IsWorkersSubject(o.Subject) {
-			holding[topic{o.Event, o.Subject}] = time.Now()
+	var lasting []model.Condition
+	for _, cond := range found {
+		t := topic{cond.Event, cond.Subject}
+		if lasts(holding, w.holding, t) || silentForLong(v, &cond) || w.workers.hasLasted(t) {
+			lasting = append(lasting, cond)
 		}
-		if o.lasted {
-			raise(cmd, v, receivers, o.Condition)
+	}
+	for _, cond := range groupWorkers(v, receivers, w.workers.update(v, lasting, holding)) {
+		if model.IsWorkersSubject(cond.Subject) {
+			holding[topic{cond.Event, cond.Subject}] = time.Now()
 		}
+		raise(cmd, v, receivers, cond)
 	}
 	for _, cond := range failingReceivers(receivers, cmd.At) { // they have lasted
 		holding[topic{cond.Event, cond.Subject}] = time.Now()
@@ -78,29 +84,6 @@ func (w *watcher) noteConditions(ctx context.Context) {
 	if len(cmd.Raised)+len(cmd.Cleared) > 0 {
 		w.commit(ctx, model.OpNoteConditions, cmd, func() { cmd.At = w.cfg.Now() })
 	}
-}
-
-// observe records in holding since when each condition has held. It adds the earlier conditions of workers that are now
-// lost, so that the alert of their group stays open while nothing is known about them.
-func (w *watcher) observe(v *fsm.View, found []model.Condition, holding map[topic]time.Time) (all []observed) {
-	earlier := w.ofWorkers
-	w.ofWorkers = nil
-	add := func(cond model.Condition) {
-		lasted := lasts(holding, w.holding, topic{cond.Event, cond.Subject}) || silentForLong(v, &cond)
-		if all = append(all, observed{cond, lasted}); lasted && workerNamed(v, cond.Subject) != nil {
-			w.ofWorkers = append(w.ofWorkers, cond)
-		}
-	}
-	for _, cond := range found {
-		add(cond)
-	}
-	for _, cond := range earlier {
-		_, holds := holding[topic{cond.Event, cond.Subject}]
-		if _, lost := holding[topic{model.EventNodeLost, cond.Subject}]; lost && !holds {
-			add(cond)
-		}
-	}
-	return all
 }
 
 // lasts carries since when a topic has been seen over from the look before, and reports whether that is long
@@ -128,7 +111,7 @@ func raise(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, co
 }
 
 // clear adds the conditions that have alerts and are over. The alerts of a lost node stay open, because nothing is
-// known about its clock and disk. This does not apply to groups, because a group's alerts can refer to different workers.
+// known about its clock and disk.
 func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model.Receiver, reporting map[string]bool) {
 	over := map[topic]time.Time{}
 	for _, r := range receivers {
@@ -136,7 +119,10 @@ func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model
 			t := topic{a.Name, a.Subject}
 			_, holds := w.holding[t]
 			_, lost := w.holding[topic{model.EventNodeLost, a.Subject}]
-			unknown := lost && a.Name != model.EventReceiverFailing && !model.IsWorkersSubject(a.Subject)
+			unknown := lost && a.Name != model.EventReceiverFailing
+			if model.IsWorkersSubject(a.Subject) { // a new leader knows the members only once their problems have lasted
+				unknown = time.Since(w.began) < time.Duration(model.ConditionFor)
+			}
 			if _, seen := over[t]; holds || seen || unknown {
 				continue
 			}
