@@ -154,3 +154,12 @@ func TestTheAlertOfAGroupOutlastsInterruptions(t *testing.T) {
 		}
 	})
 }
+
+func TestAWorkerThatIsLostAfterItsRecoveryHasNoOtherProblem(t *testing.T) {
+	withWorkers(t, 10, 1, func(r *rig) {
+		r.hold(time.Minute, ofWorkers(model.EventDiskFull, 0, 10)...)
+		r.hold(15 * time.Second)
+		r.hold(time.Minute, ofWorkers(model.EventNodeLost, 0, 2)...)
+		r.wantAlerts(model.EventDiskFull, "")
+	})
+}

@@ -17,6 +17,8 @@ type workerProblem struct {
 	text string
 	// seen is when the condition last held.
 	seen time.Time
+	// over is true if the condition has ended while the worker was reachable.
+	over bool
 }
 
 // hasLasted reports whether a condition of a worker has lasted, and has not been over for long since.
@@ -31,7 +33,7 @@ func (p workerProblems) update(v *fsm.View, lasting []model.Condition, holding m
 	now := time.Now()
 	for _, cond := range lasting {
 		if workerNamed(v, cond.Subject) != nil {
-			p[topic{cond.Event, cond.Subject}] = workerProblem{cond.Text, now}
+			p[topic{cond.Event, cond.Subject}] = workerProblem{text: cond.Text, seen: now}
 		}
 	}
 	var earlier []model.Condition
@@ -40,11 +42,14 @@ func (p workerProblems) update(v *fsm.View, lasting []model.Condition, holding m
 		_, lost := holding[topic{model.EventNodeLost, t.subject}]
 		switch {
 		case holds:
-		case lost:
-			p[t] = workerProblem{problem.text, now}
+		case lost && !problem.over:
+			p[t] = workerProblem{text: problem.text, seen: now}
 			earlier = append(earlier, model.Condition{Event: t.event, Subject: t.subject, Text: problem.text + " (last report before the worker became unreachable)"})
 		case now.Sub(problem.seen) >= time.Duration(model.ConditionFor):
 			delete(p, t)
+		default:
+			problem.over = true
+			p[t] = problem
 		}
 	}
 	slices.SortFunc(earlier, func(a, b model.Condition) int { return cmp.Compare(a.Subject, b.Subject) })
