@@ -199,7 +199,7 @@ func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*mo
 // noteDroppedTokens warns about the workers that the autoscaler has stopped managing.
 func noteDroppedTokens(w io.Writer, before, after []string) {
 	if dropped := slices.DeleteFunc(before, func(name string) bool { return slices.Contains(after, name) }); len(dropped) > 0 {
-		fmt.Fprintf(w, "Warning: the workers of %s no longer count for --min and --max, so the autoscaler may add nodes to replace them.\n", render.Clean(few(dropped)))
+		fmt.Fprintf(w, "Any remaining workers of %s no longer count for --min and --max, so the autoscaler may add nodes to replace them.\n", render.Clean(few(dropped)))
 	}
 }
 

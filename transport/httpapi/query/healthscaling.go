@@ -23,7 +23,7 @@ func (h *Health) checkScaling() api.Finding {
 		w.advice = "terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume"
 		if name := h.ignoredNewcomer(); name != "" {
 			text += "; worker " + name + " has joined since then, but the autoscaler ignores its join token"
-			w.advice = "if that worker is a requested machine, add its join token with rota autoscale set --worker-tokens; otherwise " + w.advice
+			w.advice = "if that worker is a requested machine, name its join token, together with the current ones, in rota autoscale set --worker-tokens; otherwise " + w.advice
 		}
 	default:
 		text = h.failedScaling()
