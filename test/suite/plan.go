@@ -29,6 +29,12 @@ var (
 		"TestFullQueuesSilenceNoOtherReceiver", "TestMovesAgreeWithAWalkOverTheDays", "TestFilesTooLargeForOneApply",
 		"TestLateResultsInChangingGraphs", "TestFeaturesInCombination", "TestApplyIsBounded", "TestRandomLogsWithBacklog",
 	}
+	// longScenes are tests of the simulator that run only without the race detector. They are slow
+	// with it, and the random schedules, which do run with it, inject the same kinds of faults.
+	longScenes = []string{
+		"TestDaylightSaving", "TestALeaseCountsFromTheSending", "TestKeptSchedules", "TestALostRegionLeavesAStableLeader",
+		"TestLeaderCrashes", "TestLostNode", "TestPowerFails",
+	}
 	// leaderKill is the one test with a real cluster in the quick suite.
 	leaderKill = []string{"TestKillLeader"}
 )
@@ -66,9 +72,8 @@ var suites = map[string][]lane{
 		{
 			// The race detector limits the simulator to one processor (see test/sim/race_test.go), so
 			// this stage has its own lane. The model has no goroutines and needs no race detector.
-			// It leaves out one test that simulates hours of an idle cluster; the virtual stage runs that.
 			{
-				name: "sim-race", packages: []string{"./test/sim"}, skip: []string{"TestDaylightSaving"},
+				name: "sim-race", packages: []string{"./test/sim"}, skip: longScenes,
 				flags: []string{"-short"}, race: true, background: true, lessGC: true,
 			},
 		},
