@@ -35,8 +35,8 @@ func TestSimulatedWorkers(t *testing.T) {
 	run := f.measurePerNode()
 	f.measureLoss("leader", c.Leader())
 	f.measureLoss("relay", c.Followers()[0])
-	if starts := len(f.startsOf("long")); starts != count {
-		t.Errorf("the running job was started %d times on %d workers", starts, count)
+	if starts := len(f.startsOf("long")); starts != f.busyWorkers() {
+		t.Errorf("the running job was started %d times on %d workers", starts, f.busyWorkers())
 	}
 	f.measureRestart()
 	if _, err := c.Client(0).CancelRun(t.Context(), run); err != nil {
@@ -49,6 +49,9 @@ func TestSimulatedWorkers(t *testing.T) {
 func (f *fleet) label(what string) string {
 	return fmt.Sprintf("%d simulated workers: %s", len(f.workers), what)
 }
+
+// busyWorkers returns on how many workers a per_node task runs at the same time.
+func (f *fleet) busyWorkers() int { return min(len(f.workers), model.MaxLiveShards) }
 
 // awaitSessions returns when every worker has a primary and a standby.
 func (f *fleet) awaitSessions() {
@@ -100,9 +103,13 @@ func (f *fleet) runPerNode(name string, runsFor time.Duration) (string, time.Dur
 	if err != nil {
 		t.Fatal(err)
 	}
+	want := len(f.workers)
+	if runsFor > 0 {
+		want = f.busyWorkers()
+	}
 	var starts []simStart
 	gently(t, "a start on every worker", func() error {
-		if starts = f.startsOf(name); len(starts) < len(f.workers) {
+		if starts = f.startsOf(name); len(starts) < want {
 			return fmt.Errorf("%d so far", len(starts))
 		}
 		return nil
