@@ -266,15 +266,16 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 	}
 	unknown := causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
 	label := fmt.Sprintf("Started %s late", lasted(due, started))
-	if lackedANode(cause) { // the text is in the present tense, and may name other nodes than the one that has the run now
+	// Such a cause describes the nodes as they were during the wait, so mark it as past.
+	if lackedANode(cause) {
 		label += ", when a node became available. Until then"
 	}
 	e.causeLine(label, cmp.Or(cause, unknown))
 	e.addTroubles(troubles, cause)
 }
 
-// lackedANode reports whether a run waited because no reachable node could take it. A run that was only moved off a lost
-// node has a cause of the same kind, but one that lists no nodes.
+// lackedANode reports whether a run waited because no reachable node could take it. CauseNodeLost is also recorded
+// for an ordinary failover; in that case the cause has no list of nodes.
 func lackedANode(cause *model.Cause) bool {
 	return cause.Is(model.CauseNoNode) || cause.Is(model.CauseConstraint) || cause.Is(model.CauseNodeLost) && len(cause.Nodes) > 0
 }
