@@ -20,8 +20,8 @@ const (
 	placesName = "cgroups" // in the node's own directory
 	namePrefix = "rota-"
 	sweepPause = 5 * time.Millisecond
-	holdTries  = 3
-	idLength   = 26 // of rand.Text
+	holdTries  = 100 // each node that starts at the same time can defeat one try
+	idLength   = 26  // of rand.Text
 )
 
 // places is a file: the node's id, then every directory that it has made groups
@@ -74,21 +74,21 @@ func (p *places) make(base string) error {
 			return fmt.Errorf("make control group: %w", err)
 		}
 		if p.hold(base) {
-			break
+			p.clear(filepath.Dir(base))
+			return nil
 		}
 	}
-	p.clear(filepath.Dir(base))
-	return nil
+	return fmt.Errorf("make control group: %s could not be locked in %d tries", base, holdTries)
 }
 
-// hold keeps other nodes from taking a directory for abandoned. False: one of
-// them was quicker.
+// hold locks a directory so that other nodes do not take it for abandoned. It returns false if one of them has removed
+// the directory first.
 func (p *places) hold(base string) bool {
 	f, err := os.Open(base)
 	if err != nil {
 		return false
 	}
-	if unix.Flock(int(f.Fd()), unix.LOCK_SH) != nil || !exists(base) {
+	if unix.Flock(int(f.Fd()), unix.LOCK_SH) != nil || !isAtItsPath(f) {
 		f.Close()
 		return false
 	}
@@ -113,11 +113,27 @@ func (p *places) clear(parent string) {
 		if err != nil {
 			continue
 		}
-		if unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == nil && len(members(dir)) == 0 {
-			remove(dir)
-		}
+		removeIfAbandoned(f)
 		f.Close()
 	}
+}
+
+// removeIfAbandoned removes an open directory unless a node holds it or it contains a process.
+func removeIfAbandoned(dir *os.File) {
+	if unix.Flock(int(dir.Fd()), unix.LOCK_EX|unix.LOCK_NB) == nil && isAtItsPath(dir) && len(members(dir.Name())) == 0 {
+		remove(dir.Name())
+	}
+}
+
+// isAtItsPath reports whether the path of an open directory still leads to it. A directory may have been removed and
+// created again since it was opened, and a lock on the old directory says nothing about the new one.
+func isAtItsPath(dir *os.File) bool {
+	opened, err := dir.Stat()
+	if err != nil {
+		return false
+	}
+	current, err := os.Lstat(dir.Name())
+	return err == nil && os.SameFile(opened, current)
 }
 
 func (p *places) release() {

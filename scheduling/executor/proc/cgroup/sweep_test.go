@@ -228,3 +228,34 @@ func TestAbandoned(t *testing.T) {
 		})
 	}
 }
+
+// Three nodes start at once. The first creates its directory, and the two others open it before it is locked. The second
+// removes it, and the first creates it again. The third must not remove the new directory.
+func TestADirectoryThatWasCreatedAgainIsNotAbandoned(t *testing.T) {
+	for name, m := range flavours(t) {
+		t.Run(name, func(t *testing.T) {
+			tree := openTree(t, t.TempDir(), m)
+			needTracking(t, tree)
+			first := &places{path: filepath.Join(t.TempDir(), placesName), id: rand.Text()}
+			base := filepath.Join(filepath.Dir(tree.at.dirs[0]), first.name())
+			if err := first.make(base); err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { first.release(); remove(base) })
+			third, err := os.Open(base)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer third.Close()
+			first.release()
+			remove(base)
+			if err := first.make(base); err != nil {
+				t.Fatal(err)
+			}
+			removeIfAbandoned(third)
+			if !exists(base) {
+				t.Errorf("%s was removed although its node holds it", base)
+			}
+		})
+	}
+}
