@@ -72,6 +72,10 @@ func namespaceOf(v *View, command any) string {
 		return ofRun(cmd.ID)
 	case *RetryRun:
 		return ofRun(cmd.ID)
+	case *RetryRunWith:
+		return ofRun(cmd.ID)
+	case *DecideApproval:
+		return ofRun(cmd.ID)
 	case *RetryShards:
 		return ofRun(cmd.ID)
 	case *SetParallel:

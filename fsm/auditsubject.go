@@ -47,6 +47,10 @@ func subjectOf(v *View, command any) string {
 		return v.nameRun(cmd.ID)
 	case *RetryRun:
 		return v.nameRun(cmd.ID)
+	case *RetryRunWith:
+		return v.nameRun(cmd.ID) + cmd.details()
+	case *DecideApproval:
+		return v.nameRun(cmd.ID) + cmd.details()
 	case *RetryShards:
 		return v.nameRun(cmd.ID) + ", task " + cmd.Task
 	case *SetParallel:

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 
@@ -20,6 +21,8 @@ type QueueBackfills struct {
 	Jobs  []BackfillJob `codec:"j"`
 	// Failed limits Again to the times whose latest run has failed.
 	Failed bool `codec:"f,omitempty"`
+	// Given are the parameters of the runs, if there is only one job. It requires FeaturePipelines.
+	Given *model.BackfillParams `codec:"g,omitempty"`
 }
 
 // BackfillJob is the times of one job.
@@ -90,7 +93,7 @@ func (v *View) BackfillsBlocked(k model.JobKey) string {
 	if job == nil || firstOf(v.QueuedBackfills(k)) == nil {
 		return ""
 	}
-	if why := BackfillObstacle(v.Version(k, job.Version).Spec()); why != "" {
+	if why := obstacleFor(firstOf(v.QueuedBackfills(k)), v.Version(k, job.Version)); why != "" {
 		return why
 	}
 	switch commands, staysPaused := v.Unbinding(job); {
@@ -114,6 +117,21 @@ func BackfillObstacle(spec *model.JobSpec) string {
 	return ""
 }
 
+// obstacleFor is like BackfillObstacle for one queued time, which may have parameters of its own.
+func obstacleFor(b *model.Backfill, version *model.JobVersion) string {
+	const fix = `drop the queue with "rota backfill %s --cancel", and repeat the request`
+	switch {
+	case b.Given == nil:
+		return BackfillObstacle(version.Spec())
+	case !b.Given.Trusted && b.Given.Version != version.Version:
+		return fmt.Sprintf("the job has changed since an operator gave the params, so they must be checked again: "+fix, b.Job)
+	}
+	if _, err := version.Spec().ResolveLoggedParams(b.Given.Params); err != nil {
+		return fmt.Sprintf("the given params do not fit version %d of the job: "+fix, version.Version, b.Job)
+	}
+	return ""
+}
+
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	if cmd.Trigger != model.TriggerHeal && cmd.Trigger != model.TriggerBackfill || cmd.Parallel < 0 || cmd.Parallel > model.MaxParallel {
 		return nil, fmt.Errorf("%w: %.20s with parallel %d: want 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
@@ -123,7 +141,7 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	}
 	queued := make([]int, len(cmd.Jobs))
 	for i, j := range cmd.Jobs {
-		if err := c.CheckBackfill(j.Job); err != nil {
+		if err := c.checkBackfillJob(j, cmd.Given); err != nil {
 			return nil, err
 		}
 		if c.postponed(backlogUnqueue, j.Job, "") {
@@ -149,7 +167,10 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 }
 
 // CheckBackfill refuses a job that cannot run for a past time: it is gone, or a param has no default.
-func (v *View) CheckBackfill(key model.JobKey) error {
+func (v *View) CheckBackfill(key model.JobKey) error { return v.CheckBackfillWith(key, nil) }
+
+// CheckBackfillWith is like CheckBackfill for a request that gives parameters. It does not check their patterns.
+func (v *View) CheckBackfillWith(key model.JobKey, params map[string]string) error {
 	job, err := v.liveJob(key)
 	if err != nil {
 		return err
@@ -157,8 +178,25 @@ func (v *View) CheckBackfill(key model.JobKey) error {
 	if job.Shadow {
 		return inShadow(key)
 	}
-	if _, err := v.Version(key, job.Version).Spec().ResolveLoggedParams(nil); err != nil {
+	if _, err := v.Version(key, job.Version).Spec().ResolveLoggedParams(params); err != nil {
 		return fmt.Errorf("job %s: %w", key, err)
+	}
+	return nil
+}
+
+func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) error {
+	if given == nil {
+		return v.CheckBackfill(j.Job)
+	}
+	if err := cmp.Or(v.Settings().CheckFeature(model.FeaturePipelines), v.CheckBackfillWith(j.Job, given.Params)); err != nil {
+		return err
+	}
+	if v.Job(j.Job).Version != given.Version {
+		return fmt.Errorf("%w: job %s is no longer at version %d: repeat the request", model.ErrConflict, j.Job, given.Version)
+	}
+	if size := len(model.Marshal(given.Params)); size*len(j.Times) > model.MaxBackfillParamBytes {
+		return fmt.Errorf("%w: the params take %d bytes for each of %d times, and at most %d bytes are allowed in all: ask for a shorter period",
+			model.ErrInvalid, size, len(j.Times), model.MaxBackfillParamBytes)
 	}
 	return nil
 }
@@ -168,7 +206,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	key := stats.JobKey()
 	b := &model.Backfill{
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
-		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At,
+		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At, Given: cmd.Given,
 	}
 	if c.supports(model.FeatureDayBeforeJitter) {
 		b.Jitter = t.Jitter
@@ -201,21 +239,25 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 
 // startBackfills makes runs for the queue of a job, as many as may be active. A pause holds the queue.
 func startBackfills(c *change, key model.JobKey, at model.Time) {
-	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 || c.CheckBackfill(key) != nil || c.Job(key).Paused {
+	if stats := c.Stats(key); stats == nil || stats.Backfills == 0 {
 		return
 	}
-	if c.postponed(backlogUnqueue, key, "") {
+	if job := c.Job(key); job == nil || job.Deleting || job.Idle() || c.postponed(backlogUnqueue, key, "") {
 		return
 	}
 	version := c.Version(key, c.Job(key).Version)
 	exclusive := version.Spec().Exclusive()
 	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
 		others := c.counted(tableRuns, backfillCount, rowkey.Job(key))
-		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) {
+		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
 		}
 		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter}
 		run := newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+		if b.Given != nil {
+			run.Params, _ = version.Spec().ResolveLoggedParams(b.Given.Params) // obstacleFor has checked them
+			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
+		}
 		run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
 			run.Overlap = model.OverlapQueue
@@ -237,7 +279,7 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 		c.putFire(&f)
 	}
 	b := *old
-	b.Queued, b.RunID, b.Result = false, run, ""
+	b.Queued, b.RunID, b.Result, b.Given = false, run, "", nil
 	c.put(tableBackfills, &b)
 }
 
@@ -300,7 +342,7 @@ func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
 			continue
 		}
 		b := *old // it has run before
-		b.Queued = false
+		b.Queued, b.Given = false, nil
 		c.put(tableBackfills, &b)
 	}
 	return true

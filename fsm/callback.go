@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -38,6 +37,12 @@ func notifyTask(c *change, r *model.Run, rt *model.RunTask) {
 // Output returns the last line that a task of a run has printed, for those that read it; "" if it has not ended. The
 // error says why it cannot be had.
 func (v *View) Output(run, task string) (string, error) {
+	whole, err := v.WholeOutput(run, task)
+	return model.LastLine(whole), err
+}
+
+// WholeOutput is like Output, but it returns the whole response of a task that is read as tasks.NAME.body.
+func (v *View) WholeOutput(run, task string) (string, error) {
 	switch rt := v.Task(run, task); {
 	case rt == nil:
 		return "", fmt.Errorf("${tasks.%s.output}: the run has no such task", task)
@@ -96,89 +101,4 @@ func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, er
 	slices.Sort(secrets)
 	start.Secrets = slices.Compact(secrets)
 	return start, nil
-}
-
-// checkStarts refuses jobs that have just been put if a notify block of theirs could never start its job, or if they close
-// a circle of jobs that start each other.
-func (v *View) checkStarts(jobs []model.PutJob) error {
-	if !v.supports(model.FeatureCallbacks) {
-		return nil
-	}
-	search := startSearch{View: v, seen: map[model.JobKey]bool{}}
-	for i := range jobs {
-		spec := &jobs[i].Spec
-		starts := false
-		for j := range spec.Notify {
-			if spec.Notify[j].Kind != model.NotifyJob {
-				continue
-			}
-			if why := v.whyNotStart(spec, &spec.Notify[j]); why != "" {
-				return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: `notify "job"`, Message: why})
-			}
-			starts = true
-		}
-		if !starts && len(spec.After) == 0 {
-			continue // it adds no way from one job to another
-		}
-		if circle := search.circleFrom(spec.Key()); circle != nil {
-			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: "notify", Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
-		}
-	}
-	return nil
-}
-
-// whyNotStart returns why the job of a block cannot be started with the block's params; "" if nothing is known against it.
-func (v *View) whyNotStart(spec *model.JobSpec, n *model.Notify) string {
-	target := v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: n.Job})
-	if target == nil {
-		return fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", n.Job)
-	}
-	for _, name := range slices.Sorted(maps.Keys(n.Params)) {
-		if target.Param(name) == nil {
-			return fmt.Sprintf("job %s has no param %q", n.Job, name)
-		}
-	}
-	for i := range target.Params {
-		p := &target.Params[i]
-		if _, given := n.Params[p.Name]; !given && p.Default == nil && n.ParamsFrom == "" {
-			return fmt.Sprintf("param %q of job %s has no default: give it in params", p.Name, n.Job)
-		}
-	}
-	return ""
-}
-
-// startSearch walks from jobs to those that they start, by notify blocks and by after lists. It looks at each job once.
-type startSearch struct {
-	*View
-	// seen is true for the jobs on the way, and false for those that lead into no circle.
-	seen map[model.JobKey]bool
-	way  []string
-}
-
-// circleFrom returns the names on a circle that can be reached from a job, or nil.
-func (s *startSearch) circleFrom(key model.JobKey) []string {
-	if onWay, known := s.seen[key]; onWay {
-		return append(s.way[slices.Index(s.way, key.Name):], key.Name)
-	} else if known {
-		return nil
-	}
-	s.seen[key], s.way = true, append(s.way, key.Name)
-	var next []string
-	for f := range s.Followers(key) {
-		next = append(next, f.Job)
-	}
-	if spec := s.currentSpec(key); spec != nil {
-		for i := range spec.Notify {
-			if spec.Notify[i].Kind == model.NotifyJob {
-				next = append(next, spec.Notify[i].Job)
-			}
-		}
-	}
-	for _, name := range next {
-		if circle := s.circleFrom(model.JobKey{Namespace: key.Namespace, Name: name}); circle != nil {
-			return circle
-		}
-	}
-	s.seen[key], s.way = false, s.way[:len(s.way)-1]
-	return nil
 }

@@ -230,6 +230,9 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 // causeOfShard returns why a shard has failed.
 func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 	a := s.LastAttempt()
+	if a.WasMade() && a.Node == "" {
+		return v.causeOfFailedWait(s)
+	}
 	cause := &model.Cause{Kind: model.CauseNodeLost, Task: s.Task, Node: v.NodeName(a.Node), Text: s.Name()}
 	if cause.Node != "" {
 		cause.Text += " on " + cause.Node
@@ -243,6 +246,9 @@ func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 		cause.Text += " after " + a.EndedAt.Sub(a.StartedAt).Round(time.Second).String()
 	case a.Outcome == model.AttemptStartFailed:
 		cause.Kind = model.CauseStartFailed
+	case a.Outcome == model.AttemptNotYet && s.Current.WasMade():
+		cause.Kind = model.CausePoll
+	case s.InWorkspace && !s.Current.WasMade(): // the node of its workspace was lost before the next attempt
 	case a.Outcome == model.AttemptFailed:
 		cause.Kind, cause.ExitCode = model.CauseExit, a.ExitCode
 	case a.Error != "":

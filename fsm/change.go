@@ -83,6 +83,9 @@ func (c *change) putRun(r *model.Run) {
 
 func (c *change) putShard(s *model.Shard) {
 	s.ModifyIndex = c.index
+	if s.State != model.ShardPending {
+		s.Wait = nil
+	}
 	if len(s.Pools) > 0 {
 		c.releasePools(c.Shard(s.RunID, s.Task, s.Index))
 		if s.State.Held() {

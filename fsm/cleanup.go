@@ -83,7 +83,7 @@ func checkCleanup(c *change, run *model.Run, at model.Time) {
 	var active model.Time
 	waiting := ""
 	for s := range c.Shards(run.ID) {
-		if active = max(active, s.LastAttempt().EndedAt, s.NotBefore); s.State.Held() {
+		if active = max(active, s.LastAttempt().EndedAt, s.NotBefore); s.State.Held() || s.Wait != nil {
 			active = max(active, at)
 		} else if s.State == model.ShardPending {
 			waiting = cmp.Or(waiting, s.Task)
@@ -132,5 +132,6 @@ func applyAbortRun(c *change, cmd *CancelRun) (any, error) {
 	}
 	c.putRun(&r)
 	cancelRun(c, &r, reason, cmd.At)
+	abortChildren(c, r.ID, cmd.At)
 	return nil, nil
 }

@@ -139,6 +139,9 @@ func shiftDeliveries(c *change, by model.Duration) {
 func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 	r := *old
 	shift(by, &r.CreatedAt, &r.StartedAt, &r.Deadline, &r.SlowAt, &r.StoppedAt, &r.EndedBefore, &r.CleanupCheck)
+	if c.supports(model.FeaturePipelines) { // run.time stays
+		r.TimeOffset -= model.Duration(r.WorkTime() - old.WorkTime())
+	}
 	if r.NotBefore <= now.Add(committedAhead) {
 		shift(by, &r.NotBefore, &r.StartDeadline, &r.LateAt)
 	}
@@ -151,7 +154,11 @@ func shiftRun(c *change, old *model.Run, now model.Time, by model.Duration) {
 	for _, old := range slices.Collect(c.Shards(r.ID)) {
 		s := *old
 		s.Past = slices.Clone(old.Past)
-		shift(by, &s.NotBefore, &s.Line)
+		shift(by, &s.NotBefore, &s.Line, &s.PollUntil)
+		if s.Wait != nil {
+			s.Wait = new(*s.Wait)
+			shift(by, &s.Wait.Until)
+		}
 		shiftAttempt(&s.Current, by)
 		for i := range s.Past {
 			shiftAttempt(&s.Past[i], by)

@@ -130,6 +130,9 @@ var dispatch = makeDispatch(
 	def(model.OpDeleteQuota, "delete_quota", applyDeleteQuota),
 	def(model.OpNoteTokenUse, "note_token_use", applyNoteTokenUse),
 	def(model.OpRegisterWorker, registerWorkerName, applyRegisterWorker),
+	def(model.OpDecideWaits, "decide_waits", applyDecideWaits),
+	def(model.OpDecideApproval, "decide_approval", applyDecideApproval),
+	def(model.OpRetryRunWith, "retry_run_with", applyRetryRunWith),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

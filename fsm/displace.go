@@ -132,7 +132,7 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
-	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults)
+	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener
 	s.Maybe = true
 	rejectOffer(c, &s, "may have started", at)
 	gone, drained := "its node was lost", s.State == model.ShardRunning && why == model.WhyDrain
@@ -150,9 +150,9 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 	paused = (paused || why == model.WhyPause) && !c.outlastsPause(run)
 	stop := job == nil || paused || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
-	skips := task.OnNodeLoss == model.OnLossSkip
+	skips := task.OnNodeLoss == model.OnLossSkip && !s.Opener
 	// The next boot has a run of its own. A gate is needed for the shards of the other nodes.
-	restarts := (task.RestartOnLoss() || skips) && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
+	restarts := (task.RestartOnLoss() || skips || s.Opener) && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
 	switch {
 	case run.Cancelling:
 		c.putShard(&s)
@@ -188,18 +188,21 @@ func skipPending(c *change, s *model.Shard, reason string, at model.Time) error 
 	return nil
 }
 
-// strand gives up a shard that waits for a node of its own that has gone.
+// strand gives up a shard that waits for a node of its own, or for the node of its workspace, that has gone.
 func strand(c *change, s *model.Shard, reason string, at model.Time) error {
-	if s.State != model.ShardPending || s.NodeID == "" || s.Deferred {
+	if s.State != model.ShardPending || s.Deferred || s.Wait != nil {
 		return model.ErrStale
 	}
 	run := c.Run(s.RunID)
+	if s.NodeID == "" && !(s.InWorkspace && run.Workspace.InUse()) {
+		return model.ErrStale
+	}
 	if run.State == model.RunPending && !s.Maybe && !c.isReady(run.Origin) {
 		triggerAgain(c, run, "") // if the node comes back
 	}
 	reason = c.clip(reason, model.MaxErrorText)
 	switch t := c.taskOf(run, s.Task); {
-	case run.Origin != "" && !run.Opened:
+	case (run.Origin != "" || s.InWorkspace) && !run.Opened:
 		failGate(c, run, s, reason, at)
 	case t.Shards.ForEachNode() && c.supports(model.FeatureAbsentNodes):
 		leaveNode(c, s, t, reason, at)

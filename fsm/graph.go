@@ -119,9 +119,9 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	if t.State.Failed() && rt.Upstream == "" {
 		rt.Upstream = failureBehind(t)
 	}
-	if dep.Condition() == model.RunIfAllSuccess {
+	if dep.StopsAtFailure() {
 		switch {
-		case t.State == model.TaskSkipped:
+		case t.State == model.TaskSkipped && dep.Condition() == model.RunIfAllSuccess:
 			return end(model.TaskSkipped, "task "+t.Name+" was skipped")
 		case t.State == model.TaskUpstreamFailed:
 			return end(model.TaskUpstreamFailed, t.Reason)

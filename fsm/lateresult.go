@@ -57,6 +57,10 @@ func (c *change) whyNotCounted(s *model.Shard, a *model.Attempt) string {
 		return "this version of the job no longer exists"
 	case s.Uncut || s.NodeID != "" && s.NodeID != a.Node:
 		return "the shard now belongs to another node"
+	case s.InWorkspace && (run.Workspace == nil || run.Workspace.Index > a.Fence):
+		return "the run has been given a new workspace since"
+	case s.Wait != nil || s.Opener:
+		return "the task has been started again since"
 	case s.State.Ended() && a.Late.Outcome != model.AttemptSucceeded:
 		return "the task had already ended without it"
 	}

@@ -45,7 +45,7 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 		if c.mustYield() {
 			break
 		}
-		if c.Outlived(r.EndedAt, now, history.KeepFor()) {
+		if c.Outlived(r.EndedAt, now, history.KeepFor()) && !c.neededByCaller(r) {
 			dropEndedRun(c, r)
 			dropRunOf(stats, r)
 		}
@@ -151,8 +151,13 @@ func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 			return true
 		}
 	}
-	if r := firstOf(v.endedRuns(key)); r != nil && v.Outlived(r.EndedAt, now, history.KeepFor()) {
-		return true
+	for r := range v.endedRuns(key) {
+		if !v.Outlived(r.EndedAt, now, history.KeepFor()) {
+			break
+		}
+		if !v.neededByCaller(r) {
+			return true
+		}
 	}
 	return stats.Backfills > 0 && v.backfillExpired(firstOf(v.Backfills(key, 0)), now, history)
 }

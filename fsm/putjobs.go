@@ -202,7 +202,7 @@ func resetCursors(c *change, job *model.Job, first []model.Time, at model.Time) 
 	}
 }
 
-// dropOldVersions keeps the newest versions, those that active runs need, and the one that a rollback goes to.
+// dropOldVersions keeps the newest versions, those that active and delayed runs need, and the one that a rollback goes to.
 func dropOldVersions(c *change, job *model.Job) {
 	if job.Version <= model.KeptVersions {
 		return
@@ -212,6 +212,12 @@ func dropOldVersions(c *change, job *model.Job) {
 		needed[r.Version] = true
 	}
 	c.chargeReads(c.activeRunCount(job.Key()))
+	delayed := 0
+	for r := range c.DelayedRuns(job.Key()) {
+		needed[r.Version] = true
+		delayed++
+	}
+	c.chargeReads(delayed)
 	for v := range c.Versions(job.Key()) {
 		if v.Version+model.KeptVersions > job.Version {
 			break

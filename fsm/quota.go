@@ -92,7 +92,7 @@ func (v *View) waitingIn(namespace string) int {
 // countsAsWaiting reports whether a run counts against max_waiting. A scheduled run is committed seconds ahead of its
 // time, so it counts only once the leader has recorded why it is late.
 func countsAsWaiting(r *model.Run) bool {
-	return r.State == model.RunPending && (r.ScheduledAt == 0 || r.Cause != nil)
+	return r.State == model.RunPending && !r.Delayed() && (r.ScheduledAt == 0 || r.Cause != nil)
 }
 
 // Priority returns the priority that the work of a job is queued with.

@@ -57,6 +57,8 @@ type Report struct {
 	Used *model.Use `codec:"us,omitempty" json:"used,omitempty"`
 	// Masked is set if Output or Items contain secrets. It requires FeatureMaskedValues.
 	Masked *model.MaskedOutput `codec:"ms,omitempty" json:"masked,omitempty"`
+	// Final is set if another try would fail in the same way, because an expression cannot be evaluated.
+	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -185,22 +187,53 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	c.putShard(&s)
 	run := c.Run(s.RunID)
 	noteUse(c, run, s.Task, r.Used)
+	if s.InWorkspace && r.Outcome != model.AttemptStartFailed {
+		run = useWorkspace(c, run)
+	}
+	settleAttempt(c, run, s, r, at)
+	return nil
+}
+
+// settleAttempt decides what becomes of a running shard whose attempt has ended with the given report.
+func settleAttempt(c *change, run *model.Run, s model.Shard, r *Report, at model.Time) {
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
+	case r.Outcome == model.AttemptCancelled, run.Cancelling && (s.Opener || !inTime && r.Outcome != model.AttemptSucceeded):
+		finishShard(c, &s, model.ShardCancelled, "", r.EndedAt)
+	case r.Outcome == model.AttemptSucceeded && s.Opener:
+		beginWait(c, run, &s, at)
 	case r.Outcome == model.AttemptSucceeded:
 		keepOutput(c, &s, r)
 		finishShard(c, &s, model.ShardSucceeded, "", r.EndedAt)
-	case r.Outcome == model.AttemptCancelled || run.Cancelling && !inTime:
-		finishShard(c, &s, model.ShardCancelled, "", r.EndedAt)
-	case !inTime && retry(c, &s, c.taskOf(run, s.Task), at):
 	default:
-		if c.supports(model.FeatureFullAttemptReports) { // a task may run because this one failed
-			keepOutput(c, &s, r)
-		}
-		finishShard(c, &s, model.ShardFailed, a.Failure(), r.EndedAt)
+		settleFailure(c, run, s, r, at)
 	}
-	return nil
+}
+
+// settleFailure is settleAttempt for an attempt that has not succeeded. The run is not being stopped, or has timed out
+// only after the attempt had ended.
+func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, at model.Time) {
+	task := c.taskOf(run, s.Task)
+	state, reason := model.ShardFailed, s.Current.Failure()
+	switch meaning := task.MeaningOf(&s.Current.ExitResult); {
+	case meaning == model.CodeSkips:
+		state, s.Current.Outcome = model.ShardSkipped, model.AttemptSkipped
+	case meaning == model.CodeNotYet:
+		s.Current.Outcome = model.AttemptNotYet
+		if run.Cancelling {
+			state, reason = model.ShardCancelled, ""
+		} else if reason = pollAgain(c, &s, task.Poll, at); reason == "" {
+			return
+		}
+	case meaning == model.CodeFailsForGood, r.Final && c.supports(model.FeaturePipelines), run.Cancelling:
+	case retry(c, &s, task, at):
+		return
+	}
+	if c.supports(model.FeatureFullAttemptReports) { // a task may run because this one failed
+		keepOutput(c, &s, r)
+	}
+	finishShard(c, &s, state, reason, r.EndedAt)
 }
 
 // keepOutput keeps what later tasks read of the shard's last attempt.
@@ -287,6 +320,9 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	r.Outcome, r.Signal = c.clip(r.Outcome, model.MaxErrorText), c.clip(r.Signal, model.MaxErrorText)
 	if !c.supports(model.FeatureFullAttemptReports) {
 		r.OutputError, r.Note = "", ""
+	}
+	if !c.supports(model.FeaturePipelines) {
+		r.HTTPStatus = 0
 	}
 	r.OutputError, r.Note = c.clip(r.OutputError, model.MaxErrorText), c.clip(r.Note, model.MaxErrorText)
 	return r

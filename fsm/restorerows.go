@@ -68,6 +68,10 @@ func (s *restoration) adapt(obj any) {
 		if row.Outcome == "" {
 			s.undecided = append(s.undecided, row)
 		}
+	case *model.Run:
+		if w := row.Workspace; w != nil { // the directory may have changed or gone since
+			w.Node = ""
+		}
 	case *model.Shard:
 		s.note(row)
 	case *model.JobStats:
@@ -349,6 +353,12 @@ func (s *restoration) endRuns() {
 		s.endRun(r, why)
 		s.result.Ended++
 	}
+	for r := range s.AllDelayedRuns() {
+		if r.NotBefore <= s.cmd.At && !s.cmd.CatchUp {
+			s.endRun(r, "it became due after the backup of "+s.result.CreatedAt.String()+" was made, and may have run since")
+			s.result.Ended++
+		}
+	}
 	for j := range s.Jobs(model.JobKey{}) {
 		if j.Deleting {
 			removeJob(s.change, j)
@@ -362,7 +372,7 @@ func (s *restoration) endRuns() {
 func (s *restoration) endRun(old *model.Run, why string) {
 	r := *old
 	r.State, r.Reason, r.EndedAt = model.RunCancelled, why, s.cmd.At
-	r.Cancelling, r.Condition, r.WaitsFor, r.Held = true, nil, nil, false
+	r.Cancelling, r.Condition, r.WaitsFor, r.Held, r.WakeAt = true, nil, nil, false, 0
 	for t := range s.Tasks(r.ID) {
 		if t.State.Ended() {
 			continue

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -31,7 +32,7 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
-	if err := c.checkUnbound(run.JobKey(), "retried"); err != nil {
+	if err := cmp.Or(c.checkUnbound(run.JobKey(), "retried"), c.checkWorkspaceFor(run, rt.Name)); err != nil {
 		return nil, err
 	}
 	if err := c.checkWaitingQuota(run.Namespace); err != nil && run.State.Ended() {
@@ -80,7 +81,7 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	var armed []*model.Shard
 	var behind []*model.Run
 	if run.State.Ended() {
-		if err := mayRetry(c, run, at); err != nil {
+		if err := c.mayRetry(run, at); err != nil {
 			return err
 		}
 		if !run.Opened {
@@ -148,7 +149,7 @@ func (v *View) dependenciesOf(run string, t *model.Task) (unmet int, upstream st
 			unmet++
 			continue
 		}
-		blocked = blocked || d.State != model.TaskSucceeded && t.Condition() == model.RunIfAllSuccess
+		blocked = blocked || d.State.Failed() && t.StopsAtFailure() || d.State == model.TaskSkipped && t.Condition() == model.RunIfAllSuccess
 		if upstream == "" && d.State.Failed() {
 			upstream = failureBehind(d)
 		}
@@ -173,7 +174,7 @@ func deferFailed(c *change, run *model.Run, rt *model.RunTask, indexes []int) {
 			endAttempt(&s)
 		}
 		s.State, s.Reason, s.Deferred = model.ShardPending, "", true
-		s.Tries, s.Losses, s.FailedStarts, s.NotBefore = 0, 0, 0, 0
+		s.Tries, s.Losses, s.FailedStarts, s.NotBefore, s.PollUntil = 0, 0, 0, 0, 0
 		s.Version, s.Weight, s.Pools = run.Version, t.Load(), t.Pools
 		c.putShard(&s)
 	}

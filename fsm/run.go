@@ -22,6 +22,9 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 		}
 		c.putTask(rt)
 	}
+	if run.UpstreamRunID != "" && run.RetryOf == "" {
+		inheritTimeOffset(c, run)
+	}
 	expectStart(c, run, spec)
 	c.putRun(run)
 	if len(run.WaitsFor) == 0 {
@@ -29,9 +32,19 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	}
 }
 
+// inheritTimeOffset gives a new run the run.time of the run that it follows, if that differs from the inherited WorkTime.
+func inheritTimeOffset(c *change, run *model.Run) {
+	if upstream := c.Run(run.UpstreamRunID); upstream != nil && upstream.TimeOffset != 0 {
+		run.TimeOffset = model.Duration(upstream.RunTime() - run.WorkTime())
+	}
+}
+
 // admitRun releases what of a run may be placed: everything that waits for no
 // task once the run is opened, its gate before.
 func admitRun(c *change, run *model.Run, at model.Time) {
+	if run.Delayed() {
+		return
+	}
 	if run.Opened {
 		releaseReady(c, run, at)
 		return
@@ -237,7 +250,8 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 }
 
 // trimRuns removes a job's oldest ended runs until the rest is within its limits, and counts that in stats, which the
-// caller puts. It keeps the run that has ended last, which is an old run after a retry.
+// caller puts. It keeps the run that has ended last, which is an old run after a retry. Runs that their
+// callers still need are kept in addition to the limit.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit := c.historyOf(key).KeepRuns()
@@ -249,7 +263,10 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 		if withinLimits() || old.ID != keep && c.yieldJob(backlogTrim, key) {
 			return
 		}
-		if old.ID != keep {
+		if c.neededByCaller(old) {
+			limit++
+			c.chargeReads(readsPerWrite)
+		} else if old.ID != keep {
 			dropEndedRun(c, old)
 			dropRunOf(stats, old)
 		}

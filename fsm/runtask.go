@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -56,6 +57,9 @@ func shardEnded(c *change, s *model.Shard, at model.Time) {
 		if rt.State == model.TaskSucceeded && rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks) {
 			rt.State = model.TaskCancelled // the rest of its shards is never made
 		}
+		if rt.State == model.TaskSucceeded && rt.Done == 0 && s.Current.Outcome == model.AttemptSkipped {
+			rt.State, rt.Reason = model.TaskSkipped, s.Reason
+		}
 	}
 	c.putTask(&rt)
 	if rt.Live == 0 {
@@ -102,6 +106,18 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
+	if t.RunIf == model.RunIfNoneFailed && !c.anySucceeded(run.ID, t.DependsOn) {
+		rt.State, rt.Reason, rt.EndedAt = model.TaskSkipped, "all tasks that it depends on were skipped", at
+		c.putTask(&rt)
+		return &rt
+	}
+	if t.OnlyWaits() || isUndecided(t, &rt) {
+		makePlaceholder(c, run, t, &rt, at)
+		return nil
+	}
+	if rt.Placeholder {
+		dropPlaceholder(c, &rt)
+	}
 	if rt.Again == againChosen {
 		redoChosen(c, run, &rt)
 	} else if rt.Again != againRest {
@@ -132,6 +148,11 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	c.putTask(&rt)
 	notifyTask(c, run, &rt)
 	return &rt
+}
+
+// anySucceeded reports whether one of the given tasks of a run has succeeded.
+func (v *View) anySucceeded(run string, tasks []string) bool {
+	return slices.ContainsFunc(tasks, func(name string) bool { return v.Task(run, name).State == model.TaskSucceeded })
 }
 
 // removeSurplus removes what shards a task that is done over had more than it has now.
@@ -220,10 +241,8 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	if !run.Opened || uncut {
 		end = min(end, 1)
 	}
-	line := model.PlaceInLine(at, c.Priority(c.Spec(run)))
-	if !run.Opened {
-		line = model.PlaceInLine(max(at, run.NotBefore), c.Priority(c.Spec(run)))
-	}
+	spec := c.Spec(run)
+	line := c.placeInLine(run, spec, at)
 	admitDeferred(c, rt, limit, line)
 	for rt.Made < end && rt.Live < limit {
 		if rt.Live > 0 && c.yieldID(backlogRun, run.ID) { // a task without a live shard would end
@@ -234,7 +253,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 		s := &model.Shard{
 			RunID: run.ID, Task: t.Name, Index: i,
 			Namespace: run.Namespace, Job: run.Job, Version: run.Version,
-			Weight: t.Load(), Pools: t.Pools, Line: line, Current: model.Attempt{Number: rt.Base},
+			Weight: t.Load(), Pools: t.Pools, Line: line, Current: model.Attempt{Number: rt.Base}, InWorkspace: spec.UsesWorkspace(t),
 		}
 		if rt.Shards > 1 {
 			s.Count = rt.Shards
@@ -245,7 +264,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 					continue // it is counted already
 				}
 				s.Current, s.Past = old.Current, old.Past
-				if s.Current.Node != "" {
+				if s.Current.WasMade() {
 					endAttempt(s)
 				}
 			}
@@ -253,13 +272,21 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 		s.State, s.Uncut = model.ShardPending, uncut
 		if run.Opened && i < len(rt.Nodes) {
 			s.NodeID = rt.Nodes[i]
-		} else if t.StaysAtOrigin(run) {
+		} else if t.StaysAtOrigin(run) || s.InWorkspace {
 			s.NodeID = run.Origin
 		}
 		s.Label = c.labelOf(t, s)
 		c.putShard(s)
 		rt.Live++
 	}
+}
+
+// placeInLine returns the place in the queue of a shard of the run that is made now.
+func (v *View) placeInLine(run *model.Run, spec *model.JobSpec, at model.Time) model.Time {
+	if !run.Opened {
+		at = max(at, run.NotBefore)
+	}
+	return model.PlaceInLine(at, v.Priority(spec))
 }
 
 // labelOf returns the name of a shard of a task; "" if it has only its number, or waits for its node.

@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"slices"
+
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/internal/storage"
 	"github.com/rota-scheduler/rota/fsm/memstore"
@@ -87,7 +89,7 @@ const (
 	// with a success that has no day yet, due marks, and the backlog in its order.
 	byPending = "pending"
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
-	// try, and deleted jobs by when they were.
+	// try, deleted jobs by when they were, and waiting shards by the end of their wait.
 	byDue = "due"
 	// bySlow orders the runs that are to be noted as slow.
 	bySlow = "slow"
@@ -107,6 +109,15 @@ const (
 	byRevoked = "revoked"
 	// statusCount counts the nodes of each status.
 	statusCount = "status count"
+	// byDelayed lists a job's delayed runs by their time, and delayedCount counts those of each namespace.
+	byDelayed    = "delayed"
+	delayedCount = "delayed count"
+	// byWorkspace lists the runs whose workspace a node must keep.
+	byWorkspace = "workspace"
+	// byUnevaluated lists the shards whose wait needs an evaluation by the leader, and byFollowing those whose wait
+	// depends on the state of a job.
+	byUnevaluated = "unevaluated"
+	byFollowing   = "following"
 	// workerCount counts the workers, under workerCountKey.
 	workerCount = "worker count"
 )
@@ -134,11 +145,11 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		(*model.Cursor).JobKey, indexID),
 	storage.OfJob(storage.Paged(tableOf(tableFires, "fires", storage.IndexOf(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
-	storage.OfJob(tableOf(tableRuns, "runs", append(runIndexes(), runStateIndexes()...)...),
-		(*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened),
+	storage.OfJob(tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runStateIndexes(), delayedRunIndexes(), workspaceIndexes())...),
+		(*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed),
 	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
-	storage.OfRun(tableOf(tableShards, "shards", shardIndexes()...), func(s *model.Shard) string { return s.RunID }, indexID),
+	storage.OfRun(tableOf(tableShards, "shards", append(shardIndexes(), waitIndexes()...)...), func(s *model.Shard) string { return s.RunID }, indexID),
 	tableOf(tableNodes, "nodes", nodeIndexes()...),
 	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
 	tableOf(tableSettings, "settings", storage.IndexOf(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
@@ -223,7 +234,7 @@ func runIndexes() []*storage.Index {
 		storage.IndexOf(indexID, func(r *model.Run) []byte { return rowkey.Text(r.ID) }),
 		storage.IndexOf(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) }),
 		storage.IndexOf(byActive, func(r *model.Run) []byte {
-			if r.State.Ended() {
+			if !r.IsActive() {
 				return nil
 			}
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
@@ -277,13 +288,13 @@ func runStateIndexes() []*storage.Index {
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
 		storage.IndexOf(byUnopened, func(r *model.Run) []byte {
-			if r.State.Ended() || r.Opened && len(r.WaitsFor) == 0 {
+			if !r.IsActive() || r.Opened && len(r.WaitsFor) == 0 {
 				return nil
 			}
 			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
 		}),
 		storage.CountOf(activeCount, func(r *model.Run) []byte {
-			if r.State.Ended() {
+			if !r.IsActive() {
 				return nil
 			}
 			return rowkey.Job(r.JobKey())
@@ -320,7 +331,7 @@ func shardIndexes() []*storage.Index {
 		}),
 		storage.IndexOf(byAwaited, awaitedKey),
 		storage.IndexOf(byPending, func(s *model.Shard) []byte {
-			if s.State != model.ShardPending || s.Deferred {
+			if s.State != model.ShardPending || s.Deferred || s.Wait != nil {
 				return nil
 			}
 			return rowkey.Timed(s.Line, rowkey.Shard(s.RunID, s.Task, s.Index))

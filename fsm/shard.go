@@ -62,13 +62,13 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	outdated := p.Version != 0 && p.Version != old.Version && c.supports(model.FeatureVersionedPlacements)
-	if old.Uncut || old.Deferred || !old.MayGoTo(p.Node) || outdated {
+	if old.Uncut || old.Deferred || old.Wait != nil || !old.MayGoTo(p.Node) || outdated {
 		return model.ErrStale
 	}
 	if !hasRoomFor(c, old) {
 		return model.ErrStale // other work took the room since the plan was made
 	}
-	if !takesShard(c, node, p.Incarnation, old) {
+	if !takesShard(c, node, p.Incarnation, old, at) {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
@@ -81,6 +81,9 @@ func arm(c *change, p *Placement, at model.Time) error {
 	if len(run.Condition) > 0 && !run.Opened {
 		shrinkCondition(c, run)
 	}
+	if old.InWorkspace {
+		bindWorkspace(c, c.Run(run.ID), p.Node)
+	}
 	s := *old
 	s.State, s.Reason = model.ShardArmed, ""
 	s.Current = model.Attempt{
@@ -92,8 +95,14 @@ func arm(c *change, p *Placement, at model.Time) error {
 }
 
 // takesShard reports whether a node is ready in the given incarnation and may run the shard's job. n may be nil.
-func takesShard(c *change, n *model.Node, incarnation uint64, s *model.Shard) bool {
-	return n != nil && n.Status == model.NodeReady && n.Incarnation == incarnation && c.MayRun(n, s.JobKey(), s.Version)
+func takesShard(c *change, n *model.Node, incarnation uint64, s *model.Shard, at model.Time) bool {
+	if n == nil || n.Incarnation != incarnation || !c.MayRun(n, s.JobKey(), s.Version) {
+		return false
+	}
+	if s.InWorkspace {
+		return c.fitsWorkspace(c.Run(s.RunID), n, at)
+	}
+	return n.Status == model.NodeReady
 }
 
 // hasRoomFor reports whether the pools and the quota of a pending shard have room for it.

@@ -29,6 +29,11 @@ type StartRun struct {
 	RetryOf string `codec:"ro,omitempty"`
 	// Masked describes the Params that contain secrets. It requires FeatureMaskedValues.
 	Masked *model.MaskedParams `codec:"ms,omitempty"`
+	// Time is the run.time of a manual run, and NotBefore delays its start. Trusted is set if an admin has given the
+	// Params. All three require FeaturePipelines.
+	Time      model.Time `codec:"t,omitempty"`
+	NotBefore model.Time `codec:"nb,omitempty"`
+	Trusted   bool       `codec:"tr,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -73,10 +78,13 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
-	if job.Paused && c.holdsOnPause(run) {
-		run.Held, run.Cause = true, c.PauseCause(job).Bounded()
+	c.noteGivenParams(run, cmd)
+	if cmd.NotBefore != 0 {
+		err = c.delay(run, cmd.NotBefore)
+	} else {
+		err = admitRequestedRun(c, job, run)
 	}
-	if err := admitEventRun(c, run); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	var last model.AttemptRef
@@ -91,6 +99,25 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		countDueEvent(c, cmd.Job, cmd.At)
 	}
 	return run, nil
+}
+
+// noteGivenParams records who has chosen the parameters of a new run. A retry takes that from the run that it repeats.
+func (v *View) noteGivenParams(run *model.Run, cmd *StartRun) {
+	if len(cmd.Params) == 0 || !v.supports(model.FeaturePipelines) {
+		return
+	}
+	run.ParamsTrusted = cmd.Trusted
+	if old := v.Run(cmd.RetryOf); old != nil {
+		run.ParamsTrusted, run.ParamsGiven = old.ParamsTrusted, old.ParamsGiven
+	}
+}
+
+// admitRequestedRun holds a new run if its job is paused and its origin asks for that, and then calls admitEventRun.
+func admitRequestedRun(c *change, job *model.Job, run *model.Run) error {
+	if job.Paused && c.holdsOnPause(run) {
+		run.Held, run.Cause = true, c.PauseCause(job).Bounded()
+	}
+	return admitEventRun(c, run)
 }
 
 // MaxActiveRuns is how many runs of one job may be waiting or running before a request for another run is refused.
@@ -128,8 +155,23 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 			return origin, nil // unlike a caller, the event cannot be told to come back later, so a pause holds its run
 		}
 		return origin, checkNotIdle(job)
+	case cmd.Time != 0 || cmd.NotBefore != 0:
+		return originAtTime(cmd), v.Settings().CheckFeature(model.FeaturePipelines)
 	}
 	return model.Origin{Trigger: model.TriggerManual}, nil
+}
+
+// originAtTime returns the origin of a run that was given its run.time, is delayed, or both. A time after the start
+// affects only run.time: as the time that the run is for, it would make all runs until then look older than this one.
+func originAtTime(cmd *StartRun) model.Origin {
+	start := cmp.Or(cmd.NotBefore, cmd.At)
+	given := cmp.Or(cmd.Time, start)
+	origin := model.Origin{Trigger: model.TriggerManual, UpstreamAt: min(given, start)}
+	origin.TimeOffset = model.Duration(given - origin.UpstreamAt)
+	if cmd.NotBefore != 0 {
+		origin.Trigger = model.TriggerDelayed
+	}
+	return origin
 }
 
 // maskedParamsOf returns the masked form of a command's parameters. A retry takes it from the run that it repeats.
@@ -379,12 +421,12 @@ func cancelTask(c *change, t *model.RunTask, at model.Time) {
 	}
 }
 
-// anyBegun reports whether a node holds something of a run that may have ended already.
+// anyBegun reports whether a node or another job has work of a run that may have ended already.
 func (c *change) anyBegun(run string) bool {
 	visited := 0
 	defer func() { c.chargeReads(visited) }()
 	for s := range c.Shards(run) {
-		if visited++; s.State.Held() {
+		if visited++; s.State.Held() || s.Wait.HasChild() {
 			return true
 		}
 	}
@@ -410,7 +452,7 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 		return
 	}
 	r := *run
-	r.Cancelling, r.Reason, r.WaitsFor, r.Held = true, reason, nil, false
+	r.Cancelling, r.Reason, r.WaitsFor, r.Held, r.WakeAt = true, reason, nil, false, 0
 	if c.supports(model.FeatureLateResults) && !r.TimedOut {
 		r.StoppedAt = at
 	}
@@ -433,12 +475,24 @@ func cancelRun(c *change, run *model.Run, reason string, at model.Time) {
 	holdChanged(c, run)
 }
 
+// cancelPending cancels a pending shard. A shard that has called another job ends only when that run has ended.
+func cancelPending(c *change, s *model.Shard, at model.Time) {
+	switch {
+	case s.Wait.HasChild():
+		stopChild(c, s, model.WhyCancel, at)
+	case s.Wait != nil && s.Current.WasMade():
+		endWait(c, s, model.AttemptCancelled, "", at)
+	default:
+		finishShard(c, s, model.ShardCancelled, "", at)
+	}
+}
+
 // stopShards cancels the pending shards of a run that is being cancelled, and asks nodes to give up or kill the others.
 // It ends the run if no node holds any of it.
 func stopShards(c *change, run *model.Run, at model.Time) {
 	held := false
 	for s := range c.Shards(run.ID) {
-		held = held || s.State.Held()
+		held = held || s.State.Held() || s.Wait.HasChild()
 		if s.State.Ended() || s.State == model.ShardRetracting || s.Why == model.WhyCancel {
 			continue
 		}
@@ -447,7 +501,7 @@ func stopShards(c *change, run *model.Run, at model.Time) {
 		}
 		switch s.State {
 		case model.ShardPending:
-			finishShard(c, s, model.ShardCancelled, "", at)
+			cancelPending(c, s, at)
 		case model.ShardArmed:
 			retract(c, s, model.WhyCancel)
 		case model.ShardRunning:

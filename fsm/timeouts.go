@@ -6,8 +6,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// TimeoutRuns ends runs whose deadline has passed; each answer stands at its
-// run's place.
+// TimeoutRuns ends the runs whose deadline has passed, and admits the delayed runs that are due. The result has one
+// error for each run, at the same index.
 type TimeoutRuns struct {
 	At  model.Time `codec:"at"`
 	IDs []string   `codec:"ids"`
@@ -24,6 +24,10 @@ func applyTimeoutRuns(c *change, cmd *TimeoutRuns) (any, error) {
 		}
 		if run.Cleanup == model.CleanupRunning {
 			checkCleanup(c, run, cmd.At)
+			return nil
+		}
+		if run.Delayed() {
+			wakeDelayed(c, run, cmd.At)
 			return nil
 		}
 		late := *run

@@ -56,15 +56,16 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 			return nil, err
 		}
 	}
+	if why := whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
+		return nil, fmt.Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
+			model.ErrConflict, run.ID, cmd.Version, why)
+	}
 	r := *run
-	params, err := spec.ResolveLoggedParams(run.ParamsFor(spec))
-	if err != nil {
+	if err := c.moveToVersion(&r, now); err != nil {
 		return nil, err
 	}
-	r.SetParams(params, run.Masked)
 	voidChangedTasks(c, run, old.Spec(), spec, stand)
-	r.Defaulted = defaulted(spec, run.GivenParams())
-	r.Version, r.TasksTotal, r.TasksDone, r.TasksFailed = cmd.Version, len(spec.Tasks), 0, 0
+	r.TasksDone, r.TasksFailed = 0, 0
 	if r.Opened && stand[r.Gate] < begun {
 		r.Gate = spec.Gate().Name
 	}
@@ -78,6 +79,29 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		admitRun(c, run, cmd.At)
 	}
 	return nil, nil
+}
+
+// moveToVersion gives a copy of a run another version of its job, with the parameters of that version.
+func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
+	spec, given := version.Spec(), r.GivenParams()
+	params, err := spec.ResolveLoggedParams(r.ParamsFor(spec))
+	if err != nil {
+		return err
+	}
+	if len(params) > 0 && v.supports(model.FeaturePipelines) {
+		// The run keeps the defaults of its old version, which that version's author has chosen.
+		_, gained := spec.GainedUser(v.Spec(r))
+		r.ParamsTrusted = !gained && (r.ParamsTrusted || len(given) == 0 && hasOnlyDefaults(r, v.Spec(r)))
+	}
+	r.SetParams(params, r.Masked)
+	r.Defaulted = defaulted(spec, given)
+	r.Version, r.TasksTotal = version.Version, len(spec.Tasks)
+	return nil
+}
+
+// hasOnlyDefaults reports whether each parameter of a run has its default in the run's version.
+func hasOnlyDefaults(r *model.Run, spec *model.JobSpec) bool {
+	return !slices.ContainsFunc(spec.Params, func(p model.Param) bool { return p.Default == nil || *p.Default != r.ExactParams()[p.Name] })
 }
 
 func (v *View) mayUpdate(run *model.Run, version uint64) error {
@@ -159,8 +183,12 @@ func (v *View) progressOfShards(rt *model.RunTask) progress {
 	}
 	for s := range v.ShardsOfTask(rt.RunID, rt.Name) {
 		switch current := s.Index < rt.Made; {
-		case s.State.Held():
+		case s.State.Held(), s.Wait != nil && s.Current.WasMade():
 			return onNodes
+		case rt.Placeholder && rt.Live > 0 && !s.Wait.Is(model.WaitRetry): // its condition is not decided yet
+			if s.Current.Number > 0 {
+				p = placed
+			}
 		case current && (s.Known || s.Maybe || s.State.Ended()), rt.Again == againRest:
 			p = begun
 		case s.Current.Number > 0:
@@ -194,6 +222,10 @@ func whyNotTasks(old, now *model.JobVersion, stand map[string]progress) string {
 		case p < begun:
 		case !bytes.Equal(shapeOf(was), shapeOf(t)):
 			return fmt.Sprintf("task %s has begun, so that its depends_on, run_if and shards have to stay", was.Name)
+		case was.DriverKind().WaitsFor != t.DriverKind().WaitsFor || before.UsesWorkspace(was) != now.Spec().UsesWorkspace(t):
+			return fmt.Sprintf("task %s has begun, so it must keep its kind of driver and its use of the workspace", was.Name)
+		case p == onNodes && was.OnlyWaits() && !bytes.Equal(contentOfTask(was), contentOfTask(t)):
+			return fmt.Sprintf("task %s is changed, and is waiting now: repeat this once it has ended", was.Name)
 		case p == onNodes && !bytes.Equal(contentOfTask(was), contentOfTask(t)):
 			return fmt.Sprintf("task %s is changed, and is on a node now: repeat this once it has ended", was.Name)
 		case readsMore(old, now, was.Name):
@@ -223,6 +255,12 @@ func readsMore(old, now *model.JobVersion, task string) bool {
 	_, hadLine := slices.BinarySearch(old.Reads.Lines, task)
 	_, line := slices.BinarySearch(now.Reads.Lines, task)
 	_, list := slices.BinarySearch(now.Reads.Lists, task)
+	if was := old.Spec().Task(task); was != nil && was.Driver == model.DriverJob {
+		return false // the result of a called job is always kept
+	}
+	if slices.Contains(now.Reads.Bodies, task) && !slices.Contains(old.Reads.Bodies, task) {
+		return true
+	}
 	return line && !hadLine || list && now.Spec().ItemsFormatOf(task) != old.Spec().ItemsFormatOf(task)
 }
 
@@ -255,21 +293,12 @@ func voidChangedTasks(c *change, run *model.Run, old, now *model.JobSpec, stand 
 // wait for each of their dependencies.
 func replaceTasks(c *change, r *model.Run, stand map[string]progress, at model.Time) (ended []*model.RunTask) {
 	spec := c.Spec(r)
-	kept := model.NewGraph(spec).Tasks
-	for _, rt := range slices.Collect(c.Tasks(r.ID)) {
-		if kept[rt.Name] != nil {
-			continue
-		}
-		for _, s := range slices.Collect(c.ShardsOfTask(r.ID, rt.Name)) {
-			c.removeShard(s)
-		}
-		c.remove(tableTasks, rt)
-	}
+	removeOtherTasks(c, r.ID, spec)
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
 		switch rt := c.Task(r.ID, t.Name); {
 		case rt == nil:
-			c.putTask(&model.RunTask{RunID: r.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1})
+			c.putTask(&model.RunTask{RunID: r.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1, Base: r.RemovedAttempts})
 		case stand[t.Name] < begun:
 			resetTask(c, rt, t)
 		case rt.State.Ended():
@@ -279,6 +308,23 @@ func replaceTasks(c *change, r *model.Run, stand map[string]progress, at model.T
 		}
 	}
 	return ended
+}
+
+// removeOtherTasks removes the tasks of a run that a version does not have. It returns their highest attempt number.
+func removeOtherTasks(c *change, run string, spec *model.JobSpec) (attempts int) {
+	kept := model.NewGraph(spec).Tasks
+	for _, rt := range slices.Collect(c.Tasks(run)) {
+		if kept[rt.Name] != nil {
+			continue
+		}
+		attempts = max(attempts, rt.Base)
+		for _, s := range slices.Collect(c.ShardsOfTask(run, rt.Name)) {
+			attempts = max(attempts, s.HighestAttempt())
+			c.removeShard(s)
+		}
+		c.remove(tableTasks, rt)
+	}
+	return attempts
 }
 
 // resetTask has a task wait that has not begun. Its shards are made anew when it is released; those that were on a node
@@ -304,7 +350,9 @@ func carryOn(c *change, r *model.Run, rt model.RunTask, t *model.Task, at model.
 	for _, old := range slices.Collect(c.ShardsOfTask(r.ID, rt.Name)) {
 		if !old.State.Ended() {
 			s := *old
-			s.Version, s.Weight, s.Pools = r.Version, t.Load(), t.Pools
+			if s.Version = r.Version; !rt.Placeholder {
+				s.Weight, s.Pools = t.Load(), t.Pools
+			}
 			c.putShard(&s)
 		}
 	}

@@ -77,3 +77,22 @@ func parseAs(s string, layouts ...string) (time.Time, bool) {
 	}
 	return time.Time{}, false
 }
+
+// LocalTime returns the time at which the clocks of a zone show what the clocks of UTC show at wall. If they show it
+// twice, it returns the first time. If they skip it, it returns the first moment after the gap.
+func LocalTime(wall time.Time, zone *time.Location) time.Time {
+	const beyondAnyOffset = 26 * time.Hour
+	// Try each period with a constant offset that could contain the result, the earliest first.
+	for probe := wall.Add(-beyondAnyOffset).In(zone); ; {
+		_, offset := probe.Zone()
+		t := wall.Add(-time.Duration(offset) * time.Second).In(zone)
+		if t.Before(probe) {
+			return probe
+		}
+		_, end := probe.ZoneBounds()
+		if _, actual := t.Zone(); actual == offset || !end.After(probe) {
+			return t
+		}
+		probe = end
+	}
+}

@@ -13,6 +13,8 @@ const (
 	EventLate = "late"
 	// EventRecovered: the alerts about a job, or one about the cluster, are over.
 	EventRecovered = "recovered"
+	// EventApproval: a task waits for a person to approve or reject it.
+	EventApproval = "approval"
 )
 
 // Events of the cluster. They have no job.
@@ -63,7 +65,7 @@ func defaultClusterEvents() []string {
 // IsProblem reports whether an event is bad news.
 func IsProblem(event string) bool {
 	switch event {
-	case EventStart, EventSuccess, EventRecovered, EventTest, EventHeartbeat:
+	case EventStart, EventSuccess, EventRecovered, EventApproval, EventTest, EventHeartbeat:
 		return false
 	}
 	return true

@@ -30,7 +30,21 @@ type Backfill struct {
 	EndedAt     Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
 	// Jitter is the amount by which the schedule's jitter has delayed Time.
 	Jitter Duration `codec:"ji,omitempty" json:"-"`
+	// Given is set if the request gave parameters.
+	Given *BackfillParams `codec:"g,omitempty" json:"-"`
 }
+
+// BackfillParams are the parameters that a backfill request gives to each of its runs.
+type BackfillParams struct {
+	Params map[string]string `codec:"p"`
+	// Version is the version of the job against which they were checked.
+	Version uint64 `codec:"v"`
+	// Trusted is set if an admin gave them. Values of an operator are valid only for Version.
+	Trusted bool `codec:"t,omitempty"`
+}
+
+// MaxBackfillParamBytes bounds the size of a request's parameters multiplied by the number of its times.
+const MaxBackfillParamBytes = 4 << 20
 
 // JobKey returns the name of its job.
 func (b *Backfill) JobKey() JobKey { return JobKey{b.Namespace, b.Job} }

@@ -50,16 +50,16 @@ func (n *Notify) outputs() (tasks []string) {
 	return tasks
 }
 
-// normaliseParams normalises the names of params, and those in their references.
-func (n *Notify) normaliseParams() {
-	if len(n.Params) == 0 {
-		return
+// normalParams normalises the names of params, and those in their references.
+func normalParams(given map[string]string) map[string]string {
+	if len(given) == 0 {
+		return given
 	}
-	params := make(map[string]string, len(n.Params))
-	for _, name := range slices.Sorted(maps.Keys(n.Params)) {
-		params[input.Name(name)] = normalReferences(n.Params[name])
+	params := make(map[string]string, len(given))
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		params[input.Name(name)] = normalReferences(given[name])
 	}
-	n.Params = params
+	return params
 }
 
 // callbacks checks the notify blocks of tasks, and those that start jobs.
@@ -133,6 +133,8 @@ func (v *validator) notifyOutputs(path string, n *Notify, tasks map[string]*Task
 		switch t := tasks[name]; {
 		case t == nil:
 			v.add(at, "there is no task %q in this job", name)
+		case t.hasNoOutput():
+			v.add(at, "task %q has the %s driver, which has no output", name, t.Driver)
 		case t.Shards != nil:
 			v.add(at, "task %q has shards, and each has an output of its own", name)
 		case slices.ContainsFunc(n.On, func(event string) bool { return event != EventSuccess && event != EventFailure }):

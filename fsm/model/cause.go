@@ -33,6 +33,7 @@ const (
 	CauseNodeFaulty  = "node_faulty" // starts fail on a node
 	CauseQuarantined = "quarantined" // a node lacks something that the task needs
 	CauseNodeLate    = "node_late"   // a node had it, and did not get to start it
+	CauseDelayed     = "delayed"     // the run was requested for a later time
 )
 
 // Kinds of causes for which a run did not succeed, besides CauseNodeLost and CauseRestored.
@@ -42,6 +43,14 @@ const (
 	CauseTimeout     = "timeout"
 	CauseStartFailed = "start_failed"
 	CauseCancelled   = "cancelled"
+)
+
+// Kinds of causes for which a task waits without a node, or has failed at the end of such a wait.
+const (
+	CauseCondition = "condition" // the leader has not yet evaluated when, or could not
+	CausePoll      = "poll"
+	CauseOtherJob  = "other_job" // a run that the task has called or waits for
+	CauseApproval  = "approval"
 )
 
 // Kinds of causes for which a job is stalled.

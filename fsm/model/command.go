@@ -100,6 +100,10 @@ const (
 	OpNoteTokenUse Opcode = 187 // the leader, for tokens that a node has accepted
 
 	OpRegisterWorker Opcode = 210 // the leader, when a worker enrolls or its agent has restarted
+
+	OpDecideWaits    Opcode = 220 // the leader, for shards that wait for a time, a condition or another run
+	OpDecideApproval Opcode = 221 // POST /v1/runs/{id}/tasks/{task}/approve and reject
+	OpRetryRunWith   Opcode = 222 // POST /v1/runs/{id}/retry with update or from_tasks
 )
 
 // MaxCommandBytes bounds one entry. It is what a follower must be able to take

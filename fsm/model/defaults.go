@@ -39,6 +39,9 @@ func (d *Defaults) Fill(s *JobSpec) {
 		}
 		s.Schedules[i].Timezone = cmp.Or(s.Schedules[i].Timezone, d.Timezone)
 	}
+	if d.Timezone != "" && len(s.Schedules) == 0 && s.usesZone() { // the specs of other jobs stay as they always were
+		s.Timezone = cmp.Or(s.Timezone, d.Timezone)
+	}
 	if s.AfterWhen == AfterSameDay {
 		s.AfterTimezone = cmp.Or(s.AfterTimezone, d.Timezone)
 	}
@@ -47,7 +50,7 @@ func (d *Defaults) Fill(s *JobSpec) {
 		if t.DriverKind().Process {
 			t.User = cmp.Or(t.User, d.User)
 		}
-		if t.DriverName() != DriverNoop {
+		if t.DriverName() != DriverNoop && !t.OnlyWaits() {
 			t.Retry = cmp.Or(t.Retry, d.Retry)
 		}
 	}

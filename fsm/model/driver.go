@@ -9,6 +9,10 @@ const (
 	DriverNoop   = "noop"
 	DriverHTTP   = "http"
 	DriverPodman = "podman"
+	// These drivers wait for another run or for a person, and need no node.
+	DriverJob      = "job"
+	DriverWait     = "wait"
+	DriverApproval = "approval"
 	// DriverDocker is no driver: see NoDocker.
 	DriverDocker = "docker"
 )
@@ -25,6 +29,8 @@ type Driver struct {
 	Image bool
 	// Remote: an attempt has its effect on another machine, where nothing can end it.
 	Remote bool
+	// WaitsFor is the kind of [Wait] that an attempt consists of. It is empty for drivers that run on a node.
+	WaitsFor string
 }
 
 var drivers = [...]Driver{
@@ -33,6 +39,9 @@ var drivers = [...]Driver{
 	{Name: DriverPodman, Process: true, Image: true},
 	{Name: DriverHTTP, Remote: true},
 	{Name: DriverNoop},
+	{Name: DriverJob, WaitsFor: WaitChild},
+	{Name: DriverWait, WaitsFor: WaitRun},
+	{Name: DriverApproval, WaitsFor: WaitApproval},
 }
 
 // Drivers returns the names of all drivers.
@@ -58,3 +67,6 @@ func (t *Task) DriverKind() *Driver {
 	}
 	return &Driver{Name: name, Process: true}
 }
+
+// OnlyWaits reports whether the task's driver waits for another run or for a person instead of running on a node.
+func (t *Task) OnlyWaits() bool { return t.DriverKind().WaitsFor != "" }

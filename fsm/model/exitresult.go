@@ -12,6 +12,9 @@ const (
 	AttemptKilled      = "killed"
 	AttemptLost        = "lost"
 	AttemptNever       = "not_started"
+	// AttemptNotYet and AttemptSkipped replace AttemptFailed for the codes in a task's poll and exit_codes blocks.
+	AttemptNotYet  = "not_yet"
+	AttemptSkipped = "skipped"
 )
 
 // attemptOutcome has the properties of an outcome.
@@ -32,6 +35,8 @@ var attemptOutcomes = [...]attemptOutcome{
 	{name: AttemptKilled, failure: true},
 	{name: AttemptLost, failure: true},
 	{name: AttemptNever},
+	{name: AttemptNotYet},
+	{name: AttemptSkipped},
 }
 
 func attemptOutcomeOf(name string) attemptOutcome {
@@ -71,6 +76,19 @@ type ExitResult struct {
 	OutputError string `codec:"oe,omitempty" json:"output_error,omitempty"`
 	// Note is what else people should know, such as what the attempt left behind.
 	Note string `codec:"nt,omitempty" json:"note,omitempty"`
+	// HTTPStatus is the status of an unexpected response. It is recorded only for tasks with poll or exit_codes.
+	HTTPStatus int `codec:"hs,omitempty" json:"http_status,omitempty"`
+}
+
+// Code returns the HTTP status or the exit code of an attempt that has failed by itself, and 0 for any other attempt.
+func (r *ExitResult) Code() int {
+	switch {
+	case r.Outcome != AttemptFailed || r.OOM:
+		return 0
+	case r.HTTPStatus != 0:
+		return r.HTTPStatus
+	}
+	return max(r.ExitCode, 0)
 }
 
 // Failure says in a few words why an attempt failed.

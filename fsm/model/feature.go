@@ -295,4 +295,7 @@ const (
 	FeatureMarkRows Feature = 8
 	// FeatureWorkers allows nodes that run jobs without holding a replica, and the tokens with which they join.
 	FeatureWorkers Feature = 8
+	// FeaturePipelines allows run.time, expressions, conditions, polls, exit codes, workspaces, files, the drivers job,
+	// wait and approval, delayed runs, parameters of backfills, and retries that change the version or repeat tasks.
+	FeaturePipelines Feature = 8
 )

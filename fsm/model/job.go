@@ -116,6 +116,14 @@ type JobSpec struct {
 	Triggers []Trigger `codec:"tg,omitempty" json:"triggers,omitempty"`
 	// Paused: the version that brings this pauses the job, and the one that drops it resumes the job.
 	Paused bool `codec:"pau,omitempty" json:"paused,omitempty"`
+	// Timezone is the zone of run.time and of the date functions, and the default of the schedules; see [JobSpec.Zone].
+	Timezone string `codec:"tz,omitempty" json:"timezone,omitempty"`
+	// Workspace gives each run a directory that its tasks share. Those tasks all run on one node.
+	Workspace bool `codec:"ws,omitempty" json:"workspace,omitempty"`
+	// OutputFrom names the task whose output a task of the job driver gets when it calls this job.
+	OutputFrom string `codec:"of,omitempty" json:"output_from,omitempty"`
+	// Files are given to every task that starts a process.
+	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
 	// Placing holds for every task.
 	Placing
 }
@@ -261,6 +269,24 @@ type Task struct {
 	MaxPerNode int `codec:"mn,omitempty" json:"max_per_node,omitempty"`
 	// Pools are what an attempt takes of the cluster's pools, by name.
 	Pools []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
+	// Exprs are the expressions that the task's texts refer to as ${expr.N}, where N is an index into this list.
+	Exprs []Expr `codec:"x,omitempty" json:"exprs,omitempty"`
+	// When is a text that expands to "true" or "false". If it is false, the task is skipped. Empty means true.
+	When string `codec:"wh,omitempty" json:"when,omitempty"`
+	// Poll repeats the task until its result is something other than "not yet".
+	Poll *Poll `codec:"pol,omitempty" json:"poll,omitempty"`
+	// ExitCodes gives some exit codes or HTTP statuses a meaning other than an ordinary failure.
+	ExitCodes *ExitCodes `codec:"ec,omitempty" json:"exit_codes,omitempty"`
+	// Shell is the program that runs the command of the shell driver; empty means /bin/sh.
+	Shell string `codec:"sh,omitempty" json:"shell,omitempty"`
+	// Files are added to those of the job, and replace those with the same name.
+	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
+	// NoWorkspace keeps the task out of its job's workspace, so that it may run on any node.
+	NoWorkspace bool `codec:"nw,omitempty" json:"no_workspace,omitempty"`
+	// Other is the job that the job driver calls, or that the wait driver waits for.
+	Other *OtherJob `codec:"oj,omitempty" json:"other,omitempty"`
+	// Message is what the approval driver shows to the person who decides.
+	Message string `codec:"ms,omitempty" json:"message,omitempty"`
 }
 
 // Retry says how often a failed shard is tried, and how long between the tries.

@@ -44,6 +44,27 @@ type MaskedParams struct {
 	Secrets []string `codec:"se,omitempty"`
 }
 
+// Masker finds and masks secrets; see package mask.
+type Masker interface {
+	Find(texts ...string) []string
+	Text(text string) string
+}
+
+// MaskParams returns the masked form of the params that contain secrets, or nil if none does.
+func MaskParams(params map[string]string, secrets Masker) *MaskedParams {
+	found := secrets.Find(slices.Sorted(maps.Values(params))...)
+	if len(found) == 0 {
+		return nil
+	}
+	masked := &MaskedParams{Exact: map[string]string{}, Shown: map[string]string{}, Secrets: found}
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		if shown := secrets.Text(params[name]); shown != params[name] {
+			masked.Exact[name], masked.Shown[name] = params[name], shown
+		}
+	}
+	return masked
+}
+
 // SetParams sets the parameters of the run to the given exact values. Params gets the masked form of each value that
 // masked describes; masked may be nil.
 func (r *Run) SetParams(exact map[string]string, masked *MaskedParams) {

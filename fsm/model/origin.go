@@ -25,6 +25,8 @@ type Origin struct {
 	Node string
 	// RetryOf is the run that this run repeats with a newer version of the job, and Series is its SeriesKey.
 	RetryOf, Series string
+	// TimeOffset is the difference between run.time and WorkTime.
+	TimeOffset Duration
 }
 
 // OriginOf returns the origin of a run.
@@ -32,7 +34,7 @@ func OriginOf(r *Run) Origin {
 	return Origin{
 		Trigger: r.Trigger, ScheduledAt: r.ScheduledAt, For: r.For, Jitter: r.Jitter,
 		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin,
-		RetryOf: r.RetryOf, Series: r.Series,
+		RetryOf: r.RetryOf, Series: r.Series, TimeOffset: r.TimeOffset,
 	}
 }
 
@@ -40,7 +42,7 @@ func OriginOf(r *Run) Origin {
 func (r *Run) SetOrigin(o Origin) {
 	r.Trigger, r.ScheduledAt, r.For, r.Jitter = o.Trigger, o.ScheduledAt, o.For, o.Jitter
 	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node
-	r.RetryOf, r.Series = o.RetryOf, o.Series
+	r.RetryOf, r.Series, r.TimeOffset = o.RetryOf, o.Series, o.TimeOffset
 }
 
 // OriginOfRetry returns the origin of a new run that repeats r. It has the same trigger, time, day and node.
@@ -93,6 +95,8 @@ var originTable = [...]originRules{
 	{trigger: TriggerBoot, onPause: PauseHolds},
 	{trigger: TriggerPath, onPause: PauseHolds},
 	{trigger: TriggerCall, onPause: PauseHolds, requested: true},
+	{trigger: TriggerJob, onPause: PauseHolds, requested: true},
+	{trigger: TriggerDelayed, onPause: PauseHolds, requested: true},
 }
 
 // Triggers returns all values of a run's Trigger.
@@ -126,17 +130,38 @@ func (r *Run) OnPause() PauseRule {
 func (r *Run) IsRetry() bool { return r.Retries > 0 || r.RetryOf != "" }
 
 // ByHand reports whether a person asked for the run: with rota run, retry, heal or backfill.
-func (r *Run) ByHand() bool { return r.Trigger == TriggerManual || r.For != 0 || r.IsRetry() }
+func (r *Run) ByHand() bool {
+	return r.Trigger == TriggerManual || r.Trigger == TriggerDelayed || r.For != 0 || r.IsRetry()
+}
 
 // DoesWorkOf reports whether r makes an earlier run of its job unnecessary, so that overlap = "replace" may cancel
 // that run. A run for a past time, for another day, or for an event on another node has work of its own. The retry of
-// an old run does not do the work of a newer one.
+// an old run does not do the work of a newer one. A run that another job has called, or that was given its time,
+// also has work of its own.
 func (r *Run) DoesWorkOf(earlier *Run) bool {
-	if r.RetryOf != "" && r.Recency() < earlier.Recency() {
+	if r.RetryOf != "" && r.Recency() < earlier.Recency() || earlier.Caller != nil {
+		return false
+	}
+	if (r.hasGivenTime() || earlier.hasGivenTime()) && r.RunTime() != earlier.RunTime() {
 		return false
 	}
 	return r.For == 0 && earlier.For == 0 && r.UpstreamDay == earlier.UpstreamDay && (earlier.Origin == "" || earlier.Origin == r.Origin)
 }
+
+// hasGivenTime reports whether the request for the run named its run.time.
+func (r *Run) hasGivenTime() bool {
+	switch r.Trigger {
+	case TriggerManual:
+		return r.RetryOf == "" && r.UpstreamAt != 0
+	case TriggerDelayed:
+		return r.RetryOf == "" && r.UpstreamAt.Add(r.TimeOffset) != r.NotBefore
+	}
+	return false
+}
+
+// RunTime returns run.time, in whole seconds. It differs from WorkTime in two ways: it may be in the future, and it
+// does not move when cluster time is set.
+func (r *Run) RunTime() Time { return r.WorkTime().Add(r.TimeOffset).WholeSeconds() }
 
 // FireTime returns the scheduled time whose work the run does. It is unset if there is none.
 func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }
@@ -157,7 +182,7 @@ func (r *Run) Recency() Time { return r.WorkTime().Add(r.Jitter) }
 // GivenParams returns the params that a person, a call or a notify block gave the run at its start. The defaults of its
 // version are left out, so that those of a newer version count.
 func (r *Run) GivenParams() map[string]string {
-	if !r.rules().requested {
+	if !r.rules().requested && !r.ParamsGiven {
 		return nil
 	}
 	given := maps.Clone(r.ExactParams())
@@ -173,3 +198,7 @@ func (r *Run) Refused() bool {
 	requested := r.rules().requested || r.RetryOf != ""
 	return requested && r.State == RunCancelled && !r.Opened && (r.Reason == ReasonOverlap || r.Reason == ReasonPaused)
 }
+
+// NeverRan reports whether the run was cancelled before it started. Such a run does not hide an earlier run for the
+// same time from a task that waits for that time.
+func (r *Run) NeverRan() bool { return r.State == RunCancelled && r.StartedAt == 0 }

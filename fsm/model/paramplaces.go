@@ -38,8 +38,11 @@ type place struct {
 }
 
 // places returns the texts of a task in which values are more than data.
-func (t *Task) places() (places []place) {
-	if t.HTTP != nil && t.HTTP.hasSecret() {
+func (t *Task) places() []place { return t.placesFor(t) }
+
+// placesFor is like places, but it also takes into account what the task looks like after its texts are expanded.
+func (t *Task) placesFor(expanded *Task) (places []place) {
+	if t.HTTP != nil && t.sendsSecret() {
 		_, path, query := splitURL(t.HTTP.URL)
 		places = append(t.HTTP.serverPlaces(holdTarget), place{"the path in url", path, holdURLPath}, place{"the query in url", query, holdURLQuery})
 	}
@@ -55,7 +58,7 @@ func (t *Task) places() (places []place) {
 		places = append(places, pathPlaces("items_file", t.Args[1], t.Dir)...)
 	}
 	args := holdWord
-	if t.takesCode() {
+	if t.takesCode() || expanded != t && expanded.takesCode() {
 		args = holdCode
 	}
 	for _, arg := range t.Args {
@@ -117,9 +120,15 @@ func spansOf(text string) iter.Seq[Span] {
 	return slices.Values(spans)
 }
 
-func (c *HTTPCall) hasSecret() bool {
-	texts := append(slices.Sorted(maps.Values(c.Headers)), c.URL, c.Body)
-	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, SecretOpen) })
+// sendsSecret reports whether the request of an http task may contain a secret.
+func (t *Task) sendsSecret() bool {
+	texts := append(slices.Sorted(maps.Values(t.HTTP.Headers)), t.HTTP.URL, t.HTTP.Body)
+	return slices.ContainsFunc(texts, t.HasSecretIn)
+}
+
+// HasSecretIn reports whether one of the task's texts refers to a secret, directly or through an expression.
+func (t *Task) HasSecretIn(text string) bool {
+	return slices.ContainsFunc(t.ReferencesIn(text), func(name string) bool { return strings.HasPrefix(name, secretRoot) })
 }
 
 // serverPlaces returns the texts that decide which server gets a request.

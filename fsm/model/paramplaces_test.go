@@ -69,6 +69,11 @@ var usesByAttribute = map[string][]use{
 		{request(HTTPCall{URL: "https://api/", Headers: map[string]string{"Note": param, "Key": secret}}), "", "x; id"},
 	},
 	"body": {{request(HTTPCall{URL: "https://api/", Body: param + secret}), "", "x; id"}},
+	// These are data. The params of a call are checked against the job that is called.
+	"when":    {{Task{Driver: DriverNoop, When: param}, "", "x; id"}},
+	"message": {{Task{Driver: DriverApproval, Timeout: Day, Message: param}, "", "x; id"}},
+	"params":  {{Task{Driver: DriverJob, Other: &OtherJob{Job: "other", Params: map[string]string{"a": param}}}, "", "x; id"}},
+	"time":    {{Task{Driver: DriverWait, Timeout: Day, Other: &OtherJob{Job: "other", Time: param}}, "", "x; id"}},
 }
 
 // fillStrings puts a reference into every string below v.

@@ -42,7 +42,7 @@ func (s *JobSpec) checkCode(given map[string]string) error {
 func (s *JobSpec) outputsSteer() bool {
 	for i := range s.Tasks {
 		for _, at := range s.Tasks[i].places() {
-			if refs, _ := References(at.text); slices.ContainsFunc(refs, s.Tasks[i].isOutput) {
+			if slices.ContainsFunc(s.Tasks[i].copiedInto(at.text), s.Tasks[i].isOutput) {
 				return true
 			}
 		}
@@ -51,7 +51,7 @@ func (s *JobSpec) outputsSteer() bool {
 }
 
 func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error {
-	refs, _ := References(at.text) // it was checked before
+	refs := t.copiedInto(at.text)
 	byOutput := slices.ContainsFunc(refs, t.isOutput)
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		p, direct := s.Param(name), slices.Contains(refs, "params."+name)
@@ -73,7 +73,7 @@ func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error 
 
 // isOutput reports whether a reference stands for what another task has printed.
 func (t *Task) isOutput(ref string) bool {
-	_, ok := OutputReference(ref)
+	_, ok := TaskReference(ref)
 	return ok || t.listedVariable(ref) != ""
 }
 

@@ -3,9 +3,6 @@ package model
 import (
 	"errors"
 	"fmt"
-	"iter"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -141,10 +138,17 @@ func (r *Run) Value(name string) (string, bool) {
 	return value, isParam && has
 }
 
+// References whose values only a node or the leader can compute.
+const (
+	RunTimeReference   = "run.time"
+	WorkspaceReference = "run.workspace"
+)
+
 // fixedReferences are the names that every attempt has a value for.
 var fixedReferences = map[string]bool{
 	"run.id": true, "run.job": true, "run.namespace": true, "run.version": true, "run.scheduled_at": true,
 	"run.trigger": true, "run.upstream_id": true, "run.upstream_day": true, "run.attempt": true,
+	RunTimeReference: true, WorkspaceReference: true,
 	"shard.index": true, "shard.count": true, "shard.start": true, "shard.end": true, "shard.items": true,
 	"shard.item": true, "shard.name": true,
 	"node.name": true, "node.id": true, "node.region": true, "node.zone": true,
@@ -162,15 +166,15 @@ func CheckReference(name string) error {
 	if _, ok := ParamReference(name); ok {
 		return nil
 	}
-	if _, ok := OutputReference(name); ok {
+	if _, ok := TaskReference(name); ok {
 		return nil
 	}
 	if _, ok := SecretReference(name); ok {
 		return nil
 	}
-	return fmt.Errorf("%w: ${%s}: there is no such value; want run.id, run.job, run.namespace, run.version, run.scheduled_at, run.trigger, "+
-		"run.upstream_id, run.upstream_day, run.attempt, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
-		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output or secrets.NAME", ErrInvalid, name)
+	return fmt.Errorf("%w: ${%s}: there is no such value; want run.id, run.job, run.namespace, run.version, run.time, run.scheduled_at, run.trigger, "+
+		"run.upstream_id, run.upstream_day, run.attempt, run.workspace, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
+		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output, tasks.NAME.body or secrets.NAME", ErrInvalid, name)
 }
 
 // ParamReference returns the parameter that a reference names.
@@ -179,110 +183,34 @@ func ParamReference(name string) (string, bool) {
 	return p, ok && p != "" && !strings.Contains(p, ".")
 }
 
-// OutputReference returns the task whose output a reference names.
-func OutputReference(name string) (string, bool) {
+// OutputReference returns the task whose last line of output a reference names.
+func OutputReference(name string) (string, bool) { return taskReference(name, ".output") }
+
+// BodyReference returns the task whose whole HTTP response a reference names.
+func BodyReference(name string) (string, bool) { return taskReference(name, ".body") }
+
+// TaskReference returns the task whose output or response a reference names.
+func TaskReference(name string) (string, bool) {
+	if task, ok := OutputReference(name); ok {
+		return task, true
+	}
+	return BodyReference(name)
+}
+
+func taskReference(name, suffix string) (string, bool) {
 	t, ok := strings.CutPrefix(name, "tasks.")
 	if !ok {
 		return "", false
 	}
-	t, ok = strings.CutSuffix(t, ".output")
+	t, ok = strings.CutSuffix(t, suffix)
 	return t, ok && t != ""
 }
 
-// Texts yields every text of the task that may hold references, behind the name
-// of its field.
-func (t *Task) Texts() iter.Seq2[string, string] {
-	return func(yield func(field, text string) bool) {
-		_, err := t.mapTexts(func(field, text string) (string, error) {
-			if !yield(field, text) {
-				return "", errStop
-			}
-			return text, nil
-		})
-		_ = err // there is no other than errStop
+// LastLine returns the last line of a stored output that is not blank. Only a whole HTTP response has several lines.
+func LastLine(output string) string {
+	if !strings.Contains(output, "\n") {
+		return output
 	}
-}
-
-var errStop = errors.New("stop")
-
-// MapTexts returns a copy of the task in which f has replaced every text that may
-// hold references. It stops at f's first error.
-func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, error) {
-	out, err := t.mapTexts(f)
-	return &out, err
-}
-
-// mapTexts allocates no task, which Texts would throw away.
-func (t *Task) mapTexts(f func(field, text string) (string, error)) (Task, error) {
-	m := textMapper{f: f}
-	out := *t
-	out.Command = m.text("command", t.Command)
-	out.Args = make([]string, len(t.Args))
-	for i, a := range t.Args {
-		out.Args[i] = m.text("args", a)
-	}
-	out.Env = m.table("env", t.Env)
-	out.Dir = m.text("dir", t.Dir)
-	if t.Container != nil {
-		out.Container = t.Container.mapTexts(&m)
-	}
-	if t.HTTP != nil {
-		call := *t.HTTP
-		call.URL = m.text("url", call.URL)
-		call.Headers = m.table("headers", call.Headers)
-		call.Body = m.text("body", call.Body)
-		out.HTTP = &call
-	}
-	return out, m.err
-}
-
-// textMapper remembers the first error, after which it maps nothing.
-type textMapper struct {
-	f   func(field, text string) (string, error)
-	err error
-}
-
-func (m *textMapper) text(field, s string) string {
-	if m.err != nil || s == "" {
-		return s
-	}
-	s, m.err = m.f(field, s)
-	return s
-}
-
-func (m *textMapper) table(field string, t map[string]string) map[string]string {
-	if len(t) == 0 {
-		return t
-	}
-	out := make(map[string]string, len(t))
-	for _, k := range slices.Sorted(maps.Keys(t)) {
-		out[k] = m.text(field, t[k])
-	}
-	return out
-}
-
-// ReadsOf finds out whose output the tasks of a job read.
-func ReadsOf(spec *JobSpec) Reads {
-	var r Reads
-	for i := range spec.Tasks {
-		t := &spec.Tasks[i]
-		if t.Shards != nil && t.Shards.ItemsFrom != "" {
-			r.Lists = append(r.Lists, t.Shards.ItemsFrom)
-		}
-		for _, s := range t.Texts() {
-			names, _ := References(s) // it was checked before
-			for _, name := range names {
-				if task, ok := OutputReference(name); ok {
-					r.Lines = append(r.Lines, task)
-				}
-			}
-		}
-	}
-	for i := range spec.Notify {
-		r.Lines = append(r.Lines, spec.Notify[i].outputs()...)
-	}
-	slices.Sort(r.Lines)
-	slices.Sort(r.Lists)
-	r.Lines, r.Lists = slices.Compact(r.Lines), slices.Compact(r.Lists)
-	return r
+	output = strings.TrimRight(output, "\r\n\t ")
+	return output[strings.LastIndexByte(output, '\n')+1:]
 }

@@ -32,6 +32,10 @@ const (
 	TriggerBoot = "boot"
 	TriggerPath = "path"
 	TriggerCall = "call"
+	// TriggerJob: a task of the job driver in another job.
+	TriggerJob = "job"
+	// TriggerDelayed: a request for a run at a later time.
+	TriggerDelayed = "delayed"
 )
 
 // RunStates returns all states of a run.
@@ -47,7 +51,7 @@ type Run struct {
 	Version   uint64   `codec:"v" json:"version"`
 	State     RunState `codec:"s" json:"state"`
 	Reason    string   `codec:"r,omitempty" json:"reason,omitempty"`
-	// Trigger is schedule, manual, after, notify, heal, backfill, boot, path or call.
+	// Trigger is schedule, manual, after, notify, heal, backfill, boot, path, call, job or delayed.
 	Trigger string `codec:"t" json:"trigger"`
 	// ScheduledAt is the fire time; unset for a manual run.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
@@ -94,7 +98,7 @@ type Run struct {
 	// Defaulted names the parameters of a manual run that were not given at its start. Runs
 	// from before log format 3 have none.
 	Defaulted []string `codec:"pd,omitempty" json:"defaulted,omitempty"`
-	// UpstreamRunID is the run whose success, or whose notify block, made this one start.
+	// UpstreamRunID is the run whose success, notify block or task made this one start.
 	UpstreamRunID string `codec:"u,omitempty" json:"upstream_run_id,omitempty"`
 	// Blocked: a fire was skipped because of this run, and its owner notified.
 	Blocked bool `codec:"bl,omitempty" json:"-"`
@@ -146,7 +150,29 @@ type Run struct {
 	CleanupIdle  bool `codec:"cw,omitempty" json:"-"`
 	// Masked is set if parameters contain secrets. Params then holds their masked values; see [Run.ExactParams].
 	Masked *MaskedParams `codec:"ms,omitempty" json:"-"`
+	// ParamsTrusted is set if no operator can have chosen a parameter. Otherwise the values that expressions compute from
+	// them are checked before they are used.
+	ParamsTrusted bool `codec:"pt,omitempty" json:"-"`
+	// ParamsGiven is set in a run of heal or backfill that was given parameters.
+	ParamsGiven bool `codec:"pg,omitempty" json:"-"`
+	// TimeOffset is the difference between run.time and WorkTime; see [Run.RunTime].
+	TimeOffset Duration `codec:"tof,omitempty" json:"-"`
+	// WakeAt is set while a delayed run is not due. Until then the run does not count as active.
+	WakeAt Time `codec:"wa,omitempty" json:"delayed_until,omitzero"`
+	// Caller is set if a task of the run UpstreamRunID has started this run.
+	Caller *Caller `codec:"cr,omitempty" json:"caller,omitempty"`
+	// Workspace is set once a task that uses the workspace has been placed.
+	Workspace *Workspace `codec:"ws,omitempty" json:"workspace,omitempty"`
+	// RemovedAttempts is the highest attempt number of the tasks that a retry has removed. Tasks that are added later
+	// count on from it, so that no attempt has the name of an earlier one.
+	RemovedAttempts int `codec:"ra,omitempty" json:"-"`
 }
+
+// Delayed reports whether the run was requested for a later time that has not come yet.
+func (r *Run) Delayed() bool { return r.WakeAt != 0 }
+
+// IsActive reports whether the run has not ended and is not delayed. Only such runs count for the overlap policy.
+func (r *Run) IsActive() bool { return !r.State.Ended() && !r.Delayed() }
 
 // Values of a run's Cleanup.
 const (
@@ -162,6 +188,8 @@ func (r *Run) NextDeadline() Time {
 		return 0
 	case r.Cleanup == CleanupRunning:
 		return r.CleanupCheck
+	case r.Delayed():
+		return r.WakeAt
 	}
 	return r.Deadline
 }
@@ -177,8 +205,13 @@ func (r *Run) MayBeLate() bool {
 // MaxRunNodes bounds the nodes that a run names.
 const MaxRunNodes = 256
 
-// DueAt returns when the run was to start: at its fire time, or when it was made.
-func (r *Run) DueAt() Time { return cmp.Or(r.ScheduledAt, r.CreatedAt) }
+// DueAt returns when the run was to start: at its fire time, at the end of its delay, or when it was made.
+func (r *Run) DueAt() Time {
+	if r.Trigger == TriggerDelayed {
+		return cmp.Or(r.NotBefore, r.CreatedAt)
+	}
+	return cmp.Or(r.ScheduledAt, r.CreatedAt)
+}
 
 // Overdue reports whether the run has not started, and is late by now.
 func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt().Add(LateAfter) < now }

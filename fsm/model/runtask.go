@@ -12,7 +12,7 @@ const (
 	TaskFailed         TaskState = "failed"
 	TaskCancelled      TaskState = "cancelled"
 	TaskUpstreamFailed TaskState = "upstream_failed"
-	// TaskSkipped: it was there for a failure, and nothing failed.
+	// TaskSkipped: its run_if or when was not met, or it ended with an exit code that skips it.
 	TaskSkipped TaskState = "skipped"
 )
 
@@ -72,4 +72,16 @@ type RunTask struct {
 	Deferred []int `codec:"df,omitempty" json:"-"`
 	// Masked is set if Output or Items contain secrets.
 	Masked *MaskedOutput `codec:"ms,omitempty" json:"-"`
+	// Decided is set once the task's when has been found to be true.
+	Decided bool `codec:"de,omitempty" json:"-"`
+	// Placeholder is set if the task has one shard that only waits, in place of the shards that its definition asks for.
+	Placeholder bool `codec:"ph,omitempty" json:"-"`
+	// UpdateChild is set if a retry has asked for the run Child to be resumed with the current version of its job.
+	UpdateChild bool `codec:"uc,omitempty" json:"-"`
+	// LessTrusted is set if Output comes from a job whose author may have fewer rights than the author of this job.
+	LessTrusted bool `codec:"lt,omitempty" json:"-"`
+	// Child is the run that a task of the job driver has started.
+	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
+	// Approval is the decision on a task of the approval driver.
+	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`
 }

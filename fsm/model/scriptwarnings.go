@@ -44,7 +44,7 @@ func (s *JobSpec) scriptWarnings(t *Task) []string {
 	if sign := foreignSign(unquoted(script)); sign != "" && !strings.Contains(script, "<<") {
 		found = append(found, "the shell takes a character of the command for a part of a word: "+sign)
 	}
-	names, _ := References(script) // it was checked before
+	names := t.copiedInto(script)
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		if cure := s.pastedCode(t, name); cure != "" {
@@ -63,7 +63,7 @@ func (s *JobSpec) pastedCode(t *Task, name string) string {
 		}
 		return fmt.Sprintf(`write "$%s"`, ParamVariable(param))
 	}
-	if _, ok := OutputReference(name); ok {
+	if _, ok := TaskReference(name); ok {
 		return fmt.Sprintf(`give the task env = { OUTPUT = "${%s}" } and write "$OUTPUT"`, name)
 	}
 	if variable := t.listedVariable(name); variable != "" {

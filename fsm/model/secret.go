@@ -122,15 +122,9 @@ func (n *Notify) Secrets() []string {
 func (s *JobSpec) Secrets() []string {
 	var found []string
 	for i := range s.Tasks {
-		for _, text := range s.Tasks[i].Texts() {
-			if !strings.Contains(text, SecretOpen) {
-				continue
-			}
-			names, _ := References(text) // what is wrong with it is reported elsewhere
-			for _, name := range names {
-				if secret, ok := SecretReference(name); ok {
-					found = append(found, secret)
-				}
+		for _, name := range s.Tasks[i].References() {
+			if secret, ok := SecretReference(name); ok {
+				found = append(found, secret)
 			}
 		}
 	}

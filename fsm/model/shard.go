@@ -17,7 +17,7 @@ const (
 	ShardSucceeded  ShardState = "succeeded"
 	ShardFailed     ShardState = "failed"
 	ShardCancelled  ShardState = "cancelled"
-	// ShardSkipped: its node was lost, and its task goes on without it.
+	// ShardSkipped: its node was lost or its exit code skips it, and its task goes on without it.
 	ShardSkipped ShardState = "skipped"
 )
 
@@ -46,6 +46,8 @@ const (
 	WhyDrain   = "drain"
 	// WhyResult: an earlier attempt, which was marked as lost, has reported its result.
 	WhyResult = "result"
+	// WhyTimeout: the task has timed out, and waits for the end of the run that it has started.
+	WhyTimeout = "timeout"
 )
 
 // Bounds of a shard's past and of what a report may carry.
@@ -136,6 +138,15 @@ type Shard struct {
 	Deferred bool `codec:"df,omitempty" json:"deferred,omitempty"`
 	// Offered is set while the current attempt is being retracted in favor of the late result of an earlier one.
 	Offered *OfferedResult `codec:"of,omitempty" json:"-"`
+	// Wait is set while the shard is pending and waits for something other than a node. It is not placed until then.
+	Wait *Wait `codec:"wt,omitempty" json:"wait,omitempty"`
+	// PollUntil is when a polling shard gives up. It is set by the first result "not yet".
+	PollUntil Time `codec:"pu,omitempty" json:"poll_until,omitzero"`
+	// Opener is set if the next attempt starts no process. It only lets a node decide whether the run happens (rule 25),
+	// or chooses the node of the workspace. Afterwards the shard begins to wait.
+	Opener bool `codec:"op,omitempty" json:"opener,omitempty"`
+	// InWorkspace is set if the shard must run on the node of its run's workspace.
+	InWorkspace bool `codec:"ws,omitempty" json:"-"`
 }
 
 // Ref names the shard's current attempt.
@@ -172,9 +183,12 @@ func (s *Shard) MayGoTo(node string) bool {
 // IsBound reports whether the shard is for one node, or becomes so by its start.
 func (s *Shard) IsBound() bool { return s.NodeID != "" || len(s.Among) > 0 }
 
-// LastAttempt returns the last attempt that was on a node.
+// WasMade reports whether the attempt was placed on a node, or has begun to wait without one.
+func (a *Attempt) WasMade() bool { return a.Node != "" || a.StartedAt != 0 }
+
+// LastAttempt returns the last attempt that was made.
 func (s *Shard) LastAttempt() *Attempt {
-	if n := len(s.Past); s.Current.Node == "" && n > 0 {
+	if n := len(s.Past); !s.Current.WasMade() && n > 0 {
 		return &s.Past[n-1]
 	}
 	return &s.Current

@@ -89,15 +89,9 @@ func (t Task) usesNewerShards() bool {
 	if s := t.Shards; t.OnNodeLoss == OnLossSkip || s != nil && (s.Empty() || s.ItemsFormat != "" || len(s.Names) > 0 || s.AbsentNodes != "") {
 		return true
 	}
-	for _, text := range t.Texts() {
-		names, _ := References(text) // what is wrong with it is reported elsewhere
-		if slices.ContainsFunc(names, func(name string) bool {
-			return name == "shard.item" || name == "shard.name" || name == "run.upstream_day"
-		}) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(t.References(), func(name string) bool {
+		return name == "shard.item" || name == "shard.name" || name == "run.upstream_day"
+	})
 }
 
 // ItemsFormatOf returns how the output of a task is read as a list; "" if it is not.
@@ -199,6 +193,8 @@ const (
 	// RunIfAnyFailed: every one ended, and one of them failed or could not run.
 	// If none did, the task is skipped.
 	RunIfAnyFailed = "any_failed"
+	// RunIfNoneFailed joins branches: every dependency has succeeded or was skipped, and at least one has succeeded.
+	RunIfNoneFailed = "none_failed"
 )
 
 // Condition returns RunIf, all_success if it is not set.
@@ -207,6 +203,11 @@ func (t *Task) Condition() string {
 		return RunIfAllSuccess
 	}
 	return t.RunIf
+}
+
+// StopsAtFailure reports whether the failure of a dependency keeps the task from running.
+func (t *Task) StopsAtFailure() bool {
+	return t.Condition() == RunIfAllSuccess || t.Condition() == RunIfNoneFailed
 }
 
 // PiecesOf returns into how many pieces n things are cut, each but the last of

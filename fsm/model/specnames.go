@@ -12,6 +12,7 @@ func (s *JobSpec) eachName(f func(name *string)) {
 	f(&s.Namespace)
 	f(&s.Name)
 	f(&s.Region)
+	f(&s.OutputFrom)
 	each(s.After, f)
 	for i := range s.Receivers {
 		f(&s.Receivers[i].Name)
@@ -37,6 +38,10 @@ func (s *JobSpec) eachName(f func(name *string)) {
 		if t.Shards != nil {
 			f(&t.Shards.ItemsFrom)
 		}
+		if t.Other != nil {
+			f(&t.Other.Job)
+			f(&t.Other.Task)
+		}
 	}
 }
 
@@ -52,27 +57,29 @@ func (s *JobSpec) hasWideNames() bool {
 	note := func(name *string) { wide = wide || !isASCII(*name) }
 	s.eachName(note)
 	for i := range s.Tasks {
-		for _, text := range s.Tasks[i].Texts() {
-			names, _ := References(text) // what is wrong with it is reported elsewhere
-			each(names, note)
-		}
+		each(s.Tasks[i].References(), note)
 	}
 	return wide
 }
 
 // NormaliseNames gives every name in the spec the form in which names are compared, those
-// in references and in rules about nodes too. It is for a spec that enters the cluster.
+// in references and in rules about nodes too. It is for a spec that enters the cluster, so it also calls
+// [JobSpec.InheritTimezone].
 func (s *JobSpec) NormaliseNames() {
+	s.InheritTimezone()
 	normalise := func(name *string) { *name = input.Name(*name) }
 	s.eachName(normalise)
 	s.Placing.eachText(normalise)
 	for i := range s.Notify {
 		s.Notify[i].normaliseSecrets()
-		s.Notify[i].normaliseParams()
+		s.Notify[i].Params = normalParams(s.Notify[i].Params)
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		t.Placing.eachText(normalise)
+		if t.Other != nil {
+			t.Other.Params = normalParams(t.Other.Params)
+		}
 		for _, text := range t.Texts() {
 			if normalReferences(text) == text {
 				continue

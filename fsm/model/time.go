@@ -36,6 +36,9 @@ func (t Time) Time() time.Time {
 // Add returns t+d.
 func (t Time) Add(d Duration) Time { return t + Time(d) }
 
+// WholeSeconds returns t without its fraction of a second.
+func (t Time) WholeSeconds() Time { return t - t%Time(time.Second) }
+
 // Sub returns t-o.
 func (t Time) Sub(o Time) time.Duration { return time.Duration(t - o) }
 

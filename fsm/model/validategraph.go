@@ -34,11 +34,10 @@ func (v *validator) graph(s *JobSpec) {
 			}
 			path := fmt.Sprintf("task %q %s", t.Name, field)
 			v.references(path, text, s, t, endings)
-			if v.enters && strings.Contains(text, SecretOpen) && !slices.Contains(secretFields, field) {
-				v.noSecrets(path, text)
-			}
+			v.referencesFit(path, field, t.ReferencesIn(text), s, t)
 		}
 	}
+	v.pipeline(s, byName)
 	if v.enters && shards > MaxRunShards {
 		v.add("task", "all tasks together have %d shards, at most %d are allowed in one run", shards, MaxRunShards)
 	}
@@ -51,7 +50,7 @@ func (v *validator) runIfStopped(t *Task, byName map[string]*Task) {
 	switch {
 	case len(t.DependsOn) == 0:
 		v.add(path, "the task must follow the work that may be stopped: set depends_on")
-	case t.Condition() == RunIfAllSuccess && slices.ContainsFunc(t.DependsOn, isStopped):
+	case t.StopsAtFailure() && slices.ContainsFunc(t.DependsOn, isStopped):
 		v.add(path, "a stopped task has not succeeded, so this task would not run: also set run_if = %q or %q", RunIfAllDone, RunIfAnyFailed)
 	case t.Timeout == 0:
 		v.add(path, "the job's timeout does not stop this task, so it needs its own: set timeout in the task")
@@ -64,12 +63,9 @@ func distantOutputs(s *JobSpec) []string {
 	var distant []string
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		for _, text := range t.Texts() {
-			names, _ := References(text) // what is wrong with it is reported elsewhere
-			for _, name := range names {
-				if other, ok := OutputReference(name); ok && !slices.Contains(t.DependsOn, other) {
-					distant = append(distant, other)
-				}
+		for _, name := range t.References() {
+			if other, ok := TaskReference(name); ok && !slices.Contains(t.DependsOn, other) {
+				distant = append(distant, other)
 			}
 		}
 	}
@@ -77,12 +73,11 @@ func distantOutputs(s *JobSpec) []string {
 }
 
 func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *Endings) {
-	names, err := References(text)
-	if err != nil {
+	if _, err := References(text); err != nil {
 		v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
 		return
 	}
-	for _, name := range names {
+	for _, name := range t.ReferencesIn(text) {
 		if err := v.checkReference(name); err != nil {
 			v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
 			continue
@@ -93,25 +88,44 @@ func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *
 		if p, ok := ParamReference(name); ok && s.Param(p) == nil {
 			v.add(path, "${%s}: the job has no param %q", name, p)
 		}
-		other, ok := OutputReference(name)
+		other, ok := TaskReference(name)
+		_, whole := BodyReference(name)
 		switch {
 		case !ok:
 		case !endings.Before(t, other):
 			v.add(path, "${%s}: task %q may not have ended when this one starts: name it in depends_on", name, other)
-		case v.enters && s.Task(other).Shards != nil:
+		case !v.enters || s.Task(other) == nil:
+		case s.Task(other).Shards != nil:
 			v.add(path, "${%s}: task %q has shards, and each has an output of its own: have them write to a place that this task reads", name, other)
+		case whole && s.Task(other).HTTP == nil:
+			v.add(path, "${%s}: only a task of the http driver has a body: write tasks.%s.output", name, other)
+		case s.Task(other).hasNoOutput():
+			v.add(path, "${%s}: task %q has the %s driver, which has no output", name, other, s.Task(other).Driver)
 		}
 	}
 }
 
-// noSecrets refuses references to secrets in a text that others can read.
-func (v *validator) noSecrets(path, text string) {
-	names, _ := References(text) // what is wrong with it is reported elsewhere
+// referencesFit refuses the references that have no value in a field, and secrets in a field that others can read.
+func (v *validator) referencesFit(path, field string, names []string, s *JobSpec, t *Task) {
 	for _, name := range names {
-		if _, ok := SecretReference(name); ok {
+		_, secret := SecretReference(name)
+		switch {
+		case slices.Contains(leaderFields, field) && (secret || isOfAttempt(name)):
+			v.add(path, "${%s}: %s is evaluated before the task has a node, so it can use only params, outputs and values of the whole run, such as run.time", name, field)
+		case secret && v.enters && !slices.Contains(secretFields, field):
 			v.add(path, "${%s}: %s", name, noSecretHere)
+		case name == WorkspaceReference && (!s.UsesWorkspace(t) || !t.DriverKind().Process):
+			v.add(path, "${%s}: the task has no workspace: set workspace = true in the job, and use it in a task that starts a process", name)
 		}
 	}
+}
+
+// leaderFields are the texts of a task that the leader expands.
+var leaderFields = []string{"when", "params", "time", "message"}
+
+// isOfAttempt reports whether a reference has a value only in an attempt on a node.
+func isOfAttempt(name string) bool {
+	return name == "run.attempt" || name == WorkspaceReference || strings.HasPrefix(name, "shard.") || strings.HasPrefix(name, "node.")
 }
 
 // checkReference keeps to what the first log formats have, for as long as the log does.

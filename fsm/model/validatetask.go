@@ -67,10 +67,11 @@ func (v *validator) task(path string, t *Task) {
 	v.limits(path, t)
 	v.call(path, t)
 	v.container(path, t)
-	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed)
-	if t.RunIf == RunIfAnyFailed && len(t.DependsOn) == 0 {
+	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed)
+	if (t.RunIf == RunIfAnyFailed || t.RunIf == RunIfNoneFailed) && len(t.DependsOn) == 0 {
 		v.add(path+" run_if", "%q needs depends_on: without it nothing can fail before", t.RunIf)
 	}
+	v.pipelineTask(path, t)
 	v.shards(path+" shards", t)
 	v.placing(path+" ", &t.Placing)
 	v.pools(path+" pools", t.Pools)

@@ -102,10 +102,12 @@ func (v *JobVersion) History() History { return v.Content.history }
 func (v *JobVersion) JobKey() JobKey { return JobKey{v.Namespace, v.Name} }
 
 // Reads says of which tasks other tasks read the output: what a node must send
-// along when an attempt of them has ended. Both lists are sorted.
+// along when an attempt of them has ended. The lists are sorted.
 type Reads struct {
 	// Lines are the tasks whose last line is read, Lists those whose output is a
 	// list of items.
 	Lines []string `codec:"o,omitempty"`
 	Lists []string `codec:"l,omitempty"`
+	// Bodies are those of Lines whose HTTP response is read as a whole. Their output is the whole response.
+	Bodies []string `codec:"b,omitempty"`
 }

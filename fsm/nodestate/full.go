@@ -71,6 +71,10 @@ func definitionOf(version *model.JobVersion, name string) *Definition {
 		return nil
 	}
 	_, d.PassesLine = slices.BinarySearch(version.Reads.Lines, name)
+	_, d.PassesBody = slices.BinarySearch(version.Reads.Bodies, name)
+	if d.Zone, _ = spec.Zone(); len(d.Task.Exprs) > 0 {
+		d.Params = spec.Params
+	}
 	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {
 		d.ItemsFormat = spec.ItemsFormatOf(name)
 	}
@@ -137,9 +141,11 @@ func (v *fullView) itemsSource(s *model.Shard, d *Definition) *model.RunTask {
 }
 
 func (v *fullView) Output(run, task string) *Value {
-	value := valueOf(v.replica.Output(run, task))
-	if source := v.replica.Task(run, task); source != nil && source.Masked != nil {
-		value.Secrets = source.Masked.OutputSecrets
+	value := valueOf(v.replica.WholeOutput(run, task))
+	if source := v.replica.Task(run, task); source != nil {
+		if value.LessTrusted = source.LessTrusted; source.Masked != nil {
+			value.Secrets = source.Masked.OutputSecrets
+		}
 	}
 	return value
 }

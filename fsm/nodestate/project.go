@@ -36,7 +36,8 @@ func runForWorker(r *model.Run, withInputs bool) *model.Run {
 	out.Trigger, out.ScheduledAt, out.For = r.Trigger, r.ScheduledAt, r.For
 	out.NotBefore, out.StartDeadline, out.Opened = r.NotBefore, r.StartDeadline, r.Opened
 	out.Overlap, out.Condition, out.TasksTotal = r.Overlap, r.Condition, r.TasksTotal
-	out.Params, out.Masked = r.Params, r.Masked
+	out.Params, out.Masked, out.ParamsTrusted = r.Params, r.Masked, r.ParamsTrusted
+	out.Jitter, out.UpstreamAt, out.TimeOffset, out.Workspace = r.Jitter, r.UpstreamAt, r.TimeOffset, r.Workspace
 	out.UpstreamRunID, out.UpstreamDay = r.UpstreamRunID, r.UpstreamDay
 	return out
 }
@@ -57,6 +58,7 @@ func shardForWorker(s *model.Shard, node string) *model.Shard {
 	}
 	out.Weight, out.Count, out.Label = s.Weight, s.Count, s.Label
 	out.Why, out.Maybe, out.NotBefore = s.Why, s.Maybe, s.NotBefore
+	out.Opener, out.InWorkspace = s.Opener, s.InWorkspace
 	if len(s.Among) > 0 {
 		out.Among = []string{node}
 	}

@@ -88,14 +88,11 @@ func referencesOf(d *Definition) (refs references) {
 	if d == nil || d.Task == nil {
 		return refs
 	}
-	for _, text := range d.Task.Texts() {
-		names, _ := model.References(text) // the job was validated
-		for _, name := range names {
-			if task, ok := model.OutputReference(name); ok {
-				refs.outputs = append(refs.outputs, task)
-			} else if secret, ok := model.SecretReference(name); ok {
-				refs.secrets = append(refs.secrets, secret)
-			}
+	for _, name := range d.Task.References() {
+		if task, ok := model.TaskReference(name); ok {
+			refs.outputs = append(refs.outputs, task)
+		} else if secret, ok := model.SecretReference(name); ok {
+			refs.secrets = append(refs.secrets, secret)
 		}
 	}
 	return refs

@@ -40,7 +40,8 @@ type View interface {
 	Blockers(run *model.Run) iter.Seq[*Blocker]
 	// Share returns the part of its task's work that a shard does.
 	Share(s *model.Shard) *Share
-	// Output returns what a task of a run passes on to the tasks that refer to it.
+	// Output returns what a task of a run passes on to the tasks that refer to it. For a response that is read
+	// as a whole, that has several lines; see [model.LastLine].
 	Output(run, task string) *Value
 	// Secret returns a secret that a task refers to.
 	Secret(namespace, name string) *Value
@@ -72,6 +73,12 @@ type Definition struct {
 	// PassesList is true if another task takes its items from the output, which has the format ItemsFormat.
 	PassesList  bool   `codec:"i,omitempty"`
 	ItemsFormat string `codec:"f,omitempty"`
+	// PassesBody is true if another task reads the whole HTTP response. PassesLine is then true as well.
+	PassesBody bool `codec:"b,omitempty"`
+	// Zone is the time zone of run.time; empty means UTC.
+	Zone string `codec:"z,omitempty"`
+	// Params are the parameters of the job. They are set only if the task has expressions.
+	Params []model.Param `codec:"p,omitempty"`
 }
 
 // Blocker is a run that another run waits for. It has only the fields that rule 23 needs.
@@ -97,4 +104,6 @@ type Value struct {
 	Secrets []string `codec:"s,omitempty"`
 	// Error explains why there is no value. It is empty if there is one.
 	Error string `codec:"e,omitempty"`
+	// LessTrusted is true for the output of a job whose author may have fewer rights than the author of this job.
+	LessTrusted bool `codec:"l,omitempty"`
 }

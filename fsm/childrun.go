@@ -1,0 +1,287 @@
+package fsm
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file implements the job driver. The run that such a task starts is its child. The end of a child does not change
+// its caller: the leader sees the end and proposes WaitCollect, so one command never has to end a chain of runs.
+
+var tooDeep = fmt.Sprintf("the jobs call each other more than %d levels deep: merge some of them", model.MaxCallDepth)
+
+// ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
+// starting a new one; otherwise nil.
+func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Run {
+	rt := v.Task(s.RunID, s.Task)
+	child := v.Run(rt.Child)
+	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID || !maps.Equal(child.GivenParams(), params) {
+		return nil
+	}
+	if w, own := child.Workspace, v.Run(s.RunID).Workspace; w != nil && w.Shared && (own == nil || own.ID != w.ID) {
+		return nil
+	}
+	if !needsRetry(child) {
+		return child
+	}
+	if successor, _ := v.SuccessorOf(child); successor != "" || v.Spec(child) == nil {
+		return nil
+	}
+	if child.Workspace != nil && !child.Workspace.Shared && v.whyWorkspaceIsAway(child) != "" {
+		return nil
+	}
+	return child
+}
+
+func needsRetry(r *model.Run) bool {
+	return r.State == model.RunFailed || r.State == model.RunCancelled
+}
+
+// WhyCallWaits returns why a run cannot call a job at the moment; "" if it can. child is the run that the call would
+// resume, or nil. A new child of a job that is paused or busy is created at once, and then waits like any other run.
+func (v *View) WhyCallWaits(caller *model.Run, job *model.Job, child *model.Run) string {
+	key := job.Key()
+	switch {
+	case !v.ConditionMet(caller):
+		return "an earlier run of this job has not ended"
+	case child != nil && !needsRetry(child):
+		return ""
+	case v.checkWaitingQuota(key.Namespace) != nil:
+		return "its namespace has reached its quota of waiting runs"
+	case child != nil:
+		return v.whyResumeWaits(job, child)
+	}
+	limit, waiting := MaxActiveRuns, 0
+	if v.currentSpec(key).Exclusive() {
+		limit = MaxQueuedRuns
+	}
+	for range v.waitingRuns(key) {
+		if waiting++; waiting == MaxQueuedRuns {
+			break
+		}
+	}
+	if v.activeRunCount(key) >= limit || waiting == MaxQueuedRuns {
+		return "it has too many runs that are waiting"
+	}
+	return ""
+}
+
+func (v *View) whyResumeWaits(job *model.Job, child *model.Run) string {
+	if job.Paused {
+		return "it is paused"
+	}
+	for other := range v.ActiveRuns(job.Key()) {
+		if !child.OverlapPolicy().Exclusive {
+			break
+		}
+		if v.yieldingGate(other, child) == nil {
+			return "its run " + other.ID + " is active"
+		}
+	}
+	return ""
+}
+
+// callChild starts or resumes the child of a task.
+func callChild(c *change, run *model.Run, old *model.Shard, d *WaitDecision, at model.Time) error {
+	job := c.Job(model.JobKey{Namespace: run.Namespace, Name: old.Wait.Job})
+	if job == nil || job.Deleting || job.Version != d.Version {
+		return model.ErrStale
+	}
+	child := c.ChildToResume(old, d.Params)
+	c.chargeReads(min(c.activeRunCount(job.Key()), MaxQueuedRuns))
+	if c.WhyCallWaits(run, job, child) != "" {
+		return model.ErrStale
+	}
+	rt := *c.Task(run.ID, old.Task)
+	var err error
+	switch {
+	case child == nil:
+		child, err = startChild(c, run, old, job, d, at)
+	case needsRetry(child):
+		err = resumeChild(c, child, job, &rt, at)
+	}
+	if err != nil {
+		endWait(c, old, model.AttemptFailed, err.Error(), at)
+		return nil
+	}
+	s := *old
+	s.Wait = new(*old.Wait)
+	s.Wait.Evaluated, s.Wait.RunID = true, child.ID
+	rt.Child, rt.UpdateChild = child.ID, false
+	c.putShard(&s)
+	c.putTask(&rt)
+	return nil
+}
+
+// startChild creates a run of a job for a task. With an error nothing has changed.
+func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *WaitDecision, at model.Time) (*model.Run, error) {
+	spec := c.currentSpec(job.Key())
+	params, err := spec.ResolveLoggedParams(d.Params)
+	if err != nil {
+		return nil, err
+	}
+	if run.CallDepth() >= model.MaxCallDepth {
+		return nil, fmt.Errorf("job %s was not started: %s", job.Name, tooDeep)
+	}
+	origin := model.Origin{Trigger: model.TriggerJob, UpstreamRunID: run.ID, UpstreamAt: run.WorkTime()}
+	id := followRunID(job.Key(), run.CreateIndex, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), at)
+	child := newRun(job, spec, origin, id, at)
+	child.SetParams(params, d.Masked)
+	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Depth: run.CallDepth() + 1}
+	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run
+		child.Overlap = model.OverlapQueue
+	}
+	user, wanted := spec.WorkspaceUser()
+	if w := run.Workspace; wanted && w.InUse() && w.User == user && c.Spec(run).UsesWorkspace(c.taskOf(run, s.Task)) {
+		child.Workspace = new(*w)
+		child.Workspace.Shared = true
+	}
+	if err := admitRequestedRun(c, job, child); err != nil {
+		return nil, err
+	}
+	createRun(c, child, spec, model.AttemptRef{})
+	countDueEvent(c, job.Key(), at)
+	return child, nil
+}
+
+// resumeChild retries the failed or cancelled child of a task. With an error nothing has changed.
+func resumeChild(c *change, child *model.Run, job *model.Job, rt *model.RunTask, at model.Time) error {
+	cmd := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID, Number: child.Retries + 1}}
+	if rt.UpdateChild {
+		cmd.Version = job.Version
+	}
+	if err := retryRun(c, child, cmd); err != nil {
+		return fmt.Errorf("run %s of job %s cannot be resumed; a retry with --from-task %s starts a new run instead (%w)", child.ID, job.Name, rt.Name, err)
+	}
+	return nil
+}
+
+// stopChild cancels the child of a shard. The shard ends when the child has.
+func stopChild(c *change, old *model.Shard, why string, at model.Time) {
+	s := *old
+	s.Why, s.Wait = why, new(*old.Wait)
+	s.Wait.Until = 0
+	c.putShard(&s)
+	reason := "run " + s.RunID + ", which called it, was stopped"
+	if why == model.WhyTimeout {
+		reason = "task " + s.Task + " of run " + s.RunID + ", which called it, has timed out"
+	}
+	if child := c.Run(s.Wait.RunID); child != nil && !child.State.Ended() {
+		cancelRun(c, child, reason, at)
+	}
+}
+
+// abortChildren also stops the cleanup tasks of the children of a run.
+func abortChildren(c *change, run string, at model.Time) {
+	if !c.supports(model.FeaturePipelines) {
+		return
+	}
+	for _, rt := range slices.Collect(c.Tasks(run)) {
+		if rt.Child != "" && !rt.State.Ended() && c.RunActive(rt.Child) {
+			_, _ = applyAbortRun(c, &CancelRun{At: at, ID: rt.Child}) // it refuses only runs that are not active
+		}
+	}
+}
+
+// MustCollect reports whether WaitCollect has something to do for a shard that has a child.
+func (v *View) MustCollect(s *model.Shard) bool {
+	child := v.Run(s.Wait.RunID)
+	return child == nil || child.State.Ended() || s.Why != "" && !child.Stopping()
+}
+
+// collectChild ends a shard with the result of its child.
+func collectChild(c *change, run *model.Run, s *model.Shard, at model.Time) error {
+	if !c.MustCollect(s) {
+		return model.ErrStale
+	}
+	child := c.Run(s.Wait.RunID)
+	name := "run " + s.Wait.RunID + " of job " + s.Wait.Job
+	switch {
+	case child != nil && !child.State.Ended(): // somebody has retried it after it was stopped
+		stopChild(c, s, s.Why, at)
+	case child != nil && child.State == model.RunSucceeded:
+		takeResult(c, run, s, child)
+		endWait(c, s, model.AttemptSucceeded, "", max(child.EndedAt, s.Current.StartedAt))
+	case run.Cancelling:
+		endWait(c, s, model.AttemptCancelled, "", at)
+	case s.Why == model.WhyTimeout:
+		failCall(c, run, s, model.AttemptTimeout, "timed out after "+c.taskOf(run, s.Task).Timeout.String()+", so "+name+" was cancelled", at)
+	case child == nil:
+		endWait(c, s, model.AttemptFailed, name+" was deleted with its job", at)
+	case child.State == model.RunCancelled: // a retry would undo a person's decision
+		endWait(c, s, model.AttemptFailed, name+" was cancelled: "+cmp.Or(child.Failure.String(), child.Reason), at)
+	default:
+		takeResult(c, run, s, child)
+		failCall(c, run, s, model.AttemptFailed, name+" failed: "+cmp.Or(child.Failure.String(), child.Reason), at)
+	}
+	return nil
+}
+
+// failCall ends an attempt of the job driver, and schedules another try if the task's retry block allows one.
+func failCall(c *change, run *model.Run, s *model.Shard, outcome, reason string, at model.Time) {
+	if !retry(c, closeWait(c, s, outcome, reason, at), c.taskOf(run, s.Task), at) {
+		endWait(c, s, outcome, reason, at)
+	}
+}
+
+// takeResult copies the output of a child's task output_from into the task that has called it.
+func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
+	rt, spec := *c.Task(run.ID, s.Task), c.Spec(child)
+	rt.Output, rt.Masked, rt.LessTrusted = "", nil, false
+	switch {
+	case spec == nil:
+		rt.Unread = fmt.Sprintf("job %s no longer keeps version %d, which its run had", child.Job, child.Version)
+	case spec.OutputFrom == "":
+		rt.Unread = fmt.Sprintf("job %s has no output_from", child.Job)
+	default:
+		source := c.Task(child.ID, spec.OutputFrom)
+		_, gained := c.Spec(run).GainedUser(spec)
+		rt.Output, rt.Unread, rt.LessTrusted = model.LastLine(source.Output), source.Unread, gained || source.LessTrusted
+		if m := source.Masked; m != nil {
+			rt.Masked = &model.MaskedOutput{Output: model.LastLine(m.Output), OutputSecrets: m.OutputSecrets}
+		}
+	}
+	c.putTask(&rt)
+}
+
+// neededByCaller reports whether an ended run must stay in the history, because the task that called it has not yet
+// taken its result or would resume it in a retry.
+func (v *View) neededByCaller(r *model.Run) bool {
+	if r.Caller == nil || v.Run(r.UpstreamRunID) == nil {
+		return false
+	}
+	rt := v.Task(r.UpstreamRunID, r.Caller.Task)
+	return rt != nil && rt.Child == r.ID && rt.State != model.TaskSucceeded
+}
+
+// describeCall completes the cause of a shard that calls another job.
+func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) {
+	w := s.Wait
+	child, job := v.Run(w.RunID), v.Job(model.JobKey{Namespace: s.Namespace, Name: w.Job})
+	switch {
+	case child == nil && job != nil:
+		cause.Text = "waiting to start job " + w.Job
+		if why := v.WhyCallWaits(run, job, v.Run(v.Task(run.ID, s.Task).Child)); why != "" {
+			cause.Text += ", but " + why
+		}
+		return
+	case child == nil:
+		cause.Text = "job " + w.Job + " has been deleted"
+		return
+	}
+	state := "is " + string(child.State)
+	switch {
+	case child.Stopping() && !child.State.Ended():
+		state = "is being stopped"
+	case child.Held:
+		state = "is held because its job is paused"
+	case child.State == model.RunPending && !v.ConditionMet(child):
+		state = "is queued behind an earlier run of its job"
+	}
+	cause.Runs, cause.Text = []string{child.ID}, fmt.Sprintf("waiting for run %s of job %s, which %s", child.ID, w.Job, state)
+}

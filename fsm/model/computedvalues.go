@@ -1,0 +1,75 @@
+package model
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
+
+// Piece is a part of an expanded text that was computed from references.
+type Piece struct {
+	Text string
+	// From lists the references whose values may be a part of Text.
+	From []string
+}
+
+// Inputs describes how far the values of a run can be trusted.
+type Inputs struct {
+	Run *Run
+	// Params are the parameters of the run's job.
+	Params []Param
+	// LessTrusted reports whether the output of a task comes from a job whose author may have fewer rights.
+	LessTrusted func(task string) bool
+}
+
+// CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
+// expression computes from a parameter, and the output of a less trusted job. expanded is the task with its references
+// replaced, and pieces returns what was put in place of a reference.
+func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference string) []Piece) error {
+	for _, at := range t.placesFor(expanded) {
+		names, _ := References(at.text) // the job was validated
+		for _, name := range names {
+			for _, piece := range pieces(name) {
+				if source, why := in.refuses(&at, piece, len(t.Exprs) > 0); why != "" {
+					return fmt.Errorf("%s becomes a part of %s, %s", source, at.field, why)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// refuses returns the source of a piece that is not allowed in a place, and why. computes is false for a task without
+// expressions, whose parameters were checked when the run was requested.
+func (in *Inputs) refuses(at *place, piece Piece, computes bool) (source, why string) {
+	for _, from := range piece.From {
+		task, isOutput := TaskReference(from)
+		if isOutput && in.LessTrusted(task) && at.refuses(&Param{}, piece.Text, true) != "" {
+			return "the output of task " + task, "but it comes from a job that does not run as the same users as this job, so it is treated like the value " +
+				"of an operator: pass it in env instead, and have the program read the variable"
+		}
+		for i := 0; computes && !in.Run.ParamsTrusted && i < len(in.Params); i++ {
+			p := &in.Params[i]
+			value, direct := in.Run.ExactParams()[p.Name], from == "params."+p.Name
+			// An output may repeat a parameter, and an expression may then cut an option or a path out of it.
+			if direct || isOutput && piece.Text != "" && strings.Contains(value, piece.Text) {
+				if why := at.refusesComputed(p, value, piece.Text, direct); why != "" {
+					return fmt.Sprintf("a value computed from param %q", p.Name), why + "; an admin may run it as it is"
+				}
+			}
+		}
+	}
+	return "", ""
+}
+
+// refusesComputed is like refuses for a text that was computed from the value of a parameter.
+func (at *place) refusesComputed(p *Param, value, computed string, direct bool) string {
+	if len(p.OneOf) > 0 || p.Default != nil && *p.Default == value || cmp.Or(p.Type, ParamString) != ParamString {
+		return ""
+	}
+	result := Param{Name: p.Name, Pattern: p.Pattern}
+	if computed != value && at.hold != holdCode { // the pattern says nothing about the paths that can be computed
+		result.Pattern = ""
+	}
+	return at.refuses(&result, computed, direct)
+}

@@ -1,0 +1,40 @@
+package model
+
+// What a retry does with a task.
+const (
+	// RetryKeeps: the task's result stays.
+	RetryKeeps = "keep"
+	// RetrySkips: the task is skipped, because the results that stay do not meet its run_if.
+	RetrySkips = "skip"
+	// RetryContinues: the shards that have not succeeded run again.
+	RetryContinues = "continue"
+	// RetryRepeats: the whole task runs again, and its earlier results are discarded.
+	RetryRepeats = "repeat"
+	// RetryAdds: the task is new in this version, and runs.
+	RetryAdds = "add"
+	// RetryRemoves: this version no longer has the task.
+	RetryRemoves = "remove"
+)
+
+// RetryPlan says what a retry of a run would do.
+type RetryPlan struct {
+	RunID string `json:"run_id"`
+	// FromVersion is the run's version, and ToVersion the version with which it would continue.
+	FromVersion uint64 `json:"from_version"`
+	ToVersion   uint64 `json:"to_version"`
+	// Tasks are in an order in which they could run, followed by the tasks that are removed.
+	Tasks []TaskRetry `json:"tasks"`
+	// NewWorkspace says why the run would continue with an empty workspace. It is empty if the run keeps its files.
+	NewWorkspace string `json:"new_workspace,omitempty"`
+}
+
+// TaskRetry says what a retry would do with one task.
+type TaskRetry struct {
+	Name string `json:"name"`
+	// Action is keep, skip, continue, repeat, add or remove.
+	Action string `json:"action"`
+	// Reason explains the action.
+	Reason string `json:"reason,omitempty"`
+	// Changed is set if the two versions define the task differently.
+	Changed bool `json:"changed,omitempty"`
+}

@@ -1,0 +1,83 @@
+package model
+
+// Kinds of waits.
+const (
+	// WaitCondition: the leader must evaluate the task's when.
+	WaitCondition = "condition"
+	// WaitPoll: the last poll said "not yet", and the next one is due at Until.
+	WaitPoll = "poll"
+	// WaitRetry: the next try of a task of the job driver is due at Until.
+	WaitRetry = "retry"
+	// WaitChild: the task calls another job, and waits for the end of that run.
+	WaitChild = "job"
+	// WaitRun: the task waits for the run of a job that has a given time.
+	WaitRun = "run"
+	// WaitApproval: the task waits for a person's decision.
+	WaitApproval = "approval"
+)
+
+// Wait describes what a pending shard waits for instead of a node. It never changes, so copies of a shard share it.
+type Wait struct {
+	// Kind is condition, poll, retry, job, run or approval.
+	Kind string `codec:"k" json:"kind"`
+	// Until is when the next poll or try is due. For the other kinds it is when the task times out, if it has a timeout.
+	Until Time `codec:"u,omitempty" json:"until,omitzero"`
+	// Evaluated is set once the leader has computed the task's params, time or message.
+	Evaluated bool `codec:"e,omitempty" json:"-"`
+	// Job is the job that the task calls or waits for, and Task the task of that job that it waits for.
+	Job  string `codec:"j,omitempty" json:"job,omitempty"`
+	Task string `codec:"ta,omitempty" json:"task,omitempty"`
+	// Time is the run.time of the run that the task waits for.
+	Time Time `codec:"t,omitempty" json:"time,omitzero"`
+	// RunID is the run that the task has called.
+	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
+	// Message is the question of an approval, with its secrets masked.
+	Message string `codec:"m,omitempty" json:"message,omitempty"`
+}
+
+// Is reports whether there is a wait, and of that kind.
+func (w *Wait) Is(kind string) bool { return w != nil && w.Kind == kind }
+
+// FollowsJob reports whether the wait depends on the state of a job.
+func (w *Wait) FollowsJob() bool { return w.Is(WaitChild) || w.Is(WaitRun) && w.Evaluated }
+
+// NeedsEvaluation reports whether the leader must evaluate a text of the task, and needs nothing else to do so.
+func (w *Wait) NeedsEvaluation() bool {
+	return (w.Is(WaitCondition) || w.Is(WaitRun) || w.Is(WaitApproval)) && !w.Evaluated
+}
+
+// HasChild reports whether the task has started a run of another job, whose end it has not yet seen.
+func (w *Wait) HasChild() bool { return w != nil && w.RunID != "" }
+
+// Approval is a person's decision on a task of the approval driver.
+type Approval struct {
+	Approved bool   `codec:"a,omitempty" json:"approved"`
+	By       string `codec:"b,omitempty" json:"by,omitempty"`
+	At       Time   `codec:"t" json:"at"`
+	Comment  string `codec:"c,omitempty" json:"comment,omitempty"`
+}
+
+// Caller identifies the task that has started a run with the job driver.
+type Caller struct {
+	Task string `codec:"t" json:"task"`
+	// Depth is 1 for a run whose caller has no caller itself.
+	Depth int `codec:"d" json:"depth"`
+}
+
+// MaxCallDepth is how many levels of jobs may call each other below the first job.
+const MaxCallDepth = 8
+
+// CallDepth returns how many callers are above the run.
+func (r *Run) CallDepth() int {
+	if r.Caller == nil {
+		return 0
+	}
+	return r.Caller.Depth
+}
+
+// Bounds of delayed runs.
+const (
+	// MaxDelayedRuns is for one namespace.
+	MaxDelayedRuns = 20_000
+	MaxDelay       = 366 * Day
+)

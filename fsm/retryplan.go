@@ -1,0 +1,238 @@
+package fsm
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// retryPlan is what a retry does. Apply and a dry run compute it in the same way.
+type retryPlan struct {
+	// run is a copy of the run with its new version, parameters and workspace.
+	run *model.Run
+	// old and now are the run's version and the version with which it continues. They may be the same.
+	old, now *model.JobVersion
+	// updates is set if the retry was asked to use the job's current version.
+	updates bool
+	from    []string
+	// lessTrusted is set if the author of the old version may have lacked rights that the new version uses.
+	lessTrusted bool
+	// newWorkspace says why the workspace is discarded; it is empty if it is not.
+	newWorkspace string
+	steps        []retryStep
+}
+
+// retryStep is what a retry does with one task.
+type retryStep struct {
+	task           *model.Task
+	action, reason string
+	// hangs counts the dependencies that run again.
+	hangs   int
+	changed bool
+}
+
+func (s *retryStep) runs() bool { return s.action != model.RetryKeeps && s.action != model.RetrySkips }
+
+// PlanRetry returns what a command would do, or the error with which it would be refused. It does not check the
+// overlap policy, which depends on the moment.
+func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
+	run := v.Run(cmd.ID)
+	if run == nil {
+		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
+	}
+	plan, err := v.planRetry(run, cmd)
+	if err != nil {
+		return nil, err
+	}
+	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.newWorkspace}
+	for _, step := range plan.steps {
+		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
+	}
+	for _, rt := range v.removedTasks(run.ID, plan.now) {
+		out.Tasks = append(out.Tasks, model.TaskRetry{Name: rt.Name, Action: model.RetryRemoves, Reason: "the job no longer has it"})
+	}
+	return out, nil
+}
+
+func (v *View) planRetry(run *model.Run, cmd *RetryRunWith) (*retryPlan, error) {
+	if err := cmp.Or(v.mayRetry(run, cmd.At), v.checkUnbound(run.JobKey(), "retried"), v.checkWaitingQuota(run.Namespace)); err != nil {
+		return nil, err
+	}
+	old := v.Version(run.JobKey(), run.Version)
+	p := &retryPlan{run: new(*run), old: old, now: old, updates: cmd.Version != 0, from: cmd.From}
+	if p.updates || len(p.from) > 0 {
+		if err := v.planOptions(p, cmd.Version); err != nil {
+			return nil, err
+		}
+	}
+	v.planWorkspace(p)
+	v.planSteps(p)
+	return p, cmp.Or(v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
+}
+
+// planOptions checks the version and the tasks that a command names, and moves the plan to that version.
+func (v *View) planOptions(p *retryPlan, version uint64) error {
+	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
+		return err
+	}
+	key := p.run.JobKey()
+	if p.updates && v.Job(key).Version != version {
+		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, version)
+	}
+	if p.updates && version != p.old.Version {
+		p.now = v.Version(key, version)
+		_, p.lessTrusted = p.now.Spec().GainedUser(p.old.Spec())
+		if err := cmp.Or(v.checkRemovedSize(p), v.moveToVersion(p.run, p.now)); err != nil {
+			return err
+		}
+	}
+	tasks := model.NewGraph(p.now.Spec()).Tasks
+	for _, name := range p.from {
+		if tasks[name] == nil {
+			return fmt.Errorf("task %q in version %d of job %s: %w", model.Clip(name, model.MaxNameLength), p.now.Version, key, model.ErrNotFound)
+		}
+	}
+	return nil
+}
+
+// removedTasks returns the tasks of a run that a version does not have.
+func (v *View) removedTasks(run string, version *model.JobVersion) []*model.RunTask {
+	kept := model.NewGraph(version.Spec()).Tasks
+	return slices.DeleteFunc(slices.Collect(v.Tasks(run)), func(rt *model.RunTask) bool { return kept[rt.Name] != nil })
+}
+
+// checkRemovedSize refuses to remove more shards than fit into one log entry.
+func (v *View) checkRemovedSize(p *retryPlan) error {
+	shards := 0
+	for _, rt := range v.removedTasks(p.run.ID, p.now) {
+		shards += rt.Made
+	}
+	if shards > MaxUpdatedShards {
+		return fmt.Errorf(`%w: version %d removes tasks with %d shards from run %s, and at most %d can be removed: run "rota retry --latest %[4]s"`,
+			model.ErrConflict, p.now.Version, shards, p.run.ID, MaxUpdatedShards)
+	}
+	return nil
+}
+
+// planSteps decides about each task of the new version, after the tasks that it depends on.
+func (v *View) planSteps(p *retryPlan) {
+	var before map[string]*model.Task
+	if p.now != p.old {
+		before = model.NewGraph(p.old.Spec()).Tasks
+	}
+	skipped, again, from := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	for _, name := range p.from {
+		from[name] = true
+	}
+	for _, t := range model.InOrder(p.now.Spec()) {
+		step, rt := retryStep{task: t}, v.Task(p.run.ID, t.Name)
+		skip := false
+		for _, d := range t.DependsOn {
+			if again[d] {
+				step.hangs++
+			}
+			skip = skip || skipped[d] && t.Condition() == model.RunIfAllSuccess
+		}
+		was := cmp.Or(before[t.Name], t)
+		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))
+		step.action, step.reason = p.actionFor(&step, was, rt, from[t.Name])
+		switch {
+		case skip && (step.runs() || !p.updates):
+			step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
+		case step.runs() && step.hangs == 0 && t.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
+			step.action, step.reason = model.RetrySkips, "nothing failed"
+		}
+		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
+		again[t.Name] = step.runs()
+		p.steps = append(p.steps, step)
+	}
+}
+
+// actionFor returns what happens to a task unless its run_if skips it. was is its old definition, and rt is nil for a
+// new task. chosen is set if the command names the task.
+func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTask, chosen bool) (action, reason string) {
+	t := step.task
+	otherKind := was.DriverKind().WaitsFor != t.DriverKind().WaitsFor
+	switch {
+	case rt == nil:
+		return model.RetryAdds, "it is new"
+	case chosen:
+		return model.RetryRepeats, "it was named with --from-task"
+	case step.hangs > 0 && rt.State == model.TaskUpstreamFailed:
+		return model.RetryRepeats, "it has not run yet"
+	case step.hangs > 0:
+		return model.RetryRepeats, "a task before it runs again"
+	case otherKind && (rt.State != model.TaskSucceeded || t.Driver == model.DriverApproval):
+		return model.RetryRepeats, "its driver has changed"
+	case rt.State == model.TaskSkipped && step.changed:
+		return model.RetryRepeats, "it was skipped, and has changed"
+	case !rt.State.Failed():
+		return model.RetryKeeps, "it " + pastOf(rt.State)
+	}
+	return p.actionForFailed(step, was, rt)
+}
+
+// actionForFailed decides whether the succeeded shards of a task that has not succeeded can stay.
+func (p *retryPlan) actionForFailed(step *retryStep, was *model.Task, rt *model.RunTask) (action, reason string) {
+	t := step.task
+	switch {
+	case step.changed && !bytes.Equal(contentOfTask(&model.Task{Shards: was.Shards}), contentOfTask(&model.Task{Shards: t.Shards})):
+		return model.RetryRepeats, "its shards have changed"
+	case p.newWorkspace != "" && p.now.Spec().UsesWorkspace(t):
+		return model.RetryRepeats, "the workspace is new"
+	case p.lessTrusted:
+		return model.RetryRepeats, "the new version runs as further users"
+	}
+	return model.RetryContinues, "it " + pastOf(rt.State)
+}
+
+func pastOf(state model.TaskState) string {
+	switch state {
+	case model.TaskSkipped, model.TaskCancelled:
+		return "was " + string(state)
+	case model.TaskUpstreamFailed:
+		return "has not run yet"
+	}
+	return string(state)
+}
+
+// checkKeptOutputs refuses a new version that reads an output which stays, if that output was not collected or comes
+// from a less trusted version.
+func (v *View) checkKeptOutputs(p *retryPlan) error {
+	if p.now == p.old {
+		return nil
+	}
+	var missing, untrusted []string
+	for _, step := range p.steps {
+		name := step.task.Name
+		_, line := slices.BinarySearch(p.now.Reads.Lines, name)
+		_, list := slices.BinarySearch(p.now.Reads.Lists, name)
+		switch {
+		case step.action != model.RetryKeeps || !line && !list:
+		case p.lessTrusted:
+			untrusted = append(untrusted, name)
+		case v.Task(p.run.ID, name).State == model.TaskSucceeded && readsMore(p.old, p.now, name):
+			missing = append(missing, name)
+		}
+	}
+	switch {
+	case len(untrusted) > 0:
+		return fmt.Errorf("%w: run %s cannot continue with version %d: that version runs as users that version %d did not, and it reads the output of task %s: "+
+			"discard the output with%s", model.ErrConflict, p.run.ID, p.now.Version, p.old.Version, few(untrusted), fromTaskFlags(untrusted))
+	case len(missing) > 0:
+		return fmt.Errorf("%w: run %s cannot continue with version %d: that version reads the output of task %s, which was not collected: add%s",
+			model.ErrConflict, p.run.ID, p.now.Version, few(missing), fromTaskFlags(missing))
+	}
+	return nil
+}
+
+// fromTaskFlags spells the flags that repeat the first few of some tasks.
+func fromTaskFlags(tasks []string) (flags string) {
+	for _, name := range tasks[:min(len(tasks), auditNames)] {
+		flags += " --from-task " + name
+	}
+	return flags
+}

@@ -1,0 +1,161 @@
+package fsm
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// A run gets its workspace on the node on which the first shard that needs it is armed. The run can still move to
+// another node for as long as no attempt has ended in the workspace and the node holds none.
+
+func workspaceIndexes() []*storage.Index {
+	return []*storage.Index{
+		storage.IndexOf(byWorkspace, func(r *model.Run) []byte {
+			if r.Workspace == nil || r.Workspace.Node == "" || r.State == model.RunSucceeded {
+				return nil
+			}
+			return rowkey.Texts(r.Workspace.Node, r.ID, 0)
+		}),
+	}
+}
+
+// WorkspaceRuns yields the runs whose workspace a node must keep: those that are active or can be retried.
+func (v *View) WorkspaceRuns(node string) iter.Seq[*model.Run] {
+	return scan[model.Run](v, tableRuns, byWorkspace, rowkey.Text(node))
+}
+
+// WorkspaceNode returns the ID of the only node that may take the shards that use a run's workspace. It returns "" if
+// any node may take them.
+func (v *View) WorkspaceNode(run *model.Run) string {
+	w := run.Workspace
+	if w == nil {
+		return ""
+	}
+	if w.Used {
+		return w.Node
+	}
+	for s := range scan[model.Shard](v, tableShards, byNode, rowkey.Held(w.Node, rowkey.Text(run.ID))) {
+		if s.InWorkspace {
+			return w.Node
+		}
+	}
+	return ""
+}
+
+// fitsWorkspace reports whether a node may take a shard that uses a run's workspace.
+func (v *View) fitsWorkspace(run *model.Run, n *model.Node, at model.Time) bool {
+	if bound := v.WorkspaceNode(run); bound != "" && bound != n.ID {
+		return false
+	}
+	return n.Status == model.NodeReady || run.Workspace.InUse() && n.FinishesWorkspaces(at)
+}
+
+// bindWorkspace gives a run a new workspace on a node, unless the run is already bound to it.
+func bindWorkspace(c *change, run *model.Run, node string) {
+	if c.WorkspaceNode(run) != "" {
+		return
+	}
+	r := *run
+	r.Workspace = &model.Workspace{ID: r.ID + "." + strconv.FormatUint(c.index, 10), Node: node, Index: c.index}
+	r.Workspace.User, _ = c.Spec(run).WorkspaceUser()
+	c.putRun(&r)
+}
+
+// useWorkspace records that an attempt has ended in a run's workspace, and returns the run.
+func useWorkspace(c *change, run *model.Run) *model.Run {
+	if run.Workspace == nil || run.Workspace.Used {
+		return run
+	}
+	r := *run
+	r.Workspace = new(*run.Workspace)
+	r.Workspace.Used = true
+	c.putRun(&r)
+	return &r
+}
+
+// whyWorkspaceIsAway returns why a retry cannot use the files in a run's workspace now; "" if it can, or if there are none.
+func (v *View) whyWorkspaceIsAway(run *model.Run) string {
+	if !run.Workspace.InUse() {
+		return ""
+	}
+	switch n := v.Node(run.Workspace.Node); {
+	case run.Workspace.Node == "":
+		return "its workspace is from before the cluster was restored"
+	case n == nil:
+		return "the node of its workspace has left the cluster"
+	case n.Status != model.NodeReady && !(run.Workspace.Shared && n.Status.Drains() && v.RunActive(run.UpstreamRunID)):
+		return fmt.Sprintf("its workspace is on node %s, whose status is %s", n.Name, n.Status)
+	case n.Revoked != nil:
+		return fmt.Sprintf("its workspace is on node %s, which is unreachable", n.Name)
+	}
+	return ""
+}
+
+// whyNotSameWorkspace returns why a new version must not use the workspace of a run; "" if it may.
+func whyNotSameWorkspace(run *model.Run, old, now *model.JobSpec) string {
+	user, used := now.WorkspaceUser()
+	if run.Workspace == nil || !used || old == now {
+		return ""
+	}
+	if user != run.Workspace.User {
+		return "its workspace belongs to another user than the tasks of that version"
+	}
+	if _, gained := now.GainedUser(old); gained {
+		return "its workspace was written by a version that ran as fewer users"
+	}
+	return ""
+}
+
+// planWorkspace decides whether a retry discards the run's workspace. It does so only if the command says where to
+// start again; checkRetryWorkspace refuses the other cases.
+func (v *View) planWorkspace(p *retryPlan) {
+	if w := p.run.Workspace; w == nil || !w.Used {
+		if p.now != p.old {
+			p.run.Workspace = nil // it has no results, and may have the wrong owner
+		}
+		return
+	}
+	if p.newWorkspace = whyNotSameWorkspace(p.run, p.old.Spec(), p.now.Spec()); p.newWorkspace == "" {
+		p.newWorkspace = v.whyWorkspaceIsAway(p.run)
+	}
+}
+
+// checkRetryWorkspace refuses a retry that needs a workspace which it cannot use, unless the command says where to
+// start again with an empty one.
+func (v *View) checkRetryWorkspace(p *retryPlan) error {
+	if p.newWorkspace == "" {
+		return nil
+	}
+	spec := p.now.Spec()
+	first := slices.IndexFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.task.DriverKind().Process })
+	needed := slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
+	switch {
+	case !needed && p.now == p.old:
+		p.newWorkspace = ""
+	case needed && len(p.from) == 0:
+		return errWorkspace(p.run, p.newWorkspace, p.steps[first].task.Name)
+	default:
+		p.run.Workspace = nil
+	}
+	return nil
+}
+
+// checkWorkspaceFor refuses to repeat the shards of one task of an ended run if its workspace is away.
+func (v *View) checkWorkspaceFor(run *model.Run, task string) error {
+	why, spec := v.whyWorkspaceIsAway(run), v.Spec(run)
+	if why == "" || spec == nil || !run.State.Ended() || !spec.UsesWorkspace(spec.Task(task)) {
+		return nil
+	}
+	return errWorkspace(run, why, "TASK")
+}
+
+func errWorkspace(run *model.Run, why, first string) error {
+	return fmt.Errorf("%w: run %s cannot continue with its files, because %s: to start again with an empty workspace, name the first task that "+
+		"writes them, as in --from-task %s", model.ErrConflict, run.ID, why, first)
+}
