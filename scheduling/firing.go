@@ -231,8 +231,8 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
 	job, gate := spec.Key(), spec.Gate()
-	if gate.Shards.ForEachNode() {
-		return nil // the placing loop finds out first for which nodes it is cut
+	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() {
+		return nil // the placing loop first finds the nodes of a per_node task, and places the opener of a waiting task
 	}
 	req := &placement.Request{
 		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // defaultCallTimeout bounds a call whose task names no timeout.
@@ -47,30 +48,24 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 	})
 }
 
-// holdsSecret reports whether a text of a task refers to a secret.
-func holdsSecret(text string) bool {
-	names, _ := model.References(text) // it was checked before
-	return slices.ContainsFunc(names, func(name string) bool { _, ok := model.SecretReference(name); return ok })
-}
-
 // shownURL returns the URL of a call as errors show it, or "" if the URL contains no secret. A reference to a secret
 // stays a reference, and a secret that came through an output, an item or a parameter is masked.
-func (sc *scope) shownURL(call *model.HTTPCall) string {
-	set, hidden := mask.New(slices.Clone(sc.secrets)), holdsSecret(call.URL)
-	shown, err := model.ExpandText(call.URL, func(name string) (string, error) {
-		value, err := sc.shown(name)
+func (sc *scope) shownURL(task *model.Task) string {
+	set, hidden := mask.New(slices.Clone(sc.secrets)), task.HasSecretIn(task.HTTP.URL)
+	shown, err := model.ExpandText(task.HTTP.URL, func(name string) (string, error) {
+		value, err := sc.evaluator.Reference(name, func(secret string) (string, error) { return "${" + secret + "}", nil })
 		if _, isSecret := model.SecretReference(name); isSecret {
 			return value, err
 		}
 		masked := set.Text(value)
 		hidden = hidden || masked != value
 		return masked, err
-	}, maxExpanded)
+	}, expr.MaxExpanded)
 	if !hidden {
 		return ""
 	}
 	if err != nil {
-		return call.URL // as it is written, which gives nothing away
+		return task.HTTP.URL // as it is written, which gives nothing away
 	}
 	return shown
 }

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"errors"
+	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
@@ -55,6 +56,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 	if definition == nil {
 		return nil
 	}
+	applyExitCodes(r, definition.Task, answer)
 	succeeded := r.Outcome == model.AttemptSucceeded
 	line, list := definition.PassesLine, definition.PassesList && succeeded
 	if !line && !list {
@@ -67,7 +69,9 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 	if err == nil && list {
 		r.Items, err = out.items(definition.ItemsFormat)
 	}
-	if err == nil && line {
+	if err == nil && definition.PassesBody {
+		r.Output, err = out.body(r.Task)
+	} else if err == nil && line {
 		r.Output, err = out.lastLine(r.Task)
 	}
 	if r.Listed = list && err == nil; err == nil {
@@ -75,9 +79,32 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 	}
 	r.Items, r.Unread = nil, err.Error()
 	if succeeded {
-		r.Outcome, r.Error = model.AttemptFailed, err.Error()
+		r.Outcome, r.Error, r.ExitCode = model.AttemptFailed, err.Error(), min(r.ExitCode, 0) // the exit code is not the cause
 	}
 	return secrets
+}
+
+// applyExitCodes completes the report of a task that gives some codes a meaning of their own. A success must be decided
+// here, because the node collects the output of a success. Apply acts on the other meanings.
+func applyExitCodes(r *fsm.Report, task *model.Task, answer *httpcall.Result) {
+	if task.Poll == nil && task.ExitCodes == nil {
+		return
+	}
+	if answer != nil {
+		failed := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, HTTPStatus: answer.Status}
+		if r.Outcome == model.AttemptFailed {
+			r.HTTPStatus = answer.Status
+		} else if r.Outcome == model.AttemptSucceeded && task.MeaningOf(&failed) != model.CodeFails { // such as not_yet = [202]
+			r.ExitResult, r.Error = failed, "status "+strconv.Itoa(answer.Status)
+		}
+	}
+	switch task.MeaningOf(&r.ExitResult) {
+	case model.CodeFails, model.CodeFailsForGood:
+	case model.CodeSucceeds:
+		r.Outcome, r.Fault = model.AttemptSucceeded, ""
+	default:
+		r.Fault = "" // a shell's 126 or 127 is then no sign that the node lacks a program
+	}
 }
 
 // exactOutput opens the unmasked output of an attempt, and returns the secrets that the supervisor found in it.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // inherited are the variables of the agent that a job sees. The rest of the
@@ -46,6 +47,7 @@ func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	env["ROTA_TASK"] = s.Task
 	env["ROTA_ATTEMPT"] = strconv.Itoa(s.Current.Number)
 	env["ROTA_SCHEDULED_AT"] = run.FireTime().String()
+	env["ROTA_RUN_TIME"] = expr.RunTime(run, sc.zone)
 	env["ROTA_NODE"] = e.cfg.NodeName
 	env["ROTA_FENCE"] = strconv.FormatUint(s.Current.Fence, 10)
 	if run.UpstreamRunID != "" {

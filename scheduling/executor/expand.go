@@ -5,19 +5,19 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 
+	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
-const (
-	// maxExpanded bounds all the texts of an attempt together, after expansion.
-	maxExpanded = 1 << 20
-	// maxExecString is what the kernel takes as one argument or one variable.
-	maxExecString = 128<<10 - 1
-)
+// maxExecString is what the kernel takes as one argument or one variable.
+const maxExecString = 128<<10 - 1
 
 // scope is what an attempt's references can mean.
 type scope struct {
@@ -30,6 +30,11 @@ type scope struct {
 	secrets []string
 	// itemIsName is true if the shard is named after its only item, and its label masks a secret in that item.
 	itemIsName bool
+	// readsLessTrusted is true once the attempt has received the output of a less trusted job.
+	readsLessTrusted bool
+	// zone and evaluator are set by expand.
+	zone      *time.Location
+	evaluator *expr.Evaluator
 }
 
 // scopeOf gathers what an attempt on this node knows.
@@ -103,6 +108,10 @@ func (sc *scope) named(name string) (string, error) {
 		return "", fmt.Errorf("${%s}: the run has no such param", name)
 	}
 	if task, ok := model.OutputReference(name); ok {
+		whole, err := sc.receive(sc.view.Output(sc.run.ID, task))
+		return model.LastLine(whole), err
+	}
+	if task, ok := model.BodyReference(name); ok {
 		return sc.receive(sc.view.Output(sc.run.ID, task))
 	}
 	if secret, ok := model.SecretReference(name); ok {
@@ -114,18 +123,11 @@ func (sc *scope) named(name string) (string, error) {
 // receive returns the text of a value, and records the secrets in it.
 func (sc *scope) receive(v *nodestate.Value) (string, error) {
 	sc.use(v.Secrets...)
+	sc.readsLessTrusted = sc.readsLessTrusted || v.LessTrusted
 	if v.Error != "" {
 		return "", errors.New(v.Error)
 	}
 	return v.Text, nil
-}
-
-// shown is value for a text that people see: a secret stays a reference.
-func (sc *scope) shown(name string) (string, error) {
-	if _, ok := model.SecretReference(name); ok {
-		return "${" + name + "}", nil
-	}
-	return sc.value(name)
 }
 
 // items returns the shard's items as a JSON array.
@@ -141,21 +143,37 @@ func (sc *scope) items() (string, error) {
 	return string(b), nil
 }
 
-// expandTask returns the task with every reference in its texts replaced. The
-// error says which text is at fault.
-func expandTask(t *model.Task, value func(name string) (string, error)) (*model.Task, error) {
-	left := maxExpanded
-	return t.MapTexts(func(field, text string) (string, error) {
-		out, err := model.ExpandText(text, value, left)
-		if errors.Is(err, model.ErrTextTooLong) {
-			err = fmt.Errorf("with its references replaced it takes more than %d bytes, together with what stands before it", maxExpanded)
+// expand returns the task with every reference in its texts replaced. The error says which text is at fault.
+func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
+	zone, err := expr.Zone(d.Zone)
+	if err != nil {
+		if len(d.Task.Exprs) > 0 || slices.Contains(d.Task.References(), model.RunTimeReference) {
+			return nil, fmt.Errorf("this node lacks the job's time zone: %w", err)
 		}
-		if err != nil {
-			return "", fmt.Errorf("%s: %w", field, err)
-		}
-		left -= len(out)
-		return out, nil
+		zone = time.UTC // only ROTA_RUN_TIME needs it, which then names the same moment in UTC
+	}
+	sc.zone = zone
+	sc.evaluator = expr.NewEvaluator(d.Task, expr.Scope{
+		Run: sc.run, Zone: zone, Params: d.Params, Value: sc.value,
+		Mask: func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
 	})
+	task, err := sc.evaluator.Expand()
+	if err != nil || len(d.Task.Exprs) == 0 && !sc.readsLessTrusted {
+		return task, err
+	}
+	inputs := &model.Inputs{Run: sc.run, Params: d.Params, LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted }}
+	if err := d.Task.CheckComputed(task, inputs, sc.evaluator.Pieces); err != nil {
+		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
+	}
+	return task, nil
+}
+
+var errRefusedValue = errors.New("a value was refused")
+
+// isFinal reports whether every further attempt would fail to start with the same error.
+func isFinal(err error) bool {
+	_, inExpression := errors.AsType[*expr.Error](err)
+	return inExpression || errors.Is(err, errRefusedValue)
 }
 
 // checkExecStrings refuses what the kernel would: its own error names nothing. Of a variable it shows the name

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 func secretByName(_ *fsm.View, _, name string) (string, error) { return "s3cret-" + name, nil }
@@ -53,7 +54,7 @@ func TestExpand(t *testing.T) {
 		"${node.labels.none}":      "",
 		"${params.day}":            "${run.id}",
 	} {
-		got, err := model.ExpandText(in, testScope().value, maxExpanded)
+		got, err := model.ExpandText(in, testScope().value, expr.MaxExpanded)
 		if err != nil || got != want {
 			t.Errorf("%q: %q, %v; want %q", in, got, err, want)
 		}
@@ -67,7 +68,7 @@ func TestExpand(t *testing.T) {
 		"${tasks.no.output}": "no such task",
 		"${a..b}":            "want a reference",
 	} {
-		if _, err := model.ExpandText(in, testScope().value, maxExpanded); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := model.ExpandText(in, testScope().value, expr.MaxExpanded); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", in, err, want)
 		}
 	}
@@ -76,12 +77,13 @@ func TestExpand(t *testing.T) {
 // TestExpandIsBounded: references that repeat a long value end at the bound, over
 // all texts of the task together.
 func TestExpandIsBounded(t *testing.T) {
-	long := strings.Repeat("x", maxExpanded/2)
-	value := func(string) (string, error) { return long, nil }
-	if _, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}}, value); err != nil {
+	long := strings.Repeat("x", expr.MaxExpanded/2)
+	sc := testScope()
+	sc.run.ID = long
+	if _, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}}, sc); err != nil {
 		t.Errorf("at the bound: %v", err)
 	}
-	_, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}, Env: map[string]string{"A": "y"}}, value)
+	_, err := expandTask(&model.Task{Args: []string{"${run.id}", "${run.id}"}, Env: map[string]string{"A": "y"}}, sc)
 	if err == nil || !strings.Contains(err.Error(), "env: ") {
 		t.Errorf("past the bound: %v", err)
 	}
@@ -100,7 +102,7 @@ func TestExpandTaskLeavesTheSpecAlone(t *testing.T) {
 		HTTP: &model.HTTPCall{URL: "${run.id}", Headers: map[string]string{"H": "${run.id}"}, Body: "${run.id}"},
 	}
 	before := fmt.Sprintf("%+v %+v", *task, *task.HTTP)
-	got, err := expandTask(task, testScope().value)
+	got, err := expandTask(task, testScope())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -194,4 +196,8 @@ func FuzzParseList(f *testing.F) {
 			t.Errorf("%q", items)
 		}
 	})
+}
+
+func expandTask(task *model.Task, sc *scope) (*model.Task, error) {
+	return sc.expand(&nodestate.Definition{Task: task})
 }

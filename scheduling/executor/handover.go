@@ -60,6 +60,22 @@ func (o output) lastLine(task string) (string, error) {
 	return string(line), nil
 }
 
+// body returns a whole HTTP response.
+func (o output) body(task string) (string, error) {
+	whole, err := o.read(proc.Stdout, o.limit)
+	if err != nil {
+		return "", fmt.Errorf("reading its response: %w", err)
+	}
+	what := fmt.Sprintf("its response, which a later task reads as ${tasks.%s.body},", task)
+	if len(whole.Data) > o.limit {
+		return "", fmt.Errorf("%s has %d bytes, and at most %d are passed on: ask for less, or download it into a workspace", what, len(whole.Data), o.limit)
+	}
+	if at := invalidAt(whole.Data); at >= 0 {
+		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Download it into a workspace instead", what, at+1, whole.Data[at])
+	}
+	return string(whole.Data), nil
+}
+
 // writeFile is what to do with an output that cannot be handed over.
 const writeFile = "write it to a file that both tasks reach, and print the name of that"
 

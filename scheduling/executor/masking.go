@@ -60,11 +60,8 @@ func (e *Executor) secretsOf(ref model.AttemptRef) []string {
 	}
 	sc := e.scopeOf(v, run, shard)
 	sc.useVariables()
-	for _, text := range definition.Task.Texts() {
-		names, _ := model.References(text) // the job was validated
-		for _, name := range names {
-			_, _ = sc.value(name) // it records the secrets; a value that is missing has none
-		}
+	for _, name := range definition.Task.References() {
+		_, _ = sc.value(name) // it records the secrets; a value that is missing has none
 	}
 	return sc.usedSecrets()
 }

@@ -162,7 +162,7 @@ func (e *Executor) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 		return false
 	}
 	s := v.Shard(run.ID, run.OnlyTask, 0)
-	if s == nil || s.Count > 1 || !s.State.Held() || s.Current.Node != e.cfg.NodeID {
+	if s == nil || s.Count > 1 || s.Opener || !s.State.Held() || s.Current.Node != e.cfg.NodeID {
 		return false
 	}
 	e.mu.Lock()

@@ -74,16 +74,16 @@ func TestErrorsDoNotShowSecrets(t *testing.T) {
 	defer server.Close()
 	sc := testScope()
 	call := &model.HTTPCall{URL: server.URL + "/${run.id}/${secrets.path}?${secrets.q}"}
-	task, err := expandTask(&model.Task{HTTP: call}, sc.value)
+	task, err := expandTask(&model.Task{HTTP: call}, sc)
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer := httpcall.New().Do(t.Context(), httpcall.Call{URL: task.HTTP.URL, ShownURL: sc.shownURL(call)})
+	answer := httpcall.New().Do(t.Context(), httpcall.Call{URL: task.HTTP.URL, ShownURL: shownURL(t, sc, call.URL)})
 	want := fmt.Sprintf("HTTP 404 from %s/R/${secrets.path}?${secrets.q}: expected 2xx", server.URL)
 	if answer.Error != want {
 		t.Errorf("%q, want %q", answer.Error, want)
 	}
-	if got := sc.shownURL(&model.HTTPCall{URL: "http://host/${run.id}"}); got != "" {
+	if got := shownURL(t, sc, "http://host/${run.id}"); got != "" {
 		t.Errorf("a URL without secrets is shown as %q", got)
 	}
 }
@@ -103,7 +103,7 @@ func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
 	} {
 		sc := testScope()
 		sc.view = nodestate.Full{Store: fsm.NewStore(nil), OpenSecret: func(*fsm.View, string, string) (string, error) { return c.secret, nil }}.Read()
-		task, _, err := e.prepare(sc, &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: c.url}})
+		task, _, err := e.prepare(sc, &nodestate.Definition{Task: &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: c.url}}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -119,7 +119,7 @@ func TestPassedSecretIsMaskedInTheShownURL(t *testing.T) {
 	sc := testScope()
 	sc.run.Params = map[string]string{"key": "id-Zebra#Zulu Zinc"}
 	sc.use("Zebra#Zulu Zinc")
-	if got, want := sc.shownURL(&model.HTTPCall{URL: "http://host/${params.key}"}), "http://host/id-(redacted)"; got != want {
+	if got, want := shownURL(t, sc, "http://host/${params.key}"), "http://host/id-(redacted)"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -165,4 +165,13 @@ func TestResultOfAnOlderSupervisorIsMasked(t *testing.T) {
 			t.Errorf("tail %q, error %q", text, got.Error)
 		}
 	})
+}
+
+func shownURL(t *testing.T, sc *scope, url string) string {
+	t.Helper()
+	task := &model.Task{HTTP: &model.HTTPCall{URL: url}}
+	if _, err := expandTask(task, sc); err != nil {
+		t.Fatal(err)
+	}
+	return sc.shownURL(task)
 }

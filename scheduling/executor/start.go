@@ -21,18 +21,18 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	definition := v.Definition(s)
 	task := definition.Task
 	ref := s.Ref()
-	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1, dir: e.runOutputDir(run, ref)}
+	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener, dir: e.runOutputDir(run, ref)}
 	e.mu.Lock()
 	e.attempts[ref] = a
 	e.busy += s.Weight
 	e.mu.Unlock()
-	if task.DriverName() == model.DriverNoop || task.Shards.Empty() {
+	if s.Opener || task.DriverName() == model.DriverNoop || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
 	}
 	sc := e.scopeOf(v, run, s)
 	written := task
-	task, env, err := e.prepare(sc, written)
+	task, env, err := e.prepare(sc, definition)
 	secrets := sc.usedSecrets()
 	e.mu.Lock()
 	a.secrets, a.prepared = secrets, true
@@ -42,7 +42,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		return
 	}
 	if task.DriverName() == model.DriverHTTP {
-		e.startCall(ctx, ref, a, task, sc.shownURL(written.HTTP), holdsSecret(written.HTTP.Body), expiry)
+		e.startCall(ctx, ref, a, task, sc.shownURL(written), written.HasSecretIn(written.HTTP.Body), expiry)
 		return
 	}
 	req := proc.StartRequest{
@@ -88,9 +88,9 @@ func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *m
 }
 
 // prepare replaces what the task's texts refer to, and gathers its environment.
-func (e *Executor) prepare(sc *scope, task *model.Task) (*model.Task, []string, error) {
+func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.Task, []string, error) {
 	sc.useVariables()
-	task, err := expandTask(task, sc.value)
+	task, err := sc.expand(definition)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -165,19 +165,27 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 }
 
 // failStart ends an attempt that can never be started as it is.
-func (e *Executor) failStart(ref model.AttemptRef, err error) { e.endUnstarted(ref, err.Error(), "") }
+func (e *Executor) failStart(ref model.AttemptRef, err error) {
+	report := e.unstartedReport(ref, err.Error())
+	report.Final = isFinal(err)
+	e.end(ref, report)
+}
 
 // endUnstarted ends an attempt of which the process manager has no result.
 func (e *Executor) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
-	now := e.cfg.Clock.Now()
-	report := &fsm.Report{
-		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
-		Error: why, StartedAt: now, EndedAt: now,
-	}
+	report := e.unstartedReport(ref, why)
 	if e.knowsFaults() {
 		report.Fault = fault
 	}
 	e.end(ref, report)
+}
+
+func (e *Executor) unstartedReport(ref model.AttemptRef, why string) *fsm.Report {
+	now := e.cfg.Clock.Now()
+	return &fsm.Report{
+		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
+		Error: why, StartedAt: now, EndedAt: now,
+	}
 }
 
 // endNoop ends an attempt that has no process.
@@ -200,7 +208,7 @@ func umask(s string) *int {
 
 func argv(t *model.Task) []string {
 	if t.DriverKind().Script {
-		return []string{"/bin/sh", "-c", t.Command}
+		return []string{cmp.Or(t.Shell, "/bin/sh"), "-c", t.Command}
 	}
 	return append([]string{t.Command}, t.Args...)
 }

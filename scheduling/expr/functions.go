@@ -1,73 +1,86 @@
-package jobspec
+package expr
 
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/zclconf/go-cty/cty"
-	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
 
-// A builtin is a function of the language. None reads the clock, files or the
-// environment: a file means the same everywhere and always.
+// A builtin is a function of the language. None reads the clock, files or the environment.
 type builtin struct {
 	function function.Function
-	// estimate returns about how many bytes the result will have, where that can
-	// be far more than the arguments have. They are known and not null.
-	estimate func(args []cty.Value) int
+	// estimate predicts the size of the result, if that can be far larger than the arguments. They are known and not null.
+	estimate func(args []cty.Value) Size
+	// copies is how many of the first arguments may have their text copied into the result.
+	copies int
 }
 
-// functions are all that expressions may call.
-var functions = map[string]builtin{
-	"abs": {function: computing(stdlib.AbsoluteFunc)}, "ceil": {function: computing(stdlib.CeilFunc)}, "floor": {function: computing(stdlib.FloorFunc)},
+// everyArgument is the value of copies for most functions.
+const everyArgument = math.MaxInt
+
+// builtins are the functions that do not depend on a time zone.
+var builtins = map[string]builtin{
+	"abs": {function: stdlib.AbsoluteFunc}, "ceil": {function: stdlib.CeilFunc}, "floor": {function: stdlib.FloorFunc},
 	"max": {function: stdlib.MaxFunc}, "min": {function: stdlib.MinFunc},
-	"range": {function: computing(stdlib.RangeFunc)}, // at most 1024 numbers
+	"range": {function: stdlib.RangeFunc}, // at most 1024 numbers
 
-	"lower": {function: stdlib.LowerFunc}, "upper": {function: stdlib.UpperFunc}, "substr": {function: stdlib.SubstrFunc},
-	"trim": {function: stdlib.TrimFunc}, "trimspace": {function: stdlib.TrimSpaceFunc}, "chomp": {function: stdlib.ChompFunc},
-	"trimprefix": {function: stdlib.TrimPrefixFunc}, "trimsuffix": {function: stdlib.TrimSuffixFunc},
-	"format":  {function: stdlib.FormatFunc, estimate: formatSize},
-	"join":    {function: stdlib.JoinFunc, estimate: joinSize},
-	"replace": {function: stdlib.ReplaceFunc, estimate: replaceSize},
-	"split":   {function: stdlib.SplitFunc, estimate: splitSize},
+	"lower": copying(stdlib.LowerFunc), "upper": copying(stdlib.UpperFunc), "substr": {function: stdlib.SubstrFunc, copies: 1},
+	"trim": copying(stdlib.TrimFunc), "trimspace": copying(stdlib.TrimSpaceFunc), "chomp": copying(stdlib.ChompFunc),
+	"trimprefix": copying(stdlib.TrimPrefixFunc), "trimsuffix": copying(stdlib.TrimSuffixFunc),
+	"format":  {stdlib.FormatFunc, formatSize, everyArgument},
+	"join":    {stdlib.JoinFunc, joinSize, everyArgument},
+	"replace": {stdlib.ReplaceFunc, replaceSize, everyArgument},
+	"split":   {stdlib.SplitFunc, splitSize, everyArgument},
 
-	"jsonencode": {function: stdlib.JSONEncodeFunc}, "jsondecode": {function: stdlib.JSONDecodeFunc, estimate: jsonSize},
-	"formatdate": {function: stdlib.FormatDateFunc},
+	"jsonencode": copying(stdlib.JSONEncodeFunc), "jsondecode": {stdlib.JSONDecodeFunc, jsonSize, everyArgument},
+	"formatdate": {function: stdlib.FormatDateFunc, copies: 1},
 
-	"concat": {function: concatFunc}, "contains": {function: stdlib.ContainsFunc}, "distinct": {function: distinctFunc},
-	"element": {function: stdlib.ElementFunc}, "flatten": {function: stdlib.FlattenFunc}, "keys": {function: stdlib.KeysFunc},
-	"length": {function: lengthFunc}, "lookup": {function: stdlib.LookupFunc}, "merge": {function: stdlib.MergeFunc},
-	"reverse": {function: stdlib.ReverseListFunc}, "slice": {function: stdlib.SliceFunc}, "sort": {function: stdlib.SortFunc},
-	"values": {function: stdlib.ValuesFunc}, "zipmap": {function: stdlib.ZipmapFunc},
+	"concat": copying(concatFunc), "contains": {function: stdlib.ContainsFunc}, "distinct": copying(distinctFunc),
+	"element": {function: stdlib.ElementFunc, copies: 1}, "flatten": copying(stdlib.FlattenFunc), "keys": copying(stdlib.KeysFunc),
+	"length": {function: lengthFunc}, "lookup": copying(stdlib.LookupFunc), "merge": copying(stdlib.MergeFunc),
+	"reverse": copying(stdlib.ReverseListFunc), "slice": {function: stdlib.SliceFunc, copies: 1}, "sort": copying(stdlib.SortFunc),
+	"values": copying(stdlib.ValuesFunc), "zipmap": copying(stdlib.ZipmapFunc),
 
-	"coalesce": {function: coalesceFunc}, "tostring": {function: stdlib.MakeToFunc(cty.String)},
+	"coalesce": copying(coalesceFunc), "tostring": copying(stdlib.MakeToFunc(cty.String)),
 	"tonumber": {function: stdlib.MakeToFunc(cty.Number)}, "tobool": {function: stdlib.MakeToFunc(cty.Bool)},
-	"toset": {function: stdlib.MakeToFunc(cty.Set(cty.String))},
+	"toset": copying(stdlib.MakeToFunc(cty.Set(cty.String))),
 }
 
-func functionNames() []string { return slices.Sorted(maps.Keys(functions)) }
+func copying(f function.Function) builtin { return builtin{function: f, copies: everyArgument} }
 
-// guardedFunctions returns the functions as expressions call them: what would
-// make something huge is refused before it is made.
-func guardedFunctions(w *written) map[string]function.Function {
-	guarded := make(map[string]function.Function, len(functions))
-	for name, b := range functions {
-		if name == "format" {
-			b.function = w.formatting(b.function)
-		}
-		guarded[name] = b.guarded()
+// Functions returns the functions that can be evaluated when a job file is read. Each refuses to compute a result that
+// would be far beyond the limits.
+func Functions(limits Limits) map[string]function.Function {
+	guarded := make(map[string]function.Function, len(builtins))
+	for name, b := range builtins {
+		guarded[name] = b.guarded(name, limits)
 	}
 	return guarded
 }
 
-func (b builtin) guarded() function.Function {
+// FunctionNames returns the sorted names of all functions, including those that need a time zone.
+func FunctionNames() []string {
+	names := slices.Concat(slices.Collect(maps.Keys(builtins)), zonedNames)
+	slices.Sort(names)
+	return names
+}
+
+// OnlyAtRunTime reports whether a function needs the job's time zone, so that it is evaluated only when a task runs.
+func OnlyAtRunTime(name string) bool { return slices.Contains(zonedNames, name) }
+
+// NeverAtRunTime reports whether a function is available only for values that are known when a job file is read.
+func NeverAtRunTime(name string) bool { return name == "range" || name == "format" }
+
+func (b builtin) guarded(name string, limits Limits) function.Function {
 	spec := &function.Spec{Params: b.function.Params(), VarParam: b.function.VarParam()}
 	spec.Type = func(args []cty.Value) (cty.Type, error) {
-		if err := b.check(args); err != nil {
+		if err := b.check(name, args, limits); err != nil {
 			return cty.NilType, err
 		}
 		return b.function.ReturnTypeForValues(args)
@@ -77,40 +90,39 @@ func (b builtin) guarded() function.Function {
 }
 
 // check refuses arguments that are dangerous to work with.
-func (b builtin) check(args []cty.Value) error {
+func (b builtin) check(name string, args []cty.Value, limits Limits) error {
 	for i, a := range args {
 		if !a.IsWhollyKnown() || a.IsNull() {
 			return nil // of which nothing is made
 		}
-		if a.Type() == cty.Number && checkMagnitude(a) != "" {
+		if a.Type() == cty.Number && CheckMagnitude(a) != "" {
 			return function.NewArgErrorf(i, "the number is out of range")
 		}
-		if a.Type() == cty.String && len(a.AsString()) > maxNumberText && len(b.function.Params()) == 1 && b.function.Params()[0].Name == "v" {
+		if a.Type() == cty.String && len(a.AsString()) > MaxNumberText && (name == "tonumber" || name == "tobool") {
 			return function.NewArgErrorf(i, "a text of %d bytes is neither a number nor a bool", len(a.AsString()))
 		}
 	}
 	if b.estimate == nil {
 		return nil
 	}
-	if n := b.estimate(args); n > maxValueBytes {
-		return fmt.Errorf("the result may have more than %d bytes or %d elements, or lists more than %d deep", maxValueBytes, maxValueNodes, maxValueDepth)
+	if size := b.estimate(args); size.Bytes > limits.Bytes || size.Nodes > limits.Nodes {
+		return fmt.Errorf("the result may have more than %d bytes or %d elements, or lists more than %d deep", limits.Bytes, limits.Nodes, MaxDepth)
 	}
 	return nil
 }
 
-// elementBytes is what an element of a list counts for in an estimate.
-const elementBytes = maxValueBytes / maxValueNodes
+// tooLarge is an estimate that exceeds every limit.
+var tooLarge = Size{Bytes: math.MaxInt}
 
 // maxWidth is the largest width and precision in a format.
 const maxWidth = 1000
 
 // formatSize takes every verb for the longest argument.
-func formatSize(args []cty.Value) int {
+func formatSize(args []cty.Value) Size {
 	form, longest, verbs := args[0].AsString(), 0, 0
 	for _, a := range args[1:] {
-		w := weight{}
-		_ = w.add(a, 0) // its limits have been checked
-		longest = max(longest, 6*w.bytes+700*w.nodes)
+		size, _ := Limits{math.MaxInt, math.MaxInt}.Measure(a) // its limits have been checked
+		longest = max(longest, 6*size.Bytes+700*size.Nodes)
 	}
 	for digits, rest := 0, form; rest != ""; rest = rest[1:] {
 		switch c := rest[0]; {
@@ -119,13 +131,13 @@ func formatSize(args []cty.Value) int {
 			digits = 0
 		case '0' <= c && c <= '9':
 			if digits++; verbs > 0 && digits > 3 && isWidth(form[:len(form)-len(rest)]) {
-				return maxValueBytes + 1
+				return tooLarge
 			}
 		default:
 			digits = 0
 		}
 	}
-	return len(form) + verbs*(longest+2*maxWidth)
+	return Size{Bytes: len(form) + verbs*(longest+2*maxWidth)}
 }
 
 // isWidth reports whether digits at the end of text belong to a verb.
@@ -133,7 +145,7 @@ func isWidth(text string) bool {
 	return strings.HasSuffix(strings.TrimRight(text, "0123456789.+-# []"), "%")
 }
 
-func joinSize(args []cty.Value) int {
+func joinSize(args []cty.Value) Size {
 	total, n := 0, 0
 	for _, list := range args[1:] {
 		n += list.LengthInt()
@@ -143,29 +155,26 @@ func joinSize(args []cty.Value) int {
 			}
 		}
 	}
-	return total + n*len(args[0].AsString())
+	return Size{Bytes: total + n*len(args[0].AsString())}
 }
 
-func replaceSize(args []cty.Value) int {
+func replaceSize(args []cty.Value) Size {
 	text, old, replacement := args[0].AsString(), args[1].AsString(), args[2].AsString()
-	return len(text) + strings.Count(text, old)*len(replacement)
+	return Size{Bytes: len(text) + strings.Count(text, old)*len(replacement)}
 }
 
-func splitSize(args []cty.Value) int {
-	return elementBytes * strings.Count(args[1].AsString(), args[0].AsString())
+func splitSize(args []cty.Value) Size {
+	return Size{Nodes: strings.Count(args[1].AsString(), args[0].AsString())}
 }
 
-// maxJSONDepth bounds the brackets within brackets that are decoded.
-const maxJSONDepth = maxValueDepth
-
-func jsonSize(args []cty.Value) int {
+func jsonSize(args []cty.Value) Size {
 	elements, depth := 0, 0
 	for _, c := range []byte(args[0].AsString()) {
 		switch c {
 		case '[', '{':
 			elements++
-			if depth++; depth > maxJSONDepth {
-				return maxValueBytes + 1
+			if depth++; depth > MaxDepth {
+				return tooLarge
 			}
 		case ']', '}':
 			depth--
@@ -173,110 +182,5 @@ func jsonSize(args []cty.Value) int {
 			elements++
 		}
 	}
-	return elementBytes * elements
-}
-
-// concatFunc makes one list of several, whatever types their elements have. The
-// library's looks for a type that fits them all, which takes long for some.
-var concatFunc = function.New(&function.Spec{
-	VarParam: &function.Parameter{Name: "lists", Type: cty.DynamicPseudoType},
-	Type:     typeOf(concat),
-	Impl:     implOf(concat),
-})
-
-func concat(args []cty.Value) (cty.Value, error) {
-	var all []cty.Value
-	for i, list := range args {
-		if !isList(list) {
-			return cty.NilVal, function.NewArgErrorf(i, "a list is needed, and this is %s", typeName(list))
-		}
-		all = append(all, list.AsValueSlice()...)
-	}
-	return cty.TupleVal(all), nil
-}
-
-// distinctFunc drops repeated strings, numbers and bools, in a time that grows
-// with the length of the list and not with its square.
-var distinctFunc = function.New(&function.Spec{
-	Params: []function.Parameter{{Name: "list", Type: cty.DynamicPseudoType}},
-	Type:   typeOf(distinct),
-	Impl:   implOf(distinct),
-})
-
-func distinct(args []cty.Value) (cty.Value, error) {
-	if !isList(args[0]) {
-		return cty.NilVal, function.NewArgErrorf(0, "a list is needed, and this is %s", typeName(args[0]))
-	}
-	type key struct{ kind, text string }
-	seen := map[key]bool{}
-	var kept []cty.Value
-	for _, v := range args[0].AsValueSlice() {
-		if v.IsNull() || !v.Type().IsPrimitiveType() {
-			return cty.NilVal, function.NewArgErrorf(0, "the elements are strings, numbers or bools, and one is %s", typeName(v))
-		}
-		text, err := convert.Convert(v, cty.String)
-		if err != nil {
-			return cty.NilVal, function.NewArgError(0, err)
-		}
-		k := key{v.Type().FriendlyName(), text.AsString()}
-		if !seen[k] {
-			seen[k] = true
-			kept = append(kept, v)
-		}
-	}
-	return cty.TupleVal(kept), nil
-}
-
-// coalesceFunc returns the first argument that is neither null nor "".
-var coalesceFunc = function.New(&function.Spec{
-	VarParam: &function.Parameter{Name: "values", Type: cty.DynamicPseudoType, AllowNull: true, AllowDynamicType: true},
-	Type:     typeOf(coalesce),
-	Impl:     implOf(coalesce),
-})
-
-func coalesce(args []cty.Value) (cty.Value, error) {
-	for _, v := range args {
-		if !v.IsNull() && !(v.Type() == cty.String && v.AsString() == "") {
-			return v, nil
-		}
-	}
-	return cty.NilVal, fmt.Errorf("all arguments are null or empty")
-}
-
-// lengthFunc counts the characters of a text or the elements of anything else.
-var lengthFunc = function.New(&function.Spec{
-	Params: []function.Parameter{{Name: "value", Type: cty.DynamicPseudoType}},
-	Type: func(args []cty.Value) (cty.Type, error) {
-		if t := args[0].Type(); t.IsPrimitiveType() && t != cty.String {
-			return cty.NilType, function.NewArgErrorf(0, "a string, a list or a map is needed, and this is %s", typeName(args[0]))
-		}
-		return cty.Number, nil
-	},
-	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) {
-		if args[0].Type() == cty.String {
-			return stdlib.Strlen(args[0])
-		}
-		return cty.NumberIntVal(int64(args[0].LengthInt())), nil
-	},
-})
-
-// typeOf makes a function whose result's type depends on the values of its
-// arguments: it is known once they are.
-func typeOf(compute func([]cty.Value) (cty.Value, error)) function.TypeFunc {
-	return func(args []cty.Value) (cty.Type, error) {
-		for _, a := range args {
-			if !a.IsWhollyKnown() {
-				return cty.DynamicPseudoType, nil
-			}
-		}
-		v, err := compute(args)
-		if err != nil {
-			return cty.NilType, err
-		}
-		return v.Type(), nil
-	}
-}
-
-func implOf(compute func([]cty.Value) (cty.Value, error)) function.ImplFunc {
-	return func(args []cty.Value, _ cty.Type) (cty.Value, error) { return compute(args) }
+	return Size{Nodes: elements}
 }

@@ -27,6 +27,9 @@ type Options struct {
 	// ReadFile returns a file that a calendar in the source of that name lists: see ReadBeside. If it is nil, as
 	// in a server, such a calendar is refused.
 	ReadFile func(source, path string) ([]byte, error)
+	// Include returns a file that the function file names in the source of that name: see ReadBelow. If it is nil, as in a
+	// server, the function is refused.
+	Include func(source, path string) ([]byte, error)
 	// Limits are the additional limits of a server.
 	Limits Limits
 }
@@ -58,7 +61,7 @@ func newDecoder(opt Options, work int) *decoder {
 		env:        newEnv(report, work),
 		namespaces: make(map[string]hcl.Range),
 	}
-	d.env.noInputs, d.env.memory.limit = opt.NoInputs, opt.Limits.HeldTokens
+	d.env.noInputs, d.env.memory.limit, d.env.include = opt.NoInputs, opt.Limits.HeldTokens, opt.Include
 	d.sectionTokens = max(opt.Limits.HeldTokens/sectionsInLimit, 1)
 	return d
 }
@@ -255,6 +258,8 @@ func (d *decoder) reportNoJobs(at hcl.Range, where string) {
 
 // job reads one job block and adds it to the specs.
 func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
+	shared := len(d.env.marks.values) // the later ones belong to this job alone
+	defer func() { d.env.marks.values = slices.Delete(d.env.marks.values, shared, len(d.env.marks.values)) }()
 	j := decodeJob(file, block, d.namespace)
 	if !defaults.Empty() {
 		defaults.Fill(&j.spec)

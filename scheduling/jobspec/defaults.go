@@ -123,6 +123,9 @@ func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
 	if written.AfterTimezone == "" {
 		d.Timezone = stored.AfterTimezone
 	}
+	if written.Timezone == "" {
+		d.Timezone = cmp.Or(d.Timezone, stored.Timezone)
+	}
 	for i := range min(len(written.Schedules), len(stored.Schedules)) {
 		if written.Schedules[i].Overlap == "" {
 			d.Overlap = cmp.Or(d.Overlap, stored.Schedules[i].Overlap)

@@ -17,8 +17,8 @@
 //     recurses. What expressions do is counted while they do it, and refused
 //     beyond a limit: loops within loops and values that double end in an error
 //     after a second or two. A panic in the HCL library becomes a diagnostic.
-//   - A file means the same everywhere and always: no function reads the clock,
-//     files or the environment. Values from outside come through Options.Inputs.
+//   - A file means the same everywhere and always: no function reads the clock
+//     or the environment. Values from outside come through Options.Inputs, and files through Options.Include.
 //
 // A file goes through these stages; one that fails a stage with an error does not
 // reach the next, while the other files go on, so that one call finds as many
@@ -30,7 +30,8 @@
 // What is known only when a job runs (run.id, shard.start, params.x) cannot be
 // evaluated. Such references stay in the texts of the spec, as "${run.id}", and
 // the node that starts an attempt fills them in; a literal "${" stands there as
-// "$${".
+// "$${". What is computed from such values is reduced to an expression, which the task stores and its texts refer to as
+// "${expr.0}"; see deferred.go and package expr.
 //
 // Values that a file leaves out stay zero in the spec, where zero means the
 // default; only the namespace and the driver are filled in. An attribute whose

@@ -138,8 +138,8 @@ func TestReferenceNamesTheFunctions(t *testing.T) {
 			t.Errorf("no word on %s", name)
 		}
 	}
-	if named := strings.Count(table, "`") / 2; named != len(functions) {
-		t.Errorf("the table names %d functions, and there are %d", named, len(functions))
+	if named := strings.Count(table, "`") / 2; named != len(functionNames()) {
+		t.Errorf("the table names %d functions, and there are %d", named, len(functionNames()))
 	}
 }
 

@@ -62,6 +62,10 @@ func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (bloc
 	if !native || !named || !d.ok() {
 		return nil, false
 	}
+	if given && f.env.marks.isMarked(each) {
+		d.errorf("for_each", referenceNotAllowed, "%s", onlyAtRunTime(f.env.marks.first(each).describe(), noLoops))
+		return nil, false
+	}
 	if !given || !each.CanIterateElements() {
 		d.errorf("for_each", wrongType, "for_each is a list or a map, and this is %s.", typeName(each))
 		return nil, false
@@ -100,6 +104,7 @@ func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name str
 			key = value
 		}
 		f.scope = outside.with(name, key, value)
+		f.scope.deferred = outside.deferred || f.env.marks.first(value) != nil
 		made := *block
 		made.Type, made.TypeRange = block.Labels[0], block.LabelRanges[0]
 		made.Labels = f.texts("labels", true)

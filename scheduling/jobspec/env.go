@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // env is what all expressions of one call share.
@@ -23,15 +25,20 @@ type env struct {
 	failedVars, failedLocals map[string]bool
 	// localBlocks are the declared local values, those without a value yet too.
 	localBlocks map[string]*hclsyntax.Attribute
-	secret      string // see runRefs
-	written     *written
+	// deferredLocals are the local values that contain deferred values.
+	deferredLocals map[string]bool
+	marks          marks
+	written        *written
+	// include is that of Options, and lastIncluded the exact text that the function file has returned last.
+	include      func(source, path string) ([]byte, error)
+	lastIncluded string
 }
 
 func newEnv(report *reporter, work int) *env {
 	e := &env{
 		report: report, meter: &meter{limit: work},
 		vars: map[string]cty.Value{}, locals: map[string]cty.Value{},
-		failedVars: map[string]bool{}, failedLocals: map[string]bool{},
+		failedVars: map[string]bool{}, failedLocals: map[string]bool{}, deferredLocals: map[string]bool{},
 		localBlocks: map[string]*hclsyntax.Attribute{}, written: &written{forms: map[string][]string{}},
 	}
 	e.root = &scope{ctx: &hcl.EvalContext{Functions: guardedFunctions(e.written)}}
@@ -44,6 +51,7 @@ type scope struct {
 	// iterators are the names of the dynamic blocks around.
 	iterators []string
 	constant  bool   // no variables and no local values
+	deferred  bool   // an iterator may hold deferred values
 	only      string // no variable but this one, and no local values
 }
 
@@ -73,15 +81,15 @@ func (e *env) varNames() []string {
 
 func (e *env) localNames() []string { return slices.Sorted(maps.Keys(e.localBlocks)) }
 
-// evaluate returns the value of an expression. refs is nil where references to a
-// run may not stand. It returns false after it has reported why there is none.
-func (e *env) evaluate(expr hcl.Expression, s *scope, refs *runRefs) (v cty.Value, ok bool) {
-	node, native := expr.(hclsyntax.Expression)
+// evaluate returns the value of an expression, which may contain marks unless refs is nil. It returns false after it
+// has reported why there is no value.
+func (e *env) evaluate(source hcl.Expression, s *scope, refs *runRefs) (v cty.Value, ok bool) {
+	node, native := source.(hclsyntax.Expression)
 	if !native {
-		e.report.errorf(expr.Range(), "Unsupported syntax", "Job files are written in HCL's native syntax.")
+		e.report.errorf(source.Range(), "Unsupported syntax", "Job files are written in HCL's native syntax.")
 		return cty.NilVal, false
 	}
-	if isConstant(node) {
+	if expr.IsConstant(node) {
 		v, diags := node.Value(nil)
 		e.report.add(diags...)
 		return v, !diags.HasErrors()
@@ -93,11 +101,25 @@ func (e *env) evaluate(expr hcl.Expression, s *scope, refs *runRefs) (v cty.Valu
 		}
 	}()
 	p := &preparer{env: e, scope: s, hint: quotesHint, refs: refs}
-	v, diags := p.made(p.expr(node, true)).Value(s.ctx)
+	v, diags := p.made(p.expr(node)).Value(s.ctx)
 	if !diags.HasErrors() && !v.IsWhollyKnown() {
-		stop(expr.Range(), "Unknown value", "This expression has no value when the file is applied.")
+		stop(source.Range(), "Unknown value", "This expression has no value when the file is applied.")
+	}
+	if refs == nil && p.mayDefer {
+		e.refuseDeferred(v, source.Range(), whereReferencesStand)
 	}
 	return v, true
+}
+
+// charge counts work outside an evaluation. It returns false, after it has reported that, if there has been too much.
+func (e *env) charge(units int, at hcl.Range) (ok bool) {
+	defer func() {
+		if fault := recover(); fault != nil {
+			e.recovered(fault)
+		}
+	}()
+	e.meter.spend(units, at)
+	return true
 }
 
 // recovered reports what ended an evaluation. A panic that is none of ours goes

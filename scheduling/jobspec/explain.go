@@ -25,12 +25,12 @@ func explain(d *hcl.Diagnostic) *hcl.Diagnostic {
 func outsideFunction(name string) string {
 	const none = " A job file means the same everywhere: no function "
 	switch name {
-	case "file", "templatefile", "filebase64", "fileexists", "fileset":
-		return none + `reads files. Declare a variable and give it the text, as in --var text="$(cat FILE)", or let the command read the file when it runs.`
+	case "templatefile", "filebase64", "fileexists", "fileset":
+		return ` Only file("PATH") reads a file. It returns the text of a file below the job file's directory.`
 	case "env", "getenv":
 		return none + `reads the environment. Declare a variable and set ROTA_VAR_NAME or --var NAME=VALUE; in a command of the shell driver, $NAME is that of the run.`
 	case "timestamp", "now", "date", "plantimestamp":
-		return none + `reads the clock. "${run.scheduled_at}" is the time of each run.`
+		return none + `reads the clock. run.time is the time of each run.`
 	case "uuid", "random", "uuidv4":
 		return none + `draws random values. "${run.id}" is unique to each run.`
 	}
@@ -40,7 +40,7 @@ func outsideFunction(name string) string {
 // Of what Nomad has in several blocks.
 const (
 	asRetry = "a retry block in the task: retry { attempts = 3 }"
-	noFiles = "nothing: the command fetches or writes the files that it needs"
+	noFiles = `a file block for a small text file; the command fetches other files`
 	noNet   = "nothing: tasks use the network of their node"
 )
 

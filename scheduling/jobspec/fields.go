@@ -181,9 +181,12 @@ func (f *fields) value(name string) (cty.Value, bool) {
 	}
 	var v cty.Value
 	var ok bool
-	if f.refs != nil && slices.Contains(f.refs.texts, name) {
+	switch {
+	case f.refs != nil && slices.Contains(f.refs.texts, name):
 		v, ok = f.runValue(name, attr.Expr)
-	} else {
+	case f.kind == dynamicType && name == "for_each": // its elements are checked where they are used
+		v, ok = f.env.evaluate(attr.Expr, f.scope, &runRefs{anywhere: true})
+	default:
 		v, ok = f.env.evaluate(attr.Expr, f.scope, nil)
 	}
 	if !ok {

@@ -4,6 +4,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 )
 
 var jobSchema = &hcl.BodySchema{
@@ -12,11 +13,13 @@ var jobSchema = &hcl.BodySchema{
 		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
 		{Name: "placement"},
 		{Name: "after_when"}, {Name: "after_timezone"},
+		{Name: "timezone"}, {Name: "workspace"}, {Name: "output_from"}, {Name: "env"}, {Name: "shell"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
 		{Type: "notify", LabelNames: []string{"kind"}}, {Type: "constraint"}, {Type: "affinity"}, {Type: "spread"},
 		{Type: receiverBlock, LabelNames: []string{"name"}}, {Type: "trigger", LabelNames: []string{"kind"}},
+		{Type: "file", LabelNames: []string{"name"}},
 	},
 }
 
@@ -38,6 +41,9 @@ type jobBlock struct {
 	// endings is there while references are checked.
 	endings *model.Endings
 	placing placingBlocks
+	// taskEnv and taskShell are the job's defaults for its tasks.
+	taskEnv   map[string]string
+	taskShell string
 }
 
 // decodeJob reads a job block. What is wrong in it is reported.
@@ -62,7 +68,16 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Paused:           j.flag("paused"),
 		Priority:         j.priority(),
 		RunOverlap:       j.word("overlap", model.OverlapPolicies()...),
+
+		Timezone:   j.text("timezone"),
+		Workspace:  j.flag("workspace"),
+		OutputFrom: j.text("output_from"),
 	}
+	if _, err := cron.LoadZone(j.spec.Timezone); err != nil {
+		j.reportAttribute("timezone", err)
+		j.spec.Timezone = "UTC" // so that it is not reported again for each schedule
+	}
+	j.decodeTaskDefaults()
 	j.spec.Strategy = j.strategy()
 	if j.has("namespace") {
 		j.spec.Namespace = j.text("namespace")
@@ -76,6 +91,10 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		j.fail("param")
 	}
 	j.decodeBlocks()
+	j.spec.InheritTimezone()
+	for i, f := range j.tasks {
+		f.numberExpressions(&j.spec.Tasks[i])
+	}
 	return j
 }
 
@@ -88,6 +107,8 @@ func (j *jobBlock) decodeBlocks() {
 			j.decodeSchedule(inner)
 		case "task":
 			j.decodeTask(inner)
+		case "file":
+			j.spec.Files = append(j.spec.Files, j.decodeFile(inner))
 		case "param":
 			j.decodeParam(inner)
 		case "notify":

@@ -177,12 +177,21 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	return bytes.Equal(model.Marshal(got), model.Marshal(spec)), false
 }
 
-// usesDeclarations reports whether a body refers to variables or local values.
+// usesDeclarations reports whether a body refers to variables, local values or files.
 func usesDeclarations(body *hclsyntax.Body) bool {
 	for _, a := range body.Attributes {
-		if slices.ContainsFunc(a.Expr.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" || t.RootName() == "local" }) {
+		if slices.ContainsFunc(a.Expr.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" || t.RootName() == "local" }) || readsFile(a.Expr) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return usesDeclarations(b.Body) })
+}
+
+func readsFile(source hclsyntax.Expression) (found bool) {
+	_ = hclsyntax.VisitAll(source, func(n hclsyntax.Node) hcl.Diagnostics { // the function reports nothing
+		call, ok := n.(*hclsyntax.FunctionCallExpr)
+		found = found || ok && call.Name == fileFunction
+		return nil
+	})
+	return found
 }

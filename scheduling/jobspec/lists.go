@@ -7,6 +7,9 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // texts reads a list of strings. With lenient set, numbers and bools are written
@@ -15,6 +18,9 @@ func (f *fields) texts(name string, lenient bool) []string {
 	v, ok := f.value(name)
 	if !ok {
 		return nil
+	}
+	if name == "args" && isExpression(v) && f.kind == "task" { // its result is flattened when the task starts
+		return []string{v.AsString()}
 	}
 	if !isList(v) {
 		f.errorf(name, wrongType, `%s is a list of strings, such as ["a", "b"], and this is %s.`, name, typeName(v))
@@ -25,6 +31,14 @@ func (f *fields) texts(name string, lenient bool) []string {
 	}
 	texts := make([]string, 0, v.LengthInt())
 	for i, element := range v.AsValueSlice() {
+		if name == "args" && f.kind == "task" {
+			var problem string
+			if texts, problem = f.env.written.appendArgs(texts, element); problem != "" {
+				f.errorAt(name, f.element(name, i), wrongType, "An element of args is a string: %s", problem)
+				return nil
+			}
+			continue
+		}
 		s, problem := f.env.written.elementText(element, lenient)
 		if problem != "" {
 			f.errorAt(name, f.element(name, i), wrongType, "An element of %s is a string: %s", name, problem)
@@ -33,6 +47,29 @@ func (f *fields) texts(name string, lenient bool) []string {
 		texts = append(texts, s)
 	}
 	return texts
+}
+
+// isExpression reports whether a spelled value consists of one run-time expression.
+func isExpression(v cty.Value) bool {
+	if v.Type() != cty.String {
+		return false
+	}
+	name, _ := model.OnlyReference(v.AsString())
+	_, ok := model.ExprReference(name)
+	return ok
+}
+
+// appendArgs appends an argument, or the elements of a list at any depth.
+func (w *written) appendArgs(args []string, v cty.Value) (_ []string, problem string) {
+	if v.IsNull() || !isList(v) {
+		text, problem := w.elementText(v, true)
+		return append(args, text), problem
+	}
+	for it := v.ElementIterator(); it.Next() && problem == ""; {
+		_, element := it.Element()
+		args, problem = w.appendArgs(args, element)
+	}
+	return args, problem
 }
 
 // textOrTexts reads a list of strings, or one. Numbers are written out.
@@ -56,6 +93,10 @@ func (f *fields) textOrTexts(name string) []string {
 func (f *fields) table(name string) map[string]string {
 	v, ok := f.value(name)
 	if !ok {
+		return nil
+	}
+	if isExpression(v) {
+		f.errorf(name, wrongType, "The keys of %s must be known when the job is applied. Move the expression into the values, as in { KEY = params.test ? \"a\" : \"b\" }.", name)
 		return nil
 	}
 	if !v.Type().IsObjectType() && !v.Type().IsMapType() {
@@ -90,7 +131,7 @@ func (f *fields) item(name, key string) hcl.Range {
 		return f.at(name)
 	}
 	for _, item := range object.Items {
-		if !isConstantKey(item.KeyExpr) {
+		if !expr.IsConstantKey(item.KeyExpr) {
 			continue
 		}
 		if v, diags := item.KeyExpr.Value(nil); !diags.HasErrors() && v.Type() == cty.String && v.AsString() == key {
@@ -142,7 +183,4 @@ func (f *fields) interval(name string) *[2]int64 {
 	return &ends
 }
 
-func isList(v cty.Value) bool {
-	t := v.Type()
-	return t.IsTupleType() || t.IsListType() || t.IsSetType()
-}
+func isList(v cty.Value) bool { return expr.IsList(v) }

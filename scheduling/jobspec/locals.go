@@ -66,12 +66,12 @@ func (d *decoder) evaluateLocal(name string, waiting []string) {
 	}
 	inner := &scope{ctx: d.env.root.ctx.NewChild()}
 	inner.ctx.Variables = map[string]cty.Value{"local": cty.ObjectVal(needs)}
-	v, ok := d.env.evaluate(attr.Expr, inner, nil)
+	v, ok := d.env.evaluate(attr.Expr, inner, &runRefs{anywhere: true})
 	if !ok {
 		d.failLocal(name)
 		return
 	}
-	d.env.locals[name] = v
+	d.env.locals[name], d.env.deferredLocals[name] = v, d.env.marks.first(v) != nil
 }
 
 // failLocal gives a local value the place of one whose absence was reported.

@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // Limits of evaluation. A file of a few lines can describe loops within loops, or
@@ -30,14 +32,10 @@ const (
 
 	maxValueNodes = 100_000 // elements of one value, those within included
 	maxValueBytes = 1 << 20 // text of one value
-	maxValueDepth = 32      // lists within lists
-	// maxBinaryExponent keeps a number's digits few: 1e999999999 is short to
-	// write, and gigabytes long when it is put into a string.
-	maxBinaryExponent = 2048
-	// maxNumberText is the longest text that is taken for a number.
-	maxNumberText = 64
 	maxKeyBytes   = 1024
 )
+
+var valueLimits = expr.Limits{Bytes: maxValueBytes, Nodes: maxValueNodes}
 
 // abort ends an evaluation from within. The HCL library goes on with loops after
 // an error, so that returning one would not stop them. Without diagnostics, what
@@ -76,61 +74,11 @@ const tooMuch = "Too much to evaluate"
 
 // weigh counts a value that came into being, factor times.
 func (m *meter) weigh(v cty.Value, factor int, at hcl.Range) {
-	w := weight{}
-	problem := w.add(v, 0)
-	m.spend(factor*(w.nodes*nodeCost+w.bytes>>byteShift), at)
+	size, problem := valueLimits.Measure(v)
+	m.spend(factor*(size.Nodes*nodeCost+size.Bytes>>byteShift), at)
 	if problem != "" {
 		stop(at, tooMuch, "%s", problem)
 	}
-}
-
-// weight is the size of a value.
-type weight struct{ nodes, bytes int }
-
-// add counts a value and what is in it, and returns which limit it passes.
-func (w *weight) add(v cty.Value, depth int) string {
-	w.nodes++
-	if v.IsNull() || !v.IsKnown() {
-		return ""
-	}
-	t := v.Type()
-	switch {
-	case t == cty.String:
-		if w.bytes += len(v.AsString()); w.bytes > maxValueBytes {
-			return fmt.Sprintf("This value has more than %d bytes of text.", maxValueBytes)
-		}
-	case t == cty.Number:
-		return checkMagnitude(v)
-	case t.IsPrimitiveType():
-	case depth == maxValueDepth:
-		return fmt.Sprintf("This value has lists within lists more than %d deep.", maxValueDepth)
-	case w.nodes+v.LengthInt() > maxValueNodes:
-		return fmt.Sprintf("This value has more than %d elements.", maxValueNodes)
-	default:
-		return w.addElements(v, depth)
-	}
-	return ""
-}
-
-func (w *weight) addElements(v cty.Value, depth int) string {
-	for it := v.ElementIterator(); it.Next(); {
-		key, element := it.Element()
-		if key.Type() == cty.String && key.IsKnown() {
-			w.bytes += len(key.AsString())
-		}
-		if problem := w.add(element, depth+1); problem != "" {
-			return problem
-		}
-	}
-	return ""
-}
-
-func checkMagnitude(v cty.Value) string {
-	number := v.AsBigFloat()
-	if exponent := number.MantExp(nil); number.IsInf() || exponent > maxBinaryExponent || exponent < -maxBinaryExponent {
-		return "This number is out of range."
-	}
-	return ""
 }
 
 // metered is a part of an expression that counts what it does.
@@ -178,7 +126,7 @@ func (e *metered) asNumber(v cty.Value) cty.Value {
 		return v // which HCL refuses, or leaves unknown
 	}
 	if v.Type() == cty.String {
-		if len(v.AsString()) > maxNumberText {
+		if len(v.AsString()) > expr.MaxNumberText {
 			stop(e.Range(), wrongType, "This is a text of %d bytes, and a number is needed.", len(v.AsString()))
 		}
 		number, err := convert.Convert(v, cty.Number)
@@ -187,7 +135,7 @@ func (e *metered) asNumber(v cty.Value) cty.Value {
 		}
 		v = number
 	}
-	if problem := checkMagnitude(v); problem != "" {
+	if problem := expr.CheckMagnitude(v); problem != "" {
 		stop(e.Range(), invalidValue, "%s", problem)
 	}
 	if e.divisor && v.AsBigFloat().Sign() == 0 {
@@ -198,7 +146,10 @@ func (e *metered) asNumber(v cty.Value) cty.Value {
 
 // conditional evaluates the chosen branch alone. HCL's own evaluates both, and
 // makes their types the same, which takes very long for some.
-type conditional struct{ *hclsyntax.ConditionalExpr }
+type conditional struct {
+	*hclsyntax.ConditionalExpr
+	env *env
+}
 
 func (e *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	condition, diags := e.Condition.Value(ctx)
@@ -207,6 +158,9 @@ func (e *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	}
 	if !condition.IsKnown() {
 		return cty.DynamicVal, nil
+	}
+	if e.env.marks.isMarked(condition) {
+		return e.env.deferCondition(e.ConditionalExpr, condition, ctx)
 	}
 	yes, err := convert.Convert(condition, cty.Bool)
 	if err != nil || yes.IsNull() {

@@ -43,9 +43,8 @@ func (j *jobBlock) decodeNotify(parent *fields, block *hcl.Block, task string) {
 // decodeNotify reads a notify block of a job or of defaults.
 func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
 	f := parent.child(block, notifySchema)
-	if f.refs = f.env.newSecretRefs(notifySecret); block.Labels[0] == model.NotifyJob {
-		f.refs = f.env.newRunRefs()
-		f.refs.texts = []string{"params"}
+	if f.refs = newSecretRefs(notifySecret); block.Labels[0] == model.NotifyJob {
+		f.refs = &runRefs{texts: []string{"params"}, onlyPlain: true, escape: model.EscapeText}
 	}
 	n := model.Notify{
 		Kind:       block.Labels[0],

@@ -240,15 +240,3 @@ func (w *written) negative(n *hclsyntax.UnaryOpExpr) hclsyntax.Expression {
 	}
 	return &hclsyntax.LiteralValueExpr{Val: v, SrcRange: n.SrcRange}
 }
-
-// textArgument returns the type that an argument of a function becomes, where its
-// declaration leaves that open.
-func textArgument(call *hclsyntax.FunctionCallExpr) cty.Type {
-	switch call.Name {
-	case "tostring":
-		return cty.String
-	case "toset":
-		return cty.Set(cty.String)
-	}
-	return cty.NilType
-}

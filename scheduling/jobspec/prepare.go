@@ -8,6 +8,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // preparer checks the references of one expression and makes a copy of it whose
@@ -21,61 +23,31 @@ type preparer struct {
 	hint string
 	// refs collects the references to a run where they may stand; else it is nil.
 	refs *runRefs
+	// mayDefer is set once a part has been prepared whose value may be deferred.
+	mayDefer bool
 }
 
-// isConstant reports whether an expression is literals alone, which need no meter:
-// they are no larger than the file.
-func isConstant(n hclsyntax.Expression) bool {
-	switch n := n.(type) {
-	case *hclsyntax.LiteralValueExpr:
-		return true
-	case *hclsyntax.TemplateExpr:
-		return n.IsStringLiteral()
-	case *hclsyntax.TupleConsExpr:
-		return !slices.ContainsFunc(n.Exprs, func(e hclsyntax.Expression) bool { return !isConstant(e) })
-	case *hclsyntax.ObjectConsExpr:
-		return !slices.ContainsFunc(n.Items, func(i hclsyntax.ObjectConsItem) bool {
-			return !isConstantKey(i.KeyExpr) || !isConstant(i.ValueExpr)
-		})
-	}
-	return false
-}
-
-// isConstantKey also takes a bare word, which as a key is a string.
-func isConstantKey(n hclsyntax.Expression) bool {
-	key, ok := n.(*hclsyntax.ObjectConsKeyExpr)
-	if !ok || key.ForceNonLiteral {
-		return ok && isConstant(key.Wrapped)
-	}
-	_, bare := key.Wrapped.(*hclsyntax.ScopeTraversalExpr)
-	return bare || isConstant(key.Wrapped)
-}
-
-// expr prepares one part. bare says that nothing is done with its value but to
-// put it into a text, a list or a map, or to choose it.
-func (p *preparer) expr(n hclsyntax.Expression, bare bool) hclsyntax.Expression {
-	if isConstant(n) {
+// expr prepares one part.
+func (p *preparer) expr(n hclsyntax.Expression) hclsyntax.Expression {
+	if expr.IsConstant(n) {
 		return n
 	}
 	p.env.meter.spend(prepareCost, n.Range())
 	switch n := n.(type) {
 	case *hclsyntax.ScopeTraversalExpr:
-		return p.reference(n, bare)
+		return p.reference(n)
 	case *hclsyntax.ParenthesesExpr:
-		return &hclsyntax.ParenthesesExpr{Expression: p.expr(n.Expression, bare), SrcRange: n.SrcRange}
+		return &hclsyntax.ParenthesesExpr{Expression: p.expr(n.Expression), SrcRange: n.SrcRange}
 	case *hclsyntax.ConditionalExpr:
 		c := *n
-		c.Condition, c.TrueResult, c.FalseResult = p.expr(n.Condition, false), p.expr(n.TrueResult, bare), p.expr(n.FalseResult, bare)
-		return p.part(&conditional{&c})
+		c.Condition, c.TrueResult, c.FalseResult = p.expr(n.Condition), p.expr(n.TrueResult), p.expr(n.FalseResult)
+		return p.part(&conditional{&c, p.env})
 	case *hclsyntax.TemplateExpr, *hclsyntax.TemplateWrapExpr, *hclsyntax.TemplateJoinExpr:
-		return p.template(n, bare)
+		return p.template(n)
 	case *hclsyntax.TupleConsExpr, *hclsyntax.ObjectConsExpr, *hclsyntax.ObjectConsKeyExpr, *hclsyntax.ForExpr:
-		return p.collection(n, bare)
+		return p.collection(n)
 	case *hclsyntax.FunctionCallExpr:
-		if n.Name == secretFunction {
-			return p.secretCall(n, bare)
-		}
-		return p.operation(n)
+		return p.call(n)
 	case *hclsyntax.BinaryOpExpr, *hclsyntax.UnaryOpExpr:
 		return p.operation(n)
 	default:
@@ -100,60 +72,68 @@ func (p *preparer) times(factor int, n hclsyntax.Expression) hclsyntax.Expressio
 	return &metered{Expression: n, meter: p.env.meter, made: factor}
 }
 
-func (p *preparer) list(nodes []hclsyntax.Expression, bare bool) []hclsyntax.Expression {
+func (p *preparer) list(nodes []hclsyntax.Expression) []hclsyntax.Expression {
 	prepared := make([]hclsyntax.Expression, len(nodes))
 	for i, n := range nodes {
-		prepared[i] = p.expr(n, bare)
+		prepared[i] = p.expr(n)
 	}
 	return prepared
 }
 
-func (p *preparer) template(n hclsyntax.Expression, bare bool) hclsyntax.Expression {
+func (p *preparer) template(n hclsyntax.Expression) hclsyntax.Expression {
 	outside := p.hint
 	defer func() { p.hint = outside }()
 	p.hint = shellHint
 	switch n := n.(type) {
 	case *hclsyntax.TemplateWrapExpr:
-		return &hclsyntax.TemplateWrapExpr{Wrapped: p.expr(n.Wrapped, bare), SrcRange: n.SrcRange}
+		return &hclsyntax.TemplateWrapExpr{Wrapped: p.expr(n.Wrapped), SrcRange: n.SrcRange}
 	case *hclsyntax.TemplateJoinExpr:
-		return p.made(&hclsyntax.TemplateJoinExpr{Tuple: p.textual(p.expr(n.Tuple, bare), cty.List(cty.String))})
+		return p.made(&hclsyntax.TemplateJoinExpr{Tuple: p.textual(p.expr(n.Tuple), cty.List(cty.String))})
 	case *hclsyntax.TemplateExpr:
-		parts := p.list(n.Parts, bare)
+		parts := p.list(n.Parts)
 		for i := range parts {
 			parts[i] = p.textual(parts[i], cty.String)
 		}
-		return p.made(&hclsyntax.TemplateExpr{Parts: parts, SrcRange: n.SrcRange})
+		template := &hclsyntax.TemplateExpr{Parts: parts, SrcRange: n.SrcRange}
+		if p.mayDefer {
+			return p.made(&stringTemplate{template, p.env})
+		}
+		return p.made(template)
 	}
 	return n
 }
 
-func (p *preparer) collection(n hclsyntax.Expression, bare bool) hclsyntax.Expression {
+func (p *preparer) collection(n hclsyntax.Expression) hclsyntax.Expression {
 	switch n := n.(type) {
 	case *hclsyntax.TupleConsExpr:
 		c := *n
-		c.Exprs = p.list(n.Exprs, bare)
+		c.Exprs = p.list(n.Exprs)
 		return p.made(&c)
 	case *hclsyntax.ObjectConsExpr:
 		c := *n
 		c.Items = make([]hclsyntax.ObjectConsItem, len(n.Items))
 		for i, item := range n.Items {
-			c.Items[i] = hclsyntax.ObjectConsItem{KeyExpr: p.expr(item.KeyExpr, false), ValueExpr: p.expr(item.ValueExpr, bare)}
+			c.Items[i] = hclsyntax.ObjectConsItem{KeyExpr: p.key(item.KeyExpr), ValueExpr: p.expr(item.ValueExpr)}
 		}
 		return p.made(&c)
 	case *hclsyntax.ObjectConsKeyExpr:
 		if _, word := n.Wrapped.(*hclsyntax.ScopeTraversalExpr); word && !n.ForceNonLiteral {
 			return n
 		}
-		return &hclsyntax.ObjectConsKeyExpr{Wrapped: p.expr(n.Wrapped, false), ForceNonLiteral: n.ForceNonLiteral}
+		return &hclsyntax.ObjectConsKeyExpr{Wrapped: p.expr(n.Wrapped), ForceNonLiteral: n.ForceNonLiteral}
 	case *hclsyntax.ForExpr:
-		return p.loop(n, bare)
+		return p.loop(n)
 	}
 	return n
 }
 
-func (p *preparer) loop(n *hclsyntax.ForExpr, bare bool) hclsyntax.Expression {
+func (p *preparer) key(n hclsyntax.Expression) hclsyntax.Expression {
+	return p.known(p.expr(n), knownKey)
+}
+
+func (p *preparer) loop(n *hclsyntax.ForExpr) hclsyntax.Expression {
 	c := *n
-	c.CollExpr = p.expr(n.CollExpr, false)
+	c.CollExpr = p.known(p.expr(n.CollExpr), noLoops)
 	outside := p.bound
 	defer func() { p.bound = outside }()
 	p.bound = append(slices.Clip(p.bound), n.KeyVar, n.ValVar)
@@ -163,13 +143,13 @@ func (p *preparer) loop(n *hclsyntax.ForExpr, bare bool) hclsyntax.Expression {
 		}
 	}
 	if n.KeyExpr != nil {
-		c.KeyExpr = p.expr(n.KeyExpr, false)
+		c.KeyExpr = p.key(n.KeyExpr)
 	}
 	// Each turn costs something, whatever it evaluates.
 	if n.CondExpr != nil {
-		c.CondExpr = p.part(p.expr(n.CondExpr, false))
+		c.CondExpr = p.part(p.known(p.expr(n.CondExpr), noLoops))
 	}
-	c.ValExpr = p.part(p.expr(n.ValExpr, bare))
+	c.ValExpr = p.part(p.expr(n.ValExpr))
 	return p.made(&c)
 }
 
@@ -182,23 +162,21 @@ func (p *preparer) operation(n hclsyntax.Expression) hclsyntax.Expression {
 		left.Expression, right.Expression = &operand{left.Expression}, &operand{right.Expression}
 		right.divisor = n.Op == hclsyntax.OpDivide || n.Op == hclsyntax.OpModulo
 		c.LHS, c.RHS = left, right
-		return p.made(&c)
+		return p.made(p.deferrable(&c, p.env.postponeOperator(n.Op, n.SrcRange), &c.LHS, &c.RHS))
 	case *hclsyntax.UnaryOpExpr:
 		if number := p.env.written.negative(n); number != nil {
 			return number
 		}
 		c := *n
 		c.Val = p.operand(n.Val, n.Op.Impl.Params()[0].Type, 1)
-		return p.made(&c)
-	case *hclsyntax.FunctionCallExpr:
-		return p.call(n)
+		return p.made(p.deferrable(&c, p.env.postponeOperator(n.Op, n.SrcRange), &c.Val))
 	}
 	return n
 }
 
 // operand prepares what a function or an operator takes, which looks at all of it.
 func (p *preparer) operand(n hclsyntax.Expression, want cty.Type, factor int) *metered {
-	return &metered{Expression: p.textual(p.expr(n, false), want), meter: p.env.meter, made: factor, number: want == cty.Number}
+	return &metered{Expression: p.textual(p.expr(n), want), meter: p.env.meter, made: factor, number: want == cty.Number}
 }
 
 // textual marks what becomes a text, or texts, if want is such a type.
@@ -210,29 +188,30 @@ func (p *preparer) textual(n hclsyntax.Expression, want cty.Type) hclsyntax.Expr
 }
 
 func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
-	f, known := functions[n.Name]
-	if !known {
-		stop(n.NameRange, "Unknown function", "There is no function named %q.%s", n.Name, cmp.Or(outsideFunction(n.Name), suggest(n.Name, append(functionNames(), secretFunction))))
+	f, static := p.env.root.ctx.Functions[n.Name]
+	switch {
+	case n.Name == secretFunction:
+		return p.secretCall(n)
+	case n.Name == fileFunction:
+		return p.fileCall(n)
+	case expr.OnlyAtRunTime(n.Name):
+		if p.mayDefer = true; p.refs == nil || p.refs.onlySecrets {
+			stop(n.NameRange, referenceNotAllowed, "%s", onlyAtRunTime("The result of "+n.Name, whereReferencesStand))
+		}
+	case !static:
+		stop(n.NameRange, "Unknown function", "There is no function named %q.%s", n.Name, cmp.Or(outsideFunction(n.Name), suggest(n.Name, functionNames())))
 	}
 	c := *n
 	c.Args = make([]hclsyntax.Expression, len(n.Args))
-	params := f.function.Params()
+	operands := make([]*hclsyntax.Expression, len(n.Args))
 	for i, arg := range n.Args {
 		want := cty.DynamicPseudoType
-		if i < len(params) {
-			want = params[i].Type
-		} else if rest := f.function.VarParam(); rest != nil {
-			want = rest.Type
+		if static && !(n.ExpandFinal && i == len(n.Args)-1) {
+			want = expr.ParameterType(n.Name, f, i)
 		}
-		if text := textArgument(n); text != cty.NilType {
-			want = text
-		}
-		if n.ExpandFinal && i == len(n.Args)-1 {
-			want = cty.DynamicPseudoType
-		}
-		c.Args[i] = p.operand(arg, want, callFactor)
+		c.Args[i], operands[i] = p.operand(arg, want, callFactor), &c.Args[i]
 	}
-	return p.made(&c)
+	return p.made(p.deferrable(&c, p.env.postponeCall(n), operands...))
 }
 
 // access prepares an index, an attribute or a splat of a value.
@@ -243,16 +222,19 @@ func (p *preparer) access(n hclsyntax.Expression) hclsyntax.Expression {
 	case *hclsyntax.RelativeTraversalExpr:
 		c := *n
 		checkKeys(n.Traversal)
-		c.Source = p.expr(n.Source, false)
+		if c.Source = p.expr(n.Source); p.mayDefer {
+			return p.part(&traversal{n, p.env, c.Source, n.Traversal})
+		}
 		return p.part(&c)
 	case *hclsyntax.IndexExpr:
 		c := *n
-		c.Collection = p.expr(n.Collection, false)
-		c.Key = &metered{Expression: p.expr(n.Key, false), meter: p.env.meter, key: true}
-		return p.part(&c)
+		c.Collection = p.expr(n.Collection)
+		c.Key = &metered{Expression: p.expr(n.Key), meter: p.env.meter, key: true}
+		return p.part(p.deferrable(&c, p.env.postponeIndex(n.SrcRange), &c.Collection, &c.Key))
 	case *hclsyntax.SplatExpr:
 		c := *n
-		c.Source, c.Each = p.expr(n.Source, false), p.expr(n.Each, false)
+		c.Source = p.known(p.expr(n.Source), noLoops)
+		c.Each = p.expr(n.Each)
 		return p.times(splatFactor, &c)
 	}
 	stop(n.Range(), "Unsupported syntax", "Job files do not have this form of expression.")
@@ -270,20 +252,21 @@ const (
 var reservedNames = append([]string{"var", "local"}, runRoots...)
 
 // reference checks that what is referred to exists.
-func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr, bare bool) hclsyntax.Expression {
+func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expression {
 	checkKeys(n.Traversal)
 	root := n.Traversal.RootName()
 	switch {
 	case slices.Contains(p.bound, root), p.scope.binds(root):
-		return p.part(n)
+		return p.variable(n, p.scope.deferred)
 	case root == "var":
 		p.checkNamed(n, p.env.varNames(), p.env.failedVars, "variable", `variable "%s" {}`)
 		return p.part(n)
 	case root == "local":
 		p.checkNamed(n, p.env.localNames(), p.env.failedLocals, "local value", "locals { %s = … }")
-		return p.part(n)
+		name, _ := secondName(n.Traversal)
+		return p.variable(n, p.env.deferredLocals[name])
 	case slices.Contains(runRoots, root):
-		return p.runReference(n, bare)
+		return p.runReference(n)
 	case root == "each":
 		stop(n.SrcRange, "Unknown variable", `There is no "each" here. In the content of a dynamic block, the name of the block has the key and the value: dynamic "task" has task.key and task.value.`)
 	}
@@ -295,6 +278,14 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr, bare bool) hclsynt
 	}
 	stop(n.SrcRange, "Unknown variable", "There is no variable named %q. "+fmt.Sprintf(p.hint, root), root)
 	return nil
+}
+
+// variable prepares a reference to a value that is known to exist. deferred is set if it may contain deferred values.
+func (p *preparer) variable(n *hclsyntax.ScopeTraversalExpr, deferred bool) hclsyntax.Expression {
+	if p.mayDefer = p.mayDefer || deferred; !p.mayDefer {
+		return p.part(n)
+	}
+	return p.part(&traversal{n, p.env, &hclsyntax.ScopeTraversalExpr{Traversal: n.Traversal[:1], SrcRange: n.SrcRange}, n.Traversal[1:]})
 }
 
 // checkNamed checks a reference to a variable or a local value.

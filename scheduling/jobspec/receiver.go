@@ -62,7 +62,7 @@ func CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 // receiver reads a receiver or a heartbeat block of a file.
 func (d *decoder) receiver(file *fields, block *hcl.Block) {
 	f := file.child(block, receiverSchema)
-	f.refs = d.env.newSecretRefs(model.ReceiverSecretAttributes())
+	f.refs = newSecretRefs(model.ReceiverSecretAttributes())
 	spec := f.receiverAttributes()
 	spec.Kind = block.Labels[0]
 	if block.Type == heartbeatBlock {

@@ -1,10 +1,8 @@
 package jobspec
 
 import (
-	"crypto/rand"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -12,29 +10,34 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
-
-// References to a run, such as run.id, have no value when a file is applied. In
-// the spec they stand as they are written, "${run.id}", and the node that starts
-// an attempt puts the values in. So nothing can be done with them here but to put
-// them into a text.
 
 // runRoots are the first words of references to a run.
 var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
-var runTexts = []string{"command", "args", "env", "dir", "image", "volumes", "url", "headers", "body", "items_file", "items_command"}
+var runTexts = []string{
+	"command", "args", "env", "dir", "image", "volumes", "url", "headers", "body", "items_file", "items_command", "when", "params", "time", "message",
+}
 
-// runRefs collects the references to a run of one task. While an expression is
-// evaluated a mark stands for each, which no file can hold: it has a secret.
+const (
+	referenceNotAllowed  = "Reference not allowed"
+	invalidReference     = "Invalid reference"
+	whereReferencesStand = "Such a value may stand in a task's command, args, dir, url, body, image, volumes, when, time and message, " +
+		"and in the values of env, headers and params."
+)
+
+// runRefs says which deferred values the attributes of a block may hold, and collects their references.
 type runRefs struct {
-	secret string
-	refs   []runRef
-	// texts are the attributes that may hold references, attribute the one that is evaluated.
+	refs []runRef
+	// texts are the attributes that may hold deferred values, attribute the one that is evaluated.
 	texts     []string
 	attribute string
-	// onlySecrets: there is no run that could be referred to. See secretFunction.
-	onlySecrets bool
+	// onlySecrets is set if there is no run to refer to, and onlyPlain if nothing can evaluate an expression.
+	onlySecrets, onlyPlain bool
+	// anywhere is set for a value that is checked later, where it is used.
+	anywhere bool
 	// escape gives a text the form in which it stands for itself.
 	escape func(string) string
 }
@@ -46,129 +49,123 @@ type runRef struct {
 	at        hcl.Range
 }
 
-func (e *env) newRunRefs() *runRefs {
-	if e.secret == "" {
-		e.secret = "\x00" + rand.Text()
+func (r *runRefs) takesSecrets() bool {
+	return r.anywhere || r.onlySecrets || slices.Contains(secretTexts, r.attribute)
+}
+
+// note records a reference of the current attribute, unless it is already recorded. first is the index of that
+// attribute's first reference.
+func (r *runRefs) note(ref runRef, first int) {
+	const recent = 64 // an attribute seldom has more, and a repeated report does no harm
+	same := func(known runRef) bool { return known.name == ref.name }
+	if !isSecret(ref.name) && !slices.ContainsFunc(r.refs[max(first, len(r.refs)-recent):], same) {
+		r.refs = append(r.refs, runRef{ref.name, r.attribute, ref.at})
 	}
-	return &runRefs{secret: e.secret, texts: runTexts, escape: model.EscapeText}
 }
 
 // runReference puts a mark in place of a reference to a run.
-func (p *preparer) runReference(n *hclsyntax.ScopeTraversalExpr, bare bool) hclsyntax.Expression {
-	name, ok := runName(n.Traversal)
+func (p *preparer) runReference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expression {
+	name, ok := expr.ReferenceName(n.Traversal)
 	switch {
 	case p.refs == nil || p.refs.onlySecrets:
-		stop(n.SrcRange, "Reference not allowed", "%s is known only when the job runs. Such a reference may stand in a task's command, args, dir, url and body, and in the values of env and headers.", name)
-	case !bare:
-		stop(n.SrcRange, "Reference not allowed", "%s is known only when the job runs, so that nothing can be computed from it. "+
-			`Put it into a text as it is, such as "--run=${run.id}", or let the command compute.`, name)
+		stop(n.SrcRange, referenceNotAllowed, "%s", onlyAtRunTime(name, whereReferencesStand))
 	case !ok:
-		stop(n.SrcRange, "Unknown reference", "This is no reference to a run: write words with dots between them, such as run.id or params.day.")
+		stop(n.SrcRange, "Unknown reference", "This is no reference to a run: write words with dots between them, such as run.id or params.day. "+
+			"To read JSON, use jsondecode first.")
+	case !isIncomplete(name): // it is checked even in a branch that is not chosen
+		p.refs.refs = append(p.refs.refs, runRef{name, p.refs.attribute, n.SrcRange})
 	}
-	mark := p.refs.secret + strconv.Itoa(len(p.refs.refs)) + ";"
-	p.refs.refs = append(p.refs.refs, runRef{name: name, at: n.SrcRange})
-	return &hclsyntax.LiteralValueExpr{Val: cty.StringVal(mark), SrcRange: n.SrcRange}
+	p.mayDefer = true
+	return &hclsyntax.LiteralValueExpr{Val: p.env.markReference(name, n.SrcRange), SrcRange: n.SrcRange}
 }
 
-// runName spells a reference as a spec does; tasks["a"] is the same as tasks.a.
-func runName(t hcl.Traversal) (string, bool) {
+// speller gives the strings of one attribute the form that they have in a spec.
+type speller struct {
+	*runRefs
+	marks *marks
+	// at is where the attribute's value stands, and first the index of its first reference.
+	at    hcl.Range
+	first int
+	// summary and problem describe the first thing that is wrong.
+	summary, problem string
+}
+
+func (s *speller) refuse(summary, problem string) {
+	if s.problem == "" {
+		s.summary, s.problem = summary, problem
+	}
+}
+
+func (s *speller) text(text string) string {
 	var b strings.Builder
-	for _, step := range t {
-		switch s := step.(type) {
-		case hcl.TraverseRoot:
-			b.WriteString(s.Name)
-		case hcl.TraverseAttr:
-			b.WriteString("." + s.Name)
-		case hcl.TraverseIndex:
-			if s.Key.Type() != cty.String {
-				return b.String(), false
-			}
-			b.WriteString("." + s.Key.AsString())
-		default:
-			return b.String(), false
+	for _, p := range s.marks.split(text) {
+		if b.WriteString(s.escape(p.text)); p.value == nil {
+			break
 		}
+		if strings.HasSuffix(p.text, "$") {
+			s.refuse(invalidReference, fmt.Sprintf("A $ cannot stand right before ${%s}: it would make the reference plain text.", p.value.describe()))
+		}
+		b.WriteString("${" + s.reference(p) + "}")
 	}
-	return b.String(), true
+	return b.String()
 }
 
-// spell gives a text that may hold marks the form it has in a spec.
-func (r *runRefs) spell(text string) (spelled, problem string) {
-	if !strings.Contains(text, r.secret) {
-		return r.escape(text), ""
+// reference checks a deferred value, and returns the name by which a text refers to it.
+func (s *speller) reference(p piece) string {
+	switch d := p.value; {
+	case d.hasSecret() && !s.takesSecrets():
+		s.refuse(secretNotAllowed, whereSecretsStand)
+	case s.onlySecrets && !isSecret(d.name):
+		s.refuse(referenceNotAllowed, onlyAtRunTime(d.describe(), whereReferencesStand))
+	case s.onlyPlain && d.name == "":
+		s.refuse(referenceNotAllowed, `notify "job" passes references on as they are, and computes nothing. Compute the value in the job that it starts, `+
+			`or call that job from a task with driver = "job".`)
 	}
-	var b strings.Builder
-	pieces := strings.Split(text, r.secret)
-	b.WriteString(r.escape(pieces[0]))
-	for _, piece := range pieces[1:] {
-		name, rest, problem := r.spellMark(piece)
-		if problem != "" {
-			return "", problem
+	for _, ref := range p.value.refs {
+		if ref.at.Filename != s.at.Filename || !s.at.Overlaps(ref.at) { // it came through a local value or an iterator
+			ref.at = s.at
 		}
-		if name != "" {
-			if strings.HasSuffix(b.String(), "$") {
-				return "", fmt.Sprintf("A $ cannot stand right before ${%s}: it would make the reference plain text.", name)
-			}
-			b.WriteString("${" + name + "}")
-		}
-		b.WriteString(r.escape(rest))
+		s.note(ref, s.first)
 	}
-	return b.String(), ""
+	if p.value.name != "" {
+		return p.value.name
+	}
+	return model.ExprName(p.index)
 }
 
-// spellReference is spellMark for a reference to a run.
-func (r *runRefs) spellReference(piece string) (name, rest, problem string) {
-	number, rest, _ := strings.Cut(piece, ";")
-	i, err := strconv.Atoi(number)
-	if err != nil || i >= len(r.refs) {
-		return "", "", "It holds a part of a reference."
-	}
-	return r.refs[i].name, rest, ""
-}
-
-// spellAll spells the texts within a value.
-func (r *runRefs) spellAll(v cty.Value) (spelled cty.Value, problem string) {
-	if v.IsNull() {
-		return v, ""
-	}
-	t := v.Type()
-	switch {
+// value spells the strings within a value.
+func (s *speller) value(v cty.Value) cty.Value {
+	switch t := v.Type(); {
+	case v.IsNull():
 	case t == cty.String:
-		text, problem := r.spell(v.AsString())
-		return cty.StringVal(text), problem
+		return cty.StringVal(s.text(v.AsString()))
 	case isList(v):
 		elements := v.AsValueSlice()
 		for i := range elements {
-			if elements[i], problem = r.spellAll(elements[i]); problem != "" {
-				return v, problem
-			}
+			elements[i] = s.value(elements[i])
 		}
-		return cty.TupleVal(elements), ""
+		return cty.TupleVal(elements)
 	case t.IsObjectType(), t.IsMapType():
-		elements := v.AsValueMap()
-		for key := range elements {
-			if elements[key], problem = r.spellAll(elements[key]); problem != "" {
-				return v, problem
-			}
+		elements := make(map[string]cty.Value, v.LengthInt())
+		for it := v.ElementIterator(); it.Next(); {
+			key, element := it.Element()
+			elements[key.AsString()] = s.value(element)
 		}
-		return cty.ObjectVal(elements), ""
+		return cty.ObjectVal(elements)
 	}
-	return v, ""
+	return v
 }
 
-// runValue evaluates an attribute that may hold references to a run.
-func (f *fields) runValue(name string, expr hcl.Expression) (cty.Value, bool) {
-	first := len(f.refs.refs)
+// runValue evaluates an attribute that may hold deferred values.
+func (f *fields) runValue(name string, source hcl.Expression) (cty.Value, bool) {
+	s := &speller{runRefs: f.refs, marks: &f.env.marks, at: source.Range(), first: len(f.refs.refs)}
 	f.refs.attribute = name
-	v, ok := f.env.evaluate(expr, f.scope, f.refs)
-	for i := range f.refs.refs[first:] {
-		f.refs.refs[first+i].attribute = name
-	}
+	v, ok := f.env.evaluate(source, f.scope, f.refs)
 	if !ok {
 		return v, false
 	}
-	v, problem := f.refs.spellAll(v)
-	if problem != "" {
-		f.report.errorf(expr.Range(), "Invalid reference", "%s", problem)
+	if v = s.value(v); s.problem != "" {
+		f.report.errorf(source.Range(), s.summary, "%s", s.problem)
 		return v, false
 	}
 	return v, true
@@ -180,12 +177,13 @@ func (j *jobBlock) checkReferences() {
 	var distant []string
 	for i, f := range j.tasks {
 		for _, ref := range f.refs.refs {
-			if other, ok := model.OutputReference(ref.name); ok && !slices.Contains(j.spec.Tasks[i].DependsOn, other) {
+			if other, ok := model.TaskReference(ref.name); ok && !slices.Contains(j.spec.Tasks[i].DependsOn, other) {
 				distant = append(distant, other)
 			}
 		}
 	}
 	j.endings = model.NewEndings(&j.spec, distant)
+	j.checkJobEnv()
 	for i, f := range j.tasks {
 		for _, ref := range f.refs.refs {
 			if problem := j.checkReference(&j.spec.Tasks[i], ref.name); problem != "" && !f.lists {
@@ -199,10 +197,26 @@ func (j *jobBlock) checkReferences() {
 	}
 }
 
+// checkJobEnv checks the references in the job's env. Whether an output is there depends on the task, which validation
+// reports.
+func (j *jobBlock) checkJobEnv() {
+	for _, ref := range j.refs.refs {
+		if other, ok := model.TaskReference(ref.name); ok && j.spec.Task(other) != nil {
+			continue
+		}
+		if problem := j.checkReference(nil, ref.name); problem != "" {
+			j.errorAt("env", ref.at, "Unknown reference", "%s", problem)
+			for _, f := range j.tasks {
+				f.fail("env")
+			}
+		}
+	}
+}
+
 // fixedNames are the references that mean something in every job, for
 // suggestions.
 var fixedNames = []string{
-	"run.id", "run.job", "run.namespace", "run.version", "run.scheduled_at", "run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt",
+	"run.id", "run.job", "run.namespace", "run.version", "run.time", "run.scheduled_at", "run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", "run.workspace",
 	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
 	"node.name", "node.id", "node.region", "node.zone",
 }
@@ -218,7 +232,7 @@ func (j *jobBlock) checkReference(task *model.Task, name string) string {
 		}
 		return fmt.Sprintf("The job has no param %q. Declare it with: param %q {}.%s", param, param, suggest(param, names))
 	}
-	if other, ok := model.OutputReference(name); ok {
+	if other, ok := model.TaskReference(name); ok {
 		return j.checkOutput(task, other)
 	}
 	if err := model.CheckReference(name); err == nil {
@@ -228,7 +242,8 @@ func (j *jobBlock) checkReference(task *model.Task, name string) string {
 	case "params":
 		return "A reference to a param is params.NAME."
 	case "tasks":
-		return "Of another task only the output can be referred to, as tasks.NAME.output."
+		return "Of another task only the output can be referred to, as tasks.NAME.output, or for the http driver as tasks.NAME.body. " +
+			"To read a field of JSON, write jsondecode(tasks.NAME.output).FIELD."
 	default:
 		var same []string
 		for _, fixed := range fixedNames {

@@ -1,20 +1,20 @@
 package jobspec
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
-// secretFunction is what stands for a secret of the job's namespace. Its value is unknown when a file is
-// applied, like a reference to a run: a mark stands for it, with the name within.
-const secretFunction = "secret"
+// secretFunction stands for a secret of the job's namespace. Its value is deferred, like a reference to a run.
+const secretFunction = expr.SecretFunction
 
 // Attributes that may hold secrets: of a task, and of a notify block.
 var (
@@ -22,49 +22,50 @@ var (
 	notifySecret = []string{"url", "secret", "env"}
 )
 
-// The letters behind the first and the second half of a secret's mark; a number stands behind that of a
-// reference to a run.
-const secretBegins, secretEnds = "s", "e"
+const (
+	secretNotAllowed  = "Secret not allowed"
+	whereSecretsStand = "A secret may stand in the env, url, headers and body of a task, in the url, secret and env of a notify block, " +
+		"and in the url, secret, routing_key, password, headers and env of a receiver. " +
+		"Others can read what stands elsewhere, a command line in the list of processes for one: put the secret into env, and have the program read the variable."
+)
 
 // newSecretRefs is for a block whose attributes of those names may hold secrets, and no references to a run.
-func (e *env) newSecretRefs(attributes []string) *runRefs {
-	r := e.newRunRefs()
-	r.texts, r.onlySecrets, r.escape = attributes, true, model.EscapeSecrets
-	return r
+func newSecretRefs(attributes []string) *runRefs {
+	return &runRefs{texts: attributes, onlySecrets: true, escape: model.EscapeSecrets}
 }
 
-// secretCall puts a mark in place of a secret.
-func (p *preparer) secretCall(n *hclsyntax.FunctionCallExpr, bare bool) hclsyntax.Expression {
+// secretCall prepares a call of the function secret.
+func (p *preparer) secretCall(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 	switch {
-	case p.refs == nil || !slices.Contains(secretTexts, p.refs.attribute) && !p.refs.onlySecrets:
-		stop(n.NameRange, "Secret not allowed", "A secret may stand in the env, url, headers and body of a task, in the url, secret and env of a notify block, "+
-			"and in the url, secret, routing_key, password, headers and env of a receiver. "+
-			"Others can read what stands elsewhere, a command line in the list of processes for one: put the secret into env, and have the program read the variable.")
-	case !bare:
-		stop(n.NameRange, "Secret not allowed", "The value of a secret is known only when the job runs, so that nothing can be computed from it. "+
-			`Put it into a text as it is, such as "Bearer ${secret("NAME")}".`)
+	case p.refs == nil || !p.refs.takesSecrets():
+		stop(n.NameRange, secretNotAllowed, "%s", whereSecretsStand)
 	case len(n.Args) != 1 || n.ExpandFinal:
 		stop(n.NameRange, "Wrong arguments", `secret takes the name of one secret, as in secret("NAME").`)
 	}
-	mark := func(half string) hclsyntax.Expression {
-		return &hclsyntax.LiteralValueExpr{Val: cty.StringVal(p.refs.secret + half), SrcRange: n.NameRange}
-	}
-	name := p.textual(p.expr(n.Args[0], false), cty.String)
-	return p.made(&hclsyntax.TemplateExpr{Parts: []hclsyntax.Expression{mark(secretBegins), name, mark(secretEnds)}, SrcRange: hcl.RangeBetween(n.NameRange, n.CloseParenRange)})
+	name := p.known(p.textual(p.expr(n.Args[0]), cty.String), "The name of a secret must be known when the job is applied. A condition can choose between secrets.")
+	p.mayDefer = true
+	return p.made(&secret{n, p.env, name})
 }
 
-// spellMark returns what a spec has in place of a mark, and what follows it. piece is what stands behind
-// the secret that all marks begin with.
-func (r *runRefs) spellMark(piece string) (name, rest, problem string) {
-	if secret, ok := strings.CutPrefix(piece, secretBegins); ok {
-		secret = input.Name(secret)
-		if err := model.CheckName(secret); err != nil {
-			return "", "", sentence("this cannot be the name of a secret: " + strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": "))
-		}
-		return "secrets." + secret, "", ""
+// secret is a call of the function secret.
+type secret struct {
+	hclsyntax.Expression
+	env  *env
+	name hclsyntax.Expression
+}
+
+func (n *secret) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := n.name.Value(ctx)
+	if diags.HasErrors() {
+		return cty.DynamicVal, diags
 	}
-	if rest, ok := strings.CutPrefix(piece, secretEnds); ok {
-		return "", rest, ""
+	text, err := convert.Convert(v, cty.String)
+	if err != nil || text.IsNull() {
+		stop(n.name.Range(), wrongType, "The name of a secret is a string, and this is %s.", typeName(v))
 	}
-	return r.spellReference(piece)
+	name := input.Name(text.AsString())
+	if err := model.CheckName(name); err != nil {
+		stop(n.Range(), invalidReference, "%s", sentence("this cannot be the name of a secret: "+strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+	}
+	return n.env.markReference("secrets."+name, n.Range()), nil
 }

@@ -3,7 +3,6 @@ package jobspec
 import (
 	"cmp"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -38,7 +37,7 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 	if len(task.Shards.Items) == 0 && !s.failed["items"] {
 		_, task.Shards.NoItems = s.value("items")
 	}
-	f.list = s.listProgram(task)
+	f.list = s.listProgram(task, f.inWorkspace)
 	if !s.ok() { // what it lacks follows from what was reported
 		s.fail("")
 		f.list = nil
@@ -46,7 +45,8 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 }
 
 // listProgram reads items_file and items_command, as the program that prints the items; nil without them.
-func (f *fields) listProgram(task *model.Task) (list *model.Task) {
+// hasOwnDir is set if the task works in a workspace.
+func (f *fields) listProgram(task *model.Task, hasOwnDir bool) (list *model.Task) {
 	cut := task.Shards
 	for _, name := range []string{"items_file", "items_command"} {
 		switch text, given := f.givenText(name); {
@@ -55,9 +55,9 @@ func (f *fields) listProgram(task *model.Task) (list *model.Task) {
 			f.errorf(name, invalidValue, "%s is empty.", name)
 		case list != nil || cut.Range != nil || len(cut.Items) > 0 || cut.NoItems || cut.ItemsFrom != "":
 			f.errorf(name, invalidValue, "Give one of range, items, items_from, items_file and items_command.")
-		case refersToShard(text):
+		case f.env.refersToShard(text):
 			f.errorf(name, "Reference not allowed", "The shards are made of this list, so that it cannot refer to one.")
-		case name == "items_file" && dirOfList(task) == "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "${"):
+		case name == "items_file" && f.dirOfList(task) == "" && !hasOwnDir && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "${"):
 			f.errorf(name, invalidValue, "The file is read on a node when the job runs. Give its absolute path there, or the task a dir.")
 		case name == "items_file":
 			list = &model.Task{Driver: model.DriverExec, Command: "cat", Args: []string{"--", text}}
@@ -68,11 +68,6 @@ func (f *fields) listProgram(task *model.Task) (list *model.Task) {
 	return list
 }
 
-func refersToShard(text string) bool {
-	names, _ := model.References(text) // it was made here
-	return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, "shard.") })
-}
-
 // listSuffix makes the name of the task that items_file or items_command stands for.
 const listSuffix = model.ListSuffix
 
@@ -81,25 +76,28 @@ const listSuffix = model.ListSuffix
 func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list := f.list
 	list.Name, list.DependsOn, list.RunIf = task.Name+listSuffix, task.DependsOn, task.RunIf
-	list.RunIfStopped = task.RunIfStopped
+	list.RunIfStopped, list.When, list.NoWorkspace = task.RunIfStopped, task.When, task.NoWorkspace
+	if list.Files = task.Files; list.Driver == model.DriverShell {
+		list.Shell = cmp.Or(task.Shell, j.taskShell)
+	}
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
 	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp
 	list.CPU, list.Memory, list.Pids = task.CPU, task.Memory, task.Pids
 	list.Env = maps.Clone(task.Env)
-	maps.DeleteFunc(list.Env, func(_, value string) bool { return refersToShard(value) })
+	maps.DeleteFunc(list.Env, func(_, value string) bool { return f.env.refersToShard(value) })
 	if list.Driver == model.DriverExec { // the PATH of the task need not have cat
 		delete(list.Env, "PATH")
 	}
-	list.Dir = dirOfList(task)
-	task.DependsOn, task.RunIf = []string{list.Name}, ""
+	list.Dir = f.dirOfList(task)
+	task.DependsOn, task.RunIf, task.When = []string{list.Name}, "", ""
 	task.Shards.ItemsFrom, task.Shards.ItemsFormat = list.Name, cmp.Or(task.Shards.ItemsFormat, model.ItemsAuto)
 	j.spec.Tasks = append(j.spec.Tasks, *list)
 	j.tasks = append(j.tasks, &taskBlock{fields: f.fields, retry: f.retry, placing: f.placing, lists: true})
 }
 
 // dirOfList returns the folder of a task if that is one of its node, and the same for all shards.
-func dirOfList(task *model.Task) string {
-	if driver := task.DriverKind(); !driver.Process || driver.Image || refersToShard(task.Dir) {
+func (f *fields) dirOfList(task *model.Task) string {
+	if driver := task.DriverKind(); !driver.Process || driver.Image || f.env.refersToShard(task.Dir) {
 		return ""
 	}
 	return task.Dir

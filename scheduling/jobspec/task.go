@@ -3,6 +3,7 @@ package jobspec
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -19,8 +20,12 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
 		{Name: "placement"},
 		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
+		{Name: "when"}, {Name: "shell"}, {Name: "workspace"}, {Name: "job"}, {Name: "params"}, {Name: "task"}, {Name: "time"}, {Name: "message"},
 	},
-	Blocks: []hcl.BlockHeaderSchema{{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}}},
+	Blocks: []hcl.BlockHeaderSchema{
+		{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}},
+		{Type: "poll"}, {Type: "exit_codes"}, {Type: "file", LabelNames: []string{"name"}},
+	},
 }
 
 var retrySchema = &hcl.BodySchema{
@@ -30,18 +35,35 @@ var retrySchema = &hcl.BodySchema{
 // taskBlock is where a task and its blocks stand.
 type taskBlock struct {
 	*fields
-	retry, shards *fields // nil without such a block
-	placing       placingBlocks
+	retry, shards, poll, exitCodes *fields // nil without such a block
+	placing                        placingBlocks
 	// list is what items_file or items_command runs; nil without them. lists: this is the task that does that.
 	list  *model.Task
 	lists bool
+	// wantsWorkspace is set by workspace = true, and inWorkspace if the task uses the workspace of its job.
+	wantsWorkspace, inWorkspace bool
+	// exprs holds where each of the task's Exprs stands.
+	exprs []hcl.Range
 }
 
 func (j *jobBlock) decodeTask(block *hcl.Block) {
 	f := &taskBlock{fields: j.child(block, taskSchema), placing: placingBlocks{}}
-	f.refs = j.env.newRunRefs()
+	f.refs = &runRefs{texts: runTexts, escape: model.EscapeText}
+	task := f.attributes(block.Labels[0])
+	f.decodePipeline(&task)
+	j.inherit(f, &task)
+	f.decodeBlocks(j, &task)
+	if f.list != nil {
+		j.addListTask(f, &task)
+	}
+	j.spec.Tasks = append(j.spec.Tasks, task)
+	j.tasks = append(j.tasks, f)
+}
+
+// attributes reads the attributes that say what a task runs, and how.
+func (f *taskBlock) attributes(name string) model.Task {
 	task := model.Task{
-		Name:        block.Labels[0],
+		Name:        name,
 		Driver:      model.DriverExec,
 		Command:     f.text("command"),
 		Args:        f.texts("args", true),
@@ -55,7 +77,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		Idempotent:  f.flag("idempotent"),
 		StopAfter:   f.duration("stop_after"),
 		OnNodeLoss:  f.word("on_node_loss", model.OnLossRestart, model.OnLossFail, model.OnLossSkip, model.OnLossWait),
-		RunIf:       f.word("run_if", model.RunIfAllSuccess, model.RunIfAllDone, model.RunIfAnyFailed),
+		RunIf:       f.word("run_if", model.RunIfAllSuccess, model.RunIfAllDone, model.RunIfAnyFailed, model.RunIfNoneFailed),
 		User:        f.text("user"),
 		Umask:       f.text("umask"),
 		Isolation:   f.word("isolation", model.IsolationPidns),
@@ -82,12 +104,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 		f.fail("image")
 	}
 	task.Strategy = f.strategy()
-	f.decodeBlocks(j, &task)
-	if f.list != nil {
-		j.addListTask(f, &task)
-	}
-	j.spec.Tasks = append(j.spec.Tasks, task)
-	j.tasks = append(j.tasks, f)
+	return task
 }
 
 func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {
@@ -99,6 +116,12 @@ func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {
 			j.decodeNotify(f.fields, inner, task.Name)
 		case "shards":
 			f.decodeShards(inner, task)
+		case "poll":
+			f.decodePoll(inner, task)
+		case "exit_codes":
+			f.decodeExitCodes(inner, task)
+		case "file":
+			task.Files = append(task.Files, f.decodeFile(inner))
 		default:
 			f.decodePlacing(inner, &task.Placing, f.placing)
 		}
@@ -142,16 +165,25 @@ func (f *taskBlock) checkAttributes(driver string) {
 	if f.failed["driver"] {
 		return
 	}
-	for _, name := range slices.Concat(callAttributes, containerAttributes) {
-		needs := model.DriverHTTP
-		if slices.Contains(containerAttributes, name) {
-			needs = model.DriverPodman
-		}
-		if f.has(name) && driver != needs {
-			f.errorf(name, "Wrong attribute", "%q needs driver = %q.", name, needs)
-			f.fail("driver") // so that validation does not say it again
+	for _, group := range driverAttributes {
+		for _, name := range group.names {
+			if f.has(name) && !slices.Contains(group.drivers, driver) {
+				f.errorf(name, "Wrong attribute", `%q needs driver = "%s".`, name, strings.Join(group.drivers, `" or "`))
+				f.fail("driver") // so that validation does not say it again
+			}
 		}
 	}
+}
+
+// driverAttributes lists the attributes that only some drivers have.
+var driverAttributes = []struct{ drivers, names []string }{
+	{[]string{model.DriverHTTP}, callAttributes},
+	{[]string{model.DriverPodman}, containerAttributes},
+	{[]string{model.DriverShell}, []string{"shell"}},
+	{[]string{model.DriverJob, model.DriverWait}, []string{"job"}},
+	{[]string{model.DriverJob}, []string{"params"}},
+	{[]string{model.DriverWait}, []string{"task", "time"}},
+	{[]string{model.DriverApproval}, []string{"message"}},
 }
 
 // once opens a block of which a task has at most one. It returns nil for another

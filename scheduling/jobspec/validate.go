@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 	"github.com/rota-scheduler/rota/scheduling/match"
 )
 
@@ -23,19 +24,27 @@ func (j *jobBlock) validate() {
 	j.dropDuplicateTasks()
 	j.checkDependencies()
 	j.checkReferences()
-	broken := append(j.spec.Validate(), CheckJob(&j.spec)...)
-	if len(broken) == 0 {
+	if broken := append(j.spec.Validate(), checkLibraries(&j.spec)...); len(broken) > 0 {
+		owners := j.owners()
+		for _, e := range broken {
+			j.reportField(owners, e)
+		}
 		return
 	}
-	owners := j.owners()
-	for _, e := range broken {
-		j.reportField(owners, e)
-	}
+	j.checkTypes()
 }
 
-// CheckJob finds what JobSpec.Validate leaves out, apart from schedules: patterns of constraints, and zones.
+// CheckJob finds what JobSpec.Validate leaves out, apart from schedules: patterns of constraints, zones and expressions.
 func CheckJob(spec *model.JobSpec) []*model.FieldError {
+	return append(checkLibraries(spec), expr.CheckJob(spec)...)
+}
+
+// checkLibraries checks the texts that libraries read: patterns of constraints, and zones.
+func checkLibraries(spec *model.JobSpec) []*model.FieldError {
 	broken := match.Check(spec)
+	if _, err := cron.LoadZone(spec.Timezone); err != nil {
+		broken = append(broken, &model.FieldError{Path: "timezone", Message: err.Error()})
+	}
 	if _, err := cron.LoadZone(spec.AfterTimezone); err != nil {
 		broken = append(broken, &model.FieldError{Path: "after_timezone", Message: err.Error()})
 	}
@@ -94,11 +103,10 @@ func (j *jobBlock) owners() map[string]*fields {
 	for i, f := range j.tasks {
 		path := fmt.Sprintf("task %q", j.spec.Tasks[i].Name)
 		owners[path] = f.fields
-		if f.retry != nil {
-			owners[path+" retry"] = f.retry
-		}
-		if f.shards != nil {
-			owners[path+" shards"] = f.shards
+		for kind, block := range map[string]*fields{"retry": f.retry, "shards": f.shards, "poll": f.poll, "exit_codes": f.exitCodes} {
+			if block != nil {
+				owners[path+" "+kind] = block
+			}
 		}
 		for block, at := range f.placing {
 			owners[path+" "+block] = at
@@ -136,6 +144,9 @@ func (f *fields) reportField(owners map[string]*fields, e *model.FieldError) {
 		return
 	}
 	summary := fieldSummary(at.kind, attribute)
+	if at.kind == "task" && (attribute == "job" || attribute == "task") {
+		summary = invalidValue
+	}
 	if attribute == "command" && at.text(attribute) != "" {
 		summary = invalidValue
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // Summaries of what is wrong with a value.
@@ -159,18 +160,4 @@ func ParseSize(s string) (int64, error) {
 	return n, nil
 }
 
-func typeName(v cty.Value) string {
-	if v.IsNull() {
-		return "null"
-	}
-	name := v.Type().FriendlyNameForConstraint()
-	switch name {
-	case "object":
-		return "a map"
-	case "tuple":
-		return "a list"
-	case "any type":
-		return "of no known type"
-	}
-	return "a " + name
-}
+func typeName(v cty.Value) string { return expr.TypeName(v) }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"github.com/oklog/ulid/v2"
@@ -43,7 +42,7 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		if err := giveParams(v, cmd, to); err != nil {
 			return secrets.Error(err)
 		}
-		cmd.Masked = maskParams(cmd.Params, secrets)
+		cmd.Masked = model.MaskParams(cmd.Params, secrets)
 		if _, _, err := n.cfg.Propose(ctx, model.OpStartRun, cmd); err != nil {
 			return err
 		}
@@ -86,21 +85,6 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err err
 		return fmt.Errorf("a notify block may give what an operator may: %w", err)
 	}
 	return nil
-}
-
-// maskParams returns the masked form of the params that contain secrets, or nil if none does.
-func maskParams(params map[string]string, secrets *mask.Set) *model.MaskedParams {
-	found := secrets.Find(slices.Collect(maps.Values(params))...)
-	if len(found) == 0 {
-		return nil
-	}
-	masked := &model.MaskedParams{Exact: map[string]string{}, Shown: map[string]string{}, Secrets: found}
-	for name, value := range params {
-		if shown := secrets.Text(value); shown != value {
-			masked.Exact[name], masked.Shown[name] = value, shown
-		}
-	}
-	return masked
 }
 
 // paramsIn takes the params of a job from a JSON object. Other fields are passed over, and so is null.

@@ -36,6 +36,8 @@ func (e *Explainer) WhyPending(s *model.Shard) string {
 	switch {
 	case s.State != model.ShardPending || waits == runEnds:
 		return ""
+	case s.Wait != nil:
+		return e.view.WaitCause(s).String()
 	case waits == jobPaused:
 		return e.view.ResumeAwaited(run)
 	case s.Deferred:

@@ -151,7 +151,7 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 
 // Decode is LoadWith for texts that are at hand.
 func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
-	read, options := sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside}
+	read, options := sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside, Include: jobspec.ReadBelow}
 	content, diags := jobspec.Decode(sources, options)
 	for _, input := range inputs {
 		sources = append(sources, input.Source)

@@ -1,0 +1,88 @@
+package scheduling
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// call decides about a task of the job driver that has not started its child yet.
+func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.WaitDecision {
+	v := f.view
+	if job.Shadow {
+		return decision(s, fsm.WaitFail, `job %s is in shadow mode, so no other job can start it: run "rota shadow release %[1]s"`, job.Name)
+	}
+	rt := v.Task(run.ID, s.Task)
+	if rt.Child == "" && f.callWaits(run, job) { // this saves the evaluation for as long as the job is busy
+		return nil
+	}
+	in, err := newTaskInputs(v, run, s)
+	if err != nil {
+		return decision(s, fsm.WaitFail, "%s", err)
+	}
+	spec := v.Version(job.Key(), job.Version).Spec()
+	params, err := in.params(spec)
+	child := v.ChildToResume(s, params)
+	if err == nil && child != nil && rt.UpdateChild && child.Version != job.Version {
+		err = checkChildUpdate(v.Spec(child), spec, child)
+	}
+	if err != nil {
+		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, in.mask(err.Error()))
+	}
+	if v.WhyCallWaits(run, job, child) != "" {
+		return nil
+	}
+	d := decision(s, fsm.WaitCall, "")
+	d.Params, d.Masked, d.Version = params, model.MaskParams(params, in.secretSet()), job.Version
+	return d
+}
+
+// callWaits reports whether a run cannot start a new child of a job now. A busy job is examined once in each pass.
+func (f *jobFollower) callWaits(run *model.Run, job *model.Job) bool {
+	if !f.view.ConditionMet(run) || slices.Contains(f.busy, job) {
+		return true
+	}
+	if f.view.WhyCallWaits(run, job, nil) == "" {
+		return false
+	}
+	f.busy = append(f.busy, job)
+	return true
+}
+
+// params evaluates the parameters of a call. They are checked as an operator's are, because an operator may have written
+// the calling job, and because the output of a program must not become code in another job.
+func (in *taskInputs) params(target *model.JobSpec) (params map[string]string, err error) {
+	written := in.task.Other.Params
+	if len(written) > 0 {
+		params = make(map[string]string, len(written))
+	}
+	for _, name := range slices.Sorted(maps.Keys(written)) {
+		if params[name], err = in.Text("params", written[name]); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := target.ResolveParams(params); err != nil {
+		return nil, err
+	}
+	if err := target.CheckCode(params); err != nil {
+		return nil, fmt.Errorf("a task may give only what an operator may: %w", err)
+	}
+	return params, nil
+}
+
+// checkChildUpdate checks the parameters that a child would carry into the current version of its job.
+func checkChildUpdate(old, now *model.JobSpec, child *model.Run) error {
+	if old == nil { // it has succeeded, so it is not updated
+		return nil
+	}
+	carried := child.ParamsFor(now)
+	_, err := now.ResolveParams(carried)
+	if err = cmp.Or(err, now.CheckCarriedParams(old, child, carried)); err != nil {
+		return fmt.Errorf("run %s cannot be resumed with the current version; a retry with --from-task starts a new run instead (%w)", child.ID, err)
+	}
+	return nil
+}

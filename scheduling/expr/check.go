@@ -1,0 +1,99 @@
+package expr
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Problem is an expression that would fail whatever values its run has.
+type Problem struct {
+	// Field is the field of the task, and Index the index of the expression in its Exprs, or -1.
+	Field string
+	Index int
+	// Detail consists of complete sentences.
+	Detail string
+}
+
+// CheckTypes evaluates the expressions of a valid task with unknown values of the right types. That finds wrong
+// arguments, formats and units, and results that do not fit their field.
+func CheckTypes(t *model.Task, params []model.Param) (problems []Problem) {
+	if len(t.Exprs) == 0 && t.When == "" && t.Other == nil {
+		return nil
+	}
+	e := NewEvaluator(t, Scope{Zone: time.UTC, Params: params})
+	e.checking = true
+	for field, text := range t.Texts() {
+		names, _ := model.References(text) // the task is valid
+		_, alone := model.OnlyReference(text)
+		for _, name := range names {
+			if detail := e.checkReference(field, name, alone); detail != "" {
+				index, isExpr := model.ExprReference(name)
+				if !isExpr {
+					index = -1
+				}
+				problems = append(problems, Problem{field, index, detail})
+			}
+		}
+		if field == "time" && len(names) == 0 {
+			if _, err := ParseTime(text, time.UTC); err != nil {
+				problems = append(problems, Problem{field, -1, fmt.Sprintf("The time %.64q cannot be used: %s.", text, err)})
+			}
+		}
+	}
+	return problems
+}
+
+// checkReference returns what is wrong with a reference in a field; "" if nothing is. alone is set if the reference is
+// the whole text.
+func (e *Evaluator) checkReference(field, name string, alone bool) string {
+	v := cty.UnknownVal(e.typeOf(name))
+	if e.task.Expr(name) != nil {
+		r, err := e.evaluate(name)
+		if failed, ok := errors.AsType[*Error](err); ok {
+			return failed.Detail
+		}
+		v = r.value
+	}
+	switch t := v.Type(); {
+	case t == cty.DynamicPseudoType, field == "args" && alone && IsList(v):
+	case field == "when" && t != cty.Bool && t != cty.String:
+		return "A condition is true or false, and this is " + TypeName(v) + "."
+	case field == "time" && alone && t != cty.String:
+		return "A time is a string such as run.time, and this is " + TypeName(v) + "."
+	case !t.IsPrimitiveType():
+		return notText(v)
+	}
+	return ""
+}
+
+// CheckJob finds what [model.JobSpec.Validate] leaves out about the expressions of a job that did not come from HCL.
+// Above all it verifies their lists of references, on which Apply and the rules for operators rely.
+func CheckJob(spec *model.JobSpec) (broken []*model.FieldError) {
+	for i := range spec.Tasks {
+		t := &spec.Tasks[i]
+		add := func(field, detail string) {
+			broken = append(broken, &model.FieldError{Path: fmt.Sprintf("task %q %s", t.Name, field), Message: strings.TrimSuffix(detail, ".")})
+		}
+		before := len(broken)
+		for n, stored := range t.Exprs[:min(len(t.Exprs), model.MaxTaskExprs)] {
+			if actual, err := Compile(stored.Source); err != nil {
+				add("exprs", fmt.Sprintf("expression %d: %s", n, err))
+			} else if !slices.Equal(actual.Reads, stored.Reads) || !slices.Equal(actual.Copies, stored.Copies) {
+				add("exprs", fmt.Sprintf("expression %d must have reads = %q and copies = %q", n, actual.Reads, actual.Copies))
+			}
+		}
+		if len(broken) == before {
+			for _, p := range CheckTypes(t, spec.Params) {
+				add(p.Field, p.Detail)
+			}
+		}
+	}
+	return broken
+}

@@ -1,0 +1,213 @@
+package expr
+
+import (
+	"fmt"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
+)
+
+// The types in this file take the place of HCL's own syntax nodes, or wrap them.
+
+func failure(format string, args ...any) (cty.Value, hcl.Diagnostics) {
+	return cty.DynamicVal, hcl.Diagnostics{{Severity: hcl.DiagError, Detail: fmt.Sprintf(format, args...)}}
+}
+
+// bounded refuses a value that is too large, and charges its size to the evaluator's budget.
+type bounded struct {
+	hclsyntax.Expression
+	evaluator *Evaluator
+}
+
+func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	if n.evaluator.work > maxWork {
+		return failure("The expressions of this task take too much work: let a task compute the value.")
+	}
+	v, diags := n.Expression.Value(ctx)
+	if diags.HasErrors() {
+		return cty.DynamicVal, diags
+	}
+	size, problem := runLimits.Measure(v)
+	if n.evaluator.work += size.Nodes + size.Bytes/bytesPerUnit; problem != "" {
+		return failure("%s", problem)
+	}
+	return v, nil
+}
+
+// reference asks the evaluator for a value of the run.
+type reference struct {
+	hclsyntax.Expression
+	evaluator *Evaluator
+	name      string
+}
+
+func (n *reference) Value(*hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, err := n.evaluator.valueOf(n.name)
+	if err != nil {
+		return failure("%s.", err)
+	}
+	return v, nil
+}
+
+// recorded notes the strings that a part puts into the result, with the references that they come from.
+type recorded struct {
+	hclsyntax.Expression
+	evaluator *Evaluator
+	from      []string
+}
+
+func (n *recorded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := n.Expression.Value(ctx)
+	n.evaluator.record(v, n.from)
+	return v, diags
+}
+
+// converted converts an operand before HCL does. HCL would not look at the size of a number that a string holds, and
+// takes quadratic time to convert a long tuple to a list.
+type converted struct {
+	hclsyntax.Expression
+	want    cty.Type
+	divisor bool
+}
+
+func (n *converted) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := n.Expression.Value(ctx)
+	switch {
+	case diags.HasErrors() || v.IsNull() || !v.IsWhollyKnown():
+		return v, diags
+	case n.want == cty.Number:
+		if v, diags = asNumber(v); !diags.HasErrors() && n.divisor && v.AsBigFloat().Sign() == 0 {
+			return failure("The divisor is zero.")
+		}
+	case n.want.IsCollectionType() && n.want.ElementType() == cty.String && v.Type().IsTupleType() && v.LengthInt() > 0:
+		return asStrings(v)
+	}
+	return v, diags
+}
+
+// asNumber converts a known value that is not null.
+func asNumber(v cty.Value) (cty.Value, hcl.Diagnostics) {
+	if v.Type() == cty.String && len(v.AsString()) > MaxNumberText {
+		return failure("A number is needed, and this is a text of %d bytes.", len(v.AsString()))
+	}
+	number, err := convert.Convert(v, cty.Number)
+	if err != nil {
+		return failure("A number is needed, and this is %s that is not one.", TypeName(v))
+	}
+	if problem := CheckMagnitude(number); problem != "" {
+		return failure("%s", problem)
+	}
+	return number, nil
+}
+
+func asStrings(tuple cty.Value) (cty.Value, hcl.Diagnostics) {
+	elements := tuple.AsValueSlice()
+	for i, element := range elements {
+		var err error
+		if elements[i], err = convert.Convert(element, cty.String); err != nil {
+			return failure("A list of strings is needed, and an element is %s.", TypeName(element))
+		}
+	}
+	return cty.ListVal(elements), nil
+}
+
+// conditional evaluates only the chosen branch. HCL's own evaluates both, and requires them to have the same type.
+type conditional struct {
+	hclsyntax.Expression
+	condition, yes, no hclsyntax.Expression
+}
+
+func (n *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	condition, diags := asCondition(n.condition.Value(ctx))
+	switch {
+	case diags.HasErrors():
+		return cty.DynamicVal, diags
+	case condition.IsKnown() && condition.True():
+		return n.yes.Value(ctx)
+	case condition.IsKnown():
+		return n.no.Value(ctx)
+	}
+	yes, diags := n.yes.Value(ctx)
+	no, more := n.no.Value(ctx)
+	switch diags = append(diags, more...); {
+	case diags.HasErrors():
+	case yes.Type().Equals(no.Type()) && yes.Type().IsPrimitiveType():
+		return cty.UnknownVal(yes.Type()), nil
+	case IsList(yes) && IsList(no):
+		return cty.UnknownVal(cty.List(cty.DynamicPseudoType)), nil
+	}
+	return cty.DynamicVal, diags
+}
+
+func asCondition(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diagnostics) {
+	if diags.HasErrors() {
+		return v, diags
+	}
+	condition, err := convert.Convert(v, cty.Bool)
+	if err != nil || condition.IsNull() {
+		return failure("A condition is true or false, and this is %s.", TypeName(v))
+	}
+	return condition, nil
+}
+
+// binary evaluates && and || from left to right, and refuses a comparison whose result is known from the types alone.
+type binary struct {
+	*hclsyntax.BinaryOpExpr
+	evaluator *Evaluator
+}
+
+func (n *binary) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	logical := n.Op == hclsyntax.OpLogicalAnd || n.Op == hclsyntax.OpLogicalOr
+	left, diags := n.LHS.Value(ctx)
+	if logical {
+		left, diags = asCondition(left, diags)
+	}
+	if diags.HasErrors() || logical && !n.evaluator.checking && left.True() == (n.Op == hclsyntax.OpLogicalOr) {
+		return left, diags
+	}
+	right, diags := n.RHS.Value(ctx)
+	if diags.HasErrors() {
+		return right, diags
+	}
+	compares := n.Op == hclsyntax.OpEqual || n.Op == hclsyntax.OpNotEqual
+	if a, b := left.Type(), right.Type(); n.evaluator.checking && compares && a != b && a.IsPrimitiveType() && b.IsPrimitiveType() {
+		return failure("This compares %s with %s, which are never equal. Convert one side with tostring, tonumber or tobool, or declare the type of the param.",
+			TypeName(left), TypeName(right))
+	}
+	operation := *n.BinaryOpExpr
+	operation.LHS, operation.RHS = &hclsyntax.LiteralValueExpr{Val: left}, &hclsyntax.LiteralValueExpr{Val: right}
+	return operation.Value(ctx)
+}
+
+// index names the key that is missing.
+type index struct{ *hclsyntax.IndexExpr }
+
+func (n *index) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	collection, diags := n.Collection.Value(ctx)
+	key, more := n.Key.Value(ctx)
+	if diags = append(diags, more...); diags.HasErrors() {
+		return cty.DynamicVal, diags
+	}
+	if collection.Type().IsPrimitiveType() {
+		return failure("This is %s, which has no elements or keys. To read JSON, use jsondecode first.", TypeName(collection))
+	}
+	if !key.IsKnown() || key.IsNull() || !key.Type().IsPrimitiveType() || !collection.IsKnown() || collection.IsNull() {
+		return hcl.Index(collection, key, &n.SrcRange)
+	}
+	if IsList(collection) {
+		if key, diags = asNumber(key); diags.HasErrors() {
+			return key, diags
+		}
+	}
+	v, diags := hcl.Index(collection, key, &n.SrcRange)
+	switch name, _ := convert.Convert(key, cty.String); {
+	case !diags.HasErrors() || collection.Type().IsSetType():
+		return v, diags
+	case IsList(collection):
+		return failure("There is no element %s in a list of %d.", name.AsString(), collection.LengthInt())
+	default:
+		return failure("There is no key \"%s\".", name.AsString())
+	}
+}

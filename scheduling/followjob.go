@@ -1,0 +1,162 @@
+package scheduling
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+)
+
+// jobFollower decides about the tasks of the drivers job and wait, in one state. It reads everything that a decision
+// depends on through a watching view.
+type jobFollower struct {
+	view      *fsm.View
+	schedules *schedules
+	// runs caches the newest run of each awaited job for each run.time.
+	runs map[model.JobKey]map[model.Time]*model.Run
+	// busy lists the jobs that cannot take another child.
+	busy []*model.Job
+}
+
+// decide returns nil if the shard must go on waiting.
+func (f *jobFollower) decide(s *model.Shard) *fsm.WaitDecision {
+	v := f.view
+	if s.Wait.HasChild() {
+		if v.MustCollect(s) {
+			return decision(s, fsm.WaitCollect, "")
+		}
+		return nil
+	}
+	run, job := v.Run(s.RunID), v.Job(model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job})
+	switch {
+	case run.Cancelling:
+		return nil
+	case job == nil || job.Deleting:
+		return decision(s, fsm.WaitFail, "job %s has been deleted", s.Wait.Job)
+	case s.Wait.Kind == model.WaitChild:
+		return f.call(run, s, job)
+	}
+	return f.await(s, job)
+}
+
+// await decides about a task of the wait driver.
+func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
+	v, w := f.view, s.Wait
+	v.Stats(job.Key()) // it changes with every outcome in the ledger
+	spec := v.Version(job.Key(), job.Version).Spec()
+	fireTimes := make([]model.Time, len(spec.Schedules))
+	for i := range spec.Schedules {
+		fireTimes[i] = w.Time.Add(model.Duration(cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)))
+		if b := v.Backfill(job.Key(), fireTimes[i]); b != nil && b.Queued {
+			return nil // a newer run is to come
+		}
+	}
+	if other := f.runFor(job.Key(), w.Time); other != nil {
+		return f.awaitRun(s, other)
+	}
+	if len(spec.Schedules) > 0 && !slices.ContainsFunc(spec.Schedules, func(own model.Schedule) bool { return own.NotBefore <= w.Time }) {
+		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), job.Name)
+	}
+	return f.awaitSchedules(s, job, spec, fireTimes)
+}
+
+func (f *jobFollower) runFor(job model.JobKey, t model.Time) *model.Run {
+	if f.runs[job] == nil {
+		f.runs[job] = map[model.Time]*model.Run{}
+		for r := range f.view.Runs(job) { // the newest comes last
+			if !r.NeverRan() {
+				f.runs[job][r.RunTime()] = r
+			}
+		}
+	}
+	return f.runs[job][t]
+}
+
+// awaitRun decides by the run that has the awaited time.
+func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecision {
+	w := s.Wait
+	name := "run " + other.ID + " of job " + w.Job + " for " + w.Time.Seconds()
+	rt := f.view.Task(other.ID, w.Task)
+	switch {
+	case w.Task != "" && rt == nil:
+		return decision(s, fsm.WaitFail, "%s has no task %s", name, w.Task)
+	case rt != nil && rt.State == model.TaskSucceeded:
+		return decision(s, fsm.WaitSucceed, "task %s succeeded in %s", w.Task, name)
+	case rt != nil && rt.State.Ended():
+		return decision(s, fsm.WaitFail, "task %s did not succeed in %s: it is %s", w.Task, name, rt.State)
+	case other.State == model.RunSucceeded:
+		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
+	case other.State.Ended():
+		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, other.State)
+	case other.ID == s.RunID:
+		return decision(s, fsm.WaitFail, "its time is %s, so the run would wait for itself", w.Time.Seconds())
+	case other.State == model.RunPending && slices.Contains(other.Condition, s.RunID):
+		return decision(s, fsm.WaitFail, "%s is queued behind this run: retry this run after that one has succeeded", name)
+	}
+	return nil
+}
+
+// awaitSchedules decides by the schedules and the ledger if no run has the awaited time. fireTimes holds that time with
+// the jitter of each schedule.
+func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model.JobSpec, fireTimes []model.Time) *fsm.WaitDecision {
+	when, passed := s.Wait.Time.Seconds(), false
+	for cursor := range f.view.Cursors(job.Key()) {
+		t := fireTimes[cursor.Schedule]
+		due := f.isDue(job, spec, cursor.Schedule, t)
+		if d := f.awaitLedger(s, job.Key(), t, due); d != nil {
+			return d
+		}
+		if due && cursor.Decided < t {
+			return nil
+		}
+		passed = passed || due
+	}
+	switch {
+	case passed:
+		return decision(s, fsm.WaitFail, `job %s has no run for %s, which is before the job was applied or has left its history: `+
+			`run "rota backfill %[1]s" for that time, or set not_before in its schedule`, job.Name, when)
+	case len(spec.Schedules) > 0 && len(spec.After)+len(spec.Triggers) == 0:
+		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Name, when)
+	}
+	return nil
+}
+
+// isDue reports whether a schedule fires at exactly the given time.
+func (f *jobFollower) isDue(job *model.Job, spec *model.JobSpec, schedule int, t model.Time) bool {
+	compiled, err := f.schedules.get(job.Key(), job.Version, schedule, spec)
+	if err != nil {
+		return true // the firing loop reports the error, and the task's timeout ends the wait
+	}
+	next, ok, _ := compiled.Next(t.Time().Add(-time.Nanosecond))
+	return ok && next.Equal(t.Time())
+}
+
+// awaitLedger decides by the recorded outcome of a fire time whose run is not kept. It returns nil if there is none. due
+// is set if a schedule fires at that time.
+func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time, due bool) *fsm.WaitDecision {
+	w, fire := s.Wait, f.view.Fire(job, t)
+	if fire == nil && due {
+		for before := range f.view.FiresBack(job, t) {
+			if before.Covers(t) {
+				fire = before
+			}
+			break
+		}
+	}
+	fire = cmp.Or(fire, &model.Fire{})
+	name := "the run of job " + job.Name + " for " + w.Time.Seconds()
+	switch result := cmp.Or(cmp.Or(f.view.Backfill(job, t), &model.Backfill{}).Result, fire.Result); {
+	case result == model.RunSucceeded && w.Task == "":
+		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
+	case result == model.RunSucceeded:
+		return decision(s, fsm.WaitFail, "%s has left the history, so the result of its task %s is unknown: keep more runs in the job's history block", name, w.Task)
+	case result != "":
+		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
+	case fire.Outcome == model.OutcomeSkipped:
+		return decision(s, fsm.WaitFail, `%s was skipped (%s): run "rota heal %s", then retry this run`, name, cmp.Or(fire.Cause.String(), fire.Reason), job.Name)
+	}
+	return nil
+}

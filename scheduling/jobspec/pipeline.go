@@ -1,0 +1,112 @@
+package jobspec
+
+import (
+	"cmp"
+	"maps"
+	"math/big"
+	"slices"
+	"strconv"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+var pollSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "every"}, {Name: "timeout"}, {Name: "not_yet"}}}
+
+var exitCodesSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "success"}, {Name: "skip"}, {Name: "no_retry"}}}
+
+// otherJobAttributes are those of the drivers job and wait.
+var otherJobAttributes = []string{"job", "params", "task", "time"}
+
+// decodePipeline reads the attributes that connect a task with its run and with other jobs.
+func (f *taskBlock) decodePipeline(task *model.Task) {
+	task.When, task.Shell, task.Message = f.condition(), f.text("shell"), f.text("message")
+	if slices.ContainsFunc(otherJobAttributes, f.has) {
+		task.Other = &model.OtherJob{Job: f.text("job"), Params: f.table("params"), Task: f.text("task"), Time: f.text("time")}
+	}
+	if _, given := f.value("workspace"); given {
+		task.NoWorkspace = !f.flag("workspace") && !f.failed["workspace"]
+		f.wantsWorkspace = !task.NoWorkspace && !f.failed["workspace"]
+	}
+}
+
+// condition reads when. It returns "" for a condition that is always true.
+func (f *taskBlock) condition() string {
+	v, ok := f.value("when")
+	switch {
+	case !ok:
+		return ""
+	case v.Type() == cty.Bool && v.True():
+		return ""
+	case v.Type() == cty.Bool:
+		return strconv.FormatBool(false)
+	case v.Type() == cty.String:
+		if _, single := model.OnlyReference(v.AsString()); single {
+			return v.AsString()
+		}
+	}
+	f.errorf("when", wrongType, `when is true or false, and this is %s. Write the condition without quotes, as in when = params.mode == "full".`, typeName(v))
+	return ""
+}
+
+func (f *taskBlock) decodePoll(block *hcl.Block, task *model.Task) {
+	if p := f.once(block, pollSchema, f.poll); p != nil {
+		f.poll, task.Poll = p, &model.Poll{Every: p.duration("every"), Timeout: p.duration("timeout"), NotYet: p.codes("not_yet")}
+	}
+}
+
+func (f *taskBlock) decodeExitCodes(block *hcl.Block, task *model.Task) {
+	if c := f.once(block, exitCodesSchema, f.exitCodes); c != nil {
+		f.exitCodes, task.ExitCodes = c, &model.ExitCodes{Success: c.codes("success"), Skip: c.codes("skip"), NoRetry: c.codes("no_retry")}
+	}
+}
+
+// codes reads a list of exit codes or HTTP statuses.
+func (f *fields) codes(name string) (codes []int) {
+	const maxCode = 999
+	v, ok := f.value(name)
+	if !ok {
+		return nil
+	}
+	if !isList(v) {
+		f.errorf(name, wrongType, "%s is a list of numbers, such as [3, 4], and this is %s.", name, typeName(v))
+		return nil
+	}
+	for i, element := range v.AsValueSlice() {
+		code, accuracy := int64(0), big.Below
+		if !element.IsNull() && element.Type() == cty.Number {
+			code, accuracy = element.AsBigFloat().Int64()
+		}
+		if accuracy != big.Exact || code < 0 || code > maxCode {
+			f.errorAt(name, f.element(name, i), wrongType, "An element of %s is an exit code or an HTTP status, without quotes.", name)
+			return nil
+		}
+		codes = append(codes, int(code))
+	}
+	return codes
+}
+
+// decodeTaskDefaults reads the attributes of a job that are defaults for its tasks.
+func (j *jobBlock) decodeTaskDefaults() {
+	j.refs = &runRefs{texts: []string{"env"}, escape: model.EscapeText}
+	j.taskEnv, j.taskShell = j.table("env"), j.text("shell")
+}
+
+// inherit gives a task the defaults of its job.
+func (j *jobBlock) inherit(f *taskBlock, task *model.Task) {
+	if f.wantsWorkspace && !j.spec.Workspace && !j.failed["workspace"] {
+		f.errorf("workspace", invalidValue, "Only a job can have a workspace: set workspace = true in the job. A task can leave it with workspace = false.")
+	}
+	task.NoWorkspace = task.NoWorkspace && j.spec.Workspace
+	f.inWorkspace = j.spec.UsesWorkspace(task)
+	if task.DriverKind().Script {
+		task.Shell = cmp.Or(task.Shell, j.taskShell)
+	}
+	if task.DriverKind().Process && len(j.taskEnv) > 0 && j.env.charge(len(j.taskEnv)*nodeCost, f.header) {
+		merged := maps.Clone(j.taskEnv)
+		maps.Copy(merged, task.Env)
+		task.Env = merged
+	}
+}

@@ -1,0 +1,108 @@
+package scheduling
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/mask"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/expr"
+)
+
+// taskInputs evaluates the texts of a task that has no node, and keeps track of the secrets that they may contain.
+type taskInputs struct {
+	*expr.Evaluator
+	scope   expr.Scope
+	view    *fsm.View
+	task    *model.Task
+	secrets []string
+}
+
+// newTaskInputs returns the inputs of a waiting shard of an active run.
+func newTaskInputs(v *fsm.View, run *model.Run, s *model.Shard) (*taskInputs, error) {
+	spec := v.Spec(run)
+	in := &taskInputs{view: v, task: spec.Task(s.Task), secrets: slices.Clone(run.ParamSecrets())}
+	name, _ := spec.Zone()
+	zone, err := expr.Zone(name)
+	if err != nil {
+		return nil, fmt.Errorf("the leader lacks the job's time zone: %w", err)
+	}
+	in.scope = expr.Scope{Run: run, Zone: zone, Params: spec.Params, Value: in.output, Mask: in.mask}
+	in.Evaluator = expr.NewEvaluator(in.task, in.scope)
+	return in, nil
+}
+
+// output returns the value of a reference to another task. Validation allows no other references here.
+func (in *taskInputs) output(name string) (string, error) {
+	task, ok := model.TaskReference(name)
+	if !ok {
+		return "", fmt.Errorf("${%s} has no value before the task has a node", name)
+	}
+	if rt := in.view.Task(in.scope.Run.ID, task); rt != nil && rt.Masked != nil {
+		in.secrets = append(in.secrets, rt.Masked.OutputSecrets...)
+	}
+	if _, whole := model.BodyReference(name); whole {
+		return in.view.WholeOutput(in.scope.Run.ID, task)
+	}
+	return in.view.Output(in.scope.Run.ID, task)
+}
+
+func (in *taskInputs) secretSet() *mask.Set { return mask.New(slices.Clone(in.secrets)) }
+
+func (in *taskInputs) mask(text string) string { return in.secretSet().Message(text) }
+
+func decision(s *model.Shard, action fsm.WaitAction, format string, args ...any) *fsm.WaitDecision {
+	return new(fsm.DecisionOn(s, action, fmt.Sprintf(format, args...)))
+}
+
+// evaluate returns the decision about a shard whose wait needs an evaluation; nil if its run is being stopped.
+func evaluate(v *fsm.View, s *model.Shard) *fsm.WaitDecision {
+	run := v.Run(s.RunID)
+	if run.Cancelling {
+		return nil
+	}
+	in, err := newTaskInputs(v, run, s)
+	if err != nil {
+		return decision(s, fsm.WaitFail, "%s", err)
+	}
+	d := decision(s, fsm.WaitEvaluated, "")
+	switch s.Wait.Kind {
+	case model.WaitCondition:
+		var met bool
+		if met, err = in.Condition(); met {
+			d.Action = fsm.WaitRelease
+		} else {
+			d.Action = fsm.WaitSkip
+		}
+	case model.WaitRun:
+		d.Time, err = in.awaitedTime()
+	default:
+		d.Text, err = in.Text("message", in.task.Message)
+		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
+	}
+	if err != nil {
+		return decision(s, fsm.WaitFail, "%s", in.mask(err.Error()))
+	}
+	return d
+}
+
+// awaitedTime returns the run.time of the run that a task of the wait driver waits for.
+func (in *taskInputs) awaitedTime() (model.Time, error) {
+	if in.task.Other.Time == "" {
+		return in.scope.Run.RunTime(), nil
+	}
+	text, err := in.Text("time", in.task.Other.Time)
+	if err != nil {
+		return 0, err
+	}
+	t, err := expr.ParseTime(text, in.scope.Zone)
+	if err == nil && (t.Unix() <= 0 || t.UTC().Year() > 2199) {
+		err = errors.New("it is outside the years 1970 to 2199")
+	}
+	if err != nil {
+		return 0, fmt.Errorf("time %.64q: %w", in.mask(text), err)
+	}
+	return model.At(t).WholeSeconds(), nil
+}
