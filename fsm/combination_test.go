@@ -41,6 +41,12 @@ var mixerSteps = []mixerStep{
 	}},
 	{"manual", 2, func(m *mixer) { m.try(StartRun{}) }},
 	{"call", 3, func(m *mixer) { m.try(StartRun{Call: true}) }},
+	{"delay", 1, func(m *mixer) { m.try(StartRun{NotBefore: m.now + model.Time(1+m.rng.IntN(20))*second}) }},
+	{"wake", 2, (*mixer).wakeDue},
+	{"retry --update", 1, func(m *mixer) {
+		run := m.anyRun()
+		m.apply(model.OpRetryRunWith, RetryRunWith{RetryRun: RetryRun{m.now, run.ID, run.Retries + 1}, Version: m.view().Job(key("j")).Version})
+	}},
 	{"notify", 1, func(m *mixer) { m.try(StartRun{Notified: true, UpstreamAt: m.now - minute}) }},
 	{"event", 2, func(m *mixer) { m.happens("j", authorNodes[m.rng.IntN(2)], []string{inbox, "boot"}[m.rng.IntN(2)]) }},
 	{"backfill", 2, func(m *mixer) { m.runPast(model.TriggerBackfill, model.Time(1+m.rng.IntN(50))*second) }},
@@ -64,6 +70,15 @@ var mixerSteps = []mixerStep{
 func (m *mixer) try(cmd StartRun) {
 	cmd.At, cmd.ID, cmd.Job = m.now, fmt.Sprint("r", m.index), key("j")
 	m.apply(model.OpStartRun, cmd)
+}
+
+// wakeDue admits the delayed runs that are due.
+func (m *mixer) wakeDue() {
+	for run := range m.view().AllDelayedRuns() {
+		if run.WakeAt <= m.now {
+			m.must(model.OpTimeoutRuns, TimeoutRuns{At: m.now, IDs: []string{run.ID}})
+		}
+	}
 }
 
 // bind puts the job, but not its upstream job, under a binding pause.
@@ -191,6 +206,7 @@ func (m *mixer) stepOf(s *model.Shard, outcome string) bool {
 // settle advances all shards until nothing changes.
 func (m *mixer) settle(outcome string) {
 	for range 5000 {
+		m.wakeDue()
 		m.replaceAll()
 		if firstOf(m.view().Backlog()) != nil {
 			m.must(model.OpContinueBacklog, ContinueBacklog{m.now})

@@ -225,6 +225,9 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 			if index == byEnded {
 				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunFailed}
 			}
+			if index == byDelayed {
+				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunPending, WakeAt: 5}
+			}
 			if got := l.FamilyIn(index, l.Index(index).Key(obj)); !bytes.Equal(got, l.Family(obj)) {
 				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.Name, got, l.Family(obj))
 			}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
@@ -104,7 +105,7 @@ func (a *audit) indexes() {
 			held = append(held, s.Ref().String())
 			a.require(a.v.Node(s.Current.Node) != nil && s.Current.Number > 0, "%s is held by nobody", s.Ref())
 		case s.State == model.ShardPending:
-			if !s.Deferred {
+			if !s.Deferred && s.Wait == nil {
 				pending = append(pending, s.Ref().String())
 			}
 			a.require(s.Current.Node == "", "%s is pending on node %s", s.Ref(), s.Current.Node)
@@ -113,6 +114,11 @@ func (a *audit) indexes() {
 		}
 		asked := s.State == model.ShardRetracting || s.State == model.ShardRunning && a.runs[s.RunID].Cancelling
 		evicted := s.State == model.ShardRunning && s.Why == model.WhyDrain
+		a.require(s.Wait == nil || s.State == model.ShardPending, "%s is %s and has a wait", s.Ref(), s.State)
+		if s.Wait.HasChild() {
+			a.require(s.Why != "" || !a.runs[s.RunID].Cancelling, "%s has not stopped the run that it has called", s.Ref())
+			continue
+		}
 		a.require(s.Offered == nil || s.State == model.ShardRetracting, "%s is %s and keeps a late result", s.Ref(), s.State)
 		a.require(asked == (s.Why != "") || evicted, "%s is %s because %q", s.Ref(), s.State, s.Why)
 	}
@@ -134,7 +140,7 @@ func (a *audit) indexes() {
 		a.require(!r.State.Ended(), "ended run %s in the index of active ones", r.ID)
 	}
 	for _, r := range a.runs {
-		if !r.State.Ended() {
+		if !r.State.Ended() && !r.Delayed() {
 			active--
 		}
 	}
@@ -148,7 +154,7 @@ func (a *audit) indexes() {
 		slow[r.ID] = true
 	}
 	for _, r := range a.runs {
-		a.require(bounded[r.ID] == ((r.Deadline != 0 || r.Stopping()) && !r.Cancelling && !r.State.Ended()), "run %s and the index of deadlines", r.ID)
+		a.require(bounded[r.ID] == ((r.Deadline != 0 || r.Stopping() || r.Delayed()) && !r.Cancelling && !r.State.Ended()), "run %s and the index of deadlines", r.ID)
 		a.require(r.Slow || slow[r.ID] == (r.SlowAt != 0 && !r.State.Ended()), "run %s and the index of slow runs", r.ID)
 		a.require(!r.TimedOut || r.State == model.RunFailed || r.Stopping(), "run %s has timed out and is %s", r.ID, r.State)
 		a.require(r.State != model.RunRunning || r.StartedAt == 0 || a.v.Spec(r) == nil || a.v.Spec(r).Timeout == 0 || r.Deadline != 0, "run %s has no deadline", r.ID)
@@ -186,7 +192,7 @@ func (a *audit) deadlocks() {
 // by others, as long as neither has begun.
 func (a *audit) lines() {
 	for _, r := range a.runs {
-		if r.State.Ended() || r.Opened || r.Overlap == model.OverlapAllow || len(r.WaitsFor) > 0 {
+		if r.State.Ended() || r.Delayed() || r.Opened || r.Overlap == model.OverlapAllow || len(r.WaitsFor) > 0 {
 			continue
 		}
 		ahead := a.v.waitedFor([]string{r.ID})
@@ -236,7 +242,7 @@ func (a *audit) run(r *model.Run) {
 		return
 	}
 	a.require(a.v.Spec(r) != nil, "the version of active run %s is gone", r.ID)
-	if alive == 0 && len(r.WaitsFor) == 0 {
+	if alive == 0 && len(r.WaitsFor) == 0 && !r.Delayed() {
 		a.require(false, "nothing will ever end run %s (%s): %s", r.ID, r.State, a.describe(r))
 	}
 	a.require(len(r.WaitsFor) == 0 || alive == 0, "run %s waits for %v and has shards", r.ID, r.WaitsFor)
@@ -260,10 +266,10 @@ func (a *audit) task(r *model.Run, task *model.RunTask, open int) {
 				"run %s: task %s holds shards back: %d of %d made, %d live", r.ID, task.Name, task.Made, task.Shards, open)
 		}
 	}
-	moves := a.v.Spec(r) == nil || len(task.Nodes) > 0 && a.v.Spec(r).Task(task.Name).Shards.Divides()
+	moves := a.v.Spec(r) == nil || len(task.Nodes) > 0 && cmp.Or(a.v.Spec(r).Task(task.Name).Shards, &model.Shards{}).Divides()
 	for i := range task.Nodes {
 		s := a.v.Shard(r.ID, task.Name, i)
-		if s != nil && r.Opened && i < task.Made {
+		if s != nil && r.Opened && i < task.Made && s.Version == r.Version {
 			a.require(s.NodeID == task.Nodes[i] || s.NodeID == "" && moves, "run %s: shard %d of task %s is bound to %q, not %q", r.ID, i, task.Name, s.NodeID, task.Nodes[i])
 			a.require(!s.State.Held() || s.MayGoTo(s.Current.Node), "%s is on %s, bound to %s", s.Ref(), s.Current.Node, s.NodeID)
 		}
@@ -359,11 +365,14 @@ func (a *audit) job(j *model.Job) {
 		stats = &model.JobStats{}
 	}
 	history := a.v.historyOf(k)
-	ended, decided, active, bytes := 0, 0, 0, 0
+	ended, needed, decided, active, bytes := 0, 0, 0, 0, 0
 	for r := range a.v.Runs(k) {
 		bytes += r.Bytes
 		if r.State.Ended() {
 			ended++
+			if r.Caller != nil { // it is kept for its caller, and then until the next run ends
+				needed++
+			}
 		} else {
 			active++
 		}
@@ -383,7 +392,7 @@ func (a *audit) job(j *model.Job) {
 	}
 	a.require(stats.Runs == ended && stats.Fires == decided, "job %s keeps %d runs and %d fires, it says %d and %d", k, ended, decided, stats.Runs, stats.Fires)
 	a.require(stats.Bytes == bytes, "job %s: its runs take %d bytes, it says %d", k, bytes, stats.Bytes)
-	a.require(ended <= max(history.KeepRuns(), a.largest(k).KeepRuns()), "job %s keeps %d runs", k, ended)
+	a.require(ended-needed <= max(history.KeepRuns(), a.largest(k).KeepRuns()), "job %s keeps %d runs", k, ended)
 	a.require(decided <= max(history.KeepFires(), a.largest(k).KeepFires())+active, "job %s keeps %d fires", k, decided)
 }
 

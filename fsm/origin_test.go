@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -29,7 +30,7 @@ func (l *originLab) newest() (run *model.Run) {
 	for r := range l.view().ActiveRuns(key("j")) {
 		run = r
 	}
-	return run
+	return cmp.Or(run, firstOf(l.view().DelayedRuns(key("j"))))
 }
 
 func (l *originLab) fireIsDue() *model.Run {
@@ -69,6 +70,17 @@ var waitingRunOf = map[string]func(l *originLab){
 	"`call`":                  func(l *originLab) { l.request(StartRun{Call: true}) },
 	"`path`":                  func(l *originLab) { l.happens("j", "n1", inbox) },
 	"`boot`":                  func(l *originLab) { l.happens("j", "n1", "boot") },
+	"`job`": func(l *originLab) {
+		l.put(spec("caller", 0, calling("call", "j")))
+		l.took(l.start("caller", "c"))
+		l.open("c")
+		l.took(l.decideWait("c", "call", WaitCall))
+	},
+	"`delayed`, not yet due": func(l *originLab) { l.request(StartRun{NotBefore: l.now + 3*model.Time(model.Day)}) },
+	"`delayed`": func(l *originLab) {
+		l.request(StartRun{NotBefore: l.now + second})
+		l.wake(l.newest())
+	},
 	"a retry of a `schedule` run": func(l *originLab) {
 		failed := l.fireIsDue()
 		work(l.lab, failed.ID, map[string]bool{"main/0": true})
@@ -78,6 +90,9 @@ var waitingRunOf = map[string]func(l *originLab){
 
 // fateOf describes what has become of a waiting run, in the words of the manual.
 func (l *originLab) fateOf(was *model.Run) string {
+	if run := l.view().Run(was.ID); run != nil && run.Delayed() {
+		l.wake(run)
+	}
 	v := l.view()
 	run, fire := v.Run(was.ID), v.Fire(key("j"), was.ScheduledAt)
 	switch {
@@ -89,7 +104,7 @@ func (l *originLab) fateOf(was *model.Run) string {
 		return "lost"
 	case run.State == model.RunCancelled && run.Failure != nil:
 		return "cancelled"
-	case model.OriginOf(run) != model.OriginOf(was):
+	case !sameOrigin(run, was):
 		return "a different origin"
 	case l.arm(l.gate(run), "n1") != nil && run.Held && run.Cause.Is(model.CausePaused):
 		return "held"
@@ -99,6 +114,13 @@ func (l *originLab) fateOf(was *model.Run) string {
 		return "updated"
 	}
 	return "kept"
+}
+
+// sameOrigin compares run.time instead of TimeOffset, which a change of the clock adjusts in order to preserve it.
+func sameOrigin(a, b *model.Run) bool {
+	origin := model.OriginOf(a)
+	origin.TimeOffset = b.TimeOffset
+	return origin == model.OriginOf(b) && a.RunTime() == b.RunTime()
 }
 
 func (l *originLab) applyChange(description string) {
@@ -164,6 +186,12 @@ var operations = map[string]func(l *originLab, run *model.Run) string{
 		return l.fateOf(run)
 	},
 	"delete": func(l *originLab, run *model.Run) string {
+		if run.Delayed() {
+			if l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")}); l.view().Run(run.ID) != nil {
+				return "not removed"
+			}
+			return "cancelled"
+		}
 		l.took(l.arm(l.gate(run), "n1")) // its node keeps the run visible
 		l.must(model.OpDeleteJob, DeleteJob{l.now, key("j")})
 		if r := l.view().Run(run.ID); !r.Cancelling || r.Reason != "job deleted" {
@@ -184,7 +212,7 @@ var operations = map[string]func(l *originLab, run *model.Run) string{
 		left := max(run.NotBefore-l.now, 0)
 		for _, by := range []model.Duration{model.Day, -model.Day - model.Duration(minute)} {
 			l.setClock(by, false)
-			if r := l.view().Run(run.ID); max(r.NotBefore-l.now, 0) != left {
+			if r := l.view().Run(run.ID); run.Delayed() && r.WakeAt != run.WakeAt || !run.Delayed() && max(r.NotBefore-l.now, 0) != left {
 				return "waits for a different time"
 			}
 		}

@@ -163,6 +163,8 @@ func (a *author) step() (model.Opcode, any) {
 		return a.changeRun(v)
 	case n == 91:
 		return a.nodeFault(v)
+	case n == 88:
+		return a.pipelineCommand(v)
 	case n == 94:
 		return a.imported(v)
 	case n >= 95:

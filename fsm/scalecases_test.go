@@ -18,7 +18,7 @@ const (
 
 // scaleCases has at least one row for each command.
 func scaleCases() []scaleCase {
-	return slices.Concat(jobCases(), runCases(), attemptCases(), nodeCases(), alertCases(), clusterCases())
+	return slices.Concat(jobCases(), runCases(), attemptCases(), nodeCases(), alertCases(), clusterCases(), pipelineCases())
 }
 
 // fixed returns a command that does not depend on the state.
@@ -449,5 +449,54 @@ func clusterCases() []scaleCase {
 		{op: model.OpNoteElection, name: "one", state: noJobs, command: fixed(NoteElection{model.Election{Term: 1}})},
 		{op: model.OpNoteSlowDisk, name: "one", state: noJobs, command: fixed(NoteSlowDisk{model.SlowDisk{Node: "n1", From: later}})},
 		{op: model.OpPauseHandover, name: "one", state: inRegion, command: fixed(PauseHandover{Region: "a"})},
+	}
+}
+
+func pipelineCases() []scaleCase {
+	run := numberedName("r", 0)
+	waiting := func(change func(*model.Task)) *scaleState {
+		return noJobs.then(func(s *scaledLab) {
+			job := overlapping(s.manyTasks(1)...)
+			for i := range job.Tasks {
+				change(&job.Tasks[i])
+			}
+			s.put(spec("called", 0))
+			s.put(job)
+			s.startRuns(1)
+			s.endAll(model.AttemptSucceeded)
+		})
+	}
+	decideAll := func(action WaitAction) func(*scaledLab) any {
+		return func(s *scaledLab) any {
+			cmd := DecideWaits{At: later}
+			for shard := range s.store.Read().Shards(run) {
+				if shard.Wait != nil && len(cmd.Decisions) < itemsPerCommand {
+					cmd.Decisions = append(cmd.Decisions, DecisionOn(shard, action, ""))
+				}
+			}
+			if len(cmd.Decisions) == 0 {
+				return nil
+			}
+			return cmd
+		}
+	}
+	approvals := waiting(func(t *model.Task) { *t = approval(t.Name) })
+	conditions := waiting(func(t *model.Task) {
+		t.When, t.Shards = "true", &model.Shards{Count: model.MaxRunShards / model.MaxTasks}
+	})
+	return []scaleCase{
+		{op: model.OpDecideWaits, name: "conditions", state: conditions, repeat: true, command: decideAll(WaitRelease)},
+		{op: model.OpDecideWaits, name: "timeouts", state: approvals, repeat: true, command: decideAll(WaitExpire)},
+		{op: model.OpCancelRun, name: "approvals", state: approvals, command: fixed(CancelRun{At: later, ID: run})},
+		{op: model.OpDecideApproval, name: "largest run", state: approvals, command: func(s *scaledLab) any {
+			shard := firstOf(s.store.Read().TimedWaits())
+			return DecideApproval{At: start, ID: run, Task: shard.Task, Attempt: shard.Current.Number, Approve: true}
+		}},
+		{op: model.OpRetryRunWith, name: "largest run", command: fixed(RetryRunWith{RetryRun: RetryRun{At: later, ID: run, Number: 1}, Version: 2}),
+			state: failedRun.then(func(s *scaledLab) {
+				job := s.largestJob()
+				job.Description = "changed"
+				s.put(job)
+			})},
 	}
 }

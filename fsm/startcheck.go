@@ -37,7 +37,11 @@ func (v *View) checkStarts(jobs []model.PutJob) error {
 			continue // it adds no way from one job to another
 		}
 		if circle := search.circleFrom(spec.Key()); circle != nil {
-			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: "notify", Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
+			path := "notify"
+			if calls {
+				path = "task"
+			}
+			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: path, Message: "the jobs would start each other for ever: " + strings.Join(circle, " -> ")})
 		}
 		if calls && search.callDepth(spec.Key()) > model.MaxCallDepth {
 			return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: "task", Message: tooDeep})

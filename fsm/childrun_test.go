@@ -1,0 +1,133 @@
+package fsm
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// callLab has a run "r" whose task "call" is about to call the job "child".
+func callLab(t *testing.T, change func(call *model.Task, child *model.JobSpec)) *lab {
+	call, child := calling("call", "child"), spec("child", 0, process("first"), process("last", "first"))
+	child.OutputFrom = "last"
+	if change != nil {
+		change(&call, &child)
+	}
+	l := pipelineLab(t, spec("j", 0, call), child)
+	l.open("r")
+	return l
+}
+
+// call lets the task "call" of run "r" start or resume its child, and returns the child's ID.
+func (l *lab) call() string {
+	l.t.Helper()
+	l.took(l.decideWait("r", "call", WaitCall))
+	return l.view().Task("r", "call").Child
+}
+
+func TestACallTakesTheResultOfItsChild(t *testing.T) {
+	l := callLab(t, nil)
+	l.now += minute
+	proposal := DecideWaits{l.now, []WaitDecision{l.view().decisionOn(l.view().Shard("r", "call", 0), WaitCall)}}
+	child := l.call()
+	if err := l.one(model.OpDecideWaits, proposal); !errors.Is(err, model.ErrStale) || len(l.runsOf("child")) != 1 {
+		t.Errorf("the proposal of another leader: %v", err)
+	}
+	if got, want := l.view().Run(child).RunTime(), l.view().Run("r").RunTime(); got != want {
+		t.Errorf("the child's time is %s, want %s", got, want)
+	}
+	l.exit(child, "first", "n1", 0)
+	l.exit(child, "last", "n2", 0)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	if output, err := l.view().Output("r", "call"); output != "output of last" || err != nil {
+		t.Errorf("the output is %q, %v", output, err)
+	}
+	l.wantStates("r", "succeeded: call=succeeded")
+}
+
+func TestARetryResumesTheSameChild(t *testing.T) {
+	l := callLab(t, func(_ *model.Task, child *model.JobSpec) { child.History.Runs = 1 })
+	child := l.call()
+	l.exit(child, "first", "n1", 0)
+	l.exit(child, "last", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.runTo("child", model.AttemptSucceeded) // it would push the child out of the history
+	l.took(l.resumeWith("r", false))
+	if again := l.call(); again != child {
+		t.Fatalf("the retry has started run %s instead of resuming %s", again, child)
+	}
+	l.wantStates(child, "running: first=succeeded last=pending")
+	l.exit(child, "last", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	if l.took(l.resumeWith("r", false, "call")); l.call() == child {
+		t.Error("--from-task has resumed the old child")
+	}
+}
+
+func TestStoppingACallerStopsItsChild(t *testing.T) {
+	for want, stop := range map[string]func(*lab){
+		"cancelled: call=cancelled": func(l *lab) { l.must(model.OpCancelRun, CancelRun{l.now, "r"}) },
+		"failed: call=failed":       func(l *lab) { l.expire("r", "call") },
+	} {
+		l := callLab(t, func(call *model.Task, _ *model.JobSpec) { call.Timeout = model.Duration(minute) })
+		child := l.call()
+		running := l.armed(child, "first", "n1")
+		l.took(l.report(running, ReportStarted, ""))
+		stop(l)
+		if err := l.decideWait("r", "call", WaitCollect); err == nil || !l.view().Run(child).Cancelling {
+			t.Errorf("the caller has not waited for its child to stop: %v", err)
+		}
+		l.took(l.report(running, ReportEnded, model.AttemptCancelled))
+		l.took(l.decideWait("r", "call", WaitCollect))
+		l.wantStates("r", want)
+	}
+}
+
+func TestACallWaitsForAPausedOrBusyJob(t *testing.T) {
+	l := callLab(t, func(_ *model.Task, child *model.JobSpec) { child.RunOverlap = model.OverlapForbid })
+	l.took(l.start("child", "busy"))
+	l.exit("busy", "first", "n1", 0)
+	l.pause("child", true)
+	child := l.call()
+	l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "held because its job is paused")
+	l.pause("child", false)
+	l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "queued behind an earlier run")
+	l.exit("busy", "last", "n1", 0)
+	work(l, child, nil)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.wantStates("r", "succeeded: call=succeeded")
+}
+
+func TestJobsCannotCallEachOtherInACycle(t *testing.T) {
+	l := callLab(t, nil)
+	err := l.apply(model.OpPutJobs, model.PutJobs{At: l.now, Jobs: []model.PutJob{{Spec: spec("child", 0, calling("back", "j"))}}}).Err
+	l.wantRefusal(err, "task: the jobs would start each other for ever: child -> j -> child")
+}
+
+func TestAWorkspaceKeepsARunOnOneNode(t *testing.T) {
+	elsewhere := process("notify", "fetch")
+	elsewhere.NoWorkspace = true
+	job, child := spec("j", 0, process("fetch"), process("load", "fetch"), elsewhere, calling("call", "child", "fetch")), spec("child", 0, process("main"))
+	job.Workspace, child.Workspace = true, true
+	l := pipelineLab(t, job, child)
+	l.exit("r", "fetch", "n2", 0)
+	called := l.call()
+	for _, s := range []*model.Shard{l.view().Shard("r", "load", 0), l.view().Shard(called, "main", 0)} {
+		if l.arm(s, "n1") == nil {
+			t.Errorf("%s was placed away from its workspace", s.Ref())
+		}
+	}
+	l.exit("r", "notify", "n1", 0)
+	l.exit(called, "main", "n2", 0)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.exit("r", "load", "n2", 1)
+	old := l.view().Run("r").Workspace.ID
+
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n2", Status: model.NodeDown})
+	l.wantRefusal(l.resumeWith("r", false), "--from-task fetch")
+	l.took(l.resumeWith("r", false, "fetch"))
+	if l.exit("r", "fetch", "n1", 0); l.view().Run("r").Workspace.ID == old {
+		t.Error("the run has kept the name of its old workspace")
+	}
+}

@@ -1,0 +1,168 @@
+package fsm
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestConditionsChooseABranch(t *testing.T) {
+	join := task("join", "left", "right")
+	join.RunIf = model.RunIfNoneFailed
+	for _, c := range []struct {
+		left, right WaitAction
+		want        string
+	}{
+		{WaitRelease, WaitSkip, "succeeded: after=skipped check=succeeded join=succeeded left=succeeded right=skipped"},
+		{WaitSkip, WaitRelease, "succeeded: after=succeeded check=succeeded join=succeeded left=skipped right=succeeded"},
+		{WaitSkip, WaitSkip, "succeeded: after=skipped check=succeeded join=skipped left=skipped right=skipped"},
+		{WaitRelease, WaitFail, "failed: after=upstream_failed check=succeeded join=upstream_failed left=succeeded right=failed"},
+	} {
+		l := pipelineLab(t, spec("j", 0, task("check"), withWhen(task("left", "check")), withWhen(task("right", "check")), task("after", "right"), join))
+		l.open("r")
+		if s := firstOf(l.view().Pending()); s != nil {
+			t.Errorf("%s can be placed before its condition is decided", s.Ref())
+		}
+		l.took(l.decideWait("r", "left", c.left))
+		l.took(l.decideWait("r", "right", c.right))
+		work(l, "r", nil)
+		l.wantStates("r", c.want)
+	}
+}
+
+func TestARetryKeepsAConditionUnlessADependencyRunsAgain(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, task("check"), withWhen(task("build", "check"))))
+	l.open("r")
+	old := l.view().decisionOn(l.view().Shard("r", "build", 0), WaitSkip)
+	l.took(l.decideWait("r", "build", WaitRelease))
+	l.exit("r", "build", "n1", 1)
+	l.took(l.resumeWith("r", false))
+	l.exit("r", "build", "n1", 1) // it is placed without another decision
+	l.took(l.resumeWith("r", false, "check"))
+	l.open("r")
+	if err := l.one(model.OpDecideWaits, DecideWaits{l.now, []WaitDecision{old}}); !errors.Is(err, model.ErrStale) {
+		t.Errorf("an answer from before the retry: %v", err)
+	}
+	l.took(l.decideWait("r", "build", WaitSkip))
+	l.wantStates("r", "succeeded: build=skipped check=succeeded")
+}
+
+func TestAWaitingFirstTaskLeavesOverlapToANode(t *testing.T) {
+	for _, first := range []model.Task{withWhen(task("a")), approval("a"), calling("a", "other"), awaiting("a", "other")} {
+		l := pipelineLab(t, spec("j", 0, first), spec("other", 0))
+		if s := l.view().Shard("r", "a", 0); !s.Opener || s.Wait != nil {
+			t.Errorf("driver %s: the gate is %+v", first.Driver, s)
+		}
+		l.open("r")
+		if s := l.view().Shard("r", "a", 0); s.Wait == nil || l.view().HoldsAny("n1") || l.view().WaitCause(s).Text == "" {
+			t.Errorf("driver %s: after the start, the shard is %+v", first.Driver, s)
+		}
+		l.must(model.OpCancelRun, CancelRun{l.now, "r"})
+		l.wantStates("r", "cancelled: a=cancelled")
+	}
+}
+
+func TestAPollUsesNoTryAndHoldsNothing(t *testing.T) {
+	poll := polling("a")
+	poll.Retry.Attempts = 2
+	l := pipelineLab(t, spec("j", 0, poll))
+	first := l.now
+	for _, next := range []model.Time{10 * second, 20 * second, 25 * second} { // the last poll is at the deadline
+		l.exit("r", "a", "n1", 1)
+		s := l.view().Shard("r", "a", 0)
+		if s.Tries != 0 || len(s.Past) != 1 || s.Wait.Until != first+next || l.view().HoldsAny("n1") || l.arm(s, "n1") == nil {
+			t.Fatalf("after a poll, the shard is %+v", s)
+		}
+		if err := l.decideWait("r", "a", WaitExpire); !errors.Is(err, model.ErrStale) {
+			t.Fatalf("an early poll: %v", err)
+		}
+		l.expire("r", "a")
+	}
+	l.exit("r", "a", "n2", 1)
+	if run := l.view().Run("r"); run.State != model.RunFailed || !strings.Contains(run.Failure.Text, "the poll timed out after 25s") {
+		t.Fatalf("the run is %s: %v", run.State, run.Failure)
+	}
+	l.took(l.resumeWith("r", false))
+	l.exit("r", "a", "n1", 1) // the deadline has restarted
+	l.expire("r", "a")
+	l.exit("r", "a", "n1", 0)
+	l.wantStates("r", "succeeded: a=succeeded")
+}
+
+func TestExitCodes(t *testing.T) {
+	first := process("a")
+	first.Retry.Attempts, first.ExitCodes = 3, &model.ExitCodes{Skip: []int{3}, NoRetry: []int{4}}
+	for code, want := range map[int]string{1: "running: a=running b=waiting", 3: "succeeded: a=skipped b=skipped", 4: "failed: a=failed b=upstream_failed"} {
+		l := pipelineLab(t, spec("j", 0, first, task("b", "a")))
+		l.exit("r", "a", "n1", code)
+		l.wantStates("r", want)
+	}
+}
+
+func TestApproval(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, task("build"), approval("ask", "build"), task("deploy", "ask")))
+	l.wantRefusal(l.answer("r", "ask", true), "its turn has not come yet")
+	l.open("r")
+	l.wantRefusal(l.answer("r", "build", true), "its driver is noop")
+	late := DecideApproval{ID: "r", Task: "ask", Attempt: l.view().Shard("r", "ask", 0).Current.Number, Approve: true}
+	l.expire("r", "ask")
+	l.wantStates("r", "failed: ask=failed build=succeeded deploy=upstream_failed")
+	l.took(l.resumeWith("r", false))
+	late.At = l.now
+	l.wantRefusal(l.apply(model.OpDecideApproval, late).Err, "has asked again")
+	l.took(l.answer("r", "ask", false))
+	l.wantRefusal(l.answer("r", "ask", true), "it was rejected")
+	l.took(l.resumeWith("r", false))
+	l.took(l.answer("r", "ask", true))
+	l.took(l.answer("r", "ask", true)) // a repeated request
+	work(l, "r", nil)
+	l.wantStates("r", "succeeded: ask=succeeded build=succeeded deploy=succeeded")
+}
+
+func TestWaitsKeepTheirLengthWhenTheClockIsSet(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, polling("a"), approval("b")))
+	l.exit("r", "a", "n1", 1)
+	l.exit("r", "b", "n1", 0) // its opener
+	runTime := l.view().Run("r").RunTime()
+	l.setClock(model.Day, false)
+	poll, ask := l.view().Shard("r", "a", 0), l.view().Shard("r", "b", 0)
+	if poll.Wait.Until-l.now != 10*second || poll.PollUntil-l.now != 25*second || ask.Wait.Until-l.now != minute || l.view().Run("r").RunTime() != runTime {
+		t.Errorf("at %s, the poll waits for %+v and the approval for %+v", l.now, poll.Wait, ask.Wait)
+	}
+}
+
+func TestARestoreCancelsWaits(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, polling("a"), approval("b"), calling("c", "other"), awaiting("d", "other"), withWhen(task("e"))), spec("other", 0))
+	l.exit("r", "a", "n1", 1)
+	for _, opener := range []string{"b", "c", "d", "e"} {
+		l.exit("r", opener, "n1", 0)
+	}
+	l.took(l.decideWait("r", "c", WaitCall))
+	l.mustRestore(l.backedUp(), model.RestoreOptions{Force: true})
+	l.wantStates("r", "cancelled: a=cancelled b=cancelled c=cancelled d=cancelled e=cancelled")
+	if v := l.view(); firstOf(v.TimedWaits()) != nil || firstOf(v.FollowingWaits()) != nil || firstOf(v.AllActiveRuns()) != nil {
+		t.Error("something still waits")
+	}
+	l.took(l.resumeWith("r", false))
+	if !newAuthor(l, 1).finishPipelines() {
+		t.Error("the retry does not end")
+	}
+}
+
+func TestDelayedRunsAreBounded(t *testing.T) {
+	l := labWithNodes(t)
+	l.put(spec("j", 0))
+	delay := func(id string, by model.Duration) error {
+		return l.apply(model.OpStartRun, StartRun{At: l.now, ID: id, Job: key("j"), NotBefore: l.now.Add(by)}).Err
+	}
+	l.wantRefusal(delay("far", model.MaxDelay+model.Day), "at most 366 days")
+	for i := range model.MaxDelayedRuns {
+		l.took(delay(numberedName("r", i), model.Day))
+	}
+	l.wantRefusal(delay("more", model.Day), "which is the limit")
+	l.took(l.start("j", "now")) // delayed runs do not count for overlap
+	l.must(model.OpCancelRun, CancelRun{l.now, numberedName("r", 0)})
+	l.took(delay("more", model.Day))
+}
