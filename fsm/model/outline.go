@@ -86,9 +86,12 @@ type TaskNeeds struct {
 	Weight      int          `codec:"w"`
 	Constraints []Constraint `codec:"c,omitempty"`
 	Pools       []PoolUse    `codec:"p,omitempty"`
-	// Driver is set if not every node has it.
+	// Driver is set if not every node has it, or if it only waits.
 	Driver string `codec:"d,omitempty"`
 }
+
+// OnlyWaits reports whether the task takes no capacity, because it waits for another run or for a person.
+func (t *TaskNeeds) OnlyWaits() bool { return (&Task{Driver: t.Driver}).OnlyWaits() }
 
 func needsOf(s *JobSpec) Needs {
 	n := JobNeeds{Constraints: s.Constraints, Graph: len(s.Tasks) > 1, Tasks: make([]TaskNeeds, 1)}
@@ -96,17 +99,19 @@ func needsOf(s *JobSpec) Needs {
 		n.Region = s.Region
 	}
 	plain := !n.Graph && n.Region == "" && len(n.Constraints) == 0
+	// A gate that waits says nothing about the job's own constraints, so the other tasks are listed.
+	gateWaits := n.Graph && slices.ContainsFunc(s.Tasks, func(t Task) bool { return len(t.DependsOn) == 0 && t.OnlyWaits() })
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		driver := ""
-		if t.DriverKind().Image {
+		if kind := t.DriverKind(); kind.Image || kind.WaitsFor != "" {
 			driver = t.Driver
 		}
 		asks := t.Load() > DefaultWeight || driver != "" || len(t.Constraints)+len(t.Pools) > 0
 		plain = plain && !asks
 		if task := (TaskNeeds{i, t.Load(), t.Constraints, t.Pools, driver}); n.Tasks[0].Weight == 0 && len(t.DependsOn) == 0 {
 			n.Tasks[0] = task
-		} else if asks {
+		} else if (asks || gateWaits) && !t.OnlyWaits() {
 			n.Tasks = append(n.Tasks, task)
 		}
 	}

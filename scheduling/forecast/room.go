@@ -135,6 +135,9 @@ func (r *room) claimsOf(job *model.JobNeeds, task *model.TaskNeeds, quota *resou
 	if len(nodes) == 0 {
 		return nil, r.noNode(job, *task, why)
 	}
+	if task.OnlyWaits() {
+		return nil, nil
+	}
 	return append(claims, claim{r.capacityOf(nodes), task.Weight}), nil
 }
 

@@ -21,6 +21,9 @@ func (c *Cluster) Feasible(job *model.JobNeeds, task *model.TaskNeeds) (found []
 		spec.RegionPolicy = model.RegionRequire
 	}
 	rules := compileRules(&spec, &model.Task{Driver: task.Driver, Placing: model.Placing{Constraints: task.Constraints}})
+	if task.OnlyWaits() { // its opener runs on any node that accepts the job
+		rules = &Rules{plain: true}
+	}
 	rules.kind = jobKind{job.Namespace, job.Format}
 	for _, n := range c.nodes {
 		if mayEverTake(n.node, rules, task.Weight) {
