@@ -48,6 +48,8 @@ func (e *Explainer) causeNoPlace(run *model.Run, s *model.Shard) *model.Cause {
 	}
 	r := e.request(run, s, e.now)
 	switch cause := e.cluster.whyNoPool(r); {
+	case cause == nil && r.atWorkspace:
+		return e.causeAtWorkspace(r)
 	case cause == nil:
 		return e.causeNoNode(r)
 	case cause.Kind == model.CausePool:

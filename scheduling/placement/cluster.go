@@ -28,6 +28,10 @@ type Cluster struct {
 	rankings map[requestClass]*classRankings
 	// quarantined caches quarantinedNodes.
 	quarantined map[*model.Quarantine]map[string]bool
+	// newWorkspaces has, by run ID, the nodes that placements in this snapshot have chosen for workspaces.
+	newWorkspaces map[string]string
+	// draining has a snapshot for each draining node that still takes work; see serving.
+	draining map[string]*Cluster
 	// taken lists a node each time that work is placed on it or its room is reserved.
 	taken []*candidate
 	// selective is true if a node may refuse some jobs: a worker, or a server that runs none.
@@ -87,6 +91,13 @@ type Facts struct {
 // NewCluster gathers the nodes that are ready and in touch, and their load.
 func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
 	c := readyNodes(v, facts.Ready, now)
+	c.readLoads(facts)
+	return c
+}
+
+// readLoads adds to each node what it holds, and what else is known about it.
+func (c *Cluster) readLoads(facts Facts) {
+	v, now := c.view, c.now
 	c.latency, c.facts = facts.Latency, facts
 	for _, n := range c.nodes {
 		if facts.Load != nil {
@@ -100,7 +111,6 @@ func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
 			readNodeLoad(v, v, n.node.ID, loads{}).loadOn(n, v, now)
 		}
 	}
-	return c
 }
 
 // readyNodes returns a snapshot of the nodes that are ready and in touch, without what they hold.

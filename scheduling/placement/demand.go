@@ -39,10 +39,12 @@ func (d *Demand) Helps(s *model.Shard) bool {
 	switch {
 	case waits != noObstacle || start > d.now || s.NodeID != "" || s.Uncut || len(s.Among) > 0:
 		return false
+	case s.InWorkspace && (run.Workspace.InUse() || d.view.WorkspaceNode(run) != ""):
+		return false
 	case !run.Opened && !d.view.ConditionMet(run): // it would wait on the machine
 		return false
 	}
-	key := fitKey{d.rules.Of(d.view, s.JobKey(), s.Version, s.Task), s.Weight}
+	key := fitKey{d.rules.OfShard(d.view, s), s.Weight}
 	fits, known := d.fits[key]
 	if !known {
 		for _, n := range d.nodes {

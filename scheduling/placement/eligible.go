@@ -96,13 +96,35 @@ func Warnings(v *fsm.View, jobs []model.PutJob) []string {
 		if spec.Region != "" && spec.RegionPolicy != model.RegionRequire && !slices.ContainsFunc(c.nodes, inRegion) {
 			found = append(found, fmt.Sprintf("job %s: no node is in region %q; it would run in another", spec.Key(), spec.Region))
 		}
-		kind := kindOf(spec)
-		for t := range spec.Tasks {
-			task := &spec.Tasks[t]
-			if text := c.warning(spec, task, book.share(compileRulesAs(kind, spec, task))); text != "" {
-				found = append(found, text)
-			}
+		found = append(found, c.taskWarnings(book, spec)...)
+	}
+	return found
+}
+
+// taskWarnings returns the warnings about the tasks of one job, and about its workspace.
+func (c *Cluster) taskWarnings(book *RuleBook, spec *model.JobSpec) (found []string) {
+	kind := kindOf(spec)
+	var inWorkspace *model.Task
+	for i := range spec.Tasks {
+		task := &spec.Tasks[i]
+		if task.OnlyWaits() {
+			continue
 		}
+		if spec.UsesWorkspace(task) {
+			inWorkspace = task
+		}
+		if text := c.warning(spec, task, book.share(compileRulesAs(kind, spec, task))); text != "" {
+			found = append(found, text)
+		}
+	}
+	if inWorkspace == nil || len(found) > 0 {
+		return found
+	}
+	needs := workspaceNeedsOf(spec)
+	rules := compileWorkspaceRules(kind, spec, inWorkspace, needs)
+	if !slices.ContainsFunc(c.nodes, func(n *candidate) bool { return mayEverTake(n.node, rules, needs.weight) }) {
+		found = append(found, fmt.Sprintf("job %s: its workspace is on one node, but no node meets the requirements of all tasks that use it; "+
+			"it would wait until one does", spec.Key()))
 	}
 	return found
 }

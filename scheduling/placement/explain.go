@@ -76,7 +76,7 @@ func (e *Explainer) reserveRoom() {
 }
 
 func (e *Explainer) request(run *model.Run, s *model.Shard, start model.Time) *Request {
-	return requestFor(e.view, run, s, e.rules.Of(e.view, s.JobKey(), s.Version, s.Task), start)
+	return e.cluster.requestFor(e.view, run, s, e.rules.OfShard(e.view, s), start)
 }
 
 // WhyNot explains why Place found no node; it is "" if there is one.

@@ -104,7 +104,11 @@ func FindAlternatives(v *fsm.View, ready Readiness, batch *fsm.ReportAttempts) {
 		if c == nil {
 			c, rules = readyNodes(v, ready, batch.At), NewRuleBook()
 		}
-		r := requestFor(v, v.Run(s.RunID), s, rules.Of(v, s.JobKey(), s.Version, s.Task), batch.At)
+		run := v.Run(s.RunID)
+		r := c.requestFor(v, run, s, rules.OfShard(v, s), batch.At)
+		if r.atWorkspace && mayLeaveWorkspace(v, run, batch.Node, report) {
+			r.Only = s.NodeID
+		}
 		r.failedOn = batch.Node
 		hopeless := report.Fault == model.FaultOfTask && c.quarantineOf(r).FailsEverywhere(batch.At)
 		report.Elsewhere = !hopeless && c.hasAlternative(r)

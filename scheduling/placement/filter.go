@@ -41,6 +41,9 @@ var constraints = filter{
 // needsPodman is the result of unmet for a container task on a node without Podman.
 const needsPodman = "podman"
 
+// needsCapacity is the result of unmet for a node that is too small for another task in the workspace.
+const needsCapacity = "capacity"
+
 // whyUnmet explains why a node does not pass the constraints filter.
 func (r *Rules) whyUnmet(n *candidate) string {
 	switch unmet := r.unmet(n); unmet {
@@ -48,6 +51,8 @@ func (r *Rules) whyUnmet(n *candidate) string {
 		return "invalid constraint: " + unmet
 	case needsPodman:
 		return "podman is not available"
+	case needsCapacity:
+		return fmt.Sprintf("its capacity is less than the weight %d of another task in the workspace", r.minCapacity)
 	default:
 		return "constraint " + unmet + " is not met"
 	}
@@ -65,8 +70,13 @@ func (r *Rules) whyNoneMeets(all []*candidate) string {
 		return r.whyUnmet(all[0])
 	case unmet == needsPodman:
 		lack = "can run podman"
+	case unmet == needsCapacity:
+		lack = fmt.Sprintf("has a capacity of %d", r.minCapacity)
 	case isLabel && isEqual && value != "":
 		lack = "has the label " + label + "=" + value
+	}
+	if r.workspace {
+		lack += ", which a task in the workspace requires"
 	}
 	return fmt.Sprintf("no available node %s (0 of %d match)", lack, len(all))
 }
@@ -83,6 +93,9 @@ func (r *Rules) unmet(n *candidate) string {
 		if !rule.Holds(n.node) {
 			return rule.String()
 		}
+	}
+	if n.node.Capacity < r.minCapacity {
+		return needsCapacity
 	}
 	return ""
 }

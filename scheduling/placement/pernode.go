@@ -68,8 +68,8 @@ func (c *Cluster) shardsOf(s *model.Shard) (*model.Shards, int) {
 }
 
 // orphaned returns why a shard that is bound to a node is not to wait for it any longer; "" if it is.
-func (c *Cluster) orphaned(s *model.Shard, rules *Rules) string {
-	if s.NodeID == "" {
+func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string {
+	if s.NodeID == "" || s.InWorkspace && run != nil && run.Workspace.InUse() { // workspaceLost decides about the latter
 		return ""
 	}
 	n := c.view.Node(s.NodeID)

@@ -36,6 +36,9 @@ type Request struct {
 	Only string
 	// Among are those that may take it; none means any.
 	Among []string
+	// inWorkspace is true if the work uses the workspace of its run, and atWorkspace if Only is the node of that
+	// workspace. finishes is true if the workspace has files, so that a draining node takes the work.
+	inWorkspace, atWorkspace, finishes bool
 	// failedOn is a node on which it has just failed, which the log does not show yet.
 	failedOn string
 	// among is Among as a set. It is made when a long list is first searched.
@@ -76,6 +79,7 @@ func (c *Cluster) Place(r *Request) *fsm.Placement {
 	if !c.poolsFit(r) {
 		return nil
 	}
+	c = c.serving(r)
 	best, fits := c.choose(r)
 	if fits == 0 {
 		return nil
@@ -131,6 +135,7 @@ func (c *Cluster) take(n *candidate, r *Request) {
 	n.take(r.Start, r.Weight, c.now)
 	c.taken = append(c.taken, n)
 	c.usePools(r)
+	c.noteWorkspace(r, n.node.ID)
 	if r.Rules.goesByLoad() {
 		n.inUse = new(plus(c.inUse(n), c.expectedOf(r)))
 	}
@@ -181,6 +186,8 @@ func (c *Cluster) whyHere(best *choice, fits int, r *Request) string {
 	}
 	room := c.whyRegion(best.node, r) + fmt.Sprintf("free capacity %d/%d", free, capacity) + c.whyNotOthers(r)
 	switch {
+	case r.atWorkspace:
+		return "the node of the run's workspace; " + room
 	case best.node.node.ID == r.Only:
 		return "the node that the shard is bound to; " + room
 	case best.node.node.ID == r.With:
@@ -210,13 +217,16 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 }
 
 // requestFor returns the request of a pending shard.
-func requestFor(v *fsm.View, run *model.Run, s *model.Shard, rules *Rules, start model.Time) *Request {
+func (c *Cluster) requestFor(v *fsm.View, run *model.Run, s *model.Shard, rules *Rules, start model.Time) *Request {
 	r := &Request{
 		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Line: s.Line,
 		Pools: PoolsWithQuota(v, s.Namespace, s.Weight, s.Pools), Start: start, Only: s.NodeID, Among: s.Among,
 	}
-	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != model.AttemptNever {
+	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != model.AttemptNever && s.Past[n-1].Outcome != model.AttemptNotYet {
 		r.Avoid = s.Past[n-1].Node
+	}
+	if s.InWorkspace {
+		c.bindToWorkspace(v, run, r)
 	}
 	if !run.Opened {
 		for other := range v.Blockers(run) {

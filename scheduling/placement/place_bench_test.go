@@ -92,7 +92,7 @@ func BenchmarkPlace(b *testing.B) {
 						placed := 0
 						for s := range v.Pending() {
 							run := v.Run(s.RunID)
-							if c.Place(requestFor(v, run, s, rules.Of(v, s.JobKey(), s.Version, s.Task), 2)) != nil {
+							if c.Place(c.requestFor(v, run, s, rules.Of(v, s.JobKey(), s.Version, s.Task), 2)) != nil {
 								placed++
 							}
 						}

@@ -57,25 +57,24 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			p.Waiting = true
 			continue
 		}
-		rules := pl.Rules.Of(snapshot, s.JobKey(), s.Version, s.Task)
+		rules := pl.Rules.OfShard(snapshot, s)
 		task := ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}
 		if full.now(run, s, rules, now) || !cluster.faults && full.forBase(run, s, rules, now) || quarantined[task].now(run, s, rules, now) {
 			p.Waiting = true
 			continue
 		}
-		if why := cluster.orphaned(s, rules); why != "" {
-			p.Orphaned[why] = append(p.Orphaned[why], s.Ref())
+		if p.strand(s, cluster.orphaned(run, s, rules)) {
 			continue
 		}
 		start, ready := p.startOf(snapshot, run, s, now, pl.Horizon)
-		if !ready {
+		if !ready || p.strand(s, cluster.workspaceLost(run, s, rules)) { // the node may return before the shard is due
 			continue
 		}
 		if s.Uncut {
 			p.cut(cluster.cutFor(s, rules))
 			continue
 		}
-		req := requestFor(snapshot, run, s, rules, start)
+		req := cluster.requestFor(snapshot, run, s, rules, start)
 		if placement := cluster.Place(req); placement != nil {
 			placement.Version = s.Version
 			p.Placements = append(p.Placements, *placement)
@@ -93,6 +92,14 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 		}
 	}
 	return p
+}
+
+// strand gives up a shard for the given reason, and reports whether there is one.
+func (p *Plan) strand(s *model.Shard, why string) bool {
+	if why != "" {
+		p.Orphaned[why] = append(p.Orphaned[why], s.Ref())
+	}
+	return why != ""
 }
 
 // cut has a task cut for some nodes. What would make the entry too large is left to the
@@ -179,6 +186,9 @@ func (n noRoom) now(run *model.Run, s *model.Shard, rules *Rules, now model.Time
 		return false
 	}
 	if run == nil || run.Cancelling || run.Held || !run.Opened {
+		return false
+	}
+	if s.InWorkspace && run.Workspace != nil { // its node may be lost, or be a draining node, which no other shard has tried
 		return false
 	}
 	return s.Index > 0 || s.Line > model.Aged(now)

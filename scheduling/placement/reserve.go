@@ -26,7 +26,7 @@ func (c *Cluster) reserve(r *Request) {
 	if overdue < 0 {
 		return
 	}
-	if !c.poolsFit(r) {
+	if c = c.serving(r); !c.poolsFit(r) {
 		if c.couldRun(r) {
 			c.reservePools(r)
 		}

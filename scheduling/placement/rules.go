@@ -27,6 +27,10 @@ type Rules struct {
 	region      region
 	podman      bool // the node must run containers
 	byLoad      bool
+	// workspace is true if the rules include the requirements of the other tasks that share a workspace. minCapacity is
+	// then the weight of the heaviest of them, if that exceeds the task's own.
+	workspace   bool
+	minCapacity int
 	// broken says why the rules cannot be compiled. Then no node meets them.
 	broken string
 }
@@ -86,7 +90,7 @@ const maxCompiled = 20_000
 // may be called concurrently.
 type RuleBook struct {
 	mu       sync.Mutex
-	compiled map[ruleKey]compiledRules
+	compiled map[bookKey]compiledRules
 	// shared holds one instance of the rules that tasks have in common, so that they also share the caches of a snapshot.
 	shared map[sharedKey]*Rules
 	// last is the version that was asked for last, of the state lastIndex: the tasks
@@ -94,8 +98,9 @@ type RuleBook struct {
 	last        versionKey
 	lastIndex   uint64
 	lastContent *model.JobVersion
-	// kind is the kind of kindContent, the version whose tasks were compiled last.
+	// kind and needs are those of kindContent, the version whose tasks were compiled last.
 	kind        jobKind
+	needs       *workspaceNeeds
 	kindContent *model.JobVersion
 }
 
@@ -122,9 +127,15 @@ type ruleKey struct {
 	task string
 }
 
+// bookKey names the rules of a task, or those of its opener.
+type bookKey struct {
+	ruleKey
+	opener bool
+}
+
 // NewRuleBook returns a book without rules.
 func NewRuleBook() *RuleBook {
-	return &RuleBook{compiled: map[ruleKey]compiledRules{}, shared: map[sharedKey]*Rules{}}
+	return &RuleBook{compiled: map[bookKey]compiledRules{}, shared: map[sharedKey]*Rules{}}
 }
 
 // share returns the book's instance of rules that are equal for several tasks, and sets the base of rules that are not plain.
@@ -145,14 +156,23 @@ func (b *RuleBook) share(r *Rules) *Rules {
 	return r
 }
 
-// Of returns the rules of a task in one version of its job. Tasks that ask nothing by
-// themselves share those of their job, and so what was found out about them.
+// Of returns the rules of a task in one version of its job. Tasks without requirements of their own share the rules of
+// their job, and so the cached results for them. The rules of a task in a workspace suit all tasks in that workspace.
 func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string) *Rules {
-	key := ruleKey{versionKey{job, version}, task}
+	return b.lookUp(v, bookKey{ruleKey: ruleKey{versionKey{job, version}, task}})
+}
+
+// OfShard returns the rules of a shard. An opener starts no process, so it has no requirements unless it chooses the
+// node of a workspace.
+func (b *RuleBook) OfShard(v *fsm.View, s *model.Shard) *Rules {
+	return b.lookUp(v, bookKey{ruleKey{versionKey{s.JobKey(), s.Version}, s.Task}, s.Opener && !s.InWorkspace})
+}
+
+func (b *RuleBook) lookUp(v *fsm.View, key bookKey) *Rules {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if key.versionKey != b.last || v.Index() != b.lastIndex {
-		b.last, b.lastIndex, b.lastContent = key.versionKey, v.Index(), v.Version(job, version)
+		b.last, b.lastIndex, b.lastContent = key.versionKey, v.Index(), v.Version(key.job, key.version)
 	}
 	content := b.lastContent
 	if content == nil {
@@ -162,7 +182,7 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 		return found.rules
 	}
 	spec := content.Spec()
-	t := spec.Task(task)
+	t := spec.Task(key.task)
 	if t == nil {
 		return nil
 	}
@@ -172,9 +192,15 @@ func (b *RuleBook) Of(v *fsm.View, job model.JobKey, version uint64, task string
 }
 
 // compile makes the rules of a task, or finds those of its job.
-func (b *RuleBook) compile(key ruleKey, content *model.JobVersion, spec *model.JobSpec, t *model.Task) *Rules {
+func (b *RuleBook) compile(key bookKey, content *model.JobVersion, spec *model.JobSpec, t *model.Task) *Rules {
 	if b.kindContent != content {
-		b.kind, b.kindContent = kindOf(spec), content
+		b.kind, b.needs, b.kindContent = kindOf(spec), workspaceNeedsOf(spec), content
+	}
+	if key.opener {
+		return b.share(&Rules{kind: b.kind, plain: true})
+	}
+	if spec.UsesWorkspace(t) {
+		return b.share(compileWorkspaceRules(b.kind, spec, t, b.needs))
 	}
 	if asks(t) || t.Shards.Empty() { // an empty task runs nothing, so the constraints of its job do not apply to it
 		return b.share(compileRulesAs(b.kind, spec, t))
@@ -193,7 +219,7 @@ func asks(t *model.Task) bool {
 	return t.MaxPerNode > 0 || t.DriverKind().Image || t.Strategy != "" || len(t.Constraints)+len(t.Affinities)+len(t.Spreads) > 0
 }
 
-func (b *RuleBook) keep(key ruleKey, rules compiledRules) {
+func (b *RuleBook) keep(key bookKey, rules compiledRules) {
 	if len(b.compiled) >= maxCompiled {
 		clear(b.compiled)
 	}

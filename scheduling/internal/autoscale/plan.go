@@ -187,8 +187,14 @@ func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n i
 	for h := range v.Held() {
 		held[h.Current.Node] += h.Weight
 	}
+	hasWorkspace := map[string]bool{} // a run fails if it outlasts the drain of its workspace's node
+	for _, node := range nodes {
+		for run := range v.WorkspaceRuns(node.ID) {
+			hasWorkspace[node.ID] = hasWorkspace[node.ID] || run.IsActive()
+		}
+	}
 	slices.SortFunc(nodes, func(a, b *model.Node) int {
-		return cmp.Or(compareBools(b.Worker, a.Worker), compareBools(needs.voters[a.ID], needs.voters[b.ID]),
+		return cmp.Or(compareBools(b.Worker, a.Worker), compareBools(needs.voters[a.ID], needs.voters[b.ID]), compareBools(hasWorkspace[a.ID], hasWorkspace[b.ID]),
 			cmp.Compare(held[a.ID], held[b.ID]), strings.Compare(a.ID, b.ID))
 	})
 	for _, node := range nodes {

@@ -192,7 +192,7 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 	case model.ScalePending:
 		return model.ScaleDraining, l.drainNode(ctx, v, step)
 	case model.ScaleDraining:
-		if !drained(v, step.Node) {
+		if v.HoldsAny(n.ID) || v.AwaitedWorkspaceRuns(n, l.Clock.NowIn(v)) > 0 {
 			return step.State, nil
 		}
 		return model.ScaleRemoving, nil
@@ -265,14 +265,6 @@ func (l *Scaler) drainNode(ctx context.Context, v *fsm.View, step *model.ScaleSt
 		At: now, ID: step.Node, Status: model.NodeDraining, By: StatusSetter, EvictAt: now.Add(s.DrainFor),
 	})
 	return err
-}
-
-// drained reports whether nothing is bound to a node any more.
-func drained(v *fsm.View, node string) bool {
-	for range v.HeldBy(node) {
-		return false
-	}
-	return true
 }
 
 // removeNode gives up a node that is empty and drains.
