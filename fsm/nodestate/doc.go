@@ -3,7 +3,7 @@
 // The executor reads through the interfaces [State] and [View], which have two implementations. On a server, [Full]
 // reads the replica. On a worker, a [Slice] holds only the rows that concern that worker: the shards that it holds or
 // owes a result for, their runs, tasks, items, outputs and secrets, every run that blocks them, the triggers that it
-// watches, its own row and the settings.
+// watches, the workspaces that it keeps, its own row and the settings.
 //
 // A slice is a pure function of the state and the node. A server computes it with a [Feed], which also returns what
 // has changed since the previous [Update], and the worker passes each update to [Slice.Install].

@@ -90,6 +90,7 @@ func (b *builder) build() {
 			b.addShard(s, kindPastRun)
 		}
 	}
+	b.addWorkspaces()
 }
 
 // addShard adds a shard with its run and its definition. The run is nil if it no longer exists.
@@ -134,7 +135,7 @@ func (b *builder) addHeld(s *model.Shard) {
 // add adds the row with the given key. It calls value only if no row from the same sources is known. A nil value means
 // that the state has no such row.
 func add[T any](b *builder, key Key, from sources, value func() *T) *fedRow {
-	shared := key.Kind != kindSelf && key.Kind != kindShard && key.Kind != kindShare && key.Kind != kindTrigger
+	shared := key.Kind != kindSelf && key.Kind != kindShard && key.Kind != kindShare && key.Kind != kindTrigger && key.Kind != kindWorkspace
 	for _, row := range []*fedRow{b.rows[key], b.sent[key], b.cache.rows[key]} {
 		if row != nil && row.sources == from {
 			b.rows[key] = row

@@ -78,6 +78,10 @@ func definitionOf(version *model.JobVersion, name string) *Definition {
 	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {
 		d.ItemsFormat = spec.ItemsFormatOf(name)
 	}
+	if d.Files = spec.FilesOf(d.Task); len(d.Task.Files) > 0 {
+		d.Task = new(*d.Task)
+		d.Task.Files = nil
+	}
 	if d.Task.Shards != nil {
 		task, shards := *d.Task, *d.Task.Shards
 		d.NamesShards = len(shards.Names) > 0

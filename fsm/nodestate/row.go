@@ -22,6 +22,7 @@ const (
 	kindOutput     Kind = 9  // run, task
 	kindSecret     Kind = 10 // namespace, name
 	kindTrigger    Kind = 11 // namespace, job
+	kindWorkspace  Kind = 12 // workspace ID
 )
 
 // newValue makes an empty value for each kind of row.
@@ -37,6 +38,7 @@ var newValue = map[Kind]func() any{
 	kindOutput:     func() any { return new(Value) },
 	kindSecret:     func() any { return new(Value) },
 	kindTrigger:    func() any { return new(triggerRow) },
+	kindWorkspace:  func() any { return new(Workspace) },
 }
 
 // Key identifies a row of a slice.

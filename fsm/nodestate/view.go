@@ -55,6 +55,9 @@ type View interface {
 	// false if there is no such job.
 	TriggerUser(job model.JobKey) (user string, ok bool)
 
+	// Workspaces yields the workspaces that the node must keep, each once and in no particular order.
+	Workspaces() iter.Seq[Workspace]
+
 	// WatchCondition makes the end of a run's blockers end Wait. The run may come from a later view.
 	WatchCondition(run *model.Run)
 	// Wait returns nil once something that was read through a view from Watch has changed, or one of the channels can
@@ -79,6 +82,8 @@ type Definition struct {
 	Zone string `codec:"z,omitempty"`
 	// Params are the parameters of the job. They are set only if the task has expressions.
 	Params []model.Param `codec:"p,omitempty"`
+	// Files are the files of the job and of the task that an attempt gets. Task omits them.
+	Files []model.File `codec:"fi,omitempty"`
 }
 
 // Blocker is a run that another run waits for. It has only the fields that rule 23 needs.

@@ -124,11 +124,12 @@ func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (o
 	return out, exact.Secrets, nil
 }
 
-// definitionOf returns the task of an attempt, or nil if the state no longer has it.
+// definitionOf returns the task of an attempt, or nil if the state no longer has it or the attempt is an opener, which
+// does not run the task.
 func (e *Executor) definitionOf(ref model.AttemptRef) *nodestate.Definition {
 	v := e.cfg.State.Read()
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
-	if s == nil {
+	if s == nil || s.Opener && s.Current.Number == ref.Attempt {
 		return nil
 	}
 	return v.Definition(s)

@@ -50,6 +50,7 @@ func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	env["ROTA_RUN_TIME"] = expr.RunTime(run, sc.zone)
 	env["ROTA_NODE"] = e.cfg.NodeName
 	env["ROTA_FENCE"] = strconv.FormatUint(s.Current.Fence, 10)
+	sc.work.addVariables(env)
 	if run.UpstreamRunID != "" {
 		env["ROTA_UPSTREAM_RUN_ID"] = run.UpstreamRunID
 	}

@@ -51,6 +51,9 @@ type Config struct {
 	// ItemsDir is a directory that all users can reach, for the files with the items of shards. If it is empty, no
 	// such files are written.
 	ItemsDir string
+	// WorkspaceDir is a directory for the workspaces of runs and the files of jobs, which the users of all tasks can
+	// reach. It is made when it is first needed. If it is empty, tasks that need it fail to start.
+	WorkspaceDir string
 	// OutputMaxAge and OutputMaxBytes bound what is kept there.
 	OutputMaxAge   time.Duration
 	OutputMaxBytes int64
@@ -80,6 +83,12 @@ type Executor struct {
 	inherited   map[string]string // environment that every process begins with
 	homes       proc.Homes
 	items       *itemFiles
+	users       *proc.Inspector
+
+	workDirs *workDirs
+	// workDirsChanged, of one, wakes sweepWorkDirs. Only that loop uses nextSweepWarning, a monotonic time.
+	workDirsChanged  chan struct{}
+	nextSweepWarning int64
 
 	// refusedSince is the monotonic time from which every start has been refused for want of something; 0: the latest was not.
 	refusedSince atomic.Int64
@@ -139,6 +148,10 @@ type attempt struct {
 	// this agent started the attempt.
 	secrets  []string
 	prepared bool
+	// workDir is the name of the attempt's entry in workDirs, if it has one. It is unknown if adopted is true, which
+	// means that the attempt was taken over from the process manager while it ran.
+	workDir string
+	adopted bool
 }
 
 // New returns an executor that does nothing before Run.
@@ -150,7 +163,8 @@ func New(cfg Config) *Executor {
 		adoptionDone: make(chan struct{}),
 		cfg:          cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
-		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir),
+		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(),
+		workDirs: &workDirs{path: cfg.WorkspaceDir, nodeID: cfg.NodeID, nodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }
@@ -169,6 +183,7 @@ func (e *Executor) Run(ctx context.Context) error {
 	g.Go(func() error { return e.reconcileLoop(ctx) })
 	g.Go(func() error { return e.report(ctx) })
 	g.Go(func() error { return e.sweep(ctx) })
+	g.Go(func() error { return e.sweepWorkDirs(ctx) })
 	g.Go(func() error { return e.probeLoop(ctx) })
 	return g.Wait()
 }
@@ -223,7 +238,7 @@ func (e *Executor) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 	case st.Result != nil:
 		return &attempt{state: ended, dir: st.OutputDir, report: e.endReport(ref, st.Result), uncollected: true}
 	}
-	return &attempt{state: live, dir: st.OutputDir, report: &fsm.Report{
+	return &attempt{state: live, adopted: true, dir: st.OutputDir, report: &fsm.Report{
 		AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: e.clusterTime(st.StartedMono),
 	}}
 }

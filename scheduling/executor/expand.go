@@ -32,6 +32,8 @@ type scope struct {
 	itemIsName bool
 	// readsLessTrusted is true once the attempt has received the output of a less trusted job.
 	readsLessTrusted bool
+	// work is nil if the attempt has neither a workspace nor files.
+	work *workDir
 	// zone and evaluator are set by expand.
 	zone      *time.Location
 	evaluator *expr.Evaluator
@@ -55,6 +57,11 @@ func (sc *scope) value(name string) (string, error) {
 	switch name {
 	case "run.attempt":
 		return strconv.Itoa(sc.shard.Current.Number), nil
+	case model.WorkspaceReference:
+		if sc.work == nil || !sc.work.isWorkspace {
+			return "", fmt.Errorf("${%s}: the task has no workspace", name)
+		}
+		return sc.work.inTask, nil
 	case "node.id":
 		return sc.node.ID, nil
 	case "node.name":

@@ -327,6 +327,9 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 			}
 			forget = append(forget, ref.String())
 			delete(e.attempts, ref)
+			if a.workDir != "" || a.adopted {
+				wake(e.workDirsChanged)
+			}
 		case live:
 			if !a.killed {
 				a.killed = true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
@@ -250,7 +251,8 @@ func newRigOf(t testing.TB, format int) *rig {
 			}
 			return "s3cret-" + namespace + "-" + name, nil
 		},
-		Incarnation: incarnation, Capacity: 100, OutputDir: t.TempDir(), Report: r.report, Logger: slog.New(slog.DiscardHandler),
+		Incarnation: incarnation, Capacity: 100, OutputDir: t.TempDir(), WorkspaceDir: filepath.Join(t.TempDir(), "work"),
+		Report: r.report, Logger: slog.New(slog.DiscardHandler),
 	})
 	r.procs.ended = r.Ended
 	r.register(self, incarnation)

@@ -22,6 +22,10 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	task := definition.Task
 	ref := s.Ref()
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener, dir: e.runOutputDir(run, ref)}
+	work := e.workDirOf(run, s, definition)
+	if work != nil {
+		a.workDir = work.name
+	}
 	e.mu.Lock()
 	e.attempts[ref] = a
 	e.busy += s.Weight
@@ -31,6 +35,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		return
 	}
 	sc := e.scopeOf(v, run, s)
+	sc.work = work
 	written := task
 	task, env, err := e.prepare(sc, definition)
 	secrets := sc.usedSecrets()
@@ -45,14 +50,8 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		e.startCall(ctx, ref, a, task, sc.shownURL(written), written.HasSecretIn(written.HTTP.Body), expiry)
 		return
 	}
-	req := proc.StartRequest{
-		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
-		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
-		ID: ref.String(), Argv: argv(task), Env: env, Dir: task.Dir,
-		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()),
-		StopAfter: time.Duration(task.StopAfter), Expiry: expiry, ContactBase: base,
-		OutputDir: a.dir, OutputLimit: task.OutputLimit, Secrets: secrets,
-	}
+	req := e.requestOf(task)
+	req.ID, req.Env, req.Expiry, req.ContactBase, req.OutputDir, req.Secrets = ref.String(), env, expiry, base, a.dir, secrets
 	if len(secrets) > 0 {
 		req.KeepExact = keepExact(definition)
 	}
@@ -71,6 +70,16 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	})
 }
 
+// requestOf returns the parts of a request that follow from the expanded task.
+func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
+	return proc.StartRequest{
+		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
+		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
+		Argv: argv(task), Dir: task.Dir, OutputLimit: task.OutputLimit,
+		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()), StopAfter: time.Duration(task.StopAfter),
+	}
+}
+
 // completeRequest adds the parts of a request that may have to wait for a directory service or a disk.
 func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
 	if written.DirInHome() {
@@ -79,6 +88,11 @@ func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *m
 			return fmt.Errorf("dir %q: %w", req.Dir, err)
 		}
 		req.Dir = home + req.Dir[1:]
+	}
+	if sc.work != nil {
+		if err := e.provide(req, sc.work); err != nil {
+			return err
+		}
 	}
 	if sc.slice.Items == nil {
 		return nil
@@ -94,6 +108,7 @@ func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.
 	if err != nil {
 		return nil, nil, err
 	}
+	task = sc.work.resolve(task)
 	if task.HTTP != nil {
 		sc.use(mask.New(sc.secrets).URLParts(task.HTTP.URL)...)
 	}

@@ -65,15 +65,20 @@ func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain)
 	}
 }
 
-// untilEmpty returns when this node holds nothing any more, or with ctx.
+// untilEmpty returns when this node holds no attempt and no workspace of an active run, or when ctx ends.
 func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
 	if err := r.askForNoWork(ctx, ask); err != nil {
 		r.log.Slog().Warn("the cluster may go on to give this node work; stopping all the same", "error", err)
 		return
 	}
 	ran := time.Now() // when work was last seen to run here
-	for held := r.held(); held > 0; held = r.held() {
-		if r.executor.Load() > 0 {
+	for {
+		held := r.held() // first, because the end of an attempt opens its workspace
+		workspaces, inContact := r.executor.OpenWorkspaces()
+		if held+workspaces == 0 {
+			break
+		}
+		if r.executor.Load() > 0 || workspaces > 0 && inContact {
 			ran = time.Now()
 		}
 		if time.Since(ran) > settleTimeout {

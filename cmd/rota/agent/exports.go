@@ -78,6 +78,9 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	return (*config.Config)(c).Keys()
 }
 
+// Workspaces returns the directory for the workspaces of runs.
+func (c *Config) Workspaces() string { return (*config.Config)(c).Workspaces() }
+
 // LoadConfig returns the configuration of an agent that is started with only this file, or the error with which
 // that agent would exit.
 func LoadConfig(path string) (Config, error) {

@@ -52,7 +52,7 @@ func (r *runner) init(cfg config.Config, seams Seams) {
 	seams.complete()
 	r.cfg, r.seams, r.log, r.fatal = cfg, seams, logging.New(seams.Logger.Handler()), make(chan error, 1)
 	r.keep.Store(seams.KeepProcesses)
-	r.disk = disk.NewWatcher(cfg.DataDir, cfg.OutputDir(), func(bytes, inodes int64) { r.executor.MakeRoom(bytes, inodes) }, r.log.Slog())
+	r.disk = disk.NewWatcher(cfg.DataDir, cfg.OutputDir(), cfg.Workspaces(), func(bytes, inodes int64) { r.executor.MakeRoom(bytes, inodes) }, r.log.Slog())
 }
 
 // fail ends the node for a fault that it cannot go on with.
@@ -104,6 +104,7 @@ func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executo
 	cfg.NodeID, cfg.NodeName, cfg.Incarnation, cfg.Capacity, cfg.JobUser = self.ID, self.Name, self.Incarnation, self.Capacity, r.cfg.JobUser
 	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
 	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
+	cfg.WorkspaceDir = r.cfg.Workspaces()
 	r.executor = executor.New(cfg)
 	close(made)
 	return nil

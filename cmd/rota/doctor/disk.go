@@ -37,7 +37,7 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 	if f := room(dir, disk); f != nil {
 		found = append(found, *f)
 	}
-	if len(found) > 0 {
+	if found = append(found, checkWorkspaceDisk(m, disk)...); len(found) > 0 {
 		return found
 	}
 	bytes, _ := disk.Used()
@@ -45,6 +45,20 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 		return []Finding{ok("%s is made at the first start; its disk is %.0f%% full", dir, 100*bytes)}
 	}
 	return []Finding{ok("%s; its disk is %.0f%% full", dir, 100*bytes)}
+}
+
+// checkWorkspaceDisk warns if the workspaces are on another disk than the data directory, and that disk is nearly full.
+func checkWorkspaceDisk(m *machine, data proc.Disk) []Finding {
+	dir := m.cfg.Workspaces()
+	disk, err := m.disk(setup.Nearest(dir))
+	if err != nil || disk.Bytes == data.Bytes && disk.Inodes == data.Inodes {
+		return nil
+	}
+	bytes, inodes := disk.Used()
+	if used := max(bytes, inodes); used >= agent.NearlyFull {
+		return []Finding{warn("make room, or set workspace_dir to a directory on a larger disk", "the disk of the workspaces in %s is %.0f%% full", dir, 100*used)}
+	}
+	return nil
 }
 
 // room says what the agent would of the room on a disk; nil: nothing.

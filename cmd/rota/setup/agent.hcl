@@ -12,6 +12,11 @@
 # well within 20 ms. A change takes a restart.
 data_dir = "/var/lib/rota"
 
+# The directory for the workspaces of runs and the files of jobs. It belongs to this node alone, and
+# the users of tasks must be able to pass through its parents. Default: data_dir with "-workspaces"
+# appended, or "workspaces" in data_dir if the agent does not run as root.
+# workspace_dir = "/var/lib/rota-workspaces"
+
 # The address of this machine that the agent listens on. 127.0.0.1 is for a trial: no other
 # machine reaches it.
 # bind = "127.0.0.1"

@@ -125,6 +125,23 @@ func (in *Inspector) As(user string, f func()) error {
 	return asUser(cred, f)
 }
 
+// IDs returns the user and group ID of a user (see StartRequest). Both are -1 if the user is empty or is the one that
+// this process runs as without root. It returns an error if no process could be started as that user.
+func (in *Inspector) IDs(user string) (uid, gid int, err error) {
+	if user == "" {
+		return -1, -1, nil
+	}
+	who, err := in.account(user)
+	if err != nil {
+		return -1, -1, err
+	}
+	cred, err := who.credential(os.Geteuid(), os.Getegid())
+	if cred == nil {
+		return -1, -1, err
+	}
+	return int(cred.Uid), int(cred.Gid), nil
+}
+
 func (in *Inspector) account(user string) (*account, error) {
 	in.mu.Lock()
 	if time.Since(in.since) > accountLifetime {

@@ -99,8 +99,8 @@ func (h hostMounts) close() {
 	unix.Close(h.root)
 }
 
-// isCovered reports whether a private /tmp hides the file.
-func isCovered(file string) bool {
+// HiddenByPrivateTmp reports whether a private /tmp hides the file.
+func HiddenByPrivateTmp(file string) bool {
 	file = filepath.Clean(file) + "/"
 	return strings.HasPrefix(file, "/tmp/") || strings.HasPrefix(file, "/var/tmp/")
 }

@@ -54,7 +54,7 @@ func TestPrivateTmp(t *testing.T) {
 		needsRoot(t, h)
 		before := mountsOf(t)
 		secret := filepath.Join(t.TempDir(), "of-the-host") // t.TempDir is in /tmp
-		if err := os.WriteFile(secret, nil, 0o600); err != nil || !isCovered(secret) {
+		if err := os.WriteFile(secret, nil, 0o600); err != nil || !HiddenByPrivateTmp(secret) {
 			t.Skipf("no file in the host's /tmp: %s, %v", secret, err)
 		}
 		script := fmt.Sprintf(`ls -A /tmp /var/tmp; stat -c %%a /tmp /var/tmp; echo x > /tmp/mine && echo y > /var/tmp/mine; cat /tmp/mine /var/tmp/mine; [ ! -e %s ]`, secret)
@@ -134,7 +134,7 @@ func TestPrivateTmpHidesTheProgram(t *testing.T) {
 	bothWays(t, func(t *testing.T, h *harness) {
 		needsRoot(t, h)
 		program := filepath.Join(t.TempDir(), "program")
-		if err := os.WriteFile(program, []byte("#!/bin/sh\n"), 0o700); err != nil || !isCovered(program) {
+		if err := os.WriteFile(program, []byte("#!/bin/sh\n"), 0o700); err != nil || !HiddenByPrivateTmp(program) {
 			t.Skipf("no program in the host's /tmp: %s, %v", program, err)
 		}
 		r := h.run(asked(StartRequest{ID: "a", Argv: []string{program}}, false, true))

@@ -38,7 +38,7 @@ func explain(path string, req StartRequest, err error) string {
 		text += " as user " + req.User
 	}
 	text += ": " + err.Error()
-	if req.PrivateTmp && errors.Is(err, unix.ENOENT) && (isCovered(file) || isCovered(req.Dir)) {
+	if req.PrivateTmp && errors.Is(err, unix.ENOENT) && (HiddenByPrivateTmp(file) || HiddenByPrivateTmp(req.Dir)) {
 		return text + ": private_tmp hides what this node has in /tmp and /var/tmp"
 	}
 	if why := diagnose(file, req.Dir, err); why != "" {

@@ -45,6 +45,9 @@ func run(ctx context.Context, o options) (err error) {
 		}
 		err = errors.Join(err, removeDir(dir))
 	}()
+	if err := os.Chmod(dir, 0o711); err != nil { //nolint:gosec // tasks of other users must reach their workspaces
+		return fmt.Errorf("making a directory for the nodes: %w", err)
+	}
 	c, err := newCluster(dir, o.nodes)
 	if err != nil {
 		return err

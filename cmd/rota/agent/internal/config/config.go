@@ -63,6 +63,8 @@ type Config struct {
 	LeaveOnStop bool
 	// Drain is how long a node that stops lets its work run on.
 	Drain time.Duration
+	// WorkspaceDir holds the workspaces of runs. Empty means the default; see [Config.Workspaces].
+	WorkspaceDir string
 	// JobUser is as whom tasks run here that name no user; empty means as the agent.
 	JobUser string
 	// Backup: the node writes backups of the cluster by itself.
@@ -127,6 +129,9 @@ func (c *Config) complete() error {
 	c.DataDir = dir
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 		return fmt.Errorf("%w: --data-dir %s is a file: want a directory", ErrBadConfig, dir)
+	}
+	if err := c.checkWorkspaceDir(); err != nil {
+		return err
 	}
 	if err := c.completeRole(); err != nil {
 		return err

@@ -52,6 +52,7 @@ type configFile struct {
 	SessionLifetime *string           `hcl:"session_lifetime"`
 	TrustedProxies  []string          `hcl:"trusted_proxies,optional"`
 	OIDC            *OIDCConfig       `hcl:"oidc,block"`
+	WorkspaceDir    *string           `hcl:"workspace_dir"`
 	JobUser         *string           `hcl:"job_user"`
 	MetricsMaxJobs  *int              `hcl:"metrics_max_jobs"`
 	MetricsGroup    *string           `hcl:"metrics_group_label"`
@@ -95,6 +96,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.Var((*input.DurationFlag)(&c.SessionLifetime), "session-lifetime", "how long a sign-in to the web UI or with \"rota login\" lasts")
 	f.StringArrayVar(&c.TrustedProxies, "trusted-proxy", nil, "`ADDR` or network of a reverse proxy whose X-Forwarded-For header names the client; repeatable")
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
+	f.StringVar(&c.WorkspaceDir, "workspace-dir", "", "`DIR` for the workspaces of runs (default: DATA_DIR-workspaces for root, otherwise DATA_DIR/workspaces)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "up to how many jobs each has metrics of its own; with more, each group has")
 	f.StringVar(&c.Metrics.GroupLabel, "metrics-group-label", "", "`KEY` of the label of jobs that divides a namespace into groups, in metrics (default: a namespace is one group)")
 	f.BoolVar(&c.Worker, "worker", false, "only run jobs: hold no state of the cluster and listen on no port; --join then names the API ports of servers")
@@ -132,6 +134,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.KeyFile, f.KeyFile, given("key-file"))
 	take(&c.HTTPCert, f.HTTPCert, given("http-cert"))
 	take(&c.HTTPKey, f.HTTPKey, given("http-key"))
+	take(&c.WorkspaceDir, f.WorkspaceDir, given("workspace-dir"))
 	take(&c.JobUser, f.JobUser, given("job-user"))
 	take(&c.Metrics.MaxJobs, f.MetricsMaxJobs, given("metrics-max-jobs"))
 	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))

@@ -1,9 +1,11 @@
 package disk
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
+	"os"
 	"sync/atomic"
 	"time"
 
@@ -25,21 +27,21 @@ const (
 	notFull    = 0.80
 )
 
-// Watcher watches the file system of the data dir. Only its loop changes it.
+// Watcher watches the file systems of the data dir and of the workspaces. Only its loop changes it.
 type Watcher struct {
-	dir, outputDir string
-	logger         *slog.Logger
-	makeRoom       func(bytes, inodes int64) // the executor's
+	dir, outputDir, workspaceDir string
+	logger                       *slog.Logger
+	makeRoom                     func(bytes, inodes int64) // the executor's
 
-	bytes, inodes, output mark
-	madeRoom              time.Time
-	state                 atomic.Pointer[diskState] // nil: not looked at yet
+	bytes, inodes, output, workspaces mark
+	madeRoom                          time.Time
+	state                             atomic.Pointer[diskState] // nil: not looked at yet
 }
 
-// NewWatcher returns a Watcher for the data dir and the output directory. It calls makeRoom when old output must be
-// removed. The caller must call Run.
-func NewWatcher(dir, outputDir string, makeRoom func(bytes, inodes int64), logger *slog.Logger) *Watcher {
-	return &Watcher{dir: dir, outputDir: outputDir, logger: logger, makeRoom: makeRoom}
+// NewWatcher returns a Watcher for the data, output and workspace directories. It calls makeRoom when old output
+// must be removed. The caller must call Run.
+func NewWatcher(dir, outputDir, workspaceDir string, makeRoom func(bytes, inodes int64), logger *slog.Logger) *Watcher {
+	return &Watcher{dir: dir, outputDir: outputDir, workspaceDir: workspaceDir, logger: logger, makeRoom: makeRoom}
 }
 
 // diskState is what the node reports of the disk.
@@ -47,6 +49,8 @@ type diskState struct {
 	proc.Disk
 	nearlyFull bool
 	outputCut  bool // output of jobs is not stored
+	// workspaces is set if the workspaces are on another disk, and only that disk is nearly full.
+	workspaces *proc.Disk
 }
 
 // mark notes that something is wrong, so that its begin and its end are said once.
@@ -83,7 +87,35 @@ func (d *Watcher) look(now time.Time) {
 	bytes, inodes := data.Used()
 	d.warn(&d.bytes, bytes, "bytes", data.FreeBytes)
 	d.warn(&d.inodes, inodes, "inodes", data.FreeInodes)
-	d.state.Store(&diskState{data, bool(d.bytes || d.inodes), bool(d.output)})
+	state := &diskState{Disk: data, nearlyFull: bool(d.bytes || d.inodes), outputCut: bool(d.output)}
+	if !state.nearlyFull {
+		state.workspaces = d.fullWorkspaceDisk()
+	}
+	d.state.Store(state)
+}
+
+// fullWorkspaceDisk returns the disk of the workspaces if it is nearly full, and otherwise nil.
+func (d *Watcher) fullWorkspaceDisk() *proc.Disk {
+	if _, err := os.Stat(d.workspaceDir); err != nil {
+		return nil // the node has had no workspace yet
+	}
+	disk, err := proc.ReadDisk(d.workspaceDir)
+	if err != nil {
+		return nil
+	}
+	bytes, inodes := disk.Used()
+	used := max(bytes, inodes)
+	changed := d.workspaces.set(used >= NearlyFull, used < notFull)
+	if !d.workspaces {
+		if changed {
+			d.logger.Info("the disk of the workspaces has room again", "dir", d.workspaceDir, "used", partInUse(used))
+		}
+		return nil
+	}
+	if changed {
+		d.logger.Warn("the disk of the workspaces is nearly full. Make room, or give workspace_dir a larger disk", "dir", d.workspaceDir, "used", partInUse(used))
+	}
+	return &disk
 }
 
 // tendOutput has old output go early, and says when new output is not stored any more.
@@ -125,9 +157,10 @@ func (d *Watcher) Report(l *model.NodeLoad) {
 	if s == nil {
 		return
 	}
-	l.DiskTotal, l.DiskAvailable = s.Bytes, s.FreeBytes
-	l.InodesTotal, l.InodesAvailable = s.Inodes, s.FreeInodes
-	l.DiskNearlyFull, l.OutputCut = s.nearlyFull, s.outputCut
+	disk := cmp.Or(s.workspaces, &s.Disk)
+	l.DiskTotal, l.DiskAvailable = disk.Bytes, disk.FreeBytes
+	l.InodesTotal, l.InodesAvailable = disk.Inodes, disk.FreeInodes
+	l.DiskNearlyFull, l.OutputCut = s.nearlyFull || s.workspaces != nil, s.outputCut
 }
 
 // Expose adds the disk to the metrics.

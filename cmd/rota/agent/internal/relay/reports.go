@@ -20,6 +20,8 @@ const (
 	clockTolerance = model.Duration(time.Second)
 	// maskGrowth limits how much larger than its values the masked form of an output may be.
 	maskGrowth = 4
+	// maxHTTPStatus is the largest status that an HTTP response can have.
+	maxHTTPStatus = 999
 )
 
 // errForeignAttempt means that a worker has reported on an attempt that was placed on another node.
@@ -73,6 +75,9 @@ func checkReport(v *fsm.View, node string, r *fsm.Report, now model.Time) (open 
 	}
 	boundTimes(r, run, attempt.ArmedAt.Add(-v.Correction()), now)
 	clipTexts(r)
+	if r.HTTPStatus < 0 || r.HTTPStatus > maxHTTPStatus {
+		r.HTTPStatus = 0
+	}
 	return true, checkOutput(r, v.Version(run.JobKey(), run.Version))
 }
 

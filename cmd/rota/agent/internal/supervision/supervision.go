@@ -34,6 +34,7 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 		}
 		defer os.RemoveAll(dir)
 		cfg.DataDir = dir
+		defer os.RemoveAll(config.DefaultWorkspaceDir(dir))
 		var stop context.CancelFunc // a terminal that closes ends it
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
 		defer stop()

@@ -1,0 +1,191 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+const (
+	workspaceVariable = "ROTA_WORKSPACE"
+	filesVariable     = "ROTA_FILES_DIR"
+	// A container finds its workspace, or else its files, at these paths.
+	workspaceInContainer = "/run/rota/workspace"
+	filesInContainer     = "/run/rota/files"
+	// workSweepGap is the least time between two sweeps of the workspace directory.
+	workSweepGap = 250 * time.Millisecond
+	// workSweepRetry is when a sweep is repeated that has failed, or has left the directory of an attempt.
+	workSweepRetry = time.Minute
+)
+
+// workDir is the default working directory of an attempt that has a workspace or files.
+type workDir struct {
+	// name is the entry in the node's workspace directory.
+	name string
+	// onNode is its path on the node, and inTask the path at which the task sees it.
+	onNode, inTask string
+	isWorkspace    bool
+	files          []model.File
+}
+
+// workDirOf returns the directory of an attempt, or nil if it needs none. It does not touch the disk.
+func (e *Executor) workDirOf(run *model.Run, s *model.Shard, d *nodestate.Definition) *workDir {
+	var name, inContainer string
+	switch {
+	case s.InWorkspace && run.Workspace != nil:
+		name, inContainer = workspaceName(run.Workspace.ID), workspaceInContainer
+	case len(d.Files) > 0:
+		name, inContainer = filesName(s.Ref().String()), filesInContainer
+	default:
+		return nil
+	}
+	w := &workDir{name: name, onNode: filepath.Join(e.workDirs.path, name), isWorkspace: inContainer == workspaceInContainer, files: d.Files}
+	if w.inTask = w.onNode; d.Task.Container != nil {
+		w.inTask = inContainer
+	}
+	return w
+}
+
+// resolve returns the task with a dir that is the directory, or below it, unless the task names an absolute one. w may be nil.
+func (w *workDir) resolve(task *model.Task) *model.Task {
+	if w == nil || path.IsAbs(task.Dir) || task.DirInHome() {
+		return task
+	}
+	resolved := *task
+	resolved.Dir = path.Join(w.inTask, task.Dir)
+	return &resolved
+}
+
+// addVariables names the directory in an environment. w may be nil.
+func (w *workDir) addVariables(env map[string]string) {
+	if w != nil && w.isWorkspace {
+		env[workspaceVariable] = w.inTask
+	}
+	if w != nil && len(w.files) > 0 {
+		env[filesVariable] = w.inTask
+	}
+}
+
+// provide makes the directory of an attempt, writes its files as the attempt's user, and mounts it in its container.
+func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
+	if req.PrivateTmp && proc.HiddenByPrivateTmp(w.onNode) {
+		return fmt.Errorf("private_tmp would hide %s: set the agent's workspace_dir to a directory outside /tmp and /var/tmp", w.onNode)
+	}
+	uid, gid, err := e.users.IDs(req.User)
+	if err != nil {
+		return err
+	}
+	if err := e.workDirs.create(w.name, uid, gid); err != nil {
+		return fmt.Errorf("making the task's directory: %w", err)
+	}
+	wake(e.workDirsChanged)
+	source, files := w.onNode, w.files
+	if req.Container != nil && !w.isWorkspace {
+		// The image may have any user. That user can read a subdirectory, which the private directory hides on the node.
+		source, files = filepath.Join(source, "files"), slices.Clone(files)
+		for i := range files {
+			files[i].Name = "files/" + files[i].Name
+		}
+	}
+	if c := req.Container; c != nil {
+		c.Volumes = append(slices.Clip(c.Volumes), source+":"+w.inTask+":z")
+	}
+	var failure error
+	err = e.users.As(req.User, func() { failure = writeFiles(w.onNode, files) })
+	return errors.Join(err, failure)
+}
+
+// sweepWorkDirs removes the workspaces and files that neither the log nor a local attempt needs. It watches the state
+// only once the workspace directory exists, so it costs nothing on a node that never had a workspace.
+func (e *Executor) sweepWorkDirs(ctx context.Context) error {
+	for ctx.Err() == nil {
+		if _, err := os.Stat(e.workDirs.path); errors.Is(err, fs.ErrNotExist) {
+			select {
+			case <-ctx.Done():
+			case <-e.workDirsChanged:
+			}
+			continue
+		}
+		renewed, v := e.cfg.Lease.Renewed(), e.cfg.State.Watch()
+		if !e.cfg.Lease.CaughtUp(v.Index()) { // a log that is being replayed may not name every workspace yet
+			e.wait(ctx, v, 0, renewed)
+			continue
+		}
+		v.Workspaces() // on a server, this makes Wait notice their changes
+		var again model.Time
+		if !e.sweepWorkDirsOnce(ctx) {
+			again = e.cfg.Clock.Now().Add(model.Duration(workSweepRetry))
+		}
+		e.wait(ctx, v, again, e.workDirsChanged)
+		tick.Sleep(ctx, workSweepGap)
+	}
+	return nil
+}
+
+// sweepWorkDirsOnce reports whether only workspaces that the log names are left.
+func (e *Executor) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
+	settled = true
+	err := e.workDirs.sweep(ctx, func() func(string) bool {
+		inUse, v := e.workDirsInUse(), e.cfg.State.Read()
+		named := map[string]bool{}
+		for w := range v.Workspaces() {
+			named[workspaceName(w.ID)] = true
+		}
+		for s := range v.Held() { // its start may be repeated because the response was lost
+			inUse[filesName(s.Ref().String())] = true
+		}
+		return func(name string) bool {
+			used := inUse[name] || inUse[name[:strings.LastIndexByte(name, '.')+1]]
+			settled = settled && (named[name] || !used)
+			return named[name] || used
+		}
+	})
+	if now := e.cfg.Clock.Mono(); err != nil && ctx.Err() == nil && now >= e.nextSweepWarning {
+		e.nextSweepWarning = now + int64(workSweepRetry)
+		e.cfg.Logger.Warn("cannot remove old workspaces; trying again", "error", err)
+	}
+	return settled && err == nil
+}
+
+// workDirsInUse returns the names of the directories in which a process may be running. The workspace of an attempt
+// that an earlier agent started is unknown, so the result has the prefix of its run's workspaces, which ends with a dot.
+func (e *Executor) workDirsInUse() map[string]bool {
+	names := map[string]bool{}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for ref, a := range e.attempts {
+		switch {
+		case a.state != starting && a.state != live:
+		case a.adopted:
+			names[filesName(ref.String())], names[workspaceName(ref.RunID+".")] = true, true
+		case a.workDir != "":
+			names[a.workDir] = true
+		}
+	}
+	return names
+}
+
+// OpenWorkspaces counts the workspaces on this node in which an active run has files. inContact is true if the node has
+// a lease, and can therefore still get the tasks of those runs.
+func (e *Executor) OpenWorkspaces() (count int, inContact bool) {
+	v := e.cfg.State.Read()
+	for w := range v.Workspaces() {
+		if w.Open {
+			count++
+		}
+	}
+	_, _, inContact = e.cfg.Lease.Check(e.cfg.Clock.Mono(), v.Index())
+	return count, inContact
+}

@@ -1,0 +1,189 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+const script = "#!/bin/sh\n"
+
+func firstAttempt(task string) model.AttemptRef {
+	return model.AttemptRef{RunID: "run", Task: task, Attempt: 1}
+}
+
+func workspaceJob() model.JobSpec {
+	return model.JobSpec{Name: "j", Workspace: true, Files: []model.File{{Name: "bin/load", Content: script}, {Name: "conf", Content: "x"}}, Tasks: []model.Task{
+		{Name: "a", Command: "./bin/load"},
+		{Name: "b", Command: "x", Args: []string{"${run.workspace}/data"}, Dir: "bin", DependsOn: []string{"a"}},
+	}}
+}
+
+func must(t testing.TB, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func modeOf(path string) os.FileMode {
+	info, err := os.Lstat(path)
+	if err != nil {
+		return 0
+	}
+	return info.Mode()
+}
+
+// finish ends the first attempt of a task, and starts the tasks that follow.
+func (r *rig) finish(task, outcome string) {
+	r.procs.end(firstAttempt(task), outcome)
+	r.after(time.Second)
+	r.armPending()
+	r.after(time.Second)
+}
+
+func TestTasksShareAWorkspaceUntilTheRunSucceeds(t *testing.T) {
+	for _, outcome := range []string{model.AttemptSucceeded, model.AttemptFailed} {
+		bubble(t, func(r *rig) {
+			r.runHere(workspaceJob(), nil)
+			dir := r.request("a", 0).Dir
+			if modeOf(dir) != os.ModeDir|0o700 || modeOf(dir+"/bin/load") != 0o755 || modeOf(dir+"/conf") != 0o644 {
+				t.Fatalf("%q has the mode %v, its script %v, its other file %v", dir, modeOf(dir), modeOf(dir+"/bin/load"), modeOf(dir+"/conf"))
+			}
+			must(t, os.WriteFile(dir+"/data", nil, 0o600))
+			r.finish("a", model.AttemptSucceeded)
+			b := r.request("b", 0)
+			if b.Dir != dir+"/bin" || modeOf(b.Argv[1]) == 0 || !slices.Contains(b.Env, "ROTA_WORKSPACE="+dir) || !slices.Contains(b.Env, "ROTA_FILES_DIR="+dir) {
+				t.Errorf("the second task gets %+v", b)
+			}
+			if open, _ := r.OpenWorkspaces(); open != 1 {
+				t.Errorf("%d workspaces are open, want 1", open)
+			}
+			r.finish("b", outcome)
+			if entries, _ := os.ReadDir(r.workDirs.path); (len(entries) == 1) != (outcome == model.AttemptSucceeded) {
+				t.Errorf("after the run has %s, the node has %v", outcome, entries)
+			}
+		})
+	}
+}
+
+func TestPlantedLinksAreNotFollowed(t *testing.T) {
+	outside := t.TempDir()
+	must(t, os.WriteFile(outside+"/load", []byte("kept"), 0o600))
+	bubble(t, func(r *rig) {
+		r.runHere(workspaceJob(), nil)
+		dir := r.request("a", 0).Dir
+		must(t, os.RemoveAll(dir+"/bin"), os.Symlink(outside, dir+"/bin"), os.Remove(dir+"/conf"), os.Symlink(outside+"/load", dir+"/conf"))
+		must(t, os.MkdirAll(dir+"/locked/deep", 0o700), os.Symlink(outside, dir+"/locked/deep/link"), os.Chmod(dir+"/locked/deep", 0), os.Chmod(dir+"/locked", 0o500))
+		r.finish("a", model.AttemptSucceeded)
+		if modeOf(dir+"/bin/load") != 0o755 || modeOf(dir+"/conf") != 0o644 {
+			t.Error("the files were not written again")
+		}
+		r.finish("b", model.AttemptSucceeded)
+		if entries, _ := os.ReadDir(r.workDirs.path); len(entries) != 1 {
+			t.Errorf("the node still has %v", entries)
+		}
+	})
+	if data, _ := os.ReadFile(outside + "/load"); string(data) != "kept" {
+		t.Errorf("the file outside the workspace now has %q", data)
+	}
+}
+
+func TestFilesWithoutAWorkspaceLastForOneAttempt(t *testing.T) {
+	bubble(t, func(r *rig) {
+		spec := workspaceJob()
+		spec.Workspace, spec.Tasks = false, spec.Tasks[:1]
+		r.runHere(spec, nil)
+		r.after(2 * workSweepRetry)
+		req := r.request("a", 0)
+		if modeOf(req.Dir+"/bin/load") != 0o755 || !slices.Contains(req.Env, "ROTA_FILES_DIR="+req.Dir) || strings.Contains(strings.Join(req.Env, " "), "ROTA_WORKSPACE") {
+			t.Fatalf("request %+v", req)
+		}
+		if r.finish("a", model.AttemptFailed); modeOf(req.Dir) != 0 {
+			t.Error("the directory outlasts its attempt")
+		}
+	})
+}
+
+func TestAContainerGetsItsDirectoryAsAVolume(t *testing.T) {
+	for inContainer, workspace := range map[string]bool{workspaceInContainer: true, filesInContainer: false} {
+		bubble(t, func(r *rig) {
+			spec := workspaceJob()
+			spec.Workspace, spec.Tasks = workspace, []model.Task{{Name: "a", Driver: model.DriverPodman, Container: &model.Container{Image: "alpine"}}}
+			r.runHere(spec, nil)
+			c := r.request("a", 0).Container
+			source, _, _ := strings.Cut(c.Volumes[0], ":")
+			if c.Dir != inContainer || c.Volumes[0] != source+":"+inContainer+":z" || modeOf(source+"/conf") != 0o644 || !slices.Contains(c.Env, "ROTA_FILES_DIR="+inContainer) {
+				t.Errorf("container %+v", c)
+			}
+		})
+	}
+}
+
+func TestAWorkspaceBelongsToTheTasksUser(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("only root can start tasks as another user")
+	}
+	bubble(t, func(r *rig) {
+		parent := filepath.Dir(r.workDirs.path)
+		must(t, os.Chmod(parent, 0o711), os.Chmod(filepath.Dir(parent), 0o711))
+		spec := workspaceJob()
+		spec.Tasks[0].User, spec.Tasks[1].User = "54321:54322", "54321:54322"
+		r.runHere(spec, nil)
+		for _, name := range []string{"", "/bin", "/bin/load"} {
+			var stat syscall.Stat_t
+			if must(t, syscall.Stat(r.request("a", 0).Dir+name, &stat)); stat.Uid != 54321 || stat.Gid != 54322 {
+				t.Errorf("%q belongs to %d:%d", name, stat.Uid, stat.Gid)
+			}
+		}
+	})
+}
+
+func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		unknown, adopted := workspaceName("old.1"), workspaceName("run.7")
+		must(t, r.workDirs.create(unknown, -1, -1), r.workDirs.create(adopted, -1, -1))
+		id := firstAttempt("a").String()
+		r.procs.known[id] = &proc.Status{ID: id, State: proc.Running}
+		exists := func(name string) bool { return modeOf(filepath.Join(r.workDirs.path, name)) != 0 }
+		r.run()
+		defer r.end()
+		if r.after(time.Hour); !exists(unknown) {
+			t.Fatal("a workspace was removed before the state had caught up")
+		}
+		r.grant()
+		if r.after(time.Second); exists(unknown) || !exists(adopted) {
+			t.Fatalf("the unknown workspace exists: %t; that of a live attempt: %t", exists(unknown), exists(adopted))
+		}
+		r.procs.end(firstAttempt("a"), model.AttemptKilled)
+		if r.after(time.Second); exists(adopted) {
+			t.Error("the workspace outlasts its last attempt")
+		}
+	})
+}
+
+func TestADirectoryOfOthersIsLeftAlone(t *testing.T) {
+	for want, prepare := range map[string]func(dir string) error{
+		"files that are not this node's": func(string) error { return nil },
+		"is used by node other":          func(dir string) error { return os.WriteFile(filepath.Join(dir, ownerFile), []byte("id other"), 0o600) },
+		"no other user may write":        func(dir string) error { return os.Chmod(dir, 0o777) },
+	} {
+		d := &workDirs{path: filepath.Join(t.TempDir(), "work"), nodeID: self, nodeName: self}
+		must(t, os.MkdirAll(d.path+"/run-1", 0o700), prepare(d.path))
+		err := d.sweep(context.Background(), func() func(string) bool { return func(string) bool { return false } })
+		if err == nil || !strings.Contains(err.Error(), want) || modeOf(d.path+"/run-1") == 0 || d.create("run-2", -1, -1) == nil {
+			t.Errorf("error %v, want %q", err, want)
+		}
+	}
+}
