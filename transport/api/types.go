@@ -97,6 +97,8 @@ type Node struct {
 	// Running and Armed count the attempts that the node holds.
 	Running int `json:"running"`
 	Armed   int `json:"armed"`
+	// WorkspaceRuns counts, while the node is being drained, the active runs whose workspace it has. The drain waits for them.
+	WorkspaceRuns int `json:"workspace_runs,omitempty"`
 	// Load is the weight of what runs, by the log.
 	Load int `json:"load"`
 	// Jobs are the first few of which something runs there, as NAME or NAMESPACE/NAME.

@@ -96,6 +96,9 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 	if held := node.Running + node.Armed; held > 0 && node.SetStatus != model.NodeReady {
 		return a.say(cmd, node, "Node %s is %s; %d attempts are still there.", node.Name, node.SetStatus, held)
 	}
+	if node.WorkspaceRuns > 0 {
+		return a.say(cmd, node, "Node %s is %s; active runs that still need their workspace there: %d.", node.Name, node.SetStatus, node.WorkspaceRuns)
+	}
 	line := fmt.Sprintf("Node %s is %s.", node.Name, cmp.Or(node.SetStatus, node.Status))
 	if wait {
 		line += " It is empty."
@@ -106,12 +109,12 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 // emptyWait is how long one look for an empty node blocks.
 const emptyWait = 10 * time.Second
 
-// waitEmpty returns the node once the log binds no attempt to it. While the agent
+// waitEmpty returns the node once it has no attempt and no workspace of an active run. While the agent
 // cannot answer, because it is replaced say, it tries again, up to retryTimeout.
 func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node, error) {
 	var after uint64
 	heard, page := time.Now(), api.Page{PerPage: pageSize}
-	for node.Running+node.Armed > 0 {
+	for node.Running+node.Armed+node.WorkspaceRuns > 0 {
 		list, err := client.FindNodes(ctx, api.NodeFilter{IDs: []string{node.ID}}, page, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
 			tick.Sleep(ctx, pollInterval) // the next try says how ctx ended
