@@ -161,6 +161,9 @@ func (c *checker) quietUntil(a Call, calls []Call) (until time.Time, bounded boo
 // have started goes on through a pause. One that may have started before is taken
 // for known.
 func (c *checker) opens(p Process) bool {
+	if gate := c.runs[p.Run].Gate; gate != "" && gate != p.Task {
+		return false // the run has started with a task that has no process
+	}
 	for _, other := range c.begun[keyOf(p)] {
 		if other.Run == p.Run {
 			return other == p && !c.maybeBefore(p)

@@ -22,7 +22,8 @@
 // nodes, machines without power, freezes of agents and of supervisors, cuts in one or
 // both directions, flapping and slow links, slow and hung disks, stepped clocks and
 // transfers of the leadership (faults.go), while people apply, pause, resume, run,
-// cancel, retry, delete and drain through the API of any node (generate.go).
+// cancel, retry, delete and drain through the API of any node (generate.go). Every other schedule
+// also has a job that waits or has a workspace (pipelines.go).
 //
 // One that fails is printed with the few of its steps that it takes, and with what
 // each node knew of the key. Once mended it stays in testdata/schedules. Steps have

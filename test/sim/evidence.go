@@ -89,7 +89,8 @@ func (p *player) due(key fsm.JobKey, calls []check.Call, quiet time.Time) []chec
 		}
 		spec := p.specs[a.Mark]
 		if instants := p.c.instants(key, &spec, from, until); len(instants) > 0 {
-			list = append(list, check.Due{Job: key, Instants: instants, Wanted: p.c.wanted(key, &spec, from, until), Version: a.Version})
+			terms := check.Terms{Cut: key.Name == pipelineJob} // a run that waits may end without a process; see checkWaits
+			list = append(list, check.Due{Job: key, Instants: instants, Wanted: p.c.wanted(key, &spec, from, until), Version: a.Version, Terms: terms})
 		}
 	}
 	return list

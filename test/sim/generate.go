@@ -22,6 +22,9 @@ type generator struct {
 	nodes   int
 	workers int
 	spread  bool // over regions
+	// pipeline is true in the generator of the job that waits, and wait is how that job waits.
+	pipeline bool
+	wait     string
 }
 
 // Generate makes a random schedule: a few jobs, faults that begin and end, and
@@ -51,6 +54,7 @@ func generate(seed uint64, workers int) Schedule {
 	for range 3 + g.IntN(10) {
 		g.action(g.moment())
 	}
+	g.addPipeline(seed)
 	slices.SortStableFunc(g.steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	return Schedule{Name: fmt.Sprintf("seed %d", seed), Steps: g.steps}
 }
@@ -195,7 +199,9 @@ func (g *generator) onLoss() (words []string) {
 
 // job writes a random job of that name; no two are equal.
 func (g *generator) job(name string) string {
-	g.version++
+	if g.version++; g.pipeline {
+		return g.pipelineWords(name)
+	}
 	words := []string{name, fmt.Sprintf("rev=%d", g.version)}
 	add := func(format string, args ...any) { words = append(words, fmt.Sprintf(format, args...)) }
 	every := pick(g, 1, 1, 1, 2, 3)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"slices"
@@ -77,7 +78,7 @@ func jobOf(words []string) (fsm.JobSpec, error) {
 		}
 		spec.Tasks = append(spec.Tasks, t)
 	}
-	return spec, r.err
+	return spec, errors.Join(r.err, addWait(&spec, opt))
 }
 
 // reader reads options, and keeps the first error.
@@ -144,6 +145,9 @@ func scripted(req proc.StartRequest) Outcome {
 	text, _ := s.told("fail")
 	if percent, _ := strconv.Atoi(text); chance < percent {
 		out.ExitCode = 1
+	}
+	if _, polls := s.told("poll"); polls && variable(req, "ROTA_ATTEMPT") == "1" && chance%2 == 0 {
+		out.ExitCode = notYetCode
 	}
 	return out
 }

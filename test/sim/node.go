@@ -132,7 +132,7 @@ func (n *Node) Wipe() {
 	n.cluster.t.Helper()
 	n.wiped = true
 	n.logs, n.snaps = raft.NewInmemStore(), raft.NewInmemSnapshotStore()
-	if err := os.RemoveAll(n.dir); err != nil {
+	if err := errors.Join(os.RemoveAll(n.dir), os.RemoveAll(n.workspaceDir())); err != nil {
 		n.cluster.t.Fatal(err)
 	}
 }

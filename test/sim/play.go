@@ -69,8 +69,10 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 		}
 		p.sample()
 	}
-	verdict := check.Check(p.finish())
+	evidence := p.finish()
+	verdict := check.Check(evidence)
 	p.checkLedger()
+	verdict.Violations = slices.Concat(verdict.Violations, p.c.checkWaits(evidence.Skew), p.c.checkWorkspacesRemoved())
 	return verdict
 }
 

@@ -20,6 +20,7 @@ type Start struct {
 	Ref         fsm.AttemptRef
 	Fence       uint64
 	Argv        []string
+	Workspace   string    // its path; empty without one
 	Begin, End  time.Time // End is zero while it runs
 	Outcome     string
 	// Grace is what its task gives it to die in.
@@ -45,6 +46,8 @@ func (r *Recorder) start(node string, req proc.StartRequest, at time.Time) *Star
 			s.Job = value
 		case "ROTA_SCHEDULED_AT":
 			s.ScheduledAt = value
+		case "ROTA_WORKSPACE":
+			s.Workspace = value
 		case "ROTA_FENCE":
 			s.Fence, _ = strconv.ParseUint(value, 10, 64)
 		}

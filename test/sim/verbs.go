@@ -97,14 +97,17 @@ var verbs = map[string]func(p *player, args []string) error{
 			p.clients.do(check.Call{Op: check.Apply, Job: spec.Key(), Spec: &spec, Mark: spec.Description, Node: node})
 		})
 	},
-	"pause":  onJob(check.Pause),
-	"resume": onJob(check.Resume),
-	"delete": onJob(check.Delete),
-	"run":    onJob(check.Run),
-	"cancel": onRun(check.Cancel, func(r *fsm.Run) bool { return !r.State.Ended() }),
-	"retry":  onRun(check.Retry, func(r *fsm.Run) bool { return r.State.Ended() && r.State != fsm.RunSucceeded }),
-	"drain":  onStatus(check.Drain),
-	"ready":  onStatus(check.Ready),
+	"pause":   onJob(check.Pause),
+	"resume":  onJob(check.Resume),
+	"delete":  onJob(check.Delete),
+	"run":     onJob(check.Run),
+	"cancel":  onRun(check.Cancel, func(r *fsm.Run) bool { return !r.State.Ended() }),
+	"retry":   onRun(check.Retry, func(r *fsm.Run) bool { return r.State.Ended() && r.State != fsm.RunSucceeded }),
+	"later":   runLater,
+	"approve": decideApproval(true),
+	"reject":  decideApproval(false),
+	"drain":   onStatus(check.Drain),
+	"ready":   onStatus(check.Ready),
 	"transfer": func(p *player, args []string) error {
 		return p.via(append(args, ""), func(node, _ string) { p.clients.do(check.Call{Op: check.Transfer, Node: node}) })
 	},
