@@ -23,7 +23,7 @@ const (
 // explainWaits records why late runs are waiting; see causeChanged. If one pass cannot cover all runs, the next pass
 // continues after the last run.
 func (l *Leader) explainWaits(ctx context.Context) error {
-	late := catalog.RunQuery{States: []model.RunState{model.RunPending}}
+	late := catalog.RunQuery{States: []model.RunState{model.RunPending}, SkipDelayed: true}
 	for tick.Wait(ctx, time.Duration(waitLook)) {
 		v := l.Store.Read()
 		l.noteDisks(v)

@@ -35,8 +35,11 @@ type Run struct {
 }
 
 var (
-	states   = model.RunStates()
-	triggers = model.Triggers()
+	// states has pending a second time, at delayedState. Delayed runs may be many and wait for months, so they are kept
+	// apart from the pending runs that loops examine every second.
+	states       = append(model.RunStates(), model.RunPending)
+	delayedState = len(states) - 1
+	triggers     = model.Triggers()
 )
 
 func runOf(r *model.Run) Run {
@@ -44,6 +47,9 @@ func runOf(r *model.Run) Run {
 		state: int8(slices.Index(states, r.State)), trigger: int8(max(slices.Index(triggers, r.Trigger), 0)),
 		explained: r.Reason != "" || r.Cause != nil || r.Failure != nil, created: r.CreateIndex,
 		Times: [...]model.Time{r.DueAt(), r.StartedAt, r.EndedAt}, owner: ownerOf(r.JobKey()), Row: r,
+	}
+	if r.Delayed() {
+		e.state = int8(delayedState) //nolint:gosec // there are only a few states
 	}
 	for _, name := range r.Nodes {
 		e.nodes |= nodeBit(name)
@@ -84,6 +90,8 @@ type RunQuery struct {
 	By       RunTime
 	States   []model.RunState
 	Triggers []string
+	// SkipDelayed leaves out the runs that were requested for a time that has not come. The query then does not visit them.
+	SkipDelayed bool
 	// Node is the name of a node on which something of the run has started.
 	Node string
 	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
@@ -94,7 +102,7 @@ type RunQuery struct {
 
 // Matches reports whether a run is chosen, if its job is.
 func (q *RunQuery) Matches(r *model.Run) bool {
-	return q.hasState(r.State) && q.matches(runOf(r), nodeBit(q.Node))
+	return q.hasState(r.State) && (!q.SkipDelayed || !r.Delayed()) && q.matches(runOf(r), nodeBit(q.Node))
 }
 
 func (q *RunQuery) hasState(s model.RunState) bool {
@@ -115,7 +123,7 @@ func (q *RunQuery) explains(r *model.Run) bool {
 	return has(r.Cause) || has(r.Failure) || strings.Contains(r.Reason, q.Reason)
 }
 
-// Runs yields the chosen entries state by state, of each the newest first.
+// Runs yields the chosen entries state by state, of each the newest first. Delayed runs come last.
 func (c *Catalog) Runs(q RunQuery) iter.Seq[Run] {
 	return func(yield func(Run) bool) {
 		chosen := c.chooser(q.Jobs)
@@ -145,6 +153,9 @@ func (c *Catalog) NewestRuns(q RunQuery, n int) []*model.Run {
 // walkRuns yields the chosen entries of a state, and reports whether more are wanted.
 func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yield func(Run) bool) bool {
 	if chosen == nil || !q.hasState(states[state]) {
+		return true
+	}
+	if state == delayedState && (q.SkipDelayed || len(q.Triggers) > 0 && !slices.Contains(q.Triggers, model.TriggerDelayed)) {
 		return true
 	}
 	after := cmp.Or(q.After, &model.Run{CreateIndex: math.MaxUint64})

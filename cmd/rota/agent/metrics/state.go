@@ -45,7 +45,7 @@ func readStates(ctx context.Context, v *fsm.View, now model.Time, ts *tallies) (
 
 func activeRunsByJob(c *catalog.Catalog, now model.Time) map[catalog.ID]activeRuns {
 	all := map[catalog.ID]activeRuns{}
-	for r := range c.Runs(catalog.RunQuery{States: []model.RunState{model.RunPending, model.RunRunning}}) {
+	for r := range c.Runs(catalog.RunQuery{States: []model.RunState{model.RunPending, model.RunRunning}, SkipDelayed: true}) {
 		a := all[r.Job]
 		switch {
 		case r.State() == model.RunRunning:
