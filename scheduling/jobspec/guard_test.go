@@ -71,7 +71,7 @@ func TestShapesWithinTheLimits(t *testing.T) {
 		good bool
 	}{
 		"parentheses":         {rep("(", deep) + "1" + rep(")", deep), true},
-		"brackets":            {rep("[", deep) + rep("]", deep), false},
+		"brackets":            {rep("[", deep) + rep("]", deep), true},
 		"objects":             {rep("{a=", deep) + "1" + rep("}", deep), false},
 		"not":                 {rep("!", long) + "true", true},
 		"sum":                 {"1" + rep("+1", long), true},

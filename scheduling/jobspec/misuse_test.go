@@ -35,6 +35,9 @@ var misused = map[string]struct {
 	"spread":         {spreadSchema, "job", `spread`, map[string]string{"attribute": `"region"`}},
 	"task":           {taskSchema, "job", `task "t"`, map[string]string{"command": `"/bin/true"`}},
 	"retry":          {retrySchema, "task", `retry`, map[string]string{"attempts": "2"}},
+	"poll":           {pollSchema, "task", `poll`, map[string]string{"every": `"1m"`, "timeout": `"1h"`}},
+	"exit_codes":     {exitCodesSchema, "task", `exit_codes`, map[string]string{"skip": "[3]"}},
+	"file":           {fileBlockSchema, "task", `file "f"`, map[string]string{"content": `"x"`}},
 	"shards":         {shardsSchema, "task", `shards`, map[string]string{"count": "2"}},
 	"receiver":       {receiverSchema, "", `receiver "slack" "r"`, map[string]string{"url": `"http://host/"`}},
 	"heartbeat":      {&hcl.BodySchema{}, "", `heartbeat "healthchecks"`, map[string]string{"url": `"http://host/"`}}, // its attributes are a receiver's

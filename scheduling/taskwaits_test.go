@@ -1,0 +1,121 @@
+package scheduling
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// pipelines runs two nodes on which everything succeeds, and the loops of a leader that pipelines need.
+func (w *world) pipelines() (stop func()) {
+	stopNodes, stopFiring, l := w.nodes(), w.firing(), w.leader()
+	stopWaits := w.lead(l.expireWaits, l.evaluateWaits, l.followJobs)
+	return func() { stopWaits(); stopFiring(); stopNodes() }
+}
+
+// wantEnd checks the state of a run, and the reason of its task main.
+func (w *world) wantEnd(id string, state model.RunState, reason string) {
+	w.t.Helper()
+	v := w.store.Read()
+	got := v.Task(id, "main").Reason
+	if s := v.Shard(id, "main", 0); s != nil {
+		got += s.Reason
+	}
+	if run := v.Run(id); run.State != state || !strings.Contains(got, reason) {
+		w.t.Errorf("run %s is %s (%s), want %s (%s)", id, run.State, got, state, reason)
+	}
+}
+
+func TestTheWaitDriver(t *testing.T) {
+	const hour = model.Time(time.Hour)
+	for _, c := range []struct {
+		name string
+		// at is the time of the waiting run, from the start. prepare may change the hourly job that it waits for.
+		at      model.Time
+		prepare func(*model.JobSpec)
+		state   model.RunState
+		reason  string
+	}{
+		{"a run to come", hour, nil, model.RunSucceeded, "succeeded"},
+		{"a run after the timeout", 5 * hour, nil, model.RunFailed, "timed out after 2h"},
+		{"a time without a fire", hour + hour/2, nil, model.RunFailed, "is not scheduled for"},
+		{"a time before the job", -hour, nil, model.RunFailed, "before the job was applied"},
+		{"a time before not_before", -hour, func(s *model.JobSpec) { s.Schedules[0].NotBefore = model.At(time.Now()) }, model.RunSucceeded, "before the not_before"},
+		{"a schedule with jitter", hour, func(s *model.JobSpec) { s.Schedules[0].Jitter = model.Duration(30 * time.Minute) }, model.RunSucceeded, "succeeded"},
+		{"a skipped fire", hour, func(s *model.JobSpec) { s.Paused = true }, model.RunFailed, "was skipped"},
+		{"a failed run", hour, func(s *model.JobSpec) {
+			s.Tasks[0].Driver, s.Tasks[0].Timeout = model.DriverApproval, model.Duration(time.Minute)
+		}, model.RunFailed, "did not succeed"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			bubble(t, func(w *world) {
+				defer w.pipelines()()
+				hourly, waiting := specOf("hourly", model.Schedule{Cron: "@hourly"}), specOf("waiting")
+				if c.prepare != nil {
+					c.prepare(&hourly)
+				}
+				waiting.Tasks[0] = model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "hourly"}, Timeout: model.Duration(2 * hour)}
+				w.put(hourly, waiting)
+				w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: w.now() + c.at})
+				w.after(3 * time.Hour)
+				w.wantEnd("r", c.state, c.reason)
+			})
+		})
+	}
+}
+
+func TestTheLeaderEvaluatesConditions(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		job := specOf("j")
+		job.Params, job.Tasks[0].When = []model.Param{{Name: "go", Required: true}}, "${params.go}"
+		w.put(job)
+		for _, value := range []string{"true", "false", "perhaps"} {
+			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: value, Job: key("j"), Params: map[string]string{"go": value}})
+		}
+		w.after(time.Minute)
+		w.wantEnd("true", model.RunSucceeded, "")
+		w.wantEnd("false", model.RunSucceeded, "its condition is false: params.go")
+		w.wantEnd("perhaps", model.RunFailed, `It must be true or false, and it is "perhaps"`)
+	})
+}
+
+func TestACallGivesOnlyWhatAnOperatorMay(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		called, caller := specOf("called"), specOf("caller")
+		called.Params = []model.Param{{Name: "p", Required: true}}
+		called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverShell, Command: "echo ${params.p}"}
+		caller.Params = called.Params
+		caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called", Params: map[string]string{"p": "${params.p}"}}}
+		w.put(called, caller)
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("caller"), Params: map[string]string{"p": "x; reboot"}})
+		w.after(time.Minute)
+		w.wantEnd("r", model.RunFailed, "a task may give only what an operator may")
+	})
+}
+
+func TestACallWhoseProposalHasAnUnknownFateStartsOneRun(t *testing.T) {
+	for _, fate := range []fault{unknownApplied, unknownDropped} {
+		bubble(t, func(w *world) {
+			w.fault = func(op model.Opcode) fault {
+				if op == model.OpDecideWaits && w.calls[op]%2 == 1 {
+					return fate
+				}
+				return works
+			}
+			defer w.pipelines()()
+			caller := specOf("caller")
+			caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}
+			w.put(specOf("called"), caller)
+			w.startJob("caller", "r")
+			w.after(time.Minute)
+			if w.wantEnd("r", model.RunSucceeded, ""); w.store.Read().Stats(key("called")).Runs != 1 {
+				t.Errorf("the called job has %+v", w.store.Read().Stats(key("called")))
+			}
+		})
+	}
+}
