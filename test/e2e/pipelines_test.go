@@ -1,0 +1,243 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const pipelineExamples = "../../docs/examples/pipelines"
+
+// heldSleep replaces the sleep of the examples. It records that its job has come that far, and returns once the test
+// has created the file "go". Its argument is a directory.
+const heldSleep = `#!/bin/sh
+: > "%[1]s/sleeping-$ROTA_JOB"
+for i in $(seq 1200); do [ -e "%[1]s/go" ] && exit 0; /bin/sleep 0.1; done
+exit 1
+`
+
+// pipelineBench runs the examples on one cluster.
+type pipelineBench struct {
+	t   *testing.T
+	c   *cluster.Cluster
+	dir string
+}
+
+// A pipelineScene starts an example and returns once it is midway. The function that it returns finishes and checks it.
+type pipelineScene func(b *pipelineBench) (finish func())
+
+var pipelineScenes = map[string]pipelineScene{
+	"yesterday.hcl": func(b *pipelineBench) func() {
+		id := b.start("load-orders", "--time", "2026-02-28T15:30:00Z") // it is already March in Tokyo
+		return b.midway("load-orders", func() { b.wantOutput(id, "load", "loaded orders/day=2026-02-28") })
+	},
+	"backfill.hcl": func(b *pipelineBench) func() {
+		b.rota("backfill", "daily-totals", "--from", "2026-03-05T00:00:00-05:00", "--to", "2026-03-12T00:00:00-04:00", "--parallel", "4")
+		return b.midway("daily-totals", func() {
+			for i, run := range b.backfilled("daily-totals", 7) {
+				hours := map[bool]int{true: 23, false: 24}[4+i == 8]
+				b.wantOutput(run.ID, "sum", fmt.Sprintf("2026-03-%02d has %d hours", 4+i, hours))
+			}
+		})
+	},
+	"skip-build.hcl": func(b *pipelineBench) func() {
+		changed, same := b.start("build-site"), b.start("build-site", "--param", "published=ab12")
+		return b.midway("build-site", func() {
+			b.wantOutput(changed, "build", "built 42 pages of ab12")
+			b.wantOutput(same, "report", "the site is at ab12")
+			b.awaitText("its condition is false", "status", same)
+		})
+	},
+	"wait-for-file.hcl": func(b *pipelineBench) func() {
+		id, file := b.start("import-prices", "--time", "2026-03-01", "--param", "inbox="+b.dir), filepath.Join(b.dir, "prices-20260301.csv")
+		b.awaitText("the next poll is at", "why", id)
+		return func() {
+			b.write(file, "")
+			b.wantOutput(id, "import", "imported "+file)
+		}
+	},
+	"workspace.hcl": func(b *pipelineBench) func() {
+		id := b.start("consolidate")
+		return b.midway("consolidate", func() { b.wantOutput(id, "upload", "coffee,4", "tea,8") })
+	},
+	"call-job.hcl": func(b *pipelineBench) func() {
+		id := b.start("release")
+		return b.midway("test-suite", func() {
+			if b.wantOutput(id, "announce", "shop:1.4 passed 128 tests"); len(b.runs("test-suite")) != 1 {
+				b.t.Errorf("the called job has the runs %+v", b.runs("test-suite"))
+			}
+		})
+	},
+	"previous-run.hcl": func(b *pipelineBench) func() {
+		b.rota("backfill", "running-balance", "--from", "2026-03-01T00:00:00Z", "--to", "2026-03-04T00:00:00Z", "--parallel", "3")
+		return b.midway("running-balance", func() {
+			var previous model.Time
+			for _, run := range b.backfilled("running-balance", 3) {
+				update := b.task(run.ID, "update")
+				if update.StartedAt < previous {
+					b.t.Errorf("run %s has updated the balance before the run of the day before", run.ID)
+				}
+				previous = update.EndedAt
+			}
+		})
+	},
+	"approval.hcl": func(b *pipelineBench) func() {
+		id := b.start("deploy", "--param", "version=1.4.2")
+		b.awaitText("Deploy 1.4.2 to production?", "why", id)
+		return func() {
+			b.rota("approve", id, "confirm")
+			b.wantOutput(id, "production", "deployed 1.4.2 to production")
+		}
+	},
+	"fix-and-resume.hcl": func(b *pipelineBench) func() {
+		id := b.start("invoices")
+		if run := waitRun(b.t, b.c.Client(0), id); run.State != model.RunFailed {
+			b.t.Fatal(b.c.DescribeRun(id))
+		}
+		return func() {
+			text, err := os.ReadFile(filepath.Join(pipelineExamples, "fix-and-resume.hcl"))
+			if err != nil {
+				b.t.Fatal(err)
+			}
+			apply(b.t, b.c, strings.ReplaceAll(string(text), "< row.txt", "< rows.txt"))
+			b.rota("retry", id, "--update")
+			b.wantOutput(id, "send", "4 invoices") // the first tasks append, so repeating them would count more
+		}
+	},
+	"fan-out.hcl": func(b *pipelineBench) func() {
+		id := b.start("compact", "--param", "full=true", "--in", "1s")
+		return b.midway("compact", func() { b.wantOutput(id, "compact", "compacted shop.orders --full", "compacted shop.customers --full") })
+	},
+}
+
+// TestExamplePipelines runs all examples at once on three servers, and kills the leader when each of them is midway.
+func TestExamplePipelines(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob(filepath.Join(pipelineExamples, "*.hcl"))
+	if err != nil || len(files) != len(pipelineScenes) {
+		t.Fatalf("%d examples and %d scenes: %v", len(files), len(pipelineScenes), err)
+	}
+	for _, where := range []string{"servers", "workers"} {
+		t.Run(where, func(t *testing.T) {
+			t.Parallel()
+			b := newPipelineBench(t, where == "workers")
+			var rest []func()
+			for _, file := range files {
+				rest = append(rest, pipelineScenes[filepath.Base(file)](b))
+			}
+			leader := b.c.Leader()
+			leader.Kill()
+			b.c.Leader()
+			leader.Start() // it may have a workspace
+			b.c.WaitReady()
+			b.write(filepath.Join(b.dir, "go"), "")
+			for _, finish := range rest {
+				finish()
+			}
+		})
+	}
+}
+
+func newPipelineBench(t *testing.T, onWorkers bool) *pipelineBench {
+	b := &pipelineBench{t: t, dir: t.TempDir()}
+	b.write(filepath.Join(b.dir, "sleep"), fmt.Sprintf(heldSleep, b.dir))
+	opts := cluster.Options{KeyFile: cluster.NewKeyFile(t), Env: []string{"PATH=" + b.dir + ":" + os.Getenv("PATH")}}
+	if onWorkers {
+		opts.Args = []string{"--no-jobs"}
+	}
+	b.c = cluster.Start(t, opts)
+	awaitFormat(t, b.c.Nodes[0])
+	if onWorkers {
+		token := b.c.JoinToken("edge", "--namespace", "default")
+		b.c.StartWorker("w1", token)
+		b.c.StartWorker("w2", token)
+	}
+	b.rota("apply", pipelineExamples)
+	return b
+}
+
+func (b *pipelineBench) write(path, text string) {
+	b.t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o700); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *pipelineBench) rota(args ...string) string {
+	b.t.Helper()
+	return ask(b.t, b.c, b.c.Nodes[0], args...).Stdout
+}
+
+func (b *pipelineBench) start(args ...string) string {
+	b.t.Helper()
+	return strings.TrimSpace(b.rota(append([]string{"run", "-q"}, args...)...))
+}
+
+// midway returns its argument once a task of the job is in heldSleep.
+func (b *pipelineBench) midway(job string, finish func()) func() {
+	b.t.Helper()
+	cluster.Eventually(b.t, settleWithin, "the middle of "+job, func() error {
+		_, err := os.Stat(filepath.Join(b.dir, "sleeping-"+job))
+		return err
+	})
+	return finish
+}
+
+func (b *pipelineBench) awaitText(want string, args ...string) {
+	b.t.Helper()
+	cluster.Eventually(b.t, settleWithin, fmt.Sprintf("%q in the output of %q", want, args), func() error {
+		if got := b.c.CLI(b.c.Nodes[0], args...).Stdout; !strings.Contains(got, want) {
+			return fmt.Errorf("it is:\n%s", got)
+		}
+		return nil
+	})
+}
+
+// wantOutput waits for the success of a run, and checks the lines that the shards of one task have printed.
+func (b *pipelineBench) wantOutput(run, task string, want ...string) {
+	b.t.Helper()
+	awaitSuccess(b.t, b.c, run)
+	got := slices.DeleteFunc(strings.Split(b.rota("logs", run, task), "\n"), func(line string) bool { return line == "" || strings.HasPrefix(line, "==") })
+	if diff := cmp.Diff(want, got); diff != "" {
+		b.t.Errorf("the output of task %s (-want +got):\n%s", task, diff)
+	}
+}
+
+func (b *pipelineBench) runs(job string) []model.Run {
+	b.t.Helper()
+	list, err := b.c.Client(0).Runs(b.t.Context(), api.RunFilter{Job: job}, api.Page{}, api.Read{})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return list.Items
+}
+
+// backfilled returns the runs of a backfill in the order of their times, once there are n.
+func (b *pipelineBench) backfilled(job string, n int) (runs []model.Run) {
+	b.t.Helper()
+	cluster.Eventually(b.t, settleWithin, "the backfill of "+job, func() error {
+		if runs = slices.DeleteFunc(b.runs(job), func(r model.Run) bool { return r.Trigger != model.TriggerBackfill }); len(runs) != n {
+			return errCount{len(runs), n}
+		}
+		return nil
+	})
+	slices.SortFunc(runs, func(x, y model.Run) int { return x.For.Time().Compare(y.For.Time()) })
+	return runs
+}
+
+// task returns a task of a run, once that run has succeeded.
+func (b *pipelineBench) task(run, name string) api.Task {
+	b.t.Helper()
+	awaitSuccess(b.t, b.c, run)
+	tasks := waitRun(b.t, b.c.Client(0), run).Tasks
+	return tasks[slices.IndexFunc(tasks, func(t api.Task) bool { return t.Name == name })]
+}
