@@ -12,9 +12,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func readReference(t *testing.T) string {
+// readReference returns the pages that describe the job language. The last one lists what is not built.
+func readReference(t *testing.T) (text string) {
 	t.Helper()
-	return readPage(t, "../../docs/jobfile.md")
+	for page := range strings.FieldsSeq("schedules triggers tasks drivers environment expressions pipelines shards placement lost-nodes notifications alerts jobfile") {
+		text += readPage(t, "../../docs/"+page+".md")
+	}
+	return text
 }
 
 func readPage(t *testing.T, path string) string {
@@ -74,9 +78,6 @@ func TestReferenceIsComplete(t *testing.T) {
 	if !found {
 		t.Fatal("the reference has no section on what is not built")
 	}
-	for _, page := range []string{"schedules", "triggers", "shards", "placement", "notifications", "alerts"} { // they describe some of the blocks
-		built += readPage(t, "../../docs/"+page+".md")
-	}
 	kinds := built + readPage(t, "../../docs/receivers.md")
 	for _, a := range receiverSchema.Attributes {
 		if !strings.Contains(kinds, "`"+a.Name+"`") && !strings.Contains(kinds, "  "+a.Name+" ") && !strings.Contains(kinds, "`"+a.Name+" = ") {
@@ -85,7 +86,7 @@ func TestReferenceIsComplete(t *testing.T) {
 	}
 	for _, schema := range []*hcl.BodySchema{fileSchema, jobSchema, scheduleSchema, blackoutSchema, historySchema, taskSchema, retrySchema,
 		paramSchema, shardsSchema, notifySchema, constraintSchema, affinitySchema, spreadSchema, poolSchema, variableSchema, validationSchema, dynamicSchema,
-		quietSchema, subscriptionSchema, triggerSchema, defaultsSchema, calendarSchema} {
+		quietSchema, subscriptionSchema, triggerSchema, defaultsSchema, calendarSchema, pollSchema, exitCodesSchema, fileBlockSchema} {
 		for _, a := range schema.Attributes {
 			if !strings.Contains(built, "| `"+a.Name+"`") && !strings.Contains(built, ", `"+a.Name+"` |") {
 				t.Errorf("no row for the attribute %s", a.Name)
@@ -128,8 +129,8 @@ func TestNotYetIsNotBuilt(t *testing.T) {
 
 // Every function is named, and every one that is named exists.
 func TestReferenceNamesTheFunctions(t *testing.T) {
-	_, rest, _ := strings.Cut(readReference(t), "The functions:")
-	table, _, found := strings.Cut(rest, "They do what")
+	_, rest, _ := strings.Cut(readReference(t), "## Functions")
+	table, _, found := strings.Cut(rest, "They behave as")
 	if !found {
 		t.Fatal("the reference has no table of functions")
 	}
