@@ -47,7 +47,7 @@ const (
 
 // JobEvents returns the events of jobs that a receiver can get.
 func JobEvents() []string {
-	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart})
+	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart, EventApproval})
 }
 
 // ClusterEvents returns the events of the cluster.

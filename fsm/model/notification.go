@@ -75,7 +75,7 @@ type Event struct {
 	State       RunState `codec:"s,omitempty" json:"state,omitempty"`
 	Reason      string   `codec:"re,omitempty" json:"reason,omitempty"`
 	// Until and Count are set where many missed instants are told of at once:
-	// Count instants from ScheduledAt to Until.
+	// Count instants from ScheduledAt to Until. For the event approval, Until is when the task times out.
 	Until Time `codec:"u,omitempty" json:"until,omitzero"`
 	Count int  `codec:"c,omitempty" json:"count,omitempty"`
 	// BlockedBy is the run because of which a fire was skipped.

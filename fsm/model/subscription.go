@@ -36,8 +36,15 @@ func (s *JobSpec) subscription(receiver string) Subscription {
 func (r *ReceiverSpec) Gets(job *JobSpec, event string) bool {
 	sub := job.subscription(r.Name)
 	muted := slices.Contains(sub.Mute, event) || slices.Contains(sub.Mute, MuteAll)
-	wanted := slices.Contains(sub.Add, event) || !muted && slices.Contains(r.On, event)
+	wanted := slices.Contains(sub.Add, event) || !muted && r.wants(event)
 	return wanted && !r.IsHeartbeat() && ReceiverKindOf(r.Kind).Takes(event)
+}
+
+// wants reports whether the receiver's on covers an event of a job. The default of on is stored and cannot grow, so a
+// receiver that has all default events also gets approval.
+func (r *ReceiverSpec) wants(event string) bool {
+	lacks := func(name string) bool { return !slices.Contains(r.On, name) }
+	return !lacks(event) || event == EventApproval && !slices.ContainsFunc(ReceiverKindOf(r.Kind).Default, lacks)
 }
 
 // FailuresFor returns how many runs of a job have to fail in a row before the receiver gets a failure.
@@ -64,6 +71,9 @@ func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 		if !s.Supports(FeatureFleetEvents) && slices.Contains(r.On, event) {
 			return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, event, FeatureFleetEvents.Format(), s.Format)
 		}
+	}
+	if err := s.CheckFeature(FeaturePipelines); err != nil && slices.Contains(r.On, EventApproval) {
+		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventApproval, err)
 	}
 	return nil
 }

@@ -32,10 +32,14 @@ func entriesOf(items []*model.Notification) []*entry {
 	lastGood, lastBad := map[string]int{}, map[string]int{}
 	for i, n := range items {
 		e, topic := &n.Event, topicOf(&n.Event)
-		en := byKey[[2]string{topic, e.Name}]
+		key := [2]string{topic, e.Name}
+		if asksForApproval(e) { // each needs its own decision, so none may stand for another
+			key[0] = e.RunID + "/" + e.Task
+		}
+		en := byKey[key]
 		if en == nil {
 			en = &entry{first: i, node: nodeOf(e)}
-			byKey[[2]string{topic, e.Name}] = en
+			byKey[key] = en
 			entries = append(entries, en)
 		}
 		en.latest, en.last = e, i
@@ -115,6 +119,9 @@ func (b *Batch) group(entries []*entry) *note {
 		line := "• " + en.headline()
 		if reason := reasonOf(en.latest); reason != "" {
 			line += ": " + clip(oneLine(reason), maxLine/3)
+		}
+		if asksForApproval(en.latest) {
+			line += " (" + decisionCommand("approve", en.latest) + ", or rota reject)"
 		}
 		n.list = append(n.list, line)
 	}

@@ -28,6 +28,7 @@ var phrases = []phrase{
 	{model.EventLate, "is late", "jobs are late"},
 	{model.EventSlow, "is slow", "jobs are slow"},
 	{model.EventRetry, "had to retry", "jobs had to retry"},
+	{model.EventApproval, "waits for approval", "tasks wait for approval"},
 	{model.EventRecovered, "recovered", "jobs recovered"},
 	{model.EventSuccess, "succeeded", "jobs succeeded"},
 	{model.EventStart, "started", "jobs started"},
@@ -74,6 +75,9 @@ func (b *Batch) note() *note {
 // single words events of one kind about one job or subject, by the latest.
 func (b *Batch) single(en *entry) *note {
 	e := en.latest
+	if asksForApproval(e) {
+		return b.approvalNote(en)
+	}
 	n := &note{title: en.headline(), caption: "Last lines:", output: lastLines(e.Tail), link: b.page(pathOf(e)), bad: en.isOpen()}
 	fact := func(label, value string) {
 		if value != "" {
@@ -109,6 +113,29 @@ func (b *Batch) single(en *entry) *note {
 		fact("Time", timeOf(e.OccurredAt))
 	}
 	return n
+}
+
+// asksForApproval reports whether an event names a task that waits for a decision.
+func asksForApproval(e *model.Event) bool {
+	return e.Name == model.EventApproval && e.EventAttempt != nil
+}
+
+// approvalNote asks for a decision, and says how to make it.
+func (b *Batch) approvalNote(en *entry) *note {
+	e := en.latest
+	n := &note{title: en.headline(), link: b.page(pathOf(e))}
+	if e.Reason != "" {
+		n.facts = append(n.facts, "Message: "+e.Reason)
+	}
+	n.facts = append(n.facts, "To approve: "+decisionCommand("approve", e), "To reject: "+decisionCommand("reject", e), "Task: "+taskOf(e.EventAttempt))
+	if e.Until != 0 {
+		n.facts = append(n.facts, "Times out: "+timeOf(e.Until))
+	}
+	return n
+}
+
+func decisionCommand(verb string, e *model.Event) string {
+	return fmt.Sprintf("rota %s %s %s", verb, e.RunID, e.Task)
 }
 
 // nameOf returns what people call the job or the subject of an event.
