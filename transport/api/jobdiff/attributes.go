@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -11,7 +12,7 @@ import (
 // attributesOf spreads a spec out: each attribute that is no block, by a path as
 // in the job file.
 func attributesOf(spec *model.JobSpec) (map[string]json.RawMessage, error) {
-	text, err := json.Marshal(spec)
+	text, err := json.Marshal(withSources(spec))
 	if err != nil {
 		return nil, fmt.Errorf("compare the versions of job %s: %w", spec.Key(), err)
 	}
@@ -28,11 +29,26 @@ func attributesOf(spec *model.JobSpec) (map[string]json.RawMessage, error) {
 	return attributes, nil
 }
 
+// withSources returns a copy of a spec whose strings contain the source of each expression instead of its number.
+// Otherwise one new expression would appear to change all that follow it.
+func withSources(spec *model.JobSpec) *model.JobSpec {
+	shown := *spec
+	shown.Tasks = slices.Clone(spec.Tasks)
+	for i := range shown.Tasks {
+		if t := &spec.Tasks[i]; len(t.Exprs) > 0 {
+			mapped, _ := t.MapTexts(func(_, text string) (string, error) { return t.Show(text), nil }) // the function cannot fail
+			mapped.Exprs = nil
+			shown.Tasks[i] = *mapped
+		}
+	}
+	return &shown
+}
+
 // blockNames are the words of the job file for what the JSON lists.
 var blockNames = map[string]string{
 	"tasks": "task", "schedules": "schedule", "params": "param", "blackout": "blackout", "constraints": "constraint",
 	"affinities": "affinity", "spreads": "spread", "pools": "pool", "notify": "notify", "receivers": "receiver",
-	"triggers": "trigger",
+	"triggers": "trigger", "files": "file",
 }
 
 func spread(prefix string, value any, into map[string]json.RawMessage) error {
@@ -82,6 +98,8 @@ func spreadList(path, prefix, name string, value any, into map[string]json.RawMe
 			}
 		}
 		return nil
+	case isObject && name == "other": // a job file has these attributes directly in the task
+		return spread(prefix, object, into)
 	case isObject:
 		return spread(path+" ", object, into)
 	default:
