@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 	"strconv"
 	"strings"
@@ -79,6 +80,35 @@ func (c *Client) Backfill(ctx context.Context, key model.JobKey, again bool, o B
 // BackfillFailed runs a job again for each past time whose latest run has failed. The options need no From.
 func (c *Client) BackfillFailed(ctx context.Context, key model.JobKey, o BackfillOptions) (Backfilled, error) {
 	return write[Backfilled](ctx, c, o.post(backfillPath(key), Selection{Namespace: key.Namespace}, "failed", "true"))
+}
+
+// BackfillParams is the optional body of a backfill request.
+type BackfillParams struct {
+	// Params are given to each run. A value is a JSON string, number or boolean.
+	Params map[string]json.RawMessage `json:"params,omitempty"`
+}
+
+// BackfillRequest describes a backfill with all its options.
+type BackfillRequest struct {
+	BackfillOptions
+	// Again also runs the times that have had a run, and Failed only those whose latest run has failed. At most one of
+	// them may be set.
+	Again, Failed bool
+	// Params are given to each run.
+	Params map[string]string
+}
+
+// BackfillWith is like [Client.Backfill] and [Client.BackfillFailed], and can give parameters to the runs.
+func (c *Client) BackfillWith(ctx context.Context, key model.JobKey, b BackfillRequest) (Backfilled, error) {
+	pairs := []string{"again", strconv.FormatBool(b.Again)}
+	if b.Failed {
+		pairs = append(pairs, "failed", "true")
+	}
+	r := b.post(backfillPath(key), Selection{Namespace: key.Namespace}, pairs...)
+	if len(b.Params) == 0 {
+		return write[Backfilled](ctx, c, r)
+	}
+	return writeJSON[Backfilled](ctx, c, r, map[string]any{"params": b.Params})
 }
 
 // Backfills lists the past times that a job was asked to run for, oldest first.

@@ -105,6 +105,14 @@ func (c *Client) Job(ctx context.Context, key model.JobKey, version uint64) (Job
 	return readOne[Job](ctx, c, jobPath(key), q, Read{})
 }
 
+// JobWithUsers is like [Client.Job] for the current version, and also fills UsedBy. The server has to search all jobs
+// of the namespace for that.
+func (c *Client) JobWithUsers(ctx context.Context, key model.JobKey) (Job, error) {
+	q := jobQuery(key)
+	q.Set("used_by", "true")
+	return readOne[Job](ctx, c, jobPath(key), q, Read{})
+}
+
 // DeleteJob deletes a job. It returns when nothing more of it will start; after
 // wait (0: the server's default) it gives up waiting with CodeTimeout, and the
 // deletion goes on.
@@ -148,12 +156,27 @@ func (c *Client) RunJob(ctx context.Context, key model.JobKey, idempotencyKey st
 
 // RunJobWith is RunJob with values for the job's parameters.
 func (c *Client) RunJobWith(ctx context.Context, key model.JobKey, params map[string]string, idempotencyKey string) (Run, error) {
+	return c.StartRun(ctx, key, RunOptions{Params: params, IdempotencyKey: idempotencyKey})
+}
+
+// RunOptions describes a run to start. Every field is optional.
+type RunOptions struct {
+	Params map[string]string `json:"params,omitempty"`
+	// Time and At have the meaning and the forms of the same fields of [StartRun].
+	Time string `json:"time,omitempty"`
+	At   string `json:"at,omitempty"`
+	// IdempotencyKey makes the request safe to repeat: the same key returns the same run.
+	IdempotencyKey string `json:"-"`
+}
+
+// StartRun starts a run of a job, now or at a later time. A server that does not know an option refuses the request.
+func (c *Client) StartRun(ctx context.Context, key model.JobKey, o RunOptions) (Run, error) {
 	r := request{method: http.MethodPost, path: jobPath(key) + "/run", query: jobQuery(key), header: http.Header{}}
-	if idempotencyKey != "" {
-		r.header[HeaderIdempotencyKey] = []string{idempotencyKey}
+	if o.IdempotencyKey != "" {
+		r.header[HeaderIdempotencyKey] = []string{o.IdempotencyKey}
 	}
-	if len(params) > 0 {
-		return writeJSON[Run](ctx, c, r, map[string]any{"params": params})
+	if len(o.Params) > 0 || o.Time != "" || o.At != "" {
+		return writeJSON[Run](ctx, c, r, o)
 	}
 	return write[Run](ctx, c, r)
 }

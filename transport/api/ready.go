@@ -15,6 +15,11 @@ const (
 	WaitsRun     = "run"
 	WaitsTask    = "task"
 	WaitsJob     = "job"
+	// A task waits for these without a node. They have the names of the kinds of their causes.
+	WaitsCondition = model.CauseCondition
+	WaitsPoll      = model.CausePoll
+	WaitsOtherJob  = model.CauseOtherJob
+	WaitsApproval  = model.CauseApproval
 )
 
 // Ready lists what has not started of all active runs.
@@ -33,13 +38,13 @@ type Ready struct {
 type ReadyTask struct {
 	Namespace string `json:"namespace"`
 	Job       string `json:"job"`
-	// RunID and Task are empty for a job that waits for others.
+	// RunID and Task are empty for a job that waits for others, and Task is empty for a delayed run.
 	RunID string `json:"run_id,omitempty"`
 	Task  string `json:"task,omitempty"`
 	// Shards is how many of it have not started; 0 before the task is cut.
 	Shards int `json:"shards,omitempty"`
 	// WaitsFor is nothing (it could start now), place (a node or a pool), turn (max_parallel), time, run (of its own job),
-	// task, or job (by after).
+	// task, job (by after), condition (when), poll, other_job (the drivers job and wait), or approval.
 	WaitsFor string `json:"waits_for"`
 	// Reason is the same in words, with names.
 	Reason string `json:"reason"`

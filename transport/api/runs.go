@@ -83,6 +83,44 @@ type RetryRun struct {
 	// Latest starts a new run of the job's current version instead of continuing the old run. The response has the
 	// new run.
 	Latest bool `json:"latest,omitempty"`
+	// Update continues the run with the job's current version. It cannot be combined with latest.
+	Update bool `json:"update,omitempty"`
+	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. It
+	// cannot be combined with latest.
+	FromTasks []string `json:"from_tasks,omitempty"`
+}
+
+// MaxFromTasks bounds RetryRun.FromTasks.
+const MaxFromTasks = 100
+
+// RetryRunWith is like [Client.RetryRun] with options.
+func (c *Client) RetryRunWith(ctx context.Context, id string, o RetryRun) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"}, o)
+}
+
+// PlanRetry returns what [Client.RetryRunWith] would keep and what it would run, and changes nothing. It does not check
+// the job's overlap policy.
+func (c *Client) PlanRetry(ctx context.Context, id string, o RetryRun) (model.RetryPlan, error) {
+	return writeJSON[model.RetryPlan](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry/plan"}, o)
+}
+
+// Decision is the optional body of a request to approve or reject a task.
+type Decision struct {
+	// Comment is stored with the decision. It is one line of at most 1,024 bytes.
+	Comment string `json:"comment,omitempty"`
+	// Attempt is the number of the attempt that the caller has seen. If it is set, the request is refused once a retry
+	// has made the task ask again.
+	Attempt int `json:"attempt,omitempty"`
+}
+
+// Approve lets a task of the approval driver succeed.
+func (c *Client) Approve(ctx context.Context, id, task string, d Decision) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/approve"}, d)
+}
+
+// Reject makes a task of the approval driver fail.
+func (c *Client) Reject(ctx context.Context, id, task string, d Decision) (Run, error) {
+	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/reject"}, d)
 }
 
 // RetryLatest repeats a failed or cancelled run with the current version of its job, and returns the new run. That

@@ -24,7 +24,8 @@ type Top struct {
 	Running      []TopShard `json:"running"`
 	RunningTotal int        `json:"running_total"`
 	// Waiting has the first of WaitingTotal that are due and have not started: those without a node in the
-	// order of the queue, then those that a node holds.
+	// order of the queue, then those that a node holds, then those that wait for a poll, a condition, another run or
+	// an approval. The last group has the weight 0.
 	Waiting      []TopShard `json:"waiting"`
 	WaitingTotal int        `json:"waiting_total"`
 	// Truncated: there were too many to look at, and more than WaitingTotal may wait.

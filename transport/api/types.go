@@ -30,9 +30,14 @@ type Job struct {
 	// FollowedBy names the jobs that run after this one. It is only in the answer for a
 	// single job.
 	FollowedBy []string `json:"followed_by,omitempty"`
+	// UsedBy names the other jobs with a task that calls this job or waits for it. It is only set if used_by is requested.
+	UsedBy []string `json:"used_by,omitempty"`
+	// Delayed counts the runs that were requested for a later time, and NextDelayed is the earliest of them.
+	Delayed     int        `json:"delayed,omitempty"`
+	NextDelayed *model.Run `json:"next_delayed,omitempty"`
 	// Next is when a schedule starts the job next; unset if none does.
 	Next model.Time `json:"next"`
-	// LastRun is the newest run. Often it still waits for its time.
+	// LastRun is the newest run that is not delayed. It may be a scheduled run whose time has not come yet.
 	LastRun *model.Run `json:"last_run,omitempty"`
 	// Running counts the runs that have started and not ended.
 	Running int `json:"running"`
@@ -57,12 +62,21 @@ type Run struct {
 	BindingPause *model.Pause `json:"binding_pause,omitempty"`
 	// ConditionEnded lists the runs in the condition of a pending run that have already ended.
 	ConditionEnded []string `json:"condition_ended,omitempty"`
+	// Time is the value of run.time, and Timezone the zone in which the run's tasks see it; empty means UTC.
+	Time     model.Time `json:"run_time,omitzero"`
+	Timezone string     `json:"timezone,omitempty"`
+	// WorkspaceNode is the name of the node that has the run's workspace.
+	WorkspaceNode string `json:"workspace_node,omitempty"`
+	// CurrentVersion is the job's current version, if the run has another one.
+	CurrentVersion uint64 `json:"current_version,omitempty"`
 }
 
 // Task is a task of a run with its shards.
 type Task struct {
 	model.RunTask
 	DependsOn []string `json:"depends_on,omitempty"`
+	// WaitDriver is job, wait or approval if the task has one of these drivers. Such a task needs no node and has no log.
+	WaitDriver string `json:"wait_driver,omitempty"`
 	// Running counts the shards that run right now.
 	Running int     `json:"running"`
 	Items   []Shard `json:"items,omitempty"`
@@ -163,6 +177,11 @@ type Called struct {
 // number or boolean.
 type StartRun struct {
 	Params map[string]json.RawMessage `json:"params,omitempty"`
+	// Time is the run's run.time: RFC 3339, a date or a time in the job's time zone, or a duration before now. By
+	// default it is the time at which the run is to start.
+	Time string `json:"time,omitempty"`
+	// At delays the run until a future time: RFC 3339, a date or a time in the job's time zone, or a duration from now.
+	At string `json:"at,omitempty"`
 }
 
 // Health is the answer of GET /healthz and GET /readyz, if all is well.

@@ -124,6 +124,8 @@ func componentName(t reflect.Type) string {
 		return t.Name() + "Record"
 	case reflect.TypeFor[model.Task]():
 		return "TaskSpec"
+	case reflect.TypeFor[model.Caller]():
+		return "RunCaller"
 	case reflect.TypeFor[api.NodeStatus]():
 		return "SetNodeStatus"
 	case reflect.TypeFor[model.Clock]():

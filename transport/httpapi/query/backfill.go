@@ -17,6 +17,8 @@ type PastTimes struct {
 	api.BackfilledJob
 	// Times are in their order.
 	Times []fsm.BackfillTime
+	// params are the values that the request gives to the runs.
+	params map[string]string
 }
 
 // maxTimes bounds one request.
@@ -90,7 +92,7 @@ func (s *State) finish(p *PastTimes) {
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
 	}
-	switch err := s.CheckBackfill(p.JobKey); {
+	switch err := s.CheckBackfillWith(p.JobKey, p.params); {
 	case s.Job(p.JobKey) == nil:
 		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
 	case err != nil:
@@ -106,7 +108,12 @@ func (s *State) finish(p *PastTimes) {
 // before the job existed, but none that not_before, not_after, a blackout or only_on excludes. Without again it also
 // leaves out the times of which it is not known whether they ran.
 func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
-	if err := s.CheckBackfill(key); err != nil {
+	return s.ToBackfillWith(key, r, parallel, again, nil)
+}
+
+// ToBackfillWith is like ToBackfill for a request that gives parameters to the runs.
+func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, again bool, params map[string]string) (*PastTimes, error) {
+	if err := s.CheckBackfillWith(key, params); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
@@ -124,7 +131,7 @@ func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again 
 	if count > len(times) {
 		return nil, errTooMany
 	}
-	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}, params: params}
 	if slices.ContainsFunc(j.Version.Spec().Schedules, func(b model.Schedule) bool { return b.NotBefore != 0 || b.NotAfter != 0 }) {
 		_, all := s.timetable(j.Version, unbounded).times(r, maxTimes)
 		p.Excluded.Bounds = all - count
@@ -158,14 +165,19 @@ func checkParallel(spec *model.JobSpec, parallel int) error {
 // ToRepeat returns the times of a job in a range whose latest run has failed. It reads the ledger and the earlier
 // requests, which outlive the runs, and it does not consult the schedules.
 func (s *State) ToRepeat(key model.JobKey, r model.Range, parallel int) (*PastTimes, error) {
-	if err := s.CheckBackfill(key); err != nil {
+	return s.ToRepeatWith(key, r, parallel, nil)
+}
+
+// ToRepeatWith is like ToRepeat for a request that gives parameters to the runs.
+func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, params map[string]string) (*PastTimes, error) {
+	if err := s.CheckBackfillWith(key, params); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
 	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
 		return nil, err
 	}
-	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}, params: params}
 	for b := range s.Backfills(key, r.From) {
 		if r.Has(b.Time) && s.LastRunFailed(key, b.Time) {
 			p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -24,7 +25,11 @@ func (s *State) latest(j *catalog.Job, n int) (items []record) {
 		if len(items) == full {
 			break
 		}
-		if r.ScheduledAt == 0 {
+		switch {
+		case r.ScheduledAt != 0 || r.Delayed():
+		case r.Trigger == model.TriggerDelayed: // it may have been cancelled before its time
+			items = append(items, record{due: model.Earliest(r.DueAt(), r.EndedAt), run: r})
+		default:
 			items = append(items, record{due: r.CreatedAt, run: r})
 		}
 	}

@@ -103,7 +103,7 @@ func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
 func (s *State) dueNext(yield func(model.JobKey) bool) {
 	ahead := s.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunPending}, Range: model.Range{From: s.Now + 1}})
 	for _, r := range slices.SortedStableFunc(ahead, func(a, b catalog.Run) int { return cmp.Compare(a.Times[catalog.Scheduled], b.Times[catalog.Scheduled]) }) {
-		if !yield(r.Row.JobKey()) {
+		if !r.Row.Delayed() && !yield(r.Row.JobKey()) {
 			return
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -14,7 +15,10 @@ import (
 // maxReadyTasks bounds the tasks that one answer looks at.
 const maxReadyTasks = 50_000
 
-var waitOrder = []string{api.WaitsNothing, api.WaitsPlace, api.WaitsTurn, api.WaitsTime, api.WaitsRun, api.WaitsTask, api.WaitsJob}
+var waitOrder = []string{
+	api.WaitsNothing, api.WaitsPlace, api.WaitsTurn, api.WaitsApproval, api.WaitsCondition, api.WaitsPoll, api.WaitsOtherJob,
+	api.WaitsTime, api.WaitsRun, api.WaitsTask, api.WaitsJob,
+}
 
 // unstarted are the shards of one task that wait for a node, or on one.
 type unstarted struct {
@@ -38,6 +42,7 @@ func (t *Top) Ready() api.Ready {
 			out.Items = append(out.Items, t.rowsOf(r, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}])...)
 		}
 	}
+	out.Items = append(out.Items, t.delayedRows(chosen)...)
 	for _, key := range t.View.NotedFollowers() {
 		if chosen(key) {
 			out.Items = append(out.Items, api.ReadyTask{Namespace: key.Namespace, Job: key.Name, WaitsFor: api.WaitsJob, Reason: t.whyFollowerWaits(key)})
@@ -50,19 +55,37 @@ func (t *Top) Ready() api.Ready {
 		out.Ready++
 	}
 	out.Waiting, out.Items = len(out.Items)-out.Ready, out.Items[:min(len(out.Items), t.Limit)]
+	for i := range out.Items { // the cause of a wait can be costly, so only the rows that are returned get it
+		if row := &out.Items[i]; row.Reason == "" {
+			row.Reason = t.View.WaitCause(shards[[2]string{row.RunID, row.Task}].first).String()
+		}
+	}
 	return out
+}
+
+// delayedRows returns one row for each delayed run of the chosen jobs.
+func (t *Top) delayedRows(chosen func(model.JobKey) bool) (rows []api.ReadyTask) {
+	for r := range t.View.AllDelayedRuns() {
+		if len(rows) == maxReadyTasks {
+			break
+		}
+		if chosen(r.JobKey()) {
+			rows = append(rows, api.ReadyTask{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, WaitsFor: api.WaitsTime, Reason: fsm.DelayCause(r).Text})
+		}
+	}
+	return rows
 }
 
 // unstartedShards returns them by run and task.
 func (t *Top) unstartedShards() map[[2]string]unstarted {
 	all := map[[2]string]unstarted{}
-	for _, shards := range []iter.Seq[*model.Shard]{t.View.Held(), t.View.Pending()} {
+	for _, shards := range []iter.Seq[*model.Shard]{t.View.Held(), t.View.Pending(), waitingShards(t.View)} {
 		for s := range shards {
 			if s.State == model.ShardRunning {
 				continue
 			}
 			u := all[[2]string{s.RunID, s.Task}]
-			if u.count++; u.first == nil || max(s.NotBefore, t.Now) < max(u.first.NotBefore, t.Now) {
+			if u.count++; u.first == nil || s.Wait == nil && max(s.NotBefore, t.Now) < max(u.first.NotBefore, t.Now) {
 				u.first = s
 			}
 			all[[2]string{s.RunID, s.Task}] = u
@@ -108,6 +131,9 @@ func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string)
 }
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {
+	if s.Wait != nil {
+		return kindOfWait(s.Wait), "" // Ready adds the reason
+	}
 	if t.View.WaitsForResume(r) {
 		return api.WaitsJob, t.View.ResumeAwaited(r)
 	}

@@ -179,7 +179,11 @@ func (s *State) runsKeptFrom(j *catalog.Job) model.Time {
 	}
 	history := j.Version.History()
 	if j.Stats != nil && j.Stats.Runs >= history.KeepRuns() {
-		return first(s.Runs(j.Key)).DueAt()
+		for r := range s.Runs(j.Key) {
+			if !r.Delayed() {
+				return model.Earliest(r.DueAt(), r.EndedAt) // a run may be cancelled before its time
+			}
+		}
 	}
 	if oldest := s.Now.Add(-history.KeepFor()); j.Row.CreatedAt < oldest {
 		return oldest

@@ -28,7 +28,7 @@ type Top struct {
 // Shards returns the answer without its nodes.
 func (t *Top) Shards() api.Top {
 	top := api.Top{Time: t.Now, Running: []api.TopShard{}, Waiting: []api.TopShard{}}
-	sources := []iter.Seq[*model.Shard]{t.View.Pending(), t.View.Held()}
+	sources := []iter.Seq[*model.Shard]{t.View.Pending(), t.View.Held(), waitingShards(t.View)}
 	if t.NodeID != "" {
 		sources = []iter.Seq[*model.Shard]{t.View.HeldBy(t.NodeID)}
 	}
@@ -66,6 +66,12 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 	if top.WaitingTotal++; len(top.Waiting) == t.Limit {
 		return
 	}
+	if s.Wait != nil {
+		row := t.row(s, cmp.Or(s.Current.StartedAt, s.LastAttempt().EndedAt, t.Now), t.View.WaitCause(s).String())
+		row.Weight = 0
+		top.Waiting = append(top.Waiting, row)
+		return
+	}
 	since := queuedSince(t.View, r, s)
 	if s.NotBefore > t.Now { // the backoff of a retry
 		since = cmp.Or(s.LastAttempt().EndedAt, t.Now)
@@ -100,7 +106,7 @@ func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*mode
 			return "waiting for run " + id + " of the same job to end"
 		}
 	}
-	return cmp.Or(why, r.Cause.String())
+	return cmp.Or(why, cmp.Or(fsm.DelayCause(r), r.Cause).String())
 }
 
 // jobChooser returns the test of whether a selector chooses a job.

@@ -18,6 +18,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e.leaderless()
 	e.explainJob()
 	e.blockedBackfills()
+	e.delayedRuns()
 	e.receivers(s.Now.Add(-model.Day))
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		if j.Stats != nil {
@@ -124,6 +125,8 @@ func (e *explanation) explainLive() {
 	case len(latest) > 0:
 		f := latest[0].fire
 		e.explainFire(f, max(f.ScheduledAt, e.timetableOfRow(f).last(model.Range{From: f.ScheduledAt, To: f.Last() + 1})))
+	case first(e.DelayedRuns(e.job.Key)) != nil:
+		e.explainRun(first(e.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
 		e.because(e.causeOfRest())

@@ -43,6 +43,10 @@ func (e *explanation) explainRun(r *model.Run) {
 	switch {
 	case r.State == model.RunPending && r.DueAt() > e.Now:
 		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
+		if r.Delayed() {
+			e.because(fsm.DelayCause(r))
+			e.suggest("To cancel it: rota cancel %s", r.ID)
+		}
 	case r.State == model.RunPending:
 		e.verdict(state, "has been waiting for %s: %s", lasted(r.DueAt(), e.Now), name)
 		cause := e.causeOfWait(r)
@@ -58,6 +62,7 @@ func (e *explanation) explainRun(r *model.Run) {
 			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
 		}
 		e.causeLine("Blocked", e.heldUp(r))
+		e.waits(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", pastOf(state), name)
 		e.failure(r)
@@ -69,6 +74,7 @@ func (e *explanation) explainRun(r *model.Run) {
 	if r.LateResult != nil {
 		e.line("Late result: %s", r.LateResult.Text)
 	}
+	e.skippedTasks(r)
 	e.causeLine("Slow", e.slow(r))
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
@@ -91,6 +97,8 @@ func (e *explanation) nameRun(r *model.Run) string {
 		return fmt.Sprintf("run %s, a %s for %s", r.ID, r.Trigger, e.when(r.For))
 	case r.Origin != "":
 		return fmt.Sprintf("run %s, for the %s trigger on %s at %s", r.ID, r.Trigger, e.NodeName(r.Origin), e.when(r.CreatedAt))
+	case r.Caller != nil:
+		return fmt.Sprintf("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
 	case r.UpstreamRunID != "":
 		return fmt.Sprintf("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
 	}
@@ -100,6 +108,9 @@ func (e *explanation) nameRun(r *model.Run) string {
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
 // have changed since.
 func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
+	if r.Delayed() {
+		return fsm.DelayCause(r)
+	}
 	if cause := e.BindingPauseCause(r); cause != nil {
 		e.suggestUnbinding(r.Held)
 		return cause
@@ -136,7 +147,7 @@ func (e *explanation) heldUp(r *model.Run) *model.Cause {
 func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 	asked := 0
 	for s := range e.Shards(r.ID) {
-		if s.State.Ended() {
+		if s.State.Ended() || s.Wait != nil { // see waits
 			continue
 		}
 		if s.NotBefore > e.Now && len(s.Past) > 0 {
@@ -154,8 +165,16 @@ func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 
 // blocker follows a cause to the run that was in the way.
 func (e *explanation) blocker(cause *model.Cause) {
+	if r, _ := e.followCause(cause); r != nil && !r.State.Ended() && !cause.Is(model.CauseReplaced) {
+		e.suggest("To stop that run: rota cancel %s", r.ID)
+	}
+}
+
+// followCause adds the indented explanation of the first run that a cause names. It returns that run with its
+// explanation, or nil if it adds nothing.
+func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation) {
 	if cause == nil || len(cause.Runs) == 0 || e.depth > 0 || e.Run(cause.Runs[0]) == nil {
-		return
+		return nil, nil
 	}
 	r := e.Run(cause.Runs[0])
 	chain := e.about(e.Catalog().Job(r.JobKey()))
@@ -163,9 +182,7 @@ func (e *explanation) blocker(cause *model.Cause) {
 	for _, line := range chain.answer.Lines {
 		e.answer.Lines = append(e.answer.Lines, "  "+line)
 	}
-	if !r.State.Ended() && !cause.Is(model.CauseReplaced) {
-		e.suggest("To stop that run: rota cancel %s", r.ID)
-	}
+	return r, chain
 }
 
 // failure explains a run that has ended without success.
@@ -175,6 +192,7 @@ func (e *explanation) failure(r *model.Run) {
 	case r.State == model.RunSucceeded:
 	case r.Failure != nil:
 		e.because(r.Failure)
+		e.otherRun(r.Failure)
 	case s != nil: // from before causes were kept
 		e.line("Cause: %s: %s", s.Name(), s.Reason)
 	case r.Reason != "":
@@ -208,7 +226,21 @@ func (e *explanation) failure(r *model.Run) {
 	if r.LateResult != nil && !r.LateResult.Counted {
 		e.detail("A retry repeats the work whose late result did not count.")
 	}
-	e.suggest("To see its output: rota logs %s. To retry it: rota retry %s", r.ID, r.ID)
+	e.suggestRetry(r)
+}
+
+// suggestRetry names the commands that show the output of a failed run and retry it.
+func (e *explanation) suggestRetry(r *model.Run) {
+	output := r.ID
+	if r.Failure.Is(model.CauseOtherJob) && len(r.Failure.Runs) > 0 && e.Run(r.Failure.Runs[0]) != nil {
+		output = r.Failure.Runs[0]
+	}
+	if job := e.job.Row; job != nil && job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines) {
+		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
+		e.suggest("To see its output: rota logs %s. To retry it with the current version: rota retry %s --update", output, r.ID)
+		return
+	}
+	e.suggest("To see its output: rota logs %s. To retry it: rota retry %s", output, r.ID)
 }
 
 func (e *explanation) lastOutput(a *model.Attempt) {

@@ -2,6 +2,7 @@ package events
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -42,9 +43,11 @@ func Changes(before, now *fsm.View) []api.Event {
 			events = append(events, api.Event{Index: n.ModifyIndex, Kind: api.EventNode, Node: n})
 		}
 	}
-	for r := range now.AllActiveRuns() {
-		if before.Run(r.ID) != r {
-			events = append(events, api.Event{Index: r.ModifyIndex, Kind: api.EventRun, Run: r})
+	for _, runs := range []iter.Seq[*model.Run]{now.AllActiveRuns(), now.AllDelayedRuns()} {
+		for r := range runs {
+			if before.Run(r.ID) != r {
+				events = append(events, api.Event{Index: r.ModifyIndex, Kind: api.EventRun, Run: r})
+			}
 		}
 	}
 	for j := range now.Jobs(model.JobKey{}) {

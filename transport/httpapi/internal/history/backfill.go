@@ -37,7 +37,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 	jobs, past, badRange := a.Lookup.PastOf(r, s)
 	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
 	dry, badDry := decode.FlagOf(q, decode.DryRun)
-	if err := cmp.Or(badRange, badParallel, badDry, decode.NoBody(r), s.Settings().CheckFormat(model.OpQueueBackfills)); err != nil {
+	if err := cmp.Or(badRange, badParallel, badDry, s.Settings().CheckFormat(model.OpQueueBackfills)); err != nil {
 		return nil, err
 	}
 	if needsFrom && past.From == 0 {
@@ -52,7 +52,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 // Heal serves POST /v1/heal.
 func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	req, err := a.backfillRequestOf(r, model.TriggerHeal, true)
-	if err != nil {
+	if err := cmp.Or(decode.NoBody(r), err); err != nil {
 		return err
 	}
 	reasons, err := decode.ChoicesOf(r.URL.Query(), "reason", model.SkipReasons()...)
@@ -75,20 +75,55 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(badKey, badAgain, badFailed, err); err != nil {
 		return err
 	}
+	params, err := req.giveParams(r, key)
+	if err != nil {
+		return err
+	}
 	req.command.Again, req.command.Failed = again || failed, failed
 	var job *query.PastTimes
 	switch {
 	case again && failed:
 		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
 	case failed:
-		job, err = req.state.ToRepeat(key, req.answer.Range, req.command.Parallel)
+		job, err = req.state.ToRepeatWith(key, req.answer.Range, req.command.Parallel, params)
 	default:
-		job, err = req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again)
+		job, err = req.state.ToBackfillWith(key, req.answer.Range, req.command.Parallel, again, params)
 	}
 	if err != nil {
 		return err
 	}
+	// Apply checks each batch alone, so the whole request is checked here.
+	if size := len(model.Marshal(params)); len(params) > 0 && size*len(job.Times) > model.MaxBackfillParamBytes {
+		return respond.BadRequest("the params take %d bytes for each of %d times, and at most %d bytes are allowed in all: ask for a shorter period",
+			size, len(job.Times), model.MaxBackfillParamBytes)
+	}
 	return a.queueBackfills(w, r, req, []*query.PastTimes{job})
+}
+
+// giveParams checks the parameters in the request's body against the job and the caller, and adds them to the command.
+func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[string]string, error) {
+	var body api.BackfillParams
+	if err := decode.Body(r, &body); err != nil {
+		return nil, fmt.Errorf("%w; the body takes only params, and the other options belong in the URL", err)
+	}
+	params, err := decode.Params(body.Params)
+	if err != nil || len(params) == 0 {
+		return nil, err
+	}
+	s, caller := req.state, auth.CallerOf(r)
+	if err := s.Settings().CheckFeature(model.FeaturePipelines); err != nil {
+		return nil, err
+	}
+	job := s.Job(key)
+	if job == nil {
+		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+	}
+	spec := s.Version(key, job.Version).Spec()
+	if _, err := spec.ResolveParams(params); err != nil {
+		return nil, err
+	}
+	req.command.Given = &model.BackfillParams{Params: params, Version: job.Version, Trusted: caller.IsAdmin()}
+	return params, caller.MayGive(spec, params)
 }
 
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.

@@ -22,6 +22,10 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+	usedBy, err := decode.FlagOf(r.URL.Query(), "used_by")
+	if err != nil {
+		return nil, err
+	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		job := v.Watch.Job(key)
 		v.Watch.Stats(key)
@@ -35,6 +39,9 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		row := a.Lookup.JobOf(v.Watch, job, a.Clock())
 		for f := range v.Watch.Followers(key) {
 			row.FollowedBy = append(row.FollowedBy, f.Job)
+		}
+		if usedBy {
+			row.UsedBy = lookup.UsersOf(v.Now, key)
 		}
 		n := uint64(version)
 		if n == 0 {
@@ -61,7 +68,7 @@ func showOlder(row *api.Job, version *model.JobVersion) {
 
 func jobNewest(j *api.Job) uint64 {
 	newest := j.ModifyIndex
-	for _, run := range []*model.Run{j.LastRun, j.LastEnded} {
+	for _, run := range []*model.Run{j.LastRun, j.LastEnded, j.NextDelayed} {
 		if run != nil {
 			newest = max(newest, run.ModifyIndex)
 		}

@@ -138,6 +138,11 @@ func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
 		return nil, fmt.Errorf("task %.128s of run %s: %w", l.task, run, model.ErrNotFound)
 	}
 	s := v.Shard(run, l.task, l.shard)
+	if s != nil && (s.Opener || s.LastAttempt().Node == "") && l.attempt == 0 {
+		if err := checkHasLog(v, s); err != nil {
+			return nil, err
+		}
+	}
 	if s == nil && l.shard == 0 {
 		return nil, fmt.Errorf("task %s of run %s: %w", l.task, run, errNotStarted)
 	}
@@ -156,6 +161,18 @@ func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
 		return nil, fmt.Errorf("%s: %w", where, errNotStarted)
 	}
 	return nil, fmt.Errorf("attempt %d of %s: %w", l.attempt, where, model.ErrNotFound)
+}
+
+// checkHasLog refuses a shard whose task runs on no node, and says where to look instead.
+func checkHasLog(v *fsm.View, s *model.Shard) error {
+	spec := v.Spec(v.Run(s.RunID))
+	if spec == nil || spec.Task(s.Task) == nil || !spec.Task(s.Task).OnlyWaits() {
+		return nil
+	}
+	if child := v.Task(s.RunID, s.Task).Child; child != "" {
+		return fmt.Errorf("output of task %s of run %s: %w: the task calls another job; see the output of run %s", s.Task, s.RunID, model.ErrNotFound, child)
+	}
+	return fmt.Errorf("output of task %s of run %s: %w: the %s driver writes no output", s.Task, s.RunID, model.ErrNotFound, spec.Task(s.Task).Driver)
 }
 
 // serveLog streams a log of this node. What ends before the log does is cut off.

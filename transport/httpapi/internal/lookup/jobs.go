@@ -1,6 +1,8 @@
 package lookup
 
 import (
+	"slices"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -12,23 +14,7 @@ func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 	key := job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key)}
 	for run := range v.Runs(key) {
-		if row.LastRun == nil || catalog.CompareRuns(run, row.LastRun) < 0 {
-			row.LastRun = run
-		}
-		if run.State == model.RunRunning {
-			row.Running++
-		}
-		if run.Overdue(now) {
-			row.Waiting++
-		}
-		wanted := !run.State.Ended() && !run.Cancelling && run.Version == job.Version
-		if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
-			row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
-		}
-		outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
-		if run.State.Ended() && !outdated && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
-			row.LastEnded = run
-		}
+		addRun(&row, run, now)
 	}
 	for cursor := range v.Cursors(key) {
 		row.Next = sooner(row.Next, cursor.Next)
@@ -40,6 +26,33 @@ func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 		}
 	}
 	return row
+}
+
+// addRun counts one of a job's runs in the job's row.
+func addRun(row *api.Job, run *model.Run, now model.Time) {
+	if run.Delayed() {
+		if row.Delayed++; row.NextDelayed == nil || run.NotBefore < row.NextDelayed.NotBefore {
+			row.NextDelayed = run
+		}
+		return
+	}
+	if row.LastRun == nil || catalog.CompareRuns(run, row.LastRun) < 0 {
+		row.LastRun = run
+	}
+	if run.State == model.RunRunning {
+		row.Running++
+	}
+	if run.Overdue(now) {
+		row.Waiting++
+	}
+	wanted := !run.State.Ended() && !run.Cancelling && run.Version == row.Version
+	if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
+		row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
+	}
+	outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
+	if run.State.Ended() && !outdated && (row.LastEnded == nil || run.EndedAt >= row.LastEnded.EndedAt) {
+		row.LastEnded = run
+	}
 }
 
 // sooner returns the earlier of two times, of which 0 is none.
@@ -57,4 +70,19 @@ func ShowSpec(row *api.Job, spec *model.JobSpec) {
 		row.Schedules[i] = spec.Schedules[i].Describe()
 	}
 	row.Triggers, row.AfterWhen = spec.TriggerNames(), spec.AfterWhen
+}
+
+// UsersOf returns the names of the other jobs of the namespace that have a task which calls a job or waits for it.
+func UsersOf(v *fsm.View, key model.JobKey) (names []string) {
+	uses := func(t model.Task) bool { return t.Other != nil && t.Other.Job == key.Name }
+	for job := range v.Jobs(model.JobKey{Namespace: key.Namespace}) {
+		if job.Namespace != key.Namespace {
+			break
+		}
+		version := v.Version(job.Key(), job.Version)
+		if job.Name != key.Name && !job.Deleting && version.Mentions(key.Name) && slices.ContainsFunc(version.Spec().Tasks, uses) {
+			names = append(names, job.Name)
+		}
+	}
+	return names
 }

@@ -12,15 +12,18 @@ func WatchJobs(v *fsm.View) {
 	}
 }
 
-// WatchRuns watches the active runs of a job, or of all for the empty key: a run
-// changes only while it is active, and the end of it counts.
+// WatchRuns watches the active and the delayed runs of a job, or of all jobs for the empty key. A run changes only
+// in these states, or when it leaves them.
 func WatchRuns(v *fsm.View, job model.JobKey) {
-	runs := v.AllActiveRuns()
+	runs, delayed := v.AllActiveRuns(), v.AllDelayedRuns()
 	if job != (model.JobKey{}) {
-		runs = v.ActiveRuns(job)
+		runs, delayed = v.ActiveRuns(job), v.DelayedRuns(job)
 	}
 	for range runs {
-		return
+		break
+	}
+	for range delayed {
+		break
 	}
 }
 

@@ -37,7 +37,7 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	var given map[string]string
-	run, index, err := a.awaitRun(r, fsm.StartRun{Job: key, Call: true}, func(spec *model.JobSpec) (_ map[string]string, err error) {
+	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
 		given, err = paramsOfCall(body, spec.CallTrigger().Params)
 		return given, err
 	})
@@ -62,14 +62,14 @@ func paramsOfCall(body []byte, allowed []string) (map[string]string, error) {
 	var own api.StartRun
 	if len(fields) != 1 || json.Unmarshal(fields["params"], &own.Params) != nil {
 		maps.DeleteFunc(fields, func(name string, value json.RawMessage) bool { return isOther(name, nil) || string(value) == "null" })
-		return paramsOf(&api.StartRun{Params: fields})
+		return decode.Params(fields)
 	}
 	for _, name := range slices.Sorted(maps.Keys(own.Params)) {
 		if isOther(name, nil) {
 			return nil, respond.BadRequest("params: a call may not give %.64q; the job's trigger \"call\" allows: %s", name, cmp.Or(strings.Join(allowed, ", "), "none"))
 		}
 	}
-	return paramsOf(&own)
+	return decode.Params(own.Params)
 }
 
 // fieldsOfCall reads a body by what it is, since curl -d sends JSON as a form. One that is neither is refused only if

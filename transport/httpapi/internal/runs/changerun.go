@@ -79,20 +79,6 @@ func (a *API) CancelRun(w http.ResponseWriter, r *http.Request) error {
 	})
 }
 
-// RetryRun serves POST /v1/runs/{id}/retry.
-func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
-	var body api.RetryRun
-	if err := decode.Body(r, &body); err != nil {
-		return err
-	}
-	if body.Latest {
-		return a.retryLatest(w, r)
-	}
-	return a.serveRetry(w, r, &body, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
-		return model.OpRetryRun, &fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, nil
-	})
-}
-
 // RetryShards serves POST /v1/runs/{id}/tasks/{task}/retry.
 func (a *API) RetryShards(w http.ResponseWriter, r *http.Request) error {
 	var body api.RetryShards

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -60,6 +61,10 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 		list := decode.ListOf(decode.Values(runs), p, v.Index(), func(run *model.Run) []string {
 			return []string{strconv.FormatUint(run.CreateIndex, 10), run.ID}
 		})
+		for i := range list.Items {
+			run := &list.Items[i]
+			run.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
+		}
 		return pipeline.Reply{Body: list, Newest: newest}, nil
 	}, nil
 }

@@ -61,11 +61,14 @@ const maxExplained = 100
 
 // explain says of the shards that do not get on what they wait for.
 func (a *API) explain(v *fsm.View, run *api.Run) {
-	if a.Lookup.Waiting == nil || run.State.Ended() {
+	if run.State.Ended() {
 		return
 	}
 	left := maxExplained
-	waiting := a.Lookup.Waiting(v)
+	waiting := func(*model.Shard) string { return "" }
+	if a.Lookup.Waiting != nil {
+		waiting = a.Lookup.Waiting(v)
+	}
 	for t := range run.Tasks {
 		items := run.Tasks[t].Items
 		for i := range items {
@@ -75,20 +78,37 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 			if left--; left < 0 {
 				return
 			}
-			items[i].Waiting = waiting(&items[i].Shard)
+			if s := &items[i].Shard; s.Wait != nil {
+				items[i].Waiting = v.WaitCause(s).String()
+			} else {
+				items[i].Waiting = waiting(s)
+			}
 		}
 	}
+}
+
+// headOf returns a run without its tasks.
+func headOf(v *fsm.View, run *model.Run) api.Run {
+	row := api.Run{Run: *run, Time: run.RunTime()}
+	row.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
+	if run.State == model.RunPending {
+		row.BindingPause = v.BindingPause(run.JobKey())
+		row.ConditionEnded = slices.DeleteFunc(slices.Clone(run.Condition), v.RunActive)
+	}
+	if run.Workspace != nil && run.Workspace.Node != "" {
+		row.WorkspaceNode = v.NodeName(run.Workspace.Node)
+	}
+	if job := v.Job(run.JobKey()); job != nil && job.Version != run.Version {
+		row.CurrentVersion = job.Version
+	}
+	return row
 }
 
 // runOf gathers a run with its tasks and shards, and the index of its newest
 // change. What changes with the run is read from watch, the rest from now. A
 // brief one has no shards, and is as new as its run alone.
 func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
-	row := api.Run{Run: *run}
-	if run.State == model.RunPending {
-		row.BindingPause = now.BindingPause(run.JobKey())
-		row.ConditionEnded = slices.DeleteFunc(slices.Clone(run.Condition), now.RunActive)
-	}
+	row := headOf(now, run)
 	newest := run.ModifyIndex
 	shards := map[string][]api.Shard{}
 	running := map[string]int{}
@@ -113,19 +133,23 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 		tasks[t.Name] = t
 		names = append(names, t.Name)
 	}
-	depends := map[string][]string{}
+	depends, waitDrivers := map[string][]string{}, map[string]string{}
 	// The version of an old run may be gone; its tasks then stand by name.
 	if spec := now.Spec(run); spec != nil {
 		names = names[:0]
+		row.Timezone, _ = spec.Zone()
 		for i := range spec.Tasks {
 			t := &spec.Tasks[i]
 			names = append(names, t.Name)
 			depends[t.Name] = t.DependsOn
+			if t.OnlyWaits() {
+				waitDrivers[t.Name] = t.Driver
+			}
 		}
 	}
 	for _, name := range names {
 		if t := tasks[name]; t != nil {
-			task := api.Task{RunTask: *t, DependsOn: depends[name], Running: running[name], Items: shards[name]}
+			task := api.Task{RunTask: *t, DependsOn: depends[name], WaitDriver: waitDrivers[name], Running: running[name], Items: shards[name]}
 			task.Output = t.ShownOutput()
 			row.Tasks = append(row.Tasks, task)
 		}

@@ -1,21 +1,17 @@
 package runs
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
 	"net/http"
-	"strconv"
 
 	"github.com/oklog/ulid/v2"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
@@ -40,15 +36,25 @@ func (a *API) StartRun(w http.ResponseWriter, r *http.Request) error {
 	if err := decode.Body(r, &body); err != nil {
 		return err
 	}
-	given, err := paramsOf(&body)
+	given, err := decode.Params(body.Params)
 	if err != nil {
 		return err
 	}
-	run, index, err := a.awaitRun(r, fsm.StartRun{Job: key}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
+	run, index, err := a.awaitRun(r, runRequest{
+		StartRun: fsm.StartRun{Job: key}, runTime: body.Time, startAt: body.At,
+	}, func(*model.JobSpec) (map[string]string, error) { return given, nil })
 	if err != nil {
 		return err
 	}
 	return answerRun(w, a.Store.Read(), run, http.StatusCreated, index)
+}
+
+// runRequest is a request for a run before it has been checked against a version of its job.
+type runRequest struct {
+	// StartRun has the job and the origin.
+	fsm.StartRun
+	// runTime and startAt are the fields time and at of the request. Their meaning depends on the job's time zone.
+	runTime, startAt string
 }
 
 // paramSource returns the values that a request gives to a version of its job.
@@ -62,7 +68,7 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	old := v.Run(id)
-	run, index, err := a.awaitRun(r, fsm.StartRun{Job: old.JobKey(), RetryOf: id}, func(spec *model.JobSpec) (map[string]string, error) {
+	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: old.JobKey(), RetryOf: id}}, func(spec *model.JobSpec) (map[string]string, error) {
 		return paramsOfRetry(auth.CallerOf(r), v.Spec(old), spec, old)
 	})
 	if err != nil {
@@ -71,8 +77,8 @@ func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	return answerRun(w, a.Store.Read(), run, http.StatusOK, index)
 }
 
-// awaitRun starts a run and returns it once it is known not to be refused. request has the job and the origin.
-func (a *API) awaitRun(r *http.Request, request fsm.StartRun, params paramSource) (*model.Run, uint64, error) {
+// awaitRun starts a run and returns it once it is known not to be refused.
+func (a *API) awaitRun(r *http.Request, request runRequest, params paramSource) (*model.Run, uint64, error) {
 	id, index, err := a.proposeRun(r, request, params)
 	if err != nil {
 		return nil, 0, err
@@ -88,39 +94,6 @@ func (a *API) awaitRun(r *http.Request, request fsm.StartRun, params paramSource
 	return run, index, refusal(v, run)
 }
 
-// paramsOf takes the values of a request as texts.
-func paramsOf(body *api.StartRun) (map[string]string, error) {
-	if len(body.Params) == 0 {
-		return nil, nil
-	}
-	params := make(map[string]string, len(body.Params))
-	for name, raw := range body.Params {
-		name = input.Name(name)
-		if _, twice := params[name]; twice {
-			return nil, respond.BadRequest("params: %q stands there twice", name)
-		}
-		var value any
-		d := json.NewDecoder(bytes.NewReader(raw))
-		d.UseNumber()
-		if !bytes.HasPrefix(raw, []byte("{")) && !bytes.HasPrefix(raw, []byte("[")) { // those are refused without being decoded
-			if err := d.Decode(&value); err != nil {
-				return nil, respond.BadRequest("params: %q: %s", name, err)
-			}
-		}
-		switch v := value.(type) {
-		case string:
-			params[name] = v
-		case json.Number:
-			params[name] = v.String()
-		case bool:
-			params[name] = strconv.FormatBool(v)
-		default:
-			return nil, respond.BadRequest("params: %q: want a string, a number or a boolean", name)
-		}
-	}
-	return params, nil
-}
-
 const (
 	// versionRaces is how often a run is proposed again because its job was changed
 	// between the check of its params and the log.
@@ -132,7 +105,7 @@ const (
 
 // proposeRun checks a run's params, patterns included, which Apply leaves out,
 // and proposes it for the version that they were checked against.
-func (a *API) proposeRun(r *http.Request, request fsm.StartRun, params paramSource) (string, uint64, error) {
+func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource) (string, uint64, error) {
 	at, key := a.Clock(), request.Job
 	for range versionRaces {
 		v := a.Store.Read()
@@ -140,9 +113,12 @@ func (a *API) proposeRun(r *http.Request, request fsm.StartRun, params paramSour
 		if err != nil {
 			return "", 0, err
 		}
-		cmd := new(request)
+		cmd := new(request.StartRun)
 		cmd.At, cmd.ID = at, id
 		if err := checkRun(auth.CallerOf(r), v, cmd, params); err != nil {
+			return "", 0, err
+		}
+		if err := request.setTimes(v, cmd); err != nil {
 			return "", 0, err
 		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
@@ -173,6 +149,7 @@ func checkRun(c *auth.Caller, v *fsm.View, cmd *fsm.StartRun, params paramSource
 		return err
 	}
 	cmd.Version = job.Version
+	cmd.Trusted = c.IsAdmin() && len(cmd.Params) > 0 && !cmd.Call && cmd.RetryOf == "" && v.Settings().Supports(model.FeaturePipelines)
 	return c.MayGive(spec, cmd.Params)
 }
 

@@ -1,0 +1,32 @@
+package runs
+
+import (
+	"net/http"
+	"strings"
+	"unicode"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Decide returns the handler of POST /v1/runs/{id}/tasks/{task}/approve, or that of reject.
+func (a *API) Decide(approve bool) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		var body api.Decision
+		return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
+			if len(body.Comment) > model.MaxErrorText || strings.ContainsFunc(body.Comment, unicode.IsControl) {
+				return 0, nil, respond.BadRequest("comment: want one line of at most %d bytes, without control characters", model.MaxErrorText)
+			}
+			if body.Attempt < 0 {
+				return 0, nil, respond.BadRequest("attempt is negative; attempts count from 1")
+			}
+			cmd := &fsm.DecideApproval{At: a.Clock(), ID: run.ID, Task: taskOf(r), Attempt: body.Attempt, Approve: approve, Comment: body.Comment}
+			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {
+				cmd.Attempt = s.Current.Number
+			}
+			return model.OpDecideApproval, cmd, v.Settings().CheckFeature(model.FeaturePipelines)
+		})
+	}
+}

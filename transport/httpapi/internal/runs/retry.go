@@ -1,0 +1,102 @@
+package runs
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// RetryRun serves POST /v1/runs/{id}/retry.
+func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
+	if r.URL.Query().Has(decode.DryRun) {
+		return respond.BadRequest("this request has no dry_run: use POST /v1/runs/{id}/retry/plan; nothing was done")
+	}
+	body, err := retryOptionsOf(r)
+	if err != nil {
+		return err
+	}
+	if body.Latest {
+		return a.retryLatest(w, r)
+	}
+	return a.serveRetry(w, r, &struct{}{}, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
+		cmd := a.retryCommand(v, run, body)
+		if !body.Update && len(body.FromTasks) == 0 {
+			return model.OpRetryRun, &cmd.RetryRun, nil
+		}
+		_, err := checkRetry(auth.CallerOf(r), v, run, cmd)
+		return model.OpRetryRunWith, cmd, err
+	})
+}
+
+// PlanRetry serves POST /v1/runs/{id}/retry/plan.
+func (a *API) PlanRetry(w http.ResponseWriter, r *http.Request) error {
+	body, err := retryOptionsOf(r)
+	if err != nil {
+		return err
+	}
+	if body.Latest {
+		return respond.BadRequest("latest starts a new run in which every task runs, so it has no plan")
+	}
+	v := a.Store.Read()
+	id, err := lookup.FindRun(v, r.PathValue("id"))
+	if err != nil {
+		return err
+	}
+	run := v.Run(id)
+	plan, err := checkRetry(auth.CallerOf(r), v, run, a.retryCommand(v, run, body))
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, v.Index())
+	return respond.JSON(w, http.StatusOK, plan)
+}
+
+// retryOptionsOf decodes and checks the body of a request to retry a run.
+func retryOptionsOf(r *http.Request) (*api.RetryRun, error) {
+	var body api.RetryRun
+	switch err := decode.Body(r, &body); {
+	case err != nil:
+		return nil, err
+	case body.Latest && (body.Update || len(body.FromTasks) > 0):
+		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update or from_tasks")
+	case len(body.FromTasks) > api.MaxFromTasks:
+		return nil, respond.BadRequest("from_tasks has %d names, and at most %d are allowed; the tasks that follow a named task run again too", len(body.FromTasks), api.MaxFromTasks)
+	}
+	for i, name := range body.FromTasks {
+		body.FromTasks[i] = input.Name(name)
+	}
+	slices.Sort(body.FromTasks)
+	body.FromTasks = slices.Compact(body.FromTasks)
+	return &body, nil
+}
+
+func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm.RetryRunWith {
+	cmd := &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, From: body.FromTasks}
+	if body.Update {
+		cmd.Version = v.Job(run.JobKey()).Version
+	}
+	return cmd
+}
+
+// checkRetry returns the plan of a retry. It also checks the parameters that the run would carry into another version,
+// which Apply cannot do.
+func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWith) (*model.RetryPlan, error) {
+	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
+		return nil, err
+	}
+	plan, err := v.PlanRetry(cmd)
+	if err != nil || plan.ToVersion == run.Version {
+		return plan, err
+	}
+	old, spec := v.Spec(run), v.Version(run.JobKey(), plan.ToVersion).Spec()
+	return plan, cmp.Or(checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)), notCarried(run, spec.CheckDroppedParams(old, run)))
+}

@@ -1,0 +1,118 @@
+package query
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// waitingShards yields each shard that waits without a node once.
+func waitingShards(v *fsm.View) iter.Seq[*model.Shard] {
+	return func(yield func(*model.Shard) bool) {
+		for s := range v.TimedWaits() {
+			if !yield(s) {
+				return
+			}
+		}
+		for _, shards := range []iter.Seq[*model.Shard]{v.UnevaluatedWaits(), v.FollowingWaits()} {
+			for s := range shards {
+				if s.Wait.Until == 0 && !yield(s) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// kindOfWait returns the value of ReadyTask.WaitsFor for a wait.
+func kindOfWait(w *model.Wait) string {
+	switch w.Kind {
+	case model.WaitCondition:
+		return api.WaitsCondition
+	case model.WaitPoll:
+		return api.WaitsPoll
+	case model.WaitRetry:
+		return api.WaitsTime
+	case model.WaitApproval:
+		return api.WaitsApproval
+	}
+	return api.WaitsOtherJob
+}
+
+// maxWaits bounds the waiting tasks, and the skipped tasks, that the explanation of a run lists.
+const maxWaits = 5
+
+// waits explains the tasks of a run that wait without a node. Approvals come first, because only a person can end them.
+func (e *explanation) waits(r *model.Run) {
+	var approvals, others []*model.Shard
+	task := ""
+	for s := range e.Shards(r.ID) {
+		switch {
+		case s.Wait == nil || s.Task == task:
+			continue
+		case s.Wait.Is(model.WaitApproval):
+			approvals = append(approvals, s)
+		default:
+			others = append(others, s)
+		}
+		task = s.Task
+	}
+	if len(approvals) > 0 && !r.Cancelling {
+		e.suggest("To decide: rota approve %s %s, or rota reject %[1]s %[2]s", r.ID, approvals[0].Task)
+	}
+	all := slices.Concat(approvals, others)
+	for _, s := range all[:min(len(all), maxWaits)] {
+		cause := e.WaitCause(s)
+		cause.Text = s.Name() + ": " + cause.Text
+		e.because(cause)
+		e.otherRun(cause)
+	}
+	if len(all) > maxWaits {
+		e.line(`%d more tasks are waiting; "rota status %s" lists them`, len(all)-maxWaits, r.ID)
+	}
+}
+
+// otherRun explains the run that a task has called or waits for. Its suggestion is taken over if there is none yet,
+// since the called run may need an approval.
+func (e *explanation) otherRun(cause *model.Cause) {
+	if !cause.Is(model.CauseOtherJob) {
+		return
+	}
+	if r, chain := e.followCause(cause); r != nil && !r.State.Ended() && e.cure == "" {
+		e.cure = chain.cure
+	}
+}
+
+// skippedTasks lists the first tasks of a run that a condition or an exit code has skipped.
+func (e *explanation) skippedTasks(r *model.Run) {
+	spec, listed := e.Spec(r), 0
+	for rt := range e.Tasks(r.ID) {
+		if rt.State != model.TaskSkipped || spec == nil || rt.Reason == "" {
+			continue
+		}
+		if t := spec.Task(rt.Name); t == nil || t.When == "" && t.ExitCodes == nil {
+			continue
+		}
+		if listed++; listed > maxWaits {
+			return
+		}
+		e.line("Task %s was skipped: %s", rt.Name, rt.Reason)
+	}
+}
+
+// delayedRuns mentions the runs of the job that were requested for a later time.
+func (e *explanation) delayedRuns() {
+	count := 0
+	for range e.DelayedRuns(e.job.Key) {
+		count++
+	}
+	switch next := first(e.DelayedRuns(e.job.Key)); {
+	case count == 1:
+		e.detail("Run %s is delayed until %s.", next.ID, e.when(next.WakeAt))
+	case count > 1:
+		e.detail("%d runs are delayed. The first is run %s, until %s.", count, next.ID, e.when(next.WakeAt))
+	}
+}
