@@ -66,6 +66,7 @@ func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
 func (a *app) backfillCommand() *cobra.Command {
 	var options api.BackfillOptions
 	var again, failed, cancel bool
+	var params []string
 	cmd := &cobra.Command{
 		Use:   "backfill JOB [--from TIME]",
 		Short: "Run a job for past times of its schedules, also those before it existed",
@@ -74,6 +75,8 @@ times from before the job or its schedule existed. Times that not_before, not_af
 only_on excludes are left out and counted; "rota heal" runs those that were skipped.
 
 --failed runs only the times whose latest run failed, even if that run is no longer kept. It needs no --from.
+
+--param gives a value to each run of this request. Other params keep their defaults.
 
 Without flags, list the times that heal and backfill were asked for, and their states.` + queueHelp,
 		Example: `  rota backfill report --from 2026-09-01 --to 2026-10-01
@@ -94,25 +97,36 @@ Without flags, list the times that heal and backfill were asked for, and their s
 				return usagef(cmd, "give --from, --failed, or --cancel alone")
 			case failed && again:
 				return usagef(cmd, "--again repeats every time, and --failed only the failed times: give one of them")
-			case failed:
-				done, err := client.BackfillFailed(cmd.Context(), key, options)
-				if err != nil {
-					return err
-				}
-				return a.showBackfilled(cmd, &done, "another request has just queued them")
 			}
-			done, err := client.Backfill(cmd.Context(), key, again, options)
-			if err != nil {
-				return err
-			}
-			return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
+			return a.backfill(cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed}, params)
 		}),
 	}
 	a.backfillFlags(cmd, &options)
 	cmd.Flags().BoolVar(&again, "again", false, "also run for times that have had a run")
 	cmd.Flags().BoolVar(&failed, "failed", false, "run only for times whose latest run failed")
+	cmd.Flags().StringArrayVar(&params, "param", nil, "a value for one of the job's params, as name=value; may be repeated")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "drop the queued times of the job, those of heal too")
 	return cmd
+}
+
+// backfill queues past times of a job. pairs are the values of --param.
+func (a *app) backfill(cmd *cobra.Command, client *api.Client, key model.JobKey, request api.BackfillRequest, pairs []string) (err error) {
+	if request.Params, err = paramsOf(pairs); err != nil {
+		return usage(cmd, err)
+	}
+	if len(pairs) > 0 {
+		if err := needsPipelines(cmd.Context(), client, "backfill --param"); err != nil {
+			return err
+		}
+	}
+	done, err := client.BackfillWith(cmd.Context(), key, request)
+	if err != nil {
+		return err
+	}
+	if request.Failed {
+		return a.showBackfilled(cmd, &done, "another request has just queued them")
+	}
+	return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
 }
 
 func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.JobKey) error {

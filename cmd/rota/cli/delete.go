@@ -29,12 +29,15 @@ long as its history says.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])
-			job, _ := client.Job(cmd.Context(), key, 0) // for the note alone; the deletion says what is wrong
+			job, _ := client.JobWithUsers(cmd.Context(), key) // for the note alone; the deletion says what is wrong
 			if err := client.DeleteJob(cmd.Context(), key, wait); err != nil {
 				return err
 			}
 			if len(job.FollowedBy) > 0 {
 				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs run after it; no success of it starts them any more: %s.\n", render.Clean(strings.Join(job.FollowedBy, ", ")))
+			}
+			if len(job.UsedBy) > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs have tasks that call it or wait for it, and those tasks will fail: %s.\n", render.Clean(strings.Join(job.UsedBy, ", ")))
 			}
 			return a.say(cmd, deleted{key, true}, "Deleted %s: nothing more of it will start.", key)
 		}),

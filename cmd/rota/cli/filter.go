@@ -99,6 +99,16 @@ func needsLedger(ctx context.Context, client *api.Client) error {
 	return err
 }
 
+// needsPipelines refuses an agent that is too old for a flag or a command of the pipeline features. Such an agent would
+// refuse the request too, but with an error that does not explain the cause.
+func needsPipelines(ctx context.Context, client *api.Client, what string) error {
+	version, err := client.Version(ctx)
+	if err == nil && !model.FeaturePipelines.InFormat(version.LogFormat) {
+		return fmt.Errorf("the agent runs version %s, which does not support %s: upgrade the cluster; nothing was done", version.Version, what)
+	}
+	return err
+}
+
 // hasFlagBesides reports whether one of the command's own flags is given, other than these.
 func hasFlagBesides(cmd *cobra.Command, names ...string) (has bool) {
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !slices.Contains(names, f.Name) })

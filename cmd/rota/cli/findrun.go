@@ -98,5 +98,5 @@ func hasStarted(r *model.Run) bool { return r.StartedAt != 0 }
 
 // isDue reports whether a run's time has come.
 func isDue(now time.Time) func(*model.Run) bool {
-	return func(r *model.Run) bool { return !r.ScheduledAt.Time().After(now) }
+	return func(r *model.Run) bool { return !r.Delayed() && !r.ScheduledAt.Time().After(now) }
 }

@@ -129,6 +129,7 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 			}
 		}
 		f.announceRetries(&run)
+		f.noteWaits(&run)
 		if run.State.Ended() {
 			return run, nil
 		}
@@ -301,16 +302,44 @@ func startedAttempts(run *api.Run) []attempt {
 		for j := range run.Tasks[i].Items {
 			shard := &run.Tasks[i].Items[j]
 			for k := range shard.Past {
-				if past := &shard.Past[k]; past.StartedAt != 0 {
+				if past := &shard.Past[k]; hasOutput(&run.Tasks[i], past) {
 					all = append(all, newAttempt(shard, "", past))
 				}
 			}
-			if shard.Current.StartedAt != 0 {
+			if hasOutput(&run.Tasks[i], &shard.Current) && !shard.Opener {
 				all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
 			}
 		}
 	}
 	return all
+}
+
+// hasOutput reports whether an attempt has started on a node, or has an error that stands in for its output.
+func hasOutput(task *api.Task, a *model.Attempt) bool {
+	return a.StartedAt != 0 && (task.WaitDriver == "" || a.Node != "" || a.Outcome == model.AttemptStartFailed)
+}
+
+// noteWaits says once for each attempt what a task waits for, or which run has its output. Such a task writes nothing.
+func (f *follower) noteWaits(run *api.Run) {
+	for i := range run.Tasks {
+		task := &run.Tasks[i]
+		if task.WaitDriver == "" || len(task.Items) == 0 {
+			continue
+		}
+		shard, note := &task.Items[0], ""
+		switch {
+		case task.Child != "":
+			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
+		case shard.Wait.Is(model.WaitApproval):
+			note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject".`, task.Name, run.ID)
+		case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
+			note = fmt.Sprintf("Task %s: %s", task.Name, sentence(shard.Waiting))
+		}
+		if ref := shard.Ref(); note != "" && !f.announced[ref] && (f.want == nil || f.want(attempt{ref: ref})) {
+			f.announced[ref] = true
+			fmt.Fprintln(f.notes, render.Clean(note))
+		}
+	}
 }
 
 // needsHeader reports whether the output of a run has more than one part.

@@ -63,6 +63,13 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	if job.Next != 0 {
 		line("Next", fmt.Sprintf("%s (%s)", job.Next, render.When(job.Next, now)))
 	}
+	if run := job.NextDelayed; run != nil {
+		text := fmt.Sprintf("%s, at %s (%s)", run.ID, run.NotBefore.Seconds(), render.When(run.NotBefore, now))
+		if job.Delayed > 1 {
+			text += fmt.Sprintf(", and %d more", job.Delayed-1)
+		}
+		line("Delayed run", text)
+	}
 	if run := job.LastRun; run != nil {
 		line("Last run", fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(run.DueAt(), now)))
 	}
@@ -75,8 +82,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	}
 	line("Fires", statsText(job.Stats))
 	if job.Spec != nil {
-		fmt.Fprintln(out)
-		if err := tasksTable(job.Spec).Write(out, screen); err != nil {
+		if err := writeSpec(out, job.Spec, line, screen); err != nil {
 			return err
 		}
 	}
@@ -109,37 +115,10 @@ func statsText(stats *model.JobStats) string {
 	return strings.Join(parts, ", ")
 }
 
-func tasksTable(spec *model.JobSpec) *render.Table {
-	t := &render.Table{Columns: []render.Column{
-		{Title: "TASK"}, {Title: "DRIVER"}, {Title: "DEPENDS ON"}, {Title: "TIMEOUT", Right: true},
-		{Title: "WEIGHT", Right: true}, {Title: "COMMAND", Flexible: true},
-	}}
-	for i := range spec.Tasks {
-		task := &spec.Tasks[i]
-		timeout := ""
-		if task.Timeout > 0 {
-			timeout = render.Span(time.Duration(task.Timeout))
-		}
-		t.Add(render.Text(task.Name), render.Text(task.DriverName()), render.Text(strings.Join(task.DependsOn, ", ")),
-			render.Text(timeout), render.Text(fmt.Sprint(task.Load())),
-			render.Text(commandLine(task)))
-	}
-	return t
-}
-
 func pairs(m map[string]string) string {
 	var parts []string
 	for _, k := range slices.Sorted(maps.Keys(m)) {
 		parts = append(parts, k+"="+m[k])
 	}
 	return strings.Join(parts, ", ")
-}
-
-// commandLine is what a task runs, behind its image if it has one.
-func commandLine(task *model.Task) string {
-	line := strings.Join(append([]string{task.Command}, task.Args...), " ")
-	if task.Container != nil {
-		return strings.TrimSpace(task.Container.Image + " " + strings.TrimSpace(line))
-	}
-	return line
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -109,20 +110,42 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 		return err
 	}
 	fmt.Fprint(f.notes, numericName(run, o.task, o.shard))
+	if err := checkHasOutput(run, o.task); err != nil {
+		return err
+	}
 	if o.follow {
 		ended, err := f.follow(ctx, run.ID)
-		if err == nil && len(f.shown) == 0 { // which is no error of who waits for it
+		if err == nil && len(f.shown)+len(f.announced) == 0 { // which is no error of who waits for it
 			fmt.Fprintf(f.notes, "There is no output: %s\n", sentence(nothingStarted(&ended.Run).Error()))
 		}
 		return err
 	}
+	f.announced = map[model.AttemptRef]bool{}
+	defer f.noteWaits(run)
 	attempts := o.choose(startedAttempts(run))
+	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.task == "" && t.Child != "" }) {
+		return nil
+	}
 	if len(attempts) == 0 {
 		return nothingStarted(&run.Run)
 	}
 	for _, a := range attempts {
 		if err := f.print(ctx, a, len(attempts) > 1, false); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// checkHasOutput refuses a named task that runs on no node, and says where to look instead.
+func checkHasOutput(run *api.Run, name string) error {
+	for i := range run.Tasks {
+		switch t := &run.Tasks[i]; {
+		case t.Name != name || t.WaitDriver == "":
+		case t.Child != "":
+			return fmt.Errorf(`task %s calls another job, and has no output of its own; "rota logs %s" prints the output of that run`, name, t.Child)
+		default:
+			return fmt.Errorf(`task %s has the driver %s, which writes no output; "rota status %s" shows its state`, name, t.WaitDriver, run.ID)
 		}
 	}
 	return nil

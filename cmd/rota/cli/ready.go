@@ -20,13 +20,17 @@ func (a *app) readyCommand() *cobra.Command {
 a part of what their after list asks for. Those of all namespaces are shown unless
 --namespace names one. WAITS FOR is
 
-  nothing  it could start now, and will in a moment
-  place    a node that may take it and has room, or a pool
-  turn     the end of another of its shards (max_parallel)
-  time     the backoff of a retry, or the end of a blackout
-  run      an earlier run of its job, or the start of its own
-  task     those of depends_on
-  job      those of after
+  nothing    it could start now, and will in a moment
+  place      a node that may take it and has room, or a pool
+  turn       the end of another of its shards (max_parallel)
+  approval   "rota approve" or "rota reject"
+  condition  the evaluation of its "when" by the leader
+  poll       its next poll
+  other_job  a run that it has called or waits for (the drivers job and wait)
+  time       the backoff of a retry, the end of a blackout, or the start of a delayed run
+  run        an earlier run of its job, or the start of its own
+  task       the tasks in its depends_on
+  job        the jobs in its after
 
 To put a node back into use, see "rota node ready".`,
 		Args: cobra.MaximumNArgs(1),

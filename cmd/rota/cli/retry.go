@@ -6,24 +6,28 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-func (a *app) retryCommand() *cobra.Command {
-	var o runOptions
-	var latest bool
-	var only shardChoice
-	cmd := &cobra.Command{
-		Use:   "retry RUN",
-		Short: "Retry a failed or cancelled run",
-		Long: `Retry a run that failed or was cancelled. RUN is its ID, or at least the first six
+const retryHelp = `Retry a run that failed or was cancelled. RUN is its ID, or at least the first six
 characters of the ID. The shards that did not succeed run again, followed by every task
 that depends on them. Work that succeeded is not repeated. The run keeps its version of
 the job, and its attempt numbers continue.
+
+--update continues the run with the job's current version, after you have applied a fix.
+The run keeps its ID, run.time, given parameters, outputs and workspace. Tasks that
+succeeded are kept even if they have changed. New tasks run.
+
+--from-task also repeats a task that succeeded, and every task that follows it.
+
+--dry-run lists what would be kept and what would run, and changes nothing.
 
 --task retries only the failed shards of one task, even while the run is active, and
 --shard selects some of them. The tasks that depend on that task follow.
@@ -33,41 +37,126 @@ has the same trigger, scheduled time, day and given parameters, and its result c
 for that time.
 
 A retry is refused while another run of the job is active, unless the overlap policy
-allows both.`,
-		Args: cobra.ExactArgs(1),
+allows both. --dry-run does not check this.`
+
+// retryOptions are the flags of rota retry.
+type retryOptions struct {
+	api.RetryRun
+	watch  runOptions
+	only   shardChoice
+	dryRun bool
+}
+
+func (a *app) retryCommand() *cobra.Command {
+	var o retryOptions
+	cmd := &cobra.Command{
+		Use:   "retry RUN",
+		Short: "Retry a failed or cancelled run",
+		Long:  retryHelp,
+		Example: `  rota retry 01MATG4P
+  rota apply etl.hcl && rota retry 01MATG4P --update --dry-run
+  rota retry 01MATG4P --update --from-task transform`,
+		Args:    cobra.ExactArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return o.check(cmd) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			if only.task != "" || len(only.shards) > 0 {
-				if latest {
-					return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
+			if o.plansTasks() {
+				if err := needsPipelines(cmd.Context(), client, "--update, --from-task and --dry-run"); err != nil {
+					return err
 				}
-				run, err := only.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
-				if err != nil {
-					return a.explainNoRetry(cmd.Context(), client, args[0], err)
-				}
-				return a.sayStarted(cmd, client, &run, o, "retried")
 			}
-			if latest {
-				run, err := runLatest(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
-				if err != nil {
-					return a.explainNoRetry(cmd.Context(), client, args[0], err)
-				}
-				return a.sayStarted(cmd, client, &run, o, "started as a retry")
+			if o.dryRun {
+				return a.showRetryPlan(cmd, client, args[0], o.RetryRun)
 			}
-			run, err := client.RetryRun(cmd.Context(), args[0])
+			run, done, err := o.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
 			if err != nil {
 				return a.explainNoRetry(cmd.Context(), client, args[0], err)
 			}
-			if note := olderVersion(cmd.Context(), client, &run); note != "" {
-				fmt.Fprintln(cmd.ErrOrStderr(), note)
-			}
-			return a.sayStarted(cmd, client, &run, o, "taken up again")
+			return a.sayStarted(cmd, client, &run, o.watch, done)
 		}),
 	}
-	cmd.Flags().BoolVar(&latest, "latest", false, "start a new run of the job's current version instead")
-	cmd.Flags().StringVar(&only.task, "task", "", "only the failed shards of this `TASK`")
-	cmd.Flags().StringArrayVar(&only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")
-	o.watchFlags(cmd)
+	flags := cmd.Flags()
+	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
+	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and all that follow it; may be repeated")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "only list what would be kept and what would run")
+	flags.BoolVar(&o.Latest, "latest", false, "start a new run of the job's current version instead")
+	flags.StringVar(&o.only.task, "task", "", "only the failed shards of this `TASK`")
+	flags.StringArrayVar(&o.only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")
+	o.watch.watchFlags(cmd)
 	return cmd
+}
+
+// plansTasks reports whether one of --update, --from-task and --dry-run is given.
+func (o *retryOptions) plansTasks() bool { return o.Update || len(o.FromTasks) > 0 || o.dryRun }
+
+func (o *retryOptions) choosesShards() bool { return o.only.task != "" || len(o.only.shards) > 0 }
+
+func (o *retryOptions) check(cmd *cobra.Command) error {
+	switch {
+	case o.Latest && o.choosesShards():
+		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
+	case o.Latest && o.plansTasks():
+		return usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task or --dry-run")
+	case o.choosesShards() && o.plansTasks():
+		return usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task or --dry-run")
+	case o.dryRun && (o.watch.wait || o.watch.follow):
+		return usagef(cmd, "--dry-run starts nothing, so it cannot be combined with --wait or --follow")
+	case slices.Contains(o.FromTasks, ""):
+		return usagef(cmd, "--from-task needs the name of a task")
+	}
+	return nil
+}
+
+// retry makes the request that the flags select. done says what has happened to the run.
+func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (run api.Run, done string, err error) {
+	switch {
+	case o.choosesShards():
+		run, err = o.only.retry(ctx, client, notes, id)
+		return run, "retried", err
+	case o.Latest:
+		run, err = runLatest(ctx, client, notes, id)
+		return run, "started as a retry", err
+	case o.plansTasks():
+		run, err = client.RetryRunWith(ctx, id, o.RetryRun)
+	default:
+		run, err = client.RetryRun(ctx, id)
+	}
+	if err != nil || o.Update {
+		return run, fmt.Sprintf("resumed with version %d", run.Version), err
+	}
+	if note := olderVersion(ctx, client, &run); note != "" {
+		fmt.Fprintln(notes, note)
+	}
+	return run, "taken up again", nil
+}
+
+// showRetryPlan prints what a retry would do.
+func (a *app) showRetryPlan(cmd *cobra.Command, client *api.Client, id string, o api.RetryRun) error {
+	plan, err := client.PlanRetry(cmd.Context(), id, o)
+	if err != nil {
+		return a.explainNoRetry(cmd.Context(), client, id, err)
+	}
+	return a.show(cmd, plan, func(w io.Writer, screen render.Screen) error {
+		if plan.ToVersion == plan.FromVersion {
+			fmt.Fprintf(w, "Run %s would continue with its own version, %d.\n", plan.RunID, plan.FromVersion)
+		} else {
+			fmt.Fprintf(w, "Run %s would continue with version %d instead of %d.\n", plan.RunID, plan.ToVersion, plan.FromVersion)
+		}
+		if plan.NewWorkspace != "" {
+			fmt.Fprintf(w, "It would get an empty workspace: %s\n", sentence(render.Clean(plan.NewWorkspace)))
+		}
+		fmt.Fprintln(w)
+		t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
+		for _, task := range plan.Tasks {
+			why := task.Reason
+			if task.Changed && task.Action == model.RetryKeeps {
+				why = joined(why, "it has changed, and --from-task "+task.Name+" would repeat it")
+			} else if task.Changed && !strings.HasSuffix(why, "changed") {
+				why = joined(why, "it has changed")
+			}
+			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
+		}
+		return t.Write(w, screen)
+	})
 }
 
 // shardChoice is what --task and --shard choose.
@@ -129,6 +218,10 @@ func olderVersion(ctx context.Context, client *api.Client, run *api.Run) string 
 	if err != nil || job.Version == run.Version {
 		return ""
 	}
-	return fmt.Sprintf("It goes on with version %d of the job, which is at version %d now. To run that one: rota cancel %s, then rota retry --latest %s",
-		run.Version, job.Version, run.ID, run.ID)
+	option := "--latest"
+	if needsPipelines(ctx, client, "--update") == nil {
+		option = "--update"
+	}
+	return fmt.Sprintf("It goes on with version %d of the job, which is at version %d now. To run that one: rota cancel %s, then rota retry %s %s",
+		run.Version, job.Version, run.ID, option, run.ID)
 }

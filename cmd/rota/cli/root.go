@@ -126,7 +126,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),
 		a.runsCommand(), a.firesCommand(), a.statusCommand(), a.logsCommand(), a.monitorCommand(), a.cancelCommand(), a.retryCommand(),
-		a.shardsCommand(), a.updateCommand(), a.readyCommand(),
+		a.shardsCommand(), a.updateCommand(), a.readyCommand(), a.approveCommand(), a.rejectCommand(),
 		a.historyCommand(), a.diffCommand(), a.rollbackCommand(),
 		a.whyCommand(), a.healthCommand(), a.topCommand(), a.nextCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
 		a.notificationsCommand(), a.receiversCommand(), a.notifyCommand(),

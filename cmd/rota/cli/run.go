@@ -24,20 +24,35 @@ type runOptions struct {
 
 func (a *app) runCommand() *cobra.Command {
 	var o runOptions
+	var times runTimes
 	cmd := &cobra.Command{
 		Use:   "run JOB",
-		Short: "Start a run of a job now",
-		Long: `Start a run of a job now, with values for the job's params. With --wait the command ends
+		Short: "Start a run of a job, now or later",
+		Long: `Start a run of a job, with values for the job's params. With --wait the command ends
 when the run has ended, and fails if the run did. With --follow it also prints what the
-run writes. With --idempotency-key a repeated command returns the same run.`,
-		Example: `  rota run nightly-report --param day=2026-03-01 --follow`,
-		Args:    cobra.ExactArgs(1),
+run writes. With --idempotency-key a repeated command returns the same run.
+
+--time sets run.time, the time whose data the run processes. A date or a time without an
+offset is in the job's time zone. The run does not count for a scheduled time of the job;
+use "rota backfill" for that.
+
+--at and --in delay the run by up to 366 days. A time without an offset is in this machine's
+zone. Until then the run is pending and affects no other run. "rota runs" lists it, and
+"rota cancel" cancels it. It keeps the version of the job that is current now.`,
+		Example: `  rota run nightly-report --param day=2026-03-01 --follow
+  rota run export --time 2026-03-01
+  rota run cleanup --in 2h`,
+		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			params, err := paramsOf(o.params)
 			if err != nil {
 				return usage(cmd, err)
 			}
-			run, err := client.RunJobWith(cmd.Context(), a.key(args[0]), params, o.key)
+			request := api.RunOptions{Params: params, IdempotencyKey: o.key}
+			if err := times.addTo(&request, cmd, client, a.now()); err != nil {
+				return err
+			}
+			run, err := client.StartRun(cmd.Context(), a.key(args[0]), request)
 			if err != nil {
 				return err
 			}
@@ -47,8 +62,48 @@ run writes. With --idempotency-key a repeated command returns the same run.`,
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.params, "param", nil, "a value for one of the job's params, as name=value; may be repeated")
 	flags.StringVar(&o.key, "idempotency-key", "", "makes a repeat safe: the same key returns the same run")
+	flags.StringVar(&times.runTime, "time", "", "the run's run.time, as a `TIME` such as 2026-03-01 (default its start)")
+	flags.StringVar(&times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
+	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this much time, such as 90m")
 	o.watchFlags(cmd)
 	return cmd
+}
+
+// runTimes are the flags --time, --at and --in.
+type runTimes struct {
+	runTime, at string
+	in          time.Duration
+}
+
+// addTo checks the flags and puts them into a request. Durations are passed on, so that they count from cluster time.
+func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *api.Client, now time.Time) error {
+	given := cmd.Flags().Changed
+	if _, err := input.Time(t.runTime, now, input.Past); given("time") && err != nil {
+		return usagef(cmd, "--time: %w", err)
+	}
+	switch _, err := input.Time(t.at, now, input.Future); {
+	case given("at") && given("in"):
+		return usagef(cmd, "give either --at or --in")
+	case given("at") && err != nil:
+		return usagef(cmd, "--at: %w", err)
+	case given("in") && t.in <= 0:
+		return usagef(cmd, "--in %s: want a positive duration", t.in)
+	}
+	request.Time, request.At = t.runTime, t.at
+	if wall, isLocal := input.WallTime(t.at, now, input.Future); isLocal {
+		request.At = input.LocalTime(wall, now.Location()).Format(time.RFC3339Nano)
+	} else if given("in") {
+		request.At = t.in.String()
+	}
+	if request.Time == "" && request.At == "" {
+		return nil
+	}
+	return needsPipelines(cmd.Context(), client, "--time, --at and --in")
+}
+
+// delaySentence says when a delayed run starts.
+func delaySentence(run *api.Run, now time.Time) string {
+	return fmt.Sprintf("Run %s of %s will start at %s (%s).", run.ID, run.JobKey(), run.WakeAt.Seconds(), render.When(run.WakeAt, now))
 }
 
 // paramsOf takes name=value pairs apart.
@@ -91,6 +146,9 @@ func (a *app) sayStarted(cmd *cobra.Command, client *api.Client, run *api.Run, o
 	}
 	if run.State.Ended() && done == "started" { // a request with the same key made it
 		return a.sayRun(cmd, run, o.quiet, "Nothing was started: the key belongs to an earlier run. %s", endSentence(&run.Run))
+	}
+	if run.Delayed() {
+		return a.sayRun(cmd, run, o.quiet, `%s "rota cancel %s" cancels it.`, delaySentence(run, a.now()), run.ID)
 	}
 	if !o.quiet && a.output != outputJSON {
 		if why := whyNotStarted(cmd.Context(), client, run.ID); why != "" {
@@ -142,7 +200,11 @@ func reasonToWait(run *api.Run) string {
 // run's output has stdout for itself.
 func (a *app) watchRun(cmd *cobra.Command, client *api.Client, started *api.Run, o runOptions) error {
 	notes := cmd.ErrOrStderr()
-	if !o.quiet {
+	switch {
+	case o.quiet:
+	case started.Delayed():
+		fmt.Fprintln(notes, delaySentence(started, a.now()))
+	default:
 		fmt.Fprintf(notes, "Run %s of %s has been started.\n", started.ID, started.JobKey())
 	}
 	run, err := a.untilEnd(cmd, client, started.ID, o)

@@ -93,6 +93,7 @@ func (s *runStatus) write(w io.Writer) error {
 		return err
 	}
 	s.writeSummaries(out)
+	s.writeApprovals(out)
 	s.writeTails(out)
 	return out.Flush()
 }
@@ -120,18 +121,10 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	if r.LateResult != nil {
 		line("Note", render.Clean(r.LateResult.Text))
 	}
-	trigger := r.Trigger
-	if r.UpstreamRunID != "" {
-		trigger += " run " + r.UpstreamRunID
-	}
-	if r.UpstreamDay != "" {
-		trigger += ", for " + r.UpstreamDay
-	}
-	if r.RetryOf != "" {
-		trigger += ", a retry of run " + r.RetryOf
-	}
-	line("Trigger", trigger)
+	line("Trigger", triggerText(r))
+	line("run.time", runTimeText(s.run))
 	line("Params", paramsText(r.Params))
+	line("Workspace", workspaceText(s.run))
 	line("For", s.instant(r.For))
 	line("Due", s.instant(r.ScheduledAt))
 	if r.NotBefore != 0 && r.NotBefore != r.ScheduledAt {
@@ -189,6 +182,10 @@ func (s *runStatus) instant(t model.Time) string {
 func waitsFor(r *api.Run) string {
 	earlier := slices.DeleteFunc(slices.Clone(r.Condition), func(id string) bool { return slices.Contains(r.ConditionEnded, id) })
 	switch {
+	case r.Delayed() && r.WakeAt != r.NotBefore:
+		return "for a place in its job's queue, which is full"
+	case r.Delayed():
+		return "until " + r.NotBefore.Seconds() + ", the time for which it was requested"
 	case r.BindingPause != nil:
 		text := render.Clean(fmt.Sprintf("until an admin ends the binding pause (rota resume %s)", r.BindingPause.PauseScope))
 		if r.Held {
@@ -218,7 +215,7 @@ func (s *runStatus) attempts() *render.Table {
 	}}
 	for i := range s.run.Tasks {
 		task := &s.run.Tasks[i]
-		if len(task.Items) == 0 || notRunThisTime(task) {
+		if len(task.Items) == 0 || notRunThisTime(task) && !skippedItself(task) {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(""), render.Text(s.taskReason(task)))
 		}
@@ -287,7 +284,7 @@ func shardProgress(task *api.Task) string {
 func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	for i := range shard.Past {
 		past := &shard.Past[i]
-		if past.Outcome == model.AttemptStartFailed && (past != shard.LastAttempt() || !shard.State.Ended()) {
+		if past.Outcome == model.AttemptStartFailed && past.Node != "" && (past != shard.LastAttempt() || !shard.State.Ended()) {
 			s.noteFailedStart(shard.Task, past)
 			continue
 		}
@@ -297,7 +294,7 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	if node == "" {
 		node = s.nodeName(current.Node)
 	}
-	if current.Node == "" {
+	if !current.WasMade() {
 		// The number of a shard without an attempt is that of the last one.
 		if len(shard.Past) > 0 && shard.State.Ended() {
 			return
@@ -307,6 +304,9 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	state := string(shard.State)
 	if shard.State == model.ShardFailed && current.Outcome != "" {
 		state = current.Outcome // as in the rows of the attempts before it
+	}
+	if shard.Wait != nil {
+		state = string(model.TaskWaiting)
 	}
 	s.addAttempt(t, shard, &current, state, node, s.shardReason(shard))
 }
@@ -319,7 +319,8 @@ func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attem
 	switch {
 	case a.Signal != "":
 		exit = a.Signal
-	case a.Outcome == model.AttemptSucceeded || a.Outcome == model.AttemptFailed && a.ExitCode > 0:
+	case a.Node == "" && a.ExitCode <= 0: // it was a wait, not a process
+	case a.Outcome == model.AttemptSucceeded || endedWithCode(a):
 		exit = fmt.Sprint(a.ExitCode)
 	}
 	t.Add(render.Text(shard.Task), render.Text(shardTitle(shard.Index, render.Cut(shard.Label, labelWidth))), render.Text(number), render.State(state),
@@ -382,6 +383,8 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 	switch {
 	case shard.Waiting != "":
 		return shard.Waiting
+	case shard.Wait != nil || shard.Opener && shard.State.Held():
+		return waitText(shard)
 	case shard.Current.Error != "" && shard.Reason != "" && !strings.Contains(shard.Reason, shard.Current.Error):
 		return shard.Reason + ": " + shard.Current.Error
 	case shard.Reason != "":

@@ -1,0 +1,128 @@
+package cli
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const childID = "01JN000000000000000000CHLD"
+
+// pipelineRun returns a run with a task in each state that pipelines add.
+func pipelineRun() api.Run {
+	run := api.Run{Time: at(-time.Hour), Timezone: "Asia/Tokyo", WorkspaceNode: "n1", Run: model.Run{
+		ID: waitingID, Namespace: "default", Job: "nightly", Version: 2, State: model.RunRunning, Opened: true, StartedAt: at(-time.Minute),
+		Trigger: model.TriggerJob, UpstreamRunID: "01JN00000000000000000PARNT", Caller: &model.Caller{Task: "qa", Depth: 1},
+		Workspace: &model.Workspace{ID: "w1", Node: "id-1"},
+	}}
+	add := func(name, driver string, state model.TaskState, shard api.Shard) *api.Task {
+		shard.RunID, shard.Task = run.ID, name
+		run.Tasks = append(run.Tasks, api.Task{RunTask: model.RunTask{Name: name, State: state, Shards: 1}, WaitDriver: driver, Items: []api.Shard{shard}})
+		return &run.Tasks[len(run.Tasks)-1]
+	}
+	begun := model.Attempt{Number: 3, StartedAt: at(-time.Minute)}
+	polled := model.Attempt{Number: 7, Node: "n1", StartedAt: at(-time.Minute), EndedAt: at(-time.Minute + time.Second), ExitResult: model.ExitResult{Outcome: model.AttemptNotYet, ExitCode: 1}}
+	add("partition", "", model.TaskRunning, api.Shard{Shard: model.Shard{
+		State: model.ShardPending, Past: []model.Attempt{polled}, Wait: &model.Wait{Kind: model.WaitPoll, Until: at(time.Minute)},
+	}})
+	add("qa", model.DriverJob, model.TaskRunning, api.Shard{
+		Shard: model.Shard{State: model.ShardPending, Current: begun, Wait: &model.Wait{Kind: model.WaitChild, Job: "qa", RunID: childID}}, Waiting: "waiting for run " + childID,
+	}).Child = childID
+	add("sign-off", model.DriverApproval, model.TaskRunning, api.Shard{
+		Shard: model.Shard{State: model.ShardPending, Current: begun, Wait: &model.Wait{Kind: model.WaitApproval}}, Waiting: "waiting for approval (ship it?)",
+	})
+	run.Tasks = append(run.Tasks, api.Task{RunTask: model.RunTask{Name: "test", State: model.TaskSkipped, Reason: "its condition is false: params.test"}})
+	return run
+}
+
+func pipelineJob() api.Job {
+	return api.Job{Job: model.Job{Namespace: "default", Name: "nightly", Version: 1, UpdatedAt: at(-time.Hour)}, UsedBy: []string{"weekly"}, Spec: &model.JobSpec{
+		Timezone: "Asia/Tokyo", Workspace: true, Files: []model.File{{Name: "load.py", Content: "pass"}},
+		Tasks: []model.Task{
+			{
+				Name: "dump", Command: "/bin/dump", Args: []string{"${expr.0}"}, When: "${expr.1}", Exprs: []model.Expr{{Source: "unixtime(run.time)"}, {Source: "params.n > 1"}},
+				Poll: &model.Poll{Every: model.MinPollEvery, Timeout: model.Day}, ExitCodes: &model.ExitCodes{Skip: []int{3, 4}},
+			},
+			{Name: "qa", Driver: model.DriverJob, Other: &model.OtherJob{Job: "qa", Params: map[string]string{"n": "${expr.0}"}}, Exprs: []model.Expr{{Source: "params.n + 1"}}},
+		},
+	}}
+}
+
+// servePipelines starts a fake agent of the given log format, and returns the requests that would change something.
+func servePipelines(t *testing.T, format int) <-chan string {
+	requests := make(chan string, 10)
+	record := func(response any) http.HandlerFunc {
+		return func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			requests <- r.URL.Path[strings.LastIndex(r.URL.Path, "/")+1:] + " " + strings.TrimSpace(string(body))
+			answer(200, response)(w, r)
+		}
+	}
+	delayed := api.Run{Run: model.Run{ID: waitingID, Namespace: "default", Job: "nightly", State: model.RunPending, WakeAt: at(2 * time.Hour)}}
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/version":                        answer(200, api.Version{Version: "1.0.0", LogFormat: format}),
+		"GET /v1/runs/{id}":                      answer(200, pipelineRun()),
+		"GET /v1/jobs/nightly":                   answer(200, pipelineJob()),
+		"DELETE /v1/jobs/nightly":                answer(200, api.Empty{}),
+		"POST /v1/jobs/nightly/run":              record(delayed),
+		"POST /v1/jobs/nightly/backfill":         record(api.Backfilled{}),
+		"POST /v1/runs/{id}/retry":               record(pipelineRun()),
+		"POST /v1/runs/{id}/tasks/sign-off/{do}": record(pipelineRun()),
+		"POST /v1/runs/{id}/retry/plan": record(model.RetryPlan{RunID: waitingID, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
+			{Name: "fetch", Action: model.RetryKeeps, Reason: "it succeeded", Changed: true},
+		}}),
+	})
+	return requests
+}
+
+func TestPipelineRequests(t *testing.T) {
+	for _, c := range []struct{ args, request, output string }{
+		{"run nightly --time 2026-03-01", `run {"time":"2026-03-01"}`, waitingID},
+		{"run nightly --in 2h", `run {"at":"2h0m0s"}`, "will start at"},
+		{"run nightly --at 2030-01-01T00:00:00Z", `run {"at":"2030-01-01T00:00:00Z"}`, "rota cancel"},
+		{"retry " + waitingID + " --update --from-task a --from-task b", `retry {"update":true,"from_tasks":["a","b"]}`, "resumed with version 2"},
+		{"retry " + waitingID + " --dry-run", "plan {}", "--from-task fetch would repeat it"},
+		{"approve " + waitingID + " --comment ok", `approve {"comment":"ok","attempt":3}`, "Approved task sign-off"},
+		{"reject " + waitingID + " sign-off", `reject {"attempt":3}`, "Rejected task sign-off"},
+		{"backfill nightly --from 2h --param a=1", `backfill {"params":{"a":"1"}}`, "Queued"},
+	} {
+		requests := servePipelines(t, model.Format)
+		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != 0 || !strings.Contains(got.stdout, c.output) || len(requests) != 1 {
+			t.Errorf("%s: %v", c.args, got)
+		} else if request := <-requests; request != c.request {
+			t.Errorf("%s: sent %s, want %s", c.args, request, c.request)
+		}
+		requests = servePipelines(t, model.FeaturePipelines.Format()-1)
+		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != exitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
+			t.Errorf("%s with an old agent: %v", c.args, got)
+		}
+	}
+}
+
+func TestPipelineFlagsAreChecked(t *testing.T) {
+	requests := servePipelines(t, model.Format)
+	for _, args := range []string{
+		"run nightly --time soon", "run nightly --time=", "run nightly --at 18:00 --in 1h", "run nightly --in 0s", "run nightly --at=",
+		"retry R --update --latest", "retry R --dry-run --task a", "retry R --from-task a --shard 1", "retry R --dry-run --wait", "retry R --from-task=",
+		"backfill nightly --param a=1", "backfill nightly --from 2h --param a", "approve",
+	} {
+		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != exitUsage || len(requests) != 0 {
+			t.Errorf("%s: %v", args, got)
+		}
+	}
+}
+
+func TestGoldenPipelines(t *testing.T) {
+	servePipelines(t, model.Format)
+	for name, args := range map[string]string{
+		"status of a pipeline": "status " + waitingID, "job with pipeline settings": "job nightly",
+		"logs of a call": "logs " + waitingID + " qa", "delete of a called job": "delete nightly",
+	} {
+		golden(t, name, execute(t.Context(), "", strings.Fields(args)...).String())
+	}
+}

@@ -1,0 +1,92 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// triggerText says what has started a run.
+func triggerText(r *model.Run) string {
+	text := r.Trigger
+	if r.Caller != nil {
+		text += fmt.Sprintf(", called by task %s of run %s", r.Caller.Task, r.UpstreamRunID)
+	} else if r.UpstreamRunID != "" {
+		text += " run " + r.UpstreamRunID
+	}
+	if r.UpstreamDay != "" {
+		text += ", for " + r.UpstreamDay
+	}
+	if r.RetryOf != "" {
+		text += ", a retry of run " + r.RetryOf
+	}
+	return text
+}
+
+// runTimeText returns run.time as the run's tasks see it. It is empty if the server does not report it.
+func runTimeText(r *api.Run) string {
+	if r.Time == 0 {
+		return ""
+	}
+	zone, err := time.LoadLocation(r.Timezone)
+	if err != nil || zone == time.UTC {
+		return r.Time.Seconds()
+	}
+	return fmt.Sprintf("%s (%s)", r.Time.Time().In(zone).Format(time.RFC3339), r.Timezone)
+}
+
+func workspaceText(r *api.Run) string {
+	switch w := r.Workspace; {
+	case w == nil:
+		return ""
+	case w.Node == "":
+		return w.ID + ", on no node since the restore"
+	case w.Shared:
+		return fmt.Sprintf("%s on %s, shared with its caller", w.ID, cmp.Or(r.WorkspaceNode, w.Node))
+	default:
+		return fmt.Sprintf("%s on %s", w.ID, cmp.Or(r.WorkspaceNode, w.Node))
+	}
+}
+
+// skippedItself reports whether a task was skipped by the exit code of its own shard, whose row then says so.
+func skippedItself(task *api.Task) bool {
+	return task.State == model.TaskSkipped && len(task.Items) == 1 && task.Items[0].Current.Outcome == model.AttemptSkipped &&
+		task.Items[0].Current.EndedAt != 0 && task.StartedAt != 0
+}
+
+// endedWithCode reports whether an attempt's process has exited by itself with a code other than 0.
+func endedWithCode(a *model.Attempt) bool {
+	return a.ExitCode > 0 && (a.Outcome == model.AttemptFailed || a.Outcome == model.AttemptNotYet || a.Outcome == model.AttemptSkipped)
+}
+
+// waitText describes a shard that only waits, for the case that the server has not explained it.
+func waitText(shard *api.Shard) string {
+	switch w := shard.Wait; {
+	case w == nil:
+		return "its node is starting the run; the task itself starts no process"
+	case w.Kind == model.WaitPoll || w.Kind == model.WaitRetry:
+		return fmt.Sprintf("waiting for its next %s, at %s", w.Kind, w.Until.Seconds())
+	case w.Job != "":
+		return "waiting for job " + w.Job
+	default:
+		return "waiting for its " + w.Kind
+	}
+}
+
+// writeApprovals names the commands that decide the first tasks that wait for approval.
+func (s *runStatus) writeApprovals(out io.Writer) {
+	const most = 5
+	shown := 0
+	for i := range s.run.Tasks {
+		if task := &s.run.Tasks[i]; waitsForApproval(task) && shown < most {
+			if shown++; shown == 1 {
+				fmt.Fprintln(out)
+			}
+			fmt.Fprintf(out, "To decide: rota approve %s %s, or rota reject %[1]s %[2]s\n", s.run.ID, task.Name)
+		}
+	}
+}
