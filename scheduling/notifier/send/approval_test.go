@@ -13,8 +13,8 @@ func TestApprovalSaysHowToDecide(t *testing.T) {
 			EventAttempt: &model.EventAttempt{Task: "gate"},
 		}}
 	}
-	one := (&Batch{Items: []*model.Notification{ask("R1")}}).note()
+	one := (&Batch{Receiver: &model.ReceiverSpec{}, Items: []*model.Notification{ask("R1")}}).note()
 	contains(t, one.title+"\n"+one.text(), "deploy waits for approval", "ship it?", "rota approve R1 gate", "rota reject R1 gate", "Times out")
-	two := (&Batch{Items: []*model.Notification{ask("R1"), ask("R2")}}).note()
+	two := (&Batch{Receiver: &model.ReceiverSpec{}, Items: []*model.Notification{ask("R1"), ask("R2")}}).note()
 	contains(t, two.title+"\n"+two.text(), "2 tasks wait for approval", "rota approve R1 gate", "rota approve R2 gate")
 }
