@@ -43,6 +43,7 @@ func benchLife(b *testing.B, kind life) {
 	for n := range 3 {
 		l.node(lifeNode(n), 1)
 	}
+	l.setBudget(math.MaxInt) // the entries need every shard of the prepared runs, so none may be left to the backlog
 	kind.prepare(l, b.N)
 	entries := make([][]byte, b.N)
 	var running []model.AttemptRef
