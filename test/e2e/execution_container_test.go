@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman/podmantest"
 	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // TestContainerJobs: a container has its task's variables and none of the node's, and outlives its agent. What a
@@ -53,5 +54,29 @@ func TestContainerJobs(t *testing.T) {
 	}
 	if left := store.Left(); left != "" {
 		t.Errorf("left: %s", left)
+	}
+}
+
+// A process and a container share a workspace. Without one, a container of any user can run the job's files.
+func TestContainersGetWorkspaceAndFiles(t *testing.T) {
+	t.Parallel()
+	store := podmantest.New(t, 0)
+	client := cluster.Start(t, cluster.Options{Nodes: 1, Env: store.Env}).Client(0)
+	container := func(user string) *model.Container {
+		return &model.Container{Image: podmantest.Image, Pull: model.PullNever, Network: "none", User: user}
+	}
+	put(t, client, model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: "box", Workspace: true,
+		Files: []model.File{{Name: "run.sh", Content: "#!/bin/sh\n[ -z \"$1\" ] || echo \"$PWD\" > \"$1\"\n"}},
+		Tasks: []model.Task{
+			{Name: "write", Driver: model.DriverPodman, Command: "./run.sh", Args: []string{"${run.workspace}/where"}, Container: container("")},
+			{Name: "read", Command: "grep", Args: []string{"-x", "/run/rota/workspace", "where"}, DependsOn: []string{"write"}},
+			{Name: "apart", Driver: model.DriverPodman, Command: "./run.sh", NoWorkspace: true, Container: container("1234:1234")},
+		},
+	})
+	id := runJob(t, client, "box")
+	waitRun(t, client, id)
+	if run, _, err := client.Run(t.Context(), id, api.Read{}); err != nil || run.State != model.RunSucceeded {
+		t.Errorf("run %+v: %v", run, err)
 	}
 }
