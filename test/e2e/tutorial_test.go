@@ -1,0 +1,39 @@
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/test/cluster"
+)
+
+// TestTutorial follows docs/tutorial.md with the job files of that page.
+func TestTutorial(t *testing.T) {
+	t.Parallel()
+	b := &pipelineBench{t: t, c: cluster.Start(t, cluster.Options{Nodes: 1}), dir: t.TempDir()}
+	awaitFormat(t, b.c.Nodes[0])
+	apply(t, b.c, example(t, "tutorial.md", `task "greet"`))
+	b.wantOutput(b.start("sales", "--time", "2026-03-02"), "greet", "working on 2026-03-01")
+
+	for day, rows := range map[string]string{"01": "tea,3\ncoffee,4\n", "02": "tea,9\n", "03": ""} {
+		b.write(filepath.Join(b.dir, "sales-2026-03-"+day+".csv"), rows)
+	}
+	job := strings.ReplaceAll(example(t, "tutorial.md", `task "arrived"`), "/tmp", b.dir)
+	job = strings.TrimSuffix(job, "}\n") + example(t, "tutorial.md", `task "publish"`) + "}\n"
+	apply(t, b.c, job)
+	id := b.start("sales", "--time", "2026-03-02")
+	waitRun(t, b.c.Client(0), id)
+	b.awaitText(`There is no key "totl"`, "why", id)
+
+	apply(t, b.c, strings.ReplaceAll(job, "totl", "total"))
+	b.rota("retry", id, "--update")
+	b.wantOutput(id, "publish", "sales of 2026-03-01: 7")
+
+	b.rota("backfill", "sales", "--from", "2026-03-03T00:00:00+09:00", "--to", "2026-03-05T00:00:00+09:00")
+	runs := b.backfilled("sales", 2)
+	b.wantOutput(runs[0].ID, "publish", "sales of 2026-03-02: 9")
+	if task := b.task(runs[1].ID, "publish"); !strings.Contains(task.Reason, "its condition is false") {
+		t.Errorf("the task for the empty file is %s: %s", task.State, task.Reason)
+	}
+}
