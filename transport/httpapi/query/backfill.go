@@ -17,8 +17,6 @@ type PastTimes struct {
 	api.BackfilledJob
 	// Times are in their order.
 	Times []fsm.BackfillTime
-	// params are the values that the request gives to the runs.
-	params map[string]string
 }
 
 // maxTimes bounds one request.
@@ -67,7 +65,7 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 	}
 	all := slices.SortedFunc(maps.Values(byJob), func(a, b *PastTimes) int { return catalog.CompareKeys(a.JobKey, b.JobKey) })
 	for _, p := range all {
-		s.finish(p)
+		s.finish(p, nil)
 	}
 	return all, nil
 }
@@ -85,14 +83,14 @@ func (s *State) jitterOfRow(f *model.Fire) model.Duration {
 	return 0
 }
 
-// finish orders the times of a job, and notes what keeps them from running.
-func (s *State) finish(p *PastTimes) {
+// finish orders the times of a job, and notes what keeps them from running. params are those of the request.
+func (s *State) finish(p *PastTimes, params map[string]string) {
 	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Compare(a.Time, b.Time) })
 	p.Times = slices.CompactFunc(p.Times, func(a, b fsm.BackfillTime) bool { return a.Time == b.Time })
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
 	}
-	switch err := s.CheckBackfillWith(p.JobKey, p.params); {
+	switch err := s.CheckBackfillWith(p.JobKey, params); {
 	case s.Job(p.JobKey) == nil:
 		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
 	case err != nil:
@@ -131,7 +129,7 @@ func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, ag
 	if count > len(times) {
 		return nil, errTooMany
 	}
-	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}, params: params}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 	if slices.ContainsFunc(j.Version.Spec().Schedules, func(b model.Schedule) bool { return b.NotBefore != 0 || b.NotAfter != 0 }) {
 		_, all := s.timetable(j.Version, unbounded).times(r, maxTimes)
 		p.Excluded.Bounds = all - count
@@ -151,7 +149,7 @@ func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, ag
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Jitter: table.jitterAt(t)})
 		}
 	}
-	s.finish(p)
+	s.finish(p, params)
 	return p, nil
 }
 
@@ -177,7 +175,7 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 	if err := checkParallel(j.Version.Spec(), parallel); err != nil {
 		return nil, err
 	}
-	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}, params: params}
+	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 	for b := range s.Backfills(key, r.From) {
 		if r.Has(b.Time) && s.LastRunFailed(key, b.Time) {
 			p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})
@@ -194,7 +192,7 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 			p.Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so earlier failures are not found: use --again with their range"
 		}
 	})
-	s.finish(p)
+	s.finish(p, params)
 	return p, nil
 }
 
