@@ -90,3 +90,13 @@ func (s *runStatus) writeApprovals(out io.Writer) {
 		}
 	}
 }
+
+// childOf returns the ID of the run that a task has called, or "".
+func (s *runStatus) childOf(name string) string {
+	for i := range s.run.Tasks {
+		if t := &s.run.Tasks[i]; t.Child != "" && t.Name == name {
+			return t.Child
+		}
+	}
+	return ""
+}

@@ -47,9 +47,9 @@ func (s *State) Summary(jobs model.Selector, window model.Duration) api.Summary 
 	return sum
 }
 
-// CountRuns counts the runs of some jobs that are in one of the states.
+// CountRuns counts the runs of some jobs that are in one of the states. Delayed runs do not count.
 func (s *State) CountRuns(jobs model.Selector, states ...model.RunState) (n int) {
-	for range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: states}) {
+	for range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: states, SkipDelayed: true}) {
 		n++
 	}
 	return n

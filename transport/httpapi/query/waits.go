@@ -110,7 +110,7 @@ func (e *explanation) delayedRuns() {
 		count++
 	}
 	switch next := first(e.DelayedRuns(e.job.Key)); {
-	case count == 1:
+	case count == 1 && next.ID != e.answer.RunID:
 		e.detail("Run %s is delayed until %s.", next.ID, e.when(next.WakeAt))
 	case count > 1:
 		e.detail("%d runs are delayed. The first is run %s, until %s.", count, next.ID, e.when(next.WakeAt))

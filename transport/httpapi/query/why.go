@@ -61,8 +61,8 @@ func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation
 	return &explanation{State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker}
 }
 
-// ZoneOf returns the zone that a job names: the first of its schedules that this machine knows. It is nil if
-// there is none, or the job is nil.
+// ZoneOf returns the zone that a job names: the first zone of its schedules that this machine knows, or else its own
+// timezone. It is nil if there is none, or the job is nil.
 func ZoneOf(j *catalog.Job) *time.Location {
 	if j == nil || j.Version == nil {
 		return nil
@@ -71,6 +71,10 @@ func ZoneOf(j *catalog.Job) *time.Location {
 		if zone, err := time.LoadLocation(block.Timezone); err == nil && block.Timezone != "" {
 			return zone
 		}
+	}
+	if name := j.Version.Spec().Timezone; name != "" {
+		zone, _ := time.LoadLocation(name) // nil if this machine does not know it
+		return zone
 	}
 	return nil
 }

@@ -231,16 +231,19 @@ func (e *explanation) failure(r *model.Run) {
 
 // suggestRetry names the commands that show the output of a failed run and retry it.
 func (e *explanation) suggestRetry(r *model.Run) {
-	output := r.ID
-	if r.Failure.Is(model.CauseOtherJob) && len(r.Failure.Runs) > 0 && e.Run(r.Failure.Runs[0]) != nil {
-		output = r.Failure.Runs[0]
+	output := "To see its output: rota logs " + r.ID + ". "
+	switch cause := r.Failure; {
+	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
+		output = "To see the output of the called run: rota logs " + cause.Runs[0] + ". "
+	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval):
+		output = "" // the failed task has started no process
 	}
 	if job := e.job.Row; job != nil && job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines) {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
-		e.suggest("To see its output: rota logs %s. To retry it with the current version: rota retry %s --update", output, r.ID)
+		e.suggest("%sTo retry it with the current version: rota retry %s --update", output, r.ID)
 		return
 	}
-	e.suggest("To see its output: rota logs %s. To retry it: rota retry %s", output, r.ID)
+	e.suggest("%sTo retry it: rota retry %s", output, r.ID)
 }
 
 func (e *explanation) lastOutput(a *model.Attempt) {
