@@ -68,7 +68,8 @@ const MaxCauseItems = 5
 // Cause is why something happened, as it was known then. It never changes, so rows share it.
 // Which fields are set depends on the kind.
 type Cause struct {
-	// Kind is for programs, such as pool or no_leader. Text has the whole cause in words.
+	// Kind is for programs, such as pool, no_leader, delayed, condition, poll, other_job or approval.
+	// Text has the whole cause in words.
 	Kind string `codec:"k" json:"kind"`
 	Text string `codec:"t" json:"text"`
 	// Runs are the first of those that were in the way.

@@ -65,6 +65,7 @@ func (a *Attempt) WhyEnded() string {
 // field is written here and there, and is carried everywhere. Its codec name must be free
 // in all three, which is why Error, of two names in the log, stands beside it.
 type ExitResult struct {
+	// Outcome is succeeded, failed, timeout, cancelled, start_failed, killed, lost, not_started, not_yet or skipped.
 	Outcome string `codec:"o,omitempty" json:"outcome,omitempty"`
 	// ExitCode is -1 where the program did not exit by itself.
 	ExitCode int `codec:"x,omitempty" json:"exit_code"`

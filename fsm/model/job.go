@@ -217,7 +217,8 @@ const IsolationPidns = "pidns"
 
 // Task is a node of a job's graph.
 type Task struct {
-	Name      string            `codec:"n" json:"name"`
+	Name string `codec:"n" json:"name"`
+	// Driver is exec, shell, podman, http or noop, or one of job, wait and approval, which need no node.
 	Driver    string            `codec:"d,omitempty" json:"driver"`
 	Command   string            `codec:"c,omitempty" json:"command,omitempty"`
 	Args      []string          `codec:"a,omitempty" json:"args,omitempty"`
@@ -255,8 +256,8 @@ type Task struct {
 	HTTP *HTTPCall `codec:"h,omitempty" json:"http,omitempty"`
 	// Container is what the podman driver runs.
 	Container *Container `codec:"ct,omitempty" json:"container,omitempty"`
-	// RunIf says what the tasks of DependsOn must have come to; empty means that
-	// all have succeeded.
+	// RunIf says how the tasks of DependsOn must have ended: all_success (also if it is empty), all_done, any_failed
+	// or none_failed.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`
 	// RunIfStopped lets the task run although its run has been cancelled, replaced or timed out.
 	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`
