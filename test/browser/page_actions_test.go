@@ -28,7 +28,7 @@ func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
-		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn,
+		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s

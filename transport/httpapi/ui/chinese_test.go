@@ -12,7 +12,11 @@ import (
 
 // The type checker finds a text that has no translation. These tests find what it cannot.
 
-const chineseFile = "src/i18n/zh.ts"
+const (
+	chineseFile = "src/i18n/zh.ts"
+	// laterFile has the texts that are loaded with the pages of a job and of a run.
+	laterFile = "src/i18n/zhLater.ts"
+)
 
 // sources returns the files below a folder whose paths match, as one text.
 func sources(t *testing.T, dir, pattern string) string {
@@ -20,7 +24,7 @@ func sources(t *testing.T, dir, pattern string) string {
 	var all strings.Builder
 	wanted := regexp.MustCompile(pattern)
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || !wanted.MatchString(path) || path == chineseFile && dir != chineseFile {
+		if err != nil || d.IsDir() || !wanted.MatchString(path) || (path == chineseFile || path == laterFile) && dir != path {
 			return err
 		}
 		text, err := os.ReadFile(path)
@@ -47,7 +51,18 @@ func chinese(t *testing.T) (texts, words map[string]string) {
 		return entries
 	}
 	first, second, _ := strings.Cut(sources(t, chineseFile, ""), "export const words")
-	return table(first), table(second)
+	return table(first + sources(t, laterFile, "")), table(second)
+}
+
+// A page of the first load would show such a text in English until the other pages have been loaded.
+func TestLaterTextsAreOnlyInLaterPages(t *testing.T) {
+	all, later := sources(t, "src", `\.tsx?$`), sources(t, "src/pages", `^src/pages/(job|run)/`)
+	later += sources(t, "src", `\.d\.ts$`) // declarations are in no bundle
+	for _, m := range regexp.MustCompile(`(?m)^  (?:"([^"]+)"|(\w+)):`).FindAllStringSubmatch(sources(t, laterFile, ""), -1) {
+		if quoted := `"` + m[1] + m[2] + `"`; strings.Count(all, quoted) != strings.Count(later, quoted) {
+			t.Errorf("%s is used by other pages too: move it from %s to %s", quoted, laterFile, chineseFile)
+		}
+	}
 }
 
 func TestTextsAreUsedAndKeepTheirValues(t *testing.T) {

@@ -20,6 +20,7 @@ const looks: [Tone, IconName, string][] = [
   ["busy", "ring", "committed armed"],
   ["busy", "info", "info warning"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
+  ["idle", "clock", "not_yet delayed"],
   ["idle", "dash", "cancelled not_started left standby none deleted"],
 ];
 

@@ -14,6 +14,8 @@ export interface GraphTask extends Vertex {
   state?: string;
   /** A few words below its name. */
   detail?: string;
+  /** A sentence for its tooltip. */
+  note?: string;
 }
 
 interface Props {
@@ -90,7 +92,7 @@ function Drawing({ layout, boxAt }: { layout: Layout; boxAt: (index: number) => 
         </svg>
         {layout.places.map((place, i) => {
           if (!meets(place, place)) return null;
-          const { name, state, detail, to, group } = boxAt(i);
+          const { name, state, detail, note, to, group } = boxAt(i);
           const { tone, icon } = lookOf(state ?? "");
           const style = {
             left: `${place.x}px`,
@@ -99,7 +101,14 @@ function Drawing({ layout, boxAt }: { layout: Layout; boxAt: (index: number) => 
             height: `${box.height}px`,
           };
           return (
-            <a key={i} href={to} class={`vertex ${tone} ${group ? "group" : ""}`} style={style} title={name} data-state={state}>
+            <a
+              key={i}
+              href={to}
+              class={`vertex ${tone} ${group ? "group" : ""}`}
+              style={style}
+              title={note ? `${name}: ${note}` : name}
+              data-state={state}
+            >
               <Icon name={icon} />
               <strong>{name}</strong>
               <small>{[state && word(state), detail].filter(Boolean).join(" · ")}</small>

@@ -3,8 +3,14 @@
 import { signal } from "@preact/signals";
 import { preference } from "../stored";
 import type * as Chinese from "./zh";
+import type { laterTexts } from "./zhLater";
 
-export type Text = keyof typeof Chinese.texts;
+export type Text = keyof typeof Chinese.texts | keyof typeof laterTexts;
+
+type Texts = Partial<Record<Text, string>>;
+
+/** The Chinese texts that come with the pages that are loaded on demand. */
+export const moreChinese: Texts = {};
 
 export const language = preference("language", ["en", "zh"], navigator.language.startsWith("zh") ? "zh" : "en");
 
@@ -28,7 +34,8 @@ export const count = (n: number) => grouped.format(n);
 
 /** Translates a text, and fills in its {names}. Of "one|many" the value `n` chooses. */
 export function t(text: Text, values: Record<string, string | number> = {}): string {
-  const [one = "", many = one] = (translations()?.texts[text] ?? text).split("|");
+  const texts: Texts | undefined = translations()?.texts;
+  const [one = "", many = one] = ((texts && (texts[text] ?? moreChinese[text])) ?? text).split("|");
   return (values.n === 1 ? one : many).replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name] ?? "";
     return typeof value === "number" ? count(value) : value;

@@ -17,6 +17,7 @@ import { jobId } from "../urls";
 
 /** A run that is given to a node ahead of its time does not wait: it is committed. */
 export function RunState({ run }: { run: RunRecord }) {
+  if (run.delayed_until) return <Badge state="delayed" />;
   return <Badge state={run.state === "pending" && millis(run.scheduled_at) > clusterTime() ? "committed" : run.state} />;
 }
 
@@ -27,7 +28,9 @@ export const runColumns = (): Column<RunRecord>[] => [
   {
     title: t("Due"),
     width: timeWidth,
-    cell: (run) => <Time at={run.for ?? run.scheduled_at ?? run.created_at} job={jobId(run)} />,
+    cell: (run) => (
+      <Time at={run.for ?? run.scheduled_at ?? (run.trigger === "delayed" ? run.not_before : run.created_at)} job={jobId(run)} />
+    ),
   },
   { title: t("Took"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
   { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
@@ -65,7 +68,7 @@ export function Runs() {
           name="trigger"
           label={t("Trigger")}
           all={t("Any trigger")}
-          words={["schedule", "manual", "after", "notify", "boot", "path", "call", "heal", "backfill"]}
+          words={["schedule", "manual", "after", "notify", "boot", "path", "call", "job", "delayed", "heal", "backfill"]}
         />
         <RangeFilter />
       </Filters>

@@ -10,7 +10,7 @@ import { Facts, Failure, Labels, Loading, NotFound, Page } from "../../component
 import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
 import { t, type Text } from "../../i18n/i18n";
-import { jobApi, jobLabel, jobPage, ledgerPage, splitJob, url, type JobId } from "../../urls";
+import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
 import { JobState } from "../Jobs";
 import { History } from "./History";
 import { JobGraph } from "./JobGraph";
@@ -63,6 +63,14 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [t("Schedule"), (job.schedules.length > 0 || !(job.after ?? job.triggers)) && <ScheduleWords job={job} />],
         [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
         [t("Next"), next],
+        [
+          t("Delayed run"),
+          job.next_delayed && (
+            <a href={runPage(job.next_delayed.id)}>
+              <Time at={job.next_delayed.not_before} job={id} />
+            </a>
+          ),
+        ],
         [t("Paused"), paused],
         [t("Shadow mode"), job.shadow && t("Its times are recorded, and nothing starts.")],
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],

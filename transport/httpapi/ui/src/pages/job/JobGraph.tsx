@@ -11,7 +11,19 @@ import { zoneFor } from "../../time/zone";
 import { jobPage, runApi, runPage, splitJob, url } from "../../urls";
 import type { TabProps } from "./Job";
 
-export function graphTaskOf({ name, depends_on, state, shards, done, started_at: start, ended_at: end }: Task): GraphTask {
+/** The kind of the wait of a task that waits without a node. A run without its shards shows only the waiting drivers. */
+function waitOf({ items, state, running, wait_driver: driver }: Task): string | undefined {
+  const kind = items ? items.find((shard) => shard.wait)?.wait?.kind : state === "running" ? driver : undefined;
+  if (running > 0) return undefined;
+  return kind === "job" || kind === "run" || kind === "wait" ? "other_job" : kind;
+}
+
+export function graphTaskOf(task: Task): GraphTask {
+  const { name, depends_on, state, reason, shards, done, started_at: start, ended_at: end } = task;
+  const wait = waitOf(task);
+  if (wait)
+    return { name, depends_on, state: "waiting", detail: word(wait), note: task.items?.find((shard) => shard.wait)?.waiting };
+  if (state === "skipped") return { name, depends_on, state, detail: reason, note: reason };
   const took = start && end ? durationText(millis(end) - millis(start)) : undefined;
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
 }

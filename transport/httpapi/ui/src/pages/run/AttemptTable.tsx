@@ -3,7 +3,7 @@ import { useQuery } from "../../api/query";
 import type { NodeList, Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
-import { NodeLinks } from "../../components/Links";
+import { NodeLinks, RunLink } from "../../components/Links";
 import { lookOf } from "../../components/states";
 import { Table, Unseen, type Column } from "../../components/Table";
 import { Elapsed, millis, None } from "../../components/Time";
@@ -85,7 +85,18 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       cell: ({ attempt }) =>
         attempt?.outcome && !attempt.ended_at ? <None /> : <Elapsed from={attempt?.started_at} to={attempt?.ended_at} />,
     },
-    { title: t("Why"), cell: (one) => <Words text={whyOf(one)} job={jobId(run)} /> },
+    {
+      title: t("Why"),
+      cell: (one) => {
+        const child = one.attempt === one.shard?.attempt && one.task.child_run_id;
+        const why = whyOf(one);
+        return (
+          <>
+            {child && <RunLink id={child} />} {(why || !child) && <Words text={why} job={jobId(run)} />}
+          </>
+        );
+      },
+    },
     {
       title: t("Show its log beside the others"),
       head: <Unseen>{t("Show its log beside the others")}</Unseen>,

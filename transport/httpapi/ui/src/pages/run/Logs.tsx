@@ -3,6 +3,7 @@
 import type { Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
+import { RunLink } from "../../components/Links";
 import { Card, Empty } from "../../components/Page";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
@@ -49,7 +50,16 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
     return (
       <Card title={title} actions={close}>
         <Empty>
-          <p>{t("It has not started, so there is no log.")}</p>
+          <p>
+            {task.wait_driver
+              ? t("This task starts no process, so it has no log.")
+              : t("It has not started, so there is no log.")}
+          </p>
+          {task.child_run_id && (
+            <p>
+              {t("Called run")} <RunLink id={task.child_run_id} />
+            </p>
+          )}
           {one.why && <Words text={one.why} job={jobId(run)} />}
         </Empty>
       </Card>

@@ -5,7 +5,7 @@ import { useQuery } from "../../api/query";
 import type { Run as ApiRun, Why } from "../../api/schema";
 import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
-import { JobLink, RunLink } from "../../components/Links";
+import { JobLink, NodeLinks, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
@@ -19,21 +19,25 @@ import { RunState } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptTable } from "./AttemptTable";
 import { Logs, shownTries } from "./Logs";
+import { retryCurrent } from "./RetryCurrent";
+import { waitingShard, Waits } from "./Waits";
 
 function RunFacts({ run }: { run: ApiRun }) {
   const job = jobId(run);
-  const due = run.for ?? run.scheduled_at;
+  const due = run.for ?? run.scheduled_at ?? (run.trigger === "delayed" && run.not_before);
   return (
     <Facts
       rows={[
         [t("Run"), <span class="mono">{run.id}</span>],
         [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
         [t("Trigger"), word(run.trigger)],
-        [t("After run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
+        [run.caller ? t("Called by") : t("After run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), due && <Time at={due} job={job} />],
+        ["run.time", run.run_time && <Time at={run.run_time} job={job} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
         [t("Took"), <Elapsed from={run.started_at} to={run.ended_at} />],
         [t("Tasks ended"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
+        [t("Workspace"), run.workspace_node && <NodeLinks names={[run.workspace_node]} />],
         [t("Params"), run.params && <Labels of={run.params} />],
       ]}
     />
@@ -44,9 +48,10 @@ function RunFacts({ run }: { run: ApiRun }) {
 function Trouble({ run }: { run: ApiRun }) {
   const why = useQuery<Why>(runApi(run.id, "/why"), { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
   if (!why?.cause) return null;
+  if (isActive(run) && run.tasks?.some((task) => task.name === why.cause?.task && waitingShard(task))) return null; // Waits shows it
   const wasLate = run.state === "succeeded" && why.cause.kind !== "slow";
   return (
-    <Notice tone={lookOf(run.state).tone === "good" ? "info" : "warn"}>
+    <Notice tone={lookOf(run.state).tone === "good" || run.delayed_until ? "info" : "warn"}>
       <details>
         <summary>
           <OutcomeCause of={wasLate ? { ...run, cause: why.cause } : { failure: why.cause }} job={jobId(run)} />
@@ -77,11 +82,12 @@ function Details({ run }: { run: ApiRun }) {
         </Notice>
       )}
       <Trouble run={run} />
+      <Waits run={run} />
       <Card title={t("Tasks")} actions={choice} class="attempts">
         {view === "graph" ? (
           <Graph
             tasks={run.tasks?.map(graphTaskOf) ?? []}
-            shape={run.id}
+            shape={`${run.id} ${run.version}`}
             linkOf={({ name }) => withParams({ task: name, shard: null, attempt: null })}
           />
         ) : (
@@ -98,7 +104,7 @@ export function Run({ id }: { id: string }) {
   const answer = useQuery<ApiRun>(runApi(id, "", { no_output: true }), (run) => ({
     on: ["run"],
     run: run?.id,
-    every: run && isActive(run) ? 700 : undefined,
+    every: run && isActive(run) && !run.delayed_until ? 700 : undefined,
   }));
   const run = answer.data;
   const runs = run ? [run] : [];
@@ -117,6 +123,7 @@ export function Run({ id }: { id: string }) {
       actions={
         <>
           <ActionButton primary action={retry(runs)} shortcut="r" />
+          {run && <ActionButton action={retryCurrent(run)} />}
           <ActionButton action={cancel(runs)} />
         </>
       }

@@ -14,16 +14,22 @@ export interface Try {
 
 /** The same words as in `rota status`. */
 function whyEnded({ outcome, signal, exit_code: code, error = "", note, late_result: late }: Attempt): string {
-  const how = outcome === "failed" && !error ? (signal ? `killed by ${signal}` : `exit code ${code}`) : error;
+  const exited = outcome === "failed" || outcome === "not_yet" || outcome === "skipped";
+  const how = exited && !error ? (signal ? `killed by ${signal}` : `exit code ${code}`) : error;
   const later = late && !late.counted ? `its node reported later: ${late.outcome ?? ""}` : "";
   return [how, later, note].filter(Boolean).join("; ");
 }
 
+/** An attempt is made when it is placed on a node, or begins to wait without one. */
+const wasMade = (attempt: Attempt) => !!(attempt.node || attempt.started_at);
+
 function triesOfShard(task: Task, shard: Shard): Try[] {
   const name = task.shards > 1 || shard.name ? `${task.name}/${shard.name ?? shard.shard}` : task.name;
-  const attempts = [...(shard.past ?? []), ...(shard.attempt.node ? [shard.attempt] : [])];
+  const state = shard.wait ? "waiting" : shard.state;
+  const attempts = [...(shard.past ?? []), ...(wasMade(shard.attempt) ? [shard.attempt] : [])];
   const tries = attempts.map((attempt): Try => {
-    const why = attempt.outcome ? whyEnded(attempt) : shard.waiting;
+    const endedWait = !attempt.node && attempt.outcome === "succeeded";
+    const why = endedWait ? shard.reason : attempt.outcome ? whyEnded(attempt) : shard.waiting;
     const key = `${task.name} ${shard.shard} ${attempt.number}`;
     return {
       key,
@@ -31,15 +37,13 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
       task,
       shard,
       attempt,
-      state: attempt.outcome ?? shard.state,
+      state: attempt.outcome ?? state,
       why: why?.length ? why : (attempt.placed ?? ""),
     };
   });
-  if (shard.state !== "pending" && shard.state !== "skipped" && tries.length > 0) return tries;
-  return [
-    ...tries,
-    { key: `${task.name} ${shard.shard}`, name, task, shard, state: shard.state, why: shard.waiting ?? shard.reason ?? "" },
-  ];
+  const lastRowSaysIt = tries.at(-1)?.state === state;
+  if (lastRowSaysIt || (shard.state !== "pending" && shard.state !== "skipped" && tries.length > 0)) return tries;
+  return [...tries, { key: `${task.name} ${shard.shard}`, name, task, shard, state, why: shard.waiting ?? shard.reason ?? "" }];
 }
 
 export function triesOf({ tasks = [] }: Run): Try[] {
@@ -54,12 +58,15 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         why: "no shard: the node was unreachable or faulty when the task started",
       };
     });
-    if (task.items?.length) return [...task.items.flatMap((shard) => triesOfShard(task, shard)), ...leftOut];
-    return [{ key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" }];
+    const whole: Try = { key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" };
+    if (!task.items?.length) return [whole];
+    // The shards of a task that was skipped as a whole are from before a retry.
+    const skippedSince = task.state === "skipped" && !task.skipped;
+    return [...task.items.flatMap((shard) => triesOfShard(task, shard)), ...leftOut, ...(skippedSince ? [whole] : [])];
   });
 }
 
-export const hasLog = ({ attempt }: Try) => !!attempt?.started_at;
+export const hasLog = ({ attempt }: Try) => !!(attempt?.started_at && attempt.node);
 
 /** The attempt that a person came for: the last of a shard that failed, or else one that runs, or else the latest. */
 export function mostTelling(tries: Try[]): Try | undefined {
