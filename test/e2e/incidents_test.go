@@ -69,6 +69,9 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.do("resume --all")
 	at := soon(7 * time.Second).String()
 	n.do(apply + at)
+	for _, run := range []string{"polls", "calls", "undecided --param config=x", "later --in 1h"} {
+		n.do("run " + run)
+	}
 	for _, incident := range incidentsOfJobs(at, hog) {
 		n.answers(incident[0], incident[1], incident[2])
 	}
@@ -112,6 +115,11 @@ func incidentsOfJobs(at, hog string) [][3]string {
 		{"timeout", "why times-out", "task main on n2: timed out"},
 		{"between tries", "why retries", "exit code 1.*will be retried at"},
 		{"slow", "why slow", "expected_duration is 1s; task main has taken"},
+		{"a poll", "why polls", "task main: not ready at the last poll .exit code 1.; the next poll is at"},
+		{"an approval", "why asks", "task main: waiting for approval .ship it"},
+		{"a called job", "why calls", `task main: waiting for run \w+ of job asks`},
+		{"a condition that fails", "why undecided", "failed.*task main: .*jsondecode"},
+		{"a delayed run", "why later", "starts in .*it was requested for"},
 		{"receiver failing", "why unheard", "Notification failed: webhook.*502"},
 		{"wrong zone", "why in-utc --at 2099-01-01T02:00:00+08:00", "uses the time zone UTC, where 02:00 corresponds to 10:00 at .08:00"},
 		{"schedule ended", "why expired", "not_after 2020-01-01"},

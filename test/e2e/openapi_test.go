@@ -3,6 +3,7 @@ package e2e
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"io"
 	"net/http"
 	"strings"
@@ -69,6 +70,30 @@ func (d *described) call(method, path, body, kind string) []byte {
 	return answer.Bytes()
 }
 
+// decideAndRetry rejects a task, retries its run and approves it. It also leaves a delayed run for the lists.
+func (d *described) decideAndRetry(client *api.Client) {
+	d.t.Helper()
+	const asJSON = "application/json"
+	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "gate", "tasks": [{"name": "main", "driver": "approval", "timeout": "1h"}]}]}`, asJSON)
+	id := runJob(d.t, client, "gate")
+	decide := func(verdict string) {
+		cluster.Eventually(d.t, settleWithin, "the task waits for approval", func() error {
+			run, _, err := client.Run(d.t.Context(), id, api.Read{})
+			if err == nil && (len(run.Tasks[0].Items) == 0 || run.Tasks[0].Items[0].Wait == nil) {
+				err = errors.New("the task is " + string(run.Tasks[0].State))
+			}
+			return err
+		})
+		d.call("GET", "/v1/runs/"+id, "", "")
+		d.call("POST", "/v1/runs/"+id+"/tasks/main/"+verdict, `{"comment": "seen"}`, asJSON)
+	}
+	decide("reject")
+	d.call("POST", "/v1/runs/"+id+"/retry/plan", `{"update": true}`, asJSON)
+	d.call("POST", "/v1/runs/"+id+"/retry", `{"update": true, "from_tasks": ["main"]}`, asJSON)
+	decide("approve")
+	d.call("POST", "/v1/jobs/greet/run", `{"at": "1h", "time": "2026-03-01"}`, asJSON)
+}
+
 // TestAnswersAreAsDescribed asks a real agent everything that can be asked with GET, after a few
 // changes, and reads the answers by the OpenAPI document that it serves.
 func TestAnswersAreAsDescribed(t *testing.T) {
@@ -110,6 +135,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	awaitFormat(t, node)
 	d.call("PUT", "/v1/jobs", `{"receivers": [{"name": "ops", "kind": "command", "command": "/bin/true"}, {"name": "none", "kind": "command", "command": "/bin/true", "on": []}]}`, asJSON)
 	d.call("PUT", "/v1/jobs", `{"calendars": [{"name": "de", "country": "DE"}], "defaults": [{"namespace": "web", "user": "www"}]}`, asJSON)
+	d.decideAndRetry(node.Client())
 	d.call("POST", "/v1/receivers/ops/test", "", asJSON)
 	d.call("PUT", "/v1/quotas/web", `{"max_weight": 5, "max_priority": 0}`, asJSON)
 	d.call("GET", "/v1/timezones?jobs=default/night,default/greet", "", "")

@@ -203,3 +203,40 @@ job "expired" {
   }
   task "main" { command = "true" }
 }
+
+job "polls" {
+  task "main" {
+    command = "false"
+    poll {
+      every   = "1h"
+      timeout = "2h"
+    }
+  }
+}
+
+job "asks" {
+  task "main" {
+    driver  = "approval"
+    message = "ship it?"
+    timeout = "1h"
+  }
+}
+
+job "calls" {
+  task "main" {
+    driver = "job"
+    job    = "asks"
+  }
+}
+
+job "undecided" {
+  param "config" { default = "{}" }
+  task "main" {
+    when    = jsondecode(params.config).enabled
+    command = "true"
+  }
+}
+
+job "later" {
+  task "main" { command = "true" }
+}
