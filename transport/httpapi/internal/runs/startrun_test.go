@@ -14,7 +14,7 @@ func TestParamsAsWritten(t *testing.T) {
 	if err := decode.JSON([]byte(`{"params":{"version":3.10,"rows":1e3,"id":12345678901234567890123,"on":true}}`), &body); err != nil {
 		t.Fatal(err)
 	}
-	got, err := paramsOf(&body)
+	got, err := decode.Params(body.Params)
 	want := map[string]string{"version": "3.10", "rows": "1e3", "id": "12345678901234567890123", "on": "true"}
 	if !maps.Equal(got, want) || err != nil {
 		t.Errorf("got %v, %v", got, err)
