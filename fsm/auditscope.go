@@ -12,7 +12,10 @@ import (
 const maxAuditNamespaces = 32
 
 // runCommands are the names of the commands of class auditRuns.
-var runCommands = []string{"start_run", "cancel_run", "abort_run", "retry_run", "retry_shards", "set_parallel", "update_run", "queue_backfills", "cancel_backfills"}
+var runCommands = []string{
+	"start_run", "cancel_run", "abort_run", "retry_run", "retry_run_with", "retry_shards", "set_parallel", "update_run", "decide_approval",
+	"queue_backfills", "cancel_backfills",
+}
 
 // classOf derives the class from the row alone, so that the rows of a backup get their classes back.
 func classOf(row *model.AuditRow) auditClass {
