@@ -69,7 +69,7 @@ type Scope struct {
 type Error struct{ Source, Detail, Values string }
 
 func (e *Error) Error() string {
-	return "cannot evaluate " + e.Source + ": " + e.Detail + e.Values
+	return "cannot evaluate " + e.Source + ": " + strings.TrimSuffix(e.Detail, ".") + e.Values
 }
 
 // Evaluator expands the texts of one task. All texts share its limits.
