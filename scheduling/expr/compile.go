@@ -132,13 +132,13 @@ func (c *compiler) part(n hclsyntax.Expression, at position) (_ hclsyntax.Expres
 		c.err = errTooManyNodes
 	}
 	if c.err != nil || IsConstant(n) {
-		return &bounded{n, c.evaluator}, nil
+		return &bounded{n, c.evaluator, true}, nil
 	}
 	if structure, copies := c.structure(n, at); structure != nil {
-		return &bounded{structure, c.evaluator}, copies
+		return &bounded{structure, c.evaluator, false}, copies
 	}
 	computed, copies := c.computation(n, at)
-	computed = &bounded{computed, c.evaluator}
+	computed = &bounded{computed, c.evaluator, false}
 	if at.result && len(copies) > 0 {
 		computed = &recorded{computed, c.evaluator, sorted(copies)}
 	}
@@ -156,7 +156,7 @@ func (c *compiler) parts(nodes []hclsyntax.Expression, at position) (compiled []
 // operand compiles a part whose text cannot reach the result.
 func (c *compiler) operand(n hclsyntax.Expression, want cty.Type) *converted {
 	compiled, _ := c.part(n, position{})
-	return &converted{Expression: compiled, want: want}
+	return &converted{Expression: &formatted{compiled, c.evaluator}, want: want}
 }
 
 // structure compiles a part that only arranges or chooses the values within it. It returns nil for other parts.
@@ -170,6 +170,9 @@ func (c *compiler) structure(n hclsyntax.Expression, at position) (_ hclsyntax.E
 		return c.part(n.Wrapped, at)
 	case *hclsyntax.TemplateExpr:
 		n.Parts, copies = c.parts(n.Parts, at)
+		for i, part := range n.Parts {
+			n.Parts[i] = &formatted{part, c.evaluator}
+		}
 		return n, copies
 	case *hclsyntax.TupleConsExpr:
 		n.Exprs, copies = c.parts(n.Exprs, at)
@@ -286,6 +289,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	}
 	for i, arg := range n.Args {
 		compiled, more := c.part(arg, at)
+		if !slices.Contains(arranging, n.Name) {
+			compiled = &formatted{compiled, c.evaluator}
+		}
 		n.Args[i] = &converted{Expression: compiled, want: ParameterType(n.Name, f, i)}
 		if isKey := n.Name == "lookup" && i == 1; i < builtins[n.Name].copies && !isKey {
 			copies = append(copies, more...)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -117,8 +118,17 @@ func (d dates) format(args []cty.Value) (cty.Value, error) {
 	if err != nil {
 		return cty.NilVal, err
 	}
+	switch codes := quotedText.ReplaceAllString(args[0].AsString(), ""); {
+	case strings.Contains(codes, "%Y") || strings.Contains(codes, "%d") || strings.Contains(codes, "%H"):
+		return cty.NilVal, function.NewArgErrorf(0, "formatdate does not take the codes of strftime: write a format such as YYYY-MM-DD hh:mm")
+	case strings.Contains(codes, "H") && !strings.ContainsAny(codes, "Aa"):
+		return cty.NilVal, function.NewArgErrorf(0, "H is the hour from 1 to 12, which is ambiguous without AA: write hh for the hour from 00 to 23")
+	}
 	return stdlib.FormatDate(args[0], cty.StringVal(formatTime(t, t.Location())))
 }
+
+// quotedText matches the literal parts of a format.
+var quotedText = regexp.MustCompile(`'[^']*'`)
 
 func (d dates) unix(args []cty.Value) (cty.Value, error) {
 	t, err := d.timeIn(args, 0)

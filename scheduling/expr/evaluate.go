@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -228,11 +229,20 @@ func (e *Evaluator) textOf(name string, v cty.Value) (string, error) {
 	if v.IsNull() || !v.Type().IsPrimitiveType() {
 		return "", e.errorIn(name, notText(v))
 	}
+	if v.Type() == cty.Number && !e.afford(formattingOf(v)) {
+		return "", e.errorIn(name, tooMuchWork)
+	}
 	text, err := convert.Convert(v, cty.String)
 	if err != nil {
 		return "", e.errorIn(name, err.Error())
 	}
 	return text.AsString(), nil
+}
+
+// afford charges work to the budget, and reports whether the budget allows it.
+func (e *Evaluator) afford(work int) bool {
+	e.work += work
+	return e.work <= maxWork
 }
 
 func notText(v cty.Value) string {
@@ -348,14 +358,35 @@ func (e *Evaluator) errorIn(name, detail string) error {
 		r = e.current
 	}
 	var values []string
+	source := e.task.Expr(name).Source
 	for _, input := range slices.Sorted(maps.Keys(r.inputs)) {
-		values = append(values, fmt.Sprintf("%s is %#q", input, e.shown(r.inputs[input])))
+		text := r.inputs[input]
+		values = append(values, fmt.Sprintf("%s is %#q", input, e.shown(text)))
+		switch {
+		case text == "}" || text == "]":
+			detail += " An output is only the last line: print JSON on one line, or use body instead of output for an http task."
+		case e.scope.Mask != nil && e.scope.Mask(text) != text:
+			detail = withoutComputedText(detail, source)
+		}
 	}
-	err := &Error{Source: e.shown(e.task.Expr(name).Source), Detail: e.shown(detail)}
+	err := &Error{Source: e.shown(source), Detail: e.shown(detail)}
 	if len(values) > 0 {
 		err.Values = " (" + strings.Join(values[:min(len(values), 3)], "; ") + ")"
 	}
 	return err
+}
+
+var quotation = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// withoutComputedText removes the quotations of a message that are not in the source. They may be computed from a secret
+// in a way that masking does not recognize.
+func withoutComputedText(message, source string) string {
+	return quotation.ReplaceAllStringFunc(message, func(quoted string) string {
+		if strings.Contains(source, quoted[1:len(quoted)-1]) {
+			return quoted
+		}
+		return `"…"`
+	})
 }
 
 // shown masks a text before it shortens it, so that no part of a secret remains.

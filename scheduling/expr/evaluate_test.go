@@ -32,6 +32,7 @@ func evaluated(source, zoneName, output string) (string, error) {
 		}
 		return output, nil
 	}}
+	scope.Mask = func(text string) string { return strings.ReplaceAll(text, secretValue, "(redacted)") }
 	return NewEvaluator(&model.Task{Exprs: []model.Expr{compiled}}, scope).Text("env", "${expr.0}")
 }
 
@@ -83,7 +84,7 @@ func TestCompileRefuses(t *testing.T) {
 }
 
 func TestErrorsNameTheExpressionAndItsValues(t *testing.T) {
-	large := strings.Repeat("x", 100_000)
+	large, fractions := strings.Repeat("x", 100_000), "["+strings.Repeat("1e-600,", 1000)+"1]"
 	for _, c := range []struct{ source, output, want string }{
 		{`jsondecode(tasks.a.output).digest`, `{"other": 1}`, "tasks.a.output is `{\"other\": 1}`"},
 		{`dateadd(tasks.a.output, 1, "day")`, "soon", "not a time"},
@@ -92,6 +93,14 @@ func TestErrorsNameTheExpressionAndItsValues(t *testing.T) {
 		{`length("${tasks.a.output}${tasks.a.output}")`, large, "more than"},
 		{`length(split("", tasks.a.output))`, large, "more than"},
 		{`jsondecode(tasks.a.output)`, strings.Repeat("[", 50_000), "deep"},
+		{`jsondecode(tasks.a.output)`, `["` + strings.Repeat("]", 1000) + `",` + strings.Repeat("[", 1000), "deep"},
+		{`length(distinct(jsondecode(tasks.a.output)))`, fractions, "too much work"},
+		{`jsondecode(tasks.a.output) == []`, fractions, "too much work"},
+		{`formatdate("YYYYMMDDHH", run.time)`, "", "write hh"},
+		{`formatdate("%Y", run.time)`, "", "strftime"},
+		{`jsondecode(tasks.a.output).n != 0`, `{"n": "0"}`, "compares a string with a number"},
+		{`jsondecode(tasks.a.output).n`, "}", "only the last line"},
+		{`tonumber(upper(tasks.a.output))`, secretValue, `"…"`},
 		{`tostring(tonumber(tasks.a.output))`, "1e999999999", "range"},
 		{`"${secret("a")}${1 / tonumber(tasks.a.output)}"`, "0", "The divisor is zero"},
 	} {
@@ -100,6 +109,20 @@ func TestErrorsNameTheExpressionAndItsValues(t *testing.T) {
 		if !ok || failed.Source != c.source || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), secretValue) || len(err.Error()) > 1500 {
 			t.Errorf("%s: got %.600v, want an error with %q", c.source, err, c.want)
 		}
+	}
+}
+
+func TestOrdinaryJSONIsWithinTheLimits(t *testing.T) {
+	output := "\uFEFF" + `{"log": "\"` + strings.Repeat("[0m", 100) + `", "samples": [` + strings.Repeat("0.1,", 9999) + `0.5]}`
+	if got, err := evaluated(`"${length(jsondecode(tasks.a.output).samples)} ${jsondecode(tasks.a.output).samples[9999]}"`, "UTC", output); got != "10000 0.5" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
+func TestCheckingTypesComputesNothing(t *testing.T) {
+	compiled, err := Compile(`1 / length(replace(substr(dateadd("2026-01-01", 0, "day"), 0, 1), "2", ""))`)
+	if problems := CheckTypes(&model.Task{Command: "${expr.0}", Exprs: []model.Expr{compiled}}, nil); err != nil || len(problems) > 0 {
+		t.Errorf("the divisor was computed: %v, %v", problems, err)
 	}
 }
 

@@ -38,7 +38,7 @@ var builtins = map[string]builtin{
 	"replace": {stdlib.ReplaceFunc, replaceSize, everyArgument},
 	"split":   {stdlib.SplitFunc, splitSize, everyArgument},
 
-	"jsonencode": copying(stdlib.JSONEncodeFunc), "jsondecode": {stdlib.JSONDecodeFunc, jsonSize, everyArgument},
+	"jsonencode": copying(stdlib.JSONEncodeFunc), "jsondecode": {jsonDecodeFunc, jsonSize, everyArgument},
 	"formatdate": {function: stdlib.FormatDateFunc, copies: 1},
 
 	"concat": copying(concatFunc), "contains": {function: stdlib.ContainsFunc}, "distinct": copying(distinctFunc),
@@ -51,6 +51,27 @@ var builtins = map[string]builtin{
 	"tonumber": {function: stdlib.MakeToFunc(cty.Number)}, "tobool": {function: stdlib.MakeToFunc(cty.Bool)},
 	"toset": copying(stdlib.MakeToFunc(cty.Set(cty.String))),
 }
+
+// jsonDecodeFunc also accepts a byte order mark, which some servers and editors put before JSON.
+var jsonDecodeFunc = function.New(&function.Spec{
+	Params: stdlib.JSONDecodeFunc.Params(),
+	Type: func(args []cty.Value) (cty.Type, error) {
+		return stdlib.JSONDecodeFunc.ReturnTypeForValues(withoutMark(args[0]))
+	},
+	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) {
+		return stdlib.JSONDecodeFunc.Call(withoutMark(args[0]))
+	},
+})
+
+func withoutMark(text cty.Value) []cty.Value {
+	if text.IsKnown() && strings.HasPrefix(text.AsString(), "\uFEFF") {
+		text = cty.StringVal(strings.TrimPrefix(text.AsString(), "\uFEFF"))
+	}
+	return []cty.Value{text}
+}
+
+// arranging lists the functions that neither compare numbers nor convert them to text.
+var arranging = []string{"coalesce", "concat", "dateadd", "element", "flatten", "keys", "length", "lookup", "merge", "reverse", "slice", "values"}
 
 func copying(f function.Function) builtin { return builtin{function: f, copies: everyArgument} }
 
@@ -168,17 +189,22 @@ func splitSize(args []cty.Value) Size {
 }
 
 func jsonSize(args []cty.Value) Size {
-	elements, depth := 0, 0
-	for _, c := range []byte(args[0].AsString()) {
-		switch c {
-		case '[', '{':
+	elements, depth, quoted := 0, 0, false
+	for text, i := args[0].AsString(), 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '"':
+			quoted = !quoted
+		case quoted && c == '\\':
+			i++
+		case quoted:
+		case c == '[', c == '{':
 			elements++
 			if depth++; depth > MaxDepth {
 				return tooLarge
 			}
-		case ']', '}':
+		case c == ']', c == '}':
 			depth--
-		case ',':
+		case c == ',':
 			elements++
 		}
 	}

@@ -16,14 +16,18 @@ func failure(format string, args ...any) (cty.Value, hcl.Diagnostics) {
 }
 
 // bounded refuses a value that is too large, and charges its size to the evaluator's budget.
+// While only types are checked, it makes every computed value unknown, so that a check costs no more than its source.
 type bounded struct {
 	hclsyntax.Expression
 	evaluator *Evaluator
+	constant  bool
 }
+
+const tooMuchWork = "The expressions of this task take too much work: let a task compute the value."
 
 func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if n.evaluator.work > maxWork {
-		return failure("The expressions of this task take too much work: let a task compute the value.")
+		return failure(tooMuchWork)
 	}
 	v, diags := n.Expression.Value(ctx)
 	if diags.HasErrors() {
@@ -33,7 +37,28 @@ func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if n.evaluator.work += size.Nodes + size.Bytes/bytesPerUnit; problem != "" {
 		return failure("%s", problem)
 	}
+	if n.evaluator.checking && !n.constant {
+		return cty.UnknownVal(v.Type()), nil
+	}
 	return v, nil
+}
+
+// formatted charges for a value whose numbers may be converted to text, before that happens.
+type formatted struct {
+	hclsyntax.Expression
+	evaluator *Evaluator
+}
+
+func (n *formatted) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := n.Expression.Value(ctx)
+	size, _ := runLimits.Measure(v) // it is within the limits
+	switch {
+	case size.Formatting > 0 && n.evaluator.checking:
+		return cty.UnknownVal(v.Type()), diags
+	case !n.evaluator.afford(size.Formatting):
+		return failure(tooMuchWork)
+	}
+	return v, diags
 }
 
 // reference asks the evaluator for a value of the run.
@@ -94,7 +119,7 @@ func asNumber(v cty.Value) (cty.Value, hcl.Diagnostics) {
 	}
 	number, err := convert.Convert(v, cty.Number)
 	if err != nil {
-		return failure("A number is needed, and this is %s that is not one.", TypeName(v))
+		return failure("A number is needed, and this is %s that is not one. To compare times, use unixtime.", TypeName(v))
 	}
 	if problem := CheckMagnitude(number); problem != "" {
 		return failure("%s", problem)
@@ -172,7 +197,7 @@ func (n *binary) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 		return right, diags
 	}
 	compares := n.Op == hclsyntax.OpEqual || n.Op == hclsyntax.OpNotEqual
-	if a, b := left.Type(), right.Type(); n.evaluator.checking && compares && a != b && a.IsPrimitiveType() && b.IsPrimitiveType() {
+	if a, b := left.Type(), right.Type(); compares && a != b && a.IsPrimitiveType() && b.IsPrimitiveType() && !left.IsNull() && !right.IsNull() {
 		return failure("This compares %s with %s, which are never equal. Convert one side with tostring, tonumber or tobool, or declare the type of the param.",
 			TypeName(left), TypeName(right))
 	}

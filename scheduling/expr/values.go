@@ -20,7 +20,12 @@ const (
 )
 
 // Size is the number of elements in a value, and the length of its strings and keys.
-type Size struct{ Bytes, Nodes int }
+type Size struct {
+	Bytes, Nodes int
+	// Formatting is the work of converting its numbers to text, as a number of elements that take as long to handle.
+	// Comparing numbers converts them too.
+	Formatting int
+}
 
 // Measure returns the size of a value. If the value exceeds a limit, Measure stops early and describes the problem in a
 // sentence.
@@ -40,6 +45,7 @@ func (l Limits) add(size *Size, v cty.Value, depth int) string {
 			return fmt.Sprintf("This value has more than %d bytes of text.", l.Bytes)
 		}
 	case t == cty.Number:
+		size.Formatting += formattingOf(v)
 		return CheckMagnitude(v)
 	case t.IsPrimitiveType():
 	case depth == MaxDepth:
@@ -63,6 +69,17 @@ func (l Limits) addElements(size *Size, v cty.Value, depth int) string {
 		}
 	}
 	return ""
+}
+
+// formattingOf estimates Size.Formatting for one number. A fraction takes about 50 µs, and 1e-600 more than a millisecond.
+func formattingOf(v cty.Value) int {
+	const fraction, wholeBits = 150, 64
+	number := v.AsBigFloat()
+	exponent := number.MantExp(nil)
+	if number.IsInt() && exponent <= wholeBits {
+		return 0
+	}
+	return fraction + 2*min(max(exponent, -exponent), maxBinaryExponent)
 }
 
 // CheckMagnitude returns a sentence if a known number is too large or too small to compute with; otherwise "".

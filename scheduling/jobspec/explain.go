@@ -54,7 +54,7 @@ var ofOthers = map[string]map[string]string{
 		"deadline": "start_deadline", "tz": "timezone", "expression": "cron", "spec": "cron", "interval": "every",
 	},
 	"task": {
-		"cmd": "command", "environment": "env", "retries": asRetry, "max_retries": asRetry,
+		"cmd": "command", "environment": "env", "retries": asRetry, "max_retries": asRetry, "trigger_rule": "run_if",
 	},
 }
 
