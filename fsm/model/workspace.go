@@ -40,13 +40,26 @@ func (v *validator) workspace(s *JobSpec) {
 	if !s.Workspace {
 		return
 	}
+	if len(s.Files) > MaxFiles {
+		return // that is reported elsewhere, and would make this check slow
+	}
 	user, used := s.WorkspaceUser()
 	if !used {
 		v.add("workspace", "no task starts a process in it: remove workspace")
 	}
+	contents := map[string]string{}
 	for i := range s.Tasks {
-		switch t := &s.Tasks[i]; {
-		case !s.UsesWorkspace(t) || !t.DriverKind().Process:
+		t := &s.Tasks[i]
+		if !s.UsesWorkspace(t) || !t.DriverKind().Process {
+			continue
+		}
+		for _, f := range s.FilesOf(t) {
+			if other, seen := contents[f.Name]; seen && other != f.Content {
+				v.add(taskPath(t)+" file", "an earlier task writes a different file %.64q into the same workspace: give them different names", f.Name)
+			}
+			contents[f.Name] = f.Content
+		}
+		switch {
 		case t.Shards.ForEachNode():
 			v.add(taskPath(t)+" shards per_node", "a workspace is on one node: set workspace = false in this task")
 		case t.User != user:

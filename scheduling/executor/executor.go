@@ -152,6 +152,8 @@ type attempt struct {
 	// means that the attempt was taken over from the process manager while it ran.
 	workDir string
 	adopted bool
+	// files are those that this agent has written into workDir for the attempt.
+	files []model.File
 }
 
 // New returns an executor that does nothing before Run.

@@ -38,6 +38,9 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	sc.work = work
 	written := task
 	task, env, err := e.prepare(sc, definition)
+	if err == nil && work != nil {
+		err = e.claimFiles(a, work)
+	}
 	secrets := sc.usedSecrets()
 	e.mu.Lock()
 	a.secrets, a.prepared = secrets, true

@@ -5,12 +5,10 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/url"
 	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -129,10 +127,8 @@ func (d *workDirs) sweep(ctx context.Context, needed func() func(name string) bo
 	defer root.Close()
 	trash, err := discard(root, needed)
 	d.mu.Unlock()
-	for _, name := range trash {
-		if failure := removeTree(ctx, root, name); failure != nil {
-			err = fmt.Errorf("removing %s: %w", filepath.Join(d.path, name), failure)
-		}
+	if failure := removeTrees(ctx, root, trash); failure != nil {
+		err = fmt.Errorf("in %s: %w", d.path, failure)
 	}
 	return err
 }
@@ -156,58 +152,6 @@ func discard(root *os.Root, needed func() func(name string) bool) (trash []strin
 		}
 	}
 	return trash, err
-}
-
-// removeTree is like RemoveAll, but it also empties directories without write permission, and stops when ctx ends. Each
-// level is a root of its own, so a symbolic link that appears meanwhile cannot lead out of the tree.
-func removeTree(ctx context.Context, parent *os.Root, name string) error {
-	if err := ctx.Err(); err != nil {
-		return err
-	}
-	err := parent.Remove(name)
-	if err == nil || errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	info, statErr := parent.Lstat(name)
-	if statErr != nil || !info.IsDir() {
-		return err
-	}
-	if info.Mode().Perm()&0o700 != 0o700 && os.Geteuid() != 0 {
-		_ = parent.Chmod(name, 0o700) // the next step reports a failure
-	}
-	dir, err := parent.OpenRoot(name)
-	if err != nil {
-		return err
-	}
-	defer dir.Close()
-	if err := removeEntries(ctx, dir); err != nil {
-		return err
-	}
-	return parent.Remove(name)
-}
-
-// removeEntries removes as much as it can, and returns the last error.
-func removeEntries(ctx context.Context, dir *os.Root) (failure error) {
-	const batch = 1024
-	f, err := dir.Open(".")
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	for ctx.Err() == nil {
-		names, err := f.Readdirnames(batch)
-		if errors.Is(err, io.EOF) {
-			return failure
-		} else if err != nil {
-			return err
-		}
-		for _, name := range names {
-			if err := removeTree(ctx, dir, name); err != nil {
-				failure = err
-			}
-		}
-	}
-	return ctx.Err()
 }
 
 // writeFiles writes files below a directory. The caller has the file permissions of the directory's owner.

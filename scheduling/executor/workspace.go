@@ -78,6 +78,28 @@ func (w *workDir) addVariables(env map[string]string) {
 	}
 }
 
+// claimFiles refuses to replace a file that a running attempt uses with a different one. The tasks of one job cannot
+// have such files, but jobs that share a workspace can.
+func (e *Executor) claimFiles(own *attempt, w *workDir) error {
+	if !w.isWorkspace || len(w.files) == 0 {
+		return nil
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for ref, a := range e.attempts {
+		if a.workDir != w.name || a.state != starting && a.state != live {
+			continue
+		}
+		for _, used := range a.files {
+			if slices.ContainsFunc(w.files, func(f model.File) bool { return f.Name == used.Name && f.Content != used.Content }) {
+				return fmt.Errorf("task %s of run %s uses a different file %q in the same workspace: give the files different names", ref.Task, ref.RunID, used.Name)
+			}
+		}
+	}
+	own.files = w.files
+	return nil
+}
+
 // provide makes the directory of an attempt, writes its files as the attempt's user, and mounts it in its container.
 func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 	if req.PrivateTmp && proc.HiddenByPrivateTmp(w.onNode) {

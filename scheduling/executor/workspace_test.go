@@ -187,3 +187,14 @@ func TestADirectoryOfOthersIsLeftAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileThatAnAttemptUsesIsNotReplaced(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.runHere(workspaceJob(), nil)
+		shared := &workDir{name: filepath.Base(r.request("a", 0).Dir), isWorkspace: true, files: []model.File{{Name: "conf", Content: "x"}}}
+		must(t, r.claimFiles(&attempt{}, shared))
+		if shared.files[0].Content = "other"; r.claimFiles(&attempt{}, shared) == nil {
+			t.Error("another job may replace the file")
+		}
+	})
+}

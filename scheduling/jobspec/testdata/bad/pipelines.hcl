@@ -45,3 +45,15 @@ job "server" {
     file "f" { content = file("f") }
   }
 }
+
+job "files" {
+  workspace = true
+  task "a" {
+    command = "./main"
+    file "main" { content = "a" }
+  }
+  task "b" {
+    command = "./main"
+    file "main" { content = "b" }
+  }
+}
