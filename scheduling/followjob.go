@@ -50,7 +50,12 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	fireTimes := make([]model.Time, len(spec.Schedules))
 	for i := range spec.Schedules {
 		fireTimes[i] = w.Time.Add(model.Duration(cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)))
-		if b := v.Backfill(job.Key(), fireTimes[i]); b != nil && b.Queued {
+		switch b := v.Backfill(job.Key(), fireTimes[i]); {
+		case b == nil || !b.Queued:
+		case job.Name == s.Job && spec.Exclusive():
+			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run, because the job does not allow overlap: "+
+				"retry this run after the backfill has ended", w.Time.Seconds())
+		default:
 			return nil // a newer run is to come
 		}
 	}
@@ -93,10 +98,22 @@ func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecisi
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, other.State)
 	case other.ID == s.RunID:
 		return decision(s, fsm.WaitFail, "its time is %s, so the run would wait for itself", w.Time.Seconds())
+	case f.waitsForCall(other, w.Task, s.RunID):
+		return decision(s, fsm.WaitFail, "%s has called this run and waits for it, so neither would end", name)
 	case other.State == model.RunPending && slices.Contains(other.Condition, s.RunID):
 		return decision(s, fsm.WaitFail, "%s is queued behind this run: retry this run after that one has succeeded", name)
 	}
 	return nil
+}
+
+// waitsForCall reports whether a run, or the given task of it, waits for a run that it has called directly or indirectly.
+func (f *jobFollower) waitsForCall(run *model.Run, task, called string) bool {
+	for r, depth := f.view.Run(called), 0; r != nil && r.Caller != nil && depth < model.MaxCallDepth; r, depth = f.view.Run(r.UpstreamRunID), depth+1 {
+		if r.UpstreamRunID == run.ID {
+			return task == "" || task == r.Caller.Task
+		}
+	}
+	return false
 }
 
 // awaitSchedules decides by the schedules and the ledger if no run has the awaited time. fireTimes holds that time with

@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
@@ -58,7 +60,7 @@ func decision(s *model.Shard, action fsm.WaitAction, format string, args ...any)
 }
 
 // evaluate returns the decision about a shard whose wait needs an evaluation; nil if its run is being stopped.
-func evaluate(v *fsm.View, s *model.Shard) *fsm.WaitDecision {
+func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecision {
 	run := v.Run(s.RunID)
 	if run.Cancelling {
 		return nil
@@ -77,7 +79,7 @@ func evaluate(v *fsm.View, s *model.Shard) *fsm.WaitDecision {
 			d.Action = fsm.WaitSkip
 		}
 	case model.WaitRun:
-		d.Time, err = in.awaitedTime()
+		d.Time, err = in.awaitedTime(compiled)
 	default:
 		d.Text, err = in.Text("message", in.task.Message)
 		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
@@ -89,7 +91,7 @@ func evaluate(v *fsm.View, s *model.Shard) *fsm.WaitDecision {
 }
 
 // awaitedTime returns the run.time of the run that a task of the wait driver waits for.
-func (in *taskInputs) awaitedTime() (model.Time, error) {
+func (in *taskInputs) awaitedTime(compiled *schedules) (model.Time, error) {
 	if in.task.Other.Time == "" {
 		return in.scope.Run.RunTime(), nil
 	}
@@ -104,5 +106,37 @@ func (in *taskInputs) awaitedTime() (model.Time, error) {
 	if err != nil {
 		return 0, fmt.Errorf("time %.64q: %w", in.mask(text), err)
 	}
-	return model.At(t).WholeSeconds(), nil
+	return model.At(in.undoClockShift(t, compiled)).WholeSeconds(), nil
+}
+
+// undoClockShift corrects an awaited time in a run that daylight saving time has moved. If the clock skips 02:30, the
+// run.time of that day is 03:00, and so is the result of dateadd. The run that is meant is still the one of 02:30.
+func (in *taskInputs) undoClockShift(awaited time.Time, compiled *schedules) time.Time {
+	own := in.scope.Run.RunTime().Time().In(in.scope.Zone)
+	_, offset := own.Zone()
+	_, earlierOffset := own.Add(-time.Second).Zone()
+	gap := time.Duration(offset-earlierOffset) * time.Second
+	job := in.view.Job(model.JobKey{Namespace: in.scope.Run.Namespace, Name: in.task.Other.Job})
+	if gap <= 0 || job == nil || awaited.In(in.scope.Zone).Format(time.TimeOnly) != own.Format(time.TimeOnly) {
+		return awaited
+	}
+	spec, meant := in.view.Version(job.Key(), job.Version).Spec(), awaited
+	for i := range spec.Schedules {
+		schedule, err := compiled.get(job.Key(), job.Version, i, spec)
+		if err != nil {
+			continue // the firing loop reports it
+		}
+		jitter := cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)
+		firstFrom := func(t time.Time) time.Time {
+			next, _, _ := schedule.Next(t.Add(jitter - time.Nanosecond))
+			return next.Add(-jitter)
+		}
+		if firstFrom(awaited).Equal(awaited) {
+			return awaited
+		}
+		if first := firstFrom(awaited.Add(-gap)); first.Before(awaited) && !first.Before(awaited.Add(-gap)) {
+			meant = first
+		}
+	}
+	return meant
 }

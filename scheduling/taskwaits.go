@@ -46,9 +46,10 @@ func (l *Leader) expireWaits(ctx context.Context) error {
 
 // evaluateWaits evaluates conditions, the times of the wait driver, and the messages of approvals.
 func (l *Leader) evaluateWaits(ctx context.Context) error {
+	compiled := newSchedules()
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
-		l.decideWaits(ctx, v, v.UnevaluatedWaits(), func(s *model.Shard) *fsm.WaitDecision { return evaluate(v, s) })
+		l.decideWaits(ctx, v, v.UnevaluatedWaits(), func(s *model.Shard) *fsm.WaitDecision { return evaluate(v, compiled, s) })
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package scheduling
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -118,4 +119,52 @@ func TestACallWhoseProposalHasAnUnknownFateStartsOneRun(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestYesterdaysRunIsFoundOnTheDayOfAClockShift(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.after(time.Until(time.Date(2000, 3, 31, 12, 0, 0, 0, time.UTC))) // New York skips 02:30 on April 2
+		defer w.pipelines()()
+		job := specOf("j", model.Schedule{Cron: "30 2 * * *", Timezone: "America/New_York", NotBefore: w.now(), Jitter: model.Duration(time.Minute)})
+		job.Tasks[0] = model.Task{
+			Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "j", Time: "${expr.0}"}, Timeout: model.Duration(time.Hour),
+			Exprs: []model.Expr{{Source: `dateadd(run.time, -1, "day")`, Reads: []string{"run.time"}}},
+		}
+		w.put(job)
+		w.after(4 * day)
+		runs := slices.Collect(w.store.Read().Runs(key("j")))
+		for _, run := range runs {
+			w.wantEnd(run.ID, model.RunSucceeded, "")
+		}
+		if len(runs) != 4 {
+			t.Errorf("%d runs", len(runs))
+		}
+	})
+}
+
+func TestAWaitThatCouldNeverEndFails(t *testing.T) {
+	wait := func(job, at string) model.Task {
+		return model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: job, Time: at}, Timeout: model.Duration(day)}
+	}
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		caller, called := specOf("caller"), specOf("called")
+		caller.Tasks[0], called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}, wait("caller", "")
+		w.put(caller, called)
+		w.startJob("caller", "calls")
+		w.after(time.Minute)
+		w.wantEnd("calls", model.RunFailed, "neither would end")
+
+		newer := model.At(time.Date(1999, 12, 31, 0, 0, 0, 0, time.UTC))
+		job := specOf("j", model.Schedule{Cron: "@daily", Overlap: model.OverlapQueue})
+		job.Tasks[0] = wait("j", "1999-12-31")
+		w.put(job)
+		w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now(), Job: key("j"), Paused: true}) // it keeps the time in the queue
+		w.apply(model.OpQueueBackfills, fsm.QueueBackfills{
+			At: w.now(), Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{{Job: key("j"), Times: []fsm.BackfillTime{{Time: newer}}}},
+		})
+		w.startJob("j", "ahead")
+		w.after(time.Minute)
+		w.wantEnd("ahead", model.RunFailed, "is queued behind this run")
+	})
 }
