@@ -41,6 +41,25 @@ func subjectOf(v *View, command any) string {
 		return "job " + cmd.Job.String()
 	case *SetPaused:
 		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused)
+	case *QueueBackfills:
+		names := make([]string, len(cmd.Jobs))
+		for i, j := range cmd.Jobs {
+			names[i] = "job " + j.Job.String()
+		}
+		return few(names) + ": " + cmd.Trigger
+	case *PauseMany:
+		return cmd.subject()
+	case *CancelBackfills:
+		return "job " + cmd.Job.String()
+	case *DeletePool:
+		return "pool " + cmd.Name
+	}
+	return subjectOfRunCommand(v, command)
+}
+
+// subjectOfRunCommand is subjectOf for the commands that change one run.
+func subjectOfRunCommand(v *View, command any) string {
+	switch cmd := command.(type) {
 	case *StartRun:
 		return "job " + cmd.Job.String() + ": run " + cmd.ID
 	case *CancelRun:
@@ -57,18 +76,6 @@ func subjectOf(v *View, command any) string {
 		return fmt.Sprintf("%s, task %s: max_parallel = %d", v.nameRun(cmd.ID), cmd.Task, cmd.Max)
 	case *UpdateRun:
 		return fmt.Sprintf("%s: version %d", v.nameRun(cmd.ID), cmd.Version)
-	case *QueueBackfills:
-		names := make([]string, len(cmd.Jobs))
-		for i, j := range cmd.Jobs {
-			names[i] = "job " + j.Job.String()
-		}
-		return few(names) + ": " + cmd.Trigger
-	case *PauseMany:
-		return cmd.subject()
-	case *CancelBackfills:
-		return "job " + cmd.Job.String()
-	case *DeletePool:
-		return "pool " + cmd.Name
 	}
 	return subjectOfOperator(v, command)
 }

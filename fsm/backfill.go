@@ -231,7 +231,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	case !cmd.Again || old.Queued || old.RequestedAt >= cmd.At || c.RunActive(old.RunID):
 		return false
 	default:
-		b.RunID, b.Result, b.Healed = old.RunID, old.Result, old.Healed
+		b.RunID, b.Result, b.Healed, b.HadParams = old.RunID, old.Result, old.Healed, old.HadParams
 	}
 	c.put(tableBackfills, b)
 	return true
@@ -280,6 +280,9 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 	}
 	b := *old
 	b.Queued, b.RunID, b.Result, b.Given = false, run, "", nil
+	if old.Queued {
+		b.HadParams = old.Given != nil
+	}
 	c.put(tableBackfills, &b)
 }
 

@@ -23,16 +23,17 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID || !maps.Equal(child.GivenParams(), params) {
 		return nil
 	}
-	if w, own := child.Workspace, v.Run(s.RunID).Workspace; w != nil && w.Shared && (own == nil || own.ID != w.ID) {
+	shared := child.Workspace != nil && child.Workspace.Shared
+	if own := v.Run(s.RunID).Workspace; shared && (own == nil || own.ID != child.Workspace.ID) {
 		return nil
 	}
 	if !needsRetry(child) {
 		return child
 	}
-	if successor, _ := v.SuccessorOf(child); successor != "" || v.Spec(child) == nil {
-		return nil
-	}
-	if child.Workspace != nil && !child.Workspace.Shared && v.whyWorkspaceIsAway(child) != "" {
+	switch successor, _ := v.SuccessorOf(child); {
+	case successor != "": // somebody has repeated it with rota retry --latest
+		return v.Run(successor)
+	case v.Spec(child) == nil, !shared && v.whyWorkspaceIsAway(child) != "":
 		return nil
 	}
 	return child
@@ -136,9 +137,8 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run
 		child.Overlap = model.OverlapQueue
 	}
-	user, wanted := spec.WorkspaceUser()
-	if w := run.Workspace; wanted && w.InUse() && w.User == user && c.Spec(run).UsesWorkspace(c.taskOf(run, s.Task)) {
-		child.Workspace = new(*w)
+	if c.sharesWorkspace(run, s.Task, spec) {
+		child.Workspace = new(*run.Workspace)
 		child.Workspace.Shared = true
 	}
 	if err := admitRequestedRun(c, job, child); err != nil {
@@ -147,6 +147,16 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	createRun(c, child, spec, model.AttemptRef{})
 	countDueEvent(c, job.Key(), at)
 	return child, nil
+}
+
+// sharesWorkspace reports whether the job that a task calls gets the workspace of the task's run. Files are not shared
+// between jobs that run as different users, because the author of one may have fewer rights.
+func (v *View) sharesWorkspace(run *model.Run, task string, called *model.JobSpec) bool {
+	caller := v.Spec(run)
+	user, wanted := called.WorkspaceUser()
+	_, gained := called.GainedUser(caller)
+	_, lost := caller.GainedUser(called)
+	return wanted && !gained && !lost && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
 }
 
 // resumeChild retries the failed or cancelled child of a task. With an error nothing has changed.

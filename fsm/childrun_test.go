@@ -131,3 +131,75 @@ func TestAWorkspaceKeepsARunOnOneNode(t *testing.T) {
 		t.Error("the run has kept the name of its old workspace")
 	}
 }
+
+func asUser(user string, t model.Task) model.Task {
+	t.User = user
+	return t
+}
+
+func TestAResultStaysLessTrustedAfterARetry(t *testing.T) {
+	child := spec("child", 0, asUser("alice", process("last")))
+	child.OutputFrom = "last"
+	l := pipelineLab(t, spec("j", 0, calling("call", "child"), process("as-root", "call")), child)
+	l.open("r")
+	l.exit(l.call(), "last", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.took(l.resumeWith("r", false))
+	l.must(model.OpCancelRun, CancelRun{l.now, l.call()})
+	l.took(l.decideWait("r", "call", WaitCollect))
+	if rt := l.view().Task("r", "call"); rt.Output == "" || !rt.LessTrusted {
+		t.Errorf("the task is %+v", rt)
+	}
+}
+
+func TestAWorkspaceIsNotSharedAcrossAChangeOfTrust(t *testing.T) {
+	asRoot := process("as-root", "first")
+	asRoot.NoWorkspace = true
+	for _, trusted := range []string{"j", "child"} {
+		first := asUser("alice", process("first"))
+		jobs := map[string]*model.JobSpec{"j": new(spec("j", 0, first, calling("call", "child", "first"))), "child": new(spec("child", 0, first))}
+		jobs["j"].Workspace, jobs["child"].Workspace = true, true
+		jobs[trusted].Tasks = append(jobs[trusted].Tasks, asRoot)
+		l := pipelineLab(t, *jobs["j"], *jobs["child"])
+		l.exit("r", "first", "n1", 0)
+		if child := l.call(); l.view().Run(child).Workspace != nil {
+			t.Errorf("the workspace is shared although only job %s runs as root", trusted)
+		}
+	}
+}
+
+func TestARetryAdoptsTheRunThatHasRepeatedItsChild(t *testing.T) {
+	l := callLab(t, nil)
+	child := l.call()
+	l.exit(child, "first", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: child})
+	work(l, "again", nil)
+	if l.took(l.resumeWith("r", false)); l.call() != "again" {
+		t.Fatal("the work of the child is done a third time")
+	}
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.wantStates("r", "succeeded: call=succeeded")
+}
+
+func TestAnOperatorCannotChooseTheServerOfAResult(t *testing.T) {
+	job := spec("j", 0, model.Task{Name: "get", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "https://${params.host}/v"}})
+	job.Params, job.OutputFrom = []model.Param{{Name: "host"}}, "get"
+	if job.CheckCode(map[string]string{"host": "other.example"}) == nil {
+		t.Error("the host is accepted")
+	}
+}
+
+func TestRetriesThatWouldLackFilesAreRefused(t *testing.T) {
+	job, child := spec("j", 0, process("a"), process("b"), calling("call", "child", "a", "b")), spec("child", 0, process("main"))
+	job.Workspace, child.Workspace = true, true
+	l := pipelineLab(t, job, child)
+	l.exit("r", "a", "n2", 0)
+	l.exit("r", "b", "n2", 0)
+	called := l.call()
+	l.exit(called, "main", "n2", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.wantRefusal(l.apply(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: called}).Err, "the workspace of its caller")
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n2", Status: model.NodeDown})
+	l.wantRefusal(l.resumeWith("r", false), "--from-task a --from-task b")
+}

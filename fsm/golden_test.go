@@ -256,7 +256,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Follow]():             {"Days"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter"},
-	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given"},
+	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams"},
 	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},

@@ -26,7 +26,7 @@ func makePlaceholder(c *change, run *model.Run, t *model.Task, rt *model.RunTask
 	}
 	s.Current.Number = max(s.Current.Number, rt.Base)
 	forgetShards(rt)
-	rt.State, rt.Placeholder, rt.Made, rt.Live = model.TaskPending, true, 1, 1
+	rt.State, rt.Placeholder, rt.Made, rt.Live, rt.Approval = model.TaskPending, true, 1, 1, nil
 	removeSurplus(c, rt)
 	c.putTask(rt)
 	if run.State == model.RunPending {

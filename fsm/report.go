@@ -207,18 +207,19 @@ func settleAttempt(c *change, run *model.Run, s model.Shard, r *Report, at model
 		keepOutput(c, &s, r)
 		finishShard(c, &s, model.ShardSucceeded, "", r.EndedAt)
 	default:
-		settleFailure(c, run, s, r, at)
+		settleFailure(c, run, s, r, inTime, at)
 	}
 }
 
 // settleFailure is settleAttempt for an attempt that has not succeeded. The run is not being stopped, or has timed out
-// only after the attempt had ended.
-func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, at model.Time) {
+// only after the attempt had ended; inTime is set in the second case.
+func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
 	switch meaning := task.MeaningOf(&s.Current.ExitResult); {
 	case meaning == model.CodeSkips:
 		state, s.Current.Outcome = model.ShardSkipped, model.AttemptSkipped
+		r = &Report{EndedAt: r.EndedAt} // like any skipped task, it has no output
 	case meaning == model.CodeNotYet:
 		s.Current.Outcome = model.AttemptNotYet
 		if run.Cancelling {
@@ -226,7 +227,7 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, at model
 		} else if reason = pollAgain(c, &s, task.Poll, at); reason == "" {
 			return
 		}
-	case meaning == model.CodeFailsForGood, r.Final && c.supports(model.FeaturePipelines), run.Cancelling:
+	case meaning == model.CodeFailsForGood, r.Final && c.supports(model.FeaturePipelines), inTime:
 	case retry(c, &s, task, at):
 		return
 	}

@@ -25,6 +25,10 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	if !old.Opened && old.NotBefore > cmd.At {
 		return model.Origin{}, errNotDue(old)
 	}
+	if old.Workspace != nil && old.Workspace.Shared {
+		return model.Origin{}, fmt.Errorf(`%w: run %s uses the workspace of its caller, which a new run would not get: run "rota retry --update %s" instead`,
+			model.ErrConflict, old.ID, old.UpstreamRunID)
+	}
 	return model.OriginOfRetry(old), v.checkNotRepeated(old)
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -70,7 +71,17 @@ func (v *View) planRetry(run *model.Run, cmd *RetryRunWith) (*retryPlan, error) 
 	}
 	v.planWorkspace(p)
 	v.planSteps(p)
-	return p, cmp.Or(v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
+	return p, cmp.Or(p.checkChosenTasks(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
+}
+
+// checkChosenTasks refuses a command that names a task which would not run.
+func (p *retryPlan) checkChosenTasks() error {
+	for _, step := range p.steps {
+		if !step.runs() && slices.Contains(p.from, step.task.Name) {
+			return fmt.Errorf("%w: task %s of run %s would be skipped, because %s: name an earlier task with --from-task", model.ErrConflict, step.task.Name, p.run.ID, step.reason)
+		}
+	}
+	return nil
 }
 
 // planOptions checks the version and the tasks that a command names, and moves the plan to that version.
@@ -92,7 +103,8 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 	tasks := model.NewGraph(p.now.Spec()).Tasks
 	for _, name := range p.from {
 		if tasks[name] == nil {
-			return fmt.Errorf("task %q in version %d of job %s: %w", model.Clip(name, model.MaxNameLength), p.now.Version, key, model.ErrNotFound)
+			return fmt.Errorf("%w: version %d of job %s has no task %q; it has %s",
+				model.ErrInvalid, p.now.Version, key, model.Clip(name, model.MaxNameLength), few(slices.Sorted(maps.Keys(tasks))))
 		}
 	}
 	return nil
@@ -229,9 +241,13 @@ func (v *View) checkKeptOutputs(p *retryPlan) error {
 	return nil
 }
 
-// fromTaskFlags spells the flags that repeat the first few of some tasks.
+// fromTaskFlags spells the flags that repeat some tasks. It stops with an ellipsis if there are many.
 func fromTaskFlags(tasks []string) (flags string) {
-	for _, name := range tasks[:min(len(tasks), auditNames)] {
+	const most = 20
+	for i, name := range tasks {
+		if i == most {
+			return flags + " ..."
+		}
 		flags += " --from-task " + name
 	}
 	return flags

@@ -36,7 +36,7 @@ func TestARetryWithTheCurrentVersion(t *testing.T) {
 		{"other shards", func(job *model.JobSpec) { job.Tasks[2].Shards = &model.Shards{Count: 2} }, nil, "a:keep b:keep c:repeat d:repeat"},
 		{"an output that was not collected", reads, nil, "which was not collected: add --from-task a"},
 		{"an output that is collected again", reads, []string{"a"}, "a:repeat b:repeat c:repeat d:repeat"},
-		{"an unknown task", reads, []string{"x"}, `task "x" in version 2`},
+		{"an unknown task", reads, []string{"x"}, `has no task "x"; it has a, b`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l, job := failedChain(t)
@@ -79,4 +79,13 @@ func TestARetryDoesNotCarryResultsToAMoreTrustedVersion(t *testing.T) {
 			t.Errorf("the run keeps %+v and %q", v.Run("r").Workspace, v.Task("r", "a").Output)
 		}
 	}
+}
+
+func TestARetryFromATaskThatStaysSkippedIsRefused(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, task("a"), withWhen(task("b", "a")), task("c", "b"), process("fails", "a")))
+	l.open("r")
+	l.took(l.decideWait("r", "b", WaitSkip))
+	l.exit("r", "fails", "n1", 1)
+	l.wantRefusal(l.resumeWith("r", false, "c"), "name an earlier task")
+	l.took(l.resumeWith("r", false, "b"))
 }

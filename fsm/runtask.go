@@ -53,18 +53,23 @@ func shardEnded(c *change, s *model.Shard, at model.Time) {
 		makeShards(c, run, c.taskOf(run, s.Task), &rt, at)
 	}
 	if rt.Live == 0 {
-		endTask(&rt, at)
-		if rt.State == model.TaskSucceeded && rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks) {
-			rt.State = model.TaskCancelled // the rest of its shards is never made
-		}
-		if rt.State == model.TaskSucceeded && rt.Done == 0 && s.Current.Outcome == model.AttemptSkipped {
-			rt.State, rt.Reason = model.TaskSkipped, s.Reason
-		}
+		endTaskWith(c, &rt, s, at)
 	}
 	c.putTask(&rt)
 	if rt.Live == 0 {
 		notifyTask(c, run, &rt)
 		tasksEnded(c, run, []*model.RunTask{&rt}, at)
+	}
+}
+
+// endTaskWith gives a task its final state when its last live shard has ended.
+func endTaskWith(c *change, rt *model.RunTask, last *model.Shard, at model.Time) {
+	switch endTask(rt, at); {
+	case rt.State != model.TaskSucceeded:
+	case rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks):
+		rt.State = model.TaskCancelled // the rest of its shards is never made
+	case rt.Done == 0 && last.Current.Outcome == model.AttemptSkipped:
+		rt.State, rt.Reason = model.TaskSkipped, last.Reason
 	}
 }
 

@@ -416,6 +416,9 @@ func cancelTask(c *change, t *model.RunTask, at model.Time) {
 		if !s.State.Ended() {
 			gone := *s
 			gone.State, gone.Why, gone.Deferred = model.ShardCancelled, "", false
+			if s.Wait != nil && s.Current.WasMade() && s.Current.Outcome == "" {
+				gone.Current.Outcome, gone.Current.EndedAt = model.AttemptCancelled, at
+			}
 			c.putShard(&gone)
 		}
 	}

@@ -98,6 +98,9 @@ func TestExitCodes(t *testing.T) {
 		l := pipelineLab(t, spec("j", 0, first, task("b", "a")))
 		l.exit("r", "a", "n1", code)
 		l.wantStates("r", want)
+		if output := l.view().Task("r", "a").Output; code == 3 && output != "" {
+			t.Errorf("the skipped task has the output %q", output)
+		}
 	}
 }
 
@@ -142,6 +145,9 @@ func TestARestoreCancelsWaits(t *testing.T) {
 	l.took(l.decideWait("r", "c", WaitCall))
 	l.mustRestore(l.backedUp(), model.RestoreOptions{Force: true})
 	l.wantStates("r", "cancelled: a=cancelled b=cancelled c=cancelled d=cancelled e=cancelled")
+	if a := l.view().Shard("r", "b", 0).LastAttempt(); a.Outcome != model.AttemptCancelled {
+		t.Errorf("the attempt of the approval is %+v", a)
+	}
 	if v := l.view(); firstOf(v.TimedWaits()) != nil || firstOf(v.FollowingWaits()) != nil || firstOf(v.AllActiveRuns()) != nil {
 		t.Error("something still waits")
 	}
@@ -165,4 +171,28 @@ func TestDelayedRunsAreBounded(t *testing.T) {
 	l.took(l.start("j", "now")) // delayed runs do not count for overlap
 	l.must(model.OpCancelRun, CancelRun{l.now, numberedName("r", 0)})
 	l.took(delay("more", model.Day))
+}
+
+func TestTheSameDecisionCountsAgainAfterTheRetryOfATask(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, approval("ask")))
+	l.open("r")
+	l.took(l.answer("r", "ask", false))
+	l.must(model.OpRetryShards, RetryShards{At: l.now, ID: "r", Task: "ask", Seen: l.index})
+	l.took(l.answer("r", "ask", false))
+	l.wantStates("r", "failed: ask=failed")
+}
+
+func TestAFailureBeforeTheTimeoutOfItsRunIsNotRetriedAfterIt(t *testing.T) {
+	clean := ifStopped(task("clean", "work"), model.RunIfAllDone)
+	clean.Retry.Attempts = 3
+	job := spec("j", 0, task("work"), clean)
+	job.Timeout = model.Duration(minute)
+	l := pipelineLab(t, job)
+	l.open("r")
+	s := l.armed("r", "clean", "n1")
+	l.took(l.report(s, ReportStarted, ""))
+	late := Report{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: model.ExitResult{Outcome: model.AttemptFailed}}
+	l.timeOutR()
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{late}}))
+	l.wantStates("r", "failed: clean=failed work=succeeded")
 }

@@ -133,13 +133,12 @@ func (v *View) checkRetryWorkspace(p *retryPlan) error {
 		return nil
 	}
 	spec := p.now.Spec()
-	first := slices.IndexFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.task.DriverKind().Process })
 	needed := slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
 	switch {
 	case !needed && p.now == p.old:
 		p.newWorkspace = ""
 	case needed && len(p.from) == 0:
-		return errWorkspace(p.run, p.newWorkspace, p.steps[first].task.Name)
+		return errWorkspace(p.run, p.newWorkspace, spec)
 	default:
 		p.run.Workspace = nil
 	}
@@ -152,10 +151,18 @@ func (v *View) checkWorkspaceFor(run *model.Run, task string) error {
 	if why == "" || spec == nil || !run.State.Ended() || !spec.UsesWorkspace(spec.Task(task)) {
 		return nil
 	}
-	return errWorkspace(run, why, "TASK")
+	return errWorkspace(run, why, spec)
 }
 
-func errWorkspace(run *model.Run, why, first string) error {
-	return fmt.Errorf("%w: run %s cannot continue with its files, because %s: to start again with an empty workspace, name the first task that "+
-		"writes them, as in --from-task %s", model.ErrConflict, run.ID, why, first)
+func errWorkspace(run *model.Run, why string, spec *model.JobSpec) error {
+	var first []string
+	reached := map[string]bool{} // the tasks that use the workspace, and those that follow them
+	for _, t := range model.InOrder(spec) {
+		reached[t.Name] = slices.ContainsFunc(t.DependsOn, func(d string) bool { return reached[d] })
+		if !reached[t.Name] && spec.UsesWorkspace(t) {
+			first, reached[t.Name] = append(first, t.Name), true
+		}
+	}
+	return fmt.Errorf("%w: run %s cannot continue with its files, because %s: to start again with an empty workspace, name all first tasks that "+
+		"write them, as in%s", model.ErrConflict, run.ID, why, fromTaskFlags(first))
 }

@@ -68,10 +68,7 @@ func (in *taskInputs) params(target *model.JobSpec) (params map[string]string, e
 	if _, err := target.ResolveParams(params); err != nil {
 		return nil, err
 	}
-	if err := target.CheckCode(params); err != nil {
-		return nil, fmt.Errorf("a task may give only what an operator may: %w", err)
-	}
-	return params, nil
+	return params, target.CheckCall(params)
 }
 
 // checkChildUpdate checks the parameters that a child would carry into the current version of its job.

@@ -32,6 +32,8 @@ type Backfill struct {
 	Jitter Duration `codec:"ji,omitempty" json:"-"`
 	// Given is set if the request gave parameters.
 	Given *BackfillParams `codec:"g,omitempty" json:"-"`
+	// HadParams is set if the latest run was given parameters.
+	HadParams bool `codec:"hp,omitempty" json:"-"`
 }
 
 // BackfillParams are the parameters that a backfill request gives to each of its runs.

@@ -30,7 +30,7 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 		names, _ := References(at.text) // the job was validated
 		for _, name := range names {
 			for _, piece := range pieces(name) {
-				if source, why := in.refuses(&at, piece, len(t.Exprs) > 0); why != "" {
+				if source, why := in.refuses(t, &at, piece); why != "" {
 					return fmt.Errorf("%s becomes a part of %s, %s", source, at.field, why)
 				}
 			}
@@ -39,9 +39,9 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 	return nil
 }
 
-// refuses returns the source of a piece that is not allowed in a place, and why. computes is false for a task without
-// expressions, whose parameters were checked when the run was requested.
-func (in *Inputs) refuses(at *place, piece Piece, computes bool) (source, why string) {
+// refuses returns the source of a piece that is not allowed in a place of a task, and why.
+func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) {
+	computes := len(t.Exprs) > 0 // otherwise the parameters were checked when the run was requested
 	for _, from := range piece.From {
 		task, isOutput := TaskReference(from)
 		if isOutput && in.LessTrusted(task) && at.refuses(&Param{}, piece.Text, true) != "" {
@@ -52,7 +52,7 @@ func (in *Inputs) refuses(at *place, piece Piece, computes bool) (source, why st
 			p := &in.Params[i]
 			value, direct := in.Run.ExactParams()[p.Name], from == "params."+p.Name
 			// An output may repeat a parameter, and an expression may then cut an option or a path out of it.
-			if direct || isOutput && piece.Text != "" && strings.Contains(value, piece.Text) {
+			if direct || t.isOutput(from) && piece.Text != "" && strings.Contains(strings.ToLower(value), strings.ToLower(piece.Text)) {
 				if why := at.refusesComputed(p, value, piece.Text, direct); why != "" {
 					return fmt.Sprintf("a value computed from param %q", p.Name), why + "; an admin may run it as it is"
 				}

@@ -18,11 +18,19 @@ func (s *JobSpec) CheckCode(given map[string]string) error {
 	return nil
 }
 
+// CheckCall is like CheckCode for the values that a task of the job driver gives, whoever has written that task.
+func (s *JobSpec) CheckCall(given map[string]string) error {
+	if err := s.checkCode(given); err != nil {
+		return fmt.Errorf("a task may give only what an operator may: %w", err)
+	}
+	return nil
+}
+
 func (s *JobSpec) checkCode(given map[string]string) error {
 	if len(given) == 0 {
 		return nil
 	}
-	outputsSteer := s.outputsSteer()
+	outputsSteer := s.OutputFrom != "" || s.outputsSteer() // a caller may use the result in any way
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		places := t.places()

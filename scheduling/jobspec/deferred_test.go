@@ -151,3 +151,20 @@ func TestIncludedFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOperatorsValueInAnOutputStaysData(t *testing.T) {
+	for _, arg := range []string{`split(",", tasks.first.output)`, `split(",", lower(tasks.first.output))`, `split(",", shard.item)`} {
+		src := Source{Name: "j.hcl", Bytes: fmt.Appendf(nil, deferredJob, "command = \"ls\"\nshards { items_from = \"first\" }\nargs = "+arg)}
+		content, diags := Decode([]Source{src}, Options{})
+		if len(diags) > 0 {
+			t.Fatal(diags)
+		}
+		spec, run := &content.Jobs[0], &model.Run{Params: map[string]string{"n": "2", "text": "a,--Delete"}}
+		task := spec.Task("second")
+		e := expr.NewEvaluator(task, expr.Scope{Run: run, Zone: time.UTC, Params: spec.Params, Value: func(string) (string, error) { return run.Params["text"], nil }})
+		out, err := e.Expand()
+		if err != nil || task.CheckComputed(out, &model.Inputs{Run: run, Params: spec.Params, LessTrusted: func(string) bool { return false }}, e.Pieces) == nil {
+			t.Errorf("%s is accepted, or fails with %v", arg, err)
+		}
+	}
+}

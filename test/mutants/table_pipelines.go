@@ -23,7 +23,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "computed-code", breaks: "a string that is computed from an operator's parameter can become code.",
 		promise: "an operator's values stay data.",
-		edits:   []edit{{"fsm/model/computedvalues.go", `computes && !in.Run.ParamsTrusted`, `false`}},
+		edits:   []edit{{"fsm/model/computedvalues.go", `computes && !in.Run.ParamsTrusted`, `computes && false`}},
 		test:    "^TestComputedValuesOfAnOperatorStayData$", in: "./scheduling/jobspec",
 	},
 	{

@@ -68,7 +68,8 @@ func wrongResults(v *fsm.View, run *model.Run, starts []Start) (problems []strin
 		if s.State != model.ShardSucceeded {
 			continue
 		}
-		rt, justified := v.Task(run.ID, s.Task), false
+		rt := v.Task(run.ID, s.Task)
+		var justified bool
 		switch v.Spec(run).Task(s.Task).Driver {
 		case model.DriverApproval:
 			justified = rt.Approval != nil && rt.Approval.Approved

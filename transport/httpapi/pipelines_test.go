@@ -282,7 +282,7 @@ func TestWaitsHaveTheirCauses(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			w := pipelineWorld(t)
 			id := c.setUp(w)
-			w.api.cfg.Clock = func() model.Time { return start.Add(model.Duration(2 * model.LateAfter)) }
+			w.api.cfg.Clock = func() model.Time { return start.Add(2 * model.LateAfter) }
 			w.api = New(w.api.cfg)
 			run := get[api.Run](w, "/v1/runs/"+id)
 			if got := run.Tasks[0].Items[0].Waiting; !strings.Contains(got, c.text) {
@@ -317,4 +317,28 @@ func TestWhyNamesAFalseCondition(t *testing.T) {
 	id := w.waitingRun("a", 1, model.Task{Driver: model.DriverNoop, When: "false"})
 	w.decide(id, fsm.WaitSkip, "")
 	w.wantWhy("/v1/runs/"+id, "", "Task main was skipped: its condition is false")
+}
+
+func TestAFailedBackfillIsNotRepeatedWithoutItsParams(t *testing.T) {
+	w := pipelineWorld(t)
+	w.putJob(shellJob("", "true", "real"), time.Hour)
+	dry := json.RawMessage(`{"params": {"p": "dry"}}`)
+	answer[api.Backfilled](t, w.as("", "POST", "/v1/jobs/a/backfill?from=-3h", dry), http.StatusOK)
+	for run := range w.store.Read().ActiveRuns(key("a")) {
+		w.arm(run.ID, 1)
+		w.failed(run.ID)
+	}
+	wantError(t, w.as("", "POST", "/v1/jobs/a/backfill?failed", nil), http.StatusConflict, api.CodeConflict, "give them again with --param")
+	answer[api.Backfilled](t, w.as("", "POST", "/v1/jobs/a/backfill?failed", dry), http.StatusOK)
+}
+
+func TestApplyWarnsOfACallThatWouldBeRefused(t *testing.T) {
+	w, caller := pipelineWorld(t), spec("caller")
+	for value, warned := range map[string]bool{"two words": true, "${run.id}": false} {
+		caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "a", Params: map[string]string{"p": value}}}
+		got := w.put("", "", api.PutJobs{Jobs: []model.JobSpec{shellJob("", "echo ${params.p}", "d"), caller}}).Warnings
+		if strings.Contains(strings.Join(got, "\n"), `task "main" will fail`) != warned {
+			t.Errorf("%s: the warnings are %q", value, got)
+		}
+	}
 }

@@ -177,9 +177,14 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 	}
 	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 	for b := range s.Backfills(key, r.From) {
-		if r.Has(b.Time) && s.LastRunFailed(key, b.Time) {
-			p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})
+		if !r.Has(b.Time) || !s.LastRunFailed(key, b.Time) {
+			continue
 		}
+		if b.HadParams && len(params) == 0 {
+			return nil, fmt.Errorf(`%w: the failed run for %s was given params, and a new run would get the defaults instead: `+
+				`give them again with --param, or use "rota retry %s"`, model.ErrConflict, b.Time.Seconds(), b.RunID)
+		}
+		p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})
 	}
 	failed := func(c model.Class) bool { return c.Result() == model.RunFailed }
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: model.Selector{Namespace: key.Namespace, Name: key.Name}, Range: r, Class: failed}) {

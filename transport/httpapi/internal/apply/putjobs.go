@@ -162,7 +162,7 @@ func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs,
 	}
 	answer.Items, answer.Index = results.Jobs, index
 	answer.Warnings = slices.Concat(jobs.warnings, a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
-		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
+		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs), callWarnings(v, jobs.Jobs))
 	return answer
 }
 
