@@ -21,9 +21,70 @@ type Problem struct {
 	Detail string
 }
 
+// Checker compiles and checks expressions. It handles each source once, because many tasks may have the same
+// expression. Its zero value is ready for use.
+type Checker struct {
+	compiled map[string]model.Expr
+	// checked has the results for each source together with the types of its references.
+	checked map[string]checked
+}
+
+type checked struct {
+	value   cty.Value
+	problem string
+}
+
+// Knows reports whether Compile would return at once for a source.
+func (c *Checker) Knows(source string) bool {
+	_, known := c.compiled[source]
+	return known
+}
+
+// Compile is like the function Compile.
+func (c *Checker) Compile(source string) (model.Expr, error) {
+	if c.Knows(source) {
+		return c.compiled[source], nil
+	}
+	compiled, err := Compile(source)
+	if err != nil {
+		return compiled, err
+	}
+	if c.compiled == nil {
+		c.compiled = map[string]model.Expr{}
+	}
+	c.compiled[source] = compiled
+	return compiled, nil
+}
+
+// check evaluates the expression that a reference names.
+func (c *Checker) check(e *Evaluator, name string) checked {
+	expression := e.task.Expr(name)
+	var key strings.Builder
+	for _, reference := range expression.Reads {
+		key.WriteString(e.typeOf(reference).FriendlyName() + " ")
+	}
+	key.WriteString("\n" + expression.Source)
+	result, known := c.checked[key.String()]
+	if known {
+		return result
+	}
+	e.work = 0 // the result must not depend on the other expressions of the task
+	r, err := e.evaluate(name)
+	if failed, ok := errors.AsType[*Error](err); ok {
+		result.problem = failed.Detail
+	} else {
+		result.value = r.value
+	}
+	if c.checked == nil {
+		c.checked = map[string]checked{}
+	}
+	c.checked[key.String()] = result
+	return result
+}
+
 // CheckTypes evaluates the expressions of a valid task with unknown values of the right types. That finds wrong
 // arguments, formats and units, and results that do not fit their field.
-func CheckTypes(t *model.Task, params []model.Param) (problems []Problem) {
+func (c *Checker) CheckTypes(t *model.Task, params []model.Param) (problems []Problem) {
 	if len(t.Exprs) == 0 && t.When == "" && t.Other == nil {
 		return nil
 	}
@@ -33,7 +94,7 @@ func CheckTypes(t *model.Task, params []model.Param) (problems []Problem) {
 		names, _ := model.References(text) // the task is valid
 		_, alone := model.OnlyReference(text)
 		for _, name := range names {
-			if detail := e.checkReference(field, name, alone); detail != "" {
+			if detail := c.checkReference(e, field, name, alone); detail != "" {
 				index, isExpr := model.ExprReference(name)
 				if !isExpr {
 					index = -1
@@ -52,14 +113,14 @@ func CheckTypes(t *model.Task, params []model.Param) (problems []Problem) {
 
 // checkReference returns what is wrong with a reference in a field; "" if nothing is. alone is set if the reference is
 // the whole text.
-func (e *Evaluator) checkReference(field, name string, alone bool) string {
+func (c *Checker) checkReference(e *Evaluator, field, name string, alone bool) string {
 	v := cty.UnknownVal(e.typeOf(name))
 	if e.task.Expr(name) != nil {
-		r, err := e.evaluate(name)
-		if failed, ok := errors.AsType[*Error](err); ok {
-			return failed.Detail
+		result := c.check(e, name)
+		if result.problem != "" {
+			return result.problem
 		}
-		v = r.value
+		v = result.value
 	}
 	switch t := v.Type(); {
 	case t == cty.DynamicPseudoType, field == "args" && alone && IsList(v):
@@ -76,6 +137,7 @@ func (e *Evaluator) checkReference(field, name string, alone bool) string {
 // CheckJob finds what [model.JobSpec.Validate] leaves out about the expressions of a job that did not come from HCL.
 // Above all it verifies their lists of references, on which Apply and the rules for operators rely.
 func CheckJob(spec *model.JobSpec) (broken []*model.FieldError) {
+	var c Checker
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
 		add := func(field, detail string) {
@@ -83,14 +145,14 @@ func CheckJob(spec *model.JobSpec) (broken []*model.FieldError) {
 		}
 		before := len(broken)
 		for n, stored := range t.Exprs[:min(len(t.Exprs), model.MaxTaskExprs)] {
-			if actual, err := Compile(stored.Source); err != nil {
+			if actual, err := c.Compile(stored.Source); err != nil {
 				add("exprs", fmt.Sprintf("expression %d: %s", n, err))
 			} else if !slices.Equal(actual.Reads, stored.Reads) || !slices.Equal(actual.Copies, stored.Copies) {
 				add("exprs", fmt.Sprintf("expression %d must have reads = %q and copies = %q", n, actual.Reads, actual.Copies))
 			}
 		}
 		if len(broken) == before {
-			for _, p := range CheckTypes(t, spec.Params) {
+			for _, p := range c.CheckTypes(t, spec.Params) {
 				add(p.Field, p.Detail)
 			}
 		}

@@ -156,7 +156,7 @@ func (c *compiler) parts(nodes []hclsyntax.Expression, at position) (compiled []
 // operand compiles a part whose text cannot reach the result.
 func (c *compiler) operand(n hclsyntax.Expression, want cty.Type) *converted {
 	compiled, _ := c.part(n, position{})
-	return &converted{Expression: &formatted{compiled, c.evaluator}, want: want}
+	return &converted{Expression: compiled, want: want}
 }
 
 // structure compiles a part that only arranges or chooses the values within it. It returns nil for other parts.
@@ -171,7 +171,7 @@ func (c *compiler) structure(n hclsyntax.Expression, at position) (_ hclsyntax.E
 	case *hclsyntax.TemplateExpr:
 		n.Parts, copies = c.parts(n.Parts, at)
 		for i, part := range n.Parts {
-			n.Parts[i] = &formatted{part, c.evaluator}
+			n.Parts[i] = &formatted{Expression: part, evaluator: c.evaluator}
 		}
 		return n, copies
 	case *hclsyntax.TupleConsExpr:
@@ -209,7 +209,7 @@ func (c *compiler) computation(n hclsyntax.Expression, at position) (_ hclsyntax
 		return c.object(n, within)
 	case *hclsyntax.IndexExpr:
 		n.Collection, copies = c.part(n.Collection, within)
-		n.Key = c.operand(n.Key, cty.DynamicPseudoType)
+		n.Key = &formatted{Expression: c.operand(n.Key, cty.DynamicPseudoType), evaluator: c.evaluator}
 		return &index{n}, copies
 	case *hclsyntax.RelativeTraversalExpr:
 		return c.steps(n, within)
@@ -287,10 +287,14 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	if c.err != nil {
 		return n, nil
 	}
+	var searched *formatted
 	for i, arg := range n.Args {
 		compiled, more := c.part(arg, at)
 		if !slices.Contains(arranging, n.Name) {
-			compiled = &formatted{compiled, c.evaluator}
+			charged := &formatted{Expression: compiled, evaluator: c.evaluator, searched: searched}
+			if compiled = charged; n.Name == "contains" {
+				searched = charged
+			}
 		}
 		n.Args[i] = &converted{Expression: compiled, want: ParameterType(n.Name, f, i)}
 		if isKey := n.Name == "lookup" && i == 1; i < builtins[n.Name].copies && !isKey {

@@ -225,11 +225,12 @@ func (e *Evaluator) appendValue(args []string, name string, v cty.Value) (_ []st
 	return append(args, text), err
 }
 
-func (e *Evaluator) textOf(name string, v cty.Value) (string, error) {
+func (e *Evaluator) textOf(name string, v cty.Value) (_ string, err error) {
+	defer e.catch(name, &err)
 	if v.IsNull() || !v.Type().IsPrimitiveType() {
 		return "", e.errorIn(name, notText(v))
 	}
-	if v.Type() == cty.Number && !e.afford(formattingOf(v)) {
+	if !e.afford(sizeOf(v).formatting()) {
 		return "", e.errorIn(name, tooMuchWork)
 	}
 	text, err := convert.Convert(v, cty.String)
@@ -280,11 +281,7 @@ func (e *Evaluator) evaluate(name string) (r *result, err error) {
 		}
 	}
 	e.current = &result{inputs: map[string]string{}}
-	defer func() {
-		if fault := recover(); fault != nil { // it must not stop the agent
-			r, err = nil, e.errorIn(name, fmt.Sprintf("The evaluation failed inside the HCL library: %v.", fault))
-		}
-	}()
+	defer e.catch(name, &err)
 	p, err := compile(e.task.Expr(name).Source, e)
 	if err != nil {
 		return nil, e.errorIn(name, err.Error())
@@ -295,6 +292,13 @@ func (e *Evaluator) evaluate(name string) (r *result, err error) {
 	}
 	e.results[name] = e.current
 	return e.current, nil
+}
+
+// catch turns a panic of HCL or cty into the error of an expression. An output must not be able to stop an agent.
+func (e *Evaluator) catch(name string, err *error) {
+	if fault := recover(); fault != nil {
+		*err = e.errorIn(name, fmt.Sprintf("The evaluation failed inside the HCL library: %v.", fault))
+	}
 }
 
 // valueOf returns the value of a reference within an expression.

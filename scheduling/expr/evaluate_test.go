@@ -95,7 +95,9 @@ func TestErrorsNameTheExpressionAndItsValues(t *testing.T) {
 		{`jsondecode(tasks.a.output)`, strings.Repeat("[", 50_000), "deep"},
 		{`jsondecode(tasks.a.output)`, `["` + strings.Repeat("]", 1000) + `",` + strings.Repeat("[", 1000), "deep"},
 		{`length(distinct(jsondecode(tasks.a.output)))`, fractions, "too much work"},
-		{`jsondecode(tasks.a.output) == []`, fractions, "too much work"},
+		{`jsondecode(tasks.a.output) == jsondecode(tasks.a.output)`, fractions, "too much work"},
+		{`contains(jsondecode(tasks.a.output), tonumber("1e-600"))`, "[" + strings.Repeat("0.5,", 1000) + "1]", "too much work"},
+		{`!contains(["ok"], jsondecode(tasks.a.output).status)`, `{"status": null}`, "was given null"},
 		{`formatdate("YYYYMMDDHH", run.time)`, "", "write hh"},
 		{`formatdate("%Y", run.time)`, "", "strftime"},
 		{`jsondecode(tasks.a.output).n != 0`, `{"n": "0"}`, "compares a string with a number"},
@@ -114,15 +116,34 @@ func TestErrorsNameTheExpressionAndItsValues(t *testing.T) {
 
 func TestOrdinaryJSONIsWithinTheLimits(t *testing.T) {
 	output := "\uFEFF" + `{"log": "\"` + strings.Repeat("[0m", 100) + `", "samples": [` + strings.Repeat("0.1,", 9999) + `0.5]}`
-	if got, err := evaluated(`"${length(jsondecode(tasks.a.output).samples)} ${jsondecode(tasks.a.output).samples[9999]}"`, "UTC", output); got != "10000 0.5" {
+	if got, err := evaluated(`"${length(jsondecode(tasks.a.output).samples)} ${jsondecode(tasks.a.output).samples[9999]} ${jsondecode(tasks.a.output) != null}"`,
+		"UTC", output); got != "10000 0.5 true" {
 		t.Errorf("got %q, %v", got, err)
 	}
 }
 
 func TestCheckingTypesComputesNothing(t *testing.T) {
 	compiled, err := Compile(`1 / length(replace(substr(dateadd("2026-01-01", 0, "day"), 0, 1), "2", ""))`)
-	if problems := CheckTypes(&model.Task{Command: "${expr.0}", Exprs: []model.Expr{compiled}}, nil); err != nil || len(problems) > 0 {
+	if problems := new(Checker).CheckTypes(&model.Task{Command: "${expr.0}", Exprs: []model.Expr{compiled}}, nil); err != nil || len(problems) > 0 {
 		t.Errorf("the divisor was computed: %v, %v", problems, err)
+	}
+}
+
+// TestNoArgumentMakesAFunctionPanic gives each function and operator every pair of some awkward values.
+func TestNoArgumentMakesAFunctionPanic(t *testing.T) {
+	values := []string{"null", "[null]", `{"a": null}`, "[]", `""`, "-1.5", "true", `[[1], "a"]`}
+	forms := []string{"A == B", "A < B", "A % B", "A && B", "!A", "-A", "A ? B : B", "A[B]", `"x${A}"`, "[A, B]"}
+	for _, name := range FunctionNames() {
+		forms = append(forms, name+"(A)", name+"(A, B)", name+"(A, B, B)")
+	}
+	for _, form := range forms {
+		source := strings.NewReplacer("A", "jsondecode(tasks.a.output)[0]", "B", "jsondecode(tasks.a.output)[1]").Replace(form)
+		for i := range len(values) * len(values) {
+			output := "[" + values[i/len(values)] + "," + values[i%len(values)] + "]"
+			if _, err := evaluated(source, "UTC", output); err != nil && strings.Contains(err.Error(), "inside the HCL library") {
+				t.Errorf("%s with %s: %v", form, output, err)
+			}
+		}
 	}
 }
 

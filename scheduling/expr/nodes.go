@@ -16,12 +16,15 @@ func failure(format string, args ...any) (cty.Value, hcl.Diagnostics) {
 }
 
 // bounded refuses a value that is too large, and charges its size to the evaluator's budget.
-// While only types are checked, it makes every computed value unknown, so that a check costs no more than its source.
+// While only types are checked, it makes computed values and large constants unknown, so that a check costs no more
+// than parsing does.
 type bounded struct {
 	hclsyntax.Expression
 	evaluator *Evaluator
 	constant  bool
 }
+
+const maxCheckedNodes = 32
 
 const tooMuchWork = "The expressions of this task take too much work: let a task compute the value."
 
@@ -37,7 +40,12 @@ func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if n.evaluator.work += size.Nodes + size.Bytes/bytesPerUnit; problem != "" {
 		return failure("%s", problem)
 	}
-	if n.evaluator.checking && !n.constant {
+	switch checking := n.evaluator.checking; {
+	case !checking && !v.IsWhollyKnown(): // cty answers in this way if a function gets a null of no type
+		return failure(`A function was given null. Give the value a default, as in coalesce(VALUE, "none").`)
+	case checking && size.Nodes > maxCheckedNodes:
+		return cty.DynamicVal, nil
+	case checking && !n.constant:
 		return cty.UnknownVal(v.Type()), nil
 	}
 	return v, nil
@@ -47,15 +55,21 @@ func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 type formatted struct {
 	hclsyntax.Expression
 	evaluator *Evaluator
+	// searched is set for the value that contains looks for. It is converted again for each fraction of that list.
+	searched  *formatted
+	fractions int
 }
 
 func (n *formatted) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	v, diags := n.Expression.Value(ctx)
-	size, _ := runLimits.Measure(v) // it is within the limits
+	size, times := sizeOf(v), 1
+	if n.fractions = size.Fractions; n.searched != nil {
+		times = n.searched.fractions
+	}
 	switch {
-	case size.Formatting > 0 && n.evaluator.checking:
+	case size.Fractions > 0 && n.evaluator.checking:
 		return cty.UnknownVal(v.Type()), diags
-	case !n.evaluator.afford(size.Formatting):
+	case !n.evaluator.afford(times * size.formatting()):
 		return failure(tooMuchWork)
 	}
 	return v, diags
@@ -131,7 +145,7 @@ func asStrings(tuple cty.Value) (cty.Value, hcl.Diagnostics) {
 	elements := tuple.AsValueSlice()
 	for i, element := range elements {
 		var err error
-		if elements[i], err = convert.Convert(element, cty.String); err != nil {
+		if elements[i], err = convert.Convert(element, cty.String); err != nil || element.IsNull() {
 			return failure("A list of strings is needed, and an element is %s.", TypeName(element))
 		}
 	}
@@ -197,9 +211,17 @@ func (n *binary) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 		return right, diags
 	}
 	compares := n.Op == hclsyntax.OpEqual || n.Op == hclsyntax.OpNotEqual
-	if a, b := left.Type(), right.Type(); compares && a != b && a.IsPrimitiveType() && b.IsPrimitiveType() && !left.IsNull() && !right.IsNull() {
+	if a, b := left.Type(), right.Type(); compares && a.IsPrimitiveType() && b.IsPrimitiveType() && a != b && !left.IsNull() && !right.IsNull() {
 		return failure("This compares %s with %s, which are never equal. Convert one side with tostring, tonumber or tobool, or declare the type of the param.",
 			TypeName(left), TypeName(right))
+	}
+	if a, b := sizeOf(left), sizeOf(right); a.Fractions > 0 && b.Fractions > 0 {
+		if n.evaluator.checking {
+			return cty.UnknownVal(n.Op.Type), nil
+		}
+		if !n.evaluator.afford(a.formatting() + b.formatting()) {
+			return failure(tooMuchWork)
+		}
 	}
 	operation := *n.BinaryOpExpr
 	operation.LHS, operation.RHS = &hclsyntax.LiteralValueExpr{Val: left}, &hclsyntax.LiteralValueExpr{Val: right}

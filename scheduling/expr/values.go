@@ -22,10 +22,14 @@ const (
 // Size is the number of elements in a value, and the length of its strings and keys.
 type Size struct {
 	Bytes, Nodes int
-	// Formatting is the work of converting its numbers to text, as a number of elements that take as long to handle.
-	// Comparing numbers converts them too.
-	Formatting int
+	// Fractions counts the numbers that are slow to convert to text, and Exponents sums the binary exponents of the very
+	// large and very small ones, which are slower still. Comparing two such numbers converts them too.
+	Fractions, Exponents int
 }
+
+// formatting estimates the work of converting a value's numbers to text, in the units of maxWork. A fraction takes about
+// 50 µs, and 1e-600 more than a millisecond.
+func (s Size) formatting() int { return 150*s.Fractions + 2*s.Exponents }
 
 // Measure returns the size of a value. If the value exceeds a limit, Measure stops early and describes the problem in a
 // sentence.
@@ -45,7 +49,7 @@ func (l Limits) add(size *Size, v cty.Value, depth int) string {
 			return fmt.Sprintf("This value has more than %d bytes of text.", l.Bytes)
 		}
 	case t == cty.Number:
-		size.Formatting += formattingOf(v)
+		size.addNumber(v)
 		return CheckMagnitude(v)
 	case t.IsPrimitiveType():
 	case depth == MaxDepth:
@@ -71,15 +75,23 @@ func (l Limits) addElements(size *Size, v cty.Value, depth int) string {
 	return ""
 }
 
-// formattingOf estimates Size.Formatting for one number. A fraction takes about 50 µs, and 1e-600 more than a millisecond.
-func formattingOf(v cty.Value) int {
-	const fraction, wholeBits = 150, 64
+func (s *Size) addNumber(v cty.Value) {
+	const ordinaryBits = 64
 	number := v.AsBigFloat()
 	exponent := number.MantExp(nil)
-	if number.IsInt() && exponent <= wholeBits {
-		return 0
+	switch exponent = max(exponent, -exponent); {
+	case exponent > ordinaryBits:
+		s.Fractions++
+		s.Exponents += min(exponent, maxBinaryExponent)
+	case !number.IsInt():
+		s.Fractions++
 	}
-	return fraction + 2*min(max(exponent, -exponent), maxBinaryExponent)
+}
+
+// sizeOf returns the size of a value that is within the limits of run time.
+func sizeOf(v cty.Value) Size {
+	size, _ := runLimits.Measure(v)
+	return size
 }
 
 // CheckMagnitude returns a sentence if a known number is too large or too small to compute with; otherwise "".

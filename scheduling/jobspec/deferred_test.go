@@ -168,3 +168,13 @@ func TestAnOperatorsValueInAnOutputStaysData(t *testing.T) {
 		}
 	}
 }
+
+func TestManyJobsCanLookUpFractions(t *testing.T) {
+	text := "locals { cpu = { for i in range(200) : \"j${i}\" => 0.5 } }\n"
+	for i := range 200 {
+		text += fmt.Sprintf("job \"j%d\" {\n task \"t\" {\n command = \"true\"\n cpu = lookup(local.cpu, \"j%[1]d\", 1)\n }\n}\n", i)
+	}
+	if _, diags := Decode([]Source{{Name: "j.hcl", Bytes: []byte(text)}}, Options{}); len(diags) > 0 {
+		t.Error(diags[0])
+	}
+}

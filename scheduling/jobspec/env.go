@@ -13,7 +13,9 @@ import (
 
 // env is what all expressions of one call share.
 type env struct {
-	report *reporter
+	// checker has the run-time expressions that have been compiled so far.
+	checker expr.Checker
+	report  *reporter
 	// noInputs is that of Options.
 	noInputs bool
 	meter    *meter

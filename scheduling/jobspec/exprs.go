@@ -7,7 +7,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
 // While a job is read, ${expr.N} in its texts refers to the deferred value with the index N. Each task then gets a list
@@ -15,8 +14,8 @@ import (
 
 const (
 	invalidExpression = "Invalid expression"
-	// parseCost is the work that parsing one byte of an expression counts as.
-	parseCost = 2
+	// parseCost is the work for each byte of a new expression, and reuseCost that for each further task that has it.
+	parseCost, reuseCost = 20, 2
 )
 
 // deferredBy returns the expression that a reference in a text of the current job names, or nil.
@@ -73,11 +72,15 @@ func (f *taskBlock) numberExpressions(task *model.Task) {
 func (f *taskBlock) compile(field string, d *deferred) model.Expr {
 	standIn := model.Expr{Source: "null"}
 	unknown := slices.ContainsFunc(d.refs, func(ref runRef) bool { return model.CheckReference(ref.name) != nil })
-	if f.failed[field] || unknown || !f.env.charge(parseCost*len(d.source), d.at) { // those are reported elsewhere
+	cost := parseCost
+	if f.env.checker.Knows(d.source) {
+		cost = reuseCost
+	}
+	if f.failed[field] || unknown || !f.env.charge(cost*len(d.source), d.at) { // those are reported elsewhere
 		f.fail(field)
 		return standIn
 	}
-	compiled, err := expr.Compile(d.source)
+	compiled, err := f.env.checker.Compile(d.source)
 	if err != nil {
 		f.errorAt(field, d.at, invalidExpression, "%s", err)
 		return standIn
@@ -92,7 +95,7 @@ func (j *jobBlock) checkTypes() {
 		if !f.ok() || !j.ok() {
 			continue
 		}
-		for _, p := range expr.CheckTypes(&j.spec.Tasks[i], j.spec.Params) {
+		for _, p := range j.env.checker.CheckTypes(&j.spec.Tasks[i], j.spec.Params) {
 			at := f.at(p.Field)
 			if p.Index >= 0 {
 				at = f.exprs[p.Index]

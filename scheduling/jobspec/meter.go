@@ -75,7 +75,7 @@ const tooMuch = "Too much to evaluate"
 // weigh counts a value that came into being, factor times.
 func (m *meter) weigh(v cty.Value, factor int, at hcl.Range) {
 	size, problem := valueLimits.Measure(v)
-	m.spend(factor*(size.Nodes*nodeCost+size.Bytes>>byteShift)+size.Formatting*nodeCost, at)
+	m.spend(factor*(size.Nodes*nodeCost+size.Bytes>>byteShift)+size.Exponents*nodeCost, at)
 	if problem != "" {
 		stop(at, tooMuch, "%s", problem)
 	}
