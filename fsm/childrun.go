@@ -30,10 +30,14 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	if !needsRetry(child) {
 		return child
 	}
+	spec := v.Spec(child)
+	if rt.UpdateChild && spec != nil {
+		spec = v.currentSpec(child.JobKey())
+	}
 	switch successor, _ := v.SuccessorOf(child); {
 	case successor != "": // somebody has repeated it with rota retry --latest
 		return v.Run(successor)
-	case v.Spec(child) == nil, !shared && v.whyWorkspaceIsAway(child) != "":
+	case spec == nil, shared && !v.sharesWorkspace(v.Run(s.RunID), s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "":
 		return nil
 	}
 	return child
@@ -266,7 +270,11 @@ func (v *View) neededByCaller(r *model.Run) bool {
 		return false
 	}
 	rt := v.Task(r.UpstreamRunID, r.Caller.Task)
-	return rt != nil && rt.Child == r.ID && rt.State != model.TaskSucceeded
+	if rt == nil || rt.State == model.TaskSucceeded {
+		return false
+	}
+	child := v.Run(rt.Child)
+	return rt.Child == r.ID || child != nil && r.State == model.RunSucceeded && r.Series == child.SeriesKey()
 }
 
 // describeCall completes the cause of a shard that calls another job.

@@ -26,6 +26,13 @@ func (l *lab) call() string {
 	return l.view().Task("r", "call").Child
 }
 
+// crowdHistory ends a further run of the job "child", which pushes older runs out of a history of one run.
+func (l *lab) crowdHistory() {
+	l.t.Helper()
+	l.took(l.start("child", "unrelated"))
+	work(l, "unrelated", nil)
+}
+
 func TestACallTakesTheResultOfItsChild(t *testing.T) {
 	l := callLab(t, nil)
 	l.now += minute
@@ -52,7 +59,7 @@ func TestARetryResumesTheSameChild(t *testing.T) {
 	l.exit(child, "first", "n1", 0)
 	l.exit(child, "last", "n1", 1)
 	l.took(l.decideWait("r", "call", WaitCollect))
-	l.runTo("child", model.AttemptSucceeded) // it would push the child out of the history
+	l.crowdHistory()
 	l.took(l.resumeWith("r", false))
 	if again := l.call(); again != child {
 		t.Fatalf("the retry has started run %s instead of resuming %s", again, child)
@@ -169,12 +176,13 @@ func TestAWorkspaceIsNotSharedAcrossAChangeOfTrust(t *testing.T) {
 }
 
 func TestARetryAdoptsTheRunThatHasRepeatedItsChild(t *testing.T) {
-	l := callLab(t, nil)
+	l := callLab(t, func(_ *model.Task, child *model.JobSpec) { child.History.Runs = 1 })
 	child := l.call()
 	l.exit(child, "first", "n1", 1)
 	l.took(l.decideWait("r", "call", WaitCollect))
 	l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: child})
 	work(l, "again", nil)
+	l.crowdHistory()
 	if l.took(l.resumeWith("r", false)); l.call() != "again" {
 		t.Fatal("the work of the child is done a third time")
 	}
@@ -202,4 +210,24 @@ func TestRetriesThatWouldLackFilesAreRefused(t *testing.T) {
 	l.wantRefusal(l.apply(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: called}).Err, "the workspace of its caller")
 	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n2", Status: model.NodeDown})
 	l.wantRefusal(l.resumeWith("r", false), "--from-task a --from-task b")
+}
+
+func TestALessTrustedVersionOfAChildDoesNotGetTheSharedWorkspace(t *testing.T) {
+	first, asRoot := asUser("alice", process("first")), process("as-root", "first")
+	asRoot.NoWorkspace = true
+	job, child := spec("j", 0, first, calling("call", "child", "first"), asRoot), spec("child", 0, first, asRoot)
+	job.Workspace, child.Workspace = true, true
+	l := pipelineLab(t, job, child)
+	l.exit("r", "first", "n1", 0)
+	l.exit("r", "as-root", "n1", 0)
+	old := l.call()
+	l.exit(old, "first", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	child.Tasks = child.Tasks[:1]
+	l.put(child)
+	l.wantRefusal(l.resumeWith(old, true), "belongs to its caller")
+	l.took(l.resumeWith("r", true))
+	if called := l.call(); called == old || l.view().Run(called).Workspace != nil {
+		t.Errorf("run %s has the workspace %+v", called, l.view().Run(called).Workspace)
+	}
 }

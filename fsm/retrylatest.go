@@ -27,7 +27,7 @@ func (v *View) originOfRetry(cmd *StartRun) (model.Origin, error) {
 	}
 	if old.Workspace != nil && old.Workspace.Shared {
 		return model.Origin{}, fmt.Errorf(`%w: run %s uses the workspace of its caller, which a new run would not get: run "rota retry --update %s" instead`,
-			model.ErrConflict, old.ID, old.UpstreamRunID)
+			model.ErrConflict, old.ID, old.ID)
 	}
 	return model.OriginOfRetry(old), v.checkNotRepeated(old)
 }

@@ -92,6 +92,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		last = forgetRefused(c, old)
 	}
 	if run.RetryOf != "" {
+		run.Caller = c.Run(run.RetryOf).Caller
 		adoptTime(c, run)
 	}
 	createRun(c, run, spec, last)

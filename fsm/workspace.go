@@ -109,6 +109,9 @@ func whyNotSameWorkspace(run *model.Run, old, now *model.JobSpec) string {
 	if _, gained := now.GainedUser(old); gained {
 		return "its workspace was written by a version that ran as fewer users"
 	}
+	if _, lost := old.GainedUser(now); lost && run.Workspace.Shared {
+		return "its workspace belongs to its caller, which runs as more users than that version"
+	}
 	return ""
 }
 

@@ -52,8 +52,8 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 		fireTimes[i] = w.Time.Add(model.Duration(cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)))
 		switch b := v.Backfill(job.Key(), fireTimes[i]); {
 		case b == nil || !b.Queued:
-		case job.Name == s.Job && spec.Exclusive():
-			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run, because the job does not allow overlap: "+
+		case spec.Exclusive() && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return r.Job == job.Name }):
+			return decision(s, fsm.WaitFail, "the backfill for %s is queued behind this run or its caller, because the job does not allow overlap: "+
 				"retry this run after the backfill has ended", w.Time.Seconds())
 		default:
 			return nil // a newer run is to come
@@ -106,14 +106,29 @@ func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecisi
 	return nil
 }
 
-// waitsForCall reports whether a run, or the given task of it, waits for a run that it has called directly or indirectly.
-func (f *jobFollower) waitsForCall(run *model.Run, task, called string) bool {
-	for r, depth := f.view.Run(called), 0; r != nil && r.Caller != nil && depth < model.MaxCallDepth; r, depth = f.view.Run(r.UpstreamRunID), depth+1 {
-		if r.UpstreamRunID == run.ID {
-			return task == "" || task == r.Caller.Task
-		}
+// withCallers returns an active run, followed by the active runs that have called it directly or indirectly.
+func (f *jobFollower) withCallers(id string) []*model.Run {
+	r := f.view.Run(id)
+	chain := []*model.Run{r}
+	for len(chain) <= model.MaxCallDepth && r.Caller != nil && f.view.RunActive(r.UpstreamRunID) {
+		r = f.view.Run(r.UpstreamRunID)
+		chain = append(chain, r)
 	}
-	return false
+	return chain
+}
+
+// waitsForCall reports whether a run, or the given task of it, cannot end before a run that it has called.
+func (f *jobFollower) waitsForCall(run *model.Run, task, called string) bool {
+	chain := f.withCallers(called)
+	i := slices.IndexFunc(chain, func(r *model.Run) bool { return r.ID == run.ID })
+	if i < 1 || task == "" {
+		return i >= 1
+	}
+	behind := map[string]bool{chain[i-1].Caller.Task: true}
+	for _, t := range model.InOrder(f.view.Spec(run)) {
+		behind[t.Name] = behind[t.Name] || slices.ContainsFunc(t.DependsOn, func(d string) bool { return behind[d] })
+	}
+	return behind[task]
 }
 
 // awaitSchedules decides by the schedules and the ledger if no run has the awaited time. fireTimes holds that time with

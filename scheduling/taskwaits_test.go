@@ -150,10 +150,14 @@ func TestAWaitThatCouldNeverEndFails(t *testing.T) {
 		defer w.pipelines()()
 		caller, called := specOf("caller"), specOf("called")
 		caller.Tasks[0], called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}, wait("caller", "")
-		w.put(caller, called)
-		w.startJob("caller", "calls")
-		w.after(time.Minute)
-		w.wantEnd("calls", model.RunFailed, "neither would end")
+		caller.Tasks = append(caller.Tasks, model.Task{Name: "after", Driver: model.DriverNoop, DependsOn: []string{"main"}})
+		for _, awaited := range []string{"", "after"} {
+			called.Tasks[0].Other.Task = awaited
+			w.put(caller, called)
+			w.startJob("caller", "calls"+awaited)
+			w.after(time.Minute)
+			w.wantEnd("calls"+awaited, model.RunFailed, "neither would end")
+		}
 
 		newer := model.At(time.Date(1999, 12, 31, 0, 0, 0, 0, time.UTC))
 		job := specOf("j", model.Schedule{Cron: "@daily", Overlap: model.OverlapQueue})

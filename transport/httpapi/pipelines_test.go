@@ -183,7 +183,7 @@ func TestRetryWithTheCurrentVersion(t *testing.T) {
 		wantError(t, w.call("POST", path+"/retry", bad), http.StatusBadRequest, api.CodeBadRequest)
 	}
 	wantError(t, w.call("POST", path+"/retry?dry_run", nil), http.StatusBadRequest, api.CodeBadRequest, "retry/plan")
-	wantError(t, w.call("POST", path+"/retry", api.RetryRun{FromTasks: []string{"more"}}), http.StatusNotFound, api.CodeNotFound, "version 1")
+	wantError(t, w.call("POST", path+"/retry", api.RetryRun{FromTasks: []string{"more"}}), http.StatusUnprocessableEntity, api.CodeInvalid, "version 1")
 	if n := w.proposed.Load(); n != 0 {
 		t.Errorf("%d commands were proposed", n)
 	}
