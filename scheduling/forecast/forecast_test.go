@@ -176,6 +176,14 @@ var futures = map[string]struct {
 	"capacity": {`job "a" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } }
 		job "b" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } } job "c" { ` + tenMinutes + ` TASK } }`,
 		withoutN2, []string{"c waits 6/6 12:00 .*capacity 20", "a runs", "b runs"}},
+	"waiting tasks take no capacity": {`job "a" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } }
+		job "b" { expected_duration = "5m"; ` + tenMinutes + ` TASK weight = 10 } }
+		job "c" { ` + tenMinutes + ` task "t" { driver = "approval"; timeout = "1m" } } job "d" { ` + tenMinutes + ` task "t" { driver = "job"; job = "a" } }
+		job "e" { ` + tenMinutes + ` task "t" { driver = "wait"; job = "a"; timeout = "1m" } }`,
+		withoutN2, []string{"a runs", "b runs", "c runs", "d runs", "e runs"}},
+	"waiting tasks need no particular node": {`job "a" { ` + tenMinutes + onN2 + ` task "t" { driver = "approval"; timeout = "1m" } }
+		job "b" { ` + tenMinutes + onN2 + ` task "ask" { driver = "approval"; timeout = "1m" } TASK depends_on = ["ask"] } }`,
+		withoutN2, []string{`b waits 6/6 12:00 task "t" needs n2`, "a runs"}},
 }
 
 func TestFuture(t *testing.T) {

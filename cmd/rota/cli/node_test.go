@@ -90,3 +90,23 @@ func TestCommandsFindANodeOnALaterPage(t *testing.T) {
 		}
 	}
 }
+
+func TestDrainWaitsForWorkspaces(t *testing.T) {
+	node := someNodes()[1]
+	node.Running, node.Armed, node.WorkspaceRuns = 0, 0, 2
+	var reads atomic.Int64
+	serve(t, map[string]http.HandlerFunc{
+		"PUT /v1/nodes/n2/status": answer(200, node),
+		"GET /v1/nodes": func(w http.ResponseWriter, r *http.Request) {
+			later := node
+			later.WorkspaceRuns -= int(reads.Add(1)) // one run ends before each read
+			answer(200, api.List[api.Node]{Items: []api.Node{later}})(w, r)
+		},
+	})
+	if got := execute(t.Context(), "", "node", "drain", "n2"); got.code != 0 || !strings.Contains(got.stdout, "still need their workspace there: 2.") {
+		t.Errorf("without --wait: %v", got)
+	}
+	if got := execute(t.Context(), "", "node", "drain", "n2", "--wait"); got.code != 0 || !strings.Contains(got.stdout, "It is empty.") || reads.Load() != 2 {
+		t.Errorf("with --wait, after %d reads: %v", reads.Load(), got)
+	}
+}

@@ -101,3 +101,39 @@ func TestDiskWarnings(t *testing.T) {
 		})
 	}
 }
+
+// TestWorkspaceDiskWarnings checks that a node logs each crossing once, and reports the disk of the workspaces only
+// while that disk is nearly full.
+func TestWorkspaceDiskWarnings(t *testing.T) {
+	for _, inodes := range []bool{false, true} {
+		t.Run(fmt.Sprintf("inodes %v", inodes), func(t *testing.T) {
+			data, workspaces := smallDisk(t), smallDisk(t)
+			var log bytes.Buffer
+			d := NewWatcher(data, data, workspaces, func(int64, int64) { t.Error("output is removed from another disk") }, slog.New(slog.NewTextHandler(&log, nil)))
+			for _, step := range []struct {
+				percent    int
+				logged     string
+				nearlyFull bool
+			}{
+				{83, "", false},
+				{87, "the disk of the workspaces is nearly full", true},
+				{83, "", true},
+				{78, "the disk of the workspaces has room again", false},
+			} {
+				use(t, workspaces, step.percent, inodes)
+				log.Reset()
+				d.look(time.Now())
+				d.look(time.Now())
+				if got := log.String(); (step.logged == "") != (got == "") || !strings.Contains(got, step.logged) || strings.Count(got, "\n") > 1 {
+					t.Errorf("at %d%%: logged %q, want %q", step.percent, got, step.logged)
+				}
+				var l model.NodeLoad
+				d.Report(&l)
+				ofWorkspaces := l.DiskAvailable < l.DiskTotal/2 || l.InodesAvailable < l.InodesTotal/2 // the data disk is empty
+				if l.DiskNearlyFull != step.nearlyFull || ofWorkspaces != step.nearlyFull || l.OutputCut {
+					t.Errorf("at %d%%: reported %+v", step.percent, l)
+				}
+			}
+		})
+	}
+}

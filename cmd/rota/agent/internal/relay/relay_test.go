@@ -336,3 +336,17 @@ func TestTheTimesOfAnEndedRunMayPrecedeItsArming(t *testing.T) {
 		}
 	}
 }
+
+func TestAnImpossibleHTTPStatusIsDropped(t *testing.T) {
+	play(t, func(s *scene) {
+		c := s.connect("a")
+		own := s.arm("own", c)
+		for sent, want := range map[int]int{-1: 0, 200: 200, 999: 999, 1000: 0} {
+			s.locked(func() { s.reports = nil })
+			response := c.report(fsm.Report{AttemptRef: own, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{HTTPStatus: sent}})
+			if response.Error != "" || len(s.reports) != 1 || s.reports[0].Reports[0].HTTPStatus != want {
+				t.Errorf("status %d: response %+v; the leader has received %+v, want the status %d", sent, response, s.reports, want)
+			}
+		}
+	})
+}
