@@ -274,7 +274,7 @@ func (v *View) neededByCaller(r *model.Run) bool {
 		return false
 	}
 	child := v.Run(rt.Child)
-	return rt.Child == r.ID || child != nil && r.State == model.RunSucceeded && r.Series == child.SeriesKey()
+	return rt.Child == r.ID || child != nil && r.State == model.RunSucceeded && r.SeriesKey() == child.SeriesKey()
 }
 
 // describeCall completes the cause of a shard that calls another job.

@@ -223,11 +223,31 @@ func TestALessTrustedVersionOfAChildDoesNotGetTheSharedWorkspace(t *testing.T) {
 	old := l.call()
 	l.exit(old, "first", "n1", 1)
 	l.took(l.decideWait("r", "call", WaitCollect))
-	child.Tasks = child.Tasks[:1]
+	child.Tasks, child.Workspace = child.Tasks[:1], false
+	l.put(child)
+	if plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{l.now, old, 1}, Version: 2}); err != nil || plan.NewWorkspace == "" {
+		t.Errorf("a version without a workspace keeps it for the next version: %+v, %v", plan, err)
+	}
+	child.Workspace = true
 	l.put(child)
 	l.wantRefusal(l.resumeWith(old, true), "belongs to its caller")
 	l.took(l.resumeWith("r", true))
 	if called := l.call(); called == old || l.view().Run(called).Workspace != nil {
 		t.Errorf("run %s has the workspace %+v", called, l.view().Run(called).Workspace)
+	}
+}
+
+func TestTheFirstRunOfASeriesIsKeptForItsCaller(t *testing.T) {
+	l := callLab(t, nil)
+	child := l.call()
+	l.exit(child, "first", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: child})
+	l.took(l.resumeWith("r", false))
+	l.exit(l.call(), "first", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.took(l.resumeWith(child, false))
+	if work(l, child, nil); !l.view().neededByCaller(l.view().Run(child)) {
+		t.Error("the run that has succeeded may leave the history")
 	}
 }

@@ -100,10 +100,10 @@ func (v *View) whyWorkspaceIsAway(run *model.Run) string {
 // whyNotSameWorkspace returns why a new version must not use the workspace of a run; "" if it may.
 func whyNotSameWorkspace(run *model.Run, old, now *model.JobSpec) string {
 	user, used := now.WorkspaceUser()
-	if run.Workspace == nil || !used || old == now {
+	if run.Workspace == nil || old == now {
 		return ""
 	}
-	if user != run.Workspace.User {
+	if used && user != run.Workspace.User { // the other checks apply anyway, because a later version may use it again
 		return "its workspace belongs to another user than the tasks of that version"
 	}
 	if _, gained := now.GainedUser(old); gained {

@@ -100,17 +100,20 @@ func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecisi
 		return decision(s, fsm.WaitFail, "its time is %s, so the run would wait for itself", w.Time.Seconds())
 	case f.waitsForCall(other, w.Task, s.RunID):
 		return decision(s, fsm.WaitFail, "%s has called this run and waits for it, so neither would end", name)
-	case other.State == model.RunPending && slices.Contains(other.Condition, s.RunID):
-		return decision(s, fsm.WaitFail, "%s is queued behind this run: retry this run after that one has succeeded", name)
+	case !f.view.ConditionMet(other) && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return slices.Contains(other.Condition, r.ID) }):
+		return decision(s, fsm.WaitFail, "%s is queued behind this run or its caller: retry this run after that one has succeeded", name)
 	}
 	return nil
 }
 
-// withCallers returns an active run, followed by the active runs that have called it directly or indirectly.
+// withCallers returns an active run, followed by the runs that have called it, directly or indirectly, and wait for it.
 func (f *jobFollower) withCallers(id string) []*model.Run {
 	r := f.view.Run(id)
 	chain := []*model.Run{r}
 	for len(chain) <= model.MaxCallDepth && r.Caller != nil && f.view.RunActive(r.UpstreamRunID) {
+		if call := f.view.Task(r.UpstreamRunID, r.Caller.Task); call == nil || call.Child != r.ID || call.State.Ended() {
+			break
+		}
 		r = f.view.Run(r.UpstreamRunID)
 		chain = append(chain, r)
 	}

@@ -160,6 +160,13 @@ func TestAWaitThatCouldNeverEndFails(t *testing.T) {
 		}
 
 		newer := model.At(time.Date(1999, 12, 31, 0, 0, 0, 0, time.UTC))
+		caller.RunOverlap, called.Tasks[0] = model.OverlapQueue, wait("caller", "1999-12-31")
+		w.put(caller, called)
+		w.startJob("caller", "first")
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "second", Job: key("caller"), Time: newer})
+		w.after(time.Minute)
+		w.wantEnd("first", model.RunFailed, "is queued behind this run or its caller")
+
 		job := specOf("j", model.Schedule{Cron: "@daily", Overlap: model.OverlapQueue})
 		job.Tasks[0] = wait("j", "1999-12-31")
 		w.put(job)
