@@ -251,3 +251,17 @@ func TestTheFirstRunOfASeriesIsKeptForItsCaller(t *testing.T) {
 		t.Error("the run that has succeeded may leave the history")
 	}
 }
+
+func TestAnUpdateCanTakeAChildOutOfTheSharedWorkspace(t *testing.T) {
+	first := asUser("etl", process("first"))
+	job, child := spec("j", 0, first, calling("call", "child", "first")), spec("child", 0, first)
+	job.Workspace, child.Workspace = true, true
+	l := pipelineLab(t, job, child)
+	l.exit("r", "first", "n1", 0)
+	called := l.call()
+	l.put(spec("child", 0, asUser("report", process("first"))))
+	if l.must(model.OpUpdateRun, UpdateRun{l.now, called, 2}); l.view().Run(called).Workspace != nil {
+		t.Error("the run keeps the workspace of its caller")
+	}
+	l.exit(called, "first", "n2", 0)
+}

@@ -56,11 +56,14 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 			return nil, err
 		}
 	}
-	if why := whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
-		return nil, fmt.Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
-			model.ErrConflict, run.ID, cmd.Version, why)
-	}
 	r := *run
+	if why := whyNotSameWorkspace(run, old.Spec(), spec); why != "" {
+		if spec.Workspace {
+			return nil, fmt.Errorf(`%w: run %s cannot go on with version %d: %s: cancel the run, then run "rota retry %[2]s --update --from-task TASK"`,
+				model.ErrConflict, run.ID, cmd.Version, why)
+		}
+		r.Workspace = nil
+	}
 	if err := c.moveToVersion(&r, now); err != nil {
 		return nil, err
 	}

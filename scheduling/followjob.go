@@ -100,7 +100,7 @@ func (f *jobFollower) awaitRun(s *model.Shard, other *model.Run) *fsm.WaitDecisi
 		return decision(s, fsm.WaitFail, "its time is %s, so the run would wait for itself", w.Time.Seconds())
 	case f.waitsForCall(other, w.Task, s.RunID):
 		return decision(s, fsm.WaitFail, "%s has called this run and waits for it, so neither would end", name)
-	case !f.view.ConditionMet(other) && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return slices.Contains(other.Condition, r.ID) }):
+	case other.State == model.RunPending && slices.ContainsFunc(f.withCallers(s.RunID), func(r *model.Run) bool { return slices.Contains(other.Condition, r.ID) }):
 		return decision(s, fsm.WaitFail, "%s is queued behind this run or its caller: retry this run after that one has succeeded", name)
 	}
 	return nil

@@ -259,6 +259,8 @@ func (w *world) nodePass(v *fsm.View, id string) (next model.Time) {
 			continue
 		case s.State == model.ShardRetracting:
 			r.Kind = fsm.ReportNever
+		case s.Opener && !v.ConditionMet(run):
+			continue
 		case !run.Opened && w.now() < run.NotBefore:
 			next = model.Earliest(next, run.NotBefore)
 			continue
