@@ -77,6 +77,7 @@ export const laterTexts = {
   Workspace: "工作区",
   "Delayed run": "延迟运行",
   "This task starts no process, so it has no log.": "此任务不启动进程，因此没有日志。",
+  "Time (run.time)": "时间（run.time）",
   Kept: "保留",
   "Will run": "将运行",
   "Skipped or removed": "跳过或移除",

@@ -33,7 +33,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Trigger"), word(run.trigger)],
         [run.caller ? t("Called by") : t("After run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), due && <Time at={due} job={job} />],
-        ["run.time", run.run_time && <Time at={run.run_time} job={job} />],
+        [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
         [t("Took"), <Elapsed from={run.started_at} to={run.ended_at} />],
         [t("Tasks ended"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
