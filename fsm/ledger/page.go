@@ -55,6 +55,9 @@ func (p *Page) Entry(i int) Entry {
 	return Entry{p.times.at(i), k.class(), k&many != 0, k&healed != 0, k&late != 0, int8(i), p} //nolint:gosec // see PageRows
 }
 
+// Class returns the class of the row at a place. It is cheaper than Entry.
+func (p *Page) Class(i int) model.Class { return p.kinds[i].class() }
+
 // Row unpacks the row at a place. Each call returns a new object.
 func (p *Page) Row(i int) *model.Fire {
 	return new(unpack(p.Job, p.times.at(i), p.kinds[i], p.body(i)))
@@ -68,11 +71,18 @@ func cut(bodies []byte) (first, rest []byte) {
 
 // from returns the bodies from a place on.
 func (p *Page) from(i int) []byte {
-	rest := p.bodies
-	for range i {
-		_, rest = cut(rest)
+	if i == p.Len() {
+		return nil
 	}
-	return rest
+	return skip(p.bodies, i)
+}
+
+// skip returns the bodies that follow the first n.
+func skip(bodies []byte, n int) []byte {
+	for range n {
+		_, bodies = cut(bodies)
+	}
+	return bodies
 }
 
 func (p *Page) body(i int) []byte {
@@ -133,12 +143,12 @@ func (p *Page) Without(t model.Time) *Page {
 
 // splice returns a copy that has the rows of middle in the place of those from i to before j.
 func (p *Page) splice(i, j int, middle *Builder) *Page {
-	list := append(p.times.appendRange(make([]model.Time, 0, PageRows+1), 0, i), middle.times...)
+	rest := p.from(i)
 	return &Page{
 		Job:    p.Job,
-		times:  timesOf(p.times.appendRange(list, j, p.Len())),
+		times:  p.times.splice(i, j, p.Len(), middle.times),
 		kinds:  slices.Concat(p.kinds[:i], middle.kinds, p.kinds[j:]),
-		bodies: slices.Concat(p.bodies[:len(p.bodies)-len(p.from(i))], middle.bodies, p.from(j)),
+		bodies: slices.Concat(p.bodies[:len(p.bodies)-len(rest)], middle.bodies, skip(rest, j-i)),
 	}
 }
 

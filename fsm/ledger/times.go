@@ -54,3 +54,18 @@ func (t *times) appendRange(list []model.Time, i, j int) []model.Time {
 	}
 	return list
 }
+
+// splice returns the list of n times with those from place i to before j replaced by middle.
+func (t *times) splice(i, j, n int, middle []model.Time) times {
+	if len(middle) == 1 && j == i+1 && t.at(i) == middle[0] { // a row is updated, which happens to each at least once
+		return *t
+	}
+	if len(middle) == 1 && i == n && n > 1 && t.exact == nil { // a row is appended, which is how nearly all begin
+		span := middle[0] - t.first
+		if span > 0 && span%t.unit == 0 && span/t.unit <= math.MaxUint16 {
+			return times{first: t.first, unit: t.unit, steps: slices.Concat(t.steps, []uint16{uint16(span / t.unit)})} //nolint:gosec // it fits
+		}
+	}
+	list := append(t.appendRange(make([]model.Time, 0, PageRows+1), 0, i), middle...)
+	return timesOf(t.appendRange(list, j, n))
+}

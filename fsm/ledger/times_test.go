@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"math"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -38,4 +39,32 @@ func TestTimesOfSchedulesAreSmall(t *testing.T) {
 	if packed := timesOf(list); packed.exact != nil {
 		t.Error("they take eight bytes each")
 	}
+}
+
+// Splicing has shortcuts for the usual changes. They must give the same packed list as packing all times again.
+func TestSpliceEqualsPackingAgain(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		first := rapid.Int64().Draw(t, "first")
+		unit := rapid.SampledFrom([]int64{1, 1e9, math.MaxInt64 / math.MaxUint16, math.MaxInt64}).Draw(t, "unit")
+		steps := rapid.OneOf(rapid.Int64Range(0, 9), rapid.Int64Range(math.MaxUint16-1, math.MaxUint16+1))
+		var list []model.Time
+		for _, n := range rapid.SliceOfN(steps, 2, 6).Draw(t, "steps") {
+			list = append(list, model.Time(first+n*unit))
+		}
+		slices.Sort(list)
+		list = slices.Compact(list)
+		want := timesOf(list)
+		for i := range list {
+			if got := want.splice(i, i+1, len(list), list[i:i+1]); !reflect.DeepEqual(got, want) {
+				t.Fatalf("replacing place %d of %d: got %+v, want %+v", i, list, got, want)
+			}
+			if len(list) == 1 {
+				continue
+			}
+			without := timesOf(slices.Delete(slices.Clone(list), i, i+1))
+			if got := without.splice(i, i, len(list)-1, list[i:i+1]); !reflect.DeepEqual(got, want) {
+				t.Fatalf("inserting place %d of %d: got %+v, want %+v", i, list, got, want)
+			}
+		}
+	})
 }
