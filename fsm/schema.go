@@ -145,7 +145,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		(*model.Cursor).JobKey, indexID),
 	storage.OfJob(storage.Paged(tableOf(tableFires, "fires", storage.IndexOf(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
-	storage.OfJob(tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runStateIndexes(), delayedRunIndexes(), workspaceIndexes())...),
+	storage.OfJob(tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), workspaceIndexes())...),
 		(*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed),
 	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
 		func(t *model.RunTask) string { return t.RunID }, indexID),
@@ -230,20 +230,15 @@ func nodeIndexes() []*storage.Index {
 }
 
 func runIndexes() []*storage.Index {
+	ofJob := storage.IndexOf(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) })
 	return []*storage.Index{
 		storage.IndexOf(indexID, func(r *model.Run) []byte { return rowkey.Text(r.ID) }),
-		storage.IndexOf(byJob, func(r *model.Run) []byte { return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID) }),
-		storage.IndexOf(byActive, func(r *model.Run) []byte {
-			if !r.IsActive() {
-				return nil
-			}
-			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
-		}),
-		storage.IndexOf(byWaiting, func(r *model.Run) []byte {
-			if r.State != model.RunPending || r.OverlapPolicy().Exclusive || r.ByHand() {
-				return nil
-			}
-			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
+		ofJob,
+		storage.SubsetOf(byActive, ofJob, (*model.Run).IsActive),
+		storage.SubsetOf(byEnded, ofJob, func(r *model.Run) bool { return r.State.Ended() }),
+		storage.SubsetOf(byUnopened, ofJob, func(r *model.Run) bool { return r.IsActive() && (!r.Opened || len(r.WaitsFor) > 0) }),
+		storage.SubsetOf(byWaiting, ofJob, func(r *model.Run) bool {
+			return r.State == model.RunPending && !r.OverlapPolicy().Exclusive && !r.ByHand()
 		}),
 		storage.IndexOf(bySeries, func(r *model.Run) []byte {
 			if r.Series == "" {
@@ -278,21 +273,9 @@ func runIndexes() []*storage.Index {
 	}
 }
 
-// runStateIndexes let Apply find or count some runs of a job without visiting all that are active.
-func runStateIndexes() []*storage.Index {
+// runCounts let Apply count some runs of a job or namespace without visiting them.
+func runCounts() []*storage.Index {
 	return []*storage.Index{
-		storage.IndexOf(byEnded, func(r *model.Run) []byte {
-			if !r.State.Ended() {
-				return nil
-			}
-			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
-		}),
-		storage.IndexOf(byUnopened, func(r *model.Run) []byte {
-			if !r.IsActive() || r.Opened && len(r.WaitsFor) == 0 {
-				return nil
-			}
-			return rowkey.Entered(r.JobKey(), r.CreateIndex, r.ID)
-		}),
 		storage.CountOf(activeCount, func(r *model.Run) []byte {
 			if !r.IsActive() {
 				return nil

@@ -147,10 +147,10 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 
 // visibleRows wraps the consumer of a scan so that it gets only the rows that the view shows.
 func visibleRows[T any](v *View, yield func(*T) bool) func(any) bool {
-	if v.scope == nil {
-		return func(row any) bool { return yield(row.(*T)) }
-	}
 	return func(row any) bool {
+		if v.scope == nil {
+			return yield(row.(*T))
+		}
 		shown, ok := v.Visible(row).(*T)
 		return !ok || yield(shown)
 	}

@@ -128,11 +128,10 @@ func writeState(w io.Writer, v *View, header snapshotHeader) error {
 	rows.write(header)
 	for _, t := range rowTypes {
 		l := layoutOf[t.table]
-		for obj := range l.Ascend(v.rows, l.Indexes[0], nil, nil) {
-			if rows.write(obj, t.number); rows.err != nil {
-				break
-			}
-		}
+		l.Ascend(v.rows, l.Indexes[0], nil, nil, func(obj any) bool {
+			rows.write(obj, t.number)
+			return rows.err == nil
+		})
 	}
 	if rows.err != nil {
 		return rows.err

@@ -84,9 +84,9 @@ func scanFrom[T any](v *View, table table, index string, prefix, start []byte) i
 		v.watch.Add(x.Number, prefix)
 		visit := visibleRows(v, yield)
 		if v.draft != nil {
-			v.draft.Ascend(l.Table, x, prefix, start)(visit)
+			v.draft.Ascend(l.Table, x, prefix, start, visit)
 		} else {
-			l.Ascend(v.rows, x, prefix, start)(visit)
+			l.Ascend(v.rows, x, prefix, start, visit)
 		}
 	}
 }
@@ -106,7 +106,7 @@ func (v *View) counted(table table, index string, key []byte) int {
 func backFrom[T any](v *View, table table, index string, start []byte) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		l := layoutOf[table]
-		l.Descend(v.rows, l.Index(index), start)(visibleRows(v, yield))
+		l.Descend(v.rows, l.Index(index), start, visibleRows(v, yield))
 	}
 }
 

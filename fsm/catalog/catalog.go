@@ -1,7 +1,7 @@
 package catalog
 
 import (
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -40,13 +40,18 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{btree.NewG(degree, lessJob), btree.NewG(degree, lessPage), btree.NewG(degree, lessRun), nil}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{newTree(lessJob), newTree(lessPage), newTree(lessRun), nil}, fresh: map[model.JobKey]*Job{}}
+}
+
+// newTree returns an empty tree without a lock. It needs none, because readers only get copies that never change.
+func newTree[E any](less func(a, b E) bool) *btree.BTreeG[E] {
+	return btree.NewBTreeGOptions(less, btree.Options{Degree: degree, NoLocks: true})
 }
 
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
-		w.published = &Catalog{w.draft.jobs.Clone(), w.draft.pages.Clone(), w.draft.runs.Clone(), nil}
+		w.published = &Catalog{w.draft.jobs.Copy(), w.draft.pages.Copy(), w.draft.runs.Copy(), nil}
 		clear(w.fresh)
 	}
 	return w.published
@@ -89,5 +94,5 @@ func replace[R, E any](tree *btree.BTreeG[E], before, after any, entry func(*R) 
 			tree.Delete(old)
 		}
 	}
-	tree.ReplaceOrInsert(next)
+	tree.Set(next)
 }

@@ -36,7 +36,7 @@ func pageOf(rows *ledger.Page) page {
 		p.last, p.many = max(p.last, until), true
 	}
 	for i := 0; i < rows.Len() && int(p.count) <= len(p.classes); i++ {
-		class := int16(rows.Entry(i).Class) //nolint:gosec // it has 12 bits
+		class := int16(rows.Class(i)) //nolint:gosec // it has 12 bits
 		if slices.Contains(p.classes[:p.count], class) {
 			continue
 		}
@@ -135,7 +135,7 @@ func (q *FireQuery) within(p page) iter.Seq[ledger.Entry] {
 func (c *Catalog) pagesFor(q *FireQuery) iter.Seq[page] {
 	return func(yield func(page) bool) {
 		if chosen := c.chooser(q.Jobs); chosen != nil {
-			c.pages.Ascend(func(p page) bool { return p.last >= q.From && (!chosen(p.owner) || yield(p)) })
+			c.pages.Scan(func(p page) bool { return p.last >= q.From && (!chosen(p.owner) || yield(p)) })
 		}
 	}
 }

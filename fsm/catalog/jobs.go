@@ -65,7 +65,7 @@ func (w *Writer) updateJob(key model.JobKey, change func(*Job)) {
 	j := w.fresh[key]
 	if j == nil {
 		j = &Job{Key: key, ID: idOf(key), namespace: idOf(key.Namespace)}
-		if old, ok := w.draft.jobs.ReplaceOrInsert(j); ok {
+		if old, ok := w.draft.jobs.Set(j); ok {
 			*j = *old
 		}
 		if len(w.fresh) == maxFresh {
@@ -110,7 +110,7 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 	s.Text = strings.ToLower(s.Text)
 	namespace := idOf(s.Namespace)
 	return func(yield func(*Job) bool) {
-		c.jobs.AscendGreaterOrEqual(&Job{Key: start}, func(j *Job) bool {
+		c.jobs.Ascend(&Job{Key: start}, func(j *Job) bool {
 			if s.Namespace != "" && (j.namespace != namespace || s.Name != "" && j.Key.Name != s.Name) {
 				return false
 			}

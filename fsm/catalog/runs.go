@@ -160,7 +160,7 @@ func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yiel
 	}
 	after := cmp.Or(q.After, &model.Run{CreateIndex: math.MaxUint64})
 	node, more := nodeBit(q.Node), true
-	c.runs.AscendGreaterOrEqual(Run{state: int8(state), created: after.CreateIndex, Row: after}, func(r Run) bool {
+	c.runs.Ascend(Run{state: int8(state), created: after.CreateIndex, Row: after}, func(r Run) bool {
 		if int(r.state) != state {
 			return false
 		}

@@ -1,10 +1,6 @@
 package memstore
 
-import (
-	"iter"
-
-	"github.com/google/btree"
-)
+import "iter"
 
 // Interleaved yields every second element, and then the others. Keys that are set in their order leave each node of
 // a tree half empty: it is split in the middle, and its first half gets no more. In two passes they fill it.
@@ -23,16 +19,20 @@ func Interleaved[T any](sorted []T) iter.Seq[T] {
 // Compact rebuilds the indexes with full nodes, by inserting each key again. It is for a DB that has been
 // loaded key by key in order, and is followed by a commit.
 func (db *DB) Compact() {
+	type entry struct {
+		key string
+		row any
+	}
 	var entries []entry
-	for i, tree := range db.draft.trees {
+	for i, old := range db.draft.trees {
 		entries = entries[:0]
-		tree.Ascend(func(e entry) bool {
-			entries = append(entries, e)
+		old.Scan(func(key string, row any) bool {
+			entries = append(entries, entry{key, row})
 			return true
 		})
-		db.draft.trees[i] = btree.NewG(degree, less)
+		db.draft.trees[i] = newTree()
 		for e := range Interleaved(entries) {
-			db.draft.trees[i].ReplaceOrInsert(e)
+			db.draft.trees[i].Set(e.key, e.row)
 		}
 	}
 }

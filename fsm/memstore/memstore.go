@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 )
 
 // degree is half the entries of a node. A write copies the nodes on the way to its entry, so they are small.
@@ -16,12 +16,10 @@ const degree = 10
 // Index is the number of an index, from 0.
 type Index int
 
-type entry struct {
-	key string
-	row any
-}
+// tree is one index.
+type tree = btree.Map[string, any]
 
-func less(a, b entry) bool { return a.key < b.key }
+func newTree() *tree { return btree.NewMap[string, any](degree) }
 
 // Frozen returns a key, which never changes, as a string. A copy would double the allocations of a write.
 func Frozen(key []byte) string {
@@ -31,7 +29,7 @@ func Frozen(key []byte) string {
 // DB is a set of indexes. Its methods must not be called concurrently.
 type DB struct {
 	draft Snapshot
-	// changed has the keys of each index that were written since the last commit.
+	// changed has the keys of each index that were written since the last commit. The slices are reused.
 	changed [][]string
 	// published is the last snapshot that was asked for. stale marks the indexes that have changed since.
 	published *Snapshot
@@ -40,7 +38,7 @@ type DB struct {
 
 // Snapshot is the indexes at one moment. Any goroutine may read it.
 type Snapshot struct {
-	trees []*btree.BTreeG[entry]
+	trees []*tree
 	// commit counts the commits that have led to it.
 	commit  uint64
 	history *history
@@ -50,9 +48,8 @@ type Snapshot struct {
 func New(indexes int) *DB {
 	db := &DB{changed: make([][]string, indexes), stale: make([]bool, indexes), published: &Snapshot{history: newHistory()}}
 	for range indexes {
-		tree := btree.NewG(degree, less)
-		db.draft.trees = append(db.draft.trees, tree)
-		db.published.trees = append(db.published.trees, tree.Clone())
+		db.draft.trees = append(db.draft.trees, newTree())
+		db.published.trees = append(db.published.trees, newTree())
 	}
 	return db
 }
@@ -60,13 +57,13 @@ func New(indexes int) *DB {
 // Set puts a row under a key.
 func (db *DB) Set(i Index, key []byte, row any) {
 	db.Touch(i, key)
-	db.draft.trees[i].ReplaceOrInsert(entry{Frozen(key), row})
+	db.draft.trees[i].Set(Frozen(key), row)
 }
 
 // Delete removes a key.
 func (db *DB) Delete(i Index, key []byte) {
 	db.Touch(i, key)
-	db.draft.trees[i].Delete(entry{key: Frozen(key)})
+	db.draft.trees[i].Delete(Frozen(key))
 }
 
 // Touch has watches take a key for changed. It is for a row that is stored within another.
@@ -87,10 +84,12 @@ func (db *DB) Commit() {
 		if len(keys) == 0 {
 			continue
 		}
-		if len(keys) > maxChangedKeys {
-			keys = nil
+		written := &changes{index: Index(i)}
+		if len(keys) <= maxChangedKeys {
+			written.keys = slices.Clone(keys)
 		}
-		c, db.changed[i], db.stale[i] = append(c, &changes{index: Index(i), keys: keys}), nil, true
+		clear(keys)
+		c, db.changed[i], db.stale[i] = append(c, written), keys[:0], true
 	}
 	if c != nil {
 		db.draft.commit++
@@ -108,7 +107,7 @@ func (db *DB) Snapshot() *Snapshot {
 	db.published = &Snapshot{trees: slices.Clone(last.trees), commit: db.draft.commit, history: last.history}
 	for i, stale := range db.stale {
 		if stale {
-			db.published.trees[i], db.stale[i] = db.draft.trees[i].Clone(), false
+			db.published.trees[i], db.stale[i] = db.draft.trees[i].Copy(), false
 		}
 	}
 	return db.published
@@ -119,15 +118,15 @@ func (db *DB) Abandon() { db.published.history.abandon() }
 
 // Get returns the row of a key, or nil.
 func (s *Snapshot) Get(i Index, key []byte) any {
-	e, _ := s.trees[i].Get(entry{key: Frozen(key)})
-	return e.row
+	row, _ := s.trees[i].Get(Frozen(key))
+	return row
 }
 
 // Ascend yields rows in the order of their keys, from start on, as long as their keys begin with prefix.
 func (s *Snapshot) Ascend(i Index, prefix, start []byte) iter.Seq2[string, any] {
 	return func(yield func(string, any) bool) {
-		s.trees[i].AscendGreaterOrEqual(entry{key: Frozen(start)}, func(e entry) bool {
-			return strings.HasPrefix(e.key, Frozen(prefix)) && yield(e.key, e.row)
+		s.trees[i].Ascend(Frozen(start), func(key string, row any) bool {
+			return strings.HasPrefix(key, Frozen(prefix)) && yield(key, row)
 		})
 	}
 }
@@ -135,23 +134,22 @@ func (s *Snapshot) Ascend(i Index, prefix, start []byte) iter.Seq2[string, any] 
 // Descend yields rows against the order of their keys, from start down; from the last if start is nil.
 func (s *Snapshot) Descend(i Index, start []byte) iter.Seq2[string, any] {
 	return func(yield func(string, any) bool) {
-		visit := func(e entry) bool { return yield(e.key, e.row) }
 		if start == nil {
-			s.trees[i].Descend(visit)
+			s.trees[i].Reverse(yield)
 			return
 		}
-		s.trees[i].DescendLessOrEqual(entry{key: Frozen(start)}, visit)
+		s.trees[i].Descend(Frozen(start), yield)
 	}
 }
 
 // First returns the row with the lowest key, or nil.
 func (s *Snapshot) First(i Index) any {
-	e, _ := s.trees[i].Min()
-	return e.row
+	_, row, _ := s.trees[i].Min()
+	return row
 }
 
 // Last returns the row with the highest key, or nil.
 func (s *Snapshot) Last(i Index) any {
-	e, _ := s.trees[i].Max()
-	return e.row
+	_, row, _ := s.trees[i].Max()
+	return row
 }

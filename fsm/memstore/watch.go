@@ -100,8 +100,8 @@ func (w *Watch) Add(i Index, prefix []byte) {
 	if w == nil {
 		return
 	}
-	if next := (interest{i, Frozen(prefix)}); len(w.read) == 0 || w.read[len(w.read)-1] != next {
-		w.read, w.compared = append(w.read, next), w.since
+	if len(w.read) == 0 || w.read[len(w.read)-1] != (interest{i, Frozen(prefix)}) {
+		w.read, w.compared = append(w.read, interest{i, string(prefix)}), w.since
 	}
 }
 

@@ -25,22 +25,44 @@ func (x *Index) Count(s *memstore.Snapshot, key []byte) int {
 	return n
 }
 
-// recount moves the amount of a row from one key to another. A nil key is not counted.
-func (x *Index) recount(db *memstore.DB, from, to []byte, before, after any) {
-	if bytes.Equal(from, to) && (to == nil || x.amount(before) == x.amount(after)) {
+// add changes the number under a key. The index has no entry for zero.
+func (x *Index) add(db *memstore.DB, key []byte, change int) {
+	if change == 0 {
 		return
 	}
-	if to != nil {
-		db.Set(x.Number, to, x.Count(db.Draft(), to)+x.amount(after))
-	}
-	if from == nil {
-		return
-	}
-	if n := x.Count(db.Draft(), from) - x.amount(before); n > 0 {
-		db.Set(x.Number, from, n)
+	if n := x.Count(db.Draft(), key) + change; n > 0 {
+		db.Set(x.Number, key, n)
 	} else {
-		db.Delete(x.Number, from)
+		db.Delete(x.Number, key)
 	}
+}
+
+// recount calls add for each count of the table that changes when one row replaces another. A nil row does not exist.
+func (l *Layout) recount(before, after any, add func(x *Index, key []byte, change int)) {
+	for _, x := range l.counts {
+		from, removed := x.counted(before)
+		to, added := x.counted(after)
+		if removed == added && bytes.Equal(from, to) {
+			continue
+		}
+		if from != nil {
+			add(x, from, -removed)
+		}
+		if to != nil {
+			add(x, to, added)
+		}
+	}
+}
+
+// counted returns the key under which a row is counted and its amount. The key is nil if the row is not counted.
+func (x *Index) counted(row any) (key []byte, amount int) {
+	if row == nil {
+		return nil, 0
+	}
+	if key = x.Key(row); key == nil {
+		return nil, 0
+	}
+	return key, x.amount(row)
 }
 
 type countKey struct {
@@ -54,23 +76,15 @@ func (d *Draft) Count(table Table, index *Index, key []byte) int {
 	return index.Count(d.base, key) + d.tables[table].counted[countKey{index, string(key)}]
 }
 
-// count records how the change of a row affects the table's counts. A nil row does not exist.
-func (t *draftTable) count(before, after any) {
-	add := func(x *Index, row any, sign int) {
-		if row == nil {
-			return
-		}
-		if key := x.Key(row); key != nil {
-			if t.counted == nil {
-				t.counted = map[countKey]int{}
-			}
-			t.counted[countKey{x, memstore.Frozen(key)}] += sign * x.amount(row)
-		}
-	}
-	for _, x := range t.Indexes {
-		if x.amount != nil {
-			add(x, before, -1)
-			add(x, after, +1)
-		}
+// count records a change of one of the table's counts. The changes of an entry are added up, so that each count is
+// written at most once, and not at all if they cancel out.
+func (t *draftTable) count(x *Index, key []byte, change int) {
+	t.counted[countKey{x, memstore.Frozen(key)}] += change
+}
+
+// commitCounts writes the counts that the entry has changed. Their order does not matter, because the keys differ.
+func (t *draftTable) commitCounts(db *memstore.DB) {
+	for k, change := range t.counted {
+		k.index.add(db, []byte(k.key), change)
 	}
 }

@@ -3,8 +3,6 @@ package storage
 import (
 	"slices"
 
-	"github.com/google/btree"
-
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
 
@@ -45,8 +43,7 @@ type draftTable struct {
 	families map[string]*draftRow
 	// scanned are the indexes in which what was written is kept in order, each since
 	// its first scan.
-	scanned   []scannedIndex
-	freeNodes *btree.FreeListG[keyed]
+	scanned []scannedIndex
 	// counted holds by how much the entry has changed the table's counts.
 	counted map[countKey]int
 }
@@ -58,7 +55,9 @@ type draftRow struct {
 	stored, obj any
 	// place counts the rows written, from 1; 0: this one was not.
 	place int
-	// before is the one of the same family that was written before this.
+	// family is set once the row is written, if its table has families. before is the row of that family that was
+	// written before this one.
+	family string
 	before *draftRow
 }
 
@@ -75,23 +74,24 @@ const maxDraftRows = 4096
 // NewDraft returns an empty draft on top of base. It must not be copied after its first use.
 func NewDraft(base *memstore.Snapshot, layouts []*Layout) Draft {
 	d := Draft{base: base, layouts: layouts, tables: make([]*draftTable, len(layouts))}
-	freeNodes := btree.NewFreeListG[keyed](btree.DefaultFreeListSize)
 	for _, l := range layouts {
-		d.tables[l.Table] = &draftTable{Layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}, freeNodes: freeNodes}
+		d.tables[l.Table] = &draftTable{Layout: l, rows: map[string]*draftRow{}, families: map[string]*draftRow{}, counted: map[countKey]int{}}
 	}
 	return d
 }
 
-// Get returns the object of that key, or nil.
+// Get returns the object of that key, or nil. It does not retain the key, which can therefore be on the caller's stack.
 func (d *Draft) Get(table Table, key []byte) any {
 	d.work.Reads++
-	return d.row(d.tables[table], key).obj
+	t := d.tables[table]
+	if r := t.rows[string(key)]; r != nil {
+		return r.obj
+	}
+	return d.load(t, append(make([]byte, 0, len(key)), key...)).obj
 }
 
-func (d *Draft) row(t *draftTable, key []byte) *draftRow {
-	if r := t.rows[string(key)]; r != nil {
-		return r
-	}
+// load reads a row that the draft does not have yet. It retains the key.
+func (d *Draft) load(t *draftTable, key []byte) *draftRow {
 	obj, r := t.Stored(d.base, key), d.blankRow()
 	*r = draftRow{key: key, stored: obj, obj: obj}
 	t.rows[memstore.Frozen(key)] = r
@@ -115,21 +115,23 @@ func (d *Draft) Remove(table Table, obj any) { d.write(table, obj, nil) }
 // write gives the row of an object a new content; nil removes it.
 func (d *Draft) write(table Table, of, content any) {
 	t := d.tables[table]
-	r := d.row(t, t.primary(of))
+	key := t.primary(of)
+	r := t.rows[string(key)]
+	if r == nil {
+		r = d.load(t, key)
+	}
+	if r.place == 0 {
+		d.writes++
+		r.place = d.writes
+		t.written = append(t.written, r)
+		if t.Family != nil {
+			r.family = memstore.Frozen(t.Family(of))
+			r.before, t.families[r.family] = t.families[r.family], r
+		}
+	}
 	d.undo = append(d.undo, overwritten{t, r, r.obj})
 	t.set(r, content)
 	d.work.Writes++
-	if r.place > 0 {
-		return
-	}
-	d.writes++
-	r.place = d.writes
-	t.written = append(t.written, r)
-	if t.Family != nil {
-		family := memstore.Frozen(t.Family(of))
-		r.before = t.families[family]
-		t.families[family] = r
-	}
 }
 
 // PendingWrites returns how many writes the current command has made, that is, since the last Keep or Drop.
@@ -161,11 +163,16 @@ func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
 	d.Keep() // nothing of this entry can be taken back in the next
 	for _, l := range d.layouts {
 		t := d.tables[l.Table]
+		if len(t.written) == 0 {
+			t.empty()
+			continue
+		}
 		for r := range l.inWritingOrder(t.written) {
 			if r.obj != r.stored {
 				l.write(db, r.key, r.stored, r.obj, changed)
 			}
 		}
+		t.commitCounts(db)
 		for _, r := range t.written {
 			if r.obj != r.stored {
 				changed(r.stored, r.obj)
@@ -183,15 +190,16 @@ func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
 }
 
 func (t *draftTable) empty() {
-	if t.scanned, t.counted = nil, nil; len(t.rows) == 0 {
+	if t.scanned = nil; len(t.rows) == 0 {
 		return
 	}
 	if len(t.rows) > maxDraftRows {
-		t.rows, t.families, t.written = map[string]*draftRow{}, map[string]*draftRow{}, nil
+		t.rows, t.families, t.counted, t.written = map[string]*draftRow{}, map[string]*draftRow{}, map[countKey]int{}, nil
 		return
 	}
 	clear(t.rows)
 	clear(t.families)
+	clear(t.counted)
 	clear(t.written)
 	t.written = t.written[:0]
 }

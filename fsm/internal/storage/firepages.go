@@ -2,9 +2,7 @@ package storage
 
 import (
 	"bytes"
-	"iter"
 	"math"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/ledger"
@@ -18,7 +16,7 @@ type firePages struct{ index *Index }
 
 // Paged makes a table of fires store its rows in ledger pages.
 func Paged(l *Layout) *Layout {
-	l.storage = firePages{l.Indexes[0]}
+	l.pages = &firePages{l.Indexes[0]}
 	return l
 }
 
@@ -31,18 +29,18 @@ func splitFireKey(key []byte) (job []byte, t model.Time, ok bool) {
 	return job, rowkey.TimeOf(key[len(job):]), true
 }
 
-// pageFor returns the page in which the fire of a key belongs, with the page's key; nil if there is none yet.
-func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, []byte) {
+// pageFor returns the page in which the fire of a key belongs, with the page's key; the page is nil if there is none yet.
+func (x firePages) pageFor(s *memstore.Snapshot, key []byte) (*ledger.Page, string) {
 	for at, p := range s.Descend(x.index.Number, key) {
 		if len(at) == len(key) && at[:len(at)-rowkey.NumberSize] == string(key[:len(key)-rowkey.NumberSize]) {
-			return p.(*ledger.Page), []byte(at)
+			return p.(*ledger.Page), at
 		}
 		break
 	}
-	return nil, nil
+	return nil, ""
 }
 
-func (x firePages) Stored(s *memstore.Snapshot, key []byte) any {
+func (x firePages) stored(s *memstore.Snapshot, key []byte) any {
 	if p, _ := x.pageFor(s, key); p != nil {
 		if i, found := p.Search(rowkey.TimeOf(key[len(key)-rowkey.NumberSize:])); found {
 			return p.Row(i)
@@ -51,46 +49,43 @@ func (x firePages) Stored(s *memstore.Snapshot, key []byte) any {
 	return nil
 }
 
-func (x firePages) Ascend(s *memstore.Snapshot, _ *Index, prefix, start []byte) iter.Seq[any] {
-	return func(yield func(any) bool) {
-		first, skip := start, 0
-		if _, t, ok := splitFireKey(start); ok {
-			if p, at := x.pageFor(s, start); p != nil {
-				first = at
-				skip, _ = p.Search(t)
+func (x firePages) ascend(s *memstore.Snapshot, prefix, start []byte, yield func(any) bool) {
+	first, skip := start, 0
+	if _, t, ok := splitFireKey(start); ok {
+		if p, at := x.pageFor(s, start); p != nil {
+			first = []byte(at)
+			skip, _ = p.Search(t)
+		}
+	}
+	for _, page := range s.Ascend(x.index.Number, prefix, first) {
+		p := page.(*ledger.Page)
+		for i := skip; i < p.Len(); i++ {
+			if !yield(p.Row(i)) {
+				return
 			}
 		}
-		for _, page := range s.Ascend(x.index.Number, prefix, first) {
-			p := page.(*ledger.Page)
-			for i := skip; i < p.Len(); i++ {
-				if !yield(p.Row(i)) {
-					return
-				}
-			}
-			skip = 0
-		}
+		skip = 0
 	}
 }
 
-func (x firePages) Descend(s *memstore.Snapshot, _ *Index, start []byte) iter.Seq[any] {
-	return func(yield func(any) bool) {
-		job, t, bounded := splitFireKey(start)
-		for at, page := range s.Descend(x.index.Number, start) {
-			p := page.(*ledger.Page)
-			own := bounded && bytes.HasPrefix([]byte(at), job)
-			for i := p.Len() - 1; i >= 0; i-- {
-				if (!own || p.Entry(i).At <= t) && !yield(p.Row(i)) {
-					return
-				}
+func (x firePages) descend(s *memstore.Snapshot, start []byte, yield func(any) bool) {
+	job, t, bounded := splitFireKey(start)
+	for at, page := range s.Descend(x.index.Number, start) {
+		p := page.(*ledger.Page)
+		own := bounded && bytes.HasPrefix([]byte(at), job)
+		for i := p.Len() - 1; i >= 0; i-- {
+			if (!own || p.Entry(i).At <= t) && !yield(p.Row(i)) {
+				return
 			}
-			bounded = false // only the first page can have later rows
 		}
+		bounded = false // only the first page can have later rows
 	}
 }
 
 func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed func(before, after any)) {
 	db.Touch(x.index.Number, key)
-	p, at := x.pageFor(db.Draft(), key)
+	p, pageKey := x.pageFor(db.Draft(), key)
+	at := []byte(pageKey)
 	if after == nil {
 		x.replace(db, at, p, p.Without(before.(*model.Fire).ScheduledAt), changed)
 		return
@@ -105,8 +100,6 @@ func (x firePages) write(db *memstore.DB, key []byte, before, after any, changed
 		x.replace(db, KeyOfPage(second), nil, second, changed)
 	}
 }
-
-func (firePages) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] { return slices.Values(rows) }
 
 // KeyOfPage returns the key of the first fire of a page.
 func KeyOfPage(p *ledger.Page) []byte { return rowkey.Fire(p.Job, p.Entry(0).At) }

@@ -19,7 +19,10 @@ type Layout struct {
 	Name  string
 	// Indexes begin with the primary one.
 	Indexes []*Index
-	storage
+	// The other indexes list rows (secondary), count them (counts), or are subsets of a secondary index.
+	secondary, counts []*Index
+	// pages is set for a table from Paged. Otherwise the indexes hold the rows themselves.
+	pages *firePages
 	// Family names the rows that Apply looks at together, those of a job or of a
 	// run, by the texts that the keys of the indexes ByFamily begin with; nil if
 	// there is no such thing.
@@ -36,6 +39,10 @@ type Index struct {
 	Key func(obj any) []byte
 	// amount is set for an index from CountOf or SumOf, which holds numbers instead of rows.
 	amount func(row any) int
+	// whole and belongs are set for an index from SubsetOf. The whole index lists its subsets.
+	whole   *Index
+	belongs func(row any) bool
+	subsets []*Index
 }
 
 // KeyFunc returns an object's key in one index, or nil if it does not belong.
@@ -46,9 +53,33 @@ func IndexOf[T any](name string, key KeyFunc[T]) *Index {
 	return &Index{name: name, Key: func(obj any) []byte { return key(obj.(*T)) }}
 }
 
+// SubsetOf returns an index that lists some of the rows of another secondary index, under the same keys. The indexes
+// share the memory of those keys.
+func SubsetOf[T any](name string, whole *Index, belongs func(*T) bool) *Index {
+	x := &Index{name: name, whole: whole, belongs: func(row any) bool { return row != nil && belongs(row.(*T)) }}
+	x.Key = func(row any) []byte {
+		if !x.belongs(row) {
+			return nil
+		}
+		return whole.Key(row)
+	}
+	return x
+}
+
 // TableOf returns the layout of a table whose indexes hold the rows themselves. The first index is the primary one.
 func TableOf(t Table, name string, indexes ...*Index) *Layout {
-	return &Layout{Table: t, Name: name, Indexes: indexes, storage: plainRows(indexes)}
+	l := &Layout{Table: t, Name: name, Indexes: indexes}
+	for _, x := range indexes[1:] {
+		switch {
+		case x.amount != nil:
+			l.counts = append(l.counts, x)
+		case x.whole != nil:
+			x.whole.subsets = append(x.whole.subsets, x)
+		default:
+			l.secondary = append(l.secondary, x)
+		}
+	}
+	return l
 }
 
 // OfJob says that the rows belong to jobs.
@@ -98,54 +129,54 @@ func (l *Layout) FamilyIn(index string, prefix []byte) []byte {
 // Put stores a row outside of an entry of the log.
 func (l *Layout) Put(db *memstore.DB, row any) {
 	key := l.primary(row)
-	l.write(db, key, l.Stored(db.Draft(), key), row, func(_, _ any) {})
+	before := l.Stored(db.Draft(), key)
+	l.write(db, key, before, row, func(_, _ any) {})
+	l.recount(before, row, func(x *Index, key []byte, change int) { x.add(db, key, change) })
 }
 
-// storage is how the rows of a table lie in the database.
-type storage interface {
-	// Stored returns the row of a primary key, or nil.
-	Stored(s *memstore.Snapshot, key []byte) any
-	// Ascend yields the rows whose keys in an index begin with prefix, from start on.
-	Ascend(s *memstore.Snapshot, x *Index, prefix, start []byte) iter.Seq[any]
-	// Descend yields the rows against the order of their keys in an index, from start down; all if start is nil.
-	Descend(s *memstore.Snapshot, x *Index, start []byte) iter.Seq[any]
-	// write replaces the row of a primary key. before is nil if it is new, after if it is removed. If rows lie
-	// within other objects, it reports the changes of those.
-	write(db *memstore.DB, key []byte, before, after any, changed func(before, after any))
-	// inWritingOrder yields the rows of an entry in the order that leaves the least room unused.
-	inWritingOrder(rows []*draftRow) iter.Seq[*draftRow]
-}
-
-// plainRows is the usual storage: each index has the rows themselves.
-type plainRows []*Index
-
-func (t plainRows) Stored(s *memstore.Snapshot, key []byte) any { return s.Get(t[0].Number, key) }
-
-func (plainRows) Ascend(s *memstore.Snapshot, x *Index, prefix, start []byte) iter.Seq[any] {
-	return rowsOf(s.Ascend(x.Number, prefix, start))
-}
-
-func (plainRows) Descend(s *memstore.Snapshot, x *Index, start []byte) iter.Seq[any] {
-	return rowsOf(s.Descend(x.Number, start))
-}
-
-func (plainRows) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] {
-	return memstore.Interleaved(rows)
-}
-
-func rowsOf(entries iter.Seq2[string, any]) iter.Seq[any] {
-	return func(yield func(any) bool) {
-		entries(func(_ string, row any) bool { return yield(row) })
+// Stored returns the row of a primary key, or nil.
+//
+// The methods of Layout choose between the two kinds of storage with a condition, not through an interface. The keys
+// and callbacks of a read then need no allocation.
+func (l *Layout) Stored(s *memstore.Snapshot, key []byte) any {
+	if l.pages != nil {
+		return l.pages.stored(s, key)
 	}
+	return s.Get(l.Indexes[0].Number, key)
 }
 
-func (t plainRows) write(db *memstore.DB, key []byte, before, after any, _ func(before, after any)) {
+// Ascend calls yield for the rows whose keys in an index begin with prefix, from start on, until it returns false.
+func (l *Layout) Ascend(s *memstore.Snapshot, x *Index, prefix, start []byte, yield func(row any) bool) {
+	if l.pages != nil {
+		l.pages.ascend(s, prefix, start, yield)
+		return
+	}
+	s.Ascend(x.Number, prefix, start)(func(_ string, row any) bool { return yield(row) })
+}
+
+// Descend calls yield for the rows in descending order of their keys in an index, until it returns false. It begins at
+// start, or at the last row if start is nil.
+func (l *Layout) Descend(s *memstore.Snapshot, x *Index, start []byte, yield func(row any) bool) {
+	if l.pages != nil {
+		l.pages.descend(s, start, yield)
+		return
+	}
+	s.Descend(x.Number, start)(func(_ string, row any) bool { return yield(row) })
+}
+
+// write replaces the row of a primary key in every index but the counts. before is nil if the row is new, and after is
+// nil if it is removed. If the rows are stored in pages, write reports the changed pages.
+func (l *Layout) write(db *memstore.DB, key []byte, before, after any, changed func(before, after any)) {
+	if l.pages != nil {
+		l.pages.write(db, key, before, after, changed)
+		return
+	}
 	if after == nil {
-		db.Delete(t[0].Number, key)
+		db.Delete(l.Indexes[0].Number, key)
 	} else {
-		db.Set(t[0].Number, key, after)
+		db.Set(l.Indexes[0].Number, key, after)
 	}
-	for _, x := range t[1:] {
+	for _, x := range l.secondary {
 		var from, to []byte
 		if before != nil {
 			from = x.Key(before)
@@ -153,15 +184,34 @@ func (t plainRows) write(db *memstore.DB, key []byte, before, after any, _ func(
 		if after != nil {
 			to = x.Key(after)
 		}
-		if x.amount != nil {
-			x.recount(db, from, to, before, after)
-			continue
-		}
-		if from != nil && !bytes.Equal(from, to) {
-			db.Delete(x.Number, from)
-		}
-		if to != nil {
-			db.Set(x.Number, to, after)
+		x.move(db, from, to, after)
+		for _, subset := range x.subsets {
+			subset.move(db, keyIf(subset.belongs(before), from), keyIf(subset.belongs(after), to), after)
 		}
 	}
+}
+
+// move removes the entry at one key and puts a row at another. A nil key means no entry.
+func (x *Index) move(db *memstore.DB, from, to []byte, row any) {
+	if from != nil && !bytes.Equal(from, to) {
+		db.Delete(x.Number, from)
+	}
+	if to != nil {
+		db.Set(x.Number, to, row)
+	}
+}
+
+func keyIf(listed bool, key []byte) []byte {
+	if !listed {
+		return nil
+	}
+	return key
+}
+
+// inWritingOrder yields the rows of an entry in the order that leaves the least room unused.
+func (l *Layout) inWritingOrder(rows []*draftRow) iter.Seq[*draftRow] {
+	if l.pages != nil {
+		return slices.Values(rows)
+	}
+	return memstore.Interleaved(rows)
 }

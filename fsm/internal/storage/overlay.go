@@ -4,8 +4,9 @@ import (
 	"bytes"
 	"iter"
 	"slices"
+	"strings"
 
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
 )
@@ -19,7 +20,7 @@ type scannedIndex struct {
 
 // order holds the written rows of an index, or of one family in it, sorted by key.
 type order struct {
-	rows *btree.BTreeG[keyed]
+	rows *btree.Map[string, any]
 	// scans counts the scans in progress over rows. A write then goes into a lazy copy, so that they do not see it.
 	scans int
 	// unwritten holds, for each prefix that was scanned, a key before which every stored row has been overwritten. Later
@@ -27,26 +28,19 @@ type order struct {
 	unwritten map[string][]byte
 }
 
-type keyed struct {
-	key []byte
-	obj any
-}
-
 // orderDegree is half the rows of a node of an order.
 const orderDegree = 16
 
-func lessKeyed(a, b keyed) bool { return bytes.Compare(a.key, b.key) < 0 }
-
 // move removes the row at one key and puts a row at another. A nil key means no row.
-func (o *order) move(from []byte, to keyed) {
+func (o *order) move(from, to []byte, row any) {
 	if o.scans > 0 {
-		o.rows, o.scans = o.rows.Clone(), 0
+		o.rows, o.scans = o.rows.Copy(), 0
 	}
-	if from != nil && !bytes.Equal(from, to.key) {
-		o.rows.Delete(keyed{key: from})
+	if from != nil && !bytes.Equal(from, to) {
+		o.rows.Delete(memstore.Frozen(from))
 	}
-	if to.key != nil {
-		o.rows.ReplaceOrInsert(to)
+	if to != nil {
+		o.rows.Set(memstore.Frozen(to), row)
 	}
 }
 
@@ -54,38 +48,26 @@ func (o *order) move(from []byte, to keyed) {
 func (t *draftTable) set(r *draftRow, content any) {
 	old := r.obj
 	r.obj = content
-	t.count(old, content)
-	of := content
-	if of == nil {
-		of = old
-	}
-	if of == nil || len(t.scanned) == 0 {
-		return
-	}
-	family := ""
-	if t.Family != nil {
-		family = memstore.Frozen(t.Family(of))
-	}
+	t.recount(old, content, t.count)
 	for _, x := range t.scanned {
 		if o := x.families[""]; o != nil {
 			t.moveIn(o, x.index, old, content)
 		}
-		if o := x.families[family]; o != nil && family != "" {
+		if o := x.families[r.family]; o != nil && r.family != "" {
 			t.moveIn(o, x.index, old, content)
 		}
 	}
 }
 
 func (t *draftTable) moveIn(o *order, index *Index, old, content any) {
-	var from []byte
-	var to keyed
+	var from, to []byte
 	if old != nil {
 		from = index.Key(old)
 	}
 	if content != nil {
-		to = keyed{index.Key(content), content}
+		to = index.Key(content)
 	}
-	o.move(from, to)
+	o.move(from, to, content)
 }
 
 // orderOf returns what was written of an index, or of one family of it.
@@ -99,13 +81,13 @@ func (t *draftTable) orderOf(index *Index, family []byte) *order {
 	if o := families[string(family)]; o != nil {
 		return o
 	}
-	o := &order{rows: btree.NewWithFreeListG(orderDegree, lessKeyed, t.freeNodes)}
+	o := &order{rows: btree.NewMap[string, any](orderDegree)}
 	for r := range t.writtenOf(family) {
 		if r.obj == nil {
 			continue
 		}
 		if key := index.Key(r.obj); key != nil {
-			o.rows.ReplaceOrInsert(keyed{key, r.obj})
+			o.rows.Set(memstore.Frozen(key), r.obj)
 		}
 	}
 	families[string(family)] = o
@@ -123,29 +105,27 @@ func (t *draftTable) writtenOf(family []byte) func(yield func(*draftRow) bool) {
 	}
 }
 
-// Ascend yields the rows whose keys in an index begin with the prefix, from start on, with the draft's writes laid over
-// the database. Rows that are written during the scan are not seen. The result must be used at once.
-func (d *Draft) Ascend(table Table, index *Index, prefix, start []byte) iter.Seq[any] {
-	return func(yield func(any) bool) {
-		t := d.tables[table]
-		family := t.FamilyIn(index.name, prefix)
-		if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
-			t.Ascend(d.base, index, prefix, start)(func(obj any) bool {
-				d.work.Reads++
-				return yield(obj)
-			})
+// Ascend calls yield for the rows whose keys in an index begin with the prefix, from start on, with the draft's writes
+// laid over the database. Rows that are written during the scan are not seen.
+func (d *Draft) Ascend(table Table, index *Index, prefix, start []byte, yield func(any) bool) {
+	t := d.tables[table]
+	family := t.FamilyIn(index.name, prefix)
+	if len(t.written) == 0 || (family != nil && t.families[string(family)] == nil) {
+		t.Ascend(d.base, index, prefix, start, func(obj any) bool {
+			d.work.Reads++
+			return yield(obj)
+		})
+		return
+	}
+	written := t.orderOf(index, family)
+	mine := written.beginScan(prefix, start)
+	defer written.endScan(mine.rows)
+	for obj := range d.unwritten(t, written, index, prefix, start) {
+		if mine.more && !mine.yieldBefore(index.Key(obj), &d.work, yield) || !yield(obj) {
 			return
 		}
-		written := t.orderOf(index, family)
-		mine := written.beginScan(prefix, start)
-		defer written.endScan(mine.rows)
-		for obj := range d.unwritten(t, written, index, prefix, start) {
-			if mine.next.obj != nil && !mine.yieldBefore(index.Key(obj), &d.work, yield) || !yield(obj) {
-				return
-			}
-		}
-		mine.yieldBefore(nil, &d.work, yield)
 	}
+	mine.yieldBefore(nil, &d.work, yield)
 }
 
 // unwritten yields the stored rows of a scan that the draft had not overwritten when the scan began.
@@ -165,42 +145,40 @@ func (d *Draft) unwritten(t *draftTable, o *order, index *Index, prefix, start [
 			}
 			leading = false
 		}
-		for obj := range t.Ascend(d.base, index, prefix, start) {
+		t.Ascend(d.base, index, prefix, start, func(obj any) bool {
 			d.work.Reads++
 			if r := t.rows[string(t.primary(obj))]; r != nil && r.place > 0 && r.place <= until {
 				skipped = obj
-				continue
+				return true
 			}
-			if noteSkipped(); !yield(obj) {
-				return
-			}
-		}
+			noteSkipped()
+			return yield(obj)
+		})
 		noteSkipped()
 	}
 }
 
 // cursor walks the rows of an order that begin with a prefix.
 type cursor struct {
-	rows   *btree.BTreeG[keyed]
-	prefix []byte
-	// next is the row to yield next, or empty at the end.
-	next keyed
+	rows   *btree.Map[string, any]
+	prefix string
+	// next is the key of the row to yield next. more is false at the end.
+	next string
+	more bool
 }
 
 // beginScan returns a cursor at start, and keeps its rows from changing until endScan.
 func (o *order) beginScan(prefix, start []byte) cursor {
 	o.scans++
-	c := cursor{rows: o.rows, prefix: prefix}
-	c.rows.AscendGreaterOrEqual(keyed{key: start}, func(row keyed) bool {
-		if bytes.HasPrefix(row.key, prefix) {
-			c.next = row
-		}
+	c := cursor{rows: o.rows, prefix: memstore.Frozen(prefix)}
+	c.rows.Ascend(memstore.Frozen(start), func(key string, _ any) bool {
+		c.next, c.more = key, strings.HasPrefix(key, c.prefix)
 		return false
 	})
 	return c
 }
 
-func (o *order) endScan(rows *btree.BTreeG[keyed]) {
+func (o *order) endScan(rows *btree.Map[string, any]) {
 	if rows == o.rows {
 		o.scans--
 	}
@@ -209,23 +187,23 @@ func (o *order) endScan(rows *btree.BTreeG[keyed]) {
 // yieldBefore yields the rows whose keys are less than end, or all rows if end is nil. It reports whether the scan
 // goes on.
 func (c *cursor) yieldBefore(end []byte, work *Work, yield func(any) bool) bool {
-	before := func(row keyed) bool { return end == nil || bytes.Compare(row.key, end) < 0 }
-	from, more := c.next, true
-	if from.obj == nil || !before(from) {
+	before := func(key string) bool { return end == nil || key < memstore.Frozen(end) }
+	if !c.more || !before(c.next) {
 		return true
 	}
-	c.next = keyed{}
-	c.rows.AscendGreaterOrEqual(from, func(row keyed) bool {
-		if !bytes.HasPrefix(row.key, c.prefix) {
+	c.more = false
+	wanted := true
+	c.rows.Ascend(c.next, func(key string, row any) bool {
+		if !strings.HasPrefix(key, c.prefix) {
 			return false
 		}
-		if !before(row) {
-			c.next = row
+		if !before(key) {
+			c.next, c.more = key, true
 			return false
 		}
 		work.Reads++
-		more = yield(row.obj)
-		return more
+		wanted = yield(row)
+		return wanted
 	})
-	return more
+	return wanted
 }
