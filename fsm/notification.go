@@ -196,8 +196,11 @@ func (v *View) notifyStats() *NotifyStats {
 	if s := get[NotifyStats](v, tableNotifyStats, rowkey.Text("notifications")); s != nil {
 		return s
 	}
-	return &NotifyStats{}
+	return &noNotifyStats
 }
+
+// noNotifyStats stands in for the row until the first notification or receiver. Like a row, it must not be changed.
+var noNotifyStats NotifyStats
 
 // Notifications yields the notifications that wait, have failed or were dropped,
 // the oldest first, beginning after the given number.

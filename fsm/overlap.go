@@ -23,6 +23,8 @@ func queueFull(c *change, job model.JobKey, policy *model.OverlapPolicy, at mode
 		return true
 	case policy.Skips || !policy.Exclusive && !c.supports(model.FeatureBoundedWaitingRuns):
 		return false
+	case c.activeRunCount(job) <= MaxQueuedRuns: // the runs that are counted below are all active
+		return false
 	case !policy.Exclusive:
 		runs = c.waitingRuns(job)
 	}

@@ -95,11 +95,10 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 
 // bindGate gives the gate of a per_node task the node that it has started on.
 func bindGate(c *change, run *model.Run) {
-	rt := *c.Task(run.ID, run.Gate)
-	gate := *c.Shard(run.ID, run.Gate, 0)
-	if len(rt.Nodes) == 0 || gate.NodeID != "" {
+	if len(c.Task(run.ID, run.Gate).Nodes) == 0 || c.Shard(run.ID, run.Gate, 0).NodeID != "" {
 		return
 	}
+	rt, gate := *c.Task(run.ID, run.Gate), *c.Shard(run.ID, run.Gate, 0)
 	nodes := append([]string(nil), rt.Nodes...)
 	for i, id := range nodes {
 		if id == gate.Current.Node {

@@ -190,24 +190,24 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	if s.InWorkspace && r.Outcome != model.AttemptStartFailed {
 		run = useWorkspace(c, run)
 	}
-	settleAttempt(c, run, s, r, at)
+	settleAttempt(c, run, &s, r, at)
 	return nil
 }
 
 // settleAttempt decides what becomes of a running shard whose attempt has ended with the given report.
-func settleAttempt(c *change, run *model.Run, s model.Shard, r *Report, at model.Time) {
+func settleAttempt(c *change, run *model.Run, s *model.Shard, r *Report, at model.Time) {
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
 	case r.Outcome == model.AttemptCancelled, run.Cancelling && (s.Opener || !inTime && r.Outcome != model.AttemptSucceeded):
-		finishShard(c, &s, model.ShardCancelled, "", r.EndedAt)
+		finishShard(c, s, model.ShardCancelled, "", r.EndedAt)
 	case r.Outcome == model.AttemptSucceeded && s.Opener:
-		beginWait(c, run, &s, at)
+		beginWait(c, run, s, at)
 	case r.Outcome == model.AttemptSucceeded:
-		keepOutput(c, &s, r)
-		finishShard(c, &s, model.ShardSucceeded, "", r.EndedAt)
+		keepOutput(c, s, r)
+		finishShard(c, s, model.ShardSucceeded, "", r.EndedAt)
 	default:
-		settleFailure(c, run, s, r, inTime, at)
+		settleFailure(c, run, *s, r, inTime, at)
 	}
 }
 
@@ -239,12 +239,13 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime b
 
 // keepOutput keeps what later tasks read of the shard's last attempt.
 func keepOutput(c *change, s *model.Shard, r *Report) {
-	rt := *c.Task(s.RunID, s.Task)
+	old := c.Task(s.RunID, s.Task)
 	fullReports := c.supports(model.FeatureFullAttemptReports)
-	stale := (rt.Output != "" || rt.Unread != "") && fullReports // that of an attempt before
+	stale := (old.Output != "" || old.Unread != "") && fullReports // from an earlier attempt
 	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !fullReports) {
 		return
 	}
+	rt := *old
 	rt.Output, rt.Masked = c.clip(r.Output, c.MaxOutput()), c.maskedOf(r, rt.Masked)
 	if fullReports {
 		rt.Unread = c.clip(r.Unread, model.MaxErrorText)

@@ -54,14 +54,15 @@ func admitRun(c *change, run *model.Run, at model.Time) {
 
 // openRun notes that the gate has started, and frees the other roots.
 func openRun(c *change, run *model.Run, at model.Time) {
-	if run.State == model.RunPending && c.supports(model.FeatureDelayCauses) {
-		run = startedRun(c, run, at)
-	}
-	decideOutcome(c, run, model.OutcomeRan, "", at)
 	if run.Opened && run.State == model.RunRunning {
+		decideOutcome(c, run, model.OutcomeRan, "", at)
 		return
 	}
 	r := *run
+	if r.State == model.RunPending && c.supports(model.FeatureDelayCauses) {
+		noteStart(c, &r, run, at)
+	}
+	decideOutcome(c, &r, model.OutcomeRan, "", at)
 	opened := r.Opened
 	r.Opened = true
 	if r.State == model.RunPending {
@@ -77,17 +78,17 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	if r.Cancelling {
 		return
 	}
-	if rt := *c.Task(r.ID, r.Gate); rt.Made < rt.Shards {
+	if gate := c.Task(r.ID, r.Gate); gate.Made < gate.Shards {
+		rt := *gate
 		makeShards(c, &r, c.taskOf(&r, r.Gate), &rt, at)
 		c.putTask(&rt)
 	}
 	releaseReady(c, &r, at)
 }
 
-// startedRun returns a run with the time of its start, and the cause if that is late. Its job is no longer
-// one that has missed its time.
-func startedRun(c *change, run *model.Run, at model.Time) *model.Run {
-	r := *run
+// noteStart records the start time in r, which is a copy of the stored run, and the cause if the start is late. The
+// job no longer counts as having missed its time.
+func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
 		r.Cause = c.causeOfDelay(run, at)
@@ -97,7 +98,6 @@ func startedRun(c *change, run *model.Run, at model.Time) *model.Run {
 		stats.MissedAt = 0
 		c.putStats(stats)
 	}
-	return &r
 }
 
 // startsBefore reports whether a run is for an earlier time than a missed one, and so does not make up for it. A

@@ -32,9 +32,10 @@ func inheritedEnvironment() map[string]string {
 // environment returns an attempt's complete environment, sorted. The task's own
 // variables win over the agent's, and ours over both.
 func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
-	env := maps.Clone(e.inherited)
-	if task.Container != nil {
-		clear(env) // the image has its own
+	const usualRotaVariables = 16
+	env := make(map[string]string, len(e.inherited)+len(task.Env)+usualRotaVariables)
+	if task.Container == nil { // an image has its own environment
+		maps.Copy(env, e.inherited)
 	}
 	if task.PrivateTmp {
 		delete(env, "TMPDIR") // it would lead past the task's own
