@@ -73,6 +73,9 @@ func withoutMark(text cty.Value) []cty.Value {
 // arranging lists the functions that neither compare numbers nor convert them to text.
 var arranging = []string{"coalesce", "concat", "dateadd", "element", "flatten", "keys", "length", "lookup", "merge", "reverse", "slice", "values"}
 
+// ConvertsNumbers reports whether a function may convert its numbers to strings, which is slow for fractions.
+func ConvertsNumbers(name string) bool { return !slices.Contains(arranging, name) }
+
 func copying(f function.Function) builtin { return builtin{function: f, copies: everyArgument} }
 
 // Functions returns the functions that can be evaluated when a job file is read. Each refuses to compute a result that

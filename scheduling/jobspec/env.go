@@ -113,6 +113,16 @@ func (e *env) evaluate(source hcl.Expression, s *scope, refs *runRefs) (v cty.Va
 	return v, true
 }
 
+// chargeConversion is charge for the conversion of a collection's elements to strings. A single value is free, because
+// its attribute has been paid for.
+func (e *env) chargeConversion(v cty.Value, at hcl.Range) (ok bool) {
+	if v.Type().IsPrimitiveType() {
+		return true
+	}
+	size, _ := valueLimits.Measure(v)
+	return e.charge(conversionCost(size), at)
+}
+
 // charge counts work outside an evaluation. It returns false, after it has reported that, if there has been too much.
 func (e *env) charge(units int, at hcl.Range) (ok bool) {
 	defer func() {

@@ -23,6 +23,9 @@ const (
 	prepareCost = 2
 	stepCost    = 10
 	nodeCost    = 10
+	// fractionCost is the cost of converting a fraction to a string. That takes about 50 µs, or 1,000 units. It is
+	// charged less, so that 10,000 jobs can each have several fractions.
+	fractionCost = 250
 	// byteShift: a unit pays for eight bytes of text.
 	byteShift = 3
 
@@ -79,6 +82,30 @@ func (m *meter) weigh(v cty.Value, factor int, at hcl.Range) {
 	if problem != "" {
 		stop(at, tooMuch, "%s", problem)
 	}
+}
+
+// conversionCost is the work of converting the numbers in a value to strings.
+func conversionCost(size expr.Size) int { return size.Fractions*fractionCost + size.Exponents*nodeCost }
+
+// converting is a part of an expression whose numbers may be converted to strings. It charges for that in advance.
+type converting struct {
+	hclsyntax.Expression
+	meter *meter
+	// searched is set for the value that contains looks for, which is converted once for each fraction in that list.
+	searched  *converting
+	fractions int
+}
+
+func (e *converting) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	v, diags := e.Expression.Value(ctx)
+	size, _ := valueLimits.Measure(v)
+	e.fractions = size.Fractions
+	times := 1
+	if e.searched != nil {
+		times = e.searched.fractions
+	}
+	e.meter.spend(times*conversionCost(size), e.Range())
+	return v, diags
 }
 
 // metered is a part of an expression that counts what it does.

@@ -86,3 +86,31 @@ func TestDynamicIsBounded(t *testing.T) {
 		t.Errorf("not refused as too much: %v", diags)
 	}
 }
+
+// Converting a fraction to a string takes a thousand times as long as other steps. Each file converts 2,000 fractions
+// in a few steps, and is accepted with whole numbers in their place.
+func TestConvertingFractionsIsCharged(t *testing.T) {
+	const job = "job \"a\" {\n  task \"t\" { driver = \"noop\" }\n}\n"
+	local := func(source string) string { return "locals {\n  x = [for i in range(20) : " + source + "]\n}\n" + job }
+	for name, text := range map[string]string{
+		"jsonencode":  local(`length(jsonencode(local.l))`),
+		"join":        local(`length(join("", local.l))`),
+		"contains":    local(`contains(local.l, 0.25)`),
+		"equal lists": local(`local.l == local.l`),
+		"at most":     local(`length([for n in local.l : 1 if n <= 0])`),
+		"template":    local(`length([for n in local.l : "a${n}"])`),
+		"keys":        local(`length({ for n in local.l : n => 1 })`),
+		"attribute":   "dynamic \"job\" {\n  for_each = range(20)\n  labels = [\"j${job.key}\"]\n  content {\n    task \"t\" {\n      command = \"/bin/true\"\n      args = local.l\n    }\n  }\n}\n",
+		"variable":    "variable \"v\" {\n  type = list(string)\n  default = [" + strings.Repeat("OFFSET, ", 2_000) + "]\n}\n" + job,
+	} {
+		t.Run(name, func(t *testing.T) {
+			for offset, refused := range map[string]bool{"1": false, "0.1": true} {
+				file := strings.ReplaceAll("locals {\n  l = [for i in range(100) : i + OFFSET]\n}\n"+text, "OFFSET", offset)
+				_, diags := decode([]Source{{Name: "x", Bytes: []byte(file)}}, Options{}, testWork/5)
+				if diags.HasErrors() != refused || refused && diags[0].Summary != tooMuch {
+					t.Errorf("with the offset %s: %v", offset, diags)
+				}
+			}
+		})
+	}
+}
