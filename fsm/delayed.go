@@ -43,7 +43,7 @@ func (v *View) AllDelayedRuns() iter.Seq[*model.Run] {
 	return scan[model.Run](v, tableRuns, byDelayed, nil)
 }
 
-// DelayCause returns what a delayed run waits for, or nil for any other run.
+// DelayCause returns the reason why a delayed run waits, or nil for any other run.
 func DelayCause(r *model.Run) *model.Cause {
 	if !r.Delayed() {
 		return nil

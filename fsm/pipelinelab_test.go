@@ -63,7 +63,7 @@ func (l *lab) exit(run, task, node string, code int) {
 	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: node, Incarnation: 1, Reports: []Report{report}}))
 }
 
-// decisionOn returns what a leader would propose for a waiting shard.
+// decisionOn returns the decision that a leader would propose for a waiting shard.
 func (v *View) decisionOn(s *model.Shard, action WaitAction) WaitDecision {
 	d := DecisionOn(s, action, "decided")
 	if action == WaitCall && s.Wait != nil {

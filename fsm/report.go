@@ -194,7 +194,8 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	return nil
 }
 
-// settleAttempt decides what becomes of a running shard whose attempt has ended with the given report.
+// settleAttempt decides the next state of a running shard whose attempt has ended with the given report. It does not
+// change s.
 func settleAttempt(c *change, run *model.Run, s *model.Shard, r *Report, at model.Time) {
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline

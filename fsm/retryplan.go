@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// retryPlan is what a retry does. Apply and a dry run compute it in the same way.
+// retryPlan lists the steps of a retry. Apply and a dry run compute it in the same way.
 type retryPlan struct {
 	// run is a copy of the run with its new version, parameters and workspace.
 	run *model.Run
@@ -26,7 +26,7 @@ type retryPlan struct {
 	steps        []retryStep
 }
 
-// retryStep is what a retry does with one task.
+// retryStep is the action of a retry for one task.
 type retryStep struct {
 	task           *model.Task
 	action, reason string
@@ -37,7 +37,7 @@ type retryStep struct {
 
 func (s *retryStep) runs() bool { return s.action != model.RetryKeeps && s.action != model.RetrySkips }
 
-// PlanRetry returns what a command would do, or the error with which it would be refused. It does not check the
+// PlanRetry returns the plan of a command, or the error with which it would be refused. It does not check the
 // overlap policy, which depends on the moment.
 func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	run := v.Run(cmd.ID)
@@ -163,7 +163,7 @@ func (v *View) planSteps(p *retryPlan) {
 	}
 }
 
-// actionFor returns what happens to a task unless its run_if skips it. was is its old definition, and rt is nil for a
+// actionFor returns the action for a task unless its run_if skips it. was is its old definition, and rt is nil for a
 // new task. chosen is set if the command names the task.
 func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTask, chosen bool) (action, reason string) {
 	t := step.task

@@ -7,13 +7,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// RetryRun takes an ended run up again: what did not succeed of it, and what
-// hangs on that.
+// RetryRun reopens an ended run. It repeats the tasks that did not succeed, and the tasks that depend on them.
 type RetryRun struct {
 	At model.Time `codec:"at"`
 	ID string     `codec:"id"`
-	// Number is how many retries of the run there are then. One that there has
-	// been already changes nothing.
+	// Number is the run's count of retries after this one. A command with a number that was already applied changes nothing.
 	Number int `codec:"n"`
 }
 
@@ -77,7 +75,7 @@ func retryRun(c *change, run *model.Run, cmd *RetryRunWith) error {
 	return nil
 }
 
-// readmit puts a run that is retried before those that clearWay has found, and releases its tasks once it may.
+// readmit puts a retried run ahead of the runs that clearWay has found, and releases its tasks when it may start.
 func readmit(c *change, r *model.Run, armed []*model.Shard, behind []*model.Run, at model.Time) {
 	for _, gate := range armed {
 		r.WaitsFor = append(r.WaitsFor, gate.RunID)
@@ -109,9 +107,8 @@ func (v *View) mayRetry(run *model.Run, at model.Time) error {
 	return v.checkNotRepeated(run)
 }
 
-// clearWay returns what must make way for a run that is retried: fires
-// that are armed, to be asked back, and those that sit on no node and come after
-// it. It is ErrOverlap if something else is active and the policy minds.
+// clearWay returns the runs that must make way for a retried run: the gates of armed fires, which must be
+// retracted, and later runs that are on no node. It returns ErrOverlap if the policy forbids another active run.
 func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.Run, err error) {
 	if !run.OverlapPolicy().Exclusive {
 		return nil, nil, nil
@@ -205,8 +202,8 @@ func skipTask(c *change, old *model.RunTask, reason string, at model.Time) {
 	c.putTask(&rt)
 }
 
-// redoTask has a task wait for as many others as are done over before it. If
-// there are none, only what did not succeed of it is.
+// redoTask reopens a task, which waits for the given number of repeated dependencies. If there are none, only its shards
+// that did not succeed are repeated.
 func redoTask(c *change, old *model.RunTask, hangs int) { c.putTask(redone(c, old, hangs, hangs > 0)) }
 
 // redone returns the task that redoTask puts. If whole is set, nothing of the task's earlier results is kept.

@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// WaitAction is what the leader has decided about a waiting shard.
+// WaitAction is the leader's decision about a waiting shard.
 type WaitAction string
 
 // The decisions about a waiting shard.
@@ -175,7 +175,7 @@ func describeAwaited(w *model.Wait) string {
 	return text
 }
 
-// WaitCause returns what a shard waits for instead of a node, or nil if it has no such wait. Apply must not store it.
+// WaitCause returns the reason why a shard waits, or nil if it only waits for a node. Apply must not store it.
 func (v *View) WaitCause(s *model.Shard) *model.Cause {
 	w, run := s.Wait, v.Run(s.RunID)
 	if w == nil || run == nil {

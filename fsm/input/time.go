@@ -78,7 +78,7 @@ func parseAs(s string, layouts ...string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// LocalTime returns the time at which the clocks of a zone show what the clocks of UTC show at wall. If they show it
+// LocalTime returns the time at which the clocks of a zone show the date and time that wall has in UTC. If they show it
 // twice, it returns the first time. If they skip it, it returns the first moment after the gap.
 func LocalTime(wall time.Time, zone *time.Location) time.Time {
 	const beyondAnyOffset = 26 * time.Hour

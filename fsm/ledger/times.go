@@ -55,7 +55,7 @@ func (t *times) appendRange(list []model.Time, i, j int) []model.Time {
 	return list
 }
 
-// splice returns the list of n times with those from place i to before j replaced by middle.
+// splice returns the list of n times in which middle replaces the times from place i to before j.
 func (t *times) splice(i, j, n int, middle []model.Time) times {
 	if len(middle) == 1 && j == i+1 && t.at(i) == middle[0] { // a row is updated, which happens to each at least once
 		return *t

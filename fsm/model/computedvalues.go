@@ -24,7 +24,7 @@ type Inputs struct {
 
 // CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
 // expression computes from a parameter, and the output of a less trusted job. expanded is the task with its references
-// replaced, and pieces returns what was put in place of a reference.
+// replaced, and pieces returns the strings that replaced a reference.
 func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference string) []Piece) error {
 	for _, at := range t.placesFor(expanded) {
 		names, _ := References(at.text) // the job was validated

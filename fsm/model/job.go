@@ -286,7 +286,7 @@ type Task struct {
 	NoWorkspace bool `codec:"nw,omitempty" json:"no_workspace,omitempty"`
 	// Other is the job that the job driver calls, or that the wait driver waits for.
 	Other *OtherJob `codec:"oj,omitempty" json:"other,omitempty"`
-	// Message is what the approval driver shows to the person who decides.
+	// Message is the text that the approval driver shows to the person who decides.
 	Message string `codec:"ms,omitempty" json:"message,omitempty"`
 }
 

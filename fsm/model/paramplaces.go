@@ -40,7 +40,7 @@ type place struct {
 // places returns the texts of a task in which values are more than data.
 func (t *Task) places() []place { return t.placesFor(t) }
 
-// placesFor is like places, but it also takes into account what the task looks like after its texts are expanded.
+// placesFor is like places, but it also examines the task as it is after its strings are expanded.
 func (t *Task) placesFor(expanded *Task) (places []place) {
 	if t.HTTP != nil && t.sendsSecret() {
 		_, path, query := splitURL(t.HTTP.URL)

@@ -18,7 +18,7 @@ func (s *JobSpec) CheckCode(given map[string]string) error {
 	return nil
 }
 
-// CheckCall is like CheckCode for the values that a task of the job driver gives, whoever has written that task.
+// CheckCall is like CheckCode for the params that a task with the job driver passes. It does not trust the task's author.
 func (s *JobSpec) CheckCall(given map[string]string) error {
 	if err := s.checkCode(given); err != nil {
 		return fmt.Errorf("a task may give only what an operator may: %w", err)

@@ -53,7 +53,7 @@ type ExitCodes struct {
 	NoRetry []int `codec:"n,omitempty" json:"no_retry,omitempty"`
 }
 
-// CodeMeaning is what an exit code or an HTTP status means to a task.
+// CodeMeaning is the meaning of an exit code or an HTTP status for a task.
 type CodeMeaning int
 
 // The meanings of a code.
@@ -65,7 +65,7 @@ const (
 	CodeNotYet
 )
 
-// MeaningOf returns what the result of a failed attempt means to the task.
+// MeaningOf returns the meaning that the task gives to the result of a failed attempt.
 func (t *Task) MeaningOf(r *ExitResult) CodeMeaning {
 	code, codes := r.Code(), cmp.Or(t.ExitCodes, &ExitCodes{})
 	switch {

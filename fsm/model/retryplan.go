@@ -1,6 +1,6 @@
 package model
 
-// What a retry does with a task.
+// The actions that a retry can take for a task.
 const (
 	// RetryKeeps: the task's result stays.
 	RetryKeeps = "keep"
@@ -16,7 +16,7 @@ const (
 	RetryRemoves = "remove"
 )
 
-// RetryPlan says what a retry of a run would do.
+// RetryPlan describes the effect that a retry of a run would have.
 type RetryPlan struct {
 	RunID string `json:"run_id"`
 	// FromVersion is the run's version, and ToVersion the version with which it would continue.
@@ -28,7 +28,7 @@ type RetryPlan struct {
 	NewWorkspace string `json:"new_workspace,omitempty"`
 }
 
-// TaskRetry says what a retry would do with one task.
+// TaskRetry describes the effect that a retry would have on one task.
 type TaskRetry struct {
 	Name string `json:"name"`
 	// Action is keep, skip, continue, repeat, add or remove.

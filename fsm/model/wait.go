@@ -16,7 +16,7 @@ const (
 	WaitApproval = "approval"
 )
 
-// Wait describes what a pending shard waits for instead of a node. It never changes, so copies of a shard share it.
+// Wait describes the event that a pending shard waits for instead of a node. It never changes, so copies of a shard share it.
 type Wait struct {
 	// Kind is condition, poll, retry, job, run or approval.
 	Kind string `codec:"k" json:"kind"`

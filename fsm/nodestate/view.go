@@ -40,7 +40,7 @@ type View interface {
 	Blockers(run *model.Run) iter.Seq[*Blocker]
 	// Share returns the part of its task's work that a shard does.
 	Share(s *model.Shard) *Share
-	// Output returns what a task of a run passes on to the tasks that refer to it. For a response that is read
+	// Output returns the output that a task of a run passes on to the tasks that refer to it. For a response that is read
 	// as a whole, that has several lines; see [model.LastLine].
 	Output(run, task string) *Value
 	// Secret returns a secret that a task refers to.

@@ -16,7 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
-// maxExecString is what the kernel takes as one argument or one variable.
+// maxExecString is the longest argument or variable that the kernel accepts.
 const maxExecString = 128<<10 - 1
 
 // scope is what an attempt's references can mean.

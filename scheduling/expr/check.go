@@ -111,7 +111,7 @@ func (c *Checker) CheckTypes(t *model.Task, params []model.Param) (problems []Pr
 	return problems
 }
 
-// checkReference returns what is wrong with a reference in a field; "" if nothing is. alone is set if the reference is
+// checkReference returns the problem with a reference in a field, or "" if there is none. alone is set if the reference is
 // the whole text.
 func (c *Checker) checkReference(e *Evaluator, field, name string, alone bool) string {
 	v := cty.UnknownVal(e.typeOf(name))
@@ -134,7 +134,7 @@ func (c *Checker) checkReference(e *Evaluator, field, name string, alone bool) s
 	return ""
 }
 
-// CheckJob finds what [model.JobSpec.Validate] leaves out about the expressions of a job that did not come from HCL.
+// CheckJob checks the expressions of a job that did not come from HCL, which [model.JobSpec.Validate] does not do.
 // Above all it verifies their lists of references, on which Apply and the rules for operators rely.
 func CheckJob(spec *model.JobSpec) (broken []*model.FieldError) {
 	var c Checker

@@ -54,7 +54,7 @@ func sorted(names []string) []string { return slices.Compact(slices.Sorted(slice
 
 var errTooManyNodes = sentence(fmt.Sprintf("The expression has more than %d parts: let a task compute the value.", MaxNodes))
 
-// checkShape refuses what would be dangerous to parse. The parser recurses for each bracket and operator.
+// checkShape refuses source that would be dangerous to parse. The parser recurses for each bracket and operator.
 func checkShape(source string) error {
 	const maxNumberBytes = 700 // the digits of the largest number
 	if len(source) > model.MaxExprBytes {
@@ -101,7 +101,7 @@ func errorOf(diags hcl.Diagnostics) error {
 	return errors.New("no error was reported")
 }
 
-// position describes what happens to the value of a part.
+// position describes how the value of a part is used.
 type position struct {
 	// result is set if the value, if it is used at all, goes into the expression's result unchanged.
 	result bool

@@ -30,7 +30,7 @@
 // What is known only when a job runs (run.id, shard.start, params.x) cannot be
 // evaluated. Such references stay in the texts of the spec, as "${run.id}", and
 // the node that starts an attempt fills them in; a literal "${" stands there as
-// "$${". What is computed from such values is reduced to an expression, which the task stores and its texts refer to as
+// "$${". A computation with such values is reduced to an expression, which the task stores and its texts refer to as
 // "${expr.0}"; see deferred.go and package expr.
 //
 // Values that a file leaves out stay zero in the spec, where zero means the

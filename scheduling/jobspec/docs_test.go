@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// readReference returns the pages that describe the job language. The last one lists what is not built.
+// readReference returns the pages that describe the job language. The last one lists the features that are not built.
 func readReference(t *testing.T) (text string) {
 	t.Helper()
 	for page := range strings.FieldsSeq("schedules triggers tasks drivers environment expressions pipelines shards placement lost-nodes notifications alerts jobfile") {

@@ -68,7 +68,7 @@ func (f *taskBlock) numberExpressions(task *model.Task) {
 	*task = *numbered
 }
 
-// compile returns the stored form of an expression in a field. It reports what is wrong with it.
+// compile returns the stored form of an expression in a field. It reports any problem with the expression.
 func (f *taskBlock) compile(field string, d *deferred) model.Expr {
 	standIn := model.Expr{Source: "null"}
 	unknown := slices.ContainsFunc(d.refs, func(ref runRef) bool { return model.CheckReference(ref.name) != nil })

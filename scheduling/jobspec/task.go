@@ -60,7 +60,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	j.tasks = append(j.tasks, f)
 }
 
-// attributes reads the attributes that say what a task runs, and how.
+// attributes reads the attributes that define a task's program and how it runs.
 func (f *taskBlock) attributes(name string) model.Task {
 	task := model.Task{
 		Name:        name,

@@ -34,7 +34,7 @@ func (j *jobBlock) validate() {
 	j.checkTypes()
 }
 
-// CheckJob finds what JobSpec.Validate leaves out, apart from schedules: patterns of constraints, zones and expressions.
+// CheckJob makes the checks that JobSpec.Validate leaves out, apart from schedules: patterns of constraints, zones and expressions.
 func CheckJob(spec *model.JobSpec) []*model.FieldError {
 	return append(checkLibraries(spec), expr.CheckJob(spec)...)
 }

@@ -95,7 +95,7 @@ func NewCluster(v *fsm.View, facts Facts, now model.Time) *Cluster {
 	return c
 }
 
-// readLoads adds to each node what it holds, and what else is known about it.
+// readLoads adds to each node the shards that it holds, and the other facts that placement needs.
 func (c *Cluster) readLoads(facts Facts) {
 	v, now := c.view, c.now
 	c.latency, c.facts = facts.Latency, facts

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// workspaceNeeds is what the tasks that share a workspace together require of its node.
+// workspaceNeeds holds the combined requirements that the tasks of a workspace have of its node.
 type workspaceNeeds struct {
 	constraints []model.Constraint
 	podman      bool

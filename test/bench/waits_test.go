@@ -15,7 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// TestIdleWaits measures what polling tasks and delayed runs cost between their due times. A second cluster has the same
+// TestIdleWaits measures the cost of polling tasks and delayed runs between their due times. A second cluster has the same
 // jobs without runs. Both are measured during the same seconds, so other load on the machine affects them alike.
 func TestIdleWaits(t *testing.T) {
 	waits, span := size(10_000, 32), time.Duration(size(30, 1))*time.Second

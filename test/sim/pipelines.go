@@ -69,7 +69,7 @@ func addWait(spec *model.JobSpec, opt map[string]string) error {
 	return nil
 }
 
-// addPipeline adds a job that waits, and what people do to it, to every other schedule. It draws from a source of its
+// addPipeline adds a job that waits, and the actions of its users, to every other schedule. It draws from a source of its
 // own, so the other steps of a seed stay the same. Consecutive seeds take turns in the ways to wait.
 func (g *generator) addPipeline(seed uint64) {
 	if seed%2 == 0 {

@@ -98,7 +98,7 @@ func (c *Client) RetryRunWith(ctx context.Context, id string, o RetryRun) (Run, 
 	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"}, o)
 }
 
-// PlanRetry returns what [Client.RetryRunWith] would keep and what it would run, and changes nothing. It does not check
+// PlanRetry returns the tasks that [Client.RetryRunWith] would keep and run, and changes nothing. It does not check
 // the job's overlap policy.
 func (c *Client) PlanRetry(ctx context.Context, id string, o RetryRun) (model.RetryPlan, error) {
 	return writeJSON[model.RetryPlan](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry/plan"}, o)

@@ -29,7 +29,7 @@ long as its history says.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])
-			job, _ := client.JobWithUsers(cmd.Context(), key) // for the note alone; the deletion says what is wrong
+			job, _ := client.JobWithUsers(cmd.Context(), key) // only for the note; the deletion reports any error
 			if err := client.DeleteJob(cmd.Context(), key, wait); err != nil {
 				return err
 			}

@@ -319,7 +319,7 @@ func hasOutput(task *api.Task, a *model.Attempt) bool {
 	return a.StartedAt != 0 && (task.WaitDriver == "" || a.Node != "" || a.Outcome == model.AttemptStartFailed)
 }
 
-// noteWaits says once for each attempt what a task waits for, or which run has its output. Such a task writes nothing.
+// noteWaits prints, once for each attempt, why a task waits or which run has its output. Such a task writes nothing.
 func (f *follower) noteWaits(run *api.Run) {
 	for i := range run.Tasks {
 		task := &run.Tasks[i]

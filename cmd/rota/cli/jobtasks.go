@@ -60,7 +60,7 @@ func tasksTable(spec *model.JobSpec) *render.Table {
 	return t
 }
 
-// commandLine describes what a task does: its command, after its image if it has one, or what it waits for.
+// commandLine describes the work of a task: its command, after its image if it has one, or the subject of its wait.
 func commandLine(task *model.Task) string {
 	switch other := task.Other; {
 	case task.Driver == model.DriverApproval:

@@ -106,7 +106,7 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	return nil
 }
 
-// retry makes the request that the flags select. done says what has happened to the run.
+// retry makes the request that the flags select. done describes the effect on the run.
 func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (run api.Run, done string, err error) {
 	switch {
 	case o.choosesShards():
@@ -129,7 +129,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	return run, "taken up again", nil
 }
 
-// showRetryPlan prints what a retry would do.
+// showRetryPlan prints the tasks that a retry would keep and run.
 func (a *app) showRetryPlan(cmd *cobra.Command, client *api.Client, id string, o api.RetryRun) error {
 	plan, err := client.PlanRetry(cmd.Context(), id, o)
 	if err != nil {

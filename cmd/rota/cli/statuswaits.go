@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// triggerText says what has started a run.
+// triggerText describes the trigger that started a run.
 func triggerText(r *model.Run) string {
 	text := r.Trigger
 	if r.Caller != nil {

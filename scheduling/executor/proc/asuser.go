@@ -125,7 +125,7 @@ func (in *Inspector) As(user string, f func()) error {
 	return asUser(cred, f)
 }
 
-// IDs returns the user and group ID of a user (see StartRequest). Both are -1 if the user is empty or is the one that
+// IDs returns the user and group ID of a user (see StartRequest). Both are -1 if the user is empty or is the user that
 // this process runs as without root. It returns an error if no process could be started as that user.
 func (in *Inspector) IDs(user string) (uid, gid int, err error) {
 	if user == "" {

@@ -83,7 +83,7 @@ func (s *State) jitterOfRow(f *model.Fire) model.Duration {
 	return 0
 }
 
-// finish orders the times of a job, and notes what keeps them from running. params are those of the request.
+// finish orders the times of a job, and notes any reason why they cannot run. params are those of the request.
 func (s *State) finish(p *PastTimes, params map[string]string) {
 	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Compare(a.Time, b.Time) })
 	p.Times = slices.CompactFunc(p.Times, func(a, b fsm.BackfillTime) bool { return a.Time == b.Time })
