@@ -73,6 +73,8 @@ type mostClocks struct {
 	offset time.Duration // their median, from uncorrected cluster time
 	count  int
 	agreed bool // most nodes in touch are near the median
+	// complete is set if every reachable server has reported its clock.
+	complete bool
 	// until is when (mono) the first of these nodes is out of touch.
 	until int64
 }
@@ -96,7 +98,7 @@ func (l *Leases) mostClocks(now int64) mostClocks {
 		}
 	}
 	median, agreed := model.MostClocks(offsets, inTouch)
-	l.clocks = mostClocks{offset: time.Duration(median), count: len(offsets), agreed: agreed, until: until}
+	l.clocks = mostClocks{offset: time.Duration(median), count: len(offsets), agreed: agreed, complete: inTouch > 0 && len(offsets) == inTouch, until: until}
 	return l.clocks
 }
 
@@ -107,6 +109,25 @@ func (l *Leader) WallClocks() (offset time.Duration, agreed bool) {
 	most := l.Leases.mostClocks(l.Leases.mono())
 	l.Leases.mu.Unlock()
 	return most.offset - time.Duration(l.Store.Clock().Correction), most.agreed
+}
+
+// AwaitWallClocks is like WallClocks, but does not take missing reports for disagreement. A new leader learns the clocks
+// from heartbeats, so it waits for them for at most the length of a lease.
+func (l *Leader) AwaitWallClocks(ctx context.Context) (offset time.Duration, agreed bool) {
+	ctx, cancel := context.WithTimeout(ctx, l.Timing.Lease)
+	defer cancel()
+	for !l.Leases.clocksDecided() && tick.Wait(ctx, l.Timing.Heartbeat) {
+		continue
+	}
+	return l.WallClocks()
+}
+
+// clocksDecided reports whether most servers agree on the time, or all have reported their clocks.
+func (l *Leases) clocksDecided() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	most := l.mostClocks(l.mono())
+	return most.agreed || most.complete
 }
 
 // warnOfTime logs, once each time it begins and ends, that cluster time is not what the

@@ -76,3 +76,17 @@ func TestClockCommand(t *testing.T) {
 		t.Errorf("back at the machines' time: %+v", now)
 	}
 }
+
+// A new leader has not heard from the other nodes yet. That does not mean that their clocks disagree.
+func TestClockCanBeSetRightAfterAnElection(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{})
+	for range 3 {
+		if _, err := c.Client(0).TransferLeader(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.Client(0).SetClock(t.Context(), api.SetClock{DryRun: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
