@@ -212,6 +212,26 @@ func TestFutureWithinAScope(t *testing.T) {
 	wantRows(t, f.Future, "b waits 6/6 12:00 pool db .* a run of a job of another namespace ends")
 }
 
+// The note counts the delayed runs of the chosen jobs in the range, also of jobs without a schedule.
+func TestDelayedRunsAreNoted(t *testing.T) {
+	l := newLab(t)
+	l.apply(`job "a" { TASK } } job "b" { TASK } } job "c" { namespace = "another"; TASK } }`)
+	for i, run := range []struct {
+		job model.JobKey
+		in  model.Duration
+	}{{fsmtest.Key("a"), minute}, {fsmtest.Key("a"), hour}, {fsmtest.Key("b"), minute}, {model.JobKey{Namespace: "another", Name: "c"}, minute}} {
+		l.Do(model.OpStartRun, fsm.StartRun{At: noon, Job: run.job, ID: fmt.Sprintf("01JN%022d", i), NotBefore: noon.Add(run.in)})
+	}
+	l.query.Range = model.Range{From: noon, To: noon.Add(hour)}
+	for name, want := range map[string]string{"": "range: 2;", "a": "range: 1;"} {
+		l.query.Jobs.Name = name
+		f, err := Make(l.Store.Read().Within(model.Scope{"default"}), l.query)
+		if err != nil || len(f.Notes) != 1 || !strings.Contains(f.Notes[0], want) {
+			t.Errorf("job %q: got %+v, %v; want a note with %q", name, f, err, want)
+		}
+	}
+}
+
 func TestPast(t *testing.T) {
 	l := newLab(t)
 	for _, name := range []string{"good", "bad", "missed", "silent"} {

@@ -15,12 +15,17 @@ func (f *forecaster) future(r model.Range) {
 	f.readRuns()
 	room := f.newRoom()
 	var entries []*entry
+	delayedOf, delayed := f.delayedRuns(r), 0
 	for j := range f.listed.Jobs(f.query.Jobs, model.JobKey{}) {
+		delayed += delayedOf[j.Key]
 		if s := f.seriesOf(j, r); s != nil {
 			e := &entry{job: j, count: s.count, series: s, usual: f.usual(j)}
 			e.finding = f.classify(e, room)
 			entries = append(entries, e)
 		}
+	}
+	if delayed > 0 {
+		f.note(fmt.Sprintf(`delayed runs that are also due in this range: %d; "rota runs --trigger delayed --state pending" lists them`, delayed))
 	}
 	if f.answer.NoQuorum == nil && len(entries) > 0 {
 		f.findWaits(room, r, entries)
@@ -29,6 +34,17 @@ func (f *forecaster) future(r model.Range) {
 	if f.answer.Future, page = f.list(r, entries); f.query.Step > 0 {
 		f.answer.Bins = f.bins(entries, page)
 	}
+}
+
+// delayedRuns counts the delayed runs of each job that are due in a range.
+func (f *forecaster) delayedRuns(r model.Range) map[model.JobKey]int {
+	counts := map[model.JobKey]int{}
+	for run := range f.view.AllDelayedRuns() {
+		if r.From <= run.NotBefore && run.NotBefore < r.To {
+			counts[run.JobKey()]++
+		}
+	}
+	return counts
 }
 
 // classify returns the gravest finding about a job by itself.
