@@ -86,7 +86,7 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	releaseReady(c, &r, at)
 }
 
-// noteStart records the start time in r, which is a copy of the stored run, and the cause if the start is late. The
+// noteStart records the start time in r, and the cause if the start is late. run is the stored row, and r its copy. The
 // job no longer counts as having missed its time.
 func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil

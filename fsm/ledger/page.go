@@ -55,7 +55,7 @@ func (p *Page) Entry(i int) Entry {
 	return Entry{p.times.at(i), k.class(), k&many != 0, k&healed != 0, k&late != 0, int8(i), p} //nolint:gosec // see PageRows
 }
 
-// Class returns the class of the row at a place. It is cheaper than Entry.
+// Class returns the class of the row at index i. It is cheaper than Entry.
 func (p *Page) Class(i int) model.Class { return p.kinds[i].class() }
 
 // Row unpacks the row at a place. Each call returns a new object.

@@ -55,12 +55,12 @@ func (t *times) appendRange(list []model.Time, i, j int) []model.Time {
 	return list
 }
 
-// splice returns the list of n times in which middle replaces the times from place i to before j.
+// splice returns the list of n times in which middle replaces the times from index i to before j.
 func (t *times) splice(i, j, n int, middle []model.Time) times {
-	if len(middle) == 1 && j == i+1 && t.at(i) == middle[0] { // a row is updated, which happens to each at least once
+	if len(middle) == 1 && j == i+1 && t.at(i) == middle[0] { // an existing row is updated
 		return *t
 	}
-	if len(middle) == 1 && i == n && n > 1 && t.exact == nil { // a row is appended, which is how nearly all begin
+	if len(middle) == 1 && i == n && n > 1 && t.exact == nil { // a row is appended
 		span := middle[0] - t.first
 		if span > 0 && span%t.unit == 0 && span/t.unit <= math.MaxUint16 {
 			return times{first: t.first, unit: t.unit, steps: slices.Concat(t.steps, []uint16{uint16(span / t.unit)})} //nolint:gosec // it fits

@@ -82,9 +82,9 @@ func (t *draftTable) count(x *Index, key []byte, change int) {
 	t.counted[countKey{x, memstore.Frozen(key)}] += change
 }
 
-// commitCounts writes the counts that the entry has changed. Their order does not matter, because the keys differ.
+// commitCounts writes the counts that the entry has changed.
 func (t *draftTable) commitCounts(db *memstore.DB) {
-	for k, change := range t.counted {
+	for k, change := range t.counted { // order does not matter: the keys differ
 		k.index.add(db, []byte(k.key), change)
 	}
 }

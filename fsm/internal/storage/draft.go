@@ -106,7 +106,8 @@ func (d *Draft) blankRow() *draftRow {
 	return d.spare[d.used-1]
 }
 
-// Put adds an object to a table, or replaces the object with the same primary key.
+// Put adds an object to a table, or replaces the object with the same primary key. The fields that the table's indexes
+// read must not change afterwards, because the counts are updated now.
 func (d *Draft) Put(table Table, obj any) { d.write(table, obj, obj) }
 
 // Remove deletes the object with the same primary key as obj, if there is one.
