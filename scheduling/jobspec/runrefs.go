@@ -103,11 +103,19 @@ func (s *speller) text(text string) string {
 			break
 		}
 		if strings.HasSuffix(p.text, "$") {
-			s.refuse(invalidReference, fmt.Sprintf("A $ cannot stand right before ${%s}: it would make the reference plain text.", p.value.describe()))
+			s.refuse(invalidReference, fmt.Sprintf("A $ cannot stand right before ${%s}: it would make the reference plain text.%s", p.value.describe(), dollarHint(p.value)))
 		}
 		b.WriteString("${" + s.reference(p) + "}")
 	}
 	return b.String()
+}
+
+// dollarHint says how to put a $ before a value. A secret cannot be the argument of a function, so there is no way for it.
+func dollarHint(d *deferred) string {
+	if d.hasSecret() {
+		return ""
+	}
+	return ` Write join("$", ["PREFIX", VALUE]) instead.`
 }
 
 // reference checks a deferred value, and returns the name by which a text refers to it.

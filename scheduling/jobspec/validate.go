@@ -156,8 +156,11 @@ func (f *fields) reportField(owners map[string]*fields, e *model.FieldError) {
 func fieldSummary(kind, attribute string) string {
 	switch attribute {
 	case "":
-		if kind == "shards" {
+		switch kind {
+		case "shards":
 			return "Invalid shards"
+		case "retry", "poll", "exit_codes", "history": // these blocks have no name
+			return invalidValue
 		}
 	case "depends_on":
 		return "Dependency cycle"

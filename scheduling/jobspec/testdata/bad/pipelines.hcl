@@ -57,3 +57,18 @@ job "files" {
     file "main" { content = "b" }
   }
 }
+
+job "retried-wait" {
+  task "t" {
+    driver  = "approval"
+    timeout = "1h"
+    retry { attempts = 2 }
+  }
+}
+
+job "dollar" {
+  task "t" {
+    command = "/bin/echo"
+    args    = ["table${"$"}${run.id}"]
+  }
+}
