@@ -290,7 +290,7 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	var searched *formatted
 	for i, arg := range n.Args {
 		compiled, more := c.part(arg, at)
-		if ConvertsNumbers(n.Name) {
+		if !slices.Contains(arranging, n.Name) {
 			charged := &formatted{Expression: compiled, evaluator: c.evaluator, searched: searched}
 			if compiled = charged; n.Name == "contains" {
 				searched = charged

@@ -1,6 +1,7 @@
 package expr
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -73,9 +74,6 @@ func withoutMark(text cty.Value) []cty.Value {
 // arranging lists the functions that neither compare numbers nor convert them to text.
 var arranging = []string{"coalesce", "concat", "dateadd", "element", "flatten", "keys", "length", "lookup", "merge", "reverse", "slice", "values"}
 
-// ConvertsNumbers reports whether a function may convert its numbers to strings, which is slow for fractions.
-func ConvertsNumbers(name string) bool { return !slices.Contains(arranging, name) }
-
 func copying(f function.Function) builtin { return builtin{function: f, copies: everyArgument} }
 
 // Functions returns the functions that can be evaluated when a job file is read. Each refuses to compute a result that
@@ -126,6 +124,9 @@ func (b builtin) check(name string, args []cty.Value, limits Limits) error {
 			return function.NewArgErrorf(i, "a text of %d bytes is neither a number nor a bool", len(a.AsString()))
 		}
 	}
+	if name == "contains" && slowSearch(args[0], args[1], limits) {
+		return errors.New("the list has too many fractions to search it for such a large or small number")
+	}
 	if b.estimate == nil {
 		return nil
 	}
@@ -133,6 +134,18 @@ func (b builtin) check(name string, args []cty.Value, limits Limits) error {
 		return fmt.Errorf("the result may have more than %d bytes or %d elements, or lists more than %d deep", limits.Bytes, limits.Nodes, MaxDepth)
 	}
 	return nil
+}
+
+// slowSearch reports whether contains would take more than a few seconds. It converts the value that it looks for to a
+// string once for each fraction in the list, which takes a millisecond for 1e-600.
+func slowSearch(list, value cty.Value, limits Limits) bool {
+	const maxExponents = 10_000_000
+	searched, _ := limits.Measure(value)
+	if searched.Exponents == 0 {
+		return false
+	}
+	size, _ := limits.Measure(list)
+	return size.Fractions*searched.Exponents > maxExponents
 }
 
 // tooLarge is an estimate that exceeds every limit.

@@ -5,6 +5,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+	"github.com/zclconf/go-cty/cty/function"
 )
 
 // collect prepares a value for its conversion to the type want: it turns the tuples and objects in it into the lists
@@ -25,13 +26,27 @@ func collect(v cty.Value, want cty.Type) cty.Value {
 			return cty.ListVal(elements)
 		}
 		return cty.TupleVal(elements)
+	case t.IsTupleType() && want.IsTupleType() && t.Length() == want.Length():
+		return collectEach(v, want.TupleElementType)
 	case t.IsObjectType() && (want.IsMapType() || want.IsObjectType()) && v.LengthInt() > 0:
 		return collectAttributes(v.AsValueMap(), want)
 	}
 	return v
 }
 
-// collectAttributes is collect for the attributes of an object. want is a map type or an object type.
+// collectEach collects each element of a tuple to a type of its own. It returns any other value unchanged.
+func collectEach(v cty.Value, want func(i int) cty.Type) cty.Value {
+	if v.IsNull() || !v.IsKnown() || !v.Type().IsTupleType() {
+		return v
+	}
+	elements := v.AsValueSlice()
+	for i := range elements {
+		elements[i] = collect(elements[i], want(i))
+	}
+	return cty.TupleVal(elements)
+}
+
+// collectAttributes collects the attributes of an object. want is a map type or an object type.
 func collectAttributes(attributes map[string]cty.Value, want cty.Type) cty.Value {
 	fit := want.IsMapType()
 	for name, v := range attributes {
@@ -56,20 +71,33 @@ func convertIfPossible(v cty.Value, want cty.Type) cty.Value {
 	return v
 }
 
-// listArgument is an argument of a function that takes a list.
+// listArgument is an argument of a function that takes a list, or a last argument that is expanded into several.
 type listArgument struct {
 	hclsyntax.Expression
-	want cty.Type
+	// want returns the type of the function's parameter that is i places after this argument.
+	want     func(i int) cty.Type
+	expanded bool
 }
-
-// longTuple is the length from which an argument is collected. A shorter one is cheap to convert, and keeps the types
-// of its elements in case the call is postponed to run time.
-const longTuple = 64
 
 func (e *listArgument) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	v, diags := e.Expression.Value(ctx)
-	if v.IsKnown() && !v.IsNull() && v.Type().IsTupleType() && v.LengthInt() >= longTuple {
-		v = collect(v, e.want)
+	if !e.expanded {
+		return collect(v, e.want(0)), diags
 	}
-	return v, diags
+	return collectEach(v, e.want), diags
+}
+
+// collectingDefault wraps lookup, which converts its default to the type of the map's elements.
+func collectingDefault(lookup function.Function) function.Function {
+	collected := func(args []cty.Value) []cty.Value {
+		if t := args[0].Type(); t.IsMapType() {
+			return []cty.Value{args[0], args[1], collect(args[2], t.ElementType())}
+		}
+		return args
+	}
+	return function.New(&function.Spec{
+		Params: lookup.Params(),
+		Type:   func(args []cty.Value) (cty.Type, error) { return lookup.ReturnTypeForValues(collected(args)) },
+		Impl:   func(args []cty.Value, _ cty.Type) (cty.Value, error) { return lookup.Call(collected(args)) },
+	})
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func drawType(t *rapid.T, depth int) cty.Type {
-	switch kind := rapid.IntRange(0, min(2+4*depth, 6)).Draw(t, "kind"); kind {
+	switch kind := rapid.IntRange(0, min(2+5*depth, 7)).Draw(t, "kind"); kind {
 	case 3:
 		return cty.List(drawType(t, depth-1))
 	case 4:
@@ -20,6 +20,8 @@ func drawType(t *rapid.T, depth int) cty.Type {
 		return cty.Map(drawType(t, depth-1))
 	case 6:
 		return cty.Object(map[string]cty.Type{"k0": drawType(t, depth-1)})
+	case 7:
+		return cty.Tuple([]cty.Type{drawType(t, depth-1)})
 	default:
 		return []cty.Type{cty.String, cty.Number, cty.Bool}[kind]
 	}
@@ -32,6 +34,9 @@ func drawValue(t *rapid.T, want cty.Type) cty.Value {
 	}
 	if want.IsObjectType() {
 		return cty.ObjectVal(map[string]cty.Value{"k0": drawValue(t, want.AttributeType("k0")), "other": cty.True})
+	}
+	if want.IsTupleType() {
+		return cty.TupleVal([]cty.Value{drawValue(t, want.TupleElementType(0))})
 	}
 	var elements []cty.Value
 	attributes := map[string]cty.Value{}
@@ -61,11 +66,26 @@ func TestCollectingDoesNotChangeAConversion(t *testing.T) {
 	})
 }
 
+// The stored form of a job must not depend on how its lists are converted.
+func TestAPostponedCallKeepsItsArguments(t *testing.T) {
+	file := "job \"a\" {\n  task \"t\" {\n    command = \"/bin/echo\"\n    args = [join(run.id, [" + strings.Repeat(`"a", `, 100) + "1, true])]\n  }\n}\n"
+	content, diags := decode([]Source{{Name: "x", Bytes: []byte(file)}}, Options{}, testWork)
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	if source := content.Jobs[0].Tasks[0].Exprs[0].Source; !strings.Contains(source, `"a", 1, true]`) {
+		t.Errorf("stored as %s", source)
+	}
+}
+
 // BenchmarkLongLists reads files that convert a long list. Ten times the elements must take about ten times as long.
 func BenchmarkLongLists(b *testing.B) {
 	for name, text := range map[string]string{
 		"join":     `locals { x = join("", LIST) }`,
 		"zipmap":   `locals { x = zipmap(LIST, LIST) }`,
+		"expanded": `locals { x = join("", [LIST]...) }`,
+		"tuple":    "variable \"v\" {\n  type = tuple([list(string)])\n  default = [LIST]\n}",
+		"lookup":   "variable \"v\" {\n  type = map(list(string))\n  default = {}\n}\nlocals { x = lookup(var.v, \"k\", LIST) }",
 		"variable": "variable \"v\" {\n  type = map(object({ a = list(string) }))\n  default = { k = { a = LIST } }\n}",
 	} {
 		for _, length := range []int{4_000, 40_000} {

@@ -38,7 +38,7 @@ type env struct {
 
 func newEnv(report *reporter, work int) *env {
 	e := &env{
-		report: report, meter: &meter{limit: work},
+		report: report, meter: newMeter(work),
 		vars: map[string]cty.Value{}, locals: map[string]cty.Value{},
 		failedVars: map[string]bool{}, failedLocals: map[string]bool{}, deferredLocals: map[string]bool{},
 		localBlocks: map[string]*hclsyntax.Attribute{}, written: &written{forms: map[string][]string{}},
@@ -102,6 +102,7 @@ func (e *env) evaluate(source hcl.Expression, s *scope, refs *runRefs) (v cty.Va
 			e.recovered(fault)
 		}
 	}()
+	defer e.meter.stopwatch()()
 	p := &preparer{env: e, scope: s, hint: quotesHint, refs: refs}
 	v, diags := p.made(p.expr(node)).Value(s.ctx)
 	if !diags.HasErrors() && !v.IsWhollyKnown() {
@@ -111,16 +112,6 @@ func (e *env) evaluate(source hcl.Expression, s *scope, refs *runRefs) (v cty.Va
 		e.refuseDeferred(v, source.Range(), whereReferencesStand)
 	}
 	return v, true
-}
-
-// chargeConversion is charge for the conversion of a collection's elements to strings. A single value is free, because
-// its attribute has been paid for.
-func (e *env) chargeConversion(v cty.Value, at hcl.Range) (ok bool) {
-	if v.Type().IsPrimitiveType() {
-		return true
-	}
-	size, _ := valueLimits.Measure(v)
-	return e.charge(conversionCost(size), at)
 }
 
 // charge counts work outside an evaluation. It returns false, after it has reported that, if there has been too much.

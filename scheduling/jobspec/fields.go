@@ -181,16 +181,15 @@ func (f *fields) value(name string) (cty.Value, bool) {
 	}
 	var v cty.Value
 	var ok bool
-	iterated := f.kind == dynamicType && name == "for_each"
 	switch {
 	case f.refs != nil && slices.Contains(f.refs.texts, name):
 		v, ok = f.runValue(name, attr.Expr)
-	case iterated: // its elements are checked where they are used
+	case f.kind == dynamicType && name == "for_each": // its elements are checked where they are used
 		v, ok = f.env.evaluate(attr.Expr, f.scope, &runRefs{anywhere: true})
 	default:
 		v, ok = f.env.evaluate(attr.Expr, f.scope, nil)
 	}
-	if !ok || !iterated && !f.env.chargeConversion(v, attr.Expr.Range()) {
+	if !ok {
 		f.fail(name)
 		return cty.NilVal, false
 	}

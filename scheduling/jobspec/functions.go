@@ -19,6 +19,7 @@ func guardedFunctions(w *written) map[string]function.Function {
 	for _, name := range []string{"abs", "ceil", "floor", "range"} {
 		functions[name] = computing(functions[name])
 	}
+	functions["lookup"] = collectingDefault(functions["lookup"])
 	functions["format"] = w.formatting(functions["format"])
 	return functions
 }

@@ -26,9 +26,10 @@ func (f *fields) texts(name string, lenient bool) []string {
 		f.errorf(name, wrongType, `%s is a list of strings, such as ["a", "b"], and this is %s.`, name, typeName(v))
 		return nil
 	}
-	if v.LengthInt() == 0 {
+	if v.LengthInt() == 0 || !f.hasTimeFor(name) {
 		return nil
 	}
+	defer f.env.meter.stopwatch()()
 	texts := make([]string, 0, v.LengthInt())
 	for i, element := range v.AsValueSlice() {
 		if name == "args" && f.kind == "task" {
@@ -47,6 +48,15 @@ func (f *fields) texts(name string, lenient bool) []string {
 		texts = append(texts, s)
 	}
 	return texts
+}
+
+// hasTimeFor reports whether the elements of an attribute may still be converted. If not, the error has been reported.
+func (f *fields) hasTimeFor(name string) bool {
+	if f.env.charge(0, f.at(name)) {
+		return true
+	}
+	f.fail(name)
+	return false
 }
 
 // isExpression reports whether a spelled value consists of one run-time expression.
@@ -108,9 +118,10 @@ func (f *fields) table(name string) map[string]string {
 		f.errorf(name, invalidValue, "A key of %s stands twice. Give each key once.", name)
 		return nil
 	}
-	if v.LengthInt() == 0 {
+	if v.LengthInt() == 0 || !f.hasTimeFor(name) {
 		return nil
 	}
+	defer f.env.meter.stopwatch()()
 	table := make(map[string]string, v.LengthInt())
 	for it := v.ElementIterator(); it.Next(); {
 		key, element := it.Element()

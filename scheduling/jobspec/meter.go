@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -18,14 +19,14 @@ const (
 	// maxWork bounds what all expressions of one call do, in units of eight bytes
 	// of text or some fifty nanoseconds: one or two seconds.
 	maxWork = 24_000_000
+	// maxTime also bounds them, because the libraries take far longer for some steps than those are charged. For
+	// example, converting a fraction to a string takes 50 µs, and almost any operation may do that.
+	maxTime = 10 * time.Second
 	// prepareCost is what reading one part of an expression costs, stepCost what
 	// evaluating it does, and nodeCost what an element of a value does.
 	prepareCost = 2
 	stepCost    = 10
 	nodeCost    = 10
-	// fractionCost is the cost of converting a fraction to a string. That takes about 50 µs, or 1,000 units. It is
-	// charged less, so that 10,000 jobs can each have several fractions.
-	fractionCost = 250
 	// byteShift: a unit pays for eight bytes of text.
 	byteShift = 3
 
@@ -57,15 +58,43 @@ type meter struct {
 	limit     int
 	spent     int
 	exhausted bool // and reported
+
+	// timeLeft is the rest of maxTime. While the stopwatch runs, it is used up at deadline; otherwise that is zero.
+	timeLeft time.Duration
+	deadline time.Time
+	now      func() time.Time
+}
+
+func newMeter(work int) *meter { return &meter{limit: work, timeLeft: maxTime, now: time.Now} }
+
+// stopwatch counts the time until the returned function is called. Only evaluations and conversions are timed, so the
+// size of the files does not matter. Calls may be nested.
+func (m *meter) stopwatch() (stop func()) {
+	if !m.deadline.IsZero() {
+		return func() {}
+	}
+	m.deadline = m.now().Add(m.timeLeft)
+	return func() { m.timeLeft, m.deadline = m.deadline.Sub(m.now()), time.Time{} }
+}
+
+func (m *meter) hasTimeLeft() bool {
+	if m.deadline.IsZero() {
+		return m.timeLeft > 0
+	}
+	return m.now().Before(m.deadline)
 }
 
 // spend counts work, and ends the evaluation when there has been too much.
 func (m *meter) spend(units int, at hcl.Range) {
 	m.spent += units
 	switch {
-	case m.spent <= m.limit:
 	case m.exhausted:
 		panic(&abort{})
+	case m.spent <= m.limit && m.hasTimeLeft():
+	case m.spent <= m.limit:
+		m.exhausted = true
+		stop(at, tooMuch, "The expressions of these files have taken more than %d seconds, which is the limit. "+
+			"Look for loops that compare many numbers or convert them to strings, or apply fewer files at once.", maxTime/time.Second)
 	default:
 		m.exhausted = true
 		stop(at, tooMuch, "The expressions of these files take too much work: this is where the limit was reached. "+
@@ -82,30 +111,6 @@ func (m *meter) weigh(v cty.Value, factor int, at hcl.Range) {
 	if problem != "" {
 		stop(at, tooMuch, "%s", problem)
 	}
-}
-
-// conversionCost is the work of converting the numbers in a value to strings.
-func conversionCost(size expr.Size) int { return size.Fractions*fractionCost + size.Exponents*nodeCost }
-
-// converting is a part of an expression whose numbers may be converted to strings. It charges for that in advance.
-type converting struct {
-	hclsyntax.Expression
-	meter *meter
-	// searched is set for the value that contains looks for, which is converted once for each fraction in that list.
-	searched  *converting
-	fractions int
-}
-
-func (e *converting) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	v, diags := e.Expression.Value(ctx)
-	size, _ := valueLimits.Measure(v)
-	e.fractions = size.Fractions
-	times := 1
-	if e.searched != nil {
-		times = e.searched.fractions
-	}
-	e.meter.spend(times*conversionCost(size), e.Range())
-	return v, diags
 }
 
 // metered is a part of an expression that counts what it does.

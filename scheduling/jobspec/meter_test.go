@@ -3,8 +3,10 @@ package jobspec
 import (
 	"fmt"
 	"runtime"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 )
 
 // testWork is a tenth of what is allowed, so that the tests take seconds.
@@ -42,6 +44,7 @@ func TestEvaluationIsBounded(t *testing.T) {
 		"json depth":    `x0 = jsondecode("` + rep("[", 200_000) + `")`,
 		"digits":        `x0 = tonumber("` + rep("9", 200_000) + `")`,
 		"more digits":   `x0 = 1 + "` + rep("9", 200_000) + `"`,
+		"search":        `x0 = contains([` + rep("0.5, ", 6000) + `], 1e-600)`,
 		"exponent":      `x0 = ceil("1e999999999")`,
 		"expanded":      `x0 = floor(max(["1e999999999", 1]...))`,
 		"tonumber":      `x0 = "${tonumber("1e999999999")}"`,
@@ -87,30 +90,40 @@ func TestDynamicIsBounded(t *testing.T) {
 	}
 }
 
-// Converting a fraction to a string takes a thousand times as long as other steps. Each file converts 2,000 fractions
-// in a few steps, and is accepted with whole numbers in their place.
-func TestConvertingFractionsIsCharged(t *testing.T) {
-	const job = "job \"a\" {\n  task \"t\" { driver = \"noop\" }\n}\n"
-	local := func(source string) string { return "locals {\n  x = [for i in range(20) : " + source + "]\n}\n" + job }
-	for name, text := range map[string]string{
-		"jsonencode":  local(`length(jsonencode(local.l))`),
-		"join":        local(`length(join("", local.l))`),
-		"contains":    local(`contains(local.l, 0.25)`),
-		"equal lists": local(`local.l == local.l`),
-		"at most":     local(`length([for n in local.l : 1 if n <= 0])`),
-		"template":    local(`length([for n in local.l : "a${n}"])`),
-		"keys":        local(`length({ for n in local.l : n => 1 })`),
-		"attribute":   "dynamic \"job\" {\n  for_each = range(20)\n  labels = [\"j${job.key}\"]\n  content {\n    task \"t\" {\n      command = \"/bin/true\"\n      args = local.l\n    }\n  }\n}\n",
-		"variable":    "variable \"v\" {\n  type = list(string)\n  default = [" + strings.Repeat("OFFSET, ", 2_000) + "]\n}\n" + job,
+// Some steps take far longer than they are charged. Here the clock advances by a second whenever it is read.
+func TestEvaluationIsBoundedInTime(t *testing.T) {
+	job := func(attribute string) string {
+		return "job \"a\" {\n" + repeatNumbered("  task \"tN\" {\n    command = \"/bin/true\"\n    "+attribute+"\n  }\n", 20) + "}\n"
+	}
+	for name, tt := range map[string]struct {
+		file    string
+		refused bool
+	}{
+		"a loop":         {"locals { x = [for i in range(100) : \"a${i + 0.1}\"] }\n" + job(""), true},
+		"constant lists": {job("args = [0.1]"), true},
+		"constant maps":  {job("env = { A = 0.1 }"), true},
+		"variables":      {repeatNumbered("variable \"vN\" {\n  type = string\n  default = 0.1\n}\n", 20) + job(""), true},
+		"no expressions": {job(""), false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for offset, refused := range map[string]bool{"1": false, "0.1": true} {
-				file := strings.ReplaceAll("locals {\n  l = [for i in range(100) : i + OFFSET]\n}\n"+text, "OFFSET", offset)
-				_, diags := decode([]Source{{Name: "x", Bytes: []byte(file)}}, Options{}, testWork/5)
-				if diags.HasErrors() != refused || refused && diags[0].Summary != tooMuch {
-					t.Errorf("with the offset %s: %v", offset, diags)
-				}
+			d, clock := newDecoder(Options{}, maxWork), time.Now()
+			d.env.meter.now = func() time.Time {
+				clock = clock.Add(time.Second)
+				return clock
+			}
+			_, diags := d.run([]Source{{Name: "x", Bytes: []byte(tt.file)}}, nil)
+			if diags.HasErrors() != tt.refused || tt.refused && (len(diags) != 1 || !strings.Contains(diags[0].Detail, "more than 10 seconds")) {
+				t.Errorf("got %v", diags)
 			}
 		})
 	}
+}
+
+// repeatNumbered returns n copies of a string, with N replaced by the number of each copy.
+func repeatNumbered(text string, n int) string {
+	var b strings.Builder
+	for i := range n {
+		b.WriteString(strings.ReplaceAll(text, "N", strconv.Itoa(i)))
+	}
+	return b.String()
 }

@@ -72,11 +72,6 @@ func (p *preparer) times(factor int, n hclsyntax.Expression) hclsyntax.Expressio
 	return &metered{Expression: n, meter: p.env.meter, made: factor}
 }
 
-// converting meters a part whose numbers may be converted to strings.
-func (p *preparer) converting(n hclsyntax.Expression) *converting {
-	return &converting{Expression: n, meter: p.env.meter}
-}
-
 func (p *preparer) list(nodes []hclsyntax.Expression) []hclsyntax.Expression {
 	prepared := make([]hclsyntax.Expression, len(nodes))
 	for i, n := range nodes {
@@ -93,13 +88,11 @@ func (p *preparer) template(n hclsyntax.Expression) hclsyntax.Expression {
 	case *hclsyntax.TemplateWrapExpr:
 		return &hclsyntax.TemplateWrapExpr{Wrapped: p.expr(n.Wrapped), SrcRange: n.SrcRange}
 	case *hclsyntax.TemplateJoinExpr:
-		return p.made(&hclsyntax.TemplateJoinExpr{Tuple: p.textual(p.converting(p.expr(n.Tuple)), cty.List(cty.String))})
+		return p.made(&hclsyntax.TemplateJoinExpr{Tuple: p.textual(p.expr(n.Tuple), cty.List(cty.String))})
 	case *hclsyntax.TemplateExpr:
 		parts := p.list(n.Parts)
 		for i := range parts {
-			if !isStringLiteral(parts[i]) {
-				parts[i] = p.textual(p.converting(parts[i]), cty.String)
-			}
+			parts[i] = p.textual(parts[i], cty.String)
 		}
 		template := &hclsyntax.TemplateExpr{Parts: parts, SrcRange: n.SrcRange}
 		if p.mayDefer {
@@ -108,11 +101,6 @@ func (p *preparer) template(n hclsyntax.Expression) hclsyntax.Expression {
 		return p.made(template)
 	}
 	return n
-}
-
-func isStringLiteral(n hclsyntax.Expression) bool {
-	literal, ok := n.(*hclsyntax.LiteralValueExpr)
-	return ok && literal.Val.Type() == cty.String
 }
 
 func (p *preparer) collection(n hclsyntax.Expression) hclsyntax.Expression {
@@ -140,7 +128,7 @@ func (p *preparer) collection(n hclsyntax.Expression) hclsyntax.Expression {
 }
 
 func (p *preparer) key(n hclsyntax.Expression) hclsyntax.Expression {
-	return p.converting(p.known(p.expr(n), knownKey))
+	return p.known(p.expr(n), knownKey)
 }
 
 func (p *preparer) loop(n *hclsyntax.ForExpr) hclsyntax.Expression {
@@ -165,9 +153,6 @@ func (p *preparer) loop(n *hclsyntax.ForExpr) hclsyntax.Expression {
 	return p.made(&c)
 }
 
-// equalityTests are the operators that convert fractions to strings in order to compare them.
-var equalityTests = []*hclsyntax.Operation{hclsyntax.OpEqual, hclsyntax.OpNotEqual, hclsyntax.OpLessThanOrEqual, hclsyntax.OpGreaterThanOrEqual}
-
 func (p *preparer) operation(n hclsyntax.Expression) hclsyntax.Expression {
 	switch n := n.(type) {
 	case *hclsyntax.BinaryOpExpr:
@@ -177,9 +162,6 @@ func (p *preparer) operation(n hclsyntax.Expression) hclsyntax.Expression {
 		left.Expression, right.Expression = &operand{left.Expression}, &operand{right.Expression}
 		right.divisor = n.Op == hclsyntax.OpDivide || n.Op == hclsyntax.OpModulo
 		c.LHS, c.RHS = left, right
-		if slices.Contains(equalityTests, n.Op) {
-			c.LHS, c.RHS = p.converting(left), p.converting(right)
-		}
 		return p.made(p.deferrable(&c, p.env.postponeOperator(n.Op, n.SrcRange), &c.LHS, &c.RHS))
 	case *hclsyntax.UnaryOpExpr:
 		if number := p.env.written.negative(n); number != nil {
@@ -222,24 +204,22 @@ func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 	c := *n
 	c.Args = make([]hclsyntax.Expression, len(n.Args))
 	operands := make([]*hclsyntax.Expression, len(n.Args))
-	var searched *converting
 	for i, arg := range n.Args {
 		want := cty.DynamicPseudoType
 		if static && !(n.ExpandFinal && i == len(n.Args)-1) {
 			want = expr.ParameterType(n.Name, f, i)
 		}
 		c.Args[i], operands[i] = p.operand(arg, want, callFactor), &c.Args[i]
-		if expr.ConvertsNumbers(n.Name) {
-			charged := p.converting(c.Args[i])
-			if c.Args[i], charged.searched = charged, searched; n.Name == "contains" {
-				searched = charged
+	}
+	call := p.deferrable(&c, p.env.postponeCall(n), operands...)
+	if static { // only now, because a postponed call must keep its arguments as they were written
+		for i := range c.Args {
+			if expanded := n.ExpandFinal && i == len(n.Args)-1; expanded || expr.ParameterType(n.Name, f, i).IsListType() {
+				c.Args[i] = &listArgument{c.Args[i], func(j int) cty.Type { return expr.ParameterType(n.Name, f, i+j) }, expanded}
 			}
 		}
-		if want.IsListType() {
-			c.Args[i] = &listArgument{c.Args[i], want}
-		}
 	}
-	return p.made(p.deferrable(&c, p.env.postponeCall(n), operands...))
+	return p.made(call)
 }
 
 // access prepares an index, an attribute or a splat of a value.
@@ -257,7 +237,7 @@ func (p *preparer) access(n hclsyntax.Expression) hclsyntax.Expression {
 	case *hclsyntax.IndexExpr:
 		c := *n
 		c.Collection = p.expr(n.Collection)
-		c.Key = &metered{Expression: p.converting(p.expr(n.Key)), meter: p.env.meter, key: true}
+		c.Key = &metered{Expression: p.expr(n.Key), meter: p.env.meter, key: true}
 		return p.part(p.deferrable(&c, p.env.postponeIndex(n.SrcRange), &c.Collection, &c.Key))
 	case *hclsyntax.SplatExpr:
 		c := *n

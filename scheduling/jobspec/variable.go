@@ -272,9 +272,7 @@ func (v *variable) convert(value cty.Value, kind cty.Type, at hcl.Range) (conver
 	if kind == cty.Number {
 		value = (&metered{Expression: &hclsyntax.LiteralValueExpr{SrcRange: at}, meter: v.env.meter}).asNumber(value)
 	}
-	if !kind.Equals(cty.List(cty.Number)) && !kind.Equals(cty.Map(cty.Number)) && !v.env.chargeConversion(value, at) {
-		return cty.NilVal, false
-	}
+	defer v.env.meter.stopwatch()()
 	converted, err := convert.Convert(collect(v.env.written.fit(value, kind), kind), kind)
 	if err != nil {
 		v.report.errorf(at, wrongType, "The variable %q is %s, and this is %s: %s.", v.name, article(kind), typeName(value), err)
