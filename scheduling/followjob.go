@@ -150,9 +150,12 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 		passed = passed || due
 	}
 	switch {
-	case passed:
-		return decision(s, fsm.WaitFail, `job %s has no run for %s, which is before the job was applied or has left its history: `+
+	case passed && s.Wait.Time < job.CreatedAt:
+		return decision(s, fsm.WaitFail, `job %s has no run for %s, which is before the job was applied: `+
 			`run "rota backfill %[1]s" for that time, or set not_before in its schedule`, job.Name, when)
+	case passed:
+		return decision(s, fsm.WaitFail, `job %s has no run for %s, which has left its history or was not scheduled then: `+
+			`raise outcomes in its history block, and run "rota backfill %[1]s --again" for that time`, job.Name, when)
 	case len(spec.Schedules) > 0 && len(spec.After)+len(spec.Triggers) == 0:
 		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Name, when)
 	}
@@ -187,7 +190,8 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 	case result == model.RunSucceeded && w.Task == "":
 		return decision(s, fsm.WaitSucceed, "%s succeeded", name)
 	case result == model.RunSucceeded:
-		return decision(s, fsm.WaitFail, "%s has left the history, so the result of its task %s is unknown: keep more runs in the job's history block", name, w.Task)
+		return decision(s, fsm.WaitFail, "%s has left the history, so the result of its task %s is unknown: "+
+			"raise runs and age in the job's history block, or remove task to wait for the whole run", name, w.Task)
 	case result != "":
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
 	case fire.Outcome == model.OutcomeSkipped:

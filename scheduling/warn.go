@@ -34,6 +34,31 @@ func (w *warnings) list() []string {
 	return w.found
 }
 
+// appliedState looks up jobs as they are after an apply.
+type appliedState struct {
+	view    *fsm.View
+	applied map[model.JobKey]*model.PutJob
+}
+
+func stateAfter(v *fsm.View, jobs []model.PutJob) appliedState {
+	s := appliedState{v, make(map[model.JobKey]*model.PutJob, len(jobs))}
+	for i := range jobs {
+		s.applied[jobs[i].Spec.Key()] = &jobs[i]
+	}
+	return s
+}
+
+// spec returns nil if there is no such job.
+func (s appliedState) spec(key model.JobKey) *model.JobSpec {
+	if job := s.applied[key]; job != nil {
+		return &job.Spec
+	}
+	if job := s.view.Job(key); job != nil {
+		return s.view.Version(key, job.Version).Spec()
+	}
+	return nil
+}
+
 // Warnings says what of an apply is hardly meant, or could not run in the cluster as it is
 // now: first what the jobs themselves show, then what pools with a new limit hold up, then
 // which tasks no node could take, each in the order of the jobs. That is no error: a node
@@ -42,6 +67,7 @@ func Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) []stri
 	var w warnings
 	w.ofJobs(jobs)
 	w.ofSameDay(v, jobs)
+	w.ofOtherJobs(v, jobs)
 	w.ofBackfills(v, jobs)
 	w.ofPools(v, jobs, pools)
 	w.ofSecrets(v, jobs)

@@ -23,10 +23,9 @@ const (
 // ofSameDay warns of followers with after_when = "same_day" that pair runs from different days of the upstream
 // schedules, because those are in other zones than after_timezone. It examines the applied jobs and their followers.
 func (w *warnings) ofSameDay(v *fsm.View, jobs []model.PutJob) {
-	p := &dayPairing{view: v, applied: make(map[model.JobKey]*model.PutJob, len(jobs)), samples: map[*model.Schedule][]time.Time{}}
+	p := &dayPairing{appliedState: stateAfter(v, jobs), samples: map[*model.Schedule][]time.Time{}}
 	var followers []model.JobKey
 	for i := range jobs {
-		p.applied[jobs[i].Spec.Key()] = &jobs[i]
 		followers = append(followers, jobs[i].Spec.Key())
 	}
 	seen := map[model.JobKey]bool{}
@@ -49,8 +48,7 @@ func (w *warnings) ofSameDay(v *fsm.View, jobs []model.PutJob) {
 
 // dayPairing examines jobs as they are after an apply.
 type dayPairing struct {
-	view    *fsm.View
-	applied map[model.JobKey]*model.PutJob
+	appliedState
 	samples map[*model.Schedule][]time.Time
 }
 
@@ -58,16 +56,6 @@ type dayPairing struct {
 type upstreamSchedule struct {
 	job model.JobKey
 	*model.Schedule
-}
-
-func (p *dayPairing) spec(key model.JobKey) *model.JobSpec {
-	if job := p.applied[key]; job != nil {
-		return &job.Spec
-	}
-	if job := p.view.Job(key); job != nil {
-		return p.view.Version(key, job.Version).Spec()
-	}
-	return nil
 }
 
 // schedulesBehind returns the schedules of the jobs that a job follows, directly or through other followers.
