@@ -111,15 +111,14 @@ func (l *Leader) WallClocks() (offset time.Duration, agreed bool) {
 	return most.offset - time.Duration(l.Store.Clock().Correction), most.agreed
 }
 
-// AwaitWallClocks is like WallClocks, but does not take missing reports for disagreement. A new leader learns the clocks
-// from heartbeats, so it waits for them for at most the length of a lease.
-func (l *Leader) AwaitWallClocks(ctx context.Context) (offset time.Duration, agreed bool) {
+// AwaitWallClocks waits until WallClocks can tell whether the clocks agree, for at most the length of a lease. A new
+// leader first has to learn them from heartbeats.
+func (l *Leader) AwaitWallClocks(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, l.Timing.Lease)
 	defer cancel()
 	for !l.Leases.clocksDecided() && tick.Wait(ctx, l.Timing.Heartbeat) {
 		continue
 	}
-	return l.WallClocks()
 }
 
 // clocksDecided reports whether most servers agree on the time, or all have reported their clocks.

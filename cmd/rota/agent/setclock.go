@@ -17,9 +17,12 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 	if term == nil || !c.IsLeader() {
 		return api.ClockChange{}, 0, transport.ErrNoLeader
 	}
+	if s.Time == 0 {
+		term.AwaitWallClocks(ctx)
+	}
 	v := c.store.Read()
 	now := c.clock.NowIn(v)
-	by, err := clockShift(ctx, term, now, s.Time)
+	by, err := clockShift(term, now, s.Time)
 	if err != nil {
 		return api.ClockChange{}, 0, err
 	}
@@ -54,13 +57,13 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 
 // clockShift is how far cluster time has to move to be the one that was asked for, or that of
 // most wall clocks.
-func clockShift(ctx context.Context, term *scheduling.Leader, now, to model.Time) (model.Duration, error) {
+func clockShift(term *scheduling.Leader, now, to model.Time) (model.Duration, error) {
 	if to != 0 {
 		return model.Duration(to - now), nil
 	}
-	offset, agreed := term.AwaitWallClocks(ctx)
+	offset, agreed := term.WallClocks()
 	if !agreed {
-		return 0, fmt.Errorf("%w: the wall clocks of the nodes disagree: fix their time synchronization, or specify the correct time", model.ErrConflict)
+		return 0, fmt.Errorf("%w: the wall clocks of the nodes disagree, or too few have been reported: fix their time synchronization, or specify the correct time", model.ErrConflict)
 	}
 	return model.Duration(offset), fsm.CheckClock(now.Add(model.Duration(offset)))
 }
