@@ -59,7 +59,7 @@ type meter struct {
 	spent     int
 	exhausted bool // and reported
 
-	// timeLeft is the rest of maxTime. While the stopwatch runs, it is used up at deadline; otherwise that is zero.
+	// timeLeft is the rest of maxTime. deadline is when that time runs out, and is zero while the stopwatch is stopped.
 	timeLeft time.Duration
 	deadline time.Time
 	now      func() time.Time

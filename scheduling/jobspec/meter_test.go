@@ -92,6 +92,15 @@ func TestDynamicIsBounded(t *testing.T) {
 
 // Some steps take far longer than they are charged. Here the clock advances by a second whenever it is read.
 func TestEvaluationIsBoundedInTime(t *testing.T) {
+	const dependent = `job "b" {
+  task "first" { driver = "noop" }
+  task "second" {
+    driver     = "noop"
+    depends_on = ["first"]
+    run_if     = "any_failed"
+  }
+}
+`
 	job := func(attribute string) string {
 		return "job \"a\" {\n" + repeatNumbered("  task \"tN\" {\n    command = \"/bin/true\"\n    "+attribute+"\n  }\n", 20) + "}\n"
 	}
@@ -100,6 +109,7 @@ func TestEvaluationIsBoundedInTime(t *testing.T) {
 		refused bool
 	}{
 		"a loop":         {"locals { x = [for i in range(100) : \"a${i + 0.1}\"] }\n" + job(""), true},
+		"later jobs":     {"locals { x = [for i in range(100) : i] }\n" + job("") + dependent, true},
 		"constant lists": {job("args = [0.1]"), true},
 		"constant maps":  {job("env = { A = 0.1 }"), true},
 		"variables":      {repeatNumbered("variable \"vN\" {\n  type = string\n  default = 0.1\n}\n", 20) + job(""), true},

@@ -212,7 +212,8 @@ func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 		c.Args[i], operands[i] = p.operand(arg, want, callFactor), &c.Args[i]
 	}
 	call := p.deferrable(&c, p.env.postponeCall(n), operands...)
-	if static { // only now, because a postponed call must keep its arguments as they were written
+	// Wrap the arguments after deferrable, because a postponed call must keep them as they were written.
+	if static {
 		for i := range c.Args {
 			if expanded := n.ExpandFinal && i == len(n.Args)-1; expanded || expr.ParameterType(n.Name, f, i).IsListType() {
 				c.Args[i] = &listArgument{c.Args[i], func(j int) cty.Type { return expr.ParameterType(n.Name, f, i+j) }, expanded}

@@ -140,6 +140,9 @@ func (f *fields) reportField(owners map[string]*fields, e *model.FieldError) {
 			at, attribute = f, e.Path
 		}
 	}
+	if f.env.meter.exhausted { // any attribute may be missing for that reason
+		return
+	}
 	if at.failed[attribute] || (at.failed[""] && at.kind == "shards") {
 		return
 	}
