@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -15,9 +16,9 @@ func (f *forecaster) future(r model.Range) {
 	f.readRuns()
 	room := f.newRoom()
 	var entries []*entry
-	delayedOf, delayed := f.delayedRuns(r), 0
+	countDelayed, delayed := f.delayedRuns(r), 0
 	for j := range f.listed.Jobs(f.query.Jobs, model.JobKey{}) {
-		delayed += delayedOf[j.Key]
+		delayed += countDelayed(j.Key)
 		if s := f.seriesOf(j, r); s != nil {
 			e := &entry{job: j, count: s.count, series: s, usual: f.usual(j)}
 			e.finding = f.classify(e, room)
@@ -25,7 +26,7 @@ func (f *forecaster) future(r model.Range) {
 		}
 	}
 	if delayed > 0 {
-		f.note(fmt.Sprintf(`delayed runs that are also due in this range: %d; "rota runs --trigger delayed --state pending" lists them`, delayed))
+		f.note(fmt.Sprintf(`delayed runs that are also due in this range: %d; "rota runs" lists them with --trigger delayed --state pending`, delayed))
 	}
 	if f.answer.NoQuorum == nil && len(entries) > 0 {
 		f.findWaits(room, r, entries)
@@ -36,15 +37,22 @@ func (f *forecaster) future(r model.Range) {
 	}
 }
 
-// delayedRuns counts the delayed runs of each job that are due in a range.
-func (f *forecaster) delayedRuns(r model.Range) map[model.JobKey]int {
-	counts := map[model.JobKey]int{}
-	for run := range f.view.AllDelayedRuns() {
-		if r.From <= run.NotBefore && run.NotBefore < r.To {
-			counts[run.JobKey()]++
+// delayedRuns returns a function that counts the delayed runs of a job that are due in a range.
+func (f *forecaster) delayedRuns(r model.Range) func(model.JobKey) int {
+	count := func(runs iter.Seq[*model.Run]) map[model.JobKey]int {
+		counts := map[model.JobKey]int{}
+		for run := range runs {
+			if r.From <= run.NotBefore && run.NotBefore < r.To {
+				counts[run.JobKey()]++
+			}
 		}
+		return counts
 	}
-	return counts
+	if f.query.Jobs.Name != "" || f.query.Jobs.Bounded() { // few jobs are chosen
+		return func(job model.JobKey) int { return count(f.view.DelayedRuns(job))[job] }
+	}
+	all := count(f.view.AllDelayedRuns())
+	return func(job model.JobKey) int { return all[job] }
 }
 
 // classify returns the gravest finding about a job by itself.
