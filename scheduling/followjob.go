@@ -150,16 +150,25 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 		passed = passed || due
 	}
 	switch {
-	case passed && s.Wait.Time < job.CreatedAt:
-		return decision(s, fsm.WaitFail, `job %s has no run for %s, which is before the job was applied: `+
-			`run "rota backfill %[1]s" for that time, or set not_before in its schedule`, job.Name, when)
 	case passed:
-		return decision(s, fsm.WaitFail, `job %s has no run for %s, which has left its history or was not scheduled then: `+
-			`raise outcomes in its history block, and run "rota backfill %[1]s --again" for that time`, job.Name, when)
+		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", job.Name, when, f.adviseOnMissingRun(s, job))
 	case len(spec.Schedules) > 0 && len(spec.After)+len(spec.Triggers) == 0:
 		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Name, when)
 	}
 	return nil
+}
+
+// adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on.
+func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string {
+	cause, remedy := "which is before the job was applied: ", `run "rota backfill `+job.Name+`" for that time, or set not_before in its schedule`
+	if s.Wait.Time >= job.CreatedAt {
+		cause = "which has left its history or was not scheduled then: raise outcomes in its history block, "
+		remedy = `run "rota backfill ` + job.Name + ` --again" for that time`
+	}
+	if job.Name == s.Job { // a backfilled run would miss its own predecessor
+		remedy = "set not_before in its schedule to " + f.view.Run(s.RunID).RunTime().Seconds()
+	}
+	return cause + remedy + ", and then retry this run"
 }
 
 // isDue reports whether a schedule fires at exactly the given time.

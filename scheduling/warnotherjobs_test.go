@@ -14,9 +14,8 @@ func wantWarning(t *testing.T, spec, other model.JobSpec, want string) {
 	t.Helper()
 	bubble(t, func(w *world) {
 		w.put(other)
-		next, _ := FirstInstants(&spec, w.now())
 		var found warnings
-		found.ofOtherJobs(w.store.Read(), []model.PutJob{{Spec: spec, Next: next}})
+		found.ofOtherJobs(w.store.Read(), []model.PutJob{{Spec: spec}})
 		if got := strings.Join(found.list(), "\n"); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, want)
 		}
@@ -25,26 +24,34 @@ func wantWarning(t *testing.T, spec, other model.JobSpec, want string) {
 
 func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 	const year = 400 * model.Day
+	const daily, lastMonth = "@daily", `dateadd(run.time, -1, "month")`
 	for name, tt := range map[string]struct {
-		time, task string
-		history    model.History
-		want       string
+		cron, time, task string
+		history          model.History
+		want             string
 	}{
-		"yesterday":              {`dateadd(run.time, -1, "day")`, "", model.History{}, ""},
-		"last week":              {`dateadd(run.time, -7, "day")`, "", model.History{}, "raise outcomes"},
-		"last month":             {`dateadd(run.time, -1, "month")`, "", model.History{}, "raise outcomes"},
-		"with enough outcomes":   {`dateadd(run.time, -1, "month")`, "", model.History{Outcomes: year}, ""},
-		"a task needs the run":   {`dateadd(run.time, -1, "month")`, "main", model.History{Outcomes: year}, "raise age"},
-		"a task with enough age": {`dateadd(run.time, -1, "month")`, "main", model.History{Age: year}, ""},
-		"the future":             {`dateadd(run.time, 1, "month")`, "", model.History{}, ""},
-		"an output":              {`dateadd(tasks.first.output, -1, "month")`, "", model.History{}, ""},
+		"yesterday":              {daily, `dateadd(run.time, -1, "day")`, "", model.History{}, ""},
+		"last week":              {daily, `dateadd(run.time, -7, "day")`, "", model.History{}, `set outcomes in that job's history block to at least "8d"`},
+		"a longer month to come": {daily, lastMonth, "", model.History{Outcomes: 31 * model.Day}, `outcomes in that job's history block to at least "32d"`},
+		"the advised outcomes":   {daily, lastMonth, "", model.History{Outcomes: 32 * model.Day}, ""},
+		"a task needs the run":   {daily, lastMonth, "main", model.History{Outcomes: year}, "set age in"},
+		"a task with enough age": {daily, lastMonth, "main", model.History{Age: year}, ""},
+		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{}, `outcomes in that job's history block to at least "2d"`},
+		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
+		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
+		"the future":             {daily, `dateadd(run.time, 1, "month")`, "", model.History{}, ""},
+		"a fixed time":           {daily, `"1990-01-01T00:00:00Z"`, "", model.History{}, ""},
+		"an output":              {daily, `dateadd(run.time, tasks.first.output, "month")`, "", model.History{}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			awaited, waiting := specOf("awaited", model.Schedule{Cron: "@daily"}), specOf("waiting", model.Schedule{Cron: "@daily"})
+			awaited, waiting := specOf("awaited", model.Schedule{Cron: tt.cron}), specOf("waiting", model.Schedule{Cron: "@daily"})
 			awaited.History = tt.history
 			waiting.Tasks[0] = model.Task{
 				Name: "main", Driver: model.DriverWait, Timeout: model.Duration(time.Hour),
 				Other: &model.OtherJob{Job: "awaited", Task: tt.task, Time: "${expr.0}"}, Exprs: []model.Expr{{Source: tt.time}},
+			}
+			if strings.Contains(tt.time, model.RunTimeReference) {
+				waiting.Tasks[0].Exprs[0].Reads = []string{model.RunTimeReference}
 			}
 			wantWarning(t, waiting, awaited, tt.want)
 		})
@@ -82,5 +89,19 @@ func TestAWaitForAForgottenRunNamesTheHistory(t *testing.T) {
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: first})
 		w.after(time.Minute)
 		w.wantEnd("r", model.RunFailed, "raise outcomes in its history block")
+	})
+}
+
+// A backfill cannot give a job its missing past, because that run would wait for the one before it.
+func TestAWaitForTheOwnPastAdvisesNotBefore(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		job, hour := specOf("j", model.Schedule{Cron: "@hourly", Overlap: model.OverlapAllow}), model.Duration(time.Hour)
+		job.Tasks[0] = model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "j", Time: w.now().Add(-hour).Seconds()}, Timeout: hour}
+		w.put(job)
+		now := w.now()
+		w.apply(model.OpStartRun, fsm.StartRun{At: now, ID: "r", Job: key("j"), Time: now})
+		w.after(time.Minute)
+		w.wantEnd("r", model.RunFailed, "set not_before in its schedule to "+now.Seconds())
 	})
 }
