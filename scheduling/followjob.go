@@ -160,15 +160,14 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 
 // adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on.
 func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string {
-	cause, remedy := "which is before the job was applied: ", `run "rota backfill `+job.Name+`" for that time, or set not_before in its schedule`
+	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Name
 	if s.Wait.Time >= job.CreatedAt {
-		cause = "which has left its history or was not scheduled then: raise outcomes in its history block, "
-		remedy = `run "rota backfill ` + job.Name + ` --again" for that time`
+		cause, backfill = "which has left its history or was not scheduled then: raise outcomes in its history block; ", backfill+" --again"
 	}
-	if job.Name == s.Job { // a backfilled run would miss its own predecessor
-		remedy = "set not_before in its schedule to " + f.view.Run(s.RunID).RunTime().Seconds()
+	if own := f.view.Run(s.RunID).RunTime(); job.Name == s.Job && s.Wait.Time < own { // a backfilled run would miss its own predecessor
+		return cause + "to continue without that run, set not_before to " + own.Seconds() + " in each schedule and retry this run"
 	}
-	return cause + remedy + ", and then retry this run"
+	return cause + `run "` + backfill + `" for that time, or set a later not_before in each of its schedules, and then retry this run`
 }
 
 // isDue reports whether a schedule fires at exactly the given time.

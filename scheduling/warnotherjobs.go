@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"strconv"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
@@ -36,7 +38,7 @@ func (w *warnings) ofOtherJobs(v *fsm.View, jobs []model.PutJob) {
 			case task.DriverName() == model.DriverJob:
 				w.ofCalledZone(spec, task, other)
 			case time.Now().Before(deadline):
-				w.ofAwaitedHistory(spec, task, other)
+				w.ofAwaitedHistory(spec, task, other, deadline)
 			}
 		}
 	}
@@ -55,8 +57,8 @@ func (w *warnings) ofCalledZone(caller *model.JobSpec, task *model.Task, called 
 }
 
 // ofAwaitedHistory warns if a task of the wait driver looks further back than the awaited job keeps its history.
-func (w *warnings) ofAwaitedHistory(spec *model.JobSpec, task *model.Task, awaited *model.JobSpec) {
-	from, to := longestLookback(spec, task)
+func (w *warnings) ofAwaitedHistory(spec *model.JobSpec, task *model.Task, awaited *model.JobSpec, deadline time.Time) {
+	from, to := longestLookback(spec, task, deadline)
 	if from >= to {
 		return
 	}
@@ -66,15 +68,24 @@ func (w *warnings) ofAwaitedHistory(spec *model.JobSpec, task *model.Task, await
 	if needsRun {
 		attribute, age, count = "age", awaited.History.KeepFor(), awaited.History.KeepRuns()
 	}
-	const problem = "job %s, task %q: it may fail, because the run that it waits for has left the history of job %s by then: set %s in that job's history block to at least %s"
-	back := model.Duration(to - from)
-	days := fmt.Sprintf(`"%dd"`, (back+historyMargin)/model.Day+1)
-	tooOld, times := back+min(historyMargin, back/10) > age, countTimes(awaited, from, to)
-	if tooOld || times >= count && !needsRun {
-		w.addf(problem, spec.Key(), task.Name, awaited.Name, attribute, days)
+	back, times := model.Duration(to-from), countTimes(awaited, from, to)
+	days := (back+historyMargin)/model.Day + 1
+	warn := func(advice string) {
+		w.addf("job %s, task %q: it may fail, because the run that it waits for has left the history of job %s by then: %s", spec.Key(), task.Name, awaited.Name, advice)
 	}
-	if times >= count && needsRun {
-		w.addf(problem, spec.Key(), task.Name, awaited.Name, "runs", strconv.Itoa(times+1))
+	const raise = "set %s in that job's history block to at least %s"
+	switch {
+	case days*model.Day > model.MaxDuration || times >= model.MaxOutcomes:
+		warn("no history reaches that far back, so wait for a more recent time")
+	case needsRun && times >= model.MaxHistoryRuns:
+		warn("no job keeps that many runs, so remove task to wait for the whole run")
+	default:
+		if back+min(historyMargin, back/10) > age || times >= count && !needsRun {
+			warn(fmt.Sprintf(raise, attribute, fmt.Sprintf(`"%dd"`, days)))
+		}
+		if times >= count && needsRun {
+			warn(fmt.Sprintf(raise, "runs", strconv.Itoa(times+1)))
+		}
 	}
 }
 
@@ -92,9 +103,9 @@ func countTimes(spec *model.JobSpec, from, to model.Time) (times int) {
 }
 
 // longestLookback returns the longest interval between the time that a task waits for and the run.time of its run. It
-// samples a run in each of the next twelve months. The interval is empty if the awaited time does not depend on
-// run.time, or depends on an output.
-func longestLookback(spec *model.JobSpec, task *model.Task) (from, to model.Time) {
+// examines sample runs until the deadline. The interval is empty if the awaited time does not depend on run.time, or
+// depends on an output.
+func longestLookback(spec *model.JobSpec, task *model.Task, deadline time.Time) (from, to model.Time) {
 	name, _ := spec.Zone()
 	zone, err := expr.Zone(name)
 	if err != nil || !slices.Contains(task.ReferencesIn(task.Other.Time), model.RunTimeReference) {
@@ -107,8 +118,11 @@ func longestLookback(spec *model.JobSpec, task *model.Task) (from, to model.Time
 		Value: func(string) (string, error) { return "", errors.ErrUnsupported },
 		Mask:  func(text string) string { return text },
 	}
-	for month := range 12 {
-		run.CreatedAt = sampleTime(spec, time.Now().AddDate(0, month, 0))
+	for t := range sampleTimes(spec, zone) {
+		if !time.Now().Before(deadline) {
+			break
+		}
+		run.CreatedAt = model.At(t)
 		text, err := expr.NewEvaluator(task, scope).Text("time", task.Other.Time)
 		if err != nil {
 			return 0, 0
@@ -124,14 +138,31 @@ func longestLookback(spec *model.JobSpec, task *model.Task) (from, to model.Time
 	return from, to
 }
 
-// sampleTime returns the first time of a job's first schedule after t, or t if there is none.
-func sampleTime(spec *model.JobSpec, t time.Time) model.Time {
-	if len(spec.Schedules) > 0 {
-		if compiled, err := cronspec.Compile(spec.Key(), &spec.Schedules[0]); err == nil {
-			if next, ok, _ := compiled.WithOffset(0).Next(t); ok {
-				t = next
+// sampleTimes yields the first and the last time of each schedule in each of the next twelve months. For a job without
+// schedules, it yields the first and the last second of those months.
+func sampleTimes(spec *model.JobSpec, zone *time.Location) iter.Seq[time.Time] {
+	var schedules []*cron.Schedule
+	for i := range spec.Schedules {
+		if compiled, err := cronspec.Compile(spec.Key(), &spec.Schedules[i]); err == nil {
+			schedules = append(schedules, compiled.WithOffset(0))
+		}
+	}
+	year, month, _ := time.Now().In(zone).Date()
+	return func(yield func(time.Time) bool) {
+		for i := range time.Month(12) {
+			begin := time.Date(year, month+1+i, 1, 0, 0, 0, 0, zone)
+			before, end := begin.Add(-time.Second), begin.AddDate(0, 1, 0).Add(-time.Second)
+			if len(spec.Schedules) == 0 && !(yield(begin) && yield(end)) {
+				return
+			}
+			for _, s := range schedules {
+				if first, ok, _ := s.Next(before); ok && !yield(first) {
+					return
+				}
+				if last, ok, _ := s.Latest(before, end); ok && !yield(last) {
+					return
+				}
 			}
 		}
 	}
-	return model.At(t).WholeSeconds()
 }

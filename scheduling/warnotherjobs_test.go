@@ -39,6 +39,10 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		"too many outcomes":      {"* * * * *", `dateadd(run.time, -1, "day")`, "", model.History{}, `outcomes in that job's history block to at least "2d"`},
 		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
 		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
+		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{}, `at least "31d"`},
+		"beyond any runs":        {"* * * * *", `dateadd(run.time, -7, "day")`, "main", model.History{}, "remove task"},
+		"beyond any outcomes":    {"* * * * *", `dateadd(run.time, -36, "month")`, "", model.History{Outcomes: 5 * year}, "no history reaches"},
+		"beyond any age":         {daily, `dateadd(run.time, -132, "month")`, "", model.History{}, "no history reaches"},
 		"the future":             {daily, `dateadd(run.time, 1, "month")`, "", model.History{}, ""},
 		"a fixed time":           {daily, `"1990-01-01T00:00:00Z"`, "", model.History{}, ""},
 		"an output":              {daily, `dateadd(run.time, tasks.first.output, "month")`, "", model.History{}, ""},
@@ -102,6 +106,6 @@ func TestAWaitForTheOwnPastAdvisesNotBefore(t *testing.T) {
 		now := w.now()
 		w.apply(model.OpStartRun, fsm.StartRun{At: now, ID: "r", Job: key("j"), Time: now})
 		w.after(time.Minute)
-		w.wantEnd("r", model.RunFailed, "set not_before in its schedule to "+now.Seconds())
+		w.wantEnd("r", model.RunFailed, "set not_before to "+now.Seconds())
 	})
 }
