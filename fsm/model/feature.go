@@ -298,4 +298,12 @@ const (
 	// FeaturePipelines allows run.time, expressions, conditions, polls, exit codes, workspaces, files, the drivers job,
 	// wait and approval, delayed runs, parameters of backfills, and retries that change the version or repeat tasks.
 	FeaturePipelines Feature = 8
+	// FeatureSilences allows silences, which hold back the alerts of jobs and nodes for a limited time.
+	FeatureSilences Feature = 8
+	// FeatureReceiverOptions allows a receiver to set a repeat interval, a language and a time zone.
+	FeatureReceiverOptions Feature = 8
+	// FeatureIdleTimeout allows a task to be stopped or reported when it prints nothing for too long.
+	FeatureIdleTimeout Feature = 8
+	// FeatureOutputCopies allows the settings for copies of output, and lets a job opt out of them.
+	FeatureOutputCopies Feature = 8
 )
