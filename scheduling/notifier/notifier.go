@@ -28,7 +28,7 @@ const (
 // DialFunc connects to an address; nil means TCP.
 type DialFunc = send.DialFunc
 
-// Config is what a Notifier needs. All fields but Dial are required.
+// Config is what a Notifier needs. All fields but Dial and Proxy are required.
 type Config struct {
 	Store *fsm.Store
 	// Propose puts a command into the log and returns what applying it answered.
@@ -48,6 +48,7 @@ type Config struct {
 	Node    string
 	Address func() string
 	Dial    DialFunc
+	Proxy   send.ProxyFunc
 	Logger  *slog.Logger
 }
 
@@ -61,7 +62,7 @@ type Notifier struct {
 // New returns a Notifier that does nothing by itself.
 func New(cfg Config) *Notifier {
 	secret := func(namespace, name string) (string, error) { return cfg.Secret(cfg.Store.Read(), namespace, name) }
-	return &Notifier{cfg: cfg, tests: make(chan struct{}, maxTests), sender: send.New(send.Config{Wall: cfg.Wall, Exec: cfg.Exec, Secret: secret, Dial: cfg.Dial})}
+	return &Notifier{cfg: cfg, tests: make(chan struct{}, maxTests), sender: send.New(send.Config{Wall: cfg.Wall, Exec: cfg.Exec, Secret: secret, Dial: cfg.Dial, Proxy: cfg.Proxy})}
 }
 
 // Run delivers, and watches for late runs and problems of the cluster, until ctx ends. It is for one term of a

@@ -32,7 +32,7 @@ func (a *Agent) newNotifier(log *slog.Logger) *notifier.Notifier {
 			}
 			return "http://" + a.self.HTTPAddr
 		},
-		Dial: notifier.DialFunc(a.seams.Dial), Logger: log,
+		Dial: notifier.DialFunc(a.seams.Dial), Proxy: a.cfg.ProxyFunc(), Logger: log,
 	})
 }
 

@@ -37,6 +37,15 @@ data_dir = "/var/lib/rota"
 # rpc_port    = 7701
 # gossip_port = 7702
 
+# The proxy through which this machine reaches other services: receivers of alerts (except email),
+# webhooks of notify blocks, and registries of images. The scheme is http, https or socks5, and the
+# URL may contain USER:PASSWORD@. Jobs and traffic between nodes do not use this proxy. Without the
+# setting, alerts are sent directly, even if HTTPS_PROXY is set.
+# proxy = "http://proxy.example.com:3128"
+
+# Hosts, domains and networks to reach without the proxy. Loopback addresses never use it.
+# no_proxy = [".example.com", "192.0.2.0/24"]
+
 # --- Workers
 
 # A worker only runs jobs. It holds no copy of the cluster's state and no key file, and listens on

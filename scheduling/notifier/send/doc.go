@@ -22,7 +22,7 @@
 //
 // # Bounds
 //
-// A request follows no redirect, uses no proxy of the environment, and of its answer 4 KiB are read. A template cannot
+// A request follows no redirect, uses only the configured proxy, and of its answer 4 KiB are read. A template cannot
 // recurse, loops only over the events, and has a budget for the texts that it makes.
 //
 // # Concurrency

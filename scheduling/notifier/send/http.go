@@ -33,12 +33,24 @@ const (
 // DialFunc connects to an address; nil means TCP.
 type DialFunc func(ctx context.Context, network, addr string) (net.Conn, error)
 
+// ProxyFunc chooses the proxy for a request, as in [http.Transport]. Nil means that all requests are sent directly.
+type ProxyFunc func(*http.Request) (*url.URL, error)
+
+// checkTunnel explains a proxy's refusal to open a tunnel, which net/http would report only by its status text.
+func checkTunnel(_ context.Context, proxy *url.URL, _ *http.Request, response *http.Response) error {
+	if response.StatusCode == http.StatusOK {
+		return nil
+	}
+	return fmt.Errorf("the proxy %s refused the connection with status %d: check the agent's settings proxy and no_proxy", proxy.Host, response.StatusCode)
+}
+
 // newClient makes the client of all requests. It follows no redirect: what is
 // signed is meant for one receiver.
-func newClient(dial DialFunc, roots *x509.CertPool) *http.Client {
+func newClient(dial DialFunc, proxy ProxyFunc, roots *x509.CertPool) *http.Client {
 	return &http.Client{
 		Transport: &http.Transport{
-			Proxy:                  nil, // a job's traffic must not depend on the agent's environment
+			Proxy:                  proxy,
+			OnProxyConnectResponse: checkTunnel,
 			DialContext:            dial,
 			TLSClientConfig:        &tls.Config{RootCAs: roots},
 			ForceAttemptHTTP2:      true,

@@ -27,6 +27,8 @@ type Config struct {
 	// Secret opens a secret that the cluster keeps. Its error says what to do.
 	Secret func(namespace, name string) (string, error)
 	Dial   DialFunc
+	// Proxy applies to HTTP requests. Mail is always sent directly.
+	Proxy ProxyFunc
 	// RootCAs verify servers; nil means the trust store of the machine.
 	RootCAs *x509.CertPool
 }
@@ -44,7 +46,7 @@ func New(cfg Config) *Sender {
 	if cfg.Dial == nil {
 		cfg.Dial = (&net.Dialer{}).DialContext
 	}
-	return &Sender{cfg: cfg, client: newClient(cfg.Dial, cfg.RootCAs), secrets: newSecrets()}
+	return &Sender{cfg: cfg, client: newClient(cfg.Dial, cfg.Proxy, cfg.RootCAs), secrets: newSecrets()}
 }
 
 // Close closes the connections that are idle. The Sender can still be used.

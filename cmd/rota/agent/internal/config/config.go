@@ -85,6 +85,10 @@ type Config struct {
 	SessionLifetime time.Duration
 	// TrustedProxies are the addresses and networks of reverse proxies whose X-Forwarded-For header is believed.
 	TrustedProxies []string
+	// Proxy is the URL of the proxy for requests to services outside the cluster. It may contain a password.
+	Proxy string
+	// NoProxy lists the hosts, domains and networks that are reached without the proxy.
+	NoProxy []string
 	// OIDC is nil if people sign in only with tokens.
 	OIDC *OIDCConfig
 	// Worker is true for a node that only runs jobs. TokenFile has the token with which it enrolls.
@@ -145,7 +149,7 @@ func (c *Config) complete() error {
 	if err := c.completeOutput(); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.completeMetrics(), c.checkSignIn()); err != nil {
+	if err := cmp.Or(c.completeMetrics(), c.checkSignIn(), c.checkProxy()); err != nil {
 		return err
 	}
 	switch c.Capacity {

@@ -51,6 +51,8 @@ type configFile struct {
 	Origins         []string          `hcl:"origins,optional"`
 	SessionLifetime *string           `hcl:"session_lifetime"`
 	TrustedProxies  []string          `hcl:"trusted_proxies,optional"`
+	Proxy           *string           `hcl:"proxy"`
+	NoProxy         []string          `hcl:"no_proxy,optional"`
 	OIDC            *OIDCConfig       `hcl:"oidc,block"`
 	WorkspaceDir    *string           `hcl:"workspace_dir"`
 	JobUser         *string           `hcl:"job_user"`
@@ -95,6 +97,8 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	c.SessionLifetime = defaultSessionLifetime
 	f.Var((*input.DurationFlag)(&c.SessionLifetime), "session-lifetime", "how long a sign-in to the web UI or with \"rota login\" lasts")
 	f.StringArrayVar(&c.TrustedProxies, "trusted-proxy", nil, "`ADDR` or network of a reverse proxy whose X-Forwarded-For header names the client; repeatable")
+	f.StringVar(&c.Proxy, "proxy", "", "`URL` of the proxy for alerts, notifications and image pulls (default: connect directly)")
+	f.StringArrayVar(&c.NoProxy, "no-proxy", nil, "`HOST`, domain or network to reach without the proxy; repeatable")
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
 	f.StringVar(&c.WorkspaceDir, "workspace-dir", "", "`DIR` for the workspaces of runs (default: DATA_DIR-workspaces for root, otherwise DATA_DIR/workspaces)")
 	f.IntVar(&c.Metrics.MaxJobs, "metrics-max-jobs", metrics.DefaultMaxJobs, "up to how many jobs each has metrics of its own; with more, each group has")
@@ -135,6 +139,7 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	take(&c.HTTPCert, f.HTTPCert, given("http-cert"))
 	take(&c.HTTPKey, f.HTTPKey, given("http-key"))
 	take(&c.WorkspaceDir, f.WorkspaceDir, given("workspace-dir"))
+	take(&c.Proxy, f.Proxy, given("proxy"))
 	take(&c.JobUser, f.JobUser, given("job-user"))
 	take(&c.Metrics.MaxJobs, f.MetricsMaxJobs, given("metrics-max-jobs"))
 	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))
@@ -165,6 +170,9 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 func (c *Config) takeLists(f *configFile, given func(flag string) bool) {
 	if f.TrustedProxies != nil && !given("trusted-proxy") {
 		c.TrustedProxies = f.TrustedProxies
+	}
+	if f.NoProxy != nil && !given("no-proxy") {
+		c.NoProxy = f.NoProxy
 	}
 	if f.Join != nil && !given("join") {
 		c.Join = f.Join
