@@ -241,6 +241,8 @@ func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 	switch {
 	case a.OOM:
 		cause.Kind = model.CauseMemory
+	case a.Outcome == model.AttemptTimeout && a.IdleTimeout > 0:
+		cause.Kind = model.CauseTimeout
 	case a.Outcome == model.AttemptTimeout:
 		cause.Kind = model.CauseTimeout
 		cause.Text += " after " + a.EndedAt.Sub(a.StartedAt).Round(time.Second).String()

@@ -219,7 +219,7 @@ func filled(v any) any {
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "Other", "Message"},
+	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message"},
 	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[model.Fire]():    {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
@@ -246,8 +246,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace"},
-	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo"},
-	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval"},
+	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
@@ -264,7 +264,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Pause]():           {"Binding"},
 	reflect.TypeFor[PauseMany]():             {"Binding"},
 	reflect.TypeFor[model.AuditRow]():        {"Namespaces"},
-	reflect.TypeFor[model.ExitResult]():      {"HTTPStatus"},
+	reflect.TypeFor[model.ExitResult]():      {"HTTPStatus", "IdleTimeout"},
 	reflect.TypeFor[model.Reads]():           {"Bodies"},
 }
 

@@ -26,6 +26,8 @@ const (
 	ReportSkipped ReportKind = "skipped"
 	// ReportMissed: its start deadline passed.
 	ReportMissed ReportKind = "missed"
+	// ReportIdle means that the attempt still runs, and has printed nothing for its task's idle_timeout.
+	ReportIdle ReportKind = "idle"
 )
 
 // Report is a node's word on one attempt. It is sent again until the log shows
@@ -115,6 +117,10 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 		return releaseAttempt(c, s, cmd.At)
 	case ReportSkipped, ReportMissed:
 		return reportUnstarted(c, s, r, cmd.At)
+	case ReportIdle:
+		if c.supports(model.FeatureIdleTimeout) {
+			return reportIdle(c, s, cmd.At)
+		}
 	}
 	return fmt.Errorf("%w: report kind %q", model.ErrInvalid, r.Kind)
 }
@@ -326,6 +332,9 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	}
 	if !c.supports(model.FeaturePipelines) {
 		r.HTTPStatus = 0
+	}
+	if !c.supports(model.FeatureIdleTimeout) {
+		r.IdleTimeout = 0
 	}
 	r.OutputError, r.Note = c.clip(r.OutputError, model.MaxErrorText), c.clip(r.Note, model.MaxErrorText)
 	return r

@@ -67,7 +67,7 @@ func (d *Defaults) Fill(s *JobSpec) {
 // notifyFor returns the notify blocks without the event that the job cannot have.
 func (d *Defaults) notifyFor(s *JobSpec) (blocks []Notify) {
 	for _, n := range d.Notify {
-		n.On = slices.DeleteFunc(slices.Clone(n.On), func(event string) bool { return event == EventSlow && s.ExpectedDuration == 0 })
+		n.On = slices.DeleteFunc(slices.Clone(n.On), func(event string) bool { return event == EventSlow && !s.CanBeSlow() })
 		if len(n.On) > 0 {
 			blocks = append(blocks, n)
 		}

@@ -79,6 +79,8 @@ type ExitResult struct {
 	Note string `codec:"nt,omitempty" json:"note,omitempty"`
 	// HTTPStatus is the status of an unexpected response. It is recorded only for tasks with poll or exit_codes.
 	HTTPStatus int `codec:"hs,omitempty" json:"http_status,omitempty"`
+	// IdleTimeout is set if the outcome is timeout because the attempt had printed nothing for that long.
+	IdleTimeout Duration `codec:"idt,omitempty" json:"idle_timeout,omitempty"`
 }
 
 // Code returns the HTTP status or the exit code of an attempt that has failed by itself, and 0 for any other attempt.
@@ -95,6 +97,8 @@ func (r *ExitResult) Code() int {
 // Failure says in a few words why an attempt failed.
 func (a *Attempt) Failure() string {
 	switch {
+	case a.Outcome == AttemptTimeout && a.IdleTimeout > 0:
+		return "stopped because it printed nothing for " + a.IdleTimeout.String() + " (idle_timeout)"
 	case a.Outcome == AttemptTimeout:
 		return "timed out"
 	case a.Outcome == AttemptStartFailed:

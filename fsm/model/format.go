@@ -51,6 +51,7 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},
+	{FeatureIdleTimeout, "idle_timeout", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesIdleTimeout) }},
 	{FeaturePinnedTimes, "times that are pinned after a change of its calendar", (*JobSpec).HasPins},
 	{FeatureWaitForNode, `on_node_loss = "wait"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},
 	{FeaturePlacementStrategies, "strategy", (*JobSpec).hasStrategy},

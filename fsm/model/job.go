@@ -228,6 +228,10 @@ type Task struct {
 	Grace     Duration          `codec:"g,omitempty" json:"kill_grace,omitempty"`
 	Weight    int               `codec:"w,omitempty" json:"weight,omitempty"`
 	DependsOn []string          `codec:"do,omitempty" json:"depends_on,omitempty"`
+	// IdleTimeout is how long an attempt may print nothing; 0 means no limit.
+	IdleTimeout Duration `codec:"idt,omitempty" json:"idle_timeout,omitempty"`
+	// OnIdle is what happens after IdleTimeout: stop (also if it is empty) or alert.
+	OnIdle string `codec:"oni,omitempty" json:"on_idle,omitempty"`
 	// OutputLimit bounds what is kept of an attempt's output, in bytes.
 	OutputLimit int64 `codec:"ol,omitempty" json:"output_limit,omitempty"`
 	Retry       Retry `codec:"r" json:"retry,omitzero"`

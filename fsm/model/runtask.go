@@ -84,4 +84,6 @@ type RunTask struct {
 	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
 	// Approval is the decision on a task of the approval driver.
 	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`
+	// IdleAlerted is set once an attempt has caused the task's only alert for its idle_timeout.
+	IdleAlerted bool `codec:"ia,omitempty" json:"-"`
 }

@@ -87,6 +87,8 @@ type Attempt struct {
 	Late *LateResult `codec:"lr,omitempty" json:"late_result,omitempty"`
 	// ReplacedUpTo is the number of the last replacement that was dropped because the late result counted.
 	ReplacedUpTo int `codec:"ru,omitempty" json:"-"`
+	// WasIdle is set once the attempt has reached the idle_timeout of a task with on_idle = "alert".
+	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`
 }
 
 // Shard is one slice of a task of a run.

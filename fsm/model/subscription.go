@@ -114,8 +114,8 @@ func (v *validator) subscriptions(s *JobSpec) {
 		if both := slices.IndexFunc(sub.Add, func(event string) bool { return slices.Contains(sub.Mute, event) }); both >= 0 {
 			v.add(path+" mute", "%q is both added and muted", sub.Add[both])
 		}
-		if slices.Contains(sub.Add, EventSlow) && s.ExpectedDuration == 0 {
-			v.add(path+" add", "%q needs the job's expected_duration", EventSlow)
+		if slices.Contains(sub.Add, EventSlow) && !s.CanBeSlow() {
+			v.add(path+" add", slowNeeds, EventSlow)
 		}
 	}
 }

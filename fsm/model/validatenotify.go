@@ -71,8 +71,8 @@ func (v *validator) events(path string, s *JobSpec, on []string) {
 			v.add(path, "%q: want one of %s", e, strings.Join(EventNames, ", "))
 		case seen[e]:
 			v.add(path, "names %q twice", e)
-		case e == EventSlow && s.ExpectedDuration == 0:
-			v.add(path, "%q needs the job's expected_duration", e)
+		case e == EventSlow && !s.CanBeSlow():
+			v.add(path, slowNeeds, e)
 		}
 		seen[e] = true
 	}

@@ -63,6 +63,7 @@ func (v *validator) task(path string, t *Task) {
 	v.between(path+" output_limit", t.OutputLimit, 0, MaxOutputLimit)
 	v.duration(path+" timeout", t.Timeout)
 	v.duration(path+" kill_grace", t.Grace)
+	v.idle(path, t)
 	v.recovery(path, t)
 	v.limits(path, t)
 	v.call(path, t)

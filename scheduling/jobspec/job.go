@@ -91,6 +91,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		j.fail("param")
 	}
 	j.decodeBlocks()
+	j.checkSlowEvents()
 	j.spec.InheritTimezone()
 	for i, f := range j.tasks {
 		f.numberExpressions(&j.spec.Tasks[i])

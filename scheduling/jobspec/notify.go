@@ -30,14 +30,30 @@ var notifyAttributes = map[string][]string{
 func (j *jobBlock) decodeNotify(parent *fields, block *hcl.Block, task string) {
 	n, f := decodeNotify(parent, block)
 	n.Task = task
-	if i := slices.Index(n.On, model.EventSlow); i >= 0 && task == "" && !j.has("expected_duration") {
-		f.errorAt("on", f.element("on", i), "Missing expectation", "A run can be slow only if the job has an expected_duration.")
-	}
 	if j.failed["expected_duration"] {
 		f.fail("on") // there is one
 	}
 	j.spec.Notify = append(j.spec.Notify, n)
 	j.notify = append(j.notify, f)
+}
+
+// checkSlowEvents reports the notify blocks that ask for the event slow in a job that cannot cause it. It is called
+// after the tasks have been decoded.
+func (j *jobBlock) checkSlowEvents() {
+	unknown := slices.ContainsFunc(j.tasks, func(t *taskBlock) bool { return t.failed["on_idle"] })
+	if j.has("expected_duration") || j.spec.CanBeSlow() {
+		return
+	}
+	for i, f := range j.notify {
+		switch n := &j.spec.Notify[i]; {
+		case n.Task != "" || !slices.Contains(n.On, model.EventSlow):
+		case unknown:
+			f.fail("on")
+		default:
+			f.errorAt("on", f.element("on", slices.Index(n.On, model.EventSlow)), "Missing expectation",
+				`A run can be slow only if the job has an expected_duration, or a task with idle_timeout and on_idle = "alert".`)
+		}
+	}
 }
 
 // decodeNotify reads a notify block of a job or of defaults.

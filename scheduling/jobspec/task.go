@@ -18,7 +18,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"}, {Name: "run_if_stopped"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
 		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
-		{Name: "placement"},
+		{Name: "placement"}, {Name: "idle_timeout"}, {Name: "on_idle"},
 		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
 		{Name: "when"}, {Name: "shell"}, {Name: "workspace"}, {Name: "job"}, {Name: "params"}, {Name: "task"}, {Name: "time"}, {Name: "message"},
 	},
@@ -71,6 +71,8 @@ func (f *taskBlock) attributes(name string) model.Task {
 		Dir:         f.text("dir"),
 		Timeout:     f.duration("timeout"),
 		Grace:       f.duration("kill_grace"),
+		IdleTimeout: f.duration("idle_timeout"),
+		OnIdle:      f.word("on_idle", model.OnIdleStop, model.OnIdleAlert),
 		Weight:      int(f.count("weight", model.MaxWeight)),
 		DependsOn:   f.texts("depends_on", false),
 		OutputLimit: f.size("output_limit", model.MaxOutputLimit),
@@ -102,6 +104,9 @@ func (f *taskBlock) attributes(name string) model.Task {
 		f.fail("args")
 		f.fail("url")
 		f.fail("image")
+	}
+	if f.failed["idle_timeout"] {
+		f.fail("on_idle") // it is not missing
 	}
 	task.Strategy = f.strategy()
 	return task
