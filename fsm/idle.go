@@ -10,18 +10,14 @@ import (
 // reportIdle records that a running attempt has printed nothing for its task's idle_timeout. Only the first such
 // attempt of a task causes an event, so that a thousand shards that wait for one database cause one alert.
 func reportIdle(c *change, old *model.Shard, at model.Time) error {
-	run := c.Run(old.RunID)
 	if old.State != model.ShardRunning || old.Current.WasIdle {
-		return model.ErrStale
-	}
-	task := c.taskOf(run, old.Task)
-	if !task.AlertsWhenIdle() {
 		return model.ErrStale
 	}
 	s := *old
 	s.Current.WasIdle = true
 	c.putShard(&s)
-	if rt := *c.Task(s.RunID, s.Task); !rt.IdleAlerted && !run.Cancelling {
+	run := c.Run(s.RunID)
+	if task, rt := c.taskOf(run, s.Task), *c.Task(s.RunID, s.Task); task.AlertsWhenIdle() && !rt.IdleAlerted && !run.Cancelling {
 		rt.IdleAlerted = true
 		c.putTask(&rt)
 		notifyIdle(c, run, &s, task.IdleTimeout, at)

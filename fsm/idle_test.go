@@ -63,8 +63,8 @@ func TestIdleShardsAndRetriesCauseOneAlert(t *testing.T) {
 func TestAnAttemptThatIsStoppedForSilenceIsRetriedAndExplained(t *testing.T) {
 	l := idleLab(t, model.OnIdleStop, 1)
 	s := l.view().Shard("r", "work", 0)
-	if err := l.report(s, ReportIdle, ""); !errors.Is(err, model.ErrStale) {
-		t.Errorf("an alert for a task that does not ask for one: %v", err)
+	if l.took(l.report(s, ReportIdle, "")); l.view().Task("r", "work").IdleAlerted {
+		t.Error("there is an alert for a task that does not ask for one")
 	}
 	stop := func(s *model.Shard) {
 		result := model.ExitResult{Outcome: model.AttemptTimeout, ExitCode: -1, Signal: "SIGTERM", IdleTimeout: model.Duration(minute)}

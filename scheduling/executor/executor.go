@@ -71,6 +71,8 @@ type Executor struct {
 
 	cfg  Config
 	send chan struct{} // of one: there is something new to report
+	// observe, of one, wakes observeLoop when an attempt begins to run.
+	observe chan struct{}
 	// wanted, of one, is how much room old output is to make.
 	wanted chan room
 
@@ -97,6 +99,7 @@ type Executor struct {
 	mu       sync.Mutex
 	wake     chan struct{} // closed, and replaced, when something other than the store changed
 	attempts map[model.AttemptRef]*attempt
+	progress map[model.AttemptRef]*trackedProgress
 	busy     int // weight of what is starting or live
 	// warnedAt is the monotonic time of the last warning of output that was not stored.
 	warnedAt int64
@@ -167,6 +170,7 @@ func New(cfg Config) *Executor {
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(),
 		workDirs: &workDirs{path: cfg.WorkspaceDir, nodeID: cfg.NodeID, nodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
+		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }
@@ -187,6 +191,7 @@ func (e *Executor) Run(ctx context.Context) error {
 	g.Go(func() error { return e.sweep(ctx) })
 	g.Go(func() error { return e.sweepWorkDirs(ctx) })
 	g.Go(func() error { return e.probeLoop(ctx) })
+	g.Go(func() error { return e.observeLoop(ctx) })
 	return g.Wait()
 }
 
@@ -212,6 +217,7 @@ func (e *Executor) adopt(ctx context.Context) error {
 		e.adoptOne(ref, &st)
 	}
 	wake(e.send)
+	wake(e.observe)
 	return nil
 }
 
@@ -282,6 +288,10 @@ func (e *Executor) end(ref model.AttemptRef, report *fsm.Report) {
 func (e *Executor) wakeReconciler() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	e.wakeReconcilerLocked()
+}
+
+func (e *Executor) wakeReconcilerLocked() {
 	close(e.wake)
 	e.wake = make(chan struct{})
 }

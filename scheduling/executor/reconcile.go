@@ -259,7 +259,7 @@ func (e *Executor) reconcileKnown(ctx context.Context, s *model.Shard, a *attemp
 		a.weight = s.Weight
 		e.busy += s.Weight
 	}
-	if a.state == live && s.State == model.ShardRunning {
+	if a.state == live && s.State == model.ShardRunning && a.report != nil && (a.report.Kind != fsm.ReportIdle || s.Current.WasIdle) {
 		a.report = nil // the log shows it
 	}
 	e.mu.Unlock()

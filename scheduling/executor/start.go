@@ -80,6 +80,7 @@ func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
 		Argv: argv(task), Dir: task.Dir, OutputLimit: task.OutputLimit,
 		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()), StopAfter: time.Duration(task.StopAfter),
+		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(),
 	}
 }
 
@@ -146,6 +147,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		}
 		e.mu.Unlock()
 		wake(e.send)
+		wake(e.observe)
 		e.wakeReconciler() // it may have been cancelled meanwhile
 		return
 	}

@@ -55,12 +55,13 @@ type attempt struct {
 	startedAt   int64
 	startedMono int64
 	timeout     *time.Timer // nil: none
-	own         func()      // makes its goroutine an owner; nil: not started, or it has one
-	unwatch     func()      // ends does not wait for it any more
-	poll        *os.File    // of the pidfd, for the owner to wait with
-	reason      string      // why it is to end; empty: it is not
-	termed      bool        // SIGTERM was sent
-	killAt      time.Time   // when SIGKILL is due, once termed
+	idle        idleWatch
+	own         func()    // makes its goroutine an owner; nil: not started, or it has one
+	unwatch     func()    // ends does not wait for it any more
+	poll        *os.File  // of the pidfd, for the owner to wait with
+	reason      string    // why it is to end; empty: it is not
+	termed      bool      // SIGTERM was sent
+	killAt      time.Time // when SIGKILL is due, once termed
 	killPause   time.Duration
 	exited      bool // the main process is over: reasons come too late
 	// interrupted: the program was sent a signal that it could catch, so an exit code of 0 does not prove that it
@@ -274,6 +275,8 @@ func (a *attempt) conclude(status unix.WaitStatus) *Result {
 		}
 	case ReasonTimeout:
 		r.Outcome = model.AttemptTimeout
+	case ReasonIdle:
+		r.Outcome, r.IdleTimeout = model.AttemptTimeout, model.Duration(a.idle.limit)
 	case ReasonCancelled:
 		r.Outcome = model.AttemptCancelled
 	default:

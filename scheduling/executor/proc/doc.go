@@ -109,6 +109,9 @@
 // short jobs; a pipe is cheaper than creating an inode), and needs this process
 // alive, which it is as long as the program is.
 //
+// Because all output passes through this process, it also keeps the idle timeout, and finds progress reports in the
+// masked standard error. See [Observer].
+//
 // A stream is stored as segments named by the offset of their first byte. When
 // an attempt's segments reach its limit, the oldest segment of the stream that
 // holds more goes before a new one is made: the last bytes are kept, a chatty

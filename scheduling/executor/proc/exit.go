@@ -158,6 +158,9 @@ func (a *attempt) reap() (status unix.WaitStatus, used unix.Rusage) {
 	if a.timeout != nil {
 		a.timeout.Stop()
 	}
+	if a.idle.timer != nil {
+		a.idle.timer.Stop()
+	}
 	a.closeControlLocked()
 	if a.verdict != nil {
 		status = *a.verdict

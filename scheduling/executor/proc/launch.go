@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -152,10 +153,12 @@ func isExhausted(err error) bool {
 
 // run takes over what the fork has made.
 func (m *Manager) run(a *attempt, req StartRequest, r forkReply) {
+	a.out.activity.restart(time.Now())
 	for _, p := range a.pipes {
 		p.begin(m.watch)
 	}
 	a.started(processIdentity{session: r.pid, mark: m.mark(a.id)}, r.pidfd)
+	a.watchIdle(&req)
 	m.ends.await(a, req.Timeout)
 	if expired(req, r.at) {
 		a.hurry() // first, so that it gets no SIGTERM to catch

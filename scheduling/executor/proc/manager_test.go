@@ -272,7 +272,7 @@ func tailOf(h *harness, id string) string {
 	}
 	out.mu.Lock()
 	defer out.mu.Unlock()
-	return string(out.tail)
+	return string(out.activity.tail)
 }
 
 func TestManyStarts(t *testing.T) {

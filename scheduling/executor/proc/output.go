@@ -36,10 +36,10 @@ type output struct {
 	room    *room
 	masking *masking // nil if the attempt has no secrets
 
+	activity activity
+
 	mu        sync.Mutex
 	out, errs streamFiles
-	tail      []byte
-	printed   int64 // bytes before masking
 	total     int64 // bytes after masking
 	truncated bool
 	err       error // the files are given up; the tail goes on
@@ -61,30 +61,32 @@ type streamFiles struct {
 }
 
 func newOutput(dir string, limit int64, room *room) *output {
-	return &output{
+	o := &output{
 		dir: dir, limit: limit, segment: limit / segmentsPerAttempt, room: room,
 		out: streamFiles{name: Stdout}, errs: streamFiles{name: Stderr},
 	}
+	o.activity.begin(time.Now())
+	return o
 }
 
 // write takes all of p, whatever happens to the files. It returns whether the
 // attempt has printed more than its limit.
 func (o *output) write(s *streamFiles, p []byte) (over bool) {
+	o.activity.beginWrite()
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.printed += int64(len(p))
 	if o.masking == nil {
 		o.keep(s, p)
 	} else {
 		o.masking.write(s.name, p, func(masked []byte) { o.keep(s, masked) })
 	}
-	return o.printed > o.limit
+	return o.activity.endWrite(len(p), time.Now()) > o.limit
 }
 
 // keep adds masked bytes to the tail and to the files.
 func (o *output) keep(s *streamFiles, p []byte) {
 	o.total += int64(len(p))
-	o.keepTail(p)
+	o.activity.see(s.name, p)
 	switch {
 	case o.dir == "":
 		o.truncated = true
@@ -117,17 +119,6 @@ func (o *output) miss(s *streamFiles, n int64, err error) {
 		s.f.Close() // what it says of a full disk is known already
 		s.f = nil
 	}
-}
-
-func (o *output) keepTail(p []byte) {
-	if len(p) >= TailBytes {
-		o.tail = append(o.tail[:0], p[len(p)-TailBytes:]...)
-		return
-	}
-	if over := len(o.tail) + len(p) - TailBytes; over > 0 {
-		o.tail = append(o.tail[:0], o.tail[over:]...)
-	}
-	o.tail = append(o.tail, p...)
 }
 
 // store returns how many bytes it has stored.
@@ -210,6 +201,7 @@ func (o *output) dropOldest() error {
 		s = &o.errs
 	}
 	o.truncated = true
+	o.activity.noteDropped()
 	path := filepath.Join(o.dir, segmentName(s.name, s.starts[0]))
 	_ = os.Remove(path + marksSuffix) // most have none
 	err := os.Remove(path)
@@ -251,7 +243,7 @@ func (o *output) finish(r *Result) {
 		o.finishMasking()
 	}
 	o.closeFiles()
-	r.Tail, r.OutputBytes, r.Truncated = o.tail, o.total, o.truncated
+	r.Tail, r.OutputBytes, r.Truncated = o.activity.tail, o.total, o.truncated
 	switch why := o.unstored.Load(); {
 	case o.err != nil:
 		r.OutputError = reasonFirst(o.err)

@@ -200,6 +200,12 @@ func (p *pipe) printed() bool {
 	return err != nil || n > 0
 }
 
+// hasUnread reports whether bytes are waiting in the pipe, which must still be open.
+func (p *pipe) hasUnread() bool {
+	n, err := unix.IoctlGetInt(p.w, unix.TIOCINQ)
+	return err == nil && n > 0
+}
+
 // finish stores what the dead programs left in the pipe, ends the copying and closes
 // the pipe. silent means that it was found empty after they died.
 func (p *pipe) finish(silent bool) {

@@ -98,6 +98,10 @@ type StartRequest struct {
 	Pids   int64   `json:"pids,omitempty"`
 	// Timeout ends the attempt; 0 means none. Time in suspend does not count.
 	Timeout time.Duration `json:"timeout,omitempty"`
+	// IdleTimeout ends an attempt that has printed nothing for that long; 0 means never. With IdleAlert, the attempt
+	// continues and is listed by [Observer.Updates] instead.
+	IdleTimeout time.Duration `json:"idle_timeout,omitempty"`
+	IdleAlert   bool          `json:"idle_alert,omitempty"`
 	// Grace is what lies between SIGTERM and SIGKILL; 0 means DefaultGrace.
 	Grace time.Duration `json:"grace,omitempty"`
 	// Expiry is the time from which the start is refused; 0 means none.
@@ -124,6 +128,7 @@ type StartRequest struct {
 const (
 	ReasonCancelled = "cancelled" // by a request
 	ReasonTimeout   = "timeout"   // StartRequest.Timeout
+	ReasonIdle      = "idle"      // StartRequest.IdleTimeout
 	ReasonLost      = "lost"      // the log no longer holds this attempt
 	ReasonFenced    = "fenced"    // contact lapsed
 	ReasonExpired   = "expired"   // its exec was confirmed after the expiry
@@ -214,8 +219,8 @@ func (r StartRequest) withDefaults() (StartRequest, error) {
 	switch {
 	case len(r.Argv) == 0 || r.Argv[0] == "":
 		return r, fmt.Errorf("%w: attempt %s: argv is empty", ErrInvalid, r.ID)
-	case r.Timeout < 0 || r.Grace < 0 || r.StopAfter < 0 || r.OutputLimit < 0:
-		return r, fmt.Errorf("%w: attempt %s: timeout, grace, stop_after and output limit must not be negative", ErrInvalid, r.ID)
+	case r.Timeout < 0 || r.IdleTimeout < 0 || r.Grace < 0 || r.StopAfter < 0 || r.OutputLimit < 0:
+		return r, fmt.Errorf("%w: attempt %s: timeouts, grace, stop_after and output limit must not be negative", ErrInvalid, r.ID)
 	case r.Isolation != "" && r.Isolation != IsolationPidns:
 		return r, fmt.Errorf("%w: attempt %s: isolation %q is not known", ErrInvalid, r.ID, r.Isolation)
 	case r.Container != nil && (r.Isolation != "" || r.PrivateTmp):

@@ -80,6 +80,7 @@ func (c *Client) checkKnown(req proc.StartRequest) error {
 		{"no_new_privs", req.NoNewPrivs, 6},
 		{"private_tmp", req.PrivateTmp, 6},
 		{"containers", req.Container != nil, 7},
+		{"idle_timeout", req.IdleTimeout != 0, activityVersion},
 	} {
 		if f.asked && c.host.Version < f.since {
 			return fmt.Errorf("%w: attempt %s: the supervisor is older than this agent and does not know %s: restart the service", proc.ErrInvalid, req.ID, f.name)

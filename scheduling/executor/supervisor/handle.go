@@ -23,6 +23,8 @@ var operations = map[string]struct {
 	opUsage:     {true, (*session).usage},
 	opTombstone: {false, (*session).tombstone},
 	opList:      {false, (*session).list},
+	opActivity:  {false, (*session).activity},
+	opUpdates:   {false, (*session).updates},
 	opForget:    {false, (*session).forget},
 	opEnd:       {false, (*session).endAll},
 }

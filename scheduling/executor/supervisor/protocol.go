@@ -9,7 +9,7 @@ import (
 // Versions of the protocol: 2 knows isolation, 3 what it has used, 4 the limit of a
 // stop that an agent asks for, and notes on what has ended, 5 says why output of what runs
 // is missing, 6 knows no_new_privs and private_tmp, 7 knows containers, and measures what an attempt has used,
-// 8 masks secrets in the output.
+// 8 masks secrets in the output, and has idle timeouts, progress reports and the activity of attempts.
 // Raise Version with every addition, and oldestSupervisor only when an agent
 // cannot do without one.
 const (
@@ -34,6 +34,8 @@ const (
 	opList      = "list"
 	opForget    = "forget"
 	opUsage     = "usage"
+	opActivity  = "activity"
+	opUpdates   = "updates"
 	opEnd       = "end"    // end every attempt, and wait for it
 	opCancel    = "cancel" // give a start up if it has not forked; has no answer
 )
@@ -63,7 +65,7 @@ type request struct {
 	Op       string             `json:"op"`
 	Version  int                `json:"version,omitempty"`  // hello
 	Start    *proc.StartRequest `json:"start,omitempty"`    // start
-	Attempt  string             `json:"attempt,omitempty"`  // kill, tombstone
+	Attempt  string             `json:"attempt,omitempty"`  // kill, tombstone, activity
 	Reason   string             `json:"reason,omitempty"`   // kill
 	Note     []byte             `json:"note,omitempty"`     // tombstone
 	Base     int64              `json:"base,omitempty"`     // contact
@@ -82,6 +84,9 @@ type reply struct {
 	Notice string        `json:"notice,omitempty"`
 	Result *proc.Result  `json:"result,omitempty"` // ended
 	Usage  *Usage        `json:"usage,omitempty"`  // usage
+
+	Activity proc.Activity `json:"activity,omitzero"`
+	Updates  []proc.Update `json:"updates,omitempty"`
 }
 
 // Host is what a supervisor says of itself.

@@ -1,0 +1,220 @@
+package proc
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Activity describes the output of a running attempt.
+type Activity = model.Activity
+
+// Observer reports what running attempts print. Its methods may be called concurrently, and do not wait for a disk.
+type Observer interface {
+	// Activity returns the activity of a running attempt. Errors: ErrUnknown.
+	Activity(ctx context.Context, id string) (model.Activity, error)
+	// Updates lists the running attempts that have reported progress or have reached their IdleAlert. If there are
+	// more than MaxUpdates, each call returns an arbitrary part.
+	Updates(ctx context.Context) ([]Update, error)
+}
+
+var _ Observer = (*Manager)(nil)
+
+// MaxUpdates bounds the result of Observer.Updates.
+const MaxUpdates = 4096
+
+// Update is what the cluster should learn about a running attempt.
+type Update struct {
+	ID       string          `json:"id"`
+	Progress *model.Progress `json:"progress,omitempty"`
+	// Idle stays true once the attempt has been silent for its IdleAlert, so that an agent that was restarting at that
+	// time still learns of it.
+	Idle bool `json:"idle,omitempty"`
+}
+
+// rateWindow is the shortest period over which the rate of a steady output is measured. The longest is twice that.
+const rateWindow = 5 * time.Second
+
+// activity records when and what an attempt prints. Unlike the lock of the output, its lock is never held while a file
+// is written. All times are compared by their monotonic readings, so a step of the wall clock has no effect.
+type activity struct {
+	mu sync.Mutex
+	// last is when the attempt started, or when its latest write was complete.
+	last time.Time
+	// writing counts the writes in progress. A task that waits for a slow disk is not silent.
+	writing int
+	// printed counts the bytes before masking. older and newer are earlier values of it.
+	printed      int64
+	older, newer checkpoint
+	dropped      bool
+	// tail is the end of both streams after masking.
+	tail     []byte
+	progress progressScanner
+}
+
+type checkpoint struct {
+	at      time.Time
+	printed int64
+}
+
+// begin starts the clock.
+func (a *activity) begin(now time.Time) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.last, a.older.at, a.newer.at = now, now, now
+}
+
+// restart restarts the time of silence without counting any output.
+func (a *activity) restart(now time.Time) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.last = now
+}
+
+// beginWrite must be followed by endWrite.
+func (a *activity) beginWrite() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.writing++
+}
+
+// endWrite counts n bytes, and returns the number of bytes so far.
+func (a *activity) endWrite(n int, now time.Time) int64 {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if now.Sub(a.newer.at) >= rateWindow {
+		a.older, a.newer = a.newer, checkpoint{now, a.printed}
+	}
+	a.writing, a.last, a.printed = a.writing-1, now, a.printed+int64(n)
+	return a.printed
+}
+
+// see adds masked bytes of a stream to the tail, and searches them for progress reports.
+func (a *activity) see(s Stream, p []byte) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if s == Stderr {
+		a.progress.scan(p)
+	}
+	p = p[max(len(p)-TailBytes, 0):]
+	if over := len(a.tail) + len(p) - TailBytes; over > 0 {
+		a.tail = append(a.tail[:0], a.tail[over:]...)
+	}
+	a.tail = append(a.tail, p...)
+}
+
+func (a *activity) noteDropped() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.dropped = true
+}
+
+func (a *activity) silence(now time.Time) time.Duration {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.silenceLocked(now)
+}
+
+func (a *activity) silenceLocked(now time.Time) time.Duration {
+	if a.writing > 0 {
+		return 0
+	}
+	return max(now.Sub(a.last), 0)
+}
+
+// progress returns the latest progress report, or nil.
+func (o *output) progress() *model.Progress {
+	o.activity.mu.Lock()
+	latest := o.activity.progress.latest
+	o.activity.mu.Unlock()
+	if latest == nil {
+		return nil
+	}
+	return &model.Progress{Percent: latest.Percent, Message: o.printable(latest.Message)}
+}
+
+func (o *output) describe(now time.Time) model.Activity {
+	a := &o.activity
+	a.mu.Lock()
+	period := max(now.Sub(a.older.at), time.Second)
+	found := model.Activity{
+		Printed: a.printed, Silent: model.Duration(a.silenceLocked(now).Truncate(time.Millisecond)),
+		Rate: int64(float64(a.printed-a.older.printed) / period.Seconds()),
+	}
+	if a.dropped {
+		found.DroppedAt = o.limit
+	}
+	line := lastLine(a.tail)
+	a.mu.Unlock()
+	found.LastLine, found.Progress = o.printable(line), o.progress()
+	return found
+}
+
+// lastLine returns the last line that is neither blank nor a progress report.
+func lastLine(tail []byte) string {
+	for _, line := range slices.Backward(bytes.FieldsFunc(tail, func(r rune) bool { return r == '\n' || r == '\r' })) {
+		if _, isProgress := parseProgress(line); !isProgress && len(bytes.TrimSpace(line)) > 0 {
+			return string(line)
+		}
+	}
+	return ""
+}
+
+// terminalSequence matches the escape sequences that set colors and move the cursor.
+var terminalSequence = regexp.MustCompile(`\x1b\[[0-?]*[ -/]*[@-~]`)
+
+// printable prepares a masked line for people. It masks the line again, because removing a sequence may join the two
+// parts of a secret.
+func (o *output) printable(line string) string {
+	line = terminalSequence.ReplaceAllString(line, "")
+	if o.masking != nil {
+		line = o.masking.set.Text(line)
+	}
+	return model.ActivityText(line)
+}
+
+// runningOutput returns the output of an attempt whose main process runs, or nil.
+func (a *attempt) runningOutput() (out *output, idle bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.state != Running {
+		return nil, false
+	}
+	return a.out, a.idle.reached
+}
+
+// Activity implements Observer.
+func (m *Manager) Activity(_ context.Context, id string) (model.Activity, error) {
+	m.mu.Lock()
+	a := m.attempts[id]
+	m.mu.Unlock()
+	if a != nil {
+		if out, _ := a.runningOutput(); out != nil {
+			return out.describe(time.Now()), nil
+		}
+	}
+	return model.Activity{}, fmt.Errorf("attempt %s is not running: %w", id, ErrUnknown)
+}
+
+// Updates implements Observer.
+func (m *Manager) Updates(context.Context) ([]Update, error) {
+	var updates []Update
+	for _, a := range m.all() {
+		out, idle := a.runningOutput()
+		if out == nil {
+			continue
+		}
+		if progress := out.progress(); progress != nil || idle {
+			if updates = append(updates, Update{ID: a.id, Progress: progress, Idle: idle}); len(updates) == MaxUpdates {
+				break
+			}
+		}
+	}
+	return updates, nil
+}

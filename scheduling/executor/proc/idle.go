@@ -1,0 +1,64 @@
+package proc
+
+import (
+	"slices"
+	"time"
+)
+
+// pullPoll is how often an attempt with an idle timeout checks whether its container has started.
+const pullPoll = 250 * time.Millisecond
+
+// idleWatch is the state of an attempt's idle timeout. The lock of the attempt guards it.
+type idleWatch struct {
+	limit time.Duration
+	// alert is true if the attempt continues after the limit.
+	alert bool
+	timer *time.Timer
+	// pulling is true until the container of the attempt has started.
+	pulling bool
+	reached bool
+}
+
+// watchIdle starts the idle timeout of an attempt that has just started, if it has one. Output does not reset the timer,
+// which would cost a task that prints much. Instead, the timer sets itself for the remaining time when it fires.
+func (a *attempt) watchIdle(req *StartRequest) {
+	if req.IdleTimeout == 0 {
+		return
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.idle = idleWatch{limit: req.IdleTimeout, alert: req.IdleAlert, pulling: a.container}
+	a.idle.timer = time.AfterFunc(min(req.IdleTimeout, pullPoll), func() {
+		if a.checkIdle() {
+			a.kill(ReasonIdle)
+		}
+	})
+}
+
+// checkIdle reports whether the attempt must be stopped now.
+func (a *attempt) checkIdle() (stop bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.exited || a.state != Running { // the pipes may be closed
+		return false
+	}
+	now, w := time.Now(), &a.idle
+	switch {
+	case w.pulling: // only the container, and not the pull, runs in the attempt's group
+		w.pulling = len(a.group.Members()) == 0
+		a.out.activity.restart(now)
+	case slices.ContainsFunc(a.pipes, (*pipe).hasUnread): // this process was too slow, not the task
+		a.out.activity.restart(now)
+	}
+	left := w.limit - a.out.activity.silence(now)
+	switch {
+	case w.pulling:
+		w.timer.Reset(pullPoll)
+	case left > 0:
+		w.timer.Reset(left)
+	default:
+		w.reached = w.alert
+		return !w.alert
+	}
+	return false
+}
