@@ -46,6 +46,8 @@ type TopShard struct {
 	Since model.Time `json:"since"`
 	// Waiting is what it waits for.
 	Waiting string `json:"waiting,omitempty"`
+	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
+	Progress *model.Progress `json:"progress,omitempty"`
 }
 
 // TopQuery chooses what a Top shows. Zero fields do not restrict.

@@ -89,6 +89,8 @@ type Shard struct {
 	// Waiting says, as far as the answering node can tell, what a shard that does
 	// not get on waits for.
 	Waiting string `json:"waiting,omitempty"`
+	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
+	Progress *model.Progress `json:"progress,omitempty"`
 }
 
 // Node is a node with what the answering node and the leader know of its health.

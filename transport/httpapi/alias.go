@@ -52,6 +52,8 @@ type (
 	Output = logs.Output
 	// Workers connects a server to the workers of its cluster, to read their logs.
 	Workers = logs.Workers
+	// Attempts reports the progress and the activity of running attempts.
+	Attempts = lookup.Attempts
 	// WorkerLogs is a worker's side of those connections.
 	WorkerLogs = logs.WorkerLogs
 )

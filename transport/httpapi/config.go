@@ -33,6 +33,8 @@ type Config struct {
 	Log      AgentLog
 	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.
 	Workers Workers
+	// Attempts provides the progress and the activity of running attempts. If it is nil, responses have neither.
+	Attempts Attempts
 	// Forward passes a request to the leader. Where it is a
 	// transport.Forwarder, its OnError must be [ForwardError].
 	Forward http.Handler

@@ -55,6 +55,11 @@ type cluster struct {
 	// loadsCache and contactsCache hold what this node, as a follower, last fetched from the leader.
 	loadsCache    tableCache[model.NodeLoad]
 	contactsCache tableCache[api.NodeContact]
+	// progress is filled while this node leads, and progressFull limits the warnings that it is full.
+	progress     load.ProgressTable
+	progressFull transport.Repeats
+	// leaderHasProgress is HasProgress of the leader's latest response to a heartbeat.
+	leaderHasProgress atomic.Bool
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations
 

@@ -40,6 +40,8 @@ type heartbeat struct {
 	Stopping bool `json:"stopping,omitempty"`
 	// Offset is how far the node's wall clock is from cluster time without its correction.
 	Offset time.Duration `json:"offset"`
+	// Progress is empty unless attempts report progress.
+	Progress []model.AttemptProgress `json:"progress,omitempty"`
 }
 
 // heartbeatAnswer is what the leader grants it and reports back.
@@ -49,6 +51,8 @@ type heartbeatAnswer struct {
 	model.Grant
 	// Unhealthy holds the nodes, by ID, that are not well by the leader's contact.
 	Unhealthy map[string]model.Health `json:"ailing,omitempty"`
+	// HasProgress is true if the leader has the progress of any attempt. Otherwise followers need not ask for it.
+	HasProgress bool `json:"has_progress,omitempty"`
 }
 
 // heartbeats keep this node's lease alive: each brings the leader this node's load, and the node what the
@@ -130,6 +134,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
 	h.disk.Report(&hb.Load)
 	hb.Load.LogWrite, hb.Load.VoterRoundTrip = model.Duration(h.raft.LogWrite()), model.Duration(h.voterRoundTrip())
+	hb.Progress = h.executor.TakeProgress()
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer
 	if err := h.callLeader(ctx, pathHeartbeat, hb, &answer, func() error {
@@ -142,6 +147,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	received := h.clock.Mono()
 	h.clock.Sample(answer.Now, sent, received)
 	h.unhealthy.Store(&unhealthy{nodes: answer.Unhealthy, at: received})
+	h.leaderHasProgress.Store(answer.HasProgress)
 	h.kept.Save()
 	if h.hasReplayed() { // before that, the log may still hold a correction
 		h.keeper.warnOfClock()

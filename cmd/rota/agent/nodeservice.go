@@ -34,7 +34,9 @@ type nodeService struct {
 	anonymous    func() []api.Caller
 	dial         transport.DialFunc
 	// hasSession reports whether a worker has a session with this server.
-	hasSession  func(worker string) bool
+	hasSession func(worker string) bool
+	// activity handles a query for an attempt of this server or of one of its workers.
+	activity    func(context.Context, activityQuery) (wire.ActivityResult, error)
 	enrollments registrar.EnrollmentLimiter
 }
 
@@ -60,6 +62,10 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		return s.comparer.DigestAt(ctx, r.Index)
 	})
 	post(mux, replicas.VerdictPath, func(_ context.Context, v replicas.Verdict) (any, error) { s.comparer.TakeVerdict(v); return done, nil })
+	post(mux, pathProgress, func(_ context.Context, attempts []model.AttemptRef) (any, error) {
+		return s.progress.Of(attempts, s.clock.Mono()), nil
+	})
+	post(mux, pathActivity, func(ctx context.Context, q activityQuery) (any, error) { return s.activity(ctx, q) })
 	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
 	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
 	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
@@ -125,11 +131,12 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	s.registrar.See(hb.Node)
 	hb.Load.ClockOffset = model.Duration(hb.Offset)
 	s.loads.Note(hb.Node.ID, hb.Load, s.clock.Mono())
+	s.noteProgress(s.store.Read(), hb.Node.ID, hb.Progress)
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
 	grant := s.grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
-	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: grant}
+	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: grant, HasProgress: s.progress.InUse(s.clock.Mono())}
 	if term := s.term.Load(); term != nil && !hb.Stopping {
 		answer.Unhealthy = term.RecentlyUnhealthy()
 	}

@@ -138,7 +138,7 @@ func (a *Agent) makeParts() {
 	})
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 	a.openRelay()
-	a.nodes.hasSession = a.relay.Connected
+	a.nodes.hasSession, a.nodes.activity = a.relay.Connected, attemptObserver{a}.serve
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {

@@ -120,8 +120,8 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 	}
 	w.uplink = uplink.New(uplink.Config{
 		Identity: w.identity, Token: token, Dial: dial, Slice: slice, Mono: w.seams.Mono, Interval: w.seams.Timing.Heartbeat, Logger: w.logger,
-		ServeStream: w.serveLogs,
-		Resolve:     func(ctx context.Context) ([]string, error) { return servers.Resolve(ctx, resolver) },
+		ServeStream: w.serveLogs, Activity: w.ownActivity,
+		Resolve: func(ctx context.Context) ([]string, error) { return servers.Resolve(ctx, resolver) },
 		Worker: model.WorkerDescription{
 			Name: w.self.Name, Incarnation: w.self.Incarnation, Host: host, Capacity: w.self.Capacity, OS: w.self.OS, Arch: w.self.Arch,
 			Version: w.self.Version, Format: w.seams.Format, Limits: w.seams.Limits, Isolation: w.seams.Isolation, Podman: w.seams.Podman,

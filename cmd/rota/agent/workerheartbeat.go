@@ -65,6 +65,7 @@ func (h *workerHeartbeats) sendWith(ctx context.Context, withLoad bool) {
 	if withLoad {
 		hb.Load = h.measure()
 	}
+	hb.Progress = h.executor.TakeProgress()
 	h.uplink.Heartbeat(hb)
 }
 

@@ -120,6 +120,7 @@ func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error
 			hb.Load.ClockOffset = model.Duration(hb.Offset)
 			s.loads.Note(row.ID, *hb.Load, began)
 		}
+		s.noteProgress(v, row.ID, hb.Progress)
 		s.leases.ObserveWorker(row.ID)
 		grants.Leases[i] = s.grant(row.ID, hb.Incarnation, row.RegisteredAt(hb.Incarnation), &hb.Heartbeat)
 	}

@@ -383,6 +383,8 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 	switch {
 	case shard.Waiting != "":
 		return shard.Waiting
+	case shard.Progress != nil:
+		return shard.Progress.String()
 	case shard.Wait != nil || shard.Opener && shard.State.Held():
 		return waitText(shard)
 	case shard.Current.Error != "" && shard.Reason != "" && !strings.Contains(shard.Reason, shard.Current.Error):

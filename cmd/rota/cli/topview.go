@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -108,13 +109,20 @@ func topRunning(top *api.Top) *render.Table {
 		{Title: "RUNNING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "NODE"},
 		{Title: "ATTEMPT", Right: true}, {Title: "WEIGHT", Right: true}, {Title: "RUN"},
 	}}
+	if slices.ContainsFunc(top.Running, func(s api.TopShard) bool { return s.Progress != nil }) {
+		t.Columns = append(t.Columns, render.Column{Title: "PROGRESS", Flexible: true})
+	}
 	for i := range top.Running {
 		s := &top.Running[i]
 		node := render.Text(s.Node)
 		if s.Waiting != "" { // its node is out of reach
 			node = render.Cell{Text: s.Node + "?", Style: render.Bad}
 		}
-		t.Add(append(topCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.Text(s.RunID))...)
+		cells := append(topCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.Text(s.RunID))
+		if s.Progress != nil {
+			cells = append(cells, render.Text(s.Progress.String()))
+		}
+		t.Add(cells...)
 	}
 	return t
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -23,5 +24,17 @@ func TestTopFitsTheScreen(t *testing.T) {
 			height > 10 && !strings.Contains(text, "held") || height == 24 && !strings.Contains(text, "and 489 more") {
 			t.Fatalf("in %d rows:\n%s", height, text)
 		}
+	}
+}
+
+func TestTopShowsProgressOnlyIfATaskReportsIt(t *testing.T) {
+	top := &api.Top{Running: []api.TopShard{{Job: "a"}, {Job: "b"}}, RunningTotal: 2}
+	show := func() string { return strings.Join(topLines(top, "", render.Screen{}), "\n") }
+	if text := show(); strings.Contains(text, "PROGRESS") {
+		t.Errorf("without progress:\n%s", text)
+	}
+	top.Running[1].Progress = &model.Progress{Percent: 99.9, Message: "copying\x1b[2J"}
+	if text := show(); !strings.Contains(text, "PROGRESS") || !strings.Contains(text, "99% copying") || strings.Contains(text, "\x1b") {
+		t.Errorf("with progress:\n%s", text)
 	}
 }

@@ -17,6 +17,8 @@ type State struct {
 	Compile Compiler
 	// Waiting returns what a shard that does not get on waits for, or "". It may be nil.
 	Waiting func(*model.Shard) string
+	// Observe asks the nodes about running shards, and returns each result at the index of its shard. It may be nil.
+	Observe func([]*model.Shard) []Observation
 	// NoLeaderSince is unset while the answering node knows a leader.
 	NoLeaderSince model.Time
 }

@@ -63,6 +63,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		}
 		e.causeLine("Blocked", e.heldUp(r))
 		e.waits(r)
+		e.running(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", pastOf(state), name)
 		e.failure(r)

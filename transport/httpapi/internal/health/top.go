@@ -38,6 +38,12 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 			t.NodeID = node.ID
 		}
 		top, c := t.Shards(), a.Lookup.NodeStates(r.Context())
+		var targets lookup.ProgressTargets
+		for i := range top.Running {
+			s := &top.Running[i]
+			targets.Add(s.AttemptRef, top.Time.Sub(s.Since), &s.Progress)
+		}
+		a.Lookup.FillProgress(r.Context(), &targets)
 		top.Nodes = slices.DeleteFunc(c.Members(v.Now), func(n api.Node) bool { return t.NodeID != "" && n.ID != t.NodeID })
 		if workers := query.SummariseNodes(top.Nodes).Workers; workers.Nodes > 0 && t.NodeID == "" {
 			top.Workers = &workers

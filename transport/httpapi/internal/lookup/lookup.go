@@ -46,4 +46,6 @@ type Reader struct {
 	Schedule query.Compiler
 	// Waiting returns a function that explains why a shard is blocked. It may be nil.
 	Waiting func(v *fsm.View) func(s *model.Shard) string
+	// Attempts may be nil.
+	Attempts Attempts
 }

@@ -216,7 +216,9 @@ func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 func (a *Pipeline) Question(answer func(r *http.Request, s *query.State) (any, error)) respond.Handler {
 	return a.Read(func(r *http.Request) (Reader, error) {
 		return func(v Views) (Reply, error) {
-			body, err := answer(r, a.Lookup.State(v.Now))
+			s := a.Lookup.State(v.Now)
+			s.Observe = a.Lookup.Observer(r.Context(), v.Now)
+			body, err := answer(r, s)
 			return Reply{Body: body}, err
 		}, nil
 	})

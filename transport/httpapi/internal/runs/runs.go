@@ -2,6 +2,7 @@ package runs
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -34,11 +35,26 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 		}
 		row, newest := runOf(v.Watch, v.Now, run, brief)
 		a.explain(v.Now, &row)
+		a.addProgress(r.Context(), &row)
 		if noOutput {
 			dropOutput(&row)
 		}
 		return pipeline.Reply{Body: row, Newest: newest, Dated: true}, nil
 	}, nil
+}
+
+// addProgress adds the progress that the running shards have reported.
+func (a *API) addProgress(ctx context.Context, run *api.Run) {
+	var targets lookup.ProgressTargets
+	now := a.Clock()
+	for t := range run.Tasks {
+		for i := range run.Tasks[t].Items {
+			if s := &run.Tasks[t].Items[i]; s.State == model.ShardRunning {
+				targets.Add(s.Ref(), now.Sub(s.Current.StartedAt), &s.Progress)
+			}
+		}
+	}
+	a.Lookup.FillProgress(ctx, &targets)
 }
 
 // dropOutput removes what was printed from an answer. The store shares the past attempts with it.

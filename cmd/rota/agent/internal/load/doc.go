@@ -1,2 +1,2 @@
-// Package load measures the load of this machine, and keeps the loads that nodes report to the leader.
+// Package load measures the load of this machine, and keeps the loads and the progress that nodes report to the leader.
 package load

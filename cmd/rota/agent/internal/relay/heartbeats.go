@@ -68,7 +68,7 @@ func (b *batcher) add(s *session, hb wire.Heartbeat) {
 		return
 	}
 	s.heartbeats.Add(1)
-	hb.Load = trustedLoad(hb.Load)
+	hb.Load, hb.Progress = trustedLoad(hb.Load), trustedProgress(hb.Progress)
 	b.enqueue(waiting{s, hb, b.cfg.Mono()})
 }
 

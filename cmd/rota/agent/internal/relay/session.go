@@ -39,6 +39,7 @@ type session struct {
 	ending   sync.Once
 
 	subscription subscription
+	queries      queries
 }
 
 // ServeWorker implements transport.WorkerHandler.
@@ -132,6 +133,8 @@ func (s *session) handle(m wire.Message) error {
 		return decoded(m, func(sub wire.Subscribe) { s.relay.follower.subscribe(s, sub.From) })
 	case wire.KindRequest:
 		return decoded(m, s.startRequest)
+	case wire.KindActivityResult:
+		return decoded(m, s.queries.deliver)
 	case wire.KindPing:
 		// The follower checks subscribed sessions at once. This check ends the others.
 		if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {

@@ -96,6 +96,8 @@ func (u *Uplink) handle(s *session, m wire.Message) error {
 		u.takeResponse(s, response)
 	case wire.KindOpenStream:
 		return u.startStream(s, m)
+	case wire.KindActivityQuery:
+		return u.startQuery(s, m)
 	case wire.KindRefusal:
 		return refusalIn(m)
 	}

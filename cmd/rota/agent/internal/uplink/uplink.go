@@ -27,6 +27,8 @@ type Config struct {
 	Dial    func(ctx context.Context, network, addr string) (net.Conn, error)
 	// ServeStream serves a connection that a server has asked for, until that or ctx ends.
 	ServeStream func(ctx context.Context, conn net.Conn)
+	// Activity returns what an attempt of this worker is printing.
+	Activity func(ctx context.Context, ref model.AttemptRef) wire.ActivityResult
 	// Slice receives the updates.
 	Slice *nodestate.Slice
 	// Mono is the monotonic clock in nanoseconds.
@@ -48,6 +50,8 @@ type Uplink struct {
 	readers       sync.WaitGroup
 	// streams counts the streams that are being opened or served.
 	streams atomic.Int32
+	// queries counts the activity queries in progress.
+	queries atomic.Int32
 
 	mu               sync.Mutex
 	primary, standby *session

@@ -29,6 +29,9 @@ const (
 	KindRequest    Kind = 9
 	KindResponse   Kind = 10
 	KindOpenStream Kind = 11
+
+	KindActivityQuery  Kind = 12
+	KindActivityResult Kind = 13
 )
 
 // Sessions that are otherwise idle exchange pings. Both numbers count heartbeat intervals.
@@ -92,6 +95,8 @@ type Heartbeat struct {
 	Exiting bool `codec:"e,omitempty" json:"e,omitempty"`
 	// Load is nil in most heartbeats.
 	Load *model.NodeLoad `codec:"l,omitempty" json:"l,omitempty"`
+	// Progress is empty unless attempts report progress.
+	Progress []model.AttemptProgress `codec:"p,omitempty" json:"p,omitempty"`
 }
 
 // Grant is the leader's response to a heartbeat.
