@@ -2,6 +2,8 @@
 
 export const laterTexts = {
   "Late result: {text}": "迟到的结果：{text}",
+  "Reported progress": "任务报告的进度",
+  "stopped because it printed nothing for {duration} (idle_timeout)": "因 {duration} 内没有任何输出而被停止（idle_timeout）",
   Edit: "编辑",
   Paused: "暂停于",
   "Runs after": "上游作业",

@@ -15,6 +15,7 @@ import { jobId, url } from "../../urls";
 import { shareOf, type Span } from "../timeline/span";
 import { hasLog, type Try } from "./attempts";
 import { maxLogs, showing } from "./Logs";
+import { TaskProgress } from "./TaskProgress";
 
 function Bar({ one: { attempt, state }, span }: { one: Try; span: Span }) {
   if (!attempt?.started_at) return null;
@@ -88,6 +89,8 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
     {
       title: t("Why"),
       cell: (one) => {
+        const progress = one.attempt === one.shard?.attempt && !one.shard?.waiting && one.shard?.progress;
+        if (progress) return <TaskProgress progress={progress} />;
         const child = one.attempt === one.shard?.attempt && one.task.child_run_id;
         const why = whyOf(one);
         return (

@@ -1,4 +1,5 @@
 import type { Attempt, Run, Shard, Task } from "../../api/schema";
+import { t } from "../../i18n/i18n";
 
 /** A row of a run: an attempt, a shard that waits for its next one, or a task that has no shards yet. */
 export interface Try {
@@ -13,11 +14,20 @@ export interface Try {
 }
 
 /** The same words as in `rota status`. */
-function whyEnded({ outcome, signal, exit_code: code, error = "", note, late_result: late }: Attempt): string {
+function whyEnded({
+  outcome,
+  signal,
+  exit_code: code,
+  error = "",
+  note,
+  late_result: late,
+  idle_timeout: idle,
+}: Attempt): string {
+  const silent = idle && t("stopped because it printed nothing for {duration} (idle_timeout)", { duration: idle });
   const exited = outcome === "failed" || outcome === "not_yet" || outcome === "skipped";
   const how = exited && !error ? (signal ? `killed by ${signal}` : `exit code ${code}`) : error;
   const later = late && !late.counted ? `its node reported later: ${late.outcome ?? ""}` : "";
-  return [how, later, note].filter(Boolean).join("; ");
+  return [silent, how, later, note].filter(Boolean).join("; ");
 }
 
 /** An attempt is made when it is placed on a node, or begins to wait without one. */
