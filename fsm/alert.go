@@ -54,12 +54,12 @@ func notifyReceivers(c *change, e *model.Event) {
 		if e.Name == model.EventSuccess && model.ReceiverKindOf(r.Spec.Kind).Latest && c.hidesProblem(r, e) {
 			continue
 		}
-		n := &model.Notification{Event: *e}
 		stall := e.Name == model.EventSlow && e.RunID == ""
 		if e.Name == model.EventFailure || e.Name == model.EventMissed || stall || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
-			openAlert(c, r.Spec.Key(), n)
+			raiseAlert(c, &r.Spec, e)
+		} else if suppress(c, r.Spec.Kind, e, e.OccurredAt) == nil {
+			queueFor(c, r.Spec.Key(), &model.Notification{Event: *e})
 		}
-		queueFor(c, r.Spec.Key(), n)
 	}
 }
 
@@ -73,37 +73,62 @@ func (v *View) hidesProblem(r *model.Receiver, success *model.Event) bool {
 	return firstOf(open) != nil || v.isStale(v.Run(success.RunID))
 }
 
-// openAlert opens or renews the alert that a notification is about, and notes it in the notification.
-func openAlert(c *change, receiver model.JobKey, n *model.Notification) {
-	a := &model.Alert{Event: n.Event, Receiver: receiver.Name, Since: n.OccurredAt, For: c.recencyOfProblem(&n.Event)}
+// raiseAlert opens or renews the alert of an event, and queues the event unless a silence or the receiver's repeat
+// interval holds it back.
+func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
+	a := &model.Alert{Event: *e, Receiver: r.Name, Since: e.OccurredAt, For: c.recencyOfProblem(e), Unannounced: true}
 	a.Tail = nil
 	old := get[model.Alert](&c.View, tableAlerts, alertKey(a))
 	if old != nil {
 		a.Since, a.Incident, a.For = old.Since, old.Incident, max(a.For, old.For)
-		c.put(tableAlerts, a)
-	} else {
-		c.changeReceiver(receiver, func(r *model.Receiver) {
-			a.Incident = chooseIncident(c, r, a)
-			if r.Open < MaxOpenAlerts {
-				r.Open++
-				c.put(tableAlerts, a)
+		a.Unannounced, a.Unsent, a.NotifiedAt = old.Unannounced, old.Unsent, old.NotifiedAt
+	}
+	send := false
+	switch silence := suppress(c, r.Kind, e, e.OccurredAt); {
+	case silence != nil:
+		a.HeldBy, a.Unsent = silence.ID, a.Unsent+1
+	case r.RepeatInterval > 0 && !a.Unannounced && old.HeldBy == "" && e.OccurredAt < a.LastNotified().Add(r.RepeatInterval):
+		a.Unsent++
+	default:
+		send = true
+	}
+	announce, repeats := send && a.Unannounced, a.Unsent
+	if send {
+		a.Unannounced, a.Unsent, a.NotifiedAt = false, 0, 0
+		if r.RepeatInterval > 0 {
+			a.NotifiedAt = e.OccurredAt
+		}
+	}
+	stored := old != nil
+	if announce || !stored {
+		c.changeReceiver(r.Key(), func(r *model.Receiver) {
+			if announce {
+				a.Incident = chooseIncident(c, r, a, e.OccurredAt)
+			}
+			if !stored && r.Open < MaxOpenAlerts {
+				r.Open, stored = r.Open+1, true
 			}
 		})
 	}
-	n.Since, n.Incident = a.Since, a.Incident
+	if stored {
+		c.put(tableAlerts, a)
+	}
+	if send {
+		queueFor(c, r.Key(), &model.Notification{Event: *e, Since: a.Since, Incident: a.Incident, Repeats: repeats})
+	}
 }
 
-// chooseIncident returns the incident of a new alert: its own, or that of the burst that it comes in. It counts
+// chooseIncident returns the incident of an alert that is first reported at the given time: its own, or that of the burst that it comes in. It counts
 // the alert in r.
-func chooseIncident(c *change, r *model.Receiver, a *model.Alert) string {
+func chooseIncident(c *change, r *model.Receiver, a *model.Alert, at model.Time) string {
 	if !model.ReceiverKindOf(r.Spec.Kind).Incidents {
 		return ""
 	}
 	if a.Job == "" {
 		return model.IncidentOf(a.Name, a.Subject) // one of the cluster is not to hide among those of jobs
 	}
-	if a.Since >= r.Burst.Since.Add(max(r.Spec.Window(), model.BurstFor)) && r.Open < MaxOpenAlerts {
-		r.Burst = model.Burst{Since: a.Since}
+	if at >= r.Burst.Since.Add(max(r.Spec.Window(), model.BurstFor)) && r.Open < MaxOpenAlerts {
+		r.Burst = model.Burst{Since: at}
 	}
 	if r.Burst.Alerts++; r.Burst.Alerts <= model.BurstIncidents && r.Open < MaxOpenAlerts {
 		return model.IncidentOf(a.Name, a.Job)
@@ -114,15 +139,19 @@ func chooseIncident(c *change, r *model.Receiver, a *model.Alert) string {
 	return r.Burst.Incident
 }
 
-// closeAlert removes an alert. Its incident ends with the last alert that has it.
-func closeAlert(c *change, a *model.Alert) model.Resolved {
+// closeAlert removes an alert, and returns what to report as resolved: nothing if the alert was never reported. Its incident
+// ends with the last alert that has it.
+func closeAlert(c *change, a *model.Alert) []model.Resolved {
 	c.remove(tableAlerts, a)
 	c.changeReceiver(a.ReceiverKey(), func(r *model.Receiver) { r.Open-- })
+	if a.Unannounced {
+		return nil
+	}
 	resolved := model.Resolved{Event: a.Name, Since: a.Since}
 	if a.Incident != "" && firstOf(scan[model.Alert](&c.View, tableAlerts, byIncident, incidentKey(a))) == nil {
 		resolved.Incident = a.Incident
 	}
-	return resolved
+	return []model.Resolved{resolved}
 }
 
 // recoverJob closes the alerts of a job that a success of the given recency resolves. No success resolves the alert
@@ -144,8 +173,8 @@ func resolveAlerts(c *change, key model.JobKey, chosen func(*model.Alert) bool, 
 	alerts = slices.DeleteFunc(alerts, func(a *model.Alert) bool { return !chosen(a) })
 	var resolved []model.Resolved
 	for i, a := range alerts { // those of one receiver stand together
-		resolved = append(resolved, closeAlert(c, a))
-		if i+1 < len(alerts) && alerts[i+1].Receiver == a.Receiver {
+		resolved = append(resolved, closeAlert(c, a)...)
+		if len(resolved) == 0 || i+1 < len(alerts) && alerts[i+1].Receiver == a.Receiver {
 			continue
 		}
 		r, spec := c.Receiver(a.ReceiverKey()), c.currentSpec(key)
@@ -189,9 +218,7 @@ func noteConditions(c *change, cleared, raised []model.Condition, at model.Time)
 		}
 		for i := range raised {
 			if cond := &raised[i]; c.Unannounced(c.Receiver(key), cond) {
-				n := &model.Notification{Event: ConditionEvent(key.Namespace, c.conditionFor(key.Namespace, cond), at)}
-				openAlert(c, key, n)
-				queueFor(c, key, n)
+				raiseAlert(c, &r.Spec, new(ConditionEvent(key.Namespace, c.conditionFor(key.Namespace, cond), at)))
 			}
 		}
 		c.chargeReads(readsPerWrite)
@@ -205,12 +232,12 @@ func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at 
 	if a == nil {
 		return
 	}
-	resolved, kind := []model.Resolved{closeAlert(c, a)}, model.ReceiverKindOf(r.Kind)
+	resolved, kind := closeAlert(c, a), model.ReceiverKindOf(r.Kind)
 	isLost := func(a *model.Alert) bool { return a.Name == model.EventNodeLost }
 	if kind.Incidents && kind.RepeatEvery == 0 && isLost(a) && !slices.ContainsFunc(slices.Collect(c.ConditionAlerts(r.Key())), isLost) {
 		resolved = append(resolved, noLeaderOver(a.Since))
 	}
-	if kind.Incidents || slices.Contains(r.On, model.EventRecovered) {
+	if len(resolved) > 0 && (kind.Incidents || slices.Contains(r.On, model.EventRecovered)) {
 		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(r.Namespace, cond, at, resolved...)})
 	}
 }

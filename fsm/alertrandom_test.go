@@ -19,10 +19,13 @@ var authorReceivers = []struct {
 // alerting draws a command about receivers.
 func (a *author) alerting(v *View) (model.Opcode, any) {
 	some := authorReceivers[a.rng.IntN(len(authorReceivers))]
-	switch n := a.rng.IntN(12); {
+	switch n := a.rng.IntN(15); {
 	case n < 2 || v.Receiver(key(some.name)) == nil:
 		r := receiver(some.name, some.kinds[a.rng.IntN(4)/3])
 		r.AfterFailures = a.rng.IntN(3)
+		if some.name == "chat" {
+			r.RepeatInterval = model.Duration(a.rng.IntN(2)) * model.Duration(second)
+		}
 		return model.OpApplyReceivers, model.ApplyReceivers{Receivers: []model.ReceiverSpec{r}, File: model.ApplyFile{PutJobs: model.PutJobs{At: a.now}}}
 	case n < 3:
 		return model.OpDeleteReceiver, DeleteReceiver{a.now, key(some.name)}
@@ -37,6 +40,8 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 			return []model.Condition{{Event: model.ClusterEvents()[a.rng.IntN(3)], Subject: authorNodes[a.rng.IntN(2)], Text: "so it is"}}
 		}
 		return model.OpNoteConditions, NoteConditions{a.now, condition(), condition()}
+	case n < 10:
+		return a.silencing(v)
 	}
 	m := Message{Receiver: key(some.name), Omitted: a.rng.IntN(2)}
 	for n := range v.NotificationsFor(m.Receiver) {
@@ -49,8 +54,29 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 	}
 	if a.rng.IntN(2) == 0 {
 		m.Error, m.Pause = "refused", []model.Duration{model.Duration(second), 2 * model.Day}[a.rng.IntN(2)]
+		m.Refused = a.rng.IntN(2) == 0
 	}
 	return model.OpRecordMessages, RecordMessages{a.now, []Message{m, m}}
+}
+
+// silencing draws a command about silences or reminders.
+func (a *author) silencing(v *View) (model.Opcode, any) {
+	id := fmt.Sprint("s", a.rng.IntN(6))
+	switch n := a.rng.IntN(6); {
+	case n == 0:
+		return model.OpRepeatAlerts, RepeatAlerts{a.now, key("chat")}
+	case v.Silence(id) == nil:
+		scope := model.SilenceScope{Node: authorNodes[a.rng.IntN(2)]}
+		for job := range v.Jobs(model.JobKey{}) {
+			if a.rng.IntN(2) == 0 {
+				scope = jobScope(job.Name)
+			}
+		}
+		return model.OpPutSilence, PutSilence{At: a.now, ID: id, Scope: scope, For: model.Duration(minute)}
+	case n == 1:
+		return model.OpExpireSilence, ExpireSilence{a.now, id}
+	}
+	return model.OpAdvanceSilence, AdvanceSilence{max(a.now, v.SilenceDueAt(v.Silence(id))), id}
 }
 
 // receivers: their counts are right, and every alert and notification has its receiver.
@@ -73,6 +99,8 @@ func (a *audit) receivers() {
 	for alert := range scan[model.Alert](a.v, tableAlerts, indexID, nil) {
 		count(alert.ReceiverKey(), 0, 0, 1)
 		a.require(alert.Job == "" || a.jobs[alert.JobKey()] != nil, "job %s is gone and has an alert", alert.JobKey())
+		a.require(alert.HeldBy == "" || a.v.Silence(alert.HeldBy) != nil, "silence %s is gone and holds an alert", alert.HeldBy)
+		a.require(!alert.Unannounced || alert.Incident == "", "the alert of %s has an incident and was not reported", alert.JobKey())
 	}
 	receivers := 0
 	for r := range a.v.Receivers() {

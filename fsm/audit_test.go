@@ -84,8 +84,12 @@ func TestAuditedCommandsNameTheirNamespace(t *testing.T) {
 	}
 	l := newLab(t)
 	l.put(spec("a", 0))
+	silence := l.silence(jobScope("a"), minute)
 	for op, d := range dispatch {
 		command := filled(commandTypes[op]())
+		if expire, ok := command.(*ExpireSilence); ok {
+			expire.ID = silence.ID
+		}
 		if id := reflectField(command, "ID"); id != "" && l.view().Run(id) == nil {
 			l.took(l.start("a", id))
 		}

@@ -44,6 +44,10 @@ func namespacesOf(v *View, command any) []string {
 		return append(eachNamespace(declaredIn(cmd), func(d *model.DeclaredResult) string { return d.Namespace }), namespacesOf(v, &cmd.Rest)...)
 	case *QueueBackfills:
 		return eachNamespace(cmd.Jobs, func(j *BackfillJob) string { return j.Job.Namespace })
+	case *PutSilence:
+		return strings.Fields(cmd.Scope.Namespace) // none for a node
+	case *ExpireSilence:
+		return strings.Fields(v.scopeOfSilence(cmd.ID).Namespace)
 	case *PauseMany:
 		return []string{cmp.Or(cmd.Scope.Namespace, model.AllNamespaces)}
 	}
@@ -122,7 +126,7 @@ func (v *View) visibleAuditRow(row *model.AuditRow) any {
 	switch {
 	case len(own) == 0:
 		return nil
-	case len(own) == len(all) && (row.Namespaces != model.AllNamespaces || row.Command == "pause_many"):
+	case len(own) == len(all) && (row.Namespaces != model.AllNamespaces || slices.Contains([]string{"pause_many", "put_silence", "expire_silence"}, row.Command)):
 		return row
 	}
 	partial := *row

@@ -128,7 +128,7 @@ func subjectOfOperator(v *View, command any) string {
 	case *SetClock:
 		return "cluster time: " + cmd.At.Add(cmd.Correction-cmd.Was).String()
 	}
-	return subjectOfAccess(command)
+	return subjectOfSilence(v, command)
 }
 
 // subjectOfAccess is subjectOf for tokens, sessions, quotas and secrets.

@@ -32,6 +32,7 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 	shiftQuarantines(c, by)
 	shiftHandoverPause(c, by)
 	shiftDeliveries(c, by)
+	shiftSilences(c, by)
 	for _, old := range slices.Collect(c.WatchedJobs()) {
 		w := *old
 		shift(by, &w.Since)
@@ -127,7 +128,7 @@ func shiftDeliveries(c *change, by model.Duration) {
 	}
 	for old := range scan[model.Alert](&c.View, tableAlerts, indexID, nil) {
 		a := *old
-		shift(by, &a.Since)
+		shift(by, &a.Since, &a.NotifiedAt)
 		shift(min(by, 0), &a.For)
 		c.put(tableAlerts, &a)
 	}

@@ -233,7 +233,7 @@ func enqueueFor(c *change, spec *model.JobSpec, task string, e *model.Event) {
 	forBlocks := *e
 	forBlocks.Cause, forBlocks.FailedInRow = "", 0 // nodes of older formats make the same rows
 	for i := range spec.Notify {
-		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) {
+		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) && suppress(c, n.Kind, e, e.OccurredAt) == nil {
 			to := n.To()
 			if !c.supports(model.FeatureNoParsersInApply) {
 				to = n.ParsedTo()

@@ -94,6 +94,11 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpDeleteQuota:  func() any { return new(DeleteQuota) },
 	model.OpNoteTokenUse: func() any { return new(NoteTokenUse) },
 
+	model.OpPutSilence:     func() any { return new(PutSilence) },
+	model.OpExpireSilence:  func() any { return new(ExpireSilence) },
+	model.OpAdvanceSilence: func() any { return new(AdvanceSilence) },
+	model.OpRepeatAlerts:   func() any { return new(RepeatAlerts) },
+
 	model.OpRegisterWorker: func() any { return new(RegisterWorker) },
 
 	model.OpDecideWaits:    func() any { return new(DecideWaits) },
@@ -241,9 +246,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins"},
-	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves"},
-	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start"},
-	reflect.TypeFor[NotifyStats]():        {"Merged", "Receivers", "ForReceivers"},
+	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder"},
+	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start", "Refusals", "Part"},
+	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace"},
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle"},
@@ -252,7 +257,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
 	reflect.TypeFor[Placement]():          {"Version"},
-	reflect.TypeFor[model.Alert]():        {"For"},
+	reflect.TypeFor[model.Alert]():        {"For", "HeldBy", "Unannounced", "Unsent", "NotifiedAt"},
+	reflect.TypeFor[model.ReceiverSpec](): {"RepeatInterval", "Language", "Timezone"},
+	reflect.TypeFor[Message]():            {"Refused"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter"},

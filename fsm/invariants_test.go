@@ -334,7 +334,7 @@ func (a *audit) notifications() {
 	stats := a.v.NotifyStats()
 	a.require(pending == stats.Pending && kept == stats.Kept && due == pending, "%d notifications wait, %d are due, %d are kept; the counts say %+v", pending, due, kept, stats)
 	a.require(pending-stats.ForReceivers <= MaxNotifications && kept <= MaxKeptNotifications, "%d notifications wait, %d are kept", pending, kept)
-	a.require(stats.Seq == uint64(pending)+stats.Delivered+stats.Failed+stats.Dropped+stats.Merged, "%d notifications wait; the counts say %+v", pending, stats)
+	a.require(stats.Seq == uint64(pending)+stats.Delivered+stats.Failed+stats.Dropped+stats.Merged+stats.Withdrawn, "%d notifications wait; the counts say %+v", pending, stats)
 }
 
 // unopened: a fire that has not started is undecided and sits in its gate alone.

@@ -120,6 +120,8 @@ type Message struct {
 	Rest  model.Duration `codec:"re,omitempty"`
 	// Withheld is why a heartbeat was not tried.
 	Withheld string `codec:"w,omitempty"`
+	// Refused is true if the service has rejected the content of the message. It requires FeatureRefusedMessages.
+	Refused bool `codec:"rf,omitempty"`
 }
 
 func applyRecordMessages(c *change, cmd *RecordMessages) (any, error) {
@@ -180,6 +182,10 @@ func recordSuccess(c *change, m *Message, delivered []*model.Notification, at mo
 
 func recordFailure(c *change, m *Message, waiting []*model.Notification, at model.Time) {
 	why := model.Clip(m.Error, model.MaxErrorText)
+	if m.Refused && len(waiting) > 0 && c.supports(model.FeatureRefusedMessages) {
+		recordRefusal(c, m, waiting, at)
+		waiting = nil
+	}
 	for _, old := range waiting {
 		n := *old
 		n.Tries, n.FirstTryAt, n.NextAt, n.LastError = n.Tries+1, cmp.Or(n.FirstTryAt, at), at.Add(m.Pause), why

@@ -36,6 +36,8 @@ type NotifyStats struct {
 	Retried   uint64 `codec:"r" json:"retried"`
 	// Merged counts those that a later one has taken the place of.
 	Merged uint64 `codec:"m,omitempty" json:"merged,omitempty"`
+	// Withdrawn counts the notifications that a silence has removed from the queue.
+	Withdrawn uint64 `codec:"wd,omitempty" json:"withdrawn,omitempty"`
 	// Receivers is how many there are now, ForReceivers how many of Pending wait for them.
 	Receivers    int `codec:"rc,omitempty" json:"receivers,omitempty"`
 	ForReceivers int `codec:"fr,omitempty" json:"for_receivers,omitempty"`

@@ -76,6 +76,7 @@ func retryNow(c *change, spec *model.ReceiverSpec, at model.Time) {
 	for old := range c.NotificationsFor(spec.Key()) {
 		n := *old
 		n.NextAt, n.To, n.LastError = min(n.NextAt, at), spec.Destination(), ""
+		n.Refusals, n.Part = 0, 0 // the service may accept the content now
 		c.putNotification(&n)
 	}
 }

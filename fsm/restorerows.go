@@ -175,6 +175,7 @@ func (s *restoration) goBack() {
 	settings.Clock = clock
 	s.putSettings(&settings)
 	shiftJobs(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
+	shiftSilences(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
 	rewindJobs(s.change, s.cmd.At)
 }
 

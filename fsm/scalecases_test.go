@@ -378,6 +378,10 @@ func alertCases() []scaleCase {
 		{op: model.OpNoteConditions, name: "receivers", state: fullTables, command: fixed(NoteConditions{At: later, Raised: listOf(itemsPerCommand/2, func(i int) model.Condition {
 			return model.Condition{Event: model.EventNodeLost, Subject: fmt.Sprint("n", i)}
 		})})},
+		{op: model.OpPutSilence, name: "full queue", state: failingJobs, command: fixed(silenceFailing)},
+		{op: model.OpExpireSilence, name: "held alerts", state: silencedJobs, command: fixed(ExpireSilence{later, silenceFailing.ID})},
+		{op: model.OpAdvanceSilence, name: "held alerts", state: silencedJobs, command: fixed(AdvanceSilence{later.Add(model.Day), silenceFailing.ID})},
+		{op: model.OpRepeatAlerts, name: "open alerts", state: remindedJobs, command: fixed(RepeatAlerts{later.Add(model.Day), key("hook")})},
 		{op: model.OpNoteOutage, name: "receivers", state: fullTables, command: fixed(NoteOutage{model.Outage{From: start, Until: later}})},
 	}
 }

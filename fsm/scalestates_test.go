@@ -289,6 +289,7 @@ var (
 	failingJobs = &scaleState{func(s *scaledLab) {
 		s.putReceivers(receiver("hook", model.ReceiverWebhook))
 		s.putJobs(s.of(MaxOpenAlerts), func(i int, job *model.JobSpec) {
+			job.Labels = map[string]string{"team": "data"}
 			job.Notify = []model.Notify{{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "http://127.0.0.1/hook"}}
 		})
 		for i := range s.of(MaxOpenAlerts) {
@@ -296,6 +297,19 @@ var (
 		}
 		s.endAll(model.AttemptFailed)
 	}}
+	// silencedJobs has those alerts held by a silence, and remindedJobs has them with a repeat interval.
+	silenceFailing = PutSilence{At: start, ID: "s", Scope: model.SilenceScope{Namespace: model.DefaultNamespace, Labels: []string{"team"}}, For: model.Day}
+	silencedJobs   = failingJobs.then(func(s *scaledLab) {
+		s.must(model.OpPutSilence, silenceFailing)
+		for s.view().Silence(silenceFailing.ID).Withdrawing {
+			s.must(model.OpAdvanceSilence, AdvanceSilence{s.now, silenceFailing.ID})
+		}
+	})
+	remindedJobs = failingJobs.then(func(s *scaledLab) {
+		r := receiver("hook", model.ReceiverWebhook)
+		r.RepeatInterval = model.MinRepeatInterval
+		s.putReceivers(r)
+	})
 	// watchedRuns has runs that are slow and late, of a job with the most receivers.
 	watchedRuns = &scaleState{func(s *scaledLab) {
 		s.putReceivers(listOf(s.of(model.MaxNamespaceReceivers), func(i int) model.ReceiverSpec {

@@ -48,6 +48,7 @@ const (
 	tableBacklog       // job, kind, run or node: work that is left to later entries
 	tableSignOuts      // name: the sessions of a token or person that were ended before they expired
 	tableQuotas        // namespace: limits on its jobs, runs and weight
+	tableSilences      // ID: alerts that are held back for a time
 
 	tableCount
 )
@@ -102,6 +103,9 @@ const (
 	byLane     = "lane"
 	// byIncident lists the alerts of a receiver by their incidents.
 	byIncident = "incident"
+	// byScope lists the silences that have not ended, and bySilence the alerts that each silence holds back.
+	byScope   = "scope"
+	bySilence = "silence"
 	// byName orders the tokens and the nodes by their names.
 	byName = "name"
 	// byServer lists the nodes that are not workers, and byRevoked the nodes whose lease is revoked.
@@ -177,7 +181,9 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableReceivers, "receivers", storage.IndexOf(indexID, func(r *model.Receiver) []byte { return rowkey.Job(r.Spec.Key()) })),
 	tableOf(tableAlerts, "alerts",
 		storage.IndexOf(indexID, alertKey),
-		storage.IndexOf(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) })),
+		storage.IndexOf(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) }),
+		storage.IndexOf(bySilence, heldAlertKey),
+		storage.IndexOf(byDue, reminderKey)),
 	tableOf(tableCalendars, "calendars", storage.IndexOf(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
 	tableOf(tableDefaults, "defaults", storage.IndexOf(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
 	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),
@@ -186,6 +192,9 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableBacklog, "backlog", storage.IndexOf(indexID, (*BacklogItem).key), storage.IndexOf(byPending, (*BacklogItem).orderKey)),
 	tableOf(tableSignOuts, "sign_outs", storage.IndexOf(indexID, func(s *signOut) []byte { return signOutKey(s.Name) })),
 	tableOf(tableQuotas, "quotas", storage.IndexOf(indexID, func(q *model.Quota) []byte { return rowkey.Text(q.Namespace) })),
+	tableOf(tableSilences, "silences",
+		storage.IndexOf(indexID, func(s *model.Silence) []byte { return rowkey.Text(s.ID) }),
+		storage.IndexOf(byScope, activeSilenceKey)),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

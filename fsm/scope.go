@@ -74,6 +74,10 @@ func (v *View) Visible(row any) any {
 		namespace = run.Namespace
 	case *model.Receiver:
 		namespace = row.Spec.Namespace
+	case *model.Silence:
+		if namespace = row.Namespace; row.Node != "" || namespace == model.AllNamespaces {
+			return row
+		}
 	case *model.StoredSecret:
 		namespace = row.Namespace
 	case *model.NamespaceDefaults:

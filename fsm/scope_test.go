@@ -19,6 +19,9 @@ func TestVisibleKnowsEveryTable(t *testing.T) {
 		if task, ok := row.(*model.RunTask); ok {
 			l.putRow(tableRuns, &model.Run{ID: task.RunID, Namespace: task.RunID, State: model.RunSucceeded})
 		}
+		if silence, ok := row.(*model.Silence); ok {
+			silence.Node = "" // the silence of a node is visible to all
+		}
 		everyString := model.Scope(stringsIn(row))
 		inside, outside := l.view().Within(everyString).Visible(row) != nil, l.view().Within(model.Scope{"none"}).Visible(row) != nil
 		if inside == slices.Contains(forAdmins, rt.table) || outside != slices.Contains(ofCluster, rt.table) {

@@ -65,6 +65,7 @@ var rowTypes = []rowType{
 	{51, tableBackfills, func() any { return new(model.Backfill) }},
 	{60, tableReceivers, func() any { return new(model.Receiver) }},
 	{61, tableAlerts, func() any { return new(model.Alert) }},
+	{62, tableSilences, func() any { return new(model.Silence) }},
 	{70, tableCalendars, func() any { return new(model.WorkCalendar) }},
 	{71, tableDefaults, func() any { return new(model.NamespaceDefaults) }},
 	{72, tableWatches, func() any { return new(model.Watch) }},

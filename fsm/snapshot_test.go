@@ -58,6 +58,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.put(follower)
 	l.putReceivers(receiver("ops", model.ReceiverPagerDuty))
 	l.runTo("failing", model.AttemptFailed)
+	l.silence(jobScope("failing"), 60*minute)
 	declared := l.declaring([]model.WorkCalendar{calendar("cn")}, model.PutJob{Spec: watching("watcher", "")})
 	declared.Defaults = []model.NamespaceDefaults{{Namespace: "web", Defaults: model.Defaults{User: "deploy"}}}
 	l.must(model.OpApplyDeclared, declared)

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -71,7 +72,7 @@ func IsProblem(event string) bool {
 	return true
 }
 
-// Alert is a problem that a receiver was notified of, and that is not over. Those of a job end with a
+// Alert is a problem that concerns a receiver, and that is not over. Those of a job end with a
 // success that is at least as new, those of the cluster with their condition.
 type Alert struct {
 	// Event is the latest of its kind, without output. Its namespace is the receiver's.
@@ -83,7 +84,19 @@ type Alert struct {
 	Incident string `codec:"i,omitempty"`
 	// For is the least Recency of a success that resolves it.
 	For Time `codec:"f,omitempty"`
+	// HeldBy is the ID of the silence that holds the alert back. The alert is reported when that silence ends.
+	HeldBy string `codec:"h,omitempty"`
+	// Unannounced is true if the problem began during a silence and has not been reported. Its recovery is not reported
+	// either, and it has no incident.
+	Unannounced bool `codec:"u,omitempty"`
+	// Unsent counts the events that a silence or the repeat interval has held back since the last notification.
+	Unsent int `codec:"us,omitempty"`
+	// NotifiedAt is the start of the current repeat interval. Unset means Since.
+	NotifiedAt Time `codec:"na,omitempty"`
 }
+
+// LastNotified returns the start of the alert's current repeat interval.
+func (a *Alert) LastNotified() Time { return cmp.Or(a.NotifiedAt, a.Since) }
 
 // ReceiverKey returns the name of the alert's receiver.
 func (a *Alert) ReceiverKey() JobKey { return JobKey{a.Namespace, a.Receiver} }

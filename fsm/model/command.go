@@ -99,6 +99,11 @@ const (
 	OpDeleteQuota  Opcode = 186 // DELETE /v1/quotas/{name}
 	OpNoteTokenUse Opcode = 187 // the leader, for tokens that a node has accepted
 
+	OpPutSilence     Opcode = 200 // POST /v1/silences
+	OpExpireSilence  Opcode = 201 // POST /v1/silences/{id}/expire
+	OpAdvanceSilence Opcode = 202 // the notifier, when a silence ends or has work left
+	OpRepeatAlerts   Opcode = 203 // the notifier, when the repeat interval of a receiver has passed
+
 	OpRegisterWorker Opcode = 210 // the leader, when a worker enrolls or its agent has restarted
 
 	OpDecideWaits    Opcode = 220 // the leader, for shards that wait for a time, a condition or another run

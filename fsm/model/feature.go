@@ -300,6 +300,8 @@ const (
 	FeaturePipelines Feature = 8
 	// FeatureSilences allows silences, which hold back the alerts of jobs and nodes for a limited time.
 	FeatureSilences Feature = 8
+	// FeatureRefusedMessages shortens, splits and finally drops a message whose content a service rejects.
+	FeatureRefusedMessages Feature = 8
 	// FeatureReceiverOptions allows a receiver to set a repeat interval, a language and a time zone.
 	FeatureReceiverOptions Feature = 8
 	// FeatureIdleTimeout allows a task to be stopped or reported when it prints nothing for too long.

@@ -46,7 +46,18 @@ type Notification struct {
 	Since    Time   `codec:"si,omitempty" json:"-"`
 	// Start is what a block of the kind job hands to that job.
 	Start *JobStart `codec:"js,omitempty" json:"-"`
+	// Refusals says how much of the content is left out because the service has rejected it: with 1 the output, and from
+	// 2 on all details.
+	Refusals int `codec:"rf,omitempty" json:"refusals,omitempty"`
+	// Part is shared by the refused notifications that are tried again as one message. It is 0 for all others.
+	Part uint64 `codec:"pt,omitempty" json:"-"`
 }
+
+// Values of [Notification.Refusals] from which a message is shortened.
+const (
+	RefusalsWithoutOutput  = 1
+	RefusalsWithoutDetails = 2
+)
 
 // GiveUpAfter is for how long after its first try a notification is tried.
 const GiveUpAfter = Day
@@ -93,6 +104,8 @@ type Event struct {
 	FailedInRow int `codec:"fr,omitempty" json:"failed_in_row,omitempty"`
 	// Resolves are the alerts that are over, if the event is recovered.
 	Resolves []Resolved `codec:"rs,omitempty" json:"resolves,omitempty"`
+	// Reminder is true if an earlier event is reported because its problem has outlasted a silence or a repeat interval.
+	Reminder bool `codec:"rm,omitempty" json:"reminder,omitempty"`
 }
 
 // EventAttempt is an attempt as an event tells of it.

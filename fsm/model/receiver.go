@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 )
 
@@ -30,6 +31,13 @@ type ReceiverSpec struct {
 	Link string `codec:"li,omitempty" json:"link,omitempty"`
 	// NoOutput: its messages do not have the last lines of an attempt.
 	NoOutput bool `codec:"no,omitempty" json:"no_output,omitempty"`
+	// RepeatInterval is how often a problem is reported while it lasts. With 0, each failed run is reported and there are
+	// no reminders.
+	RepeatInterval Duration `codec:"ri,omitempty" json:"repeat_interval,omitempty"`
+	// Language is the language of messages: en or zh. Empty means en.
+	Language string `codec:"la,omitempty" json:"language,omitempty"`
+	// Timezone is the IANA name of the time zone of the times in messages. Empty means UTC.
+	Timezone string `codec:"tz,omitempty" json:"timezone,omitempty"`
 
 	// URL is where requests go. That of a chat is its credential.
 	URL Secret `codec:"u,omitempty" json:"url,omitempty"`
@@ -70,6 +78,9 @@ type ReceiverSpec struct {
 const (
 	MentionAll = "all"
 
+	LanguageEnglish = "en"
+	LanguageChinese = "zh"
+
 	MailStartTLS = "starttls"
 	MailImplicit = "implicit"
 	MailNoTLS    = "none"
@@ -88,6 +99,8 @@ const (
 	MaxReceiverBytes      = 32 << 10
 	MaxAfterFailures      = 10_000
 	MaxGroupFor           = Day
+	MinRepeatInterval     = Duration(60e9)
+	MaxRepeatInterval     = 30 * Day
 	MinHeartbeatEvery     = Duration(1e9)
 	DefaultHeartbeatEvery = Duration(60e9)
 )
@@ -213,4 +226,12 @@ func (r *ReceiverSpec) mapTexts(f func(field, text string) (string, error)) (*Re
 	out.Headers = m.table("headers", r.Headers)
 	out.Env = m.table("env", r.Env)
 	return &out, m.err
+}
+
+// checkReceiverOptions refuses the attributes that need FeatureReceiverOptions in a cluster that lacks it.
+func (s *Settings) checkReceiverOptions(r *ReceiverSpec) error {
+	if err := s.CheckFeature(FeatureReceiverOptions); err != nil && (r.RepeatInterval != 0 || r.Language != "" || r.Timezone != "") {
+		return fmt.Errorf("receiver %s cannot use repeat_interval, language or timezone: %w", r.Key(), err)
+	}
+	return nil
 }

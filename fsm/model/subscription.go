@@ -75,7 +75,7 @@ func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	if err := s.CheckFeature(FeaturePipelines); err != nil && slices.Contains(r.On, EventApproval) {
 		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventApproval, err)
 	}
-	return nil
+	return s.checkReceiverOptions(r)
 }
 
 // CheckReceivers refuses a job that names a receiver that there is not, or adds an event that it cannot take.

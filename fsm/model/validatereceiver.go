@@ -32,7 +32,11 @@ func (r *ReceiverSpec) Complete(namespace string) {
 // Attributes returns those that a receiver of the kind takes, or with heartbeat that the heartbeat does.
 func (k *ReceiverKind) Attributes(heartbeat bool) []string {
 	if !heartbeat {
-		return slices.Concat(k.Required, k.Optional, []string{"on", "after_failures", "timeout", "link", "no_output", "namespace"})
+		common := []string{"on", "after_failures", "timeout", "link", "no_output", "namespace", "language", "timezone"}
+		if !k.Incidents && !k.Latest { // those services send their own reminders
+			common = append(common, "repeat_interval")
+		}
+		return slices.Concat(k.Required, k.Optional, common)
 	}
 	aboutEvents := func(name string) bool { return name == "group_for" || name == "quiet" || name == "per_job" }
 	return slices.DeleteFunc(slices.Concat(k.Required, k.Optional, []string{"every", "timeout"}), aboutEvents)
@@ -81,6 +85,7 @@ func (v *validator) receiver(r *ReceiverSpec) bool {
 	}
 	v.duration("group_for", r.GroupFor)
 	v.duration("every", r.Every)
+	v.duration("repeat_interval", r.RepeatInterval)
 	kind := ReceiverKindOf(r.Kind)
 	switch own := r.Key() == (JobKey{DefaultNamespace, HeartbeatName}); {
 	case kind.Name == "":
@@ -116,6 +121,7 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 		events = slices.Concat(JobEvents(), ClusterEvents())
 	}
 	v.choices("on", r.On, events)
+	v.oneOf("language", r.Language, LanguageEnglish, LanguageChinese)
 	v.between("after_failures", int64(r.AfterFailures), 0, MaxAfterFailures)
 	v.between("to", int64(len(r.To)), 0, maxRecipients)
 }
@@ -160,6 +166,9 @@ func (v *validator) receiverTiming(r *ReceiverSpec) {
 	}
 	if r.Every > 0 && (r.Every < MinHeartbeatEvery || r.Every > Day) {
 		v.add("every", "%s is outside %s to %s", r.Every, MinHeartbeatEvery, Day)
+	}
+	if r.RepeatInterval > 0 && (r.RepeatInterval < MinRepeatInterval || r.RepeatInterval > MaxRepeatInterval) {
+		v.add("repeat_interval", "%s is outside %s to %s", r.RepeatInterval, MinRepeatInterval, MaxRepeatInterval)
 	}
 	if r.Timeout < 0 || r.Timeout > MaxNotifyTimeout {
 		v.add("timeout", "%s is outside 0s to %s", r.Timeout, MaxNotifyTimeout)
