@@ -48,6 +48,9 @@ func CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 	if len(broken) > 0 {
 		return broken
 	}
+	if _, err := cron.LoadZone(spec.Timezone); err != nil {
+		broken = append(broken, &model.FieldError{Path: "timezone", Message: err.Error()})
+	}
 	for i, q := range spec.Quiet {
 		if _, err := cron.LoadZone(q.Timezone); err != nil {
 			broken = append(broken, &model.FieldError{Path: fmt.Sprintf("quiet[%d] timezone", i), Message: err.Error()})
@@ -88,7 +91,7 @@ func (f *fields) receiverAttributes() model.ReceiverSpec {
 	spec := model.ReceiverSpec{
 		Namespace: f.text("namespace"), On: f.texts("on", false), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
 		GroupFor: f.duration("group_for"), Every: f.duration("every"), Timeout: f.duration("timeout"), Link: f.text("link"),
-		NoOutput: f.flag("no_output"),
+		NoOutput: f.flag("no_output"), RepeatInterval: f.duration("repeat_interval"), Language: f.text("language"), Timezone: f.text("timezone"),
 
 		URL: model.Secret(f.text("url")), Secret: model.Secret(f.text("secret")), RoutingKey: model.Secret(f.text("routing_key")),
 		Headers: f.table("headers"), Template: f.text("template"), Mention: f.textOrTexts("mention"), Plain: f.flag("plain"),

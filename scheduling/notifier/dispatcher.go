@@ -113,14 +113,20 @@ func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Rece
 	return d.beginEach(ctx, v, r, now)
 }
 
-// beginGroup starts one message for all that waits. The oldest notification decides when.
+// beginGroup starts one message for all that waits, or for the oldest part of a refused message. The oldest notification
+// decides when.
 func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
 	key := r.Spec.Key()
 	for oldest := range v.NotificationsFor(key) {
-		if due := max(oldest.NextAt, r.WindowFrom.Add(r.Spec.Window())); due > now {
+		window := r.Spec.Window()
+		if oldest.Part != 0 { // the parts of a refused message follow each other as fast as the service allows
+			window = model.ReceiverKindOf(r.Spec.Kind).MinGroupFor
+		}
+		if due := max(oldest.NextAt, r.WindowFrom.Add(window)); due > now {
 			return due
 		}
-		d.start(ctx, &message{lane: lane{receiver: key}, receiver: r, items: slices.Collect(v.NotificationsFor(key)), queued: true})
+		items := slices.DeleteFunc(slices.Collect(v.NotificationsFor(key)), func(n *model.Notification) bool { return n.Part != oldest.Part })
+		d.start(ctx, &message{lane: lane{receiver: key}, receiver: r, items: items, queued: true})
 		break
 	}
 	return 0
@@ -169,7 +175,9 @@ func (d *dispatcher) beginRepeat(ctx context.Context, v *fsm.View, r *model.Rece
 	}
 	m := &message{lane: lane{receiver: key}, receiver: r}
 	for a := range v.AlertsOf(key) {
-		m.items = append(m.items, &model.Notification{Event: a.Event, Receiver: a.Receiver, Since: a.Since, Incident: a.Incident})
+		if !a.Unannounced { // a reported alert is repeated also during a silence, or the service would call it resolved
+			m.items = append(m.items, &model.Notification{Event: a.Event, Receiver: a.Receiver, Since: a.Since, Incident: a.Incident})
+		}
 	}
 	if d.ticked[key] = now; len(m.items) > 0 {
 		d.start(ctx, m)
@@ -198,7 +206,7 @@ func (d *dispatcher) start(ctx context.Context, m *message) {
 		for items := range slices.Chunk(m.items, fsm.MaxReceiverNotifications) {
 			b := d.batch(&m.receiver.Spec, items...)
 			if m.queued {
-				b.Omitted, b.Try = m.receiver.Omitted, items[0].Tries+1
+				b.Omitted, b.Try, b.Refusals = m.receiver.Omitted, items[0].Tries+1, items[0].Refusals
 			}
 			if m.err = d.sender.Send(ctx, b); m.err != nil {
 				break
@@ -260,6 +268,10 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		rest = max(rest, leastPause(&r.Spec, m.err))
 	}
 	pause := max(pauseAfter(out.Try, rand.Float64()), leastPause(&r.Spec, m.err)) //nolint:gosec // jitter
+	if out.Refused = m.queued && send.IsRefused(m.err) && d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages); out.Refused {
+		rest = max(firstPause, leastPause(&r.Spec, m.err)) // the service works, so there is no reason to back off
+		pause = rest
+	}
 	out.Error, out.Pause, out.Rest = model.Clip(m.err.Error(), model.MaxErrorText), model.Duration(pause), model.Duration(rest)
 	d.logFailure(m, &out)
 	return out
@@ -276,6 +288,10 @@ func leastPause(spec *model.ReceiverSpec, failure error) time.Duration {
 
 func (d *dispatcher) logFailure(m *message, out *fsm.Message) {
 	log := d.cfg.Logger.With("receiver", out.Receiver, "to", m.receiver.Spec.Destination(), "notifications", len(out.Seqs), "try", out.Try, "error", m.err)
+	if out.Refused {
+		log.Warn("a receiver refused the content of a message; it is shortened or dropped", "earlier_refusals", m.items[0].Refusals)
+		return
+	}
 	level := slog.LevelWarn
 	if first := m.items[0].FirstTryAt; first != 0 && d.cfg.Now().Add(out.Pause) > first.Add(model.GiveUpAfter) {
 		log.Error("a notification could not be delivered; giving up")

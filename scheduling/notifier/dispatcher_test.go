@@ -180,7 +180,7 @@ func TestReceiverIsLeftAloneAsItAsks(t *testing.T) {
 	})
 }
 
-// TestOrderOfEachJob: a job whose messages are refused holds up its own, and no others.
+// TestOrderOfEachJob: a job whose messages fail holds up its own, and no others.
 func TestOrderOfEachJob(t *testing.T) {
 	bubble(t, func(r *rig) {
 		var refuse atomic.Bool
@@ -189,7 +189,7 @@ func TestOrderOfEachJob(t *testing.T) {
 		r.receiver("hook.test", func(w http.ResponseWriter, req *http.Request) {
 			var e struct{ Job, Event string }
 			if err := json.NewDecoder(req.Body).Decode(&e); err != nil || e.Job == "odd" && refuse.Load() {
-				w.WriteHeader(http.StatusBadRequest)
+				w.WriteHeader(http.StatusInternalServerError)
 				return
 			}
 			got <- e.Job + " " + e.Event

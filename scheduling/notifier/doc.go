@@ -1,9 +1,9 @@
 // Package notifier decides when notifications are sent, and logs what came of each try. Apply queues them;
 // package send makes the tries.
 //
-// The leader has three loops. The courier delivers to notify blocks, the dispatcher to receivers, which includes
-// grouping, quiet hours and the heartbeat. The watcher finds late runs and problems of the cluster. A fourth loop
-// runs on every node, and sends that there is no leader.
+// The leader has five loops. The courier delivers to notify blocks, the dispatcher to receivers, which includes
+// grouping, quiet hours and the heartbeat. The watcher finds late runs and problems of the cluster. Two timers end
+// silences and ask for reminders. Another loop runs on every node, and sends that there is no leader.
 //
 // # What it promises
 //
@@ -21,6 +21,7 @@
 //	   |  ^
 //	   |  `-- a try failed: pending again, until its next time
 //	   |----> failed: the tries have ended
+//	   |----> withdrawn (and forgotten): a silence covers it, by Apply
 //	   `----> dropped: the queue was full, by Apply
 //
 // # What happens when things fail
@@ -28,6 +29,7 @@
 // After a try that failed the next one is due after a pause that doubles from one second
 // to ten minutes, less up to a quarter at random; a day after the first try it is the
 // last. A service that asks for a pause is left alone for that long, ten minutes at most.
+// If a service rejects the content of a message, Apply shortens, splits and finally drops it.
 // What cannot be recorded is recorded again, and meanwhile nothing new is begun.
 //
 // # Bounds

@@ -25,11 +25,11 @@ func workerNamed(v *fsm.View, name string) *model.Node {
 
 // groupWorkers replaces the conditions of many workers with conditions of groups, so that the number of open alerts is
 // bounded. It must be given only conditions that have lasted, so that short problems neither open nor prolong an alert.
-func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Condition) (grouped []model.Condition) {
+func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Condition, now model.Time) (grouped []model.Condition) {
 	byEvent := map[string]map[string][]model.Condition{}
 	for _, cond := range all {
 		n := workerNamed(v, cond.Subject)
-		if n == nil {
+		if n == nil || v.SilenceOfNode(n.Name, now) != nil { // a silenced worker must not raise the alert of a group
 			grouped = append(grouped, cond)
 			continue
 		}

@@ -86,7 +86,7 @@ func TestAlertsAboutWorkersAreBounded(t *testing.T) {
 func TestTheAlertOfAGroupCountsItsWorkers(t *testing.T) {
 	withWorkers(t, 40, 2, func(r *rig) {
 		const want = "6 of 20 workers in region r1 have a nearly full disk: w0001, w0003, w0005 and 3 more"
-		if got := groupWorkers(r.store.Read(), nil, ofWorkers(model.EventDiskFull, 0, 12)); len(got) != 2 || got[1].Text != want {
+		if got := groupWorkers(r.store.Read(), nil, ofWorkers(model.EventDiskFull, 0, 12), 0); len(got) != 2 || got[1].Text != want {
 			t.Errorf("got %+v, want the text %q", got, want)
 		}
 	})

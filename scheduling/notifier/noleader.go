@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/notifier/send"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -49,7 +50,7 @@ type delivery struct {
 	spec *model.ReceiverSpec
 	// tried: it may have got the alert. sent: it has taken it, or, with ending, that it is over.
 	tried, sent, ending bool
-	failures            int
+	failures, refusals  int
 	next                time.Time
 }
 
@@ -144,14 +145,16 @@ func (a *absence) sendDue(ctx context.Context, item func(*model.ReceiverSpec) *m
 			continue
 		}
 		b := a.batch(d.spec, item(d.spec))
-		b.Try = d.failures + 1
+		b.Try, b.Refusals = d.failures+1, d.refusals
 		tries.Go(func() error {
 			err := a.sender.Send(ctx, b)
 			if d.tried = true; err == nil {
 				d.sent, d.failures, d.next = true, 0, time.Now().Add(repeat)
 				return nil
 			}
-			d.failures++
+			if d.failures++; send.IsRefused(err) {
+				d.refusals = model.RefusalsWithoutDetails // it has no output
+			}
 			d.next = time.Now().Add(max(pauseAfter(d.failures, 0), leastPause(d.spec, err)))
 			a.cfg.Logger.Warn("a message was not delivered; trying again", "receiver", d.spec.Key(), "event", b.Items[0].Name, "try", d.failures, "error", err)
 			return nil

@@ -73,6 +73,8 @@ func (n *Notifier) Run(ctx context.Context) error {
 	loops.Go(func() { n.deliver(ctx) })
 	loops.Go(func() { n.dispatch(ctx) })
 	loops.Go(func() { n.watch(ctx) })
+	loops.Go(func() { n.keepTime(ctx, model.OpAdvanceSilence, nextSilence) })
+	loops.Go(func() { n.keepTime(ctx, model.OpRepeatAlerts, nextReminder) })
 	loops.Wait()
 	return nil
 }

@@ -69,7 +69,7 @@ func (w *watcher) noteConditions(ctx context.Context) {
 			lasting = append(lasting, cond)
 		}
 	}
-	for _, cond := range groupWorkers(v, receivers, w.workers.update(v, lasting, holding)) {
+	for _, cond := range groupWorkers(v, receivers, w.workers.update(v, lasting, holding), cmd.At) {
 		if model.IsWorkersSubject(cond.Subject) {
 			holding[topic{cond.Event, cond.Subject}] = time.Now()
 		}

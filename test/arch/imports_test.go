@@ -133,7 +133,7 @@ var allowed = map[string][]string{
 	"scheduling/cron":                            {"fsm/input"},
 	"scheduling/match":                           {"fsm/model"},
 	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/mask", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
-	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask"},
+	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},

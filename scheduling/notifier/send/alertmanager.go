@@ -15,6 +15,9 @@ const (
 	alertsPath = "/api/v2/alerts"
 	// alertText bounds the description of an alert, in bytes.
 	alertText = 2 << 10
+	// resolvedAgo is how far the end of an alert is backdated. Alertmanager ignores an end that is in the future by its
+	// own clock, and then keeps the alert until the end that it had before.
+	resolvedAgo = time.Minute
 	// testAlertFor outlasts the default group_wait of 30 seconds, before which Alertmanager notifies no one.
 	testAlertFor = 55 * time.Second
 )
@@ -46,8 +49,8 @@ func (t *try) alertmanager(ctx context.Context) error {
 		return nil
 	case a.status == http.StatusUnauthorized, a.status == http.StatusForbidden:
 		return a.refusal("set Authorization in headers", 0)
-	case a.status == http.StatusBadRequest:
-		return a.refusal("check labels", 0)
+	case blamesContent(a.status):
+		return a.refusedContent("check labels")
 	}
 	return a.unexpected("Alertmanager")
 }
@@ -72,7 +75,7 @@ func (t *try) alerts() []alert {
 			add(n, n.Name, cmp.Or(n.Since, n.OccurredAt), firing)
 		}
 		for _, r := range n.Resolves {
-			add(n, r.Event, r.Since, 0)
+			add(n, r.Event, r.Since, -resolvedAgo)
 		}
 	}
 	return alerts
@@ -83,11 +86,15 @@ func (t *try) alertOf(n *model.Notification, event string, since model.Time, las
 	if since != 0 && since.Time().Before(starts) { // cluster time may be ahead, and an end before the start is refused
 		starts = since.Time()
 	}
+	ends := t.now.Add(lasts)
+	if ends.Before(starts) {
+		ends = starts
+	}
 	words := t.with(n).note()
 	return alert{
 		Labels:      t.labelsOf(&n.Event, event),
 		Annotations: map[string]string{"summary": inert(words.title), "description": words.within(alertText, func(n *note) string { return n.body(inert) })},
-		StartsAt:    starts.UTC(), EndsAt: t.now.Add(lasts).UTC(), GeneratorURL: words.link,
+		StartsAt:    starts.UTC(), EndsAt: ends.UTC(), GeneratorURL: words.link,
 	}
 }
 

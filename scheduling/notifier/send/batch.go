@@ -18,7 +18,7 @@ type Batch struct {
 	Receiver *model.ReceiverSpec
 	// Items are 1 to 2,000, oldest first; exactly one if the receiver does not group.
 	Items []*model.Notification
-	// Omitted counts the notifications that were dropped before these, because too many waited.
+	// Omitted counts the notifications that were dropped before these, because too many waited or the service refused them.
 	Omitted int
 	// Cluster is the UUID of the cluster. It may be empty.
 	Cluster string
@@ -27,6 +27,8 @@ type Batch struct {
 	Base string
 	// Try counts from 1.
 	Try int
+	// Refusals is that of [model.Notification]. It decides how much of the content is left out.
+	Refusals int
 }
 
 // with returns the batch with other items.
@@ -66,7 +68,7 @@ func digest(parts ...string) string {
 // page returns the address of a path of the web page; empty if the address of that is unknown.
 func (b *Batch) page(path string) string {
 	base := strings.TrimSuffix(strings.TrimRight(cmp.Or(b.Receiver.Link, b.Base), "/"), "/ui")
-	if base == "" {
+	if base == "" || b.withoutDetails() { // some chats refuse links to unknown hosts
 		return ""
 	}
 	// These would end a link in a chat.

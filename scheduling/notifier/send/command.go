@@ -61,6 +61,9 @@ func commandOf(n *model.Notification) (model.Program, error) {
 	}, nil
 }
 
+// refusedByCommand begins the error of a command that rejects the content of a message. 65 is EX_DATAERR of sysexits.h.
+const refusedByCommand = "exit code 65"
+
 // maxCommandText bounds ROTA_TEXT, in bytes.
 const maxCommandText = 16 << 10
 
@@ -77,9 +80,13 @@ func (t *try) command(ctx context.Context) error {
 	env["ROTA_TITLE"] = n.title
 	env["ROTA_TEXT"] = n.within(maxCommandText, (*note).text)
 	env["ROTA_COUNT"] = strconv.Itoa(t.count())
-	return t.sender.cfg.Exec(ctx, model.Program{
+	err = t.sender.cfg.Exec(ctx, model.Program{
 		ID:   fmt.Sprintf("receiver:%s:%d", t.id(), t.Try),
 		Argv: append([]string{t.spec.Command}, t.spec.Args...), Env: environment(env, &t.Items[0].Event, t.Try, body),
 		User: t.spec.User, Timeout: time.Duration(t.spec.Limit()), Secrets: t.values,
 	})
+	if err != nil && strings.HasPrefix(err.Error()+":", refusedByCommand+":") {
+		return &RefusedError{err}
+	}
+	return err
 }

@@ -15,9 +15,16 @@ import (
 // dingtalkBytes bounds the body of a request. DingTalk refuses more than 20,000.
 const dingtalkBytes = 12_000
 
-var dingtalkRobot = robot{"DingTalk", "errcode", []robotCode{
+var dingtalkRobot = robot{service: "DingTalk", field: "errcode", errors: []robotCode{
 	{code: 410100, advice: adviceRate, pause: maxBusy},
 	{code: 130101, advice: adviceRate, pause: maxBusy}, // its earlier number
+	{code: 660026, advice: adviceRate, pause: maxBusy},
+	{code: 90030, advice: "the quota of calls is used up: raise group_for, or the quota in DingTalk", pause: maxBusy},
+	{code: 430101, content: true}, // an unsafe link
+	{code: 430102, content: true}, // unsuitable text
+	{code: 430103, content: true}, // an unsuitable image
+	{code: 430104, content: true}, // other unsuitable content
+	{code: 460101, content: true}, // too long
 	{code: 310000, containing: "keywords", advice: adviceKeyword},
 	{code: 310000, containing: "whitelist", advice: adviceAddress},
 	{code: 310000, containing: "sign", advice: adviceSign},

@@ -13,6 +13,7 @@
 // # What happens when things fail
 //
 // The error says what the server has answered, and what to do. It is a [BusyError] if the service asks for a pause.
+// It is a [RefusedError] if the service rejects the content, so that only a shorter message can succeed.
 // Trying again is safe: at worst a message arrives twice.
 //
 // A mail goes to the recipients that the server accepts, and is then delivered. It fails only before anyone has it.

@@ -118,13 +118,18 @@ func (t *try) submit(conn net.Conn, message []byte) error {
 		return err
 	}
 	w, err := c.Data()
-	if err == nil {
-		if _, err = w.Write(message); err == nil {
-			err = w.Close()
-		}
-	}
 	if err != nil {
 		return t.mailError("the mail was refused", err, "see the log of the mail server")
+	}
+	if _, err = w.Write(message); err == nil {
+		err = w.Close()
+	}
+	if err != nil {
+		failure := t.mailError("the mail was refused", err, "see the log of the mail server")
+		if reply, ok := errors.AsType[*textproto.Error](err); ok && reply.Code >= 550 { // the server has seen the content
+			return &RefusedError{failure}
+		}
+		return failure
 	}
 	_ = c.Quit() // the server has taken the mail
 	return nil

@@ -1,6 +1,9 @@
 package send
 
-import "time"
+import (
+	"errors"
+	"time"
+)
 
 // maxBusy bounds the pause that a service can ask for.
 const maxBusy = 10 * time.Minute
@@ -14,3 +17,16 @@ type BusyError struct {
 
 func (e *BusyError) Error() string { return e.Err.Error() }
 func (e *BusyError) Unwrap() error { return e.Err }
+
+// RefusedError is the error of a service that rejects the content of one message, and would accept other messages. A
+// wrong URL or credential is not such an error: the message must wait until the receiver is corrected.
+type RefusedError struct{ Err error }
+
+func (e *RefusedError) Error() string { return e.Err.Error() }
+func (e *RefusedError) Unwrap() error { return e.Err }
+
+// IsRefused reports whether an error is or wraps a [RefusedError].
+func IsRefused(err error) bool {
+	_, ok := errors.AsType[*RefusedError](err)
+	return ok
+}

@@ -10,9 +10,14 @@ import (
 // feishuBytes bounds the body of a request. Feishu refuses more than 20 KB.
 const feishuBytes = 12_000
 
-var feishuRobot = robot{"Feishu", "code", []robotCode{
+var feishuRobot = robot{service: "Feishu", field: "code", oldField: "StatusCode", errors: []robotCode{
 	{code: 11232, advice: adviceRate, pause: time.Minute},
 	{code: 9499, containing: "too many request", advice: adviceRate, pause: time.Minute},
+	{code: 9499, content: true},   // a malformed or too large request
+	{code: 11246, content: true},  // an invalid card, also for a mention of an unknown user
+	{code: 19036, content: true},  // too large
+	{code: 230022, content: true}, // sensitive content
+	{code: 230099, content: true}, // the card could not be created
 	{code: 19001, advice: adviceURL},
 	{code: 19021, advice: adviceSign},
 	{code: 19022, advice: adviceAddress},
@@ -32,7 +37,11 @@ func (t *try) feishu(ctx context.Context) error {
 		t.conceal(signature) // it is good for an hour, and for any message
 	}
 	body := t.note().within(feishuBytes, func(n *note) string {
-		m := message(n, n.mentions(t))
+		mentions := n.mentions(t)
+		if t.withoutDetails() {
+			mentions = nil // one unknown user makes the whole card invalid
+		}
+		m := message(n, mentions)
 		if signature != "" {
 			m["timestamp"], m["sign"] = timestamp, signature
 		}
@@ -66,7 +75,7 @@ func feishuCard(n *note, mentions []string) object {
 		elements = append(elements, object{"tag": "div", "text": object{"tag": "lark_md", "content": strings.Join(tags, " ")}})
 	}
 	if n.link != "" {
-		button := object{"tag": "button", "type": "default", "text": plain(linkText), "url": n.link}
+		button := object{"tag": "button", "type": "default", "text": plain(n.tr(linkText)), "url": n.link}
 		elements = append(elements, object{"tag": "action", "actions": []object{button}})
 	}
 	colour := "green"

@@ -14,7 +14,10 @@ const maxListed = 10
 
 // entry stands for the events of a batch that have one name and one topic.
 type entry struct {
+	locale
 	latest *model.Event
+	// since is when the problem of the latest event began.
+	since model.Time
 	// times counts them; of missed, their fire times.
 	times int
 	// first and last are the places of its items in the batch.
@@ -25,12 +28,13 @@ type entry struct {
 	overtaken bool
 }
 
-// entriesOf returns the entries of items: problems that are not over first, then by the order of phrases, then by time.
-func entriesOf(items []*model.Notification) []*entry {
+// entries returns the entries of the batch: problems that are not over first, then by the order of phrases, then by time.
+func (b *Batch) entries() []*entry {
+	l := localeOf(b.Receiver)
 	var entries []*entry
 	byKey := map[[2]string]*entry{}
 	lastGood, lastBad := map[string]int{}, map[string]int{}
-	for i, n := range items {
+	for i, n := range b.Items {
 		e, topic := &n.Event, topicOf(&n.Event)
 		key := [2]string{topic, e.Name}
 		if asksForApproval(e) { // each needs its own decision, so none may stand for another
@@ -38,11 +42,11 @@ func entriesOf(items []*model.Notification) []*entry {
 		}
 		en := byKey[key]
 		if en == nil {
-			en = &entry{first: i, node: nodeOf(e)}
+			en = &entry{locale: l, first: i, node: nodeOf(e)}
 			byKey[key] = en
 			entries = append(entries, en)
 		}
-		en.latest, en.last = e, i
+		en.latest, en.last, en.since = e, i, n.Since
 		en.times += n.Repeats + max(e.Count, 1)
 		if en.node != nodeOf(e) {
 			en.node = ""
@@ -79,53 +83,63 @@ func (en *entry) order() int {
 func (en *entry) headline() string {
 	e := en.latest
 	p, _ := phraseOf(e.Name)
-	what := p.one
+	what := en.tr(p.one)
 	switch {
 	case en.times > 1 && e.Name == model.EventMissed:
-		what = fmt.Sprintf("missed %d runs", en.times)
+		what = en.sprintf("missed %d runs", en.times)
 	case en.times > 1:
-		what += fmt.Sprintf(" %d times", en.times)
+		what = en.sprintf("%s %d times", what, en.times)
 	}
-	text := nameOf(e) + " " + what + onNode(en.node)
+	text := en.nameOf(e) + " " + what + en.onNode(en.node)
 	switch {
+	case !en.overtaken && e.Reminder:
+		return en.sprintf("%s (still unresolved)", text)
 	case !en.overtaken:
 		return text
 	case model.IsProblem(e.Name):
-		return text + ", and has recovered since"
+		return en.sprintf("%s, and has recovered since", text)
 	}
-	return text + ", but has a problem again"
+	return en.sprintf("%s, but has a problem again", text)
 }
 
-func onNode(node string) string {
+func (l locale) onNode(node string) string {
 	if node == "" {
 		return ""
 	}
-	return " on " + node
+	return l.sprintf(" on %s", node)
 }
 
 // group words several entries. The title and the output are those of the worst news.
 func (b *Batch) group(entries []*entry) *note {
 	worst := entries[0]
 	n := &note{
-		title: groupTitle(entries), bad: worst.isOpen(), link: b.page(groupPath(entries)),
-		facts:   []string{"Time: " + period(b.Items[0].OccurredAt, b.Items[len(b.Items)-1].OccurredAt)},
-		caption: "Last lines of " + nameOf(worst.latest) + ":", output: lastLines(worst.latest.Tail),
+		locale: worst.locale, title: groupTitle(entries), bad: worst.isOpen(), link: b.page(groupPath(entries)),
+		facts:   []string{worst.labelled("Time", worst.period(b.timeSpan()))},
+		caption: worst.sprintf("Last lines of %s:", worst.nameOf(worst.latest)), output: lastLines(worst.latest.Tail),
 		more: max(len(entries)-maxListed, 0),
 	}
 	if len(named(entries, worst.latest.Name)) < len(entries) { // else the title has it
-		n.facts = slices.Insert(n.facts, 0, "In all: "+tally(entries))
+		n.facts = slices.Insert(n.facts, 0, n.labelled("In all", tally(entries)))
 	}
 	for _, en := range entries[:len(entries)-n.more] {
 		line := "• " + en.headline()
-		if reason := reasonOf(en.latest); reason != "" {
-			line += ": " + clip(oneLine(reason), maxLine/3)
+		if reason := en.reasonOf(en.latest); reason != "" {
+			line = en.sprintf("%s: %s", line, clip(oneLine(reason), maxLine/3))
 		}
 		if asksForApproval(en.latest) {
-			line += " (" + decisionCommand("approve", en.latest) + ", or rota reject)"
+			line += en.sprintf(" (%s, or rota reject)", decisionCommand("approve", en.latest))
 		}
 		n.list = append(n.list, line)
 	}
 	return n
+}
+
+// timeSpan returns the times of the earliest and the latest event. A reminder may be older than the items before it.
+func (b *Batch) timeSpan() (from, to model.Time) {
+	for _, n := range b.Items {
+		from, to = model.Earliest(from, n.OccurredAt), max(to, n.OccurredAt)
+	}
+	return from, to
 }
 
 // named returns the entries of one event.
@@ -135,14 +149,14 @@ func named(entries []*entry, event string) []*entry {
 
 func groupTitle(entries []*entry) string {
 	same := named(entries, entries[0].latest.Name)
-	title := same[0].headline()
+	l, title := same[0].locale, same[0].headline()
 	if len(same) > 1 {
 		node := same[0].node
 		if slices.ContainsFunc(same, func(en *entry) bool { return en.node != node }) {
 			node = ""
 		}
 		first := slices.MinFunc(same, func(a, b *entry) int { return cmp.Compare(a.first, b.first) })
-		title = fmt.Sprintf("%d %s%s, first %s%s", len(same), plural(same), onNode(node), nameOf(first.latest), since(same))
+		title = l.sprintf("%d %s%s, first %s%s", len(same), plural(same), l.onNode(node), l.nameOf(first.latest), since(same))
 	}
 	others := 0
 	for _, en := range entries {
@@ -152,9 +166,9 @@ func groupTitle(entries []*entry) string {
 	}
 	switch {
 	case others == 1:
-		title += "; 1 other problem"
+		title += l.tr("; 1 other problem")
 	case others > 1:
-		title += fmt.Sprintf("; %d other problems", others)
+		title += l.sprintf("; %d other problems", others)
 	}
 	return title
 }
@@ -163,9 +177,9 @@ func groupTitle(entries []*entry) string {
 func plural(same []*entry) string {
 	p, _ := phraseOf(same[0].latest.Name)
 	if p.event == model.EventRecovered && slices.ContainsFunc(same, func(en *entry) bool { return en.latest.Job == "" }) {
-		return "problems are over"
+		return same[0].tr("problems are over")
 	}
-	return p.many
+	return same[0].tr(p.many)
 }
 
 // since words how many entries of one event no longer hold.
@@ -180,9 +194,9 @@ func since(same []*entry) string {
 	case count == 0:
 		return ""
 	case model.IsProblem(same[0].latest.Name):
-		return fmt.Sprintf(" (%d recovered since)", count)
+		return same[0].sprintf(" (%d recovered since)", count)
 	}
-	return fmt.Sprintf(" (%d with a problem again)", count)
+	return same[0].sprintf(" (%d with a problem again)", count)
 }
 
 // tally counts the entries by event, also those that are not listed.
@@ -198,15 +212,15 @@ func tally(entries []*entry) string {
 		p, _ := phraseOf(event)
 		what := plural(same)
 		if len(same) == 1 {
-			kind, _, _ := strings.Cut(strings.TrimPrefix(nameOf(en.latest), "the "), " ")
+			kind, _, _ := strings.Cut(strings.TrimPrefix(locale{}.nameOf(en.latest), "the "), " ")
 			if en.latest.Job != "" {
 				kind = "job"
 			}
-			what = kind + " " + p.one
+			what = en.sprintf("%s %s", en.tr(kind), en.tr(p.one))
 		}
 		parts = append(parts, fmt.Sprintf("%d %s%s", len(same), what, since(same)))
 	}
-	return strings.Join(parts, ", ")
+	return strings.Join(parts, entries[0].tr(", "))
 }
 
 // groupPath returns the path of the page that shows most of a group.

@@ -110,6 +110,9 @@ func (a *answer) refusal(advice string, pause time.Duration) error {
 
 // unexpected is the refusal for an answer that the service's documentation does not have.
 func (a *answer) unexpected(service string) error {
+	if a.status == http.StatusRequestEntityTooLarge {
+		return a.refusedContent("the message is too large for " + service + " or a proxy in between")
+	}
 	if a.status == http.StatusTooManyRequests || a.status/100 == 5 {
 		return a.refusal("", 0)
 	}

@@ -1,13 +1,13 @@
 package send
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
 
 // note is what people read, before a service gives it its form. Each text is one line of valid UTF-8.
 type note struct {
+	locale
 	title string
 	facts []string
 	// list has the first entries of a group, more counts the others.
@@ -27,7 +27,7 @@ const linkText = "Open in rota"
 func (n *note) lines() []string {
 	lines := slices.Concat(n.facts, n.list)
 	if n.more > 0 {
-		lines = append(lines, fmt.Sprintf("and %d more", n.more))
+		lines = append(lines, n.sprintf("and %d more", n.more))
 	}
 	if len(n.output) > 0 {
 		lines = append(lines, n.caption)
@@ -60,7 +60,7 @@ func (n *note) markdown(newline string) string {
 		parts = append(parts, strings.Join(each(n.output, "> ", inert), newline))
 	}
 	if n.link != "" {
-		parts = append(parts, "["+linkText+"]("+n.link+")")
+		parts = append(parts, "["+n.tr(linkText)+"]("+n.link+")")
 	}
 	return strings.Join(parts, "\n\n")
 }

@@ -106,14 +106,14 @@ func (b *Batch) dedupKey(incident string) string {
 }
 
 func (b *Batch) trigger(key string) object {
-	n, worst := b.note(), entriesOf(b.Items)[0].latest
+	n, worst := b.note(), b.entries()[0].latest
 	details := object{"details": strings.Join(n.lines(), "\n")}
 	if len(n.output) > 0 {
 		details["output"] = strings.Join(n.output, "\n")
 	}
 	payload := object{
 		"summary": clip(n.title, pagerdutySummary), "source": oneLine(cmp.Or(nodeOf(worst), worst.Subject, "rota")),
-		"severity": severityOf(worst.Name), "class": worst.Name, "component": oneLine(nameOf(worst)), "group": b.Receiver.Namespace,
+		"severity": severityOf(worst.Name), "class": worst.Name, "component": oneLine(locale{}.nameOf(worst)), "group": b.Receiver.Namespace,
 		"custom_details": details,
 	}
 	if at := b.Items[0].OccurredAt; at != 0 {
@@ -121,7 +121,7 @@ func (b *Batch) trigger(key string) object {
 	}
 	event := object{"event_action": "trigger", "dedup_key": key, "payload": payload, "client": "rota"}
 	if n.link != "" {
-		event["client_url"], event["links"] = n.link, []object{{"href": n.link, "text": linkText}}
+		event["client_url"], event["links"] = n.link, []object{{"href": n.link, "text": n.tr(linkText)}}
 	}
 	return event
 }
@@ -137,8 +137,10 @@ func (t *try) enqueue(ctx context.Context, event object) error {
 		return nil
 	case a.status == http.StatusTooManyRequests:
 		return a.refusal("PagerDuty takes about 120 events a minute for one routing_key", time.Minute)
-	case a.status == http.StatusBadRequest:
+	case a.status == http.StatusBadRequest && strings.Contains(strings.ToLower(a.text()), "routing"):
 		return a.refusal("check that routing_key is the key of an Events API v2 integration", 0)
+	case a.status == http.StatusBadRequest && json.Valid(a.body):
+		return a.refusedContent("PagerDuty does not accept this event")
 	}
 	return a.unexpected("PagerDuty")
 }

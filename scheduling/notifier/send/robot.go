@@ -12,8 +12,10 @@ import (
 type robot struct {
 	service string
 	// field is the name of the code. 0 means success.
-	field  string
-	errors []robotCode
+	field string
+	// oldField is the name that older servers use instead, if any.
+	oldField string
+	errors   []robotCode
 }
 
 // robotCode is an error of a robot, and what to do about it.
@@ -23,6 +25,8 @@ type robotCode struct {
 	containing string
 	advice     string
 	pause      time.Duration
+	// content is true if the robot rejects this message, and not the sender.
+	content bool
 }
 
 // Advice that several robots share.
@@ -31,6 +35,7 @@ const (
 	adviceSign    = "set secret to the robot's signing secret, and check the clock of the leading node"
 	adviceKeyword = `add the keyword "rota" to the robot's security settings`
 	adviceAddress = "allow the address of every node that may lead in the robot's security settings"
+	adviceContent = "the chat does not accept this content; if that happens often, set no_output"
 	adviceRate    = "too many messages: raise group_for, and share the robot with no other sender"
 )
 
@@ -38,17 +43,33 @@ const (
 func (r *robot) classify(a *answer) error {
 	var said map[string]json.RawMessage
 	_ = json.Unmarshal(a.body, &said) // then there is no code
-	code, err := strconv.ParseInt(strings.Trim(string(said[r.field]), `"`), 10, 64)
+	value := said[r.field]
+	if value == nil && r.oldField != "" {
+		value = said[r.oldField]
+	}
+	code, err := strconv.ParseInt(strings.Trim(string(value), `"`), 10, 64)
 	switch {
 	case err != nil, code == 0 && a.status != http.StatusOK:
 		return a.unexpected(r.service)
 	case code == 0:
 		return nil
 	}
-	for _, known := range r.errors {
-		if known.code == code && strings.Contains(a.text(), known.containing) {
-			return a.refusal(known.advice, known.pause)
+	known := r.lookUp(code, a)
+	switch {
+	case known == nil:
+		return a.refusal("look up this "+r.field+" in the documentation of "+r.service, 0)
+	case known.content:
+		return a.refusedContent(adviceContent)
+	}
+	return a.refusal(known.advice, known.pause)
+}
+
+// lookUp returns the description of an error code, or nil.
+func (r *robot) lookUp(code int64, a *answer) *robotCode {
+	for i, known := range r.errors {
+		if known.code == code && strings.Contains(strings.ToLower(a.text()), known.containing) {
+			return &r.errors[i]
 		}
 	}
-	return a.refusal("look up this "+r.field+" in the documentation of "+r.service, 0)
+	return nil
 }

@@ -23,6 +23,7 @@ type Config struct {
 	// Wall is the machine's clock.
 	Wall func() time.Time
 	// Exec runs a command on this node and waits for its end. It returns an error unless it has exited with 0.
+	// The error of a command that exited with another code begins with "exit code N".
 	Exec func(context.Context, model.Program) error
 	// Secret opens a secret that the cluster keeps. Its error says what to do.
 	Secret func(namespace, name string) (string, error)
@@ -90,12 +91,12 @@ type try struct {
 }
 
 // Send makes one try for a receiver, within the receiver's timeout. Its error shows no secret. It is a
-// *BusyError if the service asks for a pause.
+// *BusyError if the service asks for a pause, and wraps a *RefusedError if the service rejects the content.
 func (s *Sender) Send(ctx context.Context, b *Batch) (err error) {
 	if b == nil || b.Receiver == nil || len(b.Items) == 0 || slices.Contains(b.Items, nil) {
 		return errors.New("a batch needs a receiver and notifications")
 	}
-	t := &try{Batch: b, sender: s, now: s.cfg.Wall()}
+	t := &try{Batch: b.shortened(), sender: s, now: s.cfg.Wall()}
 	defer func() {
 		if p := recover(); p != nil { // the next leader would make the same try, and end too
 			err = fmt.Errorf("a defect of rota, please report it: %v", p)

@@ -3,6 +3,7 @@ package send
 import (
 	"context"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +15,9 @@ const (
 	// slackBytes is ours. Slack refuses blocks of about 13,000 characters in all.
 	slackBytes = 8 << 10
 )
+
+// slackContentErrors are the responses that are about one message. Others with the status 400 are about the webhook.
+var slackContentErrors = []string{"invalid_payload", "invalid_blocks", "invalid_blocks_format", "no_text", "msg_too_long", "msg_blocks_too_long"}
 
 var slackEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
@@ -28,6 +32,8 @@ func (t *try) slack(ctx context.Context) error {
 		return nil
 	case a.status == http.StatusTooManyRequests:
 		return a.refusal("Slack takes one message a second: raise group_for", time.Second)
+	case a.status == http.StatusBadRequest && slices.Contains(slackContentErrors, a.text()):
+		return a.refusedContent(adviceContent)
 	case a.status == http.StatusForbidden, a.status == http.StatusNotFound, a.status == http.StatusGone:
 		return a.refusal("the webhook or its channel is gone or restricted: make a new webhook in Slack, and set url", 0)
 	}
@@ -55,7 +61,7 @@ func slackMessage(n *note, mentions []string) object {
 	}
 	last := each(mentions, "", slackMention)
 	if n.link != "" {
-		last = append(last, "<"+slackEscaper.Replace(n.link)+"|"+linkText+">")
+		last = append(last, "<"+slackEscaper.Replace(n.link)+"|"+n.tr(linkText)+">")
 	}
 	if len(last) > 0 {
 		blocks = append(blocks, object{"type": "section", "text": object{"type": "mrkdwn", "text": strings.Join(last, " "), "verbatim": true}})

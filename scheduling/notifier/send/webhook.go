@@ -60,7 +60,7 @@ func (t *try) webhook(ctx context.Context) error {
 	}
 	body, err := encode()
 	if err != nil {
-		return err
+		return &RefusedError{err} // the template worked when it was applied, so this content is the cause
 	}
 	req, err := t.request(ctx, t.url, jsonType, body)
 	if err != nil {
@@ -71,7 +71,29 @@ func (t *try) webhook(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return webhookError(req.URL, a)
+	return classifyWebhook(req.URL, a)
+}
+
+// classifyWebhook is webhookError for a receiver. It also recognizes refused content, and the rate limits of chat robots.
+func classifyWebhook(to *url.URL, a *answer) error {
+	err := webhookError(to, a)
+	if err == nil {
+		return nil
+	}
+	if code := numberOf(json.RawMessage(robotError(to.Hostname(), a.body))); code != 0 {
+		known := cmp.Or(dingtalkRobot.lookUp(code, a), wecomRobot.lookUp(code, a), feishuRobot.lookUp(code, a), &robotCode{})
+		switch {
+		case known.content:
+			return &RefusedError{err}
+		case known.pause > 0:
+			return &BusyError{err, known.pause}
+		}
+		return err
+	}
+	if blamesContent(a.status) {
+		return a.refusedContent("")
+	}
+	return err
 }
 
 // webhookError returns nil if an answer is a success.

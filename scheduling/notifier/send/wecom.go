@@ -15,8 +15,12 @@ const (
 	wecomText     = 2048
 )
 
-var wecomRobot = robot{"WeCom", "errcode", []robotCode{
+var wecomRobot = robot{service: "WeCom", field: "errcode", errors: []robotCode{
 	{code: 45009, advice: adviceRate, pause: time.Minute},
+	{code: 45033, advice: adviceRate, pause: time.Minute},
+	{code: 40058, content: true}, // an invalid or too long field
+	{code: 44004, content: true}, // empty text
+	{code: 45002, content: true}, // too long
 	{code: 93000, advice: adviceURL},
 }}
 

@@ -47,6 +47,11 @@ var advice = map[string]string{
 	model.EventReceiverFailing: "correct it, then run rota notify test with its name",
 }
 
+const (
+	workersAdvice = "run rota nodes --attention to list the workers, and look for a cause that they share"
+	omittedLabel  = "Earlier notifications that could not be sent"
+)
+
 // phraseOf returns the wording of an event, and its place in the order.
 func phraseOf(event string) (phrase, int) {
 	if i := slices.IndexFunc(phrases, func(p phrase) bool { return p.event == event }); i >= 0 {
@@ -58,13 +63,16 @@ func phraseOf(event string) (phrase, int) {
 // note words the batch.
 func (b *Batch) note() *note {
 	var n *note
-	if entries := entriesOf(b.Items); len(entries) == 1 {
+	if entries := b.entries(); len(entries) == 1 {
 		n = b.single(entries[0])
 	} else {
 		n = b.group(entries)
 	}
 	if b.Omitted > 0 {
-		n.facts = slices.Insert(n.facts, 0, fmt.Sprintf("Earlier notifications dropped, because too many waited: %d", b.Omitted))
+		n.facts = slices.Insert(n.facts, 0, n.labelled(omittedLabel, fmt.Sprint(b.Omitted)))
+	}
+	if b.withoutDetails() {
+		n.facts = append(n.facts, n.tr(detailsRefused))
 	}
 	tidy := func(line string) string { return clip(oneLine(line), maxLine) }
 	n.title, n.caption = tidy("rota: "+n.title), tidy(n.caption)
@@ -78,23 +86,23 @@ func (b *Batch) single(en *entry) *note {
 	if asksForApproval(e) {
 		return b.approvalNote(en)
 	}
-	n := &note{title: en.headline(), caption: "Last lines:", output: lastLines(e.Tail), link: b.page(pathOf(e)), bad: en.isOpen()}
+	n := &note{locale: en.locale, title: en.headline(), caption: en.tr("Last lines:"), output: lastLines(e.Tail), link: b.page(pathOf(e)), bad: en.isOpen()}
 	fact := func(label, value string) {
 		if value != "" {
-			n.facts = append(n.facts, label+": "+value)
+			n.facts = append(n.facts, en.labelled(label, value))
 		}
 	}
-	fact("Reason", reasonOf(e))
+	fact("Reason", en.reasonOf(e))
 	if model.IsWorkersSubject(e.Subject) && model.IsProblem(e.Name) {
-		fact("Next", "run rota nodes --attention to list the workers, and look for a cause that they share")
+		fact("Next", en.tr(workersAdvice))
 	} else {
-		fact("Next", advice[e.Name])
+		fact("Next", en.tr(advice[e.Name]))
 	}
 	if a := e.EventAttempt; a != nil {
 		if !strings.Contains(e.Reason, a.Error) {
 			fact("Error", a.Error)
 		}
-		fact("Task", taskOf(a))
+		fact("Task", en.taskOf(a))
 	}
 	switch {
 	case e.Name == model.EventRecovered && e.FailedInRow > 0:
@@ -103,14 +111,16 @@ func (b *Batch) single(en *entry) *note {
 		fact("Runs failed in a row", fmt.Sprint(e.FailedInRow))
 	}
 	if len(e.Resolves) > 0 {
-		fact("Problem since", timeOf(slices.MinFunc(e.Resolves, func(a, b model.Resolved) int { return cmp.Compare(a.Since, b.Since) }).Since))
+		fact("Problem since", en.timeOf(slices.MinFunc(e.Resolves, func(a, b model.Resolved) int { return cmp.Compare(a.Since, b.Since) }).Since))
+	} else if e.Reminder {
+		fact("Problem since", en.timeOf(en.since))
 	}
-	fact("Scheduled", period(e.ScheduledAt, e.Until))
-	fact("Started", timeOf(e.StartedAt))
+	fact("Scheduled", en.period(e.ScheduledAt, e.Until))
+	fact("Started", en.timeOf(e.StartedAt))
 	if e.StartedAt != 0 && e.EndedAt >= e.StartedAt {
-		fact("Ended", timeOf(e.EndedAt)+", after "+roughly(e.EndedAt.Sub(e.StartedAt)))
+		fact("Ended", en.sprintf("%s, after %s", en.timeOf(e.EndedAt), roughly(e.EndedAt.Sub(e.StartedAt))))
 	} else {
-		fact("Time", timeOf(e.OccurredAt))
+		fact("Time", en.timeOf(e.OccurredAt))
 	}
 	return n
 }
@@ -123,13 +133,14 @@ func asksForApproval(e *model.Event) bool {
 // approvalNote asks for a decision, and says how to make it.
 func (b *Batch) approvalNote(en *entry) *note {
 	e := en.latest
-	n := &note{title: en.headline(), link: b.page(pathOf(e))}
+	n := &note{locale: en.locale, title: en.headline(), link: b.page(pathOf(e))}
 	if e.Reason != "" {
-		n.facts = append(n.facts, "Message: "+e.Reason)
+		n.facts = append(n.facts, en.labelled("Message", e.Reason))
 	}
-	n.facts = append(n.facts, "To approve: "+decisionCommand("approve", e), "To reject: "+decisionCommand("reject", e), "Task: "+taskOf(e.EventAttempt))
+	n.facts = append(n.facts, en.labelled("To approve", decisionCommand("approve", e)), en.labelled("To reject", decisionCommand("reject", e)),
+		en.labelled("Task", en.taskOf(e.EventAttempt)))
 	if e.Until != 0 {
-		n.facts = append(n.facts, "Times out: "+timeOf(e.Until))
+		n.facts = append(n.facts, en.labelled("Times out", en.timeOf(e.Until)))
 	}
 	return n
 }
@@ -139,69 +150,54 @@ func decisionCommand(verb string, e *model.Event) string {
 }
 
 // nameOf returns what people call the job or the subject of an event.
-func nameOf(e *model.Event) string {
+func (l locale) nameOf(e *model.Event) string {
 	switch {
 	case e.Job != "":
 		return e.JobKey().String()
 	case isAboutNode(e) && model.IsWorkersSubject(e.Subject):
-		return "the group " + e.Subject
+		return l.sprintf("the group %s", e.Subject)
 	case isAboutNode(e):
-		return "node " + e.Subject
+		return l.sprintf("node %s", e.Subject)
 	case e.Subject != "":
-		return "receiver " + e.Subject
+		return l.sprintf("receiver %s", e.Subject)
 	}
-	return "the cluster"
+	return l.tr("the cluster")
 }
 
 // reasonOf returns the reason with its cause. Those of a missed fire time are single words, which it spells out.
-func reasonOf(e *model.Event) string {
+func (l locale) reasonOf(e *model.Event) string {
 	switch {
 	case e.Cause != "" && (e.Name == model.EventMissed || e.Reason == ""):
 		return e.Cause
 	case e.Cause != "":
 		return e.Reason + ": " + e.Cause
 	case e.Name != model.EventMissed:
-		return e.Reason
+		return l.reason(e.Reason)
 	}
 	switch e.Reason {
 	case model.ReasonOverlap:
-		return strings.TrimSpace("another run was still active " + e.BlockedBy)
+		return strings.TrimSpace(l.tr("another run was still active") + " " + e.BlockedBy)
 	case model.ReasonMissed:
-		return "it could not start in time"
+		return l.tr("it could not start in time")
 	case model.ReasonLost:
-		return "its node was lost"
+		return l.tr("its node was lost")
 	case model.ReasonSuperseded:
-		return "a later fire time took its place"
+		return l.tr("a later fire time took its place")
 	case model.ReasonRestored:
-		return "the cluster was restored from a backup"
+		return l.tr("the cluster was restored from a backup")
 	}
 	return e.Reason
 }
 
-func taskOf(a *model.EventAttempt) string {
+func (l locale) taskOf(a *model.EventAttempt) string {
 	task := a.Task
 	if a.Shard > 0 {
-		task += fmt.Sprintf(", shard %d", a.Shard)
+		task += l.sprintf(", shard %d", a.Shard)
 	}
 	if a.Attempt > 1 {
-		task += fmt.Sprintf(", attempt %d", a.Attempt)
+		task += l.sprintf(", attempt %d", a.Attempt)
 	}
 	return task
-}
-
-func timeOf(t model.Time) string {
-	if t == 0 {
-		return ""
-	}
-	return t.Time().Format("2006-01-02 15:04:05 UTC")
-}
-
-// period words two times, or the first alone if the second adds nothing.
-func period(from, to model.Time) string {
-	if to == 0 || timeOf(from) == timeOf(to) {
-		return timeOf(from)
-	}
-	return timeOf(from) + " to " + timeOf(to)
 }
 
 func roughly(d time.Duration) string {

@@ -36,7 +36,7 @@ func TestWordingOfAGroup(t *testing.T) {
 	n := (&Batch{Receiver: &model.ReceiverSpec{}, Items: items, Base: base, Omitted: 7}).note()
 	contains(t, n.title+"\n"+n.text(),
 		"rota: 12 jobs failed on n2, first job0 (1 recovered since); 1 other problem\n",
-		"too many waited: 7\nIn all: 12 jobs failed (1 recovered since), 1 node is short of disk space, 1 job recovered, 1 job succeeded\n",
+		"could not be sent: 7\nIn all: 12 jobs failed (1 recovered since), 1 node is short of disk space, 1 job recovered, 1 job succeeded\n",
 		"\n• job1 failed on n2: exit code 3\n", "\nand 5 more\nLast lines of job1:\n", base+"/ui/runs?state=failed")
 }
 

@@ -27,6 +27,8 @@ type MailOptions struct {
 	Username, Password, Mechanism string
 	// Refuse has the codes with which it answers to some recipients.
 	Refuse map[string]int
+	// RefuseContent, if set, is the code with which it responds to the content of every mail.
+	RefuseContent int
 }
 
 // Mail is a mail server. The Text of its messages is the subject, a line break and the body.
@@ -146,6 +148,9 @@ func (c *mailConn) Data(r io.Reader) error {
 	raw, err := io.ReadAll(r)
 	if err != nil {
 		return err
+	}
+	if code := c.mail.opts.RefuseContent; code != 0 {
+		return c.refuse(code, "content rejected")
 	}
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {

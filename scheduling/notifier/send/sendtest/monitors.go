@@ -83,7 +83,10 @@ func (s *Service) alertmanager(r *request) reply {
 		if a.EndsAt.After(r.now) {
 			m.Action = "trigger"
 		}
-		s.open[m.Key] = a.EndsAt
+		// Like Alertmanager, keep the later end of an alert that overlaps the stored one, unless it has already ended.
+		if m.Action == "resolve" || !a.EndsAt.After(a.StartsAt) || a.EndsAt.After(s.open[m.Key]) {
+			s.open[m.Key] = a.EndsAt
+		}
 		messages = append(messages, m)
 	}
 	return accept(http.StatusOK, "", messages...)

@@ -29,6 +29,8 @@ type Options struct {
 	Secret string
 	// Keyword is what messages to DingTalk or Feishu must contain.
 	Keyword string
+	// Forbidden is a word for which the service rejects the content of a message, each kind in its own way.
+	Forbidden string
 }
 
 // Message is what a server has accepted: a message of a chat, a mail, an event, an alert or a ping.
@@ -82,9 +84,9 @@ func (r *record) Refused() []string {
 // Service is the http.Handler of one robot, channel, integration or project.
 type Service struct {
 	record
-	opts  Options
-	path  string
-	serve func(*Service, *request) reply
+	opts       Options
+	kind, path string
+	serve      func(*Service, *request) reply
 	// recent are the times of accepted requests, by what they are limited for.
 	recent      map[string][]time.Time
 	silentUntil time.Time
@@ -115,7 +117,7 @@ func accept(status int, body string, messages ...Message) reply {
 
 // New returns the service of a kind of receiver. It panics for email and command, and for what is no kind.
 func New(kind string, opts Options) *Service {
-	s := &Service{opts: opts, recent: map[string][]time.Time{}, open: map[string]time.Time{}, checks: map[string]bool{}}
+	s := &Service{opts: opts, kind: kind, recent: map[string][]time.Time{}, open: map[string]time.Time{}, checks: map[string]bool{}}
 	if opts.Now == nil {
 		s.opts.Now = time.Now
 	}
@@ -173,7 +175,9 @@ func (s *Service) answer(r *request) reply {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	answer := refuse(http.StatusMethodNotAllowed, "want POST")
-	if r.Method == http.MethodPost {
+	if s.opts.Forbidden != "" && strings.Contains(string(r.body), s.opts.Forbidden) {
+		answer = s.rejectContent()
+	} else if r.Method == http.MethodPost {
 		answer = s.serve(s, r)
 	}
 	if answer.accepted == nil {
@@ -184,6 +188,24 @@ func (s *Service) answer(r *request) reply {
 		s.messages = append(s.messages, m)
 	}
 	return answer
+}
+
+func (s *Service) rejectContent() reply {
+	switch s.kind {
+	case model.ReceiverSlack:
+		return refuse(http.StatusBadRequest, "invalid_blocks")
+	case model.ReceiverDingTalk:
+		return errcode(430102, "含有不合适的文本")
+	case model.ReceiverFeishu:
+		return refuse(http.StatusOK, `{"code":11246,"data":{},"msg":"invalid card"}`)
+	case model.ReceiverWeCom:
+		return errcode(40058, "invalid Request Parameter")
+	case model.ReceiverPagerDuty:
+		return refuse(http.StatusBadRequest, `{"status":"invalid event","message":"Event object is invalid"}`)
+	case model.ReceiverHealthchecks:
+		return refuse(http.StatusRequestEntityTooLarge, "too large")
+	}
+	return refuse(http.StatusUnprocessableEntity, "unacceptable content")
 }
 
 // admits counts a request, unless there were already so many within the window.

@@ -1,0 +1,51 @@
+package send
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// detailsRefused explains a message that has only its title and its list.
+const detailsRefused = "Details are left out because the service refused the full message."
+
+// refusedContent returns the error for a response that rejects the content of a message.
+func (a *answer) refusedContent(advice string) error {
+	err := a.refusal(advice, 0)
+	// A server that expects TLS also responds with 400, whatever the content is.
+	if text := strings.ToLower(a.text()); strings.Contains(text, "http request") && strings.Contains(text, "https") {
+		return err
+	}
+	return &RefusedError{err}
+}
+
+// blamesContent reports whether a status means that the body of the request was the problem.
+func blamesContent(status int) bool {
+	return status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge || status == http.StatusUnprocessableEntity
+}
+
+// shortened returns the batch without the content that the service may have objected to in earlier tries.
+func (b *Batch) shortened() *Batch {
+	if b.Refusals < model.RefusalsWithoutOutput {
+		return b
+	}
+	items := make([]*model.Notification, len(b.Items))
+	for i, item := range b.Items {
+		n := *item
+		if n.Tail = nil; b.withoutDetails() {
+			n.Reason, n.Cause = "", ""
+			if n.EventAttempt != nil {
+				n.EventAttempt = &model.EventAttempt{
+					Task: n.Task, Shard: n.Shard, Attempt: n.Attempt, Node: n.Node,
+					ExitResult: model.ExitResult{Outcome: n.Outcome, ExitCode: n.ExitCode},
+				}
+			}
+		}
+		items[i] = &n
+	}
+	return b.with(items...)
+}
+
+// withoutDetails reports whether reasons, errors and links are left out.
+func (b *Batch) withoutDetails() bool { return b.Refusals >= model.RefusalsWithoutDetails }
