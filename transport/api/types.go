@@ -47,6 +47,8 @@ type Job struct {
 	LastEnded *model.Run `json:"last_ended,omitempty"`
 	// Stats counts the outcomes of the job's fires.
 	Stats *model.JobStats `json:"stats,omitempty"`
+	// Silence is the active silence that holds back the job's alerts. Of several, it is the last to end.
+	Silence *model.Silence `json:"silence,omitempty"`
 	// Spec is only in the answer for a single job.
 	Spec *model.JobSpec `json:"spec,omitempty"`
 	// CurrentVersion is set where the answer shows an older version: that one is
@@ -121,6 +123,8 @@ type Node struct {
 	Jobs []string `json:"jobs,omitempty"`
 	// Quarantined counts the tasks that could not start there, and go to other nodes for now.
 	Quarantined int `json:"quarantined,omitempty"`
+	// Silence is the active silence that holds back the alerts about the node.
+	Silence *model.Silence `json:"silence,omitempty"`
 	// Measured is what the node last reported of its machine to the leader; nil if that
 	// is long ago, or the leader is out of reach.
 	Measured *NodeLoad `json:"measured,omitempty"`

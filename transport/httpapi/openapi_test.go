@@ -135,6 +135,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"POST", "/v1/resume?namespace=*&label=team", nil},
 		{"POST", "/v1/sessions/end", api.EndSessions{All: true}},
 		{"PUT", "/v1/quotas/web", model.QuotaLimits{MaxJobs: new(5)}},
+		{"POST", "/v1/silences", silenceOf(model.SilenceScope{Job: "told"})},
 		{"PUT", "/v1/secrets/key", api.PutSecret{Value: "s3cret"}},
 		{"POST", "/v1/tokens", api.CreateToken{Name: "ci", Role: model.RoleViewer, Digest: model.TokenDigest("s")}},
 		{"PUT", "/v1/nodes/n2/status", api.NodeStatus{Status: model.NodeDraining}},
@@ -151,6 +152,9 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		}
 	}
 	succeed("DELETE", "/v1/pools/db", nil)
+	for s := range w.store.Read().Silences() {
+		succeed("POST", "/v1/silences/"+s.ID+"/expire", nil)
+	}
 	succeed("DELETE", "/v1/quotas/web", nil)
 	succeed("DELETE", "/v1/calendars/cn", nil)
 	succeed("DELETE", "/v1/receivers/ops", nil)

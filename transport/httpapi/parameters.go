@@ -38,6 +38,7 @@ var parameters = map[string]parameter{
 	"by":            {"", "the time that from and to are about: scheduled (if it is missing), started or ended"},
 	"catch_up":      {false, "have the misfire policies decide on what was due since the backup"},
 	"consistent":    {false, "have the leader answer, after a quorum has confirmed that it leads"},
+	"ended:silence": {false, "also list the silences that ended in the last 24 hours"},
 	"expr":          {"", "a cron expression"},
 	"first":         {"", "only jobs from this one on, in the order of the rows of /v1/timeline: namespace/name"},
 	"follow":        {false, "go on until the attempt has ended"},

@@ -52,6 +52,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	}
 	line("Version", version)
 	line("State", jobState(&job.Job))
+	line("Silenced", silenceText(job.Silence, now))
 	for _, s := range job.Schedules {
 		line("Schedule", s)
 	}

@@ -52,8 +52,12 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 	}}
 	for i := range jobs {
 		job := &jobs[i]
+		end := endCell(job)
+		if job.Silence != nil {
+			end.Text = strings.TrimPrefix(end.Text+", silenced", ", ")
+		}
 		t.Add(render.Text(job.Key().String()), render.Text(fmt.Sprint(job.Version)),
-			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), endCell(job),
+			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), end,
 			render.Text(endTime(job, now)), render.Text(job.Description))
 	}
 	return t

@@ -64,6 +64,7 @@ func nodeFacts(n *api.Node, now time.Time) []nodeFact {
 	}
 	return append(identity, []nodeFact{
 		{"Status", status},
+		{"Silenced", silenceText(n.Silence, now)},
 		{"Last contact", lastContact(n, now)},
 		{"Place", strings.Trim(n.Region+"/"+n.Zone, "/")},
 		{"Reserved", reserved(n)},

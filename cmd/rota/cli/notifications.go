@@ -35,6 +35,7 @@ its receiver's quiet hours, or behind others.`,
 			if len(args) == 1 {
 				filter.Job = args[0]
 			}
+			defer a.noteSilences(cmd, client)
 			return listing[model.Notification]{
 				limit: limit, table: notificationsTable, empty: "There are no such notifications: those that were delivered are not kept.",
 				fetch: func(page api.Page) (api.List[model.Notification], error) {

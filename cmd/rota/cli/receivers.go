@@ -22,6 +22,7 @@ when it last took a message, and why it fails. The cluster's heartbeat is among 
 default namespace. Secrets are not shown. Receivers are declared in job files.`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			defer a.noteSilences(cmd, client)
 			return listing[api.Receiver]{table: receiversTable, fetch: func(page api.Page) (api.List[api.Receiver], error) {
 				return client.Receivers(cmd.Context(), a.namespace, page, api.Read{})
 			}, empty: `There are no receivers in this namespace. A job file declares one: receiver "slack" "ops" { url = … }`}.show(a, cmd)

@@ -129,7 +129,7 @@ files that "rota apply" hands to any of them. "rota dev" shows it on one machine
 		a.shardsCommand(), a.updateCommand(), a.readyCommand(), a.approveCommand(), a.rejectCommand(),
 		a.historyCommand(), a.diffCommand(), a.rollbackCommand(),
 		a.whyCommand(), a.healthCommand(), a.topCommand(), a.nextCommand(), a.accountCommand(), a.healCommand(), a.backfillCommand(),
-		a.notificationsCommand(), a.receiversCommand(), a.notifyCommand(),
+		a.notificationsCommand(), a.receiversCommand(), a.notifyCommand(), a.silenceCommand(),
 		a.nodesCommand(), a.nodeCommand(), a.settingsCommand(), a.clockCommand(), a.autoscaleCommand(), a.poolsCommand(), a.quotasCommand(),
 		a.leaderCommand(), a.backupCommand(), a.upgradeCommand(), a.versionCommand(),
 		a.keygenCommand(), a.keyCommand(), a.contextCommand(), a.loginCommand(), a.logoutCommand(), a.whoamiCommand(), a.secureCommand(), a.secretCommand(),

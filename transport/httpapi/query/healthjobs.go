@@ -100,6 +100,9 @@ func (h *Health) troubledJobs(trouble func(*model.JobStats) (model.Time, bool), 
 		if p.Cause != nil {
 			p.Text += ": " + p.Cause.Text
 		}
+		if s := h.View.SilenceOfJob(j.Key, h.Now); s != nil {
+			p.Text += " (silenced until " + s.EndsAt.Seconds() + ")"
+		}
 		found = append(found, p)
 	}
 	return found, newest.total

@@ -1,4 +1,4 @@
-// Package alerts serves the API routes of receivers and their notifications.
+// Package alerts serves the API routes of receivers, their notifications, and silences.
 package alerts
 
 import (

@@ -12,7 +12,7 @@ import (
 // JobOf gathers what there is to see of a job.
 func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 	key := job.Key()
-	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key)}
+	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key), Silence: v.SilenceOfJob(key, now)}
 	for run := range v.Runs(key) {
 		addRun(&row, run, now)
 	}

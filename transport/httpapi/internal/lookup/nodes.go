@@ -67,6 +67,7 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 	row := api.Node{
 		Node: *node, Leader: node.ID == c.leader, Voter: c.voters[node.ID], Gossip: string(c.gossip[node.ID]), Namesakes: c.same[node.ID],
 		SetStatus: node.Status, Health: string(cmp.Or(c.health[node.ID], model.HealthOK)), NodeContact: c.contacts[node.ID],
+		Silence: v.SilenceOfNode(node.Name, c.Now),
 	}
 	if load, known := c.loads[node.ID]; known {
 		row.Measured, row.ClockOffset = &load, &load.ClockOffset

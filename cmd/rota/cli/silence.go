@@ -1,0 +1,152 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// defaultSilence is how long a silence lasts without --for.
+const defaultSilence = 2 * time.Hour
+
+func (a *app) silenceCommand() *cobra.Command {
+	var request api.CreateSilence
+	lasts := defaultSilence
+	cmd := &cobra.Command{
+		Use:   "silence [JOB]",
+		Short: "Hold back the alerts of a job, of many jobs or of a node for a while",
+		Long: `Hold back the alerts of a job, of the jobs with some labels, or of a node. The jobs keep
+running, and their failures are still recorded. A problem that remains when the silence ends
+is reported then. Recoveries from problems that were already reported are still sent.
+
+Silencing the same job, labels or node again replaces the silence. To silence a job that is
+named "list" or "expire", write its name last, after "--".`,
+		Example: `  rota silence backup --for 2h --reason "the disk is being replaced"
+  rota silence --label team=data --for 1d
+  rota silence --node n3 --for 30m --reason reboot`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args)+min(len(request.Labels), 1)+min(len(request.Node), 1) != 1 {
+				return errors.New(`name exactly one of JOB, --label and --node; "rota silence list" shows the active silences`)
+			}
+			return nil
+		},
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) == 1 {
+				key := a.key(args[0])
+				request.Namespace, request.Job = key.Namespace, key.Name
+			} else if request.Node == "" {
+				request.Namespace = a.namespace
+			}
+			request.For = model.Duration(lasts)
+			s, err := client.CreateSilence(cmd.Context(), request)
+			if err != nil {
+				return err
+			}
+			lines := []string{fmt.Sprintf("Silenced %s until %s.", render.Clean(s.SilenceScope.String()), s.EndsAt.Seconds())}
+			if len(s.Labels) > 0 {
+				lines = append(lines, matchingJobs(cmd, client, s.SilenceScope)...)
+			}
+			return a.sayLines(cmd, s, append(lines, "To end the silence early: rota silence expire "+s.ID))
+		}),
+	}
+	cmd.Flags().StringArrayVarP(&request.Labels, "label", "l", nil, "silence the jobs of the namespace with this label: `KEY=VALUE`, or KEY; may be repeated")
+	cmd.Flags().StringVar(&request.Node, "node", "", "silence the alerts about the node with this `NAME`; requires an admin")
+	cmd.Flags().Var((*input.DurationFlag)(&lasts), "for", "how long the silence lasts, at most 30d")
+	cmd.Flags().StringVar(&request.Reason, "reason", "", "why the alerts are silenced; shown in lists and in the audit log")
+	cmd.AddCommand(a.listSilencesCommand(), a.expireSilenceCommand())
+	return cmd
+}
+
+// matchingJobs says how many jobs a silence by label covers, so that a mistyped label is noticed. It returns nothing if the
+// jobs cannot be listed, because the silence exists anyway.
+func matchingJobs(cmd *cobra.Command, client *api.Client, scope model.SilenceScope) []string {
+	filter := api.JobFilter{Selection: api.Selection{Namespace: scope.Namespace, Labels: scope.Labels}}
+	list, err := client.FindJobs(cmd.Context(), filter, api.Page{PerPage: 1}, api.Read{Consistent: true})
+	switch {
+	case err != nil || list.Total == nil:
+		return nil
+	case *list.Total == 0:
+		return []string{"No job has these labels now: check --label and --namespace."}
+	}
+	return []string{fmt.Sprintf("It covers %s now.", jobfile.Count(*list.Total, "job"))}
+}
+
+func (a *app) listSilencesCommand() *cobra.Command {
+	var ended bool
+	cmd := &cobra.Command{
+		Use:   "list",
+		Short: "List the active silences",
+		Long: `List the active silences of the namespace and of nodes. SUPPRESSED counts the notifications
+that each silence has held back. --namespace '*' lists the silences of all namespaces.`,
+		Example: "  rota silence list --ended",
+		Args:    cobra.NoArgs,
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			return listing[model.Silence]{table: silencesTable, empty: "There are no silences in this namespace.", fetch: func(page api.Page) (api.List[model.Silence], error) {
+				return client.Silences(cmd.Context(), a.namespace, ended, page, api.Read{})
+			}}.show(a, cmd)
+		}),
+	}
+	cmd.Flags().BoolVar(&ended, "ended", false, "also list the silences that ended in the last 24 hours")
+	return cmd
+}
+
+func silencesTable(list []model.Silence, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "ID"}, {Title: "SILENCED", Flexible: true}, {Title: "STATE"}, {Title: "END"}, {Title: "SUPPRESSED", Right: true}, {Title: "BY"}, {Title: "REASON", Flexible: true},
+	}}
+	for i := range list {
+		s := &list[i]
+		state := render.Cell{Text: "active", Style: render.Warn}
+		if s.Ended {
+			state = render.Cell{Text: "ended", Style: render.Dim}
+		}
+		t.Add(render.Text(s.ID), render.Text(s.SilenceScope.String()), state, render.Text(render.When(s.EndsAt, now)),
+			render.Text(fmt.Sprint(s.Suppressed)), render.Text(s.By), render.Text(s.Reason))
+	}
+	return t
+}
+
+func (a *app) expireSilenceCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:     "expire ID",
+		Short:   "End a silence early",
+		Long:    `End a silence now. Problems that it has held back and that still exist are then reported.`,
+		Example: "  rota silence expire k3v7q2xw5m4a",
+		Args:    cobra.ExactArgs(1),
+		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			s, err := client.ExpireSilence(cmd.Context(), args[0])
+			if err != nil {
+				return err
+			}
+			return a.say(cmd, s, "The silence of %s ended at %s.", render.Clean(s.SilenceScope.String()), s.EndsAt.Seconds())
+		}),
+	}
+}
+
+// silenceText describes the silence of a job or a node. It returns "" for nil.
+func silenceText(s *model.Silence, now time.Time) string {
+	if s == nil {
+		return ""
+	}
+	return fmt.Sprintf("until %s (%s)%s, ID %s: %s", s.EndsAt.Seconds(), render.When(s.EndsAt, now), model.By(s.By), s.ID, cmp.Or(s.Reason, "no reason given"))
+}
+
+// noteSilences tells the reader of a table about alerts that they may be missing. It ignores errors, because an older
+// agent has no silences.
+func (a *app) noteSilences(cmd *cobra.Command, client *api.Client) {
+	if a.output == outputJSON {
+		return
+	}
+	if list, err := client.Silences(cmd.Context(), a.namespace, false, api.Page{PerPage: 1}, api.Read{}); err == nil && len(list.Items) > 0 {
+		fmt.Fprintln(cmd.ErrOrStderr(), `Some alerts are silenced: see "rota silence list".`)
+	}
+}
