@@ -3,6 +3,7 @@ package doctor
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -113,6 +114,17 @@ func TestPodman(t *testing.T) {
 		m := &machine{system: healthy()}
 		m.lookPath = func(string) (string, error) { return "", err }
 		want(t, named("podman", checkPodman(t.Context(), m)), "podman", OK, text)
+	}
+}
+
+func TestPodmanForTheJobUser(t *testing.T) {
+	m := &machine{system: healthy(), cfg: agent.Config{JobUser: "rota"}}
+	m.lookPath = func(string) (string, error) { return "/usr/bin/podman", nil }
+	m.rootlessProblems = func(user string) []proc.RootlessProblem {
+		return []proc.RootlessProblem{{Text: user + " has no home", Fix: "usermod"}}
+	}
+	if found := checkPodman(t.Context(), m); len(found) != 2 || found[1].Result != Warn || found[1].Cure != "usermod" || !strings.Contains(found[1].Text, "rota has no home") {
+		t.Errorf("findings: %+v", found)
 	}
 }
 

@@ -33,6 +33,7 @@ func healthy() system {
 	s.sync = func(context.Context, string, int) (time.Duration, error) { return time.Millisecond, nil }
 	s.controllers = func() ([]string, bool, error) { return []string{"cpu", "memory", "pids"}, false, nil }
 	s.namespaces = func(context.Context) error { return nil }
+	s.rootlessProblems = func(string) []proc.RootlessProblem { return nil }
 	s.service = func(context.Context) (map[string]string, error) { return nil, nil }
 	return s
 }

@@ -69,3 +69,21 @@ func (r *Result) addContainerFailure(text string) {
 	}
 	r.ExitResult, r.Error = model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}, text
 }
+
+// RootlessProblem is a reason why a user cannot run all containers.
+type RootlessProblem = podman.Problem
+
+// RootlessProblems lists what a user (see StartRequest) lacks for rootless podman with the given PATH. It returns
+// nothing for an unknown user; see CheckUser.
+func RootlessProblems(user, path string) []RootlessProblem {
+	id, err := findUser(user, newNSS().user)
+	if err != nil {
+		return nil
+	}
+	host, account := podman.ThisHost(path), podman.Account{Name: id.name, Home: id.home, UID: id.uid}
+	problems := host.Problems(account)
+	if p := host.DNSProblem(account); p != nil {
+		problems = append(problems, *p)
+	}
+	return problems
+}

@@ -1,5 +1,13 @@
 package cgroup
 
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
 // Entry says how a process comes into a group, as plain data: another process of
 // ours, which forks in this one's stead, can use it.
 type Entry struct {
@@ -46,4 +54,34 @@ func (e Entry) Open() (*Group, error) {
 		return g, nil
 	}
 	return g, g.open(e.V2)
+}
+
+// Release moves a process from the group to the groups of the calling process.
+func (e Entry) Release(pid int) error {
+	var homes []string
+	for _, passage := range e.V1 {
+		homes = append(homes, passage.Home)
+	}
+	if e.V2 != "" {
+		mount, inside := strings.CutSuffix(e.V2, unifiedPath(strconv.Itoa(pid)))
+		if !inside || mount == e.V2 {
+			return fmt.Errorf("process %d is not in the control group %s", pid, e.V2)
+		}
+		homes = append(homes, filepath.Join(mount, unifiedPath("self")))
+	}
+	var errs error
+	for _, home := range homes {
+		errs = errors.Join(errs, write(filepath.Join(home, "cgroup.procs"), strconv.Itoa(pid)))
+	}
+	return errs
+}
+
+// unifiedPath returns the path of a process's group within the cgroup v2 hierarchy, or "" if the process is gone.
+func unifiedPath(pid string) string {
+	for line := range strings.Lines(read("/proc/" + pid + "/cgroup")) {
+		if path, ok := strings.CutPrefix(line, "0::"); ok {
+			return strings.TrimSpace(path)
+		}
+	}
+	return ""
 }

@@ -21,6 +21,10 @@
 // version 1, runc makes groups below those that it is in. With version 2 it would make them elsewhere: there podman's
 // refusal is the attempt's result. Podman gets no way to a user's systemd, which would move it to a scope.
 //
+// The containers of a user's named networks share a DNS server and, if podman is rootless, a process that connects them to
+// the outside. These helpers start in the group of the first attempt that needs them. When that attempt ends, the monitor
+// moves them to its own group, and podman stops them after the last container.
+//
 // # When things fail
 //
 //   - SIGTERM to the monitor: every process of the container gets one, once. Podman and conmon get none. If there is no

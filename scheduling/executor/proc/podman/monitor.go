@@ -98,6 +98,7 @@ func (m *monitor) run() pidns.Message {
 	var status syscall.WaitStatus
 	if err == nil && !m.stopped {
 		status, err = m.start()
+		m.releaseHelpers()
 		m.settle()
 	} else if m.stopped {
 		status, err = syscall.WaitStatus(unix.SIGTERM), nil
@@ -117,6 +118,10 @@ func (m *monitor) create() error {
 	if err != nil {
 		return err
 	}
+	host := ThisHost(m.variable("PATH"))
+	if err := m.checkDNS(host); err != nil {
+		return err
+	}
 	create := func(cgroups ...string) error {
 		_, err := m.call(call{args: m.createArgs(m.name, os.Getpid(), cgroups, vars.names), env: vars.own, input: vars.file, stoppable: true})
 		return err
@@ -133,10 +138,32 @@ func (m *monitor) create() error {
 		}
 		err = create(nested...)
 	}
-	if err != nil {
-		return fmt.Errorf("podman could not make a container of %.100s: %w", m.Container.Image, err)
+	if err == nil {
+		return nil
 	}
-	return nil
+	if cause := host.Explain(m.account(), err.Error()); cause != "" { // first, because podman's error may be long
+		err = fmt.Errorf("%s; podman reports: %w", cause, err)
+	}
+	return fmt.Errorf("podman could not make a container of %.100s: %w", m.Container.Image, err)
+}
+
+// account returns the user who runs podman.
+func (m *monitor) account() Account {
+	a := Account{Name: m.variable("USER"), Home: m.variable("HOME"), UID: uint32(os.Geteuid())} //nolint:gosec // a uid has 32 bits
+	if m.User != nil {
+		a.UID = m.User.Uid
+	}
+	return a
+}
+
+// variable returns a variable of podman's environment, or "".
+func (m *monitor) variable(name string) string {
+	for _, kv := range m.Env {
+		if value, ok := strings.CutPrefix(kv, name+"="); ok {
+			return value
+		}
+	}
+	return ""
 }
 
 // start runs the container in the attempt's group, with the attempt's output, until podman ends.

@@ -1,0 +1,62 @@
+package proc
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// leavingPodman stands in for a podman whose start leaves a DNS server and another process behind.
+const leavingPodman = `#!/bin/sh
+[ "$2" = start ] || exit 0
+for name in aardvark-dns other; do
+  cp /bin/sleep "${0%/*}/$name"
+  "${0%/*}/$name" 1000 >/dev/null 2>&1 &
+  echo $! >"${0%/*}/$name.pid"
+  until grep -q "^$name" /proc/$!/comm; do :; done
+done
+`
+
+func fakePodman(t *testing.T, script string) (h *harness, req StartRequest, dir string) {
+	t.Helper()
+	h = newHarness(t, Options{HasInit: true})
+	if err := h.canFenceContainers(); err != nil {
+		t.Skipf("this host runs no containers: %v", err)
+	}
+	dir, req = t.TempDir(), inContainer("a", "true", nil)
+	req.Argv = []string{filepath.Join(dir, Podman)}
+	if err := os.WriteFile(req.Argv[0], []byte(script), 0o755); err != nil { //nolint:gosec // it is a program
+		t.Fatal(err)
+	}
+	return h, req, dir
+}
+
+func TestASharedNetworkHelperOutlivesItsAttempt(t *testing.T) {
+	h, req, dir := fakePodman(t, leavingPodman)
+	r := h.run(req)
+	helper, other := pidFrom(t, filepath.Join(dir, "aardvark-dns.pid")), pidFrom(t, filepath.Join(dir, "other.pid"))
+	if r.Outcome != model.AttemptSucceeded || !isAlive(helper) || isAlive(other) {
+		t.Fatalf("the helper lives: %t, the other process lives: %t: %+v: %s", isAlive(helper), isAlive(other), r.ExitResult, r.Tail)
+	}
+	_ = unix.Kill(helper, unix.SIGKILL)
+}
+
+func TestAFailedContainerNamesWhatItsUserLacks(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("only root starts programs as another user")
+	}
+	h, req, dir := fakePodman(t, "#!/bin/sh\necho 'Error: mkdir /.local: permission denied' >&2; exit 125\n")
+	if err := os.Chmod(filepath.Dir(dir), 0o755); err != nil { //nolint:gosec // another user runs the program
+		t.Fatal(err)
+	}
+	req.User = "54321:54321"
+	r := h.run(req)
+	if r.Outcome != model.AttemptStartFailed || !strings.Contains(r.Error, "user 54321 does not own its home directory /,") {
+		t.Errorf("%s: %s", r.Outcome, r.Error)
+	}
+}
