@@ -131,7 +131,7 @@ func (a *activity) silenceLocked(now time.Time) time.Duration {
 // progress returns the latest progress report, or nil.
 func (o *output) progress() *model.Progress {
 	o.activity.mu.Lock()
-	latest := o.activity.progress.latest
+	latest := parseProgress(o.activity.progress.latest)
 	o.activity.mu.Unlock()
 	if latest == nil {
 		return nil
@@ -159,7 +159,7 @@ func (o *output) describe(now time.Time) model.Activity {
 // lastLine returns the last line that is neither blank nor a progress report.
 func lastLine(tail []byte) string {
 	for _, line := range slices.Backward(bytes.FieldsFunc(tail, func(r rune) bool { return r == '\n' || r == '\r' })) {
-		if _, isProgress := parseProgress(line); !isProgress && len(bytes.TrimSpace(line)) > 0 {
+		if parseProgress(line) == nil && len(bytes.TrimSpace(line)) > 0 {
 			return string(line)
 		}
 	}

@@ -2,9 +2,7 @@ package proc
 
 import (
 	"bytes"
-	"regexp"
 	"strconv"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -16,29 +14,49 @@ const progressMarker = "::progress "
 // maxProgressLine is how many bytes of such a line are read.
 const maxProgressLine = 512
 
-// progressAmount matches "42", "42.5%" and "3/7".
-var progressAmount = regexp.MustCompile(`^(\d{1,18}(?:\.\d*)?|\.\d+)(?:%|/(\d{1,18}))?$`)
-
-// parseProgress parses a line without its end. The message is returned as it was printed.
-func parseProgress(line []byte) (p model.Progress, ok bool) {
+// splitProgress splits a line without its end into the parts of "::progress 42.5% message" or "::progress 3/7 message".
+// total is nil for a percentage. It does not allocate, because a task may print millions of such lines.
+func splitProgress(line []byte) (done, total, message []byte, ok bool) {
 	rest, marked := bytes.CutPrefix(line, []byte(progressMarker))
 	if !marked {
-		return p, false
+		return nil, nil, nil, false
 	}
-	amount, message, _ := strings.Cut(strings.TrimSpace(string(rest)), " ")
-	parts := progressAmount.FindStringSubmatch(amount)
-	if parts == nil {
-		return p, false
+	amount, message, _ := bytes.Cut(bytes.TrimSpace(rest), []byte(" "))
+	done, total, isFraction := bytes.Cut(amount, []byte("/"))
+	if !isFraction {
+		done = bytes.TrimSuffix(done, []byte("%"))
 	}
-	percent, _ := strconv.ParseFloat(parts[1], 64) // the pattern matches only numbers
-	if parts[2] != "" {
-		total, _ := strconv.ParseFloat(parts[2], 64)
-		if total == 0 {
-			return p, false
+	return done, total, message, isDecimal(done) && (!isFraction || isDecimal(total) && bytes.ContainsAny(total, "123456789"))
+}
+
+// maxDecimal bounds the length of a number, so that it is finite.
+const maxDecimal = 32
+
+// isDecimal reports whether text consists of digits and at most one decimal point.
+func isDecimal(text []byte) bool {
+	points := 0
+	for _, c := range text {
+		if c == '.' {
+			points++
+		} else if c < '0' || c > '9' {
+			return false
 		}
-		percent = 100 * percent / total
 	}
-	return model.Progress{Percent: min(percent, 100), Message: message}, true
+	return points <= 1 && len(text) > points && len(text) <= maxDecimal
+}
+
+// parseProgress returns the progress in a line, or nil. The message is returned as it was printed.
+func parseProgress(line []byte) *model.Progress {
+	done, total, message, ok := splitProgress(line)
+	if !ok {
+		return nil
+	}
+	percent, _ := strconv.ParseFloat(string(done), 64) // splitProgress has checked both numbers
+	if total != nil {
+		whole, _ := strconv.ParseFloat(string(total), 64)
+		percent = 100 * percent / whole
+	}
+	return &model.Progress{Percent: min(percent, 100), Message: string(message)}
 }
 
 // progressScanner finds the latest progress report in a stream that arrives in pieces. The zero value is ready for use.
@@ -47,8 +65,8 @@ type progressScanner struct {
 	midLine bool
 	// line is the beginning of the current line, if that line may be a report.
 	line []byte
-	// latest is nil until the first report. Its target is never changed.
-	latest *model.Progress
+	// latest is the latest line that is a valid report.
+	latest []byte
 }
 
 func isLineEnd(b byte) bool { return b == '\n' || b == '\r' }
@@ -66,8 +84,8 @@ func (s *progressScanner) scan(data []byte) {
 			return
 		}
 		s.collect(data[:end])
-		if p, ok := parseProgress(s.line); ok {
-			s.latest = &p
+		if _, _, _, ok := splitProgress(s.line); ok {
+			s.line, s.latest = s.latest, s.line
 		}
 		s.line, s.midLine, data = s.line[:0], false, data[end+1:]
 	}

@@ -37,10 +37,18 @@ func scanInPieces(stream []byte, size int) *progressScanner {
 func TestProgressLines(t *testing.T) {
 	for stream, want := range progressStreams {
 		for _, size := range []int{1, 5, len(stream)} {
-			if diff := cmp.Diff(want, scanInPieces([]byte(stream), size).latest); diff != "" {
+			if diff := cmp.Diff(want, parseProgress(scanInPieces([]byte(stream), size).latest)); diff != "" {
 				t.Errorf("%.60q in pieces of %d (-want +got):\n%s", stream, size, diff)
 			}
 		}
+	}
+}
+
+func TestAFloodOfProgressLinesAllocatesNothing(t *testing.T) {
+	var s progressScanner
+	lines := bytes.Repeat([]byte("::progress 3/7 tables\n"), 1000)
+	if n := testing.AllocsPerRun(3, func() { s.scan(lines) }); n > 0 {
+		t.Errorf("%v allocations", n)
 	}
 }
 
@@ -53,12 +61,12 @@ func FuzzProgressScanner(f *testing.F) {
 		var want *model.Progress
 		lines := bytes.Split(bytes.ReplaceAll(stream, []byte("\r"), []byte("\n")), []byte("\n"))
 		for _, line := range lines[:len(lines)-1] {
-			if p, ok := parseProgress(line[:min(len(line), maxProgressLine)]); ok {
-				want = &p
+			if p := parseProgress(line[:min(len(line), maxProgressLine)]); p != nil {
+				want = p
 			}
 		}
 		s := scanInPieces(stream, int(size)+1)
-		if diff := cmp.Diff(want, s.latest); diff != "" || len(s.line) > maxProgressLine {
+		if diff := cmp.Diff(want, parseProgress(s.latest)); diff != "" || len(s.line) > maxProgressLine {
 			t.Fatalf("it holds %d bytes (-want +got):\n%s", len(s.line), diff)
 		}
 		if want == nil {
