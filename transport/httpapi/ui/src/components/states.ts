@@ -21,7 +21,7 @@ const looks: [Tone, IconName, string][] = [
   ["busy", "info", "info warning"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed"],
-  ["idle", "dash", "cancelled not_started left standby none deleted"],
+  ["idle", "dash", "cancelled not_started left standby none deleted muted"],
 ];
 
 const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));

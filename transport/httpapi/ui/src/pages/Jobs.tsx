@@ -2,7 +2,7 @@ import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
 import { pause, release, resume, start } from "../actions/jobs";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
-import type { Job, JobList } from "../api/schema";
+import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { filtered, Filters, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { Icon } from "../components/Icon";
@@ -15,10 +15,31 @@ import { Elapsed, None, Relative, Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { count, t, word } from "../i18n/i18n";
 import { numberParam, param } from "../router";
+import { timeText } from "../time/format";
+import { zoneFor } from "../time/zone";
 import { jobId, runPage, url } from "../urls";
 
+export const silenceText = ({ ends_at, by, reason }: Silence) =>
+  [t("Muted until {time}", { time: timeText(Date.parse(ends_at ?? ""), zoneFor()) }), by, reason].filter(Boolean).join(" · ");
+
+/** Marks a job or a node whose alerts are silenced. */
+export const Muted = ({ silence }: { silence?: Silence }) =>
+  silence ? (
+    <span title={silenceText(silence)}>
+      {" "}
+      <Badge state="muted" />
+    </span>
+  ) : null;
+
+export const JobState = ({ job }: { job: Job }) => (
+  <>
+    <MainState job={job} />
+    <Muted silence={job.silence} />
+  </>
+);
+
 /** How a job stands: what a person must know first. */
-export function JobState({ job }: { job: Job }) {
+function MainState({ job }: { job: Job }) {
   const failed = job.stats?.failed_in_row ?? 0;
   if (job.deleting) return <Badge state="deleting" />;
   if (job.paused) return <Badge state="paused" />;
@@ -64,8 +85,16 @@ function sortable(title: string, order: string): Pick<Column<Job>, "title" | "he
 }
 
 const columns = (): Column<Job>[] => [
-  { ...sortable(t("Job"), "name"), cell: (job) => <JobLink id={jobId(job)} /> },
-  { title: t("State"), width: 124, cell: (job) => <JobState job={job} /> },
+  {
+    ...sortable(t("Job"), "name"),
+    cell: (job) => (
+      <>
+        <JobLink id={jobId(job)} />
+        <Muted silence={job.silence} />
+      </>
+    ),
+  },
+  { title: t("State"), width: 124, cell: (job) => <MainState job={job} /> },
   { title: t("Schedule"), show: "minor", cell: (job) => <Words text={scheduleText(job)} job={jobId(job)} /> },
   {
     ...sortable(t("Next"), "next"),

@@ -11,6 +11,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
+import { Muted } from "../Jobs";
 import { ClockOffset, Fault, Lease, live, Load, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
 
 function Bytes({ total, available }: { total: number; available: number }) {
@@ -114,7 +115,18 @@ export function Node({ name }: { name: string }) {
     </>
   );
   return (
-    <Page title={node?.name ?? name} aside={node && <Badge state={node.status} />} actions={actions}>
+    <Page
+      title={node?.name ?? name}
+      aside={
+        node && (
+          <>
+            <Badge state={node.status} />
+            <Muted silence={node.silence} />
+          </>
+        )
+      }
+      actions={actions}
+    >
       <Await<object> of={answer}>
         {() =>
           node ? (

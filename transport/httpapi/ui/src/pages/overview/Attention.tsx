@@ -1,10 +1,10 @@
 // One case for each job that fails or has missed a time: since when, how often, why, and what to do.
 
-import { signal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
 import { pause } from "../../actions/jobs";
 import { retry } from "../../actions/runs";
+import { mute, unmute } from "../../actions/silences";
 import { useQuery } from "../../api/query";
 import type { FireList, Job, JobList, LogLines, Run, RunRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -13,26 +13,10 @@ import { Await, Card, Empty } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
-import { load, store } from "../../stored";
 import { jobApi, jobId, ledgerPage, runApi, runPage, url } from "../../urls";
-import { JobState } from "../Jobs";
+import { JobState, silenceText } from "../Jobs";
 
 const maxCases = 8;
-const maxMuted = 200;
-
-const kept = load("localStorage", "muted");
-const muted = signal(Array.isArray(kept) ? kept.map(String) : []);
-
-function setMuted(cases: string[]): void {
-  muted.value = cases.slice(-maxMuted);
-  store("localStorage", "muted", muted.value);
-}
-
-/** A case is another one once the job has succeeded in between, or fails in another task or way. */
-function caseOf(job: Job): string {
-  const { task, kind, exit_code } = job.last_ended?.failure ?? {};
-  return [jobId(job), job.stats?.last_success_at, task, kind, exit_code, !!job.stats?.missed_at, job.stats?.stall?.kind].join();
-}
 
 // eslint-disable-next-line no-control-regex -- colours begin with an escape
 const withoutColours = (text: string) => text.replace(/\x1b\[[\d;]*[A-Za-z]/g, "");
@@ -114,14 +98,10 @@ function Case({ job }: { job: Job }) {
           )}
           <ActionButton action={retry(run ? [run] : [])} shortcut="r" />
           <ActionButton action={pause([job])} />
-          <button
-            title={t("Hide this case in this browser until it changes")}
-            onClick={() => setMuted([...muted.value, caseOf(job)])}
-          >
-            {t("Mute")}
-          </button>
+          <ActionButton action={job.silence ? unmute(job.silence) : mute(job)} />
         </div>
       </div>
+      {job.silence && <p class="muted">{silenceText(job.silence)}</p>}
       {run && <Failing job={job} run={run} />}
       {job.stats?.stall && (
         <p class="cause">
@@ -134,19 +114,22 @@ function Case({ job }: { job: Job }) {
 }
 
 export function Attention() {
+  const [showMuted, setShowMuted] = useState(false);
   const state = "failing,missed";
-  const address = url("/v1/jobs", { namespace: "*", state, sort: "-last_end", per_page: 4 * maxCases + muted.value.length });
-  const answer = useQuery<JobList>(address, { on: ["run", "fire", "job"] });
+  const address = url("/v1/jobs", { namespace: "*", state, sort: "-last_end", per_page: 8 * maxCases });
+  const answer = useQuery<JobList>(address, { on: ["run", "fire", "job", "audit"] });
   const all = answer.data?.items.filter((job) => !job.paused) ?? [];
-  const loud = all.filter((job) => !muted.value.includes(caseOf(job)));
+  const loud = all.filter((job) => !job.silence);
+  const muted = all.filter((job) => job.silence);
   // The newest cases, in the order of their names: rows that changed places with each failure would be hit by mistake.
-  const cases = loud.slice(0, maxCases).sort((a, b) => jobId(a).localeCompare(jobId(b)));
+  const byName = (jobs: Job[]) => jobs.sort((a, b) => jobId(a).localeCompare(jobId(b)));
+  const cases = [...byName(loud.slice(0, maxCases)), ...(showMuted ? byName(muted) : [])];
   const total = answer.data?.total ?? 0;
   const actions = (
     <>
-      {loud.length < all.length && (
-        <button class="link" onClick={() => setMuted([])}>
-          {t("Show {n} muted", { n: all.length - loud.length })}
+      {muted.length > 0 && (
+        <button class="link" aria-expanded={showMuted} onClick={() => setShowMuted(!showMuted)}>
+          {t("Show {n} muted", { n: muted.length })}
         </button>
       )}
       {total > 0 && <a href={url("/ui/jobs", { state })}>{t("All {n}", { n: total })}</a>}
