@@ -219,7 +219,7 @@ func (r StartRequest) withDefaults() (StartRequest, error) {
 	switch {
 	case len(r.Argv) == 0 || r.Argv[0] == "":
 		return r, fmt.Errorf("%w: attempt %s: argv is empty", ErrInvalid, r.ID)
-	case r.Timeout < 0 || r.IdleTimeout < 0 || r.Grace < 0 || r.StopAfter < 0 || r.OutputLimit < 0:
+	case min(r.Timeout, r.IdleTimeout, r.Grace, r.StopAfter) < 0 || r.OutputLimit < 0:
 		return r, fmt.Errorf("%w: attempt %s: timeouts, grace, stop_after and output limit must not be negative", ErrInvalid, r.ID)
 	case r.Isolation != "" && r.Isolation != IsolationPidns:
 		return r, fmt.Errorf("%w: attempt %s: isolation %q is not known", ErrInvalid, r.ID, r.Isolation)
