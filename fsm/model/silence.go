@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 )
 
 // Limits of silences.
@@ -108,17 +106,6 @@ func (s SilenceScope) Validate() error {
 	for _, label := range s.Labels {
 		if label == "" || label[0] == '=' {
 			return fmt.Errorf("%w: label %.64q: use KEY=VALUE, or KEY for any value", ErrInvalid, label)
-		}
-	}
-	return nil
-}
-
-// CheckSilenceText refuses a reason or labels that are not printable on one line. It uses Unicode tables, so Apply must
-// not call it.
-func CheckSilenceText(texts ...string) error {
-	for _, text := range texts {
-		if !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
-			return fmt.Errorf("%w: %.64q contains a line break or a control character: write it as one line of text", ErrInvalid, text)
 		}
 	}
 	return nil
