@@ -16,7 +16,7 @@ var podmanSettings = []string{"CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF", "CON
 func (e *Executor) inContainer(req *proc.StartRequest, task *model.Task) {
 	c := task.Container
 	req.Container = &proc.Container{
-		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull,
+		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull, PullEnv: e.cfg.PullEnv,
 		Entrypoint: task.Command, Args: task.Args, Env: req.Env, Dir: task.Dir,
 	}
 	env := maps.Clone(e.inherited)

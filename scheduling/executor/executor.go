@@ -44,6 +44,8 @@ type Config struct {
 	Capacity int
 	// JobUser is as whom processes run whose job names no user; empty means as the agent.
 	JobUser string
+	// PullEnv holds the proxy variables for pulling images, as K=V.
+	PullEnv []string
 	// Secret opens a secret with the key file of this node. Its error says what to do.
 	Secret func(v *fsm.View, namespace, name string) (string, error)
 	// OutputDir is the root of the attempts' output folders.

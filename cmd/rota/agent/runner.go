@@ -102,6 +102,7 @@ func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executo
 	}
 	cfg.State, cfg.Processes, cfg.Logger = r.state, r.processes, r.log.Slog()
 	cfg.NodeID, cfg.NodeName, cfg.Incarnation, cfg.Capacity, cfg.JobUser = self.ID, self.Name, self.Incarnation, self.Capacity, r.cfg.JobUser
+	cfg.PullEnv = r.cfg.ProxyEnv()
 	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
 	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
 	cfg.WorkspaceDir = r.cfg.Workspaces()

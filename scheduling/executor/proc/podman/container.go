@@ -24,6 +24,9 @@ type Container struct {
 	Volumes []string `json:"volumes,omitempty"`
 	Network string   `json:"network,omitempty"`
 	Pull    string   `json:"pull,omitempty"`
+	// PullEnv holds the proxy variables for the pull, as K=V. The container does not get them. An older supervisor
+	// ignores this field and pulls directly, as it did before.
+	PullEnv []string `json:"pull_env,omitempty"`
 }
 
 // Order is what a monitor is to do. Path, Env and User are podman's; Umask and NoNewPrivs are the container's.
@@ -73,6 +76,9 @@ func (o *Order) createArgs(name string, monitor int, cgroups, byName []string) [
 	}
 	if o.Umask >= 0 {
 		option("umask", fmt.Sprintf("%04o", o.Umask))
+	}
+	if len(c.PullEnv) > 0 {
+		option("http-proxy", "false") // by default podman copies its proxy variables into the container
 	}
 	if o.NoNewPrivs {
 		option("security-opt", "no-new-privileges")

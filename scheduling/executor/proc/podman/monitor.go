@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -114,7 +115,7 @@ func (m *monitor) run() pidns.Message {
 
 // create pulls the image if need be, and makes the container.
 func (m *monitor) create() error {
-	vars, err := splitVariables(m.Container.Env, m.Env)
+	vars, err := splitVariables(m.Container.Env, slices.Concat(m.Env, m.Container.PullEnv))
 	if err != nil {
 		return err
 	}
@@ -123,7 +124,7 @@ func (m *monitor) create() error {
 		return err
 	}
 	create := func(cgroups ...string) error {
-		_, err := m.call(call{args: m.createArgs(m.name, os.Getpid(), cgroups, vars.names), env: vars.own, input: vars.file, stoppable: true})
+		_, err := m.call(call{args: m.createArgs(m.name, os.Getpid(), cgroups, vars.names), env: slices.Concat(vars.own, m.Container.PullEnv), input: vars.file, stoppable: true})
 		return err
 	}
 	err = create("--cgroups=disabled")

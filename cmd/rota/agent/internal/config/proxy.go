@@ -44,3 +44,11 @@ func (c *Config) ProxyFunc() func(*http.Request) (*url.URL, error) {
 	proxyFor := (&httpproxy.Config{HTTPProxy: c.Proxy, HTTPSProxy: c.Proxy, NoProxy: strings.Join(c.NoProxy, ",")}).ProxyFunc()
 	return func(r *http.Request) (*url.URL, error) { return proxyFor(r.URL) }
 }
+
+// ProxyEnv returns the proxy settings as the environment variables that podman reads, or nil if no proxy is configured.
+func (c *Config) ProxyEnv() []string {
+	if c.Proxy == "" {
+		return nil
+	}
+	return []string{"HTTP_PROXY=" + c.Proxy, "HTTPS_PROXY=" + c.Proxy, "NO_PROXY=" + strings.Join(c.NoProxy, ",")}
+}
