@@ -15,7 +15,7 @@ import (
 // readReference returns the pages that describe the job language. The last one lists the features that are not built.
 func readReference(t *testing.T) (text string) {
 	t.Helper()
-	for page := range strings.FieldsSeq("schedules triggers tasks drivers environment expressions pipelines shards placement lost-nodes notifications alerts jobfile") {
+	for page := range strings.FieldsSeq("schedules triggers tasks drivers environment expressions pipelines shards placement lost-nodes alerts alerts-reference jobfile") {
 		text += readPage(t, "../../docs/"+page+".md")
 	}
 	return text
@@ -78,9 +78,8 @@ func TestReferenceIsComplete(t *testing.T) {
 	if !found {
 		t.Fatal("the reference has no section on what is not built")
 	}
-	kinds := built + readPage(t, "../../docs/receivers.md")
 	for _, a := range receiverSchema.Attributes {
-		if !strings.Contains(kinds, "`"+a.Name+"`") && !strings.Contains(kinds, "  "+a.Name+" ") && !strings.Contains(kinds, "`"+a.Name+" = ") {
+		if !strings.Contains(built, "`"+a.Name+"`") && !strings.Contains(built, "  "+a.Name+" ") && !strings.Contains(built, "`"+a.Name+" = ") {
 			t.Errorf("no word on the attribute %s of receivers", a.Name)
 		}
 	}

@@ -34,24 +34,24 @@ func TestManualWebhook(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	url, next := receiveOne(t)
-	job := example(t, "notifications.md", "hook_secret")
-	apply(t, c, strings.NewReplacer("https://alerts.example.com", url, "/usr/local/bin/extract", failingProgram(t), "/usr/local/bin/page", "/bin/true").Replace(job))
+	job := example(t, "alerts-reference.md", "hook_secret")
+	apply(t, c, strings.NewReplacer("https://alerts.example.com", url, "/usr/local/bin/extract", failingProgram(t)).Replace(job))
 	ask(t, c, c.Nodes[0], "run", "nightly")
 	header, body := next()
 
-	if diff := cmp.Diff(jsonKeys(t, example(t, "notifications.md", `"schema"`)), jsonKeys(t, body)); diff != "" {
+	if diff := cmp.Diff(jsonKeys(t, example(t, "alerts-reference.md", `"schema"`)), jsonKeys(t, body)); diff != "" {
 		t.Errorf("fields of the message (-manual +sent):\n%s", diff)
 	}
 	signature := header.Get(send.HeaderSignature)
 	env := []string{"secret=change me", "body=" + body, "timestamp=" + header.Get(send.HeaderTimestamp), "signature=" + signature}
-	if got := runScript(t, "sh", example(t, "notifications.md", "openssl"), env); !strings.HasSuffix(got, " "+strings.TrimPrefix(signature, "v1=")+"\n") {
+	if got := runScript(t, "sh", example(t, "alerts-reference.md", "openssl"), env); !strings.HasSuffix(got, " "+strings.TrimPrefix(signature, "v1=")+"\n") {
 		t.Errorf("openssl computes %q, the request has %q", got, signature)
 	}
 	const call = `
 from os import environ as e
 headers = {"Rota-Timestamp": e["timestamp"], "Rota-Signature": e["signature"]}
 print(*(check(e["secret"].encode(), headers, body.encode()) for body in (e["body"], e["body"] + " ")))`
-	if got := runScript(t, "python3", example(t, "notifications.md", "def check")+call, env); got != "True False\n" {
+	if got := runScript(t, "python3", example(t, "alerts-reference.md", "def check")+call, env); got != "True False\n" {
 		t.Errorf("the check in Python, of the body and of a changed one: %q", got)
 	}
 }
