@@ -212,6 +212,12 @@ deps: ## fetch Go modules and npm packages; as root, also install the Debian pac
 	    service $$name stop >/dev/null 2>&1 || true # if the machine's own policy let it start
 	  done
 	fi
+	# Debian has no package of SeaweedFS, the S3 server of the tests, so it comes from conda-forge.
+	if [ "$$(id -u)" = 0 ] && ! type weed >/dev/null 2>&1 && command -v micromamba >/dev/null; then
+	  micromamba create -q -y -p /usr/local/lib/rota-seaweedfs -c conda-forge --override-channels seaweedfs &&
+	    ln -sf /usr/local/lib/rota-seaweedfs/bin/weed /usr/local/bin/weed || true
+	fi
+	type weed >/dev/null 2>&1 || echo "no weed: the tests of the output store are left out; install SeaweedFS, or micromamba for make deps to use"
 	type "$$chromium" >/dev/null 2>&1 || echo "no chromium: the tests of the web page in a browser are left out"
 	type prometheus promtool >/dev/null 2>&1 || echo "no prometheus: the tests of the alert rules are left out"
 	if command -v npm >/dev/null; then

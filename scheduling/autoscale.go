@@ -36,6 +36,6 @@ func (l *Leader) autoscale(ctx context.Context) error { return l.scaler().Run(ct
 func (l *Leader) scaler() *autoscale.Scaler {
 	return &autoscale.Scaler{
 		Store: l.Store, Clock: l.Clock, Rules: l.rules, Logger: l.Logger, Self: l.Self, Heartbeat: l.Timing.Heartbeat,
-		Proposer: l.Proposer, Commit: l.commit, Health: l.Health, Voters: l.Voters, Provider: l.Provider,
+		Proposer: l.Proposer, Commit: l.commit, Health: l.Health, Load: l.Load, Voters: l.Voters, Provider: l.Provider,
 	}
 }

@@ -306,6 +306,6 @@ const (
 	FeatureReceiverOptions Feature = 8
 	// FeatureIdleTimeout allows a task to be stopped or reported when it prints nothing for too long.
 	FeatureIdleTimeout Feature = 8
-	// FeatureOutputCopies allows the settings for copies of output, and lets a job opt out of them.
+	// FeatureOutputCopies lets a server hold copies of output, and lets a job opt out of them.
 	FeatureOutputCopies Feature = 8
 )

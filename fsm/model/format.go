@@ -51,6 +51,9 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},
+	{FeatureOutputCopies, "copy_output", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.NoOutputCopy })
+	}},
 	{FeatureIdleTimeout, "idle_timeout", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesIdleTimeout) }},
 	{FeaturePinnedTimes, "times that are pinned after a change of its calendar", (*JobSpec).HasPins},
 	{FeatureWaitForNode, `on_node_loss = "wait"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.WaitsForNode) }},

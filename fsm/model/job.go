@@ -248,6 +248,8 @@ type Task struct {
 	Umask string `codec:"um,omitempty" json:"umask,omitempty"`
 	// Isolation is IsolationPidns, or empty for none.
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
+	// NoOutputCopy keeps the task's output files on the node that runs it. The last 4 KiB are still replicated.
+	NoOutputCopy bool `codec:"noc,omitempty" json:"no_output_copy,omitempty"`
 	// NoNewPrivs: neither the process nor what it starts gains rights by an exec, as sudo does.
 	NoNewPrivs bool `codec:"nn,omitempty" json:"no_new_privs,omitempty"`
 	// PrivateTmp: each attempt has a /tmp and a /var/tmp of its own.

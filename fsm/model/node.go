@@ -125,6 +125,8 @@ type NodeLoad struct {
 	UpgradeError string `json:"upgrade_error,omitempty"`
 	// StateDiffers: the replicas are not equal, and nobody knows which is right.
 	StateDiffers bool `json:"state_differs,omitempty"`
+	// Copies is the state of the node's copies of output. It is absent if nothing is waiting or failing, unless the node is being drained.
+	Copies *OutputCopies `json:"output_copies,omitempty"`
 	// Probe is the latest trial start of a node that has a fault.
 	Probe *Probe `json:"probe,omitempty"`
 }

@@ -114,6 +114,7 @@ func (v *validator) limits(path string, t *Task) {
 	v.user(path+" user", t.User)
 	v.oneOf(path+" isolation", t.Isolation, IsolationPidns)
 	v.ofProcesses(path+" isolation", t, t.Isolation != "")
+	v.ofProcesses(path+" copy_output", t, t.NoOutputCopy)
 	v.ofProcesses(path+" no_new_privs", t, t.NoNewPrivs)
 	v.ofProcesses(path+" private_tmp", t, t.PrivateTmp)
 	switch {

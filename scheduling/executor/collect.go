@@ -32,6 +32,7 @@ func (e *Executor) collectEnded() {
 	for a, one := range todo {
 		secrets := e.secretsOf(one.report.AttemptRef)
 		secrets = append(secrets, e.collectOutput(&one.report, one.answer)...) // reads files: not under the lock
+		e.announceOutput(&one.report)
 		set := mask.New(secrets)
 		maskReport(&one.report, set)
 		if v.Settings().Supports(model.FeatureMaskedValues) {

@@ -59,6 +59,9 @@ type Config struct {
 	// OutputMaxAge and OutputMaxBytes bound what is kept there.
 	OutputMaxAge   time.Duration
 	OutputMaxBytes int64
+	// OutputEnded, which may be nil, is called for an attempt that has printed and has ended after running for the given
+	// time, unless its task opts out of copies. It is called before the result is reported, and must return quickly.
+	OutputEnded func(attempt RunAttempt, ran time.Duration)
 	// Report hands reports to the leader. An error means that they are to be
 	// sent again, and so does a log that does not show them.
 	Report func(ctx context.Context, reports []fsm.Report) error

@@ -12,7 +12,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -166,7 +165,7 @@ func (e *Executor) storedIn(dir string, ref model.AttemptRef) (proc.Logs, error)
 	if !e.Running(ref) && isEmpty(logs) {
 		return proc.Logs{}, fmt.Errorf("%w: %s", ErrNoLog, ref)
 	}
-	return logs.Masked(mask.New(e.secretsOf(ref)), func() bool { return e.Running(ref) }), nil
+	return e.masked(logs, ref), nil
 }
 
 // isEmpty reports whether nothing is stored. Where a disk is full there is a file all the

@@ -13,7 +13,7 @@ var jobSchema = &hcl.BodySchema{
 		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
 		{Name: "placement"},
 		{Name: "after_when"}, {Name: "after_timezone"},
-		{Name: "timezone"}, {Name: "workspace"}, {Name: "output_from"}, {Name: "env"}, {Name: "shell"},
+		{Name: "timezone"}, {Name: "workspace"}, {Name: "output_from"}, {Name: "env"}, {Name: "shell"}, {Name: "copy_output"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
@@ -41,9 +41,10 @@ type jobBlock struct {
 	// endings is there while references are checked.
 	endings *model.Endings
 	placing placingBlocks
-	// taskEnv and taskShell are the job's defaults for its tasks.
-	taskEnv   map[string]string
-	taskShell string
+	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
+	noOutputCopy bool
+	taskEnv      map[string]string
+	taskShell    string
 }
 
 // decodeJob reads a job block. What is wrong in it is reported.

@@ -92,6 +92,7 @@ func (f *fields) codes(name string) (codes []int) {
 func (j *jobBlock) decodeTaskDefaults() {
 	j.refs = &runRefs{texts: []string{"env"}, escape: model.EscapeText}
 	j.taskEnv, j.taskShell = j.table("env"), j.text("shell")
+	j.noOutputCopy = j.has("copy_output") && !j.flag("copy_output")
 }
 
 // inherit gives a task the defaults of its job.
@@ -101,6 +102,9 @@ func (j *jobBlock) inherit(f *taskBlock, task *model.Task) {
 	}
 	task.NoWorkspace = task.NoWorkspace && j.spec.Workspace
 	f.inWorkspace = j.spec.UsesWorkspace(task)
+	if task.NoOutputCopy = j.noOutputCopy && task.DriverKind().Process; f.has("copy_output") {
+		task.NoOutputCopy = !f.flag("copy_output")
+	}
 	if task.DriverKind().Script {
 		task.Shell = cmp.Or(task.Shell, j.taskShell)
 	}

@@ -84,8 +84,8 @@ func TestLogsOfWorkers(t *testing.T) {
 		return nil
 	})
 
-	w.Stop()
-	if r := c.CLI(c.Nodes[0], "logs", run); !strings.HasSuffix(r.Stdout, "2999\nlast\n") || !strings.Contains(r.Stderr, "last 4 KiB") {
+	w.Stop() // a worker that stops finishes its copies first
+	if r := c.CLI(c.Nodes[0], "logs", run); r.Stdout != whole.String() {
 		t.Errorf("without the worker: %d bytes; stderr: %s", len(r.Stdout), r.Stderr)
 	}
 }

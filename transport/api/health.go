@@ -28,6 +28,7 @@ const (
 	CheckState     = "state"
 	CheckClocks    = "clocks"
 	CheckDisks     = "disks"
+	CheckCopies    = "copies"
 	CheckLogWrite  = "log_write"
 	CheckElections = "elections"
 	CheckTimings   = "timings"
@@ -49,7 +50,7 @@ func OptionalChecks() []string {
 	return []string{
 		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
-		CheckLogWrite, CheckElections, CheckTimings, CheckQuotas,
+		CheckLogWrite, CheckElections, CheckTimings, CheckQuotas, CheckCopies,
 	}
 }
 

@@ -10,6 +10,9 @@ const (
 	HeaderLogOffset = "X-Rota-Log-Offset"
 )
 
+// HeaderLogSelected confirms that lines, since and grep were applied. An older agent ignores these parameters.
+const HeaderLogSelected = "X-Rota-Log-Selected"
+
 // LogLines is a part of an attempt's output, as format=lines answers it.
 type LogLines struct {
 	// Lines are in the order of their times.

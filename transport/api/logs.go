@@ -33,7 +33,7 @@ const HeaderLogAttempt = "X-Rota-Log-Attempt"
 // before it is sent.
 const HeaderLogMissing = "X-Rota-Log-Missing"
 
-// headerLogSource is "node", or "tail" where the node that holds a log cannot be asked.
+// headerLogSource is "node", "copy", or "tail" where the node that holds a log cannot be asked.
 const headerLogSource = "X-Rota-Log-Source"
 
 const (
@@ -101,6 +101,10 @@ func (l *logReader) open() error {
 	}
 	resp, err := l.client.send(l.ctx, l.req) //nolint:bodyclose // Close and resume do it
 	if err != nil {
+		return err
+	}
+	if err := checkSelected(l.req.query, resp); err != nil {
+		resp.Body.Close()
 		return err
 	}
 	l.body, l.chunks, l.tail, l.opened = resp.Body, nil, -1, time.Now()

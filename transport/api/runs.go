@@ -177,6 +177,18 @@ type LogQuery struct {
 	Tail int64
 	// Follow goes on until the attempt has ended.
 	Follow bool
+	// Lines, if it is not 0, is the number of lines before the end of each stream to begin at.
+	Lines int64
+	// Since, if it is not empty, is the time of the first line: RFC 3339, or a duration before now.
+	Since string
+}
+
+// values returns the parameters that select the attempt and the start of its output.
+func (q *LogQuery) values() url.Values {
+	return queryOf(
+		"task", q.Task, "shard", unless0(int64(q.Shard)), "attempt", unless0(int64(q.Attempt)),
+		"stream", q.Stream, "tail", unless0(q.Tail), "lines", unless0(q.Lines), "since", q.Since,
+	)
 }
 
 // Logs returns the output of one attempt as it is read, by one goroutine at a time.
@@ -184,10 +196,7 @@ type LogQuery struct {
 // A connection that breaks is made again, for up to a minute, and no byte is left out or
 // comes twice; an error that wraps ErrLogCut means that this was not possible.
 func (c *Client) Logs(ctx context.Context, runID string, query LogQuery) (io.ReadCloser, error) {
-	q := queryOf(
-		"task", query.Task, "shard", unless0(int64(query.Shard)), "attempt", unless0(int64(query.Attempt)),
-		"stream", query.Stream, "tail", unless0(query.Tail),
-	)
+	q := query.values()
 	if query.Follow {
 		q.Set("follow", "true")
 	}

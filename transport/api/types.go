@@ -117,6 +117,8 @@ type Node struct {
 	Armed   int `json:"armed"`
 	// WorkspaceRuns counts, while the node is being drained, the active runs whose workspace it has. The drain waits for them.
 	WorkspaceRuns int `json:"workspace_runs,omitempty"`
+	// CopyingOutput is true while the drain of the node waits for copies of job output.
+	CopyingOutput bool `json:"copying_output,omitempty"`
 	// Load is the weight of what runs, by the log.
 	Load int `json:"load"`
 	// Jobs are the first few of which something runs there, as NAME or NAMESPACE/NAME.

@@ -50,6 +50,16 @@ type (
 	LogPart = logs.LogPart
 	// Output reads the output of attempts in all the ways that the API needs.
 	Output = logs.Output
+	// StreamSource is a LogSource whose streams can be searched.
+	StreamSource = logs.StreamSource
+	// Stream is one stream of an attempt's output.
+	Stream = logs.Stream
+	// Mark dates the bytes of a Stream.
+	Mark = logs.Mark
+	// Copies finds the copies of output.
+	Copies = logs.Copies
+	// Copy is a copy of output that is open for reading.
+	Copy = logs.Copy
 	// Workers connects a server to the workers of its cluster, to read their logs.
 	Workers = logs.Workers
 	// Attempts reports the progress and the activity of running attempts.
@@ -106,3 +116,6 @@ func Target(r *http.Request) (addr string, ok bool) { return pipeline.Target(r) 
 
 // ErrTooManyLogs is wrapped by an error of [Workers] when too many logs of workers are being read.
 var ErrTooManyLogs = logs.ErrTooManyLogs
+
+// ErrStoreUnavailable means that the output store may have a copy of output, but cannot be read.
+var ErrStoreUnavailable = logs.ErrStoreUnavailable

@@ -35,6 +35,8 @@ type Config struct {
 	Workers Workers
 	// Attempts provides the progress and the activity of running attempts. If it is nil, responses have neither.
 	Attempts Attempts
+	// Copies finds the output of attempts whose nodes no longer have it. It may be nil.
+	Copies Copies
 	// Forward passes a request to the leader. Where it is a
 	// transport.Forwarder, its OnError must be [ForwardError].
 	Forward http.Handler

@@ -78,7 +78,7 @@ func (a *API) wire() {
 	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
 	a.history = &history.API{Pipeline: p, Cluster: cfg.Cluster}
 	a.jobs = &jobs.API{Pipeline: p, Compiler: cfg.Jobs}
-	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers}
+	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
 	a.runs = &runs.API{Pipeline: p}
 	a.schedule = &schedule.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}

@@ -29,14 +29,15 @@ func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 
 // answerHeaders are those that answers have, apart from the usual ones.
 var answerHeaders = map[string]parameter{
-	transport.NodeHeader: {"", "the node that answered, escaped as in a URL"},
-	IndexHeader:          {uint64(0), "a log index that the answer is at least as new as"},
-	api.HeaderLogAttempt: {0, "the number of the attempt"},
-	api.HeaderLogSize:    {int64(0), "how many bytes have been printed to the streams that were asked for"},
-	api.HeaderLogOffset:  {int64(0), "where a part of one stream begins"},
-	api.HeaderLogMissing: {"", "why the answer is not all of the output"},
-	LogSourceHeader:      {"", "node, or tail where only the replicated last 4 KiB are left"},
-	"Retry-After":        {0, "in how many seconds to try again"},
+	transport.NodeHeader:  {"", "the node that answered, escaped as in a URL"},
+	IndexHeader:           {uint64(0), "a log index that the answer is at least as new as"},
+	api.HeaderLogAttempt:  {0, "the number of the attempt"},
+	api.HeaderLogSize:     {int64(0), "how many bytes have been printed to the streams that were asked for"},
+	api.HeaderLogSelected: {"", "true if lines, since or grep was applied"},
+	api.HeaderLogOffset:   {int64(0), "where a part of one stream begins"},
+	api.HeaderLogMissing:  {"", "why the answer is not all of the output"},
+	LogSourceHeader:       {"", "node, or tail where only the replicated last 4 KiB are left"},
+	"Retry-After":         {0, "in how many seconds to try again"},
 }
 
 // newDocument makes the OpenAPI document of the routes that are not between nodes alone.

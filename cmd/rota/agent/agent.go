@@ -147,6 +147,7 @@ type Agent struct {
 	peers        *peers.Watcher
 	relay        *relay.Relay
 	relayCalls   *relayCalls
+	copies       *copyService
 	stream       *transport.StreamLayer
 	web          web
 }
@@ -203,6 +204,11 @@ func (a *Agent) startLoops() {
 	if a.seams.Stores == nil { // a simulation has no disk
 		run("disk", a.disk.Run)
 		run("format hold", a.followHold)
+		run("held copies of output", a.holder.Run)
+	}
+	run("copies of output", a.sendCopies)
+	if a.archiver != nil {
+		run("output store", a.archiver.Run)
 	}
 	run("backups", a.autoBackup.Run)
 	run("triggers", func(ctx context.Context) error { return a.watchTriggers(ctx, a.self.ID, a.nodes.sendTrigger) })

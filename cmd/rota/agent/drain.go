@@ -65,7 +65,8 @@ func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain)
 	}
 }
 
-// untilEmpty returns when this node holds no attempt and no workspace of an active run, or when ctx ends.
+// untilEmpty returns when this node holds no attempt and no workspace of an active run and has copied its output,
+// or when ctx ends.
 func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
 	if err := r.askForNoWork(ctx, ask); err != nil {
 		r.log.Slog().Warn("the cluster may go on to give this node work; stopping all the same", "error", err)
@@ -92,6 +93,7 @@ func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
 		case <-time.After(drainPoll):
 		}
 	}
+	r.flushCopies(ctx)
 	r.log.Slog().Info("drained")
 }
 

@@ -24,6 +24,9 @@ import (
 // that the methods that only the agent needs stay internal.
 type Config config.Config
 
+// OutputStoreConfig names an S3-compatible store for the output of jobs.
+type OutputStoreConfig = config.OutputStoreConfig
+
 // BackupConfig configures the backups that a node writes by itself. The zero value disables them.
 type BackupConfig = config.BackupConfig
 

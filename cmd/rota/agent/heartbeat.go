@@ -68,6 +68,8 @@ type heartbeats struct {
 	kept     *clockfile.Keeper
 	nodes    *nodeService // answers if this node leads
 	measure  func(mono int64) model.NodeLoad
+	// reportCopies adds the state of the copies of output to a load.
+	reportCopies func(*model.NodeLoad)
 
 	noJobs registrar.NoJobsWarning
 }
@@ -133,6 +135,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
 	h.disk.Report(&hb.Load)
+	h.reportCopies(&hb.Load)
 	hb.Load.LogWrite, hb.Load.VoterRoundTrip = model.Duration(h.raft.LogWrite()), model.Duration(h.voterRoundTrip())
 	hb.Progress = h.executor.TakeProgress()
 	sent := h.clock.Mono()

@@ -37,6 +37,7 @@ type nodeService struct {
 	hasSession func(worker string) bool
 	// activity handles a query for an attempt of this server or of one of its workers.
 	activity    func(context.Context, activityQuery) (wire.ActivityResult, error)
+	copies      *copyService
 	enrollments registrar.EnrollmentLimiter
 }
 
@@ -82,6 +83,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	})
 	get(mux, pathWorkerConnected, func(r *http.Request) (any, error) { return s.hasSession(r.FormValue("node")), nil })
 	s.serveWorkers(mux)
+	s.copies.serve(mux)
 	mux.HandleFunc("POST "+transport.DialBackPath, s.dialBack())
 	return mux
 }

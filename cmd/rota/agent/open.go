@@ -77,13 +77,16 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.openRaft(); err != nil {
 		return errors.Join(err, http.Close())
 	}
+	if err := a.openCopies(); err != nil {
+		return errors.Join(err, http.Close())
+	}
 	a.makeParts()
 	a.state = nodestate.Full{Store: a.store, NodeID: a.self.ID, OpenSecret: a.security.OpenSecret}
 	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports}); err != nil {
 		return errors.Join(err, http.Close())
 	}
 	a.heartbeats = &heartbeats{
-		measure: a.seams.Load,
+		measure: a.seams.Load, reportCopies: a.reportCopies,
 		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
 		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}
@@ -139,6 +142,7 @@ func (a *Agent) makeParts() {
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 	a.openRelay()
 	a.nodes.hasSession, a.nodes.activity = a.relay.Connected, attemptObserver{a}.serve
+	a.nodes.copies = a.copies
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {

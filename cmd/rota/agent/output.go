@@ -24,9 +24,14 @@ type logs struct {
 	executor *executor.Executor
 	// runIndex is the CreateIndex of the run on a worker, which may have forgotten the run. It is 0 on a server.
 	runIndex uint64
+	// copied replaces the executor for the copy of one attempt's output, which is read only by offset.
+	copied *proc.Logs
 }
 
 func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
+	if l.copied != nil {
+		return *l.copied, nil
+	}
 	if l.runIndex != 0 {
 		return l.executor.StoredOfRun(ref, l.runIndex)
 	}
@@ -37,6 +42,7 @@ var (
 	_ httpapi.ChunkSource    = logs{}
 	_ httpapi.PartSource     = logs{}
 	_ httpapi.UnstoredSource = logs{}
+	_ httpapi.StreamSource   = logs{}
 )
 
 func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
@@ -46,6 +52,9 @@ func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, fol
 
 // Unstored implements httpapi.UnstoredSource.
 func (l logs) Unstored(ctx context.Context, ref model.AttemptRef) string {
+	if l.copied != nil {
+		return ""
+	}
 	return l.executor.Unstored(ctx, ref)
 }
 
@@ -67,7 +76,7 @@ func (l logs) Chunks(ref model.AttemptRef, from []httpapi.StreamStart, follow bo
 	if err != nil {
 		return nil, noLog(err)
 	}
-	ended := func() bool { return !follow || !l.executor.Running(ref) }
+	ended := func() bool { return !follow || l.copied != nil || !l.executor.Running(ref) }
 	return func(ctx context.Context, send func(api.LogChunk) error) error {
 		g, ctx := errgroup.WithContext(ctx)
 		if !follow {
@@ -135,4 +144,35 @@ func readPart(files proc.Logs, from httpapi.StreamStart, limit int, p *httpapi.L
 		return 0 // rotated away meanwhile
 	}
 	return err
+}
+
+// Stream implements httpapi.StreamSource.
+func (l logs) Stream(ref model.AttemptRef, stream string) (httpapi.Stream, error) {
+	files, err := l.stored(ref)
+	return outputStream{files, proc.Stream(stream)}, noLog(err)
+}
+
+// outputStream implements httpapi.Stream.
+type outputStream struct {
+	files proc.Logs
+	name  proc.Stream
+}
+
+func (s outputStream) Size() (first, end int64, err error) {
+	first, end, err = s.files.Size(s.name)
+	return first, end, noLog(err)
+}
+
+func (s outputStream) Read(buf []byte, offset int64) (at int64, n int, err error) {
+	c, err := s.files.ReadInto(s.name, offset, buf)
+	return c.Offset, len(c.Data), err
+}
+
+func (s outputStream) Marks(from, to int64) ([]httpapi.Mark, error) {
+	stored, err := s.files.Marks(s.name, from, to)
+	marks := make([]httpapi.Mark, len(stored))
+	for i, m := range stored {
+		marks[i] = httpapi.Mark{End: m.End, Time: model.At(m.Time)}
+	}
+	return marks, err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/outputcopy"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor"
@@ -34,6 +35,11 @@ type runner struct {
 	disk      *disk.Watcher
 	executor  *executor.Executor
 	processes Processes
+	// sender copies this node's output; it is nil in a simulation. holder and archiver are nil on a worker, and archiver
+	// also without an output store.
+	sender   *outputcopy.Sender
+	holder   *outputcopy.Holder
+	archiver *outputcopy.Archiver
 
 	// keep is true if a stop leaves the processes to the next agent.
 	keep     atomic.Bool
@@ -52,7 +58,15 @@ func (r *runner) init(cfg config.Config, seams Seams) {
 	seams.complete()
 	r.cfg, r.seams, r.log, r.fatal = cfg, seams, logging.New(seams.Logger.Handler()), make(chan error, 1)
 	r.keep.Store(seams.KeepProcesses)
-	r.disk = disk.NewWatcher(cfg.DataDir, cfg.OutputDir(), cfg.Workspaces(), func(bytes, inodes int64) { r.executor.MakeRoom(bytes, inodes) }, r.log.Slog())
+	r.disk = disk.NewWatcher(cfg.DataDir, cfg.OutputDir(), cfg.Workspaces(), r.makeRoom, r.log.Slog())
+}
+
+// makeRoom has old copies and old output removed, because the disk is nearly full.
+func (r *runner) makeRoom(bytes, inodes int64) {
+	if r.holder != nil {
+		r.holder.MakeRoom()
+	}
+	r.executor.MakeRoom(bytes, inodes)
 }
 
 // fail ends the node for a fault that it cannot go on with.
@@ -105,7 +119,7 @@ func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executo
 	cfg.PullEnv = r.cfg.ProxyEnv()
 	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
 	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
-	cfg.WorkspaceDir = r.cfg.Workspaces()
+	cfg.WorkspaceDir, cfg.OutputEnded = r.cfg.Workspaces(), r.outputEnded
 	r.executor = executor.New(cfg)
 	close(made)
 	return nil

@@ -125,6 +125,9 @@ func (r *runner) stopWork(steps *stopSteps, keep bool, flush time.Duration) {
 	if r.executor.Flush(ctx); !keep && flush > 0 && ctx.Err() != nil {
 		r.log.Slog().Warn("stopping before the cluster has confirmed all results; start this node again soon, or its runs count as lost and may be repeated")
 	}
+	if !keep && flush > 0 {
+		r.flushCopies(ctx)
+	}
 	r.endWork()
 	steps.add(ignoreCancel(r.work.Wait()))
 }
@@ -139,6 +142,9 @@ func (a *Agent) release() error {
 	}
 	if a.relayCalls != nil {
 		a.relayCalls.close()
+	}
+	if a.copies != nil {
+		a.copies.close()
 	}
 	if a.unlock == nil {
 		return nil

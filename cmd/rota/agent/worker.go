@@ -65,6 +65,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	run := w.beginLoops()
 	run("connection to the cluster", w.connect)
 	run("heartbeat", w.heartbeats.run)
+	run("copies of output", w.sendCopies)
 	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.sendTrigger) })
 	if !w.seams.NoDiskWatch {
 		run("disk", w.disk.Run)
@@ -89,6 +90,7 @@ func (w *Worker) open(ctx context.Context) (err error) {
 	if err := w.openUplink(slice); err != nil {
 		return err
 	}
+	w.newSender(nil, w.sendToRelay)
 	if err := w.openExecutor(ctx, &w.self, executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports}); err != nil {
 		return err
 	}

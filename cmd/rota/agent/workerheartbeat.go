@@ -73,6 +73,7 @@ func (h *workerHeartbeats) measure() *model.NodeLoad {
 	measured := h.seams.Load(h.clock.Mono())
 	measured.Weight, measured.Probe = h.executor.Load(), h.executor.Probe()
 	h.disk.Report(&measured)
+	h.reportCopies(&measured)
 	return &measured
 }
 

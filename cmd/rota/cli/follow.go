@@ -163,7 +163,7 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 		return ctx.Err()
 	}
 	if err == nil {
-		if a.truncated && q.Tail == 0 {
+		if a.truncated && q.Tail == 0 && q.Lines == 0 {
 			_, err = fmt.Fprintf(f.notes, "The output of %s was longer: only its end is kept, as much as output_limit says.\n", a.title())
 		}
 		return err

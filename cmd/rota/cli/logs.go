@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -28,38 +30,72 @@ type logOptions struct {
 	stream      string
 	tail        int64
 	follow, raw bool
+	lines       int64
+	// period has the value of --since as its start.
+	period     api.Period
+	grep       string
+	ignoreCase bool
+	runs       int
 }
+
+// query returns the parts of a request that are the same for all attempts.
+func (o *logOptions) query() api.LogQuery {
+	return api.LogQuery{Stream: o.stream, Tail: o.tail, Lines: o.lines, Since: o.period.From}
+}
+
+// sinceTime returns the time of --since, or 0.
+func (o *logOptions) sinceTime(now time.Time) model.Time {
+	if t, err := input.Time(o.period.From, now, input.Past); o.period.From != "" && err == nil {
+		return model.At(t)
+	}
+	return 0
+}
+
+const logsHelp = `Print the output of a run, or of the newest run of a job that has started: of one task,
+or of each in turn. Of a shard with several attempts it prints the newest one, unless
+--attempt names another. -f follows them all. --lines, --since and --tail apply to each
+stream, stdout and stderr, of each attempt.
+
+--grep prints only the lines that match a regular expression (RE2 syntax, much like that of
+grep -E). It searches all attempts of a run, or of a job's newest runs, and begins each line
+with the attempt that printed it. With -o json it prints one object for each line.
+
+The output comes from the node that ran the attempt. If that node is gone or does not respond
+within five seconds, the command reads the copy on another server or in the output store.
+Without a copy it prints the last 4 KiB of each attempt that has ended. With -f it waits up to
+a minute for the node of a running attempt, and continues at the same byte when a connection
+breaks or an agent is replaced.
+
+The exit code is 1 if some of the output is missing, or if no line matches. Standard error has
+the reason. Output that the task's output_limit cut off is noted there, and does not change
+the exit code.
+
+A terminal gets only text and colors: control characters and escape sequences, which could
+move the cursor, set the title or fill the clipboard, are left out unless --raw asks for them.
+Files and pipes get every byte.`
 
 func (a *app) logsCommand() *cobra.Command {
 	var o logOptions
 	cmd := &cobra.Command{
 		Use:   "logs RUN|JOB [TASK]",
-		Short: "Print what a run wrote",
-		Long: `Print the output of a run, or of the newest run of a job that has started: of one task,
-or of each in turn. Of a shard with several attempts it prints the newest one, unless
---attempt names another. -f follows them all.
-
-The output comes from the node that holds it. If that node does not respond within five
-seconds, the command prints the last 4 KiB of each attempt that has ended, which the
-cluster replicates. With -f it waits up to a minute for the node of a running attempt.
-It continues at the same byte when a connection breaks or an agent is replaced.
-
-The exit code is 1 if some of the output is missing. Standard error has the reason, such
-as a full disk, or an agent of an older version that stopped while it sent. Output that
-the task's output_limit cut off is noted there, and does not change the exit code.
-
-A terminal gets text and colors alone: control characters and escape sequences, which
-could move the cursor, set the title or fill the clipboard, are left out unless --raw
-asks for them. Files and pipes get every byte.`,
+		Short: "Print or search the output of a run",
+		Long:  logsHelp,
+		Example: `  rota logs backup -f
+  rota logs backup --lines 50
+  rota logs 01JB2K7Q load --since 10m
+  rota logs backup --grep 'error|timed out' -i --runs 100`,
 		Args:    cobra.RangeArgs(1, 2),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return o.check(cmd) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if len(args) == 2 {
 				o.task = input.Name(args[1])
 			}
+			if o.grep != "" {
+				return a.searchLogs(cmd, client, &o, args[0])
+			}
 			f := &follower{
 				client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(),
-				query: api.LogQuery{Stream: o.stream, Tail: o.tail}, want: o.wants, raw: o.raw, now: a.now,
+				query: o.query(), want: o.wants, raw: o.raw, now: a.now,
 			}
 			run, err := a.findRun(cmd.Context(), client, cmd.ErrOrStderr(), args[0], hasStarted)
 			if err != nil {
@@ -76,6 +112,12 @@ asks for them. Files and pipes get every byte.`,
 	flags.IntVar(&o.attempt, "attempt", 0, "only this attempt (default the newest)")
 	flags.StringVar(&o.stream, "stream", "both", "which stream: "+strings.Join(logStreams, ", "))
 	flags.Int64Var(&o.tail, "tail", 0, "begin this many bytes before the end (default all)")
+	flags.Int64Var(&o.lines, "lines", 0, "begin this many lines before the end (default all)")
+	since := &periodTexts{period: &o.period, now: a.now, dir: input.Past}
+	flags.Var(periodFlag{since, &since.from, input.Past}, "since", "begin with the lines printed at this time, such as 10m, 09:30 or 2026-03-01")
+	flags.StringVar(&o.grep, "grep", "", "print only the lines that match this `REGEXP`")
+	flags.BoolVarP(&o.ignoreCase, "ignore-case", "i", false, "let --grep ignore the case of letters")
+	flags.IntVar(&o.runs, "runs", defaultSearchRuns, "how many of a job's newest runs --grep searches")
 	flags.BoolVarP(&o.follow, "follow", "f", false, "go on until the run has ended")
 	addRawFlag(flags, &o.raw)
 	return cmd
@@ -94,9 +136,28 @@ func (o *logOptions) check(cmd *cobra.Command) error {
 		return usagef(cmd, "--attempt %d is negative; attempts count from 1", o.attempt)
 	case o.tail < 0:
 		return usagef(cmd, "--tail %d is negative", o.tail)
+	case cmd.Flags().Changed("lines") && o.lines < 1:
+		return usagef(cmd, "--lines %d: want 1 or more", o.lines)
 	default:
-		return checkChoice(cmd, "stream", logStreams)
+		return cmp.Or(checkChoice(cmd, "stream", logStreams), o.checkSearch(cmd))
 	}
+}
+
+func (o *logOptions) checkSearch(cmd *cobra.Command) error {
+	given := cmd.Flags().Changed
+	switch {
+	case !given("grep") && (given("runs") || given("ignore-case")):
+		return usagef(cmd, "--runs and --ignore-case require --grep")
+	case !given("grep"):
+		return nil
+	case o.grep == "":
+		return usagef(cmd, "--grep is empty: give a regular expression")
+	case o.follow:
+		return usagef(cmd, `--grep cannot be combined with --follow; use "rota logs -f RUN | grep PATTERN"`)
+	case o.runs < 1 || o.runs > maxSearchRuns:
+		return usagef(cmd, "--runs %d: want 1 to %d", o.runs, maxSearchRuns)
+	}
+	return nil
 }
 
 func (o *logOptions) wants(a attempt) bool {

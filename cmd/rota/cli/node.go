@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -102,6 +103,10 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 	line := fmt.Sprintf("Node %s is %s.", node.Name, cmp.Or(node.SetStatus, node.Status))
 	if wait {
 		line += " It is empty."
+		if m := node.Measured; m != nil && m.Copies != nil && m.Copies.Waiting > 0 {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: some output exists only on this node (attempts: %d), because copying it keeps failing: %s\n",
+				m.Copies.Waiting, render.Clean(m.Copies.Error))
+		}
 	}
 	return a.say(cmd, node, "%s", line)
 }
@@ -109,12 +114,16 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 // emptyWait is how long one look for an empty node blocks.
 const emptyWait = 10 * time.Second
 
-// waitEmpty returns the node once it has no attempt and no workspace of an active run. While the agent
-// cannot answer, because it is replaced say, it tries again, up to retryTimeout.
+// waitEmpty returns the node once it has no attempt and no workspace of an active run, and has copied its output. While
+// the agent cannot answer, because it is replaced say, it tries again, up to retryTimeout.
 func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node, error) {
 	var after uint64
 	heard, page := time.Now(), api.Page{PerPage: pageSize}
-	for node.Running+node.Armed+node.WorkspaceRuns > 0 {
+	for node.Running+node.Armed+node.WorkspaceRuns > 0 || node.CopyingOutput {
+		if node.Running+node.Armed+node.WorkspaceRuns == 0 { // copies are not in the log, so their end wakes no blocking query
+			after = 0
+			tick.Sleep(ctx, pollInterval)
+		}
 		list, err := client.FindNodes(ctx, api.NodeFilter{IDs: []string{node.ID}}, page, api.Read{After: after, Wait: emptyWait})
 		if err != nil && api.Temporary(err) && ctx.Err() == nil && time.Since(heard) < retryTimeout {
 			tick.Sleep(ctx, pollInterval) // the next try says how ctx ended

@@ -108,6 +108,18 @@ job_user = "rota"
 # output_max_age  = "168h"
 # output_max_size = "10GiB"
 
+# A server holds copies of other nodes' output, so that it can be read after such a node is lost.
+# These settings limit the total size of the copies, and how much is accepted per second.
+# copies_max_size = "10GiB"
+# copies_rate     = "16MiB"
+
+# Move finished copies to an S3-compatible store. Give all servers the same block. The credentials
+# file has the lines "aws_access_key_id = KEY" and "aws_secret_access_key = SECRET".
+# output_store {
+#   url              = "https://s3.eu-west-1.amazonaws.com/my-bucket/rota"
+#   credentials_file = "/etc/rota/output-store.credentials"
+# }
+
 # --- Stopping
 
 # When stopped, take no more work and let what runs go on for up to this long. systemd must allow

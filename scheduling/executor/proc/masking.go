@@ -113,7 +113,7 @@ type overlay struct {
 	growing func() bool
 }
 
-// overwrite masks a chunk. It also reads the bytes around the chunk, because a secret may cross either end.
+// overwrite masks a chunk in place. It also reads the bytes around the chunk, because a secret may cross either end.
 func (l Logs) overwrite(s Stream, c Chunk) (Chunk, error) {
 	stored, growing := OpenLogs(l.Dir), l.overlay.growing()
 	from := max(c.Offset-mask.MaxPattern, 0)
@@ -128,5 +128,6 @@ func (l Logs) overwrite(s Stream, c Chunk) (Chunk, error) {
 	lead := before.Data[:min(max(c.Offset-before.Offset, 0), int64(len(before.Data)))]
 	text := slices.Concat(lead, c.Data, after.Data)
 	l.overlay.set.Overwrite(text, growing)
-	return Chunk{Offset: c.Offset, Data: text[len(lead):][:len(c.Data)]}, nil
+	copy(c.Data, text[len(lead):])
+	return c, nil
 }

@@ -51,6 +51,8 @@ type Scaler struct {
 	Commit func(ctx context.Context, op model.Opcode, command any, failure string, args ...any) (value any, ok bool)
 	// Health returns the leader's view of a node's health.
 	Health func(node string) model.Health
+	// Load returns a node's latest report, if it is recent. It may be nil.
+	Load func(node string) (model.NodeLoad, bool)
 	// Voters returns the IDs of the voting nodes. It may be nil.
 	Voters func() map[string]bool
 	// Provider returns the provider that the settings name. It is not called for standby nodes, and may be nil.

@@ -192,7 +192,7 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 	case model.ScalePending:
 		return model.ScaleDraining, l.drainNode(ctx, v, step)
 	case model.ScaleDraining:
-		if v.HoldsAny(n.ID) || v.AwaitedWorkspaceRuns(n, l.Clock.NowIn(v)) > 0 {
+		if v.HoldsAny(n.ID) || v.AwaitedWorkspaceRuns(n, l.Clock.NowIn(v)) > 0 || l.awaitsCopies(v, n) {
 			return step.State, nil
 		}
 		return model.ScaleRemoving, nil
@@ -207,6 +207,21 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 		return "", errStillHere
 	}
 	return step.State, nil
+}
+
+// copiesWithin is how long after the deadline of its drain a node may still be kept for its copies of output.
+const copiesWithin = model.Duration(30 * time.Minute)
+
+// awaitsCopies reports whether a drained node must stay because it is still copying output to other nodes.
+func (l *Scaler) awaitsCopies(v *fsm.View, n *model.Node) bool {
+	if l.Load == nil || l.Clock.NowIn(v) > max(n.EvictAt, n.StatusSetAt).Add(copiesWithin) {
+		return false
+	}
+	load, known := l.Load(n.ID)
+	if !known { // a new leader may not have heard of the load yet
+		return l.Health(n.ID) == model.HealthOK && n.AwaitsCopies(&model.NodeLoad{})
+	}
+	return n.AwaitsCopies(&load)
 }
 
 // goneBefore returns the IDs of the nodes of an event that count as given up when a step is checked.

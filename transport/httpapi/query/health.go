@@ -75,6 +75,7 @@ func (h *Health) Check() api.ClusterHealth {
 		{api.CheckState, measured, h.checkState},
 		{api.CheckClocks, measured, h.checkClocks},
 		{api.CheckDisks, measured, h.checkDisks},
+		{api.CheckCopies, measured && h.View.Settings().Supports(model.FeatureOutputCopies), h.checkCopies},
 		{api.CheckLogWrite, measured, h.checkLogWrite},
 		{api.CheckElections, current && recorded, h.checkElections},
 		{api.CheckTimings, measured && recorded, h.checkTimings},

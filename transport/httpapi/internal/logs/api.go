@@ -15,4 +15,9 @@ type API struct {
 	Log  AgentLog
 	// Workers reaches the logs of workers. It may be nil.
 	Workers Workers
+	// Copies finds the copies of output. It may be nil.
+	Copies Copies
+
+	// copy is set in the API of one request whose Logs read a copy.
+	copy *Copy
 }

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -24,6 +25,11 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.Attem
 	if node == nil || node.Status == model.NodeDown || node.Status == model.NodeLeft {
 		return pipeline.ErrNodeGone
 	}
+	if l.scans() && !model.FeatureOutputCopies.InFormat(node.Format) {
+		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
+			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the output, and its version cannot search it or select lines: read the whole output, or upgrade the node",
+		}}
+	}
 	if node.Worker {
 		return a.forwardToWorker(w, r, ref, l, node.ID)
 	}
@@ -45,7 +51,7 @@ func heldLogPath(ref model.AttemptRef) string {
 
 // HeldLogs serves HeldLogPath.
 func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
-	l, err := logQueryOf(r)
+	l, err := logQueryOf(r, a.Clock())
 	if err != nil {
 		return err
 	}
@@ -67,6 +73,16 @@ func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
 	nameAttempt(w, ref) // an older node that asks does not
 	if r.URL.Query().Has(workerParameter) {
 		return a.relayWorkerLog(w, r, ref, l)
+	}
+	if text := r.URL.Query().Get(copyParameter); text != "" {
+		runIndex, err := strconv.ParseUint(text, 10, 64)
+		if err != nil {
+			return respond.BadRequest("%s: want a number", copyParameter)
+		}
+		if err = a.serveCopy(w, r, ref, l, runIndex); errors.Is(err, ErrStoreUnavailable) {
+			err = pipeline.ErrNodeGone
+		}
+		return pipeline.ReportGone(w, err)
 	}
 	return a.serveLog(w, r, ref, l)
 }

@@ -60,7 +60,7 @@ func (a *API) servePart(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	if why := a.missing(r, ref, false); why != "" {
 		w.Header().Set(api.HeaderLogMissing, why)
 	}
-	return sendParts(w, l, LogSourceNode, parts...)
+	return sendParts(w, l, a.source(), parts...)
 }
 
 func setLogSize(w http.ResponseWriter, parts ...LogPart) {

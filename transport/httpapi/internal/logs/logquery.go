@@ -1,14 +1,19 @@
 package logs
 
 import (
+	"cmp"
 	"math"
 	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/linematch"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -27,12 +32,19 @@ type logQuery struct {
 	// part: it wants limit bytes of each stream at most; with lines, as api.LogLines.
 	part, lines bool
 	limit       int64
+	// selection narrows the start of each stream that has no offset.
+	selection selection
+	// pattern, if it has a text, asks for the matching lines only.
+	pattern pattern
 }
+
+// scans reports whether the output must be scanned for lines.
+func (l *logQuery) scans() bool { return l.selection != selection{} || l.pattern.Text != "" }
 
 // logStreams are the streams of an attempt, in the order in which they are shown.
 var logStreams = [2]string{StreamStdout, StreamStderr}
 
-func logQueryOf(r *http.Request) (l logQuery, err error) {
+func logQueryOf(r *http.Request, now model.Time) (l logQuery, err error) {
 	q := r.URL.Query()
 	l.task, l.stream = q.Get("task"), q.Get("stream")
 	l.chunks = strings.Contains(r.Header.Get("Accept"), api.ChunkType)
@@ -61,7 +73,7 @@ func logQueryOf(r *http.Request) (l logQuery, err error) {
 	attempt, err := decode.NumberOf(q, "attempt", 0, math.MaxInt32)
 	l.shard, l.attempt = int(shard), int(attempt)
 	if err == nil {
-		err = l.readPart(q)
+		err = cmp.Or(l.readPart(q), l.readScan(q, now))
 	}
 	return l, err
 }
@@ -82,6 +94,16 @@ func (l *logQuery) values() url.Values {
 	}
 	if l.lines {
 		q.Set("format", "lines")
+	}
+	if l.selection.Lines > 0 {
+		q.Set("lines", strconv.FormatInt(l.selection.Lines, 10))
+	}
+	if l.selection.Since != 0 {
+		q.Set("since", l.selection.Since.Time().Format(time.RFC3339Nano))
+	}
+	if l.pattern.Text != "" {
+		q.Set("grep", l.pattern.Text)
+		q.Set("ignore_case", strconv.FormatBool(l.pattern.IgnoreCase))
 	}
 	return q
 }
@@ -117,4 +139,32 @@ func (l *logQuery) readPart(q url.Values) error {
 	}
 	l.limit, err = decode.NumberOf(q, "limit", defaultLogLimit, maxLogLimit)
 	return err
+}
+
+// readScan reads ?lines=, ?since=, ?grep= and ?ignore_case=.
+func (l *logQuery) readScan(q url.Values, now model.Time) (err error) {
+	if l.selection.Lines, err = decode.NumberOf(q, "lines", 0, math.MaxInt64); err != nil {
+		return err
+	}
+	if l.selection.Since, err = decode.TimeOf(q, "since", now, input.Past); err != nil {
+		return err
+	}
+	if l.pattern.IgnoreCase, err = decode.FlagOf(q, "ignore_case"); err != nil {
+		return err
+	}
+	l.pattern.Text = q.Get("grep")
+	switch {
+	case q.Has("lines") && l.selection.Lines == 0:
+		return respond.BadRequest("lines=%.20s: want 1 or more", q.Get("lines"))
+	case !q.Has("grep"):
+		return nil
+	case l.pattern.Text == "":
+		return respond.BadRequest("grep is empty: give a regular expression, or leave the parameter out")
+	case l.follow:
+		return respond.BadRequest("grep cannot be combined with follow: ask again from the next offsets instead")
+	}
+	if _, err := linematch.Compile(l.pattern.Text, l.pattern.IgnoreCase); err != nil {
+		return respond.BadRequest("grep: %s", err)
+	}
+	return nil
 }

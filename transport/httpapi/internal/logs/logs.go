@@ -30,10 +30,10 @@ const (
 	logChunk = 32 << 10
 )
 
-// RunLogs serves GET /v1/runs/{id}/logs: from this node, from the node that
-// holds the log, or what the log of the cluster has of it.
+// RunLogs serves GET /v1/runs/{id}/logs: from the node that ran the attempt, from a copy, or from the replicated end of
+// the output.
 func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
-	l, err := logQueryOf(r)
+	l, err := logQueryOf(r, a.Clock())
 	if err != nil {
 		return err
 	}
@@ -55,6 +55,9 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	}
 	ref := model.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: attempt.Number}
 	nameAttempt(w, ref) // here, as an older node that holds the log does not
+	if l.scans() {
+		w.Header().Set(api.HeaderLogSelected, "true")
+	}
 	if attempt.Node == a.NodeID {
 		err = a.serveLog(w, r, ref, l)
 	} else {
@@ -66,7 +69,7 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 		attempt = a.endOf(r, id, l, attempt)
 	}
 	if errors.Is(err, model.ErrNotFound) || errors.Is(err, pipeline.ErrNodeGone) {
-		return a.serveTail(w, attempt, l, err)
+		return a.serveWithoutNode(w, r, ref, attempt, l, err)
 	}
 	return err
 }
@@ -187,16 +190,25 @@ func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.Attempt
 
 // sendLog responds with a log from a.Logs. The caller holds a slot.
 func (a *API) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) (err error) {
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	if err := l.applySelection(ctx, a.Logs, ref); err != nil {
+		return err
+	}
+	if l.pattern.Text != "" {
+		if why := a.missing(r, ref, false); why != "" {
+			w.Header().Set(api.HeaderLogMissing, why)
+		}
+		return sendMatches(ctx, w, a.Logs, a.source(), ref, l.starts(), l.pattern)
+	}
 	if l.part {
 		return a.servePart(w, r, ref, &l)
 	}
 	if parts, err := a.readParts(ref, &l, 0); err == nil {
 		setLogSize(w, parts...)
 	}
-	ctx, cancel := a.Guard.Lasting(r)
-	defer cancel()
 	if source, ok := a.Logs.(ChunkSource); ok && l.chunks {
-		err = sendChunks(ctx, w, source, ref, l, func() string { return a.missing(r, ref, l.follow) })
+		err = a.sendChunks(ctx, w, source, ref, l, func() string { return a.missing(r, ref, l.follow) })
 	} else {
 		err = a.sendText(ctx, w, ref, l, a.missing(r, ref, false))
 	}
@@ -204,7 +216,7 @@ func (a *API) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptR
 }
 
 func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
-	log, err := a.Logs.Open(ctx, ref, l.stream, l.follow, l.tail)
+	log, err := a.openText(ctx, ref, &l)
 	if err != nil {
 		return err
 	}
@@ -212,8 +224,34 @@ func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.Att
 	if missing != "" {
 		w.Header().Set(api.HeaderLogMissing, missing)
 	}
-	startLog(w, "text/plain; charset=utf-8", LogSourceNode)
+	startLog(w, "text/plain; charset=utf-8", a.source())
 	return logFailure(ref, copyLog(ctx, w, log))
+}
+
+// openText opens the output as one text. Only chunks can begin at the offsets that a selection has led to.
+func (a *API) openText(ctx context.Context, ref model.AttemptRef, l *logQuery) (io.ReadCloser, error) {
+	source, ok := a.Logs.(ChunkSource)
+	if !ok || !l.scans() && a.copy == nil {
+		return a.Logs.Open(ctx, ref, l.stream, l.follow, l.tail)
+	}
+	copyTo, err := source.Chunks(ref, l.starts(), l.follow)
+	if err != nil {
+		return nil, err
+	}
+	return chunkReader(ctx, copyTo), nil
+}
+
+// chunkReader returns the data of a copier's chunks as one text. The copier runs until ctx ends, or the text has been
+// read or closed.
+func chunkReader(ctx context.Context, copyTo ChunkCopier) io.ReadCloser {
+	r, w := io.Pipe()
+	go func() {
+		w.CloseWithError(copyTo(ctx, func(c api.LogChunk) error {
+			_, err := w.Write(c.Data)
+			return err
+		}))
+	}()
+	return r
 }
 
 // sendChunks answers with a LogChunk a line. The first of each stream is empty: it says
@@ -221,7 +259,7 @@ func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.Att
 // output does not begin by tail again, behind what was written meanwhile.
 // The last one says why some of the output is missing, if so: of an attempt that runs it
 // is not known before.
-func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, l logQuery, missing func() string) error {
+func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, l logQuery, missing func() string) error {
 	starts := l.starts()
 	for i := range starts {
 		if err := fixStart(ctx, source, ref, &starts[i]); err != nil {
@@ -232,7 +270,7 @@ func sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, 
 	if err != nil {
 		return err
 	}
-	startLog(w, api.ChunkType, LogSourceNode)
+	startLog(w, api.ChunkType, a.source())
 	ctl := http.NewResponseController(w)
 	lines := json.NewEncoder(w)
 	for _, s := range starts {

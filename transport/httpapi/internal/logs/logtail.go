@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
-	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -19,6 +19,9 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &l)
 	if err != nil {
 		return "" // it was forgotten meanwhile
+	}
+	if a.copy != nil && a.copy.Partial {
+		return "its node cannot be asked, and the copy was made before the attempt ended, so the last lines may be missing"
 	}
 	if follow {
 		attempt = a.endOf(r, ref.RunID, l, attempt)
@@ -39,19 +42,25 @@ func notStored(why string) string {
 	return "its node could not store all of it: " + why
 }
 
-// serveTail answers with the end of the output that came with the result, as the node that
-// holds the log has failed with cause.
-func (a *API) serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuery, cause error) error {
-	lost := attempt.EndedAt == 0 || attempt.Outcome == model.AttemptLost
-	if lost && len(attempt.Tail) == 0 {
+// serveTail responds with the end of the output that came with the result. The attempt's node has failed with cause, and
+// there is no copy.
+func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.Attempt, l logQuery, cause error) error {
+	if !hasResult(attempt) {
 		return noOutput(attempt, a.Store.Read().NodeName(attempt.Node), cause)
 	}
-	if len(attempt.Tail) > model.MaxTail-utf8.UTFMax { // it begins with a whole character
-		why := "the node that holds the rest cannot be asked"
-		if errors.Is(cause, model.ErrNotFound) {
-			why = "its node no longer has the rest"
-		}
-		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), why))
+	source := tailSource{attempt}
+	start := StreamStart{Stream: StreamBoth, Offset: l.starts()[0].Offset, Tail: l.tail}
+	selected := int64(0)
+	if l.selection != (selection{}) {
+		selected, _ = localScanner{source}.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
+		l.tail = int64(len(attempt.Tail)) - selected
+	}
+	if !tailIsWhole(attempt) && selected == 0 {
+		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), whyOnlyTail(cause)))
+	}
+	if l.pattern.Text != "" {
+		start.Tail = l.tail
+		return sendMatches(r.Context(), w, source, LogSourceTail, model.AttemptRef{}, []StreamStart{start}, l.pattern)
 	}
 	part := tailPart(attempt, &l)
 	if l.part {
@@ -61,6 +70,17 @@ func (a *API) serveTail(w http.ResponseWriter, attempt *model.Attempt, l logQuer
 	startLog(w, "text/plain; charset=utf-8", LogSourceTail)
 	_, _ = w.Write(part.Data) // the client is gone if this fails
 	return nil
+}
+
+func whyOnlyTail(cause error) string {
+	why := "the node that holds the rest cannot be asked"
+	if errors.Is(cause, model.ErrNotFound) {
+		why = "its node no longer has the rest"
+	}
+	if errors.Is(cause, ErrStoreUnavailable) {
+		why += `, and its copy cannot be read now; "rota health" may show why`
+	}
+	return why
 }
 
 // noOutput explains why a running or lost attempt has no output to show. The request to its node failed with cause.
@@ -83,4 +103,22 @@ func tailPart(attempt *model.Attempt, l *logQuery) LogPart {
 		r.Offset = max(0, r.Size-l.tail)
 	}
 	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) model.Time { return attempt.EndedAt }}
+}
+
+// tailSource is the replicated end of an attempt's output as a StreamSource with one Stream.
+type tailSource struct{ attempt *model.Attempt }
+
+func (s tailSource) Stream(model.AttemptRef, string) (Stream, error) { return s, nil }
+
+func (s tailSource) Size() (first, end int64, err error) { return 0, int64(len(s.attempt.Tail)), nil }
+
+func (s tailSource) Read(buf []byte, offset int64) (at int64, n int, err error) {
+	if offset >= int64(len(s.attempt.Tail)) {
+		return 0, 0, io.EOF
+	}
+	return offset, copy(buf, s.attempt.Tail[offset:]), nil
+}
+
+func (s tailSource) Marks(_, _ int64) ([]Mark, error) {
+	return []Mark{{End: int64(len(s.attempt.Tail)), Time: s.attempt.EndedAt}}, nil
 }

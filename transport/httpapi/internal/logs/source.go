@@ -61,6 +61,6 @@ type StreamStart struct {
 	Offset, Tail int64
 }
 
-// LogSourceHeader says where a log came from: "node", or "tail" if only the
+// LogSourceHeader says where a log came from: "node", "copy", or "tail" if only the
 // replicated end of the output was left.
 const LogSourceHeader = "X-Rota-Log-Source"

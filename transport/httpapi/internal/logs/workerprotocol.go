@@ -22,6 +22,10 @@ const (
 	opPart = "part"
 	// opStart has one response, whose Range.Offset is the offset at which a tail begins.
 	opStart = "start"
+	// opLocate has one response, whose Range.Offset is the offset at which a Selection begins.
+	opLocate = "locate"
+	// opSearch has one response, with Range and Lines.
+	opSearch = "search"
 	// opUnstored has one response, with Missing.
 	opUnstored = "unstored"
 	// opChunks has an empty response, then one with Range and Data for each chunk, then one with End.
@@ -37,12 +41,14 @@ type workerRequest struct {
 	Operation string           `json:"op"`
 	Attempt   model.AttemptRef `json:"attempt,omitzero"`
 	// RunIndex is the CreateIndex of the run, which the worker forgets when the run ends.
-	RunIndex uint64        `json:"run_index,omitempty"`
-	Starts   []StreamStart `json:"starts,omitempty"`
-	Limit    int64         `json:"limit,omitempty"`
-	Follow   bool          `json:"follow,omitempty"`
-	Level    slog.Level    `json:"level,omitempty"`
-	JSON     bool          `json:"json,omitempty"`
+	RunIndex  uint64        `json:"run_index,omitempty"`
+	Starts    []StreamStart `json:"starts,omitempty"`
+	Limit     int64         `json:"limit,omitempty"`
+	Follow    bool          `json:"follow,omitempty"`
+	Selection selection     `json:"selection,omitzero"`
+	Pattern   pattern       `json:"pattern,omitzero"`
+	Level     slog.Level    `json:"level,omitempty"`
+	JSON      bool          `json:"json,omitempty"`
 }
 
 type workerResponse struct {
@@ -52,10 +58,11 @@ type workerResponse struct {
 	Range    api.LogRange `json:"range,omitzero"`
 	Data     []byte       `json:"data,omitempty"`
 	// The lines from Offsets[i] on were printed at Times[i].
-	Offsets []int64 `json:"offsets,omitempty"`
-	Times   []int64 `json:"times,omitempty"`
-	Missing string  `json:"missing,omitempty"`
-	End     bool    `json:"end,omitempty"`
+	Offsets []int64       `json:"offsets,omitempty"`
+	Times   []int64       `json:"times,omitempty"`
+	Lines   []api.LogLine `json:"lines,omitempty"`
+	Missing string        `json:"missing,omitempty"`
+	End     bool          `json:"end,omitempty"`
 }
 
 func writeMessage(w io.Writer, message any) error {

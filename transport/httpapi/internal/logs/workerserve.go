@@ -77,6 +77,8 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 	case opStart:
 		err := fixStart(ctx, output, r.Attempt, &r.Starts[0])
 		return workerResponse{Range: api.LogRange{Offset: r.Starts[0].Offset}}, err
+	case opLocate, opSearch:
+		return scan(ctx, output, r)
 	case opUnstored:
 		return workerResponse{Missing: output.Unstored(ctx, r.Attempt)}, nil
 	case opChunks:
@@ -92,6 +94,20 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 		})
 	}
 	return workerResponse{}, fmt.Errorf("its version does not know the operation %q: upgrade the worker", r.Operation)
+}
+
+// scan responds to opLocate and opSearch.
+func scan(ctx context.Context, output Output, r *workerRequest) (response workerResponse, err error) {
+	s, err := scannerOf(output)
+	if err != nil {
+		return response, err
+	}
+	if r.Operation == opLocate {
+		response.Range.Offset, err = s.locate(ctx, r.Attempt, r.Starts[0], r.Selection)
+		return response, err
+	}
+	found, err := s.search(ctx, r.Attempt, r.Starts[0], r.Pattern)
+	return workerResponse{Range: found.LogRange, Lines: found.Lines}, err
 }
 
 // check validates the values that become parts of a file's path.

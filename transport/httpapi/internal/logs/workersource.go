@@ -39,6 +39,7 @@ var (
 	_ Output      = (*workerSource)(nil)
 	_ LogSource   = (*workerSource)(nil)
 	_ startFinder = (*workerSource)(nil)
+	_ scanner     = (*workerSource)(nil)
 )
 
 var errInvalidResponse = errors.New("the worker's response does not match the request")
@@ -150,12 +151,26 @@ func (s *workerSource) Open(ctx context.Context, ref model.AttemptRef, stream st
 	if err != nil {
 		return nil, err
 	}
-	r, w := io.Pipe()
-	go func() { // it ends with the connection
-		w.CloseWithError(copyTo(ctx, func(c api.LogChunk) error {
-			_, err := w.Write(c.Data)
-			return err
-		}))
-	}()
-	return r, nil
+	return chunkReader(ctx, copyTo), nil
+}
+
+func (s *workerSource) locate(_ context.Context, ref model.AttemptRef, start StreamStart, selected selection) (int64, error) {
+	r, err := s.call(workerRequest{Operation: opLocate, Attempt: ref, Starts: []StreamStart{start}, Selection: selected})
+	return r.Range.Offset, err
+}
+
+func (s *workerSource) search(_ context.Context, ref model.AttemptRef, start StreamStart, p pattern) (matches, error) {
+	r, err := s.call(workerRequest{Operation: opSearch, Attempt: ref, Starts: []StreamStart{start}, Pattern: p})
+	if err != nil {
+		return matches{}, err
+	}
+	// A search that does not advance would keep its client asking forever.
+	if len(r.Lines) > maxMatches || r.Range.Next < r.Range.Size && r.Range.Next <= max(start.Offset, 0) {
+		return matches{}, s.fail(errInvalidResponse)
+	}
+	r.Range.Stream = start.Stream
+	for i := range r.Lines {
+		r.Lines[i].Stream = start.Stream
+	}
+	return matches{LogRange: r.Range, Lines: r.Lines}, nil
 }

@@ -84,6 +84,7 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 			row.Armed++
 		}
 	}
+	row.CopyingOutput = row.Health == string(model.HealthOK) && node.AwaitsCopies(row.Measured)
 	row.WorkspaceRuns = v.Whole().AwaitedWorkspaceRuns(node, c.Now)
 	for range v.QuarantinesOn(node.ID, c.Now) {
 		row.Quarantined++

@@ -59,6 +59,11 @@ type Config struct {
 	// OutputMaxAge and OutputMaxSize (bytes) bound the output that is kept here.
 	OutputMaxAge  time.Duration
 	OutputMaxSize int64
+	// CopiesMaxSize limits the copies of output that a server holds, in bytes, and CopiesRate the bytes per second that it
+	// accepts. Zero means the default.
+	CopiesMaxSize, CopiesRate int64
+	// OutputStore is nil if copies stay on the servers.
+	OutputStore *OutputStoreConfig
 	// LeaveOnStop: stopping this agent takes it out of the cluster.
 	LeaveOnStop bool
 	// Drain is how long a node that stops lets its work run on.

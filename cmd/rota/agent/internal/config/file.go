@@ -26,43 +26,46 @@ const maxConfigErrors = 10
 // configFile is the agent's configuration file; every attribute has the name of
 // its flag.
 type configFile struct {
-	Name            *string           `hcl:"name"`
-	DataDir         *string           `hcl:"data_dir"`
-	Bind            *string           `hcl:"bind"`
-	Advertise       *string           `hcl:"advertise"`
-	HTTPPort        *int              `hcl:"http_port"`
-	RPCPort         *int              `hcl:"rpc_port"`
-	GossipPort      *int              `hcl:"gossip_port"`
-	Join            []string          `hcl:"join,optional"`
-	BootstrapExpect *int              `hcl:"bootstrap_expect"`
-	Region          *string           `hcl:"region"`
-	Zone            *string           `hcl:"zone"`
-	Labels          map[string]string `hcl:"labels,optional"`
-	Capacity        *string           `hcl:"capacity"`
-	LogLevel        *string           `hcl:"log_level"`
-	AuditLog        *bool             `hcl:"audit_log"`
-	OutputMaxAge    *string           `hcl:"output_max_age"`
-	OutputMaxSize   *string           `hcl:"output_max_size"`
-	LeaveOnStop     *bool             `hcl:"leave_on_stop"`
-	Drain           *string           `hcl:"drain"`
-	KeyFile         *string           `hcl:"key_file"`
-	HTTPCert        *string           `hcl:"http_cert"`
-	HTTPKey         *string           `hcl:"http_key"`
-	Origins         []string          `hcl:"origins,optional"`
-	SessionLifetime *string           `hcl:"session_lifetime"`
-	TrustedProxies  []string          `hcl:"trusted_proxies,optional"`
-	Proxy           *string           `hcl:"proxy"`
-	NoProxy         []string          `hcl:"no_proxy,optional"`
-	OIDC            *OIDCConfig       `hcl:"oidc,block"`
-	WorkspaceDir    *string           `hcl:"workspace_dir"`
-	JobUser         *string           `hcl:"job_user"`
-	MetricsMaxJobs  *int              `hcl:"metrics_max_jobs"`
-	MetricsGroup    *string           `hcl:"metrics_group_label"`
-	Worker          *bool             `hcl:"worker"`
-	TokenFile       *string           `hcl:"token_file"`
-	NoJobs          *bool             `hcl:"no_jobs"`
-	Backup          *backupBlock      `hcl:"backup,block"`
-	Fence           *fenceBlock       `hcl:"fence,block"`
+	Name            *string            `hcl:"name"`
+	DataDir         *string            `hcl:"data_dir"`
+	Bind            *string            `hcl:"bind"`
+	Advertise       *string            `hcl:"advertise"`
+	HTTPPort        *int               `hcl:"http_port"`
+	RPCPort         *int               `hcl:"rpc_port"`
+	GossipPort      *int               `hcl:"gossip_port"`
+	Join            []string           `hcl:"join,optional"`
+	BootstrapExpect *int               `hcl:"bootstrap_expect"`
+	Region          *string            `hcl:"region"`
+	Zone            *string            `hcl:"zone"`
+	Labels          map[string]string  `hcl:"labels,optional"`
+	Capacity        *string            `hcl:"capacity"`
+	LogLevel        *string            `hcl:"log_level"`
+	AuditLog        *bool              `hcl:"audit_log"`
+	OutputMaxAge    *string            `hcl:"output_max_age"`
+	OutputMaxSize   *string            `hcl:"output_max_size"`
+	CopiesMaxSize   *string            `hcl:"copies_max_size"`
+	CopiesRate      *string            `hcl:"copies_rate"`
+	OutputStore     *OutputStoreConfig `hcl:"output_store,block"`
+	LeaveOnStop     *bool              `hcl:"leave_on_stop"`
+	Drain           *string            `hcl:"drain"`
+	KeyFile         *string            `hcl:"key_file"`
+	HTTPCert        *string            `hcl:"http_cert"`
+	HTTPKey         *string            `hcl:"http_key"`
+	Origins         []string           `hcl:"origins,optional"`
+	SessionLifetime *string            `hcl:"session_lifetime"`
+	TrustedProxies  []string           `hcl:"trusted_proxies,optional"`
+	Proxy           *string            `hcl:"proxy"`
+	NoProxy         []string           `hcl:"no_proxy,optional"`
+	OIDC            *OIDCConfig        `hcl:"oidc,block"`
+	WorkspaceDir    *string            `hcl:"workspace_dir"`
+	JobUser         *string            `hcl:"job_user"`
+	MetricsMaxJobs  *int               `hcl:"metrics_max_jobs"`
+	MetricsGroup    *string            `hcl:"metrics_group_label"`
+	Worker          *bool              `hcl:"worker"`
+	TokenFile       *string            `hcl:"token_file"`
+	NoJobs          *bool              `hcl:"no_jobs"`
+	Backup          *backupBlock       `hcl:"backup,block"`
+	Fence           *fenceBlock        `hcl:"fence,block"`
 }
 
 // AddFlags adds the flags that set the fields of a Config, with their defaults.
@@ -86,6 +89,9 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.Var((*input.DurationFlag)(&c.OutputMaxAge), "output-max-age", "how long output of jobs is kept on this node")
 	c.OutputMaxSize = defaultOutputSize
 	f.Var((*sizeFlag)(&c.OutputMaxSize), "output-max-size", "how much output of jobs is kept on this node; the oldest goes first")
+	c.CopiesMaxSize, c.CopiesRate = defaultCopiesSize, defaultCopiesRate
+	f.Var((*sizeFlag)(&c.CopiesMaxSize), "copies-max-size", "how much output of other nodes this server keeps as copies; the oldest goes first")
+	f.Var((*sizeFlag)(&c.CopiesRate), "copies-rate", "how much output this server accepts as copies, per second")
 	f.BoolVar(&c.LeaveOnStop, "leave-on-stop", false, "leave the cluster for good when stopped")
 	f.Var((*input.DurationFlag)(&c.Drain), "drain", "when stopped, take no more work and let what runs go on for up to this `SPAN`")
 	f.StringVar(&c.KeyFile, "key-file", "", KeyFileUsage)
@@ -156,12 +162,14 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 		parse(&c.SessionLifetime, "session_lifetime", f.SessionLifetime, given("session-lifetime"), input.Duration),
 		parse(&c.OutputMaxAge, "output_max_age", f.OutputMaxAge, given("output-max-age"), input.Duration),
 		parse(&c.OutputMaxSize, "output_max_size", f.OutputMaxSize, given("output-max-size"), jobspec.ParseSize),
+		parse(&c.CopiesMaxSize, "copies_max_size", f.CopiesMaxSize, given("copies-max-size"), jobspec.ParseSize),
+		parse(&c.CopiesRate, "copies_rate", f.CopiesRate, given("copies-rate"), jobspec.ParseSize),
 		badBackup, badFence,
 	)
 	if err != nil {
 		return fmt.Errorf("%w: --config %s: %s", ErrBadConfig, path, strings.ReplaceAll(err.Error(), "\n", "; "))
 	}
-	c.OIDC = f.OIDC
+	c.OIDC, c.OutputStore = f.OIDC, f.OutputStore
 	c.takeLists(f, given)
 	return nil
 }

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"time"
@@ -25,6 +26,7 @@ func (c *Config) completeOutput() error {
 	if c.OutputMaxSize == 0 {
 		c.OutputMaxSize = defaultOutputSize
 	}
+	c.CopiesMaxSize, c.CopiesRate = cmp.Or(c.CopiesMaxSize, defaultCopiesSize), cmp.Or(c.CopiesRate, defaultCopiesRate)
 	return c.CheckOutputBounds()
 }
 
@@ -37,7 +39,7 @@ func (c *Config) CheckOutputBounds() error {
 	if c.OutputMaxSize < minOutputSize {
 		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes: want %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
 	}
-	return nil
+	return c.blameFile(c.checkCopiesBounds())
 }
 
 // sizeFlag is a flag in the words of job files.

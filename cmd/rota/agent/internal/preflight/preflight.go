@@ -45,6 +45,9 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 		_, err = cfg.SignIn()
 	}
 	if err == nil {
+		_, err = cfg.OpenOutputStore() // it opens no connection, so there is nothing to close
+	}
+	if err == nil {
 		_, err = formathold.Read(dataDir)
 	}
 	if err == nil {

@@ -17,6 +17,8 @@ const (
 	// minRequestCost and registrationCost also limit the number of small entries.
 	minRequestCost   = 8 << 10
 	registrationCost = 1 << 20
+	// copyBudgetFactor is how many times larger a worker's budget for copies of output is.
+	copyBudgetFactor = 16
 )
 
 var errOverBudget = errors.New("the worker sends more than a server accepts from one worker")

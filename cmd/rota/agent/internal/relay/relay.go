@@ -30,11 +30,13 @@ type Leader interface {
 	Leave(ctx context.Context, node string, incarnation uint64) error
 }
 
-// Config holds the dependencies of a relay. All fields are required.
+// Config holds the dependencies of a relay. All fields are required unless their comment says otherwise.
 type Config struct {
 	Self   model.Node
 	Store  *fsm.Store
 	Leader Leader
+	// CopyOutput handles a worker's copy of output, whose body it reads with decode, and returns the response. It may be nil.
+	CopyOutput func(ctx context.Context, worker string, decode func(into any) error) ([]byte, error)
 	// Source computes slices from Store.
 	Source nodestate.Source
 	// Ready returns nil once the replica is not older than it was when this agent started. It may wait for that.
@@ -57,10 +59,11 @@ type Relay struct {
 
 	batcher  *batcher
 	follower *follower
-	budgets  budgets
-	repeats  transport.Repeats
-	refusals *rate.Limiter
-	streams  streams
+	// budgets limits what workers write to the log, and copyBudgets their copies of output.
+	budgets, copyBudgets budgets
+	repeats              transport.Repeats
+	refusals             *rate.Limiter
+	streams              streams
 
 	mu sync.Mutex
 	// sessions has the admitted sessions of each worker, the oldest first.

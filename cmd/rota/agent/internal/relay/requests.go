@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
@@ -16,9 +17,13 @@ import (
 
 const (
 	// maxRequests is how many requests of one session may be in progress.
-	maxRequests = 4
+	maxRequests = 5
 	// requestIntervals is how many heartbeat intervals a request may take.
 	requestIntervals = 10
+	// copyTimeout replaces that limit for a copy of output, which may have to try several servers.
+	copyTimeout = 25 * time.Second
+	// maxCopyRequest limits the body of such a request.
+	maxCopyRequest = 4 << 20
 	// maxNote limits the body of a report on a trigger, which contains the path.
 	maxNote = 8 * model.MaxTriggerPath
 )
@@ -32,10 +37,9 @@ func (s *session) startRequest(request wire.Request) {
 		return
 	}
 	s.running.Go(func() {
-		ctx, cancel := context.WithTimeout(s.relay.ctx, requestIntervals*s.relay.cfg.Interval)
-		defer cancel()
 		response := wire.Response{Number: request.Number}
-		if err := s.forward(ctx, &request); err != nil {
+		var err error
+		if response.Body, err = s.respond(&request); err != nil {
 			response.Error, response.Refused = model.ClipWhole(trimKind(err), model.MaxErrorText), isRefusal(err)
 		}
 		<-s.requests
@@ -51,12 +55,35 @@ func isRefusal(err error) bool {
 	return errors.Is(err, model.ErrInvalid) || errors.Is(err, model.ErrConflict) || errors.Is(err, model.ErrStale) || errors.Is(err, errForeignAttempt)
 }
 
+// respond handles a request, and returns its result if it has one.
+func (s *session) respond(request *wire.Request) ([]byte, error) {
+	if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {
+		return nil, fmt.Errorf("%w: %w", model.ErrConflict, refusal)
+	}
+	if request.Operation == wire.OpCopyOutput && s.relay.cfg.CopyOutput != nil {
+		return s.copyOutput(request.Body)
+	}
+	ctx, cancel := context.WithTimeout(s.relay.ctx, requestIntervals*s.relay.cfg.Interval)
+	defer cancel()
+	return nil, s.forward(ctx, request)
+}
+
+// copyOutput handles a copy of output. Copies have a budget of their own, so that they cannot hold up reports.
+func (s *session) copyOutput(body []byte) ([]byte, error) {
+	if len(body) > maxCopyRequest {
+		return nil, fmt.Errorf("%w: the copy of output has %d bytes, at most %d are allowed", model.ErrInvalid, len(body), maxCopyRequest)
+	}
+	ctx, cancel := context.WithTimeout(s.relay.ctx, copyTimeout)
+	defer cancel()
+	if err := s.relay.copyBudgets.spend(ctx, s.node, len(body)/copyBudgetFactor); err != nil {
+		return nil, err
+	}
+	return s.relay.cfg.CopyOutput(ctx, s.node, func(into any) error { return decodeBody(body, into) })
+}
+
 // forward passes a request to the leader. The node and the incarnation always come from the session (rule W7).
 func (s *session) forward(ctx context.Context, request *wire.Request) error {
 	leader := s.relay.cfg.Leader
-	if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {
-		return fmt.Errorf("%w: %w", model.ErrConflict, refusal)
-	}
 	if err := s.relay.budgets.spend(ctx, s.node, len(request.Body)); err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // maxCalls is how many requests may wait for their responses. The server handles no more at a time.
-const maxCalls = 4
+const maxCalls = 5
 
 var errTooManyCalls = errors.New("too many requests wait for the server")
 
@@ -19,6 +19,11 @@ var ErrRequestRefused = errors.New("the server has refused the request")
 
 // Call asks the leader for an operation, through the primary. After an error the operation may have taken effect.
 func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) error {
+	return u.Query(ctx, operation, body, nil)
+}
+
+// Query is like Call, and decodes the operation's result into the given value unless that is nil.
+func (u *Uplink) Query(ctx context.Context, operation wire.Operation, body, into any) error {
 	data, err := json.Marshal(body)
 	if err != nil {
 		return err
@@ -43,6 +48,8 @@ func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) e
 			return fmt.Errorf("%w: %s", ErrRequestRefused, response.Error)
 		case response.Error != "":
 			return fmt.Errorf("server %s: %s", s.server.ServerName, response.Error)
+		case into != nil:
+			return json.Unmarshal(response.Body, into)
 		}
 		return nil
 	}

@@ -130,6 +130,8 @@ const (
 	OpTrigger Operation = "trigger" // model.NoteTrigger
 	OpDrain   Operation = "drain"   // none
 	OpLeave   Operation = "leave"   // none
+	// OpCopyOutput has an outputcopy.Request, and its response an outputcopy.Response. The relay handles it without the leader.
+	OpCopyOutput Operation = "copy_output"
 )
 
 // Request asks the leader for a change that concerns the worker.
@@ -147,4 +149,6 @@ type Response struct {
 	Error string `codec:"e,omitempty"`
 	// Refused is true if repeating the request would fail again.
 	Refused bool `codec:"r,omitempty"`
+	// Body is JSON, if the operation has a result.
+	Body []byte `codec:"b,omitempty"`
 }

@@ -1,0 +1,175 @@
+package outputcopy
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+// storedCopy is the directory of one copy. It has the layout of the attempt's own output directory, and a marker file if
+// it is partial or was fetched. The holder's lock guards changes.
+type storedCopy struct {
+	name   Name
+	dir    string
+	exists bool
+	files  map[string]proc.OutputFile
+	// partialAt and fetchedAt are the modification times of the markers, or zero.
+	partialAt, fetchedAt time.Time
+}
+
+// readCopy lists a copy's directory, which need not exist.
+func readCopy(dir string) (*storedCopy, error) {
+	c := &storedCopy{dir: dir, files: map[string]proc.OutputFile{}}
+	entries, err := os.ReadDir(dir)
+	c.exists = err == nil
+	for _, e := range entries {
+		info, err := e.Info()
+		if err != nil {
+			continue // it has just been removed
+		}
+		f, isOutput := proc.ParseOutputFile(e.Name())
+		switch {
+		case isOutput:
+			f.Size, f.Modified = info.Size(), info.ModTime()
+			c.files[f.Name] = f
+		case e.Name() == partialMarker:
+			c.partialAt = info.ModTime()
+		case e.Name() == fetchedMarker:
+			c.fetchedAt = info.ModTime()
+		}
+	}
+	return c, ignoreMissing(err)
+}
+
+func (c *storedCopy) state() State {
+	switch {
+	case len(c.files) == 0:
+		return Missing
+	case !c.partialAt.IsZero():
+		return Partial
+	}
+	return Complete
+}
+
+func (c *storedCopy) sizes() map[string]int64 {
+	sizes := make(map[string]int64, len(c.files))
+	for name, f := range c.files {
+		sizes[name] = f.Size
+	}
+	return sizes
+}
+
+// cost returns about how much of the disk the copy takes.
+func (c *storedCopy) cost() int64 {
+	if !c.exists {
+		return 0
+	}
+	bytes := int64(block)
+	for _, f := range c.files {
+		bytes += (f.Size + block - 1) / block * block
+	}
+	return bytes
+}
+
+// modified returns when the attempt last printed, or when the copy was fetched.
+func (c *storedCopy) modified() time.Time {
+	last := c.fetchedAt
+	for _, f := range c.files {
+		if f.Modified.After(last) {
+			last = f.Modified
+		}
+	}
+	return last
+}
+
+// update applies an offer. A copy that arrives whole never gets a marker, which keeps small copies cheap.
+func (c *storedCopy) update(o *Offer) error {
+	if !c.exists {
+		if err := makeDir(c.dir); err != nil {
+			return err
+		}
+		c.exists = true
+	}
+	if !o.Complete || o.missing(c.sizes()) > c.fitting(o) {
+		if err := c.mark(partialMarker, &c.partialAt); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(c.unmark(fetchedMarker, &c.fetchedAt), c.dropRotated(o)); err != nil {
+		return err
+	}
+	for i := range o.Files {
+		if err := c.extend(&o.Files[i]); err != nil {
+			return errors.Join(err, c.mark(partialMarker, &c.partialAt))
+		}
+	}
+	if o.Complete && o.missing(c.sizes()) == 0 {
+		return c.unmark(partialMarker, &c.partialAt)
+	}
+	return nil
+}
+
+// fitting returns how many bytes of an offer continue the files of the copy.
+func (c *storedCopy) fitting(o *Offer) (bytes int64) {
+	for _, f := range o.Files {
+		if f.Offset == c.files[f.Name].Size {
+			bytes += int64(len(f.Data))
+		}
+	}
+	return bytes
+}
+
+// dropRotated removes the segments that the node has dropped because of the task's output limit.
+func (c *storedCopy) dropRotated(o *Offer) error {
+	first := map[proc.Stream]int64{}
+	for _, offered := range o.Files {
+		f, _ := proc.ParseOutputFile(offered.Name)
+		if start, seen := first[f.Stream]; !seen || f.Start < start {
+			first[f.Stream] = f.Start
+		}
+	}
+	for name, f := range c.files {
+		if f.Start < first[f.Stream] {
+			if err := ignoreMissing(os.Remove(filepath.Join(c.dir, name))); err != nil {
+				return err
+			}
+			delete(c.files, name)
+		}
+	}
+	return nil
+}
+
+// extend appends the data of an offered file if it continues the stored file.
+func (c *storedCopy) extend(offered *File) error {
+	if len(offered.Data) == 0 || offered.Offset != c.files[offered.Name].Size {
+		return nil
+	}
+	path := filepath.Join(c.dir, offered.Name)
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o640)
+	if err != nil {
+		return err
+	}
+	n, err := file.Write(offered.Data)
+	f, _ := proc.ParseOutputFile(offered.Name)
+	// Retention goes by this time, so it must not lie in the future.
+	f.Size, f.Modified = offered.Offset+int64(n), time.UnixMilli(min(max(offered.Modified, 1), time.Now().UnixMilli()))
+	c.files[f.Name] = f
+	return errors.Join(err, file.Close(), os.Chtimes(path, time.Time{}, f.Modified))
+}
+
+// mark creates a marker, or renews its modification time.
+func (c *storedCopy) mark(marker string, at *time.Time) error {
+	*at = time.Now()
+	return os.WriteFile(filepath.Join(c.dir, marker), nil, 0o640)
+}
+
+func (c *storedCopy) unmark(marker string, at *time.Time) error {
+	if at.IsZero() {
+		return nil
+	}
+	*at = time.Time{}
+	return ignoreMissing(os.Remove(filepath.Join(c.dir, marker)))
+}

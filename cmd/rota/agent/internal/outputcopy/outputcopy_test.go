@@ -1,0 +1,384 @@
+package outputcopy
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"go.uber.org/goleak"
+
+	"github.com/rota-scheduler/rota/fsm/mask"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+var quiet = slog.New(slog.DiscardHandler)
+
+func nameOf(i int) Name {
+	return Name{AttemptRef: model.AttemptRef{RunID: fmt.Sprintf("01ARZ3NDEKTSV4RRFFQ69%05d", i), Task: "main.任务", Attempt: 1}, RunIndex: uint64(i)}
+}
+
+func segment(stream string, start int) string { return fmt.Sprintf("%s.%020d", stream, start) }
+
+func roomyDisk(string) (proc.Disk, error) { return proc.Disk{Bytes: 1 << 40, FreeBytes: 1 << 39}, nil }
+
+func newHolder(t *testing.T, maxBytes int64) *Holder {
+	t.Helper()
+	return NewHolder(HolderConfig{Dir: filepath.Join(t.TempDir(), "copies"), MaxAge: time.Hour, MaxBytes: maxBytes, Rate: 1 << 40, ReadDisk: roomyDisk, Logger: quiet})
+}
+
+// node is the output directory of a node.
+type node struct {
+	t       *testing.T
+	dir     string
+	running atomic.Bool
+	secrets []string
+}
+
+func (n *node) Files(name Name) proc.Logs {
+	return proc.OpenLogs(attemptDir(n.dir, name)).Masked(mask.New(n.secrets), n.running.Load)
+}
+func (n *node) Running(model.AttemptRef) bool { return n.running.Load() }
+func (n *node) Live() []Name                  { return nil }
+
+func (n *node) write(name Name, file, text string) {
+	n.t.Helper()
+	dir := attemptDir(n.dir, name)
+	if err := errors.Join(os.MkdirAll(dir, 0o750), os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600)); err != nil {
+		n.t.Fatal(err)
+	}
+}
+
+// start runs a sender until stop is called or the test ends.
+func (n *node) start(own *Holder, send func(context.Context, *Request) (Response, error)) (s *Sender, stop func()) {
+	s = NewSender(SenderConfig{Output: n, Dir: n.dir, Holder: own, Applied: func() uint64 { return 0 }, Send: send, Logger: quiet})
+	ctx, cancel := context.WithCancel(n.t.Context())
+	var running sync.WaitGroup
+	running.Go(func() { _ = s.Run(ctx) })
+	stop = func() { cancel(); running.Wait() }
+	n.t.Cleanup(stop)
+	return s, stop
+}
+
+// flush flushes a sender until it succeeds, because Flush returns at each failure.
+func flush(t *testing.T, s *Sender) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	for !s.Flush(ctx) {
+		if ctx.Err() != nil {
+			t.Fatalf("not flushed: %+v", s.Status(false))
+		}
+	}
+}
+
+func contents(dir string) map[string]string {
+	files := map[string]string{}
+	entries, _ := os.ReadDir(dir)
+	for _, e := range entries {
+		text, _ := os.ReadFile(filepath.Join(dir, e.Name()))
+		files[e.Name()] = string(text)
+	}
+	return files
+}
+
+func wantCopy(t *testing.T, h *Holder, name Name, want map[string]string) {
+	t.Helper()
+	if diff := cmp.Diff(want, contents(h.dirOf(name))); diff != "" {
+		t.Errorf("copy of %s (-want +got):\n%.1000s", name, diff)
+	}
+}
+
+// put stores a copy with one segment that was last written some time ago.
+func put(t *testing.T, h *Holder, name Name, complete bool, text string, age time.Duration) Response {
+	t.Helper()
+	file := File{Name: segment("stdout", 0), Size: int64(len(text)), Data: []byte(text), Modified: time.Now().Add(-age).UnixMilli()}
+	response, err := h.Receive(t.Context(), &Request{Offers: []Offer{{Name: name, Complete: complete, Files: []File{file}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return response
+}
+
+func TestCopyFollowsRotationAndIsMasked(t *testing.T) {
+	n, h, name := &node{t: t, dir: t.TempDir(), secrets: []string{"hunter2!"}}, newHolder(t, 1<<30), nameOf(1)
+	n.running.Store(true)
+	n.write(name, segment("stdout", 0), "one\n")
+	n.write(name, segment("stdout", 4), "tw")
+	s, _ := n.start(nil, h.Receive)
+	flush(t, s)
+	wantCopy(t, h, name, map[string]string{segment("stdout", 0): "one\n", segment("stdout", 4): "tw", partialMarker: ""})
+
+	if err := os.Remove(filepath.Join(attemptDir(n.dir, name), segment("stdout", 0))); err != nil {
+		t.Fatal(err)
+	}
+	n.write(name, segment("stdout", 4), "two hunter2!\n")
+	n.write(name, segment("stdout", 4)+".times", "6 1000\n")
+	n.write(name, "exact.json", "hunter2!")
+	n.running.Store(false)
+	s.Ended(name, 0)
+	flush(t, s)
+	wantCopy(t, h, name, map[string]string{segment("stdout", 4): "two ********\n", segment("stdout", 4) + ".times": "6 1000\n"})
+}
+
+// Requests are lost, repeated, and delivered to another holder.
+func TestCopySurvivesFaults(t *testing.T) {
+	n, first, second := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30), newHolder(t, 1<<30)
+	large := strings.Repeat("0123456789abcde\n", 200_000)
+	n.write(nameOf(1), segment("stdout", 0), large)
+	calls := 0
+	s, _ := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
+		if calls++; calls < 4 {
+			return first.Receive(ctx, r)
+		}
+		response, err := second.Receive(ctx, r)
+		if calls%4 == 2 {
+			return Response{}, errors.New("the response is lost")
+		}
+		return response, err
+	})
+	flush(t, s)
+	wantCopy(t, second, nameOf(1), map[string]string{segment("stdout", 0): large})
+	if first.State(nameOf(1)) != Partial {
+		t.Error("the abandoned copy is not marked as partial")
+	}
+}
+
+func TestRestartResumesAndSkipsOldOutput(t *testing.T) {
+	n, h := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30)
+	age := func(name Name) {
+		if err := os.Chtimes(attemptDir(n.dir, name), time.Time{}, time.Now().Add(-time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	n.write(nameOf(1), segment("stdout", 0), "old\n")
+	age(nameOf(1))
+	var down atomic.Bool
+	s, stop := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
+		if down.Load() {
+			return Response{}, errors.New("no server")
+		}
+		return h.Receive(ctx, r)
+	})
+	flush(t, s)
+	down.Store(true)
+	n.write(nameOf(2), segment("stdout", 0), "printed long before its end\n")
+	age(nameOf(2))
+	s.Ended(nameOf(2), time.Hour)
+	if s.Flush(t.Context()) {
+		t.Fatal("flushed without a server")
+	}
+	if got := s.Status(true); got.Waiting != 1 || got.Error != "no server" || got.Finished {
+		t.Errorf("status: %+v", got)
+	}
+	stop()
+
+	later := newHolder(t, 1<<30)
+	s, _ = n.start(nil, later.Receive)
+	flush(t, s)
+	if old, unsent := later.State(nameOf(1)), later.State(nameOf(2)); old != Missing || unsent != Complete || !s.Status(true).Finished {
+		t.Errorf("after the restart: old %v, unsent %v, %+v", old, unsent, s.Status(true))
+	}
+}
+
+func TestFullQueueLosesNothing(t *testing.T) {
+	n, h := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30)
+	gate, entered := make(chan struct{}), make(chan struct{}, 1)
+	n.write(nameOf(0), segment("stdout", 0), "first\n")
+	s, _ := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
+		signal(entered)
+		<-gate
+		return h.Receive(ctx, r)
+	})
+	<-entered // the first scan is over
+	n.write(nameOf(maxQueue+1), segment("stdout", 0), "last\n")
+	for i := 1; i <= maxQueue+1; i++ {
+		s.Ended(nameOf(i), 0)
+	}
+	if got := s.Status(false).Waiting; got != maxQueue {
+		t.Errorf("%d attempts are queued", got)
+	}
+	close(gate)
+	flush(t, s)
+	wantCopy(t, h, nameOf(maxQueue+1), map[string]string{segment("stdout", 0): "last\n"})
+}
+
+func TestHandover(t *testing.T) {
+	leaving, next := newHolder(t, 1<<30), newHolder(t, 1<<30)
+	put(t, leaving, nameOf(1), true, "whole\n", 0)
+	put(t, leaving, nameOf(5000), false, "some\n", 0)
+	put(t, leaving, nameOf(3), false, "ol", 0)
+	put(t, next, nameOf(3), true, "older and newer\n", 0)
+	s, _ := (&node{t: t, dir: t.TempDir()}).start(leaving, next.Receive)
+	s.SetLeaving(true)
+	flush(t, s)
+	wantCopy(t, next, nameOf(1), map[string]string{segment("stdout", 0): "whole\n"})
+	wantCopy(t, next, nameOf(5000), map[string]string{segment("stdout", 0): "some\n", partialMarker: ""})
+	wantCopy(t, next, nameOf(3), map[string]string{segment("stdout", 0): "older and newer\n"})
+}
+
+func TestRetention(t *testing.T) {
+	h := newHolder(t, 20*2*block)
+	put(t, h, nameOf(0), true, "expired", 2*time.Hour)
+	put(t, h, nameOf(1), true, "being read", 2*time.Hour)
+	_, _, release, err := h.Open(t.Context(), nameOf(1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer release()
+	h.sweep(t.Context(), time.Now())
+	if h.State(nameOf(0)) != Missing || h.State(nameOf(1)) != Complete {
+		t.Fatal("the sweep must remove the expired copy, but not the one that is being read")
+	}
+	for i := 1; i < 20; i++ {
+		put(t, h, nameOf(i*700), true, "text", time.Duration(20-i)*time.Minute)
+	}
+	if r := put(t, h, nameOf(99_999), true, "over the budget", 0); r.Receipts[0].Done || r.Pause == 0 {
+		t.Errorf("a full holder responds %+v", r)
+	}
+	restarted := NewHolder(h.cfg)
+	for id := range restarted.bucketIDs(t.Context()) {
+		restarted.withBucket(t.Context(), id, func([]*storedCopy) {})
+	}
+	if restarted.used != h.used {
+		t.Errorf("a restarted holder counts %d bytes, not %d", restarted.used, h.used)
+	}
+	h.sweep(t.Context(), time.Now())
+	for i, want := range map[int]State{700: Missing, 1400: Missing, 2100: Complete, 19 * 700: Complete} {
+		if got := h.State(nameOf(i)); got != want {
+			t.Errorf("copy %d is %v, want %v", i, got, want)
+		}
+	}
+}
+
+func TestRateLimit(t *testing.T) {
+	cfg := newHolder(t, 1<<30).cfg
+	cfg.Rate = 1
+	h, text := NewHolder(cfg), strings.Repeat("x", maxData)
+	if first, second := put(t, h, nameOf(1), true, text, 0), put(t, h, nameOf(2), true, text, 0); !first.Receipts[0].Done || second.Receipts[0].Done || second.Pause == 0 {
+		t.Errorf("responses: %+v, %+v", first, second)
+	}
+}
+
+func TestDiskReserve(t *testing.T) {
+	h := newHolder(t, 1<<30)
+	put(t, h, nameOf(1), true, "old", 0)
+	h.cfg.ReadDisk = func(string) (proc.Disk, error) { return proc.Disk{Bytes: 1 << 40, FreeBytes: 1<<30 + 1<<28}, nil }
+	if _, err := h.Receive(t.Context(), &Request{}); err == nil || !strings.Contains(err.Error(), "no room") {
+		t.Errorf("near the reserve: %v", err)
+	}
+	if h.sweep(t.Context(), time.Now()); h.State(nameOf(1)) != Missing {
+		t.Error("the copy has not made room")
+	}
+}
+
+func TestInvalidRequests(t *testing.T) {
+	h, good := newHolder(t, 1<<30), File{Name: segment("stdout", 0), Size: 1, Data: []byte("x")}
+	escaping := nameOf(1)
+	escaping.Task = "../x"
+	for what, offer := range map[string]Offer{
+		"task":        {Name: escaping, Files: []File{good}},
+		"file name":   {Name: nameOf(1), Files: []File{{Name: "../stdout.0", Size: 1}}},
+		"marker":      {Name: nameOf(1), Files: []File{{Name: fetchedMarker, Size: 1}}},
+		"beyond size": {Name: nameOf(1), Files: []File{{Name: good.Name, Size: 1, Data: []byte("xy")}}},
+		"too large":   {Name: nameOf(1), Files: []File{{Name: good.Name, Size: 2 * maxData, Data: make([]byte, maxData+1)}}},
+	} {
+		if _, err := h.Receive(t.Context(), &Request{Offers: []Offer{offer}}); !errors.Is(err, model.ErrInvalid) {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+}
+
+func FuzzParseName(f *testing.F) {
+	f.Add(nameOf(7).String())
+	f.Fuzz(func(t *testing.T, text string) {
+		if name, ok := ParseName(text); ok && (name.String() != text || filepath.Base(text) != text) {
+			t.Errorf("%q is parsed as %+v", text, name)
+		}
+	})
+}
+
+// memoryStore is an ObjectStore that refuses the keys which contain a text.
+type memoryStore struct {
+	mu      sync.Mutex
+	objects map[string][]byte
+	refuse  string
+}
+
+func (s *memoryStore) Check(context.Context) error { return nil }
+
+func (s *memoryStore) Put(_ context.Context, key string, content io.Reader, size int64) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	data, err := io.ReadAll(content)
+	if err != nil || int64(len(data)) != size || strings.Contains(key, s.refuse) {
+		return errors.Join(err, fmt.Errorf("refused %d of %d bytes", len(data), size))
+	}
+	s.objects[key] = data
+	return nil
+}
+
+func (s *memoryStore) Get(_ context.Context, key string) (io.ReadCloser, int64, error) {
+	if s.objects[key] == nil {
+		return nil, 0, fs.ErrNotExist
+	}
+	return io.NopCloser(bytes.NewReader(s.objects[key])), int64(len(s.objects[key])), nil
+}
+
+func (s *memoryStore) Delete(context.Context, func(string, time.Time) bool) error { return nil }
+
+func TestArchiver(t *testing.T) {
+	h, store := newHolder(t, 1<<30), &memoryStore{objects: map[string][]byte{}, refuse: nameOf(2).RunID}
+	a := NewArchiver(ArchiverConfig{Holder: h, Store: store, Logger: quiet, Running: func(ref model.AttemptRef) bool { return ref == nameOf(4).AttemptRef }})
+	for i, text := range []string{1: "complete", 2: "refused", 3: "abandoned", 4: "running", 5: "still arriving"} {
+		put(t, h, nameOf(i), i < 3, text, time.Minute)
+		if i == 3 || i == 4 {
+			if err := os.Chtimes(filepath.Join(h.dirOf(nameOf(i)), partialMarker), time.Time{}, time.Now().Add(-time.Hour)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	printed := h.list(t.Context(), 0)[0].modified()
+	if err := a.pass(t.Context(), false); err == nil {
+		t.Error("the refusal is not reported")
+	}
+	for i, want := range []State{Missing, Missing, Complete, Missing, Partial, Partial} {
+		if got := h.State(nameOf(i)); got != want {
+			t.Errorf("after the upload, copy %d is %v, want %v", i, got, want)
+		}
+	}
+	for i := range 4 {
+		if err := a.Fetch(t.Context(), nameOf(i)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	wantCopy(t, h, nameOf(1), map[string]string{segment("stdout", 0): "complete", fetchedMarker: ""})
+	wantCopy(t, h, nameOf(3), map[string]string{segment("stdout", 0): "abandoned", fetchedMarker: "", partialMarker: ""})
+	if c, _ := readCopy(h.dirOf(nameOf(1))); !c.files[segment("stdout", 0)].Modified.Equal(printed) {
+		t.Errorf("the time of the output has changed from %v: %v", printed, c.files)
+	}
+
+	store.objects[objectKey(nameOf(6), Complete)] = store.objects[objectKey(nameOf(1), Complete)][:1540]
+	if err := a.Fetch(t.Context(), nameOf(6)); err == nil || h.State(nameOf(6)) != Missing {
+		t.Errorf("a truncated object: %v, %v", err, h.State(nameOf(6)))
+	}
+	for key, want := range map[string]bool{objectKey(nameOf(1), Complete): true, objectKey(nameOf(1), Partial): true, "backup.1.2.3.db.tar": false, "notes.txt": false} {
+		if isObjectKey(key) != want {
+			t.Errorf("isObjectKey(%q) is not %v", key, want)
+		}
+	}
+}

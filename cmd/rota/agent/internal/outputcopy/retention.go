@@ -1,0 +1,154 @@
+package outputcopy
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+// sweepEvery is how often the holder looks for expired copies. That costs nothing unless a bucket has one.
+const sweepEvery = time.Minute
+
+// highWater is the use of the budget at which old copies are removed, and lowWater the use to which that reduces it.
+func (h *Holder) highWater() int64 { return h.cfg.MaxBytes / 20 * 19 }
+func (h *Holder) lowWater() int64  { return h.cfg.MaxBytes / 10 * 9 }
+
+// MakeRoom has old copies removed soon if the disk is short of room. It does not block.
+func (h *Holder) MakeRoom() { signal(h.crowded) }
+
+// Run counts the existing copies, and then removes old ones as needed until ctx ends.
+func (h *Holder) Run(ctx context.Context) error {
+	_ = os.RemoveAll(filepath.Join(h.cfg.Dir, downloadDir)) // left by an agent that was killed
+	for id := range h.bucketIDs(ctx) {
+		h.withBucket(ctx, id, func([]*storedCopy) {})
+	}
+	for ctx.Err() == nil {
+		h.sweep(ctx, time.Now())
+		select {
+		case <-ctx.Done():
+		case <-tick.After(sweepEvery):
+		case <-h.crowded:
+		}
+	}
+	return nil
+}
+
+func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for name := range subdirs(ctx, h.cfg.Dir) {
+			if id, err := strconv.ParseUint(name, 10, 64); err == nil && !yield(id) {
+				return
+			}
+		}
+	}
+}
+
+// list returns the copies of a bucket, the oldest first.
+func (h *Holder) list(ctx context.Context, id uint64) (copies []*storedCopy) {
+	for text := range subdirs(ctx, h.bucketDir(id)) {
+		name, ok := ParseName(text)
+		if !ok || name.RunIndex>>bucketBits != id {
+			continue
+		}
+		if c, err := readCopy(filepath.Join(h.bucketDir(id), text)); err == nil && c.exists {
+			c.name = name
+			copies = append(copies, c)
+		}
+	}
+	slices.SortFunc(copies, func(a, b *storedCopy) int { return a.modified().Compare(b.modified()) })
+	return copies
+}
+
+// withBucket calls change with the copies of a bucket while it holds the lock, and then renews the bucket's summary.
+func (h *Holder) withBucket(ctx context.Context, id uint64, change func([]*storedCopy)) {
+	if h.lock(ctx) != nil {
+		return
+	}
+	defer h.unlock()
+	copies := h.list(ctx, id)
+	change(copies)
+	if b := h.buckets[id]; b != nil {
+		h.used -= b.bytes
+		delete(h.buckets, id)
+	}
+	for _, c := range copies {
+		if c.exists {
+			h.account(c.name, c.cost(), c.modified())
+		}
+	}
+	if h.buckets[id] == nil {
+		_ = os.Remove(h.bucketDir(id)) // it stays if it has other files
+	}
+}
+
+// remove deletes a copy unless it is being read, and reports whether it has. The lock is held.
+func (h *Holder) remove(c *storedCopy) bool {
+	if h.readers[c.name] > 0 {
+		return false
+	}
+	cost := c.cost()
+	if err := os.RemoveAll(c.dir); err != nil {
+		h.cfg.Logger.Warn("cannot remove an old copy of output", "error", err)
+		return false
+	}
+	h.account(c.name, -cost, c.modified())
+	c.exists = false
+	return true
+}
+
+// sweep removes the expired copies, and then the oldest ones until the budget and the disk have room.
+func (h *Holder) sweep(ctx context.Context, now time.Time) {
+	if h.lock(ctx) != nil {
+		return
+	}
+	ids := slices.SortedFunc(maps.Keys(h.buckets), func(a, b uint64) int {
+		return cmp.Or(h.buckets[a].oldest.Compare(h.buckets[b].oldest), cmp.Compare(a, b))
+	})
+	oldest := make([]time.Time, len(ids))
+	for i, id := range ids {
+		oldest[i] = h.buckets[id].oldest
+	}
+	bytes, inodes := h.shortage(0)
+	if h.used > h.highWater() {
+		bytes = max(bytes, h.used-h.lowWater())
+	}
+	h.unlock()
+	expiry := now.Add(-h.cfg.MaxAge)
+	// The first pass spares the copies that are newer than the next bucket, such as that of a job that ran for days.
+	for _, spare := range []bool{true, false} {
+		for i, id := range ids {
+			if bytes <= 0 && inodes <= 0 && (!spare || oldest[i].After(expiry)) {
+				break
+			}
+			h.withBucket(ctx, id, func(copies []*storedCopy) {
+				for _, c := range copies {
+					needed := (bytes > 0 || inodes > 0) && (!spare || i+1 == len(ids) || c.modified().Before(oldest[i+1].Add(time.Hour)))
+					if cost := c.cost(); (needed || !c.modified().After(expiry)) && h.remove(c) {
+						bytes, inodes = bytes-cost, inodes-int64(len(c.files)+1)
+					}
+				}
+			})
+		}
+	}
+}
+
+// transfers yields the copies that exist only here, for a handover.
+func (h *Holder) transfers(ctx context.Context) iter.Seq[*transfer] {
+	return func(yield func(*transfer) bool) {
+		for id := range h.bucketIDs(ctx) {
+			for _, c := range h.list(ctx, id) {
+				if c.fetchedAt.IsZero() && !yield(&transfer{name: c.name, held: true}) {
+					return
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,28 @@
+package model
+
+// OutputCopies is a node's report on the copies of job output. It is part of the node's heartbeat, and is not
+// replicated.
+type OutputCopies struct {
+	// Waiting counts the attempts whose output the node has yet to copy.
+	Waiting int `json:"waiting,omitempty"`
+	// Delay is how long the oldest of these attempts has been waiting.
+	Delay Duration `json:"delay,omitempty"`
+	// Error says why the node's latest try to copy output failed.
+	Error string `json:"error,omitempty"`
+	// Finished is true if the node is being drained and no longer needs to stay for its copies: they are complete, or
+	// copying has been failing for too long.
+	Finished bool `json:"finished,omitempty"`
+	// StoreDelay is how long the server has been unable to move all its copies to the object store.
+	StoreDelay Duration `json:"store_delay,omitempty"`
+	// StoreError says why the server's latest request to the object store failed.
+	StoreError string `json:"store_error,omitempty"`
+}
+
+// AwaitsCopies reports whether the drain of a node still waits for copies of output. load is the node's latest report,
+// or nil if there is none; a node that does not report cannot finish its copies.
+func (n *Node) AwaitsCopies(load *NodeLoad) bool {
+	if load == nil || !n.Status.Drains() || !FeatureOutputCopies.InFormat(n.Format) {
+		return false
+	}
+	return load.Copies == nil || !load.Copies.Finished
+}

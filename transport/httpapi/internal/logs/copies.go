@@ -1,0 +1,115 @@
+package logs
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"strconv"
+	"unicode/utf8"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+)
+
+// LogSourceCopy marks output that was read from a copy, on a server or in the output store.
+const LogSourceCopy = "copy"
+
+// copyParameter asks a server for its copy of an attempt's output instead of its own output.
+const copyParameter = "copy"
+
+// ErrStoreUnavailable means that the output store may have a copy, but cannot be read.
+var ErrStoreUnavailable = errors.New("the output store cannot be read")
+
+// Copies finds the copies of output. runIndex is the CreateIndex of the attempt's run. Its methods may be called concurrently.
+type Copies interface {
+	// Locate returns the ID of the server that is most likely to have a copy, or "" if none has one.
+	Locate(ctx context.Context, ref model.AttemptRef, runIndex uint64) string
+	// Open returns this server's copy, which it may have to fetch from the output store. The error wraps model.ErrNotFound
+	// or ErrStoreUnavailable if there is none.
+	Open(ctx context.Context, ref model.AttemptRef, runIndex uint64) (Copy, error)
+}
+
+// Copy is a copy of an attempt's output that is open for reading.
+type Copy struct {
+	Output LogSource
+	// Partial is true if the attempt may have printed more.
+	Partial bool
+	// Release must be called when the copy is no longer read.
+	Release func()
+}
+
+// tailIsWhole reports whether the replicated end of an attempt's output is all of that output.
+func tailIsWhole(attempt *model.Attempt) bool {
+	return hasResult(attempt) && len(attempt.Tail) <= model.MaxTail-utf8.UTFMax // a longer tail may have lost a part of a character
+}
+
+func hasResult(attempt *model.Attempt) bool {
+	return attempt.EndedAt != 0 && (attempt.Outcome != model.AttemptLost || len(attempt.Tail) > 0)
+}
+
+// serveWithoutNode responds from a copy, or else with the replicated end of the output. The attempt's node has failed
+// with cause.
+func (a *API) serveWithoutNode(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, attempt *model.Attempt, l logQuery, cause error) error {
+	run := a.Store.Read().Run(ref.RunID)
+	// A client that follows a running attempt keeps asking, because the node may return with the rest.
+	waits := attempt.EndedAt == 0 && (l.follow || errors.Is(cause, model.ErrNotFound))
+	if a.Copies == nil || run == nil || waits || hasResult(attempt) && len(attempt.Tail) == 0 {
+		return a.serveTail(w, r, attempt, l, cause)
+	}
+	server := a.Store.Read().Node(a.Copies.Locate(r.Context(), ref, run.CreateIndex))
+	var err error
+	switch {
+	case server == nil:
+		err = model.ErrNotFound
+	case server.ID == a.NodeID:
+		err = a.serveCopy(w, r, ref, l, run.CreateIndex)
+	default:
+		query := l.values()
+		query.Set(copyParameter, strconv.FormatUint(run.CreateIndex, 10))
+		err = a.PassTo(w, r, a.Limits.Logs, server, &url.URL{Path: heldLogPath(ref), RawQuery: query.Encode()})
+	}
+	switch {
+	case errors.Is(err, ErrStoreUnavailable), errors.Is(err, pipeline.ErrNodeGone):
+		cause = errors.Join(cause, ErrStoreUnavailable)
+	case !errors.Is(err, model.ErrNotFound):
+		return err
+	}
+	return a.serveTail(w, r, attempt, l, cause)
+}
+
+// serveCopy responds from this server's copy.
+func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery, runIndex uint64) error {
+	if a.Copies == nil {
+		return model.ErrNotFound
+	}
+	release, err := a.Take(r, a.Limits.Logs)
+	if err != nil {
+		return err
+	}
+	defer release()
+	ctx, cancel := a.Guard.Lasting(r)
+	defer cancel()
+	found, err := a.Copies.Open(ctx, ref, runIndex)
+	if err != nil {
+		a.Logger.Debug("no copy of output can be read", "attempt", ref, "error", err)
+		return pipeline.Ended(ctx, r, err)
+	}
+	defer found.Release()
+	fromCopy := *a
+	fromCopy.Logs, fromCopy.copy = found.Output, &found
+	if attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}); err == nil && tailIsWhole(attempt) {
+		if parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0); found.Partial || err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) {
+			return model.ErrNotFound // the replicated end has more
+		}
+	}
+	return fromCopy.sendLog(w, r, ref, l)
+}
+
+// source returns the value of LogSourceHeader for a.Logs.
+func (a *API) source() string {
+	if a.copy != nil {
+		return LogSourceCopy
+	}
+	return LogSourceNode
+}

@@ -1,0 +1,36 @@
+package query
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// copiesOverdue is how long output may wait for its copy, or a copy for the output store, before that is a problem.
+const copiesOverdue = time.Minute
+
+// checkCopies finds the nodes whose output is not being copied, and the servers that cannot use the output store.
+func (h *Health) checkCopies() api.Finding {
+	return wording{
+		ok: "job output is being copied", many: "nodes have problems with copies of output",
+		advice: "jobs are not affected, and copying is retried; check the servers' disks and their copies_max_size, copies_rate and output_store settings",
+	}.ofNodes(h.measured(), func(n *api.Node) string {
+		c := n.Measured.Copies
+		if c == nil {
+			return ""
+		}
+		delay, storeDelay := time.Duration(c.Delay).Round(time.Second), time.Duration(c.StoreDelay).Round(time.Second)
+		switch {
+		case c.StoreError != "":
+			return fmt.Sprintf("server %s cannot use the output store, and keeps its copies on its own disk: %s", n.Name, c.StoreError)
+		case storeDelay >= copiesOverdue:
+			return fmt.Sprintf("the output store is slow: server %s has been uploading for %s", n.Name, storeDelay)
+		case delay >= copiesOverdue && c.Error != "":
+			return fmt.Sprintf("node %s has been unable to copy output for %s (attempts waiting: %d): %s", n.Name, delay, c.Waiting, c.Error)
+		case delay >= copiesOverdue:
+			return fmt.Sprintf("the copies of node %s are %s behind (attempts waiting: %d): its jobs print faster than the servers accept", n.Name, delay, c.Waiting)
+		}
+		return ""
+	})
+}
