@@ -495,6 +495,7 @@ export const words: Record<string, string> = {
   clocks: "时钟",
   starts: "任务启动",
   disks: "磁盘",
+  copies: "输出副本",
   log_write: "磁盘速度",
   elections: "选举",
   timings: "Raft 超时",

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { asApiError } from "../api/client";
 import { retryAfter } from "../api/query";
+import type { LogLine } from "../api/schema";
 import { absolute } from "../base";
 import { Icon } from "../components/Icon";
 import { bytesText } from "../components/Meter";
@@ -13,6 +14,7 @@ import { zoneFor } from "../time/zone";
 import type { JobId } from "../urls";
 import { Ansi } from "./Ansi";
 import type { Row } from "./buffer";
+import { Matches } from "./Matches";
 import { logAddress, LogReader, type AttemptRef } from "./reader";
 
 /** As in run.css. */
@@ -37,10 +39,10 @@ interface Wish {
   nearTop: boolean;
   nearBottom: boolean;
   /** A leap that the person has asked for. */
-  leap?: "start" | "end";
+  leap?: "start" | "end" | LogLine;
 }
 
-type Step = "start" | "end" | "older" | "newer";
+type Step = "start" | "end" | "older" | "newer" | LogLine;
 
 function nextStep({ buffer }: LogReader, { loaded, complete }: Reading, wish: Wish): Step | undefined {
   const { behind } = buffer.extent;
@@ -61,13 +63,10 @@ function useReading(reader: LogReader, wish: Wish, onLeapt: () => void): Reading
       busy.current = true;
       let result: Partial<Reading> = { loaded: true, error: undefined, ...(step !== "older" && { complete: !running }) };
       try {
-        await {
-          start: () => reader.toStart(),
-          end: () => reader.toEnd(),
-          older: () => reader.older(),
-          newer: () => reader.newer(following),
-        }[step]();
-        if (step === "start" || step === "end") onLeapt();
+        if (typeof step === "object") await reader.toLine(step);
+        else if (step === "newer") await reader.newer(following);
+        else await reader[({ start: "toStart", end: "toEnd", older: "older" } as const)[step]]();
+        if (step !== "older" && step !== "newer") onLeapt();
       } catch (error) {
         result = { error: asApiError(error).message };
       }
@@ -83,6 +82,9 @@ function useReading(reader: LogReader, wish: Wish, onLeapt: () => void): Reading
 
 const isSame = (a: Row, b: Row) => a.stream === b.stream && a.offset === b.offset && a.piece === b.piece;
 
+const isChosen = (row: Pick<Row, "stream" | "offset">, line?: LogLine) =>
+  row.stream === line?.stream && row.offset === line.offset;
+
 interface Props {
   attempt: AttemptRef;
   job: JobId;
@@ -96,6 +98,9 @@ export function Log({ attempt, job, running, title, actions }: Props) {
   const [reader] = useState(() => new LogReader(attempt));
   const [following, setFollowing] = useState(true);
   const [leap, setLeap] = useState<Wish["leap"]>();
+  const [wanted, setWanted] = useState("");
+  /** The match that was last chosen. */
+  const [chosen, setChosen] = useState<LogLine>();
   const scroller = useRef<HTMLDivElement>(null);
   /** What was shown last: the rows, and how far down. */
   const shown = useRef<{ rows: Row[]; scrolled: number }>({ rows: [], scrolled: 0 });
@@ -117,10 +122,11 @@ export function Log({ attempt, job, running, title, actions }: Props) {
     const index = Math.max(Math.floor(was.scrolled / rowHeight), Math.min(2, was.rows.length - 1));
     const anchor = was.rows[index];
     const now = anchor ? rows.findIndex((row) => isSame(row, anchor)) : -1;
-    element.scrollTop = following ? element.scrollHeight : now < 0 ? 0 : was.scrolled + (now - index) * rowHeight;
+    const afterLeap = Math.max(rows.findIndex((row) => isChosen(row, chosen)) - 3, 0) * rowHeight;
+    element.scrollTop = following ? element.scrollHeight : now < 0 ? afterLeap : was.scrolled + (now - index) * rowHeight;
     shown.current = { rows, scrolled: element.scrollTop };
     element.dispatchEvent(new Event("scroll")); // now, so that no frame is painted with the rows of before
-  }, [rows, following]);
+  }, [rows, following, chosen]);
 
   const onScroll = ({ currentTarget: element }: { currentTarget: HTMLElement }) => {
     const atEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowHeight / 2;
@@ -128,9 +134,10 @@ export function Log({ attempt, job, running, title, actions }: Props) {
     if (atEnd && element.scrollTop > shown.current.scrolled && extent.behind === 0) setFollowing(true);
     shown.current.scrolled = element.scrollTop;
   };
-  const leapTo = (end: "start" | "end") => {
-    setFollowing(end === "end");
-    setLeap(end);
+  const leapTo = (to: NonNullable<Wish["leap"]>) => {
+    setFollowing(to === "end");
+    setChosen(typeof to === "object" ? to : undefined);
+    setLeap(to);
   };
   const zone = zoneFor(job);
   const name = `${attempt.task}/${attempt.shard} #${attempt.attempt}`;
@@ -143,6 +150,16 @@ export function Log({ attempt, job, running, title, actions }: Props) {
           <small>
             {bytesText(extent.size)} · {zoneLabel(zone)}
           </small>
+          <input
+            type="search"
+            aria-label={t("Search the output")}
+            placeholder={t("Search the output")}
+            maxLength={200}
+            spellcheck={false}
+            autocomplete="off"
+            value={wanted}
+            onInput={(event) => setWanted(event.currentTarget.value)}
+          />
           <button onClick={() => leapTo("start")}>{t("Start")}</button>
           <button aria-pressed={following} onClick={() => leapTo("end")}>
             {running ? t("Follow") : t("End")}
@@ -164,10 +181,15 @@ export function Log({ attempt, job, running, title, actions }: Props) {
       {dropped && top === 0 && (
         <Notice tone="info">{t("The beginning was dropped: the task printed more than its output_limit.")}</Notice>
       )}
+      {wanted && <Matches attempt={attempt} text={wanted} running={running} zone={zone} onChoose={leapTo} />}
       <div class="lines" ref={scroller} tabIndex={0} role="group" aria-label={name} onScroll={onScroll}>
         <div style={{ height: `${rows.length * rowHeight}px`, paddingTop: `${first * rowHeight}px` }}>
           {rows.slice(first, last).map(({ stream, offset, piece, time, text }) => (
-            <div key={`${stream} ${offset} ${piece}`} class={stream}>
+            <div
+              key={`${stream} ${offset} ${piece}`}
+              class={stream}
+              aria-current={isChosen({ stream, offset }, chosen) || undefined}
+            >
               <span class="stamp">{time > 0 && piece === 0 && wallText(time, zone).slice(11, 19)}</span>
               <bdi>
                 <Ansi text={text} />

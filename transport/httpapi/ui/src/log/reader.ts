@@ -1,5 +1,5 @@
 import { request } from "../api/client";
-import type { LogLines } from "../api/schema";
+import type { LogLine, LogLines } from "../api/schema";
 import { runApi, type Params } from "../urls";
 import { LogBuffer } from "./buffer";
 
@@ -13,6 +13,8 @@ export interface AttemptRef {
 /** Bytes of each stream: of the first look, and of each further one. */
 const firstPart = 32 << 10;
 const part = 64 << 10;
+/** Bytes before a chosen line that are read with it. */
+const context = 8 << 10;
 /** A reader that follows and is further behind leaps to the end. */
 const maxBehind = 4 * part;
 
@@ -45,6 +47,13 @@ export class LogReader {
 
   async toStart(): Promise<void> {
     this.buffer.reset(await this.read({ offset: 0 }));
+  }
+
+  /** Reads from shortly before a line on, and the other stream from the same time on. */
+  async toLine({ stream, offset, time }: LogLine): Promise<void> {
+    const start =
+      stream === "both" ? { offset: 0 } : { [`${stream}_offset`]: Math.max(offset - context, 0), since: time ?? undefined };
+    this.buffer.reset(await this.read(start));
   }
 
   async newer(following: boolean): Promise<void> {
