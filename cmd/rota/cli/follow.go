@@ -177,7 +177,7 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 // unreachable node and ends the wait for output that can no longer arrive.
 func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.LogQuery) error {
 	noteUnreachable := sync.OnceFunc(func() {
-		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its output. Waiting up to %s for it.\n", a.title(), render.Span(retryTimeout))
+		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its latest output. Waiting up to %s for it.\n", a.title(), render.Span(retryTimeout))
 	})
 	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
 	if q.Follow && !a.ended {

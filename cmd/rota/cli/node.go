@@ -59,8 +59,9 @@ goes on to its end. With --deadline, what still runs after that time is ended an
 started elsewhere, as after the loss of a node: a task with on_node_loss = "fail" fails.
 --force ends it at once. Requests of the http driver are not cut off.
 
-drain, maintenance and standby have the same effect; the word shows others the reason.
-The autoscaler uses nodes on standby.`,
+drain, maintenance and standby have the same effect on jobs, and --wait also waits until
+their output is copied to another server. Only drain prepares a server for its removal: it
+also passes on the copies that the server holds. The autoscaler uses nodes on standby.`,
 		Args: cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if deadline != 0 && body.Force {

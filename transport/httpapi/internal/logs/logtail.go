@@ -87,11 +87,11 @@ func whyOnlyTail(cause error) string {
 func noOutput(attempt *model.Attempt, node string, cause error) error {
 	switch {
 	case attempt.EndedAt == 0:
-		return fmt.Errorf("no output is replicated until the attempt ends, so only node %s has it: %w", node, respond.ErrNoLog)
+		return fmt.Errorf("the output has not been copied, so only node %s has it: %w", node, respond.ErrNoLog)
 	case errors.Is(cause, model.ErrNotFound):
-		return unreachable("the attempt was lost before its output was replicated, and node %s no longer has the output", node)
+		return unreachable("the attempt was lost before its output was copied, and node %s no longer has the output", node)
 	}
-	return fmt.Errorf("the attempt was lost before its output was replicated, so only node %s has it: %w", node, respond.ErrNoLog)
+	return fmt.Errorf("the attempt was lost before its output was copied, so only node %s has it: %w", node, respond.ErrNoLog)
 }
 
 // tailPart returns what is wanted of the end of the output. That is one stream, with offsets of its own.
