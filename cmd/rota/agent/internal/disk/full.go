@@ -80,7 +80,12 @@ func tryRoom(dir string) error {
 
 // giveUpOutput removes old output, that of no attempt which the supervisor still lists.
 func giveUpOutput(ctx context.Context, dir string, client proc.Processes, logger *slog.Logger) {
-	root := filepath.Join(dir, "output")
+	for _, name := range []string{"copies", "output"} { // a copy has the same layout, and its original may still exist
+		sweepOutput(ctx, filepath.Join(dir, name), client, logger)
+	}
+}
+
+func sweepOutput(ctx context.Context, root string, client proc.Processes, logger *slog.Logger) {
 	disk, err := proc.ReadDisk(root)
 	if err != nil {
 		return
