@@ -149,11 +149,12 @@ func readPart(files proc.Logs, from httpapi.StreamStart, limit int, p *httpapi.L
 // Stream implements httpapi.StreamSource.
 func (l logs) Stream(ref model.AttemptRef, stream string) (httpapi.Stream, error) {
 	files, err := l.stored(ref)
-	return outputStream{files, proc.Stream(stream)}, noLog(err)
+	return outputStream{files.Reader(proc.Stream(stream)), files, proc.Stream(stream)}, noLog(err)
 }
 
 // outputStream implements httpapi.Stream.
 type outputStream struct {
+	*proc.StreamReader
 	files proc.Logs
 	name  proc.Stream
 }
@@ -161,11 +162,6 @@ type outputStream struct {
 func (s outputStream) Size() (first, end int64, err error) {
 	first, end, err = s.files.Size(s.name)
 	return first, end, noLog(err)
-}
-
-func (s outputStream) Read(buf []byte, offset int64) (at int64, n int, err error) {
-	c, err := s.files.ReadInto(s.name, offset, buf)
-	return c.Offset, len(c.Data), err
 }
 
 func (s outputStream) Marks(from, to int64) ([]httpapi.Mark, error) {

@@ -93,21 +93,11 @@ func (l Logs) Size(s Stream) (first, end int64, err error) {
 // byte behind it where those are gone. io.EOF means that there is nothing at or
 // behind offset, perhaps not yet. One call reads from one segment.
 func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
-	return l.read(s, offset, limit, nil)
-}
-
-// ReadInto is like Read, but returns a chunk whose data is the beginning of buf.
-func (l Logs) ReadInto(s Stream, offset int64, buf []byte) (Chunk, error) {
-	return l.read(s, offset, len(buf), buf)
-}
-
-// read allocates a buffer of the size that it needs if buf is nil.
-func (l Logs) read(s Stream, offset int64, limit int, buf []byte) (Chunk, error) {
 	if offset < 0 || limit <= 0 {
 		return Chunk{}, fmt.Errorf("%w: read of %d bytes at %d", ErrInvalid, limit, offset)
 	}
 	for range maxLogRaces {
-		c, err := l.readOnce(s, offset, limit, buf)
+		c, err := l.readOnce(s, offset, limit)
 		if err == nil && l.overlay != nil {
 			return l.overwrite(s, c)
 		}
@@ -118,30 +108,27 @@ func (l Logs) read(s Stream, offset int64, limit int, buf []byte) (Chunk, error)
 	return Chunk{}, fmt.Errorf("read output %s: rotated faster than it can be read", l.Dir)
 }
 
-func (l Logs) readOnce(s Stream, offset int64, limit int, buf []byte) (Chunk, error) {
+func (l Logs) readOnce(s Stream, offset int64, limit int) (Chunk, error) {
 	segs, err := l.segments(s)
 	if err != nil {
 		return Chunk{}, err
 	}
 	for _, seg := range segs {
 		if offset < seg.start+seg.size {
-			return l.readSegment(s, seg, max(offset, seg.start), limit, buf)
+			return l.readSegment(s, seg, max(offset, seg.start), limit)
 		}
 	}
 	return Chunk{}, io.EOF
 }
 
-func (l Logs) readSegment(s Stream, seg segment, offset int64, limit int, buf []byte) (Chunk, error) {
+func (l Logs) readSegment(s Stream, seg segment, offset int64, limit int) (Chunk, error) {
 	f, err := os.Open(filepath.Join(l.Dir, segmentName(s, seg.start)))
 	if err != nil {
 		return Chunk{}, fmt.Errorf("read output: %w", err)
 	}
 	defer f.Close()
-	size := min(int64(limit), seg.start+seg.size-offset)
-	if buf == nil {
-		buf = make([]byte, size)
-	}
-	n, err := f.ReadAt(buf[:size], offset-seg.start)
+	buf := make([]byte, min(int64(limit), seg.start+seg.size-offset))
+	n, err := f.ReadAt(buf, offset-seg.start)
 	if n == 0 {
 		return Chunk{}, fmt.Errorf("read output: %w", err)
 	}

@@ -14,7 +14,7 @@ const (
 	// minNeedle is the length below which a string occurs in too many lines to be worth looking for.
 	minNeedle = 3
 	// sampleBytes is how much of a text is counted in order to find the rarest byte of a needle.
-	sampleBytes = 4 << 10
+	sampleBytes = 2 << 10
 )
 
 // needle is a string to look for. If fold is true, its ASCII letters are in lower case and match either case.

@@ -119,6 +119,8 @@ func (s tailSource) Read(buf []byte, offset int64) (at int64, n int, err error) 
 	return offset, copy(buf, s.attempt.Tail[offset:]), nil
 }
 
+func (s tailSource) Close() {}
+
 func (s tailSource) Marks(_, _ int64) ([]Mark, error) {
 	return []Mark{{End: int64(len(s.attempt.Tail)), Time: s.attempt.EndedAt}}, nil
 }

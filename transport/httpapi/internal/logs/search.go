@@ -76,6 +76,7 @@ func (l localScanner) search(ctx context.Context, ref model.AttemptRef, start St
 	if err != nil {
 		return matches{}, err
 	}
+	defer stream.Close()
 	buf := searchBuffers.Get().(*[searchBlock]byte)
 	defer searchBuffers.Put(buf)
 	s := &streamSearch{stream: stream, matcher: matcher, buf: buf[:], matches: matches{LogRange: api.LogRange{Stream: start.Stream, Offset: from, Next: from, Size: end}}}

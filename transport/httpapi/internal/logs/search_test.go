@@ -19,6 +19,7 @@ type textStream struct {
 
 func (s textStream) Stream(model.AttemptRef, string) (Stream, error) { return s, nil }
 func (s textStream) Size() (first, end int64, err error)             { return 0, int64(len(s.text)), nil }
+func (s textStream) Close()                                          {}
 func (s textStream) Marks(_, _ int64) ([]Mark, error)                { return s.marks, nil }
 
 func (s textStream) Read(buf []byte, offset int64) (at int64, n int, err error) {

@@ -24,6 +24,8 @@ type Stream interface {
 	Read(buf []byte, offset int64) (at int64, n int, err error)
 	// Marks returns, in order, at least the marks that date the bytes from one offset to another.
 	Marks(from, to int64) ([]Mark, error)
+	// Close releases the files that Read has opened.
+	Close()
 }
 
 // Mark says that the bytes of a stream before End had been printed by Time.
@@ -78,7 +80,11 @@ func (l localScanner) open(ref model.AttemptRef, start StreamStart) (stream Stre
 
 func (l localScanner) locate(ctx context.Context, ref model.AttemptRef, start StreamStart, s selection) (int64, error) {
 	stream, from, end, err := l.open(ref, start)
-	if err == nil && s.Since != 0 {
+	if err != nil {
+		return 0, err
+	}
+	defer stream.Close()
+	if s.Since != 0 {
 		from, err = firstSince(ctx, stream, from, end, s.Since)
 	}
 	if err == nil && s.Lines > 0 {

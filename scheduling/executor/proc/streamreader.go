@@ -1,0 +1,70 @@
+package proc
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// StreamReader reads much of one stream. Unlike Logs.Read it keeps its segment open and fills the caller's buffer. It is
+// not safe for concurrent use.
+type StreamReader struct {
+	logs   Logs
+	stream Stream
+	file   *os.File
+	// open is the segment of file, with its size when it was opened.
+	open segment
+}
+
+// Reader returns a reader of a stream. The caller must close it.
+func (l Logs) Reader(s Stream) *StreamReader { return &StreamReader{logs: l, stream: s} }
+
+// Read reads from offset on, or from the first stored byte after it, whose offset it returns. One call reads from one
+// segment. It returns io.EOF if there is no such byte.
+func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err error) {
+	if r.file == nil || offset < r.open.start || offset >= r.open.start+r.open.size {
+		if err := r.seek(offset); err != nil {
+			return 0, 0, err
+		}
+	}
+	at = max(offset, r.open.start)
+	if n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.start+r.open.size-at)], at-r.open.start); n == 0 {
+		return 0, 0, fmt.Errorf("read output: %w", err)
+	}
+	if err = nil; r.logs.overlay != nil {
+		_, err = r.logs.overwrite(r.stream, Chunk{Offset: at, Data: buf[:n]})
+	}
+	return at, n, err
+}
+
+// seek opens the first segment that has a byte at or after offset.
+func (r *StreamReader) seek(offset int64) error {
+	r.Close()
+	for range maxLogRaces {
+		segments, err := r.logs.segments(r.stream)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(segments, func(s segment) bool { return s.size > 0 && offset < s.start+s.size })
+		if i < 0 {
+			return io.EOF
+		}
+		r.open = segments[i]
+		if r.file, err = os.Open(filepath.Join(r.logs.Dir, segmentName(r.stream, r.open.start))); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return fmt.Errorf("read output %s: rotated faster than it can be read", r.logs.Dir)
+}
+
+// Close closes the open segment.
+func (r *StreamReader) Close() {
+	if r.file != nil {
+		r.file.Close()
+		r.file = nil
+	}
+}
