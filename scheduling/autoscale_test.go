@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -253,6 +254,30 @@ func TestStandby(t *testing.T) {
 		w.after(20 * time.Second)
 		if got := used(); got != 1 || w.store.Read().Node("n1").Status != model.NodeReady {
 			t.Errorf("%d nodes are used; the leader is %s", got, w.store.Read().Node("n1").Status)
+		}
+	})
+}
+
+func TestScaleDownWaitsForCopiesOfOutput(t *testing.T) {
+	bubble(t, func(w *world) {
+		for _, id := range []string{"n1", "n2"} {
+			w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Format: model.Format}})
+		}
+		w.open("n1", "n2")
+		p := &fakeProvider{}
+		l := scaled(w, scaling(1, 1), p)
+		var finished atomic.Bool
+		l.Load = func(string) (model.NodeLoad, bool) {
+			return model.NodeLoad{Copies: &model.OutputCopies{Finished: finished.Load()}}, true
+		}
+		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
+		w.after(time.Minute)
+		if n := w.store.Read().Node("n2"); n.Status != model.NodeDraining || len(p.requests) != 0 {
+			t.Fatalf("while the node copies: it is %s, and the provider got %v", n.Status, p.requests)
+		}
+		finished.Store(true)
+		if w.after(5 * time.Second); len(p.requests) != 1 {
+			t.Errorf("after the copies, the provider got %v", p.requests)
 		}
 	})
 }

@@ -19,10 +19,10 @@ type OutputCopies struct {
 }
 
 // AwaitsCopies reports whether the drain of a node still waits for copies of output. load is the node's latest report,
-// or nil if there is none; a node that does not report cannot finish its copies.
+// or nil if there is none. The caller must not wait for a node that is unreachable.
 func (n *Node) AwaitsCopies(load *NodeLoad) bool {
-	if load == nil || !n.Status.Drains() || !FeatureOutputCopies.InFormat(n.Format) {
+	if !n.Status.Drains() || !FeatureOutputCopies.InFormat(n.Format) {
 		return false
 	}
-	return load.Copies == nil || !load.Copies.Finished
+	return load == nil || load.Copies == nil || !load.Copies.Finished
 }

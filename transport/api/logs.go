@@ -159,7 +159,8 @@ func (l *logReader) readText(p []byte) (int, error) {
 		l.tail += n
 	}
 	switch {
-	case errors.Is(err, io.EOF) && l.tail > model.MaxTail-utf8.UTFMax: // it begins with a whole character
+	// The replicated end begins with a whole character. It mixes both streams, so a selection of lines may miss some.
+	case errors.Is(err, io.EOF) && (l.tail > model.MaxTail-utf8.UTFMax || l.tail >= 0 && l.missing != "" && selectsLines(l.req.query)):
 		why := cmp.Or(l.missing, "the node that holds the rest cannot be asked")
 		err = l.broken(fmt.Errorf("only its last 4 KiB are left, which the cluster keeps: %s", why))
 	case errors.Is(err, io.EOF) && n > 0:

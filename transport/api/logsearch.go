@@ -81,9 +81,11 @@ func (c *Client) searchPart(ctx context.Context, runID string, q url.Values) (pa
 	return part, resp.Header, nil
 }
 
+func selectsLines(q url.Values) bool { return q.Has("lines") || q.Has("since") || q.Has("grep") }
+
 // checkSelected refuses the response of an agent that has ignored the selection of lines.
 func checkSelected(q url.Values, resp *http.Response) error {
-	if !q.Has("lines") && !q.Has("since") && !q.Has("grep") || resp.Header.Get(HeaderLogSelected) != "" {
+	if !selectsLines(q) || resp.Header.Get(HeaderLogSelected) != "" {
 		return nil
 	}
 	return &StatusError{

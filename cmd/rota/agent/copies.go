@@ -74,8 +74,8 @@ func (r *runner) flushCopies(ctx context.Context) {
 	}
 }
 
-// followDrain reports whether this node is being drained, and starts the handover of a server that is about to be removed.
-// A server that drains only in order to restart keeps its copies.
+// followDrain reports whether this node is being drained, and notifies the sender if the node is about to be
+// removed. That excludes a node that drains only in order to restart.
 func (r *runner) followDrain() bool {
 	self := r.state.Read().Self()
 	if self == nil {
@@ -144,7 +144,7 @@ func (a *Agent) openCopies() (err error) {
 	}
 	s.calls = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
 	s.holder = outputcopy.NewHolder(outputcopy.HolderConfig{
-		Dir: a.cfg.CopiesDir(), MaxAge: a.cfg.OutputMaxAge, MaxBytes: a.cfg.CopiesMaxSize, Rate: a.cfg.CopiesRate, Logger: a.logger,
+		Dir: a.cfg.CopiesDir(), MaxAge: a.cfg.OutputMaxAge, MaxBytes: a.cfg.CopiesMaxSize, Rate: a.cfg.CopiesRate, Archived: s.store != nil, Logger: a.logger,
 	})
 	s.router = &outputcopy.Router{Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: s.reachable, Archives: s.store != nil, Deliver: s.deliver}
 	if s.store != nil {

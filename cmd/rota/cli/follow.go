@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -163,7 +164,7 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 		return ctx.Err()
 	}
 	if err == nil {
-		if a.truncated && q.Tail == 0 && q.Lines == 0 {
+		if a.truncated && q.Tail == 0 && (q.Lines == 0 || out.lines < q.Lines) {
 			_, err = fmt.Fprintf(f.notes, "The output of %s was longer: only its end is kept, as much as output_limit says.\n", a.title())
 		}
 		return err
@@ -280,13 +281,15 @@ func (a attempt) title() string {
 	return text
 }
 
-// checkedWriter remembers that writing failed, to tell that from reading.
+// checkedWriter remembers that writing failed, to distinguish that from a failed read. It also counts lines.
 type checkedWriter struct {
-	w   io.Writer
-	err error
+	lines int64
+	w     io.Writer
+	err   error
 }
 
 func (c *checkedWriter) Write(p []byte) (int, error) {
+	c.lines += int64(bytes.Count(p, []byte("\n")))
 	n, err := c.w.Write(p)
 	if err != nil {
 		c.err = err

@@ -72,7 +72,7 @@ the exit code.
 
 A terminal gets only text and colors: control characters and escape sequences, which could
 move the cursor, set the title or fill the clipboard, are left out unless --raw asks for them.
-Files and pipes get every byte.`
+Files and pipes get every byte, except that --grep replaces bytes that are not valid UTF-8.`
 
 func (a *app) logsCommand() *cobra.Command {
 	var o logOptions

@@ -36,8 +36,9 @@ type logSearch struct {
 	// clean removes control characters for a terminal, and asJSON prints an object for each line.
 	clean, asJSON bool
 
-	matched    int
-	incomplete bool
+	// matched counts lines, and truncated the attempts that printed more than their output_limit.
+	matched, truncated int
+	incomplete         bool
 }
 
 // attemptSearch is the search of one attempt's output.
@@ -76,6 +77,9 @@ func (a *app) searchLogs(cmd *cobra.Command, client *api.Client, o *logOptions, 
 		if err := s.print(ctx, search); err != nil {
 			return err
 		}
+	}
+	if s.truncated > 0 {
+		fmt.Fprintf(s.notes, "The beginning of some output was dropped because of output_limit, and was not searched (attempts: %d).\n", s.truncated)
 	}
 	switch {
 	case listErr != nil:
@@ -165,6 +169,9 @@ func (s *logSearch) run(ctx context.Context, search *attemptSearch) {
 
 // print writes the matches of one attempt. It returns only errors that would recur for the other attempts.
 func (s *logSearch) print(ctx context.Context, search *attemptSearch) error {
+	if search.truncated {
+		s.truncated++
+	}
 	for line := range search.lines {
 		s.matched++
 		if err := s.printLine(search, line); err != nil {

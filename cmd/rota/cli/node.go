@@ -105,7 +105,7 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 	if wait {
 		line += " It is empty."
 		if m := node.Measured; m != nil && m.Copies != nil && m.Copies.Waiting > 0 {
-			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: some output exists only on this node (attempts: %d), because copying it keeps failing: %s\n",
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: some output exists only on this node (attempts: %d): %s\n",
 				m.Copies.Waiting, render.Clean(m.Copies.Error))
 		}
 	}

@@ -15,6 +15,16 @@ import (
 // exactFile is the file in an output directory that holds an [Exact].
 const exactFile = "exact.json"
 
+// maskedFile is an empty file in an output directory whose segments were masked as they were written.
+const maskedFile = "masked"
+
+// markMasked spares readers from masking the output again. They do so if the file cannot be created.
+func (o *output) markMasked() {
+	if o.masking != nil {
+		_ = os.WriteFile(filepath.Join(o.dir, maskedFile), nil, 0o640)
+	}
+}
+
 // Exact is the unmasked end of an attempt's standard output, which later tasks read. It is stored only if the request
 // set KeepExact and the stream contained a secret, and only until the agent has reported the attempt.
 type Exact struct {
@@ -102,7 +112,10 @@ func removeExact(dir string) { _ = os.Remove(filepath.Join(dir, exactFile)) }
 // Masked returns logs whose reads overwrite the secrets of the set with asterisks. It protects output that was stored
 // unmasked, by a supervisor older than protocol version 8. growing reports whether the attempt may still print.
 func (l Logs) Masked(set *mask.Set, growing func() bool) Logs {
-	if set != nil {
+	if set == nil {
+		return l
+	}
+	if _, err := os.Stat(filepath.Join(l.Dir, maskedFile)); err != nil {
 		l.overlay = &overlay{set, growing}
 	}
 	return l

@@ -178,6 +178,7 @@ func (o *output) nextSegment(s *streamFiles) error {
 	f, err := createExclusive(path)
 	if errors.Is(err, os.ErrNotExist) {
 		if err = os.MkdirAll(o.dir, 0o750); err == nil {
+			o.markMasked()
 			f, err = createExclusive(path)
 		}
 	}

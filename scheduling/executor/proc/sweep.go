@@ -97,7 +97,7 @@ func findStored(ctx context.Context, root string) (all []stored, errs []error) {
 			}
 			return nil
 		}
-		if _, _, ok := parseSegment(strings.TrimSuffix(e.Name(), marksSuffix)); !ok && e.Name() != exactFile || !e.Type().IsRegular() {
+		if _, _, ok := parseSegment(strings.TrimSuffix(e.Name(), marksSuffix)); !ok && e.Name() != exactFile && e.Name() != maskedFile || !e.Type().IsRegular() {
 			return nil
 		}
 		info, err := e.Info()

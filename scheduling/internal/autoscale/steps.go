@@ -219,7 +219,7 @@ func (l *Scaler) awaitsCopies(v *fsm.View, n *model.Node) bool {
 	}
 	load, known := l.Load(n.ID)
 	if !known { // a new leader may not have heard of the load yet
-		return l.Health(n.ID) == model.HealthOK && n.AwaitsCopies(&model.NodeLoad{})
+		return l.Health(n.ID) == model.HealthOK && n.AwaitsCopies(nil)
 	}
 	return n.AwaitsCopies(&load)
 }

@@ -26,6 +26,7 @@ const (
 type Matcher struct {
 	re     *regexp.Regexp
 	filter filter
+	size   int
 }
 
 // filter finds the lines that may match.
@@ -61,7 +62,7 @@ func Compile(pattern string, ignoreCase bool) (*Matcher, error) {
 	if err != nil || len(program.Inst) > maxInstructions {
 		return nil, errors.New("the pattern is too complex; use fewer repetitions")
 	}
-	m := &Matcher{}
+	m := &Matcher{size: len(program.Inst)}
 	if m.re, err = regexp.Compile(prefix + pattern); err != nil {
 		return nil, err
 	}
@@ -72,6 +73,10 @@ func Compile(pattern string, ignoreCase bool) (*Matcher, error) {
 	}
 	return m, nil
 }
+
+// Slowness returns a number from 1 to 16. A caller that divides the size of its texts by it limits the time of one call
+// of Lines to about a second, whatever the pattern.
+func (m *Matcher) Slowness() int { return 1 + m.size*15/maxInstructions }
 
 // Line is the position of a matching line in a text.
 type Line struct {

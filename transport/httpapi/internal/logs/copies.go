@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -98,12 +99,19 @@ func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	defer found.Release()
 	fromCopy := *a
 	fromCopy.Logs, fromCopy.copy = found.Output, &found
-	if attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}); err == nil && tailIsWhole(attempt) {
-		if parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0); found.Partial || err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) {
-			return model.ErrNotFound // the replicated end has more
+	if attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}); err == nil && hasResult(attempt) {
+		parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0)
+		if err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) || found.Partial && (tailIsWhole(attempt) || l.wantsOnlyEnd(attempt)) {
+			return model.ErrNotFound // the replicated end serves the client better
 		}
 	}
 	return fromCopy.sendLog(w, r, ref, l)
+}
+
+// wantsOnlyEnd reports whether a query asks for about as much as the replicated end of an attempt's output has.
+func (l *logQuery) wantsOnlyEnd(attempt *model.Attempt) bool {
+	fewLines := l.selection.Lines > 0 && l.selection.Lines <= int64(bytes.Count(attempt.Tail, []byte("\n")))
+	return l.offsets == [2]int64{-1, -1} && (fewLines || l.tail >= 0 && l.tail <= defaultLogLimit)
 }
 
 // source returns the value of LogSourceHeader for a.Logs.

@@ -21,7 +21,11 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 		return "" // it was forgotten meanwhile
 	}
 	if a.copy != nil && a.copy.Partial {
-		return "its node cannot be asked, and the copy was made before the attempt ended, so the last lines may be missing"
+		why := "its node cannot be asked, and the copy is incomplete, so the last lines may be missing"
+		if hasResult(attempt) {
+			why += `; "rota logs --tail 4096" prints the replicated end`
+		}
+		return why
 	}
 	if follow {
 		attempt = a.endOf(r, ref.RunID, l, attempt)
@@ -50,12 +54,11 @@ func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.A
 	}
 	source := tailSource{attempt}
 	start := StreamStart{Stream: StreamBoth, Offset: l.starts()[0].Offset, Tail: l.tail}
-	selected := int64(0)
 	if l.selection != (selection{}) {
-		selected, _ = localScanner{source}.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
+		selected, _ := localScanner{source}.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
 		l.tail = int64(len(attempt.Tail)) - selected
 	}
-	if !tailIsWhole(attempt) && selected == 0 {
+	if !tailIsWhole(attempt) {
 		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), whyOnlyTail(cause)))
 	}
 	if l.pattern.Text != "" {

@@ -79,7 +79,7 @@ func (l localScanner) search(ctx context.Context, ref model.AttemptRef, start St
 	defer stream.Close()
 	buf := searchBuffers.Get().(*[searchBlock]byte)
 	defer searchBuffers.Put(buf)
-	s := &streamSearch{stream: stream, matcher: matcher, buf: buf[:], matches: matches{LogRange: api.LogRange{Stream: start.Stream, Offset: from, Next: from, Size: end}}}
+	s := &streamSearch{stream: stream, matcher: matcher, buf: buf[:searchBlock/matcher.Slowness()], matches: matches{LogRange: api.LogRange{Stream: start.Stream, Offset: from, Next: from, Size: end}}}
 	for deadline := time.Now().Add(searchFor); err == nil && s.Next < end; {
 		err = cmp.Or(ctx.Err(), s.step())
 		if !s.skipping && (s.full() || time.Now().After(deadline)) {

@@ -99,6 +99,7 @@ func TestLocate(t *testing.T) {
 		{textStream{text: "one\n\nunfinished"}, -1, selection{Lines: 2}, "\nunfinished"},
 		{textStream{}, -1, selection{Lines: 1, Since: 5}, ""},
 		{textStream{text: "first\n" + long + long}, -1, selection{Lines: 2}, long + long},
+		{textStream{text: "one\ntwo\nthree\n", gap: [2]int64{2, 5}}, -1, selection{Lines: 9}, "wo\nthree\n"},
 		{timed, -1, selection{Since: 100}, timed.text},
 		{timed, -1, selection{Since: 101}, "two\nthree\n"},
 		{timed, -1, selection{Since: 300}, "three\n"},

@@ -109,8 +109,8 @@ func firstSince(ctx context.Context, stream Stream, from, end int64, since model
 	return lineBefore(ctx, stream, from, offset+1, 1)
 }
 
-// lineBefore returns the start of the last n lines before end, or from if there are fewer. The last line need not be
-// complete.
+// lineBefore returns the start of the last n lines before end, or from if there are fewer. It does not go back beyond a gap.
+// The last line need not be complete.
 func lineBefore(ctx context.Context, stream Stream, from, end, n int64) (int64, error) {
 	buf := make([]byte, 64<<10)
 	for to := end - 1; to > from; { // the break at the very end begins no line
@@ -119,8 +119,12 @@ func lineBefore(ctx context.Context, stream Stream, from, end, n int64) (int64, 
 		}
 		start := max(from, to-int64(len(buf)))
 		block := buf[:to-start]
-		if err := readBlock(stream, block, start); err != nil {
+		stored, err := readBlock(stream, block, start)
+		if err != nil {
 			return 0, err
+		}
+		if stored > start { // the search stops at a gap
+			block, start, from = block[min(stored, to)-start:], stored, stored
 		}
 		for i := bytes.LastIndexByte(block, '\n'); i >= 0; i = bytes.LastIndexByte(block[:i], '\n') {
 			if n--; n == 0 {
@@ -132,25 +136,24 @@ func lineBefore(ctx context.Context, stream Stream, from, end, n int64) (int64, 
 	return from, nil
 }
 
-// readBlock fills a block with the bytes from an offset on, and with zeros where bytes are not stored.
-func readBlock(stream Stream, block []byte, offset int64) error {
-	for len(block) > 0 {
-		at, n, err := stream.Read(block, offset)
-		gap := int64(len(block))
+// readBlock fills a block with the bytes from start on. It returns the offset after the last gap, or start if there is
+// no gap.
+func readBlock(stream Stream, block []byte, start int64) (stored int64, err error) {
+	stored, end := start, start+int64(len(block))
+	for offset := start; offset < end; {
+		at, n, err := stream.Read(block[offset-start:], offset)
 		switch {
 		case errors.Is(err, io.EOF):
+			return end, nil
 		case err != nil:
-			return err
+			return 0, err
 		case at == offset:
-			block, offset = block[n:], offset+int64(n)
-			continue
+			offset += int64(n)
 		default:
-			gap = min(gap, at-offset)
+			stored, offset = at, at
 		}
-		clear(block[:gap])
-		block, offset = block[gap:], offset+gap
 	}
-	return nil
+	return stored, nil
 }
 
 // applySelection replaces the selection of a query with the offsets that it stands for. A stream that already has an

@@ -179,6 +179,8 @@ func (h *Holder) unpack(ctx context.Context, name Name, state State, archive io.
 	err := c.extract(tar.NewReader(archive))
 	if err == nil && state == Partial {
 		err = c.mark(partialMarker, &c.partialAt)
+	} else if err == nil {
+		err = c.markComplete()
 	}
 	if err == nil {
 		err = h.replace(ctx, c)

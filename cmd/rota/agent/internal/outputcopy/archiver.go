@@ -105,6 +105,7 @@ func (a *Archiver) Run(ctx context.Context) error {
 		case <-ctx.Done():
 		case <-tick.After(archiveEvery):
 		case <-completed:
+			tick.Sleep(ctx, gatherFor) // each pass lists all copies, so several uploads should share one
 		}
 	}
 	return nil
@@ -152,6 +153,9 @@ func (a *Archiver) pass(ctx context.Context, check bool) error {
 		for _, c := range copies {
 			if failures.Load() >= maxFailures {
 				return group.Wait()
+			}
+			if time.Since(c.fetchedAt) < keepFetched || c.arriving(time.Now()) {
+				continue
 			}
 			group.Go(func() error {
 				uploaded, err := a.archive(ctx, c.name)

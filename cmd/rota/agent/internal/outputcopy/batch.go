@@ -27,6 +27,8 @@ type transfer struct {
 	name Name
 	// held is true for a copy that this server holds for another node.
 	held bool
+	// recheck is true for output that was probably copied before.
+	recheck bool
 	// since is a time at which a scan must begin in order to find this attempt again.
 	since    time.Time
 	queuedAt time.Time
@@ -34,7 +36,6 @@ type transfer struct {
 	again bool
 
 	// The remaining fields belong to the sender's loop. have is nil until a holder has asked for the output.
-	logs  proc.Logs
 	files []proc.OutputFile
 	offer Offer
 	have  map[string]int64
@@ -52,7 +53,7 @@ func (s *Sender) take() []*transfer {
 	}
 	for _, t := range batch {
 		if t.again {
-			t.again, t.files = false, nil
+			t.again, t.recheck, t.files = false, false, nil
 		}
 	}
 	return batch
@@ -87,7 +88,7 @@ func (s *Sender) sendBatch(ctx context.Context, batch []*transfer) time.Duration
 			t.have = map[string]int64{}
 		}
 	}
-	return s.settle(ctx, min(response.Pause, maxPause), err)
+	return s.settle(ctx, &response, err)
 }
 
 func rank(t *transfer) int {
@@ -97,18 +98,23 @@ func rank(t *transfer) int {
 	return 1
 }
 
+func (s *Sender) dirOf(t *transfer) string {
+	if t.held {
+		return s.cfg.Holder.dirOf(t.name)
+	}
+	return attemptDir(s.cfg.Dir, t.name)
+}
+
 // list reads which files a transfer has. A transfer without readable files is done.
 func (s *Sender) list(t *transfer) {
-	t.offer = Offer{Name: t.name}
+	t.offer = Offer{Name: t.name, Recheck: t.recheck}
 	if t.held {
-		t.logs = proc.OpenLogs(s.cfg.Holder.dirOf(t.name))
 		t.offer.Complete = s.cfg.Holder.State(t.name) == Complete
 	} else {
 		t.offer.Complete = !s.cfg.Output.Running(t.name.AttemptRef) // asked first: nothing is printed after it
-		t.logs = s.cfg.Output.Files(t.name)
 	}
 	var err error
-	if t.files, err = t.logs.Files(); err != nil {
+	if t.files, err = proc.OpenLogs(s.dirOf(t)).Files(); err != nil {
 		s.cfg.Logger.Warn("cannot read output, so it is not copied", "attempt", t.name.AttemptRef, "error", err)
 	}
 	t.files = t.files[max(len(t.files)-maxFiles, 0):]
@@ -125,6 +131,12 @@ func (s *Sender) fill(t *transfer, room int) Offer {
 		return offer
 	}
 	offer.Files = slices.Clone(offer.Files)
+	// The secrets are looked up only now. A router asks for data only when it knows the run, and on a server that has
+	// just started, the run's secrets are unknown before that.
+	logs := proc.OpenLogs(s.dirOf(t))
+	if !t.held {
+		logs = s.cfg.Output.Files(t.name)
+	}
 	for i, file := range t.files {
 		f := &offer.Files[i]
 		from := t.have[f.Name]
@@ -132,7 +144,7 @@ func (s *Sender) fill(t *transfer, room int) Offer {
 			continue
 		}
 		buf := make([]byte, min(f.Size-from, int64(room)))
-		n, err := t.logs.ReadFile(file, from, buf)
+		n, err := logs.ReadFile(file, from, buf)
 		if errors.Is(err, fs.ErrNotExist) || err == nil && n < len(buf) {
 			t.files = nil // the file was rotated away or removed, so the directory is listed again
 			break
@@ -168,9 +180,11 @@ func (s *Sender) call(ctx context.Context, request *Request, full bool) (Respons
 }
 
 // settle removes the finished transfers from the queue, and returns the pause before the next request.
-func (s *Sender) settle(ctx context.Context, pause time.Duration, err error) time.Duration {
+func (s *Sender) settle(ctx context.Context, response *Response, err error) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	pause := min(response.Pause, maxPause)
+	s.withoutHolder += response.WithoutHolder
 	s.queue = slices.DeleteFunc(s.queue, func(t *transfer) bool {
 		if t.done && t.again {
 			t.done, t.queuedAt = false, time.Now()

@@ -4,13 +4,15 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// storedCopy is the directory of one copy. It has the layout of the attempt's own output directory, and a marker file if
-// it is partial or was fetched. The holder's lock guards changes.
+// storedCopy is the directory of one copy. It has the layout of the attempt's own output directory, and marker files.
+// The holder's lock guards changes.
 type storedCopy struct {
 	name   Name
 	dir    string
@@ -18,6 +20,8 @@ type storedCopy struct {
 	files  map[string]proc.OutputFile
 	// partialAt and fetchedAt are the modification times of the markers, or zero.
 	partialAt, fetchedAt time.Time
+	// completeMarker is the name of the file that records the size, or empty.
+	completeMarker string
 }
 
 // readCopy lists a copy's directory, which need not exist.
@@ -39,6 +43,8 @@ func readCopy(dir string) (*storedCopy, error) {
 			c.partialAt = info.ModTime()
 		case e.Name() == fetchedMarker:
 			c.fetchedAt = info.ModTime()
+		case strings.HasPrefix(e.Name(), completePrefix):
+			c.completeMarker = e.Name()
 		}
 	}
 	return c, ignoreMissing(err)
@@ -48,11 +54,43 @@ func (c *storedCopy) state() State {
 	switch {
 	case len(c.files) == 0:
 		return Missing
-	case !c.partialAt.IsZero():
+	case !c.partialAt.IsZero(), c.completeMarker != c.markerOfSize():
 		return Partial
 	}
 	return Complete
 }
+
+// markerOfSize returns the name of the marker that a complete copy with these files has, or "" if it has none.
+func (c *storedCopy) markerOfSize() string {
+	var size int64
+	for _, f := range c.files {
+		size += f.Size
+	}
+	if size <= smallCopy {
+		return ""
+	}
+	return completePrefix + strconv.FormatInt(size, 10)
+}
+
+// markComplete records that the copy has all the output.
+func (c *storedCopy) markComplete() error {
+	if want := c.markerOfSize(); want != c.completeMarker {
+		if c.completeMarker != "" {
+			if err := ignoreMissing(os.Remove(filepath.Join(c.dir, c.completeMarker))); err != nil {
+				return err
+			}
+		}
+		if c.completeMarker = want; want != "" {
+			if err := os.WriteFile(filepath.Join(c.dir, want), nil, 0o640); err != nil {
+				return err
+			}
+		}
+	}
+	return c.unmark(partialMarker, &c.partialAt)
+}
+
+// arriving reports whether a sender is still adding to the copy.
+func (c *storedCopy) arriving(now time.Time) bool { return now.Sub(c.partialAt) < time.Minute }
 
 func (c *storedCopy) sizes() map[string]int64 {
 	sizes := make(map[string]int64, len(c.files))
@@ -85,7 +123,7 @@ func (c *storedCopy) modified() time.Time {
 	return last
 }
 
-// update applies an offer. A copy that arrives whole never gets a marker, which keeps small copies cheap.
+// update applies an offer. A small copy that arrives whole never gets a marker, which keeps it cheap.
 func (c *storedCopy) update(o *Offer) error {
 	if !c.exists {
 		if err := makeDir(c.dir); err != nil {
@@ -107,7 +145,7 @@ func (c *storedCopy) update(o *Offer) error {
 		}
 	}
 	if o.Complete && o.missing(c.sizes()) == 0 {
-		return c.unmark(partialMarker, &c.partialAt)
+		return c.markComplete()
 	}
 	return nil
 }

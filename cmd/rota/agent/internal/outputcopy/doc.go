@@ -12,7 +12,7 @@
 // Copying never delays a job or its result. Nothing about a copy enters the Raft log: a reader asks the servers which of
 // them has it. A copy contains only masked output, and mirrors the node's files, so output_limit applies to it too.
 //
-// Copies are not synced to disk. They protect against the loss of one machine, not against a simultaneous power loss.
+// Copies are not synced to disk. A copy that a power loss has shortened is recognized, and counts as partial.
 //
 // # Failures
 //

@@ -25,6 +25,11 @@ const (
 	// partialMarker is an empty file in a copy that does not have all the output yet. Its modification time is when the
 	// holder last heard of the attempt.
 	partialMarker = "partial"
+	// completePrefix begins the name of an empty file in a complete copy. The name ends with the total size of the files,
+	// which shows whether a power loss has shortened them. A copy of at most smallCopy bytes needs no such file, because
+	// readers compare it with the replicated end of the output.
+	completePrefix = "complete."
+	smallCopy      = 4000
 	// fetchedMarker is an empty file in a copy that was downloaded from the object store for a reader.
 	fetchedMarker = "fetched"
 	// downloadDir is the directory for downloads in progress.
@@ -53,6 +58,8 @@ type HolderConfig struct {
 	MaxAge   time.Duration
 	MaxBytes int64
 	Rate     int64
+	// Archived is true if an archiver moves the copies to an object store.
+	Archived bool
 	// ReadDisk measures the file system. It is proc.ReadDisk if nil.
 	ReadDisk func(path string) (proc.Disk, error)
 	Logger   *slog.Logger
@@ -69,6 +76,8 @@ type Holder struct {
 	turn    chan struct{}
 	buckets map[uint64]*bucket
 	used    int64
+	// evictedUpTo is the modification time of the newest copy that was removed to stay within the budget.
+	evictedUpTo time.Time
 	// readers counts the readers of each copy. Such a copy is not removed.
 	readers map[Name]int
 }
@@ -217,6 +226,10 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 		return Receipt{}, err
 	case o.size() == 0, c.state() == Complete && !o.Complete, len(c.files) > 2*maxFiles:
 		return Receipt{Done: true}, nil
+	case c.state() == Missing && o.Recheck && h.cfg.Archived:
+		return Receipt{Done: true}, nil
+	case c.state() == Missing && o.Complete && (o.modified().Before(h.evictedUpTo) || time.Since(o.modified()) > h.cfg.MaxAge):
+		return Receipt{Done: true}, nil // retention would remove it next
 	case o.size() > h.cfg.MaxBytes/2: // it would displace itself
 		h.cfg.Logger.Warn("output is not copied because it is larger than half of copies_max_size", "attempt", o.Name.AttemptRef, "bytes", o.size())
 		return Receipt{Done: true}, nil

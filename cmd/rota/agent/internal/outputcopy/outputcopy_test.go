@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -54,6 +55,24 @@ func (n *node) Files(name Name) proc.Logs {
 }
 func (n *node) Running(model.AttemptRef) bool { return n.running.Load() }
 func (n *node) Live() []Name                  { return nil }
+
+// newNode returns a node that has been copying its output for a day.
+func newNode(t *testing.T) *node {
+	t.Helper()
+	n := &node{t: t, dir: t.TempDir()}
+	w := loadWatermark(n.dir)
+	w.First = time.Now().Add(-24 * time.Hour)
+	w.At = w.First
+	w.store()
+	return n
+}
+
+func (n *node) age(name Name, age time.Duration) {
+	n.t.Helper()
+	if err := os.Chtimes(attemptDir(n.dir, name), time.Time{}, time.Now().Add(-age)); err != nil {
+		n.t.Fatal(err)
+	}
+}
 
 func (n *node) write(name Name, file, text string) {
 	n.t.Helper()
@@ -115,7 +134,8 @@ func put(t *testing.T, h *Holder, name Name, complete bool, text string, age tim
 }
 
 func TestCopyFollowsRotationAndIsMasked(t *testing.T) {
-	n, h, name := &node{t: t, dir: t.TempDir(), secrets: []string{"hunter2!"}}, newHolder(t, 1<<30), nameOf(1)
+	n, h, name := newNode(t), newHolder(t, 1<<30), nameOf(1)
+	n.secrets = []string{"hunter2!"}
 	n.running.Store(true)
 	n.write(name, segment("stdout", 0), "one\n")
 	n.write(name, segment("stdout", 4), "tw")
@@ -137,7 +157,7 @@ func TestCopyFollowsRotationAndIsMasked(t *testing.T) {
 
 // Requests are lost, repeated, and delivered to another holder.
 func TestCopySurvivesFaults(t *testing.T) {
-	n, first, second := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30), newHolder(t, 1<<30)
+	n, first, second := newNode(t), newHolder(t, 1<<30), newHolder(t, 1<<30)
 	large := strings.Repeat("0123456789abcde\n", 200_000)
 	n.write(nameOf(1), segment("stdout", 0), large)
 	calls := 0
@@ -152,21 +172,16 @@ func TestCopySurvivesFaults(t *testing.T) {
 		return response, err
 	})
 	flush(t, s)
-	wantCopy(t, second, nameOf(1), map[string]string{segment("stdout", 0): large})
+	wantCopy(t, second, nameOf(1), map[string]string{segment("stdout", 0): large, "complete.3200000": ""})
 	if first.State(nameOf(1)) != Partial {
 		t.Error("the abandoned copy is not marked as partial")
 	}
 }
 
 func TestRestartResumesAndSkipsOldOutput(t *testing.T) {
-	n, h := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30)
-	age := func(name Name) {
-		if err := os.Chtimes(attemptDir(n.dir, name), time.Time{}, time.Now().Add(-time.Hour)); err != nil {
-			t.Fatal(err)
-		}
-	}
+	n, h := newNode(t), newHolder(t, 1<<30)
 	n.write(nameOf(1), segment("stdout", 0), "old\n")
-	age(nameOf(1))
+	n.age(nameOf(1), time.Hour)
 	var down atomic.Bool
 	s, stop := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
 		if down.Load() {
@@ -177,7 +192,7 @@ func TestRestartResumesAndSkipsOldOutput(t *testing.T) {
 	flush(t, s)
 	down.Store(true)
 	n.write(nameOf(2), segment("stdout", 0), "printed long before its end\n")
-	age(nameOf(2))
+	n.age(nameOf(2), time.Hour)
 	s.Ended(nameOf(2), time.Hour)
 	if s.Flush(t.Context()) {
 		t.Fatal("flushed without a server")
@@ -196,7 +211,7 @@ func TestRestartResumesAndSkipsOldOutput(t *testing.T) {
 }
 
 func TestFullQueueLosesNothing(t *testing.T) {
-	n, h := &node{t: t, dir: t.TempDir()}, newHolder(t, 1<<30)
+	n, h := newNode(t), newHolder(t, 1<<30)
 	gate, entered := make(chan struct{}), make(chan struct{}, 1)
 	n.write(nameOf(0), segment("stdout", 0), "first\n")
 	s, _ := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
@@ -217,13 +232,84 @@ func TestFullQueueLosesNothing(t *testing.T) {
 	wantCopy(t, h, nameOf(maxQueue+1), map[string]string{segment("stdout", 0): "last\n"})
 }
 
+// A server that has just started knows the secrets of a run only once its router accepts requests.
+func TestSecretsAreLookedUpAfterTheOffer(t *testing.T) {
+	n, h := newNode(t), newHolder(t, 1<<30)
+	n.write(nameOf(1), segment("stdout", 0), "key=hunter2!\n")
+	s, _ := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
+		n.secrets = []string{"hunter2!"}
+		return h.Receive(ctx, r)
+	})
+	flush(t, s)
+	wantCopy(t, h, nameOf(1), map[string]string{segment("stdout", 0): "key=********\n"})
+}
+
+func TestScanFindsAttemptThatWasRunning(t *testing.T) {
+	n := newNode(t)
+	n.write(nameOf(1), segment("stdout", 0), "running for an hour\n")
+	n.age(nameOf(1), time.Hour)
+	s := NewSender(SenderConfig{Output: n, Dir: n.dir})
+	s.rescan, s.watermark.dirty, s.copiedUpTo = false, true, map[Name]int64{nameOf(1): 1}
+	s.saveWatermark(false)
+	if found := slices.Collect(scanOutput(t.Context(), n.dir, loadWatermark(n.dir).At, false)); len(found) != 1 {
+		t.Errorf("the scan finds %d attempts", len(found))
+	}
+}
+
+func TestLeavingNodeOffersItsOutputAgain(t *testing.T) {
+	for _, archived := range []bool{false, true} {
+		n, h := newNode(t), newHolder(t, 1<<30)
+		h.cfg.Archived = archived
+		for i, age := range []time.Duration{time.Hour, 48 * time.Hour} { // the second is older than the upgrade
+			n.write(nameOf(i), segment("stdout", 0), "text\n")
+			n.age(nameOf(i), age)
+		}
+		s, stop := n.start(nil, newHolder(t, 1<<30).Receive) // this holder is lost
+		flush(t, s)
+		stop()
+		s, _ = n.start(nil, h.Receive)
+		s.SetLeaving(true)
+		flush(t, s)
+		if copied := h.State(nameOf(0)) == Complete; copied == archived || h.State(nameOf(1)) != Missing {
+			t.Errorf("with archived=%v, the copies are %v and %v", archived, h.State(nameOf(0)), h.State(nameOf(1)))
+		}
+	}
+}
+
+func TestShortenedCopyIsPartial(t *testing.T) {
+	h, text := newHolder(t, 1<<30), strings.Repeat("x", 10_000)
+	put(t, h, nameOf(1), true, text, 0)
+	for _, size := range []int64{8192, 0} {
+		if err := os.Truncate(filepath.Join(h.dirOf(nameOf(1)), segment("stdout", 0)), size); err != nil || h.State(nameOf(1)) != Partial {
+			t.Errorf("with %d bytes: %v, %v", size, h.State(nameOf(1)), err)
+		}
+	}
+	if put(t, h, nameOf(1), true, text, 0); h.State(nameOf(1)) != Complete {
+		t.Error("a repeated transfer has not repaired the copy")
+	}
+}
+
+func TestOldCopyDoesNotEvictItself(t *testing.T) {
+	h := newHolder(t, 20*2*block)
+	for i := 1; i < 20; i++ {
+		put(t, h, nameOf(i), true, "text", time.Duration(20-i)*time.Minute)
+	}
+	put(t, h, nameOf(0), false, "arriving", 30*time.Minute)
+	if h.sweep(t.Context(), time.Now()); h.State(nameOf(0)) != Partial || h.State(nameOf(1)) != Missing {
+		t.Errorf("the arriving copy is %v, and the oldest other one %v", h.State(nameOf(0)), h.State(nameOf(1)))
+	}
+	if r := put(t, h, nameOf(1), true, "text", 19*time.Minute); !r.Receipts[0].Done || h.State(nameOf(1)) != Missing {
+		t.Errorf("an evicted copy is accepted again: %+v", r)
+	}
+}
+
 func TestHandover(t *testing.T) {
 	leaving, next := newHolder(t, 1<<30), newHolder(t, 1<<30)
 	put(t, leaving, nameOf(1), true, "whole\n", 0)
 	put(t, leaving, nameOf(5000), false, "some\n", 0)
 	put(t, leaving, nameOf(3), false, "ol", 0)
 	put(t, next, nameOf(3), true, "older and newer\n", 0)
-	s, _ := (&node{t: t, dir: t.TempDir()}).start(leaving, next.Receive)
+	s, _ := newNode(t).start(leaving, next.Receive)
 	s.SetLeaving(true)
 	flush(t, s)
 	wantCopy(t, next, nameOf(1), map[string]string{segment("stdout", 0): "whole\n"})
@@ -233,14 +319,14 @@ func TestHandover(t *testing.T) {
 
 func TestRetention(t *testing.T) {
 	h := newHolder(t, 20*2*block)
-	put(t, h, nameOf(0), true, "expired", 2*time.Hour)
-	put(t, h, nameOf(1), true, "being read", 2*time.Hour)
+	put(t, h, nameOf(0), true, "expired", 59*time.Minute)
+	put(t, h, nameOf(1), true, "being read", 59*time.Minute)
 	_, _, release, err := h.Open(t.Context(), nameOf(1))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer release()
-	h.sweep(t.Context(), time.Now())
+	h.sweep(t.Context(), time.Now().Add(time.Hour))
 	if h.State(nameOf(0)) != Missing || h.State(nameOf(1)) != Complete {
 		t.Fatal("the sweep must remove the expired copy, but not the one that is being read")
 	}

@@ -15,6 +15,8 @@ import (
 const (
 	maxAttempts = 256
 	maxData     = 1 << 20
+	// maxOffset is more than any task can print.
+	maxOffset = 1 << 53
 	// maxFiles is more than the segments of one attempt and their times.
 	maxFiles = 20
 )
@@ -65,8 +67,10 @@ type Request struct {
 type Offer struct {
 	Name Name `json:"name"`
 	// Complete is true if the attempt has ended, so that the files no longer change.
-	Complete bool   `json:"complete,omitempty"`
-	Files    []File `json:"files"`
+	Complete bool `json:"complete,omitempty"`
+	// Recheck is true if the output was probably copied before. It is not needed again if the store may have it.
+	Recheck bool   `json:"recheck,omitempty"`
+	Files   []File `json:"files"`
 }
 
 // File is a file of an attempt's output directory.
@@ -83,6 +87,8 @@ type File struct {
 // Response has a receipt for each offer of a request, in the same order.
 type Response struct {
 	Receipts []Receipt `json:"receipts"`
+	// WithoutHolder counts the offers that are done only because no server can hold them.
+	WithoutHolder int `json:"without_holder,omitempty"`
 	// Pause asks the sender to wait before its next request, because the holder is at the limit of its rate or its budget.
 	Pause time.Duration `json:"pause,omitempty"`
 }
@@ -101,6 +107,15 @@ func (o *Offer) size() (bytes int64) {
 		bytes += o.Files[i].Size
 	}
 	return bytes
+}
+
+// modified returns when the attempt last printed.
+func (o *Offer) modified() time.Time {
+	var last int64
+	for i := range o.Files {
+		last = max(last, o.Files[i].Modified)
+	}
+	return time.UnixMilli(last)
 }
 
 // missing returns how many of the offered bytes a holder lacks.
@@ -131,7 +146,8 @@ func (r *Request) check() error {
 			return fmt.Errorf("%w: attempt %.200q has an invalid name or more than %d files", model.ErrInvalid, o.Name, maxFiles)
 		}
 		for _, f := range o.Files {
-			if _, ok := proc.ParseOutputFile(f.Name); !ok || f.Size < 0 || f.Size > model.MaxOutputLimit || f.Offset < 0 || f.Offset > f.Size-int64(len(f.Data)) {
+			parsed, ok := proc.ParseOutputFile(f.Name)
+			if !ok || parsed.Start > maxOffset || f.Size < 0 || f.Size > model.MaxOutputLimit || f.Offset < 0 || f.Offset > f.Size-int64(len(f.Data)) {
 				return fmt.Errorf("%w: file %.64q of attempt %s has an invalid name or size", model.ErrInvalid, f.Name, o.Name)
 			}
 		}

@@ -17,6 +17,9 @@ import (
 // sweepEvery is how often the holder looks for expired copies. That costs nothing unless a bucket has one.
 const sweepEvery = time.Minute
 
+// sweepPause is the least time between two sweeps, because a sweep may find nothing that it can remove.
+const sweepPause = 250 * time.Millisecond
+
 // highWater is the use of the budget at which old copies are removed, and lowWater the use to which that reduces it.
 func (h *Holder) highWater() int64 { return h.cfg.MaxBytes / 20 * 19 }
 func (h *Holder) lowWater() int64  { return h.cfg.MaxBytes / 10 * 9 }
@@ -32,6 +35,7 @@ func (h *Holder) Run(ctx context.Context) error {
 	}
 	for ctx.Err() == nil {
 		h.sweep(ctx, time.Now())
+		tick.Sleep(ctx, sweepPause)
 		select {
 		case <-ctx.Done():
 		case <-tick.After(sweepEvery):
@@ -116,26 +120,47 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	for i, id := range ids {
 		oldest[i] = h.buckets[id].oldest
 	}
-	bytes, inodes := h.shortage(0)
-	if h.used > h.highWater() {
-		bytes = max(bytes, h.used-h.lowWater())
+	e := eviction{Holder: h, now: now, expiry: now.Add(-h.cfg.MaxAge)}
+	e.bytes, e.inodes = h.shortage(0)
+	if h.used > h.highWater() && h.used-h.lowWater() > e.bytes {
+		e.bytes, e.forBudget = h.used-h.lowWater(), true
 	}
 	h.unlock()
-	expiry := now.Add(-h.cfg.MaxAge)
-	// The first pass spares the copies that are newer than the next bucket, such as that of a job that ran for days.
-	for _, spare := range []bool{true, false} {
-		for i, id := range ids {
-			if bytes <= 0 && inodes <= 0 && (!spare || oldest[i].After(expiry)) {
-				break
+	// The first pass spares the copies that are much newer than the next bucket, such as that of a job that ran for days.
+	for i := 0; i < len(ids) && (e.needsRoom() || !oldest[i].After(e.expiry)); i++ {
+		newest := now
+		if i+1 < len(ids) {
+			newest = oldest[i+1].Add(time.Hour)
+		}
+		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { e.evict(copies, newest) })
+	}
+	for i := 0; i < len(ids) && e.needsRoom(); i++ {
+		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { e.evict(copies, now) })
+	}
+}
+
+// eviction is the state of one sweep.
+type eviction struct {
+	*Holder
+	now, expiry time.Time
+	// bytes and inodes are how much must still be removed. forBudget is true if the budget demands that, not the disk.
+	bytes, inodes int64
+	forBudget     bool
+}
+
+func (e *eviction) needsRoom() bool { return e.bytes > 0 || e.inodes > 0 }
+
+// evict removes the expired copies of a bucket, and as many as are needed of those that are not newer than a time. It
+// spares a copy that is still arriving, because its sender would only start again.
+func (e *eviction) evict(copies []*storedCopy, newest time.Time) {
+	for _, c := range copies {
+		expired := !c.modified().After(e.expiry)
+		needed := e.needsRoom() && !c.modified().After(newest)
+		if cost := c.cost(); (expired || needed) && !c.arriving(e.now) && e.remove(c) {
+			e.bytes, e.inodes = e.bytes-cost, e.inodes-int64(len(c.files)+1)
+			if e.forBudget && !e.cfg.Archived && c.modified().After(e.evictedUpTo) {
+				e.evictedUpTo = c.modified()
 			}
-			h.withBucket(ctx, id, func(copies []*storedCopy) {
-				for _, c := range copies {
-					needed := (bytes > 0 || inodes > 0) && (!spare || i+1 == len(ids) || c.modified().Before(oldest[i+1].Add(time.Hour)))
-					if cost := c.cost(); (needed || !c.modified().After(expiry)) && h.remove(c) {
-						bytes, inodes = bytes-cost, inodes-int64(len(c.files)+1)
-					}
-				}
-			})
 		}
 	}
 }

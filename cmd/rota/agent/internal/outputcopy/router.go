@@ -64,6 +64,9 @@ func (r *Router) Route(ctx context.Context, from string, request *Request) (Resp
 		}
 		holders := byOrigin[origin]
 		if len(holders) == 0 {
+			if node := v.Node(origin); origin == from || origin != "" && from == r.Self && (node == nil || node.Gone()) {
+				response.WithoutHolder++
+			}
 			response.Receipts[i].Done = true
 			continue
 		}

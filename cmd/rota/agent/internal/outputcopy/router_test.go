@@ -76,6 +76,9 @@ func TestChoiceOfHolder(t *testing.T) {
 		r.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 5, ID: id, Status: model.NodeLeft})
 	}
 	r.want("no other server", "eu1", own)
+	if response, _ := r.Route(t.Context(), "eu1", &Request{Offers: []Offer{own, held}}); response.WithoutHolder != 2 {
+		t.Errorf("no other server: %+v", response)
+	}
 	r.Archives = true
 	r.want("no other server, but a store", "eu1", own, "eu1")
 }

@@ -2,6 +2,7 @@ package outputcopy
 
 import (
 	"context"
+	"encoding/json"
 	"iter"
 	"os"
 	"path/filepath"
@@ -22,20 +23,32 @@ const (
 // watermark is the time before which all output is known to be copied. It replaces a record for each attempt, which
 // would cost as much as the copy of a small output. Only the sender's loop uses it.
 type watermark struct {
+	At time.Time `json:"at"`
+	// First is when the node first ran a version that copies output. Older output is never copied: its job could not opt
+	// out, and it may be unmasked.
+	First time.Time `json:"first"`
+
 	path string
-	at   time.Time
 	// dirty is true if an attempt was copied that a scan from the stored time would find again.
 	dirty bool
 	// movedAt is when dirty was last found set.
 	movedAt time.Time
 }
 
-// load reads the watermark. Without a valid file all output is offered, which is safe.
-func (w *watermark) load(dir string) {
-	w.path = filepath.Join(dir, watermarkFile)
-	if text, err := os.ReadFile(w.path); err == nil && w.at.UnmarshalText(text) == nil && w.at.After(time.Now()) {
-		w.at = time.Time{} // the clock was set back
+// loadWatermark reads the watermark, or creates it.
+func loadWatermark(dir string) watermark {
+	w := watermark{path: filepath.Join(dir, watermarkFile)}
+	text, err := os.ReadFile(w.path)
+	if err != nil || json.Unmarshal(text, &w) != nil || w.First.After(time.Now()) {
+		w.First = time.Now().Add(-time.Second).Round(0) // the times of files are coarser than the clock
+		w.At = w.First
+		_ = os.MkdirAll(dir, 0o750) // the supervisor reports if that fails
+		w.store()
 	}
+	if w.At.After(time.Now()) { // the clock was set back
+		w.At = w.First
+	}
+	return w
 }
 
 // advance stores a watermark. It writes nothing on a node whose jobs are silent.
@@ -43,12 +56,17 @@ func (w *watermark) advance(at time.Time, final bool) {
 	if w.dirty {
 		w.dirty, w.movedAt = false, time.Now()
 	}
-	if w.movedAt.IsZero() || !final && w.at.After(w.movedAt) {
+	if at = at.Add(-watermarkSlack).Round(0); w.movedAt.IsZero() || !final && w.At.After(w.movedAt) || at.Before(w.First) {
 		return
 	}
-	w.at = at.Add(-watermarkSlack).Round(0)
-	if text, err := w.at.MarshalText(); err == nil {
-		_ = atomicfile.Write(w.path, text, atomicfile.Options{Perm: 0o640, NoSync: true, SingleWriter: true}) // with an older file, some output is offered twice
+	w.At = at
+	w.store()
+}
+
+// store writes the file. If that fails, some output is offered twice.
+func (w *watermark) store() {
+	if text, err := json.Marshal(w); err == nil {
+		_ = atomicfile.Write(w.path, text, atomicfile.Options{Perm: 0o640, SingleWriter: true})
 	}
 }
 
@@ -61,14 +79,14 @@ func attemptDir(root string, n Name) string {
 func touch(dir string) { _ = os.Chtimes(dir, time.Time{}, time.Now()) }
 
 // scanOutput yields a transfer for each attempt whose directory was modified at or after since.
-func scanOutput(ctx context.Context, root string, since time.Time) iter.Seq[*transfer] {
+func scanOutput(ctx context.Context, root string, since time.Time, recheck bool) iter.Seq[*transfer] {
 	return func(yield func(*transfer) bool) {
 		for run := range subdirs(ctx, root) {
 			for task := range subdirs(ctx, root, run) {
 				for shard := range subdirs(ctx, root, run, task) {
 					for attempt := range subdirs(ctx, root, run, task, shard) {
 						name, ok := ParseName(strings.Join([]string{run, shard, attempt, task}, "."))
-						if ok && modifiedSince(attemptDir(root, name), since) && !yield(&transfer{name: name, since: since.Add(watermarkSlack)}) {
+						if ok && modifiedSince(attemptDir(root, name), since) && !yield(&transfer{name: name, recheck: recheck, since: since.Add(watermarkSlack)}) {
 							return
 						}
 					}

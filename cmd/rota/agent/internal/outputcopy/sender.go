@@ -65,13 +65,15 @@ type Sender struct {
 	queue   []*transfer
 	queued  map[Name]*transfer
 	changed chan struct{} // closed and replaced after each step of Run
-	// rescan and handOver request a feed, and feeding is true while there is one.
-	rescan, handOver, feeding bool
-	// handedOver is true if a handover has been requested for the current drain.
-	handedOver   bool
-	failures     int
-	lastError    error
-	failingSince time.Time
+	// rescan, recheck and handOver request a feed, and feeding is true while there is one.
+	rescan, recheck, handOver, feeding bool
+	// leaving is true while the node is about to be removed. withoutHolder counts the attempts for which there has been no
+	// holder since then.
+	leaving       bool
+	withoutHolder int
+	failures      int
+	lastError     error
+	failingSince  time.Time
 }
 
 // feed is a long list of transfers that is read as the queue has room.
@@ -83,7 +85,8 @@ type feed struct {
 // NewSender returns a Sender that only queues work until Run is called.
 func NewSender(cfg SenderConfig) *Sender {
 	return &Sender{
-		cfg: cfg, wake: make(chan struct{}, 1), rush: make(chan struct{}, 1), changed: make(chan struct{}),
+		watermark: loadWatermark(cfg.Dir),
+		cfg:       cfg, wake: make(chan struct{}, 1), rush: make(chan struct{}, 1), changed: make(chan struct{}),
 		batchBytes: minBatchBytes, queued: map[Name]*transfer{}, rescan: true,
 	}
 }
@@ -104,7 +107,9 @@ func (s *Sender) add(t *transfer) {
 	switch old := s.queued[t.name]; {
 	case !t.name.valid():
 	case old != nil:
-		old.again = old.again || !t.held
+		if !t.held && !t.recheck {
+			old.again = true
+		}
 	case len(s.queue) >= maxQueue && !t.held:
 		s.rescan = true
 	default:
@@ -122,7 +127,6 @@ func signal(ch chan struct{}) {
 
 // Run copies output until ctx ends. It must not be called before Output knows the running attempts.
 func (s *Sender) Run(ctx context.Context) error {
-	s.watermark.load(s.cfg.Dir)
 	defer s.closeFeed()
 	defer s.saveWatermark(true)
 	due := tick.After(runningEvery)
@@ -211,7 +215,9 @@ func (s *Sender) openFeed(ctx context.Context) bool {
 	case len(s.queue) >= maxQueue/2:
 		return false
 	case s.rescan:
-		s.rescan, transfers = false, scanOutput(ctx, s.cfg.Dir, s.watermark.at)
+		s.rescan, transfers = false, scanOutput(ctx, s.cfg.Dir, s.watermark.At, false)
+	case s.recheck:
+		s.recheck, transfers = false, scanOutput(ctx, s.cfg.Dir, s.watermark.First, true)
 	case s.handOver:
 		s.handOver, transfers = false, s.cfg.Holder.transfers(ctx)
 	default:
@@ -245,7 +251,7 @@ func (s *Sender) idle() bool {
 }
 
 func (s *Sender) idleLocked() bool {
-	return len(s.queued) == 0 && !s.rescan && !s.handOver && !s.feeding
+	return len(s.queued) == 0 && !s.rescan && !s.recheck && !s.handOver && !s.feeding
 }
 
 // announce wakes the callers of Flush.
@@ -278,16 +284,17 @@ func (s *Sender) Flush(ctx context.Context) bool {
 	return false
 }
 
-// SetLeaving says whether this server is about to be removed. If so, it passes the copies that it holds to other
-// servers. It keeps its own files, because the removal may be called off.
+// SetLeaving says whether this node is about to be removed. If so, it offers all its output again, because a holder may
+// have been lost or there may have been none. A server also passes the copies that it holds to other servers. It keeps
+// its own files, because the removal may be called off.
 func (s *Sender) SetLeaving(leaving bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if leaving && !s.handedOver && s.cfg.Holder != nil {
-		s.handOver = true
+	if leaving && !s.leaving {
+		s.recheck, s.handOver, s.withoutHolder = true, s.cfg.Holder != nil, 0
 		signal(s.wake)
 	}
-	s.handedOver = leaving
+	s.leaving = leaving
 }
 
 // Status returns the sender's backlog. drained says that the node is being drained and holds no more attempts.
@@ -301,16 +308,24 @@ func (s *Sender) Status(drained bool) (status model.OutputCopies) {
 		status.Error = model.ClipWhole(s.lastError.Error(), model.MaxErrorText)
 	}
 	status.Finished = drained && (s.idleLocked() || status.Error != "" && time.Since(s.failingSince) > giveUpAfter)
+	if s.leaving && s.idleLocked() && s.withoutHolder > 0 {
+		status.Waiting, status.Error = s.withoutHolder, "no other server can hold a copy"
+	}
 	return status
 }
 
 // saveWatermark records up to when all output is known to be copied.
 func (s *Sender) saveWatermark(final bool) {
 	at := time.Now()
+	for name, position := range s.copiedUpTo {
+		if position > 0 { // if the machine fails, only a scan finds the rest of a running attempt
+			touch(attemptDir(s.cfg.Dir, name))
+		}
+	}
 	s.mu.Lock()
 	scanning := s.rescan || s.feeding
 	for _, t := range s.queued {
-		if !t.held && t.since.Before(at) {
+		if !t.held && (!t.recheck || t.again) && t.since.Before(at) {
 			at = t.since
 		}
 	}
