@@ -9,6 +9,8 @@ type OutputCopies struct {
 	Delay Duration `json:"delay,omitempty"`
 	// Error says why the node's latest try to copy output failed.
 	Error string `json:"error,omitempty"`
+	// TooLarge is true if, within the last hour, some output was not copied because it did not fit the budget of a server.
+	TooLarge bool `json:"too_large,omitempty"`
 	// Finished is true if the node is being drained and no longer needs to stay for its copies: they are complete, or
 	// copying has been failing for too long.
 	Finished bool `json:"finished,omitempty"`

@@ -131,7 +131,7 @@ func TestOutputOutlivesItsWorker(t *testing.T) {
 		search(n)
 	}
 	wantCLI(t, c.CLI(first, "logs", endless), 1, sequence(5000), "the last lines may be missing")
-	if r := c.CLI(first, "logs", runs[0]); r.Code != 1 || !strings.Contains(r.Stderr, "last 4 KiB") {
+	if r := c.CLI(first, "logs", runs[0]); r.Code != 1 || !strings.Contains(r.Stderr, "last 4 KiB remain: its node is unreachable, and the job sets copy_output = false") {
 		t.Errorf("the job that opts out: exit code %d: %s", r.Code, r.Stderr)
 	}
 

@@ -29,6 +29,8 @@ type LogLine struct {
 	Time model.Time `json:"time"`
 	// Text ends with the line break. Without one, the line goes on in the next part of its stream.
 	Text string `json:"text"`
+	// Excerpt is true if a search has returned only the part of a long line around its first match.
+	Excerpt bool `json:"excerpt,omitempty"`
 }
 
 // LogRange says which bytes of a stream an answer has.

@@ -161,8 +161,8 @@ func (l *logReader) readText(p []byte) (int, error) {
 	switch {
 	// The replicated end begins with a whole character. It mixes both streams, so a selection of lines may miss some.
 	case errors.Is(err, io.EOF) && (l.tail > model.MaxTail-utf8.UTFMax || l.tail >= 0 && l.missing != "" && selectsLines(l.req.query)):
-		why := cmp.Or(l.missing, "the node that holds the rest cannot be asked")
-		err = l.broken(fmt.Errorf("only its last 4 KiB are left, which the cluster keeps: %s", why))
+		why := cmp.Or(l.missing, "its node is unreachable")
+		err = l.broken(fmt.Errorf("only the last 4 KiB remain: %s", why))
 	case errors.Is(err, io.EOF) && n > 0:
 		err = nil // what has come need not wait for the check of the end
 	case errors.Is(err, io.EOF):
@@ -264,7 +264,7 @@ func (l *logReader) resume(cause error) error {
 		err := l.open()
 		if err == nil && l.chunks == nil && l.some {
 			l.body.Close()
-			err = errors.New("the node that holds the rest cannot be asked")
+			err = errors.New("the node that has the rest is unreachable")
 		}
 		over := time.Since(l.broke) > limit
 		switch {

@@ -152,7 +152,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"A run with its tasks and attempts", readParameters + "brief no_output", none(), jsonBody[api.Run]()}},
 		{"GET", "/v1/runs/{id}/logs", auth.Viewers, a.logs.RunLogs,
 			about{"The output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log lines since:log grep ignore_case", none(),
-				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
+				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).
+					with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
 		{"POST", "/v1/runs/{id}/cancel", auth.Operators, p.Write(p.Guard.OfRun(a.runs.CancelRun)),
 			about{"Cancel a run", "", optional[api.CancelRun](), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", auth.Operators, p.Write(p.Guard.OfRun(a.runs.RetryRun)),

@@ -169,9 +169,10 @@ func (s *copyService) reachable(server string) bool {
 	return known && m.Status == membership.StatusAlive
 }
 
+// running reports whether an attempt may still be running.
 func (s *copyService) running(ref model.AttemptRef) bool {
 	shard := s.cluster.store.Read().Shard(ref.RunID, ref.Task, ref.Shard)
-	return shard != nil && shard.State.Held() && shard.Current.Number == ref.Attempt
+	return !s.hasReplayed() || shard != nil && shard.State.Held() && shard.Current.Number == ref.Attempt
 }
 
 func (s *copyService) deliver(ctx context.Context, server *model.Node, r *outputcopy.Request) (response outputcopy.Response, err error) {

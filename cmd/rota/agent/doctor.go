@@ -42,6 +42,12 @@ func OIDCOf(cfg *Config) (*httpapi.OIDC, error) {
 	return settings.OIDC, err
 }
 
+// CheckOutputStore returns the error with which an agent would refuse the output_store block. It makes no request.
+func CheckOutputStore(cfg *Config) error {
+	_, err := (*config.Config)(cfg).OpenOutputStore()
+	return err
+}
+
 // Runs reports whether an agent holds the data dir. The error wraps fs.ErrPermission if this user may
 // not know.
 func Runs(dataDir string) (bool, error) {

@@ -74,27 +74,32 @@ func (a *Agent) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := a.openRaft(); err != nil {
+	if err := a.openParts(ctx, clock); err != nil {
 		return errors.Join(err, http.Close())
 	}
+	a.openWeb(http)
+	return nil
+}
+
+// openParts opens everything that must exist before this node serves HTTP.
+func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) error {
 	if err := a.openCopies(); err != nil {
-		return errors.Join(err, http.Close())
+		return err
+	}
+	if err := a.openRaft(); err != nil {
+		return err
 	}
 	a.makeParts()
 	a.state = nodestate.Full{Store: a.store, NodeID: a.self.ID, OpenSecret: a.security.OpenSecret}
 	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports}); err != nil {
-		return errors.Join(err, http.Close())
+		return err
 	}
 	a.heartbeats = &heartbeats{
 		measure: a.seams.Load, reportCopies: a.reportCopies,
 		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
 		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}
-	if err := a.openGossip(); err != nil {
-		return errors.Join(err, http.Close())
-	}
-	a.openWeb(http)
-	return nil
+	return a.openGossip()
 }
 
 // openSecurity decides whether this node uses TLS. It runs before Raft and gossip exist.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"sync"
 	"time"
 
@@ -170,8 +171,13 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 		return err
 	}
 	f.incomplete = f.incomplete || !follow // one that follows has more to show, of other nodes perhaps
-	_, err = fmt.Fprintf(f.notes, "The output of %s cannot be had, or not all of it: %s\n", a.title(), render.Clean(sentence(err.Error())))
+	_, err = fmt.Fprintf(f.notes, "The output of %s is incomplete: %s\n", a.title(), whyIncomplete(err))
 	return err
+}
+
+// whyIncomplete returns the cause of an error of reading output, as the end of a sentence.
+func whyIncomplete(err error) string {
+	return render.Clean(sentence(strings.TrimPrefix(err.Error(), api.ErrLogCut.Error()+": ")))
 }
 
 // stream copies the output of an attempt to out. While it follows a running attempt, a streamWatch reports an

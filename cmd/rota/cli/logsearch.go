@@ -38,7 +38,9 @@ type logSearch struct {
 
 	// matched counts lines, and truncated the attempts that printed more than their output_limit.
 	matched, truncated int
-	incomplete         bool
+	// called is the ID of a run that one of the searched runs has called, or empty.
+	called     string
+	incomplete bool
 }
 
 // attemptSearch is the search of one attempt's output.
@@ -80,6 +82,9 @@ func (a *app) searchLogs(cmd *cobra.Command, client *api.Client, o *logOptions, 
 	}
 	if s.truncated > 0 {
 		fmt.Fprintf(s.notes, "The beginning of some output was dropped because of output_limit, and was not searched (attempts: %d).\n", s.truncated)
+	}
+	if s.called != "" {
+		fmt.Fprintf(s.notes, "Called runs, such as %s, were not searched; name such a run or its job to search it.\n", s.called)
 	}
 	switch {
 	case listErr != nil:
@@ -134,6 +139,9 @@ func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue 
 		if err != nil {
 			return err
 		}
+		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return t.Child != "" }); i >= 0 && s.task == "" {
+			s.called = run.Tasks[i].Child
+		}
 		attempts := slices.DeleteFunc(startedAttempts(&run), func(a attempt) bool { return !s.wants(a) || a.unstarted != "" })
 		for _, a := range attempts {
 			search := &attemptSearch{attempt: a, lines: make(chan api.LogLine, searchAhead)}
@@ -185,7 +193,7 @@ func (s *logSearch) print(ctx context.Context, search *attemptSearch) error {
 		return search.err
 	}
 	s.incomplete = true
-	_, err := fmt.Fprintf(s.notes, "The output of run %s, %s was not searched completely: %s\n", search.ref.RunID, search.title(), render.Clean(sentence(search.err.Error())))
+	_, err := fmt.Fprintf(s.notes, "The output of run %s, %s was not searched completely: %s\n", search.ref.RunID, search.title(), whyIncomplete(search.err))
 	return err
 }
 
@@ -193,7 +201,11 @@ func (s *logSearch) printLine(search *attemptSearch, line api.LogLine) error {
 	if s.asJSON {
 		return json.NewEncoder(s.out).Encode(logMatch{search.ref, line})
 	}
-	text := search.prefix + strings.TrimSuffix(line.Text, "\n") + "\n"
+	text := strings.TrimSuffix(line.Text, "\n")
+	if line.Excerpt {
+		text += " [excerpt of a longer line]"
+	}
+	text = search.prefix + text + "\n"
 	if !s.clean {
 		_, err := s.out.WriteString(text)
 		return err

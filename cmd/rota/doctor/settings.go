@@ -18,6 +18,9 @@ func checkSettings(_ context.Context, m *machine) []Finding {
 	err := m.settingsErr
 	switch {
 	case err == nil:
+		if err := agent.CheckOutputStore(&m.cfg); err != nil && (m.root || !errors.Is(err, fs.ErrPermission)) {
+			return []Finding{fail("correct "+m.file+", or the credentials file", "%s", reason(err))}
+		}
 		return []Finding{ok("%s", m.file)}
 	case errors.Is(err, fs.ErrNotExist):
 		return []Finding{fail("rota init; for an agent that has its settings elsewhere: rota doctor --config FILE", "%s is not there", m.file)}

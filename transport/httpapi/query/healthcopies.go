@@ -30,6 +30,8 @@ func (h *Health) checkCopies() api.Finding {
 			return fmt.Sprintf("node %s has been unable to copy output for %s (attempts waiting: %d): %s", n.Name, delay, c.Waiting, c.Error)
 		case delay >= copiesOverdue:
 			return fmt.Sprintf("the copies of node %s are %s behind (attempts waiting: %d): its jobs print faster than the servers accept", n.Name, delay, c.Waiting)
+		case c.TooLarge:
+			return fmt.Sprintf("some output of node %s was not copied in the last hour, because it is larger than half of a server's copies_max_size", n.Name)
 		}
 		return ""
 	})

@@ -21,7 +21,7 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 		return "" // it was forgotten meanwhile
 	}
 	if a.copy != nil && a.copy.Partial {
-		why := "its node cannot be asked, and the copy is incomplete, so the last lines may be missing"
+		why := "its node is unreachable and the copy is incomplete, so the last lines may be missing"
 		if hasResult(attempt) {
 			why += `; "rota logs --tail 4096" prints the replicated end`
 		}
@@ -75,15 +75,21 @@ func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.A
 	return nil
 }
 
+// errOptedOut means that there is no copy because the task forbids it.
+var errOptedOut = errors.New("the job sets copy_output = false")
+
 func whyOnlyTail(cause error) string {
-	why := "the node that holds the rest cannot be asked"
+	node := "its node is unreachable"
 	if errors.Is(cause, model.ErrNotFound) {
-		why = "its node no longer has the rest"
+		node = "its node no longer has the rest"
 	}
-	if errors.Is(cause, ErrStoreUnavailable) {
-		why += `, and its copy cannot be read now; "rota health" may show why`
+	switch {
+	case errors.Is(cause, errOptedOut):
+		return node + ", and " + errOptedOut.Error()
+	case errors.Is(cause, ErrStoreUnavailable):
+		return node + `, and the output store or the server with the copy cannot be read; see "rota health"`
 	}
-	return why
+	return node + ", and a copy was not made or has expired"
 }
 
 // noOutput explains why a running or lost attempt has no output to show. The request to its node failed with cause.

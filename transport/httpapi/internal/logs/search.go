@@ -28,7 +28,7 @@ const (
 	searchBlock   = 256 << 10
 	searchOverlap = 4 << 10
 	// maxMatchLine is the most that is returned of one line: the part around its first match.
-	maxMatchLine = 16 << 10
+	maxMatchLine = searchBlock/16 - 1
 )
 
 var searchBuffers = sync.Pool{New: func() any { return new([searchBlock]byte) }}
@@ -164,11 +164,12 @@ func (s *streamSearch) read() ([]byte, error) {
 }
 
 func (s *streamSearch) add(line []byte, offset int64) {
-	if len(line) > maxMatchLine {
+	excerpt := len(line) > maxMatchLine
+	if excerpt {
 		from := nextRune(line, max(s.matcher.Find(line)-maxMatchLine/16, 0))
 		line, offset = line[from:nextRune(line, min(from+maxMatchLine, len(line)))], offset+int64(from)
 	}
-	s.Lines, s.bytes = append(s.Lines, api.LogLine{Stream: s.Stream, Offset: offset, Text: string(line)}), s.bytes+len(line)
+	s.Lines, s.bytes = append(s.Lines, api.LogLine{Stream: s.Stream, Offset: offset, Text: string(line), Excerpt: excerpt}), s.bytes+len(line)
 }
 
 func (s *streamSearch) addTimes() error {

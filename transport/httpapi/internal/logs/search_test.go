@@ -70,9 +70,10 @@ func TestSearchAcrossBlocksAndRequests(t *testing.T) {
 
 func TestSearchOfLongLines(t *testing.T) {
 	filler := strings.Repeat("x", searchBlock-3)
-	text := filler + "needle" + filler + "needle" + filler + "\n" + filler + filler + "\nlast needle"
+	// The first match spans two blocks, and the second line matches in two blocks.
+	text := filler + "needle\nneedle" + filler + "needle" + filler + "\n" + filler + filler + "\nlast needle"
 	got, _ := searchAll(t, textStream{text: text}, "needle")
-	if len(got) != 2 || !strings.Contains(got[0], "needle") || len(got[0]) > maxMatchLine || got[1] != "last needle" {
+	if len(got) != 3 || !strings.Contains(got[0], "needle") || len(got[1]) > maxMatchLine || got[2] != "last needle" {
 		t.Errorf("got %d lines: %.50q", len(got), got)
 	}
 }

@@ -139,6 +139,9 @@ func (a *Archiver) Fetch(ctx context.Context, name Name) error {
 	}()
 	for state := Complete; state > a.cfg.Holder.State(name); state-- {
 		if err := a.download(ctx, name, state); !errors.Is(err, fs.ErrNotExist) {
+			if err != nil && ctx.Err() == nil {
+				signal(a.suspect)
+			}
 			return err
 		}
 	}

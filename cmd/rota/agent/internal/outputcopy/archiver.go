@@ -58,6 +58,8 @@ type ArchiverConfig struct {
 // directory is its queue. Its methods may be called concurrently.
 type Archiver struct {
 	cfg ArchiverConfig
+	// suspect has the store checked, because a download has failed.
+	suspect chan struct{}
 
 	mu sync.Mutex
 	// behindSince is when the oldest pass began that has not been followed by a successful one, or zero.
@@ -69,7 +71,7 @@ type Archiver struct {
 
 // NewArchiver returns an Archiver. The caller must call Run.
 func NewArchiver(cfg ArchiverConfig) *Archiver {
-	return &Archiver{cfg: cfg, fetching: map[Name]chan struct{}{}}
+	return &Archiver{cfg: cfg, suspect: make(chan struct{}, 1), fetching: map[Name]chan struct{}{}}
 }
 
 // Status adds the state of the object store to a report.
@@ -97,13 +99,15 @@ func (a *Archiver) Run(ctx context.Context) error {
 			break
 		}
 		a.end(err)
-		completed := a.cfg.Holder.completed
+		completed, suspect := a.cfg.Holder.completed, a.suspect
 		if check = err != nil; check {
-			completed = nil
+			completed, suspect = nil, nil
 		}
 		select {
 		case <-ctx.Done():
 		case <-tick.After(archiveEvery):
+		case <-suspect:
+			check = true
 		case <-completed:
 			tick.Sleep(ctx, gatherFor) // each pass lists all copies, so several uploads should share one
 		}

@@ -184,7 +184,7 @@ func (s *Sender) settle(ctx context.Context, response *Response, err error) time
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	pause := min(response.Pause, maxPause)
-	s.withoutHolder += response.WithoutHolder
+	s.noteUncopied(response)
 	s.queue = slices.DeleteFunc(s.queue, func(t *transfer) bool {
 		if t.done && t.again {
 			t.done, t.queuedAt = false, time.Now()

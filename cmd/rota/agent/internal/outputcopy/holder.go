@@ -167,6 +167,13 @@ func (h *Holder) Receive(ctx context.Context, request *Request) (Response, error
 	}
 	response := Response{Receipts: make([]Receipt, len(request.Offers))}
 	for i := range request.Offers {
+		if o := &request.Offers[i]; o.size() > h.cfg.MaxBytes/2 { // it would displace too much, or itself
+			if response.Receipts[i].Done = true; o.Complete {
+				response.TooLarge++
+				h.cfg.Logger.Warn("output is not copied because it is larger than half of copies_max_size", "attempt", o.Name.AttemptRef, "bytes", o.size())
+			}
+			continue
+		}
 		accept = accept && h.used < h.cfg.MaxBytes
 		var err error
 		if response.Receipts[i], err = h.receive(&request.Offers[i], accept); err != nil {
@@ -230,9 +237,6 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 		return Receipt{Done: true}, nil
 	case c.state() == Missing && o.Complete && (o.modified().Before(h.evictedUpTo) || time.Since(o.modified()) > h.cfg.MaxAge):
 		return Receipt{Done: true}, nil // retention would remove it next
-	case o.size() > h.cfg.MaxBytes/2: // it would displace itself
-		h.cfg.Logger.Warn("output is not copied because it is larger than half of copies_max_size", "attempt", o.Name.AttemptRef, "bytes", o.size())
-		return Receipt{Done: true}, nil
 	}
 	if accept && (c.exists || o.carried() > 0) {
 		before := c.cost()

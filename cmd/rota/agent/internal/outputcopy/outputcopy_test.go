@@ -351,6 +351,18 @@ func TestRetention(t *testing.T) {
 	}
 }
 
+func TestOutputThatIsTooLargeIsReported(t *testing.T) {
+	n := newNode(t)
+	n.write(nameOf(1), segment("stdout", 0), strings.Repeat("x", 6000))
+	s, _ := n.start(nil, newHolder(t, 10_000).Receive)
+	flush(t, s)
+	s.SetLeaving(true)
+	flush(t, s)
+	if got := s.Status(true); !got.TooLarge || !got.Finished || got.Waiting != 1 || !strings.Contains(got.Error, "copies_max_size") {
+		t.Errorf("status: %+v", got)
+	}
+}
+
 func TestRateLimit(t *testing.T) {
 	cfg := newHolder(t, 1<<30).cfg
 	cfg.Rate = 1

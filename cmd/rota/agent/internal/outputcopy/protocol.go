@@ -89,6 +89,8 @@ type Response struct {
 	Receipts []Receipt `json:"receipts"`
 	// WithoutHolder counts the offers that are done only because no server can hold them.
 	WithoutHolder int `json:"without_holder,omitempty"`
+	// TooLarge counts the offers that are done only because they do not fit the holder's budget.
+	TooLarge int `json:"too_large,omitempty"`
 	// Pause asks the sender to wait before its next request, because the holder is at the limit of its rate or its budget.
 	Pause time.Duration `json:"pause,omitempty"`
 }

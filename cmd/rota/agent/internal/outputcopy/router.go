@@ -167,7 +167,7 @@ func (r *Router) deliver(ctx context.Context, holders []*model.Node, request *Re
 		for j, i := range positions {
 			response.Receipts[i] = got.Receipts[j]
 		}
-		response.Pause = max(response.Pause, got.Pause)
+		response.Pause, response.TooLarge = max(response.Pause, got.Pause), response.TooLarge+got.TooLarge
 		return nil
 	}
 	return first

@@ -67,13 +67,16 @@ type Sender struct {
 	changed chan struct{} // closed and replaced after each step of Run
 	// rescan, recheck and handOver request a feed, and feeding is true while there is one.
 	rescan, recheck, handOver, feeding bool
-	// leaving is true while the node is about to be removed. withoutHolder counts the attempts for which there has been no
-	// holder since then.
-	leaving       bool
-	withoutHolder int
-	failures      int
-	lastError     error
-	failingSince  time.Time
+	// leaving is true while the node is about to be removed. uncopied counts the attempts whose output no server has
+	// taken since then, and whyUncopied is the latest reason.
+	leaving     bool
+	uncopied    int
+	whyUncopied string
+	// tooLargeAt is when a holder last refused output because of its size.
+	tooLargeAt   time.Time
+	failures     int
+	lastError    error
+	failingSince time.Time
 }
 
 // feed is a long list of transfers that is read as the queue has room.
@@ -291,10 +294,21 @@ func (s *Sender) SetLeaving(leaving bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if leaving && !s.leaving {
-		s.recheck, s.handOver, s.withoutHolder = true, s.cfg.Holder != nil, 0
+		s.recheck, s.handOver, s.uncopied = true, s.cfg.Holder != nil, 0
 		signal(s.wake)
 	}
 	s.leaving = leaving
+}
+
+// noteUncopied records the offers of a response that are done although they have no copy. The lock is held.
+func (s *Sender) noteUncopied(r *Response) {
+	s.uncopied += r.WithoutHolder + r.TooLarge
+	if r.WithoutHolder > 0 {
+		s.whyUncopied = "no other server can hold a copy"
+	}
+	if r.TooLarge > 0 {
+		s.whyUncopied, s.tooLargeAt = "it is larger than half of a server's copies_max_size", time.Now()
+	}
 }
 
 // Status returns the sender's backlog. drained says that the node is being drained and holds no more attempts.
@@ -308,9 +322,10 @@ func (s *Sender) Status(drained bool) (status model.OutputCopies) {
 		status.Error = model.ClipWhole(s.lastError.Error(), model.MaxErrorText)
 	}
 	status.Finished = drained && (s.idleLocked() || status.Error != "" && time.Since(s.failingSince) > giveUpAfter)
-	if s.leaving && s.idleLocked() && s.withoutHolder > 0 {
-		status.Waiting, status.Error = s.withoutHolder, "no other server can hold a copy"
+	if s.leaving && s.idleLocked() && s.uncopied > 0 {
+		status.Waiting, status.Error = s.uncopied, s.whyUncopied
 	}
+	status.TooLarge = time.Since(s.tooLargeAt) < time.Hour
 	return status
 }
 
