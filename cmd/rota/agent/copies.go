@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"path/filepath"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/objectstore"
@@ -34,7 +35,7 @@ func (r *runner) copiesOutput() bool { return r.seams.Stores == nil && !r.seams.
 func (r *runner) newSender(holder *outputcopy.Holder, send func(context.Context, *outputcopy.Request) (outputcopy.Response, error)) {
 	if r.copiesOutput() {
 		r.sender = outputcopy.NewSender(outputcopy.SenderConfig{
-			Output: ownOutput{r}, Dir: r.cfg.OutputDir(), Holder: holder, Send: send, Logger: r.log.Slog(),
+			Output: ownOutput{r}, Dir: r.cfg.OutputDir(), StateFile: filepath.Join(r.cfg.DataDir, "copied.json"), Holder: holder, Send: send, Logger: r.log.Slog(),
 			Applied: func() uint64 { return r.state.Read().Index() },
 		})
 	}

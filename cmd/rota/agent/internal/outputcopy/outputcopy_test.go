@@ -60,12 +60,14 @@ func (n *node) Live() []Name                  { return nil }
 func newNode(t *testing.T) *node {
 	t.Helper()
 	n := &node{t: t, dir: t.TempDir()}
-	w := loadWatermark(n.dir)
+	w := loadWatermark(n.stateFile())
 	w.First = time.Now().Add(-24 * time.Hour)
 	w.At = w.First
 	w.store()
 	return n
 }
+
+func (n *node) stateFile() string { return filepath.Join(n.dir, "copied.json") }
 
 func (n *node) age(name Name, age time.Duration) {
 	n.t.Helper()
@@ -84,7 +86,7 @@ func (n *node) write(name Name, file, text string) {
 
 // start runs a sender until stop is called or the test ends.
 func (n *node) start(own *Holder, send func(context.Context, *Request) (Response, error)) (s *Sender, stop func()) {
-	s = NewSender(SenderConfig{Output: n, Dir: n.dir, Holder: own, Applied: func() uint64 { return 0 }, Send: send, Logger: quiet})
+	s = NewSender(SenderConfig{Output: n, Dir: n.dir, StateFile: n.stateFile(), Holder: own, Applied: func() uint64 { return 0 }, Send: send, Logger: quiet})
 	ctx, cancel := context.WithCancel(n.t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { _ = s.Run(ctx) })
@@ -248,10 +250,10 @@ func TestScanFindsAttemptThatWasRunning(t *testing.T) {
 	n := newNode(t)
 	n.write(nameOf(1), segment("stdout", 0), "running for an hour\n")
 	n.age(nameOf(1), time.Hour)
-	s := NewSender(SenderConfig{Output: n, Dir: n.dir})
+	s := NewSender(SenderConfig{Output: n, Dir: n.dir, StateFile: n.stateFile()})
 	s.rescan, s.watermark.dirty, s.copiedUpTo = false, true, map[Name]int64{nameOf(1): 1}
 	s.saveWatermark(false)
-	if found := slices.Collect(scanOutput(t.Context(), n.dir, loadWatermark(n.dir).At, false)); len(found) != 1 {
+	if found := slices.Collect(scanOutput(t.Context(), n.dir, loadWatermark(n.stateFile()).At, false)); len(found) != 1 {
 		t.Errorf("the scan finds %d attempts", len(found))
 	}
 }

@@ -13,12 +13,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
-const (
-	// watermarkFile is the file in the output directory that holds the watermark.
-	watermarkFile = ".copied"
-	// watermarkSlack is how long before the end of an attempt its directory may have been modified.
-	watermarkSlack = 20 * time.Second
-)
+// watermarkSlack is how long before the end of an attempt its directory may have been modified.
+const watermarkSlack = 20 * time.Second
 
 // watermark is the time before which all output is known to be copied. It replaces a record for each attempt, which
 // would cost as much as the copy of a small output. Only the sender's loop uses it.
@@ -36,13 +32,12 @@ type watermark struct {
 }
 
 // loadWatermark reads the watermark, or creates it.
-func loadWatermark(dir string) watermark {
-	w := watermark{path: filepath.Join(dir, watermarkFile)}
+func loadWatermark(path string) watermark {
+	w := watermark{path: path}
 	text, err := os.ReadFile(w.path)
 	if err != nil || json.Unmarshal(text, &w) != nil || w.First.After(time.Now()) {
 		w.First = time.Now().Add(-time.Second).Round(0) // the times of files are coarser than the clock
 		w.At = w.First
-		_ = os.MkdirAll(dir, 0o750) // the supervisor reports if that fails
 		w.store()
 	}
 	if w.At.After(time.Now()) { // the clock was set back

@@ -40,6 +40,8 @@ type SenderConfig struct {
 	Output Output
 	// Dir is the root of the output directories.
 	Dir string
+	// StateFile is where the sender records how far it has copied.
+	StateFile string
 	// Holder has the copies that this server keeps for other nodes. It is nil on a worker.
 	Holder *Holder
 	// Applied returns the log index of the node's state.
@@ -88,7 +90,7 @@ type feed struct {
 // NewSender returns a Sender that only queues work until Run is called.
 func NewSender(cfg SenderConfig) *Sender {
 	return &Sender{
-		watermark: loadWatermark(cfg.Dir),
+		watermark: loadWatermark(cfg.StateFile),
 		cfg:       cfg, wake: make(chan struct{}, 1), rush: make(chan struct{}, 1), changed: make(chan struct{}),
 		batchBytes: minBatchBytes, queued: map[Name]*transfer{}, rescan: true,
 	}
