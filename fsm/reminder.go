@@ -60,6 +60,8 @@ func queueReminder(c *change, a *model.Alert, at model.Time) {
 	}
 	n := &model.Notification{Event: a.Event, Since: a.Since, Incident: a.Incident, Repeats: max(a.Unsent-1, 0)}
 	n.Reminder = true
+	// The event is in the future if cluster time was set back since. Its time decides when the notification is due.
+	n.OccurredAt = min(n.OccurredAt, at)
 	identifyEvent(&n.Event, "reminder/"+a.ID, rowkey.Time(at)) // with the old ID it would be dropped as a duplicate
 	a.Unannounced, a.Unsent = false, 0
 	queueFor(c, a.ReceiverKey(), n)

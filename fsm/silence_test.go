@@ -246,3 +246,16 @@ func TestSilenceSurvivesRestore(t *testing.T) {
 	l.passWithLeader(58 * minute)
 	l.wantEvents("chat", "failure a")
 }
+
+func TestReminderIsDueAfterTimeIsSetBack(t *testing.T) {
+	l := alertLab(t, receiver("chat", model.ReceiverSlack))
+	l.put(spec("a", 0))
+	l.setClock(30*model.Day, false)
+	l.silence(jobScope("a"), 60*minute)
+	l.runTo("a", failed)
+	l.setClock(-30*model.Day, false)
+	l.passWithLeader(60 * minute)
+	if n := l.wantEvents("chat", "failure a")[0]; n.NextAt > l.now {
+		t.Errorf("the reminder is due in %s", n.NextAt.Sub(l.now))
+	}
+}
