@@ -176,6 +176,9 @@ func (s *restoration) goBack() {
 	s.putSettings(&settings)
 	shiftJobs(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
 	shiftSilences(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
+	if s.supports(model.FeatureRestoreShiftsAlerts) {
+		shiftDeliveries(s.change, model.Duration(s.cmd.At-s.result.CreatedAt))
+	}
 	rewindJobs(s.change, s.cmd.At)
 }
 

@@ -259,3 +259,19 @@ func TestReminderIsDueAfterTimeIsSetBack(t *testing.T) {
 		t.Errorf("the reminder is due in %s", n.NextAt.Sub(l.now))
 	}
 }
+
+func TestRestoreFromTheFutureShiftsAlerts(t *testing.T) {
+	chat := receiver("chat", model.ReceiverSlack)
+	chat.RepeatInterval = model.Duration(60 * minute)
+	old, l := alertLab(t, chat), founded(t)
+	l.now = old.now
+	old.now += 30 * 24 * 60 * minute
+	old.runTo("a", failed)
+	old.wantEvents("chat", "failure a")
+	l.mustRestore(old.backedUp(), model.RestoreOptions{})
+	if r := l.view().Receiver(chat.Key()); r.WindowFrom > l.now {
+		t.Errorf("the receiver's last message was sent %s from now", r.WindowFrom.Sub(l.now))
+	}
+	l.passWithLeader(60 * minute)
+	l.wantEvents("chat", "failure a")
+}

@@ -304,6 +304,8 @@ const (
 	FeatureRefusedMessages Feature = 8
 	// FeatureReceiverOptions allows a receiver to set a repeat interval, a language and a time zone.
 	FeatureReceiverOptions Feature = 8
+	// FeatureRestoreShiftsAlerts moves the times of alerts and receivers back when a backup from the future is restored.
+	FeatureRestoreShiftsAlerts Feature = 8
 	// FeatureIdleTimeout allows a task to be stopped or reported when it prints nothing for too long.
 	FeatureIdleTimeout Feature = 8
 	// FeatureOutputCopies lets a server hold copies of output, and lets a job opt out of them.
