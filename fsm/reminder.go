@@ -73,7 +73,7 @@ func needsReminder(c *change, r *model.ReceiverSpec, a *model.Alert) bool {
 	if a.Job == "" && !r.Watches(&model.Condition{Event: a.Name, Subject: a.Subject, Namespace: r.Namespace}) {
 		return false
 	}
-	if a.Job != "" && (!r.Gets(c.currentSpec(a.JobKey()), a.Name) || c.Job(a.JobKey()).Paused && a.Unsent == 0) {
+	if a.Job != "" && (!r.Gets(c.currentSpec(a.JobKey()), a.Name) || c.Job(a.JobKey()).Paused && !a.Unannounced) {
 		return false
 	}
 	waiting := slices.Collect(scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(&model.Notification{Event: a.Event, Receiver: a.Receiver})))

@@ -275,3 +275,14 @@ func TestRestoreFromTheFutureShiftsAlerts(t *testing.T) {
 	l.passWithLeader(60 * minute)
 	l.wantEvents("chat", "failure a")
 }
+
+func TestPausedJobCausesNoReminder(t *testing.T) {
+	chat := receiver("chat", model.ReceiverSlack)
+	chat.RepeatInterval = model.Duration(60 * minute)
+	l := alertLab(t, chat)
+	l.runTo("a", failed, failed)
+	l.wantEvents("chat", "failure a")
+	l.must(model.OpSetPaused, SetPaused{At: l.now, Job: key("a"), Paused: true})
+	l.passWithLeader(60 * minute)
+	l.wantEvents("chat")
+}
