@@ -57,8 +57,10 @@ func notifyReceivers(c *change, e *model.Event) {
 		stall := e.Name == model.EventSlow && e.RunID == ""
 		if e.Name == model.EventFailure || e.Name == model.EventMissed || stall || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
 			raiseAlert(c, &r.Spec, e)
-		} else if suppress(c, r.Spec.Kind, e, e.OccurredAt) == nil {
+		} else if silence := suppress(c, r.Spec.Kind, e, e.OccurredAt); silence == nil {
 			queueFor(c, r.Spec.Key(), &model.Notification{Event: *e})
+		} else if isRunWarning(r.Spec.Kind, e) {
+			holdWarning(c, r.Spec.Name, e, silence.ID)
 		}
 	}
 }

@@ -47,6 +47,9 @@ func remind(c *change, old *model.Alert, at model.Time) {
 	a, r := *old, c.Receiver(old.ReceiverKey())
 	if s := suppress(c, r.Spec.Kind, &a.Event, at); s != nil {
 		a.HeldBy = s.ID
+	} else if isHeldWarning(old) {
+		releaseWarning(c, &r.Spec, old, at)
+		return
 	} else if a.HeldBy, a.NotifiedAt = "", at; needsReminder(c, &r.Spec, &a) {
 		queueReminder(c, &a, at)
 	}

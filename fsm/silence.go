@@ -174,8 +174,9 @@ func withdrawQueued(c *change, old *model.Silence) {
 		withdrawn++
 		c.remove(tableNotifications, n)
 		leaveQueue(c, n, func(stats *NotifyStats) { stats.Withdrawn++ })
-		// The alert stays announced: the message may be on its way, and then its incident must be resolved later.
-		if a := get[model.Alert](&c.View, tableAlerts, alertKey(&model.Alert{Event: n.Event, Receiver: n.Receiver})); a != nil {
+		if n.Receiver != "" && isRunWarning(n.Kind, &n.Event) {
+			holdWarning(c, n.Receiver, &n.Event, s.ID)
+		} else if a := get[model.Alert](&c.View, tableAlerts, alertKey(&model.Alert{Event: n.Event, Receiver: n.Receiver})); a != nil {
 			held := *a
 			held.HeldBy, held.Unsent = s.ID, a.Unsent+n.Repeats+1
 			c.put(tableAlerts, &held)

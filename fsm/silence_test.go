@@ -286,3 +286,44 @@ func TestPausedJobCausesNoReminder(t *testing.T) {
 	l.passWithLeader(60 * minute)
 	l.wantEvents("chat")
 }
+
+func TestRunWarningThatOutlastsItsSilenceIsReported(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		queued, ending bool
+		want           []string
+	}{
+		{name: "during the silence", want: []string{"late a", "slow a"}},
+		{name: "withdrawn from the queue", queued: true, want: []string{"late a", "slow a"}},
+		{name: "the run has ended", ending: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			l := alertLab(t, receiver("chat", model.ReceiverSlack, model.EventLate, model.EventSlow, model.EventRecovered))
+			s := spec("a", 0)
+			s.ExpectedDuration = model.Duration(minute)
+			l.put(s)
+			if !c.queued {
+				l.silence(jobScope("a"), 60*minute)
+			}
+			l.must(model.OpStartRun, StartRun{At: l.now, ID: "r", Job: key("a")})
+			run := l.view().Run("r")
+			l.now += 5 * minute
+			l.must(model.OpNoteLateRuns, NoteLateRuns{At: l.now, IDs: []string{"r"}})
+			l.took(l.arm(l.gate(run), "n1"))
+			l.took(l.report(l.gate(run), ReportStarted, ""))
+			l.now += 5 * minute
+			l.took(l.must(model.OpNoteSlowRuns, NoteSlowRuns{At: l.now, IDs: []string{"r"}}).([]error)[0])
+			if c.queued {
+				l.silence(jobScope("a"), 60*minute)
+			}
+			if l.wantEvents("chat"); c.ending {
+				l.took(l.report(l.gate(run), ReportEnded, failed))
+			}
+			l.passWithLeader(60 * minute)
+			l.wantEvents("chat", c.want...)
+			if open := l.view().Receiver(key("chat")).Open; open > 0 {
+				t.Errorf("%d alerts stay open", open)
+			}
+		})
+	}
+}
