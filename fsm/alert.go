@@ -116,7 +116,8 @@ func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
 		c.put(tableAlerts, a)
 	}
 	if send {
-		queueFor(c, r.Key(), &model.Notification{Event: *e, Since: a.Since, Incident: a.Incident, Repeats: repeats})
+		announces := announce && c.supports(model.FeatureSilences)
+		queueFor(c, r.Key(), &model.Notification{Event: *e, Since: a.Since, Incident: a.Incident, Repeats: repeats, Announces: announces})
 	}
 }
 

@@ -247,7 +247,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder"},
-	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start", "Refusals", "Part"},
+	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start", "Refusals", "Part", "Announces"},
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace"},

@@ -80,6 +80,7 @@ func mergeInto(c *change, n *model.Notification) {
 		return
 	}
 	n.Repeats = equal.Repeats + 1
+	n.Announces = n.Announces || equal.Announces && equal.Since == n.Since
 	c.remove(tableNotifications, equal)
 	leaveQueue(c, equal, func(s *NotifyStats) { s.Merged++ })
 }

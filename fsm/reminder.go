@@ -62,7 +62,7 @@ func queueReminder(c *change, a *model.Alert, at model.Time) {
 		c.changeReceiver(a.ReceiverKey(), func(r *model.Receiver) { a.Incident = chooseIncident(c, r, a, at) })
 	}
 	n := &model.Notification{Event: a.Event, Since: a.Since, Incident: a.Incident, Repeats: max(a.Unsent-1, 0)}
-	n.Reminder = true
+	n.Reminder, n.Announces = true, a.Unannounced
 	// The event is in the future if cluster time was set back since. Its time decides when the notification is due.
 	n.OccurredAt = min(n.OccurredAt, at)
 	identifyEvent(&n.Event, "reminder/"+a.ID, rowkey.Time(at)) // with the old ID it would be dropped as a duplicate

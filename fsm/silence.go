@@ -176,14 +176,51 @@ func withdrawQueued(c *change, old *model.Silence) {
 		leaveQueue(c, n, func(stats *NotifyStats) { stats.Withdrawn++ })
 		if n.Receiver != "" && isRunWarning(n.Kind, &n.Event) {
 			holdWarning(c, n.Receiver, &n.Event, s.ID)
-		} else if a := get[model.Alert](&c.View, tableAlerts, alertKey(&model.Alert{Event: n.Event, Receiver: n.Receiver})); a != nil {
-			held := *a
-			held.HeldBy, held.Unsent = s.ID, a.Unsent+n.Repeats+1
-			c.put(tableAlerts, &held)
+		} else if n.Receiver != "" {
+			holdWithdrawn(c, n, s.ID)
 		}
 	}
 	s.Suppressed += withdrawn
 	c.putSilence(&s)
+}
+
+// holdWithdrawn lets a silence hold the alert of a withdrawn notification. If that was the first notification, the
+// receiver does not know the problem and must not get its recovery. The exception is a service that keeps an incident
+// open until it is resolved: the message may already be on its way, and resolving an unknown incident is harmless.
+func holdWithdrawn(c *change, n *model.Notification, silence string) {
+	kind := model.ReceiverKindOf(n.Kind)
+	unknown := n.Announces && (!kind.Incidents || kind.RepeatEvery > 0)
+	if a := get[model.Alert](&c.View, tableAlerts, alertKey(&model.Alert{Event: n.Event, Receiver: n.Receiver})); a != nil {
+		held := *a
+		held.HeldBy, held.Unsent = silence, a.Unsent+n.Repeats+1
+		if unknown {
+			held.Unannounced, held.Incident = true, ""
+		}
+		c.put(tableAlerts, &held)
+	}
+	if unknown && !kind.Incidents {
+		withdrawRecovery(c, n)
+	}
+}
+
+// withdrawRecovery removes a problem that was never sent from its queued recovery, if there is one.
+func withdrawRecovery(c *change, problem *model.Notification) {
+	isProblem := func(r model.Resolved) bool { return r.Event == problem.Name && r.Since == problem.Since }
+	for old := range scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(problem)) {
+		c.chargeReads(1)
+		// A merged recovery may also stand for a problem that was sent.
+		if old.Seq < problem.Seq || old.Repeats > 0 || !slices.ContainsFunc(old.Resolves, isProblem) {
+			continue
+		}
+		n := *old
+		if n.Resolves = slices.DeleteFunc(slices.Clone(n.Resolves), isProblem); len(n.Resolves) > 0 {
+			c.putNotification(&n)
+		} else {
+			c.remove(tableNotifications, old)
+			leaveQueue(c, old, func(stats *NotifyStats) { stats.Withdrawn++ })
+		}
+		return
+	}
 }
 
 // isSilenceable reports whether a silence may hold back an event for a kind of receiver or notify block. Only problems

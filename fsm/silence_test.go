@@ -327,3 +327,19 @@ func TestRunWarningThatOutlastsItsSilenceIsReported(t *testing.T) {
 		})
 	}
 }
+
+func TestWithdrawnProblemHasNoRecovery(t *testing.T) {
+	l := alertLab(t, receiver("chat", model.ReceiverSlack), receiver("pager", model.ReceiverPagerDuty))
+	l.runTo("known", failed)
+	l.wantEvents("chat", "failure known")
+	l.wantEvents("pager", "failure known")
+	l.runTo("known", failed)
+	l.runTo("open", failed)
+	l.runTo("over", failed, succeeded)
+	for _, job := range []string{"known", "open", "over"} {
+		l.silence(jobScope(job), 60*minute)
+		l.runTo(job, succeeded)
+	}
+	l.wantEvents("chat", "recovered known")
+	l.wantEvents("pager", "recovered over", "recovered known", "recovered open")
+}

@@ -51,6 +51,8 @@ type Notification struct {
 	Refusals int `codec:"rf,omitempty" json:"refusals,omitempty"`
 	// Part is shared by the refused notifications that are tried again as one message. It is 0 for all others.
 	Part uint64 `codec:"pt,omitempty" json:"-"`
+	// Announces is true for the first notification of an alert. It requires FeatureSilences.
+	Announces bool `codec:"an,omitempty" json:"-"`
 }
 
 // Values of [Notification.Refusals] from which a message is shortened.

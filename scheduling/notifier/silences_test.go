@@ -119,3 +119,22 @@ func TestTriesAreBoundedIfEverythingIsRefused(t *testing.T) {
 		}
 	})
 }
+
+func TestWithdrawnAlertIsNotRepeatedToAlertmanager(t *testing.T) {
+	bubble(t, func(r *rig) {
+		manager := r.service("manager", model.ReceiverAlertmanager, nil)
+		defer r.lead()()
+		r.job("first")
+		r.end("first")
+		r.after(time.Second)
+		r.job("quiet")
+		r.end("quiet")
+		r.silence(model.SilenceScope{Namespace: model.DefaultNamespace, Job: "quiet"}, time.Hour)
+		if r.after(2 * time.Minute); len(manager.Open()) != 1 {
+			t.Errorf("during the silence Alertmanager has %q", manager.Open())
+		}
+		if r.after(time.Hour); len(manager.Open()) != 2 {
+			t.Errorf("after the silence Alertmanager has %q", manager.Open())
+		}
+	})
+}
