@@ -29,8 +29,13 @@ func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Conditio
 	byEvent := map[string]map[string][]model.Condition{}
 	for _, cond := range all {
 		n := workerNamed(v, cond.Subject)
-		if n == nil || v.SilenceOfNode(n.Name, now) != nil { // a silenced worker must not raise the alert of a group
+		if n == nil {
 			grouped = append(grouped, cond)
+			continue
+		}
+		// A silenced worker raises neither a group's alert nor its own, which would escape the limits when the silence
+		// ends. It is grouped like any other worker then. An alert that is already open stays open.
+		if v.SilenceOfNode(n.Name, now) != nil {
 			continue
 		}
 		if byEvent[cond.Event] == nil {

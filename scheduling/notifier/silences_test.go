@@ -138,3 +138,16 @@ func TestWithdrawnAlertIsNotRepeatedToAlertmanager(t *testing.T) {
 		}
 	})
 }
+
+func TestWorkersAreGroupedWhenTheirSilencesEnd(t *testing.T) {
+	withWorkers(t, 8, 1, func(r *rig) {
+		lost := ofWorkers(model.EventNodeLost, 0, 8)
+		for _, cond := range lost[1:] {
+			r.silence(model.SilenceScope{Node: cond.Subject}, 10*time.Minute)
+		}
+		r.hold(time.Minute, lost...)
+		r.wantAlerts(model.EventNodeLost, "w0000")
+		r.hold(15*time.Minute, lost...)
+		r.wantAlerts(model.EventNodeLost, "w0000 workers/r0")
+	})
+}
