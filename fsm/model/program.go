@@ -13,3 +13,12 @@ type Program struct {
 	// Secrets are masked in the program's output.
 	Secrets []string
 }
+
+// ExitError is the error of a [Program] that has exited by itself with a code other than 0.
+type ExitError struct {
+	Code int
+	// Message names the code, and may quote the last line of output.
+	Message string
+}
+
+func (e *ExitError) Error() string { return e.Message }

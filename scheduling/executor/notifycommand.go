@@ -132,6 +132,7 @@ func (e *Executor) forgetCommand(ctx context.Context, id string) {
 // commandError says why a command did not succeed; nil if it did.
 func commandError(r *proc.Result) error {
 	var what string
+	exited := false
 	switch {
 	case r.Outcome == model.AttemptSucceeded:
 		return nil
@@ -142,10 +143,13 @@ func commandError(r *proc.Result) error {
 	case r.Signal != "":
 		what = "killed by " + r.Signal
 	default:
-		what = fmt.Sprintf("exit code %d", r.ExitCode)
+		what, exited = fmt.Sprintf("exit code %d", r.ExitCode), true
 	}
 	if tail := endOf(r.Tail); tail != "" {
 		what += ": " + tail
+	}
+	if exited {
+		return &model.ExitError{Code: r.ExitCode, Message: what}
 	}
 	return errors.New(what)
 }

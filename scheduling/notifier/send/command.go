@@ -2,6 +2,7 @@ package send
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -61,8 +62,8 @@ func commandOf(n *model.Notification) (model.Program, error) {
 	}, nil
 }
 
-// refusedByCommand begins the error of a command that rejects the content of a message. 65 is EX_DATAERR of sysexits.h.
-const refusedByCommand = "exit code 65"
+// refusedByCommand is the exit code of a command that rejects the content of a message: EX_DATAERR of sysexits.h.
+const refusedByCommand = 65
 
 // maxCommandText bounds ROTA_TEXT, in bytes.
 const maxCommandText = 16 << 10
@@ -85,7 +86,7 @@ func (t *try) command(ctx context.Context) error {
 		Argv: append([]string{t.spec.Command}, t.spec.Args...), Env: environment(env, &t.Items[0].Event, t.Try, body),
 		User: t.spec.User, Timeout: time.Duration(t.spec.Limit()), Secrets: t.values,
 	})
-	if err != nil && strings.HasPrefix(err.Error()+":", refusedByCommand+":") {
+	if exit, ok := errors.AsType[*model.ExitError](err); ok && exit.Code == refusedByCommand {
 		return &RefusedError{err}
 	}
 	return err

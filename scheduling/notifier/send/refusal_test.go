@@ -76,11 +76,11 @@ func TestRefusedMailAndCommand(t *testing.T) {
 			t.Errorf("SMTP code %d: %v, want refused = %t", code, err, want)
 		}
 	}
-	for text, want := range map[string]bool{"exit code 65": true, "exit code 65: too long": true, "exit code 6": false, "exit code 1: exit code 65": false} {
+	for result, want := range map[error]bool{&model.ExitError{Code: 65}: true, &model.ExitError{Code: 6}: false, errors.New("exit code 65"): false} {
 		r := newRig(t, "command")
-		r.sender.cfg.Exec = func(context.Context, model.Program) error { return errors.New(text) }
+		r.sender.cfg.Exec = func(context.Context, model.Program) error { return result }
 		if err := r.send(failure("a")); IsRefused(err) != want {
-			t.Errorf("%s: want refused = %t", text, want)
+			t.Errorf("%#v: want refused = %t", result, want)
 		}
 	}
 }

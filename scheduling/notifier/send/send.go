@@ -23,7 +23,7 @@ type Config struct {
 	// Wall is the machine's clock.
 	Wall func() time.Time
 	// Exec runs a command on this node and waits for its end. It returns an error unless it has exited with 0.
-	// The error of a command that exited with another code begins with "exit code N".
+	// The error of a command that exited with another code wraps a *model.ExitError.
 	Exec func(context.Context, model.Program) error
 	// Secret opens a secret that the cluster keeps. Its error says what to do.
 	Secret func(namespace, name string) (string, error)
