@@ -151,3 +151,21 @@ func TestWorkersAreGroupedWhenTheirSilencesEnd(t *testing.T) {
 		r.wantAlerts(model.EventNodeLost, "w0000 workers/r0")
 	})
 }
+
+func TestReceiverThatDropsMessagesIsReported(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.refusingService(model.ReceiverWebhook, "poison")
+		chat := r.service("chat", model.ReceiverSlack, func(s *model.ReceiverSpec) {
+			s.On = []string{model.EventReceiverFailing, model.EventRecovered}
+		})
+		defer r.lead()()
+		r.job("poison")
+		r.end("poison")
+		r.after(time.Hour)
+		r.wantTexts(chat, "receiver ops is failing")
+		r.job("fine")
+		r.end("fine")
+		r.after(2 * time.Minute)
+		r.wantTexts(chat, "receiver ops is failing", "no longer fails")
+	})
+}

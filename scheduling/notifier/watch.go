@@ -161,7 +161,11 @@ func endOf(t topic, reports bool) string {
 func failingReceivers(receivers []*model.Receiver, now model.Time) (found []model.Condition) {
 	for _, r := range receivers {
 		// Its rest begins with its latest try: one that is not tried, in its quiet hours, does not go on failing.
-		if r.Failures > 0 && min(now, r.RestsUntil) >= r.FailingSince.Add(model.ReceiverFailingFor) {
+		until := min(now, r.RestsUntil)
+		if r.Omitted > 0 { // a dropped message is not tried again, so the failure lasts until another message is delivered
+			until = now
+		}
+		if r.Failures > 0 && until >= r.FailingSince.Add(model.ReceiverFailingFor) {
 			found = append(found, model.Condition{
 				Event: model.EventReceiverFailing, Subject: r.Spec.Key().String(), Namespace: r.Spec.Namespace,
 				Text: fmt.Sprintf("receiver %s (%s) has taken no message since %s: %s", r.Spec.Key(), r.Spec.Kind, r.FailingSince.Seconds(), r.LastError),

@@ -126,13 +126,32 @@ func (t *try) submit(conn net.Conn, message []byte) error {
 	}
 	if err != nil {
 		failure := t.mailError("the mail was refused", err, "see the log of the mail server")
-		if reply, ok := errors.AsType[*textproto.Error](err); ok && reply.Code >= 550 { // the server has seen the content
+		if reply, ok := errors.AsType[*textproto.Error](err); ok && mailBlamesContent(reply) {
 			return &RefusedError{failure}
 		}
 		return failure
 	}
 	_ = c.Quit() // the server has taken the mail
 	return nil
+}
+
+var (
+	// enhancedStatus matches the status code of RFC 3463 at the start of a reply.
+	enhancedStatus = regexp.MustCompile(`^[245]\.\d{1,3}\.\d{1,3}\b`)
+	contentWording = regexp.MustCompile(`(?i)spam|content|virus|malware|phish`)
+)
+
+// mailBlamesContent reports whether the reply to the body of a mail rejects that body. Servers also report exhausted
+// quotas and missing permissions at this stage, and those affect every mail.
+func mailBlamesContent(reply *textproto.Error) bool {
+	status := enhancedStatus.FindString(reply.Msg)
+	switch {
+	case reply.Code < 500, status == "5.2.2": // 5.2.2 is a full mailbox, which some servers report with 552
+		return false
+	case reply.Code == 552, status == "5.3.4", strings.HasPrefix(status, "5.6."):
+		return true
+	}
+	return strings.HasPrefix(status, "5.7.") && contentWording.MatchString(reply.Msg)
 }
 
 func (t *try) greet(conn net.Conn) (*smtp.Client, error) {

@@ -113,7 +113,7 @@ func (a *answer) unexpected(service string) error {
 	if a.status == http.StatusRequestEntityTooLarge {
 		return a.refusedContent("the message is too large for " + service + " or a proxy in between")
 	}
-	if a.status == http.StatusTooManyRequests || a.status/100 == 5 {
+	if a.isOverloaded() {
 		return a.refusal("", 0)
 	}
 	return a.refusal("that is not how "+service+" confirms a message: check url, and any proxy in between", 0)

@@ -13,11 +13,19 @@ const detailsRefused = "Details are left out because the service refused the ful
 // refusedContent returns the error for a response that rejects the content of a message.
 func (a *answer) refusedContent(advice string) error {
 	err := a.refusal(advice, 0)
+	if a.isOverloaded() {
+		return err
+	}
 	// A server that expects TLS also responds with 400, whatever the content is.
 	if text := strings.ToLower(a.text()); strings.Contains(text, "http request") && strings.Contains(text, "https") {
 		return err
 	}
 	return &RefusedError{err}
+}
+
+// isOverloaded reports whether the status blames the service, whatever error code the body contains.
+func (a *answer) isOverloaded() bool {
+	return a.status == http.StatusTooManyRequests || a.status >= http.StatusInternalServerError
 }
 
 // blamesContent reports whether a status means that the body of the request was the problem.

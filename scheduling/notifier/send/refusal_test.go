@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/textproto"
 	"strings"
 	"testing"
 	"time"
@@ -31,6 +32,9 @@ func TestPermanentAndTemporaryErrors(t *testing.T) {
 		{"feishu", 200, `{"StatusCode":0,"code":19021}`, retried},
 		{"feishu", 400, `{"code":9499,"msg":"Bad Request"}`, refused},
 		{"feishu", 200, `{"code":9499,"msg":"Too Many Request"}`, throttled},
+		{"feishu", 429, `{"code":9499,"msg":"x"}`, retried},
+		{"feishu", 500, `{"code":9499,"msg":"x"}`, retried},
+		{"webhook", 503, `{"errcode":430102,"errmsg":"x"}`, retried},
 		{"wecom", 200, `{"errcode":45002,"errmsg":"x"}`, refused},
 		{"wecom", 200, `{"errcode":45033,"errmsg":"x"}`, throttled},
 		{"wecom", 200, `{"errcode":93000,"errmsg":"x"}`, retried},
@@ -70,7 +74,7 @@ func TestPermanentAndTemporaryErrors(t *testing.T) {
 }
 
 func TestRefusedMailAndCommand(t *testing.T) {
-	for code, want := range map[int]bool{451: false, 530: false, 552: true, 554: true} {
+	for code, want := range map[int]bool{451: false, 530: false, 552: true, 554: false} {
 		r, _ := mailRig(t, "none", sendtest.MailOptions{RefuseContent: code})
 		if err := r.send(failure("a")); err == nil || IsRefused(err) != want {
 			t.Errorf("SMTP code %d: %v, want refused = %t", code, err, want)
@@ -112,6 +116,24 @@ func TestAlertmanagerResolvesWhenItsClockIsBehind(t *testing.T) {
 		r.pass(lasted)
 		if err := errors.Join(first, r.send(recovery(problem))); err != nil || len(r.service.Open()) > 0 {
 			t.Errorf("after %s: %v; still open: %q", lasted, err, r.service.Open())
+		}
+	}
+}
+
+func TestMailRepliesThatBlameContent(t *testing.T) {
+	for reply, want := range map[textproto.Error]bool{
+		{Code: 552, Msg: "too large"}:                              true,
+		{Code: 554, Msg: "5.6.0 invalid message"}:                  true,
+		{Code: 550, Msg: "5.3.4 message too big"}:                  true,
+		{Code: 550, Msg: "5.7.1 rejected as Spam"}:                 true,
+		{Code: 550, Msg: "5.7.60 not permitted to send as"}:        false,
+		{Code: 550, Msg: "5.4.5 daily sending quota exceeded"}:     false,
+		{Code: 554, Msg: "5.2.0 SubmissionQuotaExceededException"}: false,
+		{Code: 552, Msg: "5.2.2 mailbox full"}:                     false,
+		{Code: 451, Msg: "4.7.1 content filter unavailable"}:       false,
+	} {
+		if got := mailBlamesContent(&reply); got != want {
+			t.Errorf("%v: got %t", &reply, got)
 		}
 	}
 }

@@ -58,6 +58,8 @@ func (r *robot) classify(a *answer) error {
 	switch {
 	case known == nil:
 		return a.refusal("look up this "+r.field+" in the documentation of "+r.service, 0)
+	case known.content && a.isOverloaded():
+		return a.refusal("", 0)
 	case known.content:
 		return a.refusedContent(adviceContent)
 	}

@@ -83,7 +83,7 @@ func classifyWebhook(to *url.URL, a *answer) error {
 	if code := numberOf(json.RawMessage(robotError(to.Hostname(), a.body))); code != 0 {
 		known := cmp.Or(dingtalkRobot.lookUp(code, a), wecomRobot.lookUp(code, a), feishuRobot.lookUp(code, a), &robotCode{})
 		switch {
-		case known.content:
+		case known.content && !a.isOverloaded():
 			return &RefusedError{err}
 		case known.pause > 0:
 			return &BusyError{err, known.pause}
