@@ -87,7 +87,11 @@ func (t *try) alertOf(n *model.Notification, event string, since model.Time, las
 		starts = since.Time()
 	}
 	ends := t.now.Add(lasts)
-	if ends.Before(starts) {
+	switch {
+	case !ends.Before(starts):
+	case starts.Equal(t.now): // the real start is unknown by this clock, and must not keep the end from being backdated
+		starts = ends
+	default:
 		ends = starts
 	}
 	words := t.with(n).note()

@@ -137,3 +137,17 @@ func TestMailRepliesThatBlameContent(t *testing.T) {
 		}
 	}
 }
+
+func TestAlertmanagerResolvesWhenClusterTimeIsAhead(t *testing.T) {
+	r := serviceRig(t, "alertmanager", sendtest.Options{})
+	r.sender.cfg.Wall = func() time.Time { return r.now().Add(50 * time.Millisecond) }
+	problem := failure("a")
+	problem.Since = model.At(r.now().Add(5 * time.Second))
+	first := r.send(problem)
+	r.pass(100 * time.Millisecond)
+	over := recovery(problem)
+	over.Resolves[0].Since = problem.Since
+	if err := errors.Join(first, r.send(over)); err != nil || len(r.service.Open()) > 0 {
+		t.Errorf("%v; still open: %q", err, r.service.Open())
+	}
+}
