@@ -7,13 +7,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// maxSplits is how often a refused message is halved to find the notification that causes the refusal. It limits the
-// tries for a message to about 64, even if the service refuses every part.
-const maxSplits = 5
-
 // recordRefusal handles a message whose content the service has rejected, so that sending it unchanged is useless. The
 // next try leaves out the output, and the try after that all other details. If that is refused too, a message with several
-// notifications is split, and a single notification is dropped.
+// notifications is split, and a single notification is dropped. A message with n notifications is therefore tried at most
+// 2n+1 times.
 //
 // The notifications keep their place in the queue, because a recovery must not overtake its problem. Part separates them
 // from the notifications that are queued later.
@@ -25,7 +22,7 @@ func recordRefusal(c *change, m *Message, refused []*model.Notification, at mode
 		refusals++ // the message would be the same
 	}
 	split := refusals > model.RefusalsWithoutDetails
-	drop := split && (len(refused) == 1 || refusals > model.RefusalsWithoutDetails+maxSplits)
+	drop := split && len(refused) == 1
 	for i, old := range refused {
 		n := *old
 		n.Tries, n.FirstTryAt, n.NextAt, n.LastError = n.Tries+1, cmp.Or(n.FirstTryAt, at), at.Add(m.Pause), why
@@ -34,11 +31,19 @@ func recordRefusal(c *change, m *Message, refused []*model.Notification, at mode
 			c.changeReceiver(m.Receiver, func(r *model.Receiver) { r.Omitted += 1 + n.Repeats })
 			continue
 		}
-		n.Refusals, n.Part = refusals, refused[0].Seq
-		if half := len(refused) / 2; split && i >= half {
-			n.Part = refused[half].Seq
+		n.Refusals, n.Part = min(refusals, model.RefusalsWithoutDetails), refused[0].Seq
+		if split {
+			n.Part = halfOf(refused, i)
 		}
 		c.putNotification(&n)
 		c.countNotifications(func(s *NotifyStats) { s.Retried++ })
 	}
+}
+
+// halfOf returns the Part of the notification at index i when a message is split in two.
+func halfOf(message []*model.Notification, i int) uint64 {
+	if half := len(message) / 2; i >= half {
+		return message[half].Seq
+	}
+	return message[0].Seq
 }

@@ -113,8 +113,8 @@ func TestTriesAreBoundedIfEverythingIsRefused(t *testing.T) {
 			r.end(fmt.Sprint("j", i))
 		}
 		defer r.lead()()
-		r.after(5 * time.Minute)
-		if tries := len(s.Refused()); tries > 65 || r.stats().Failed != 200 {
+		r.after(time.Hour)
+		if tries := len(s.Refused()); tries > 2*200+1 || r.stats().Failed != 200 {
 			t.Errorf("%d tries; %+v", tries, r.stats())
 		}
 	})
@@ -167,5 +167,21 @@ func TestReceiverThatDropsMessagesIsReported(t *testing.T) {
 		r.end("fine")
 		r.after(2 * time.Minute)
 		r.wantTexts(chat, "receiver ops is failing", "no longer fails")
+	})
+}
+
+func TestOnlyTheRefusedNotificationIsDropped(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.refusingService(model.ReceiverAlertmanager, "poison")
+		r.job("poison")
+		r.end("poison")
+		for i := range 64 {
+			r.job(fmt.Sprint("j", i))
+			r.end(fmt.Sprint("j", i))
+		}
+		defer r.lead()()
+		if r.after(5 * time.Minute); r.stats().Failed != 1 || r.stats().Delivered != 64 {
+			t.Errorf("%+v", r.stats())
+		}
 	})
 }
