@@ -55,6 +55,7 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 	if a.rng.IntN(2) == 0 {
 		m.Error, m.Pause = "refused", []model.Duration{model.Duration(second), 2 * model.Day}[a.rng.IntN(2)]
 		m.Refused = a.rng.IntN(2) == 0
+		m.Split = !m.Refused
 	}
 	return model.OpRecordMessages, RecordMessages{a.now, []Message{m, m}}
 }

@@ -123,6 +123,9 @@ type Message struct {
 	Withheld string `codec:"w,omitempty"`
 	// Refused is true if the service has rejected the content of the message. It requires FeatureRefusedMessages.
 	Refused bool `codec:"rf,omitempty"`
+	// Split is true if the content may be the cause of repeated failures. The notifications become one or two parts, which
+	// other messages may overtake, and none is dropped. It requires FeatureRefusedMessages.
+	Split bool `codec:"sp,omitempty"`
 }
 
 func applyRecordMessages(c *change, cmd *RecordMessages) (any, error) {
@@ -187,8 +190,11 @@ func recordFailure(c *change, m *Message, waiting []*model.Notification, at mode
 		recordRefusal(c, m, waiting, at)
 		waiting = nil
 	}
-	for _, old := range waiting {
+	for i, old := range waiting {
 		n := *old
+		if m.Split && c.supports(model.FeatureRefusedMessages) {
+			n.Part = halfOf(waiting, i)
+		}
 		n.Tries, n.FirstTryAt, n.NextAt, n.LastError = n.Tries+1, cmp.Or(n.FirstTryAt, at), at.Add(m.Pause), why
 		if n.NextAt > n.FirstTryAt.Add(model.GiveUpAfter) {
 			giveUp(c, &n, model.NotificationFailed, why)

@@ -49,7 +49,7 @@ type Notification struct {
 	// Refusals says how much of the content is left out because the service has rejected it: with 1 the output, and from
 	// 2 on all details.
 	Refusals int `codec:"rf,omitempty" json:"refusals,omitempty"`
-	// Part is shared by the refused notifications that are tried again as one message. It is 0 for all others.
+	// Part is shared by the refused or repeatedly failing notifications that are tried again as one message. It is 0 for all others.
 	Part uint64 `codec:"pt,omitempty" json:"-"`
 	// Announces is true for the first notification of an alert. It requires FeatureSilences.
 	Announces bool `codec:"an,omitempty" json:"-"`

@@ -48,6 +48,8 @@ type dispatcher struct {
 	// ticked is when a heartbeat, or the repetition of alerts, was last due, by the clock with that correction.
 	ticked     map[model.JobKey]model.Time
 	correction model.Duration
+	// failedAt is when a receiver's latest queued message failed, unless its content was refused.
+	failedAt map[model.JobKey]model.Time
 	// turns numbers the tries; turnOf has the latest of each receiver.
 	turns    uint64
 	turnOf   map[model.JobKey]uint64
@@ -60,7 +62,7 @@ type dispatcher struct {
 func (n *Notifier) dispatch(ctx context.Context) {
 	d := &dispatcher{
 		Notifier: n, lanes: map[lane]bool{}, busy: map[model.JobKey]int{}, ticked: map[model.JobKey]model.Time{}, zones: zones{},
-		turnOf:   map[model.JobKey]uint64{},
+		turnOf: map[model.JobKey]uint64{}, failedAt: map[model.JobKey]model.Time{},
 		outcomes: make(chan *message, inFlight+1), // each try has a place, and the heartbeat
 	}
 	defer d.tries.Wait()
@@ -80,6 +82,7 @@ func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake model.T
 	if len(d.turnOf)+len(d.ticked) > 4*model.MaxReceivers || d.correction != v.Correction() { // some are gone, or of another clock
 		clear(d.ticked)
 		clear(d.turnOf)
+		clear(d.failedAt)
 		d.correction = v.Correction()
 	}
 	// Where there is not room for all, that which has had none for longest comes first.
@@ -113,23 +116,22 @@ func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Rece
 	return d.beginEach(ctx, v, r, now)
 }
 
-// beginGroup starts one message for all that waits, or for the oldest part of a refused message. The oldest notification
-// decides when.
-func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
-	key := r.Spec.Key()
-	for oldest := range v.NotificationsFor(key) {
-		window := r.Spec.Window()
-		if oldest.Part != 0 { // the parts of a refused message follow each other as fast as the service allows
-			window = model.ReceiverKindOf(r.Spec.Kind).MinGroupFor
+// beginGroup starts one message for all that waits, or for one part of a message that was split. Of the messages that are
+// due, it chooses the one that has waited longest.
+func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) (wake model.Time) {
+	parts := sendableParts(v.NotificationsFor(r.Spec.Key()))
+	for _, items := range parts {
+		due := dueAt(r, items[0])
+		if failedAt := d.failedAt[r.Spec.Key()]; len(parts) > 1 && r.Failures > 0 && failedAt != 0 {
+			due = max(due, failedAt.Add(sharedPause(r, items[0])))
 		}
-		if due := max(oldest.NextAt, r.WindowFrom.Add(window)); due > now {
-			return due
+		if due <= now {
+			d.start(ctx, &message{lane: lane{receiver: r.Spec.Key()}, receiver: r, items: items, queued: true})
+			return 0
 		}
-		items := slices.DeleteFunc(slices.Collect(v.NotificationsFor(key)), func(n *model.Notification) bool { return n.Part != oldest.Part })
-		d.start(ctx, &message{lane: lane{receiver: key}, receiver: r, items: items, queued: true})
-		break
+		wake = earliest(wake, due)
 	}
-	return 0
+	return wake
 }
 
 // beginEach starts a message for the oldest notification of each lane, those first that have been due longest: the
@@ -208,7 +210,7 @@ func (d *dispatcher) start(ctx context.Context, m *message) {
 			if m.queued {
 				b.Omitted, b.Try, b.Refusals = m.receiver.Omitted, items[0].Tries+1, items[0].Refusals
 			}
-			if m.err = d.sender.Send(ctx, b); m.err != nil {
+			if m.err = d.sendOrShorten(ctx, b); m.err != nil {
 				break
 			}
 		}
@@ -255,6 +257,7 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 	r := m.receiver
 	out := fsm.Message{Receiver: r.Spec.Key(), Withheld: m.withheld, Try: r.Failures + 1}
 	if m.queued {
+		delete(d.failedAt, out.Receiver)
 		out.Try, out.Omitted = m.items[0].Tries+1, r.Omitted
 		for _, n := range m.items {
 			out.Seqs = append(out.Seqs, n.Seq)
@@ -271,6 +274,13 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 	if out.Refused = m.queued && send.IsRefused(m.err) && d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages); out.Refused {
 		rest = max(firstPause, leastPause(&r.Spec, m.err)) // the service works, so there is no reason to back off
 		pause = rest
+	} else if m.queued {
+		d.failedAt[out.Receiver] = d.cfg.Now()
+		out.Split = r.Spec.Window() > 0 && out.Try >= suspectAfter && send.MayBlameContent(m.err) &&
+			d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages)
+		if out.Split && len(m.items) > 1 {
+			pause = rest // the halves are new messages; sharedPause limits the tries
+		}
 	}
 	out.Error, out.Pause, out.Rest = model.Clip(m.err.Error(), model.MaxErrorText), model.Duration(pause), model.Duration(rest)
 	d.logFailure(m, &out)

@@ -126,8 +126,11 @@ func (t *try) submit(conn net.Conn, message []byte) error {
 	}
 	if err != nil {
 		failure := t.mailError("the mail was refused", err, "see the log of the mail server")
-		if reply, ok := errors.AsType[*textproto.Error](err); ok && mailBlamesContent(reply) {
+		switch reply, ok := errors.AsType[*textproto.Error](err); {
+		case ok && mailBlamesContent(reply):
 			return &RefusedError{failure}
+		case ok:
+			return suspectError{failure}
 		}
 		return failure
 	}

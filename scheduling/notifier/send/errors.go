@@ -3,6 +3,8 @@ package send
 import (
 	"errors"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // maxBusy bounds the pause that a service can ask for.
@@ -29,4 +31,17 @@ func (e *RefusedError) Unwrap() error { return e.Err }
 func IsRefused(err error) bool {
 	_, ok := errors.AsType[*RefusedError](err)
 	return ok
+}
+
+// suspectError is the error of a service that is running and has rejected a message for an unknown reason.
+type suspectError struct{ error }
+
+func (e suspectError) Unwrap() error { return e.error }
+
+// MayBlameContent reports whether the content of a message may have caused an error that is not a [RefusedError]. It is
+// false if the service is unreachable, asks for a pause, or names a fault of the configuration.
+func MayBlameContent(err error) bool {
+	_, suspect := errors.AsType[suspectError](err)
+	_, exited := errors.AsType[*model.ExitError](err)
+	return (suspect || exited) && !IsRefused(err)
 }

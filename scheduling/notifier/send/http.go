@@ -105,7 +105,12 @@ func (a *answer) refusal(advice string, pause time.Duration) error {
 	if after := cmp.Or(a.after, pause); after > 0 {
 		return &BusyError{err, after}
 	}
-	return err
+	switch a.status {
+	case http.StatusUnauthorized, http.StatusNotFound, http.StatusProxyAuthRequired, http.StatusTooManyRequests,
+		http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+		return err
+	}
+	return suspectError{err}
 }
 
 // unexpected is the refusal for an answer that the service's documentation does not have.

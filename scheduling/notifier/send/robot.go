@@ -2,6 +2,7 @@ package send
 
 import (
 	"encoding/json"
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -63,7 +64,11 @@ func (r *robot) classify(a *answer) error {
 	case known.content:
 		return a.refusedContent(adviceContent)
 	}
-	return a.refusal(known.advice, known.pause)
+	err = a.refusal(known.advice, known.pause)
+	if suspect, ok := errors.AsType[suspectError](err); ok {
+		return suspect.error // the code explains the failure
+	}
+	return err
 }
 
 // lookUp returns the description of an error code, or nil.

@@ -87,6 +87,8 @@ func classifyWebhook(to *url.URL, a *answer) error {
 			return &RefusedError{err}
 		case known.pause > 0:
 			return &BusyError{err, known.pause}
+		case known.code == 0 && a.status == http.StatusOK:
+			return suspectError{err}
 		}
 		return err
 	}

@@ -1,0 +1,94 @@
+package notifier
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/notifier/send"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+const (
+	// suspectAfter is the number of failed tries after which the content of a message is suspected as their cause.
+	suspectAfter = 3
+	// maxNewMessagePause limits how long the failures of older parts delay a new message.
+	maxNewMessagePause = time.Minute
+)
+
+// sendableParts divides a receiver's queue into messages by Part, the longest waiting first. It leaves out a notification
+// that would overtake an earlier one about the same job or subject, or would resolve an incident that another part has
+// yet to trigger.
+func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notification) {
+	const several = math.MaxUint64 // matches no part
+	type key struct{ job, subject, incident string }
+	owners, places := map[key]uint64{}, map[uint64]int{}
+	ownedByOther := func(k key, part uint64) bool {
+		owner, owned := owners[k]
+		return owned && owner != part
+	}
+	for n := range queue {
+		own := key{job: n.Job, subject: n.Subject}
+		blocked := ownedByOther(own, n.Part) || slices.ContainsFunc(n.Resolves, func(r model.Resolved) bool {
+			return r.Incident != "" && ownedByOther(key{incident: r.Incident}, n.Part)
+		})
+		claim := func(k key) {
+			if blocked || ownedByOther(k, n.Part) {
+				owners[k] = several
+			} else {
+				owners[k] = n.Part
+			}
+		}
+		if claim(own); n.Incident != "" {
+			claim(key{incident: n.Incident})
+		}
+		if blocked {
+			continue
+		}
+		if _, ok := places[n.Part]; !ok {
+			places[n.Part], parts = len(parts), append(parts, nil)
+		}
+		parts[places[n.Part]] = append(parts[places[n.Part]], n)
+	}
+	slices.SortStableFunc(parts, func(a, b []*model.Notification) int { return cmp.Compare(a[0].NextAt, b[0].NextAt) })
+	return parts
+}
+
+// dueAt returns when the grouped message that begins with a notification may be sent. The parts of a split message follow
+// each other as fast as the service allows.
+func dueAt(r *model.Receiver, first *model.Notification) model.Time {
+	window := r.Spec.Window()
+	if first.Part != 0 {
+		window = model.ReceiverKindOf(r.Spec.Kind).MinGroupFor
+	}
+	return max(first.NextAt, r.WindowFrom.Add(window))
+}
+
+// sharedPause is how long a message waits after the failure of any other part. It grows until a message is delivered, so
+// that splitting does not multiply the requests to a service that fails for all messages.
+func sharedPause(r *model.Receiver, first *model.Notification) model.Duration {
+	pause := pauseAfter(r.Failures, 0)
+	if first.Part == 0 {
+		pause = min(pause, maxNewMessagePause)
+	}
+	return model.Duration(pause)
+}
+
+// sendOrShorten makes one try. If a message keeps failing for an unknown reason, the try also sends a shorter form. The
+// full form goes first, so that a service that was only down gets all details when it is back.
+func (d *dispatcher) sendOrShorten(ctx context.Context, b *send.Batch) error {
+	err := d.sender.Send(ctx, b)
+	if b.Try <= suspectAfter || b.Refusals >= model.RefusalsWithoutDetails || !send.MayBlameContent(err) {
+		return err
+	}
+	if !tick.Sleep(ctx, leastPause(b.Receiver, err)) {
+		return err
+	}
+	shorter := *b
+	shorter.Refusals = min(b.Refusals+b.Try-suspectAfter, model.RefusalsWithoutDetails)
+	return d.sender.Send(ctx, &shorter)
+}

@@ -1,0 +1,92 @@
+package notifier
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/notifier/send/sendtest"
+)
+
+// behindFirewall applies a receiver whose requests get an error status if blocks returns true for their body.
+func (r *rig) behindFirewall(kind string, status int, blocks func(body string) bool) *service {
+	s := &service{Service: sendtest.New(kind, sendtest.Options{})}
+	s.web = r.receiver("firewall.test", func(w http.ResponseWriter, req *http.Request) {
+		body, _ := io.ReadAll(req.Body)
+		if blocks(string(body)) {
+			http.Error(w, "blocked", status)
+			return
+		}
+		req.Body = io.NopCloser(strings.NewReader(string(body)))
+		s.ServeHTTP(w, req)
+	})
+	s.spec = model.ReceiverSpec{Name: "ops", Kind: kind, URL: model.Secret("http://firewall.test" + s.Path()), GroupFor: model.Duration(time.Minute)}
+	s.spec.Complete(model.DefaultNamespace)
+	r.putReceiver(s.spec)
+	return s
+}
+
+func TestUnknownErrorBlocksOnlyItsJob(t *testing.T) {
+	for kind, status := range map[string]int{model.ReceiverWebhook: 403, model.ReceiverSlack: 400, model.ReceiverDingTalk: 500} {
+		bubble(t, func(r *rig) {
+			var fixed atomic.Bool
+			s := r.behindFirewall(kind, status, func(body string) bool {
+				return !fixed.Load() && strings.Contains(body, "poison")
+			})
+			for _, job := range []string{"first", "poison", "third"} {
+				r.job(job)
+				r.end(job)
+			}
+			defer r.lead()()
+			r.after(time.Hour)
+			r.finish("poison", model.AttemptSucceeded)
+			r.job("later")
+			r.end("later")
+			r.after(2 * time.Minute)
+			if stats := r.stats(); stats.Delivered != 3 || stats.Pending != 2 {
+				t.Fatalf("%s: %+v", kind, stats)
+			}
+			fixed.Store(true)
+			r.after(time.Hour)
+			if texts := s.Texts(); r.stats().Delivered != 5 || !strings.Contains(texts[len(texts)-1], "recovered") {
+				t.Errorf("%s: %+v, %q", kind, r.stats(), texts)
+			}
+		})
+	}
+}
+
+func TestUnknownErrorShortensMessage(t *testing.T) {
+	bubble(t, func(r *rig) {
+		s := r.behindFirewall(model.ReceiverSlack, 403, func(body string) bool { return strings.Contains(body, "full") })
+		defer r.lead()()
+		r.job("a")
+		r.end("a")
+		r.after(time.Minute)
+		r.wantTexts(s, "exit code 7")
+	})
+}
+
+func TestSplittingDoesNotFloodAFailingService(t *testing.T) {
+	bubble(t, func(r *rig) {
+		var fixed atomic.Bool
+		s := r.behindFirewall(model.ReceiverSlack, 500, func(string) bool { return !fixed.Load() })
+		for i := range 50 {
+			r.job(fmt.Sprint("j", i))
+			r.end(fmt.Sprint("j", i))
+		}
+		defer r.lead()()
+		if r.after(time.Hour); len(s.web.requests()) > 30 {
+			t.Errorf("%d requests in an hour", len(s.web.requests()))
+		}
+		fixed.Store(true)
+		r.after(15 * time.Minute)
+		if texts := strings.Join(s.Texts(), "\n"); r.stats().Delivered != 50 || strings.Contains(texts, "left out") {
+			t.Errorf("%+v:\n%s", r.stats(), texts)
+		}
+	})
+}
