@@ -9,6 +9,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"net/http"
 	"net/netip"
 	"net/url"
 	"slices"
@@ -32,7 +33,9 @@ type Config struct {
 	// UsernameClaim defaults to "email", GroupsClaim to "groups".
 	UsernameClaim, GroupsClaim string
 	// Roots verify the provider's certificate. If it is nil, the system's roots do.
-	Roots  *x509.CertPool
+	Roots *x509.CertPool
+	// Proxy chooses the proxy for requests to the provider. If it is nil, the environment does.
+	Proxy  func(*http.Request) (*url.URL, error)
 	Groups []Group
 }
 

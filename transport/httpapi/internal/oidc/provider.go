@@ -52,6 +52,9 @@ func New(cfg Config) *Provider {
 		Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true,
 		TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: cfg.Roots},
 	}
+	if cfg.Proxy != nil {
+		transport.Proxy = cfg.Proxy
+	}
 	return &Provider{
 		cfg: cfg, exchanges: limits.NewSlots(maxExchanges),
 		client: &http.Client{Transport: guardedTransport{transport}, Timeout: requestTimeout},

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"testing"
 
 	"golang.org/x/oauth2"
@@ -26,5 +27,20 @@ func TestRedeemBlamesTheClientOnlyWithoutAnOutage(t *testing.T) {
 		if err == nil || errors.Is(err, ErrClientRefused) != c.refused {
 			t.Errorf("%+v: got %v", c, err)
 		}
+	}
+}
+
+func TestConfiguredProxyIsUsed(t *testing.T) {
+	asked := errors.New("the proxy function was called")
+	p := New(Config{Proxy: func(*http.Request) (*url.URL, error) { return nil, asked }})
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	req, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL, nil)
+	resp, err := p.client.Do(req)
+	if err == nil {
+		resp.Body.Close()
+	}
+	if !errors.Is(err, asked) {
+		t.Errorf("got %v", err)
 	}
 }

@@ -103,7 +103,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	c.SessionLifetime = defaultSessionLifetime
 	f.Var((*input.DurationFlag)(&c.SessionLifetime), "session-lifetime", "how long a sign-in to the web UI or with \"rota login\" lasts")
 	f.StringArrayVar(&c.TrustedProxies, "trusted-proxy", nil, "`ADDR` or network of a reverse proxy whose X-Forwarded-For header names the client; repeatable")
-	f.StringVar(&c.Proxy, "proxy", "", "`URL` of the proxy for alerts, notifications and image pulls (default: connect directly)")
+	f.StringVar(&c.Proxy, "proxy", "", "`URL` of the proxy for alerts, image pulls, the output store and OIDC")
 	f.StringArrayVar(&c.NoProxy, "no-proxy", nil, "`HOST`, domain or network to reach without the proxy; repeatable")
 	f.StringVar(&c.JobUser, "job-user", "", "run tasks that name no user as this `USER`: a name, a uid, or uid:gid (default: as the agent)")
 	f.StringVar(&c.WorkspaceDir, "workspace-dir", "", "`DIR` for the workspaces of runs (default: DATA_DIR-workspaces for root, otherwise DATA_DIR/workspaces)")

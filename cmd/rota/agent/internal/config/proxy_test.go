@@ -36,3 +36,12 @@ func TestProxyValidation(t *testing.T) {
 		}
 	}
 }
+
+func TestProxyAppliesToOIDC(t *testing.T) {
+	for _, proxy := range []string{"", "http://proxy.example:3128"} {
+		settings, err := (&Config{Proxy: proxy, OIDC: &OIDCConfig{}}).SignIn()
+		if err != nil || (settings.OIDC.Proxy != nil) != (proxy != "") {
+			t.Errorf("proxy %q: wrong proxy function, or error %v", proxy, err)
+		}
+	}
+}

@@ -98,6 +98,7 @@ func (c *Config) SignIn() (httpapi.SignIn, error) {
 		return settings, err
 	}
 	settings.OIDC = c.OIDC.provider()
+	settings.OIDC.Proxy = c.ProxyFunc()
 	if path := c.OIDC.ClientSecretFile; path != "" {
 		if settings.OIDC.ClientSecret, err = readClientSecret(path); err != nil {
 			return settings, fmt.Errorf("%w: oidc: client_secret_file: %w", ErrBadConfig, err)
