@@ -47,6 +47,9 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 	w.must(model.OpPauseMany, &fsm.PauseMany{At: start})
 	w.node(3)
 	w.wantHealth("", api.HealthDegraded, "node n3 is down, last heartbeat 1m0s ago; also: failing")
+	if found, _ := w.api.Conditions(t.Context()); len(found) == 0 || !strings.Contains(found[0].Text, "last heartbeat at 20") {
+		t.Errorf("the alert has no absolute time: %+v", found)
+	}
 	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-3", Status: model.NodeMaintenance})
 	w.wantHealth("skip=failing", api.HealthOK, "")
 	w.must(model.OpSetNodeStatus, &fsm.SetNodeStatus{At: start, ID: "id-1", Status: model.NodeDraining})

@@ -17,7 +17,11 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		if !n.Unreachable() {
 			return ""
 		}
-		return h.nodeProblem(n)
+		contact := ""
+		if n.LastContact != 0 { // not a relative time, because reminders repeat this text
+			contact = ", last heartbeat at " + n.LastContact.Seconds()
+		}
+		return describeNodeProblem(n, contact)
 	}))
 	reporting = map[string]bool{}
 	for _, n := range h.measured() {

@@ -75,6 +75,11 @@ func (h *Health) nodeProblem(n *api.Node) string {
 	if n.LastContact != 0 {
 		contact = fmt.Sprintf(", last heartbeat %s ago", h.age(n.LastContact))
 	}
+	return describeNodeProblem(n, contact)
+}
+
+// describeNodeProblem returns the problem of a node, or "". contact describes its last heartbeat.
+func describeNodeProblem(n *api.Node, contact string) string {
 	switch {
 	case n.Status == model.NodeDown:
 		return "node " + n.Name + " is down" + contact
