@@ -33,7 +33,10 @@ func notifyIdle(c *change, run *model.Run, s *model.Shard, limit model.Duration,
 	e := &model.Event{Name: model.EventSlow, OccurredAt: at}
 	describeRun(e, run)
 	e.Reason = "task " + s.Task + " has printed nothing for " + limit.String()
-	e.Cause = s.Name() + " has reached its idle_timeout and is still running on " + c.NodeName(s.Current.Node)
+	e.Cause = "it is still running on " + c.NodeName(s.Current.Node)
+	if s.Index > 0 {
+		e.Cause = s.Name() + " is still running on " + c.NodeName(s.Current.Node)
+	}
 	identifyEvent(e, run.ID+"/idle/"+s.Task+"/"+strconv.Itoa(s.Index)+"/"+strconv.Itoa(s.Current.Number), rowkey.Number(run.CreateIndex))
 	enqueue(c, spec, e)
 }

@@ -52,7 +52,7 @@ func TestIdleShardsAndRetriesCauseOneAlert(t *testing.T) {
 	l.took(l.report(shard(0), ReportIdle, ""))
 
 	e := l.wantEvents("ops", "slow j")[0]
-	if e.Reason != "task work has printed nothing for 1m0s" || !strings.Contains(e.Cause, "still running on n1") {
+	if e.Reason != "task work has printed nothing for 1m0s" || !strings.HasSuffix(e.Cause, " is still running on n1") || strings.Contains(e.Cause, "idle_timeout") {
 		t.Errorf("reason %q, cause %q", e.Reason, e.Cause)
 	}
 	if events := l.tellings(); !slices.Equal(events, []string{model.EventSlow}) {
