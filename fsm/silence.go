@@ -66,7 +66,7 @@ func (v *View) checkSilence(cmd *PutSilence) error {
 	case cmd.ID == "" || len(cmd.ID) > maxSilenceID:
 		return fmt.Errorf("%w: the ID of a silence must have 1 to %d bytes", model.ErrInvalid, maxSilenceID)
 	case cmd.For <= 0 || cmd.For > model.MaxSilenceDuration:
-		return fmt.Errorf("%w: a silence cannot last %s: choose a duration such as 2h, up to %d days", model.ErrInvalid, cmd.For, model.MaxSilenceDuration/model.Day)
+		return fmt.Errorf("%w: a silence cannot last %s: choose a duration such as 2h, up to %d days", model.ErrInvalid, silenceLength(cmd.For), model.MaxSilenceDuration/model.Day)
 	case len(cmd.Reason) > model.MaxSilenceReason:
 		return fmt.Errorf("%w: the reason has %d bytes: shorten it to %d", model.ErrInvalid, len(cmd.Reason), model.MaxSilenceReason)
 	case job.Name != "" && v.Job(job) == nil:
@@ -75,6 +75,14 @@ func (v *View) checkSilence(cmd *PutSilence) error {
 		return fmt.Errorf(`node %.128s: %w: "rota nodes" lists the nodes`, cmd.Scope.Node, model.ErrNotFound)
 	}
 	return nil
+}
+
+// silenceLength formats whole days as they are typed, such as 31d.
+func silenceLength(d model.Duration) string {
+	if d > 0 && d%model.Day == 0 {
+		return fmt.Sprintf("%dd", d/model.Day)
+	}
+	return d.String()
 }
 
 // makeRoomForSilence ends the silence that a new one replaces, and enforces the limits.
@@ -353,7 +361,7 @@ func (v *View) scopeOfSilence(id string) model.SilenceScope {
 func subjectOfSilence(v *View, command any) string {
 	switch cmd := command.(type) {
 	case *PutSilence:
-		subject := fmt.Sprintf("%s: silence %s for %s", cmd.Scope, cmd.ID, cmd.For)
+		subject := fmt.Sprintf("%s: silence %s for %s", cmd.Scope, cmd.ID, silenceLength(cmd.For))
 		if cmd.Reason != "" {
 			subject += ": " + cmd.Reason
 		}

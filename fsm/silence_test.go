@@ -163,6 +163,7 @@ func TestSilenceLimits(t *testing.T) {
 		"exactly one of":     {Scope: model.SilenceScope{Namespace: "default", Job: "a", Node: "n1"}, For: 1},
 		"name the namespace": {Scope: model.SilenceScope{Namespace: "*", Job: "a"}, For: 1},
 		"up to 30 days":      {Scope: jobScope("a"), For: 31 * model.Day},
+		"cannot last 31d":    {Scope: jobScope("a"), For: 31 * model.Day},
 		"cannot last":        {Scope: jobScope("a")},
 		"shorten it":         {Scope: jobScope("a"), For: 1, Reason: strings.Repeat("x", 257)},
 		"rota jobs":          {Scope: jobScope("typo"), For: 1},

@@ -187,11 +187,16 @@ func checkHelp(root *cobra.Command) {
 	}
 }
 
+// argumentAdvice is an error about arguments that already says what to give instead, and is shown unchanged.
+type argumentAdvice struct{ error }
+
 // argumentError says what a command takes, in place of cobra's count.
 func argumentError(cmd *cobra.Command, args []string, err error) error {
 	switch {
 	case cmd.Name() == "help":
 		return err // it is about the command that was asked for
+	case errors.As(err, new(argumentAdvice)):
+		return err
 	case cmd.HasSubCommands() && len(args) > 0:
 		return unknownCommand(cmd, args[0])
 	case !strings.Contains(cmd.Use, " ") && len(args) > 0:

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -34,8 +36,8 @@ named "list" or "expire", write its name last, after "--".`,
   rota silence --label team=data --for 1d
   rota silence --node n3 --for 30m --reason reboot`,
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args)+min(len(request.Labels), 1)+min(len(request.Node), 1) != 1 {
-				return errors.New(`name exactly one of JOB, --label and --node; "rota silence list" shows the active silences`)
+			if err := checkSilenceTarget(args, request.SilenceScope); err != nil {
+				return argumentAdvice{err}
 			}
 			return nil
 		},
@@ -46,24 +48,57 @@ named "list" or "expire", write its name last, after "--".`,
 			} else if request.Node == "" {
 				request.Namespace = a.namespace
 			}
-			request.For = model.Duration(lasts)
+			request.For, request.Labels = model.Duration(lasts), splitLabels(request.Labels)
+			// The list only serves to mention a replaced silence, so its error is ignored.
+			before, _ := client.Silences(cmd.Context(), cmp.Or(request.Namespace, a.namespace), false, api.Page{PerPage: model.MaxSilences}, api.Read{})
 			s, err := client.CreateSilence(cmd.Context(), request)
 			if err != nil {
 				return err
 			}
 			lines := []string{fmt.Sprintf("Silenced %s until %s.", render.Clean(s.SilenceScope.String()), s.EndsAt.Seconds())}
+			for _, old := range before.Items {
+				if old.ID != s.ID && old.Equal(s.SilenceScope) {
+					lines = append(lines, fmt.Sprintf("It replaces the silence %s, which would have ended at %s.", old.ID, old.EndsAt.Seconds()))
+				}
+			}
 			if len(s.Labels) > 0 {
 				lines = append(lines, matchingJobs(cmd, client, s.SilenceScope)...)
 			}
 			return a.sayLines(cmd, s, append(lines, "To end the silence early: rota silence expire "+s.ID))
 		}),
 	}
-	cmd.Flags().StringArrayVarP(&request.Labels, "label", "l", nil, "silence the jobs of the namespace with this label: `KEY=VALUE`, or KEY; may be repeated")
+	cmd.Flags().StringArrayVarP(&request.Labels, "label", "l", nil, "silence the jobs of the namespace with this label: `KEY=VALUE`, or KEY; repeat it or use commas to require several")
 	cmd.Flags().StringVar(&request.Node, "node", "", "silence the alerts about the node with this `NAME`; requires an admin")
 	cmd.Flags().Var((*input.DurationFlag)(&lasts), "for", "how long the silence lasts, at most 30d")
 	cmd.Flags().StringVar(&request.Reason, "reason", "", "why the alerts are silenced; shown in lists and in the audit log")
 	cmd.AddCommand(a.listSilencesCommand(), a.expireSilenceCommand())
 	return cmd
+}
+
+// checkSilenceTarget returns an error unless the arguments and the flags name exactly one target.
+func checkSilenceTarget(args []string, flags model.SilenceScope) error {
+	switch targets := len(args) + min(len(flags.Labels), 1) + min(len(flags.Node), 1); {
+	case targets == 0:
+		return errors.New(`name what to silence: a JOB, --label KEY=VALUE or --node NAME; "rota silence list" shows the active silences`)
+	case targets == 1:
+		return nil
+	}
+	if len(args) > 0 && new(input.DurationFlag).Set(args[len(args)-1]) == nil {
+		return fmt.Errorf("give the duration as a flag: --for %s", args[len(args)-1])
+	}
+	return errors.New("a silence has one target: give only one JOB, or only --label, or only --node")
+}
+
+// splitLabels splits lists such as "team=data,env=prod". In "zones=a,b" the comma is part of the value.
+func splitLabels(given []string) (labels []string) {
+	for _, list := range given {
+		parts := strings.Split(list, ",")
+		if strings.Contains(parts[0], "=") && slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(part, "=") }) {
+			parts = []string{list}
+		}
+		labels = append(labels, parts...)
+	}
+	return labels
 }
 
 // matchingJobs says how many jobs a silence by label covers, so that a mistyped label is noticed. It returns nothing if the
