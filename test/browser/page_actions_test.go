@@ -65,6 +65,7 @@ func testRetry(t *testing.T, s *site) {
 	tab.Press("Enter")
 	s.await("<b>known</b>", "silence", "list")
 	tab.ClickText("button", "Show 1 muted")
+	tab.WaitText(".attention", "Hide muted")
 	tab.WaitText(".case", "<b>known</b>")
 	confirm(tab, "Unmute")
 	s.await("ended", "silence", "list", "--ended")

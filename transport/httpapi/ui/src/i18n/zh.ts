@@ -188,6 +188,7 @@ export const texts = {
   "Alerts about this job are held back for everyone. If it still fails at the end, that is reported.":
     "此作业的告警将对所有人暂停发送。若结束时仍然失败，届时会发出通知。",
   "The silence ends for all jobs that it covers.": "此静音涵盖的所有作业都将恢复告警。",
+  "Hide muted": "隐藏已静音的项",
   "Show {n} muted": "显示已静音的 {n} 项",
   "All {n}": "全部 {n} 项",
   "The latest cases are of jobs that are paused, or are muted.": "最近的问题均已静音，或其作业已暂停。",

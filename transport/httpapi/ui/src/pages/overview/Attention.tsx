@@ -123,13 +123,14 @@ export function Attention() {
   const muted = all.filter((job) => job.silence);
   // The newest cases, in the order of their names: rows that changed places with each failure would be hit by mistake.
   const byName = (jobs: Job[]) => jobs.sort((a, b) => jobId(a).localeCompare(jobId(b)));
-  const cases = [...byName(loud.slice(0, maxCases)), ...(showMuted ? byName(muted) : [])];
+  // Muted jobs come first, so that they appear next to the button that shows them.
+  const cases = [...(showMuted ? byName(muted) : []), ...byName(loud.slice(0, maxCases))];
   const total = answer.data?.total ?? 0;
   const actions = (
     <>
       {muted.length > 0 && (
         <button class="link" aria-expanded={showMuted} onClick={() => setShowMuted(!showMuted)}>
-          {t("Show {n} muted", { n: muted.length })}
+          {showMuted ? t("Hide muted") : t("Show {n} muted", { n: muted.length })}
         </button>
       )}
       {total > 0 && <a href={url("/ui/jobs", { state })}>{t("All {n}", { n: total })}</a>}
