@@ -210,7 +210,12 @@ func (d *dispatcher) start(ctx context.Context, m *message) {
 			if m.queued {
 				b.Omitted, b.Try, b.Refusals = m.receiver.Omitted, items[0].Tries+1, items[0].Refusals
 			}
-			if m.err = d.sendOrShorten(ctx, b); m.err != nil {
+			if !m.queued && m.receiver.Spec.RepeatEvery() > 0 {
+				m.err = d.repeatAlerts(ctx, b)
+			} else {
+				m.err = d.sendOrShorten(ctx, b)
+			}
+			if m.err != nil {
 				break
 			}
 		}

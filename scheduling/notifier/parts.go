@@ -92,3 +92,30 @@ func (d *dispatcher) sendOrShorten(ctx context.Context, b *send.Batch) error {
 	shorter.Refusals = min(b.Refusals+b.Try-suspectAfter, model.RefusalsWithoutDetails)
 	return d.sender.Send(ctx, &shorter)
 }
+
+// repeatAlerts sends open alerts again. The service would end all of them if one alert made it reject the request, so a
+// rejected request is sent without details, and then halved for as long as exactly one half is rejected.
+func (d *dispatcher) repeatAlerts(ctx context.Context, b *send.Batch) error {
+	rejected := func(err error) bool { return send.IsRefused(err) || send.MayBlameContent(err) }
+	if err := d.sender.Send(ctx, b); !rejected(err) {
+		return err
+	}
+	sendShort := func(items []*model.Notification) error {
+		part := *b
+		part.Items, part.Refusals = items, model.RefusalsWithoutDetails
+		return d.sender.Send(ctx, &part)
+	}
+	err := sendShort(b.Items)
+	for items := b.Items; rejected(err) && len(items) > 1; {
+		first, second := items[:len(items)/2], items[len(items)/2:]
+		switch errFirst, errSecond := sendShort(first), sendShort(second); {
+		case rejected(errFirst) && errSecond == nil:
+			items = first
+		case rejected(errSecond) && errFirst == nil:
+			items = second
+		default:
+			return cmp.Or(errFirst, errSecond)
+		}
+	}
+	return err
+}

@@ -90,3 +90,17 @@ func TestSplittingDoesNotFloodAFailingService(t *testing.T) {
 		}
 	})
 }
+
+func TestRejectedAlertDoesNotEndOtherAlerts(t *testing.T) {
+	bubble(t, func(r *rig) {
+		s := r.refusingService(model.ReceiverAlertmanager, "poison")
+		for _, job := range []string{"first", "poison", "third"} {
+			r.job(job)
+			r.end(job)
+		}
+		defer r.lead()()
+		if r.after(10 * time.Minute); len(s.Open()) != 2 {
+			t.Errorf("Alertmanager has %q", s.Open())
+		}
+	})
+}
