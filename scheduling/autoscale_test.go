@@ -268,7 +268,7 @@ func TestScaleDownWaitsForCopiesOfOutput(t *testing.T) {
 		l := scaled(w, scaling(1, 1), p)
 		var finished atomic.Bool
 		l.Load = func(string) (model.NodeLoad, bool) {
-			return model.NodeLoad{Copies: &model.OutputCopies{Finished: finished.Load()}}, true
+			return model.NodeLoad{Copies: &model.OutputCopies{Finished: finished.Load(), NodeStatus: model.NodeDraining}}, true
 		}
 		defer w.lead(l.autoscale, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Minute)

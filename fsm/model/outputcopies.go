@@ -7,13 +7,15 @@ type OutputCopies struct {
 	Waiting int `json:"waiting,omitempty"`
 	// Delay is how long the oldest of these attempts has been waiting.
 	Delay Duration `json:"delay,omitempty"`
-	// Error says why the node's latest try to copy output failed.
+	// Error says why the node's latest try to copy output failed, or why a drain leaves some output without a copy.
 	Error string `json:"error,omitempty"`
 	// TooLarge is true if, within the last hour, some output was not copied because it did not fit the budget of a server.
 	TooLarge bool `json:"too_large,omitempty"`
 	// Finished is true if the node is being drained and no longer needs to stay for its copies: they are complete, or
 	// copying has been failing for too long.
 	Finished bool `json:"finished,omitempty"`
+	// NodeStatus is the status of the node for which Finished is true. A drain requires more than maintenance does.
+	NodeStatus NodeStatus `json:"node_status,omitempty"`
 	// StoreDelay is how long the server has been unable to move all its copies to the object store.
 	StoreDelay Duration `json:"store_delay,omitempty"`
 	// StoreError says why the server's latest request to the object store failed.
@@ -26,5 +28,5 @@ func (n *Node) AwaitsCopies(load *NodeLoad) bool {
 	if !n.Status.Drains() || !FeatureOutputCopies.InFormat(n.Format) {
 		return false
 	}
-	return load == nil || load.Copies == nil || !load.Copies.Finished
+	return load == nil || load.Copies == nil || !load.Copies.Finished || load.Copies.NodeStatus != n.Status
 }

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/objectstore"
@@ -75,25 +76,29 @@ func (r *runner) flushCopies(ctx context.Context) {
 	}
 }
 
-// followDrain reports whether this node is being drained, and notifies the sender if the node is about to be
+// followDrain returns the status of this node, and notifies the sender if the node is about to be
 // removed. That excludes a node that drains only in order to restart.
-func (r *runner) followDrain() bool {
+func (r *runner) followDrain() model.NodeStatus {
 	self := r.state.Read().Self()
 	if self == nil {
-		return false
+		return ""
 	}
 	if r.sender != nil {
 		r.sender.SetLeaving(self.Status == model.NodeDraining && (self.StatusLife == 0 || r.cfg.LeaveOnStop))
 	}
-	return self.Status.Drains()
+	return self.Status
 }
 
 // reportCopies adds the state of the copies to a heartbeat.
 func (r *runner) reportCopies(load *model.NodeLoad) {
-	drained := r.followDrain() && r.held() == 0
+	nodeStatus := r.followDrain()
+	drained := nodeStatus.Drains() && r.held() == 0
 	status := model.OutputCopies{Finished: drained}
 	if r.sender != nil {
 		status = r.sender.Status(drained)
+	}
+	if status.Finished {
+		status.NodeStatus = nodeStatus
 	}
 	if r.archiver != nil {
 		r.archiver.Status(&status)
@@ -167,7 +172,12 @@ func (s *copyService) close() {
 
 func (s *copyService) reachable(server string) bool {
 	m, known := s.member(server)
-	return known && m.Status == membership.StatusAlive
+	return known && m.Status == membership.StatusAlive && !s.isLost(server)
+}
+
+func (s *copyService) ranOn(ref model.AttemptRef, node string) bool {
+	shard := s.cluster.store.Read().Shard(ref.RunID, ref.Task, ref.Shard)
+	return shard != nil && shard.Attempt(ref.Attempt) != nil && shard.Attempt(ref.Attempt).Node == node
 }
 
 // running reports whether an attempt may still be running.
@@ -253,7 +263,8 @@ func (s *copyService) Locate(ctx context.Context, ref model.AttemptRef, runIndex
 	if best.State == outputcopy.Complete {
 		return best.server
 	}
-	others := s.others()
+	// The reader has just waited for the attempt's own node, which rarely has a copy.
+	others := slices.DeleteFunc(s.others(), func(m membership.Member) bool { return s.isLost(m.ID) || s.ranOn(ref, m.ID) && s.isSilent(m.ID) })
 	reports := make(chan found, len(others))
 	for _, m := range others {
 		go func() { // not canceled after the first result, because that would close its connection

@@ -104,9 +104,8 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 	line := fmt.Sprintf("Node %s is %s.", node.Name, cmp.Or(node.SetStatus, node.Status))
 	if wait {
 		line += " It is empty."
-		if m := node.Measured; m != nil && m.Copies != nil && m.Copies.Waiting > 0 {
-			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: some output exists only on this node (attempts: %d): %s\n",
-				m.Copies.Waiting, render.Clean(m.Copies.Error))
+		if m := node.Measured; m != nil && m.Copies != nil && m.Copies.Error != "" {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: some output exists only on this node: %s\n", render.Clean(m.Copies.Error))
 		}
 	}
 	return a.say(cmd, node, "%s", line)

@@ -103,6 +103,8 @@ type streamSearch struct {
 	buf     []byte
 	// skipping is true within a long line that has already matched.
 	skipping bool
+	// withinLine is true if Next is within a long line.
+	withinLine bool
 }
 
 // step searches the next block.
@@ -114,7 +116,7 @@ func (s *streamSearch) step() error {
 	if s.skipping {
 		skipped := len(block)
 		if i := bytes.IndexByte(block, '\n'); i >= 0 {
-			skipped, s.skipping = i+1, false
+			skipped, s.skipping, s.withinLine = i+1, false, false
 		}
 		s.Next += int64(skipped)
 		return nil
@@ -128,13 +130,13 @@ func (s *streamSearch) step() error {
 		}
 	}
 	for line := range s.matcher.Lines(block[:whole]) {
-		s.add(block[line.Start:line.End], s.Next+int64(line.Start))
+		s.add(block[line.Start:line.End], s.Next+int64(line.Start), long || s.withinLine && line.Start == 0)
 		if s.skipping = long; s.full() {
 			whole = line.End
 			break
 		}
 	}
-	if long && !s.skipping {
+	if s.withinLine = long; long && !s.skipping {
 		whole -= searchOverlap
 	}
 	s.Next += int64(whole)
@@ -163,9 +165,9 @@ func (s *streamSearch) read() ([]byte, error) {
 	return s.buf[:filled], nil
 }
 
-func (s *streamSearch) add(line []byte, offset int64) {
-	excerpt := len(line) > maxMatchLine
-	if excerpt {
+func (s *streamSearch) add(line []byte, offset int64, excerpt bool) {
+	if len(line) > maxMatchLine {
+		excerpt = true
 		from := nextRune(line, max(s.matcher.Find(line)-maxMatchLine/16, 0))
 		line, offset = line[from:nextRune(line, min(from+maxMatchLine, len(line)))], offset+int64(from)
 	}

@@ -47,6 +47,9 @@ func searchAll(t *testing.T, s textStream, text string) (lines []string, request
 			if !strings.HasPrefix(s.text[line.Offset:], line.Text) {
 				t.Fatalf("line %.40q is not at offset %d", line.Text, line.Offset)
 			}
+			if whole := line.Offset == 0 || s.text[line.Offset-1] == '\n' || line.Offset == s.gap[1]; !whole && !line.Excerpt {
+				t.Errorf("the part of a line at offset %d is not marked", line.Offset)
+			}
 			lines = append(lines, line.Text)
 		}
 		next = found.Next

@@ -76,8 +76,8 @@ type Holder struct {
 	turn    chan struct{}
 	buckets map[uint64]*bucket
 	used    int64
-	// evictedUpTo is the modification time of the newest copy that was removed to stay within the budget.
-	evictedUpTo time.Time
+	// keepsFrom is the modification time of the oldest copy that remained when the budget last forced some out.
+	keepsFrom time.Time
 	// readers counts the readers of each copy. Such a copy is not removed.
 	readers map[Name]int
 }
@@ -235,7 +235,7 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 		return Receipt{Done: true}, nil
 	case c.state() == Missing && o.Recheck && h.cfg.Archived:
 		return Receipt{Done: true}, nil
-	case c.state() == Missing && o.Complete && (o.modified().Before(h.evictedUpTo) || time.Since(o.modified()) > h.cfg.MaxAge):
+	case c.state() == Missing && o.Complete && (o.Recheck && o.modified().Before(h.keepsFrom) || time.Since(o.modified()) > h.cfg.MaxAge):
 		return Receipt{Done: true}, nil // retention would remove it next
 	}
 	if accept && (c.exists || o.carried() > 0) {

@@ -300,8 +300,17 @@ func TestOldCopyDoesNotEvictItself(t *testing.T) {
 	if h.sweep(t.Context(), time.Now()); h.State(nameOf(0)) != Partial || h.State(nameOf(1)) != Missing {
 		t.Errorf("the arriving copy is %v, and the oldest other one %v", h.State(nameOf(0)), h.State(nameOf(1)))
 	}
-	if r := put(t, h, nameOf(1), true, "text", 19*time.Minute); !r.Receipts[0].Done || h.State(nameOf(1)) != Missing {
-		t.Errorf("an evicted copy is accepted again: %+v", r)
+	// Only output that was probably copied before, and is older than all copies, is not worth another transfer.
+	for _, c := range []struct {
+		recheck bool
+		age     time.Duration
+		wanted  bool
+	}{{true, 40 * time.Minute, false}, {true, 25 * time.Minute, true}, {false, 40 * time.Minute, true}} {
+		file := File{Name: segment("stdout", 0), Size: 1, Modified: time.Now().Add(-c.age).UnixMilli()}
+		r, err := h.Receive(t.Context(), &Request{Offers: []Offer{{Name: nameOf(1), Complete: true, Recheck: c.recheck, Files: []File{file}}}})
+		if err != nil || r.Receipts[0].Done == c.wanted {
+			t.Errorf("%+v: %+v, %v", c, r, err)
+		}
 	}
 }
 
@@ -360,7 +369,7 @@ func TestOutputThatIsTooLargeIsReported(t *testing.T) {
 	flush(t, s)
 	s.SetLeaving(true)
 	flush(t, s)
-	if got := s.Status(true); !got.TooLarge || !got.Finished || got.Waiting != 1 || !strings.Contains(got.Error, "copies_max_size") {
+	if got := s.Status(true); !got.TooLarge || !got.Finished || !strings.Contains(got.Error, "copies_max_size") {
 		t.Errorf("status: %+v", got)
 	}
 }

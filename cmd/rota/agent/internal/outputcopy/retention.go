@@ -122,8 +122,9 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	}
 	e := eviction{Holder: h, now: now, expiry: now.Add(-h.cfg.MaxAge)}
 	e.bytes, e.inodes = h.shortage(0)
-	if h.used > h.highWater() && h.used-h.lowWater() > e.bytes {
-		e.bytes, e.forBudget = h.used-h.lowWater(), true
+	forBudget := h.used > h.highWater() && h.used-h.lowWater() > e.bytes
+	if forBudget {
+		e.bytes = h.used - h.lowWater()
 	}
 	h.unlock()
 	// The first pass spares the copies that are much newer than the next bucket, such as that of a job that ran for days.
@@ -137,15 +138,23 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	for i := 0; i < len(ids) && e.needsRoom(); i++ {
 		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { e.evict(copies, now) })
 	}
+	if forBudget && h.lock(ctx) == nil {
+		defer h.unlock()
+		h.keepsFrom = now
+		for _, b := range h.buckets {
+			if b.oldest.Before(h.keepsFrom) {
+				h.keepsFrom = b.oldest
+			}
+		}
+	}
 }
 
 // eviction is the state of one sweep.
 type eviction struct {
 	*Holder
 	now, expiry time.Time
-	// bytes and inodes are how much must still be removed. forBudget is true if the budget demands that, not the disk.
+	// bytes and inodes are how much must still be removed.
 	bytes, inodes int64
-	forBudget     bool
 }
 
 func (e *eviction) needsRoom() bool { return e.bytes > 0 || e.inodes > 0 }
@@ -158,9 +167,6 @@ func (e *eviction) evict(copies []*storedCopy, newest time.Time) {
 		needed := e.needsRoom() && !c.modified().After(newest)
 		if cost := c.cost(); (expired || needed) && !c.arriving(e.now) && e.remove(c) {
 			e.bytes, e.inodes = e.bytes-cost, e.inodes-int64(len(c.files)+1)
-			if e.forBudget && !e.cfg.Archived && c.modified().After(e.evictedUpTo) {
-				e.evictedUpTo = c.modified()
-			}
 		}
 	}
 }

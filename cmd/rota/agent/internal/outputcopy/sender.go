@@ -69,10 +69,9 @@ type Sender struct {
 	changed chan struct{} // closed and replaced after each step of Run
 	// rescan, recheck and handOver request a feed, and feeding is true while there is one.
 	rescan, recheck, handOver, feeding bool
-	// leaving is true while the node is about to be removed. uncopied counts the attempts whose output no server has
-	// taken since then, and whyUncopied is the latest reason.
+	// leaving is true while the node is about to be removed. whyUncopied is the latest reason since then why no server
+	// has taken some output.
 	leaving     bool
-	uncopied    int
 	whyUncopied string
 	// tooLargeAt is when a holder last refused output because of its size.
 	tooLargeAt   time.Time
@@ -296,7 +295,7 @@ func (s *Sender) SetLeaving(leaving bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if leaving && !s.leaving {
-		s.recheck, s.handOver, s.uncopied = true, s.cfg.Holder != nil, 0
+		s.recheck, s.handOver, s.whyUncopied = true, s.cfg.Holder != nil, ""
 		signal(s.wake)
 	}
 	s.leaving = leaving
@@ -304,7 +303,6 @@ func (s *Sender) SetLeaving(leaving bool) {
 
 // noteUncopied records the offers of a response that are done although they have no copy. The lock is held.
 func (s *Sender) noteUncopied(r *Response) {
-	s.uncopied += r.WithoutHolder + r.TooLarge
 	if r.WithoutHolder > 0 {
 		s.whyUncopied = "no other server can hold a copy"
 	}
@@ -324,8 +322,8 @@ func (s *Sender) Status(drained bool) (status model.OutputCopies) {
 		status.Error = model.ClipWhole(s.lastError.Error(), model.MaxErrorText)
 	}
 	status.Finished = drained && (s.idleLocked() || status.Error != "" && time.Since(s.failingSince) > giveUpAfter)
-	if s.leaving && s.idleLocked() && s.uncopied > 0 {
-		status.Waiting, status.Error = s.uncopied, s.whyUncopied
+	if s.leaving && s.idleLocked() {
+		status.Error = s.whyUncopied
 	}
 	status.TooLarge = time.Since(s.tooLargeAt) < time.Hour
 	return status

@@ -104,6 +104,9 @@ func trustedLoad(l *model.NodeLoad) *model.NodeLoad {
 		out.Copies = &model.OutputCopies{
 			Waiting: max(c.Waiting, 0), Delay: max(c.Delay, 0), Error: model.ClipWhole(c.Error, model.MaxErrorText), TooLarge: c.TooLarge, Finished: c.Finished,
 		}
+		if c.NodeStatus.Drains() {
+			out.Copies.NodeStatus = c.NodeStatus
+		}
 	}
 	if p := l.Probe; p != nil {
 		out.Probe = &model.Probe{Fault: p.Fault, At: p.At, Error: model.ClipWhole(p.Error, model.MaxErrorText)}
