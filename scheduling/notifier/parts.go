@@ -21,11 +21,11 @@ const (
 )
 
 // sendableParts divides a receiver's queue into messages by Part, the longest waiting first. It leaves out a notification
-// that would overtake an earlier one about the same job or subject, or would resolve an incident that another part has
-// yet to trigger.
+// that would overtake an earlier one about the same job or subject, would resolve an incident that another part has
+// yet to trigger, or would trigger an incident that another part has yet to resolve.
 func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notification) {
 	const several = math.MaxUint64 // matches no part
-	type key struct{ job, subject, incident string }
+	type key struct{ job, subject, incident, resolved string }
 	owners, places := map[key]uint64{}, map[uint64]int{}
 	ownedByOther := func(k key, part uint64) bool {
 		owner, owned := owners[k]
@@ -36,6 +36,7 @@ func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notifi
 		blocked := ownedByOther(own, n.Part) || slices.ContainsFunc(n.Resolves, func(r model.Resolved) bool {
 			return r.Incident != "" && ownedByOther(key{incident: r.Incident}, n.Part)
 		})
+		blocked = blocked || n.Incident != "" && ownedByOther(key{resolved: n.Incident}, n.Part)
 		claim := func(k key) {
 			if blocked || ownedByOther(k, n.Part) {
 				owners[k] = several
@@ -45,6 +46,9 @@ func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notifi
 		}
 		if claim(own); n.Incident != "" {
 			claim(key{incident: n.Incident})
+		}
+		for _, r := range n.Resolves {
+			claim(key{resolved: r.Incident})
 		}
 		if blocked {
 			continue

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -103,4 +104,19 @@ func TestRejectedAlertDoesNotEndOtherAlerts(t *testing.T) {
 			t.Errorf("Alertmanager has %q", s.Open())
 		}
 	})
+}
+
+func TestTriggerDoesNotOvertakeResolveOfItsIncident(t *testing.T) {
+	queue := []*model.Notification{
+		{Seq: 1, Part: 1, NextAt: 100, Event: model.Event{Job: "a", Resolves: []model.Resolved{{Incident: "burst"}}}},
+		{Seq: 2, NextAt: 5, Incident: "burst", Event: model.Event{Job: "b"}},
+		{Seq: 3, NextAt: 5, Incident: "other", Event: model.Event{Job: "c"}},
+	}
+	var sendable []uint64
+	for _, n := range slices.Concat(sendableParts(slices.Values(queue))...) {
+		sendable = append(sendable, n.Seq)
+	}
+	if slices.Sort(sendable); !slices.Equal(sendable, []uint64{1, 3}) {
+		t.Errorf("sendable notifications: %v, want 1 and 3", sendable)
+	}
 }
