@@ -117,7 +117,7 @@ func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Rece
 }
 
 // beginGroup starts one message for all that waits, or for one part of a message that was split. Of the messages that are
-// due, it chooses the one that has waited longest.
+// due, it chooses the one with the fewest tries.
 func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) (wake model.Time) {
 	parts := sendableParts(v.NotificationsFor(r.Spec.Key()))
 	for _, items := range parts {

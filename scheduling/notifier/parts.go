@@ -16,13 +16,15 @@ import (
 const (
 	// suspectAfter is the number of failed tries after which the content of a message is suspected as their cause.
 	suspectAfter = 3
+	// fewTries is the number of failed tries up to which a part counts as a new message. It covers two splits.
+	fewTries = suspectAfter + 1
 	// maxNewMessagePause limits how long the failures of older parts delay a new message.
 	maxNewMessagePause = time.Minute
 )
 
-// sendableParts divides a receiver's queue into messages by Part, the longest waiting first. It leaves out a notification
-// that would overtake an earlier one about the same job or subject, would resolve an incident that another part has
-// yet to trigger, or would trigger an incident that another part has yet to resolve.
+// sendableParts divides a receiver's queue into messages by Part, ordered by fewest tries and then by longest wait.
+// It leaves out a notification that would overtake an earlier one about the same job or subject, would resolve an incident
+// that another part has yet to trigger, or would trigger an incident that another part has yet to resolve.
 func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notification) {
 	const several = math.MaxUint64 // matches no part
 	type key struct{ job, subject, incident, resolved string }
@@ -58,7 +60,9 @@ func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notifi
 		}
 		parts[places[n.Part]] = append(parts[places[n.Part]], n)
 	}
-	slices.SortStableFunc(parts, func(a, b []*model.Notification) int { return cmp.Compare(a[0].NextAt, b[0].NextAt) })
+	slices.SortStableFunc(parts, func(a, b []*model.Notification) int {
+		return cmp.Or(cmp.Compare(a[0].Tries, b[0].Tries), cmp.Compare(a[0].NextAt, b[0].NextAt))
+	})
 	return parts
 }
 
@@ -76,7 +80,7 @@ func dueAt(r *model.Receiver, first *model.Notification) model.Time {
 // that splitting does not multiply the requests to a service that fails for all messages.
 func sharedPause(r *model.Receiver, first *model.Notification) model.Duration {
 	pause := pauseAfter(r.Failures, 0)
-	if first.Part == 0 {
+	if first.Part == 0 || first.Tries <= fewTries {
 		pause = min(pause, maxNewMessagePause)
 	}
 	return model.Duration(pause)

@@ -120,3 +120,24 @@ func TestTriggerDoesNotOvertakeResolveOfItsIncident(t *testing.T) {
 		t.Errorf("sendable notifications: %v, want 1 and 3", sendable)
 	}
 }
+
+func TestHealthyHalfDoesNotWaitForStuckParts(t *testing.T) {
+	for _, stuck := range []int{1, 3, 8} {
+		bubble(t, func(r *rig) {
+			r.behindFirewall(model.ReceiverSlack, 403, func(body string) bool { return strings.Contains(body, "poison") })
+			defer r.lead()()
+			for i := range stuck {
+				r.job(fmt.Sprint("poison", i))
+				r.end(fmt.Sprint("poison", i))
+			}
+			r.after(3 * time.Hour)
+			for _, job := range []string{"poisonx", "good"} {
+				r.job(job)
+				r.end(job)
+			}
+			if r.after(7 * time.Minute); r.stats().Delivered != 1 {
+				t.Errorf("behind %d stuck parts: %+v", stuck, r.stats())
+			}
+		})
+	}
+}
