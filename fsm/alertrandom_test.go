@@ -56,6 +56,8 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 		m.Error, m.Pause = "refused", []model.Duration{model.Duration(second), 2 * model.Day}[a.rng.IntN(2)]
 		m.Refused = a.rng.IntN(2) == 0
 		m.Split = !m.Refused
+	} else {
+		m.Rejoin = len(m.Seqs)%2 == 1
 	}
 	return model.OpRecordMessages, RecordMessages{a.now, []Message{m, m}}
 }

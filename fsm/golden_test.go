@@ -259,7 +259,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Placement]():          {"Version"},
 	reflect.TypeFor[model.Alert]():        {"For", "HeldBy", "Unannounced", "Unsent", "NotifiedAt"},
 	reflect.TypeFor[model.ReceiverSpec](): {"RepeatInterval", "Language", "Timezone"},
-	reflect.TypeFor[Message]():            {"Refused", "Split"},
+	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter"},

@@ -126,6 +126,9 @@ type Message struct {
 	// Split is true if the content may be the cause of repeated failures. The notifications become one or two parts, which
 	// other messages may overtake, and none is dropped. It requires FeatureRefusedMessages.
 	Split bool `codec:"sp,omitempty"`
+	// Rejoin is true if this delivery shows that the service, and not the content, caused the earlier failures. The parts
+	// that were never refused become one message again. It requires FeatureRefusedMessages.
+	Rejoin bool `codec:"rj,omitempty"`
 }
 
 func applyRecordMessages(c *change, cmd *RecordMessages) (any, error) {
@@ -147,6 +150,9 @@ func recordMessage(c *change, m *Message, at model.Time) error {
 		recordFailure(c, m, waiting, at)
 	default:
 		recordSuccess(c, m, waiting, at)
+		if m.Rejoin && c.supports(model.FeatureRefusedMessages) {
+			rejoinParts(c, m.Receiver, at)
+		}
 		if len(m.Seqs) == 0 && r.Failures > 0 {
 			retryNow(c, &r.Spec, at)
 		}

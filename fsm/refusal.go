@@ -47,3 +47,18 @@ func halfOf(message []*model.Notification, i int) uint64 {
 	}
 	return message[0].Seq
 }
+
+// rejoinParts makes one part, which is due at once, of the notifications that were split off without being refused. It
+// stays separate from new notifications, because it may still contain one that the service rejects.
+func rejoinParts(c *change, receiver model.JobKey, at model.Time) {
+	var part uint64
+	for old := range c.NotificationsFor(receiver) {
+		if old.Part == 0 || old.Refusals > 0 {
+			continue
+		}
+		part = cmp.Or(part, old.Seq)
+		n := *old
+		n.Part, n.NextAt = part, min(n.NextAt, at)
+		c.putNotification(&n)
+	}
+}

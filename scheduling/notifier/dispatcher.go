@@ -35,7 +35,9 @@ type message struct {
 	queued bool
 	// withheld is why a heartbeat is not tried.
 	withheld string
-	err      error
+	// shortened is true if the full form failed and a shorter one was sent.
+	shortened bool
+	err       error
 }
 
 // dispatcher is the state of the deliveries to receivers in one term. Only its goroutine touches it; the tries
@@ -50,6 +52,8 @@ type dispatcher struct {
 	correction model.Duration
 	// failedAt is when a receiver's latest queued message failed, unless its content was refused.
 	failedAt map[model.JobKey]model.Time
+	// suspects are the notifications, by Seq, of a grouping receiver's latest failed message that are not yet delivered.
+	suspects map[model.JobKey]map[uint64]bool
 	// turns numbers the tries; turnOf has the latest of each receiver.
 	turns    uint64
 	turnOf   map[model.JobKey]uint64
@@ -62,7 +66,7 @@ type dispatcher struct {
 func (n *Notifier) dispatch(ctx context.Context) {
 	d := &dispatcher{
 		Notifier: n, lanes: map[lane]bool{}, busy: map[model.JobKey]int{}, ticked: map[model.JobKey]model.Time{}, zones: zones{},
-		turnOf: map[model.JobKey]uint64{}, failedAt: map[model.JobKey]model.Time{},
+		turnOf: map[model.JobKey]uint64{}, failedAt: map[model.JobKey]model.Time{}, suspects: map[model.JobKey]map[uint64]bool{},
 		outcomes: make(chan *message, inFlight+1), // each try has a place, and the heartbeat
 	}
 	defer d.tries.Wait()
@@ -83,6 +87,7 @@ func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake model.T
 		clear(d.ticked)
 		clear(d.turnOf)
 		clear(d.failedAt)
+		clear(d.suspects)
 		d.correction = v.Correction()
 	}
 	// Where there is not room for all, that which has had none for longest comes first.
@@ -120,8 +125,12 @@ func (d *dispatcher) beginQueued(ctx context.Context, v *fsm.View, r *model.Rece
 // due, it chooses the one with the fewest tries.
 func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) (wake model.Time) {
 	parts := sendableParts(v.NotificationsFor(r.Spec.Key()))
-	for _, items := range parts {
-		due := dueAt(r, items[0])
+	var suspects map[uint64]bool
+	if r.Failures == 0 && len(parts) > 1 { // the service works, so the message that failed last shows whether its content was the cause
+		suspects = d.suspects[r.Spec.Key()]
+	}
+	for _, items := range suspectsFirst(parts, suspects) {
+		due := dueAt(r, items[0], suspects[items[0].Seq])
 		if failedAt := d.failedAt[r.Spec.Key()]; len(parts) > 1 && r.Failures > 0 && failedAt != 0 {
 			due = max(due, failedAt.Add(sharedPause(r, items[0])))
 		}
@@ -213,7 +222,7 @@ func (d *dispatcher) start(ctx context.Context, m *message) {
 			if !m.queued && m.receiver.Spec.RepeatEvery() > 0 {
 				m.err = d.repeatAlerts(ctx, b)
 			} else {
-				m.err = d.sendOrShorten(ctx, b)
+				m.shortened, m.err = d.sendOrShorten(ctx, b)
 			}
 			if m.err != nil {
 				break
@@ -269,6 +278,7 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		}
 	}
 	if m.err == nil {
+		out.Rejoin = d.clearSuspects(m) && d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages)
 		return out
 	}
 	rest := min(pauseAfter(r.Failures+1, 0), maxRest)
@@ -281,6 +291,7 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		pause = rest
 	} else if m.queued {
 		d.failedAt[out.Receiver] = d.cfg.Now()
+		d.noteSuspects(m)
 		out.Split = r.Spec.Window() > 0 && out.Try >= suspectAfter && send.MayBlameContent(m.err) &&
 			d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages)
 		if out.Split && len(m.items) > 1 {

@@ -67,10 +67,10 @@ func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notifi
 }
 
 // dueAt returns when the grouped message that begins with a notification may be sent. The parts of a split message follow
-// each other as fast as the service allows.
-func dueAt(r *model.Receiver, first *model.Notification) model.Time {
+// each other as fast as the service allows. So does a suspect, because each delivered part would restart its window.
+func dueAt(r *model.Receiver, first *model.Notification, suspect bool) model.Time {
 	window := r.Spec.Window()
-	if first.Part != 0 {
+	if first.Part != 0 || suspect {
 		window = model.ReceiverKindOf(r.Spec.Kind).MinGroupFor
 	}
 	return max(first.NextAt, r.WindowFrom.Add(window))
@@ -86,19 +86,69 @@ func sharedPause(r *model.Receiver, first *model.Notification) model.Duration {
 	return model.Duration(pause)
 }
 
+// noteSuspects remembers the notifications of a grouped message that has failed.
+func (d *dispatcher) noteSuspects(m *message) {
+	if m.receiver.Spec.Window() == 0 {
+		return
+	}
+	suspects := make(map[uint64]bool, len(m.items))
+	for _, n := range m.items {
+		suspects[n.Seq] = true
+	}
+	d.suspects[m.lane.receiver] = suspects
+}
+
+// clearSuspects handles a delivered message. It reports whether all of the latest failed message has now been delivered in
+// full, as one message or in parts, which shows that the service was at fault.
+func (d *dispatcher) clearSuspects(m *message) bool {
+	key := m.lane.receiver
+	suspects := d.suspects[key]
+	before := len(suspects)
+	for _, n := range m.items {
+		delete(suspects, n.Seq)
+	}
+	if len(suspects) == before {
+		return false
+	}
+	if m.shortened || m.items[0].Refusals > 0 {
+		delete(d.suspects, key)
+		return false
+	}
+	for n := range d.cfg.Store.Read().NotificationsFor(key) {
+		if suspects[n.Seq] {
+			return false
+		}
+	}
+	delete(d.suspects, key)
+	return true
+}
+
+// suspectsFirst moves the parts that begin with a suspect to the front.
+func suspectsFirst(parts [][]*model.Notification, suspects map[uint64]bool) [][]*model.Notification {
+	var first, others [][]*model.Notification
+	for _, items := range parts {
+		if suspects[items[0].Seq] {
+			first = append(first, items)
+		} else {
+			others = append(others, items)
+		}
+	}
+	return append(first, others...)
+}
+
 // sendOrShorten makes one try. If a message keeps failing for an unknown reason, the try also sends a shorter form. The
 // full form goes first, so that a service that was only down gets all details when it is back.
-func (d *dispatcher) sendOrShorten(ctx context.Context, b *send.Batch) error {
-	err := d.sender.Send(ctx, b)
+func (d *dispatcher) sendOrShorten(ctx context.Context, b *send.Batch) (shortened bool, err error) {
+	err = d.sender.Send(ctx, b)
 	if b.Try <= suspectAfter || b.Refusals >= model.RefusalsWithoutDetails || !send.MayBlameContent(err) {
-		return err
+		return false, err
 	}
 	if !tick.Sleep(ctx, leastPause(b.Receiver, err)) {
-		return err
+		return false, err
 	}
 	shorter := *b
 	shorter.Refusals = min(b.Refusals+b.Try-suspectAfter, model.RefusalsWithoutDetails)
-	return d.sender.Send(ctx, &shorter)
+	return true, d.sender.Send(ctx, &shorter)
 }
 
 // repeatAlerts sends open alerts again. The service would end all of them if one alert made it reject the request, so a

@@ -141,3 +141,22 @@ func TestHealthyHalfDoesNotWaitForStuckParts(t *testing.T) {
 		})
 	}
 }
+
+func TestPartsAreRejoinedAfterAnOutage(t *testing.T) {
+	for _, minutes := range []int{120, 121, 122} { // the outage ends at each stage of a split
+		bubble(t, func(r *rig) {
+			var fixed atomic.Bool
+			s := r.behindFirewall(model.ReceiverSlack, 500, func(string) bool { return !fixed.Load() })
+			defer r.lead()()
+			for i := range minutes {
+				r.job(fmt.Sprint("j", i))
+				r.end(fmt.Sprint("j", i))
+				r.after(time.Minute)
+			}
+			fixed.Store(true)
+			if r.after(4 * time.Minute); r.stats().Pending != 0 || len(s.Texts()) > 6 {
+				t.Errorf("%d messages after %d minutes: %+v", len(s.Texts()), minutes, r.stats())
+			}
+		})
+	}
+}
