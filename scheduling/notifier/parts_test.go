@@ -160,3 +160,29 @@ func TestPartsAreRejoinedAfterAnOutage(t *testing.T) {
 		})
 	}
 }
+
+func TestReceiverFailingStaysOpenWhileAMessageIsStuck(t *testing.T) {
+	bubble(t, func(r *rig) {
+		var fixed atomic.Bool
+		r.behindFirewall(model.ReceiverSlack, 403, func(body string) bool { return !fixed.Load() && strings.Contains(body, "poison") })
+		chat := r.service("chat", model.ReceiverSlack, func(s *model.ReceiverSpec) {
+			s.On = []string{model.EventReceiverFailing, model.EventRecovered}
+		})
+		defer r.lead()()
+		r.job("poison")
+		r.end("poison")
+		for i := range 4 {
+			r.after(30 * time.Minute)
+			r.job(fmt.Sprint("j", i))
+			r.end(fmt.Sprint("j", i))
+		}
+		if texts := chat.Texts(); len(texts) != 1 {
+			t.Fatalf("while the message is stuck: %q", texts)
+		}
+		fixed.Store(true)
+		r.after(20 * time.Minute)
+		if texts := chat.Texts(); len(texts) != 2 || !strings.Contains(texts[1], "no longer fails") {
+			t.Errorf("after its delivery: %q", texts)
+		}
+	})
+}

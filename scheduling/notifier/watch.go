@@ -126,12 +126,31 @@ func (w *watcher) clear(cmd *fsm.NoteConditions, v *fsm.View, receivers []*model
 			if _, seen := over[t]; holds || seen || unknown {
 				continue
 			}
+			if a.Name == model.EventReceiverFailing && hasStuckNotification(v, receivers, a.Subject, cmd.At) {
+				w.holding[t] = time.Now()
+				continue
+			}
 			if lasts(over, w.over, t) && len(cmd.Cleared) < maxNoted {
 				cmd.Cleared = append(cmd.Cleared, model.Condition{Event: a.Name, Subject: a.Subject, Text: endOf(t, reporting[a.Subject])})
 			}
 		}
 	}
 	w.over = over
+}
+
+// hasStuckNotification reports whether the receiver that a subject names has a notification that has been failing for
+// model.ReceiverFailingFor. The delivery of other messages does not end that failure.
+func hasStuckNotification(v *fsm.View, receivers []*model.Receiver, subject string, now model.Time) bool {
+	i := slices.IndexFunc(receivers, func(r *model.Receiver) bool { return r.Spec.Key().String() == subject })
+	if i < 0 {
+		return false
+	}
+	for n := range v.NotificationsFor(receivers[i].Spec.Key()) {
+		if n.FirstTryAt != 0 && now >= n.FirstTryAt.Add(model.ReceiverFailingFor) {
+			return true
+		}
+	}
+	return false
 }
 
 // endOf is the sentence for a condition that is over. reports: its node is in touch with the leader.
