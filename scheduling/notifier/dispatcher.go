@@ -220,11 +220,11 @@ func (d *dispatcher) start(ctx context.Context, m *message) {
 				b.Omitted, b.Try, b.Refusals = m.receiver.Omitted, items[0].Tries+1, items[0].Refusals
 			}
 			if !m.queued && m.receiver.Spec.RepeatEvery() > 0 {
-				m.err = d.repeatAlerts(ctx, b)
-			} else {
-				m.shortened, m.err = d.sendOrShorten(ctx, b)
-			}
-			if m.err != nil {
+				err := d.repeatAlerts(ctx, b)
+				if m.err = cmp.Or(err, m.err); err != nil && !isRejected(err) { // a rejection says nothing about the next chunk
+					break
+				}
+			} else if m.shortened, m.err = d.sendOrShorten(ctx, b); m.err != nil {
 				break
 			}
 		}

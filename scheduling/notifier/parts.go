@@ -20,6 +20,9 @@ const (
 	fewTries = suspectAfter + 1
 	// maxNewMessagePause limits how long the failures of older parts delay a new message.
 	maxNewMessagePause = time.Minute
+	// maxRepeatRequests limits the requests that follow a rejected repetition of alerts. It is enough to isolate three alerts
+	// among the 2,000 of a full request.
+	maxRepeatRequests = 64
 )
 
 // sendableParts divides a receiver's queue into messages by Part, ordered by fewest tries and then by longest wait.
@@ -151,29 +154,31 @@ func (d *dispatcher) sendOrShorten(ctx context.Context, b *send.Batch) (shortene
 	return true, d.sender.Send(ctx, &shorter)
 }
 
+// isRejected reports whether the content of a request is, or may be, the cause of its failure.
+func isRejected(err error) bool { return send.IsRefused(err) || send.MayBlameContent(err) }
+
 // repeatAlerts sends open alerts again. The service would end all of them if one alert made it reject the request, so a
-// rejected request is sent without details, and then halved for as long as exactly one half is rejected.
+// rejected request is sent without details, and then halved, the largest parts first, within maxRepeatRequests.
 func (d *dispatcher) repeatAlerts(ctx context.Context, b *send.Batch) error {
-	rejected := func(err error) bool { return send.IsRefused(err) || send.MayBlameContent(err) }
-	if err := d.sender.Send(ctx, b); !rejected(err) {
+	if err := d.sender.Send(ctx, b); !isRejected(err) {
 		return err
 	}
-	sendShort := func(items []*model.Notification) error {
-		part := *b
-		part.Items, part.Refusals = items, model.RefusalsWithoutDetails
-		return d.sender.Send(ctx, &part)
-	}
-	err := sendShort(b.Items)
-	for items := b.Items; rejected(err) && len(items) > 1; {
-		first, second := items[:len(items)/2], items[len(items)/2:]
-		switch errFirst, errSecond := sendShort(first), sendShort(second); {
-		case rejected(errFirst) && errSecond == nil:
-			items = first
-		case rejected(errSecond) && errFirst == nil:
-			items = second
-		default:
-			return cmp.Or(errFirst, errSecond)
+	var rejection error
+	parts := [][]*model.Notification{b.Items}
+	for i := 0; i < min(len(parts), maxRepeatRequests); i++ {
+		items, short := parts[i], *b
+		short.Items, short.Refusals = items, model.RefusalsWithoutDetails
+		err := d.sender.Send(ctx, &short)
+		if err == nil {
+			continue
+		}
+		if !isRejected(err) {
+			return err
+		}
+		rejection = err
+		if half := len(items) / 2; half > 0 {
+			parts = append(parts, items[:half], items[half:])
 		}
 	}
-	return err
+	return rejection
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send/sendtest"
 )
@@ -183,6 +184,39 @@ func TestReceiverFailingStaysOpenWhileAMessageIsStuck(t *testing.T) {
 		r.after(20 * time.Minute)
 		if texts := chat.Texts(); len(texts) != 2 || !strings.Contains(texts[1], "no longer fails") {
 			t.Errorf("after its delivery: %q", texts)
+		}
+	})
+}
+
+func TestSeveralRejectedAlertsDoNotEndOtherAlerts(t *testing.T) {
+	bubble(t, func(r *rig) {
+		s := r.refusingService(model.ReceiverAlertmanager, "poison")
+		for _, job := range []string{"a", "apoison", "b", "zpoison"} {
+			r.job(job)
+			r.end(job)
+		}
+		defer r.lead()()
+		if r.after(10 * time.Minute); len(s.Open()) != 2 {
+			t.Errorf("Alertmanager has %q", s.Open())
+		}
+	})
+}
+
+func TestRejectedRepetitionIsBoundedAndReachesEveryChunk(t *testing.T) {
+	bubble(t, func(r *rig) {
+		s := r.behindFirewall(model.ReceiverAlertmanager, 400, func(body string) bool { return strings.Contains(body, "poison") })
+		m := &message{receiver: &model.Receiver{Spec: s.spec}}
+		for _, job := range append(slices.Repeat([]string{"poison"}, fsm.MaxReceiverNotifications), "good") {
+			m.items = append(m.items, &model.Notification{Incident: job, Event: model.Event{Name: model.EventFailure, Job: job}})
+		}
+		d := &dispatcher{
+			Notifier: r.notifier(), lanes: map[lane]bool{}, busy: map[model.JobKey]int{}, turnOf: map[model.JobKey]uint64{},
+			outcomes: make(chan *message, 1),
+		}
+		d.start(r.t.Context(), m)
+		d.tries.Wait()
+		if requests := len(s.web.requests()); m.err == nil || len(s.Open()) != 1 || requests != maxRepeatRequests+2 {
+			t.Errorf("%d requests, error %v; Alertmanager has %q", requests, m.err, s.Open())
 		}
 	})
 }
