@@ -261,6 +261,9 @@ func (d *dispatcher) record(ctx context.Context, ended []*message) {
 	}
 	d.commit(ctx, model.OpRecordMessages, cmd, func() { cmd.At = d.cfg.Now() })
 	for _, m := range ended {
+		if _, repeats := d.ticked[m.lane.receiver]; repeats && m.err != nil && !m.queued && !m.receiver.Spec.IsHeartbeat() {
+			d.ticked[m.lane.receiver] = cmd.At // a rejected repetition can take long, and must leave time for the queue
+		}
 		delete(d.lanes, m.lane)
 		d.book(m, -1)
 	}

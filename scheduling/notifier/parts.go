@@ -53,7 +53,9 @@ func sendableParts(queue iter.Seq[*model.Notification]) (parts [][]*model.Notifi
 			claim(key{incident: n.Incident})
 		}
 		for _, r := range n.Resolves {
-			claim(key{resolved: r.Incident})
+			if r.Incident != "" {
+				claim(key{resolved: r.Incident})
+			}
 		}
 		if blocked {
 			continue
@@ -75,6 +77,9 @@ func dueAt(r *model.Receiver, first *model.Notification, suspect bool) model.Tim
 	window := r.Spec.Window()
 	if first.Part != 0 || suspect {
 		window = model.ReceiverKindOf(r.Spec.Kind).MinGroupFor
+	}
+	if suspect { // it does not wait for its own pause either, or the other parts would all be sent before it
+		return r.WindowFrom.Add(window)
 	}
 	return max(first.NextAt, r.WindowFrom.Add(window))
 }

@@ -220,3 +220,20 @@ func TestRejectedRepetitionIsBoundedAndReachesEveryChunk(t *testing.T) {
 		}
 	})
 }
+
+func TestRecoveryWithoutIncidentBlocksNoClusterAlert(t *testing.T) {
+	queue := []*model.Notification{
+		{Seq: 1, Part: 1, Event: model.Event{Job: "a", Resolves: []model.Resolved{{}}}},
+		{Seq: 2, Event: model.Event{Name: model.EventScalingStuck}},
+	}
+	if parts := sendableParts(slices.Values(queue)); len(parts) != 2 {
+		t.Errorf("%d parts are sendable, want 2", len(parts))
+	}
+}
+
+func TestSuspectDoesNotWaitForItsOwnPause(t *testing.T) {
+	r, paused := &model.Receiver{Spec: model.ReceiverSpec{Kind: model.ReceiverSlack}}, &model.Notification{Part: 1, NextAt: model.Time(time.Hour)}
+	if suspect, other := dueAt(r, paused, true), dueAt(r, paused, false); suspect >= paused.NextAt || other != paused.NextAt {
+		t.Errorf("a suspect is due at %d, and another part at %d", suspect, other)
+	}
+}
