@@ -20,14 +20,15 @@ import (
 // out of copies.
 func TestCopyCosts(t *testing.T) {
 	jobs, period := size(50, 5), time.Duration(size(40, 2))*time.Second
-	for _, printed := range []int{1024, 0}[:size(2, 1)] {
-		t.Run(fmt.Sprintf("bytes=%d", printed), func(t *testing.T) {
+	// Small output is replicated with the result, so only the first script gets files on another server.
+	for _, script := range []string{"head -c 8192 /dev/zero", "head -c 1024 /dev/zero", "head -c 0 /dev/zero"}[:size(3, 1)] {
+		t.Run(script, func(t *testing.T) {
 			var clusters [2]*cluster.Cluster
 			for i := range clusters {
 				clusters[i] = cluster.Start(t, cluster.Options{Nodes: size(3, 2), Args: []string{"--capacity", "10000"}})
 			}
 			for i, c := range clusters {
-				task := fsm.Task{Name: "t", Command: "head", Args: []string{"-c", fmt.Sprint(printed), "/dev/zero"}, NoOutputCopy: i == 1}
+				task := fsm.Task{Name: "t", Driver: fsm.DriverShell, Command: script, NoOutputCopy: i == 1}
 				put(t, c.Client(0), specs(jobs, "print", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, task))
 			}
 			cluster.Until(t, time.Now().Add(period/4))
@@ -39,7 +40,7 @@ func TestCopyCosts(t *testing.T) {
 				each[i] = (u.agents() + u.supervisors()) / time.Duration(jobs*int(period.Seconds()))
 			}
 			result(t, row{
-				what: fmt.Sprintf("processor time of agents and supervisors for a run that prints %d bytes", printed), bar: "1.1 × without copies",
+				what: fmt.Sprintf("processor time of agents and supervisors for a run of %q", script), bar: "1.1 × without copies",
 				measured: each[0].String(), floor: each[1].String(), ratio: fmt.Sprintf("%.2f ×", float64(each[0])/float64(each[1])),
 			})
 		})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 const (
@@ -58,7 +59,7 @@ func (r *Router) Route(ctx context.Context, from string, request *Request) (Resp
 	}
 	byOrigin, byHolder := map[string][]*model.Node{}, map[string]*group{}
 	for i := range request.Offers {
-		origin := originOf(v, &request.Offers[i])
+		origin := r.originOf(v, &request.Offers[i])
 		if _, known := byOrigin[origin]; !known && origin != "" && (from == origin || from == r.Self) {
 			byOrigin[origin] = r.holders(v, origin, from != origin)
 		}
@@ -88,8 +89,8 @@ func (r *Router) Route(ctx context.Context, from string, request *Request) (Resp
 }
 
 // originOf returns the ID of the node that ran an attempt, or "" if no copy is wanted: the run has left the history, the
-// task opts out, or the output is larger than the task can keep.
-func originOf(v *fsm.View, o *Offer) string {
+// task opts out, the output is larger than the task can keep, or every server has it already.
+func (r *Router) originOf(v *fsm.View, o *Offer) string {
 	run, shard := v.Run(o.Name.RunID), v.Shard(o.Name.RunID, o.Name.Task, o.Name.Shard)
 	if run == nil || shard == nil || run.CreateIndex != o.Name.RunIndex {
 		return ""
@@ -102,7 +103,22 @@ func originOf(v *fsm.View, o *Offer) string {
 	if task == nil || task.NoOutputCopy || o.size() > cmp.Or(task.OutputLimit, model.DefaultOutputLimit)+maxTimes {
 		return ""
 	}
+	if !r.Archives && isReplicated(o, attempt) {
+		return ""
+	}
 	return attempt.Node
+}
+
+// isReplicated reports whether the replicated end of an attempt's output is all of that output. This holds for most runs,
+// and the files of a copy would add a seventh to the cost of such a run.
+func isReplicated(o *Offer, attempt *model.Attempt) bool {
+	var printed int64
+	for _, offered := range o.Files {
+		if f, _ := proc.ParseOutputFile(offered.Name); !f.Times {
+			printed += f.Start + offered.Size
+		}
+	}
+	return o.Complete && printed <= smallCopy && printed == int64(len(attempt.Tail))
 }
 
 // holders returns the servers that may hold the output of a node, the best first. The order is stable, so that one

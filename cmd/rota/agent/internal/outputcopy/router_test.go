@@ -97,3 +97,19 @@ func TestUnwantedOffers(t *testing.T) {
 		t.Errorf("a replica that is behind: %v", err)
 	}
 }
+
+func TestOutputThatEveryServerHasIsNotCopied(t *testing.T) {
+	r := newRouting(t)
+	offer := r.place("small", "eu1", false)
+	offer.Complete = true
+	r.want("before the result is replicated", "eu1", offer, "eu2")
+	r.Do(model.OpReportAttempts, fsm.ReportAttempts{At: 4, Node: "eu1", Incarnation: 1, Reports: []fsm.Report{
+		{AttemptRef: offer.Name.AttemptRef, Kind: fsm.ReportEnded, StartedAt: 3, EndedAt: 4, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("x")},
+	}})
+	r.want("all of it is replicated", "eu1", offer)
+	longer := offer
+	longer.Files = append(slices.Clone(offer.Files), File{Name: segment("stderr", 0), Size: 1})
+	r.want("more than is replicated", "eu1", longer, "eu2")
+	r.Archives = true
+	r.want("with a store", "eu1", offer, "eu2")
+}
