@@ -289,6 +289,9 @@ export const texts = {
   "Nothing written yet. A program may hold its output back until it has more, or ends.":
     "尚无输出。程序可能会缓冲输出，直到积累更多内容或结束。",
   "It printed nothing.": "没有输出。",
+  "Search the output": "搜索输出",
+  "Matching lines: {count}": "匹配的行数：{count}",
+  "The first {count} matching lines": "前 {count} 个匹配的行",
   "No due time matches the filter.": "没有符合条件的记录。",
   "A due time of {job}": "{job} 的一次计划",
   "Made up for by": "补跑",
