@@ -261,7 +261,8 @@ func (d *dispatcher) record(ctx context.Context, ended []*message) {
 	}
 	d.commit(ctx, model.OpRecordMessages, cmd, func() { cmd.At = d.cfg.Now() })
 	for _, m := range ended {
-		if _, repeats := d.ticked[m.lane.receiver]; repeats && m.err != nil && !m.queued && !m.receiver.Spec.IsHeartbeat() {
+		r := d.cfg.Store.Read().Receiver(m.lane.receiver)
+		if m.err != nil && !m.queued && r != nil && r.Pending > 0 && !r.Spec.IsHeartbeat() {
 			d.ticked[m.lane.receiver] = cmd.At // a rejected repetition can take long, and must leave time for the queue
 		}
 		delete(d.lanes, m.lane)
