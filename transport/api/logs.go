@@ -86,6 +86,8 @@ type logReader struct {
 	// tail is how many bytes came of an output of which the cluster has only the end;
 	// -1: it has all.
 	tail int
+	// mixed is true if the response has the replicated end of the output.
+	mixed bool
 	// textEnd is what the end of a plain answer of a node turned out to be; nil: it is
 	// not known.
 	textEnd error
@@ -111,7 +113,7 @@ func (l *logReader) open() error {
 	if l.textEnd = io.EOF; resp.Header.Get(headerLogSource) == "node" {
 		l.textEnd = nil
 	}
-	l.missing = resp.Header.Get(HeaderLogMissing)
+	l.missing, l.mixed = resp.Header.Get(HeaderLogMissing), resp.Header.Get(headerLogSource) == "tail"
 	if attempt := resp.Header.Get(HeaderLogAttempt); attempt != "" {
 		l.req.query.Set("attempt", attempt)
 	}
@@ -284,6 +286,13 @@ func (l *logReader) broken(cause error) error {
 		return l.ctx.Err()
 	}
 	return fmt.Errorf("%w: %w", ErrLogCut, cause)
+}
+
+// StreamsMixed reports whether a reader from [Client.Logs] reads the replicated end of the output, which has both streams
+// whichever one was requested.
+func StreamsMixed(log io.Reader) bool {
+	l, ok := log.(*logReader)
+	return ok && l.mixed
 }
 
 // Close implements io.Closer.

@@ -175,6 +175,10 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 	return err
 }
 
+const whyMixed = "only the replicated output remains, in which stdout and stderr are mixed."
+
+func isOneStream(stream string) bool { return stream == "stdout" || stream == "stderr" }
+
 // whyIncomplete returns the cause of an error of reading output, as the end of a sentence.
 func whyIncomplete(err error) string {
 	return render.Clean(sentence(strings.TrimPrefix(err.Error(), api.ErrLogCut.Error()+": ")))
@@ -194,7 +198,10 @@ func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.L
 	}
 	body, err := f.open(ctx, a, q, noteUnreachable)
 	if err == nil {
-		err = f.copy(out, watchedReader{body, watch})
+		counted := &checkedWriter{w: out}
+		if err = f.copy(counted, watchedReader{body, watch}); counted.bytes > 0 && api.StreamsMixed(body) && isOneStream(q.Stream) {
+			fmt.Fprintf(f.notes, "The output of %s has both streams: %s\n", a.title(), whyMixed)
+		}
 		body.Close()
 		f.incomplete = f.incomplete || err != nil
 	}
@@ -287,14 +294,15 @@ func (a attempt) title() string {
 	return text
 }
 
-// checkedWriter remembers that writing failed, to distinguish that from a failed read. It also counts lines.
+// checkedWriter remembers that writing failed, to distinguish that from a failed read. It also counts what is written.
 type checkedWriter struct {
-	lines int64
-	w     io.Writer
-	err   error
+	lines, bytes int64
+	w            io.Writer
+	err          error
 }
 
 func (c *checkedWriter) Write(p []byte) (int, error) {
+	c.bytes += int64(len(p))
 	c.lines += int64(bytes.Count(p, []byte("\n")))
 	n, err := c.w.Write(p)
 	if err != nil {

@@ -180,8 +180,12 @@ func (s *logSearch) print(ctx context.Context, search *attemptSearch) error {
 	if search.truncated {
 		s.truncated++
 	}
+	noted := false
 	for line := range search.lines {
-		s.matched++
+		if s.matched++; !noted && isOneStream(s.stream) && !isOneStream(line.Stream) {
+			noted = true
+			fmt.Fprintf(s.notes, "The matches in run %s, %s are from both streams: %s\n", search.ref.RunID, search.title(), whyMixed)
+		}
 		if err := s.printLine(search, line); err != nil {
 			return err
 		}

@@ -206,3 +206,18 @@ func TestLogsOfWhatCouldNotBeStarted(t *testing.T) {
 		}
 	}
 }
+
+func TestLogsNotesMixedStreams(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/runs/abcdef": answer(200, failedRun()),
+		"GET /v1/runs/" + failedID + "/logs": func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("X-Rota-Log-Source", "tail")
+			fmt.Fprintln(w, "result\nwarning")
+		},
+	})
+	for stream, noted := range map[string]bool{"stdout": true, "both": false} {
+		if got := execute(t.Context(), "", "logs", "abcdef", "--stream", stream); got.code != 0 || strings.Contains(got.stderr, "has both streams") != noted {
+			t.Errorf("--stream %s: got %v", stream, got)
+		}
+	}
+}
