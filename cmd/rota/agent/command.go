@@ -23,27 +23,29 @@ func Command(version api.Version) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "agent",
 		Short: "Run a node of the cluster",
-		Long: `Run a node of the cluster until SIGTERM or Ctrl-C; a second one stops at once. The
-process is a supervisor. It starts the agent as its child, and starts it again after a
-crash. SIGHUP replaces the agent by the program on disk, with the settings on disk: that
-is an upgrade. Jobs go on in both cases.
+		Long: `Run a node of the cluster until it receives SIGTERM or Ctrl-C. A second signal stops it
+immediately.
 
-Three machines form a cluster by starting, on each, with its own address:
+The process is a supervisor: it starts the agent as a child process and restarts it after a
+crash. To upgrade, send SIGHUP, which replaces the agent with the program and the settings on
+disk. Jobs keep running in both cases.
 
+A worker (--worker) only runs jobs. It has no copy of the cluster's state and no key file, and
+it listens on no port. It enrolls once, with a token from "rota token create --role worker".
+
+The exit code is 0 after a signal, 1 if the first start failed or the shutdown was not clean, 2
+if the settings are invalid, and 3 if the data directory cannot be used or the cluster refuses
+the worker. A service manager should not restart the agent after exit code 2 or 3.`,
+		Example: `  # Form a cluster of three machines. Run this on each machine, with its own --bind address.
   rota agent --data-dir /var/lib/rota --bind 192.0.2.11 \
     --bootstrap-expect 3 --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13
 
-A node that joins later leaves --bootstrap-expect out.
+  # Add a node to an existing cluster: omit --bootstrap-expect.
+  rota agent --data-dir /var/lib/rota --bind 192.0.2.14 --join 192.0.2.11
 
-A worker only runs jobs. It holds no copy of the cluster's state and no key file, and it
-listens on no port. It enrolls once, with a token from "rota token create --role worker":
-
+  # Start a worker.
   rota agent --worker --data-dir /var/lib/rota --token-file /etc/rota/token \
-    --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13
-
-Exit codes: 0 stopped by a signal; 1 the first start failed, or the stop was not clean; 2
-settings; 3 the data dir cannot be used, or the cluster refuses the worker. A service
-manager should not retry 2 and 3.`,
+    --join 192.0.2.11 --join 192.0.2.12 --join 192.0.2.13`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			// A Go program that panics exits with 2, which is also what bad settings do, and

@@ -30,6 +30,8 @@ ran, and how many were skipped for each reason. Without --since that is all that
 
 The ledger is compared with the schedules: a time that they have and it lacks is unaccounted for,
 and the exit code is 1. In a large cluster only --by-job and --csv compare every job.`,
+		Example: `  rota account --since 24h
+  rota account --namespace '*' --from 2026-03-01 --to 2026-04-01 --csv`,
 		Args: cobra.MaximumNArgs(1),
 	}
 	selection := a.selectFlags(cmd)

@@ -24,7 +24,9 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "autoscale",
 		Short: "Show how the cluster scales itself, and its last decisions",
-		Args:  cobra.NoArgs,
+		Example: `  rota autoscale
+  rota autoscale --dry-run`,
+		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			if dryRun {
 				return a.planScale(cmd, client, nil)
@@ -41,9 +43,10 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the present load would lead to")
 	cmd.AddCommand(a.autoscaleSetCommand(), a.autoscaleResumeCommand(), &cobra.Command{
-		Use:   "off",
-		Short: "Leave the size of the cluster as it is, and remove the settings",
-		Args:  cobra.NoArgs,
+		Use:     "off",
+		Short:   "Leave the size of the cluster as it is, and remove the settings",
+		Example: `  rota autoscale off`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			var removed model.Autoscale
 			err := a.changeSettings(cmd, client, func(s *model.ClusterSettings) { removed, s.Autoscale = s.Autoscale, model.Autoscale{} })
@@ -62,7 +65,8 @@ func (a *app) autoscaleResumeCommand() *cobra.Command {
 		Short: "Write off the machines that have not joined, and buy again",
 		Long: `Write off the machines that were asked for and have not joined: they count no more, and others
 may be bought. End them at the provider first, since rota cannot, and mend what kept them out.`,
-		Args: cobra.NoArgs,
+		Example: `  rota autoscale resume`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			s, err := client.ResumeAutoscale(cmd.Context())
 			if err != nil {

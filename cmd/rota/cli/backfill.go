@@ -33,6 +33,8 @@ func (a *app) healCommand() *cobra.Command {
 --reason that is for every reason, pauses and blackouts too, but not "calendar", and not "restored":
 those may have run. The ledger links each time to its run, so that to repeat the command starts
 nothing twice.` + queueHelp,
+		Example: `  rota heal --since 6h --dry-run
+  rota heal backup --from 2026-03-01 --reason missed`,
 		Args: cobra.MaximumNArgs(1),
 	}
 	selection := a.selectFlags(cmd)

@@ -22,8 +22,10 @@ func (a *app) backupCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup",
 		Short: "Save the state of the cluster, look into a backup, or restore one",
-		Args:  cobra.NoArgs,
-		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+		Example: `  rota backup save cluster.backup
+  rota backup inspect cluster.backup`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(a.backupSaveCommand(), a.backupInspectCommand(), a.backupRestoreCommand())
 	return cmd
@@ -43,6 +45,8 @@ once it is whole and on the disk, and replaces any file of that name.
 
 --stale takes what the agent at --addr has. That works without a leader: when most
 nodes are lost for good, it saves what the others know.`,
+		Example: `  rota backup save cluster.backup
+  rota backup save cluster.backup --stale --addr 192.0.2.11`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if args[0] == stdio && render.ScreenOf(cmd.OutOrStdout()).Terminal() {
@@ -128,7 +132,8 @@ func (a *app) backupInspectCommand() *cobra.Command {
 node and version, of which nodes, and how many jobs and runs it has. It needs no cluster.
 
 The exit code is 2 if the file is damaged, cut short, too new, or no backup.`,
-		Args: cobra.ExactArgs(1),
+		Example: `  rota backup inspect cluster.backup`,
+		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f, err := opened(cmd, args[0])
 			if err != nil {
@@ -180,6 +185,8 @@ waited are not sent. What was due since is skipped, with the reason "restored";
 
 A cluster that has jobs is refused. --force replaces them, with all that is known of
 them; take its nodes out of use first, so that nothing runs there.`,
+		Example: `  rota backup restore cluster.backup
+  rota backup restore cluster.backup --catch-up`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			f, err := opened(cmd, args[0])

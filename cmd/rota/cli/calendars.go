@@ -17,7 +17,9 @@ func (a *app) calendarsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "calendars",
 		Short: "List the calendars of working days, and how far their lists reach",
-		Args:  cobra.NoArgs,
+		Example: `  rota calendars
+  rota calendars --namespace '*'`,
+		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[api.ListedCalendar]{table: calendarsTable, empty: "There are no calendars.", fetch: func(page api.Page) (api.List[api.ListedCalendar], error) {
 				list, err := client.Calendars(cmd.Context(), a.namespace, page, api.Read{})
@@ -31,9 +33,10 @@ func (a *app) calendarsCommand() *cobra.Command {
 		}),
 	}
 	cmd.AddCommand(&cobra.Command{
-		Use:   "delete CALENDAR",
-		Short: "Delete a calendar that no job names",
-		Args:  cobra.ExactArgs(1),
+		Use:     "delete CALENDAR",
+		Short:   "Delete a calendar that no job names",
+		Example: `  rota calendars delete office`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])
 			if err := client.DeleteCalendar(cmd.Context(), key); err != nil {

@@ -16,6 +16,8 @@ func (a *app) cancelCommand() *cobra.Command {
 
 Tasks with run_if_stopped still run after the other tasks have been stopped. Use --force
 to stop or skip those tasks as well.`,
+		Example: `  rota cancel 01MATG4P
+  rota cancel 01MATG4P --force`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			cancel := client.CancelRun

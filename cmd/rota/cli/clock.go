@@ -16,9 +16,10 @@ import (
 
 func (a *app) clockCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "clock",
-		Short: "Show cluster time, by which jobs start, beside the clocks of the nodes",
-		Args:  cobra.NoArgs,
+		Use:     "clock",
+		Short:   "Show cluster time, by which jobs start, beside the clocks of the nodes",
+		Example: `  rota clock`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			c, err := client.Clock(cmd.Context())
 			if err != nil {
@@ -62,7 +63,10 @@ func (a *app) setClockCommand() *cobra.Command {
 		Use:   "set [TIME]",
 		Short: "Set cluster time to that of most nodes' clocks, or to TIME",
 		Long:  setClockHelp,
-		Args:  cobra.MaximumNArgs(1),
+		Example: `  # Preview the change, then make it.
+  rota clock set
+  rota clock set --yes`,
+		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return nil

@@ -18,7 +18,8 @@ ended there: after 40.5 s, or later if its task has a longer stop_after. With th
 command it starts at once. If the machine runs after all, its work runs twice.
 
 Refused while any node is in touch with it.`,
-		Args: cobra.ExactArgs(1),
+		Example: `  rota node confirm-dead n3`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			node, err := client.ConfirmDead(cmd.Context(), args[0], api.ConfirmDead{By: whoami()})
 			if err != nil {

@@ -253,8 +253,10 @@ func (a *app) setContext(cmd *cobra.Command, name string, given contexts.Context
 
 func (a *app) chooseContextCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:               "use NAME",
-		Short:             "Make a context the current one; none for no context",
+		Use:   "use NAME",
+		Short: "Make a context the current one; none for no context",
+		Example: `  rota context use prod
+  rota context use none`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: firstContextName,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -295,6 +297,7 @@ func (a *app) deleteContextCommand() *cobra.Command {
 		Use:               "delete NAME",
 		Aliases:           []string{"rm"},
 		Short:             "Forget a context; its cluster stays as it is",
+		Example:           `  rota context delete test`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: firstContextName,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -18,7 +18,8 @@ func (a *app) defaultsCommand() *cobra.Command {
 		Short: "List the defaults of the namespaces",
 		Long: `List what the jobs of each namespace get when they are applied without a value of their own.
 A job file sets them, with namespace "NAME" { defaults { … } }; namespace "NAME" {} removes them.`,
-		Args: cobra.NoArgs,
+		Example: `  rota defaults`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[model.NamespaceDefaults]{
 				table: defaultsTable, empty: "No namespace has defaults.",

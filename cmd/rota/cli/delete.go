@@ -26,6 +26,8 @@ func (a *app) deleteCommand() *cobra.Command {
 		Long: `Delete a job and cancel its runs. The command ends when nothing more of it will start. Its
 runs go with it when the last has ended. Its versions and the outcomes of its fires stay for as
 long as its history says.`,
+		Example: `  rota delete backup
+  rota delete web/backup --wait 2m`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.key(args[0])

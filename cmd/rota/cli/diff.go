@@ -22,6 +22,8 @@ func (a *app) diffCommand() *cobra.Command {
 		Long: `Show what differs between two versions of a job, attribute by attribute, secrets masked.
 Unless they are given, TO is the newest version and FROM the one before it. To compare a
 file with the cluster, use "rota plan".`,
+		Example: `  rota diff backup
+  rota diff backup 3 5 --source`,
 		Args: jobAndVersions(&from, &to),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			diff, err := client.JobDiff(cmd.Context(), a.key(args[0]), from, to)

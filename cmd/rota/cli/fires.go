@@ -23,6 +23,8 @@ func (a *app) firesCommand() *cobra.Command {
 		Long: `List the outcome of each time at which a job was due, newest first: "ran" with its run and how
 that ended, or "skipped" with the reason and its cause. The seconds that are committed ahead are
 "undecided". Without JOB these are all jobs of the namespace, or of --namespace '*', deleted ones too.`,
+		Example: `  rota fires backup
+  rota fires --since 24h --outcome skipped`,
 		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
 	}

@@ -24,6 +24,8 @@ func (a *app) fmtCommand() *cobra.Command {
 		Long: `Rewrites job files in the canonical form and prints the names of those that
 changed. A folder stands for the *.hcl files in it; - reads standard input and
 writes to standard output. If one file has a syntax error, none is rewritten.`,
+		Example: `  rota fmt jobs/
+  rota fmt --check --recursive jobs/`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			sources, err := jobfile.Read(cmd.Context(), args, cmd.InOrStdin())

@@ -22,6 +22,8 @@ func (a *app) historyCommand() *cobra.Command {
 
 With a VERSION, or with --source for the newest, print the job's own block as it was
 applied, secrets masked. Where no block is kept, the job is printed as JSON.`,
+		Example: `  rota history backup
+  rota history backup 3`,
 		Args: jobAndVersions(&version),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			switch {

@@ -21,7 +21,9 @@ func (a *app) jobCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "job JOB",
 		Short: "Show a job: its schedules, its tasks and how its fires ended",
-		Args:  cobra.ExactArgs(1),
+		Example: `  rota job backup
+  rota job web/backup --version 3`,
+		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			job, err := client.Job(cmd.Context(), a.key(args[0]), version)
 			if err != nil {

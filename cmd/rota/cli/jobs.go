@@ -21,6 +21,9 @@ func (a *app) jobsCommand() *cobra.Command {
 		Short: "List the jobs, when they are due next and how they last ended",
 		Long: `List the jobs of the namespace, when they are due next and how they last ended.
 --namespace '*' lists those of all namespaces.`,
+		Example: `  rota jobs
+  rota jobs --namespace '*' --state failing
+  rota jobs --label team=data --sort next`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
 	}

@@ -52,6 +52,8 @@ changed.
 
 To replace a key, append a new one (rota keygen --print >> FILE) on every machine, reload all
 agents, move the new line to the top, reload, delete the old line, and reload.`,
+		Example: `  sudo rota keygen
+  rota keygen --key-file cluster.key`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if show {
@@ -82,14 +84,18 @@ agents, move the new line to the top, reload, delete the old line, and reload.`,
 }
 
 func (a *app) keyCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "key", Short: "Show what the cluster's key gives to others", Args: cobra.NoArgs}
+	cmd := &cobra.Command{
+		Use:     "key",
+		Short:   "Show what the cluster's key gives to others",
+		Example: `  rota key cert > rota.pem`,
+		Args:    cobra.NoArgs,
+	}
 	cmd.AddCommand(&cobra.Command{
 		Use:   "cert",
-		Short: "Print the certificate by which other programs know the cluster",
-		Long: `Print the certificate by which other programs know the cluster: it is no secret, and the
-same on every node for as long as the cluster lives.
-
-  rota key cert > rota.pem
+		Short: "Print the cluster's CA certificate",
+		Long: `Print the certificate that other programs use to verify the cluster. The certificate is not
+secret. It is the same on every node and never changes during the life of the cluster.`,
+		Example: `  rota key cert > rota.pem
   curl --cacert rota.pem -H "Authorization: Bearer $ROTA_TOKEN" https://192.0.2.11:7700/v1/jobs`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {

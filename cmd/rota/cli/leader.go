@@ -9,9 +9,10 @@ import (
 
 func (a *app) leaderCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "leader",
-		Short: "Show which node leads",
-		Args:  cobra.NoArgs,
+		Use:     "leader",
+		Short:   "Show which node leads",
+		Example: `  rota leader`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			leader, err := client.Leader(cmd.Context())
 			if err != nil {
@@ -30,7 +31,8 @@ func (a *app) leaderCommand() *cobra.Command {
 		Long: `Make another voter lead. If the leader has a preferred region ("rota settings leader-region"),
 a ready voter in that region is chosen. If the leadership has to leave that region instead, it
 is not handed back automatically for one hour.`,
-		Args: cobra.NoArgs,
+		Example: `  rota leader transfer`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			leader, err := client.TransferLeader(cmd.Context())
 			if err != nil {

@@ -30,6 +30,8 @@ With --json, or -o json, each line is an object with time, level, msg and the at
 
 In a secured cluster it takes the token of an admin. A line says how many are missing
 where they came faster than they were read.`,
+		Example: `  rota monitor
+  rota monitor --node n2 --log-level debug`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkChoice(cmd, "log-level", api.LogLevels()) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {

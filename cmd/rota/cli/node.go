@@ -23,17 +23,20 @@ func (a *app) nodeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "node",
 		Short: "Take nodes out of use, use them again, or remove them",
-		Args:  cobra.NoArgs,
-		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+		Example: `  rota node drain n2 --wait
+  rota node ready n2`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(
 		a.nodeOutCommand("drain", "Start nothing more on a node; what runs there goes on to its end", model.NodeDraining),
 		a.nodeOutCommand("maintenance", "Take a node out for work on the machine", model.NodeMaintenance),
 		a.nodeOutCommand("standby", "Keep a node as a reserve", model.NodeStandby),
 		&cobra.Command{
-			Use:   "ready NODE",
-			Short: "Use a node again; this also ends its fault and the quarantines of tasks there",
-			Args:  cobra.ExactArgs(1),
+			Use:     "ready NODE",
+			Short:   "Use a node again; this also ends its fault and the quarantines of tasks there",
+			Example: `  rota node ready n2`,
+			Args:    cobra.ExactArgs(1),
 			RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 				return a.setNodeStatus(cmd, client, args[0], api.NodeStatus{Status: model.NodeReady}, false)
 			}),
@@ -62,7 +65,8 @@ started elsewhere, as after the loss of a node: a task with on_node_loss = "fail
 drain, maintenance and standby have the same effect on jobs, and --wait also waits until
 their output is copied to another server. Only drain prepares a server for its removal: it
 also passes on the copies that the server holds. The autoscaler uses nodes on standby.`,
-		Args: cobra.ExactArgs(1),
+		Example: fmt.Sprintf("  rota node %s n2 --wait\n  rota node %[1]s n2 --deadline 10m", verb),
+		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if deadline != 0 && body.Force {
 				return usagef(cmd, "--deadline and --force: want one of them; --force ends work at once")

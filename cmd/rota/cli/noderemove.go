@@ -25,7 +25,8 @@ A worker is removed at once, even if it is in contact: it loses its access, and 
 stops its jobs. To let them finish, drain it first. With a valid join token it can enroll again:
 at once with an empty data directory, and otherwise after the cluster has forgotten it. So also
 revoke the token if you no longer trust the machine.`,
-		Args: cobra.ExactArgs(1),
+		Example: `  rota node remove n3`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: whoami()})
 			if err != nil {

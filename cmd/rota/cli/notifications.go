@@ -26,6 +26,8 @@ func (a *app) notificationsCommand() *cobra.Command {
 		Long: `List the notifications of jobs that wait to be delivered, and the last 500 that failed
 for good or were dropped. Delivered ones are not kept. One that is "held" waits for the end of
 its receiver's quiet hours, or behind others.`,
+		Example: `  rota notifications
+  rota notifications backup --status failed`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			return cmp.Or(checkLimit(cmd, limit), checkChoice(cmd, "status", notificationStatuses))

@@ -32,6 +32,9 @@ down, and alone it is about the current namespace. Jobs that are applied meanwhi
 
 An admin can make such a bulk pause --binding. Its jobs then cannot be resumed, run or retried by
 anyone until an admin ends the pause with "rota resume" and the same --all, --namespace or --label.`,
+		Example: `  rota pause backup
+  rota pause --label team=data
+  rota pause --all --binding`,
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if binding && len(args) > 0 {
 				return usagef(cmd, "--binding is for a bulk pause: use it with --all, --namespace or --label instead of a job")
@@ -68,6 +71,8 @@ func (a *app) resumeCommand() *cobra.Command {
 
 With the flags that "rota pause" was given, resume exactly the jobs that it paused: those that
 were paused before, or by their name since, stay so.`,
+		Example: `  rota resume backup
+  rota resume --label team=data`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if len(args) == 0 {
 				return a.resumeMany(cmd, client, scope())

@@ -41,6 +41,8 @@ would change, attribute by attribute, and the next five times of each. With --pr
 which it would delete. Nothing is changed.
 
 The exit code is 0 if apply would change nothing, and 3 if it would change something.`,
+		Example: `  rota plan jobs/
+  rota plan --prune --var-file prod.hcl jobs/`,
 		Args:    cobra.MinimumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return a.checkPrune(cmd, prune) },
 		RunE: a.withFiles(&vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {

@@ -13,10 +13,11 @@ import (
 
 func (a *app) poolsCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "pools",
-		Short: "List the pools, and how much of each is in use",
-		Long:  `List the pools: how much of each is in use, its limit, and how many jobs name it.`,
-		Args:  cobra.NoArgs,
+		Use:     "pools",
+		Short:   "List the pools, and how much of each is in use",
+		Long:    `List the pools: how much of each is in use, its limit, and how many jobs name it.`,
+		Example: `  rota pools`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[model.Pool]{table: poolsTable, empty: "There are no pools.", fetch: func(page api.Page) (api.List[model.Pool], error) {
 				return client.Pools(cmd.Context(), page, api.Read{})
@@ -46,10 +47,11 @@ type deletedPool struct {
 
 func (a *app) deletePoolCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "delete POOL",
-		Short: "Delete a pool that no job names",
-		Long:  `Delete a pool. One that a job names or that is in use is refused.`,
-		Args:  cobra.ExactArgs(1),
+		Use:     "delete POOL",
+		Short:   "Delete a pool that no job names",
+		Long:    `Delete a pool. One that a job names or that is in use is refused.`,
+		Example: `  rota pools delete database`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if err := client.DeletePool(cmd.Context(), args[0]); err != nil {
 				return err

@@ -15,9 +15,10 @@ import (
 
 func (a *app) quotasCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "quotas",
-		Short: "List the quotas of namespaces, and how much of each is in use",
-		Args:  cobra.NoArgs,
+		Use:     "quotas",
+		Short:   "List the quotas of namespaces, and how much of each is in use",
+		Example: `  rota quotas`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[api.Quota]{table: quotasTable, empty: "There are no quotas.", fetch: func(page api.Page) (api.List[api.Quota], error) {
 				return client.Quotas(cmd.Context(), page, api.Read{})
@@ -143,9 +144,10 @@ type deletedQuota struct {
 
 func (a *app) deleteQuotaCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "delete NAMESPACE",
-		Short: "Remove all limits of a namespace",
-		Args:  cobra.ExactArgs(1),
+		Use:     "delete NAMESPACE",
+		Short:   "Remove all limits of a namespace",
+		Example: `  rota quotas delete web`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			return a.deleteQuota(cmd, client, args[0])
 		}),

@@ -33,6 +33,8 @@ a part of what their after list asks for. Those of all namespaces are shown unle
   job        the jobs in its after
 
 To put a node back into use, see "rota node ready".`,
+		Example: `  rota ready
+  rota ready etl`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if limit < 1 || limit > api.MaxTopRows {

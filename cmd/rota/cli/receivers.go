@@ -20,6 +20,8 @@ func (a *app) receiversCommand() *cobra.Command {
 		Long: `List the receivers of the namespace: what each gets, how many notifications wait for it,
 when it last took a message, and why it fails. The cluster's heartbeat is among those of the
 default namespace. Secrets are not shown. Receivers are declared in job files.`,
+		Example: `  rota receivers
+  rota receivers --namespace '*'`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			defer a.noteSilences(cmd, client)
@@ -98,6 +100,8 @@ func (a *app) deleteReceiverCommand() *cobra.Command {
 		Short: "Delete a receiver that no job names, or the heartbeat",
 		Long: `Delete a receiver, or with the name "heartbeat" the cluster's heartbeat. What waits for it is
 dropped, and incidents that it has opened are not resolved. One that a job names is refused.`,
+		Example: `  rota receivers delete ops
+  rota receivers delete heartbeat`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withReceiver(func(cmd *cobra.Command, client *api.Client, key model.JobKey) error {
 			if err := client.DeleteReceiver(cmd.Context(), key.Namespace, key.Name); err != nil {
@@ -109,7 +113,11 @@ dropped, and incidents that it has opened are not resolved. One that a job names
 }
 
 func (a *app) notifyCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "notify", Short: "Test a receiver of alerts"}
+	cmd := &cobra.Command{
+		Use:     "notify",
+		Short:   "Test a receiver of alerts",
+		Example: `  rota notify test ops`,
+	}
 	cmd.AddCommand(a.notifyTestCommand())
 	return cmd
 }
@@ -121,6 +129,8 @@ func (a *app) notifyTestCommand() *cobra.Command {
 		Long: `Have the leader send a test message to a receiver now, also in its quiet hours, and print what
 it answered. The exit code is 1 if it did not take the message. If it did, what waits for it
 after failures is tried again at once.`,
+		Example: `  rota notify test ops
+  rota notify test web/oncall`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withReceiver(func(cmd *cobra.Command, client *api.Client, key model.JobKey) error {
 			got, err := client.TestReceiver(cmd.Context(), key.Namespace, key.Name)

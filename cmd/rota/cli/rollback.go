@@ -24,6 +24,8 @@ never rolled back.
 A deleted job comes back with its last version, and is paused or in shadow mode if it was then.
 
 The job's file is not changed: applying it again undoes the rollback.`,
+		Example: `  rota rollback backup
+  rota rollback backup 3 --dry-run`,
 		Args: jobAndVersions(&to.Version),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			done, err := client.RollbackJob(cmd.Context(), a.key(args[0]), to, dryRun)

@@ -91,7 +91,7 @@ func Main(ctx context.Context, root *cobra.Command, args []string,
 	root.SetIn(stdin)
 	root.SetOut(stdout)
 	root.SetErr(stderr)
-	root.InitDefaultCompletionCmd() // not before: it keeps the stream that it finds
+	Organize(root) // after SetOut, because the completion command keeps the stream that it finds
 	checkHelp(root)
 	markUsageErrors(root)
 	err := root.ExecuteContext(ctx)
@@ -105,8 +105,10 @@ func (a *app) root(agentCommand *cobra.Command) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "rota",
 		Short: "A job scheduler for a cluster of machines",
-		Long: `rota runs jobs on a cluster: every machine runs "rota agent", and jobs are
-files that "rota apply" hands to any of them. "rota dev" shows it on one machine.`,
+		Long: `rota schedules and runs jobs on a cluster of machines. Every machine runs "rota agent".
+You define jobs in files and submit them to any agent with "rota apply". To try rota on one
+machine, run "rota dev".`,
+		Example:       "  rota apply backup.hcl\n  rota run backup --follow",
 		Args:          cobra.NoArgs,
 		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		SilenceErrors: true,

@@ -32,6 +32,9 @@ func (a *app) runsCommand() *cobra.Command {
 		Short: "List runs, newest first",
 		Long: `List runs, newest first, with why they failed, wait or were late.
 --namespace '*' lists those of all namespaces.`,
+		Example: `  rota runs backup
+  rota runs --failed --since 24h
+  rota runs --node n2 --state running`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			return cmp.Or(checkLimit(cmd, limit), checkChoice(cmd, "state", runStates))

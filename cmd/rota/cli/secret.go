@@ -19,7 +19,12 @@ import (
 )
 
 func (a *app) secretCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "secret", Short: "Put, list and delete secrets, which jobs use by their names"}
+	cmd := &cobra.Command{
+		Use:   "secret",
+		Short: "Put, list and delete secrets, which jobs use by their names",
+		Example: `  rota secret put db-password < password.txt
+  rota secret list`,
+	}
 	cmd.AddCommand(a.putSecretCommand(), a.listSecretsCommand(), a.deleteSecretCommand())
 	return cmd
 }
@@ -94,9 +99,10 @@ func readHidden(ctx context.Context, fd int) ([]byte, error) {
 
 func (a *app) listSecretsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "list",
-		Short: "List the secrets of a namespace, without their values",
-		Args:  cobra.NoArgs,
+		Use:     "list",
+		Short:   "List the secrets of a namespace, without their values",
+		Example: `  rota secret list --namespace ops`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[api.Secret]{table: secretsTable, fetch: func(page api.Page) (api.List[api.Secret], error) {
 				return client.Secrets(cmd.Context(), a.namespace, page, api.Read{})
@@ -124,9 +130,10 @@ type deletedSecret struct {
 func (a *app) deleteSecretCommand() *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{
-		Use:   "delete NAME",
-		Short: "Delete a secret; one that a job uses is refused without --force",
-		Args:  cobra.ExactArgs(1),
+		Use:     "delete NAME",
+		Short:   "Delete a secret; one that a job uses is refused without --force",
+		Example: `  rota secret delete db-password`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if err := client.DeleteSecret(cmd.Context(), a.namespace, args[0], force); err != nil {
 				return err

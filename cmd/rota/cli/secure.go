@@ -24,6 +24,8 @@ and what to do next. Nothing changes without --yes.
 
 With --yes all nodes use TLS from then on, and nobody gets in without a token or the key file.
 Jobs do not notice. It cannot be taken back.`,
+		Example: `  rota secure
+  rota secure --yes`,
 		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			s, err := client.Security(cmd.Context())

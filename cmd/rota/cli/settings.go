@@ -20,7 +20,9 @@ func (a *app) settingsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "settings",
 		Short: "Show what is set for the whole cluster",
-		Args:  cobra.NoArgs,
+		Example: `  rota settings
+  rota settings leader-region eu-west`,
+		Args: cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			s, err := client.Settings(cmd.Context(), api.Read{})
 			if err != nil {
@@ -33,7 +35,9 @@ func (a *app) settingsCommand() *cobra.Command {
 		&cobra.Command{
 			Use:   "latency REGION REGION RTT",
 			Short: "Declare the round trip between two regions, such as 120ms; none goes by the measured one",
-			Args:  cobra.ExactArgs(3),
+			Example: `  rota settings latency eu-west us-east 120ms
+  rota settings latency eu-west us-east none`,
+			Args: cobra.ExactArgs(3),
 			RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 				rtt, err := spanOr(args[2], "none")
 				if err != nil {
@@ -45,7 +49,9 @@ func (a *app) settingsCommand() *cobra.Command {
 		&cobra.Command{
 			Use:   "remove-dead-after DURATION",
 			Short: "Take a server that has been dead for this long out of Raft, such as 1h; default goes back to 10m",
-			Args:  cobra.ExactArgs(1),
+			Example: `  rota settings remove-dead-after 1h
+  rota settings remove-dead-after default`,
+			Args: cobra.ExactArgs(1),
 			RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 				after, err := spanOr(args[0], "default")
 				if err != nil {

@@ -22,6 +22,9 @@ func (a *app) shadowCommand() *cobra.Command {
 		Short: "Try jobs beside the scheduler that still runs them, then make them real",
 		Long: `Jobs that are new in "rota apply --shadow" record each due time as skipped, with the reason shadow,
 and start nothing by themselves. "rota jobs --state shadow" lists them.`,
+		Example: `  rota apply --shadow web1.hcl
+  sudo rota shadow compare --journal
+  rota shadow release --all`,
 	}
 	cmd.AddCommand(a.compareCommand(), a.releaseCommand())
 	return cmd
@@ -35,6 +38,8 @@ func (a *app) releaseCommand() *cobra.Command {
 		Long: `End the shadow mode of jobs. Times that were due until then stay skipped; the next ones run.
 Take the jobs out of the other scheduler first, or both will start them. A JOB may be a pattern,
 such as 'web1-*'.`,
+		Example: `  rota shadow release backup 'web1-*'
+  rota shadow release --all`,
 		Args: cobra.ArbitraryArgs,
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if all == (len(args) > 0) {

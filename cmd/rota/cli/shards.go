@@ -37,6 +37,8 @@ func (a *app) shardsCommand() *cobra.Command {
 		Short: "List the shards of a run, each with its latest attempt",
 		Long: `List the shards of a run, or of the newest run of a job, each with its latest attempt.
 Those that max_parallel still holds back may be missing. "rota status" has a summary.`,
+		Example: `  rota shards 01MATG4P load --state failed
+  rota shards etl --slowest -n 10`,
 		Args: cobra.RangeArgs(1, 2),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			return cmp.Or(checkLimit(cmd, limit), checkChoice(cmd, "state", states))

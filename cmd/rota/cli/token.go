@@ -18,7 +18,12 @@ import (
 )
 
 func (a *app) tokenCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "token", Short: "Make, list and revoke tokens, by which people and programs use the cluster"}
+	cmd := &cobra.Command{
+		Use:   "token",
+		Short: "Make, list and revoke tokens, by which people and programs use the cluster",
+		Example: `  rota token create grafana --role viewer
+  rota token list`,
+	}
 	cmd.AddCommand(a.createTokenCommand(), a.listTokensCommand(), a.revokeTokenCommand())
 	return cmd
 }
@@ -169,9 +174,10 @@ func rightsOf(t *model.Token) string {
 
 func (a *app) listTokensCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "list",
-		Short: "List the tokens, those that were revoked not long ago among them",
-		Args:  cobra.NoArgs,
+		Use:     "list",
+		Short:   "List the tokens, those that were revoked not long ago among them",
+		Example: `  rota token list`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return listing[model.Token]{table: tokensTable, fetch: func(page api.Page) (api.List[model.Token], error) {
 				return client.Tokens(cmd.Context(), page, api.Read{})
@@ -214,7 +220,8 @@ func (a *app) revokeTokenCommand() *cobra.Command {
 
 Revoking a join token keeps new workers from enrolling. Workers that have already enrolled keep
 running jobs: use "rota node remove" to revoke their access.`,
-		Args: cobra.ExactArgs(1),
+		Example: `  rota token revoke grafana`,
+		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			revoked, err := client.RevokeTokenWithDetails(cmd.Context(), args[0])
 			if err != nil {
@@ -241,6 +248,8 @@ enrollments of workers. The scheduler's own actions are not listed.
 
 A name that is marked as claimed is what the caller said of itself: it had the key file, or nothing
 at all.`,
+		Example: `  rota audit --since 24h
+  rota audit --principal ci --subject backup`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {

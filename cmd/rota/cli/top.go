@@ -32,6 +32,8 @@ what is due and waits, with the reason. Jobs of all namespaces are shown unless
 --namespace names one.
 
 A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it once.`,
+		Example: `  rota top
+  rota top --node n2 --once`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if q.Limit < 1 || q.Limit > api.MaxTopRows {

@@ -61,7 +61,8 @@ From then on the previous version no longer starts. To try a version first, run
 
 Workers are only counted by version, because the log format does not wait for them. A worker
 gets no job that uses a feature which its version lacks.`,
-		Args: cobra.NoArgs,
+		Example: `  rota upgrade`,
+		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			settings, err := client.Settings(cmd.Context(), api.Read{})
 			if err != nil {

@@ -20,6 +20,8 @@ func (a *app) validateCommand() *cobra.Command {
 		Long: `Check job files as "rota apply" does, without an agent. Whether the cluster has the pools, calendars
 and receivers that jobs name is not checked: "rota plan" asks it. With -o json it prints the
 files as the API and "rota apply" take them, secrets included.`,
+		Example: `  rota validate jobs/
+  rota validate --var bucket=reports backup.hcl`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			file, err := jobfile.LoadWith(cmd.Context(), &vars, args, a.namespace, cmd.InOrStdin(), cmd.ErrOrStderr())

@@ -16,7 +16,9 @@ func (a *app) versionCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version of this program, or of an agent",
-		Args:  cobra.NoArgs,
+		Example: `  rota version
+  rota version --agent`,
+		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !ofAgent {
 				return a.sayVersion(cmd, a.version)

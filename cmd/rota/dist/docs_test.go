@@ -180,8 +180,6 @@ func rotaCalls(line string) [][]string {
 // parses checks arguments of rota without running anything.
 func parses(args []string) error {
 	root := commands()
-	root.InitDefaultCompletionCmd()
-	root.InitDefaultHelpCmd()
 	cmd, rest, err := root.Find(args)
 	if err != nil {
 		return err

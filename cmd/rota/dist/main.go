@@ -34,6 +34,7 @@ func main() {
 func commands() *cobra.Command {
 	root := cli.New(agent.Command(api.Version{}), api.Version{}, nil)
 	root.AddCommand(agent.RecoverCommand(), setup.Command(), doctor.Command())
+	cli.Organize(root)
 	return root
 }
 
@@ -60,8 +61,21 @@ func write(dir string) error {
 		}
 	}
 	asMarkdown(root)
+	root.Long += manGroups(root)
 	// The date is that of SOURCE_DATE_EPOCH.
 	return doc.GenManTree(root, &doc.GenManHeader{Section: "1", Source: "rota", Manual: "rota"}, man)
+}
+
+// manGroups returns the sections of rota(1) that list the commands by task, as Markdown.
+func manGroups(root *cobra.Command) string {
+	var b strings.Builder
+	for _, group := range cli.Groups(root) {
+		fmt.Fprintf(&b, "\n\n# %s", strings.ToUpper(group.Title))
+		for _, cmd := range group.Commands {
+			fmt.Fprintf(&b, "\n\n**rota-%s(1)**\n: %s", cmd.Name(), cmd.Short)
+		}
+	}
+	return b.String()
 }
 
 // asMarkdown gives the descriptions the form that man pages are made of: examples, which are

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli"
 )
 
 // referenceHead is what docs/cli.md says of all commands.
@@ -17,17 +19,19 @@ var referenceHead string
 // flagColumns is the width of the list of flags.
 const flagColumns = 110
 
-// reference returns docs/cli.md: the head, a table of the commands, and the help of each.
+// reference returns docs/cli.md: the introduction, a table for each group of commands, and the help of each command.
 func reference(root *cobra.Command) []byte {
-	root.InitDefaultCompletionCmd()
 	var b bytes.Buffer
-	b.WriteString(referenceHead)
-	fmt.Fprintf(&b, "| command | |\n|---|---|\n")
-	all := commandsBelow(root)
-	for _, cmd := range all {
-		fmt.Fprintf(&b, "| [%s](#%s) | %s |\n", cmd.CommandPath(), strings.ReplaceAll(cmd.CommandPath(), " ", "-"), escaped(cmd.Short))
+	b.WriteString(strings.TrimRight(referenceHead, "\n") + "\n")
+	var all []*cobra.Command
+	for _, group := range cli.Groups(root) {
+		fmt.Fprintf(&b, "\n### %s\n\n| command | purpose |\n|---|---|\n", group.Title)
+		for _, cmd := range withSubcommands(group.Commands) {
+			fmt.Fprintf(&b, "| [%s](#%s) | %s |\n", cmd.CommandPath(), strings.ReplaceAll(cmd.CommandPath(), " ", "-"), escaped(cmd.Short))
+			all = append(all, cmd)
+		}
 	}
-	fmt.Fprintf(&b, "\nFlags of every command:\n")
+	fmt.Fprintf(&b, "\n### Global flags\n")
 	writeBlock(&b, "text", root.PersistentFlags().FlagUsagesWrapped(flagColumns))
 	for _, cmd := range all {
 		writeCommand(&b, cmd)
@@ -35,17 +39,17 @@ func reference(root *cobra.Command) []byte {
 	return b.Bytes()
 }
 
-// commandsBelow lists the commands below cmd, each before its own. The shells of "completion" are
-// not among them: the usage of that names them.
-func commandsBelow(cmd *cobra.Command) []*cobra.Command {
+// withSubcommands returns the commands, each followed by its subcommands. It omits the shells of "completion", which
+// the usage line of that command lists.
+func withSubcommands(commands []*cobra.Command) []*cobra.Command {
 	var all []*cobra.Command
-	for _, sub := range cmd.Commands() {
+	for _, sub := range commands {
 		if !sub.IsAvailableCommand() {
 			continue
 		}
 		all = append(all, sub)
 		if sub.Name() != "completion" {
-			all = append(all, commandsBelow(sub)...)
+			all = append(all, withSubcommands(sub.Commands())...)
 		}
 	}
 	return all
@@ -75,7 +79,7 @@ func writeCommand(b *bytes.Buffer, cmd *cobra.Command) {
 }
 
 func describe(cmd *cobra.Command) string {
-	if cmd.Long != "" && cmd.Name() != "completion" {
+	if cmd.Long != "" {
 		return cmd.Long
 	}
 	return cmd.Short + "."

@@ -41,6 +41,8 @@ Each line is ok, warn, fail or skip, with the cure below it. Run it as root: wit
 checks are skipped. -o json prints a list of check, result, text and cure.
 
 The exit code is 0 if nothing fails, 1 if something does, 2 for bad usage.`,
+		Example: `  sudo rota doctor
+  rota doctor --config agent.hcl -o json`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			form, _ := cmd.Flags().GetString("output") // the root command has it

@@ -45,26 +45,30 @@ func Command() *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:   "init",
-		Short: "Set this machine up as a node of a cluster",
-		Long: `Set this machine up as a node of a cluster: write the agent's configuration file and the
-cluster's key, and say what is left to do here and on the other machines. At a terminal it
-asks for what no flag says.
+		Short: "Set up this machine as a node of a cluster",
+		Long: `Set up this machine as a node of a cluster. The command writes the agent's configuration file
+and the cluster's key, then lists the remaining steps for this machine and the others. In a
+terminal, it prompts for any value that is not given as a flag.
 
-A new cluster takes the same command on every machine; each finds its own address in the list.
-Begin with the first, which makes the key:
+To create a cluster, run the same command on every machine; each machine finds its own address
+in --machines. Start with the first machine in the list, which creates the key.
 
+A machine that joins an existing cluster needs a copy of the cluster's key and the address of
+any node.
+
+A worker only runs jobs. It needs the addresses of servers and a join token, but no key. The
+token is stored next to the configuration file.
+
+An existing configuration file is left unchanged if it has the same settings. Otherwise it is
+replaced only with --force.`,
+		Example: `  # Create a cluster of three machines.
   rota init --machines 192.0.2.11,192.0.2.12,192.0.2.13
 
-A machine that joins a cluster needs a copy of the cluster's key, and the address of any node:
-
+  # Join an existing cluster.
   rota init --join 192.0.2.11
 
-A worker only runs jobs. It needs the addresses of servers and a join token, but no key. The token
-is stored next to the configuration file:
-
-  rota init --worker --join 192.0.2.11,192.0.2.12,192.0.2.13 --token-file token.txt
-
-What was written before is left alone if it says the same, and replaced only with --force.`,
+  # Set up a worker.
+  rota init --worker --join 192.0.2.11,192.0.2.12,192.0.2.13 --token-file token.txt`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			host, err := thisHost()

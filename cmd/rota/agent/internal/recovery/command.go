@@ -38,28 +38,28 @@ func Command() *cobra.Command {
 	var r recovery
 	cmd := &cobra.Command{
 		Use:   "recover",
-		Short: "Make a new cluster of a survivor, after most voters were lost for good",
-		Long: `Make a new cluster of a survivor, after most voters were lost for good: their disks
-are gone. Without --yes it changes nothing: it shows how far the log of this node goes,
-asks the others how far theirs do, and says what to do next.
+		Short: "Rebuild a cluster from a surviving node after losing most voters",
+		Long: `Create a new cluster from a surviving node after most voters have been lost permanently,
+together with their disks. Without --yes, the command changes nothing: it shows how far this
+node's log goes, compares it with the logs of the other survivors, and prints the next step.
 
-It works on the data dir of a node whose agent is stopped. Agents of other survivors may
-run: they are asked. Where one does not run, run this command there and hand the line that
-it prints to this one with --survivor.
+The command works on the data directory of a node whose agent is stopped. It queries the other
+survivors whose agents are running. If a survivor's agent is not running, run this command on
+that machine too, and pass the line that it prints with --survivor.
 
-  systemctl stop rota
+Jobs, runs and history are kept. The other survivors join the new cluster as new nodes after
+"rota recover --start-over --yes" has moved their old state aside. Workers stay enrolled and
+reconnect. The command waits until the jobs on workers and on other servers are certain to have
+stopped.
+
+Recovery is refused while a leader is known or a majority is available, after another node has
+been recovered, and if the data directory is in use, damaged, or was written by a newer version.
+Use --force to recover this node even if another survivor has a longer log, or if a machine of
+the old cluster now belongs to an unrelated cluster. --force is also required if the cluster has
+no UUID because some of its nodes ran an old version.`,
+		Example: `  systemctl stop rota
   rota recover --data-dir /var/lib/rota
-  rota recover --data-dir /var/lib/rota --lost n2 --lost n3 --yes
-
-Jobs, runs and history stay. The other survivors join the new cluster as new nodes, once
-"rota recover --start-over --yes" has put their old state aside. Workers stay enrolled and
-reconnect. The command waits until their jobs must have stopped, as it does for servers.
-
-It is refused while a leader is known or a majority is there, once another node has been
-recovered, and on a data dir that is in use, damaged, or written by a newer version. --force
-recovers here although another survivor has more, or although a machine of the old cluster
-is in one that has nothing to do with it. It is also needed if the cluster has no UUID, since
-some of its nodes ran an old version.`,
+  rota recover --data-dir /var/lib/rota --lost n2 --lost n3 --yes`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if r.file != "" {
