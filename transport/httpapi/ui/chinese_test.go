@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"encoding/json"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,11 +13,7 @@ import (
 
 // The type checker finds a text that has no translation. These tests find what it cannot.
 
-const (
-	chineseFile = "src/i18n/zh.ts"
-	// laterFile has the texts that are loaded with the pages of a job and of a run.
-	laterFile = "src/i18n/zhLater.ts"
-)
+const wordsFile = "src/i18n/zh-words.ts"
 
 // sources returns the files below a folder whose paths match, as one text.
 func sources(t *testing.T, dir, pattern string) string {
@@ -24,7 +21,7 @@ func sources(t *testing.T, dir, pattern string) string {
 	var all strings.Builder
 	wanted := regexp.MustCompile(pattern)
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || !wanted.MatchString(path) || (path == chineseFile || path == laterFile) && dir != path {
+		if err != nil || d.IsDir() || !wanted.MatchString(path) {
 			return err
 		}
 		text, err := os.ReadFile(path)
@@ -37,36 +34,33 @@ func sources(t *testing.T, dir, pattern string) string {
 	return all.String()
 }
 
-// chinese returns the two tables of translations.
-func chinese(t *testing.T) (texts, words map[string]string) {
-	entry := regexp.MustCompile(`(?m)^  (?:"([^"]+)"|(\w+)):\s+"([^"]+)",$`)
-	table := func(source string) map[string]string {
-		entries := map[string]string{}
-		for _, m := range entry.FindAllStringSubmatch(source, -1) {
-			entries[m[1]+m[2]] = m[3]
+// chineseTexts returns the translations of all areas.
+func chineseTexts(t *testing.T) map[string]string {
+	t.Helper()
+	texts := map[string]string{}
+	for files := json.NewDecoder(strings.NewReader(sources(t, "src/i18n/zh", `\.json$`))); files.More(); {
+		if err := files.Decode(&texts); err != nil {
+			t.Fatal(err)
 		}
-		if len(entries) < 100 {
-			t.Fatalf("found only %d translations in a table of %s", len(entries), chineseFile)
-		}
-		return entries
 	}
-	first, second, _ := strings.Cut(sources(t, chineseFile, ""), "export const words")
-	return table(first + sources(t, laterFile, "")), table(second)
+	if len(texts) < 100 {
+		t.Fatalf("found only %d translations", len(texts))
+	}
+	return texts
 }
 
-// A page of the first load would show such a text in English until the other pages have been loaded.
-func TestLaterTextsAreOnlyInLaterPages(t *testing.T) {
-	all, later := sources(t, "src", `\.tsx?$`), sources(t, "src/pages", `^src/pages/(job|run)/`)
-	later += sources(t, "src", `\.d\.ts$`) // declarations are in no bundle
-	for _, m := range regexp.MustCompile(`(?m)^  (?:"([^"]+)"|(\w+)):`).FindAllStringSubmatch(sources(t, laterFile, ""), -1) {
-		if quoted := `"` + m[1] + m[2] + `"`; strings.Count(all, quoted) != strings.Count(later, quoted) {
-			t.Errorf("%s is used by other pages too: move it from %s to %s", quoted, laterFile, chineseFile)
-		}
+// chineseWords returns the translations of the API's words.
+func chineseWords(t *testing.T) map[string]string {
+	t.Helper()
+	words := map[string]string{}
+	for _, m := range regexp.MustCompile(`(?m)^  (\w+): "([^"]+)",$`).FindAllStringSubmatch(sources(t, wordsFile, ""), -1) {
+		words[m[1]] = m[2]
 	}
+	return words
 }
 
 func TestTextsAreUsedAndKeepTheirValues(t *testing.T) {
-	texts, _ := chinese(t)
+	texts := chineseTexts(t)
 	code := sources(t, "src", `\.tsx?$`)
 	namesOf := func(text string) []string {
 		return slices.Compact(slices.Sorted(slices.Values(regexp.MustCompile(`\{\w+\}`).FindAllString(text, -1))))
@@ -82,7 +76,7 @@ func TestTextsAreUsedAndKeepTheirValues(t *testing.T) {
 }
 
 func TestWordsOfTheAPIAreTranslated(t *testing.T) {
-	_, words := chinese(t)
+	words := chineseWords(t)
 	code := sources(t, "../../../fsm/model", `\.go$`) + sources(t, "../../api", `health\.go$`)
 	constant := regexp.MustCompile(`(?m)^\t(?:Cause|Reason|Outcome|Attempt|Run|Task|Shard|Node|Trigger|Overlap|Check|Actor)[A-Z]\w*\s+(?:\w+\s+)?= "(\w+)"`)
 	found := constant.FindAllStringSubmatch(code, -1)
@@ -91,7 +85,7 @@ func TestWordsOfTheAPIAreTranslated(t *testing.T) {
 	}
 	for _, m := range found {
 		if words[m[1]] == "" && !strings.Contains(m[0], "RunIf") {
-			t.Errorf("%s has no word for %s", chineseFile, strings.Join(strings.Fields(m[0]), " "))
+			t.Errorf("%s has no word for %s", wordsFile, strings.Join(strings.Fields(m[0]), " "))
 		}
 	}
 }

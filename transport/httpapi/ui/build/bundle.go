@@ -64,7 +64,12 @@ func newBundle(root string) (*bundle, error) {
 	if err != nil {
 		return nil, err
 	}
+	chinese, err := readTranslations(root)
+	if err != nil {
+		return nil, err
+	}
 	script, err := b.add("src/main.tsx", func(o *esbuild.BuildOptions) {
+		o.Plugins = []esbuild.Plugin{chinese.plugin(root)}
 		o.Splitting, o.Define = true, map[string]string{"WORKER_URL": strconv.Quote("./" + path.Base(worker))}
 	})
 	if err != nil {

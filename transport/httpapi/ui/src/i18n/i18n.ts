@@ -1,28 +1,30 @@
-// English texts stand in the code, and are the keys of the Chinese ones: the type checker finds one that is missing.
+// English messages are written in the code, and are the keys of the Chinese messages in zh/*.json. The build
+// (build/translate.go) copies each translation into the modules that use it, so it is loaded together with them.
 
 import { signal } from "@preact/signals";
 import { preference } from "../stored";
-import type * as Chinese from "./zh";
-import type { laterTexts } from "./zhLater";
+import type { Text } from "./messages";
 
-export type Text = keyof typeof Chinese.texts | keyof typeof laterTexts;
+export type { Text };
 
-type Texts = Partial<Record<Text, string>>;
+const chineseTexts = new Map<string, string>();
 
-/** The Chinese texts that come with the pages that are loaded on demand. */
-export const moreChinese: Texts = {};
+/** Registers translations, as pairs of English and Chinese. Only code that the build generates calls it. */
+export function addChinese(...pairs: [string, string][]): void {
+  for (const [english, chinese] of pairs) chineseTexts.set(english, chinese);
+}
 
 export const language = preference("language", ["en", "zh"], navigator.language.startsWith("zh") ? "zh" : "en");
 
-const chinese = signal<typeof Chinese | undefined>(undefined);
-const translations = () => (language.value === "zh" ? chinese.value : undefined);
+const chineseWords = signal<Record<string, string>>({});
 
-/** Follows the chosen language from now on. Resolves when its texts are there, or cannot be had. */
+/** Follows the chosen language from now on. Resolves when its words have been loaded, or have failed to load. */
 export function loadLanguage(): Promise<void> {
   return new Promise((resolve) => {
     language.subscribe((chosen) => {
       document.documentElement.lang = chosen === "zh" ? "zh-Hans" : "en";
-      const loaded = chosen === "zh" ? import("./zh").then((module) => void (chinese.value = module)) : Promise.resolve();
+      const loaded =
+        chosen === "zh" ? import("./zh-words").then(({ words }) => void (chineseWords.value = words)) : Promise.resolve();
       loaded.then(resolve, () => resolve());
     });
   });
@@ -32,18 +34,19 @@ const grouped = new Intl.NumberFormat("en");
 
 export const count = (n: number) => grouped.format(n);
 
-/** Translates a text, and fills in its {names}. Of "one|many" the value `n` chooses. */
+/** Translates a message and fills in its {names}. The value `n` chooses between the forms of "singular|plural". */
 export function t(text: Text, values: Record<string, string | number> = {}): string {
-  const texts: Texts | undefined = translations()?.texts;
-  const [one = "", many = one] = ((texts && (texts[text] ?? moreChinese[text])) ?? text).split("|");
+  // In a direct call the build has appended the translation to the message, after a line break.
+  const [english = "", chinese = chineseTexts.get(english) ?? english] = text.split("\n");
+  const [one = "", many = one] = (language.value === "zh" ? chinese : english).split("|");
   return (values.n === 1 ? one : many).replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name] ?? "";
     return typeof value === "number" ? count(value) : value;
   });
 }
 
-/** Translates a word of the API: a state, a reason, a kind. One of a later version is shown as it is. */
+/** Translates a word of the API: a state, a reason, a kind. An unknown word is shown in English. */
 export function word(name: string): string {
-  const words: Record<string, string> = translations()?.words ?? {};
+  const words = language.value === "zh" ? chineseWords.value : {};
   return Object.hasOwn(words, name) ? (words[name] ?? name) : name.replaceAll("_", " ");
 }

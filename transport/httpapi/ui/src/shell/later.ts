@@ -1,10 +1,5 @@
 // Pages that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
 
-import { moreChinese } from "../i18n/i18n";
-import { laterTexts } from "../i18n/zhLater";
-
-Object.assign(moreChinese, laterTexts);
-
 export { Apply } from "../pages/apply/Apply";
 export { Audit } from "../pages/Audit";
 export { Autoscale } from "../pages/Autoscale";

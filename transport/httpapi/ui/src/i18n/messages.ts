@@ -1,0 +1,20 @@
+// The type of the messages that have a translation. Each file of messages in zh must be listed here.
+
+import type actions from "./zh/actions.json";
+import type apply from "./zh/apply.json";
+import type cluster from "./zh/cluster.json";
+import type common from "./zh/common.json";
+import type jobs from "./zh/jobs.json";
+import type overview from "./zh/overview.json";
+import type runs from "./zh/runs.json";
+import type timeline from "./zh/timeline.json";
+
+export type Text =
+  | keyof typeof actions
+  | keyof typeof apply
+  | keyof typeof cluster
+  | keyof typeof common
+  | keyof typeof jobs
+  | keyof typeof overview
+  | keyof typeof runs
+  | keyof typeof timeline;
