@@ -46,7 +46,7 @@ and the exit code is 1. In a large cluster only --by-job and --csv compare every
 		case byJob || asCSV:
 			return a.showAccounts(cmd, client, selection(args), &total, asCSV)
 		}
-		return cmp.Or(a.sayLines(cmd, total, accountLines(&total)), unbalanced(total.Unaccounted))
+		return cmp.Or(a.sayLines(cmd, total, a.accountLines(&total)), unbalanced(total.Unaccounted))
 	})
 	a.periodFlags(cmd, &period, input.Past)
 	cmd.Flags().BoolVar(&byJob, "by-job", false, "a row for each job")
@@ -61,7 +61,7 @@ func unbalanced(n int) error {
 	return fmt.Errorf(`the account lacks %s: --by-job has the first of each job, and "rota why JOB --at TIME" explains it`, jobfile.Count(n, "due time"))
 }
 
-func accountLines(t *api.Account) []string {
+func (a *app) accountLines(t *api.Account) []string {
 	skipped, reasons := skippedOf(&t.Tally)
 	sum := fmt.Sprintf("%d due = %d ran + %d skipped", t.Due, t.Ran, skipped)
 	if t.Waiting > 0 {
@@ -76,11 +76,11 @@ func accountLines(t *api.Account) []string {
 	}
 	from := "the beginning"
 	if t.From != 0 {
-		from = t.From.Seconds()
+		from = a.formatTime(t.From)
 	}
 	lines := []string{
 		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
-		fmt.Sprintf("Of %s, from %s to %s.", jobfile.Count(t.Jobs, "job"), from, t.To.Seconds()),
+		fmt.Sprintf("Of %s, from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.formatTime(t.To)),
 	}
 	if t.WidenedBy != nil {
 		lines = append(lines, fmt.Sprintf("That is widened to whole days of UTC: job %s has only daily sums there.", t.WidenedBy))
@@ -110,7 +110,7 @@ func (a *app) showAccounts(cmd *cobra.Command, client *api.Client, jobs api.Sele
 	case asCSV:
 		err = writeAccounts(cmd.OutOrStdout(), list.Items)
 	default:
-		err = a.showTable(cmd, list, func() *render.Table { return accountsTable(list.Items) })
+		err = a.showTable(cmd, list, func() *render.Table { return a.accountsTable(list.Items) })
 	}
 	unaccounted := 0
 	for i := range list.Items {
@@ -119,7 +119,7 @@ func (a *app) showAccounts(cmd *cobra.Command, client *api.Client, jobs api.Sele
 	return cmp.Or(err, unbalanced(unaccounted))
 }
 
-func accountsTable(accounts []api.JobAccount) *render.Table {
+func (a *app) accountsTable(accounts []api.JobAccount) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "JOB"}}}
 	for _, title := range []string{"DUE", "RAN", "FAILED", "SKIPPED", "HEALED", "WAITING", "UNACCOUNTED"} {
 		t.Columns = append(t.Columns, render.Column{Title: title, Right: true})
@@ -136,7 +136,7 @@ func accountsTable(accounts []api.JobAccount) *render.Table {
 			note = "deleted; " + note
 		}
 		if j.Unaccounted > 0 {
-			note = "lacks " + j.FirstUnaccounted.String() + "; " + note
+			note = "lacks " + a.formatTime(j.FirstUnaccounted) + "; " + note
 		}
 		t.Add(append(row, render.Text(strings.TrimSuffix(note, "; ")))...)
 	}

@@ -333,13 +333,13 @@ func (a *app) writeScaling(w io.Writer, s *api.Autoscale, screen render.Screen) 
 		return err
 	}
 	t := &render.Table{Columns: []render.Column{
-		{Title: "AGO", Right: true}, {Title: "NODES"}, {Title: "LOAD", Right: true}, {Title: "RUN+WAIT/CAPACITY"},
+		{Title: "TIME"}, {Title: "NODES"}, {Title: "LOAD", Right: true}, {Title: "RUN+WAIT/CAPACITY"},
 		{Title: "STEPS", Flexible: true}, {Title: "REASON", Flexible: true},
 	}}
 	for i := range s.Events {
 		e := &s.Events[i]
 		t.Add(
-			render.Text(render.Span(a.now().Sub(e.At.Time()).Truncate(time.Second))), render.Text(fmt.Sprintf("%d to %d", e.Nodes, e.Want)),
+			render.Text(a.formatTime(e.At)), render.Text(fmt.Sprintf("%d to %d", e.Nodes, e.Want)),
 			render.Text(fmt.Sprintf("%.2f", e.Load)), render.Text(fmt.Sprintf("%d+%d/%d", e.Running, e.Waiting, e.Capacity)),
 			render.Text(describeSteps(e)), render.Text(e.Reason),
 		)

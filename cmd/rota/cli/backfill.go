@@ -145,9 +145,9 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 		if done.DryRun {
 			verb = "Would queue"
 		}
-		period := "up to " + done.To.Seconds()
+		period := "up to " + a.formatTime(done.To)
 		if done.From != 0 {
-			period = "from " + done.From.Seconds() + " to " + done.To.Seconds()
+			period = "from " + a.formatTime(done.From) + " to " + a.formatTime(done.To)
 		}
 		fmt.Fprintf(w, "%s %s %s.\n", verb, jobfile.Count(done.Queued, "time"), period)
 		if done.LeftOut > 0 {
@@ -164,7 +164,7 @@ func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut s
 		}}
 		for _, j := range done.Jobs {
 			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),
-				render.Text(j.First.String()), render.Text(j.Last.String()), render.Text(j.Note))
+				render.Text(a.formatTime(j.First)), render.Text(a.formatTime(j.Last)), render.Text(j.Note))
 		}
 		return t.Write(w, screen)
 	})
@@ -195,7 +195,7 @@ func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
 		if b.Queued {
 			state = "queued"
 		}
-		cells := []render.Cell{render.Text(b.Time.String()), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), render.Text(render.When(b.RequestedAt, now)), render.Text(b.By)}
+		cells := []render.Cell{timeCell(b.Time, now), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), timeCell(b.RequestedAt, now), render.Text(b.By)}
 		if i == blocked { // the reason is the same for all queued times
 			cells = append(cells, render.Text(b.Blocked))
 		} else if blocked >= 0 {

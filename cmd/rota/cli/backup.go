@@ -154,7 +154,7 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	add := func(name, format string, args ...any) {
 		t.Add(render.Text(name), render.Text(fmt.Sprintf(format, args...)))
 	}
-	add("made", "%s (%s)", info.CreatedAt.Time().Format(time.RFC3339), render.When(info.CreatedAt, now))
+	add("made", "%s", render.TimeWithAge(info.CreatedAt, now))
 	add("by", "%s, rota %s", info.Node, info.RotaVersion)
 	add("cluster of", "%s", strings.Join(info.Nodes, ", "))
 	if info.Workers > 0 {
@@ -198,7 +198,7 @@ them; take its nodes out of use first, so that nothing runs there.`,
 			if err != nil {
 				return err
 			}
-			text := fmt.Sprintf("Restored %d jobs and %d runs as of %s.", r.Jobs, r.Runs, r.CreatedAt.Time().Format(time.RFC3339))
+			text := fmt.Sprintf("Restored %d jobs and %d runs as of %s.", r.Jobs, r.Runs, a.formatTime(r.CreatedAt))
 			if r.Ended > 0 {
 				text += fmt.Sprintf(" %d runs were active then and are cancelled: see rota runs --state cancelled.", r.Ended)
 			}

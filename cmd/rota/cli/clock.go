@@ -25,7 +25,7 @@ func (a *app) clockCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.show(cmd, c, func(w io.Writer, screen render.Screen) error { return writeClock(w, &c, screen) })
+			return a.show(cmd, c, func(w io.Writer, screen render.Screen) error { return a.writeClock(w, &c, screen) })
 		}),
 	}
 	cmd.AddCommand(a.setClockCommand())
@@ -85,7 +85,7 @@ func (a *app) setClockCommand() *cobra.Command {
 				return err
 			}
 			return a.show(cmd, change, func(w io.Writer, screen render.Screen) error {
-				return writeClockChange(w, &change, screen)
+				return a.writeClockChange(w, &change, screen)
 			})
 		}),
 	}
@@ -96,8 +96,8 @@ func (a *app) setClockCommand() *cobra.Command {
 	return cmd
 }
 
-func writeClock(w io.Writer, c *api.Clock, screen render.Screen) error {
-	text := "Cluster time is " + c.Time.Time().Format(time.RFC3339)
+func (a *app) writeClock(w io.Writer, c *api.Clock, screen render.Screen) error {
+	text := "Cluster time is " + a.formatTime(c.Time)
 	switch {
 	case c.Offset == nil:
 		text += "."
@@ -108,14 +108,14 @@ func writeClock(w io.Writer, c *api.Clock, screen render.Screen) error {
 	}
 	if c.LastSet != nil {
 		text += fmt.Sprintf("\nIt was last set by %s, from %s to %s.", cmp.Or(c.LastSet.SetBy, "somebody"),
-			c.LastSet.From.Time().Format(time.RFC3339), c.LastSet.To.Time().Format(time.RFC3339))
+			a.formatTime(c.LastSet.From), a.formatTime(c.LastSet.To))
 	}
 	if _, err := fmt.Fprintln(w, text+"\n"); err != nil {
 		return err
 	}
 	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "CLOCK"}, {Title: "CLUSTER TIME"}}}
 	for _, n := range c.Nodes {
-		t.Add(render.Text(n.Node), render.Text(n.Time.Time().Format(time.RFC3339)), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
+		t.Add(render.Text(n.Node), render.Text(a.formatTime(n.Time)), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
 	}
 	if err := t.Write(w, screen); err != nil || c.MoreWorkers == 0 {
 		return err
@@ -147,15 +147,15 @@ func clockOffset(d model.Duration) string {
 	return render.Span(time.Duration(d))
 }
 
-func writeClockChange(w io.Writer, c *api.ClockChange, screen render.Screen) error {
+func (a *app) writeClockChange(w io.Writer, c *api.ClockChange, screen render.Screen) error {
 	verb := "was set"
 	if c.DryRun {
 		verb = "would be set"
 	}
-	_, err := fmt.Fprintf(w, "Cluster time %s from %s to %s.\n%s\n", verb, c.From.Time().Format(time.RFC3339), c.To.Time().Format(time.RFC3339), affected(c))
+	_, err := fmt.Fprintf(w, "Cluster time %s from %s to %s.\n%s\n", verb, a.formatTime(c.From), a.formatTime(c.To), affected(c))
 	if err == nil && len(c.Jobs) > 0 {
 		if _, err = fmt.Fprintln(w); err == nil {
-			err = clockJobs(c).Write(w, screen)
+			err = a.clockJobs(c).Write(w, screen)
 		}
 	}
 	var end []string
@@ -189,13 +189,13 @@ func affected(c *api.ClockChange) string {
 	return fmt.Sprintf("Due times that come a second time: %d. They run again.", c.DueTimes)
 }
 
-func clockJobs(c *api.ClockChange) *render.Table {
+func (a *app) clockJobs(c *api.ClockChange) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "DUE", Right: true}, {Title: "RUNS", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
 	for i := range c.Jobs {
 		j := &c.Jobs[i]
 		var times []string
 		for _, at := range j.First {
-			times = append(times, at.Time().Format(time.RFC3339))
+			times = append(times, a.formatTime(at))
 		}
 		if more := j.DueTimes - len(j.First); more > 0 {
 			times = append(times, fmt.Sprintf("and %d more", more))

@@ -51,6 +51,13 @@ type periodTexts struct {
 	dir      input.Direction
 }
 
+// newPeriodTexts returns the shared state of the flags that fill a period.
+func (a *app) newPeriodTexts(p *api.Period, dir input.Direction) *periodTexts {
+	texts := &periodTexts{period: p, now: a.now, dir: dir}
+	a.periods = append(a.periods, texts)
+	return texts
+}
+
 func (f periodFlag) Set(s string) error {
 	if _, err := input.Time(s, f.now(), f.dir); err != nil {
 		return err
@@ -62,7 +69,7 @@ func (f periodFlag) Set(s string) error {
 	return nil
 }
 
-// resolve gives times of this machine's zone their offset. Durations are passed on: they count from cluster time. A
+// resolve gives times of the chosen zone their offset. Durations are passed on: they count from cluster time. A
 // time of day in --to is the first one after such a --from.
 func (p *periodTexts) resolve() {
 	base, dir := p.now(), p.dir
@@ -83,7 +90,7 @@ func (periodFlag) Type() string     { return "TIME" }
 
 // periodFlags adds --from and --to, whose times lie in a direction, and --since, whose time is past.
 func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction) {
-	texts := &periodTexts{period: p, now: a.now, dir: dir}
+	texts := a.newPeriodTexts(p, dir)
 	cmd.Flags().Var(periodFlag{texts, &texts.from, dir}, "from", "from this time on")
 	cmd.Flags().Var(periodFlag{texts, &texts.to, dir}, "to", "before this time")
 	cmd.Flags().Var(periodFlag{texts, &texts.from, input.Past}, "since", "from this past time on")

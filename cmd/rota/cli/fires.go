@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -58,19 +59,18 @@ that ended, or "skipped" with the reason and its cause. The seconds that are com
 func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "DUE"}, {Title: "JOB"}, {Title: "OUTCOME"}}}
 	if one {
-		t.Columns = []render.Column{{Title: "DUE"}, {Title: "WHEN"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true}, {Title: "RUN"}}
+		t.Columns = []render.Column{{Title: "DUE"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true}, {Title: "RUN"}}
 	}
 	t.Columns = append(t.Columns, render.Column{Title: "REASON", Flexible: true}, render.Column{Title: "RESULT"}, render.Column{Title: "CAUSE", Whole: true})
 	for i := range fires {
 		f := &fires[i]
-		row := []render.Cell{render.Text(f.ScheduledAt.String()), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided))}
+		row := []render.Cell{timeCell(f.ScheduledAt, now), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided))}
 		if one {
-			row[1] = render.Text(render.When(f.ScheduledAt, now))
-			row = append(row, render.Text(fmt.Sprint(f.Version)), render.Text(cmp.Or(f.RunID, f.HealedBy)))
+			row = append(slices.Delete(row, 1, 2), render.Text(fmt.Sprint(f.Version)), render.Text(cmp.Or(f.RunID, f.HealedBy)))
 		}
 		reason := f.Reason
 		if f.Count > 1 {
-			reason += fmt.Sprintf(", %d instants up to %s", f.Count, f.Until)
+			reason += fmt.Sprintf(", %d instants up to %s", f.Count, render.Time(f.Until, now.Location()))
 		}
 		t.Add(append(row, render.Text(reason), fireResult(f), render.Text(causeText(f.Failure, f.Cause, f.StartedAt)))...)
 	}

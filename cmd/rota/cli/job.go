@@ -48,12 +48,12 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	line("Job", job.Key().String())
 	line("Description", job.Description)
 	line("Labels", pairs(job.Labels))
-	version := fmt.Sprintf("%d, applied %s (%s)", job.Version, job.UpdatedAt, render.When(job.UpdatedAt, now))
+	version := fmt.Sprintf("%d, applied %s", job.Version, render.TimeWithAge(job.UpdatedAt, now))
 	if job.CurrentVersion > 0 {
 		version += fmt.Sprintf("; the current one is %d", job.CurrentVersion)
 	}
 	line("Version", version)
-	line("State", jobState(&job.Job))
+	line("State", jobState(&job.Job, now.Location()))
 	line("Silenced", silenceText(job.Silence, now))
 	for _, s := range job.Schedules {
 		line("Schedule", s)
@@ -63,21 +63,19 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	}
 	line("After", model.DescribeAfter(job.After, job.AfterWhen, ""))
 	line("Followed by", strings.Join(job.FollowedBy, ", "))
-	if job.Next != 0 {
-		line("Next", fmt.Sprintf("%s (%s)", job.Next, render.When(job.Next, now)))
-	}
+	line("Next", render.TimeWithAge(job.Next, now))
 	if run := job.NextDelayed; run != nil {
-		text := fmt.Sprintf("%s, at %s (%s)", run.ID, run.NotBefore.Seconds(), render.When(run.NotBefore, now))
+		text := fmt.Sprintf("%s, at %s", run.ID, render.TimeWithAge(run.NotBefore, now))
 		if job.Delayed > 1 {
 			text += fmt.Sprintf(", and %d more", job.Delayed-1)
 		}
 		line("Delayed run", text)
 	}
 	if run := job.LastRun; run != nil {
-		line("Last run", fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(run.DueAt(), now)))
+		line("Last run", fmt.Sprintf("%s, %s, due %s", run.ID, run.State, render.TimeWithAge(run.DueAt(), now)))
 	}
 	if run := lastEnded(job); run != nil {
-		text := fmt.Sprintf("%s, %s (%s)", run.ID, run.State, render.When(run.EndedAt, now))
+		text := fmt.Sprintf("%s, %s at %s", run.ID, run.State, render.TimeWithAge(run.EndedAt, now))
 		if n := failedInRow(job); n > 0 {
 			text += fmt.Sprintf("; failed since the last success: %d", n)
 		}
@@ -92,16 +90,16 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	return out.Flush()
 }
 
-func jobState(job *model.Job) string {
+func jobState(job *model.Job, zone *time.Location) string {
 	switch {
 	case job.Deleting:
 		return "being deleted; it goes away with its last run"
 	case job.Shadow && job.Paused:
-		return "in shadow mode, and paused since " + job.PausedAt.String()
+		return "in shadow mode, and paused since " + render.Time(job.PausedAt, zone)
 	case job.Shadow:
 		return "in shadow mode: its times are recorded, and nothing starts"
 	case job.Paused:
-		return "paused since " + job.PausedAt.String()
+		return "paused since " + render.Time(job.PausedAt, zone)
 	default:
 		return "active"
 	}

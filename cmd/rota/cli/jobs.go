@@ -112,7 +112,7 @@ func endTime(job *api.Job, now time.Time) string {
 	if run == nil {
 		return ""
 	}
-	return render.When(run.EndedAt, now)
+	return render.Time(run.EndedAt, now.Location())
 }
 
 // lastEnded returns the run that ended last; nil if none is kept. An agent of the first
@@ -139,8 +139,8 @@ func nextCell(job *api.Job, now time.Time) render.Cell {
 	case job.Paused:
 		return render.Cell{Text: "paused", Style: render.Warn}
 	case job.Shadow:
-		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.When(job.Next, now), ", "), Style: render.Warn}
+		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.Time(job.Next, now.Location()), ", "), Style: render.Warn}
 	default:
-		return render.Text(render.When(job.Next, now))
+		return timeCell(job.Next, now)
 	}
 }

@@ -202,5 +202,5 @@ func (a *app) storeSession(cmd *cobra.Command, name string, target contexts.Cont
 		}
 	}
 	return a.say(cmd, session.Identity, "Signed in as %s (%s) until %s. Commands now use context %s.",
-		render.Clean(session.Name), render.Clean(session.Role), expiryText(session.ExpiresAt), name)
+		render.Clean(session.Name), render.Clean(session.Role), a.expiryText(session.ExpiresAt), name)
 }

@@ -113,7 +113,7 @@ func (a *app) logsCommand() *cobra.Command {
 	flags.StringVar(&o.stream, "stream", "both", "which stream: "+strings.Join(logStreams, ", "))
 	flags.Int64Var(&o.tail, "tail", 0, "begin this many bytes before the end (default all)")
 	flags.Int64Var(&o.lines, "lines", 0, "begin this many lines before the end (default all)")
-	since := &periodTexts{period: &o.period, now: a.now, dir: input.Past}
+	since := a.newPeriodTexts(&o.period, input.Past)
 	flags.Var(periodFlag{since, &since.from, input.Past}, "since", "begin with the lines printed at this time, such as 10m, 09:30 or 2026-03-01")
 	flags.StringVar(&o.grep, "grep", "", "print only the lines that match this `REGEXP`")
 	flags.BoolVarP(&o.ignoreCase, "ignore-case", "i", false, "let --grep ignore the case of letters")

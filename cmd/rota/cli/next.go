@@ -42,7 +42,7 @@ long runs usually take. For a range in the past, show what happened.`,
 			return err
 		}
 		return a.show(cmd, f, func(w io.Writer, screen render.Screen) error {
-			_, err := fmt.Fprintln(w, strings.Join(forecastLines(&f, q.Selection, screen), "\n"))
+			_, err := fmt.Fprintln(w, strings.Join(a.forecastLines(&f, q.Selection, screen), "\n"))
 			return err
 		})
 	})
@@ -74,7 +74,7 @@ func checkNext(cmd *cobra.Command, q *api.UpcomingQuery) error {
 	return checkLimit(cmd, q.Limit)
 }
 
-func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (lines []string) {
+func (a *app) forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (lines []string) {
 	scope := ""
 	if of.Namespace != api.AllNamespaces && of.Job == "" {
 		scope = ", namespace " + of.Namespace
@@ -83,7 +83,7 @@ func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (l
 		lines = append(lines, render.Paint(render.Clean(f.NoQuorum.Text), render.Bad, screen.Color))
 	}
 	if f.Past != nil {
-		lines = append(lines, dueLines(f.Past, scope, screen)...)
+		lines = append(lines, a.dueLines(f.Past, scope, screen)...)
 	}
 	if f.Future != nil {
 		if len(f.Without) > 0 {
@@ -92,10 +92,10 @@ func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (l
 		if f.Past != nil {
 			lines = append(lines, "")
 		}
-		lines = append(lines, dueLines(f.Future, scope, screen)...)
+		lines = append(lines, a.dueLines(f.Future, scope, screen)...)
 		if items := f.Future.Items; of.Job != "" && len(items) == 1 && items[0].Count > 1 {
 			for _, t := range items[0].Times {
-				line := "  due " + t.Seconds()
+				line := "  due " + a.formatTime(t)
 				if slices.Contains(items[0].Skipped, t) {
 					line += ", skipped"
 				}
@@ -110,8 +110,8 @@ func forecastLines(f *model.Forecast, of api.Selection, screen render.Screen) (l
 }
 
 // dueLines returns a line that sums up a list, and its table.
-func dueLines(l *model.DueList, scope string, screen render.Screen) []string {
-	period := render.Clean(fmt.Sprintf("%s to %s%s", l.From.Seconds(), l.To.Seconds(), scope))
+func (a *app) dueLines(l *model.DueList, scope string, screen render.Screen) []string {
+	period := render.Clean(fmt.Sprintf("%s to %s%s", a.formatTime(l.From), a.formatTime(l.To), scope))
 	if l.Jobs == 0 {
 		return []string{"Nothing due from " + period + "."}
 	}
@@ -129,7 +129,7 @@ func dueLines(l *model.DueList, scope string, screen render.Screen) []string {
 		if j.Estimated {
 			verdict.Text += "?"
 		}
-		t.Add(render.Text(j.At.Seconds()), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
+		t.Add(render.Text(a.formatTime(j.At)), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
 	}
 	title := fmt.Sprintf("%s (%s) due %s from %s", jobfile.Count(l.Jobs, "job"), strings.Join(verdicts, ", "), jobfile.Count(l.Times, "time"), period)
 	lines := append([]string{title}, t.Lines(screen)...)

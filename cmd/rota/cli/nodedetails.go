@@ -19,7 +19,7 @@ func (a *app) showNode(cmd *cobra.Command, client *api.Client, name string) erro
 		return err
 	}
 	return a.show(cmd, d, func(w io.Writer, screen render.Screen) error {
-		now := d.Time.Time()
+		now := d.Time.Time().In(a.zone())
 		lines := factLines(append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...))
 		if f := d.Node.Fault; f != nil {
 			lines = append(append(lines, ""), proofTable(f, now).Lines(screen)...)
@@ -95,9 +95,9 @@ func faultFacts(n *api.Node, now time.Time) []nodeFact {
 	}
 	probe := "none is reported yet"
 	if p := n.Probed(n.Measured); p != nil && p.Error == "" {
-		probe = "passed " + agoText(p.At, now)
+		probe = "passed " + render.TimeWithAge(p.At, now)
 	} else if p != nil {
-		probe = "failed " + agoText(p.At, now) + ": " + p.Error
+		probe = "failed " + render.TimeWithAge(p.At, now) + ": " + p.Error
 	}
 	back := "by itself once a probe passes"
 	if left := f.NotBefore.Time().Sub(now); f.NotBefore != 0 && left >= time.Second {
@@ -108,7 +108,7 @@ func faultFacts(n *api.Node, now time.Time) []nodeFact {
 	} else {
 		back += "; or by rota node ready " + n.Name
 	}
-	return []nodeFact{{"Starts fail", "first " + agoText(f.Since, now) + ": " + f.Reason}, {"Probe", probe}, {"Back in use", back}}
+	return []nodeFact{{"Starts fail", "first " + render.TimeWithAge(f.Since, now) + ": " + f.Reason}, {"Probe", probe}, {"Back in use", back}}
 }
 
 func proofTable(f *model.NodeFault, now time.Time) *render.Table {
@@ -116,7 +116,7 @@ func proofTable(f *model.NodeFault, now time.Time) *render.Table {
 	add := func(outcome render.Cell, starts []model.StartRecord) {
 		for i := range starts {
 			s := &starts[i]
-			t.Add(outcome, render.Text(s.Node), render.Text(agoText(s.At, now)), render.Text(s.JobKey().String()), render.Text(s.String()), render.Text(s.Error))
+			t.Add(outcome, render.Text(s.Node), timeCell(s.At, now), render.Text(s.JobKey().String()), render.Text(s.String()), render.Text(s.Error))
 		}
 	}
 	add(render.Cell{Text: "failed", Style: render.Bad}, f.Failed)

@@ -54,7 +54,7 @@ its receiver's quiet hours, or behind others.`,
 func notificationsTable(list []model.Notification, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "EVENT"}, {Title: "JOB", Flexible: true}, {Title: "RUN"}, {Title: "WHEN"}, {Title: "TO", Flexible: true},
-		{Title: "STATUS"}, {Title: "TRIES", Right: true}, {Title: "NEXT"}, {Title: "ERROR", Flexible: true},
+		{Title: "STATUS"}, {Title: "TRIES", Right: true}, {Title: "NEXT"}, {Title: "ERROR", Whole: true},
 	}}
 	for i := range list {
 		n := &list[i]
@@ -63,13 +63,13 @@ func notificationsTable(list []model.Notification, now time.Time) *render.Table 
 		case n.Receiver != "" && n.Status == model.NotificationPending && n.NextAt.Time().Before(now):
 			next = "held" // by quiet hours, or behind others
 		case n.NextAt != 0:
-			next = render.When(n.NextAt, now)
+			next = render.Time(n.NextAt, now.Location())
 		}
 		to := n.Kind + " " + n.To
 		if n.Receiver != "" {
 			to = n.Receiver + " (" + to + ")"
 		}
-		t.Add(render.Text(n.Name), render.Text(aboutOf(n)), render.Text(n.RunID), render.Text(render.When(n.OccurredAt, now)),
+		t.Add(render.Text(n.Name), render.Text(aboutOf(n)), render.Text(n.RunID), timeCell(n.OccurredAt, now),
 			render.Text(to), render.State(n.Status), render.Text(fmt.Sprint(n.Tries)), render.Text(next), render.Text(n.LastError))
 	}
 	return t

@@ -81,16 +81,16 @@ were paused before, or by their name since, stay so.`,
 			if err != nil {
 				return err
 			}
-			return a.say(cmd, job, "Resumed %s.%s", job.Key(), nextSentence(&job))
+			return a.say(cmd, job, "Resumed %s.%s", job.Key(), a.nextSentence(&job))
 		}),
 	}
 	scope = a.scopeFlags(cmd)
 	return cmd
 }
 
-func nextSentence(job *api.Job) string {
+func (a *app) nextSentence(job *api.Job) string {
 	if job.Next == 0 {
 		return ""
 	}
-	return " It is due next at " + job.Next.String() + "."
+	return " It is due next at " + a.formatTime(job.Next) + "."
 }

@@ -57,7 +57,7 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 		advice = "An admin can end the pause: rota resume "
 	}
 	if change.Skipped > 0 {
-		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), change.SkippedFrom.Seconds()))
+		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), a.formatTime(change.SkippedFrom)))
 	}
 	if change.Held > 0 {
 		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", jobfile.Count(change.Held, "job")))
@@ -81,7 +81,7 @@ func (a *app) resumeMany(cmd *cobra.Command, client *api.Client, scope model.Pau
 		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
-		lines = append(lines, fmt.Sprintf("The pause %s stands, made%s at %s.", p.PauseScope, model.By(p.By), p.At.Seconds()))
+		lines = append(lines, fmt.Sprintf("The pause %s stands, made%s at %s.", p.PauseScope, model.By(p.By), a.formatTime(p.At)))
 	}
 	return a.sayLines(cmd, change, lines)
 }

@@ -42,7 +42,7 @@ func receiversTable(list []api.Receiver, now time.Time) *render.Table {
 	for i := range list {
 		r := &list[i]
 		t.Add(render.Text(r.Spec.Key().String()), render.Text(r.Spec.Kind), render.Text(r.To), render.Text(eventsOf(&r.Spec)),
-			render.Text(fmt.Sprint(r.Pending)), render.Text(fmt.Sprint(r.Open)), render.Text(render.When(r.SentAt, now)), receiverState(r))
+			render.Text(fmt.Sprint(r.Pending)), render.Text(fmt.Sprint(r.Open)), timeCell(r.SentAt, now), receiverState(r))
 	}
 	return t
 }

@@ -40,6 +40,11 @@ type app struct {
 	version   api.Version
 	local     LocalNode
 	now       func() time.Time
+	// tz is the value of --tz. chosenZone is the zone that it or $ROTA_TZ names, or nil for the zone of this machine.
+	tz         string
+	chosenZone *time.Location
+	// periods holds the time flags of all commands, which are resolved again once the zone is known.
+	periods []*periodTexts
 	// localDataDir is Options.LocalDataDir.
 	localDataDir func() string
 	// configuredNode is Options.ConfiguredNode.
@@ -114,7 +119,8 @@ machine, run "rota dev".`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
-	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error { return a.checkFlags(cmd) }
+	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error { return cmp.Or(a.checkFlags(cmd), a.useZone(cmd)) }
+	a.addZoneFlag(root)
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.addr, "addr", "", "address of an agent, or of several, separated by commas (default $"+addrVariable+", the context's, this machine's node, or "+defaultAddr+")")
 	flags.StringVar(&a.context, "context", "", "`NAME` of the context to use, see \"rota context\" (default $"+contextVariable+" or the current one)")
@@ -215,9 +221,9 @@ func (a *app) warnNoLeader(w io.Writer) func(since time.Time) {
 	var once sync.Once
 	return func(since time.Time) {
 		once.Do(func() {
-			warn(w, []string{fmt.Sprintf("the cluster has had no leader since %s (%s): nothing new is planned, and what follows is as old as that. "+
+			warn(w, []string{fmt.Sprintf("the cluster has had no leader since %s: nothing new is planned, and what follows is as old as that. "+
 				"If most voting nodes are gone for good, see \"rota recover --help\"",
-				since.Format(time.RFC3339), render.When(model.At(since), a.now()))})
+				render.TimeWithAge(model.At(since), a.now()))})
 		})
 	}
 }

@@ -103,7 +103,7 @@ func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *ap
 
 // delaySentence says when a delayed run starts.
 func delaySentence(run *api.Run, now time.Time) string {
-	return fmt.Sprintf("Run %s of %s will start at %s (%s).", run.ID, run.JobKey(), run.WakeAt.Seconds(), render.When(run.WakeAt, now))
+	return fmt.Sprintf("Run %s of %s will start at %s.", run.ID, run.JobKey(), render.TimeWithAge(run.WakeAt, now))
 }
 
 // paramsOf takes name=value pairs apart.
@@ -151,7 +151,7 @@ func (a *app) sayStarted(cmd *cobra.Command, client *api.Client, run *api.Run, o
 		return a.sayRun(cmd, run, o.quiet, `%s "rota cancel %s" cancels it.`, delaySentence(run, a.now()), run.ID)
 	}
 	if !o.quiet && a.output != outputJSON {
-		if why := whyNotStarted(cmd.Context(), client, run.ID); why != "" {
+		if why := a.whyNotStarted(cmd.Context(), client, run.ID); why != "" {
 			return a.say(cmd, run, "Run %s of %s has been accepted and waits%s.", run.ID, run.JobKey(), render.Clean(why))
 		}
 	}
@@ -163,7 +163,7 @@ const startsWithin = time.Second
 
 // whyNotStarted says what a run waits for that does not start at once, to stand behind "waits";
 // "" if it has started, or the reason is not known.
-func whyNotStarted(ctx context.Context, client *api.Client, id string) string {
+func (a *app) whyNotStarted(ctx context.Context, client *api.Client, id string) string {
 	ctx, cancel := context.WithTimeout(ctx, startsWithin)
 	defer cancel()
 	why, after := "", uint64(0)
@@ -175,15 +175,15 @@ func whyNotStarted(ctx context.Context, client *api.Client, id string) string {
 		case run.StartedAt != 0 || run.State.Ended():
 			return ""
 		}
-		if why = reasonToWait(&run); index <= after {
+		if why = reasonToWait(&run, a.zone()); index <= after {
 			return why // nothing has changed for that long
 		}
 		after = index
 	}
 }
 
-func reasonToWait(run *api.Run) string {
-	if why := waitsFor(run); why != "" {
+func reasonToWait(run *api.Run, zone *time.Location) string {
+	if why := waitsFor(run, zone); why != "" {
 		return " " + why
 	}
 	for t := range run.Tasks {

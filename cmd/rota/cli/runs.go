@@ -72,7 +72,7 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 	for i := range runs {
 		r := &runs[i]
 		t.Add(render.Text(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
-			render.Text(render.When(r.DueAt(), now)), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
+			timeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
 			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(cmp.Or(causeText(r.Failure, r.Cause, r.StartedAt), r.Reason)))
 	}

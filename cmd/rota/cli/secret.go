@@ -115,7 +115,7 @@ func secretsTable(secrets []api.Secret, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "NAMESPACE"}, {Title: "SECRET"}, {Title: "SET"}, {Title: "BY", Flexible: true}, {Title: "KEY"}}}
 	for i := range secrets {
 		s := &secrets[i]
-		t.Add(render.Text(s.Namespace), render.Text(s.Name), render.Text(render.When(s.SetAt, now)), render.Text(s.SetBy), render.Text(s.Key))
+		t.Add(render.Text(s.Namespace), render.Text(s.Name), timeCell(s.SetAt, now), render.Text(s.SetBy), render.Text(s.Key))
 	}
 	return t
 }

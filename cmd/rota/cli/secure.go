@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -35,14 +36,14 @@ Jobs do not notice. It cannot be taken back.`,
 			if err != nil {
 				return err
 			}
-			return a.show(cmd, s, func(w io.Writer, screen render.Screen) error { return writeSecurity(w, screen, &s) })
+			return a.show(cmd, s, func(w io.Writer, screen render.Screen) error { return a.writeSecurity(w, screen, &s) })
 		}),
 	}
 	cmd.Flags().BoolVar(&yes, "yes", false, "secure the cluster")
 	return cmd
 }
 
-func writeSecurity(w io.Writer, screen render.Screen, s *api.Security) error {
+func (a *app) writeSecurity(w io.Writer, screen render.Screen, s *api.Security) error {
 	nodes := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "STATUS"}, {Title: "KEY"}}}
 	for _, n := range s.Nodes {
 		nodes.Add(render.Text(n.Name), render.State(n.Status), render.Text(cmp.Or(n.Key, "-")))
@@ -52,7 +53,7 @@ func writeSecurity(w io.Writer, screen render.Screen, s *api.Security) error {
 	}
 	if len(s.Callers) > 0 {
 		fmt.Fprint(w, "\nThese call without a token, and will be refused:\n\n")
-		if err := callersTable(s.Callers).Write(w, screen); err != nil {
+		if err := a.callersTable(s.Callers).Write(w, screen); err != nil {
 			return err
 		}
 	}
@@ -63,10 +64,10 @@ func writeSecurity(w io.Writer, screen render.Screen, s *api.Security) error {
 	return err
 }
 
-func callersTable(callers []api.Caller) *render.Table {
+func (a *app) callersTable(callers []api.Caller) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "ADDRESS"}, {Title: "CALLS"}, {Title: "LAST"}, {Title: "PROGRAM", Flexible: true}}}
 	for _, c := range callers {
-		t.Add(render.Text(c.Node), render.Text(c.Address), render.Text(fmt.Sprint(c.Count)), render.Text(c.Last.Local().Format("2006-01-02 15:04:05")), render.Text(c.Program))
+		t.Add(render.Text(c.Node), render.Text(c.Address), render.Text(fmt.Sprint(c.Count)), render.Text(a.formatTime(model.At(c.Last))), render.Text(c.Program))
 	}
 	return t
 }

@@ -28,7 +28,7 @@ func (a *app) settingsCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.showTable(cmd, s, func() *render.Table { return settingsTable(&s) })
+			return a.showTable(cmd, s, func() *render.Table { return a.settingsTable(&s) })
 		}),
 	}
 	cmd.AddCommand(
@@ -163,7 +163,7 @@ func (a *app) changeSettings(cmd *cobra.Command, client *api.Client, change func
 	if err != nil {
 		return err
 	}
-	return a.showTable(cmd, s, func() *render.Table { return settingsTable(&s) })
+	return a.showTable(cmd, s, func() *render.Table { return a.settingsTable(&s) })
 }
 
 func putChanged(ctx context.Context, client *api.Client, change func(*model.ClusterSettings)) (model.Settings, error) {
@@ -175,7 +175,7 @@ func putChanged(ctx context.Context, client *api.Client, change func(*model.Clus
 	return client.PutSettings(ctx, api.PutSettings{ClusterSettings: s.ClusterSettings, By: whoami(), IfIndex: s.ModifyIndex})
 }
 
-func settingsTable(s *model.Settings) *render.Table {
+func (a *app) settingsTable(s *model.Settings) *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "SETTING"}, {Title: "VALUE", Flexible: true}}}
 	add := func(name, value string) { t.Add(render.Text(name), render.Text(value)) }
 	for _, l := range s.RegionLatency {
@@ -203,7 +203,7 @@ func settingsTable(s *model.Settings) *render.Table {
 		add("cluster", s.Cluster)
 	}
 	if s.SetBy != "" {
-		add("set", fmt.Sprintf("by %s at %s", s.SetBy, s.SetAt.Time().Format(time.RFC3339)))
+		add("set", fmt.Sprintf("by %s at %s", s.SetBy, a.formatTime(s.SetAt)))
 	}
 	return t
 }

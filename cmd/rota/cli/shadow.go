@@ -63,7 +63,7 @@ such as 'web1-*'.`,
 				}
 				done.Items = append(done.Items, job)
 			}
-			return a.show(cmd, done, done.write)
+			return a.show(cmd, done, func(w io.Writer, _ render.Screen) error { return a.writeReleased(w, done) })
 		}),
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "release every job of the namespace that is in shadow mode")
@@ -111,12 +111,12 @@ type released struct {
 	Items []api.Job `json:"items"`
 }
 
-func (r released) write(w io.Writer, _ render.Screen) (err error) {
+func (a *app) writeReleased(w io.Writer, r released) (err error) {
 	if len(r.Items) == 0 {
 		_, err = fmt.Fprintln(w, "No job is in shadow mode.")
 	}
 	for i := 0; i < len(r.Items) && err == nil; i++ {
-		job, state := &r.Items[i], nextSentence(&r.Items[i])
+		job, state := &r.Items[i], a.nextSentence(&r.Items[i])
 		if job.Paused {
 			state = ` It is paused until "rota resume".`
 		}

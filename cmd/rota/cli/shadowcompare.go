@@ -117,7 +117,7 @@ func (a *app) compare(cmd *cobra.Command, client *api.Client, c *comparison, fil
 	if len(c.jobs) > 0 {
 		report.Only(c.wants)
 	}
-	if err := a.show(cmd, report, compared{report}.write); err != nil || report.Agree {
+	if err := a.show(cmd, report, compared{report, a.zone()}.write); err != nil || report.Agree {
 		return err
 	}
 	return errDisagree

@@ -10,13 +10,17 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/shadow"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // shownTimes is how many times of one kind of difference a person is shown.
 const shownTimes = 5
 
 // compared writes a comparison for a person.
-type compared struct{ *shadow.Report }
+type compared struct {
+	*shadow.Report
+	zone *time.Location
+}
 
 func (r compared) write(w io.Writer, screen render.Screen) error {
 	lines := append(r.sources(), "")
@@ -24,7 +28,7 @@ func (r compared) write(w io.Writer, screen render.Screen) error {
 	verdicts := map[string]int{}
 	for i := range r.Jobs {
 		verdicts[r.Jobs[i].Verdict]++
-		lines = append(lines, differences(&r.Jobs[i])...)
+		lines = append(lines, r.differences(&r.Jobs[i])...)
 	}
 	if len(r.Others) > 0 {
 		lines = append(lines, "", "Cron also ran:")
@@ -36,16 +40,16 @@ func (r compared) write(w io.Writer, screen render.Screen) error {
 	return err
 }
 
-func stamp(t time.Time) string {
+func (r compared) stamp(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return t.Format(time.RFC3339)
+	return render.Time(model.At(t), r.zone)
 }
 
 func (r compared) sources() (lines []string) {
 	for _, m := range r.Machines {
-		lines = append(lines, fmt.Sprintf("Log of %s: %s to %s, lines: %d.", render.Clean(m.Name), stamp(m.From), stamp(m.To), m.Lines))
+		lines = append(lines, fmt.Sprintf("Log of %s: %s to %s, lines: %d.", render.Clean(m.Name), r.stamp(m.From), r.stamp(m.To), m.Lines))
 	}
 	if len(r.Machines) == 0 {
 		lines = append(lines, "The logs are empty.")
@@ -70,7 +74,7 @@ func (r compared) jobTable() *render.Table {
 		j := &r.Jobs[i]
 		var notes []string
 		if !j.From.IsZero() {
-			notes = append(notes, stamp(j.From)+" to "+stamp(j.To))
+			notes = append(notes, r.stamp(j.From)+" to "+r.stamp(j.To))
 		}
 		if j.Why != "" {
 			notes = append(notes, j.Why)
@@ -84,14 +88,14 @@ func (r compared) jobTable() *render.Table {
 	return t
 }
 
-func differences(j *shadow.Result) []string {
+func (r compared) differences(j *shadow.Result) []string {
 	if j.Verdict != shadow.Differs {
 		return nil
 	}
 	lines := []string{"", render.Clean(fmt.Sprintf("%s (%s on %s): %s", j.Job, cmp.Or(j.User, "any user"), cmp.Or(j.Node, "any machine"), j.Command))}
 	list := func(title string, times []time.Time) {
 		for _, t := range times[max(len(times)-shownTimes, 0):] {
-			lines = append(lines, "  "+title+"  "+stamp(t))
+			lines = append(lines, "  "+title+"  "+r.stamp(t))
 		}
 		if len(times) > shownTimes {
 			lines = append(lines, fmt.Sprintf("  %s  and %d before these; -o json has all", title, len(times)-shownTimes))
@@ -112,7 +116,7 @@ func (r compared) otherTable() *render.Table {
 			job = o.RealJob + " runs it too"
 		}
 		t.Add(render.Text(o.Machine), render.Text(o.User), render.Text(strconv.Itoa(len(o.Times))),
-			render.Text(stamp(o.Times[len(o.Times)-1])), render.Text(job), render.Text(o.Command))
+			render.Text(r.stamp(o.Times[len(o.Times)-1])), render.Text(job), render.Text(o.Command))
 	}
 	return t
 }

@@ -93,7 +93,7 @@ func durationOf(s *api.Shard, now time.Time) time.Duration {
 func (s *runStatus) shardsTable(shards []api.Shard, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "TASK"}, {Title: "SHARD", Right: true}, {Title: "NAME"}, {Title: "STATE"}, {Title: "ATTEMPTS", Right: true},
-		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "WHY", Flexible: true},
+		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "WHY", Whole: true},
 	}}
 	for i := range shards {
 		shard, why := &shards[i], ""
@@ -102,7 +102,7 @@ func (s *runStatus) shardsTable(shards []api.Shard, now time.Time) *render.Table
 		}
 		a := &shard.Current
 		t.Add(render.Text(shard.Task), render.Text(strconv.Itoa(shard.Index)), render.Text(render.Cut(shard.Label, labelWidth)), render.State(shard.State),
-			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), render.Text(render.When(a.StartedAt, now)),
+			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), timeCell(a.StartedAt, now),
 			render.Text(render.Took(a.StartedAt, a.EndedAt, now)), render.Text(why))
 	}
 	return t

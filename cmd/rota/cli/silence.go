@@ -55,10 +55,10 @@ named "list" or "expire", write its name last, after "--".`,
 			if err != nil {
 				return err
 			}
-			lines := []string{fmt.Sprintf("Silenced %s until %s.", render.Clean(s.SilenceScope.String()), s.EndsAt.Seconds())}
+			lines := []string{fmt.Sprintf("Silenced %s until %s.", render.Clean(s.SilenceScope.String()), a.formatTime(s.EndsAt))}
 			for _, old := range before.Items {
 				if old.ID != s.ID && old.Equal(s.SilenceScope) {
-					lines = append(lines, fmt.Sprintf("It replaces the silence %s, which would have ended at %s.", old.ID, old.EndsAt.Seconds()))
+					lines = append(lines, fmt.Sprintf("It replaces the silence %s, which would have ended at %s.", old.ID, a.formatTime(old.EndsAt)))
 				}
 			}
 			if len(s.Labels) > 0 {
@@ -144,7 +144,7 @@ func silencesTable(list []model.Silence, now time.Time) *render.Table {
 		if s.Ended {
 			state = render.Cell{Text: "ended", Style: render.Dim}
 		}
-		t.Add(render.Text(s.ID), render.Text(s.SilenceScope.String()), state, render.Text(render.When(s.EndsAt, now)),
+		t.Add(render.Text(s.ID), render.Text(s.SilenceScope.String()), state, timeCell(s.EndsAt, now),
 			render.Text(fmt.Sprint(s.Suppressed)), render.Text(s.By), render.Text(s.Reason))
 	}
 	return t
@@ -162,7 +162,7 @@ func (a *app) expireSilenceCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.say(cmd, s, "The silence of %s ended at %s.", render.Clean(s.SilenceScope.String()), s.EndsAt.Seconds())
+			return a.say(cmd, s, "The silence of %s ended at %s.", render.Clean(s.SilenceScope.String()), a.formatTime(s.EndsAt))
 		}),
 	}
 }
@@ -172,7 +172,7 @@ func silenceText(s *model.Silence, now time.Time) string {
 	if s == nil {
 		return ""
 	}
-	return fmt.Sprintf("until %s (%s)%s, ID %s: %s", s.EndsAt.Seconds(), render.When(s.EndsAt, now), model.By(s.By), s.ID, cmp.Or(s.Reason, "no reason given"))
+	return fmt.Sprintf("until %s%s, ID %s: %s", render.TimeWithAge(s.EndsAt, now), model.By(s.By), s.ID, cmp.Or(s.Reason, "no reason given"))
 }
 
 // noteSilences tells the reader of a table about alerts that they may be missing. It ignores errors, because an older

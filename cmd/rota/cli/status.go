@@ -117,7 +117,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 		state += ": " + render.Clean(reason)
 	}
 	line("State", state)
-	line("Waits", waitsFor(s.run))
+	line("Waits", waitsFor(s.run, s.now.Location()))
 	if r.LateResult != nil {
 		line("Note", render.Clean(r.LateResult.Text))
 	}
@@ -125,23 +125,23 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 	line("run.time", runTimeText(s.run))
 	line("Params", paramsText(r.Params))
 	line("Workspace", workspaceText(s.run))
-	line("For", s.instant(r.For))
-	line("Due", s.instant(r.ScheduledAt))
+	line("For", render.TimeWithAge(r.For, s.now))
+	line("Due", render.TimeWithAge(r.ScheduledAt, s.now))
 	if r.NotBefore != 0 && r.NotBefore != r.ScheduledAt {
-		line("Earliest", s.instant(r.NotBefore))
+		line("Earliest", render.TimeWithAge(r.NotBefore, s.now))
 	}
-	started := s.instant(r.StartedAt)
+	started := render.TimeWithAge(r.StartedAt, s.now)
 	if late := render.Late(r.ScheduledAt, r.StartedAt); late != "" {
 		started += ", " + late + " late"
 	}
 	line("Started", started)
-	ended := s.instant(r.EndedAt)
+	ended := render.TimeWithAge(r.EndedAt, s.now)
 	if r.EndedAt != 0 && r.StartedAt != 0 {
 		ended += ", took " + render.Took(r.StartedAt, r.EndedAt, s.now)
 	}
 	line("Ended", ended)
 	if r.Deadline != 0 && !r.State.Ended() {
-		line("Deadline", s.instant(r.Deadline))
+		line("Deadline", render.TimeWithAge(r.Deadline, s.now))
 	}
 	if r.Retries > 0 {
 		line("Retries", fmt.Sprint(r.Retries))
@@ -170,22 +170,14 @@ func (s *runStatus) runReason() string {
 	return ""
 }
 
-// instant writes an exact instant and how far away it is; "" if unset.
-func (s *runStatus) instant(t model.Time) string {
-	if t == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%s (%s)", t, render.When(t, s.now))
-}
-
 // waitsFor says what keeps a whole run from starting; "" if nothing does.
-func waitsFor(r *api.Run) string {
+func waitsFor(r *api.Run, zone *time.Location) string {
 	earlier := slices.DeleteFunc(slices.Clone(r.Condition), func(id string) bool { return slices.Contains(r.ConditionEnded, id) })
 	switch {
 	case r.Delayed() && r.WakeAt != r.NotBefore:
 		return "for a place in its job's queue, which is full"
 	case r.Delayed():
-		return "until " + r.NotBefore.Seconds() + ", the time for which it was requested"
+		return "until " + render.Time(r.NotBefore, zone) + ", the time for which it was requested"
 	case r.BindingPause != nil:
 		text := render.Clean(fmt.Sprintf("until an admin ends the binding pause (rota resume %s)", r.BindingPause.PauseScope))
 		if r.Held {
@@ -211,7 +203,7 @@ func (s *runStatus) attempts() *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "TASK"}, {Title: "SHARD", Right: !s.hasNames()}, {Title: "ATTEMPT", Right: true}, {Title: "STATE"},
 		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "EXIT", Right: true},
-		{Title: "WHY", Flexible: true},
+		{Title: "WHY", Whole: true},
 	}}
 	for i := range s.run.Tasks {
 		task := &s.run.Tasks[i]
@@ -251,7 +243,7 @@ func isLarge(task *api.Task) bool {
 // addProgress adds a row for a task of many shards, and some of its shards.
 func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
 	t.Add(render.Text(task.Name), render.Text(fmt.Sprintf("of %d", task.Shards)), render.Text(""), render.State(task.State),
-		render.Text(""), render.Text(render.When(task.StartedAt, s.now)),
+		render.Text(""), timeCell(task.StartedAt, s.now),
 		render.Text(render.Took(task.StartedAt, task.EndedAt, s.now)), render.Text(""), render.Text(shardProgress(task)))
 	listed := 0
 	for _, state := range []model.ShardState{model.ShardFailed, model.ShardRunning, model.ShardRetracting} {
@@ -324,7 +316,7 @@ func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attem
 		exit = fmt.Sprint(a.ExitCode)
 	}
 	t.Add(render.Text(shard.Task), render.Text(shardTitle(shard.Index, render.Cut(shard.Label, labelWidth))), render.Text(number), render.State(state),
-		render.Text(node), render.Text(render.When(a.StartedAt, s.now)),
+		render.Text(node), timeCell(a.StartedAt, s.now),
 		render.Text(render.Took(a.StartedAt, a.EndedAt, s.now)), render.Text(exit), render.Text(withRemarks(why, a)))
 }
 
@@ -386,7 +378,7 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 	case shard.Progress != nil:
 		return shard.Progress.String()
 	case shard.Wait != nil || shard.Opener && shard.State.Held():
-		return waitText(shard)
+		return waitText(shard, s.now.Location())
 	case shard.Current.Error != "" && shard.Reason != "" && !strings.Contains(shard.Reason, shard.Current.Error):
 		return shard.Reason + ": " + shard.Current.Error
 	case shard.Reason != "":

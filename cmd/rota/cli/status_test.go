@@ -2,6 +2,7 @@ package cli
 
 import (
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -17,7 +18,7 @@ func TestWaitsForNamesWhatStillBlocksARun(t *testing.T) {
 		"until an admin ends the binding pause (rota resume --all)": {Run: queued, BindingPause: &model.Pause{}},
 		"until the job is resumed":                                  {Run: held},
 	} {
-		if got := waitsFor(&run); got != want {
+		if got := waitsFor(&run, time.UTC); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -64,12 +65,12 @@ func endedWithCode(a *model.Attempt) bool {
 }
 
 // waitText describes a shard that only waits, for the case that the server has not explained it.
-func waitText(shard *api.Shard) string {
+func waitText(shard *api.Shard, zone *time.Location) string {
 	switch w := shard.Wait; {
 	case w == nil:
 		return "its node is starting the run; the task itself starts no process"
 	case w.Kind == model.WaitPoll || w.Kind == model.WaitRetry:
-		return fmt.Sprintf("waiting for its next %s, at %s", w.Kind, w.Until.Seconds())
+		return fmt.Sprintf("waiting for its next %s, at %s", w.Kind, render.Time(w.Until, zone))
 	case w.Job != "":
 		return "waiting for job " + w.Job
 	default:

@@ -99,7 +99,7 @@ func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateTo
 	if t.Role == model.RoleWorker {
 		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:" + serverPort(client) + " --token-file FILE --data-dir DIR"
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s\n", render.Clean(made.Name), render.Clean(rightsOf(&made.Token)), use)
+	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s\n", render.Clean(made.Name), render.Clean(a.rightsOf(&made.Token)), use)
 	return a.say(cmd, made, "%s", made.Text)
 }
 
@@ -158,7 +158,7 @@ func roleOf(t *model.Token) string {
 }
 
 // rightsOf says in a line what a token is good for.
-func rightsOf(t *model.Token) string {
+func (a *app) rightsOf(t *model.Token) string {
 	rights := roleOf(t)
 	if len(t.Namespaces) > 0 {
 		rights += " in " + strings.Join(t.Namespaces, ", ")
@@ -167,7 +167,7 @@ func rightsOf(t *model.Token) string {
 		rights += ", applies jobs as " + strings.Join(t.Users, ", ")
 	}
 	if t.ExpiresAt != 0 {
-		rights += ", until " + t.ExpiresAt.Time().Format(time.RFC3339)
+		rights += ", until " + a.formatTime(t.ExpiresAt)
 	}
 	return rights
 }
@@ -193,13 +193,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 	}}
 	for i := range tokens {
 		tok := &tokens[i]
-		expires, status, used := "", "good", ""
-		if tok.LastUsedAt != 0 {
-			used = render.When(tok.LastUsedAt, now)
-		}
-		if tok.ExpiresAt != 0 {
-			expires = render.When(tok.ExpiresAt, now)
-		}
+		status := "good"
 		if !tok.Live(model.At(now)) {
 			status = "expired"
 		}
@@ -207,7 +201,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 			status = "revoked"
 		}
 		t.Add(render.Text(tok.Name), render.Text(roleOf(tok)), render.Text(strings.Join(tok.Namespaces, ", ")), render.Text(strings.Join(tok.Users, ", ")),
-			render.Text(render.When(tok.CreatedAt, now)), render.Text(tok.CreatedBy), render.Text(expires), render.Text(status), render.Text(used))
+			timeCell(tok.CreatedAt, now), render.Text(tok.CreatedBy), timeCell(tok.ExpiresAt, now), render.Text(status), timeCell(tok.LastUsedAt, now))
 	}
 	return t
 }
@@ -265,7 +259,7 @@ at all.`,
 	return cmd
 }
 
-func auditTable(rows []model.AuditRow, _ time.Time) *render.Table {
+func auditTable(rows []model.AuditRow, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "WHEN"}, {Title: "WHO", Flexible: true}, {Title: "BY"}, {Title: "FROM"}, {Title: "CHANGE"}, {Title: "SUBJECT", Flexible: true},
 	}}
@@ -275,7 +269,7 @@ func auditTable(rows []model.AuditRow, _ time.Time) *render.Table {
 		if row.Claimed {
 			name += " (claimed)"
 		}
-		t.Add(render.Text(row.At.Time().UTC().Format(time.RFC3339)), render.Text(name), render.Text(strings.ReplaceAll(row.Kind, "_", " ")),
+		t.Add(timeCell(row.At, now), render.Text(name), render.Text(strings.ReplaceAll(row.Kind, "_", " ")),
 			render.Text(row.Address), render.Text(row.Command), render.Text(row.Subject))
 	}
 	return t

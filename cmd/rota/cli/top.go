@@ -49,7 +49,7 @@ A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		q.Jobs = jobs(args)
 		if out := cmd.OutOrStdout(); !once && a.output != outputJSON && render.ScreenOf(out).Terminal() {
-			return watchTop(cmd.Context(), out, client, q)
+			return a.watchTop(cmd.Context(), out, client, q)
 		}
 		top, err := client.Top(cmd.Context(), q)
 		if err != nil {
@@ -57,7 +57,7 @@ A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it
 		}
 		return a.show(cmd, top, func(w io.Writer, screen render.Screen) error {
 			screen.Height = 0
-			_, err := fmt.Fprintln(w, strings.Join(topLines(&top, "", screen), "\n"))
+			_, err := fmt.Fprintln(w, strings.Join(topLines(&top, "", screen, a.zone()), "\n"))
 			return err
 		})
 	})
@@ -65,7 +65,7 @@ A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it
 }
 
 // watchTop redraws a terminal until ctx ends. Once there is a picture, a failure is shown above it.
-func watchTop(ctx context.Context, out io.Writer, client *api.Client, q api.TopQuery) (err error) {
+func (a *app) watchTop(ctx context.Context, out io.Writer, client *api.Client, q api.TopQuery) (err error) {
 	var leaderless atomic.Bool
 	client.OnNoLeader(func(time.Time) { leaderless.Store(true) })
 	top, failure := client.Top(ctx, q)
@@ -76,7 +76,7 @@ func watchTop(ctx context.Context, out io.Writer, client *api.Client, q api.TopQ
 	defer func() { err = errors.Join(err, painter.Close()) }()
 	for err = painter.Open(); err == nil; {
 		screen := render.ScreenOf(out)
-		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen), screen)
+		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen, a.zone()), screen)
 		select {
 		case <-ctx.Done():
 			return err

@@ -18,14 +18,14 @@ type topSection struct {
 }
 
 // topLines returns the picture of rota top. It fits a screen that has a height.
-func topLines(top *api.Top, warning string, screen render.Screen) []string {
+func topLines(top *api.Top, warning string, screen render.Screen, zone *time.Location) []string {
 	line := func(text string, style render.Style) string {
 		if text = render.Clean(text); screen.Terminal() {
 			text = render.Cut(text, screen.Width)
 		}
 		return render.Paint(text, style, screen.Color)
 	}
-	lines := []string{line(topTitle(top), render.Bold)}
+	lines := []string{line(topTitle(top, zone), render.Bold)}
 	if warning != "" {
 		lines = append(lines, line(warning, render.Bad))
 	}
@@ -72,12 +72,12 @@ func shareRows(sections []topSection, rows int) []int {
 	return heights
 }
 
-func topTitle(top *api.Top) string {
+func topTitle(top *api.Top, zone *time.Location) string {
 	atLeast := ""
 	if top.Truncated {
 		atLeast = "at least "
 	}
-	return fmt.Sprintf("%s  %d running, %s%d waiting", top.Time.Time().Local().Format("15:04:05 MST"), top.RunningTotal, atLeast, top.WaitingTotal)
+	return fmt.Sprintf("%s  %d running, %s%d waiting", render.Time(top.Time, zone), top.RunningTotal, atLeast, top.WaitingTotal)
 }
 
 func topNodes(top *api.Top) *render.Table {

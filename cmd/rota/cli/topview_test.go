@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -17,7 +18,7 @@ func TestTopFitsTheScreen(t *testing.T) {
 		Waiting: []api.TopShard{{Job: "held", Waiting: "\x1b[2J" + strings.Repeat("full ", 50)}}, WaitingTotal: 1,
 	}
 	for height := 1; height < 60; height++ {
-		lines := topLines(top, "old\x1b[2J", render.Screen{Width: 60, Height: height})
+		lines := topLines(top, "old\x1b[2J", render.Screen{Width: 60, Height: height}, time.UTC)
 		text := strings.Join(lines, "\n")
 		wide := slices.ContainsFunc(lines, func(l string) bool { return render.Width(l) > 60 })
 		if len(lines) != height || wide || strings.Contains(text, "\x1b") ||
@@ -29,7 +30,7 @@ func TestTopFitsTheScreen(t *testing.T) {
 
 func TestTopShowsProgressOnlyIfATaskReportsIt(t *testing.T) {
 	top := &api.Top{Running: []api.TopShard{{Job: "a"}, {Job: "b"}}, RunningTotal: 2}
-	show := func() string { return strings.Join(topLines(top, "", render.Screen{}), "\n") }
+	show := func() string { return strings.Join(topLines(top, "", render.Screen{}, time.UTC), "\n") }
 	if text := show(); strings.Contains(text, "PROGRESS") {
 		t.Errorf("without progress:\n%s", text)
 	}

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -23,12 +22,12 @@ func (a *app) whoamiCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.showTable(cmd, id, func() *render.Table { return identityTable(id) })
+			return a.showTable(cmd, id, func() *render.Table { return a.identityTable(id) })
 		}),
 	}
 }
 
-func identityTable(id api.Identity) *render.Table {
+func (a *app) identityTable(id api.Identity) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "NAME"}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
 	}}
@@ -37,13 +36,13 @@ func identityTable(id api.Identity) *render.Table {
 		id.Namespaces = []string{id.Job.Namespace}
 	}
 	t.Add(render.Text(id.Name), render.Text(strings.ReplaceAll(id.Kind, "_", " ")), render.Text(role),
-		render.Text(cmp.Or(strings.Join(id.Namespaces, ","), api.AllNamespaces)), render.Text(strings.Join(id.Users, ",")), render.Text(expiryText(id.ExpiresAt)))
+		render.Text(cmp.Or(strings.Join(id.Namespaces, ","), api.AllNamespaces)), render.Text(strings.Join(id.Users, ",")), render.Text(a.expiryText(id.ExpiresAt)))
 	return t
 }
 
-func expiryText(t model.Time) string {
+func (a *app) expiryText(t model.Time) string {
 	if t == 0 {
 		return "never"
 	}
-	return t.Time().In(time.Local).Format("2006-01-02 15:04 MST")
+	return a.formatTime(t)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -40,7 +41,7 @@ func reason(err error) string {
 var errNobody = errors.New("the settings name no other node")
 
 // checkAgent says what the cluster knows of this node.
-func checkAgent(_ context.Context, m *machine) []Finding {
+func checkAgent(ctx context.Context, m *machine) []Finding {
 	c := &m.cluster
 	switch {
 	case !m.running && m.clusterID != "" && c.id != "" && m.clusterID != c.id:
@@ -54,7 +55,7 @@ func checkAgent(_ context.Context, m *machine) []Finding {
 	if c.agentErr != nil && m.keysErr != nil && !m.root {
 		return []Finding{skip("run this as root: the agent does not answer this user")}
 	}
-	found := []Finding{memberFinding(m)}
+	found := []Finding{memberFinding(m, render.ZoneOf(ctx))}
 	if protocol := c.version.SupervisorProtocol; protocol > 0 && protocol < agent.SupervisorProtocol {
 		found = append(found, warn("rota node drain "+m.cfg.Name+" --wait && systemctl restart rota",
 			"its supervisor is that of an earlier version: the upgrade is complete after a restart of the service, which ends the jobs here"))
@@ -62,7 +63,7 @@ func checkAgent(_ context.Context, m *machine) []Finding {
 	return found
 }
 
-func memberFinding(m *machine) Finding {
+func memberFinding(m *machine, zone *time.Location) Finding {
 	c, self := &m.cluster, m.self()
 	const look = "see the findings below, and journalctl -u rota -n 50"
 	switch {
@@ -75,7 +76,7 @@ func memberFinding(m *machine) Finding {
 	case c.agentErr != nil:
 		return fail(look, "the agent runs, and does not answer: %v", c.agentErr)
 	case !c.noLeader.IsZero():
-		return fail(look, "the agent runs, and has known no leader since %s: most of the voting nodes have to run and reach each other", c.noLeader.Format(time.DateTime+" MST"))
+		return fail(look, "the agent runs, and has known no leader since %s: most of the voting nodes have to run and reach each other", render.Time(model.At(c.noLeader), zone))
 	case self == nil:
 		return fail(look, "the agent runs, and the cluster does not list its node %s", m.cfg.Name)
 	case self.Health != string(model.HealthOK):

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -178,18 +179,19 @@ func (s *session) apply(ctx context.Context, stop context.CancelCauseFunc) error
 
 // loop owns the overview and the display.
 func (s *session) loop(ctx context.Context) error {
+	zone := render.ZoneOf(ctx)
 	ticker := time.NewTicker(frameEvery)
 	defer ticker.Stop()
 	for {
 		var err error
 		select {
 		case <-ctx.Done():
-			return s.takeRest()
+			return s.takeRest(zone)
 		case u := <-s.updates:
-			err = s.take(u, time.Now())
+			err = s.take(u, time.Now().In(zone))
 		case now := <-ticker.C:
 			s.lookAtMembers()
-			err = s.show.frame(s.overview, now)
+			err = s.show.frame(s.overview, now.In(zone))
 		}
 		if err != nil {
 			return err
@@ -198,11 +200,11 @@ func (s *session) loop(ctx context.Context) error {
 }
 
 // takeRest takes what had been sent when the session ended.
-func (s *session) takeRest() error {
+func (s *session) takeRest(zone *time.Location) error {
 	for {
 		select {
 		case u := <-s.updates:
-			if err := s.take(u, time.Now()); err != nil {
+			if err := s.take(u, time.Now().In(zone)); err != nil {
 				return err
 			}
 		default:

@@ -42,8 +42,8 @@ func (m *overview) headline(now time.Time, screen render.Screen) string {
 			up++
 		}
 	}
-	text := fmt.Sprintf("rota dev   %d of %d nodes up   %s   Ctrl-C stops everything",
-		up, len(m.members), render.Span(now.Sub(m.began).Truncate(time.Second)))
+	text := fmt.Sprintf("rota dev   %d of %d nodes up   %s   times in %s   Ctrl-C stops everything",
+		up, len(m.members), render.Span(now.Sub(m.began).Truncate(time.Second)), now.Format("MST"))
 	return render.Paint(render.Cut(text, screen.Width), render.Bold, screen.Color)
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 func TestView(t *testing.T) {
-	want := `rota dev   2 of 3 nodes up   42s   Ctrl-C stops everything
+	want := `rota dev   2 of 3 nodes up   42s   times in UTC   Ctrl-C stops everything
 
 NODE  ROLE      STATUS         PID  RUNNING   ARMED  HTTP
 n1    voter     ready          101        0       3  http://127.0.0.1:7700

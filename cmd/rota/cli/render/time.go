@@ -1,6 +1,7 @@
 package render
 
 import (
+	"context"
 	"fmt"
 	"strconv"
 	"time"
@@ -65,6 +66,38 @@ func coarse(d time.Duration) string {
 	return strconv.FormatInt(int64(d/time.Second), 10) + "s"
 }
 
+// Time formats a point in time for tables, detail views and messages: RFC 3339 to the second, with the offset of the
+// zone. The result contains no space, and every flag that takes a time accepts it. It is "" if t is not set.
+func Time(t model.Time, zone *time.Location) string {
+	if t == 0 {
+		return ""
+	}
+	return t.Time().In(zone).Format(time.RFC3339)
+}
+
+// TimeWithAge is [Time] in the zone of now, followed by the distance from now: "2026-03-01T11:57:00Z (3m ago)".
+func TimeWithAge(t model.Time, now time.Time) string {
+	if t == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s (%s)", Time(t, now.Location()), relative(t.Time().Sub(now)))
+}
+
+type zoneKey struct{}
+
+// WithZone returns a context that carries the time zone in which a command shows times.
+func WithZone(ctx context.Context, zone *time.Location) context.Context {
+	return context.WithValue(ctx, zoneKey{}, zone)
+}
+
+// ZoneOf returns the zone that was set with [WithZone], or else the zone of this machine.
+func ZoneOf(ctx context.Context) *time.Location {
+	if zone, ok := ctx.Value(zoneKey{}).(*time.Location); ok {
+		return zone
+	}
+	return time.Local
+}
+
 // When writes an instant as seen from now: "3m ago", "in 12s"; a date when it
 // is more than two weeks away; "" if unset.
 func When(t model.Time, now time.Time) string {
@@ -72,9 +105,15 @@ func When(t model.Time, now time.Time) string {
 		return ""
 	}
 	d := t.Time().Sub(now)
-	switch {
-	case d > 14*day || d < -14*day:
+	if d > 14*day || d < -14*day {
 		return t.Time().In(now.Location()).Format(time.DateOnly)
+	}
+	return relative(d)
+}
+
+// relative formats the distance of a time from now.
+func relative(d time.Duration) string {
+	switch {
 	case d > -time.Second && d < time.Second:
 		return "now"
 	case d < 0:

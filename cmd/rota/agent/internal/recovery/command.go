@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling"
 )
@@ -130,7 +131,7 @@ func (r *recovery) decide(ctx context.Context, n *stoppedNode, began time.Time) 
 	}
 	refusal := who.refusal(r.force)
 	if !r.yes {
-		return r.show(n, who, refusal)
+		return r.show(n, who, refusal, render.ZoneOf(ctx))
 	}
 	if refusal != nil {
 		return refusal

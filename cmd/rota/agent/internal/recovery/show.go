@@ -7,6 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -22,7 +23,7 @@ func (r *recovery) say(v any, text string) error {
 }
 
 // show prints what is known, and what to do next.
-func (r *recovery) show(n *stoppedNode, who *roster, refusal error) error {
+func (r *recovery) show(n *stoppedNode, who *roster, refusal error, zone *time.Location) error {
 	next := `This node has the most of what is left. "--yes" makes a new cluster of it.`
 	if refusal != nil {
 		next = strings.TrimPrefix(refusal.Error(), ErrNotRecovered.Error()+": ")
@@ -34,7 +35,7 @@ func (r *recovery) show(n *stoppedNode, who *roster, refusal error) error {
 		Jobs     int    `json:"jobs"`
 		Ready    bool   `json:"ready"`
 		Next     string `json:"next"`
-	}{who, who.Self.line(), n.position.Snapshot, n.jobs(), refusal == nil, next}, n.describe(who, next))
+	}{who, who.Self.line(), n.position.Snapshot, n.jobs(), refusal == nil, next}, n.describe(who, next, zone))
 }
 
 func (n *stoppedNode) jobs() (count int) {
@@ -44,7 +45,7 @@ func (n *stoppedNode) jobs() (count int) {
 	return count
 }
 
-func (n *stoppedNode) describe(who *roster, next string) string {
+func (n *stoppedNode) describe(who *roster, next string, zone *time.Location) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Cluster %s: %d jobs. The log here goes to index %d of term %d, its newest snapshot to %d.\n\n",
 		who.Cluster, n.jobs(), who.Self.Index, who.Self.Term, n.position.Snapshot)
@@ -58,7 +59,7 @@ func (n *stoppedNode) describe(who *roster, next string) string {
 		if e.Log != nil {
 			heard := "not known"
 			if !e.Log.Heard.IsZero() {
-				heard = e.Log.Heard.UTC().Format(time.RFC3339)
+				heard = render.Time(model.At(e.Log.Heard), zone)
 			}
 			log = fmt.Sprintf("%d\t%d\t%s", e.Log.Term, e.Log.Index, heard)
 		}
