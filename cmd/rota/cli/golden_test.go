@@ -212,6 +212,7 @@ func TestGolden(t *testing.T) {
 		{name: "validate pool of the files", args: "validate -", stdin: "pool \"db\" {\n  limit = 1\n}\n" + strings.Replace(goodFile, "driver", "pools  = { db = 2 }\n    driver", 1)},
 		{name: "validate json", args: "validate - -o json --namespace ops", stdin: goodFile},
 		{name: "version", args: "version"},
+		{name: "version flag", args: "--version"},
 		{name: "version agent", args: "version --agent"},
 		{name: "cron", args: "cron @daily -n 2 --tz Asia/Shanghai"},
 		{name: "usage number", args: "logs x --tail 1KiB"},

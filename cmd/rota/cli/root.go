@@ -115,12 +115,12 @@ You define jobs in files and submit them to any agent with "rota apply". To try 
 machine, run "rota dev".`,
 		Example:       "  rota apply backup.hcl\n  rota run backup --follow",
 		Args:          cobra.NoArgs,
-		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error { return cmp.Or(a.checkFlags(cmd), a.useZone(cmd)) }
 	a.addZoneFlag(root)
+	a.addVersionFlag(root)
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.addr, "addr", "", "address of an agent, or of several, separated by commas (default $"+addrVariable+", the context's, this machine's node, or "+defaultAddr+")")
 	flags.StringVar(&a.context, "context", "", "`NAME` of the context to use, see \"rota context\" (default $"+contextVariable+" or the current one)")

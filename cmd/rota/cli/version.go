@@ -36,6 +36,17 @@ func (a *app) versionCommand() *cobra.Command {
 	return cmd
 }
 
+// addVersionFlag makes "rota --version" the same as "rota version". Without the flag, the root command prints its help.
+func (a *app) addVersionFlag(root *cobra.Command) {
+	asked := root.Flags().Bool("version", false, "print the version of this program")
+	root.RunE = func(cmd *cobra.Command, _ []string) error {
+		if *asked {
+			return a.sayVersion(cmd, a.version)
+		}
+		return cmd.Help()
+	}
+}
+
 func (a *app) sayVersion(cmd *cobra.Command, v api.Version) error {
 	return a.say(cmd, v, "%s", versionLine(v))
 }
