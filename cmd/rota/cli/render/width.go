@@ -3,64 +3,72 @@ package render
 import (
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/width"
 )
 
-// wide holds the blocks whose characters take two cells on a terminal.
-var wide = &unicode.RangeTable{
-	R16: []unicode.Range16{
-		{Lo: 0x1100, Hi: 0x115f, Stride: 1}, // Hangul Jamo
-		{Lo: 0x2e80, Hi: 0x303e, Stride: 1}, // CJK radicals and punctuation
-		{Lo: 0x3041, Hi: 0xa4cf, Stride: 1}, // kana, CJK ideographs, Yi
-		{Lo: 0xac00, Hi: 0xd7a3, Stride: 1}, // Hangul syllables
-		{Lo: 0xf900, Hi: 0xfaff, Stride: 1}, // CJK compatibility ideographs
-		{Lo: 0xfe30, Hi: 0xfe6f, Stride: 1}, // CJK compatibility forms
-		{Lo: 0xff00, Hi: 0xff60, Stride: 1}, // fullwidth forms
-		{Lo: 0xffe0, Hi: 0xffe6, Stride: 1},
-	},
-	R32: []unicode.Range32{
-		{Lo: 0x1f300, Hi: 0x1f64f, Stride: 1}, // pictographs
-		{Lo: 0x1f900, Hi: 0x1f9ff, Stride: 1},
-		{Lo: 0x20000, Hi: 0x3fffd, Stride: 1}, // CJK extensions
-	},
+// Characters that change the width of an emoji.
+const (
+	zeroWidthJoiner   = '\u200d'
+	emojiPresentation = '\ufe0f'
+	firstSkinTone     = '\U0001f3fb'
+	lastSkinTone      = '\U0001f3ff'
+)
+
+// cellCounter counts the terminal cells of a string, one character at a time.
+type cellCounter struct {
+	cells int
+	// last is the previous character, and base the most recent character that took a cell.
+	last, base rune
+	// baseCells is the width of base, including its modifiers.
+	baseCells int
 }
 
-func runeWidth(r rune) int {
+func (c *cellCounter) add(r rune) {
+	afterEmoji := c.baseCells == 2 && unicode.Is(unicode.So, c.base)
 	switch {
+	case r == emojiPresentation && c.baseCells == 1 && unicode.IsSymbol(c.base):
+		c.cells++
+		c.baseCells = 2
 	case unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf):
-		return 0
-	case unicode.Is(wide, r):
-		return 2
+	case afterEmoji && (c.last == zeroWidthJoiner || r >= firstSkinTone && r <= lastSkinTone):
+		// The character is drawn as a part of the preceding emoji.
 	default:
-		return 1
+		c.base, c.baseCells = r, 1
+		if kind := width.LookupRune(r).Kind(); kind == width.EastAsianWide || kind == width.EastAsianFullwidth {
+			c.baseCells = 2
+		}
+		c.cells += c.baseCells
 	}
+	c.last = r
 }
 
-// Width returns how many cells the text takes.
+// Width returns the number of terminal cells that the text takes. Combining marks take none, and East Asian wide
+// characters and emoji take two.
 func Width(text string) int {
-	n := 0
+	var c cellCounter
 	for _, r := range text {
-		n += runeWidth(r)
+		c.add(r)
 	}
-	return n
+	return c.cells
 }
 
-// Pad fills text up with spaces to width cells.
-func Pad(text string, width int) string {
-	return text + strings.Repeat(" ", max(0, width-Width(text)))
+// Pad fills text up with spaces to the given number of cells.
+func Pad(text string, cells int) string {
+	return text + strings.Repeat(" ", max(0, cells-Width(text)))
 }
 
-// Cut shortens text to at most width cells, ending in "…" where it was cut.
-func Cut(text string, width int) string {
-	if Width(text) <= width {
+// Cut shortens text to at most the given number of cells, ending in "…" where it was cut.
+func Cut(text string, cells int) string {
+	if Width(text) <= cells {
 		return text
 	}
-	if width <= 0 {
+	if cells <= 0 {
 		return ""
 	}
-	n := 0
+	var c cellCounter
 	for i, r := range text {
-		n += runeWidth(r)
-		if n > width-1 {
+		if c.add(r); c.cells > cells-1 {
 			return text[:i] + "…"
 		}
 	}
