@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -19,6 +20,12 @@ func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), s
 	line("Output from", spec.OutputFrom)
 	line("Files", fileNames(spec.Files))
 	fmt.Fprintln(w)
+	if len(spec.Params) > 0 {
+		if err := paramsTable(spec.Params).Write(w, screen); err != nil {
+			return err
+		}
+		fmt.Fprintln(w)
+	}
 	if err := tasksTable(spec).Write(w, screen); err != nil {
 		return err
 	}
@@ -37,6 +44,27 @@ func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), s
 	}
 	fmt.Fprintln(w)
 	return settings.Write(w, screen)
+}
+
+func paramsTable(params []model.Param) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "PARAM"}, {Title: "TYPE"}, {Title: "REQUIRED"}, {Title: "DEFAULT", Flexible: true},
+		{Title: "ACCEPTS", Flexible: true}, {Title: "DESCRIPTION", Whole: true},
+	}}
+	for _, p := range params {
+		required, value, accepts := "no", "", strings.Join(p.OneOf, ", ")
+		if p.Required {
+			required = "yes"
+		}
+		if p.Default != nil {
+			value = cmp.Or(*p.Default, `""`)
+		}
+		if p.Pattern != "" {
+			accepts = joined(accepts, "pattern "+p.Pattern)
+		}
+		t.Add(render.Text(p.Name), render.Text(cmp.Or(p.Type, "string")), render.Text(required), render.Text(value), render.Text(accepts), render.Text(p.Description))
+	}
+	return t
 }
 
 func tasksTable(spec *model.JobSpec) *render.Table {
