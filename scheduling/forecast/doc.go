@@ -3,13 +3,13 @@
 //
 // Pauses, blackouts, calendars, quorum, and whether any node may take a task follow from the state. Overlaps and
 // waits for pools and capacity depend on how long runs take, and are marked as estimated. A run is taken to
-// last the median of its job's last three successes, or else its expected_duration. Not foreseen are runs
-// that no schedule starts, retries, priorities, max_per_node, and the room that graphs and further shards
-// will take: waits are underestimated.
+// last the median of its job's last three successes, or else its expected_duration, but no longer than the
+// timeouts of the job and its tasks allow. Not foreseen are runs that no schedule starts, retries,
+// priorities, max_per_node, and the room that graphs and further shards will take: waits are underestimated.
 //
-// No spec is decoded but for the rows that are answered. Each distinct schedule and need is compiled once
-// in a call, and times are counted by arithmetic. What has to visit times one by one has a budget; the
-// answer's notes say when one has run out.
+// Specs are decoded only for the rows of the response, and to find the timeouts of at most 10,000 jobs. Each
+// distinct schedule and need is compiled once in a call, and times are counted by arithmetic. Work that
+// visits times one by one has a budget; the response's notes say when it has run out.
 //
 // A question with a first or a last job makes no pass over the other jobs of a large cluster. Of those, only
 // the runs that have started take room then.

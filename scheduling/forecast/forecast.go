@@ -30,7 +30,9 @@ type forecaster struct {
 	listed    *catalog.Catalog
 	scope     model.Scope
 	durations map[catalog.ID]samples
-	active    map[model.JobKey]*model.Run
+	// longest caches the results of longestRun.
+	longest map[*model.JobVersion]model.Duration
+	active  map[model.JobKey]*model.Run
 }
 
 // budget is how many steps of work are left. A step is one question to a schedule.
@@ -48,7 +50,7 @@ const maxSteps = 300_000
 func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	f := &forecaster{
 		view: v.Whole(), listed: v.Catalog(), scope: v.Scope(), query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
-		timetables: map[timetableKey]*timetable{}, variants: map[variant]*series{},
+		timetables: map[timetableKey]*timetable{}, variants: map[variant]*series{}, longest: map[*model.JobVersion]model.Duration{},
 	}
 	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {

@@ -158,6 +158,19 @@ var futures = map[string]struct {
 		l.run("a", noon.Add(10*minute), 0, 0)
 		l.query.Now = noon.Add(15 * minute)
 	}, []string{"a skipped 6/6 12:20 overlap if run"}},
+	"timeouts that end runs in time": {`job "a" { expected_duration = "15m"; timeout = "5m"; ` + tenMinutes + ` TASK } }
+		job "b" { expected_duration = "15m"; ` + tenMinutes + ` TASK timeout = "5m" } }`, nil, []string{"a runs", "b runs"}},
+	"timeouts that add up": {`job "a" { expected_duration = "15m"; ` + tenMinutes + ` TASK timeout = "6m"; retry { attempts = 2 } } }
+		job "b" { expected_duration = "15m"; ` + tenMinutes + ` TASK timeout = "6m" } task "u" { driver = "noop"; timeout = "6m"; depends_on = ["t"] } }
+		job "c" { expected_duration = "15m"; ` + tenMinutes + ` TASK timeout = "6m" } task "u" { driver = "noop" } }`,
+		nil, []string{"a skipped 3/6", "b skipped 3/6", "c skipped 3/6"}},
+	"a timeout below the usual duration": {`job "a" { timeout = "5m"; ` + tenMinutes + ` TASK } }`,
+		func(l *lab) { l.run("a", noon, 25*minute, 0); l.query.Now = noon.Add(hour) }, []string{"a runs"}},
+	"a hung run that a timeout will end": {`job "a" { timeout = "8m"; ` + tenMinutes + ` TASK } } job "b" { ` + tenMinutes + ` TASK timeout = "8m" } }`,
+		func(l *lab) { l.run("a b", noon, 0, 0); l.query.Now = noon.Add(5 * minute) }, []string{"a runs", "b runs"}},
+	"a run that has outlasted its task's timeout": {`job "a" { ` + tenMinutes + ` TASK timeout = "1m" } }`,
+		func(l *lab) { l.run("a", noon, 0, 0); l.query.Now = noon.Add(5 * minute) }, []string{"a skipped 6/6"}},
+	"a timeout frees a pool": {strings.Replace(poolJobs, `"20m";`, `"20m"; timeout = "5m";`, 1), nil, []string{"a runs", "b runs"}},
 	"a run that will end": {plainJob, func(l *lab) {
 		l.run("a", noon, 6*minute, 0)
 		l.run("a", noon.Add(10*minute), 0, 0)

@@ -71,7 +71,10 @@ func (f *forecaster) samplesOf(j *catalog.Job) samples {
 func (f *forecaster) usual(j *catalog.Job) model.Duration {
 	s := f.samplesOf(j)
 	if s[0] == 0 {
-		return j.Version.Outline().Expected
+		if expected := j.Version.Outline().Expected; expected > 0 {
+			return min(expected, f.longestRun(j.Version))
+		}
+		return 0
 	}
 	slices.Sort(s[:])
 	return model.Duration(cmp.Or(s[1], s[2])) * model.Duration(time.Millisecond)
@@ -80,7 +83,7 @@ func (f *forecaster) usual(j *catalog.Job) model.Duration {
 // endOf returns when an active run is taken to end. One that has lasted far longer than usual, or over a
 // second where nothing is usual, lasts until its timeout.
 func (f *forecaster) endOf(r *model.Run, usual model.Duration) model.Time {
-	limit := cmp.Or(r.Deadline, never)
+	limit := f.latestEnd(r)
 	if f.query.Now > r.StartedAt.Add(2*usual+second) {
 		return limit
 	}
@@ -98,6 +101,9 @@ func (f *forecaster) overlap(e *entry) finding {
 	if !exclusive || runEnds <= s.first && (usual < second || usual <= s.shortestGap(&f.overlaps)) {
 		return finding{}
 	}
+	// Earlier runs may have had a longer timeout. Only jobs that get this far are worth decoding.
+	usual = min(usual, f.longestRun(e.job.Version))
+	e.usual = usual
 	found := f.playRuns(s, runEnds, usual)
 	if found.at >= runEnds {
 		run = nil
