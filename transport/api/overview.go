@@ -105,6 +105,8 @@ type Timezones struct {
 	// Zones has, by "namespace/name", the first zone that a job's schedules name; UTC if they name none, or
 	// the job is not known.
 	Zones map[string]string `json:"zones"`
+	// Deleted lists the requested jobs that are being deleted, or that have been deleted and still have a history.
+	Deleted []string `json:"deleted,omitempty"`
 }
 
 // Grid is the answer of GET /v1/jobs/{name}/grid.

@@ -31,6 +31,10 @@ func TestTimezones(t *testing.T) {
 	if !maps.Equal(got, want) {
 		t.Errorf("%v, want %v", got, want)
 	}
+	deleted := get[api.Timezones](w, "/v1/timezones?jobs=default/night,default/gone,other/night").Deleted
+	if len(deleted) != 1 || deleted[0] != "default/gone" {
+		t.Errorf("deleted jobs: %q, want default/gone", deleted)
+	}
 	if body := w.call("GET", "/v1/timezones", nil).Body.String(); body != `{"zones":{}}`+"\n" {
 		t.Errorf("of no jobs: %s", body)
 	}

@@ -33,7 +33,11 @@ func GetTimezones(r *http.Request, s *query.State) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		answer.Zones[name] = cmp.Or(query.ZoneOf(s.Catalog().Job(key)), time.UTC).String()
+		job := s.Catalog().Job(key)
+		answer.Zones[name] = cmp.Or(query.ZoneOf(job), time.UTC).String()
+		if job != nil && (job.Row == nil || job.Row.Deleting) {
+			answer.Deleted = append(answer.Deleted, name)
+		}
 	}
 	return answer, nil
 }
