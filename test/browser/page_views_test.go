@@ -111,14 +111,15 @@ func testReload(t *testing.T, s *scene, views []view) {
 	same("the list after Back", filter, func() { tab.ClickText("a", "backup"); tab.WaitText("h1", "backup"); tab.Back() })
 }
 
-// wrongTimes lists the times that are not written as a zone has them, and those in UTC that a sentence still has.
+// wrongTimes lists the times that are not in a zone or that repeat its name, which only the heading may show.
 const wrongTimes = `(zone => {
 	const clock = new Intl.DateTimeFormat("en-GB", {timeZone: zone, timeStyle: "medium"}), name = zone.split("/").pop().replace("_", " ");
-	const wrong = [...document.querySelectorAll("main time")].filter(e => !e.textContent.endsWith(clock.format(new Date(e.dateTime)) + " " + name));
+	const wrong = [...document.querySelectorAll("main time")].filter(e => !e.textContent.endsWith(clock.format(new Date(e.dateTime))));
 	const main = document.querySelector("main").cloneNode(true);
 	main.querySelectorAll("code, .local").forEach(e => e.remove());
 	const others = main.textContent.match(/\d\d:\d\d:\d\d(\.\d+)?(Z| (UTC|New York|Berlin|Shanghai))/g) ?? [];
-	return [...wrong.map(e => e.outerHTML), ...others.filter(text => !text.endsWith(name))];
+	const heading = [main.querySelector(".zone").textContent].filter(text => !text.endsWith(name));
+	return [...wrong.map(e => e.outerHTML), ...others, ...heading];
 })`
 
 func testZones(t *testing.T, s *scene, views []view) {

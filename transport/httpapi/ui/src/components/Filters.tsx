@@ -5,7 +5,7 @@ import { t, word } from "../i18n/i18n";
 import { navigate, param, params, replaceParams, visit, withParams } from "../router";
 import { clusterTime } from "../time/clock";
 import { durationText } from "../time/format";
-import { fromWall, parseDuration, parseTime, utcText, wallText, zoneLabel } from "../time/wallclock";
+import { fromWall, parseDuration, parseTime, utcText, wallText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
 import type { Params } from "../urls";
 import { Icon } from "./Icon";
@@ -144,7 +144,6 @@ export function RangeFilter() {
       {custom && (
         <span class="range">
           <TimeFilter name="from" label={t("From")} />–<TimeFilter name="to" label={t("To")} />
-          <small>{zoneLabel(zoneFor())}</small>
         </span>
       )}
     </>

@@ -1,8 +1,10 @@
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Answer } from "../api/query";
 import { t } from "../i18n/i18n";
 import { reachable } from "../live/live";
+import { zoneLabel } from "../time/wallclock";
+import { pageZone, zoneFor } from "../time/zone";
 import { Icon } from "./Icon";
 
 interface PageProps {
@@ -13,10 +15,15 @@ interface PageProps {
   actions?: ComponentChildren;
   /** The page is as high as the window, and what it holds scrolls by itself. */
   fill?: boolean;
+  /** The zone of the times on the page, if it is not the zone of times that belong to no job. */
+  zone?: string;
   children?: ComponentChildren;
 }
 
-export function Page({ title, heading, aside, actions, fill, children }: PageProps) {
+export function Page({ title, heading, aside, actions, fill, zone = zoneFor(), children }: PageProps) {
+  useLayoutEffect(() => {
+    pageZone.value = zone;
+  }, [zone]);
   useEffect(() => {
     document.title = `${title} · rota`;
   }, [title]);
@@ -25,6 +32,7 @@ export function Page({ title, heading, aside, actions, fill, children }: PagePro
       <div class="heading">
         <h1>{heading ?? title}</h1>
         {aside}
+        <small class="zone">{t("Time zone: {zone}", { zone: zoneLabel(zone) })}</small>
         {actions && <div class="actions">{actions}</div>}
       </div>
       {children}

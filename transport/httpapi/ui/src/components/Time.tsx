@@ -1,7 +1,7 @@
 import { now } from "../time/clock";
 import { dayTimeText, durationText, relativeText, timeText } from "../time/format";
-import { offsetText, utcText, wallText, zoneLabel } from "../time/wallclock";
-import { zoneFor } from "../time/zone";
+import { offsetText, utcText, wallText } from "../time/wallclock";
+import { zoneFor, zoneSuffix } from "../time/zone";
 import type { JobId } from "../urls";
 
 /** A time of the API, or in milliseconds. Zero and the like mean that there is none. */
@@ -11,14 +11,15 @@ export const millis = (at: When) => (typeof at === "string" ? Date.parse(at) : a
 
 export const None = () => <span class="muted">–</span>;
 
-/** A time in the chosen zone, with the name of that. `zone` is the job's where there is no job yet. */
+/** A time in the chosen zone, which is named if it is not the zone of the page. `zone` is the job's where there is no job yet. */
 export function Time({ at, job, zone: own }: { at: When; job?: JobId; zone?: string }) {
   const time = millis(at);
   if (!time) return <None />;
   const zone = zoneFor(job, own);
   return (
     <time dateTime={utcText(time)} title={wallText(time, zone) + offsetText(time, zone)}>
-      {dayTimeText(time, zone)} <small>{zoneLabel(zone)}</small>
+      {dayTimeText(time, zone)}
+      {zoneSuffix(zone) && <small> {zoneSuffix(zone)}</small>}
     </time>
   );
 }

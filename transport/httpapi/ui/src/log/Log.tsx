@@ -9,7 +9,7 @@ import { bytesText } from "../components/Meter";
 import { Empty, Loading, Notice } from "../components/Page";
 import { useRows } from "../components/viewport";
 import { t } from "../i18n/i18n";
-import { wallText, zoneLabel } from "../time/wallclock";
+import { wallText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
 import type { JobId } from "../urls";
 import { Ansi } from "./Ansi";
@@ -147,9 +147,7 @@ export function Log({ attempt, job, running, title, actions }: Props) {
       <div class="card-head">
         <h2>{title}</h2>
         <div class="actions">
-          <small>
-            {bytesText(extent.size)} · {zoneLabel(zone)}
-          </small>
+          <small>{bytesText(extent.size)}</small>
           <input
             type="search"
             aria-label={t("Search the output")}

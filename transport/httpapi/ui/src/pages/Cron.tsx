@@ -6,6 +6,7 @@ import { Table, timeWidth, type Column } from "../components/Table";
 import { Relative, Time } from "../components/Time";
 import { language, t, word } from "../i18n/i18n";
 import { param, replaceParams, withParams } from "../router";
+import { zoneFor } from "../time/zone";
 import { url } from "../urls";
 
 const examples = ["30 2 * * *", "*/15 9-17 * * MON-FRI", "0 6 1 * *", "@weekly"];
@@ -57,7 +58,7 @@ export function Cron() {
     every: 10_000,
   });
   return (
-    <Page title={t("Cron")}>
+    <Page title={t("Cron")} zone={zoneFor(undefined, tz)}>
       <div class="card padded cron">
         <Field name="expr" label={t("Expression")} placeholder={examples[0] ?? ""} />
         <Field name="tz" label={t("Time zone")} placeholder={tz} list="zones" />

@@ -1,6 +1,7 @@
 import { language, t } from "../i18n/i18n";
 import { clusterTime } from "./clock";
-import { day, hour, minute, parseDuration, second, wallText, zoneLabel } from "./wallclock";
+import { day, hour, minute, parseDuration, second, wallText } from "./wallclock";
+import { zoneSuffix } from "./zone";
 
 const locale = () => (language.value === "zh" ? "zh-Hans" : "en");
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -23,8 +24,8 @@ export function dayText(time: number, zone: string): string {
 /** "Mar 29 02:30:00". */
 export const dayTimeText = (time: number, zone: string) => `${dayText(time, zone)} ${wallText(time, zone).slice(11, 19)}`;
 
-/** "Mar 29 02:30:00 Berlin". */
-export const timeText = (time: number, zone: string) => `${dayTimeText(time, zone)} ${zoneLabel(zone)}`;
+/** "Mar 29 02:30:00", followed by "Berlin" if the page is in another zone. */
+export const timeText = (time: number, zone: string) => `${dayTimeText(time, zone)} ${zoneSuffix(zone)}`.trim();
 
 /** Milliseconds in their two largest units: "850ms", "4.2s", "3m 20s". */
 export function durationText(duration: number): string {

@@ -17,7 +17,7 @@ import { count, t, word } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { durationText, timeText } from "../../time/format";
-import { wallText, zoneLabel } from "../../time/wallclock";
+import { wallText } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { jobApi, runPage, type JobId } from "../../urls";
 import { FireDialog, fireKey } from "../ledger/FireDialog";
@@ -95,7 +95,7 @@ function Cells({ id, grid: { tasks, columns } }: { id: JobId; grid: Grid }) {
             ))}
           </tr>
           <tr class="dues">
-            <th scope="row">{zoneLabel(zone)}</th>
+            <th scope="row">{t("Due")}</th>
             {columns.map((column, i) => (
               <td key={i}>{i % labelEvery === 0 && <span>{wallText(millis(column.due), zone).slice(begin, end)}</span>}</td>
             ))}

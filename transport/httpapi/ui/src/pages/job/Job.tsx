@@ -10,6 +10,7 @@ import { Facts, Failure, Labels, Loading, NotFound, Page } from "../../component
 import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
 import { t, type Text } from "../../i18n/i18n";
+import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
 import { JobState } from "../Jobs";
 import { History } from "./History";
@@ -105,7 +106,13 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
   );
   const state = job ? <JobState job={job} /> : deleted && <Badge state="deleted" />;
   return (
-    <Page title={`${jobLabel(id)} · ${t(tab.title)}`} heading={<JobName id={id} />} aside={state} actions={actions}>
+    <Page
+      title={`${jobLabel(id)} · ${t(tab.title)}`}
+      heading={<JobName id={id} />}
+      aside={state}
+      actions={actions}
+      zone={zoneFor(id)}
+    >
       {!deleted && <Failure of={answer} />}
       {job?.description && <p class="description">{job.description}</p>}
       {job && <JobFacts id={id} job={job} />}

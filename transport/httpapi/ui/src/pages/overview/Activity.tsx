@@ -11,7 +11,7 @@ import { t } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { now } from "../../time/clock";
 import { durationText } from "../../time/format";
-import { parseDuration, utcText, zoneLabel } from "../../time/wallclock";
+import { parseDuration, utcText } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { jobId, url } from "../../urls";
 import { futureBins, pastBins, spanOf, type Lane } from "../timeline/marks";
@@ -82,7 +82,6 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
           {t("{n} to come", { n: future.data?.future?.times ?? 0 })}
         </a>
         <Legend bars states={["ran", "failed", "skipped", "skipped_as_planned", "due"]} />
-        <small>{zoneLabel(zoneFor())}</small>
       </div>
       {param("table") && <MarkTable lanes={lanes} span={span} zoomTo={zoomTo} />}
       <Foreseen forecast={future.data} />

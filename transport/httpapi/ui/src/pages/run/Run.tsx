@@ -13,6 +13,7 @@ import { OutcomeCause } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
+import { zoneFor } from "../../time/zone";
 import { jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
 import { RunState } from "../Runs";
@@ -119,6 +120,7 @@ export function Run({ id }: { id: string }) {
         )
       }
       fill
+      zone={zoneFor(run && jobId(run))}
       aside={run && <RunState run={run} />}
       actions={
         <>

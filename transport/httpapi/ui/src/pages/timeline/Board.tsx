@@ -6,8 +6,7 @@ import { Empty, Failure, Loading } from "../../components/Page";
 import { maxRows, useRange, useRowInAddress, useRows } from "../../components/viewport";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, param, replaceParams, withParams } from "../../router";
-import { zoneLabel } from "../../time/wallclock";
-import { zoneFor } from "../../time/zone";
+import { zoneFor, zoneSuffix } from "../../time/zone";
 import { nodePage } from "../../urls";
 import { NoJobs } from "../Jobs";
 import { useLanes, type Lanes, type Period } from "./lanes";
@@ -107,7 +106,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
         <div class="timeline">
           <div class="axis">
             <div class="labels">
-              <small>{zoneLabel(zone)}</small>
+              <small>{zoneSuffix(zone)}</small>
               <strong>{t("All jobs")}</strong>
             </div>
             <Plot
