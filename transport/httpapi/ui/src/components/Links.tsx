@@ -1,3 +1,5 @@
+import { jobInfo } from "../api/jobInfo";
+import { word } from "../i18n/i18n";
 import { jobPage, nodePage, runPage, splitJob, type JobId } from "../urls";
 import { None } from "./Time";
 
@@ -20,6 +22,16 @@ export function JobLink({ id }: { id: JobId }) {
   return (
     <a class="name" href={jobPage(id)} title={id}>
       <JobName id={id} />
+    </a>
+  );
+}
+
+/** A link to a job in a record of the past, which says so if the job has been deleted since. */
+export function PastJobLink({ id }: { id: JobId }) {
+  return (
+    <a class="name" href={jobPage(id)} title={id}>
+      <JobName id={id} />
+      {jobInfo(id)?.deleted && <small class="tag deleted">{word("deleted")}</small>}
     </a>
   );
 }

@@ -2,7 +2,7 @@ import { useQuery } from "../api/query";
 import type { NodeList, NotificationList, Outage, OutageList } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, WordFilter } from "../components/Filters";
-import { JobLink, NodeLinks, RunLink } from "../components/Links";
+import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
 import { Failure, Page } from "../components/Page";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { millis, None, Time } from "../components/Time";
@@ -25,7 +25,7 @@ const columns = (): Column<Happening>[] => [
   {
     title: t("Subject"),
     share: 16,
-    cell: ({ subject, job }) => (job ? <JobLink id={job} /> : subject ? <NodeLinks names={[subject]} /> : <None />),
+    cell: ({ subject, job }) => (job ? <PastJobLink id={job} /> : subject ? <NodeLinks names={[subject]} /> : <None />),
   },
   {
     title: t("Details"),

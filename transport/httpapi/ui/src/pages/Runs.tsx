@@ -3,7 +3,7 @@ import { cancel, retry } from "../actions/runs";
 import type { RunRecord } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, FixedFilter, jobFilter, JobFilters, RangeFilter, WordFilter } from "../components/Filters";
-import { JobLink, NodeLinks, RunLink } from "../components/Links";
+import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
 import { Failure, Page } from "../components/Page";
 import { Pager, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
@@ -23,7 +23,7 @@ export function RunState({ run }: { run: RunRecord }) {
 
 export const runColumns = (): Column<RunRecord>[] => [
   { title: t("Run"), width: 134, cell: (run) => <RunLink id={run.id} /> },
-  { title: t("Job"), share: 20, cell: (run) => <JobLink id={jobId(run)} /> },
+  { title: t("Job"), share: 20, cell: (run) => <PastJobLink id={jobId(run)} /> },
   { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
   {
     title: t("Due"),

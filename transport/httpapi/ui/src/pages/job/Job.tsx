@@ -6,7 +6,7 @@ import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
 import { JobLink, JobName } from "../../components/Links";
-import { Facts, Failure, Labels, Loading, NotFound, Page } from "../../components/Page";
+import { Facts, Failure, Labels, Loading, NotFound, Notice, Page } from "../../components/Page";
 import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
 import { t, type Text } from "../../i18n/i18n";
@@ -114,6 +114,12 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
       zone={zoneFor(id)}
     >
       {!deleted && <Failure of={answer} />}
+      {deleted && (
+        <Notice tone="warn">
+          {t("This job has been deleted. Only its history is kept.")}{" "}
+          <a href={jobPage(id, "versions")}>{t("Restore a version")}</a>
+        </Notice>
+      )}
       {job?.description && <p class="description">{job.description}</p>}
       {job && <JobFacts id={id} job={job} />}
       {(job ?? deleted) ? (

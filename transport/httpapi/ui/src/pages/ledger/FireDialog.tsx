@@ -4,7 +4,7 @@ import { useQuery } from "../../api/query";
 import type { DueTimes, Fire, FireList, Why } from "../../api/schema";
 import { Dialog } from "../../components/Dialog";
 import { Explanation } from "../../components/Explanation";
-import { JobLink, RunLink } from "../../components/Links";
+import { PastJobLink, RunLink } from "../../components/Links";
 import { Await, Facts } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { millis, Time } from "../../components/Time";
@@ -54,7 +54,7 @@ function Details({ job, at }: { job: JobId; at: string }) {
     <>
       <Facts
         rows={[
-          [t("Job"), <JobLink id={job} />],
+          [t("Job"), <PastJobLink id={job} />],
           [t("Due"), <Time at={at} job={job} />],
           [t("Until"), fire?.until && <Time at={fire.until} job={job} />],
           [t("Run"), fire?.run_id && <RunLink id={fire.run_id} />],

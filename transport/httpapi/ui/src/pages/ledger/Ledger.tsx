@@ -3,7 +3,7 @@ import { heal } from "../../actions/jobs";
 import type { Fire } from "../../api/schema";
 import { Badge, Outcome } from "../../components/Badge";
 import { Filters, jobFilter, JobFilters, RangeFilter, WordFilter } from "../../components/Filters";
-import { JobLink, RunLink } from "../../components/Links";
+import { PastJobLink, RunLink } from "../../components/Links";
 import { Failure, Page } from "../../components/Page";
 import { Pager, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
@@ -40,7 +40,7 @@ const columns = (): Column<Fire>[] => [
       </a>
     ),
   },
-  { title: t("Job"), share: 20, cell: (fire) => <JobLink id={jobId(fire)} /> },
+  { title: t("Job"), share: 20, cell: (fire) => <PastJobLink id={jobId(fire)} /> },
   { title: t("Outcome"), width: 190, cell: (fire) => <FireOutcome fire={fire} /> },
   { title: t("Cause"), cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {

@@ -5,7 +5,7 @@ import { useQuery } from "../../api/query";
 import type { Run as ApiRun, Why } from "../../api/schema";
 import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
-import { JobLink, NodeLinks, RunLink } from "../../components/Links";
+import { PastJobLink, NodeLinks, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
@@ -115,7 +115,7 @@ export function Run({ id }: { id: string }) {
       heading={
         run && (
           <>
-            <JobLink id={jobId(run)} /> <span class="muted">/</span> {t("Run")}
+            <PastJobLink id={jobId(run)} /> <span class="muted">/</span> {t("Run")}
           </>
         )
       }

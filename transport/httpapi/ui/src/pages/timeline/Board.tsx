@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { jobFilter } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
-import { JobLink } from "../../components/Links";
+import { PastJobLink } from "../../components/Links";
 import { Empty, Failure, Loading } from "../../components/Page";
 import { maxRows, useRange, useRowInAddress, useRows } from "../../components/viewport";
 import { t } from "../../i18n/i18n";
@@ -55,7 +55,7 @@ function useTree(
 
 /** `place` is that of a group among the groups. */
 function LaneLabel({ lane, place }: { lane: Lane; place: number }) {
-  if (lane.kind === "job") return <JobLink id={lane.key} />;
+  if (lane.kind === "job") return <PastJobLink id={lane.key} />;
   if (param("group") === "node") return <a href={nodePage(lane.key)}>{lane.key}</a>;
   if (lane.key === "") return <span class="muted">{t("(none)")}</span>;
   const open = param("open") === lane.key;
