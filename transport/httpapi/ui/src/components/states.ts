@@ -5,7 +5,7 @@ import type { IconName } from "./Icon";
 export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 
 const looks: [Tone, IconName, string][] = [
-  ["good", "check", "succeeded ran ok ready done delivered elected healed create"],
+  ["good", "check", "succeeded ok ready done delivered elected healed create"],
   ["good", "play", "active"],
   ["bad", "cross", "failed failing timeout start_failed killed lost down faulty missing dropped no_leader left_out"],
   ["bad", "dash", "upstream_failed"],
@@ -19,6 +19,7 @@ const looks: [Tone, IconName, string][] = [
   ["busy", "play", "running"],
   ["busy", "ring", "committed armed"],
   ["busy", "info", "info warning"],
+  ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed"],
   ["idle", "dash", "cancelled not_started left standby none deleted muted"],

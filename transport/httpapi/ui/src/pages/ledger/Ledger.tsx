@@ -8,7 +8,7 @@ import { Failure, Page } from "../../components/Page";
 import { Pager, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
 import { Table, timeWidth, type Column } from "../../components/Table";
-import { Elapsed, millis, None, Time } from "../../components/Time";
+import { Elapsed, millis, Time } from "../../components/Time";
 import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
@@ -19,11 +19,16 @@ import { FireDialog, fireKey } from "./FireDialog";
 
 const keyOf = (fire: Fire) => fireKey(jobId(fire), fire.scheduled_at);
 
+/** The outcome "ran" only means that a run has started. Rows of old log formats have neither a start nor a result. */
+function stateOf({ outcome, result, scheduled_at: due, started_at: started }: Fire): string {
+  if (!outcome && millis(due) > clusterTime()) return "committed";
+  return result ?? (outcome === "ran" && started ? "running" : outcome);
+}
+
 function FireOutcome({ fire }: { fire: Fire }) {
-  const committed = !fire.outcome && millis(fire.scheduled_at) > clusterTime();
   return (
     <span class="spaced">
-      <Outcome state={committed ? "committed" : (fire.result ?? fire.outcome)} reason={fire.reason} />
+      <Outcome state={stateOf(fire)} reason={fire.reason} />
       {fire.count !== undefined && fire.count > 1 && <a href={withParams({ open: keyOf(fire) })}>×{count(fire.count)}</a>}
       {!!fire.healed && <Badge state="healed" />}
     </span>
@@ -47,7 +52,7 @@ const columns = (): Column<Fire>[] => [
     title: t("Took"),
     width: 90,
     show: "wide",
-    cell: (fire) => (fire.ended_at ? <Elapsed from={fire.started_at} to={fire.ended_at} /> : <None />),
+    cell: (fire) => <Elapsed from={fire.started_at} to={fire.ended_at} />,
   },
   { title: t("Run"), width: 134, show: "minor", cell: (fire) => <RunLink id={fire.run_id ?? fire.healed_by} /> },
 ];
