@@ -1,6 +1,6 @@
 // Columns are due times, so that a skip is a cell with its reason.
 
-import { useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { Grid, GridColumn, Why } from "../../api/schema";
 import { Outcome } from "../../components/Badge";
@@ -66,13 +66,16 @@ function Cell({ state, to, label, stop }: { state: string; to: string; label: st
   );
 }
 
-function Cells({ id, grid: { tasks, columns } }: { id: JobId; grid: Grid }) {
+/** Time runs from left to right, as in the timeline. The grid opens at its newest column. */
+function Cells({ id, grid: { tasks, columns: newestFirst } }: { id: JobId; grid: Grid }) {
+  const columns = newestFirst.toReversed();
   const scroller = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => scroller.current?.scrollBy(scroller.current.scrollWidth, 0), [columns.length]);
   const { first, last } = useRows(scroller, tasks.length, rowHeight);
   const longest = Math.max(1, ...columns.map(durationOf));
   const zone = zoneFor(id);
   const spacer = (n: number) => n > 0 && <tr aria-hidden style={{ height: `${n * rowHeight}px` }} />;
-  const spread = millis(columns[0]?.due) - millis(columns.at(-1)?.due);
+  const spread = millis(columns.at(-1)?.due) - millis(columns[0]?.due);
   const step = spread / columns.length;
   // Labels are as fine as the columns are apart: days, minutes or seconds.
   const [begin, end] = step > 5 * 3600_000 ? [5, 10] : step > 15_000 ? [11, 16] : [11, 19];
@@ -108,7 +111,7 @@ function Cells({ id, grid: { tasks, columns } }: { id: JobId; grid: Grid }) {
                   state={outcomeOf(column.state, column.reason)}
                   to={linkOf(id, column)}
                   label={summaryOf(id, column)}
-                  stop={i === 0}
+                  stop={i === columns.length - 1}
                 />
               </th>
             ))}
@@ -199,7 +202,7 @@ export function History({ id }: TabProps) {
   );
   return (
     <>
-      <Card title={t("Latest due times, newest first")} actions={actions}>
+      <Card title={t("Recent due times")} actions={actions}>
         <Await of={answer}>
           {(grid) =>
             grid.columns.length === 0 ? <Empty>{t("It has not been due, or run, yet.")}</Empty> : <Cells id={id} grid={grid} />
