@@ -8,7 +8,7 @@ import { useSize } from "../components/viewport";
 import { count, t, word } from "../i18n/i18n";
 import { navigate, param, withParams } from "../router";
 import { collapse, collapseAbove, type Group } from "./collapse";
-import { box, layOut, type Layout, type Point, type Vertex } from "./layout";
+import { box, layOut, type Layout, type Place, type Vertex } from "./layout";
 
 export interface GraphTask extends Vertex {
   state?: string;
@@ -34,13 +34,25 @@ function summaryOf(tasks: GraphTask[]): Pick<GraphTask, "state" | "detail"> {
   return { state, detail: `${count(tasks.filter((task) => task.state === state).length)} / ${count(tasks.length)}` };
 }
 
-function pathOf(from: Point, through: Point[], to: Point): string {
-  let { x, y } = { x: from.x + box.width, y: from.y };
+/** The width of the icon, the padding and the border of a vertex, as in graph.css. */
+const vertexFrame = 48;
+
+/** Measures the vertices that show these names in full. */
+function widthsOf(names: string[]): number[] {
+  const ruler = document.createElement("canvas").getContext("2d");
+  if (!ruler) return [];
+  const { fontSize, fontFamily } = getComputedStyle(document.body);
+  ruler.font = `600 ${fontSize} ${fontFamily}`;
+  return names.map((name) => Math.ceil(ruler.measureText(name).width) + vertexFrame);
+}
+
+function pathOf(from: Place, through: Place[], to: Place): string {
+  let { x, y } = { x: from.x + from.width, y: from.y };
   let path = `M${x} ${y}`;
   for (const next of [...through, to]) {
     const middle = (x + next.x) / 2;
     path += `C${middle} ${y} ${middle} ${next.y} ${next.x} ${next.y}`;
-    [x, y] = [next.x + box.width, next.y];
+    [x, y] = [next.x + next.width, next.y];
     path += next === to ? "m-6 -4l6 4l-6 4" : `H${x}`;
   }
   return path;
@@ -60,8 +72,8 @@ function Drawing({ layout, boxAt }: { layout: Layout; boxAt: (index: number) => 
     element?.scrollTo(0, (layout.places[0]?.y ?? 0) - element.clientHeight / 2);
   }, [layout]);
   const view = { x: left - tile, y: top - tile, width: size.width + 3 * tile, height: size.height + 3 * tile };
-  const meets = (a: Point, b: Point) =>
-    b.x + box.width >= view.x &&
+  const meets = (a: Place, b: Place) =>
+    b.x + b.width >= view.x &&
     a.x <= view.x + view.width &&
     Math.max(a.y, b.y) >= view.y &&
     Math.min(a.y, b.y) <= view.y + view.height;
@@ -97,7 +109,7 @@ function Drawing({ layout, boxAt }: { layout: Layout; boxAt: (index: number) => 
           const style = {
             left: `${place.x}px`,
             top: `${place.y - box.height / 2}px`,
-            width: `${box.width}px`,
+            width: `${place.width}px`,
             height: `${box.height}px`,
           };
           return (
@@ -124,6 +136,7 @@ function TaskTable({ tasks, linkOf }: Omit<Props, "shape">) {
   return (
     <Table<GraphTask>
       label={t("Tasks")}
+      tall
       columns={[
         { title: t("Task"), cell: (task) => <a href={linkOf(task)}>{task.name}</a> },
         { title: t("State"), width: 160, cell: ({ state }) => state && <Badge state={state} /> },
@@ -145,7 +158,11 @@ export function Graph({ tasks, shape, linkOf }: Props) {
   const form = param("graph") === "table" ? "table" : large && param("graph") !== "all" ? "groups" : "all";
   const { groups, layout } = useMemo(() => {
     const groups: Group[] | undefined = form === "groups" ? collapse(tasks) : undefined;
-    return { groups, layout: layOut(form === "table" ? [] : (groups ?? tasks)) };
+    if (form === "table") return { groups, layout: layOut([]) };
+    return {
+      groups,
+      layout: layOut(groups ?? tasks, widthsOf(groups?.map(({ label }) => label) ?? tasks.map(({ name }) => name))),
+    };
     // eslint-disable-next-line react-hooks/exhaustive-deps -- shape stands for tasks
   }, [shape, form]);
   const membersOf = (group: Group) => group.members.flatMap((i) => tasks[i] ?? []);

@@ -11,15 +11,21 @@ export interface Point {
   y: number;
 }
 
+/** The middle of the left side of a vertex, and its width. All vertices of a layer are equally wide. */
+export interface Place extends Point {
+  width: number;
+}
+
 export interface Layout {
-  /** The middle of each vertex's left side, in the order of the graph. */
-  places: Point[];
+  /** In the order of the graph. */
+  places: Place[];
   /** Each edge passes the layers between its ends at `through`, where no vertex stands. */
-  edges: { from: number; to: number; through: Point[] }[];
+  edges: { from: number; to: number; through: Place[] }[];
   width: number;
   height: number;
 }
 
+/** The smallest size of a vertex. */
 export const box = { width: 176, height: 44 };
 const gap = { x: 56, y: 14 };
 const margin = 16;
@@ -49,7 +55,7 @@ export function layersOf(predecessors: number[][]): number[] {
 }
 
 /** What takes room in a layer: a vertex, or an edge on its way. */
-interface Slot extends Point {
+interface Slot extends Place {
   height: number;
   sources: Slot[];
 }
@@ -77,12 +83,17 @@ function settle(layer: Slot[]): void {
   }
 }
 
-export function layOut(graph: readonly Vertex[]): Layout {
+/** `widths` has the width that each vertex needs, in the order of the graph. */
+export function layOut(graph: readonly Vertex[], widths: number[] = []): Layout {
   const predecessors = predecessorsOf(graph);
   const depths = layersOf(predecessors);
   const layers: Slot[][] = [];
+  const layerWidths: number[] = [];
+  depths.forEach((depth, i) => (layerWidths[depth] = Math.max(layerWidths[depth] ?? box.width, widths[i] ?? 0)));
+  const lefts = [margin];
+  for (const width of layerWidths) lefts.push((lefts.at(-1) ?? 0) + width + gap.x);
   const slotIn = (depth: number, height: number, sources: Slot[]) => {
-    const slot = { x: margin + depth * (box.width + gap.x), y: 0, height, sources };
+    const slot = { x: lefts[depth] ?? 0, y: 0, width: layerWidths[depth] ?? 0, height, sources };
     (layers[depth] ??= []).push(slot);
     return slot;
   };
@@ -105,5 +116,5 @@ export function layOut(graph: readonly Vertex[]): Layout {
   const top = all.reduce((least, slot) => Math.min(least, slot.y - slot.height / 2), 0) - margin;
   for (const slot of all) slot.y -= top;
   const height = all.reduce((most, slot) => Math.max(most, slot.y + slot.height / 2), 0) + margin;
-  return { places, edges, width: layers.length * (box.width + gap.x) - gap.x + 2 * margin, height };
+  return { places, edges, width: (lefts.at(-1) ?? 0) - gap.x + margin, height };
 }

@@ -28,24 +28,35 @@ export function graphTaskOf(task: Task): GraphTask {
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
 }
 
-/** The tasks of a job with their states in a run: that of the address, or else the latest of this version that has started. */
+/** The tasks of a job with their states in a run: the run in the address, or else the latest run that has started. */
 export function JobGraph({ id, job }: TabProps) {
   const { namespace, name } = splitJob(id);
   const started = url("/v1/runs", { namespace, job: name, state: "running,succeeded,failed,cancelled", per_page: 20 });
   const runs = useQuery<RunRecordList>(job ? started : null, { on: ["run"], job: id }).data?.items ?? [];
-  const chosen = param("run") || runs.find((run) => run.version === job?.version)?.id;
+  const chosen = param("run") || runs[0]?.id;
   const answer = useQuery<Run>(chosen ? runApi(chosen, "", { brief: true }) : null, (run) => ({
     on: ["run"],
     run: chosen,
     every: run?.state === "running" ? 700 : undefined,
   }));
   const run = answer.data;
+  const ofRun = run?.tasks?.map(graphTaskOf);
+  const byName = new Map(ofRun?.map((task) => [task.name, task]));
+  // Unless a run was chosen, the graph is that of the current version, also if the latest run is of an older one.
+  const version = param("run") && run ? run.version : job?.version;
   const tasks =
-    run?.tasks?.map(graphTaskOf) ??
-    job?.spec?.tasks?.map(({ name = "", depends_on, driver }) => ({ name, depends_on, detail: driver }));
+    version === run?.version
+      ? ofRun
+      : job?.spec?.tasks?.map(({ name = "", depends_on, driver }) => ({
+          ...(byName.get(name) ?? { name, detail: driver }),
+          depends_on,
+        }));
   if (!tasks) return <Empty>{t("The job was deleted. A rollback brings it back.")}</Empty>;
   const actions = runs.length > 0 && (
     <>
+      {run && run.version !== job?.version && (
+        <span class="muted">{t("States are from a run of version {version}", { version: String(run.version) })}</span>
+      )}
       <RunLink id={run?.id} />
       <select
         aria-label={t("Run")}
@@ -66,8 +77,8 @@ export function JobGraph({ id, job }: TabProps) {
       <Failure of={answer} />
       <Graph
         tasks={tasks}
-        shape={`${run?.version ?? job?.version ?? 0} ${tasks.length}`}
-        linkOf={(task) => (run ? runPage(run.id, { task: task.name }) : jobPage(id, "source"))}
+        shape={`${version ?? 0} ${tasks.length}`}
+        linkOf={(task) => (run && byName.has(task.name) ? runPage(run.id, { task: task.name }) : jobPage(id, "source"))}
       />
     </Card>
   );
