@@ -35,6 +35,8 @@ interface Props<T> {
   onRange?: (first: number, last: number) => void;
   /** The table is what the page is about: it takes the height that is left, and its place is in the address. */
   main?: boolean;
+  /** The table shows all its rows without scrolling, unless there are more than `maxTallRows`. */
+  tall?: boolean;
   selection?: Selection<T>;
   isCurrent?: (row: T) => boolean;
   empty: ComponentChildren;
@@ -48,6 +50,7 @@ telephone.addEventListener("change", () => (tableRowHeight.value = telephone.mat
 /** The width of a column of times. */
 export const timeWidth = 208;
 const leastShared = 120;
+const maxTallRows = 24;
 
 /** The width below which the table scrolls sideways: on a usual screen, and on a wide one. */
 function leastWidths(columns: Pick<Column<never>, "width" | "show">[], more: number): Record<string, string> {
@@ -146,7 +149,13 @@ export function Table<T>(props: Props<T>) {
 
   const spacer = (n: number) => n > 0 && <tr class="spacer" aria-hidden style={{ height: `${n * rowHeight}px` }} />;
   return (
-    <div class={main ? "table main" : "table"} ref={scroller} tabIndex={0} role="group" aria-label={label}>
+    <div
+      class={main ? "table main" : props.tall && count <= maxTallRows ? "table tall" : "table"}
+      ref={scroller}
+      tabIndex={0}
+      role="group"
+      aria-label={label}
+    >
       <table aria-label={label} aria-rowcount={count + 1} style={leastWidths(columns, selection ? 36 : 0)} hidden={count === 0}>
         <thead>
           <tr aria-rowindex={1}>

@@ -33,6 +33,9 @@ function whyOf({ task, why }: Try): string {
   return why || (unmet?.length ? t("after {job}", { job: unmet.slice(0, 5).join(", ") + (unmet.length > 5 ? ", …" : "") }) : "");
 }
 
+/** A long table pushes the logs below the edge of the window. */
+const revealLogs = () => document.querySelector(".logs")?.scrollIntoView({ block: "nearest" });
+
 /** The API takes this many IDs in one request. */
 const maxIds = 100;
 
@@ -64,9 +67,9 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
   const columns: Column<Try>[] = [
     {
       title: t("Task"),
-      share: 16,
+      share: 22,
       cell: (one) => (
-        <a href={showing([one])} title={one.name} aria-current={shown.includes(one) || undefined}>
+        <a href={showing([one])} onClick={revealLogs} title={one.name} aria-current={shown.includes(one) || undefined}>
           {one.name} {one.attempt && <span class="muted">#{one.attempt.number}</span>}
         </a>
       ),
@@ -109,6 +112,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
         !shown.includes(one) && (
           <a
             class="button icon-button plain pin"
+            onClick={revealLogs}
             href={showing([...shown.slice(0, maxLogs - 1), one])}
             aria-label={t("Show its log beside the others")}
             title={t("Show its log beside the others")}
@@ -121,6 +125,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
   return (
     <Table
       label={t("Attempts")}
+      tall
       columns={columns}
       rows={tries}
       onRange={onRange}
