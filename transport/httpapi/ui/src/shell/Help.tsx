@@ -22,7 +22,7 @@ function Keys({ rows }: { rows: [keys: string, meaning: string][] }) {
 
 export function Help() {
   return (
-    <Dialog title={t("Keys")} wide onClose={() => (overlay.value = null)}>
+    <Dialog title={t("Keyboard shortcuts")} wide onClose={() => (overlay.value = null)}>
       <div class="columns">
         <Keys rows={sections.map(({ key, title }) => [`g ${key}`, t(title)])} />
         <Keys

@@ -32,7 +32,7 @@ export function Navigation() {
         </Fragment>
       ))}
       <button class="plain" onClick={() => (overlay.value = "help")}>
-        {t("Keys")} <kbd>?</kbd>
+        {t("Shortcuts")} <kbd>?</kbd>
       </button>
     </nav>
   );

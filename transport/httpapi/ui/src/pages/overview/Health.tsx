@@ -4,10 +4,26 @@ import type { ClusterHealth } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Await, Card } from "../../components/Page";
 import { localised } from "../../components/Words";
-import { t, word } from "../../i18n/i18n";
+import { t, word, type Text } from "../../i18n/i18n";
 import { status } from "../../live/live";
 
 const advice = computed(() => status.value.advice);
+
+/** A label must make sense beside a tick as well as beside a warning. The other checks are shown by their names. */
+const checkLabels: Partial<Record<string, Text>> = {
+  outage: "leader availability",
+  state: "replicated state",
+  starts: "task starts",
+  copies: "output copies",
+  log_write: "disk speed",
+  timings: "Raft timeouts",
+  upgrade: "node versions",
+  pauses: "bulk pauses",
+  waiting: "run queue",
+  scaling: "autoscaling",
+};
+
+const checkName = (check: string) => (checkLabels[check] ? t(checkLabels[check]) : word(check));
 
 /** What `rota health` says of the cluster. Jobs that fail have their own card. */
 export function Health() {
@@ -24,7 +40,7 @@ export function Health() {
               .filter((finding) => finding.status !== "ok")
               .map((finding) => (
                 <li key={finding.check}>
-                  <Badge state={finding.status}>{word(finding.check)}</Badge>
+                  <Badge state={finding.status}>{checkName(finding.check)}</Badge>
                   <div lang="en">
                     {localised(finding.text)}
                     {finding.advice && <p class="muted">{localised(finding.advice)}</p>}
@@ -42,7 +58,7 @@ export function Health() {
                 .filter((finding) => finding.status === "ok")
                 .map((finding) => (
                   <span key={finding.check} title={localised(finding.text)}>
-                    <Badge state="ok">{word(finding.check)}</Badge>
+                    <Badge state="ok">{checkName(finding.check)}</Badge>
                   </span>
                 ))}
             </li>

@@ -452,8 +452,8 @@ Cron`),m],[r(`Every
 浏览器随每个请求发送密码。关闭浏览器即可退出登录。`)}),n&&t(k,{tone:"bad",children:`${r(`You are still signed in.
 你仍处于登录状态。`)} ${n}`}),t("div",{class:"actions",children:[t("button",{onClick:o,children:r(`Close
 关闭`)}),e.session&&t("button",{class:"primary",onClick:()=>{Wr().catch(i=>s(q(i).message))},children:r(`Sign out
-退出登录`)})]})]})}function Vr({rows:e}){return t("dl",{class:"keys",children:e.map(([o,n])=>t("div",{children:[t("dt",{children:o.split(" ").map(s=>t("kbd",{children:s},s))}),t("dd",{children:n})]},o))})}function Za(){return t(Re,{title:r(`Keys
-快捷键`),wide:!0,onClose:()=>Rn.value=null,children:[t("div",{class:"columns",children:[t(Vr,{rows:Sn.map(({key:e,title:o})=>[`g ${e}`,r(o)])}),t(Vr,{rows:[["Ctrl K",r(`Go to a job, run, node or page
+退出登录`)})]})]})}function Vr({rows:e}){return t("dl",{class:"keys",children:e.map(([o,n])=>t("div",{children:[t("dt",{children:o.split(" ").map(s=>t("kbd",{children:s},s))}),t("dd",{children:n})]},o))})}function Za(){return t(Re,{title:r(`Keyboard shortcuts
+键盘快捷键`),wide:!0,onClose:()=>Rn.value=null,children:[t("div",{class:"columns",children:[t(Vr,{rows:Sn.map(({key:e,title:o})=>[`g ${e}`,r(o)])}),t(Vr,{rows:[["Ctrl K",r(`Go to a job, run, node or page
 跳转到作业、运行、节点或页面`)],["/",r(`Filter
 筛选`)],["j k",r(`Next and previous row
 下一行、上一行`)],["Enter",r(`Open the row
