@@ -201,7 +201,7 @@ func (a *app) withClient(run func(cmd *cobra.Command, client *api.Client, args [
 		defer client.Close()
 		client.OnNoLeader(a.warnNoLeader(cmd.ErrOrStderr()))
 		client.OnAdvice(a.advise(cmd))
-		return a.inContext(run(cmd, client, args))
+		return a.inContext(a.withSuggestion(cmd, client, args, func() error { return run(cmd, client, args) }))
 	}
 }
 

@@ -93,6 +93,9 @@ func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateTo
 		use = fmt.Sprintf("send it as a bearer token with POST /v1/jobs/%s/call?namespace=%s.", url.PathEscape(key.Name), url.QueryEscape(key.Namespace))
 	}
 	made, err := client.CreateToken(cmd.Context(), t)
+	if t.Job != nil && api.ErrorCode(err) == api.CodeNotFound {
+		return didYouMean(err, suggestJob(cmd.Context(), client, *t.Job))
+	}
 	if err != nil {
 		return err
 	}
