@@ -98,7 +98,12 @@ func rootUsage(root *cobra.Command) string {
 func describeCompletion(cmd *cobra.Command) {
 	cmd.Short = "Print the completion script for a shell"
 	cmd.Long = `Print the completion script for bash, zsh, fish or PowerShell. The deb and rpm packages install
-the scripts for bash, zsh and fish. In bash, the script requires the bash-completion package.`
+the scripts for bash, zsh and fish. In bash, the script requires the bash-completion package.
+
+The scripts complete commands, flags and their values, and the names of jobs, runs, tasks, nodes
+and other objects. Names come from the cluster that --addr, --context and --namespace select. If
+the cluster does not respond within two seconds, no names are offered. Run IDs come from the
+newest 100 runs, and namespaces and labels from the first 2,000 jobs.`
 	examples := map[string]string{
 		"bash":       "  rota completion bash > ~/.local/share/bash-completion/completions/rota",
 		"zsh":        `  rota completion zsh > "${fpath[1]}/_rota"`,

@@ -149,6 +149,7 @@ machine, run "rota dev".`,
 	if agentCommand != nil {
 		root.AddCommand(agentCommand)
 	}
+	a.addCompletions(root, argumentSources(), flagSources())
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return usage(cmd, flagError(err)) })
 	return root
 }
