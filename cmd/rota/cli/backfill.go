@@ -42,11 +42,13 @@ nothing twice.` + queueHelp,
 		if options.From == "" || slices.Contains(args, "") || cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "" {
 			return usagef(cmd, "--from is needed, and neither JOB nor --reason may be empty")
 		}
+		_, stop := startProgress(cmd, "Queueing the skipped times")
 		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
+		stop()
 		if err != nil {
 			return err
 		}
-		return a.showBackfilled(cmd, &done, "asked for before, or as noted")
+		return a.finishBackfill(cmd, client, &done, "asked for before, or as noted")
 	})
 	a.backfillFlags(cmd, &options)
 	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
@@ -57,6 +59,7 @@ func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
 	a.periodFlags(cmd, &options.Period, input.Past)
 	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, `how many of a job's times run at once; more than 1 needs overlap = "allow"`)
 	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "only show what would run")
+	cmd.Flags().Bool("wait", false, "wait until all times have run; exit with 1 if the latest run of any time did not succeed")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
 			return usagef(cmd, "--parallel %d: want 1 to %d", options.Parallel, model.MaxParallel)
@@ -121,14 +124,16 @@ func (a *app) backfill(cmd *cobra.Command, client *api.Client, key model.JobKey,
 			return err
 		}
 	}
+	_, stop := startProgress(cmd, "Queueing the times")
 	done, err := client.BackfillWith(cmd.Context(), key, request)
+	stop()
 	if err != nil {
 		return err
 	}
 	if request.Failed {
-		return a.showBackfilled(cmd, &done, "another request has just queued them")
+		return a.finishBackfill(cmd, client, &done, "another request has just queued them")
 	}
-	return a.showBackfilled(cmd, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
+	return a.finishBackfill(cmd, client, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
 }
 
 func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.JobKey) error {
@@ -137,6 +142,15 @@ func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.
 		return err
 	}
 	return a.say(cmd, done, `Dropped %s from the queue of %s. Runs that were made go on; "rota cancel" ends them.`, jobfile.Count(done.Times, "time"), key)
+}
+
+// finishBackfill prints the result of a backfill or a heal, and waits for its runs if --wait is given.
+func (a *app) finishBackfill(cmd *cobra.Command, client *api.Client, done *api.Backfilled, leftOut string) error {
+	err := a.showBackfilled(cmd, done, leftOut)
+	if wait, _ := cmd.Flags().GetBool("wait"); err != nil || !wait || done.DryRun {
+		return err
+	}
+	return waitForQueue(cmd, client, done)
 }
 
 func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut string) error {

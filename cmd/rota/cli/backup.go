@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -194,7 +193,7 @@ them; take its nodes out of use first, so that nothing runs there.`,
 				return err
 			}
 			defer f.Close()
-			r, info, err := restore(cmd.Context(), client, args[0], f, opt)
+			r, info, err := restore(cmd, client, args[0], f, opt)
 			if err != nil {
 				return err
 			}
@@ -223,13 +222,16 @@ them; take its nodes out of use first, so that nothing runs there.`,
 
 // restore sends a backup to the cluster, and also returns a summary of it. A file is checked before it is sent. Standard
 // input can be read only once, so only the leader rejects it, and its summary is nil if this program cannot read it.
-func restore(ctx context.Context, client *api.Client, name string, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, *fsm.BackupInfo, error) {
+func restore(cmd *cobra.Command, client *api.Client, name string, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, *fsm.BackupInfo, error) {
+	ctx := cmd.Context()
+	progress, stop := startProgress(cmd, "Reading the backup")
+	defer stop()
 	if name != stdio {
 		info, err := inspect(name, backup)
 		if err != nil {
 			return model.RestoreResult{}, nil, err
 		}
-		result, err := client.Restore(ctx, backup, opt)
+		result, err := client.Restore(ctx, &uploadProgress{Reader: backup, progress: progress, size: info.Size}, opt)
 		return result, info, err
 	}
 	copied, sent := io.Pipe()
@@ -239,7 +241,7 @@ func restore(ctx context.Context, client *api.Client, name string, backup io.Rea
 		_, _ = io.Copy(io.Discard, copied) // the upload must not block
 		summary <- info
 	}()
-	result, err := client.Restore(ctx, io.TeeReader(backup, sent), opt)
+	result, err := client.Restore(ctx, &uploadProgress{Reader: io.TeeReader(backup, sent), progress: progress}, opt)
 	sent.Close()
 	return result, <-summary, err
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -52,7 +53,7 @@ For files of another machine, give --node and --timezone.`,
 		ValidArgs: importer.Formats(),
 		PreRunE:   func(cmd *cobra.Command, args []string) error { return f.check(cmd, strings.ToLower(args[0]), args[1:]) },
 		RunE: func(cmd *cobra.Command, args []string) error {
-			result, err := jobfile.Await(cmd.Context(), func() (*model.Imported, error) { return f.convert(strings.ToLower(args[0]), args[1:], cmd.InOrStdin()) })
+			result, err := f.convertWithProgress(cmd, strings.ToLower(args[0]), args[1:])
 			if err != nil {
 				return err
 			}
@@ -102,6 +103,15 @@ func (f *importFlags) check(cmd *cobra.Command, format string, paths []string) e
 		}
 	}
 	return nil
+}
+
+func (f *importFlags) convertWithProgress(cmd *cobra.Command, format string, paths []string) (*model.Imported, error) {
+	// The line of progress would overwrite entries that the user types.
+	if stdin, ok := cmd.InOrStdin().(*os.File); !ok || !render.IsTerminal(stdin) || !slices.Contains(paths, stdio) {
+		_, stop := startProgress(cmd, "Reading and converting the entries")
+		defer stop()
+	}
+	return jobfile.Await(cmd.Context(), func() (*model.Imported, error) { return f.convert(format, paths, cmd.InOrStdin()) })
 }
 
 // convert reads the files, and completes the options with what the machine knows.
@@ -197,6 +207,8 @@ func (a *app) applyImported(cmd *cobra.Command, result *model.Imported, shadow b
 	if err := a.useContext(cmd); err != nil { // for the namespace
 		return err
 	}
+	progress, stop := startProgress(cmd, "Checking "+jobfile.Count(result.Jobs, "job"))
+	defer stop()
 	var sources []jobspec.Source
 	for i, part := range result.Parts {
 		sources = append(sources, jobspec.Source{Name: partName(i), Bytes: []byte(part)})
@@ -206,6 +218,7 @@ func (a *app) applyImported(cmd *cobra.Command, result *model.Imported, shadow b
 		return err
 	}
 	file.Shadow = shadow
+	progress.Set("Applying %s", jobfile.Count(result.Jobs, "job"))
 	return a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 		return a.apply(cmd, client, file, false, false)
 	})(cmd, nil)

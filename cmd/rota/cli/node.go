@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"os"
 	"os/user"
@@ -95,7 +94,7 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 		return err
 	}
 	if wait {
-		if node, err = waitEmpty(cmd.Context(), client, node); err != nil {
+		if node, err = waitEmpty(cmd, client, node); err != nil {
 			return err
 		}
 	}
@@ -120,7 +119,10 @@ const emptyWait = 10 * time.Second
 
 // waitEmpty returns the node once it has no attempt and no workspace of an active run, and has copied its output. While
 // the agent cannot answer, because it is replaced say, it tries again, up to retryTimeout.
-func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node, error) {
+func waitEmpty(cmd *cobra.Command, client *api.Client, node api.Node) (api.Node, error) {
+	ctx := cmd.Context()
+	progress, stop := startProgress(cmd, drainProgress(&node))
+	defer stop()
 	var after uint64
 	heard, page := time.Now(), api.Page{PerPage: pageSize}
 	for node.Running+node.Armed+node.WorkspaceRuns > 0 || node.CopyingOutput {
@@ -147,8 +149,21 @@ func waitEmpty(ctx context.Context, client *api.Client, node api.Node) (api.Node
 			return node, fmt.Errorf("node %s is gone", node.Name)
 		}
 		node = list.Items[i]
+		progress.Set("%s", drainProgress(&node))
 	}
 	return node, nil
+}
+
+// drainProgress describes the work that remains on a node.
+func drainProgress(node *api.Node) string {
+	text := fmt.Sprintf("Waiting for node %s: %d running, %d armed", node.Name, node.Running, node.Armed)
+	if node.WorkspaceRuns > 0 {
+		text += fmt.Sprintf(", %d with a workspace there", node.WorkspaceRuns)
+	}
+	if node.CopyingOutput {
+		text += ", copying output"
+	}
+	return text
 }
 
 // whoami is who asks, as far as this machine knows: "ann@ops1".

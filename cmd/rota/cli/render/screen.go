@@ -17,7 +17,7 @@ type Screen struct {
 
 // ScreenOf looks at w. It is a terminal only if w is a file that is one.
 func ScreenOf(w io.Writer) Screen {
-	f, ok := w.(*os.File)
+	f, ok := underlying(w).(*os.File)
 	if !ok {
 		return Screen{}
 	}

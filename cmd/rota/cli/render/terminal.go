@@ -11,7 +11,7 @@ import (
 
 // IsTerminal reports whether w is one, also if its size is not known.
 func IsTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
+	f, ok := underlying(w).(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
