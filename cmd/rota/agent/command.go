@@ -70,7 +70,7 @@ the worker. A service manager should not restart the agent after exit code 2 or 
 			return withStatus(supervision.Run(cmd.Context(), cfg, stderr))
 		},
 	}
-	cmd.Flags().StringVar(&file, "config", "", "read settings from this HCL `FILE`; flags win over it")
+	cmd.Flags().StringVar(&file, "config", "", "read settings from this HCL `FILE`; flags override it")
 	cfg.AddFlags(cmd.Flags())
 	return cmd
 }

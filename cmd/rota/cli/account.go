@@ -24,12 +24,14 @@ func (a *app) accountCommand() *cobra.Command {
 	var byJob, asCSV bool
 	cmd := &cobra.Command{
 		Use:   "account [JOB]",
-		Short: "Count the due times: how many ran, how many were skipped and why",
-		Long: `Count the due times of the namespace's jobs, or of --namespace '*', deleted ones too: how many
-ran, and how many were skipped for each reason. Without --since that is all that is kept.
+		Short: "Count scheduled times that ran or were skipped, by reason",
+		Long: `Count the scheduled times of the jobs in the namespace, including deleted jobs: how many ran,
+and how many were skipped for each reason. Use --namespace '*' for all namespaces. Without
+--since, the command covers all retained history.
 
-The ledger is compared with the schedules: a time that they have and it lacks is unaccounted for,
-and the exit code is 1. In a large cluster only --by-job and --csv compare every job.`,
+The command compares the ledger with the schedules. A scheduled time that is missing from the
+ledger is reported as unaccounted for, and the exit code is 1. In a large cluster, only --by-job
+and --csv compare every job.`,
 		Example: `  rota account --since 24h
   rota account --namespace '*' --from 2026-03-01 --to 2026-04-01 --csv`,
 		Args: cobra.MaximumNArgs(1),
@@ -49,8 +51,8 @@ and the exit code is 1. In a large cluster only --by-job and --csv compare every
 		return cmp.Or(a.sayLines(cmd, total, a.accountLines(&total)), unbalanced(total.Unaccounted))
 	})
 	a.periodFlags(cmd, &period, input.Past)
-	cmd.Flags().BoolVar(&byJob, "by-job", false, "a row for each job")
-	cmd.Flags().BoolVar(&asCSV, "csv", false, "a row for each job, as CSV")
+	cmd.Flags().BoolVar(&byJob, "by-job", false, "print one row for each job")
+	cmd.Flags().BoolVar(&asCSV, "csv", false, "print one row for each job, as CSV")
 	return cmd
 }
 

@@ -37,7 +37,7 @@ func (a *app) rejectCommand() *cobra.Command {
 func (a *app) decisionCommand(approve bool, cmd *cobra.Command) *cobra.Command {
 	var decision api.Decision
 	cmd.Args = cobra.RangeArgs(1, 2)
-	cmd.Flags().StringVar(&decision.Comment, "comment", "", "`TEXT` that is stored with the decision")
+	cmd.Flags().StringVar(&decision.Comment, "comment", "", "`TEXT` to store with the decision")
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		if len(args) == 2 && args[1] == "" {
 			return usagef(cmd, "TASK is empty")

@@ -23,7 +23,7 @@ func (a *app) autoscaleCommand() *cobra.Command {
 	var dryRun bool
 	cmd := &cobra.Command{
 		Use:   "autoscale",
-		Short: "Show how the cluster scales itself, and its last decisions",
+		Short: "Show the autoscaler's settings and recent decisions",
 		Example: `  rota autoscale
   rota autoscale --dry-run`,
 		Args: cobra.NoArgs,
@@ -41,10 +41,11 @@ func (a *app) autoscaleCommand() *cobra.Command {
 			return a.show(cmd, s, func(w io.Writer, screen render.Screen) error { return a.writeScaling(w, &s, screen) })
 		}),
 	}
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the present load would lead to")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the autoscaler would do at the current load")
 	cmd.AddCommand(a.autoscaleSetCommand(), a.autoscaleResumeCommand(), &cobra.Command{
 		Use:     "off",
-		Short:   "Leave the size of the cluster as it is, and remove the settings",
+		Short:   "Turn off the autoscaler and remove its settings",
+		Long:    `Turn off the autoscaler and remove its settings. The cluster keeps its current size.`,
 		Example: `  rota autoscale off`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -62,9 +63,10 @@ func (a *app) autoscaleCommand() *cobra.Command {
 func (a *app) autoscaleResumeCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "resume",
-		Short: "Write off the machines that have not joined, and buy again",
-		Long: `Write off the machines that were asked for and have not joined: they count no more, and others
-may be bought. End them at the provider first, since rota cannot, and mend what kept them out.`,
+		Short: "Stop waiting for missing machines and resume scaling",
+		Long: `Stop counting the machines that were requested but have not joined, so that the autoscaler can
+add others. rota cannot shut those machines down, so first delete them at the provider, and fix
+the problem that kept them from joining.`,
 		Example: `  rota autoscale resume`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -80,44 +82,51 @@ may be bought. End them at the provider first, since rota cannot, and mend what 
 	}
 }
 
-const autoscaleSetHelp = `Have the cluster grow and shrink between --min and --max nodes in use. What is not given stays
-as it is. --hours gives other bounds to a part of the day, as "[DAYS] FROM-TO MIN-MAX". It may be
-repeated, and the first that holds counts; --hours none removes them.
+const autoscaleSetHelp = `Scale the cluster automatically between --min and --max nodes in use. Settings that you omit
+keep their values. --hours sets different bounds for a part of the day, as "[DAYS] FROM-TO
+MIN-MAX". You can repeat it, and the first matching entry applies. --hours none removes all
+entries.
 
-The load is the weight that runs or waits for room, as a share of the capacity of the ready nodes,
-averaged over --window. Work that waits for a pool, another run or its own node does not count, nor
-work that one more node could not take. That node is taken to be one on standby, or like those that
-the provider has made before, else like those in use. A new leader begins a new window.
+The load is the weight of the work that is running or waiting for capacity, divided by the
+capacity of the ready nodes and averaged over --window. It excludes work that waits for a pool,
+another run or a specific node, and work that an additional node could not take. The additional
+node is assumed to be a standby node, or else to resemble the nodes that the provider has
+created before, or else the nodes in use. A new leader starts a new window.
 
-At --scale-up-at or more, --step of the nodes are added, at least one, and at most --max-per-hour
-in any hour. Nothing is bought while --max machines exist: those that are down, faulty or drained
-count too, until they are removed. Nor while one is yet to join. After --join-within it is missing,
-which is an alert, until it joins or "rota autoscale resume" writes it off.
+When the load reaches --scale-up-at, the autoscaler adds the fraction --step of the nodes: at
+least one node, and at most --max-per-hour in any hour. It creates no machine while --max
+machines exist. Nodes that are down, faulty or drained count until they are removed. It also
+creates no machine while a requested machine has not joined. After --join-within, that machine
+is reported as missing in an alert, until it joins or you run "rota autoscale resume".
 
-Below --scale-down-at as many are given up, but not so many that the load would pass the middle of
-the two. Nodes that hold least go first, those without a vote before others; never the leader, nor
-the last of a region. At most one voter goes at a time, and only while the rest are a majority of
-all. Each is drained for --drain-for, checked again, handed to the provider, and left once it is
-silent. To keep a node, set it ready: none is then given up for --down-cooldown.
+When the load falls below --scale-down-at, the autoscaler removes the same fraction of the
+nodes, but never so many that the load would exceed the midpoint of the two thresholds. It
+removes the least loaded nodes first, and non-voters before voters. It never removes the leader
+or the last node of a region. It removes at most one voter at a time, and only if the remaining
+voters are a majority of all voters. Each node is drained for --drain-for, checked again, passed
+to the provider, and marked as left once it stops responding. To keep a node, run "rota node
+ready"; no node is then removed for --down-cooldown.
 
-The autoscaler manages the servers that run jobs, and the workers that have enrolled with one of the
-join tokens that --worker-tokens names. Other workers do not count, and are never removed.
+The autoscaler manages the servers that run jobs, and the workers that enrolled with a join
+token in --worker-tokens. Other workers are not counted and are never removed.
 
-The provider adds and removes machines:
+A provider adds and removes the machines. The standby provider activates nodes whose status is
+standby, and returns nodes to that status.
 
-standby uses nodes whose status is standby, and parks nodes there.
+The exec provider runs COMMAND once for each node, on the leader, as the agent's user and
+without a shell. Install the command on every node that can become the leader. Its environment
+has ROTA_SCALE_ACTION (add or remove) and ROTA_SCALE_REQUEST, and for remove also
+ROTA_SCALE_NODE, ROTA_SCALE_NODE_ID and ROTA_SCALE_NODE_HTTP. Exit code 0 means success; an add
+does not have to wait for the node to join. After --timeout, the command's process group is
+killed.
 
-exec runs COMMAND for each node, on the leader, as the agent's user and without a shell. Install it
-on every node that may lead. It has ROTA_SCALE_ACTION (add or remove), ROTA_SCALE_REQUEST, and for
-remove ROTA_SCALE_NODE, ROTA_SCALE_NODE_ID and ROTA_SCALE_NODE_HTTP. Exit code 0 is success; add need
-not wait until the node has joined. After --timeout its process group is killed.
+The webhook provider posts {"action", "request", "node": {"id", "name", "http"}} to --url, with
+an Idempotency-Key header. Any 2xx status means success.
 
-webhook posts {"action", "request", "node": {"id", "name", "http"}} to --url, with the header
-Idempotency-Key. Any 2xx is success.
-
-A request may come more than once, also from another leader, always with the same name: do not act
-twice on a name. After ten failures a step is given up. If a call of add timed out, its machine is
-expected all the same. An add that fails must leave no machine: only --max-per-hour bounds those.`
+A provider can receive a request more than once, even from a different leader. The request
+always has the same name, so act only once on each name. A step is abandoned after ten failures.
+If an add times out, its machine is still expected to join. An add that fails must not leave a
+machine behind, because only --max-per-hour limits the number of such machines.`
 
 func (a *app) autoscaleSetCommand() *cobra.Command {
 	var given model.Autoscale
@@ -125,7 +134,7 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 	var dryRun bool
 	cmd := &cobra.Command{
 		Use:   "set [-- COMMAND [ARG…]]",
-		Short: "Have the cluster scale itself; what is not given stays as it is",
+		Short: "Turn on the autoscaler, or change its settings",
 		Long:  autoscaleSetHelp,
 		Example: `  rota autoscale set --provider standby --min 3 --max 9 --dry-run
   rota autoscale set --provider exec --min 3 --max 9 -- /usr/local/bin/machines --zone a
@@ -133,31 +142,31 @@ func (a *app) autoscaleSetCommand() *cobra.Command {
 		Args: cobra.ArbitraryArgs,
 	}
 	f := cmd.Flags()
-	f.StringVar(&given.Provider, "provider", "", "standby, exec or webhook")
-	f.IntVar(&given.Min, "min", 0, "fewest nodes in use")
-	f.IntVar(&given.Max, "max", 0, "most nodes in use")
-	f.Var((*shareFlag)(&given.UpAt), "scale-up-at", "load from which on nodes are added (0.8, or 80%)")
-	f.Var((*shareFlag)(&given.DownAt), "scale-down-at", "load below which nodes are given up (0.3, or 30%)")
-	f.Var((*shareFlag)(&given.Step), "step", "share of the nodes that is added or given up at a time (0.25)")
-	f.IntVar(&given.MaxPerHour, "max-per-hour", 0, "most nodes that are added in any hour (--max, for those that are bought)")
-	f.StringArrayVar(&hours.texts, "hours", nil, `other bounds for a part of the day, such as "mon-fri 08:00-19:00 6-20"`)
-	f.StringVar(&hours.zone, "timezone", "", "IANA name of the zone of all --hours (UTC)")
+	f.StringVar(&given.Provider, "provider", "", "provider that adds and removes machines: standby, exec or webhook")
+	f.IntVar(&given.Min, "min", 0, "minimum number of nodes in use")
+	f.IntVar(&given.Max, "max", 0, "maximum number of nodes in use")
+	f.Var((*shareFlag)(&given.UpAt), "scale-up-at", "load at which nodes are added (default 0.8, or 80%)")
+	f.Var((*shareFlag)(&given.DownAt), "scale-down-at", "load below which nodes are removed (default 0.3, or 30%)")
+	f.Var((*shareFlag)(&given.Step), "step", "fraction of the nodes to add or remove at a time (default 0.25)")
+	f.IntVar(&given.MaxPerHour, "max-per-hour", 0, "maximum number of nodes to add in any hour (default --max, for newly created machines)")
+	f.StringArrayVar(&hours.texts, "hours", nil, "different bounds for a part of the day, such as \"mon-fri 08:00-19:00 6-20\"")
+	f.StringVar(&hours.zone, "timezone", "", "IANA time zone of all --hours (default UTC)")
 	for name, field := range map[string]struct {
 		to    *model.Duration
 		usage string
 	}{
-		"window":        {&given.Window, "duration that the load is averaged over (2m)"},
-		"up-cooldown":   {&given.UpCooldown, "least time between a change and adding nodes (3m)"},
-		"down-cooldown": {&given.DownCooldown, "least time between a change and giving nodes up (10m)"},
-		"drain-for":     {&given.DrainFor, "how long work may go on on a node that is given up (10m)"},
-		"join-within":   {&given.JoinWithin, "how long a machine that was asked for may take to join (15m)"},
-		"timeout":       {&given.Timeout, "bound of one call of the provider (1m)"},
+		"window":        {&given.Window, "period over which the load is averaged (default 2m)"},
+		"up-cooldown":   {&given.UpCooldown, "minimum time after a change before nodes are added (default 3m)"},
+		"down-cooldown": {&given.DownCooldown, "minimum time after a change before nodes are removed (default 10m)"},
+		"drain-for":     {&given.DrainFor, "how long work may keep running on a node that is being removed (default 10m)"},
+		"join-within":   {&given.JoinWithin, "how long a requested machine may take to join (default 15m)"},
+		"timeout":       {&given.Timeout, "timeout of each call to the provider (default 1m)"},
 	} {
 		f.Var((*input.DurationFlag)(field.to), name, field.usage)
 	}
 	f.StringSliceVar(&given.WorkerTokens, "worker-tokens", nil, `names of the join tokens whose workers are managed, or "" for none`)
-	f.StringVar(&given.URL, "url", "", "where the webhook provider posts to")
-	f.BoolVar(&dryRun, "dry-run", false, "show what these settings would do at the present load, and change nothing")
+	f.StringVar(&given.URL, "url", "", "URL to which the webhook provider posts")
+	f.BoolVar(&dryRun, "dry-run", false, "show what these settings would do at the current load, and change nothing")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error { return hours.parse(cmd) }
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		change := func(s *model.Autoscale) {

@@ -19,20 +19,21 @@ import (
 
 const queueHelp = `
 
-The times are queued in the cluster, the oldest first. Each run is of the job's current version, and
-has its time as ROTA_SCHEDULED_AT. Unless the job allows overlap, it waits for the job's active runs,
-and counts as one for the fires that come meanwhile. A pause holds the queue.`
+The times are queued in the cluster, oldest first. Each run uses the job's current version and
+receives its scheduled time in ROTA_SCHEDULED_AT. Unless the job allows overlap, such a run
+waits for the job's active runs, and counts as an active run for the times that come due in the
+meantime. Pausing the job also pauses its queue.`
 
 func (a *app) healCommand() *cobra.Command {
 	var options api.BackfillOptions
 	var reasons []string
 	cmd := &cobra.Command{
 		Use:   "heal [JOB] --from TIME",
-		Short: "Run each time that was skipped, exactly once",
-		Long: `Run the jobs of the namespace, or of --namespace '*', once for each time that was skipped. Without
---reason that is for every reason, pauses and blackouts too, but not "calendar", and not "restored":
-those may have run. The ledger links each time to its run, so that to repeat the command starts
-nothing twice.` + queueHelp,
+		Short: "Run each skipped scheduled time exactly once",
+		Long: `Run the jobs of the namespace once for each scheduled time that was skipped. Use --namespace '*'
+for all namespaces. Without --reason, this includes pauses, blackouts and every other reason
+except "calendar" and "restored"; times with the reason "restored" may already have run. The
+ledger links each time to its run, so repeating the command starts nothing twice.` + queueHelp,
 		Example: `  rota heal --since 6h --dry-run
   rota heal backup --from 2026-03-01 --reason missed`,
 		Args: cobra.MaximumNArgs(1),
@@ -51,14 +52,14 @@ nothing twice.` + queueHelp,
 		return a.finishBackfill(cmd, client, &done, "asked for before, or as noted")
 	})
 	a.backfillFlags(cmd, &options)
-	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
+	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
 	return cmd
 }
 
 func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
 	a.periodFlags(cmd, &options.Period, input.Past)
-	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, `how many of a job's times run at once; more than 1 needs overlap = "allow"`)
-	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "only show what would run")
+	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, "number of times of one job to run at once; more than 1 requires overlap = \"allow\"")
+	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "show the times that would run, and change nothing")
 	cmd.Flags().Bool("wait", false, "wait until all times have run; exit with 1 if the latest run of any time did not succeed")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
@@ -74,16 +75,18 @@ func (a *app) backfillCommand() *cobra.Command {
 	var params []string
 	cmd := &cobra.Command{
 		Use:   "backfill JOB [--from TIME]",
-		Short: "Run a job for past times of its schedules, also those before it existed",
-		Long: `Run a job once for each past time of its schedules that has had no run: times that were skipped, and
-times from before the job or its schedule existed. Times that not_before, not_after, a blackout or
-only_on excludes are left out and counted; "rota heal" runs those that were skipped.
+		Short: "Run a job for past scheduled times",
+		Long: `Run a job once for each past scheduled time that has no run: times that were skipped, and times
+before the job or its schedule existed. Times that not_before, not_after, a blackout or only_on
+excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
 
---failed runs only the times whose latest run failed, even if that run is no longer kept. It needs no --from.
+--failed runs only the times whose latest run failed, even if that run is no longer kept. It
+does not require --from.
 
---param gives a value to each run of this request. Other params keep their defaults.
+--param sets a parameter for each run of this request. Other parameters keep their defaults.
 
-Without flags, list the times that heal and backfill were asked for, and their states.` + queueHelp,
+Without flags, the command lists the times that heal and backfill have requested, with their
+states.` + queueHelp,
 		Example: `  rota backfill report --from 2026-09-01 --to 2026-10-01
   rota backfill report --failed`,
 		Args: cobra.ExactArgs(1),
@@ -107,10 +110,10 @@ Without flags, list the times that heal and backfill were asked for, and their s
 		}),
 	}
 	a.backfillFlags(cmd, &options)
-	cmd.Flags().BoolVar(&again, "again", false, "also run for times that have had a run")
-	cmd.Flags().BoolVar(&failed, "failed", false, "run only for times whose latest run failed")
-	cmd.Flags().StringArrayVar(&params, "param", nil, "a value for one of the job's params, as name=value; may be repeated")
-	cmd.Flags().BoolVar(&cancel, "cancel", false, "drop the queued times of the job, those of heal too")
+	cmd.Flags().BoolVar(&again, "again", false, "also run times that already have a run")
+	cmd.Flags().BoolVar(&failed, "failed", false, "run only the times whose latest run failed")
+	cmd.Flags().StringArrayVar(&params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
+	cmd.Flags().BoolVar(&cancel, "cancel", false, "remove the job's queued times, including the times that heal queued")
 	return cmd
 }
 

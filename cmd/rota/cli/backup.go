@@ -20,7 +20,7 @@ import (
 func (a *app) backupCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup",
-		Short: "Save the state of the cluster, look into a backup, or restore one",
+		Short: "Save, inspect or restore a backup of the cluster",
 		Example: `  rota backup save cluster.backup
   rota backup inspect cluster.backup`,
 		Args: cobra.NoArgs,
@@ -37,13 +37,14 @@ func (a *app) backupSaveCommand() *cobra.Command {
 	var stale bool
 	cmd := &cobra.Command{
 		Use:   "save FILE",
-		Short: "Write the state of the cluster to a file, or to standard output (-)",
-		Long: `Write the state of the cluster, with every change that was acknowledged before, to a
-file, or to standard output (-). The cluster goes on meanwhile. The file takes its name
-once it is whole and on the disk, and replaces any file of that name.
+		Short: "Save the state of the cluster to a file",
+		Long: `Save the state of the cluster to a file, or to standard output if FILE is "-". The backup
+includes every change that was acknowledged before the command started. The cluster keeps
+running. The file gets its final name only when it is complete and flushed to disk, and replaces
+any existing file.
 
---stale takes what the agent at --addr has. That works without a leader: when most
-nodes are lost for good, it saves what the others know.`,
+--stale saves the state of the agent at --addr, and works without a leader. Use it to save the
+state of a surviving node after most nodes have been lost.`,
 		Example: `  rota backup save cluster.backup
   rota backup save cluster.backup --stale --addr 192.0.2.11`,
 		Args: cobra.ExactArgs(1),
@@ -74,7 +75,7 @@ nodes are lost for good, it saves what the others know.`,
 			return a.say(cmd, info, "%s", savedLine(args[0], info))
 		}),
 	}
-	cmd.Flags().BoolVar(&stale, "stale", false, "take what the agent has, also without a leader")
+	cmd.Flags().BoolVar(&stale, "stale", false, "save the agent's own state, which works without a leader")
 	return cmd
 }
 
@@ -126,11 +127,12 @@ func opened(cmd *cobra.Command, name string) (io.ReadCloser, error) {
 func (a *app) backupInspectCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "inspect FILE",
-		Short: "Check a backup, or standard input (-), and show what is in it; needs no cluster",
-		Long: `Check a backup, or standard input (-), and show what is in it: when it was made, by which
-node and version, of which nodes, and how many jobs and runs it has. It needs no cluster.
+		Short: "Verify a backup and summarize its contents",
+		Long: `Verify a backup, or standard input if FILE is "-". The command shows when the backup was made,
+by which node and version, which nodes the cluster had, and the number of jobs and runs. It does
+not need a cluster.
 
-The exit code is 2 if the file is damaged, cut short, too new, or no backup.`,
+The exit code is 2 if the file is damaged, truncated, from a newer version, or not a backup.`,
 		Example: `  rota backup inspect cluster.backup`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -174,16 +176,16 @@ func (a *app) backupRestoreCommand() *cobra.Command {
 	var opt model.RestoreOptions
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Put the state of a backup, or of standard input (-), into a new cluster",
-		Long: `Put the state of a backup, or of standard input (-), into a new cluster: jobs, pauses,
-pools, settings, runs and their history. The nodes of the new cluster stay its members.
+		Short: "Restore a backup into a new cluster",
+		Long: `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
+pauses, pools, settings, runs and their history. The new cluster keeps its own nodes.
 
-What was active when the backup was made ends as cancelled, and notifications that
-waited are not sent. What was due since is skipped, with the reason "restored";
---catch-up has each job's misfire policy decide instead.
+Runs that were active when the backup was made end as cancelled, and pending notifications are
+not sent. Scheduled times since the backup are skipped with the reason "restored". With
+--catch-up, each job's misfire policy decides instead.
 
-A cluster that has jobs is refused. --force replaces them, with all that is known of
-them; take its nodes out of use first, so that nothing runs there.`,
+The restore is refused if the cluster has jobs. --force replaces those jobs and all their
+history. Drain the cluster's nodes first, so that nothing is running on them.`,
 		Example: `  rota backup restore cluster.backup
   rota backup restore cluster.backup --catch-up`,
 		Args: cobra.ExactArgs(1),
@@ -214,9 +216,9 @@ them; take its nodes out of use first, so that nothing runs there.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&opt.NoHistory, "no-history", false, "leave out runs with their idempotency keys, notifications and the outcomes of past fires")
-	flags.BoolVar(&opt.CatchUp, "catch-up", false, "make up for what was due since the backup, as each job's misfire policy says")
-	flags.BoolVar(&opt.Force, "force", false, "replace the jobs that the cluster has, and all that is known of them")
+	flags.BoolVar(&opt.NoHistory, "no-history", false, "omit runs and their idempotency keys, notifications, and the outcomes of past scheduled times")
+	flags.BoolVar(&opt.CatchUp, "catch-up", false, "apply each job's misfire policy to the scheduled times since the backup")
+	flags.BoolVar(&opt.Force, "force", false, "replace the cluster's existing jobs and all their history")
 	return cmd
 }
 

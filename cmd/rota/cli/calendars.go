@@ -16,7 +16,9 @@ import (
 func (a *app) calendarsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "calendars",
-		Short: "List the calendars of working days, and how far their lists reach",
+		Short: "List the calendars of working days",
+		Long: `List the calendars of working days, with the last date that their lists of holidays and workdays
+cover.`,
 		Example: `  rota calendars
   rota calendars --namespace '*'`,
 		Args: cobra.NoArgs,
@@ -34,7 +36,7 @@ func (a *app) calendarsCommand() *cobra.Command {
 	}
 	cmd.AddCommand(&cobra.Command{
 		Use:     "delete CALENDAR",
-		Short:   "Delete a calendar that no job names",
+		Short:   "Delete a calendar that no job uses",
 		Example: `  rota calendars delete office`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

@@ -17,7 +17,8 @@ import (
 func (a *app) clockCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "clock",
-		Short:   "Show cluster time, by which jobs start, beside the clocks of the nodes",
+		Short:   "Compare cluster time with the clocks of the nodes",
+		Long:    `Show cluster time, which determines when jobs start, and compare it with the clock of each node.`,
 		Example: `  rota clock`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -32,36 +33,36 @@ func (a *app) clockCommand() *cobra.Command {
 	return cmd
 }
 
-const setClockHelp = `Set cluster time to that of most nodes' clocks, or to TIME, such as
-2026-03-01T02:00:00Z. Without --yes it only shows which due times would be passed over
-or would come a second time, and changes nothing.
+const setClockHelp = `Set cluster time to the time of most nodes' clocks, or to a TIME such as 2026-03-01T02:00:00Z.
+Without --yes, the command changes nothing and shows which scheduled times would be jumped over
+or would occur again.
 
-Forward: due times that are passed over get their outcome by the misfire policy of their
-job, as after an outage. With --skip-missed none of them runs.
+When the clock moves forward, each job's misfire policy decides the outcome of the scheduled
+times that are jumped over, as after an outage. With --skip-missed, none of them runs.
 
-Back: due times that come a second time keep their outcome and do not run, even if they
-were skipped or their outcome is not kept. A schedule that is new to a job has
-nothing due in that time either. With --repeat all due times between the new time and
-the old one run, and replace the first outcomes; later times keep theirs. One
-change can replace at most 200,000 outcomes. To go further back, pause the jobs and
-take several steps; otherwise jobs run between the steps. Times that pass during the
-pause are skipped, so let the last step end early enough for you to resume the jobs.
+When the clock moves back, scheduled times that occur again keep their outcomes and do not run,
+even if they were skipped or their outcomes are no longer kept. A schedule that is newly added
+to a job is not due in that period either. With --repeat, all scheduled times between the new
+time and the old time run, and replace their first outcomes; later times keep their outcomes.
+One change can replace at most 200,000 outcomes. To go back further, pause the jobs and make
+several changes; without the pause, jobs run between the changes. Times that pass during the
+pause are skipped, so go back far enough to leave time for resuming the jobs.
 
-The change takes about 4 seconds, and can delay starts. These seconds are added to TIME,
-so that the clock is accurate. When you go back with --repeat or forward with
---skip-missed, cluster time continues exactly at TIME instead, so the change is that much
-longer or shorter than its preview.
+The change takes about 4 seconds, and can delay starts. These seconds are added to TIME, so that
+the clock is accurate. When you go back with --repeat or forward with --skip-missed, cluster
+time continues exactly at TIME instead, so the change is that much longer or shorter than its
+preview.
 
-Running work continues, and keeps the time that its deadlines leave it. Runs that are due
-within 5 seconds of the change are already committed, and start when they would have.
-After the change, no history is removed for its age until that much time has passed.`
+Running work continues, and the time remaining until its deadlines does not change. Runs that
+are due within 5 seconds of the change are already committed, and start as planned. After the
+change, no history expires until an amount of time equal to the change has passed.`
 
 func (a *app) setClockCommand() *cobra.Command {
 	var body api.SetClock
 	var yes bool
 	cmd := &cobra.Command{
 		Use:   "set [TIME]",
-		Short: "Set cluster time to that of most nodes' clocks, or to TIME",
+		Short: "Set cluster time from the nodes' clocks, or to a given time",
 		Long:  setClockHelp,
 		Example: `  # Preview the change, then make it.
   rota clock set
@@ -90,9 +91,9 @@ func (a *app) setClockCommand() *cobra.Command {
 		}),
 	}
 	f := cmd.Flags()
-	f.BoolVar(&yes, "yes", false, "do it")
-	f.BoolVar(&body.Skip, "skip-missed", false, "run nothing for due times that are passed over, whatever the jobs say")
-	f.BoolVar(&body.Repeat, "repeat", false, "run again what comes a second time")
+	f.BoolVar(&yes, "yes", false, "make the change instead of previewing it")
+	f.BoolVar(&body.Skip, "skip-missed", false, "skip all scheduled times that are jumped over, regardless of the jobs' misfire policies")
+	f.BoolVar(&body.Repeat, "repeat", false, "run the scheduled times that occur again")
 	return cmd
 }
 

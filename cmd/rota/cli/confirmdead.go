@@ -9,15 +9,15 @@ import (
 func (a *app) confirmDeadCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "confirm-dead NODE",
-		Short: "Confirm that a lost node's machine is off, so that its work starts elsewhere at once",
-		Long: `Confirm that you have looked, and the machine of a lost node is off: its power is cut, or
-it is gone.
+		Short: "Confirm that a lost node is off, so that its work restarts immediately",
+		Long: `Confirm that the machine of a lost node is powered off or no longer exists. Check this yourself
+before you run the command.
 
-Work that ran on a node when contact was lost starts elsewhere only once it has surely
-ended there: after 40.5 s, or later if its task has a longer stop_after. With this
-command it starts at once. If the machine runs after all, its work runs twice.
+Work that was running on a lost node normally restarts elsewhere only when it is certain to have
+stopped: after 40.5 seconds, or later if its task has a longer stop_after. This command restarts
+the work immediately. If the machine is in fact still running, the work runs twice.
 
-Refused while any node is in touch with it.`,
+The command is refused while any node can reach the lost node.`,
 		Example: `  rota node confirm-dead n3`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

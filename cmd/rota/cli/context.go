@@ -51,10 +51,10 @@ func showContext(name string, c contexts.Context, current bool) shownContext {
 func (a *app) contextCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "context",
-		Short: "List the clusters that you work with, and choose one",
-		Long: `Lists your contexts: each is a cluster's address, what to show there, and a namespace. The one
-marked with * is used by every command that names no other with --context or $ROTA_CONTEXT. --addr
-or $ROTA_ADDR take the place of a context as a whole.`,
+		Short: "List, create and select contexts for your clusters",
+		Long: `List your contexts. A context holds a cluster's address, a credential and a namespace. Commands
+use the context that is marked with *, unless --context or $ROTA_CONTEXT selects another. --addr
+and $ROTA_ADDR replace the whole context, including its credential and namespace.`,
 		Example: `  rota context set prod --addr 192.0.2.11,192.0.2.12 --token-file prod.token
   rota context use prod
   rota nodes --context test`,
@@ -115,11 +115,13 @@ func (a *app) setContextCommand() *cobra.Command {
 	var tokenFile, keyFile, caFile string
 	cmd := &cobra.Command{
 		Use:   "set NAME --addr ADDRESS",
-		Short: "Make a context, or change what is given of it",
-		Long: `Makes a context, or changes what is given of it. A token is read from a file, or from stdin with
---token-file -; at a terminal it is asked for, and not shown. With neither token nor key file the
-context uses those of the environment and the machine; --key-file none goes back to that. The first
-context that is made becomes the current one.`,
+		Short: "Create or update a context",
+		Long: `Create a context, or update the given fields of an existing context. The first context that you
+create becomes the current context.
+
+The token is read from a file, or from standard input with --token-file -. In a terminal, the
+command prompts for the token and does not echo it. A context without a token or a key file uses
+the credentials of the environment and the machine; --key-file none restores that behavior.`,
 		Example: `  rota context set prod --addr 192.0.2.11,192.0.2.12 --namespace web --token-file - < prod.token
   rota context set test --addr _rota._tcp.test.example.com --key-file test.key`,
 		Args:              cobra.ExactArgs(1),
@@ -135,8 +137,8 @@ context that is made becomes the current one.`,
 			return a.setContext(cmd, input.Name(args[0]), given)
 		},
 	}
-	cmd.Flags().StringVar(&tokenFile, "token-file", "", "`FILE` with the token to show, - for stdin")
-	cmd.Flags().StringVar(&keyFile, "key-file", "", "the cluster's key `FILE`, in place of a token; none for neither")
+	cmd.Flags().StringVar(&tokenFile, "token-file", "", "`FILE` that contains the token, or - for standard input")
+	cmd.Flags().StringVar(&keyFile, "key-file", "", "use the cluster's key `FILE` instead of a token; \"none\" removes both")
 	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM `FILE` with the certificate authority of a reverse proxy, if the system does not trust it")
 	return cmd
 }
@@ -254,7 +256,7 @@ func (a *app) setContext(cmd *cobra.Command, name string, given contexts.Context
 func (a *app) chooseContextCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "use NAME",
-		Short: "Make a context the current one; none for no context",
+		Short: "Select the current context, or \"none\"",
 		Example: `  rota context use prod
   rota context use none`,
 		Args:              cobra.ExactArgs(1),
@@ -296,7 +298,7 @@ func (a *app) deleteContextCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "delete NAME",
 		Aliases:           []string{"rm"},
-		Short:             "Forget a context; its cluster stays as it is",
+		Short:             "Delete a context without changing its cluster",
 		Example:           `  rota context delete test`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: firstContextName,

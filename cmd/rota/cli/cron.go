@@ -22,8 +22,8 @@ func (a *app) cronCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cron EXPR",
 		Short: "Print the next times of a cron expression",
-		Long: `Print when a cron expression is due, one time a line, in the local time of the zone. The
-scheduler uses the same code. On a terminal the expression is also put into words.`,
+		Long: `Print the next times of a cron expression, one per line, in the time zone of --tz. The scheduler
+uses the same code. In a terminal, the command also describes the expression in words.`,
 		Example: `  rota cron '*/15 9-17 * * MON-FRI' --tz Europe/Berlin -n 5
   rota cron '30 2 * * *' --tz America/New_York --after 2026-03-06T00:00:00Z
   rota cron 'H 2 LW * ?' --job backup`,
@@ -64,10 +64,10 @@ scheduler uses the same code. On a terminal the expression is also put into word
 			})
 		},
 	}
-	cmd.Flags().StringVar(&zone, "tz", "", "time zone, as an IANA name such as Asia/Shanghai (default UTC)")
-	cmd.Flags().StringVar(&after, "after", "", "print times after this one, as RFC 3339 (default now)")
-	cmd.Flags().StringVar(&job, "job", "", "the job whose name, with its namespace, picks the values of H and ~")
-	cmd.Flags().IntVarP(&count, "count", "n", count, "how many")
+	cmd.Flags().StringVar(&zone, "tz", "", "time zone of the expression, as an IANA name such as Asia/Shanghai (default UTC)")
+	cmd.Flags().StringVar(&after, "after", "", "print the times after this RFC 3339 time (default now)")
+	cmd.Flags().StringVar(&job, "job", "", "name of the job, which together with its namespace determines the values of H and ~")
+	cmd.Flags().IntVarP(&count, "count", "n", count, "number of times to print")
 	return cmd
 }
 

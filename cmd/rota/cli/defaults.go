@@ -15,9 +15,10 @@ import (
 func (a *app) defaultsCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "defaults",
-		Short: "List the defaults of the namespaces",
-		Long: `List what the jobs of each namespace get when they are applied without a value of their own.
-A job file sets them, with namespace "NAME" { defaults { … } }; namespace "NAME" {} removes them.`,
+		Short: "List the default job settings of each namespace",
+		Long: `List the default settings of each namespace. A job receives a default when it is applied without
+its own value for that setting. To set defaults, put namespace "NAME" { defaults { … } } in a
+job file. To remove them, apply namespace "NAME" {}.`,
 		Example: `  rota defaults`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {

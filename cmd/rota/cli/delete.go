@@ -23,9 +23,9 @@ func (a *app) deleteCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete JOB",
 		Short: "Delete a job and cancel its runs",
-		Long: `Delete a job and cancel its runs. The command ends when nothing more of it will start. Its
-runs go with it when the last has ended. Its versions and the outcomes of its fires stay for as
-long as its history says.`,
+		Long: `Delete a job and cancel its runs. The command returns when it is certain that the job will start
+nothing more. The runs are removed after the last of them has ended. The job's versions and the
+outcomes of its scheduled times are kept for as long as its history settings specify.`,
 		Example: `  rota delete backup
   rota delete web/backup --wait 2m`,
 		Args: cobra.ExactArgs(1),

@@ -18,15 +18,15 @@ import (
 // timeHelp ends the help of commands that take times.
 const timeHelp = `
 
-A TIME is "02:30", "2026-03-01" or "2026-03-01 02:30" in this machine's zone, RFC 3339, "now",
-or a duration from now such as "2h".`
+A TIME is "02:30", "2026-03-01", "2026-03-01 02:30", an RFC 3339 time, "now", or a duration from
+now such as "2h". A time without an offset is in the zone of --tz.`
 
 // selectFlags adds the flags that choose jobs, and returns what makes a selection of them and of the
 // argument JOB, if there is one.
 func (a *app) selectFlags(cmd *cobra.Command) func(args []string) api.Selection {
 	var s api.Selection
 	cmd.Flags().StringArrayVarP(&s.Labels, "label", "l", nil, "only jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
-	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs with this `TEXT` in their name")
+	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose name contains `TEXT`")
 	return func(args []string) api.Selection {
 		s.Namespace = a.namespace
 		if len(args) > 0 {
@@ -91,9 +91,9 @@ func (periodFlag) Type() string     { return "TIME" }
 // periodFlags adds --from and --to, whose times lie in a direction, and --since, whose time is past.
 func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction) {
 	texts := a.newPeriodTexts(p, dir)
-	cmd.Flags().Var(periodFlag{texts, &texts.from, dir}, "from", "from this time on")
-	cmd.Flags().Var(periodFlag{texts, &texts.to, dir}, "to", "before this time")
-	cmd.Flags().Var(periodFlag{texts, &texts.from, input.Past}, "since", "from this past time on")
+	cmd.Flags().Var(periodFlag{texts, &texts.from, dir}, "from", "start of the time range")
+	cmd.Flags().Var(periodFlag{texts, &texts.to, dir}, "to", "end of the time range (exclusive)")
+	cmd.Flags().Var(periodFlag{texts, &texts.from, input.Past}, "since", "start of the time range, always in the past")
 	cmd.Long += timeHelp
 }
 

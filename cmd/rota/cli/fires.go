@@ -20,10 +20,13 @@ func (a *app) firesCommand() *cobra.Command {
 	var filter api.FireFilter
 	cmd := &cobra.Command{
 		Use:   "fires [JOB]",
-		Short: "List the outcome of each time at which jobs were due, newest first",
-		Long: `List the outcome of each time at which a job was due, newest first: "ran" with its run and how
-that ended, or "skipped" with the reason and its cause. The seconds that are committed ahead are
-"undecided". Without JOB these are all jobs of the namespace, or of --namespace '*', deleted ones too.`,
+		Short: "List the outcome of each scheduled time, newest first",
+		Long: `List the outcome of each scheduled time, newest first. The outcome is "ran", with the run and
+its result, or "skipped", with the reason and its cause. Times in the next few seconds are
+committed in advance and shown as "undecided".
+
+Without JOB, the list covers all jobs of the namespace, including deleted jobs. Use --namespace
+'*' for all namespaces.`,
 		Example: `  rota fires backup
   rota fires --since 24h --outcome skipped`,
 		Args:    cobra.MaximumNArgs(1),
@@ -50,8 +53,8 @@ that ended, or "skipped" with the reason and its cause. The seconds that are com
 	})
 	limitFlag(cmd, &limit, defaultHistory)
 	a.periodFlags(cmd, &filter.Period, input.Past)
-	cmd.Flags().StringSliceVar(&filter.Outcomes, "outcome", nil, "only these: "+strings.Join(api.FireOutcomes(), ", "))
-	cmd.Flags().StringSliceVar(&filter.Reasons, "reason", nil, "only for these reasons: "+strings.Join(model.Reasons(), ", "))
+	cmd.Flags().StringSliceVar(&filter.Outcomes, "outcome", nil, "only these outcomes: "+strings.Join(api.FireOutcomes(), ", "))
+	cmd.Flags().StringSliceVar(&filter.Reasons, "reason", nil, "only these reasons: "+strings.Join(model.Reasons(), ", "))
 	return cmd
 }
 

@@ -21,9 +21,9 @@ func (a *app) fmtCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fmt FILE...",
 		Short: "Format job files",
-		Long: `Rewrites job files in the canonical form and prints the names of those that
-changed. A folder stands for the *.hcl files in it; - reads standard input and
-writes to standard output. If one file has a syntax error, none is rewritten.`,
+		Long: `Rewrite job files in the canonical format, and print the names of the files that changed. For a
+directory, the command formats the *.hcl files in it. "-" reads standard input and writes to
+standard output. If any file has a syntax error, no file is rewritten.`,
 		Example: `  rota fmt jobs/
   rota fmt --check --recursive jobs/`,
 		Args: cobra.MinimumNArgs(1),
@@ -42,7 +42,7 @@ writes to standard output. If one file has a syntax error, none is rewritten.`,
 			return rewrite(cmd.OutOrStdout(), sources, formatted)
 		},
 	}
-	cmd.Flags().BoolVar(&check, "check", false, "rewrite nothing; exit with 1 if a file would change")
+	cmd.Flags().BoolVar(&check, "check", false, "change nothing, and exit with 1 if a file is not formatted")
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }

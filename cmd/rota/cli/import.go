@@ -36,16 +36,18 @@ func (a *app) importCommand() *cobra.Command {
 	var f importFlags
 	cmd := &cobra.Command{
 		Use:   "import FORMAT [FILE...]",
-		Short: "Turn crontabs, systemd timers or the jobs of another scheduler into a job file",
-		Long: `Print a job file with one job for each entry of the files. FORMAT is crontab, systemd, dkron,
-nomad, xxl-job, cronicle or kubernetes. A folder stands for the files in it, - for standard input.
+		Short: "Convert crontabs, timers or jobs of other schedulers to a job file",
+		Long: `Print a job file with one job for each entry in the input files. FORMAT is crontab, systemd,
+dkron, nomad, xxl-job, cronicle or kubernetes. For a directory, the command reads the files in
+it. "-" reads standard input.
 
-What cannot be carried over is a comment at its job and a line on standard error, and the exit
-code is then 1. A job that could do something else than its entry did is paused. An entry that
-cannot become a job is a comment. The originals stay as they are, and go on running.
+Each setting that cannot be converted produces a comment in its job and a line on standard
+error, and the exit code is then 1. A job that might behave differently from its entry is
+paused. An entry that cannot become a job is written as a comment. The original entries are not
+changed and keep running.
 
-Jobs of crontabs and timers are named after their machine and run on that node, in its zone.
-For files of another machine, give --node and --timezone.`,
+Jobs from crontabs and timers are named after their machine, and run on that node in its time
+zone. For files from another machine, set --node and --timezone.`,
 		Example: `  sudo rota import crontab --host --systemd > web1.hcl
   crontab -l | rota import crontab - --apply --shadow
   rota import xxl-job dump.sql --timezone Asia/Shanghai`,
@@ -66,19 +68,19 @@ For files of another machine, give --node and --timezone.`,
 
 func (f *importFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.BoolVar(&f.host, "host", false, "read all crontabs of this machine, or with the format systemd its enabled timers")
-	flags.BoolVar(&f.systemd, "systemd", false, "with crontab --host: read the enabled timers too")
-	flags.StringVar(&f.machine.Root, "root", "", "with --host: `FOLDER` that holds the file system of another machine")
+	flags.BoolVar(&f.host, "host", false, "read all crontabs of this machine, or its enabled timers if FORMAT is systemd")
+	flags.BoolVar(&f.systemd, "systemd", false, "with crontab --host, also read the enabled timers")
+	flags.StringVar(&f.machine.Root, "root", "", "with --host, the `DIR` that holds another machine's file system")
 	flags.StringVar(&f.Node, "node", "", "`NAME` of the node that crontabs and timers run on (default the host name)")
 	flags.BoolVar(&f.anywhere, "anywhere", false, "let crontabs and timers run on any node")
-	flags.StringVar(&f.Timezone, "timezone", "", "`ZONE` of entries that name none (default for crontabs and timers the machine's)")
-	flags.StringVar(&f.User, "user", "", "`USER` of entries that name none (default for a user's crontab you)")
-	flags.StringVar(&f.Kind, "kind", "", "`KIND` of crontab: user, system or anacron (default by its path and lines)")
-	flags.StringVar(&f.Cron, "cron", "", "`PROGRAM` that read the crontabs: debian or cronie (default with --host the machine's)")
+	flags.StringVar(&f.Timezone, "timezone", "", "time `ZONE` of entries that specify none (default: the machine's zone, for crontabs and timers)")
+	flags.StringVar(&f.User, "user", "", "`USER` of entries that specify none (default: you, for a user's crontab)")
+	flags.StringVar(&f.Kind, "kind", "", "`KIND` of crontab: user, system or anacron (default: detected from its path and contents)")
+	flags.StringVar(&f.Cron, "cron", "", "cron `PROGRAM` that ran the crontabs: debian or cronie (default: detected with --host)")
 	flags.StringVar(&f.SMTP, "smtp", "", "`HOST:PORT` of the server for jobs that send mail (default localhost:25)")
-	flags.StringVar(&f.out, "out", "", "write to `FOLDER`, which must be new or empty, in files of at most 1 MiB")
-	flags.BoolVar(&f.apply, "apply", false, "apply the jobs, if all entries were carried over whole")
-	flags.BoolVar(&f.partial, "partial", false, "with --apply: apply them even if not")
+	flags.StringVar(&f.out, "out", "", "write files of at most 1 MiB to `DIR`, which must be new or empty")
+	flags.BoolVar(&f.apply, "apply", false, "apply the jobs if all entries were converted completely")
+	flags.BoolVar(&f.partial, "partial", false, "with --apply, apply the jobs even if the conversion is incomplete")
 	flags.BoolVar(&f.shadow, "shadow", false, "with --apply: "+shadowUsage)
 }
 

@@ -20,7 +20,7 @@ func (a *app) jobCommand() *cobra.Command {
 	var version uint64
 	cmd := &cobra.Command{
 		Use:   "job JOB",
-		Short: "Show a job: its schedules, its tasks and how its fires ended",
+		Short: "Show a job's schedules, parameters, tasks and recent results",
 		Example: `  rota job backup
   rota job web/backup --version 3`,
 		Args: cobra.ExactArgs(1),
@@ -34,7 +34,7 @@ func (a *app) jobCommand() *cobra.Command {
 			})
 		}),
 	}
-	cmd.Flags().Uint64Var(&version, "version", 0, "show an older version (default the current one)")
+	cmd.Flags().Uint64Var(&version, "version", 0, "show an earlier version (default: the current version)")
 	return cmd
 }
 

@@ -18,9 +18,9 @@ func (a *app) jobsCommand() *cobra.Command {
 	var filter api.JobFilter
 	cmd := &cobra.Command{
 		Use:   "jobs",
-		Short: "List the jobs, when they are due next and how they last ended",
-		Long: `List the jobs of the namespace, when they are due next and how they last ended.
---namespace '*' lists those of all namespaces.`,
+		Short: "List jobs with their next run and last result",
+		Long: `List the jobs of the namespace, with the next scheduled time and the last result of each. Use
+--namespace '*' for all namespaces.`,
 		Example: `  rota jobs
   rota jobs --namespace '*' --state failing
   rota jobs --label team=data --sort next`,
@@ -42,8 +42,8 @@ func (a *app) jobsCommand() *cobra.Command {
 			return list.List, err
 		}}.show(a, cmd)
 	})
-	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs that are: "+strings.Join(api.JobStates(), ", "))
-	cmd.Flags().StringVar(&filter.Sort, "sort", "", "order by: "+strings.Join(api.JobOrders(), ", "))
+	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs in these states: "+strings.Join(api.JobStates(), ", "))
+	cmd.Flags().StringVar(&filter.Sort, "sort", "", "sort order: "+strings.Join(api.JobOrders(), ", "))
 	limitFlag(cmd, &limit, 0)
 	return cmd
 }

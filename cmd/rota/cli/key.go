@@ -45,13 +45,17 @@ func (a *app) keygenCommand() *cobra.Command {
 	var show bool
 	cmd := &cobra.Command{
 		Use:   "keygen",
-		Short: "Make the key file of a cluster",
-		Long: `Make the key file of a cluster. Copy it to every machine of the cluster before the agents
-start there: a user who can read it has every right in the cluster. A file that exists is never
-changed.
+		Short: "Create a cluster's key file",
+		Long: `Create the key file of a cluster. Copy the file to every machine of the cluster before you start
+its agent. Any user who can read the file has full access to the cluster. An existing file is
+never changed.
 
-To replace a key, append a new one (rota keygen --print >> FILE) on every machine, reload all
-agents, move the new line to the top, reload, delete the old line, and reload.`,
+To rotate the key, perform each of these steps on every machine, and reload all agents after
+each step:
+
+  1. Append the same new key to the file. "rota keygen --print" prints a new key.
+  2. Move the new line to the top of the file.
+  3. Delete the old line.`,
 		Example: `  sudo rota keygen
   rota keygen --key-file cluster.key`,
 		Args: cobra.NoArgs,
@@ -78,15 +82,15 @@ agents, move the new line to the top, reload, delete the old line, and reload.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&file, "key-file", "", "`FILE` to make (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
-	cmd.Flags().BoolVar(&show, "print", false, "print a new line for a key file instead")
+	cmd.Flags().StringVar(&file, "key-file", "", "`FILE` to create (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
+	cmd.Flags().BoolVar(&show, "print", false, "print a new key as a line for a key file, instead of creating a file")
 	return cmd
 }
 
 func (a *app) keyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "key",
-		Short:   "Show what the cluster's key gives to others",
+		Short:   "Print public information derived from the cluster's key",
 		Example: `  rota key cert > rota.pem`,
 		Args:    cobra.NoArgs,
 	}

@@ -10,7 +10,7 @@ import (
 func (a *app) leaderCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "leader",
-		Short:   "Show which node leads",
+		Short:   "Show the leader, or transfer leadership",
 		Example: `  rota leader`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -27,10 +27,10 @@ func (a *app) leaderCommand() *cobra.Command {
 	}
 	cmd.AddCommand(&cobra.Command{
 		Use:   "transfer",
-		Short: "Make another voter lead",
-		Long: `Make another voter lead. If the leader has a preferred region ("rota settings leader-region"),
-a ready voter in that region is chosen. If the leadership has to leave that region instead, it
-is not handed back automatically for one hour.`,
+		Short: "Transfer leadership to another voter",
+		Long: `Transfer leadership to another voter. If a preferred region is set ("rota settings
+leader-region"), a ready voter in that region is chosen. If leadership has to leave that region
+instead, it does not return automatically for one hour.`,
 		Example: `  rota leader transfer`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {

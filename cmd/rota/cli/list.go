@@ -69,7 +69,7 @@ func collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.L
 
 // limitFlag adds --limit to a listing. checkLimit is to be called before it is used.
 func limitFlag(cmd *cobra.Command, limit *int, value int) {
-	cmd.Flags().IntVarP(limit, "limit", "n", value, "show at most this many; 0 shows all")
+	cmd.Flags().IntVarP(limit, "limit", "n", value, "maximum number of rows; 0 shows all")
 }
 
 func checkLimit(cmd *cobra.Command, limit int) error {

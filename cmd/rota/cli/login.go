@@ -36,12 +36,12 @@ func (a *app) loginCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "login [CONTEXT]",
 		Short: "Sign in with the cluster's OIDC provider",
-		Long: `Signs in with the cluster's OIDC provider in a browser, stores the session in a context, and makes
-that context the current one. Without a name it uses the context that has the address, or the
-current context, or creates the context "default".
+		Long: `Sign in with the cluster's OIDC provider in a browser. The command stores the session in a
+context and makes that context current. Without CONTEXT, it uses the context that has the same
+address, or the current context, or creates a context named "default".
 
-The certificate at the address must be trusted by the system or by --ca-file. "rota key cert" prints
-the cluster's own authority. To use a token instead, see "rota context set".`,
+The server's certificate must be trusted by the system or by --ca-file. "rota key cert" prints
+the cluster's own CA certificate. To use a token instead, see "rota context set".`,
 		Example: `  rota login prod --addr https://ops.example.com/rota
   rota login
   rota login --no-browser`,
@@ -64,7 +64,7 @@ the cluster's own authority. To use a token instead, see "rota context set".`,
 		},
 	}
 	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM `FILE` with the certificate authority of the cluster or its proxy (default $"+caVariable+" or the context's)")
-	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the address for a browser on another machine, and ask for the code that it shows")
+	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print a URL to open on another machine, and prompt for the code that it shows")
 	return cmd
 }
 

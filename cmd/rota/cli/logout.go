@@ -19,11 +19,11 @@ func (a *app) logoutCommand() *cobra.Command {
 	var which api.EndSessions
 	cmd := &cobra.Command{
 		Use:   "logout",
-		Short: "End your session, or those of other people",
-		Long: `Ends the session that "rota login" has stored, on every node, and removes it from its context.
+		Short: "End your session, or other users' sessions",
+		Long: `End the session that "rota login" stored, on every node, and remove it from its context.
 
-With --user or --all, an admin ends the sessions of other people, in browsers too. Tokens stay valid;
-see "rota token revoke".`,
+With --user or --all, an admin can end the sessions of other users, including browser sessions.
+Tokens remain valid; see "rota token revoke".`,
 		Example: `  rota logout
   rota logout --user oidc:ann@example.com`,
 		Args: cobra.NoArgs,

@@ -51,28 +51,28 @@ func (o *logOptions) sinceTime(now time.Time) model.Time {
 	return 0
 }
 
-const logsHelp = `Print the output of a run, or of the newest run of a job that has started: of one task,
-or of each in turn. Of a shard with several attempts it prints the newest one, unless
---attempt names another. -f follows them all. --lines, --since and --tail apply to each
-stream, stdout and stderr, of each attempt.
+const logsHelp = `Print the output of a run. If you name a job, the command uses its newest run that has started.
+Without TASK, it prints the output of each task in turn. For a shard with several attempts, it
+prints the newest attempt, unless --attempt selects another; -f follows all attempts. --lines,
+--since and --tail apply separately to stdout and stderr of each attempt.
 
---grep prints only the lines that match a regular expression (RE2 syntax, much like that of
-grep -E). It searches all attempts of a run, or of a job's newest runs, and begins each line
-with the attempt that printed it. With -o json it prints one object for each line.
+--grep prints only the lines that match a regular expression (RE2 syntax, similar to grep -E).
+It searches all attempts of a run, or of a job's newest runs, and prefixes each line with the
+attempt that printed it. With -o json, it prints one object for each line.
 
 The output comes from the node that ran the attempt. If that node is gone or does not respond
 within five seconds, the command reads the copy on another server or in the output store.
-Without a copy it prints the last 4 KiB of each attempt that has ended. With -f it waits up to
+Without a copy, it prints the last 4 KiB of each attempt that has ended. With -f, it waits up to
 a minute for the node of a running attempt, and continues at the same byte when a connection
 breaks or an agent is replaced.
 
-The exit code is 1 if some of the output is missing, or if no line matches. Standard error has
-the reason. Output that the task's output_limit cut off is noted there, and does not change
-the exit code.
+The exit code is 1 if some of the output is missing, or if no line matches. The reason is
+printed to standard error. Output that the task's output_limit cut off is also noted there, but
+does not change the exit code.
 
-A terminal gets only text and colors: control characters and escape sequences, which could
-move the cursor, set the title or fill the clipboard, are left out unless --raw asks for them.
-Files and pipes get every byte, except that --grep replaces bytes that are not valid UTF-8.`
+A terminal receives only text and colors. Other control characters and escape sequences, which
+could move the cursor, set the title or fill the clipboard, are removed unless you set --raw.
+Files and pipes receive every byte, except that --grep replaces bytes that are not valid UTF-8.`
 
 func (a *app) logsCommand() *cobra.Command {
 	var o logOptions
@@ -108,24 +108,24 @@ func (a *app) logsCommand() *cobra.Command {
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.shard, "shard", "", "only the shard of this `int|name` (default each)")
+	flags.StringVar(&o.shard, "shard", "", "only this `SHARD`, by number or name (default all)")
 	flags.IntVar(&o.attempt, "attempt", 0, "only this attempt (default the newest)")
-	flags.StringVar(&o.stream, "stream", "both", "which stream: "+strings.Join(logStreams, ", "))
-	flags.Int64Var(&o.tail, "tail", 0, "begin this many bytes before the end (default all)")
-	flags.Int64Var(&o.lines, "lines", 0, "begin this many lines before the end (default all)")
+	flags.StringVar(&o.stream, "stream", "both", "stream to print: "+strings.Join(logStreams, ", "))
+	flags.Int64Var(&o.tail, "tail", 0, "start this many bytes before the end (default all)")
+	flags.Int64Var(&o.lines, "lines", 0, "start this many lines before the end (default all)")
 	since := a.newPeriodTexts(&o.period, input.Past)
-	flags.Var(periodFlag{since, &since.from, input.Past}, "since", "begin with the lines printed at this time, such as 10m, 09:30 or 2026-03-01")
+	flags.Var(periodFlag{since, &since.from, input.Past}, "since", "start at the lines printed at this time, such as 10m, 09:30 or 2026-03-01")
 	flags.StringVar(&o.grep, "grep", "", "print only the lines that match this `REGEXP`")
-	flags.BoolVarP(&o.ignoreCase, "ignore-case", "i", false, "let --grep ignore the case of letters")
-	flags.IntVar(&o.runs, "runs", defaultSearchRuns, "how many of a job's newest runs --grep searches")
-	flags.BoolVarP(&o.follow, "follow", "f", false, "go on until the run has ended")
+	flags.BoolVarP(&o.ignoreCase, "ignore-case", "i", false, "make --grep case-insensitive")
+	flags.IntVar(&o.runs, "runs", defaultSearchRuns, "number of the job's newest runs that --grep searches")
+	flags.BoolVarP(&o.follow, "follow", "f", false, "keep printing output until the run ends")
 	addRawFlag(flags, &o.raw)
 	return cmd
 }
 
 // addRawFlag is for every command that prints what jobs have written.
 func addRawFlag(flags *pflag.FlagSet, raw *bool) {
-	flags.BoolVar(raw, "raw", false, "leave control characters and escape sequences in what goes to a terminal")
+	flags.BoolVar(raw, "raw", false, "keep control characters and escape sequences when printing to a terminal")
 }
 
 func (o *logOptions) check(cmd *cobra.Command) error {

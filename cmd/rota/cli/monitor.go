@@ -21,15 +21,15 @@ func (a *app) monitorCommand() *cobra.Command {
 	var q api.MonitorQuery
 	cmd := &cobra.Command{
 		Use:   "monitor",
-		Short: "Print what an agent logs, as it logs it",
-		Long: `Print what an agent logs from now on, until Ctrl-C: that of the agent that answers, or
-of another node with --node. The level is that of this command alone: --log-level debug
-shows more than the agent's own log has, and changes nothing there.
+		Short: "Stream an agent's log",
+		Long: `Stream an agent's log until you press Ctrl-C. By default this is the agent that the command
+connects to; --node selects another. --log-level applies only to this command: debug shows more
+than the agent's own log contains, and does not change that log.
 
-With --json, or -o json, each line is an object with time, level, msg and the attributes.
+With --json or -o json, each line is an object with time, level, msg and the attributes.
 
-In a secured cluster it takes the token of an admin. A line says how many are missing
-where they came faster than they were read.`,
+In a secured cluster, the command requires the admin role. If lines arrive faster than they are
+read, the stream reports how many were dropped.`,
 		Example: `  rota monitor
   rota monitor --node n2 --log-level debug`,
 		Args:    cobra.NoArgs,
@@ -51,9 +51,9 @@ where they came faster than they were read.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&q.Level, "log-level", "info", "the lowest level to print: "+strings.Join(api.LogLevels(), ", "))
-	flags.StringVar(&q.Node, "node", "", "`NAME` of the node whose log to print (default: the one that answers)")
-	flags.BoolVar(&q.JSON, "json", false, "print an object a line, as -o json does")
+	flags.StringVar(&q.Level, "log-level", "info", "lowest level to print: "+strings.Join(api.LogLevels(), ", "))
+	flags.StringVar(&q.Node, "node", "", "`NAME` of the node whose log to print (default: the node that the command connects to)")
+	flags.BoolVar(&q.JSON, "json", false, "print one JSON object per line, like -o json")
 	return cmd
 }
 

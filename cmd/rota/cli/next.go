@@ -24,10 +24,11 @@ func (a *app) nextCommand() *cobra.Command {
 	var q api.UpcomingQuery
 	cmd := &cobra.Command{
 		Use:   "next [JOB]",
-		Short: "Show what is due, what would wait or be skipped, and why",
-		Long: `Show what is due in the next hour, and what would wait or be skipped if nothing changes:
-one row for each job, problems first, frequent jobs last. A verdict with "?" rests on how
-long runs usually take. For a range in the past, show what happened.`,
+		Short: "Forecast which jobs will run, wait or be skipped",
+		Long: `Show the jobs that are due in the next hour, and predict which of them will wait or be skipped
+if nothing changes. There is one row for each job, with problems first and frequent jobs last. A
+verdict that ends in "?" is an estimate based on the usual duration of runs. For a range in the
+past, the command shows what happened.`,
 		Example: `  rota next --within 8h
   rota next --namespace '*' --without n2 --from 02:00 --to 04:00
   rota next --since 02:00 --within 2h`,
@@ -47,8 +48,8 @@ long runs usually take. For a range in the past, show what happened.`,
 		})
 	})
 	a.periodFlags(cmd, &q.Period, input.Future)
-	cmd.Flags().StringVar(&q.Within, "within", "", "length of the range, a `DURATION` (default 1h; for one JOB a day, or up to its next time)")
-	cmd.Flags().StringSliceVar(&q.Without, "without", nil, "as if this `NODE` were down; may be repeated")
+	cmd.Flags().StringVar(&q.Within, "within", "", "`DURATION` of the range (default 1h; for one JOB, a day or until its next scheduled time)")
+	cmd.Flags().StringSliceVar(&q.Without, "without", nil, "predict as if this `NODE` were down; may be repeated")
 	cmd.Flags().IntVarP(&q.Limit, "limit", "n", defaultDueJobs, "show at most this many jobs; 0 shows up to 10,000")
 	return cmd
 }

@@ -21,19 +21,21 @@ import (
 func (a *app) nodeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "node",
-		Short: "Take nodes out of use, use them again, or remove them",
+		Short: "Drain, reactivate or remove a node",
 		Example: `  rota node drain n2 --wait
   rota node ready n2`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(
-		a.nodeOutCommand("drain", "Start nothing more on a node; what runs there goes on to its end", model.NodeDraining),
-		a.nodeOutCommand("maintenance", "Take a node out for work on the machine", model.NodeMaintenance),
-		a.nodeOutCommand("standby", "Keep a node as a reserve", model.NodeStandby),
+		a.nodeOutCommand("drain", "Stop placing work on a node, and let its running work finish", model.NodeDraining),
+		a.nodeOutCommand("maintenance", "Take a node out of service for maintenance", model.NodeMaintenance),
+		a.nodeOutCommand("standby", "Take a node out of service and keep it in reserve", model.NodeStandby),
 		&cobra.Command{
-			Use:     "ready NODE",
-			Short:   "Use a node again; this also ends its fault and the quarantines of tasks there",
+			Use:   "ready NODE",
+			Short: "Return a node to service",
+			Long: `Return a node to service. This also clears its fault and ends the quarantines of tasks on the
+node.`,
 			Example: `  rota node ready n2`,
 			Args:    cobra.ExactArgs(1),
 			RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
@@ -56,14 +58,16 @@ func (a *app) nodeOutCommand(verb, short string, status model.NodeStatus) *cobra
 		Short: short,
 		Long: short + `.
 
-Work that has not started there is retracted at once and placed elsewhere. What runs
-goes on to its end. With --deadline, what still runs after that time is ended and
-started elsewhere, as after the loss of a node: a task with on_node_loss = "fail" fails.
---force ends it at once. Requests of the http driver are not cut off.
+Work that has not started on the node is withdrawn immediately and placed elsewhere. Running
+work continues until it finishes. With --deadline, work that is still running after that
+duration is stopped and restarted elsewhere, as after the loss of a node; a task with
+on_node_loss = "fail" fails. --force stops the work immediately. Requests of the http driver are
+not interrupted.
 
-drain, maintenance and standby have the same effect on jobs, and --wait also waits until
-their output is copied to another server. Only drain prepares a server for its removal: it
-also passes on the copies that the server holds. The autoscaler uses nodes on standby.`,
+drain, maintenance and standby have the same effect on jobs. With each of them, --wait also
+waits until the jobs' output has been copied to another server. Only drain prepares a server for
+removal, because it also moves the copies that the server holds to other servers. The autoscaler
+can activate nodes that are on standby.`,
 		Example: fmt.Sprintf("  rota node %s n2 --wait\n  rota node %[1]s n2 --deadline 10m", verb),
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
@@ -81,9 +85,9 @@ also passes on the copies that the server holds. The autoscaler uses nodes on st
 		}),
 	}
 	flags := cmd.Flags()
-	flags.Var((*input.DurationFlag)(&deadline), "deadline", "let work run on for this long, such as 10m")
-	flags.BoolVar(&body.Force, "force", false, "end the work that runs there at once")
-	flags.BoolVar(&wait, "wait", false, "return when nothing is left on the node")
+	flags.Var((*input.DurationFlag)(&deadline), "deadline", "stop work that is still running after this duration, such as 10m")
+	flags.BoolVar(&body.Force, "force", false, "stop running work immediately")
+	flags.BoolVar(&wait, "wait", false, "wait until no work is left on the node")
 	return cmd
 }
 

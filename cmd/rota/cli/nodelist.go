@@ -25,13 +25,13 @@ type nodesOptions struct {
 
 func (o *nodesOptions) addTo(cmd *cobra.Command) {
 	f := cmd.Flags()
-	f.BoolVar(&o.all, "all", false, "list every node, however many workers there are")
+	f.BoolVar(&o.all, "all", false, "list every node, even if there are many workers")
 	f.BoolVar(&o.summary, "summary", false, "show the totals of the workers by region, label and version instead")
 	f.StringVar(&o.filter.Role, "role", "", "only nodes with this `ROLE`: server or worker")
 	f.StringVar(&o.filter.Region, "region", "", "only nodes in this `REGION`")
 	f.StringArrayVar(&o.filter.Labels, "label", nil, "only nodes with this label, as `KEY=VALUE` or KEY; may be repeated")
-	f.StringSliceVar(&o.filter.Statuses, "status", nil, "only nodes with this `STATUS`, such as ready or down; several with commas")
-	f.StringSliceVar(&o.filter.Health, "health", nil, "only nodes with this `HEALTH`: ok, suspect or down; several with commas")
+	f.StringSliceVar(&o.filter.Statuses, "status", nil, "only nodes with this `STATUS`, such as ready or down; separate several with commas")
+	f.StringSliceVar(&o.filter.Health, "health", nil, "only nodes with this `HEALTH`: ok, suspect or down; separate several with commas")
 	f.StringVar(&o.filter.Text, "search", "", "only nodes whose name contains `TEXT`")
 	f.BoolVar(&o.filter.Attention, "attention", false, "only nodes that are unreachable, cannot start work, or have quarantined tasks, a nearly full disk or a wrong clock")
 }

@@ -9,22 +9,22 @@ import (
 func (a *app) nodeRemoveCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "remove NODE",
-		Short: "Remove a server that is gone for good, or revoke a worker's access",
-		Long: `Take a node out of the cluster whose machine is gone for good: it loses its vote within
-seconds and is listed as left. What it may still run is started elsewhere once its own
-supervisor must have ended it: 40.5 s after its last contact, or later if the task has a
-longer stop_after. If the machine is off, "rota node confirm-dead NODE" spares the wait.
-A task with on_node_loss = "wait" is not started elsewhere until you run that command.
+		Short: "Remove a permanently lost server, or revoke a worker's access",
+		Long: `Remove a node whose machine is permanently gone. The node loses its vote within seconds and is
+listed as left. Work that may still be running on it restarts elsewhere once its supervisor is
+certain to have stopped it: 40.5 seconds after the last contact, or later if the task has a
+longer stop_after. If the machine is off, "rota node confirm-dead NODE" skips the wait. A task
+with on_node_loss = "wait" does not restart elsewhere until you run that command.
 
-A server that is in contact is refused: empty it with "rota node drain NODE --wait", stop
-its agent, then remove it. So is one without which the live voters would be no majority.
-To remove a node twice changes nothing. If its machine comes back with its disk, it
-joins again by itself.
+A server that is still reachable cannot be removed. Run "rota node drain NODE --wait", stop its
+agent, and then remove it. A server also cannot be removed if the remaining live voters would
+not be a majority. Removing a node twice has no further effect. If the machine returns with its
+disk, it rejoins automatically.
 
-A worker is removed at once, even if it is in contact: it loses its access, and its supervisor
-stops its jobs. To let them finish, drain it first. With a valid join token it can enroll again:
-at once with an empty data directory, and otherwise after the cluster has forgotten it. So also
-revoke the token if you no longer trust the machine.`,
+A worker is removed immediately, even if it is reachable: it loses its access, and its
+supervisor stops its jobs. To let the jobs finish, drain it first. With a valid join token, the
+worker can enroll again: immediately if its data directory is empty, and otherwise after the
+cluster has forgotten it. If you no longer trust the machine, also revoke the token.`,
 		Example: `  rota node remove n3`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

@@ -19,19 +19,19 @@ func (a *app) nodesCommand() *cobra.Command {
 	var options nodesOptions
 	cmd := &cobra.Command{
 		Use:   "nodes [NODE]",
-		Short: "List the nodes, their health and their load, or show one",
-		Long: `List the nodes: role, status and who set it, the last heartbeat (CONTACT), the weight that
-running work has reserved (LOAD), what the machine measures (CPU, MEMORY, and DISK of the
-data dir), the jobs that run there, which key of the key file each uses (KEY), and which
-limits of tasks each can enforce (LIMITS). A clock that is 100 ms or more from cluster
-time is shown too. -o json has more.
+		Short: "List nodes with their health and load, or show one node",
+		Long: `List the nodes with their role, their status and who set it, and their running jobs. CONTACT is
+the age of the last heartbeat, and LOAD is the weight that running work has reserved. CPU,
+MEMORY and DISK are measured on the machine; DISK refers to the data directory. KEY identifies
+the key that the node uses, and LIMITS lists the task limits that it can enforce. CLOCK shows an
+offset of 100 ms or more from cluster time. -o json has more details.
 
-If there are more than 20 workers, the table has only the servers. It is followed by the
-totals of the workers in each region, and by the workers that need attention. --all, any
-filter and -o json list every node that matches.
+If there are more than 20 workers, the table has only the servers. It is followed by the totals
+of the workers in each region, and by the workers that need attention. --all, any filter and -o
+json list every node that matches.
 
-With NODE: the attempts that run there, the tasks that are quarantined there, and for a
-faulty node the reason, the proof and the latest probe.`,
+With NODE, the command shows the node's running attempts and quarantined tasks. For a faulty
+node, it also shows the reason, the evidence and the latest probe.`,
 		Example: "  rota nodes --role worker --region eu --label gpu=yes\n  rota nodes --status suspect,down\n  rota nodes --summary",
 		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
@@ -56,7 +56,7 @@ faulty node the reason, the proof and the latest probe.`,
 			return a.listNodes(cmd, client, &options)
 		}),
 	}
-	cmd.Flags().BoolVar(&rtt, "rtt", false, "show the round trips between nodes and between regions instead")
+	cmd.Flags().BoolVar(&rtt, "rtt", false, "show the round-trip times between nodes and between regions instead")
 	options.addTo(cmd)
 	return cmd
 }

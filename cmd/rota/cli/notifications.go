@@ -22,10 +22,10 @@ func (a *app) notificationsCommand() *cobra.Command {
 	var status string
 	cmd := &cobra.Command{
 		Use:   "notifications [JOB]",
-		Short: "List notifications that are not delivered, newest first",
-		Long: `List the notifications of jobs that wait to be delivered, and the last 500 that failed
-for good or were dropped. Delivered ones are not kept. One that is "held" waits for the end of
-its receiver's quiet hours, or behind others.`,
+		Short: "List undelivered notifications, newest first",
+		Long: `List the notifications that are waiting for delivery, and the last 500 that failed permanently
+or were dropped. Delivered notifications are not kept. A notification that is "held" is waiting
+for its receiver's quiet hours to end, or for earlier notifications.`,
 		Example: `  rota notifications
   rota notifications backup --status failed`,
 		Args: cobra.MaximumNArgs(1),
@@ -47,7 +47,7 @@ its receiver's quiet hours, or behind others.`,
 		}),
 	}
 	limitFlag(cmd, &limit, defaultHistory)
-	cmd.Flags().StringVar(&status, "status", "", "only those in this status: "+strings.Join(notificationStatuses, ", "))
+	cmd.Flags().StringVar(&status, "status", "", "only notifications with this status: "+strings.Join(notificationStatuses, ", "))
 	return cmd
 }
 

@@ -16,22 +16,23 @@ func (a *app) pauseCommand() *cobra.Command {
 	var scope func() model.PauseScope
 	cmd := &cobra.Command{
 		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
-		Short: "Start nothing more of a job, or of many, until resumed",
-		Long: `Pause a job, so that it starts nothing by itself. Runs that have started continue, and
-"rota run" and "rota retry" still work. Other runs that are already waiting, such as
-accepted calls, start after the resume.
+		Short: "Pause one or more jobs",
+		Long: `Pause a job, so that it starts no runs automatically. Runs that have started continue, and "rota
+run" and "rota retry" still work. Other runs that are already waiting, such as accepted calls,
+start after the job is resumed.
 
-The command returns once it is certain that nothing more will start. That requires a
-response from each node that has been given a run of the job.
+The command returns once it is certain that nothing more will start. That requires a response
+from each node that has been given a run of the job.
 
-The scheduled times of a paused job are recorded as skipped. This includes the next 5.5
-seconds, which were committed in advance, even if you resume the job immediately.
+The scheduled times of a paused job are recorded as skipped. This includes the next 5.5 seconds,
+which were committed in advance, even if you resume the job immediately.
 
---all pauses the jobs of every namespace, --namespace those of one. --label narrows either
-down, and alone it is about the current namespace. Jobs that are applied meanwhile are paused too.
+--all pauses the jobs of every namespace, and --namespace pauses the jobs of one namespace.
+--label restricts either selection; on its own, it applies to the current namespace. Matching
+jobs that are applied during such a bulk pause are paused too.
 
-An admin can make such a bulk pause --binding. Its jobs then cannot be resumed, run or retried by
-anyone until an admin ends the pause with "rota resume" and the same --all, --namespace or --label.`,
+An admin can make a bulk pause --binding. Nobody can then resume, run or retry its jobs until an
+admin ends the pause with "rota resume" and the same --all, --namespace or --label.`,
 		Example: `  rota pause backup
   rota pause --label team=data
   rota pause --all --binding`,
@@ -59,18 +60,19 @@ anyone until an admin ends the pause with "rota resume" and the same --all, --na
 }
 
 func waitFlag(cmd *cobra.Command, wait *time.Duration) {
-	cmd.Flags().Var((*input.DurationFlag)(wait), "wait", "how long to wait until nothing more will start (default 30s)")
+	cmd.Flags().Var((*input.DurationFlag)(wait), "wait", "how long to wait for confirmation that nothing more will start (default 30s)")
 }
 
 func (a *app) resumeCommand() *cobra.Command {
 	var scope func() model.PauseScope
 	cmd := &cobra.Command{
 		Use:   "resume JOB|--all|--namespace NAME|--label KEY=VALUE",
-		Short: "Let a paused job start again",
-		Long: `Let a paused job start again, and print when it is due next.
+		Short: "Resume one or more paused jobs",
+		Long: `Resume a paused job, and print its next scheduled time.
 
-With the flags that "rota pause" was given, resume exactly the jobs that it paused: those that
-were paused before, or by their name since, stay so.`,
+To end a bulk pause, use the same flags as for "rota pause". This resumes only the jobs that the
+bulk pause paused. Jobs that were already paused, or that have since been paused by name, stay
+paused.`,
 		Example: `  rota resume backup
   rota resume --label team=data`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

@@ -15,8 +15,8 @@ import (
 
 // scopeFlags adds the flags by which pause and resume name many jobs, and has the command want those or a job.
 func (a *app) scopeFlags(cmd *cobra.Command) func() model.PauseScope {
-	all := cmd.Flags().Bool("all", false, "all jobs, of every namespace unless --namespace is given")
-	labels := cmd.Flags().StringArrayP("label", "l", nil, "the jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
+	all := cmd.Flags().Bool("all", false, "select all jobs, in every namespace unless --namespace is set")
+	labels := cmd.Flags().StringArrayP("label", "l", nil, "select the jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
 	named := func() bool { return cmd.Root().PersistentFlags().Changed("namespace") }
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		many := *all || len(*labels) > 0

@@ -13,9 +13,10 @@ import (
 
 func (a *app) poolsCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "pools",
-		Short:   "List the pools, and how much of each is in use",
-		Long:    `List the pools: how much of each is in use, its limit, and how many jobs name it.`,
+		Use:   "pools",
+		Short: "List pools and their usage",
+		Long: `List the pools, with the usage and the limit of each pool and the number of jobs that refer to
+it.`,
 		Example: `  rota pools`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -48,8 +49,8 @@ type deletedPool struct {
 func (a *app) deletePoolCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "delete POOL",
-		Short:   "Delete a pool that no job names",
-		Long:    `Delete a pool. One that a job names or that is in use is refused.`,
+		Short:   "Delete a pool that no job uses",
+		Long:    `Delete a pool. The command is refused if a job refers to the pool or if the pool is in use.`,
 		Example: `  rota pools delete database`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

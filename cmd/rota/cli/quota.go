@@ -16,7 +16,7 @@ import (
 func (a *app) quotasCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "quotas",
-		Short:   "List the quotas of namespaces, and how much of each is in use",
+		Short:   "List the quotas of namespaces and their usage",
 		Example: `  rota quotas`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -82,9 +82,9 @@ func (a *app) setQuotaCommand() *cobra.Command {
 	var weight, jobs, waiting, priority limitValue
 	cmd := &cobra.Command{
 		Use:   "set NAMESPACE",
-		Short: "Set limits for a namespace; limits that you do not name stay as they are",
-		Long: `Set limits for a namespace, so that its jobs cannot starve those of other namespaces. Limits that
-you do not name stay as they are, and the value "none" removes a limit. Lowering a limit does not
+		Short: "Set limits for a namespace",
+		Long: `Set limits for a namespace, so that its jobs cannot starve the jobs of other namespaces. Limits
+that you omit keep their values, and the value "none" removes a limit. Lowering a limit does not
 stop running work or delete jobs.`,
 		Example: "  rota quotas set web --weight 200 --jobs 500 --waiting 1000 --priority 60\n  rota quotas set web --priority none",
 		Args:    cobra.ExactArgs(1),
@@ -117,7 +117,7 @@ stop running work or delete jobs.`,
 	cmd.Flags().Var(&weight, "weight", "total weight of the tasks that may run at once; further tasks wait")
 	cmd.Flags().Var(&jobs, "jobs", "number of jobs; an apply that would create more is refused")
 	cmd.Flags().Var(&waiting, "waiting", "number of runs that may wait to start; further requests are refused")
-	cmd.Flags().Var(&priority, "priority", "highest priority, from 0 to 100; a job with a higher priority is queued with this one")
+	cmd.Flags().Var(&priority, "priority", "highest priority, from 0 to 100; jobs with a higher priority are queued at this priority")
 	return cmd
 }
 

@@ -15,24 +15,24 @@ func (a *app) readyCommand() *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{
 		Use:   "ready [JOB]",
-		Short: "List what could start now, and what each other task waits for",
-		Long: `List the tasks of all active runs of which something has not started, and the jobs that have
-a part of what their after list asks for. Those of all namespaces are shown unless
---namespace names one. WAITS FOR is
+		Short: "List tasks that have not started, and why they are waiting",
+		Long: `List the tasks of active runs that have shards that have not started, and the jobs whose after
+condition is partly met. All namespaces are shown unless you set --namespace. The WAITS FOR
+column has one of these values:
 
-  nothing    it could start now, and will in a moment
-  place      a node that may take it and has room, or a pool
-  turn       the end of another of its shards (max_parallel)
+  nothing    the task can start now, and will start shortly
+  place      an eligible node with free capacity, or a pool
+  turn       another shard of the task to finish (max_parallel)
   approval   "rota approve" or "rota reject"
-  condition  the evaluation of its "when" by the leader
-  poll       its next poll
-  other_job  a run that it has called or waits for (the drivers job and wait)
-  time       the backoff of a retry, the end of a blackout, or the start of a delayed run
-  run        an earlier run of its job, or the start of its own
-  task       the tasks in its depends_on
-  job        the jobs in its after
+  condition  the leader to evaluate the task's "when"
+  poll       the task's next poll
+  other_job  a run that the task has called or waits for (the job and wait drivers)
+  time       a retry backoff, the end of a blackout, or the start of a delayed run
+  run        an earlier run of the job, or the start of the task's own run
+  task       the tasks in depends_on
+  job        the jobs in after
 
-To put a node back into use, see "rota node ready".`,
+To return a node to service, see "rota node ready".`,
 		Example: `  rota ready
   rota ready etl`,
 		Args: cobra.MaximumNArgs(1),
@@ -44,7 +44,7 @@ To put a node back into use, see "rota node ready".`,
 		},
 	}
 	jobs := a.clusterSelectFlags(cmd)
-	cmd.Flags().IntVarP(&limit, "limit", "n", api.DefaultTopRows, "show at most this many")
+	cmd.Flags().IntVarP(&limit, "limit", "n", api.DefaultTopRows, "maximum number of rows")
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		ready, err := client.ReadyTasks(cmd.Context(), jobs(args), limit)
 		if err != nil {

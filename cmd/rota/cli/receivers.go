@@ -16,10 +16,10 @@ import (
 func (a *app) receiversCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "receivers",
-		Short: "List the receivers of alerts, and how their deliveries stand",
-		Long: `List the receivers of the namespace: what each gets, how many notifications wait for it,
-when it last took a message, and why it fails. The cluster's heartbeat is among those of the
-default namespace. Secrets are not shown. Receivers are declared in job files.`,
+		Short: "List alert receivers and their delivery status",
+		Long: `List the receivers of the namespace: the events that each receiver gets, its number of pending
+notifications, its last successful delivery, and any error. The cluster's heartbeat is listed in
+the default namespace. Secrets are not shown. Receivers are declared in job files.`,
 		Example: `  rota receivers
   rota receivers --namespace '*'`,
 		Args: cobra.NoArgs,
@@ -97,9 +97,10 @@ type deletedReceiver struct {
 func (a *app) deleteReceiverCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "delete NAME",
-		Short: "Delete a receiver that no job names, or the heartbeat",
-		Long: `Delete a receiver, or with the name "heartbeat" the cluster's heartbeat. What waits for it is
-dropped, and incidents that it has opened are not resolved. One that a job names is refused.`,
+		Short: "Delete an unused receiver, or the heartbeat",
+		Long: `Delete a receiver. The name "heartbeat" deletes the cluster's heartbeat. Pending notifications
+for the receiver are dropped, and incidents that it opened are not resolved. The command is
+refused if a job refers to the receiver.`,
 		Example: `  rota receivers delete ops
   rota receivers delete heartbeat`,
 		Args: cobra.ExactArgs(1),
@@ -115,7 +116,7 @@ dropped, and incidents that it has opened are not resolved. One that a job names
 func (a *app) notifyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "notify",
-		Short:   "Test a receiver of alerts",
+		Short:   "Test an alert receiver",
 		Example: `  rota notify test ops`,
 	}
 	cmd.AddCommand(a.notifyTestCommand())
@@ -126,9 +127,9 @@ func (a *app) notifyTestCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "test NAME",
 		Short: "Send a test message to a receiver",
-		Long: `Have the leader send a test message to a receiver now, also in its quiet hours, and print what
-it answered. The exit code is 1 if it did not take the message. If it did, what waits for it
-after failures is tried again at once.`,
+		Long: `Send a test message from the leader to a receiver, even during its quiet hours, and print the
+result. The exit code is 1 if the receiver does not accept the message. If it does,
+notifications that failed earlier are retried immediately.`,
 		Example: `  rota notify test ops
   rota notify test web/oncall`,
 		Args: cobra.ExactArgs(1),

@@ -76,8 +76,8 @@ func (a *app) retryCommand() *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
-	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and all that follow it; may be repeated")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "only list what would be kept and what would run")
+	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "list the tasks that would be kept and the tasks that would run, and change nothing")
 	flags.BoolVar(&o.Latest, "latest", false, "start a new run of the job's current version instead")
 	flags.StringVar(&o.only.task, "task", "", "only the failed shards of this `TASK`")
 	flags.StringArrayVar(&o.only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")

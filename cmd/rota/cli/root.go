@@ -122,11 +122,11 @@ machine, run "rota dev".`,
 	a.addZoneFlag(root)
 	a.addVersionFlag(root)
 	flags := root.PersistentFlags()
-	flags.StringVar(&a.addr, "addr", "", "address of an agent, or of several, separated by commas (default $"+addrVariable+", the context's, this machine's node, or "+defaultAddr+")")
-	flags.StringVar(&a.context, "context", "", "`NAME` of the context to use, see \"rota context\" (default $"+contextVariable+" or the current one)")
+	flags.StringVar(&a.addr, "addr", "", "comma-separated addresses of agents (default $"+addrVariable+", then the context, then this machine's node or "+defaultAddr+")")
+	flags.StringVar(&a.context, "context", "", "`NAME` of the context to use; see \"rota context\" (default $"+contextVariable+", then the current context)")
 	_ = root.RegisterFlagCompletionFunc("context", contextNames) // it fails for a flag that is not there
 	flags.StringVar(&a.namespace, "namespace", model.DefaultNamespace, "namespace of the jobs")
-	flags.StringVarP(&a.output, "output", "o", outputTable, "form of the output: table or json")
+	flags.StringVarP(&a.output, "output", "o", outputTable, "output format: table or json")
 
 	root.AddCommand(
 		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.importCommand(), a.cronCommand(),

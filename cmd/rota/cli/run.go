@@ -28,17 +28,18 @@ func (a *app) runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run JOB",
 		Short: "Start a run of a job, now or later",
-		Long: `Start a run of a job, with values for the job's params. With --wait the command ends
-when the run has ended, and fails if the run did. With --follow it also prints what the
-run writes. With --idempotency-key a repeated command returns the same run.
+		Long: `Start a run of a job. Use --param to set the job's parameters. With --wait, the command returns
+when the run ends, and fails if the run fails. --follow also prints the run's output. With
+--idempotency-key, repeating the command returns the same run.
 
---time sets run.time, the time whose data the run processes. A date or a time without an
-offset is in the job's time zone. The run does not count for a scheduled time of the job;
-use "rota backfill" for that.
+--time sets run.time, the time whose data the run processes. A date or a time without an offset
+is in the job's time zone. The run does not count as the run of a scheduled time; use "rota
+backfill" for that.
 
---at and --in delay the run by up to 366 days. A time without an offset is in this machine's
-zone. Until then the run is pending and affects no other run. "rota runs" lists it, and
-"rota cancel" cancels it. It keeps the version of the job that is current now.`,
+--at and --in delay the run by up to 366 days. For --at, a time without an offset is in the zone
+of --tz. Until it starts, the run is pending and affects no other run. "rota runs" lists it, and
+"rota cancel" cancels it. The run uses the version of the job that is current when you request
+it.`,
 		Example: `  rota run nightly-report --param day=2026-03-01 --follow
   rota run export --time 2026-03-01
   rota run cleanup --in 2h`,
@@ -60,11 +61,11 @@ zone. Until then the run is pending and affects no other run. "rota runs" lists 
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringArrayVar(&o.params, "param", nil, "a value for one of the job's params, as name=value; may be repeated")
-	flags.StringVar(&o.key, "idempotency-key", "", "makes a repeat safe: the same key returns the same run")
-	flags.StringVar(&times.runTime, "time", "", "the run's run.time, as a `TIME` such as 2026-03-01 (default its start)")
+	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
+	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
+	flags.StringVar(&times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
 	flags.StringVar(&times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
-	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this much time, such as 90m")
+	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this duration, such as 90m")
 	o.watchFlags(cmd)
 	return cmd
 }
@@ -126,10 +127,10 @@ func paramsOf(pairs []string) (map[string]string, error) {
 // watchFlags are the flags of every command that starts something.
 func (o *runOptions) watchFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.BoolVar(&o.wait, "wait", false, "wait for the end of the run; exit with 1 if it failed")
-	flags.BoolVar(&o.follow, "follow", false, "print what the run writes, and wait for its end")
+	flags.BoolVar(&o.wait, "wait", false, "wait until the run ends, and exit with 1 if it fails")
+	flags.BoolVar(&o.follow, "follow", false, "print the run's output until it ends")
 	addRawFlag(flags, &o.raw)
-	flags.BoolVarP(&o.quiet, "quiet", "q", false, "print the run's id alone, or with --follow only what it writes")
+	flags.BoolVarP(&o.quiet, "quiet", "q", false, "print only the run's ID, or with --follow only its output")
 }
 
 func (a *app) sayRun(cmd *cobra.Command, run *api.Run, quiet bool, format string, args ...any) error {

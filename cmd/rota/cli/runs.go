@@ -30,8 +30,8 @@ func (a *app) runsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "runs [JOB]",
 		Short: "List runs, newest first",
-		Long: `List runs, newest first, with why they failed, wait or were late.
---namespace '*' lists those of all namespaces.`,
+		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use
+--namespace '*' for all namespaces.`,
 		Example: `  rota runs backup
   rota runs --failed --since 24h
   rota runs --node n2 --state running`,
@@ -53,11 +53,11 @@ func (a *app) runsCommand() *cobra.Command {
 		}}.show(a, cmd)
 	})
 	a.periodFlags(cmd, &query.Period, input.Past)
-	cmd.Flags().StringVar(&query.By, "by", "", "the time that --from and --to are about: scheduled (default), started or ended")
-	cmd.Flags().BoolVar(&failed, "failed", false, "the same as --state failed")
-	cmd.Flags().StringVar(&query.Node, "node", "", "only runs of which something has started on this `NODE`")
-	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs with this `TEXT` in their reason, or this kind of cause")
-	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs made by: "+strings.Join(model.Triggers(), ", "))
+	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled (default), started or ended")
+	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
+	cmd.Flags().StringVar(&query.Node, "node", "", "only runs that started an attempt on this `NODE`")
+	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs whose reason contains `TEXT`, or whose cause is of this kind")
+	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs with these triggers: "+strings.Join(model.Triggers(), ", "))
 	limitFlag(cmd, &limit, defaultHistory)
 	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(runStates, ", "))
 	return cmd

@@ -21,7 +21,7 @@ import (
 func (a *app) secretCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "secret",
-		Short: "Put, list and delete secrets, which jobs use by their names",
+		Short: "Store, list and delete secrets for jobs",
 		Example: `  rota secret put db-password < password.txt
   rota secret list`,
 	}
@@ -32,12 +32,12 @@ func (a *app) secretCommand() *cobra.Command {
 func (a *app) putSecretCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "put NAME",
-		Short: "Make a secret, or give it another value, which is read from stdin",
-		Long: `Makes a secret, or gives it another value. The value is read from stdin, less the newline at its
-end; at a terminal it is asked for, and not shown.
+		Short: "Create or update a secret from standard input",
+		Long: `Create a secret or replace its value. The value is read from standard input, without its
+trailing newline. In a terminal, the command prompts for the value and does not echo it.
 
-The jobs of the secret's namespace use it as secret("NAME"); their next attempts have the new value.
-The cluster keeps it sealed with the key file, and shows it to nobody.`,
+Jobs in the secret's namespace refer to it as secret("NAME"), and their next attempts use the
+new value. The cluster encrypts the value with the key file and never displays it.`,
 		Example: `  rota secret put db-password < password.txt
   pass show mail | rota secret put mail --namespace ops`,
 		Args: cobra.ExactArgs(1),
@@ -131,7 +131,8 @@ func (a *app) deleteSecretCommand() *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{
 		Use:     "delete NAME",
-		Short:   "Delete a secret; one that a job uses is refused without --force",
+		Short:   "Delete a secret",
+		Long:    `Delete a secret. If a job uses the secret, the command is refused unless you set --force.`,
 		Example: `  rota secret delete db-password`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
@@ -141,6 +142,6 @@ func (a *app) deleteSecretCommand() *cobra.Command {
 			return a.say(cmd, deletedSecret{a.namespace, args[0], true}, "Deleted secret %s of the namespace %s.", args[0], a.namespace)
 		}),
 	}
-	cmd.Flags().BoolVar(&force, "force", false, "delete it also if jobs use it: their next runs fail")
+	cmd.Flags().BoolVar(&force, "force", false, "delete the secret even if jobs use it; their next runs will fail")
 	return cmd
 }

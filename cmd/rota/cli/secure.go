@@ -19,12 +19,12 @@ func (a *app) secureCommand() *cobra.Command {
 	var yes bool
 	cmd := &cobra.Command{
 		Use:   "secure",
-		Short: "Show what is left to do until the cluster is secured, and do the last step",
-		Long: `Show how far the cluster has come from open to secured, who still calls it without a token,
-and what to do next. Nothing changes without --yes.
+		Short: "Require TLS and authentication in an open cluster",
+		Long: `Show the remaining steps to secure an open cluster, and list the clients that still call it
+without a token. Nothing changes without --yes.
 
-With --yes all nodes use TLS from then on, and nobody gets in without a token or the key file.
-Jobs do not notice. It cannot be taken back.`,
+With --yes, all nodes switch to TLS, and every request requires a token or the key file. Running
+jobs are not affected. This cannot be undone.`,
 		Example: `  rota secure
   rota secure --yes`,
 		Args: cobra.NoArgs,

@@ -19,7 +19,7 @@ import (
 func (a *app) settingsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "settings",
-		Short: "Show what is set for the whole cluster",
+		Short: "Show or change cluster-wide settings",
 		Example: `  rota settings
   rota settings leader-region eu-west`,
 		Args: cobra.NoArgs,
@@ -34,7 +34,9 @@ func (a *app) settingsCommand() *cobra.Command {
 	cmd.AddCommand(
 		&cobra.Command{
 			Use:   "latency REGION REGION RTT",
-			Short: "Declare the round trip between two regions, such as 120ms; none goes by the measured one",
+			Short: "Declare the round-trip time between two regions",
+			Long: `Declare the round-trip time between two regions, such as 120ms. Use "none" to return to the
+measured time.`,
 			Example: `  rota settings latency eu-west us-east 120ms
   rota settings latency eu-west us-east none`,
 			Args: cobra.ExactArgs(3),
@@ -48,7 +50,9 @@ func (a *app) settingsCommand() *cobra.Command {
 		},
 		&cobra.Command{
 			Use:   "remove-dead-after DURATION",
-			Short: "Take a server that has been dead for this long out of Raft, such as 1h; default goes back to 10m",
+			Short: "Set when a dead server is removed from Raft",
+			Long: `Set how long a server must be dead before it is removed from Raft, such as 1h. Use "default" to
+return to 10m.`,
 			Example: `  rota settings remove-dead-after 1h
   rota settings remove-dead-after default`,
 			Args: cobra.ExactArgs(1),
@@ -70,7 +74,7 @@ func (a *app) settingsCommand() *cobra.Command {
 func (a *app) leaderRegionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "leader-region REGION",
-		Short: "Prefer a region for the leader; none removes the preference",
+		Short: "Set the preferred region of the leader, or \"none\"",
 		Long: `Prefer a region for the leader, usually the region closest to its clients. A node in that
 region gets a vote, and the leader hands over to it once it has been healthy and ready for
 30 seconds. While the region is unavailable, a node elsewhere leads.
@@ -95,7 +99,7 @@ leaving the region. "rota health" shows why the leader is not in the preferred r
 func (a *app) raftTimeoutCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "raft-timeout DURATION",
-		Short: "Set how long voters wait for a silent leader, such as 2s; auto follows the measured round trips",
+		Short: "Set how long voters wait for an unresponsive leader, or \"auto\"",
 		Long: `Set how long voters wait for a silent leader before they elect another, from 300ms to 5s.
 
 By default the timeout follows the round trips between the voters and the speed of their disks.
@@ -116,7 +120,7 @@ has lost power or network takes one to three times the timeout.`,
 func (a *app) tokenRateCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "token-rate N",
-		Short: "Limit each token to N requests per second on each node; none removes the limit",
+		Short: "Limit the requests per second of each token, or \"none\"",
 		Long: `Limit each token and each signed-in user to N requests per second on each node. A token may send
 ten seconds' worth of requests at once. The limit does not apply to admins, or to tokens that were
 created with their own --rate.`,

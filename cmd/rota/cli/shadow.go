@@ -14,14 +14,14 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-const shadowUsage = `jobs that are new record their times and start nothing, until "rota shadow release"`
+const shadowUsage = `create new jobs in shadow mode, in which they start nothing until "rota shadow release"`
 
 func (a *app) shadowCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "shadow",
-		Short: "Try jobs beside the scheduler that still runs them, then make them real",
-		Long: `Jobs that are new in "rota apply --shadow" record each due time as skipped, with the reason shadow,
-and start nothing by themselves. "rota jobs --state shadow" lists them.`,
+		Short: "Test jobs alongside your old scheduler, then activate them",
+		Long: `Jobs that "rota apply --shadow" creates start no runs automatically. Instead, they record each
+scheduled time as skipped, with the reason shadow. "rota jobs --state shadow" lists these jobs.`,
 		Example: `  rota apply --shadow web1.hcl
   sudo rota shadow compare --journal
   rota shadow release --all`,
@@ -34,10 +34,10 @@ func (a *app) releaseCommand() *cobra.Command {
 	var all bool
 	cmd := &cobra.Command{
 		Use:   "release JOB...|--all",
-		Short: "End the shadow mode of jobs: their next times run",
-		Long: `End the shadow mode of jobs. Times that were due until then stay skipped; the next ones run.
-Take the jobs out of the other scheduler first, or both will start them. A JOB may be a pattern,
-such as 'web1-*'.`,
+		Short: "Take jobs out of shadow mode so that they run",
+		Long: `Take jobs out of shadow mode. Their past scheduled times stay skipped, and their future times
+run. Remove the jobs from the old scheduler first, or both schedulers will start them. JOB can
+be a pattern, such as 'web1-*'.`,
 		Example: `  rota shadow release backup 'web1-*'
   rota shadow release --all`,
 		Args: cobra.ArbitraryArgs,

@@ -40,10 +40,12 @@ func (a *app) compareCommand() *cobra.Command {
 	var c comparison
 	cmd := &cobra.Command{
 		Use:   "compare FILE...|--journal",
-		Short: "Compare the times of jobs in shadow mode with what cron and timers started",
-		Long: `Compare the ledger of the jobs in shadow mode with the logs of cron and systemd, for the time that both
-cover. A FILE is a syslog file, also packed with gzip, or the output of journalctl; - is standard input.
-It may have the lines of several machines. The exit code is 0 if every job agrees and cron ran nothing else.`,
+		Short: "Compare jobs in shadow mode with the logs of cron and systemd",
+		Long: `Compare the ledger of the jobs in shadow mode with the logs of cron and systemd, for the period
+that both cover. FILE is a syslog file, optionally compressed with gzip, or the output of
+journalctl. "-" reads standard input. A file can contain lines from several machines.
+
+The exit code is 0 if every job agrees with the logs and cron ran no other command.`,
 		Example: `  sudo rota shadow compare --journal
   rota shadow compare /var/log/syslog*
   ssh web1 journalctl -o json --since -7d | rota shadow compare --job 'web1-*' -`,
@@ -55,9 +57,9 @@ It may have the lines of several machines. The exit code is 0 if every job agree
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&c.journal, "journal", false, "read the journal of this machine")
-	flags.StringVar(&c.timezone, "timezone", "", "`ZONE` of lines that name none (default this machine's)")
-	flags.StringArrayVar(&c.jobs, "job", nil, "only jobs whose name fits this `PATTERN`, and no other commands; may be repeated")
-	flags.StringArrayVar(&c.hosts, "host", nil, "`HOST=NODE` for a machine that has another name in the logs; may be repeated")
+	flags.StringVar(&c.timezone, "timezone", "", "time `ZONE` of log lines that specify none (default: this machine's zone)")
+	flags.StringArrayVar(&c.jobs, "job", nil, "compare only jobs whose name matches `PATTERN`, and ignore other commands; may be repeated")
+	flags.StringArrayVar(&c.hosts, "host", nil, "map a host name in the logs to a node, as `HOST=NODE`; may be repeated")
 	return cmd
 }
 

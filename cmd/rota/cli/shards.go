@@ -34,9 +34,10 @@ func (a *app) shardsCommand() *cobra.Command {
 	}
 	cmd := &cobra.Command{
 		Use:   "shards RUN|JOB [TASK]",
-		Short: "List the shards of a run, each with its latest attempt",
-		Long: `List the shards of a run, or of the newest run of a job, each with its latest attempt.
-Those that max_parallel still holds back may be missing. "rota status" has a summary.`,
+		Short: "List the shards of a run with their latest attempts",
+		Long: `List the shards of a run, or of a job's newest run, with the latest attempt of each shard.
+Shards that are still waiting because of max_parallel may not be listed. "rota status" shows a
+summary.`,
 		Example: `  rota shards 01MATG4P load --state failed
   rota shards etl --slowest -n 10`,
 		Args: cobra.RangeArgs(1, 2),
@@ -62,7 +63,7 @@ Those that max_parallel still holds back may be missing. "rota status" has a sum
 	}
 	cmd.Flags().StringVar(&filter.state, "state", "", "only shards in this state: "+strings.Join(states, ", "))
 	cmd.Flags().StringVar(&filter.node, "node", "", "only shards that are or were on this `NODE`")
-	cmd.Flags().BoolVar(&filter.slowest, "slowest", false, "those that took longest first")
+	cmd.Flags().BoolVar(&filter.slowest, "slowest", false, "sort by duration, longest first")
 	limitFlag(cmd, &limit, defaultHistory)
 	return cmd
 }

@@ -25,10 +25,10 @@ func (a *app) silenceCommand() *cobra.Command {
 	lasts := defaultSilence
 	cmd := &cobra.Command{
 		Use:   "silence [JOB]",
-		Short: "Hold back the alerts of a job, of many jobs or of a node for a while",
-		Long: `Hold back the alerts of a job, of the jobs with some labels, or of a node. The jobs keep
-running, and their failures are still recorded. A problem that remains when the silence ends
-is reported then. Recoveries from problems that were already reported are still sent.
+		Short: "Temporarily suppress the alerts of jobs or of a node",
+		Long: `Suppress the alerts of a job, of the jobs with certain labels, or of a node. The jobs keep
+running, and their failures are still recorded. A problem that remains when the silence ends is
+reported then. Recoveries from problems that were already reported are still sent.
 
 Silencing the same job, labels or node again replaces the silence. To silence a job that is
 named "list" or "expire", write its name last, after "--".`,
@@ -121,7 +121,7 @@ func (a *app) listSilencesCommand() *cobra.Command {
 		Use:   "list",
 		Short: "List the active silences",
 		Long: `List the active silences of the namespace and of nodes. SUPPRESSED counts the notifications
-that each silence has held back. --namespace '*' lists the silences of all namespaces.`,
+that each silence has suppressed. --namespace '*' lists the silences of all namespaces.`,
 		Example: "  rota silence list --ended",
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -154,7 +154,7 @@ func (a *app) expireSilenceCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "expire ID",
 		Short:   "End a silence early",
-		Long:    `End a silence now. Problems that it has held back and that still exist are then reported.`,
+		Long:    `End a silence now. Suppressed problems that still exist are then reported.`,
 		Example: "  rota silence expire k3v7q2xw5m4a",
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

@@ -20,7 +20,7 @@ import (
 func (a *app) statusCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "status RUN|JOB",
-		Short: "Show a run: its tasks, where each attempt ran, and why it is waiting or failed",
+		Short: "Show a run's tasks and attempts, and why it is waiting or failed",
 		Long: `Show the attempts of a run, with the node and the result of each. For a task that has not
 started, show what it is waiting for, such as a node, free capacity, an earlier run or a retry.
 

@@ -20,7 +20,7 @@ import (
 func (a *app) tokenCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "token",
-		Short: "Make, list and revoke tokens, by which people and programs use the cluster",
+		Short: "Create, list and revoke access tokens",
 		Example: `  rota token create grafana --role viewer
   rota token list`,
 	}
@@ -34,22 +34,25 @@ func (a *app) createTokenCommand() *cobra.Command {
 	var place model.WorkerPlace
 	cmd := &cobra.Command{
 		Use:   "create NAME --role ROLE|--job JOB",
-		Short: "Make a token, and print it once",
-		Long: `Make a token and print it, this once, alone on standard output: the cluster keeps only a hash.
-Its user sets ROTA_TOKEN to it, and ROTA_ADDR to the address of an agent.
+		Short: "Create a token and print it once",
+		Long: `Create a token and print it to standard output. The token is shown only once, because the
+cluster stores only its hash. To use it, set ROTA_TOKEN to the token and ROTA_ADDR to the
+address of an agent.
 
-A viewer sees everything but tokens, values of secrets, backups and the logs of agents. An operator
-also runs, pauses, cancels and retries jobs in the namespaces that it is given; with --as it applies
-and deletes jobs there, whose tasks must then name one of these users. An admin may do everything.
+A viewer can read everything except tokens, secret values, backups and agent logs. An operator
+can also run, pause, cancel and retry jobs in its namespaces. With --as, an operator can apply
+and delete jobs there, and their tasks must run as one of the listed users. An admin can do
+everything.
 
 With --isolated, a viewer or an operator sees only its own namespaces, and an operator with --as
 also manages their secrets.
 
-With --job the token is a caller: it starts that job by its trigger "call", and can read nothing.
+With --job, the token is a caller token: it can start that job through its "call" trigger, and
+cannot read anything.
 
-With --role worker the token is a join token: it lets machines enroll as workers, and gives no
-access to the API. The workers run only jobs of the token's namespaces, and get their region, zone
-and labels from the token. Workers require a secured cluster.`,
+With --role worker, the token is a join token: it lets machines enroll as workers, and gives no
+access to the API. The workers run only jobs of the token's namespaces, and get their region,
+zone and labels from the token. Workers require a secured cluster.`,
 		Example: `  rota token create grafana --role viewer
   rota token create ci --role operator --namespace web --as deploy --expires 90d
   rota token create web-team --role operator --namespace web --as www-data --isolated --rate 50
@@ -65,14 +68,14 @@ and labels from the token. Workers require a secured cluster.`,
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&t.Role, "role", "", "what it may do: "+strings.Join(tokenRoles(), ", "))
-	flags.StringVar(&job, "job", "", "the `JOB` that it may call, in place of a role")
+	flags.StringVar(&t.Role, "role", "", "role of the token: "+strings.Join(tokenRoles(), ", "))
+	flags.StringVar(&job, "job", "", "create a token that can only call this `JOB`, instead of giving it a role")
 	flags.StringArrayVar(&t.Namespaces, "namespace", nil,
-		"`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, that of the job")
-	flags.StringArrayVar(&t.Users, "as", nil, "`USER` as whom jobs run that an operator applies; may be repeated")
+		"`NAMESPACE` in which an operator may act, that an isolated token may read, or whose jobs a worker may run; * for all; may be repeated. With --job, the job's namespace")
+	flags.StringArrayVar(&t.Users, "as", nil, "`USER` that the operator's jobs may run as; may be repeated")
 	flags.BoolVar(&t.Isolated, "isolated", false, "let the token read only its own namespaces")
 	flags.IntVar(&t.Rate, "rate", 0, "accept at most `N` requests per second with this token on each node (default: the cluster's token-rate)")
-	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "for how long it is good, such as 90d; without it until it is revoked")
+	flags.Var((*input.DurationFlag)(&t.ExpiresIn), "expires", "lifetime of the token, such as 90d (default: valid until revoked)")
 	flags.StringVar(&place.Region, "region", "", "`REGION` of the workers that enroll with the token")
 	flags.StringVar(&place.Zone, "zone", "", "`ZONE` of the workers that enroll with the token")
 	flags.StringToStringVar(&place.Labels, "label", nil, "label of the workers that enroll with the token, as `KEY=VALUE`; may be repeated")
@@ -178,7 +181,7 @@ func (a *app) rightsOf(t *model.Token) string {
 func (a *app) listTokensCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "list",
-		Short:   "List the tokens, those that were revoked not long ago among them",
+		Short:   "List tokens, including recently revoked tokens",
 		Example: `  rota token list`,
 		Args:    cobra.NoArgs,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -212,7 +215,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 func (a *app) revokeTokenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "revoke NAME",
-		Short: "Revoke a token, and end the logs and events that are open by it",
+		Short: "Revoke a token and close its open streams",
 		Long: `Revoke a token, and end the log and event streams that were opened with it.
 
 Revoking a join token keeps new workers from enrolling. Workers that have already enrolled keep
@@ -238,13 +241,13 @@ func (a *app) auditCommand() *cobra.Command {
 	var filter api.AuditFilter
 	cmd := &cobra.Command{
 		Use:   "audit",
-		Short: "List who has changed what, newest first",
-		Long: `Lists the changes that people and their programs have made, newest first. The cluster keeps
-the last 10,000 of each kind: changes to the cluster, changes to jobs, requests for runs, and
+		Short: "Show the audit log of changes, newest first",
+		Long: `List the changes that users and their programs have made, newest first. The cluster keeps the
+last 10,000 of each kind: changes to the cluster, changes to jobs, requests for runs, and
 enrollments of workers. The scheduler's own actions are not listed.
 
-A name that is marked as claimed is what the caller said of itself: it had the key file, or nothing
-at all.`,
+A name that is marked as claimed was supplied by the caller and not verified, because the caller
+used the key file or no credential.`,
 		Example: `  rota audit --since 24h
   rota audit --principal ci --subject backup`,
 		Args:    cobra.NoArgs,
@@ -256,9 +259,9 @@ at all.`,
 		}),
 	}
 	limitFlag(cmd, &limit, defaultHistory)
-	cmd.Flags().StringVar(&filter.Since, "since", "", "only from this `TIME` on, in RFC 3339, or for so long, such as 2h")
-	cmd.Flags().StringVar(&filter.Principal, "principal", "", "only by this token or person; or by a kind: token, key_file, anonymous")
-	cmd.Flags().StringVar(&filter.Subject, "subject", "", "only what has this text in its subject, such as the name of a job")
+	cmd.Flags().StringVar(&filter.Since, "since", "", "only changes since this `TIME`, as RFC 3339 or a duration such as 2h")
+	cmd.Flags().StringVar(&filter.Principal, "principal", "", "only changes by this token or user, or by a kind of caller: token, key_file, anonymous")
+	cmd.Flags().StringVar(&filter.Subject, "subject", "", "only changes whose subject contains this string, such as a job's name")
 	return cmd
 }
 

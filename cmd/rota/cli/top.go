@@ -26,12 +26,12 @@ func (a *app) topCommand() *cobra.Command {
 	var once bool
 	cmd := &cobra.Command{
 		Use:   "top [JOB]",
-		Short: "Show what runs where now, and what waits",
-		Long: `Show each node's load against its capacity, the attempts that run, the oldest first, and
-what is due and waits, with the reason. Jobs of all namespaces are shown unless
---namespace names one.
+		Short: "Show running and waiting work on each node",
+		Long: `Show the load and capacity of each node, the running attempts (oldest first), and the work that
+is due but waiting, with the reason. All namespaces are shown unless you set --namespace.
 
-A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it once.`,
+In a terminal, the view refreshes every second until you press Ctrl-C. With a pipe, a file or -o
+json, it is printed once.`,
 		Example: `  rota top
   rota top --node n2 --once`,
 		Args: cobra.MaximumNArgs(1),
@@ -43,9 +43,9 @@ A terminal is redrawn every second until Ctrl-C. Pipes, files and -o json get it
 		},
 	}
 	jobs := a.clusterSelectFlags(cmd)
-	cmd.Flags().StringVar(&q.Node, "node", "", "only what the node of this `NAME` holds")
-	cmd.Flags().IntVar(&q.Limit, "limit", api.DefaultTopRows, "at most this many that run, and as many that wait")
-	cmd.Flags().BoolVar(&once, "once", false, "print once, on a terminal too")
+	cmd.Flags().StringVar(&q.Node, "node", "", "only work on the node with this `NAME`")
+	cmd.Flags().IntVar(&q.Limit, "limit", api.DefaultTopRows, "maximum number of running rows, and of waiting rows")
+	cmd.Flags().BoolVar(&once, "once", false, "print once, even in a terminal")
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		q.Jobs = jobs(args)
 		if out := cmd.OutOrStdout(); !once && a.output != outputJSON && render.ScreenOf(out).Terminal() {

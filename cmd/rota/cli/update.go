@@ -15,16 +15,16 @@ func (a *app) updateCommand() *cobra.Command {
 	var parallel int
 	cmd := &cobra.Command{
 		Use:   "update RUN",
-		Short: "Change a run that is under way",
-		Long: `Change a run that has not ended. An apply alone leaves it as it is.
+		Short: "Change an active run's parallelism or job version",
+		Long: `Change a run that has not ended. Applying a job does not affect its active runs.
 
---max-parallel changes how many shards of a task run at once, for this run. Shards that
-run already go on. 0 goes back to what the job has.
+--max-parallel changes how many shards of a task run at once, for this run only. Running shards
+continue. 0 restores the job's setting.
 
---latest has the run go on with the current version of its job. Tasks that have not begun
-are added, changed and removed. A task that has begun keeps its depends_on, run_if and
-shards, and one that is on a node has to be unchanged: otherwise nothing is changed, and
-the error names the task.`,
+--latest continues the run with the current version of its job. Tasks that have not started can
+be added, changed or removed. A task that has started must keep its depends_on, run_if and
+shards, and a task that is on a node must be unchanged. Otherwise nothing is changed, and the
+error names the task.`,
 		Example: `  rota update 01JA2B --max-parallel 50
   rota apply pipeline.hcl && rota update 01JA2B --latest`,
 		Args: cobra.ExactArgs(1),
@@ -48,9 +48,9 @@ the error names the task.`,
 			return a.updateParallel(cmd, client, &run, task, parallel)
 		}),
 	}
-	cmd.Flags().BoolVar(&latest, "latest", false, "go on with the current version of the job")
+	cmd.Flags().BoolVar(&latest, "latest", false, "continue with the current version of the job")
 	cmd.Flags().IntVar(&parallel, "max-parallel", 0, "run at most `N` shards at once")
-	cmd.Flags().StringVar(&task, "task", "", "of this `TASK` (default the only one whose shards are at work)")
+	cmd.Flags().StringVar(&task, "task", "", "`TASK` to which --max-parallel applies (default: the only task with active shards)")
 	return cmd
 }
 

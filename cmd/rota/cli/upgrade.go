@@ -51,7 +51,7 @@ type holdResult struct {
 func (a *app) upgradeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "upgrade",
-		Short: "Show the progress of an upgrade, or keep the way back open",
+		Short: "Show the progress of an upgrade, or keep it reversible",
 		Long: `Show the cluster's log format, and for each node its version, the format that it announces,
 and its hold. Holds are shown only while the leader runs a version that supports them.
 
@@ -144,7 +144,7 @@ func (a *app) holdCommand() *cobra.Command {
 	var format int
 	cmd := &cobra.Command{
 		Use:   "hold",
-		Short: "Keep this machine's node at the current log format, so that an upgrade can be undone",
+		Short: "Hold this node's log format, so that an upgrade can be undone",
 		Long: `Keep the node on this machine from announcing a newer log format. While any node holds the
 format, the cluster refuses new features, and the previous version can be installed again.
 Run this on every node, because a hold does not count after its node has been removed.
@@ -153,7 +153,7 @@ The command writes the format to the file format-hold in the data directory. A r
 notices the file within a second, and older versions ignore it. If the installed version lacks
 this command, run the new program without installing it, or write the file yourself.
 
---format takes the format that the cluster writes now. A value that would hold nothing back is
+--format takes the format that the cluster writes now. A value that would have no effect is
 refused: this program's newest format is accepted only if the cluster already writes it.`,
 		Example: "  rota upgrade hold\n  ./rota-new upgrade hold --data-dir /var/lib/rota --format 7",
 		Args:    cobra.NoArgs,
@@ -227,7 +227,7 @@ func (a *app) releaseHoldCommand() *cobra.Command {
 	var node nodeFlags
 	cmd := &cobra.Command{
 		Use:   "release",
-		Short: "End the hold of this machine's node, to finish an upgrade",
+		Short: "Release this node's hold to finish an upgrade",
 		Long: `End the hold of the node on this machine. Seconds after the last hold has ended, and once all
 nodes run the new version, the leader writes a backup and raises the log format. The previous
 version can then return only by restoring that backup into a new cluster.`,

@@ -17,9 +17,10 @@ func (a *app) validateCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "validate FILE...",
 		Short: "Check job files without a cluster",
-		Long: `Check job files as "rota apply" does, without an agent. Whether the cluster has the pools, calendars
-and receivers that jobs name is not checked: "rota plan" asks it. With -o json it prints the
-files as the API and "rota apply" take them, secrets included.`,
+		Long: `Check job files as "rota apply" does, but without contacting a cluster. The command cannot check
+that the cluster has the pools, calendars and receivers that the jobs refer to; use "rota plan"
+for that. With -o json, it prints the files in the form that the API and "rota apply" accept,
+including secrets.`,
 		Example: `  rota validate jobs/
   rota validate --var bucket=reports backup.hcl`,
 		Args: cobra.MinimumNArgs(1),

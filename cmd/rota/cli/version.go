@@ -15,7 +15,7 @@ func (a *app) versionCommand() *cobra.Command {
 	var ofAgent bool
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Print the version of this program, or of an agent",
+		Short: "Print the version of this program or of an agent",
 		Example: `  rota version
   rota version --agent`,
 		Args: cobra.NoArgs,
@@ -32,7 +32,7 @@ func (a *app) versionCommand() *cobra.Command {
 			})(cmd, args)
 		},
 	}
-	cmd.Flags().BoolVar(&ofAgent, "agent", false, "ask the agent at --addr")
+	cmd.Flags().BoolVar(&ofAgent, "agent", false, "print the version of the agent at --addr")
 	return cmd
 }
 

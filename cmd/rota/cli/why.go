@@ -20,7 +20,7 @@ The explanation has at most ten lines: what happened, the causes, and what to do
 Without --at, it covers the job's latest scheduled time or run.
 
 --at accepts "02:30", "2026-03-01 02:30" or RFC 3339. A time without an offset is in the time
-zone of the job's schedule, or in this machine's time zone if the schedule has none.`,
+zone of the job's schedule, or in the zone of --tz if the schedule has none.`,
 		Example: "  rota why backup\n  rota why backup --at 02:30",
 		Args:    cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {

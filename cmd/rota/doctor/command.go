@@ -28,19 +28,20 @@ func Command() *cobra.Command {
 	var file string
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Check this machine before it joins a cluster, and its node afterwards",
-		Long: `Check this machine before it joins a cluster, and its node afterwards: settings, name, key,
-ports, the way to the other nodes and back, clock, time zones, disk, the OIDC provider, and the
-requirements of job limits. It works whether the agent runs or not, takes up to 15 seconds, and
+		Short: "Diagnose this machine's setup, before or after it joins a cluster",
+		Long: `Check this machine before or after it joins a cluster: its settings, name, key, ports,
+connections to and from the other nodes, clock, time zones, disk, OIDC provider, and support for
+job limits. The command works whether or not the agent is running, takes up to 15 seconds, and
 changes nothing.
 
-On a worker it checks the join token, the worker's identity and the connection to each server
+On a worker, it checks the join token, the worker's identity and the connection to each server
 instead of the key and the ports.
 
-Each line is ok, warn, fail or skip, with the cure below it. Run it as root: without, some
-checks are skipped. -o json prints a list of check, result, text and cure.
+Each result is ok, warn, fail or skip, and a problem is followed by a suggested fix. Run the
+command as root; otherwise some checks are skipped. -o json prints a list of objects with the
+fields check, result, text and cure.
 
-The exit code is 0 if nothing fails, 1 if something does, 2 for bad usage.`,
+The exit code is 0 if no check fails, 1 if a check fails, and 2 for invalid usage.`,
 		Example: `  sudo rota doctor
   rota doctor --config agent.hcl -o json`,
 		Args: cobra.NoArgs,

@@ -89,17 +89,17 @@ replaced only with --force.`,
 
 func (o *options) addFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
-	f.StringSliceVar(&o.machines, "machines", nil, "`ADDRESSES` of all machines of a new cluster, this one among them, separated by commas")
-	f.StringSliceVar(&o.join, "join", nil, "`ADDRESSES` of nodes of the cluster that this machine is to join")
-	f.StringVar(&o.address, "address", "", "`IP` at which the others reach this machine (default: found in --machines, or its only one)")
+	f.StringSliceVar(&o.machines, "machines", nil, "comma-separated `ADDRESSES` of all machines of a new cluster, including this machine")
+	f.StringSliceVar(&o.join, "join", nil, "`ADDRESSES` of nodes of an existing cluster to join")
+	f.StringVar(&o.address, "address", "", "`IP` at which other nodes reach this machine (default: its address in --machines, or its only address)")
 	f.StringVar(&o.name, "name", "", "the node's name, unique in the cluster (default: the host name)")
 	f.StringVar(&o.region, "region", "", "region of this node")
 	f.StringVar(&o.zone, "zone", "", "zone of this node")
 	f.StringVar(&o.file, "config", DefaultFile, "`FILE` to write the settings to")
 	f.StringVar(&o.keyFile, "key-file", "", "`FILE` of the cluster's key (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
-	f.BoolVar(&o.open, "open", false, "make a cluster without a key: anyone who reaches its ports can run programs on it")
-	f.BoolVar(&o.force, "force", false, "replace a configuration file that says something else; the old one is kept as FILE.old")
-	f.BoolVar(&o.worker, "worker", false, "set this machine up as a worker of the servers in --join")
+	f.BoolVar(&o.open, "open", false, "create a cluster without a key: anyone who can reach its ports can run programs on it")
+	f.BoolVar(&o.force, "force", false, "replace a configuration file that has different settings, and keep the old file as FILE.old")
+	f.BoolVar(&o.worker, "worker", false, "set up this machine as a worker of the servers in --join")
 	f.StringVar(&o.tokenFile, "token-file", "", "`FILE` with the worker's join token, or - for standard input")
 	f.BoolVar(&o.noJobs, "no-jobs", false, "run no jobs on this server")
 }

@@ -34,11 +34,11 @@ func Command(namespace *string) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:   "dev [FILE...]",
-		Short: "Run a whole cluster on this machine and watch it work",
-		Long: `Starts a cluster of agents on the loopback interface, applies the job files and
-shows what runs where. Kill a node, the leader say, with the pid that is shown:
-what ran there dies with it and is run again, other runs go on, and the node is
-started again. Ctrl-C stops everything and leaves nothing behind.
+		Short: "Run a temporary cluster on this machine and watch it",
+		Long: `Start a cluster of agents on the loopback interface, apply the job files, and show where each
+run executes. To see a failover, kill a node such as the leader by the PID that is shown. The
+work on that node dies with it and runs again, other runs continue, and the node is restarted.
+Ctrl-C stops everything and removes all data.
 
 The cluster needs no login. It has a throwaway key, so "rota secret put" works.`,
 		Example: `  rota dev docs/examples/hello.hcl
@@ -65,8 +65,8 @@ The cluster needs no login. It has a throwaway key, so "rota secret put" works.`
 	}
 	cmd.PreRunE = func(*cobra.Command, []string) error { return o.check() }
 	flags := cmd.Flags()
-	flags.IntVar(&o.nodes, "nodes", 3, "how many nodes")
-	flags.Var((*input.DurationFlag)(&o.until), "for", "stop after this time (default: at Ctrl-C)")
+	flags.IntVar(&o.nodes, "nodes", 3, "number of nodes")
+	flags.Var((*input.DurationFlag)(&o.until), "for", "stop after this duration (default: run until Ctrl-C)")
 	flags.BoolVar(&o.keep, "keep", false, "keep the directory with the nodes' data and logs")
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd

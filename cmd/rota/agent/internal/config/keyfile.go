@@ -10,7 +10,7 @@ import (
 )
 
 // KeyFileUsage describes --key-file.
-const KeyFileUsage = "`FILE` with the cluster's key, or none (default: $" + clusterkey.PathVariable + ", then " + clusterkey.DefaultPath + " if it is there)"
+const KeyFileUsage = "`FILE` with the cluster's key, or none (default: $" + clusterkey.PathVariable + ", then " + clusterkey.DefaultPath + " if it exists)"
 
 // Keys reads the key file, and what browsers are to be shown; each is nil if there is none.
 func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {

@@ -77,15 +77,15 @@ no UUID because some of its nodes ran an old version.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&r.cfg.DataDir, "data-dir", "", "directory of the stopped agent's state")
-	f.StringVar(&r.file, "config", "", "take the directory and the key file from this `FILE` of the agent's settings")
+	f.StringVar(&r.cfg.DataDir, "data-dir", "", "data directory of the stopped agent")
+	f.StringVar(&r.file, "config", "", "read the data directory and the key file from this agent configuration `FILE`")
 	f.StringVar(&r.cfg.KeyFile, "key-file", "", config.KeyFileUsage)
-	f.StringArrayVar(&r.survivors, "survivor", nil, "`LINE` that this command prints on another survivor; repeatable")
-	f.StringArrayVar(&r.lost, "lost", nil, "`NODE` that is gone for good, with its disk; repeatable")
-	f.BoolVar(&r.yes, "yes", false, "do it")
-	f.BoolVar(&r.force, "force", false, "recover here although another survivor has more")
-	f.BoolVar(&r.othersOff, "others-are-off", false, "do not wait: no job of the old cluster runs on any other server or worker")
-	f.BoolVar(&r.startOver, "start-over", false, "instead, put the state of this survivor aside, so that it joins the new cluster as a new node")
+	f.StringArrayVar(&r.survivors, "survivor", nil, "`LINE` that this command printed on another survivor; may be repeated")
+	f.StringArrayVar(&r.lost, "lost", nil, "`NODE` that is permanently lost, together with its disk; may be repeated")
+	f.BoolVar(&r.yes, "yes", false, "perform the recovery instead of previewing it")
+	f.BoolVar(&r.force, "force", false, "recover this node even if another survivor has a longer log")
+	f.BoolVar(&r.othersOff, "others-are-off", false, "skip the wait, because no job of the old cluster is running on any other server or worker")
+	f.BoolVar(&r.startOver, "start-over", false, "move this survivor's state aside instead, so that it joins the new cluster as a new node")
 	return cmd
 }
 
