@@ -54,10 +54,10 @@ func TestAlertsOfABurst(t *testing.T) {
 	if len(robot.Refused()) > 0 {
 		t.Error("the robot was contacted before anything had happened")
 	}
-	rota("", "notify test ops", 1, "did not take.*310000")
+	rota("", "notify test ops", 1, "did not accept.*310000")
 	rota(fmt.Sprintf(alertsFile, key, counts), "plan -", 3, `~ receiver ops \(dingtalk\): changes secret`)
 	rota(fmt.Sprintf(alertsFile, key, counts), "apply -", 0, "receiver ops +updated")
-	rota("", "notify test ops", 0, "has taken a test message")
+	rota("", "notify test ops", 0, "accepted a test message")
 
 	var burst strings.Builder
 	for i := range jobs {

@@ -30,13 +30,13 @@ func TestDoctorOnAMachineWithService(t *testing.T) {
 		}
 		t.Log(out)
 	}
-	says("ports          free", "rota.service is set up for it")
+	says("ports          free", "rota.service is configured correctly")
 	m.Run("systemctl enable --now rota")
 	cluster.Eventually(t, settleWithin, "the node to be ready", func() error {
 		_, err := m.Try("ROTA_ADDR=" + m.IP.String() + " rota nodes | grep ready")
 		return err
 	})
-	says("node n1 is ready", "the agent listens on", "Nothing fails")
+	says("node n1 is ready", "the agent listens on", "No check failed")
 	m.Run("systemctl stop rota && mkdir -p /etc/systemd/system/rota.service.d && printf '[Service]\\nKillMode=process\\n' > /etc/systemd/system/rota.service.d/own.conf && systemctl daemon-reload")
 	says("KillMode=process")
 }

@@ -59,7 +59,7 @@ func TestDoctor(t *testing.T) {
 		"a machine that joins": {settingsOf(t, c, "n4", fresh, t.TempDir(), key), 0, []finding{
 			{"agent", "skip", "", ""}, {"ports", "ok", "free", ""}, {"way-back", "ok", "n1 can connect to this machine at " + fresh + " (TCP and UDP)", ""},
 		}},
-		"another key": {settingsOf(t, c, "n4", "127.0.0.41", t.TempDir(), cluster.NewKeyFile(t)), 1, []finding{{"key", "fail", "another key", ""}}},
+		"another key": {settingsOf(t, c, "n4", "127.0.0.41", t.TempDir(), cluster.NewKeyFile(t)), 1, []finding{{"key", "fail", "a different key", ""}}},
 		"no key":      {settingsOf(t, c, "n4", "127.0.0.42", t.TempDir(), "none"), 1, []finding{{"key", "fail", "has none", ""}}},
 		"a taken name": {settingsOf(t, c, "n3", "127.0.0.43", t.TempDir(), key), 1, []finding{
 			{"name", "fail", "n3 is the name of the node at " + c.Nodes[2].IP, ""},
@@ -98,7 +98,7 @@ func TestDoctorAndASilentMachine(t *testing.T) {
 	c.Nodes[0].Stop()
 	network.Cut(1)
 	code, found := examine(t, c, settings)
-	if code != 1 || !has(found, "other-nodes", "fail", c.Nodes[1].IP+" does not answer") || !has(found, "other-nodes", "warn", c.Nodes[0].IP+" is there, and no agent runs") {
+	if code != 1 || !has(found, "other-nodes", "fail", c.Nodes[1].IP+" does not respond") || !has(found, "other-nodes", "warn", c.Nodes[0].IP+" is reachable, but no agent is running") {
 		t.Errorf("exit status %d: %+v", code, found)
 	}
 }

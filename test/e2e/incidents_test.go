@@ -91,7 +91,7 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.answers("deleted", "why no-gpu", "it was deleted by ")
 	n.answers("outcome of a deleted job", "why no-gpu --at "+at, "no available node has the label gpu=yes")
 	n.answers("the account", "account --since 1h", "0 unaccounted for.*1 blackout, 3 missed")
-	n.answers("a pause of what waits", "pause --all", "Skipped, as they still waited: 3 runs")
+	n.answers("a pause of what waits", "pause --all", "Skipped, because they had not started: 3 runs")
 	n.answers("paused while it waited", "why too-heavy --at "+at, "paused by .*before the pause, the run was waiting: .*will never fit")
 }
 

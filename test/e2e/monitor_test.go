@@ -37,7 +37,7 @@ func TestMonitor(t *testing.T) {
 	if err := syscall.Kill(monitor.PID(), syscall.SIGINT); err != nil {
 		t.Fatal(err)
 	}
-	if r := monitor.Wait(); strings.Contains(r.Stderr, "broke off") {
+	if r := monitor.Wait(); strings.Contains(r.Stderr, "log stream ended") {
 		t.Errorf("after Ctrl-C: exit code %d\n%s", r.Code, r.Stderr)
 	}
 }

@@ -43,7 +43,7 @@ func TestRaftTimeout(t *testing.T) {
 	const described = "heartbeat timeout 2.5s, election timeout 2.5s (set by an operator)"
 	prints(described, "health")
 	prints(described, "doctor", "-o", "json", "--config", writeFile(t, settingsOf(t, c, "n2", c.Nodes[1].IP, c.Nodes[1].Dir, key)))
-	prints("want 300ms to 5s", "settings", "raft-timeout", "1m")
+	prints("must be between 300ms and 5s", "settings", "raft-timeout", "1m")
 	prints("auto, now", "settings", "raft-timeout", "auto")
 	inForce(false)
 }

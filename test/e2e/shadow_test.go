@@ -56,7 +56,7 @@ func TestShadow(t *testing.T) {
 		t.Errorf("with a command that no job has:\n%q", out)
 	}
 	rota(1, "", "shadow", "release", n.Name+"-*", "other-*")
-	if out := rota(0, "", "shadow", "release", n.Name+"-*"); !strings.Contains(out, job.Name+" is real") {
+	if out := rota(0, "", "shadow", "release", n.Name+"-*"); !strings.Contains(out, job.Name+" from shadow mode") {
 		t.Errorf("the release prints %q", out)
 	}
 	cluster.Eventually(t, settleWithin, "a run", func() error { _, err := os.Stat(mark); return err })

@@ -64,7 +64,7 @@ func TestTheUsualWorkWithADeadNode(t *testing.T) {
 	s.says("status "+s.run("least-loaded", fsm.RunSucceeded).ID, "load")
 	s.says("logs "+s.run("near-data", fsm.RunSucceeded).ID, "n4")
 	s.run("near-lost-data", fsm.RunSucceeded)
-	s.says("autoscale set --provider standby --min 3 --max 9 --dry-run", "Would give up 1", "at most 0.30")
+	s.says("autoscale set --provider standby --min 3 --max 9 --dry-run", "Would remove 1", "at most 0.30")
 	s.says("autoscale set --provider standby --min 1 --max 1 --dry-run", "n4 stays: it ")
 
 	s.shards(flag)
@@ -101,7 +101,7 @@ func (s systems) dependencies() {
 	stuck := runJob(s.t, s.c.Client(0), "stuck")
 	s.says("ready stuck", "place", "label gpu=yes", "waiting for first")
 	apply(s.t, s.c, "job \"stuck\" {\n task \"first\" { driver = \"noop\" }\n}")
-	s.says("update "+stuck+" --latest", "goes on with version 2")
+	s.says("update "+stuck+" --latest", "continues with version 2")
 	if run := waitRun(s.t, s.c.Client(0), stuck); run.State != fsm.RunSucceeded || len(run.Tasks) != 1 {
 		s.t.Error(s.c.DescribeRun(stuck))
 	}

@@ -39,7 +39,7 @@ and --csv compare every job.`,
 	selection := a.selectFlags(cmd)
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		if asCSV && a.output == outputJSON {
-			return usagef(cmd, "--csv and --output json: choose one")
+			return usagef(cmd, "--csv cannot be combined with --output json")
 		}
 		total, err := client.Account(cmd.Context(), selection(args), period)
 		switch {
@@ -60,7 +60,7 @@ func unbalanced(n int) error {
 	if n == 0 {
 		return nil
 	}
-	return fmt.Errorf(`the account lacks %s: --by-job has the first of each job, and "rota why JOB --at TIME" explains it`, jobfile.Count(n, "due time"))
+	return fmt.Errorf(`the ledger is missing %s: --by-job shows the first missing time of each job, and "rota why JOB --at TIME" explains it`, jobfile.Count(n, "scheduled time"))
 }
 
 func (a *app) accountLines(t *api.Account) []string {
@@ -82,13 +82,13 @@ func (a *app) accountLines(t *api.Account) []string {
 	}
 	lines := []string{
 		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
-		fmt.Sprintf("Of %s, from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.formatTime(t.To)),
+		fmt.Sprintf("Covers %s from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.formatTime(t.To)),
 	}
 	if t.WidenedBy != nil {
-		lines = append(lines, fmt.Sprintf("That is widened to whole days of UTC: job %s has only daily sums there.", t.WidenedBy))
+		lines = append(lines, fmt.Sprintf("The range was widened to whole days in UTC, because job %s has only daily totals for that period.", t.WidenedBy))
 	}
 	if t.Checked < t.Jobs {
-		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all.", jobfile.Count(t.Checked, "job")))
+		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all jobs.", jobfile.Count(t.Checked, "job")))
 	}
 	return lines
 }
@@ -138,7 +138,7 @@ func (a *app) accountsTable(accounts []api.JobAccount) *render.Table {
 			note = "deleted; " + note
 		}
 		if j.Unaccounted > 0 {
-			note = "lacks " + a.formatTime(j.FirstUnaccounted) + "; " + note
+			note = "missing " + a.formatTime(j.FirstUnaccounted) + "; " + note
 		}
 		t.Add(append(row, render.Text(strings.TrimSuffix(note, "; ")))...)
 	}

@@ -75,9 +75,9 @@ the problem that kept them from joining.`,
 				return err
 			}
 			if !s.Settings.On() {
-				return a.say(cmd, s, "No machine counts as missing. The cluster does not scale itself: \"rota autoscale set\" turns that on.")
+				return a.say(cmd, s, "No machines are missing. The autoscaler is off; turn it on with \"rota autoscale set\".")
 			}
-			return a.say(cmd, s, "No machine counts as missing any more.")
+			return a.say(cmd, s, "The autoscaler no longer waits for missing machines.")
 		}),
 	}
 }
@@ -195,11 +195,11 @@ func (a *app) setScaling(cmd *cobra.Command, client *api.Client, change func(*mo
 	}
 	notes := cmd.ErrOrStderr()
 	if fmt.Fprintln(notes, describeScaling(&now)); !now.On() {
-		fmt.Fprintln(notes, "It needs --provider: standby, exec or webhook.")
+		fmt.Fprintln(notes, "To turn it on, set --provider to standby, exec or webhook.")
 	}
 	if len(now.Command) > 0 {
 		if _, err := exec.LookPath(now.Command[0]); err != nil || strings.HasPrefix(now.Command[0], ".") {
-			fmt.Fprintf(notes, "Warning: %q is not found on this machine, or is a relative path. Each node that may lead has to find it.\n", now.Command[0])
+			fmt.Fprintf(notes, "Warning: %q was not found on this machine, or is a relative path. It must be installed on every node that can become the leader.\n", now.Command[0])
 		}
 	}
 	if now.On() {
@@ -248,7 +248,7 @@ func (f *shareFlag) Set(text string) error {
 		n /= 100
 	}
 	if err != nil || !(n >= 0 && n <= 10) {
-		return errors.New("want a share such as 0.8, or 80%")
+		return errors.New("must be a fraction such as 0.8, or a percentage such as 80%")
 	}
 	*f = shareFlag(n)
 	return nil
@@ -321,7 +321,7 @@ func planned(p *api.ScalePlan) string {
 	case p.Delta > 0:
 		return fmt.Sprintf("Would add %d: %s.", p.Delta, names)
 	case p.Delta < 0:
-		return fmt.Sprintf("Would give up %d: %s.", -p.Delta, names)
+		return fmt.Sprintf("Would remove %d: %s.", -p.Delta, names)
 	}
 	return "Would change nothing."
 }
@@ -336,7 +336,7 @@ func (a *app) writeScaling(w io.Writer, s *api.Autoscale, screen render.Screen) 
 	}
 	note := ""
 	if len(missing) > 0 {
-		note = fmt.Sprintf("Nothing is bought: the machines of %s have not joined. End them at the provider, then: rota autoscale resume\n", few(missing))
+		note = fmt.Sprintf("No machines are being added, because the machines of %s have not joined. Delete them at the provider, then run: rota autoscale resume\n", few(missing))
 	}
 	if _, err := fmt.Fprintln(w, note); err != nil {
 		return err
@@ -358,7 +358,7 @@ func (a *app) writeScaling(w io.Writer, s *api.Autoscale, screen render.Screen) 
 
 func describeScaling(s *model.Autoscale) string {
 	if !s.On() {
-		return "The cluster does not scale itself."
+		return "The autoscaler is off."
 	}
 	by := s.Provider
 	switch {
@@ -367,10 +367,10 @@ func describeScaling(s *model.Autoscale) string {
 	case s.URL != "":
 		by += " " + s.URL
 	}
-	text := render.Clean(fmt.Sprintf("%d to %d nodes by %s: more from a load of %g on, fewer below %g, over %s, %g of the nodes at a time.",
+	text := render.Clean(fmt.Sprintf("Scales between %d and %d nodes with provider %s. Adds nodes at a load of %g and removes nodes below %g, averaged over %s, in steps of %g of the nodes.",
 		s.Min, s.Max, by, s.UpAt, s.DownAt, render.Span(time.Duration(s.Window)), s.Step))
 	if s.MaxPerHour > 0 {
-		text += fmt.Sprintf("\nAt most %d are added in an hour.", s.MaxPerHour)
+		text += fmt.Sprintf("\nAdds at most %d nodes per hour.", s.MaxPerHour)
 	}
 	if len(s.WorkerTokens) > 0 {
 		text += "\nIt manages the workers of these join tokens: " + render.Clean(strings.Join(s.WorkerTokens, ", ")) + "."

@@ -60,7 +60,7 @@ func parseHours(text string) (h model.ScaleHours, err error) {
 		words = words[1:]
 	}
 	if len(words) != 2 {
-		return h, errors.New("want days if not all, a part of the day, and the bounds")
+		return h, errors.New("expected optional days, a time range and the bounds")
 	}
 	h.From, h.To, _ = strings.Cut(words[0], "-")
 	least, most, _ := strings.Cut(words[1], "-")
@@ -68,7 +68,7 @@ func parseHours(text string) (h model.ScaleHours, err error) {
 	h.Min, badMin = strconv.Atoi(least)
 	h.Max, badMax = strconv.Atoi(most)
 	if _, isTime := model.MinuteOfDay(h.From); !isTime || badMin != nil || badMax != nil {
-		return h, errors.New("want a part of the day, then the fewest and the most nodes")
+		return h, errors.New("expected a time range, then the minimum and maximum number of nodes")
 	}
 	return h, nil
 }
@@ -83,7 +83,7 @@ func parseDays(text string) (days []string, _ error) {
 		}
 		from, to := slices.Index(week, first), slices.Index(week, last)
 		if from < 0 || to < 0 {
-			return nil, fmt.Errorf("%q is no day or range of days (%s)", part, strings.Join(week, ", "))
+			return nil, fmt.Errorf("%q is not a day or a range of days (%s)", part, strings.Join(week, ", "))
 		}
 		for n := range (to-from+len(week))%len(week) + 1 {
 			if day := week[(from+n)%len(week)]; !slices.Contains(days, day) {

@@ -9,9 +9,9 @@ func TestParseHours(t *testing.T) {
 	for text, want := range map[string]string{
 		"22:00-6:00 1-3":              "22:00-6:00 1-3",
 		"Fri-Mon,wed 08:00-19:00 6-6": "fri,sat,sun,mon,wed 08:00-19:00 6-6",
-		"weekdays 08:00-19:00 6-20":   `"weekdays" is no day`,
-		"6-20 08:00-19:00":            "want a part of the day, then",
-		"08:00-19:00":                 "want days if not all",
+		"weekdays 08:00-19:00 6-20":   `"weekdays" is not a day`,
+		"6-20 08:00-19:00":            "expected a time range, then",
+		"08:00-19:00":                 "expected optional days",
 	} {
 		h, err := parseHours(text)
 		if err == nil && h.String() != want || err != nil && !strings.Contains(err.Error(), want) {

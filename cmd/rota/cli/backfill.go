@@ -41,7 +41,7 @@ ledger links each time to its run, so repeating the command starts nothing twice
 	selection := a.selectFlags(cmd)
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		if options.From == "" || slices.Contains(args, "") || cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "" {
-			return usagef(cmd, "--from is needed, and neither JOB nor --reason may be empty")
+			return usagef(cmd, "--from is required, and JOB and --reason must not be empty")
 		}
 		_, stop := startProgress(cmd, "Queueing the skipped times")
 		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
@@ -49,7 +49,7 @@ ledger links each time to its run, so repeating the command starts nothing twice
 		if err != nil {
 			return err
 		}
-		return a.finishBackfill(cmd, client, &done, "asked for before, or as noted")
+		return a.finishBackfill(cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
 	})
 	a.backfillFlags(cmd, &options)
 	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
@@ -63,7 +63,7 @@ func (a *app) backfillFlags(cmd *cobra.Command, options *api.BackfillOptions) {
 	cmd.Flags().Bool("wait", false, "wait until all times have run; exit with 1 if the latest run of any time did not succeed")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
-			return usagef(cmd, "--parallel %d: want 1 to %d", options.Parallel, model.MaxParallel)
+			return usagef(cmd, "--parallel %d: must be between 1 and %d", options.Parallel, model.MaxParallel)
 		}
 		return nil
 	}
@@ -94,7 +94,7 @@ states.` + queueHelp,
 			key := a.key(args[0])
 			switch {
 			case !hasFlagBesides(cmd):
-				return listing[api.BackfillState]{table: backfillsTable, empty: "No past time was asked for; --from does that.",
+				return listing[api.BackfillState]{table: backfillsTable, empty: "No past times have been requested. Use --from to request some.",
 					fetch: func(page api.Page) (api.List[api.BackfillState], error) {
 						return client.BackfillStates(cmd.Context(), key, page)
 					},
@@ -102,9 +102,9 @@ states.` + queueHelp,
 			case cancel && !hasFlagBesides(cmd, "cancel"):
 				return a.cancelBackfills(cmd, client, key)
 			case cancel || options.From == "" && !failed:
-				return usagef(cmd, "give --from, --failed, or --cancel alone")
+				return usagef(cmd, "specify --from or --failed, or use --cancel without other flags")
 			case failed && again:
-				return usagef(cmd, "--again repeats every time, and --failed only the failed times: give one of them")
+				return usagef(cmd, "--again repeats every time, and --failed only the failed times: use only one of them")
 			}
 			return a.backfill(cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed}, params)
 		}),
@@ -136,7 +136,7 @@ func (a *app) backfill(cmd *cobra.Command, client *api.Client, key model.JobKey,
 	if request.Failed {
 		return a.finishBackfill(cmd, client, &done, "another request has just queued them")
 	}
-	return a.finishBackfill(cmd, client, &done, "they are under way, have run, or may have; --failed repeats those that failed, and --again all that have ended")
+	return a.finishBackfill(cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished times")
 }
 
 func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.JobKey) error {
@@ -144,7 +144,7 @@ func (a *app) cancelBackfills(cmd *cobra.Command, client *api.Client, key model.
 	if err != nil {
 		return err
 	}
-	return a.say(cmd, done, `Dropped %s from the queue of %s. Runs that were made go on; "rota cancel" ends them.`, jobfile.Count(done.Times, "time"), key)
+	return a.say(cmd, done, `Removed %s from the queue of %s. Runs that were already created continue; use "rota cancel" to stop them.`, jobfile.Count(done.Times, "time"), key)
 }
 
 // finishBackfill prints the result of a backfill or a heal, and waits for its runs if --wait is given.
@@ -193,15 +193,15 @@ func writeExcluded(w io.Writer, e api.ExcludedTimes) {
 		fmt.Fprintf(w, "Left out %d before not_before or after not_after; change the schedule to include them.\n", e.Bounds)
 	}
 	if e.Blackout > 0 {
-		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout\" runs those that were skipped.\n", e.Blackout)
+		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout\" runs the times that were skipped.\n", e.Blackout)
 	}
 	if e.Calendar > 0 {
-		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar\" runs those that were skipped.\n", e.Calendar)
+		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar\" runs the times that were skipped.\n", e.Calendar)
 	}
 }
 
 func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "FOR"}, {Title: "STATE"}, {Title: "RUN"}, {Title: "TRIGGER"}, {Title: "ASKED"}, {Title: "BY", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "FOR"}, {Title: "STATE"}, {Title: "RUN"}, {Title: "TRIGGER"}, {Title: "REQUESTED"}, {Title: "BY", Flexible: true}}}
 	blocked := slices.IndexFunc(times, func(b api.BackfillState) bool { return b.Blocked != "" })
 	if blocked >= 0 {
 		t.Columns = append(t.Columns, render.Column{Title: "BLOCKED BECAUSE", Whole: true})

@@ -50,7 +50,7 @@ state of a surviving node after most nodes have been lost.`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			if args[0] == stdio && render.ScreenOf(cmd.OutOrStdout()).Terminal() {
-				return usagef(cmd, "a backup is nothing for a terminal: name a file, or send the output to one")
+				return usagef(cmd, "a backup is binary and cannot be written to a terminal: specify a file, or redirect the output")
 			}
 			stream, err := client.Backup(cmd.Context(), stale)
 			if err != nil {
@@ -60,7 +60,7 @@ state of a surviving node after most nodes have been lost.`,
 			if args[0] == stdio {
 				info, err := fsm.InspectBackup(io.TeeReader(stream, cmd.OutOrStdout()))
 				if err != nil {
-					return fmt.Errorf("what was written is no whole backup: %w", err)
+					return fmt.Errorf("the backup on standard output is incomplete: %w", err)
 				}
 				_, err = fmt.Fprintln(cmd.ErrOrStderr(), savedLine("standard output", info))
 				return err
@@ -201,13 +201,13 @@ history. Drain the cluster's nodes first, so that nothing is running on them.`,
 			}
 			text := fmt.Sprintf("Restored %d jobs and %d runs as of %s.", r.Jobs, r.Runs, a.formatTime(r.CreatedAt))
 			if r.Ended > 0 {
-				text += fmt.Sprintf(" %d runs were active then and are cancelled: see rota runs --state cancelled.", r.Ended)
+				text += fmt.Sprintf(" %d runs were active at that time and are now cancelled: see rota runs --state cancelled.", r.Ended)
 			}
 			if r.RestoredTokens > 0 {
-				text += fmt.Sprintf(" %d tokens of the backup work here, those revoked since among them: see rota token list.", r.RestoredTokens)
+				text += fmt.Sprintf(" %d tokens from the backup are valid in this cluster, including any that were revoked after the backup: see rota token list.", r.RestoredTokens)
 			}
 			if r.Tokens > 0 {
-				text += fmt.Sprintf(" %d tokens of the backup do not work here, as this cluster has another key file or had tokens of its own: make new ones with rota token create.", r.Tokens)
+				text += fmt.Sprintf(" %d tokens from the backup are not valid here, because this cluster has a different key file or already had tokens: create new tokens with rota token create.", r.Tokens)
 			}
 			if info != nil && info.Workers > 0 {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)

@@ -31,7 +31,7 @@ to stop or skip those tasks as well.`,
 			case run.State.Ended():
 				return a.say(cmd, run, "Run %s of %s: %s.", run.ID, run.JobKey(), run.State)
 			case run.Cleanup == model.CleanupRunning && !run.Cancelling:
-				return a.say(cmd, run, "Run %s of %s ends when its tasks with run_if_stopped have ended. Use --force to stop those too.", run.ID, run.JobKey())
+				return a.say(cmd, run, "Run %s of %s ends when its tasks with run_if_stopped have ended. Use --force to stop those tasks too.", run.ID, run.JobKey())
 			}
 			return a.say(cmd, run, "Run %s of %s is being stopped.", run.ID, run.JobKey())
 		}),

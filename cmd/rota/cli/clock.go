@@ -74,7 +74,7 @@ func (a *app) setClockCommand() *cobra.Command {
 			}
 			t, err := time.Parse(time.RFC3339Nano, args[0])
 			if err != nil {
-				return usagef(cmd, "%q: want a time such as 2026-03-01T02:00:00Z, or none for that of the nodes", args[0])
+				return usagef(cmd, "%q: must be a time such as 2026-03-01T02:00:00Z; omit it to use the nodes' clocks", args[0])
 			}
 			body.Time = model.At(t)
 			return nil
@@ -103,12 +103,12 @@ func (a *app) writeClock(w io.Writer, c *api.Clock, screen render.Screen) error 
 	case c.Offset == nil:
 		text += "."
 	case c.Wrong:
-		text += ", " + ahead(-*c.Offset) + " the clocks of most nodes. Jobs start by cluster time: put it right with rota clock set."
+		text += ", " + ahead(-*c.Offset) + " the clocks of most nodes. Jobs start by cluster time: correct it with rota clock set."
 	default:
-		text += ", that of most nodes."
+		text += ", which matches the clocks of most nodes."
 	}
 	if c.LastSet != nil {
-		text += fmt.Sprintf("\nIt was last set by %s, from %s to %s.", cmp.Or(c.LastSet.SetBy, "somebody"),
+		text += fmt.Sprintf("\nIt was last set by %s, from %s to %s.", cmp.Or(c.LastSet.SetBy, "an unknown user"),
 			a.formatTime(c.LastSet.From), a.formatTime(c.LastSet.To))
 	}
 	if _, err := fmt.Fprintln(w, text+"\n"); err != nil {
@@ -164,10 +164,10 @@ func (a *app) writeClockChange(w io.Writer, c *api.ClockChange, screen render.Sc
 		end = append(end, fmt.Sprintf("and %d more jobs", c.MoreJobs))
 	}
 	if c.Unchecked > 0 {
-		end = append(end, fmt.Sprintf("%d jobs were too many to look at.", c.Unchecked))
+		end = append(end, fmt.Sprintf("%d more jobs were not checked, because there are too many.", c.Unchecked))
 	}
 	if c.DryRun {
-		end = append(end, "", "Nothing was changed. Repeat the command with --yes to do it.")
+		end = append(end, "", "Nothing was changed. Repeat the command with --yes to make the change.")
 	}
 	if err == nil && len(end) > 0 {
 		_, err = fmt.Fprintln(w, strings.Join(end, "\n"))
@@ -179,15 +179,15 @@ func (a *app) writeClockChange(w io.Writer, c *api.ClockChange, screen render.Sc
 func affected(c *api.ClockChange) string {
 	switch {
 	case c.DueTimes == 0:
-		return "No due time is affected."
+		return "No scheduled times are affected."
 	case c.To > c.From:
-		return fmt.Sprintf("Due times that it passes over: %d. Of them %d run right after it, the others are recorded as skipped.", c.DueTimes, c.Runs)
+		return fmt.Sprintf("Scheduled times that are jumped over: %d. Of these, %d run right after the change, and the others are recorded as skipped.", c.DueTimes, c.Runs)
 	case c.Runs == 0 && c.DryRun:
-		return fmt.Sprintf("Due times that come a second time: %d. They keep their outcomes: none runs, unless you add --repeat.", c.DueTimes)
+		return fmt.Sprintf("Scheduled times that occur again: %d. They keep their outcomes and do not run, unless you add --repeat.", c.DueTimes)
 	case c.Runs == 0:
-		return fmt.Sprintf("Due times that come a second time: %d. They keep their outcomes: none runs.", c.DueTimes)
+		return fmt.Sprintf("Scheduled times that occur again: %d. They keep their outcomes and do not run.", c.DueTimes)
 	}
-	return fmt.Sprintf("Due times that come a second time: %d. They run again.", c.DueTimes)
+	return fmt.Sprintf("Scheduled times that occur again: %d. They run again.", c.DueTimes)
 }
 
 func (a *app) clockJobs(c *api.ClockChange) *render.Table {
@@ -216,6 +216,6 @@ func warnOfTime(w io.Writer, nodes []api.Node) {
 		}
 	}
 	if offset, agreed := model.MostClocks(offsets, len(offsets)); agreed && max(offset, -offset) > model.ClockWrong {
-		warn(w, []string{fmt.Sprintf("cluster time, by which jobs start, is %s the clocks of most nodes: see rota clock, and put it right with rota clock set", ahead(-offset))})
+		warn(w, []string{fmt.Sprintf("cluster time, which determines when jobs start, is %s the clocks of most nodes: see rota clock, and correct it with rota clock set", ahead(-offset))})
 	}
 }

@@ -25,7 +25,7 @@ The command is refused while any node can reach the lost node.`,
 			if err != nil {
 				return err
 			}
-			return a.say(cmd, node, "Node %s is dead; what it held is done elsewhere.", node.Name)
+			return a.say(cmd, node, "Node %s is confirmed dead; its work restarts on other nodes.", node.Name)
 		}),
 	}
 }

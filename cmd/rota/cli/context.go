@@ -88,7 +88,7 @@ func (a *app) listContexts(cmd *cobra.Command) error {
 		list.Items = append(list.Items, showContext(name, file.Contexts[name], name == current))
 	}
 	if len(list.Items) == 0 {
-		fmt.Fprintln(cmd.ErrOrStderr(), "There are no contexts; make one with \"rota context set NAME --addr ADDRESS\".")
+		fmt.Fprintln(cmd.ErrOrStderr(), "There are no contexts; create one with \"rota context set NAME --addr ADDRESS\".")
 	}
 	a.noteAddr(cmd)
 	return a.showTable(cmd, list, func() *render.Table {
@@ -107,7 +107,7 @@ func (a *app) listContexts(cmd *cobra.Command) error {
 // noteAddr says why the current context is not used.
 func (a *app) noteAddr(cmd *cobra.Command) {
 	if a.context == "" && a.addr == "" && os.Getenv(addrVariable) != "" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "$%s is set, and takes the place of the current context.\n", addrVariable)
+		fmt.Fprintf(cmd.ErrOrStderr(), "$%s is set and overrides the current context.\n", addrVariable)
 	}
 }
 
@@ -148,13 +148,13 @@ func (a *app) givenContext(cmd *cobra.Command, name, tokenFile, keyFile string) 
 	given := contexts.Context{Addr: a.addr}
 	switch err := model.CheckName(input.Name(name)); {
 	case err != nil:
-		return given, usagef(cmd, "the name of the context: %w", err)
+		return given, usagef(cmd, "invalid context name: %w", err)
 	case name == noContext:
-		return given, usagef(cmd, "%s stands for no context: choose another name", noContext)
+		return given, usagef(cmd, "the name %s is reserved to mean no context: choose another name", noContext)
 	case a.context != "":
-		return given, usagef(cmd, "--context chooses the cluster of a command, and this one asks none: leave it out")
+		return given, usagef(cmd, "--context does not apply to this command, which contacts no cluster: remove the flag")
 	case tokenFile != "" && keyFile != "":
-		return given, usagef(cmd, "a context shows a token or a key file: give one of --token-file and --key-file")
+		return given, usagef(cmd, "a context has either a token or a key file: use only one of --token-file and --key-file")
 	}
 	if a.addr != "" {
 		if _, err := api.NewClient(a.addr); err != nil {
@@ -163,7 +163,7 @@ func (a *app) givenContext(cmd *cobra.Command, name, tokenFile, keyFile string) 
 	}
 	if cmd.Root().PersistentFlags().Changed("namespace") {
 		if given.Namespace = a.namespace; given.Namespace == api.AllNamespaces {
-			return given, usagef(cmd, "--namespace: a context has one namespace; say * with the commands that list")
+			return given, usagef(cmd, "--namespace: a context has a single namespace; pass * to individual list commands instead")
 		}
 	}
 	var err error
@@ -188,7 +188,7 @@ func (a *app) givenContext(cmd *cobra.Command, name, tokenFile, keyFile string) 
 // readToken reads a token. No error shows any of it.
 func readToken(cmd *cobra.Command, name, file string) (string, error) {
 	if _, err := model.ParseToken(file); err == nil {
-		return "", fmt.Errorf("--token-file has the token itself, which other users of this machine can see: revoke it if they must not have it; name a file, or - for stdin")
+		return "", fmt.Errorf("--token-file was given the token itself, which other users of this machine can see: revoke the token if they must not have it, and specify a file, or - for standard input")
 	}
 	text, err := readTokenText(cmd, name, file)
 	if err != nil {
@@ -223,7 +223,7 @@ func (a *app) setContext(cmd *cobra.Command, name string, given contexts.Context
 	err := changeContexts(cmd, func(file *contexts.File) error {
 		c, known := file.Contexts[name]
 		if given.Addr == "" && !known {
-			return usagef(cmd, "a new context needs --addr: the address of an agent, or of several, separated by commas")
+			return usagef(cmd, "a new context requires --addr, with the comma-separated addresses of one or more agents")
 		}
 		if given.Addr != "" {
 			c.Addr = given.Addr
@@ -248,7 +248,7 @@ func (a *app) setContext(cmd *cobra.Command, name string, given contexts.Context
 		return err
 	}
 	if !shown.Current {
-		fmt.Fprintf(cmd.ErrOrStderr(), "To make it the current one: rota context use %s\n", name)
+		fmt.Fprintf(cmd.ErrOrStderr(), "To make it the current context: rota context use %s\n", name)
 	}
 	return a.say(cmd, shown, "Set context %s: %s.", name, render.Clean(shown.Addr))
 }
@@ -281,7 +281,7 @@ func (a *app) chooseContextCommand() *cobra.Command {
 			}
 			a.noteAddr(cmd)
 			if name == "" {
-				return a.say(cmd, shown, "No context is used.")
+				return a.say(cmd, shown, "Commands now use no context.")
 			}
 			return a.say(cmd, shown, "Commands now use context %s: %s.", name, render.Clean(shown.Addr))
 		},
@@ -310,7 +310,7 @@ func (a *app) deleteContextCommand() *cobra.Command {
 				}
 				delete(file.Contexts, name)
 				if file.Current == name {
-					file.Current, rest = "", " It was the current one: now none is."
+					file.Current, rest = "", " It was the current context, so no context is selected now."
 				}
 				return nil
 			})

@@ -83,10 +83,10 @@ func TestContextOfACommand(t *testing.T) {
 		})
 	}
 	for args, want := range map[string]string{
-		"jobs --context two --addr " + third: "give one of them",
-		"jobs --context three":               "want one of one, two",
-		"context use three":                  "want one of one, two",
-		"context delete three":               "want one of one, two",
+		"jobs --context two --addr " + third: "use only one of them",
+		"jobs --context three":               "choose one of one, two",
+		"context use three":                  "choose one of one, two",
+		"context delete three":               "choose one of one, two",
 	} {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code == 0 || !strings.Contains(got.stderr, want) {
 			t.Errorf("rota %s: %v, want %q", args, got, want)
@@ -155,7 +155,7 @@ func TestTokenStaysHidden(t *testing.T) {
 	check(0, "context prod: 127.0.0.1:1", "", "context", "use", "prod")
 	check(0, "*        prod     127.0.0.1:1  web        token", "", "context")
 	check(0, `"credential": "token"`, "", "context", "-o", "json")
-	check(2, "has the token itself", "", "context", "set", "prod", "--token-file", secret)
+	check(2, "was given the token itself", "", "context", "set", "prod", "--token-file", secret)
 	check(2, "not whole", secret[:60], "context", "set", "prod", "--token-file", "-")
 	check(1, "context prod: no rota agent answers", "", "jobs")
 	if text := contentOf(t, path); !strings.Contains(text, secret) {
@@ -165,7 +165,7 @@ func TestTokenStaysHidden(t *testing.T) {
 	if text := contentOf(t, path); strings.Contains(text, secret) {
 		t.Error("a context without a credential has a token")
 	}
-	check(0, "No context is used.", "", "context", "use", "")
+	check(0, "Commands now use no context.", "", "context", "use", "")
 }
 
 // TestBrokenContexts: only what needs to know the cluster fails.
@@ -193,15 +193,15 @@ func TestBrokenContexts(t *testing.T) {
 func TestContextUsage(t *testing.T) {
 	path := atHome(t)
 	for args, want := range map[string]string{
-		"context set new":                                      "needs --addr",
+		"context set new":                                      "requires --addr",
 		"context set new --addr ftp://a":                       "neither http nor https",
 		"context set none --addr a":                            "another name",
 		"context set a/b --addr a":                             "letters and digits",
-		"context set new --addr a --namespace *":               "one namespace",
-		"context set new --addr a --context b":                 "leave it out",
+		"context set new --addr a --namespace *":               "a single namespace",
+		"context set new --addr a --context b":                 "remove the flag",
 		"context set new --addr a --key-file /nowhere":         "/nowhere",
-		"context set new --addr a --key-file a --token-file b": "give one of",
-		"context new": "there is no command",
+		"context set new --addr a --key-file a --token-file b": "use only one of",
+		"context new": "unknown command",
 	} {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != 2 || !strings.Contains(got.stderr, want) {
 			t.Errorf("rota %s: %v, want %q", args, got, want)

@@ -30,7 +30,7 @@ uses the same code. In a terminal, the command also describes the expression in 
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if count < 1 || count > maxInstants {
-				return usagef(cmd, "-n %d is outside 1 to %d", count, maxInstants)
+				return usagef(cmd, "-n %d: must be between 1 and %d", count, maxInstants)
 			}
 			from, err := parseAfter(after, a.now())
 			if err != nil {
@@ -49,10 +49,10 @@ uses the same code. In a terminal, the command also describes the expression in 
 				fmt.Fprintln(cmd.ErrOrStderr(), expr.Words(cron.English))
 			}
 			if len(instants) == 0 {
-				fmt.Fprintln(cmd.ErrOrStderr(), "The expression has no further time.")
+				fmt.Fprintln(cmd.ErrOrStderr(), "The expression has no future times.")
 			}
 			if schedule.Hashed() && job == "" {
-				fmt.Fprintln(cmd.ErrOrStderr(), "H and ~ depend on the job's name: give --job for the times of a job.")
+				fmt.Fprintln(cmd.ErrOrStderr(), "H and ~ depend on the job's name: use --job to see the times of a specific job.")
 			}
 			return a.show(cmd, instants, func(w io.Writer, _ render.Screen) error {
 				for _, t := range instants {
@@ -77,7 +77,7 @@ func parseAfter(text string, now time.Time) (time.Time, error) {
 	}
 	t, err := time.Parse(time.RFC3339, text)
 	if err != nil {
-		return t, fmt.Errorf("--after %q: want RFC 3339, such as 2026-03-01T02:00:00Z", text)
+		return t, fmt.Errorf("--after %q: must be an RFC 3339 time such as 2026-03-01T02:00:00Z", text)
 	}
 	return t, nil
 }

@@ -36,12 +36,12 @@ outcomes of its scheduled times are kept for as long as its history settings spe
 				return err
 			}
 			if len(job.FollowedBy) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs run after it; no success of it starts them any more: %s.\n", render.Clean(strings.Join(job.FollowedBy, ", ")))
+				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs run after the deleted job, which will no longer trigger them: %s.\n", render.Clean(strings.Join(job.FollowedBy, ", ")))
 			}
 			if len(job.UsedBy) > 0 {
 				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs have tasks that call it or wait for it, and those tasks will fail: %s.\n", render.Clean(strings.Join(job.UsedBy, ", ")))
 			}
-			return a.say(cmd, deleted{key, true}, "Deleted %s: nothing more of it will start.", key)
+			return a.say(cmd, deleted{key, true}, "Deleted %s: it will start no more runs.", key)
 		}),
 	}
 	waitFlag(cmd, &wait)

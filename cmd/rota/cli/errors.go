@@ -41,7 +41,7 @@ type usageError struct {
 }
 
 func (e *usageError) Error() string {
-	return fmt.Sprintf("%s Run \"%s --help\" for the accepted form", sentence(e.err.Error()), e.command)
+	return fmt.Sprintf("%s Run \"%s --help\" for usage", sentence(e.err.Error()), e.command)
 }
 
 func (e *usageError) Unwrap() error { return e.err }
@@ -111,7 +111,7 @@ func origin(status *api.StatusError) string {
 	if refused(status) == "" || os.Getenv(tokenVariable) == "" {
 		return ""
 	}
-	return " The token is that of $" + tokenVariable + "."
+	return " The token came from $" + tokenVariable + "."
 }
 
 func diagnosticLine(d api.Diagnostic) string {
@@ -164,9 +164,9 @@ func flagError(err error) error {
 	flag := bad.GetFlag()
 	switch flag.Value.Type() {
 	case "bool":
-		return fmt.Errorf("--%s takes no value, found %q", flag.Name, bad.GetValue())
+		return fmt.Errorf("--%s takes no value, but got %q", flag.Name, bad.GetValue())
 	case "int", "int64", "uint64":
-		return fmt.Errorf("--%s %q: want a whole number", flag.Name, bad.GetValue())
+		return fmt.Errorf("--%s %q: must be a whole number", flag.Name, bad.GetValue())
 	}
 	return fmt.Errorf("--%s: %w", flag.Name, bad.Unwrap())
 }
@@ -200,9 +200,9 @@ func argumentError(cmd *cobra.Command, args []string, err error) error {
 	case cmd.HasSubCommands() && len(args) > 0:
 		return unknownCommand(cmd, args[0])
 	case !strings.Contains(cmd.Use, " ") && len(args) > 0:
-		return fmt.Errorf("%q takes no arguments, found %q", cmd.CommandPath(), args[0])
+		return fmt.Errorf("%q takes no arguments, but got %q", cmd.CommandPath(), args[0])
 	case cmd.HasParent():
-		return fmt.Errorf("want \"%s %s\", found %s", cmd.Parent().CommandPath(), cmd.Use, jobfile.Count(len(args), "argument"))
+		return fmt.Errorf("expected \"%s %s\", but got %s", cmd.Parent().CommandPath(), cmd.Use, jobfile.Count(len(args), "argument"))
 	default:
 		return err
 	}
@@ -210,7 +210,7 @@ func argumentError(cmd *cobra.Command, args []string, err error) error {
 
 func unknownCommand(cmd *cobra.Command, name string) error {
 	cmd.SuggestionsMinimumDistance = 2
-	text := fmt.Sprintf("there is no command %q", cmd.CommandPath()+" "+name)
+	text := fmt.Sprintf("unknown command %q", cmd.CommandPath()+" "+name)
 	if near := cmd.SuggestionsFor(name); len(near) > 0 {
 		text += "; did you mean " + strings.Join(near, " or ") + "?"
 	}

@@ -101,7 +101,7 @@ func (a *app) periodFlags(cmd *cobra.Command, p *api.Period, dir input.Direction
 func needsLedger(ctx context.Context, client *api.Client) error {
 	version, err := client.Version(ctx)
 	if err == nil && !model.FeatureHistoryQueries.InFormat(version.LogFormat) {
-		return fmt.Errorf("the agent runs version %s, which cannot answer this: upgrade it, or ask another", version.Version)
+		return fmt.Errorf("the agent runs version %s, which does not support this query: upgrade it, or choose another agent with --addr", version.Version)
 	}
 	return err
 }

@@ -43,7 +43,7 @@ func (a *app) findRun(ctx context.Context, client *api.Client, notes io.Writer, 
 	case err != nil:
 		return run, notFound
 	}
-	return run, fmt.Errorf("job %s has not run yet, as far as its history goes back; \"rota fires %s\" lists what became of its fire times", a.key(name), name)
+	return run, fmt.Errorf("job %s has no runs in its retained history; \"rota fires %s\" lists the outcomes of its scheduled times", a.key(name), name)
 }
 
 // explainNoRun says of an error for a run whose ID a command was to have whether a job has that
@@ -54,7 +54,7 @@ func (a *app) explainNoRun(ctx context.Context, client *api.Client, name string,
 	}
 	switch _, jobErr := client.Job(ctx, a.key(name), 0); {
 	case jobErr == nil:
-		return &noRunError{err, fmt.Sprintf("%q is a job; which of its runs is meant must be said by its ID: \"rota runs %s\" lists them", name, name)}
+		return &noRunError{err, fmt.Sprintf("%q is a job, but this command requires a run ID: \"rota runs %s\" lists the job's runs", name, name)}
 	case api.ErrorCode(jobErr) == api.CodeNotFound:
 		return a.noSuchRun(name, err)
 	case api.ErrorCode(jobErr) == api.CodeForbidden && !api.IsRunID(name):
@@ -73,7 +73,7 @@ func (a *app) explainNoRetry(ctx context.Context, client *api.Client, name strin
 }
 
 func (a *app) noSuchRun(name string, cause error) error {
-	return &noRunError{cause, fmt.Sprintf("there is neither a run nor a job %q in namespace %s; \"rota runs\" and \"rota jobs\" list what there is", name, a.key(name).Namespace)}
+	return &noRunError{cause, fmt.Sprintf("no run or job named %q exists in namespace %s; list them with \"rota runs\" and \"rota jobs\"", name, a.key(name).Namespace)}
 }
 
 // isNoRun reports whether an agent has answered that a text names no run. Of several runs that

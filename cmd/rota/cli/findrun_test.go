@@ -54,8 +54,8 @@ func TestFindRun(t *testing.T) {
 		{"01KJM0SOON", hasStarted, "01KJM0SOON"},
 		{"backup", hasStarted, "01KJM0DONE"},
 		{"backup", isDue(present), "01KJM0STUCK"},
-		{"new", hasStarted, "has not run yet"},
-		{"nothing", hasStarted, `neither a run nor a job "nothing"`},
+		{"new", hasStarted, "has no runs in its retained history"},
+		{"nothing", hasStarted, `no run or job named "nothing"`},
 	} {
 		var notes strings.Builder
 		run, err := a.findRun(t.Context(), client, &notes, c.name, c.fits)
@@ -77,7 +77,7 @@ func TestExplainNoRun(t *testing.T) {
 		"GET /v1/jobs/":     refuse(404, api.CodeNotFound, "no such job"),
 	})
 	for _, command := range []string{"cancel", "retry", "retry --latest"} {
-		for name, want := range map[string]string{"hung": `"rota runs hung" lists them`, "hnug": `neither a run nor a job "hnug"`} {
+		for name, want := range map[string]string{"hung": `"rota runs hung" lists the job's runs`, "hnug": `no run or job named "hnug"`} {
 			got := execute(t.Context(), "", append(strings.Fields(command), name)...)
 			if got.code != exitUsage || !strings.Contains(got.stderr, want) {
 				t.Errorf("rota %s %s: exit code %d, %q; want %q", command, name, got.code, got.stderr, want)

@@ -37,7 +37,7 @@ Without JOB, the list covers all jobs of the namespace, including deleted jobs. 
 		filter.Selection = selection(args)
 		one := len(args) == 1 && a.namespace != api.AllNamespaces
 		l := listing[model.Fire]{
-			limit: limit, empty: "There are no such fires.",
+			limit: limit, empty: "No scheduled times match.",
 			table: func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
 			fetch: func(page api.Page) (api.List[model.Fire], error) {
 				return client.FindFires(cmd.Context(), filter, page, api.Read{})
@@ -73,7 +73,7 @@ func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 		}
 		reason := f.Reason
 		if f.Count > 1 {
-			reason += fmt.Sprintf(", %d instants up to %s", f.Count, render.Time(f.Until, now.Location()))
+			reason += fmt.Sprintf(", %d times up to %s", f.Count, render.Time(f.Until, now.Location()))
 		}
 		t.Add(append(row, render.Text(reason), fireResult(f), render.Text(causeText(f.Failure, f.Cause, f.StartedAt)))...)
 	}

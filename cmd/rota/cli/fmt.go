@@ -66,7 +66,7 @@ func formatAll(sources []jobspec.Source, stderr io.Writer) ([][]byte, error) {
 		}
 	}
 	if bad > 0 {
-		return nil, jobfile.Bad(fmt.Errorf("%s cannot be read; nothing was changed", jobfile.Count(bad, "file")))
+		return nil, jobfile.Bad(fmt.Errorf("%s could not be parsed; nothing was changed", jobfile.Count(bad, "file")))
 	}
 	return formatted, nil
 }

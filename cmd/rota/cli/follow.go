@@ -166,7 +166,7 @@ func (f *follower) print(ctx context.Context, a attempt, header, follow bool) er
 	}
 	if err == nil {
 		if a.truncated && q.Tail == 0 && (q.Lines == 0 || out.lines < q.Lines) {
-			_, err = fmt.Fprintf(f.notes, "The output of %s was longer: only its end is kept, as much as output_limit says.\n", a.title())
+			_, err = fmt.Fprintf(f.notes, "The output of %s exceeded output_limit, so only its end was kept.\n", a.title())
 		}
 		return err
 	}

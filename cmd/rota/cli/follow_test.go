@@ -42,7 +42,7 @@ func TestTruncatedLogs(t *testing.T) {
 			_, _ = w.Write([]byte("99\n100\n"))
 		},
 	})
-	for args, want := range map[string]string{"": "only its end is kept, as much as output_limit says", "--tail 7": ""} {
+	for args, want := range map[string]string{"": "exceeded output_limit, so only its end was kept", "--tail 7": ""} {
 		got := execute(t.Context(), "", append([]string{"logs", waitingID}, strings.Fields(args)...)...)
 		if got.code != exitDone || got.stdout != "99\n100\n" || !strings.Contains(got.stderr, want) || (got.stderr == "") != (want == "") {
 			t.Errorf("rota logs %s: exit code %d, %q, noted %q; want %q", args, got.code, got.stdout, got.stderr, want)

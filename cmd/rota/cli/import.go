@@ -94,11 +94,11 @@ func (f *importFlags) check(cmd *cobra.Command, format string, paths []string) e
 	}{
 		{(f.host || f.anywhere || f.Node != "") && !importer.OfMachine(format), "--host, --node and --anywhere are for the formats crontab and systemd"},
 		{(f.Kind != "" || f.Cron != "") && format != importer.Crontab, "--kind and --cron are for the format crontab"},
-		{f.host && (len(paths) > 0 || f.Kind != "" || f.User != ""), "--host finds the files, their kinds and their users: give no FILE, --kind or --user with it"},
-		{!f.host && (f.systemd || f.machine.Root != ""), "--systemd and --root need --host"},
-		{!f.host && len(paths) == 0, "name the files to import, or - for standard input"},
-		{f.anywhere && f.Node != "", "give --node or --anywhere, not both"},
-		{(f.partial || f.shadow) && !f.apply, "--partial and --shadow need --apply"},
+		{f.host && (len(paths) > 0 || f.Kind != "" || f.User != ""), "--host detects the files, their kinds and their users, so it cannot be combined with FILE, --kind or --user"},
+		{!f.host && (f.systemd || f.machine.Root != ""), "--systemd and --root require --host"},
+		{!f.host && len(paths) == 0, "specify the files to import, or - for standard input"},
+		{f.anywhere && f.Node != "", "--node cannot be combined with --anywhere"},
+		{(f.partial || f.shadow) && !f.apply, "--partial and --shadow require --apply"},
 	} {
 		if rule.broken {
 			return usagef(cmd, "%s", rule.text)
@@ -125,7 +125,7 @@ func (f *importFlags) convert(format string, paths []string, stdin io.Reader) (*
 	if importer.OfMachine(format) {
 		if opt.Timezone = cmp.Or(opt.Timezone, m.Timezone()); !f.anywhere {
 			if opt.Node = cmp.Or(opt.Node, m.Name()); opt.Node == "" {
-				return nil, errors.New("the machine's name is not known: give --node NAME or --anywhere")
+				return nil, errors.New("the machine's host name is unknown: use --node NAME or --anywhere")
 			}
 		}
 	}
@@ -167,7 +167,7 @@ func (a *app) imported(cmd *cobra.Command, f *importFlags, result *model.Importe
 	var err error
 	switch {
 	case f.apply && (result.Jobs == 0 || !result.Complete && !f.partial):
-		return fmt.Errorf("nothing was applied, since not all was carried over: import to a file and edit it, or apply the %s as they are with --partial", jobfile.Count(result.Jobs, "job"))
+		return fmt.Errorf("nothing was applied, because the conversion is incomplete: import to a file and edit it, or apply the %s as they are with --partial", jobfile.Count(result.Jobs, "job"))
 	case f.apply:
 		err = a.applyImported(cmd, result, f.shadow)
 	case f.out != "":
@@ -176,14 +176,14 @@ func (a *app) imported(cmd *cobra.Command, f *importFlags, result *model.Importe
 		err = a.printImported(cmd, result)
 	}
 	if err == nil && !result.Complete {
-		return fmt.Errorf("not all was carried over: see the %s above, and the comments at the jobs", jobfile.Count(len(result.Notes), "line"))
+		return fmt.Errorf("the conversion is incomplete: see the %s above, and the comments in the jobs", jobfile.Count(len(result.Notes), "line"))
 	}
 	return err
 }
 
 func (a *app) printImported(cmd *cobra.Command, result *model.Imported) error {
 	if len(result.Parts) > 1 {
-		warn(cmd.ErrOrStderr(), []string{"this is more than the 1 MiB that a job file may have: --out FOLDER writes several, and --apply needs none"})
+		warn(cmd.ErrOrStderr(), []string{"the output exceeds the 1 MiB limit of a job file: use --out DIR to write several files, or --apply to apply the jobs directly"})
 	}
 	return a.show(cmd, result, func(w io.Writer, _ render.Screen) error {
 		_, err := io.WriteString(w, strings.Join(result.Parts, "\n"))

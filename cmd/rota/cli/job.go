@@ -50,7 +50,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	line("Labels", pairs(job.Labels))
 	version := fmt.Sprintf("%d, applied %s", job.Version, render.TimeWithAge(job.UpdatedAt, now))
 	if job.CurrentVersion > 0 {
-		version += fmt.Sprintf("; the current one is %d", job.CurrentVersion)
+		version += fmt.Sprintf("; the current version is %d", job.CurrentVersion)
 	}
 	line("Version", version)
 	line("State", jobState(&job.Job, now.Location()))
@@ -93,7 +93,7 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 func jobState(job *model.Job, zone *time.Location) string {
 	switch {
 	case job.Deleting:
-		return "being deleted; it goes away with its last run"
+		return "being deleted; it is removed when its last run ends"
 	case job.Shadow && job.Paused:
 		return "in shadow mode, and paused since " + render.Time(job.PausedAt, zone)
 	case job.Shadow:

@@ -33,9 +33,9 @@ func (a *app) jobsCommand() *cobra.Command {
 			return err
 		}
 		filter.Selection = selection(nil)
-		empty := `There are no jobs in this namespace. "rota apply FILE" adds some.`
+		empty := `There are no jobs in this namespace. Add jobs with "rota apply FILE".`
 		if hasFlagBesides(cmd, "limit", "sort") {
-			empty = "There are no such jobs."
+			empty = "No jobs match."
 		}
 		return listing[api.Job]{limit: limit, table: jobsTable, empty: empty, fetch: func(page api.Page) (api.List[api.Job], error) {
 			list, err := client.FindJobs(cmd.Context(), filter, page, api.Read{})

@@ -66,18 +66,18 @@ each step:
 			}
 			path, _ := clusterkey.Path(file)
 			if path == "" {
-				return usagef(cmd, "there is no place for the key: name one with --key-file")
+				return usagef(cmd, "no path is set for the key file: specify one with --key-file")
 			}
 			err := clusterkey.Create(path)
 			switch {
 			case errors.Is(err, clusterkey.ErrExists):
-				return fmt.Errorf("%w; it was left alone: copy it to the other machines, or make a new key with \"rota keygen --print\"", err)
+				return fmt.Errorf("%w; it was not changed: copy it to the other machines, or generate a new key with \"rota keygen --print\"", err)
 			case errors.Is(err, fs.ErrPermission):
-				return fmt.Errorf("making the key file: %w: run this as root, or name another place with --key-file", err)
+				return fmt.Errorf("creating the key file: %w: run this as root, or choose another path with --key-file", err)
 			case err != nil:
-				return fmt.Errorf("making the key file: %w", err)
+				return fmt.Errorf("creating the key file: %w", err)
 			}
-			fmt.Fprintln(cmd.ErrOrStderr(), "Copy this file to every machine of the cluster, with its mode, then start the agents or reload them:")
+			fmt.Fprintln(cmd.ErrOrStderr(), "Copy this file to every machine of the cluster, preserving its permissions, then start or reload the agents:")
 			_, err = fmt.Fprintln(cmd.OutOrStdout(), path)
 			return err
 		},
@@ -108,7 +108,7 @@ secret. It is the same on every node and never changes during the life of the cl
 				return err
 			}
 			if s.Certificate == "" {
-				return errors.New("the cluster has no certificate yet: \"rota secure\" says what is left to do")
+				return errors.New("the cluster has no certificate yet: \"rota secure\" shows the remaining steps")
 			}
 			_, err = fmt.Fprint(cmd.OutOrStdout(), s.Certificate)
 			return err

@@ -38,7 +38,7 @@ instead, it does not return automatically for one hour.`,
 			if err != nil {
 				return err
 			}
-			return a.say(cmd, leader, "Node %s leads now.", leader.Name)
+			return a.say(cmd, leader, "Node %s is now the leader.", leader.Name)
 		}),
 	})
 	return cmd

@@ -61,7 +61,7 @@ func collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.L
 			return all, nil
 		}
 		if list.NextPageToken == page.Token {
-			return all, fmt.Errorf("the listing does not end: the page after %q is that page again", page.Token)
+			return all, fmt.Errorf("the agent returned the page token %q twice, so the list would never end; try another agent with --addr", page.Token)
 		}
 		page.Token = list.NextPageToken
 	}
@@ -74,7 +74,7 @@ func limitFlag(cmd *cobra.Command, limit *int, value int) {
 
 func checkLimit(cmd *cobra.Command, limit int) error {
 	if limit < 0 {
-		return usagef(cmd, "--limit %d is negative", limit)
+		return usagef(cmd, "--limit %d: must not be negative", limit)
 	}
 	return nil
 }
@@ -87,12 +87,12 @@ func checkChoice(cmd *cobra.Command, name string, choices []string) error {
 	if value == flag.DefValue || slices.Contains(choices, value) {
 		return nil
 	}
-	return usagef(cmd, "--%s %q: want one of %s", name, value, strings.Join(choices, ", "))
+	return usagef(cmd, "--%s %q: must be one of %s", name, value, strings.Join(choices, ", "))
 }
 
 // noteRest says, apart from the listing itself, that it does not end here.
 func noteRest[T any](cmd *cobra.Command, list api.List[T]) {
 	if list.NextPageToken != "" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "These are the first %d; --limit 0 shows all.\n", len(list.Items))
+		fmt.Fprintf(cmd.ErrOrStderr(), "Showing the first %d; use --limit 0 to show all.\n", len(list.Items))
 	}
 }

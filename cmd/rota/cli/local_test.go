@@ -33,8 +33,8 @@ func TestCronRefuses(t *testing.T) {
 		{"cron,0 0 30 2 *", "0 0 30 2 *"},
 		{"cron,@daily,--tz,Europe/Nowhere", "Europe/Nowhere"},
 		{"cron,@daily,--after,yesterday", "RFC 3339"},
-		{"cron,@daily,-n,0", "outside 1 to"},
-		{"cron", `want "rota cron EXPR"`},
+		{"cron,@daily,-n,0", "must be between 1 and"},
+		{"cron", `expected "rota cron EXPR"`},
 	}
 	for _, tt := range tests {
 		t.Run(tt.args, func(t *testing.T) {

@@ -29,7 +29,7 @@ Tokens remain valid; see "rota token revoke".`,
 		Args: cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if cmd.Flags().Changed("user") && (which.All || which.Name == "") {
-				return usagef(cmd, "give either --user with a name, or --all")
+				return usagef(cmd, "specify either --user with a name, or --all")
 			}
 			return nil
 		},

@@ -137,7 +137,7 @@ func (o *logOptions) check(cmd *cobra.Command) error {
 	case o.tail < 0:
 		return usagef(cmd, "--tail %d is negative", o.tail)
 	case cmd.Flags().Changed("lines") && o.lines < 1:
-		return usagef(cmd, "--lines %d: want 1 or more", o.lines)
+		return usagef(cmd, "--lines %d: must be at least 1", o.lines)
 	default:
 		return cmp.Or(checkChoice(cmd, "stream", logStreams), o.checkSearch(cmd))
 	}
@@ -155,7 +155,7 @@ func (o *logOptions) checkSearch(cmd *cobra.Command) error {
 	case o.follow:
 		return usagef(cmd, `--grep cannot be combined with --follow; use "rota logs -f RUN | grep PATTERN"`)
 	case o.runs < 1 || o.runs > maxSearchRuns:
-		return usagef(cmd, "--runs %d: want 1 to %d", o.runs, maxSearchRuns)
+		return usagef(cmd, "--runs %d: must be between 1 and %d", o.runs, maxSearchRuns)
 	}
 	return nil
 }
@@ -214,7 +214,7 @@ func checkHasOutput(run *api.Run, name string) error {
 
 // nothingStarted is the error for a part of a run that has no output.
 func nothingStarted(run *model.Run) error {
-	text := fmt.Sprintf("nothing of that has started in run %s, which is %s: \"rota status %s\" says why", run.ID, run.State, run.ID)
+	text := fmt.Sprintf("no matching attempt has started in run %s, which is %s: \"rota status %s\" shows why", run.ID, run.State, run.ID)
 	if !run.State.Ended() {
 		text += ", and -f waits for it"
 	}

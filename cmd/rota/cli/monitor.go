@@ -42,7 +42,7 @@ read, the stream reports how many were dropped.`,
 				return err
 			}
 			defer log.Close()
-			fmt.Fprintln(cmd.ErrOrStderr(), "Lines appear as the agent logs them; Ctrl-C ends this.")
+			fmt.Fprintln(cmd.ErrOrStderr(), "Streaming the agent's log. Press Ctrl-C to stop.")
 			err = printLog(cmd.OutOrStdout(), log)
 			if cmd.Context().Err() != nil {
 				return cmd.Context().Err()
@@ -72,5 +72,5 @@ func printLog(to io.Writer, log io.Reader) error {
 			return err
 		}
 	}
-	return fmt.Errorf("the log broke off, as it does when its agent stops or stops responding, or the token is revoked: %w", cmp.Or(lines.Err(), io.EOF))
+	return fmt.Errorf("the log stream ended, because the agent stopped or is not responding, or the token was revoked: %w", cmp.Or(lines.Err(), io.EOF))
 }

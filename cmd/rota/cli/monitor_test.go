@@ -22,7 +22,7 @@ func TestMonitor(t *testing.T) {
 		"monitor -o json": api.ChunkType + " log_level=info\n",
 	} {
 		got := execute(t.Context(), "", strings.Fields(args)...)
-		if got.stdout != asked+line || got.code != exitFailed || !strings.Contains(got.stderr, "log broke off") {
+		if got.stdout != asked+line || got.code != exitFailed || !strings.Contains(got.stderr, "log stream ended") {
 			t.Errorf("%s: %s", args, got)
 		}
 	}

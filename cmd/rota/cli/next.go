@@ -59,11 +59,11 @@ func checkNext(cmd *cobra.Command, q *api.UpcomingQuery) error {
 	since := cmd.Flags().Changed("since")
 	switch d, err := input.Duration(cmp.Or(q.Within, "1h")); {
 	case err != nil || d <= 0:
-		return usagef(cmd, "--within %q: want a duration such as 90m or 2d", q.Within)
+		return usagef(cmd, "--within %q: must be a duration such as 90m or 2d", q.Within)
 	case q.Within != "" && q.To != "":
-		return usagef(cmd, "--within and --to both end the range: give one of them")
+		return usagef(cmd, "--within and --to both set the end of the range: use only one of them")
 	case since && (cmd.Flags().Changed("from") || q.To != ""):
-		return usagef(cmd, "--since goes with --within; or give past times as --from and --to, with their date or as -2h")
+		return usagef(cmd, "--since cannot be combined with --from or --to: use it with --within, or pass past times to --from and --to, with a date or as a duration such as -2h")
 	}
 	if d, err := input.Duration(q.From); since && err == nil && d > 0 {
 		q.From = "-" + d.String()

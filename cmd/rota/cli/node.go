@@ -72,10 +72,10 @@ can activate nodes that are on standby.`,
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if deadline != 0 && body.Force {
-				return usagef(cmd, "--deadline and --force: want one of them; --force ends work at once")
+				return usagef(cmd, "--deadline cannot be combined with --force, which stops work immediately")
 			}
 			if deadline < 0 || (cmd.Flags().Changed("deadline") && deadline == 0) {
-				return usagef(cmd, "--deadline %s: want a positive duration such as 10m; --force ends work at once", deadline)
+				return usagef(cmd, "--deadline %s: must be a positive duration such as 10m; use --force to stop work immediately", deadline)
 			}
 			return nil
 		},
@@ -103,7 +103,7 @@ func (a *app) setNodeStatus(cmd *cobra.Command, client *api.Client, name string,
 		}
 	}
 	if held := node.Running + node.Armed; held > 0 && node.SetStatus != model.NodeReady {
-		return a.say(cmd, node, "Node %s is %s; %d attempts are still there.", node.Name, node.SetStatus, held)
+		return a.say(cmd, node, "Node %s is %s; %d attempts are still on it.", node.Name, node.SetStatus, held)
 	}
 	if node.WorkspaceRuns > 0 {
 		return a.say(cmd, node, "Node %s is %s; active runs that still need their workspace there: %d.", node.Name, node.SetStatus, node.WorkspaceRuns)
@@ -150,7 +150,7 @@ func waitEmpty(cmd *cobra.Command, client *api.Client, node api.Node) (api.Node,
 			continue
 		}
 		if i < 0 {
-			return node, fmt.Errorf("node %s is gone", node.Name)
+			return node, fmt.Errorf("node %s is no longer in the cluster", node.Name)
 		}
 		node = list.Items[i]
 		progress.Set("%s", drainProgress(&node))

@@ -47,9 +47,9 @@ func TestNodeRemove(t *testing.T) {
 	holding.Running, voting.Voter = 2, true
 	for want, node := range map[string]api.Node{
 		"Node n2 is removed.\n": gone,
-		"Node n2 is removed; 2 attempts that it held are started elsewhere once they must have ended there. " +
-			"Those with on_node_loss = \"wait\" keep waiting. " +
-			"If the machine is off, have them start at once: rota node confirm-dead n2\n": holding,
+		"Node n2 is removed; its 2 attempts restart elsewhere once they are certain to have stopped. " +
+			"Attempts with on_node_loss = \"wait\" keep waiting. " +
+			"If the machine is off, restart them immediately with: rota node confirm-dead n2\n": holding,
 		"Node n2 is marked as left. It still counts as a v": voting,
 	} {
 		serve(t, map[string]http.HandlerFunc{"POST /v1/nodes/n2/remove": answer(200, node)})

@@ -93,20 +93,20 @@ func faultFacts(n *api.Node, now time.Time) []nodeFact {
 	if f == nil {
 		return nil
 	}
-	probe := "none is reported yet"
+	probe := "not reported yet"
 	if p := n.Probed(n.Measured); p != nil && p.Error == "" {
 		probe = "passed " + render.TimeWithAge(p.At, now)
 	} else if p != nil {
 		probe = "failed " + render.TimeWithAge(p.At, now) + ": " + p.Error
 	}
-	back := "by itself once a probe passes"
+	back := "automatically once a probe passes"
 	if left := f.NotBefore.Time().Sub(now); f.NotBefore != 0 && left >= time.Second {
 		back += ", in " + render.Span(left.Truncate(time.Second)) + " at the earliest"
 	}
 	if n.SetStatus.Drains() {
-		back = "by rota node ready " + n.Name
+		back = "with rota node ready " + n.Name
 	} else {
-		back += "; or by rota node ready " + n.Name
+		back += "; or with rota node ready " + n.Name
 	}
 	return []nodeFact{{"Starts fail", "first " + render.TimeWithAge(f.Since, now) + ": " + f.Reason}, {"Probe", probe}, {"Back in use", back}}
 }

@@ -33,11 +33,11 @@ cluster has forgotten it. If you no longer trust the machine, also revoke the to
 				return err
 			}
 			if node.Voter {
-				return a.say(cmd, node, "Node %s is marked as left. It still counts as a voter: rota nodes shows when that is over.", node.Name)
+				return a.say(cmd, node, "Node %s is marked as left. It still counts as a voter: rota nodes shows when it has lost its vote.", node.Name)
 			}
 			if held := node.Running + node.Armed; held > 0 {
-				return a.say(cmd, node, "Node %s is removed; %d attempts that it held are started elsewhere once they must have ended there. "+
-					"Those with on_node_loss = \"wait\" keep waiting. If the machine is off, have them start at once: rota node confirm-dead %s", node.Name, held, node.Name)
+				return a.say(cmd, node, "Node %s is removed; its %d attempts restart elsewhere once they are certain to have stopped. "+
+					"Attempts with on_node_loss = \"wait\" keep waiting. If the machine is off, restart them immediately with: rota node confirm-dead %s", node.Name, held, node.Name)
 			}
 			return a.say(cmd, node, "Node %s is removed.", node.Name)
 		}),

@@ -36,7 +36,7 @@ node, it also shows the reason, the evidence and the latest probe.`,
 		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if rtt && len(args) > 0 {
-				return usagef(cmd, "--rtt shows all nodes: leave the name out")
+				return usagef(cmd, "--rtt shows all nodes, so it cannot be combined with NODE")
 			}
 			if (rtt || len(args) > 0) && (options.all || options.summary || !options.filter.IsZero()) {
 				return usagef(cmd, "--all, --summary and filters apply to the list of nodes: they cannot be used with NODE or --rtt")

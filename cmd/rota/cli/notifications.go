@@ -39,7 +39,7 @@ for its receiver's quiet hours to end, or for earlier notifications.`,
 			}
 			defer a.noteSilences(cmd, client)
 			return listing[model.Notification]{
-				limit: limit, table: notificationsTable, empty: "There are no such notifications: those that were delivered are not kept.",
+				limit: limit, table: notificationsTable, empty: "No notifications match. Delivered notifications are not kept.",
 				fetch: func(page api.Page) (api.List[model.Notification], error) {
 					return client.Notifications(cmd.Context(), filter, page, api.Read{})
 				},

@@ -50,7 +50,7 @@ admin ends the pause with "rota resume" and the same --all, --namespace or --lab
 			if err != nil {
 				return err
 			}
-			return a.say(cmd, job, "Paused %s: nothing more of it will start by itself.", job.Key())
+			return a.say(cmd, job, "Paused %s: it will start no more runs automatically.", job.Key())
 		}),
 	}
 	waitFlag(cmd, &wait)
@@ -94,5 +94,5 @@ func (a *app) nextSentence(job *api.Job) string {
 	if job.Next == 0 {
 		return ""
 	}
-	return " It is due next at " + a.formatTime(job.Next) + "."
+	return " Its next scheduled time is " + a.formatTime(job.Next) + "."
 }

@@ -23,7 +23,7 @@ func (a *app) scopeFlags(cmd *cobra.Command) func() model.PauseScope {
 		if len(args) == 1 && !many || len(args) == 0 && (many || named()) {
 			return nil
 		}
-		return errors.New("name one JOB, or many with --all, --namespace or --label")
+		return errors.New("specify one JOB, or select jobs with --all, --namespace or --label")
 	}
 	return func() model.PauseScope {
 		if *all && !named() || a.namespace == api.AllNamespaces {
@@ -42,13 +42,13 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 	if err != nil {
 		return err
 	}
-	lines := []string{fmt.Sprintf("Paused %s (%s): nothing more of them will start by itself.", jobfile.Count(change.Changed, "job"), scope)}
+	lines := []string{fmt.Sprintf("Paused %s (%s): they will start no more runs automatically.", jobfile.Count(change.Changed, "job"), scope)}
 	if change.Changed == 0 && change.Unchanged > 0 {
 		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, jobfile.Count(change.Unchanged, "job"))
 	} else if change.Changed+change.Held == 0 {
-		lines[0] = fmt.Sprintf("No job was paused now (%s): check the flags. The pause stands, for jobs that are applied later too.", scope)
+		lines[0] = fmt.Sprintf("No jobs were paused (%s): check the flags. The pause is active, and also affects jobs that are applied later.", scope)
 	}
-	advice := "To go on: rota resume "
+	advice := "To resume: rota resume "
 	labels := slices.Compact(slices.Sorted(slices.Values(scope.Labels)))
 	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool {
 		return p.Binding && p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels)
@@ -57,10 +57,10 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 		advice = "An admin can end the pause: rota resume "
 	}
 	if change.Skipped > 0 {
-		lines = append(lines, fmt.Sprintf(`Skipped, as they still waited: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), a.formatTime(change.SkippedFrom)))
+		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), a.formatTime(change.SkippedFrom)))
 	}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf("Paused before, and left as they are: %s.", jobfile.Count(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf("Already paused, and not changed: %s.", jobfile.Count(change.Held, "job")))
 	}
 	if change.Waiting > 0 {
 		lines = append(lines, fmt.Sprintf("Waiting for the resume: %s.", jobfile.Count(change.Waiting, "run")))
@@ -81,7 +81,7 @@ func (a *app) resumeMany(cmd *cobra.Command, client *api.Client, scope model.Pau
 		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
-		lines = append(lines, fmt.Sprintf("The pause %s stands, made%s at %s.", p.PauseScope, model.By(p.By), a.formatTime(p.At)))
+		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.", p.PauseScope, model.By(p.By), a.formatTime(p.At)))
 	}
 	return a.sayLines(cmd, change, lines)
 }

@@ -66,7 +66,7 @@ func (v *limitValue) Set(text string) error {
 	}
 	n, err := strconv.Atoi(text)
 	if err != nil {
-		return fmt.Errorf("want a whole number, or %q to remove the limit", "none")
+		return fmt.Errorf("must be a whole number, or %q to remove the limit", "none")
 	}
 	v.limit = &n
 	return nil
@@ -90,7 +90,7 @@ stop running work or delete jobs.`,
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if !weight.given && !jobs.given && !waiting.given && !priority.given {
-				return usagef(cmd, "name at least one limit: --weight, --jobs, --waiting or --priority")
+				return usagef(cmd, "specify at least one limit: --weight, --jobs, --waiting or --priority")
 			}
 			return nil
 		},

@@ -38,7 +38,7 @@ To return a node to service, see "rota node ready".`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if limit < 1 || limit > api.MaxTopRows {
-				return usagef(cmd, "--limit %d: want 1 to %d", limit, api.MaxTopRows)
+				return usagef(cmd, "--limit %d: must be between 1 and %d", limit, api.MaxTopRows)
 			}
 			return nil
 		},
@@ -61,10 +61,10 @@ To return a node to service, see "rota node ready".`,
 func readyCounts(r *api.Ready) string {
 	text := fmt.Sprintf("Could start now: %d. Waiting: %d.", r.Ready, r.Waiting)
 	if r.Truncated {
-		text += " There are more than could be looked at: name a job or a namespace."
+		text += " There are too many tasks to check them all: specify a job or a namespace."
 	}
 	if len(r.Items) < r.Ready+r.Waiting {
-		text += fmt.Sprintf(" These are the first %d; --limit shows more.", len(r.Items))
+		text += fmt.Sprintf(" Showing the first %d; use --limit to show more.", len(r.Items))
 	}
 	return text
 }

@@ -27,7 +27,7 @@ the default namespace. Secrets are not shown. Receivers are declared in job file
 			defer a.noteSilences(cmd, client)
 			return listing[api.Receiver]{table: receiversTable, fetch: func(page api.Page) (api.List[api.Receiver], error) {
 				return client.Receivers(cmd.Context(), a.namespace, page, api.Read{})
-			}, empty: `There are no receivers in this namespace. A job file declares one: receiver "slack" "ops" { url = … }`}.show(a, cmd)
+			}, empty: `There are no receivers in this namespace. Declare a receiver in a job file: receiver "slack" "ops" { url = … }`}.show(a, cmd)
 		}),
 	}
 	cmd.AddCommand(a.deleteReceiverCommand())
@@ -54,7 +54,7 @@ func eventsOf(spec *model.ReceiverSpec) string {
 	case slices.Equal(spec.On, model.ReceiverKindOf(spec.Kind).Default):
 		return "default"
 	case len(spec.On) == 0:
-		return "what jobs add"
+		return "set by jobs"
 	}
 	return strings.Join(spec.On, ",")
 }
@@ -81,7 +81,7 @@ func (a *app) withReceiver(run func(*cobra.Command, *api.Client, model.JobKey) e
 			key.Namespace = model.DefaultNamespace
 		}
 		if key.Name == "" || key.Namespace == "" {
-			return usagef(cmd, "%q: want the name of a receiver, or NAMESPACE/NAME", args[0])
+			return usagef(cmd, "%q: must be the name of a receiver, or NAMESPACE/NAME", args[0])
 		}
 		return run(cmd, client, key)
 	})
@@ -139,11 +139,11 @@ notifications that failed earlier are retried immediately.`,
 				return err
 			}
 			if got.Delivered || a.output == outputJSON {
-				if err := a.say(cmd, got, "Receiver %s (%s, %s) has taken a test message from %s.", key, got.Kind, got.To, got.Node); err != nil || got.Delivered {
+				if err := a.say(cmd, got, "Receiver %s (%s, %s) accepted a test message from %s.", key, got.Kind, got.To, got.Node); err != nil || got.Delivered {
 					return err
 				}
 			}
-			return fmt.Errorf("receiver %s (%s, %s) did not take the test message from %s: %s", key, got.Kind, got.To, got.Node, got.Error)
+			return fmt.Errorf("receiver %s (%s, %s) did not accept the test message from %s: %s", key, got.Kind, got.To, got.Node, got.Error)
 		}),
 	}
 }

@@ -101,7 +101,7 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	case o.dryRun && (o.watch.wait || o.watch.follow):
 		return usagef(cmd, "--dry-run starts nothing, so it cannot be combined with --wait or --follow")
 	case slices.Contains(o.FromTasks, ""):
-		return usagef(cmd, "--from-task needs the name of a task")
+		return usagef(cmd, "--from-task requires the name of a task")
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	if note := olderVersion(ctx, client, &run); note != "" {
 		fmt.Fprintln(notes, note)
 	}
-	return run, "taken up again", nil
+	return run, "resumed", nil
 }
 
 // showRetryPlan prints the tasks that a retry would keep and run.
@@ -184,7 +184,7 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Wr
 			}
 		}
 		if len(indexes) == before {
-			return run, fmt.Errorf("task %s has no shard %q that has begun; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
+			return run, fmt.Errorf("task %s has no shard %q that has started; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
 		}
 	}
 	if run, err = client.RetryShards(ctx, run.ID, task.Name, indexes); err == nil {
@@ -222,6 +222,6 @@ func olderVersion(ctx context.Context, client *api.Client, run *api.Run) string 
 	if needsPipelines(ctx, client, "--update") == nil {
 		option = "--update"
 	}
-	return fmt.Sprintf("It goes on with version %d of the job, which is at version %d now. To run that one: rota cancel %s, then rota retry %s %s",
+	return fmt.Sprintf("The run continues with version %d of the job, but the current version is %d. To use the current version: rota cancel %s, then rota retry %s %s",
 		run.Version, job.Version, run.ID, option, run.ID)
 }

@@ -156,7 +156,7 @@ machine, run "rota dev".`,
 
 func (a *app) checkFlags(cmd *cobra.Command) error {
 	if a.output != outputTable && a.output != outputJSON {
-		return usage(cmd, fmt.Errorf("--output %q: want table or json", a.output))
+		return usage(cmd, fmt.Errorf("--output %q: must be table or json", a.output))
 	}
 	if a.namespace == api.AllNamespaces {
 		return nil
@@ -222,8 +222,8 @@ func (a *app) warnNoLeader(w io.Writer) func(since time.Time) {
 	var once sync.Once
 	return func(since time.Time) {
 		once.Do(func() {
-			warn(w, []string{fmt.Sprintf("the cluster has had no leader since %s: nothing new is planned, and what follows is as old as that. "+
-				"If most voting nodes are gone for good, see \"rota recover --help\"",
+			warn(w, []string{fmt.Sprintf("the cluster has had no leader since %s: no new runs are scheduled, and the following output is from that time. "+
+				"If most voting nodes are permanently lost, see \"rota recover --help\"",
 				render.TimeWithAge(model.At(since), a.now()))})
 		})
 	}

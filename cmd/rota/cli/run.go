@@ -84,11 +84,11 @@ func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *ap
 	}
 	switch _, err := input.Time(t.at, now, input.Future); {
 	case given("at") && given("in"):
-		return usagef(cmd, "give either --at or --in")
+		return usagef(cmd, "--at cannot be combined with --in")
 	case given("at") && err != nil:
 		return usagef(cmd, "--at: %w", err)
 	case given("in") && t.in <= 0:
-		return usagef(cmd, "--in %s: want a positive duration", t.in)
+		return usagef(cmd, "--in %s: must be a positive duration", t.in)
 	}
 	request.Time, request.At = t.runTime, t.at
 	if wall, isLocal := input.WallTime(t.at, now, input.Future); isLocal {
@@ -113,7 +113,7 @@ func paramsOf(pairs []string) (map[string]string, error) {
 	for _, pair := range pairs {
 		name, value, ok := strings.Cut(pair, "=")
 		if !ok || name == "" {
-			return nil, fmt.Errorf("--param %q: want name=value", pair)
+			return nil, fmt.Errorf("--param %q: must have the form NAME=VALUE", pair)
 		}
 		name = input.Name(name)
 		if _, twice := params[name]; twice {
@@ -211,7 +211,7 @@ func (a *app) watchRun(cmd *cobra.Command, client *api.Client, started *api.Run,
 	run, err := a.untilEnd(cmd, client, started.ID, o)
 	if err != nil {
 		if errors.Is(err, context.Canceled) {
-			fmt.Fprintf(notes, "The run goes on; \"rota cancel %s\" stops it.\n", started.ID)
+			fmt.Fprintf(notes, "The run continues; \"rota cancel %s\" stops it.\n", started.ID)
 		}
 		return err
 	}
@@ -223,7 +223,7 @@ func (a *app) watchRun(cmd *cobra.Command, client *api.Client, started *api.Run,
 		return err
 	}
 	if run.State != model.RunSucceeded {
-		return fmt.Errorf("%w: \"rota status %s\" says why", errRunFailed, run.ID)
+		return fmt.Errorf("%w: \"rota status %s\" shows why", errRunFailed, run.ID)
 	}
 	return nil
 }

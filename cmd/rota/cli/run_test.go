@@ -63,13 +63,13 @@ func TestRunWaits(t *testing.T) {
 		{"wait succeeded", "run nightly --wait", model.RunSucceeded, result{
 			0, "Run " + waitingID + " of nightly: succeeded in 1s.\n", "Run " + waitingID + " of nightly has been started.\n"}},
 		{"wait failed", "run nightly --wait -q", model.RunFailed, result{
-			1, waitingID + "\n", "Error: the run did not succeed: \"rota status " + waitingID + "\" says why.\n"}},
+			1, waitingID + "\n", "Error: the run did not succeed: \"rota status " + waitingID + "\" shows why.\n"}},
 		{"wait cancelled", "run nightly --wait -q", model.RunCancelled, result{
-			1, waitingID + "\n", "Error: the run did not succeed: \"rota status " + waitingID + "\" says why.\n"}},
+			1, waitingID + "\n", "Error: the run did not succeed: \"rota status " + waitingID + "\" shows why.\n"}},
 		{"follow succeeded", "run nightly --follow -q", model.RunSucceeded, result{0, "the output\n", ""}},
 		{"follow failed", "run nightly --follow", model.RunFailed, result{
 			1, "the output\n", "Run " + waitingID + " of nightly has been started.\nRun " + waitingID + " of nightly: failed in 1s.\n" +
-				"Error: the run did not succeed: \"rota status " + waitingID + "\" says why.\n"}},
+				"Error: the run did not succeed: \"rota status " + waitingID + "\" shows why.\n"}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -158,7 +158,7 @@ func TestInterruptedWait(t *testing.T) {
 		},
 	})
 	got := execute(ctx, "", "run", "nightly", "--wait")
-	want := "Run " + waitingID + " of nightly has been started.\nThe run goes on; \"rota cancel " + waitingID + "\" stops it.\nInterrupted.\n"
+	want := "Run " + waitingID + " of nightly has been started.\nThe run continues; \"rota cancel " + waitingID + "\" stops it.\nInterrupted.\n"
 	if got.code != 1 || got.stderr != want {
 		t.Errorf("got %v", got)
 	}
@@ -184,7 +184,7 @@ func TestLogsOfALostNode(t *testing.T) {
 	}
 }
 
-// TestLogsOfWhatCouldNotBeStarted says why there is nothing to read, and asks no
+// TestLogsOfWhatCouldNotBeStarted shows why there is nothing to read, and asks no
 // node for it.
 func TestLogsOfWhatCouldNotBeStarted(t *testing.T) {
 	run := failedRun()

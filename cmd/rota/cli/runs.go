@@ -48,7 +48,7 @@ func (a *app) runsCommand() *cobra.Command {
 		if err := checkFilters(cmd, client, "limit", "state", "failed"); err != nil {
 			return err
 		}
-		return listing[model.Run]{limit: limit, table: runsTable, empty: "There are no such runs.", fetch: func(page api.Page) (api.List[model.Run], error) {
+		return listing[model.Run]{limit: limit, table: runsTable, empty: "No runs match.", fetch: func(page api.Page) (api.List[model.Run], error) {
 			return client.FindRuns(cmd.Context(), query, page, api.Read{})
 		}}.show(a, cmd)
 	})

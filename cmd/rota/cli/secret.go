@@ -53,7 +53,7 @@ new value. The cluster encrypts the value with the key file and never displays i
 			if mask.Forms(value) == nil {
 				fmt.Fprintf(cmd.ErrOrStderr(), "Warning: the value has fewer than %d bytes, so it is not masked in the output of jobs.\n", mask.MinLength)
 			}
-			return a.say(cmd, made, "Put secret %s in the namespace %s.", made.Name, made.Namespace)
+			return a.say(cmd, made, "Stored secret %s in namespace %s.", made.Name, made.Namespace)
 		}),
 	}
 }
@@ -77,11 +77,11 @@ func readSecret(cmd *cobra.Command, name string) (string, error) {
 	value, _ = strings.CutSuffix(value, "\r")
 	switch {
 	case value == "":
-		return "", fmt.Errorf("the value is empty: give it on stdin, as in \"rota secret put %s < FILE\"", name)
+		return "", fmt.Errorf("the value is empty: pass it on standard input, as in \"rota secret put %s < FILE\"", name)
 	case len(value) > model.MaxSecretBytes:
 		return "", fmt.Errorf("the value has more than %d bytes", model.MaxSecretBytes)
 	case !utf8.ValidString(value):
-		return "", fmt.Errorf("the value is no text in UTF-8: put it as base64, as in \"base64 -w0 FILE | rota secret put %s\", and have the job decode it", name)
+		return "", fmt.Errorf("the value is not valid UTF-8: store it as base64, as in \"base64 -w0 FILE | rota secret put %s\", and have the job decode it", name)
 	}
 	return value, nil
 }
@@ -139,7 +139,7 @@ func (a *app) deleteSecretCommand() *cobra.Command {
 			if err := client.DeleteSecret(cmd.Context(), a.namespace, args[0], force); err != nil {
 				return err
 			}
-			return a.say(cmd, deletedSecret{a.namespace, args[0], true}, "Deleted secret %s of the namespace %s.", args[0], a.namespace)
+			return a.say(cmd, deletedSecret{a.namespace, args[0], true}, "Deleted secret %s from namespace %s.", args[0], a.namespace)
 		}),
 	}
 	cmd.Flags().BoolVar(&force, "force", false, "delete the secret even if jobs use it; their next runs will fail")

@@ -54,7 +54,7 @@ func TestPutSecret(t *testing.T) {
 		"s3cret": "s3cret", "s3cret\n": "s3cret", "s3cret\r\n": "s3cret", "a\nb\n\n": "a\nb\n", strings.Repeat("x", model.MaxSecretBytes) + "\n": strings.Repeat("x", model.MaxSecretBytes),
 	} {
 		r := execute(t.Context(), stdin, "secret", "put", "db", "--namespace", "ops")
-		if r.code != exitDone || r.stdout != "Put secret db in the namespace ops.\n" {
+		if r.code != exitDone || r.stdout != "Stored secret db in namespace ops.\n" {
 			t.Fatal(r)
 		}
 		if got := <-values; got != want {

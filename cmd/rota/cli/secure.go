@@ -52,13 +52,13 @@ func (a *app) writeSecurity(w io.Writer, screen render.Screen, s *api.Security) 
 		return err
 	}
 	if len(s.Callers) > 0 {
-		fmt.Fprint(w, "\nThese call without a token, and will be refused:\n\n")
+		fmt.Fprint(w, "\nThese clients call without a token, and will be refused:\n\n")
 		if err := a.callersTable(s.Callers).Write(w, screen); err != nil {
 			return err
 		}
 	}
 	if len(s.Unheard) > 0 {
-		fmt.Fprintf(w, "\nWho calls %s is not known: no answer from there.\n", strings.Join(s.Unheard, ", "))
+		fmt.Fprintf(w, "\nThe clients of these nodes are unknown, because the nodes did not respond: %s.\n", strings.Join(s.Unheard, ", "))
 	}
 	_, err := fmt.Fprint(w, "\n"+nextStep(s))
 	return err
@@ -92,20 +92,20 @@ func nextStep(s *api.Security) string {
 		return `The cluster is open: anyone who reaches its ports can run programs on its machines.
 To secure it:
   1. on one machine: rota keygen
-  2. copy ` + clusterkey.DefaultPath + ` to all the others, with its mode
-  3. reload each agent (systemctl reload rota), in any order: nothing changes for anybody yet
+  2. copy ` + clusterkey.DefaultPath + ` to all other machines, preserving its permissions
+  3. reload each agent (systemctl reload rota), in any order: clients are not affected yet
   4. rota secure
 `
 	case len(without) > 0:
 		return "No key file on " + strings.Join(without, ", ") + ": copy " + clusterkey.DefaultPath + " there, reload the agents, and run this again.\n"
 	case len(keys) > 1:
-		return "The nodes use different keys: copy the key file of one to all, reload the agents, and run this again.\n"
+		return "The nodes use different keys: copy one node's key file to all other nodes, reload the agents, and run this again.\n"
 	}
 	made := ""
 	if s.Tokens > 0 {
-		made = fmt.Sprintf("There are %d tokens: look them over with \"rota token list\", since anyone could make one so far.\n", s.Tokens)
+		made = fmt.Sprintf("There are %d tokens: review them with \"rota token list\", because anyone could create a token while the cluster was open.\n", s.Tokens)
 	}
-	return `All nodes have the key. Make tokens for people and programs with "rota token create", then secure
-the cluster with "rota secure --yes". It cannot be taken back.
+	return `All nodes have the key. Create tokens for users and programs with "rota token create", then secure
+the cluster with "rota secure --yes". This cannot be undone.
 ` + made
 }

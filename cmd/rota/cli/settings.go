@@ -110,7 +110,7 @@ has lost power or network takes one to three times the timeout.`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			timeout, err := spanOr(args[0], "auto")
 			if err != nil || timeout != 0 && (timeout < model.MinRaftTimeout || timeout > model.MaxRaftTimeoutSetting) {
-				return usagef(cmd, "timeout %q: want %s to %s, or auto", args[0], model.MinRaftTimeout, model.MaxRaftTimeoutSetting)
+				return usagef(cmd, "timeout %q: must be between %s and %s, or auto", args[0], model.MinRaftTimeout, model.MaxRaftTimeoutSetting)
 			}
 			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.RaftTimeout = timeout })
 		}),
@@ -129,7 +129,7 @@ created with their own --rate.`,
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			rate, err := strconv.Atoi(args[0])
 			if args[0] != "none" && (err != nil || rate < 1 || rate > model.MaxTokenRate) {
-				return usagef(cmd, "rate %q: want 1 to %d requests per second, or none", args[0], model.MaxTokenRate)
+				return usagef(cmd, "rate %q: must be between 1 and %d requests per second, or none", args[0], model.MaxTokenRate)
 			}
 			return a.changeSettings(cmd, client, func(s *model.ClusterSettings) { s.TokenRate = rate })
 		}),
@@ -146,7 +146,7 @@ func spanOr(text, word string) (model.Duration, error) {
 	case err != nil:
 		return 0, fmt.Errorf("%w; or %q", err, word)
 	case d <= 0:
-		return 0, fmt.Errorf("%q: want a positive duration such as 120ms or 10m, or %q", text, word)
+		return 0, fmt.Errorf("%q: must be a positive duration such as 120ms or 10m, or %q", text, word)
 	}
 	return model.Duration(d), nil
 }

@@ -43,7 +43,7 @@ be a pattern, such as 'web1-*'.`,
 		Args: cobra.ArbitraryArgs,
 		PreRunE: func(cmd *cobra.Command, args []string) error {
 			if all == (len(args) > 0) {
-				return usagef(cmd, "name the jobs, or use --all for those of the namespace")
+				return usagef(cmd, "specify the jobs, or use --all for all jobs of the namespace")
 			}
 			return nil
 		},
@@ -83,7 +83,7 @@ func (a *app) toRelease(ctx context.Context, client *api.Client, names []string)
 		}
 		found, err := shadowJobsLike(ctx, client, key)
 		if err == nil && len(found) == 0 && key.Name != "*" {
-			err = fmt.Errorf("no job in shadow mode fits %q", name)
+			err = fmt.Errorf("no job in shadow mode matches %q", name)
 		}
 		if err != nil {
 			return nil, err
@@ -120,7 +120,7 @@ func (a *app) writeReleased(w io.Writer, r released) (err error) {
 		if job.Paused {
 			state = ` It is paused until "rota resume".`
 		}
-		_, err = fmt.Fprintf(w, "Job %s is real.%s\n", render.Clean(job.Key().String()), state)
+		_, err = fmt.Fprintf(w, "Released job %s from shadow mode.%s\n", render.Clean(job.Key().String()), state)
 	}
 	return err
 }

@@ -25,7 +25,7 @@ import (
 // decidedWithin is how long after a time its row is taken to be in the ledger.
 const decidedWithin = 2 * time.Second
 
-var errDisagree = errors.New("not everything agrees")
+var errDisagree = errors.New("the jobs differ from the logs")
 
 // comparison is the flags of "rota shadow compare".
 type comparison struct {
@@ -65,7 +65,7 @@ The exit code is 0 if every job agrees with the logs and cron ran no other comma
 
 func (c *comparison) check(cmd *cobra.Command, files []string) (err error) {
 	if !c.journal && len(files) == 0 {
-		return usagef(cmd, "name the files of the log, or use --journal")
+		return usagef(cmd, "specify the log files, or use --journal")
 	}
 	c.log.Zone, c.log.Nodes = time.Local, map[string]string{}
 	if c.timezone != "" {
@@ -81,7 +81,7 @@ func (c *comparison) check(cmd *cobra.Command, files []string) (err error) {
 	for _, pair := range c.hosts {
 		host, node, _ := strings.Cut(strings.ToLower(pair), "=")
 		if host == "" || node == "" {
-			return usagef(cmd, "--host %q: want HOST=NODE", pair)
+			return usagef(cmd, "--host %q: must have the form HOST=NODE", pair)
 		}
 		c.log.Nodes[host] = node
 	}
@@ -107,7 +107,7 @@ func (a *app) compare(cmd *cobra.Command, client *api.Client, c *comparison, fil
 		}
 	}
 	if c.log.Since.IsZero() {
-		return fmt.Errorf(`there is no such job in shadow mode in namespace %s: "rota jobs --state shadow" lists them`, a.namespace)
+		return fmt.Errorf(`no matching job is in shadow mode in namespace %s: "rota jobs --state shadow" lists the jobs in shadow mode`, a.namespace)
 	}
 	if err := c.read(cmd, files); err != nil {
 		return err
@@ -183,7 +183,7 @@ func (c *comparison) read(cmd *cobra.Command, files []string) error {
 	}
 	if c.journal {
 		if err := c.readJournal(cmd); err != nil {
-			return fmt.Errorf("reading the journal: %w; name the files of syslog if this machine has no journal", err)
+			return fmt.Errorf("reading the journal: %w; specify the syslog files if this machine has no journal", err)
 		}
 	}
 	return nil

@@ -56,10 +56,10 @@ func (r compared) sources() (lines []string) {
 	}
 	if r.Timezone != "" {
 		zone := strings.Replace(r.Timezone, "Local", "this machine's zone", 1)
-		lines = append(lines, "Times without a zone were read in "+zone+"; --timezone names another.")
+		lines = append(lines, "Times without a zone were read in "+zone+"; use --timezone to choose another zone.")
 	}
 	if r.Unreadable > 0 {
-		lines = append(lines, fmt.Sprintf("Lines of an unknown form, left out: %d.", r.Unreadable))
+		lines = append(lines, fmt.Sprintf("Lines in an unknown format that were ignored: %d.", r.Unreadable))
 	}
 	return lines
 }
@@ -98,7 +98,7 @@ func (r compared) differences(j *shadow.Result) []string {
 			lines = append(lines, "  "+title+"  "+r.stamp(t))
 		}
 		if len(times) > shownTimes {
-			lines = append(lines, fmt.Sprintf("  %s  and %d before these; -o json has all", title, len(times)-shownTimes))
+			lines = append(lines, fmt.Sprintf("  %s  and %d earlier times; -o json lists all of them", title, len(times)-shownTimes))
 		}
 	}
 	list("only rota", j.OnlyRota)

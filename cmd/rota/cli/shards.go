@@ -58,7 +58,7 @@ summary.`,
 				all.Items, all.NextPageToken = all.Items[:limit], "more"
 			}
 			fetch := func(api.Page) (api.List[api.Shard], error) { return all, nil }
-			return listing[api.Shard]{limit: limit, fetch: fetch, table: status.shardsTable, empty: "There are no such shards."}.show(a, cmd)
+			return listing[api.Shard]{limit: limit, fetch: fetch, table: status.shardsTable, empty: "No shards match."}.show(a, cmd)
 		}),
 	}
 	cmd.Flags().StringVar(&filter.state, "state", "", "only shards in this state: "+strings.Join(states, ", "))
@@ -134,7 +134,7 @@ func numericName(run *api.Run, task, text string) string {
 	for t := range run.Tasks {
 		for i := range run.Tasks[t].Items {
 			if s := &run.Tasks[t].Items[i]; cmp.Or(task, s.Task) == s.Task && s.Label == text && strconv.Itoa(s.Index) != text {
-				return fmt.Sprintf("--shard %s means the shard of that number. The one named %[1]s is number %d: --shard name=%[1]s\n", text, s.Index)
+				return fmt.Sprintf("--shard %s selects the shard with that number. The shard named %[1]s is number %d; select it with --shard name=%[1]s\n", text, s.Index)
 			}
 		}
 	}
@@ -168,11 +168,11 @@ func chooseTask(run *api.Run, name, has string, fits func(*api.Task) bool) (*api
 	}
 	switch len(names) {
 	case 0:
-		return nil, fmt.Errorf("run %s is %s, and no task of it has %s; --task names one", run.ID, run.State, has)
+		return nil, fmt.Errorf("run %s is %s, and none of its tasks has %s; select a task with --task", run.ID, run.State, has)
 	case 1:
 		return found, nil
 	}
-	return nil, fmt.Errorf("several tasks have %s (%s): name one with --task", has, few(names))
+	return nil, fmt.Errorf("several tasks have %s (%s): select one with --task", has, few(names))
 }
 
 // few lists names, the first ones if there are many.

@@ -105,7 +105,7 @@ func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateTo
 	if t.Role == model.RoleWorker {
 		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:" + serverPort(client) + " --token-file FILE --data-dir DIR"
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown this once; %s\n", render.Clean(made.Name), render.Clean(a.rightsOf(&made.Token)), use)
+	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown only once; %s\n", render.Clean(made.Name), render.Clean(a.rightsOf(&made.Token)), use)
 	return a.say(cmd, made, "%s", made.Text)
 }
 
@@ -134,13 +134,13 @@ func setWorkerPlace(cmd *cobra.Command, t *api.CreateToken, place *model.WorkerP
 
 func checkNewToken(cmd *cobra.Command, t *api.CreateToken, job string) error {
 	if job != "" && (t.Role != "" || len(t.Users) > 0 || len(t.Namespaces) > 1) {
-		return usagef(cmd, "--job makes a token for that job alone: leave out --role and --as, and give one --namespace at most")
+		return usagef(cmd, "--job creates a token for a single job: omit --role and --as, and specify at most one --namespace")
 	}
 	if t.Role == "" && job == "" {
-		return usagef(cmd, "--role is missing: want one of %s", strings.Join(tokenRoles(), ", "))
+		return usagef(cmd, "--role is required, and must be one of %s", strings.Join(tokenRoles(), ", "))
 	}
 	if t.ExpiresIn < 0 || t.ExpiresIn == 0 && cmd.Flags().Changed("expires") {
-		return usagef(cmd, "--expires %s: want more than 0, or leave it out for a token that holds until it is revoked", time.Duration(t.ExpiresIn))
+		return usagef(cmd, "--expires %s: must be positive; omit it for a token that is valid until it is revoked", time.Duration(t.ExpiresIn))
 	}
 	return checkChoice(cmd, "role", tokenRoles())
 }
@@ -253,7 +253,7 @@ used the key file or no credential.`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkLimit(cmd, limit) },
 		RunE: a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return listing[model.AuditRow]{limit: limit, table: auditTable, empty: "No such changes are on record.", fetch: func(page api.Page) (api.List[model.AuditRow], error) {
+			return listing[model.AuditRow]{limit: limit, table: auditTable, empty: "No changes match.", fetch: func(page api.Page) (api.List[model.AuditRow], error) {
 				return client.Audit(cmd.Context(), filter, page, api.Read{})
 			}}.show(a, cmd)
 		}),

@@ -27,7 +27,7 @@ func TestTokenCreate(t *testing.T) {
 	}})
 	args := strings.Fields("token create ci --role operator --namespace web --namespace ops --as deploy --expires 90d")
 	got := execute(t.Context(), "", args...)
-	if got.code != 0 || got.stderr != "Token ci: operator in web, ops, applies jobs as deploy. It is shown this once; set ROTA_TOKEN to it.\n" {
+	if got.code != 0 || got.stderr != "Token ci: operator in web, ops, applies jobs as deploy. It is shown only once; set ROTA_TOKEN to it.\n" {
 		t.Fatal(got)
 	}
 	check := func(text string) {
@@ -62,7 +62,7 @@ func TestRefusedCredential(t *testing.T) {
 	var b bytes.Buffer
 	t.Setenv(tokenVariable, "rota_")
 	report(&b, &api.StatusError{Status: 401, Code: api.CodeUnauthorized, Message: "this token has expired"})
-	if got := b.String(); got != "Error: 401: this token has expired. The token is that of $ROTA_TOKEN.\n" {
+	if got := b.String(); got != "Error: 401: this token has expired. The token came from $ROTA_TOKEN.\n" {
 		t.Error(got)
 	}
 }

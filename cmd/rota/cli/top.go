@@ -37,7 +37,7 @@ json, it is printed once.`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if q.Limit < 1 || q.Limit > api.MaxTopRows {
-				return usagef(cmd, "--limit %d: want 1 to %d", q.Limit, api.MaxTopRows)
+				return usagef(cmd, "--limit %d: must be between 1 and %d", q.Limit, api.MaxTopRows)
 			}
 			return nil
 		},

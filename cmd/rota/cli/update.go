@@ -30,10 +30,10 @@ error names the task.`,
 		Args: cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if limits := cmd.Flags().Changed("max-parallel"); latest == limits || task != "" && !limits {
-				return usagef(cmd, "want either --latest, or --max-parallel with or without --task")
+				return usagef(cmd, "specify either --latest, or --max-parallel with or without --task")
 			}
 			if parallel < 0 || parallel > model.MaxShards {
-				return usagef(cmd, "--max-parallel %d: want 1 to %d, or 0 for what the job has", parallel, model.MaxShards)
+				return usagef(cmd, "--max-parallel %d: must be between 1 and %d, or 0 for the job's own setting", parallel, model.MaxShards)
 			}
 			return nil
 		},
@@ -60,13 +60,13 @@ func (a *app) updateVersion(cmd *cobra.Command, client *api.Client, before *api.
 		return err
 	}
 	if run.Version == before.Version {
-		return a.say(cmd, run, "Run %s has the current version of %s already, %d.", run.ID, run.JobKey(), run.Version)
+		return a.say(cmd, run, "Run %s already uses the current version of %s (%d).", run.ID, run.JobKey(), run.Version)
 	}
-	return a.say(cmd, run, "Run %s of %s goes on with version %d; it had %d.", run.ID, run.JobKey(), run.Version, before.Version)
+	return a.say(cmd, run, "Run %s of %s continues with version %d instead of %d.", run.ID, run.JobKey(), run.Version, before.Version)
 }
 
 func (a *app) updateParallel(cmd *cobra.Command, client *api.Client, before *api.Run, name string, n int) error {
-	task, err := chooseTask(before, name, "shards at work", func(t *api.Task) bool { return t.Shards > 1 && !t.State.Ended() })
+	task, err := chooseTask(before, name, "active shards", func(t *api.Task) bool { return t.Shards > 1 && !t.State.Ended() })
 	if err != nil {
 		return err
 	}

@@ -187,7 +187,7 @@ const holdCheckTimeout = 3 * time.Second
 // format. The newest format is a valid hold for a cluster that already writes it, because it prepares the next upgrade.
 func (a *app) checkHold(cmd *cobra.Command, format int) error {
 	if format <= 0 {
-		return usagef(cmd, `--format %d: want the log format that "rota settings" shows`, format)
+		return usagef(cmd, `--format %d: must be the log format that "rota settings" shows`, format)
 	}
 	parent := cmd.Context()
 	ctx, cancel := context.WithTimeout(parent, holdCheckTimeout)
@@ -205,7 +205,7 @@ func (a *app) checkHold(cmd *cobra.Command, format int) error {
 		if err != nil {
 			advice = fmt.Sprintf(`use the format that "rota settings" shows, such as %d, or make the cluster reachable and omit --format`, model.Format-1)
 		}
-		return usagef(cmd, "--format %d would hold nothing back, because the newest log format of this program is %d; no hold was set: %s", format, model.Format, advice)
+		return usagef(cmd, "--format %d would have no effect, because the newest log format of this program is %d; no hold was set: %s", format, model.Format, advice)
 	case err == nil && format < current:
 		warn(cmd.ErrOrStderr(), []string{fmt.Sprintf("the cluster already writes log format %d, and a hold cannot lower it to %d", current, format)})
 	case err == nil:

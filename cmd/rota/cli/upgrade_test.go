@@ -29,9 +29,9 @@ func TestHoldChecksTheFormat(t *testing.T) {
 		cluster, format, code int // a cluster of format 0 refuses the request
 		stderr                string
 	}{
-		{newest - 1, 99, exitUsage, "would hold nothing back"},
+		{newest - 1, 99, exitUsage, "would have no effect"},
 		{newest - 1, newest, exitUsage, "use --format " + strconv.Itoa(newest-1)},
-		{0, newest, exitUsage, "would hold nothing back"},
+		{0, newest, exitUsage, "would have no effect"},
 		{0, newest - 1, exitDone, ""},
 		{newest, newest, exitDone, ""},
 		{newest, newest - 1, exitDone, "a hold cannot lower it"},

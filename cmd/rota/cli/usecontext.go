@@ -40,7 +40,7 @@ type used struct {
 func (a *app) chosen(cmd *cobra.Command) (name string, none bool, err error) {
 	switch {
 	case a.context != "" && a.addr != "":
-		return "", false, usagef(cmd, "--context and --addr both name a cluster: give one of them")
+		return "", false, usagef(cmd, "--context and --addr both select a cluster: use only one of them")
 	case a.context != "":
 		name = a.context
 	case a.addr != "" || os.Getenv(addrVariable) != "":
@@ -125,9 +125,9 @@ func findContext(name string) (string, contexts.Context, error) {
 // unknownContext names what there is.
 func unknownContext(name string, file contexts.File) error {
 	if len(file.Contexts) == 0 {
-		return fmt.Errorf("there is no context %s, nor any other: make it with \"rota context set %s --addr ADDRESS\"", name, name)
+		return fmt.Errorf("there is no context %s, and no contexts are defined: create it with \"rota context set %s --addr ADDRESS\"", name, name)
 	}
-	return fmt.Errorf("there is no context %s: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(file.Contexts)), ", "))
+	return fmt.Errorf("there is no context %s: choose one of %s", name, strings.Join(slices.Sorted(maps.Keys(file.Contexts)), ", "))
 }
 
 // errOnWorker replaces the advice to start an agent, which would not help on a worker.

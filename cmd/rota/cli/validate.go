@@ -30,10 +30,10 @@ including secrets.`,
 				return err
 			}
 			if unknown := file.UnknownPools(); len(unknown) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. \"rota plan\" asks it.\n", nameList("pool", unknown))
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("pool", unknown))
 			}
 			if unknown := file.UnknownCalendars(); len(unknown) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. \"rota plan\" asks it.\n", nameList("calendar", unknown))
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("calendar", unknown))
 			}
 			for _, c := range file.Calendars() {
 				if warning := cronspec.CalendarWarning(&c, a.now()); warning != "" {

@@ -69,7 +69,7 @@ func examine(ctx context.Context, file string, sys system, emit func([]Finding) 
 			return ctx.Err()
 		}
 		if !answered {
-			got = []Finding{fail("", "no answer within %s: what it looks at hangs", checkLimit)}
+			got = []Finding{fail("", "the check did not finish within %s, because the resource that it examines is not responding", checkLimit)}
 		}
 		for i := range got {
 			got[i].Check = c.name
@@ -81,7 +81,7 @@ func examine(ctx context.Context, file string, sys system, emit func([]Finding) 
 	if left == "" {
 		return nil
 	}
-	return emit([]Finding{{Check: "settings", Result: Skip, Text: "left out until they can be read: " + left[2:]}})
+	return emit([]Finding{{Check: "settings", Result: Skip, Text: "skipped until the settings can be read: " + left[2:]}})
 }
 
 // prepared is a machine, or an error if what all checks need does not come in time.

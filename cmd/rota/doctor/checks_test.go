@@ -37,7 +37,7 @@ func TestClock(t *testing.T) {
 		"right":                      {true, after(20 * time.Millisecond), time.Millisecond, OK, "other nodes"},
 		"alone":                      {true, nil, 0, OK, "not compared"},
 		"alone and adrift":           {false, nil, 0, Warn, "timedatectl"},
-		"adrift, and right so far":   {false, after(0), 0, Warn, "all the same"},
+		"adrift, and right so far":   {false, after(0), 0, Warn, "but it matches"},
 		"a little behind":            {true, after(-200 * time.Millisecond), time.Millisecond, Warn, "200ms behind"},
 		"far ahead":                  {true, after(3 * time.Second), time.Millisecond, Fail, "3s ahead of"},
 		"a slow answer says nothing": {true, after(300 * time.Millisecond), 250 * time.Millisecond, OK, "other nodes"},
@@ -62,7 +62,7 @@ func TestNames(t *testing.T) {
 		"free":                {node("b", "n2", "ok", model.NodeReady), OK, "n1"},
 		"taken":               {node("b", "n1", "ok", model.NodeReady), Fail, "192.0.2.12:7700"},
 		"its own":             {node("a", "n1", "ok", model.NodeReady), OK, "n1"},
-		"of one that is gone": {node("b", "n1", "down", model.NodeDown), OK, "takes the place"},
+		"of one that is gone": {node("b", "n1", "down", model.NodeDown), OK, "replaces the node"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{id: "a", cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{c.other}}}
@@ -76,7 +76,7 @@ func TestReplacedNode(t *testing.T) {
 	old := api.Node{Node: model.Node{ID: "old", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: model.NodeReady}, Health: "ok"}
 	for _, id := range []string{"", "new"} {
 		m := &machine{id: id, cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{old}}}
-		want(t, named("name", checkName(t.Context(), m)), "name", OK, "at this address before")
+		want(t, named("name", checkName(t.Context(), m)), "name", OK, "previous node at this address")
 		if m.learnPeers(); len(m.peers) > 0 {
 			t.Errorf("it is to connect to itself: %+v", m.peers)
 		}
@@ -93,8 +93,8 @@ func TestDisk(t *testing.T) {
 		"room":         {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, 0, OK, "50% full"},
 		"nearly full":  {proc.Disk{Bytes: 100 << 30, FreeBytes: 10 << 30}, 0, Warn, "90% full"},
 		"reserve":      {proc.Disk{Bytes: 100 << 30, FreeBytes: 1 << 29}, 0, Warn, "not stored"},
-		"full":         {proc.Disk{Bytes: 100 << 30}, 0, Fail, "does not start"},
-		"no inodes":    {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1000, FreeInodes: 1}, 0, Fail, "inodes"},
+		"full":         {proc.Disk{Bytes: 100 << 30}, 0, Fail, "cannot start"},
+		"no free inodes":    {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1000, FreeInodes: 1}, 0, Fail, "inodes"},
 		"few inodes":   {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1e6, FreeInodes: 1e5}, 0, Warn, "90% of the inodes"},
 		"over NFS":     {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.NFS_SUPER_MAGIC, Warn, "NFS"},
 		"only memory":  {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.TMPFS_MAGIC, Warn, "tmpfs"},
@@ -110,7 +110,7 @@ func TestDisk(t *testing.T) {
 }
 
 func TestPodman(t *testing.T) {
-	for text, err := range map[string]error{"not installed": errors.New("not found"), "with control groups": nil} {
+	for text, err := range map[string]error{"not installed": errors.New("not found"), "if cgroups are available": nil} {
 		m := &machine{system: healthy()}
 		m.lookPath = func(string) (string, error) { return "", err }
 		want(t, named("podman", checkPodman(t.Context(), m)), "podman", OK, text)
@@ -136,7 +136,7 @@ func TestDiskSpeed(t *testing.T) {
 		text string
 	}{
 		"fast":      {3 * time.Millisecond, nil, OK, "3ms"},
-		"slow":      {80 * time.Millisecond, nil, Warn, "80ms, more than the 20ms"},
+		"slow":      {80 * time.Millisecond, nil, Warn, "80ms, but a responsive cluster needs 20ms"},
 		"read-only": {0, errors.New("read-only file system"), Fail, "read-only"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -158,7 +158,7 @@ func TestDiskThatHangs(t *testing.T) {
 			return 0, nil
 		}
 		began := time.Now()
-		want(t, named("disk-speed", checkDiskSpeed(t.Context(), m)), "disk-speed", Fail, "does not answer")
+		want(t, named("disk-speed", checkDiskSpeed(t.Context(), m)), "disk-speed", Fail, "is not responding")
 		if took := time.Since(began); took > checkLimit {
 			t.Errorf("it took %s", took)
 		}
@@ -207,7 +207,7 @@ func TestService(t *testing.T) {
 
 func TestNameWithoutAddress(t *testing.T) {
 	m := &machine{file: "agent.hcl", unresolved: []membership.Seed{{Name: "n2.example.com", Err: errors.New("no such host")}}}
-	want(t, named("other-nodes", checkOthers(t.Context(), m)), "other-nodes", Fail, "n2.example.com has no address: no such host", "/etc/hosts")
+	want(t, named("other-nodes", checkOthers(t.Context(), m)), "other-nodes", Fail, "n2.example.com does not resolve to an address: no such host", "/etc/hosts")
 }
 
 // TestAgent: what the cluster says of a node that runs.

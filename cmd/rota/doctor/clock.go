@@ -13,7 +13,7 @@ import (
 
 func checkClock(_ context.Context, m *machine) []Finding {
 	const cure = "timedatectl set-ntp true; with chrony: chronyc tracking, chronyc makestep"
-	unsynchronised := warn(cure+"; nothing if the host of a virtual machine keeps its time", "the kernel does not call the clock synchronised")
+	unsynchronised := warn(cure+"; no action is needed if the host of this virtual machine sets its clock", "the kernel reports that the clock is not synchronised")
 	synchronised := m.synchronised()
 	switch {
 	case m.isAlone() && synchronised:
@@ -33,14 +33,14 @@ func checkClock(_ context.Context, m *machine) []Finding {
 	}
 	switch {
 	case off > time.Duration(model.ClocksAgree):
-		return []Finding{fail(cure, "it is %s %s those of the other nodes: from %s on a node gets no work", render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
+		return []Finding{fail(cure, "it is %s %s the clocks of the other nodes: a node gets no work if the difference is %s or more", render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
 	case off > scheduling.ClockWarn:
-		return []Finding{warn(cure, "it is %s %s those of the other nodes", render.Span(ahead.Abs()), way)}
+		return []Finding{warn(cure, "it is %s %s the clocks of the other nodes", render.Span(ahead.Abs()), way)}
 	case !synchronised:
-		unsynchronised.Text += ", and it shows the time of the other nodes all the same"
+		unsynchronised.Text += ", but it matches the clocks of the other nodes"
 		return []Finding{unsynchronised}
 	}
-	return []Finding{ok("synchronised, and that of the other nodes")}
+	return []Finding{ok("synchronised, and matches the clocks of the other nodes")}
 }
 
 // sampleZones are in the database of every machine that has one, and have changed in many releases.
@@ -55,7 +55,7 @@ func checkZones(_ context.Context, m *machine) []Finding {
 	}
 	own := m.zones()
 	if own == "" {
-		return []Finding{ok("those of this program: the machine has no database that says its release")}
+		return []Finding{ok("using this program's built-in zones: the machine has no time zone database with a known release")}
 	}
 	var differ []string
 	if m.settingsErr == nil {
@@ -66,7 +66,7 @@ func checkZones(_ context.Context, m *machine) []Finding {
 		}
 	}
 	if len(differ) > 0 {
-		return []Finding{warn(cure+", on all nodes alike", "release %s; %s: a change of the law in between moves jobs when another node leads", own, strings.Join(differ, ", "))}
+		return []Finding{warn(cure+", to the same release on all nodes", "release %s; %s: if a zone's rules differ between these releases, scheduled times shift when the leader changes", own, strings.Join(differ, ", "))}
 	}
 	return []Finding{ok("release %s", own)}
 }

@@ -143,13 +143,13 @@ func (m *machine) untold() string {
 	_, otherKey := errors.AsType[*clusterkey.OtherKeyError](m.cluster.err)
 	switch code := api.ErrorCode(m.cluster.err); {
 	case errors.Is(m.keysErr, fs.ErrPermission):
-		return "this user may not read the key"
+		return "this user cannot read the key"
 	case m.keysErr != nil, otherKey, code == api.CodeUnauthorized, code == api.CodeForbidden, code == api.CodeTLSRequired:
-		return "the other nodes want the right key"
+		return "the other nodes require the correct key"
 	case errors.Is(m.cluster.err, errNobody) && len(m.unresolved) == 0:
 		return errNobody.Error()
 	}
-	return "no other node answers"
+	return "no other node responds"
 }
 
 // maxAsked is how many machines are asked, one after the other.

@@ -80,7 +80,7 @@ func run(ctx context.Context, out io.Writer, asJSON bool, file string, sys syste
 	if asJSON {
 		return nil
 	}
-	_, err = fmt.Fprintf(out, "\nNothing fails; %s.\n", many(warnings, "warning"))
+	_, err = fmt.Fprintf(out, "\nNo check failed; %s.\n", many(warnings, "warning"))
 	return err
 }
 

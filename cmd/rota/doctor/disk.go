@@ -17,7 +17,7 @@ import (
 // decide about, by the numbers of statfs(2).
 func unfit(kind int64) string {
 	return map[int64]string{
-		unix.TMPFS_MAGIC: "in memory (tmpfs)", unix.RAMFS_MAGIC: "in memory (ramfs)", unix.OVERLAYFS_SUPER_MAGIC: "an overlay, as in a container that keeps nothing",
+		unix.TMPFS_MAGIC: "in memory (tmpfs)", unix.RAMFS_MAGIC: "in memory (ramfs)", unix.OVERLAYFS_SUPER_MAGIC: "an overlay, as in a container without persistent storage",
 		unix.NFS_SUPER_MAGIC: "on another machine (NFS)", unix.SMB_SUPER_MAGIC: "on another machine (SMB)", unix.CIFS_SUPER_MAGIC: "on another machine (SMB)",
 		unix.SMB2_SUPER_MAGIC: "on another machine (SMB)", unix.CEPH_SUPER_MAGIC: "on other machines (Ceph)", unix.V9FS_MAGIC: "on another machine (9P)",
 	}[kind]
@@ -32,7 +32,7 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 	}
 	var found []Finding
 	if kind, err := m.fileSystem(at); err == nil && unfit(kind) != "" {
-		found = append(found, warn("data_dir on a local disk", "%s is %s: a node needs what it wrote before", dir, unfit(kind)))
+		found = append(found, warn("put data_dir on a local disk", "%s is %s: a node requires durable local storage", dir, unfit(kind)))
 	}
 	if f := room(dir, disk); f != nil {
 		found = append(found, *f)
@@ -42,7 +42,7 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 	}
 	bytes, _ := disk.Used()
 	if at != dir {
-		return []Finding{ok("%s is made at the first start; its disk is %.0f%% full", dir, 100*bytes)}
+		return []Finding{ok("%s will be created at the first start; its disk is %.0f%% full", dir, 100*bytes)}
 	}
 	return []Finding{ok("%s; its disk is %.0f%% full", dir, 100*bytes)}
 }
@@ -56,21 +56,21 @@ func checkWorkspaceDisk(m *machine, data proc.Disk) []Finding {
 	}
 	bytes, inodes := disk.Used()
 	if used := max(bytes, inodes); used >= agent.NearlyFull {
-		return []Finding{warn("make room, or set workspace_dir to a directory on a larger disk", "the disk of the workspaces in %s is %.0f%% full", dir, 100*used)}
+		return []Finding{warn("free up space, or set workspace_dir to a directory on a larger disk", "the disk of the workspaces in %s is %.0f%% full", dir, 100*used)}
 	}
 	return nil
 }
 
 // room says what the agent would of the room on a disk; nil: nothing.
 func room(dir string, disk proc.Disk) *Finding {
-	const cure = "make room, or give the data dir a larger disk"
+	const cure = "free up space, or move the data directory to a larger disk"
 	bytes, inodes := disk.Used()
 	var f Finding
 	switch {
 	case disk.FreeBytes < agent.StartBytes:
-		f = fail(cure, "the disk of %s is full: an agent does not start there", dir)
+		f = fail(cure, "the disk of %s is full: the agent cannot start", dir)
 	case disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles:
-		f = fail(cure, "the disk of %s has no inodes left, so no room for another file: an agent does not start there", dir)
+		f = fail(cure, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)
 	case disk.Full():
 		f = warn(cure, "the disk of %s is nearly full: output of jobs is not stored", dir)
 	case bytes >= agent.NearlyFull:
@@ -93,10 +93,10 @@ const (
 func checkDiskSpeed(ctx context.Context, m *machine) []Finding {
 	at := setup.Nearest(m.cfg.DataDir)
 	if unix.Access(at, unix.W_OK) != nil && !m.root {
-		return []Finding{skip("this user may not write to %s: run this as root", at)}
+		return []Finding{skip("this user cannot write to %s: run this as root", at)}
 	}
 	if disk, err := m.disk(at); err == nil && (disk.FreeBytes < agent.StartBytes || disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles) {
-		return []Finding{skip("there is no room to try it")}
+		return []Finding{skip("there is not enough free space for the test")}
 	}
 	ctx, cancel := context.WithTimeout(ctx, syncLimit)
 	defer cancel()
@@ -104,16 +104,16 @@ func checkDiskSpeed(ctx context.Context, m *machine) []Finding {
 		took, err := m.sync(ctx, at, syncTimes)
 		return measured{took, err}
 	})
-	const cure = "a local SSD for data_dir; no other program that writes much to it"
+	const cure = "put data_dir on a local SSD that no other program writes to heavily"
 	switch {
 	case !answered:
-		return []Finding{fail(cure, "%s does not answer: a write took more than %s", at, syncLimit)}
+		return []Finding{fail(cure, "%s is not responding: a write took more than %s", at, syncLimit)}
 	case p99.err != nil:
 		return []Finding{fail("see \"mount\" for a file system that is read-only", "%v", p99.err)}
 	case p99.took > raftnode.SlowDisk:
-		return []Finding{warn(cure, "99%% of the writes are on the disk within %s, more than the %s that let a cluster react fast", render.Span(p99.took), render.Span(raftnode.SlowDisk))}
+		return []Finding{warn(cure, "99%% of writes reach the disk within %s, but a responsive cluster needs %s or less", render.Span(p99.took), render.Span(raftnode.SlowDisk))}
 	}
-	return []Finding{ok("99%% of the writes are on the disk within %s", p99.took.Round(10*time.Microsecond))}
+	return []Finding{ok("99%% of writes reach the disk within %s", p99.took.Round(10*time.Microsecond))}
 }
 
 type measured struct {

@@ -132,7 +132,7 @@ func TestUnusableSettings(t *testing.T) {
 		file string
 		text string
 	}{
-		"missing":   {filepath.Join(t.TempDir(), "none.hcl"), "rota init; for an agent that has its settings elsewhere: rota doctor --config FILE"},
+		"missing":   {filepath.Join(t.TempDir(), "none.hcl"), "rota init; if the agent's settings are in another file: rota doctor --config FILE"},
 		"binary":    {write(t, []byte("\x7fELF\x00\xff\xfe\x01"), 0o600), "UTF-8"},
 		"huge":      {write(t, bytes.Repeat([]byte("# "), 1<<20), 0o600), "at most"},
 		"a folder":  {t.TempDir(), "directory"},
@@ -162,8 +162,8 @@ func TestPortOfAnotherProgram(t *testing.T) {
 	}
 	defer udp.Close()
 	all := look(t, settings(t, p, ""), healthy())
-	want(t, all, "ports", Fail, fmt.Sprint(p[1], "/tcp (Raft) is taken"), "rpc_port")
-	want(t, all, "ports", Fail, fmt.Sprint(p[2], "/udp (gossip) is taken"), "gossip_port")
+	want(t, all, "ports", Fail, fmt.Sprint(p[1], "/tcp (Raft) is in use"), "rpc_port")
+	want(t, all, "ports", Fail, fmt.Sprint(p[2], "/udp (gossip) is in use"), "gossip_port")
 	if n := count(all, Fail); n != 2 {
 		t.Errorf("%d failures: %+v", n, all)
 	}
@@ -235,8 +235,8 @@ func TestJobUserWhoIsMissing(t *testing.T) {
 
 func TestPeerWithoutAgent(t *testing.T) {
 	all := look(t, settings(t, ports(t, "127.0.0.1"), `join = ["127.0.0.77"]`), healthy())
-	want(t, all, "other-nodes", Warn, "127.0.0.77 is there, and no agent runs", "systemctl start rota")
-	want(t, all, "way-back", Skip, "no other node answers")
+	want(t, all, "other-nodes", Warn, "127.0.0.77 is reachable, but no agent is running", "systemctl start rota")
+	want(t, all, "way-back", Skip, "no other node responds")
 }
 
 // TestPeerThatHangs: the kernel takes connections for a program that is stopped.
@@ -250,7 +250,7 @@ func TestPeerThatHangs(t *testing.T) {
 		defer l.Close()
 	}
 	all := look(t, settings(t, p, `join = ["127.0.0.76"]`), healthy())
-	want(t, all, "other-nodes", Warn, "127.0.0.76 takes connections and does not answer")
+	want(t, all, "other-nodes", Warn, "127.0.0.76 accepts connections but does not respond")
 }
 
 // keyServer answers at gossip's port as a node with that key does, and returns its address.
@@ -296,7 +296,7 @@ func TestKeys(t *testing.T) {
 		parts []string
 	}{
 		"the same":         {own, OK, []string{keys.ID()}},
-		"another":          {other, Fail, []string{"another key", keys.ID(), "scp -p root@127.0.0.78:"}},
+		"another":          {other, Fail, []string{"a different key", keys.ID(), "scp -p root@127.0.0.78:"}},
 		"none":             {"none", Fail, []string{"this machine has none", "scp"}},
 		"for everybody":    {readable, Fail, []string{"0644", "chmod o= "}},
 		"not whole":        {half, Fail, []string{"not whole", "scp"}},
@@ -368,12 +368,12 @@ func TestOutput(t *testing.T) {
 				t.Fatal(err)
 			}
 			want(t, all, "name", Fail, "localhost")
-		} else if text := out.String(); !strings.Contains(text, "\nfail  name           the node is called localhost") || !strings.Contains(text, "\n"+strings.Repeat(" ", 21)+"-> name = ") {
+		} else if text := out.String(); !strings.Contains(text, "\nfail  name           the node is named localhost") || !strings.Contains(text, "\n"+strings.Repeat(" ", 21)+"-> set name = ") {
 			t.Errorf("printed:\n%s", text)
 		}
 	}
 	var out bytes.Buffer
-	if err := run(t.Context(), &out, false, settings(t, ports(t, "127.0.0.1"), ""), healthy()); err != nil || !strings.Contains(out.String(), "Nothing fails; 0 warnings.") {
+	if err := run(t.Context(), &out, false, settings(t, ports(t, "127.0.0.1"), ""), healthy()); err != nil || !strings.Contains(out.String(), "No check failed; 0 warnings.") {
 		t.Errorf("%v:\n%s", err, out.String())
 	}
 }
@@ -417,7 +417,7 @@ func TestAgentThatListensElsewhere(t *testing.T) {
 	m.cfg.Bind, m.cfg.Advertise, m.cfg.HTTPPort = "127.0.0.1", "127.0.0.1", p[0]
 	m.askCluster(t.Context())
 	found := named("agent", checkAgent(t.Context(), m))
-	want(t, found, "agent", Fail, "the agent runs, and nothing answers at 127.0.0.1:", "started with other settings than agent.hcl")
+	want(t, found, "agent", Fail, "the agent is running, but nothing responds at 127.0.0.1:", "started with other settings than agent.hcl")
 	if strings.Contains(fmt.Sprint(found), "Start one") {
 		t.Errorf("%+v", found)
 	}

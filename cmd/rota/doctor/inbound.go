@@ -40,10 +40,10 @@ func checkWayBack(_ context.Context, m *machine) []Finding {
 		return []Finding{ok("not needed")}
 	}
 	if !m.running && !slices.ContainsFunc(m.claims, func(c *claim) bool { return c.err == nil }) {
-		return []Finding{skip("it can be tried once the ports are free")}
+		return []Finding{skip("this can be tested once the ports are free")}
 	}
 	if len(answers) == 0 {
-		return []Finding{skip("whether others can connect to this machine is not known: %s", m.untold())}
+		return []Finding{skip("could not test whether other nodes can connect to this machine: %s", m.untold())}
 	}
 	var found []Finding
 	var through []string
@@ -172,11 +172,11 @@ func (m *machine) wayFrom(a *backAnswer) *Finding {
 	var f Finding
 	switch {
 	case len(closed) > 0:
-		f = fail(fmt.Sprintf("let %s in through this machine's firewall, from all nodes", portList(m)),
+		f = fail(fmt.Sprintf("allow %s from all nodes in this machine's firewall", portList(m)),
 			"%s cannot connect to this machine at %s: %s", a.Node, a.Address, strings.Join(closed, ", "))
 	case a.Address != m.cfg.Advertise:
-		f = warn(fmt.Sprintf("advertise = %q in %s, if the others reach this machine there", a.Address, m.file),
-			"%s sees this machine as %s, the settings say %s", a.Node, a.Address, m.cfg.Advertise)
+		f = warn(fmt.Sprintf("set advertise = %q in %s, if the other nodes reach this machine at that address", a.Address, m.file),
+			"%s sees this machine as %s, but the settings specify %s", a.Node, a.Address, m.cfg.Advertise)
 	default:
 		return nil
 	}

@@ -21,7 +21,7 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 	path, _ := clusterkey.Path(m.cfg.KeyFile)
 	switch {
 	case errors.Is(m.keysErr, fs.ErrPermission) && !m.root:
-		return []Finding{skip("%s: this user may not read it: run this as root", path)}
+		return []Finding{skip("%s: this user cannot read it: run this as root", path)}
 	case m.keysErr != nil:
 		return []Finding{fail(keyCure(m, path), "%s", reason(m.keysErr))}
 	case errors.Is(m.linkErr, agent.ErrNoKey):
@@ -39,12 +39,12 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 		return []Finding{warn("rota secure --help", "there is no key file: anyone who reaches the ports can run programs here")}
 	}
 	if who := otherReaders(path); who != "" {
-		return []Finding{warn("chown root: "+path+" && chmod 0600 "+path, "%s: %s can read it, and so is an admin of the cluster", path, who)}
+		return []Finding{warn("chown root: "+path+" && chmod 0600 "+path, "%s: %s can read it, which gives admin access to the cluster", path, who)}
 	}
 	if m.isAlone() {
 		return []Finding{ok("%s, %s", m.keys.IDs(), path)}
 	}
-	return []Finding{ok("%s, %s; no node that answers has another one", m.keys.IDs(), path)}
+	return []Finding{ok("%s, %s; no responding node has a different key", m.keys.IDs(), path)}
 }
 
 func keyCure(m *machine, path string) string {
@@ -117,11 +117,11 @@ func (m *machine) keyFault(p peer, path string, err error) Finding {
 	switch {
 	case isOther && m.isAdmitted():
 		return warn(fmt.Sprintf("scp -p %s root@%s:%s, and systemctl reload rota there", path, anyNode, clusterkey.DefaultPath),
-			"another key is in use there: %s, and that of the cluster is %s", other.Theirs, other.Ours)
+			"a different key is in use there: %s, while the cluster's key is %s", other.Theirs, other.Ours)
 	case isOther:
-		return fail(copyFrom(anyNode, path)+", unless the key here is the right one", "another key is in use there: %s, and %s here", other.Theirs, other.Ours)
+		return fail(copyFrom(anyNode, path)+", unless this machine has the correct key", "a different key is in use there: %s, while this machine has %s", other.Theirs, other.Ours)
 	case m.keys == nil:
-		return fail(copyFrom(anyNode, path), "a key is in use there, and this machine has none")
+		return fail(copyFrom(anyNode, path), "a key is in use there, but this machine has none")
 	}
 	return fail("rota secure, on "+anyNode, "%s", strings.ReplaceAll(err.Error(), p.gossip, "that node"))
 }

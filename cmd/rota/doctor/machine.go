@@ -17,7 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-var errHangs = errors.New("the settings or the data dir do not answer: a file system hangs")
+var errHangs = errors.New("the settings or the data directory cannot be read, because a file system is not responding")
 
 // machine is what the checks look at. They run beside each other and change nothing of it.
 type machine struct {

@@ -37,14 +37,14 @@ func (t *tried) where(r transport.Reach) string {
 // answer is as good as any. The way back has it.
 func checkOthers(ctx context.Context, m *machine) []Finding {
 	if m.isAlone() {
-		return []Finding{ok("none: this node is a cluster by itself")}
+		return []Finding{ok("none: this node is a single-node cluster")}
 	}
 	var found []Finding
 	for _, seed := range m.unresolved {
-		found = append(found, fail("see join in "+m.file+", /etc/hosts and DNS", "%s has no address: %v", seed.Name, seed.Err))
+		found = append(found, fail("check join in "+m.file+", /etc/hosts and DNS", "%s does not resolve to an address: %v", seed.Name, seed.Err))
 	}
 	if len(m.peers) == 0 && len(found) == 0 {
-		return []Finding{warn(fmt.Sprintf("join = [%q] in %s", "ADDRESS", m.file), "the settings name no other node to find the cluster by")}
+		return []Finding{warn(fmt.Sprintf("set join = [%q] in %s", "ADDRESS", m.file), "the settings list no other node through which to join the cluster")}
 	}
 	all := make([]tried, len(m.peers))
 	var tries sync.WaitGroup
@@ -58,7 +58,7 @@ func checkOthers(ctx context.Context, m *machine) []Finding {
 	var reached []string
 	for i := range all {
 		if all[i].all(transport.ReachOpen) && m.back()[i].hangs() { // the kernel takes connections for a program that does nothing
-			found = append(found, warn("journalctl -u rota -n 50, on "+all[i].name, "%s takes connections and does not answer: its agent hangs, or its machine is overloaded", all[i].name))
+			found = append(found, warn("journalctl -u rota -n 50, on "+all[i].name, "%s accepts connections but does not respond: its agent is hung, or its machine is overloaded", all[i].name))
 			continue
 		}
 		if all[i].all(transport.ReachOpen) {
@@ -85,22 +85,22 @@ func (m *machine) nodeAt(addr string) *api.Node {
 
 // unreached says what is wrong with the way to another machine.
 func (m *machine) unreached(t *tried) Finding {
-	open := fmt.Sprintf("let %s/tcp and %d/udp through the firewalls of %s and in between", t.where(transport.ReachSilent), m.cfg.GossipPort, t.host)
+	open := fmt.Sprintf("allow %s/tcp and %d/udp in the firewall of %s and in any firewall on the route", t.where(transport.ReachSilent), m.cfg.GossipPort, t.host)
 	n := m.nodeAt(t.http)
 	isDown := n != nil && !isLive(n)
 	switch {
 	case t.all(transport.ReachRefused):
-		return warn("systemctl start rota, on "+t.name, "%s is there, and no agent runs on it", t.name)
+		return warn("systemctl start rota, on "+t.name, "%s is reachable, but no agent is running on it", t.name)
 	case t.all(transport.ReachSilent) && isDown:
-		return warn("start that machine, or take it out: rota node remove "+t.name, "%s does not answer, and the cluster counts it as down", t.name)
+		return warn("start that machine, or remove it: rota node remove "+t.name, "%s does not respond, and the cluster reports it as down", t.name)
 	case t.all(transport.ReachSilent):
-		return fail(open, "%s does not answer: it is off, or a firewall drops what is sent there", t.name)
+		return fail(open, "%s does not respond: it is off, or a firewall drops the traffic", t.name)
 	case t.all(transport.ReachNoRoute):
-		return fail("see \"ip route get "+t.host+"\", and the firewalls", "there is no way to %s", t.name)
+		return fail("check \"ip route get "+t.host+"\", and the firewalls", "there is no route to %s", t.name)
 	case t.where(transport.ReachSilent) != "":
-		return fail(open, "%s answers, but not on port %s: a firewall drops what is sent there", t.name, t.where(transport.ReachSilent))
+		return fail(open, "%s responds, but not on port %s: a firewall drops the traffic", t.name, t.where(transport.ReachSilent))
 	case t.where(transport.ReachRefused) != "":
-		return fail("see the ports in its settings and here, and its firewall", "%s refuses connections to port %s, and takes them to others", t.name, t.where(transport.ReachRefused))
+		return fail("compare the ports in its settings with this machine's, and check its firewall", "%s refuses connections to port %s, but accepts them on other ports", t.name, t.where(transport.ReachRefused))
 	}
-	return fail("", "the way to %s: HTTP %s, Raft %s, gossip %s", t.name, t.met[0], t.met[1], t.met[2])
+	return fail("", "connections to %s: HTTP %s, Raft %s, gossip %s", t.name, t.met[0], t.met[1], t.met[2])
 }

@@ -11,15 +11,15 @@ import (
 // A node need not have podman.
 func checkPodman(_ context.Context, m *machine) []Finding {
 	_, err := m.lookPath("podman")
-	found := ok("installed: with control groups the node takes containers")
+	found := ok("installed: the node can run containers if cgroups are available")
 	switch self := m.self(); {
 	case m.running && self != nil && self.Podman:
-		found = ok("the node takes containers")
+		found = ok("the node can run containers")
 	case err != nil:
-		return []Finding{ok("not installed: the node takes no containers")}
+		return []Finding{ok("not installed: the node cannot run containers")}
 	case m.running && self != nil:
-		found = warn("systemctl restart rota; if that does not help, see the check of limits, and upgrade the other nodes",
-			"podman is installed, and the node takes no containers: the service is older than podman, or has no control groups")
+		found = warn("systemctl restart rota; if that does not help, see the limits check, and upgrade the other nodes",
+			"podman is installed, but the node cannot run containers: the service was started before podman was installed, or has no cgroups")
 	}
 	return append([]Finding{found}, m.checkRootless()...)
 }

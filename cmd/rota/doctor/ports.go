@@ -19,7 +19,7 @@ import (
 func checkAddress(_ context.Context, m *machine) []Finding {
 	all, err := m.addresses()
 	if err != nil {
-		return []Finding{skip("the addresses of this machine: %v", err)}
+		return []Finding{skip("reading the addresses of this machine: %v", err)}
 	}
 	ip := net.ParseIP(m.cfg.Bind)
 	var own []string
@@ -42,11 +42,11 @@ func checkAddress(_ context.Context, m *machine) []Finding {
 	}
 	switch {
 	case !here:
-		return []Finding{fail(fmt.Sprintf("bind = %q in %s", one, m.file), "bind is %s, and this machine has %s", m.cfg.Bind, cmp.Or(strings.Join(own, ", "), "no address that others could reach"))}
+		return []Finding{fail(fmt.Sprintf("set bind = %q in %s", one, m.file), "bind is %s, but this machine has %s", m.cfg.Bind, cmp.Or(strings.Join(own, ", "), "no address that other machines can reach"))}
 	case m.loopback() && others:
-		return []Finding{fail(fmt.Sprintf("bind = %q in %s", one, m.file), "the node is at %s, where no other machine reaches it", m.cfg.Advertise)}
+		return []Finding{fail(fmt.Sprintf("set bind = %q in %s", one, m.file), "the node is at %s, which other machines cannot reach", m.cfg.Advertise)}
 	case m.cfg.Advertise != m.cfg.Bind:
-		return []Finding{ok("listens on %s; the others reach it at %s", m.cfg.Bind, m.cfg.Advertise)}
+		return []Finding{ok("listens on %s; other nodes reach it at %s", m.cfg.Bind, m.cfg.Advertise)}
 	}
 	return []Finding{ok("%s", m.cfg.Bind)}
 }
@@ -106,9 +106,9 @@ func checkPorts(ctx context.Context, m *machine) []Finding {
 			if who == "" {
 				who, cure = "another program", fmt.Sprintf("ss -lnp '( sport = :%d )' as root shows it; stop it, or set another %s on all nodes", c.port, c.flag)
 			}
-			found = append(found, fail(cure, "%s is taken by %s", c, who))
+			found = append(found, fail(cure, "%s is in use by %s", c, who))
 		case errors.Is(c.err, fs.ErrPermission):
-			found = append(found, fail("choose a port above 1023 as "+c.flag, "%s: this user may not listen there", c))
+			found = append(found, fail("choose a port above 1023 as "+c.flag, "%s: this user is not allowed to listen on it", c))
 		default:
 			found = append(found, fail("", "%s: %v", c, c.err))
 		}
@@ -117,7 +117,7 @@ func checkPorts(ctx context.Context, m *machine) []Finding {
 		return found
 	}
 	if slices.ContainsFunc(m.claims, func(c *claim) bool { return c.err != nil }) {
-		return []Finding{skip("they can be tried once the address is right")}
+		return []Finding{skip("the ports can be tested once the address is correct")}
 	}
 	return []Finding{ok("free: %s", portList(m))}
 }
@@ -134,9 +134,9 @@ func answeredPorts(ctx context.Context, m *machine) []Finding {
 		who := agent.PortHolder(c.network, net.ParseIP(m.cfg.Bind), c.port).String()
 		switch {
 		case c.network == "tcp" && transport.TryPort(ctx, nil, m.own(c.port)) != transport.ReachOpen:
-			found = append(found, fail("journalctl -u rota -n 50", "an agent runs, and does not listen on %s: it is starting, or was started with other settings", c))
+			found = append(found, fail("journalctl -u rota -n 50", "an agent is running, but is not listening on %s: it is starting, or was started with other settings", c))
 		case who != "" && owner != "" && who != owner:
-			found = append(found, fail("stop that program, then systemctl restart rota", "%s is held by %s, and not by the agent (%s)", c, who, owner))
+			found = append(found, fail("stop that program, then systemctl restart rota", "%s is in use by %s, not by the agent (%s)", c, who, owner))
 		}
 	}
 	if len(found) > 0 {

@@ -24,9 +24,9 @@ func checkSettings(_ context.Context, m *machine) []Finding {
 		}
 		return []Finding{ok("%s", m.file)}
 	case errors.Is(err, fs.ErrNotExist):
-		return []Finding{fail("rota init; for an agent that has its settings elsewhere: rota doctor --config FILE", "%s is not there", m.file)}
+		return []Finding{fail("rota init; if the agent's settings are in another file: rota doctor --config FILE", "%s does not exist", m.file)}
 	case errors.Is(err, fs.ErrPermission) && !m.root:
-		return []Finding{fail("run this as root", "%s: this user may not read it", m.file)}
+		return []Finding{fail("run this as root", "%s: this user cannot read it", m.file)}
 	}
 	return []Finding{fail("correct "+m.file, "%s", reason(err))}
 }
@@ -38,7 +38,7 @@ func reason(err error) string {
 }
 
 // errNobody: there is no node to ask.
-var errNobody = errors.New("the settings name no other node")
+var errNobody = errors.New("the settings list no other node")
 
 // checkAgent says what the cluster knows of this node.
 func checkAgent(ctx context.Context, m *machine) []Finding {
@@ -46,19 +46,19 @@ func checkAgent(ctx context.Context, m *machine) []Finding {
 	switch {
 	case !m.running && m.clusterID != "" && c.id != "" && m.clusterID != c.id:
 		return []Finding{fail(fmt.Sprintf("correct join in %s; or, to move this node into that cluster, stop it, empty %s and start it again", m.file, m.cfg.DataDir),
-			"this node belongs to cluster %s, and join leads to cluster %s", m.clusterID, c.id)}
+			"this node belongs to cluster %s, but join points to cluster %s", m.clusterID, c.id)}
 	case !m.running && m.id != "":
-		return []Finding{warn("systemctl start rota; why it ended is in journalctl -u rota -n 50", "the agent of this node does not run")}
+		return []Finding{warn("systemctl start rota; journalctl -u rota -n 50 shows why it stopped", "the agent of this node is not running")}
 	case !m.running:
 		return []Finding{skip("no agent has run here yet")}
 	}
 	if c.agentErr != nil && m.keysErr != nil && !m.root {
-		return []Finding{skip("run this as root: the agent does not answer this user")}
+		return []Finding{skip("run this as root: the agent refuses requests from this user")}
 	}
 	found := []Finding{memberFinding(m, render.ZoneOf(ctx))}
 	if protocol := c.version.SupervisorProtocol; protocol > 0 && protocol < agent.SupervisorProtocol {
 		found = append(found, warn("rota node drain "+m.cfg.Name+" --wait && systemctl restart rota",
-			"its supervisor is that of an earlier version: the upgrade is complete after a restart of the service, which ends the jobs here"))
+			"its supervisor is from an earlier version: to complete the upgrade, restart the service, which stops the jobs on this node"))
 	}
 	return found
 }
@@ -69,32 +69,34 @@ func memberFinding(m *machine, zone *time.Location) Finding {
 	switch {
 	case api.ErrorCode(c.agentErr) == api.CodeNoLeader:
 		why, _, _ := strings.Cut(c.agentErr.Error(), ",") // what follows is for those who wait for an answer
-		return fail(look, "the agent runs, and takes no part: %s", why)
+		return fail(look, "the agent is running, but is not participating in the cluster: %s", why)
 	case errors.Is(c.agentErr, api.ErrNoServer): // whose text says to start one
 		return fail("journalctl -u rota -n 50; systemctl restart rota, if it was started with other settings than "+m.file,
-			"the agent runs, and nothing answers at %s: it is starting, hangs, or listens elsewhere", m.own(m.cfg.HTTPPort))
+			"the agent is running, but nothing responds at %s: it is starting, is hung, or listens on another address", m.own(m.cfg.HTTPPort))
 	case c.agentErr != nil:
-		return fail(look, "the agent runs, and does not answer: %v", c.agentErr)
+		return fail(look, "the agent is running, but does not respond: %v", c.agentErr)
 	case !c.noLeader.IsZero():
-		return fail(look, "the agent runs, and has known no leader since %s: most of the voting nodes have to run and reach each other", render.Time(model.At(c.noLeader), zone))
+		return fail(look, "the agent is running, but has had no leader since %s: a majority of the voting nodes must be running and able to reach each other", render.Time(model.At(c.noLeader), zone))
 	case self == nil:
-		return fail(look, "the agent runs, and the cluster does not list its node %s", m.cfg.Name)
+		return fail(look, "the agent is running, but the cluster does not list its node %s", m.cfg.Name)
 	case self.Health != string(model.HealthOK):
-		return fail("see other-nodes and way-back below", "the leader calls node %s %s", self.Name, self.Health)
+		return fail("see other-nodes and way-back below", "the leader reports node %s as %s", self.Name, self.Health)
 	case !m.isHTTP(self.HTTPAddr):
-		return warn("systemctl restart rota", "the cluster has node %s at %s, the settings say %s: they were changed since the agent started",
+		return warn("systemctl restart rota", "the cluster has node %s at %s, but the settings specify %s: they were changed after the agent started",
 			self.Name, self.HTTPAddr, joinPort(m.cfg.Advertise, m.cfg.HTTPPort))
 	}
 	return ok("node %s is %s, at %s", self.Name, self.Status, self.HTTPAddr)
 }
 
 // renameCure is the fix for a name that cannot be used.
-func (m *machine) renameCure() string { return `name = "…" in ` + m.file + ", unique in the cluster" }
+func (m *machine) renameCure() string {
+	return `set name = "…" in ` + m.file + ", unique in the cluster"
+}
 
 // checkHostName returns a failure if the node has the name that every machine has, and otherwise nil.
 func checkHostName(m *machine) []Finding {
 	if name := m.cfg.Name; name == "localhost" || strings.HasPrefix(name, "localhost.") {
-		return []Finding{fail(m.renameCure(), "the node is called %s, as every machine calls itself", name)}
+		return []Finding{fail(m.renameCure(), "the node is named %s, which every machine uses for itself", name)}
 	}
 	return nil
 }
@@ -105,10 +107,10 @@ func checkName(_ context.Context, m *machine) []Finding {
 	}
 	name, another := m.cfg.Name, m.renameCure()
 	if m.cluster.err != nil && !m.isAlone() {
-		return []Finding{ok("%s; whether another node has this name is not known: %s", name, m.untold())}
+		return []Finding{ok("%s; could not check whether another node has this name: %s", name, m.untold())}
 	}
 	if self := m.self(); self != nil && len(self.Namesakes) > 0 {
-		return []Finding{warn("another name there", "%s; the node at %s wants the same name, and gets no work", name, strings.Join(self.Namesakes, ", "))}
+		return []Finding{warn("give that node another name", "%s; the node at %s uses the same name, and gets no work", name, strings.Join(self.Namesakes, ", "))}
 	}
 	was := ""
 	for i := range m.cluster.nodes {
@@ -123,13 +125,13 @@ func checkName(_ context.Context, m *machine) []Finding {
 			continue
 		}
 		if m.isHTTP(n.HTTPAddr) { // from before its data dir was emptied
-			was = "; this node takes the place of the one that was at this address before"
+			was = "; this node replaces the previous node at this address"
 			continue
 		}
 		if isLive(n) {
 			return []Finding{fail(another, "%s is the name of the node at %s", name, n.HTTPAddr)}
 		}
-		return []Finding{ok("%s; this node takes the place of the one at %s, which is %s", name, n.HTTPAddr, n.Status)}
+		return []Finding{ok("%s; this node replaces the node at %s, which is %s", name, n.HTTPAddr, n.Status)}
 	}
 	return []Finding{ok("%s%s", name, was)}
 }

@@ -64,7 +64,7 @@ func showService(ctx context.Context) (map[string]string, error) {
 	}
 	out, err := exec.CommandContext(ctx, "systemctl", "show", unit, "--property=LoadState,Delegate,KillMode,LimitNOFILE,ExecStart").Output()
 	if err != nil {
-		return nil, fmt.Errorf("asking systemd for %s: %w", unit, err)
+		return nil, fmt.Errorf("querying systemd for %s: %w", unit, err)
 	}
 	properties := map[string]string{}
 	for line := range strings.Lines(string(out)) {

@@ -14,9 +14,9 @@ func checkFormatHold(_ context.Context, m *machine) []Finding {
 	format, err := formathold.Read(m.cfg.DataDir)
 	switch {
 	case errors.Is(err, fs.ErrPermission) && !m.root:
-		return []Finding{skip("this user may not read %s: run this as root", m.cfg.DataDir)}
+		return []Finding{skip("this user cannot read %s: run this as root", m.cfg.DataDir)}
 	case err != nil:
-		return []Finding{fail("rota upgrade hold, or rota upgrade release", "an agent does not start: %v", err)}
+		return []Finding{fail("rota upgrade hold, or rota upgrade release", "the agent cannot start: %v", err)}
 	case format == 0:
 		return []Finding{ok("none: the log format rises once all nodes are upgraded")}
 	case format >= model.Format:

@@ -89,7 +89,7 @@ func checkIdentity(_ context.Context, m *machine) []Finding {
 	w, path := &m.worker, filepath.Join(m.cfg.DataDir, agent.WorkerIdentityFile)
 	switch {
 	case errors.Is(w.identityErr, fs.ErrPermission) && !m.root:
-		return []Finding{skip("run this as root: this user may not read %s", path)}
+		return []Finding{skip("run this as root: this user cannot read %s", path)}
 	case w.identityErr != nil:
 		return []Finding{fail("", "%v", w.identityErr)}
 	case w.identity.ID == "":
@@ -113,7 +113,7 @@ func checkToken(_ context.Context, m *machine) []Finding {
 	w, path := &m.worker, m.cfg.TokenFile
 	switch {
 	case w.tokenErr != nil && !m.root && isForbidden(path):
-		return []Finding{skip("run this as root: this user may not read %s", path)}
+		return []Finding{skip("run this as root: this user cannot read %s", path)}
 	case w.tokenErr != nil:
 		return []Finding{fail(create+m.file, "%s", reason(w.tokenErr))}
 	case w.token.Pin == "" && w.refusal != "":

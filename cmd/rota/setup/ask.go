@@ -20,7 +20,7 @@ func (o *options) ask(q *questions, h host) error {
 		return nil
 	}
 	if q == nil {
-		return fmt.Errorf("%w: give --machines with the addresses of all machines of a new cluster, or --join with one of a cluster that there is", ErrUsage)
+		return fmt.Errorf("%w: specify --machines with the addresses of all machines of a new cluster, or --join with the address of a node in an existing cluster", ErrUsage)
 	}
 	var err error
 	if o.name == "" {
@@ -50,13 +50,13 @@ const none = "none"
 // askMachines asks for the machines of a new cluster. Only a person knows whether another of them has
 // made the key already: one more would be one more cluster.
 func (o *options) askMachines(q *questions) error {
-	isFirst, err := q.confirm("Is this the first machine of a new cluster, which makes its key?")
+	isFirst, err := q.confirm("Is this the first machine of a new cluster, which creates its key?")
 	if err != nil {
 		return err
 	}
 	if !isFirst {
 		o.hasFirst = true
-		machines, err := q.ask("Addresses of all machines of the new cluster, in the order that they have on the first", none)
+		machines, err := q.ask("Addresses of all machines of the new cluster, in the same order as on the first machine", none)
 		if err == nil && machines == none {
 			err = fmt.Errorf("%w: this machine needs the addresses of the others; nothing was written", ErrUsage)
 		}
@@ -83,18 +83,18 @@ func (q *questions) askAddress(h host) (string, error) {
 		}
 		ip := net.ParseIP(answer)
 		if ip == nil || ip.IsUnspecified() {
-			fmt.Fprintf(q.out, "%q is no IP address.\n", answer)
+			fmt.Fprintf(q.out, "%q is not an IP address.\n", answer)
 			continue
 		}
 		if h.has(ip) {
 			return answer, nil
 		}
-		isBehind, err := q.confirm(fmt.Sprintf("This machine has %s. Is there a NAT or a proxy in front of it that passes on what is sent to %s?", h, ip))
+		isBehind, err := q.confirm(fmt.Sprintf("This machine has %s. Is there a NAT or a proxy in front of it that forwards the traffic for %s?", h, ip))
 		if err != nil || isBehind {
 			return answer, err
 		}
 	}
-	return "", fmt.Errorf("%w: want an address at which others reach this machine; nothing was written", ErrUsage)
+	return "", fmt.Errorf("%w: an address at which other nodes reach this machine is required; nothing was written", ErrUsage)
 }
 
 func first(h host) string {
@@ -138,7 +138,7 @@ func (q *questions) ask(question, proposal string) (string, error) {
 		line := strings.TrimSpace(a.line)
 		if a.err != nil && line == "" {
 			if errors.Is(a.err, io.EOF) {
-				return "", fmt.Errorf("%w: there was no answer; nothing was written", ErrUsage)
+				return "", fmt.Errorf("%w: no answer was entered; nothing was written", ErrUsage)
 			}
 			return "", a.err
 		}
@@ -163,5 +163,5 @@ func (q *questions) confirm(question string) (bool, error) {
 			return false, nil
 		}
 	}
-	return false, fmt.Errorf("%w: want yes or no; nothing was written", ErrUsage)
+	return false, fmt.Errorf("%w: the answer must be yes or no; nothing was written", ErrUsage)
 }

@@ -29,7 +29,7 @@ func typed(t *testing.T, o options, h host, answers ...string) (settings, out st
 // TestOneClusterIsTyped: of the machines that a person sets up one after the other, one makes a key.
 func TestOneClusterIsTyped(t *testing.T) {
 	settings, out, err := typed(t, options{}, machineAt("192.0.2.11"), "n1", "", "", "yes", "192.0.2.12 192.0.2.13")
-	if err != nil || !strings.Contains(out, "Made ") || !strings.Contains(settings, `join = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]`) {
+	if err != nil || !strings.Contains(out, "Created ") || !strings.Contains(settings, `join = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]`) {
 		t.Errorf("the first: %v\n%s", err, out)
 	}
 	for name, c := range map[string]struct {
@@ -37,7 +37,7 @@ func TestOneClusterIsTyped(t *testing.T) {
 		want    string
 	}{
 		"the second":      {[]string{"n2", "", "", "no", "192.0.2.11, 192.0.2.12, 192.0.2.13"}, "scp -p"},
-		"it stands first": {[]string{"n2", "", "", "no", "192.0.2.12, 192.0.2.11, 192.0.2.13"}, "stands first"},
+		"it stands first": {[]string{"n2", "", "", "no", "192.0.2.12, 192.0.2.11, 192.0.2.13"}, "is listed first"},
 		"names nobody":    {[]string{"n2", "", "", "no", ""}, "addresses of the others"},
 		"no answer":       {[]string{"n2", "", "", "", "", "", "", "", ""}, "yes or no"},
 	} {

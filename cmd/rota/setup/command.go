@@ -22,7 +22,7 @@ import (
 const DefaultFile = "/etc/rota/agent.hcl"
 
 // ErrUsage: the flags or the answers cannot be used.
-var ErrUsage = errors.New("cannot set this machine up")
+var ErrUsage = errors.New("cannot set up this machine")
 
 // options are the flags of "rota init".
 type options struct {
@@ -136,10 +136,10 @@ func (o *options) setUp(ctx context.Context, q *questions, out io.Writer, h host
 		return err
 	}
 	if len(o.machines) > 0 && len(o.join) > 0 {
-		return fmt.Errorf("%w: --machines is for a new cluster and --join for one that there is: give one of them", ErrUsage)
+		return fmt.Errorf("%w: --machines is for a new cluster and --join for an existing cluster: use only one of them", ErrUsage)
 	}
 	if dir := Nearest(filepath.Dir(o.file)); h.access(dir, unix.W_OK) != nil { // before anybody copies a key in vain
-		return fmt.Errorf("%w: this user may not write to %s: run this as root, or name another file with --config", ErrUsage, dir)
+		return fmt.Errorf("%w: this user cannot write to %s: run this as root, or choose another file with --config", ErrUsage, dir)
 	}
 	if o.worker {
 		return o.setUpWorker(out, h)

@@ -43,7 +43,7 @@ func (o *options) namedPlan(h host) (*plan, error) {
 		p.name = h.name
 	}
 	if isLocalhost(p.name) {
-		return nil, fmt.Errorf("%w: the host name is %s, and names of nodes are unique in a cluster: give one with --name", ErrUsage, p.name)
+		return nil, fmt.Errorf("%w: the host name is %s, but node names must be unique in a cluster: choose a name with --name", ErrUsage, p.name)
 	}
 	for flag, text := range map[string]*string{"--name": &p.name, "--region": &p.region, "--zone": &p.zone} {
 		if *text = input.Name(*text); *text == "" {
@@ -72,7 +72,7 @@ func (o *options) plan(ctx context.Context, h host) (*plan, error) {
 	}
 	p.join = slices.Concat(o.machines, o.join)
 	if len(p.join) > maxMachines {
-		return nil, fmt.Errorf("%w: %d machines, at most %d are taken", ErrUsage, len(p.join), maxMachines)
+		return nil, fmt.Errorf("%w: %d machines were given, but the maximum is %d", ErrUsage, len(p.join), maxMachines)
 	}
 	if err := membership.CheckJoin(p.join); err != nil { // the agent would not start
 		return nil, fmt.Errorf("%w: %w", ErrUsage, err)
@@ -87,7 +87,7 @@ func (o *options) plan(ctx context.Context, h host) (*plan, error) {
 	}
 	at := slices.Index(o.machines, own.listed)
 	if at == 0 && o.hasFirst {
-		return nil, fmt.Errorf("%w: %s is this machine and stands first: give the machines in the order that they have on the first, which makes the cluster's key", ErrUsage, own.listed)
+		return nil, fmt.Errorf("%w: %s is this machine and is listed first: list the machines in the same order as on the first machine, which creates the cluster's key", ErrUsage, own.listed)
 	}
 	p.makesKey = at == 0
 	if at < maxFounders {
@@ -108,7 +108,7 @@ func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
 	var given net.IP
 	if o.address != "" {
 		if given = net.ParseIP(o.address); given == nil || given.IsUnspecified() {
-			return ownAddress{}, fmt.Errorf("%w: --address %q: want an IP address at which the others reach this machine", ErrUsage, o.address)
+			return ownAddress{}, fmt.Errorf("%w: --address %q: must be an IP address at which other nodes reach this machine", ErrUsage, o.address)
 		}
 	}
 	own, err := o.listed(ctx, h, given)
@@ -117,13 +117,13 @@ func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
 	}
 	switch {
 	case len(own) > 1:
-		return ownAddress{}, fmt.Errorf("%w: this machine stands in --machines as %s and as %s: name it once, or say --address", ErrUsage, own[0].listed, own[1].listed)
+		return ownAddress{}, fmt.Errorf("%w: this machine appears in --machines as both %s and %s: list it once, or set --address", ErrUsage, own[0].listed, own[1].listed)
 	case len(own) == 1 && own[0].ip != nil:
 		return own[0], nil
 	case len(own) == 0 && len(o.machines) > 0 && given != nil:
 		return ownAddress{}, fmt.Errorf("%w: --address %s is not in --machines", ErrUsage, given)
 	case len(own) == 0 && len(o.machines) > 0:
-		return ownAddress{}, fmt.Errorf("%w: none of --machines is an address of this machine, which has %s: correct the list, or say with --address which one leads here", ErrUsage, h)
+		return ownAddress{}, fmt.Errorf("%w: none of --machines is an address of this machine, which has %s: correct the list, or set --address to the address that is forwarded to this machine", ErrUsage, h)
 	}
 	found := ownAddress{ip: given}
 	if len(own) == 1 {
@@ -133,7 +133,7 @@ func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
 		found.ip = h.addresses[0]
 	}
 	if found.ip == nil {
-		return ownAddress{}, fmt.Errorf("%w: this machine has %s: say with --address at which one the others reach it", ErrUsage, h)
+		return ownAddress{}, fmt.Errorf("%w: this machine has %s: set --address to the address at which other nodes reach it", ErrUsage, h)
 	}
 	return found, nil
 }
@@ -144,7 +144,7 @@ func (o *options) listed(ctx context.Context, h host, given net.IP) ([]ownAddres
 	var own []ownAddress
 	for i, m := range o.machines {
 		if slices.Contains(o.machines[:i], m) {
-			return nil, fmt.Errorf("%w: %s stands twice in --machines", ErrUsage, m)
+			return nil, fmt.Errorf("%w: %s appears twice in --machines", ErrUsage, m)
 		}
 		isNamed := h.isNamed(m)
 		ips, err := h.lookup(ctx, m)
@@ -182,7 +182,7 @@ func (h host) lookup(ctx context.Context, machine string) ([]net.IP, error) {
 		return []net.IP{ip}, nil
 	}
 	if strings.ContainsAny(machine, ":/ ") || machine == "" {
-		return nil, errors.New("want an IP address or a name, without a port")
+		return nil, errors.New("must be an IP address or a host name, without a port")
 	}
 	ctx, cancel := context.WithTimeout(ctx, lookupLimit)
 	defer cancel()
@@ -204,7 +204,7 @@ func (h host) has(ip net.IP) bool {
 // String lists the addresses.
 func (h host) String() string {
 	if len(h.addresses) == 0 {
-		return "no address that others could reach"
+		return "no address that other machines can reach"
 	}
 	texts := make([]string, len(h.addresses))
 	for i, ip := range h.addresses {

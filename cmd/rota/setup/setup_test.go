@@ -43,13 +43,13 @@ func TestPlan(t *testing.T) {
 		"without a key":   {options{machines: three, open: true}, machineAt("192.0.2.11"), `key_file = "none"`},
 		"a name":          {options{machines: []string{"localhost", "192.0.2.12"}}, machineAt("127.0.0.1", "::1"), `join = ["localhost", "192.0.2.12"]`},
 		"not in the list": {options{machines: three}, machineAt("10.0.0.5"), "!has 10.0.0.5"},
-		"twice":           {options{machines: []string{"192.0.2.11", "192.0.2.11"}}, machineAt("192.0.2.11"), "!stands twice"},
-		"two of its own":  {options{machines: three[:2]}, machineAt("192.0.2.11", "192.0.2.12"), "!name it once"},
-		"which address":   {options{join: three}, machineAt("10.0.0.5", "10.1.0.5"), "!say with --address"},
+		"twice":           {options{machines: []string{"192.0.2.11", "192.0.2.11"}}, machineAt("192.0.2.11"), "!appears twice"},
+		"two of its own":  {options{machines: three[:2]}, machineAt("192.0.2.11", "192.0.2.12"), "!list it once"},
+		"which address":   {options{join: three}, machineAt("10.0.0.5", "10.1.0.5"), "!set --address"},
 		"with a port":     {options{machines: []string{"192.0.2.11:7702"}}, machineAt("192.0.2.11"), "!without a port"},
 		"joins a URL":     {options{join: []string{"http://192.0.2.11:7700"}}, machineAt("192.0.2.20"), "!it is a URL"},
 		"bad name":        {options{machines: three, name: "a b"}, machineAt("192.0.2.11"), `!--name "a b"`},
-		"no host name":    {options{machines: three}, host{name: "localhost"}, "!give one with --name"},
+		"no host name":    {options{machines: three}, host{name: "localhost"}, "!choose a name with --name"},
 		"bad address":     {options{machines: three, address: "0.0.0.0"}, machineAt("192.0.2.11"), "!--address"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -108,7 +108,7 @@ func TestSameCommandEverywhere(t *testing.T) {
 		t.Fatalf("with the key: %v\n%s", err, out)
 	}
 
-	if out, err := on(first, "192.0.2.11", false); err != nil || !strings.Contains(out, "says so already") {
+	if out, err := on(first, "192.0.2.11", false); err != nil || !strings.Contains(out, "is unchanged") {
 		t.Errorf("again: %v\n%s", err, out)
 	}
 	settings := filepath.Join(first, "etc", "agent.hcl")
@@ -149,8 +149,8 @@ func TestWarnings(t *testing.T) {
 		want string
 	}{
 		"an address of nobody": {options{join: []string{"192.0.2.12"}, address: "192.0.2.111"}, "NO INTERFACE OF THIS MACHINE HAS 192.0.2.111"},
-		"alone":                {options{machines: []string{"192.0.2.11"}}, "a cluster of its own; others join it with: rota init --join 192.0.2.11"},
-		"two":                  {options{machines: []string{"192.0.2.11", "192.0.2.12"}}, "two machines stops when one of them does"},
+		"alone":                {options{machines: []string{"192.0.2.11"}}, "a single-node cluster; other machines can join it with: rota init --join 192.0.2.11"},
+		"two":                  {options{machines: []string{"192.0.2.11", "192.0.2.12"}}, "two machines stops if either machine fails"},
 		"three":                {options{machines: []string{"192.0.2.11", "192.0.2.12", "192.0.2.13"}}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -179,7 +179,7 @@ func TestNamesOfMachines(t *testing.T) {
 		"with a domain":        {[]string{"n1.example.com", "n2.example.com"}, "", []string{"192.0.2.12"}, "192.0.2.12"},
 		"another name":         {[]string{"n1", "alias"}, "", []string{"192.0.2.12"}, "192.0.2.12"},
 		"not in DNS":           {[]string{"n1", "n2.internal"}, "", []string{"192.0.2.12"}, "192.0.2.12"},
-		"two addresses":        {[]string{"n1", "n2"}, "", []string{"192.0.2.12", "10.0.0.5"}, "!say with --address"},
+		"two addresses":        {[]string{"n1", "n2"}, "", []string{"192.0.2.12", "10.0.0.5"}, "!set --address"},
 		"one of them is said":  {[]string{"n1", "n2"}, "10.0.0.5", []string{"192.0.2.12", "10.0.0.5"}, "10.0.0.5"},
 		"only others":          {[]string{"n1", "n3"}, "", []string{"192.0.2.12"}, "!none of --machines"},
 		"others, and a say-so": {[]string{"n1", "n3"}, "192.0.2.12", []string{"192.0.2.12"}, "!is not in --machines"},
@@ -258,7 +258,7 @@ func TestFlagsForTwoThings(t *testing.T) {
 	cmd.SetArgs([]string{"--machines", "192.0.2.11", "--join", "192.0.2.12", "--config", filepath.Join(t.TempDir(), "agent.hcl")})
 	cmd.SetOut(io.Discard)
 	cmd.SetErr(io.Discard)
-	if err := cmd.Execute(); !errors.Is(err, ErrUsage) || !strings.Contains(err.Error(), "give one of them") {
+	if err := cmd.Execute(); !errors.Is(err, ErrUsage) || !strings.Contains(err.Error(), "use only one of them") {
 		t.Error(err)
 	}
 }

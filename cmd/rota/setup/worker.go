@@ -31,7 +31,7 @@ const (
 func (o *options) checkRole() error {
 	if !o.worker {
 		if o.tokenFile != "" {
-			return fmt.Errorf("%w: --token-file is for workers: add --worker, or leave it out. A server joins with the cluster's key file", ErrUsage)
+			return fmt.Errorf("%w: --token-file is for workers: add --worker, or omit the flag. A server joins with the cluster's key file", ErrUsage)
 		}
 		return nil
 	}
@@ -41,7 +41,7 @@ func (o *options) checkRole() error {
 		set     bool
 		problem string
 	}{
-		{"--machines", len(o.machines) > 0, "makes a new cluster of servers: name a worker's servers with --join"},
+		{"--machines", len(o.machines) > 0, "creates a new cluster of servers: list a worker's servers with --join"},
 		{"--address", o.address != "", "is only for servers: a worker listens on no port"},
 		{"--key-file", o.keyFile != "", "is only for servers: a worker uses --token-file instead"},
 		{"--open", o.open, "is only for servers: workers require a cluster with a key"},

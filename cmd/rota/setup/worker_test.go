@@ -63,7 +63,7 @@ func TestInitWorkerRefusals(t *testing.T) {
 	const worker = "--worker --join 192.0.2.11 "
 	for args, want := range map[string]string{
 		"--worker":                              "--join is missing",
-		"--worker --machines 192.0.2.11":        "--machines makes a new cluster",
+		"--worker --machines 192.0.2.11":        "--machines creates a new cluster",
 		"--worker --join http://192.0.2.11":     "it is a URL",
 		"--join 192.0.2.11 --token-file -":      "add --worker",
 		worker:                                  "--token-file is missing",

@@ -87,7 +87,7 @@ func (p *plan) before(force bool) ([]byte, error) {
 	case err != nil:
 		return nil, fmt.Errorf("reading the settings: %w", err)
 	case !force && !bytes.Equal(old, p.settings()):
-		return nil, fmt.Errorf("%w: %s has settings already, and other ones: edit it, or replace it with --force", ErrUsage, p.file)
+		return nil, fmt.Errorf("%w: %s already exists with different settings: edit it, or replace it with --force", ErrUsage, p.file)
 	}
 	return old, nil
 }
@@ -104,11 +104,11 @@ func (p *plan) writeSettings(old []byte) (changed bool, err error) {
 	}
 	was, err := os.Stat(p.file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return false, fmt.Errorf("looking at the old settings: %w", rights(err))
+		return false, fmt.Errorf("checking the old settings: %w", rights(err))
 	}
 	if old != nil {
 		if err := replace(p.file+".old", old, was); err != nil {
-			return false, fmt.Errorf("keeping the old settings: %w", rights(err))
+			return false, fmt.Errorf("saving a copy of the old settings: %w", rights(err))
 		}
 	}
 	if err := replace(p.file, text, was); err != nil {
@@ -150,11 +150,11 @@ func (p *plan) writeKey() (made bool, err error) {
 		if host, _, err := net.SplitHostPort(from); err == nil { // the port is that of gossip
 			from = host
 		}
-		return false, fmt.Errorf("%w: it needs the cluster's key. On %s, where it is, run\n\n  scp -p %s root@%s:%s\n\nand then this command again",
+		return false, fmt.Errorf("%w: it needs the cluster's key. On %s, which has the key, run\n\n  scp -p %s root@%s:%s\n\nand then run this command again",
 			ErrUsage, from, p.keyFile, p.address(), p.keyFile)
 	}
 	if err := clusterkey.Create(p.keyFile); err != nil {
-		return false, fmt.Errorf("making the key file: %w", rights(err))
+		return false, fmt.Errorf("creating the key file: %w", rights(err))
 	}
 	return true, nil
 }
@@ -170,7 +170,7 @@ func (p *plan) address() string {
 // rights says what to do about a lack of them.
 func rights(err error) error {
 	if errors.Is(err, fs.ErrPermission) {
-		return fmt.Errorf("%w: run this as root, or name other files with --config and --key-file", err)
+		return fmt.Errorf("%w: run this as root, or choose other files with --config and --key-file", err)
 	}
 	return err
 }
@@ -181,18 +181,18 @@ func (p *plan) explain(out io.Writer, madeKey, written bool) error {
 	if written {
 		fmt.Fprintf(&b, "Wrote %s: this is node %s at %s.\n", p.file, p.name, p.address())
 	} else {
-		fmt.Fprintf(&b, "%s says so already: this is node %s at %s.\n", p.file, p.name, p.address())
+		fmt.Fprintf(&b, "%s is unchanged: this is node %s at %s.\n", p.file, p.name, p.address())
 	}
 	switch {
 	case madeKey:
-		fmt.Fprintf(&b, "Made %s: who can read it is a node and an admin of the cluster.\n", p.keyFile)
+		fmt.Fprintf(&b, "Created %s: anyone who can read it can join the cluster and has admin access.\n", p.keyFile)
 	case p.keyFile == "":
 		b.WriteString("This cluster has no key: ANYONE WHO REACHES ITS PORTS CAN RUN PROGRAMS on its machines.\n")
 	}
 	p.warn(&b)
 	fmt.Fprintf(&b, "\nStart it:\n\n  %s\n", p.start())
 	if p.makesKey && len(p.others) > 0 {
-		b.WriteString("\nThen the other machines, where rota is installed too:\n")
+		b.WriteString("\nThen set up the other machines, which must also have rota installed:\n")
 		machines := p.join
 		for _, m := range p.others {
 			b.WriteString("\n")
@@ -202,7 +202,7 @@ func (p *plan) explain(out io.Writer, madeKey, written bool) error {
 			fmt.Fprintf(&b, "  ssh root@%s 'rota init --machines %s%s && %s'\n", m, strings.Join(machines, ","), p.flags(), p.start())
 		}
 	}
-	b.WriteString("\nThen \"rota nodes\" lists the cluster, and \"rota doctor\" looks for what is wrong with it.\n")
+	b.WriteString("\nThen \"rota nodes\" lists the cluster, and \"rota doctor\" checks it for problems.\n")
 	_, err := io.WriteString(out, b.String())
 	return err
 }
@@ -210,13 +210,13 @@ func (p *plan) explain(out io.Writer, madeKey, written bool) error {
 // warn says what is right for some and a mistake of others.
 func (p *plan) warn(b *strings.Builder) {
 	if p.advertise != "" {
-		fmt.Fprintf(b, "NO INTERFACE OF THIS MACHINE HAS %s. That is right if a NAT passes on to it what is sent there; else correct the address, with --force.\n", p.advertise)
+		fmt.Fprintf(b, "NO INTERFACE OF THIS MACHINE HAS %s. That is expected if a NAT forwards that address to this machine; otherwise run the command again with the correct address and --force.\n", p.advertise)
 	}
 	switch p.expect {
 	case 1:
-		fmt.Fprintf(b, "This machine is a cluster of its own; others join it with: rota init --join %s%s\n", p.address(), p.flags())
+		fmt.Fprintf(b, "This machine is a single-node cluster; other machines can join it with: rota init --join %s%s\n", p.address(), p.flags())
 	case 2:
-		b.WriteString("A cluster of two machines stops when one of them does: three go on without one.\n")
+		b.WriteString("A cluster of two machines stops if either machine fails. Use three machines to tolerate one failure.\n")
 	}
 }
 

@@ -59,7 +59,7 @@ type File struct {
 func Path() (string, error) {
 	dir, err := os.UserConfigDir()
 	if err != nil {
-		return "", fmt.Errorf("there is no place for contexts: %w", err)
+		return "", fmt.Errorf("cannot find the configuration directory for contexts: %w", err)
 	}
 	return filepath.Join(dir, "rota", "contexts.json"), nil
 }
@@ -79,7 +79,7 @@ func load(path string) (File, error) {
 		return File{}, nil
 	}
 	if errors.Is(err, fs.ErrPermission) {
-		return File{}, errors.New("this user may not read it: see to its owner, or name the cluster with --addr")
+		return File{}, errors.New("this user cannot read it: check its owner, or select the cluster with --addr")
 	}
 	if err != nil {
 		return File{}, cause(err)
@@ -109,13 +109,13 @@ func load(path string) (File, error) {
 // checkPrivate refuses a file that another user could have written or can read.
 func checkPrivate(path string, info fs.FileInfo) error {
 	if !info.Mode().IsRegular() {
-		return errors.New("it is no file")
+		return errors.New("it is not a regular file")
 	}
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok && int(stat.Uid) != os.Geteuid() {
 		return fmt.Errorf("it belongs to the user %d, and you are %d: run the command as that user, or name the cluster with --addr", stat.Uid, os.Geteuid())
 	}
 	if mode := info.Mode().Perm(); mode&0o077 != 0 {
-		return fmt.Errorf("it holds tokens, and other users may use it (mode %04o): run chmod 600 %s", mode, path)
+		return fmt.Errorf("it holds tokens, and other users can access it (mode %04o): run chmod 600 %s", mode, path)
 	}
 	return nil
 }
@@ -132,7 +132,7 @@ func cause(err error) error {
 func Change(ctx context.Context, path string, change func(*File) error) error {
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return fmt.Errorf("making the directory of the contexts: %w", err)
+		return fmt.Errorf("creating the directory for contexts: %w", err)
 	}
 	unlock, err := lock(ctx, filepath.Join(dir, "contexts.lock"))
 	if err != nil {
@@ -150,7 +150,7 @@ func Change(ctx context.Context, path string, change func(*File) error) error {
 		return err
 	}
 	if err := write(path, file); err != nil {
-		return fmt.Errorf("writing the contexts, which stay as they were: %w", err)
+		return fmt.Errorf("writing the contexts, which were not changed: %w", err)
 	}
 	return nil
 }
@@ -162,7 +162,7 @@ func lock(ctx context.Context, path string) (unlock func(), err error) {
 	if err != nil {
 		return nil, fmt.Errorf("locking the contexts: %w", err)
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, lockWithin, fmt.Errorf("another process has held %s for %s: end it, and repeat this", path, lockWithin))
+	ctx, cancel := context.WithTimeoutCause(ctx, lockWithin, fmt.Errorf("another process has held %s for %s: stop that process, and try again", path, lockWithin))
 	defer cancel()
 	ticker := time.NewTicker(lockPoll)
 	defer ticker.Stop()

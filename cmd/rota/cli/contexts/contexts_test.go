@@ -110,7 +110,7 @@ func TestUnusableFiles(t *testing.T) {
 			}
 			return os.Chown(path, 12345, -1)
 		}, want: "belongs to the user 12345"},
-		"a pipe": {spoil: func(path string) error { return errors.Join(os.Remove(path), unix.Mkfifo(path, 0o600)) }, want: "no file"},
+		"a pipe": {spoil: func(path string) error { return errors.Join(os.Remove(path), unix.Mkfifo(path, 0o600)) }, want: "not a regular file"},
 		"large":  {text: good + strings.Repeat(" ", maxFile), want: "more than"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -30,7 +30,7 @@ const (
 )
 
 // errAgent: an agent cannot be kept alive.
-var errAgent = errors.New("agent does not stay up")
+var errAgent = errors.New("an agent keeps exiting")
 
 // member is one node of the cluster: its place, and the process that is it now.
 type member struct {
@@ -78,7 +78,7 @@ const keyFile = "secrets.key"
 // newCluster makes the key, and the members with their ports and logs, in dir.
 func newCluster(dir string, nodes int) (*cluster, error) {
 	if err := clusterkey.Create(filepath.Join(dir, keyFile)); err != nil {
-		return nil, fmt.Errorf("making the key for secrets: %w", err)
+		return nil, fmt.Errorf("creating the key for secrets: %w", err)
 	}
 	blocks, err := claimPorts(nodes)
 	if err != nil {
@@ -156,13 +156,13 @@ func (c *cluster) keep(ctx context.Context, m *member) error {
 		} else if shortLives++; shortLives >= maxShortLives || !isClosed(c.formed) {
 			return c.failure(m, how)
 		}
-		c.notice(fmt.Sprintf("%s (pid %d) is gone: %s. It is started again in %s.", m.name, pid, how, c.restartAfter))
+		c.notice(fmt.Sprintf("%s (pid %d) has exited: %s. It will be restarted in %s.", m.name, pid, how, c.restartAfter))
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-time.After(c.restartAfter):
 		}
-		c.notice(m.name + " is started again.")
+		c.notice(m.name + " is restarting.")
 	}
 }
 

@@ -56,7 +56,7 @@ func TestClusterRestartsTheKilled(t *testing.T) {
 	if err := syscall.Kill(first, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
-	if text := <-notices; !strings.HasPrefix(text, "n2 (pid ") || !strings.Contains(text, "signal: killed. It is started again") {
+	if text := <-notices; !strings.HasPrefix(text, "n2 (pid ") || !strings.Contains(text, "signal: killed. It will be restarted") {
 		t.Errorf("said %q", text)
 	}
 	eventually(t, "n2 is up again", func() bool { pid := m.currentPID(); return pid != 0 && pid != first })

@@ -57,7 +57,7 @@ The cluster needs no login. It has a throwaway key, so "rota secret put" works.`
 				o.jobs = file.BodyWithSources()
 			}
 			if o.program, err = os.Executable(); err != nil {
-				return fmt.Errorf("finding this program, to start agents with: %w", err)
+				return fmt.Errorf("locating the rota executable to start the agents: %w", err)
 			}
 			o.stdout, o.stderr = cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return run(cmd.Context(), o)
@@ -77,7 +77,7 @@ var ErrUsage = errors.New("bad usage of rota dev")
 
 func (o *options) check() error {
 	if o.nodes < 1 || o.nodes > maxNodes {
-		return fmt.Errorf("%w: --nodes %d: want 1 to %d", ErrUsage, o.nodes, maxNodes)
+		return fmt.Errorf("%w: --nodes %d: must be between 1 and %d", ErrUsage, o.nodes, maxNodes)
 	}
 	if o.until < 0 {
 		return fmt.Errorf("%w: --for %s is negative", ErrUsage, o.until)

@@ -37,7 +37,7 @@ func run(ctx context.Context, o options) (err error) {
 
 	dir, err := os.MkdirTemp("", "rota-dev-")
 	if err != nil {
-		return fmt.Errorf("making a directory for the nodes: %w", err)
+		return fmt.Errorf("creating a directory for the nodes: %w", err)
 	}
 	defer func() {
 		if o.keep {
@@ -47,7 +47,7 @@ func run(ctx context.Context, o options) (err error) {
 		err = errors.Join(err, removeDir(dir))
 	}()
 	if err := os.Chmod(dir, 0o711); err != nil { //nolint:gosec // tasks of other users must reach their workspaces
-		return fmt.Errorf("making a directory for the nodes: %w", err)
+		return fmt.Errorf("creating a directory for the nodes: %w", err)
 	}
 	c, err := newCluster(dir, o.nodes)
 	if err != nil {
@@ -143,7 +143,7 @@ func (s *session) work(ctx context.Context, stop context.CancelCauseFunc) error 
 	for _, m := range s.cluster.members {
 		s.send(ctx, update{notice: fmt.Sprintf("%s serves %s", m.name, m.addr())})
 	}
-	s.send(ctx, update{notice: "Page  " + s.cluster.members[0].addr() + pagePath})
+	s.send(ctx, update{notice: "Web UI  " + s.cluster.members[0].addr() + pagePath})
 	if err := waitLeader(ctx, s.clients); err != nil {
 		if errors.Is(err, errNoLeader) {
 			return s.cluster.failure(s.cluster.members[0], err.Error())
@@ -169,7 +169,7 @@ func (s *session) apply(ctx context.Context, stop context.CancelCauseFunc) error
 		}
 		s.send(ctx, update{notice: jobfile.Count(len(results), "job") + " applied."})
 	} else {
-		s.send(ctx, update{notice: "There are no jobs yet: give files to rota dev, or use rota apply."})
+		s.send(ctx, update{notice: "There are no jobs yet: pass job files to rota dev, or use rota apply."})
 	}
 	if s.o.until > 0 && tick.Sleep(ctx, s.o.until) {
 		stop(errTime)
@@ -252,7 +252,7 @@ func (s *session) takeNodes(nodes []api.Node, now time.Time) error {
 	// The live view shows how to kill whichever node leads at that moment; here
 	// it would go stale.
 	s.overview.addNotice(now, leader+" leads.")
-	return s.show.notice(notice{now, fmt.Sprintf("%s leads. To kill it: %s", leader, s.overview.killLine())})
+	return s.show.notice(notice{now, fmt.Sprintf("%s is the leader. To kill it: %s", leader, s.overview.killLine())})
 }
 
 func (s *session) say(now time.Time, text string) error {

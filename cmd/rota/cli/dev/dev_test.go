@@ -62,10 +62,10 @@ func TestDev(t *testing.T) {
 	go func() { ended <- run(ctx, o) }()
 	for _, pattern := range []string{
 		`# n1 serves http://127\.0\.0\.1:\d+0\n`,
-		`# Page  http://127\.0\.0\.1:\d+0/ui/\n`,
+		`# Web UI  http://127\.0\.0\.1:\d+0/ui/\n`,
 		`# export ROTA_ADDR=http://127\.0\.0\.1:\d+0 makes`,
 		`# 2 jobs applied\.`,
-		`# n1 leads\. To kill it: kill -9 \d+\n`,
+		`# n1 is the leader\. To kill it: kill -9 \d+\n`,
 		`  tick              RUN1                        running    n2        1ms\n`,
 		`  tick              RUN1                        succeeded  n2        1ms\n`,
 	} {

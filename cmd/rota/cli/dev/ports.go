@@ -36,7 +36,7 @@ func claimPorts(n int) ([]ports, error) {
 	for base := firstBlock; len(all) < n; base += blockSize {
 		if base > lastBlock {
 			releasePorts(all)
-			return nil, fmt.Errorf("%w: looked from %d to %d", errNoPorts, firstBlock, lastBlock)
+			return nil, fmt.Errorf("%w: tried ports %d to %d", errNoPorts, firstBlock, lastBlock)
 		}
 		claim, err := net.Listen("tcp", hostPort(base+claimOffset))
 		if err != nil {

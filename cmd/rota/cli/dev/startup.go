@@ -17,7 +17,7 @@ const (
 	applyWithin = 15 * time.Second
 )
 
-var errNoLeader = errors.New("the nodes found no leader")
+var errNoLeader = errors.New("the nodes did not elect a leader")
 
 // waitLeader returns once some node knows a leader.
 func waitLeader(ctx context.Context, clients []*api.Client) error {

@@ -92,9 +92,9 @@ func (m *overview) hints(screen render.Screen) []string {
 		page, export = m.members[i].addr+pagePath, "export ROTA_ADDR="+m.members[i].addr
 	}
 	return []string{
-		render.Cut("Page  "+page, screen.Width),
-		render.Cut("Look closer from another terminal:  "+export, screen.Width),
-		render.Cut("Kill the leader and watch the runs go on:  "+m.killLine(), screen.Width),
+		render.Cut("Web UI  "+page, screen.Width),
+		render.Cut("Inspect it from another terminal:  "+export, screen.Width),
+		render.Cut("Kill the leader and watch the runs continue:  "+m.killLine(), screen.Width),
 	}
 }
 

@@ -20,9 +20,9 @@ n1    voter     ready          101        0       3  http://127.0.0.1:7700
 n2    -         down             -        0       0  http://127.0.0.1:7710
 n3    ★ leader  ready          103        1       0  http://127.0.0.1:7720
 
-Page  http://127.0.0.1:7700/ui/
-Look closer from another terminal:  export ROTA_ADDR=http://127.0.0.1:7700
-Kill the leader and watch the runs go on:  kill -9 103
+Web UI  http://127.0.0.1:7700/ui/
+Inspect it from another terminal:  export ROTA_ADDR=http://127.0.0.1:7700
+Kill the leader and watch the runs continue:  kill -9 103
 11:59:59  n2 (pid 102) is gone: signal: killed. It is started again in 2s.
 
 1 running   1 succeeded   1 failed   1 skipped (overlap)   late: half within 2ms, 99% within 2ms
@@ -62,7 +62,7 @@ func TestViewFits(t *testing.T) {
 func TestPageOfANodeThatIsUp(t *testing.T) {
 	m := picture()
 	m.members[0].pid = 0
-	if got, want := m.hints(render.Screen{Width: 100})[0], "Page  http://127.0.0.1:7720/ui/"; got != want {
+	if got, want := m.hints(render.Screen{Width: 100})[0], "Web UI  http://127.0.0.1:7720/ui/"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

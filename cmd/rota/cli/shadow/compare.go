@@ -139,7 +139,7 @@ func (g *group) ambiguity() string {
 	slices.Sort(names)
 	for i, name := range names {
 		if other := slices.IndexFunc(names[:i], func(n string) bool { return !sameHost(n, name) }); other >= 0 && g.node != "" {
-			return "both " + names[other] + " and " + name + " may be its node: give --host for each"
+			return "both " + names[other] + " and " + name + " could each be its node: map each host with --host"
 		}
 	}
 	return ""
@@ -221,22 +221,22 @@ func (s *subject) conclude(first, last int64, doubt string) {
 	r.Verdict = NotCompared
 	switch from := s.Spec.Labels[importedLabel]; {
 	case from != "" && !FromMachine(s.Spec.Labels):
-		r.Why, r.beyondLogs, r.OnlyRota = "it is from "+from+", which these logs know nothing of", true, []time.Time{}
+		r.Why, r.beyondLogs, r.OnlyRota = "it is from "+from+", which does not appear in these logs", true, []time.Time{}
 	case doubt != "":
 		r.Why = doubt
 	case len(r.OnlyRota)+len(r.OnlyCron) > 0:
 		r.Verdict = Differs
 	case len(r.Both) > 0 && s.Paused:
-		r.Why = "it has cron's times, but is paused, and would start nothing after its release"
+		r.Why = "its times match those of cron, but it is paused, and would start nothing after its release"
 	case len(r.Both) > 0:
 		r.Verdict = Agrees
 	case len(s.Spec.Schedules) == 0:
 		r.Why, r.beyondLogs = "it has no schedule", true
 	case first > last:
-		r.Why = "the logs have no line of " + cmp.Or(r.Node, "any machine")
+		r.Why = "the logs have no lines from " + cmp.Or(r.Node, "any machine")
 	case r.From.IsZero():
-		r.Why = "the log and the ledger have no time in common"
+		r.Why = "the log and the ledger cover no common period"
 	default:
-		r.Why = "it was not due in that time"
+		r.Why = "it was not due in that period"
 	}
 }

@@ -29,8 +29,8 @@ const (
 
 // Errors of Read.
 var (
-	ErrNoLog = errors.New("no line is one of syslog or of journalctl's forms short, short-iso and json; " +
-		"unpack what is not gzip, and run journalctl with LC_ALL=C")
+	ErrNoLog = errors.New("no line is in syslog format or in journalctl's short, short-iso or json format; " +
+		"decompress files that use a compression other than gzip, and run journalctl with LC_ALL=C")
 	ErrTooLarge = errors.New("the logs have too many starts: compare fewer machines or days at a time")
 )
 
@@ -104,7 +104,7 @@ func unpacked(file io.Reader) (*bufio.Reader, error) {
 	if magic, _ := buffered.Peek(2); bytes.Equal(magic, []byte{0x1f, 0x8b}) { // an error comes again with the first line
 		var err error
 		if file, err = gzip.NewReader(file); err != nil {
-			return nil, fmt.Errorf("it begins as gzip does: %w", err)
+			return nil, fmt.Errorf("reading it as gzip: %w", err)
 		}
 	}
 	return bufio.NewReaderSize(transform.NewReader(file, unicode.BOMOverride(encoding.Nop.NewDecoder())), maxLine), nil
