@@ -142,7 +142,8 @@ var allowed = map[string][]string{
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},
 
 	"scheduling/importer":            importers,
-	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec"},
+	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec", "scheduling/internal/hclwriter"},
+	"scheduling/internal/hclwriter":  {},
 	"scheduling/importer/dialect":    {"scheduling/importer/draft", "scheduling/cron"},
 	"scheduling/importer/tree":       {"scheduling/importer/draft"},
 	"scheduling/importer/machine":    importers,

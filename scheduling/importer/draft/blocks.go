@@ -1,39 +1,46 @@
 package draft
 
-import "strconv"
+import (
+	"strconv"
+
+	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
+)
+
+// writer writes the blocks of imported jobs.
+type writer struct{ hclwriter.Writer }
 
 // job writes the block of a job whose names are final.
 func (w *writer) job(j *Job, mail []subscription) {
-	w.block("job "+quote(j.Name), func() {
-		w.text("namespace", j.Namespace)
-		w.text("description", j.Description)
-		writeMap(w, "labels", j.Labels, quote)
-		w.flag("paused", j.Paused)
-		w.text("overlap", j.Overlap)
-		w.number("priority", j.Priority)
-		w.duration("timeout", j.Timeout)
-		w.list("after", j.After)
+	w.Block("job "+quote(j.Name), func() {
+		w.Text("namespace", j.Namespace)
+		w.Text("description", j.Description)
+		hclwriter.WriteMap(&w.Writer, "labels", j.Labels, quote)
+		w.Flag("paused", j.Paused)
+		w.Text("overlap", j.Overlap)
+		w.Number("priority", j.Priority)
+		w.Duration("timeout", j.Timeout)
+		w.List("after", j.After)
 		if len(j.After) > 1 {
-			w.text("after_when", "any")
+			w.Text("after_when", "any")
 		}
 		for _, p := range j.Params {
 			w.param(p)
 		}
 		for i := range j.Schedules {
-			w.block("schedule", func() { w.schedule(&j.Schedules[i]) })
+			w.Block("schedule", func() { w.schedule(&j.Schedules[i]) })
 		}
 		for _, t := range j.Triggers {
-			w.block("trigger "+quote(t.Kind), func() {
-				w.text("path", t.Path)
-				w.duration("delay", t.Delay)
+			w.Block("trigger "+quote(t.Kind), func() {
+				w.Text("path", t.Path)
+				w.Duration("delay", t.Delay)
 			})
 		}
 		w.constraints(j.Constraints)
 		for i := range j.Tasks {
-			w.block("task "+quote(j.Tasks[i].Name), func() { w.task(&j.Tasks[i]) })
+			w.Block("task "+quote(j.Tasks[i].Name), func() { w.task(&j.Tasks[i]) })
 		}
 		for _, s := range mail {
-			w.block("receiver "+quote(s.name), func() { w.list("add", s.events) })
+			w.Block("receiver "+quote(s.name), func() { w.List("add", s.events) })
 		}
 		for _, n := range j.Notify {
 			w.notify(n)
@@ -42,79 +49,79 @@ func (w *writer) job(j *Job, mail []subscription) {
 }
 
 func (w *writer) param(p Param) {
-	w.block("param "+quote(p.Name), func() {
-		w.flag("required", p.Required)
+	w.Block("param "+quote(p.Name), func() {
+		w.Flag("required", p.Required)
 		if !p.Required {
-			w.set("default", quote(p.Default))
+			w.Set("default", quote(p.Default))
 		}
 	})
 }
 
 func (w *writer) schedule(s *Schedule) {
-	w.text("cron", s.Cron)
-	w.text("day_match", s.DayMatch)
-	w.duration("every", s.Every)
-	w.time("at", s.At)
-	w.text("timezone", s.Timezone)
-	w.text("misfire", s.Misfire)
-	w.number("misfire_limit", s.MisfireLimit)
-	w.duration("start_deadline", s.StartDeadline)
-	w.duration("jitter", s.Jitter)
-	w.time("not_before", s.NotBefore)
-	w.time("not_after", s.NotAfter)
-	w.text("dst_gap", s.DSTGap)
-	w.text("dst_repeat", s.DSTRepeat)
+	w.Text("cron", s.Cron)
+	w.Text("day_match", s.DayMatch)
+	w.Duration("every", s.Every)
+	w.Time("at", s.At)
+	w.Text("timezone", s.Timezone)
+	w.Text("misfire", s.Misfire)
+	w.Number("misfire_limit", s.MisfireLimit)
+	w.Duration("start_deadline", s.StartDeadline)
+	w.Duration("jitter", s.Jitter)
+	w.Time("not_before", s.NotBefore)
+	w.Time("not_after", s.NotAfter)
+	w.Text("dst_gap", s.DSTGap)
+	w.Text("dst_repeat", s.DSTRepeat)
 }
 
 func (w *writer) constraints(list []Constraint) {
 	for _, c := range list {
-		w.block("constraint", func() {
-			w.text("attribute", c.Attribute)
+		w.Block("constraint", func() {
+			w.Text("attribute", c.Attribute)
 			if len(c.Values) > 0 {
-				w.text("operator", "in")
-				w.list("values", c.Values)
+				w.Text("operator", "in")
+				w.List("values", c.Values)
 				return
 			}
-			w.text("operator", c.Operator)
-			w.set("value", quote(c.Value))
+			w.Text("operator", c.Operator)
+			w.Set("value", quote(c.Value))
 		})
 	}
 }
 
 func (w *writer) task(t *Task) {
-	w.list("depends_on", t.DependsOn)
-	w.text("run_if", t.RunIf)
-	w.text("driver", t.Driver)
+	w.List("depends_on", t.DependsOn)
+	w.Text("run_if", t.RunIf)
+	w.Text("driver", t.Driver)
 	w.container(&t.Container)
 	if t.Command != "" {
-		w.set("command", script(t.Command))
+		w.Set("command", hclwriter.Script(t.Command))
 	}
-	writeList(w, "args", t.Args, Text.expression)
-	w.text("method", t.Method)
-	w.text("url", t.URL)
-	writeMap(w, "headers", t.Headers, Text.expression)
-	w.text("body", t.Body)
-	w.list("expected_status", t.ExpectedStatus)
-	w.text("user", t.User)
-	w.text("dir", t.Dir)
-	w.text("umask", t.Umask)
-	w.duration("timeout", t.Timeout)
-	w.duration("kill_grace", t.KillGrace)
-	w.text("on_node_loss", t.OnNodeLoss)
+	hclwriter.WriteList(&w.Writer, "args", t.Args, Text.expression)
+	w.Text("method", t.Method)
+	w.Text("url", t.URL)
+	hclwriter.WriteMap(&w.Writer, "headers", t.Headers, Text.expression)
+	w.Text("body", t.Body)
+	w.List("expected_status", t.ExpectedStatus)
+	w.Text("user", t.User)
+	w.Text("dir", t.Dir)
+	w.Text("umask", t.Umask)
+	w.Duration("timeout", t.Timeout)
+	w.Duration("kill_grace", t.KillGrace)
+	w.Text("on_node_loss", t.OnNodeLoss)
 	w.limits(t)
-	writeMap(w, "env", t.Env, Text.expression)
+	hclwriter.WriteMap(&w.Writer, "env", t.Env, Text.expression)
 	if t.Attempts > 1 {
-		w.block("retry", func() {
-			w.number("attempts", t.Attempts)
-			w.duration("backoff", t.Backoff)
-			w.duration("max_backoff", t.MaxBackoff)
+		w.Block("retry", func() {
+			w.Number("attempts", t.Attempts)
+			w.Duration("backoff", t.Backoff)
+			w.Duration("max_backoff", t.MaxBackoff)
 		})
 	}
 	if t.Shards > 1 || t.PerNode {
-		w.block("shards", func() {
-			w.number("count", t.Shards)
-			w.flag("per_node", t.PerNode)
-			w.number("max_parallel", t.MaxParallel)
+		w.Block("shards", func() {
+			w.Number("count", t.Shards)
+			w.Flag("per_node", t.PerNode)
+			w.Number("max_parallel", t.MaxParallel)
 		})
 	}
 	w.constraints(t.Constraints)
@@ -122,27 +129,27 @@ func (w *writer) task(t *Task) {
 
 func (w *writer) limits(t *Task) {
 	if t.CPU != 0 {
-		w.set("cpu", strconv.FormatFloat(t.CPU, 'f', -1, 64))
+		w.Set("cpu", strconv.FormatFloat(t.CPU, 'f', -1, 64))
 	}
-	w.size("memory", t.Memory)
-	w.number("pids", t.Pids)
-	w.number("max_per_node", t.MaxPerNode)
-	w.flag("no_new_privs", t.NoNewPrivs)
-	w.flag("private_tmp", t.PrivateTmp)
+	w.Size("memory", t.Memory)
+	w.Number("pids", t.Pids)
+	w.Number("max_per_node", t.MaxPerNode)
+	w.Flag("no_new_privs", t.NoNewPrivs)
+	w.Flag("private_tmp", t.PrivateTmp)
 }
 
 func (w *writer) notify(n Notify) {
 	if n.URL != "" {
-		w.block(`notify "webhook"`, func() {
-			w.list("on", n.On)
-			w.text("url", n.URL)
+		w.Block(`notify "webhook"`, func() {
+			w.List("on", n.On)
+			w.Text("url", n.URL)
 		})
 		return
 	}
-	w.block(`notify "exec"`, func() {
-		w.list("on", n.On)
-		w.text("command", n.Program[0])
-		w.list("args", n.Program[1:])
-		w.text("user", "root")
+	w.Block(`notify "exec"`, func() {
+		w.List("on", n.On)
+		w.Text("command", n.Program[0])
+		w.List("args", n.Program[1:])
+		w.Text("user", "root")
 	})
 }

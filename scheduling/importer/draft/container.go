@@ -38,9 +38,9 @@ func (w *writer) container(c *Container) {
 	if c.Image == nil {
 		return
 	}
-	w.set("image", c.Image.expression())
-	w.text("pull", c.Pull)
-	w.text("container_user", c.User)
-	w.text("network", c.Network)
-	w.list("volumes", c.Volumes)
+	w.Set("image", c.Image.expression())
+	w.Text("pull", c.Pull)
+	w.Text("container_user", c.User)
+	w.Text("network", c.Network)
+	w.List("volumes", c.Volumes)
 }

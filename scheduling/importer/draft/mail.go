@@ -57,15 +57,15 @@ func (o *output) receiver(name, namespace string, to []string) string {
 	server := cmp.Or(o.opt.SMTP, "localhost:25")
 	_, domain, _ := strings.Cut(to[0], "@")
 	var w writer
-	w.block(`receiver "email" `+quote(name), func() {
-		w.text("namespace", namespace)
-		w.text("server", server)
+	w.Block(`receiver "email" `+quote(name), func() {
+		w.Text("namespace", namespace)
+		w.Text("server", server)
 		if strings.HasPrefix(server, "localhost:") || strings.HasPrefix(server, "127.0.0.1:") {
-			w.text("tls", "none")
+			w.Text("tls", "none")
 		}
-		w.text("from", "rota@"+domain)
-		w.list("to", to)
-		w.set("on", "[]")
+		w.Text("from", "rota@"+domain)
+		w.List("to", to)
+		w.Set("on", "[]")
 	})
 	return w.String()
 }

@@ -1,7 +1,6 @@
 package draft
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"unicode"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
 )
 
 // Text is plain text at even indexes and expressions of the job file at odd ones.
@@ -113,84 +113,10 @@ func Slug(text string, limit int) string {
 	return b.String()
 }
 
-// quote writes a plain text as a string of HCL.
-func quote(s string) string { return `"` + escape(s) + `"` }
-
-// escape is the inside of quote. HCL reads a run of $ and % before a brace in ways that depend on its
-// length, so there the brace is escaped instead.
-func escape(s string) string {
-	var b strings.Builder
-	for i, r := range s {
-		switch {
-		case r == '"' || r == '\\':
-			b.WriteByte('\\')
-			b.WriteRune(r)
-		case r == '\n':
-			b.WriteString(`\n`)
-		case r == '\t':
-			b.WriteString(`\t`)
-		case r == '\r':
-			b.WriteString(`\r`)
-		case r == '{' && i > 1 && isSign(s[i-1]) && isSign(s[i-2]), !unicode.IsPrint(r) && r <= 0xFFFF:
-			fmt.Fprintf(&b, `\u%04x`, r)
-		case r == '{' && i > 0 && isSign(s[i-1]):
-			b.WriteString(s[i-1 : i+1])
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
-
-func isSign(c byte) bool { return c == '$' || c == '%' }
+func quote(s string) string { return hclwriter.Quote(s) }
 
 // expression writes the text in HCL.
-func (t Text) expression() string {
-	if len(t) == 3 && t[0] == "" && t[2] == "" && strings.HasPrefix(t[1], "secret(") {
-		return t[1]
-	}
-	var b strings.Builder
-	for i, part := range t {
-		if i%2 == 1 {
-			b.WriteString("${" + part + "}")
-		} else if n := len(part) - 1; i+1 < len(t) && n >= 0 && isSign(part[n]) { // it must not escape the reference
-			fmt.Fprintf(&b, `%s\u%04x`, escape(part[:n]), part[n])
-		} else {
-			b.WriteString(escape(part))
-		}
-	}
-	return `"` + b.String() + `"`
-}
-
-var (
-	notInHeredoc    = regexp.MustCompile(`[$%][$%]\{|(?m)^[\s\pZ]*EOT[\s\pZ]*$|[^\PC\n\t]`)
-	heredocReplacer = strings.NewReplacer("${", "$${", "%{", "%%{")
-)
-
-// script writes a text of whole lines as a heredoc, where that keeps it as it is, and else as a string.
-func script(s string) string {
-	if strings.Count(s, "\n") < 2 || !strings.HasSuffix(s, "\n") || notInHeredoc.MatchString(s) {
-		return quote(s)
-	}
-	return "<<EOT\n" + heredocReplacer.Replace(s) + "EOT"
-}
-
-// printable returns a line in which bytes that are no UTF-8 and characters that command a terminal are spelled out.
-func printable(line string) string {
-	var b strings.Builder
-	for len(line) > 0 {
-		r, size := utf8.DecodeRuneInString(line)
-		if r == utf8.RuneError && size == 1 || !unicode.IsGraphic(r) && r != '\t' {
-			for _, c := range []byte(line[:size]) {
-				fmt.Fprintf(&b, `\x%02x`, c)
-			}
-		} else {
-			b.WriteString(line[:size])
-		}
-		line = line[size:]
-	}
-	return b.String()
-}
+func (t Text) expression() string { return hclwriter.Template(t).Quoted() }
 
 // shorten cuts a text to about limit bytes.
 func shorten(s string, limit int) string {

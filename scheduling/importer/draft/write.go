@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
@@ -84,7 +85,7 @@ func (o *output) entry(j *Job) string {
 	if !j.usable() {
 		o.notes(&w, j)
 		if j.has(LeftOut) && j.Source != "" {
-			w.comment("  " + strings.ReplaceAll(shorten(strings.TrimRight(j.Source, "\n"), maxSource), "\n", "\n  "))
+			w.Comment("  " + strings.ReplaceAll(shorten(strings.TrimRight(j.Source, "\n"), maxSource), "\n", "\n  "))
 		}
 		return w.String()
 	}
@@ -98,10 +99,10 @@ func (o *output) entry(j *Job) string {
 
 // notes writes where a job is from and its notes, and adds these to the result.
 func (o *output) notes(w *writer, j *Job) {
-	w.comment(printable(model.ImportNote{File: shorten(j.File, maxMessage), Line: j.Line}.Place()))
+	w.Comment(hclwriter.Printable(model.ImportNote{File: shorten(j.File, maxMessage), Line: j.Line}.Place()))
 	written := map[model.ImportNote]bool{}
 	for _, n := range j.Notes {
-		n.File, n.Message = printable(shorten(n.File, maxMessage)), printable(shorten(n.Message, maxMessage))
+		n.File, n.Message = hclwriter.Printable(shorten(n.File, maxMessage)), hclwriter.Printable(shorten(n.Message, maxMessage))
 		if written[n] {
 			continue
 		}
@@ -109,7 +110,7 @@ func (o *output) notes(w *writer, j *Job) {
 			n.Level = Partial
 		}
 		if written[n] = true; len(written) <= maxNotes {
-			w.comment(strings.TrimPrefix(n.Text(), Remark+": "))
+			w.Comment(strings.TrimPrefix(n.Text(), Remark+": "))
 		}
 		if n.Level != Remark && !o.noted[n] {
 			o.noted[n], o.Notes = true, append(o.Notes, n)
@@ -117,7 +118,7 @@ func (o *output) notes(w *writer, j *Job) {
 		}
 	}
 	if len(written) > maxNotes {
-		w.comment(fmt.Sprintf("and %d more notes", len(written)-maxNotes))
+		w.Comment(fmt.Sprintf("and %d more notes", len(written)-maxNotes))
 	}
 }
 
