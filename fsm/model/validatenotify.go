@@ -93,7 +93,7 @@ func (v *validator) webhook(path string, n *Notify) {
 	case n.Secret != "" && n.SecretFile != "":
 		v.add(path+" secret_file", "secret and secret_file exclude each other")
 	case n.Secret == RedactedSecret:
-		v.add(path+" secret", "%q is what is shown in place of a secret: give the secret itself", RedactedSecret)
+		v.add(path+" secret", "%s", maskedSecretProblem)
 	}
 	if n.SecretFile != "" && (!isAbsolute(n.SecretFile)) {
 		v.add(path+" secret_file", "%q: want an absolute path", n.SecretFile)

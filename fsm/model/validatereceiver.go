@@ -130,7 +130,7 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 func (v *validator) receiverTarget(r *ReceiverSpec) {
 	_, _ = r.mapTexts(func(field, text string) (string, error) { // errors are added here
 		if text == RedactedSecret {
-			v.add(field, "%q is what is shown in place of a secret: give the secret itself", RedactedSecret)
+			v.add(field, "%s", maskedSecretProblem)
 		} else if _, err := expandSecrets(text, func(name string) (string, error) { return "", CheckName(name) }); err != nil {
 			v.add(field, "it refers to a secret by a name that none can have: want ${secrets.NAME}")
 		}

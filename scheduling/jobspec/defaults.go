@@ -77,7 +77,7 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 			d.Retry = owners["retry"].retryPolicy()
 		}
 	}
-	for _, e := range d.Validate() {
+	for _, e := range d.WithoutMasks().Validate() {
 		f.reportField(owners, e)
 	}
 	ok = f.ok()
@@ -99,7 +99,7 @@ func (d *decoder) namespaceDefaults(file *fields, block *hcl.Block) {
 // jsonDefaults checks those of a file in JSON as the API does.
 func (d *decoder) jsonDefaults(row *model.NamespaceDefaults, at hcl.Range) {
 	row.Namespace = input.Name(cmp.Or(row.Namespace, d.namespace))
-	if err := cmp.Or(model.CheckName(row.Namespace), CheckDefaults(&row.Defaults)); err != nil {
+	if err := cmp.Or(model.CheckName(row.Namespace), CheckDefaults(row.WithoutMasks())); err != nil {
 		d.report.errorf(at, invalidValue, "Defaults of namespace %.64q: %s.", row.Namespace, err)
 	}
 	d.addDefaults(*row, at)

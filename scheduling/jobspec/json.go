@@ -100,7 +100,7 @@ func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
 	}
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
-	broken := append(spec.Validate(), CheckJob(spec)...)
+	broken := append(spec.WithoutMasks().Validate(), CheckJob(spec)...)
 	for _, e := range broken {
 		d.report.errorf(at, invalidValue, "Job %s: %s.", spec.Key(), e)
 	}

@@ -50,11 +50,9 @@ func TestJSONErrors(t *testing.T) {
 		"no job":           {`{"jobs":[]}`, `j:1,1-1: No jobs; There is no job in this file, so there is nothing to apply.` + jsonForm},
 		"wrong job":        {"\uFEFF{\"jobs\":[\n  {\"name\":\"a\"," + task + "},\n  {\"name\":\"b\"}]}", `j:3,3-3: Invalid value; Job b: task: a job needs at least one task block.`},
 		"cron":             {`{"jobs":[{"name":"a","schedules":[{"cron":"never"}],` + task + `}]}`, `j:1,10-10: Invalid schedule; Job a: `},
-		"redacted secret": {`{"jobs":[{"name":"a","notify":[{"kind":"webhook","on":["failure"],"url":"http://h/","secret":"(redacted)"}],` + task + `}]}`,
-			`give the secret itself`},
-		"twice":    {`{"jobs":[{"name":"a",` + task + `},{"name":"a",` + task + `}]}`, `There is already a job "a", at j:1,10.`},
-		"pool":     {`{"pools":[{"name":"p","limit":0}]}`, `j:1,11-11: Invalid value; Pool p: limit 0 is outside`},
-		"null job": {`{"jobs":[null]}`, `j:1,1-1: Invalid value; Job : name: `},
+		"twice":            {`{"jobs":[{"name":"a",` + task + `},{"name":"a",` + task + `}]}`, `There is already a job "a", at j:1,10.`},
+		"pool":             {`{"pools":[{"name":"p","limit":0}]}`, `j:1,11-11: Invalid value; Pool p: limit 0 is outside`},
+		"null job":         {`{"jobs":[null]}`, `j:1,1-1: Invalid value; Job : name: `},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, diags := Decode([]Source{{Name: "j", Bytes: []byte(c.text)}}, Options{})

@@ -81,7 +81,7 @@ func (d *decoder) receiver(file *fields, block *hcl.Block) {
 	}
 	f.checkSecret(spec.Secret)
 	spec.Complete(d.namespace)
-	for _, e := range CheckReceiver(&spec) {
+	for _, e := range CheckReceiver(spec.WithoutMasks()) {
 		f.reportReceiver(block, owners, e)
 	}
 	d.addReceiver(&spec, block.DefRange)
@@ -145,7 +145,7 @@ func (f *fields) reportReceiver(block *hcl.Block, inner map[string]*fields, e *m
 // jsonReceiver checks a receiver as the API does and adds it.
 func (d *decoder) jsonReceiver(spec *model.ReceiverSpec, at hcl.Range) {
 	spec.Complete(d.namespace)
-	for _, e := range CheckReceiver(spec) {
+	for _, e := range CheckReceiver(spec.WithoutMasks()) {
 		d.report.errorf(at, invalidValue, "Receiver %s: %s.", spec.Key(), e)
 	}
 	d.addReceiver(spec, at)

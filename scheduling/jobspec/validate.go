@@ -24,7 +24,7 @@ func (j *jobBlock) validate() {
 	j.dropDuplicateTasks()
 	j.checkDependencies()
 	j.checkReferences()
-	if broken := append(j.spec.Validate(), checkLibraries(&j.spec)...); len(broken) > 0 {
+	if broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...); len(broken) > 0 {
 		owners := j.owners()
 		for _, e := range broken {
 			j.reportField(owners, e)

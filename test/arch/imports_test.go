@@ -101,7 +101,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
 	"transport/httpapi/internal/pipeline":  httpHandlers,
 	"transport/httpapi/internal/alerts":    httpHandlers,
-	"transport/httpapi/internal/apply":     httpHandlers,
+	"transport/httpapi/internal/apply":     append([]string{"scheduling/jobprint"}, httpHandlers...),
 	"transport/httpapi/internal/cluster":   httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,
 	"transport/httpapi/internal/health":    httpHandlers,
@@ -143,6 +143,7 @@ var allowed = map[string][]string{
 
 	"scheduling/importer":            importers,
 	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec", "scheduling/internal/hclwriter"},
+	"scheduling/jobprint":            {"fsm/model", "scheduling/expr", "scheduling/jobspec", "scheduling/internal/hclwriter"},
 	"scheduling/internal/hclwriter":  {},
 	"scheduling/importer/dialect":    {"scheduling/importer/draft", "scheduling/cron"},
 	"scheduling/importer/tree":       {"scheduling/importer/draft"},
@@ -173,7 +174,7 @@ var allowed = map[string][]string{
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

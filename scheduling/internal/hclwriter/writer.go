@@ -22,7 +22,11 @@ type Writer struct {
 	opened bool
 }
 
-const maxInlineMap = 80 // bytes
+// Maps and lists that are longer than this many bytes get a line for each element.
+const (
+	maxInlineMap  = 80
+	maxInlineList = 200
+)
 
 func (w *Writer) line(parts ...string) {
 	for range w.depth {
@@ -139,8 +143,17 @@ func WriteList[T any](w *Writer, name string, values []T, expression func(T) str
 	for i, v := range values {
 		items[i] = expression(v)
 	}
-	if len(items) > 0 {
-		w.Set(name, "["+strings.Join(items, ", ")+"]")
+	switch inline := strings.Join(items, ", "); {
+	case len(items) == 0:
+	case len(inline) <= maxInlineList || len(items) == 1:
+		w.Set(name, "["+inline+"]")
+	default:
+		w.flush()
+		w.line(name, " = [")
+		for _, item := range items {
+			w.line("  ", item, ",")
+		}
+		w.line("]")
 	}
 }
 

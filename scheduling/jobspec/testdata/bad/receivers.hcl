@@ -11,7 +11,7 @@ receiver "dingtalk" "fast" {
   group_for = "1s"
 }
 receiver "pagerduty" "good-news" {
-  routing_key = "(redacted)"
+  routing_key = "key"
   on          = ["success"]
 }
 receiver "wecom" "hours" {
