@@ -75,6 +75,9 @@ func checkPut(c *change, p *model.PutJob, at model.Time) error {
 	if job != nil && job.Deleting {
 		return fmt.Errorf("job %s: %w", key, model.ErrDeleting)
 	}
+	if p.MustBeNew && job != nil && c.supports(model.FeatureNewJobsOnly) {
+		return model.JobExists(key)
+	}
 	if p.Version != 0 && (job == nil || job.Version != p.Version) {
 		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, p.Version)
 	}

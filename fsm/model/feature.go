@@ -310,4 +310,8 @@ const (
 	FeatureIdleTimeout Feature = 8
 	// FeatureOutputCopies lets a server hold copies of output, and lets a job opt out of them.
 	FeatureOutputCopies Feature = 8
+	// FeatureSourceCommits records the Git commit that a version of a job was applied from.
+	FeatureSourceCommits Feature = 8
+	// FeatureNewJobsOnly lets a request create a job only if no job has its name.
+	FeatureNewJobsOnly Feature = 8
 )

@@ -1,5 +1,7 @@
 package model
 
+import "fmt"
+
 // PutJobs applies job specs: all of them or, if one is refused, none.
 type PutJobs struct {
 	At   Time     `codec:"at"`
@@ -21,6 +23,13 @@ type PutJob struct {
 	KeepPause bool `codec:"kp,omitempty"`
 	// Basis is set if the job has or had a schedule that moves times. It needs [FeaturePinnedTimes].
 	Basis *PinBasis `codec:"b,omitempty"`
+	// MustBeNew refuses the command if the job exists. It needs [FeatureNewJobsOnly].
+	MustBeNew bool `codec:"mn,omitempty"`
+}
+
+// JobExists returns the error for a job that was to be created and exists already.
+func JobExists(key JobKey) error {
+	return fmt.Errorf("%w: a job named %s already exists: choose another name, or edit that job", ErrConflict, key)
 }
 
 // PutResult is the outcome of one job of a PutJobs.

@@ -1,6 +1,9 @@
 package model
 
-import "bytes"
+import (
+	"bytes"
+	"slices"
+)
 
 // JobVersion is the content of one version of a job. It never changes.
 type JobVersion struct {
@@ -25,8 +28,9 @@ type JobVersion struct {
 
 // Bounds of sources, in bytes. A text beyond them is left out, and the job is applied without it.
 const (
-	MaxSourceFile = 256
-	MaxSourceText = 64 << 10
+	MaxSourceFile   = 256
+	MaxSourceCommit = 128
+	MaxSourceText   = 64 << 10
 	// MaxSourceTotal is for all that are applied at once.
 	MaxSourceTotal = 4 << 20
 )
@@ -39,6 +43,18 @@ type JobSource struct {
 	Text string `codec:"t,omitempty" json:"text,omitempty"`
 	// RollbackOf is the version that a rollback has copied.
 	RollbackOf uint64 `codec:"r,omitempty" json:"-"`
+	// Commit is the Git commit that the file was applied from, with the suffix "-dirty" if the working tree had
+	// uncommitted changes. The cluster cannot verify it.
+	Commit string `codec:"c,omitempty" json:"commit,omitempty"`
+}
+
+// WithoutCommits returns a copy of the sources for a cluster that lacks [FeatureSourceCommits].
+func WithoutCommits(sources []JobSource) []JobSource {
+	sources = slices.Clone(sources)
+	for i := range sources {
+		sources[i].Commit = ""
+	}
+	return sources
 }
 
 // FitSources returns the sources cut down to their bounds, and to so many bytes of an entry of the log.
@@ -49,10 +65,11 @@ func FitSources(sources []JobSource, room int) []JobSource {
 	fitted := make([]JobSource, len(sources))
 	for i, s := range sources {
 		file := string(WholeRunes([]byte(s.File[max(0, len(s.File)-MaxSourceFile):])))
-		if room -= framing + len(file); room < 0 {
+		commit := ClipWhole(s.Commit, MaxSourceCommit)
+		if room -= framing + len(file) + len(commit); room < 0 {
 			return fitted
 		}
-		fitted[i] = JobSource{File: file, RollbackOf: s.RollbackOf}
+		fitted[i] = JobSource{File: file, Commit: commit, RollbackOf: s.RollbackOf}
 	}
 	for i, s := range sources {
 		if len(s.Text) <= min(room, MaxSourceText) {

@@ -3,8 +3,10 @@ package api
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,6 +29,36 @@ type PutJobs struct {
 	Shadow bool `json:"shadow,omitempty"`
 	// Sources are for the history of the jobs: one for each, in their order, or none.
 	Sources []model.JobSource `json:"sources,omitempty"`
+	// Expect makes the request fail with a conflict unless these jobs still have the given versions.
+	Expect []ExpectedVersion `json:"expect,omitempty"`
+}
+
+// ExpectedVersion is the version of a job that a change is based on.
+type ExpectedVersion struct {
+	// Job is one of the jobs in the request.
+	Job model.JobKey `json:"job"`
+	// Version is the version that the job must have. 0 means that the job must not exist.
+	Version uint64 `json:"version"`
+}
+
+// Namespaces returns the sorted namespaces of the jobs, receivers, calendars and defaults. The heartbeat has none.
+func (p *PutJobs) Namespaces() []string {
+	names := map[string]bool{}
+	for i := range p.Jobs {
+		names[p.Jobs[i].Namespace] = true
+	}
+	for i := range p.Receivers {
+		if !p.Receivers[i].IsHeartbeat() {
+			names[p.Receivers[i].Namespace] = true
+		}
+	}
+	for i := range p.Calendars {
+		names[p.Calendars[i].Namespace] = true
+	}
+	for i := range p.Defaults {
+		names[p.Defaults[i].Namespace] = true
+	}
+	return slices.Sorted(maps.Keys(names))
 }
 
 // Empty reports whether there is nothing to apply.
@@ -53,6 +85,10 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 	}
 	if put.fitSources(); len(put.Sources) > 0 {
 		answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+		if ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"commit"`) { // the leader is too old for commits
+			put.Sources = model.WithoutCommits(put.Sources)
+			answer, err = writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+		}
 		unknown := ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"sources"`)
 		if !unknown && ErrorCode(err) != CodeTooLarge {
 			return answer, ofOlderLeader(err)
@@ -60,6 +96,19 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 		put.Sources = nil // both are refusals: nothing was applied
 	}
 	answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+	return answer, ofOlderLeader(err)
+}
+
+// DryRun returns the response that [Client.Put] would return, and changes nothing. It needs only the right to read,
+// unless the leader is too old for that.
+func (c *Client) DryRun(ctx context.Context, put PutJobs) (PutAnswer, error) {
+	if put.Sources = nil; put.Jobs == nil {
+		put.Jobs = []model.JobSpec{}
+	}
+	answer, err := writeJSON[PutAnswer](ctx, c, request{method: http.MethodPost, path: "/v1/dry-run"}, put)
+	if ErrorCode(err) == CodeNotFound { // an older leader has no such route
+		return c.Put(ctx, put, true)
+	}
 	return answer, ofOlderLeader(err)
 }
 

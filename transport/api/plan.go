@@ -25,6 +25,12 @@ type JobFile struct {
 	Text string `json:"text"`
 }
 
+// PrintJob is the body of POST /v1/print.
+type PrintJob struct {
+	// Job is the job to write as HCL. It may be incomplete.
+	Job model.JobSpec `json:"job"`
+}
+
 // Plan is what applying job files would do.
 type Plan struct {
 	Jobs      []PlannedJob           `json:"jobs"`
@@ -80,6 +86,11 @@ type SpecChange struct {
 func (c *Client) Plan(ctx context.Context, files PlanRequest, namespace string) (Plan, error) {
 	q := queryOf("namespace", namespace, "with_body", "true")
 	return writeJSON[Plan](ctx, c, request{method: http.MethodPost, path: "/v1/plan", query: q}, files)
+}
+
+// PrintJob returns a job as a job file in HCL. It changes nothing.
+func (c *Client) PrintJob(ctx context.Context, job model.JobSpec) (JobFile, error) {
+	return writeJSON[JobFile](ctx, c, request{method: http.MethodPost, path: "/v1/print"}, PrintJob{Job: job})
 }
 
 // CronQuery asks about a cron expression. Zero fields mean UTC, English, now, and ten times.

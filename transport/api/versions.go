@@ -15,6 +15,9 @@ type JobVersion struct {
 	By *model.Actor `json:"by,omitempty"`
 	// File is the name of the job file, as the client gave it.
 	File string `json:"file,omitempty"`
+	// Commit is the Git commit that the file was applied from, as the client reported it. It ends in "-dirty" if the
+	// working tree had uncommitted changes.
+	Commit string `json:"commit,omitempty"`
 	// RollbackOf is the version that a rollback has copied.
 	RollbackOf uint64 `json:"rollback_of,omitempty"`
 	// Summary says in a few words what differs from the version before.

@@ -83,8 +83,9 @@ func TestSecretsAreNotServed(t *testing.T) {
 		}
 	}
 	got := answer[api.Job](t, w.call("GET", "/v1/jobs/a", nil), 200)
+	got.Spec.Notify[0].URL = "https://elsewhere/"
 	rec := w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{*got.Spec}})
-	wantError(t, rec, 422, api.CodeInvalid, "give the secret itself")
+	wantError(t, rec, 422, api.CodeInvalid, "write the secret itself")
 }
 
 // TestNotificationsWaitForTheFormat: a node that does not know notify blocks would

@@ -46,7 +46,8 @@ func TestSecretsOfReceiversDoNotShow(t *testing.T) {
 	if len(page.Items) != 3 || page.Items[0].To != "https://host" || len(page.Items[0].Spec.On) == 0 {
 		t.Fatalf("listed %+v", page)
 	}
-	wantError(t, w.as("admin", "PUT", "/v1/jobs", receivers(page.Items[1].Spec)), 422, api.CodeInvalid) // what is shown cannot be applied by mistake
+	page.Items[1].Spec.Name = "copy"
+	wantError(t, w.as("admin", "PUT", "/v1/jobs", receivers(page.Items[1].Spec)), 422, api.CodeInvalid) // a mask is never stored as a secret
 	if got := answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", put), 200); len(got.Warnings) != 1 || !strings.Contains(got.Warnings[0], "rota secret put token") {
 		t.Errorf("warnings of a secret that is missing: %q", got.Warnings)
 	}

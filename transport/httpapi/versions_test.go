@@ -52,6 +52,8 @@ func changeAndRollBack(succeed func(method, path string, body any) *httptest.Res
 	due := spec("due")
 	due.Schedules = []model.Schedule{{Every: model.Duration(time.Minute)}}
 	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{}}})
+	succeed("POST", "/v1/dry-run", api.PutJobs{Jobs: []model.JobSpec{due}})
+	succeed("POST", "/v1/print", api.PrintJob{Job: due})
 	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("told", "other"), due}})
 	succeed("POST", "/v1/jobs/told/rollback", nil)
 	succeed("GET", "/v1/upcoming?step=10m&group=job", nil)

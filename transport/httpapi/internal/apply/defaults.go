@@ -1,7 +1,6 @@
 package apply
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -24,8 +23,10 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 			own.Notify = nil
 			own.Fill(&jobs[i])
 		}
-		if err := c.MayApplyJob(&jobs[i]); err != nil {
-			return nil, err
+		if c.IsApplier() { // any other caller only plans, and has been checked by MayPlan
+			if err := c.MayApplyJob(&jobs[i]); err != nil {
+				return nil, err
+			}
 		}
 		if d != nil {
 			d.Fill(&jobs[i])
@@ -36,13 +37,8 @@ func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpe
 
 // withoutInherited returns a stored job without the notify blocks that it would get from its namespace.
 func withoutInherited(v *fsm.View, stored *model.JobSpec) *model.JobSpec {
-	bare, filled := *stored, *stored
-	bare.Notify = stored.NotifyOf(true)
 	if d := v.Defaults(stored.Namespace); d != nil {
-		filled.Notify = bare.Notify
-		if d.Fill(&filled); bytes.Equal(model.Marshal(filled.Notify), model.Marshal(stored.Notify)) {
-			return &bare
-		}
+		return d.WithoutInherited(stored)
 	}
 	return stored
 }

@@ -20,6 +20,10 @@ const (
 type prepared struct {
 	*model.PutJobs
 	warnings []string
+	// request is the request with stored secrets in place of masks. It must not be sent back to the caller.
+	request api.PutJobs
+	// readOnly is set if the caller may plan but not apply.
+	readOnly bool
 }
 
 // pinMovedTimes adds the pins to the jobs of a command, and returns by how many bytes that enlarges it at most.

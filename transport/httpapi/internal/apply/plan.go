@@ -31,7 +31,7 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, with
 	if err != nil {
 		return err
 	}
-	results, index, err := a.commitPut(r, command.PutJobs, &put, true)
+	results, index, err := a.commitPut(r, command.PutJobs, &command.request, true)
 	if err != nil {
 		return err
 	}

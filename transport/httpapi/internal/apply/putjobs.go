@@ -31,6 +31,13 @@ func (a *API) PutJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	return a.put(w, r, dry)
+}
+
+// DryRun serves POST /v1/dry-run, which is a dry run of PUT /v1/jobs that also viewers may use.
+func (a *API) DryRun(w http.ResponseWriter, r *http.Request) error { return a.put(w, r, true) }
+
+func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	shadow, badFlag := decode.FlagOf(r.URL.Query(), "shadow")
 	put, err := a.bodyOf(r)
 	if err = cmp.Or(badFlag, err); err != nil {
@@ -42,7 +49,7 @@ func (a *API) PutJobs(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			return err
 		}
-		results, index, err := a.commitPut(r, command.PutJobs, &put, dry)
+		results, index, err := a.commitPut(r, command.PutJobs, &command.request, dry)
 		if err != nil {
 			return err
 		}
@@ -50,19 +57,26 @@ func (a *API) PutJobs(w http.ResponseWriter, r *http.Request) error {
 	})
 }
 
-// preparePut checks a request, and that the caller may apply it, and returns the command for its jobs.
-func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*prepared, error) {
-	v := a.Store.Read()
-	if err := auth.CallerOf(r).MayDeclare(put); err != nil {
+// preparePut checks a request and the caller's rights, and returns the command for its jobs. A caller that cannot apply
+// jobs reaches it only for a dry run, and needs only the right to read.
+func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) {
+	v, caller := a.Store.Read(), auth.CallerOf(r)
+	readOnly, authorize := !caller.IsApplier(), caller.MayDeclare
+	if readOnly {
+		authorize = caller.MayPlan
+	}
+	if err := authorize(sent); err != nil {
 		return nil, err
 	}
+	put := new(withStoredSecrets(v, *sent, readOnly))
 	if err := cmp.Or(a.checkReceivers(put.Receivers), a.checkDeclared(v, put)); err != nil {
 		return nil, err
 	}
-	jobs, err := withDefaults(auth.CallerOf(r), v, put)
+	jobs, err := withDefaults(caller, v, put)
 	if err != nil {
 		return nil, err
 	}
+	keepJobSecrets(v, jobs, readOnly)
 	whole := *put
 	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
 	others := dependents(v, put)
@@ -78,7 +92,8 @@ func (a *API) preparePut(r *http.Request, put *api.PutJobs) (*prepared, error) {
 	for i, version := range others {
 		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
 	}
-	return command, nil
+	command.request, command.readOnly = *put, readOnly
+	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
 }
 
 // commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.
@@ -107,7 +122,11 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 			model.ErrTooLarge, model.MaxCommandBytes)
 	}
 	if v.Settings().Supports(model.FeatureVersionSources) {
-		a.attachSources(command.Jobs, put.Sources, room-actorRoom)
+		sources := put.Sources
+		if !v.Settings().Supports(model.FeatureSourceCommits) {
+			sources = model.WithoutCommits(sources)
+		}
+		a.attachSources(command.Jobs, sources, room-actorRoom)
 	}
 	return command, nil
 }
@@ -163,6 +182,9 @@ func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs,
 	answer.Items, answer.Index = results.Jobs, index
 	answer.Warnings = slices.Concat(jobs.warnings, a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
 		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs), callWarnings(v, jobs.Jobs))
+	if jobs.readOnly {
+		hideSecretChanges(v, put, &answer)
+	}
 	return answer
 }
 
@@ -305,8 +327,9 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 // completedSpecs returns, without their secrets, the jobs of a command that are not as they were sent.
 func completedSpecs(sent []model.JobSpec, command *model.PutJobs) (specs []model.JobSpec) {
 	for i := range command.Jobs {
-		if spec := &command.Jobs[i].Spec; i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(&sent[i])) {
-			specs = append(specs, *spec.Redacted())
+		// Comparing secrets would tell a read-only caller whether it has guessed one.
+		if spec := command.Jobs[i].Spec.Redacted(); i >= len(sent) || !bytes.Equal(model.Marshal(spec), model.Marshal(sent[i].Redacted())) {
+			specs = append(specs, *spec)
 		}
 	}
 	return specs

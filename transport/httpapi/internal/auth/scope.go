@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -83,6 +84,26 @@ func (c *Caller) MayDeclare(put *api.PutJobs) error {
 		}
 		if err := put.Receivers[i].CheckUsers(c.token.Users); err != nil {
 			return respond.Forbidden("%s may apply only commands that run as %s: %s", c.Subject(), respond.Few(c.token.Users), err)
+		}
+	}
+	return nil
+}
+
+// IsApplier reports whether the caller may apply some jobs.
+func (c *Caller) IsApplier() bool { return c.role >= Appliers }
+
+// MayPlan refuses a dry run that would tell an isolated caller anything about other namespaces.
+func (c *Caller) MayPlan(put *api.PutJobs) error {
+	scope := c.Scope()
+	if scope == nil {
+		return nil
+	}
+	if len(put.Pools) > 0 || slices.ContainsFunc(put.Receivers, func(r model.ReceiverSpec) bool { return r.IsHeartbeat() }) {
+		return respond.Forbidden("%s is isolated, and cannot plan pools or the heartbeat, which belong to the whole cluster: remove those blocks from the files", c.Subject())
+	}
+	for _, namespace := range put.Namespaces() {
+		if !scope.Has(namespace) {
+			return respond.Forbidden("%s is limited to the namespaces %s, and cannot plan changes in %.128q", c.Subject(), respond.Few(c.token.Namespaces), namespace)
 		}
 	}
 	return nil

@@ -77,7 +77,7 @@ func (h *JobHistory) RollbackTarget(n uint64) (*model.JobVersion, error) {
 func (h *JobHistory) Row(v *model.JobVersion) api.JobVersion {
 	row := api.JobVersion{Version: v.Version, CreatedAt: v.CreatedAt, By: v.By, DeletedAt: v.DeletedAt, DeletedBy: v.DeletedBy}
 	if v.Source != nil {
-		row.File, row.RollbackOf = v.Source.File, v.Source.RollbackOf
+		row.File, row.Commit, row.RollbackOf = v.Source.File, v.Source.Commit, v.Source.RollbackOf
 	}
 	if v.Version == h.Job.Version {
 		row.DeletedAt, row.DeletedBy = h.Job.DeletedAt, h.Job.DeletedBy

@@ -1,0 +1,150 @@
+package httpapi
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// withSecrets returns a job, a receiver and defaults that each contain the given secret.
+func withSecrets(secret model.Secret) api.PutJobs {
+	hook := []model.Notify{{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "https://host/", Secret: secret}}
+	job := spec("a")
+	job.Notify = slices.Clone(hook)
+	return api.PutJobs{
+		Jobs:      []model.JobSpec{job},
+		Receivers: []model.ReceiverSpec{{Name: "mail", Kind: "email", Server: "host:25", From: "a@host", To: []string{"b@host"}, Username: "u", Password: secret}},
+		Defaults:  []model.NamespaceDefaults{{Namespace: "default", Defaults: model.Defaults{Notify: hook}}},
+	}
+}
+
+func changes(a api.PutAnswer) string {
+	return fmt.Sprint(a.Items[0].Changed, a.Receivers[0].Changed, a.Receivers[0].Attributes, a.Declared[0].Changed)
+}
+
+func TestMaskedSecretsKeepStoredOnes(t *testing.T) {
+	w, _ := secured(t)
+	wantError(t, w.as("admin", "PUT", "/v1/jobs", withSecrets(model.RedactedSecret)), 422, api.CodeInvalid, "write the secret itself")
+	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", withSecrets("hunter2")), 200)
+	if got := changes(answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", withSecrets(model.RedactedSecret)), 200)); got != "false false [] false" {
+		t.Errorf("masks changed something: %s", got)
+	}
+	edited := withSecrets(model.RedactedSecret)
+	edited.Jobs[0].Description = "new"
+	rec := w.as("admin", "PUT", "/v1/jobs", edited)
+	if stored := w.store.Read().LatestVersion(key("a")).Spec(); stored.Description != "new" || stored.Notify[0].Secret != "hunter2" || strings.Contains(rec.Body.String(), "hunter2") {
+		t.Errorf("stored %+v, responded %s", stored, rec.Body)
+	}
+	for name, redirect := range map[string]func(*api.PutJobs){
+		"job":      func(p *api.PutJobs) { p.Jobs[0].Notify[0].URL = "https://elsewhere/" },
+		"other":    func(p *api.PutJobs) { p.Jobs[0].Name = "other" },
+		"receiver": func(p *api.PutJobs) { p.Receivers[0].Server = "elsewhere:25" },
+		"defaults": func(p *api.PutJobs) { p.Defaults[0].Notify[0].URL = "https://elsewhere/" },
+	} {
+		t.Run(name, func(t *testing.T) {
+			put := withSecrets(model.RedactedSecret)
+			redirect(&put)
+			wantError(t, w.as("admin", "PUT", "/v1/jobs", put), 422, api.CodeInvalid, "write the secret itself")
+		})
+	}
+}
+
+func TestViewerCannotGuessSecretsByPlanning(t *testing.T) {
+	w, _ := secured(t)
+	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", withSecrets("hunter2")), 200)
+	index := w.store.Index()
+	for name, change := range map[string]func(*api.PutJobs){
+		"nothing else": func(*api.PutJobs) {},
+		"other attributes": func(p *api.PutJobs) {
+			p.Jobs[0].Description, p.Receivers[0].From, p.Defaults[0].Timezone = "new", "c@host", "UTC"
+		},
+		"inherited block": func(p *api.PutJobs) { p.Jobs[0].Notify, p.Defaults[0].Notify[0].On = nil, []string{"failure", "slow"} },
+	} {
+		var responses []string
+		for _, guess := range []model.Secret{"hunter2", "hunter3"} {
+			put := withSecrets(guess)
+			change(&put)
+			rec := w.as("viewer", "POST", "/v1/dry-run", put)
+			if responses = append(responses, rec.Body.String()); rec.Code != 200 || !strings.Contains(rec.Body.String(), "were not compared") {
+				t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
+			}
+		}
+		if responses[0] != responses[1] {
+			t.Errorf("%s: the right guess shows:\n%s%s", name, responses[0], responses[1])
+		}
+	}
+	if got := changes(answer[api.PutAnswer](t, w.as("admin", "POST", "/v1/dry-run", withSecrets("hunter3")), 200)); got != "true true [password] true" {
+		t.Errorf("an admin's plan must compare secrets: %s", got)
+	}
+	if w.store.Index() != index {
+		t.Error("a dry run wrote to the log")
+	}
+}
+
+func TestIsolatedViewerPlansOnlyItsNamespaces(t *testing.T) {
+	w := newTwoTeams(t)
+	answer[api.PutAnswer](t, w.as("reader", "POST", "/v1/dry-run", api.PutJobs{Jobs: []model.JobSpec{spec("new")}}), 200)
+	foreignJob := spec("zqjob")
+	foreignJob.Namespace = "zqteam"
+	for _, put := range []api.PutJobs{
+		{Jobs: []model.JobSpec{foreignJob}},
+		{Pools: []model.PutPool{{Name: "p", Limit: 1}}},
+		{Receivers: []model.ReceiverSpec{{Namespace: "zqteam", Name: "r", Kind: "slack", URL: "https://host/"}}},
+		{Receivers: []model.ReceiverSpec{{Name: model.HeartbeatName, Kind: "webhook", URL: "https://host/", Every: 60e9}}},
+		{Calendars: []model.WorkCalendar{{Namespace: "zqteam", Name: "c"}}},
+		{Defaults: []model.NamespaceDefaults{{Namespace: "zqteam"}}},
+	} {
+		wantError(t, w.as("reader", "POST", "/v1/dry-run", put), 403, api.CodeForbidden)
+	}
+}
+
+func TestExpectedVersions(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+	put := func(task string, version uint64) api.PutJobs {
+		return api.PutJobs{Jobs: []model.JobSpec{spec("a", task)}, Expect: []api.ExpectedVersion{{Job: key("a"), Version: version}}}
+	}
+	wantError(t, w.call("PUT", "/v1/jobs", put("one", 1)), 409, api.CodeConflict)
+	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put("one", 0)), 200)
+	wantError(t, w.call("PUT", "/v1/jobs", put("two", 0)), 409, api.CodeConflict, "already exists")
+	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put("two", 1)), 200)
+	wantError(t, w.call("PUT", "/v1/jobs", put("three", 1)), 409, api.CodeConflict, "no longer at version 1")
+	stray := put("three", 2)
+	stray.Expect[0].Job.Name = "b"
+	wantError(t, w.call("PUT", "/v1/jobs", stray), 400, api.CodeBadRequest, "not in the request")
+
+	// The log decides between two requests that both saw no job.
+	if _, _, err := w.apply(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: spec("a"), MustBeNew: true}}}); err == nil {
+		t.Error("the log replaced a job that had to be new")
+	}
+}
+
+func TestCommitOfAVersion(t *testing.T) {
+	for format, want := range map[int]string{model.Format: "abc123", model.FleetFormat: ""} {
+		w := newWorld(t)
+		w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: format})
+		put := api.PutJobs{Jobs: []model.JobSpec{spec("a")}, Sources: []model.JobSource{{File: "a.hcl", Commit: "abc123"}}}
+		answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200)
+		if got := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items[0]; got.Commit != want || got.File != "a.hcl" {
+			t.Errorf("format %d: %+v", format, got)
+		}
+	}
+}
+
+func TestPrint(t *testing.T) {
+	w, _ := secured(t)
+	inherited := withSecrets("hunter2")
+	inherited.Jobs[0].Notify = nil
+	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", inherited), 200)
+	job := answer[api.Job](t, w.as("viewer", "GET", "/v1/jobs/a", nil), 200).Spec
+	if file := answer[api.JobFile](t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: *job}), 200); !strings.HasPrefix(file.Text, `job "a" {`) || strings.Contains(file.Text, "notify") {
+		t.Errorf("want the job without the block of its namespace:\n%s", file.Text)
+	}
+	job.Tasks[0].Command, job.Tasks[0].Exprs = strings.Repeat("${expr.0}", 10_000), []model.Expr{{Source: strings.Repeat("x", 10_000)}}
+	wantError(t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: *job}), 413, api.CodeTooLarge)
+}

@@ -1,0 +1,65 @@
+package apply
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobprint"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// maxPrintBytes bounds the body of a request to print a job. A job file of more than 4 MiB could not be applied.
+const maxPrintBytes = 4 << 20
+
+// PrintJob serves POST /v1/print. The job need not be valid: a plan of the text reports its problems by line.
+func (a *API) PrintJob(w http.ResponseWriter, r *http.Request) error {
+	var body api.PrintJob
+	r.Body = http.MaxBytesReader(w, r.Body, maxPrintBytes)
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	job := &body.Job
+	job.Namespace = cmp.Or(job.Namespace, model.DefaultNamespace)
+	if err := checkPrintable(job); err != nil {
+		return err
+	}
+	if d := a.View(r).Defaults(job.Namespace); d != nil {
+		visible := d.Redacted() // the result must not depend on a secret
+		job = visible.WithoutInherited(job.Redacted())
+	}
+	var file api.JobFile
+	err := a.Parsing(r, func() {
+		file = api.JobFile{Name: job.Name + ".hcl", Text: jobprint.File{Jobs: []model.JobSpec{*job}}.HCL()}
+	})
+	if err != nil {
+		return err
+	}
+	return respond.JSON(w, http.StatusOK, file)
+}
+
+// checkPrintable refuses a job that would take too much time or memory to print. Each use of an expression is replaced
+// by its source, so a small job can have a very large text.
+func checkPrintable(job *model.JobSpec) error {
+	if len(job.Tasks) > model.MaxTasks || len(job.Notify) > model.MaxAllNotifyBlocks {
+		return fmt.Errorf("%w: a job can have at most %d tasks and %d notify blocks", model.ErrTooLarge, model.MaxTasks, model.MaxAllNotifyBlocks)
+	}
+	size := 0
+	for i := range job.Tasks {
+		for _, text := range job.Tasks[i].Texts() {
+			names, _ := model.References(text) // an invalid string is printed as plain text
+			for _, name := range names {
+				if e := job.Tasks[i].Expr(name); e != nil {
+					size += len(e.Source)
+				}
+			}
+		}
+	}
+	if size > maxPrintBytes {
+		return fmt.Errorf("%w: the expressions of the job take more than %d bytes as HCL", model.ErrTooLarge, maxPrintBytes)
+	}
+	return nil
+}

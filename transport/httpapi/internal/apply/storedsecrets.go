@@ -1,0 +1,66 @@
+package apply
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// A caller that may only read can still plan. If its plan compared secrets, the caller could test guesses of a stored
+// secret. All secrets of such a request are therefore treated as masked.
+
+const secretsNotCompared = "secrets that are written into the files were not compared with the cluster, because these credentials cannot apply jobs"
+
+// withStoredSecrets returns a copy of a request whose receivers and defaults have their stored secrets in place of masks.
+func withStoredSecrets(v *fsm.View, put api.PutJobs, readOnly bool) api.PutJobs {
+	put.Receivers, put.Defaults = slices.Clone(put.Receivers), slices.Clone(put.Defaults)
+	for i := range put.Receivers {
+		if stored := v.Receiver(put.Receivers[i].Key()); stored != nil {
+			put.Receivers[i] = *put.Receivers[i].KeepSecrets(&stored.Spec, readOnly)
+		}
+	}
+	for i := range put.Defaults {
+		if stored := v.Defaults(put.Defaults[i].Namespace); stored != nil {
+			put.Defaults[i].Notify = model.KeepSecrets(put.Defaults[i].Notify, stored.Notify, readOnly)
+		}
+	}
+	return put
+}
+
+// keepJobSecrets does the same for jobs, which it modifies.
+func keepJobSecrets(v *fsm.View, jobs []model.JobSpec, readOnly bool) {
+	for i := range jobs {
+		if !slices.ContainsFunc(jobs[i].Notify, hasInlineSecret) {
+			continue
+		}
+		if job := v.Job(jobs[i].Key()); job != nil {
+			jobs[i].Notify = model.KeepSecrets(jobs[i].Notify, v.Version(job.Key(), job.Version).Spec().Notify, readOnly)
+		}
+	}
+}
+
+func hasInlineSecret(n model.Notify) bool { return n.Secret.String() == model.RedactedSecret }
+
+// hideSecretChanges removes from the response to a read-only caller which secrets of receivers differ. It adds a
+// warning if the request has secrets.
+func hideSecretChanges(v *fsm.View, sent *api.PutJobs, answer *api.PutAnswer) {
+	for i := range min(len(sent.Receivers), len(answer.Receivers)) {
+		spec, result := &sent.Receivers[i], &answer.Receivers[i]
+		stored := v.Receiver(spec.Key())
+		if result.Attributes = nil; stored == nil {
+			continue
+		}
+		result.Attributes = spec.Redacted().ChangesFrom(stored.Spec.Redacted())
+		if result.Changed && len(result.Attributes) == 0 {
+			result.Attributes = []string{"url"} // its host, which is not a secret
+		}
+	}
+	written := func(n model.Notify) bool { return hasInlineSecret(n) && n.Secret != model.RedactedSecret }
+	if slices.ContainsFunc(sent.Jobs, func(s model.JobSpec) bool { return slices.ContainsFunc(s.Notify, written) }) ||
+		slices.ContainsFunc(sent.Defaults, func(d model.NamespaceDefaults) bool { return slices.ContainsFunc(d.Notify, written) }) ||
+		slices.ContainsFunc(sent.Receivers, func(r model.ReceiverSpec) bool { return len(r.ChangesFrom(r.Redacted())) > 0 }) {
+		answer.Warnings = append(answer.Warnings, secretsNotCompared)
+	}
+}
