@@ -32,6 +32,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/jobfile":               cli,
 	"cmd/rota/cli/shadow":                {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
 	"cmd/rota/cli/contexts":              {"fsm/input", "transport/atomicfile"},
+	"cmd/rota/cli/internal/export":       {"fsm/model", "scheduling/jobprint", "scheduling/jobspec", "transport/api"},
 	"cmd/rota/cli/internal/browserlogin": {"transport/api"},
 	"cmd/rota/cli/render":                {"fsm/model"},
 	"cmd/rota/formathold":                {"transport/atomicfile"},

@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -20,44 +18,57 @@ type applied struct {
 	api.PutAnswer
 	// Deleted are the jobs that --prune deleted, or would delete.
 	Deleted []model.JobKey `json:"deleted,omitempty"`
+	// DeletedDeclarations are the other such objects.
+	DeletedDeclarations []declaration `json:"deleted_declarations,omitempty"`
 }
 
 func (a *app) applyCommand() *cobra.Command {
-	var dryRun, prune, shadow bool
+	var dryRun, shadow bool
+	var commit string
+	var prune pruneFlags
 	var vars jobfile.Variables
 	cmd := &cobra.Command{
 		Use:   "apply FILE...",
-		Short: "Apply job files: all their jobs, or none if one is refused",
-		Long: `Apply job files: all their jobs or, if one is refused, none. A directory stands for the *.hcl
-files directly in it, and with --recursive also for those in its subdirectories; - stands for standard
-input. A file may also be JSON, as "rota validate -o json" prints it; name such a file by itself.
-Variables are evaluated on this machine.
+		Short: "Create or update jobs from job files",
+		Long: `Create or update the jobs, receivers, calendars, pools and defaults in job files. If the cluster
+rejects one of them, nothing is applied.
 
-Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of the
-namespace. It is refused, and nothing is applied, if the files have no job in that namespace, or if it
-would delete a job that a remaining job follows or starts, or that a subdirectory defines.`,
+A directory stands for the *.hcl files directly in it, and with --recursive also for those in its
+subdirectories; - stands for standard input. A file may also be JSON, as "rota validate -o json" prints
+it; pass such a file by name. Variables are evaluated on this machine. If Git tracks a file, "rota history"
+shows the commit of each version that it creates.
+
+Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of one
+namespace; --all-namespaces and --prune-kinds widen it. Nothing is applied if the files have no job in
+that namespace, or if --prune would delete an object that a job in the files needs or that a subdirectory
+defines.`,
 		Example: `  rota apply backup.hcl jobs/
   rota apply --var bucket=reports --var-file prod.hcl jobs/
+  rota apply --recursive --prune --all-namespaces --prune-kinds all jobs/
   generate-jobs | rota apply -`,
 		Args:    cobra.MinimumNArgs(1),
-		PreRunE: func(cmd *cobra.Command, _ []string) error { return a.checkPrune(cmd, prune) },
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return prune.check(cmd, a.namespace) },
 		RunE: a.withFiles(&vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
-			file.Shadow = shadow
-			return a.apply(cmd, client, file, dryRun, prune)
+			if file.Shadow = shadow; cmd.Flags().Changed("commit") {
+				file.SetCommit(commit)
+			} else if !dryRun {
+				warn(cmd.ErrOrStderr(), file.FindCommits(cmd.Context()))
+			}
+			return a.apply(cmd, client, file, dryRun, &prune)
 		}),
 	}
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "ask the cluster what would change, and change nothing")
-	cmd.Flags().BoolVar(&prune, "prune", false, "then delete the jobs of the namespace that are in no file")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the result without changing anything")
+	cmd.Flags().StringVar(&commit, "commit", "", "`COMMIT` to record in the history of the jobs; \"\" records none (default: the commit that is checked out)")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
+	prune.add(cmd, "after applying, delete the jobs of the namespace that are in no file")
 	vars.AddFlags(cmd)
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
 }
 
-// withFiles makes the body of a command that takes job files and needs an agent to
-// ask: the files are read first, and nothing is asked if they are wrong or if prune
-// is set and does not fit them.
-func (a *app) withFiles(vars *jobfile.Variables, prune *bool, run func(*cobra.Command, *api.Client, *jobfile.File) error) func(*cobra.Command, []string) error {
+// withFiles returns the body of a command that sends job files to an agent. It sends no request if the files have
+// errors or do not fit the prune flags.
+func (a *app) withFiles(vars *jobfile.Variables, prune *pruneFlags, run func(*cobra.Command, *api.Client, *jobfile.File) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := a.useContext(cmd); err != nil { // for the namespace
 			return err
@@ -66,10 +77,8 @@ func (a *app) withFiles(vars *jobfile.Variables, prune *bool, run func(*cobra.Co
 		if err != nil {
 			return err
 		}
-		if *prune {
-			if err := a.checkPruned(cmd, file.Jobs); err != nil {
-				return err
-			}
+		if err := prune.checkFiles(cmd, new(file.Body()), a.namespace); err != nil {
+			return err
 		}
 		return a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			if err := a.checkPools(cmd.Context(), client, file); err != nil {
@@ -80,59 +89,29 @@ func (a *app) withFiles(vars *jobfile.Variables, prune *bool, run func(*cobra.Co
 	}
 }
 
-// checkPrune refuses to prune all namespaces at once.
-func (a *app) checkPrune(cmd *cobra.Command, prune bool) error {
-	if prune && a.namespace == api.AllNamespaces {
-		return usagef(cmd, "--prune deletes the jobs of one namespace: name it with --namespace")
+func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun bool, prune *pruneFlags) error {
+	ctx := cmd.Context()
+	unwanted, err := a.findSurplus(ctx, client, file, prune)
+	if err == nil {
+		err = checkMayDelete(ctx, client, unwanted.others)
 	}
-	return nil
-}
-
-// checkPruned refuses to prune a namespace in which the files have no job: that would
-// delete all of its jobs, and is almost always another namespace than was meant.
-func (a *app) checkPruned(cmd *cobra.Command, jobs []model.JobSpec) error {
-	var others []string
-	for i := range jobs {
-		if jobs[i].Namespace == a.namespace {
-			return nil
-		}
-		others = append(others, jobs[i].Namespace)
+	if err != nil {
+		return err
 	}
-	slices.Sort(others)
-	others = slices.Compact(others)
-	if len(others) == 0 {
-		return usagef(cmd, "--prune would delete every job of the namespace %s, because the files have no job; nothing was changed. Leave --prune out, or use \"rota delete\"", a.namespace)
-	}
-	return usagef(cmd, "--prune would delete every job of the namespace %s, because the files have jobs only in %s; nothing was changed. To prune there, add --namespace %s",
-		a.namespace, strings.Join(others, ", "), others[0])
-}
-
-func (a *app) apply(cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun, prune bool) error {
-	var unwanted []model.JobKey
-	if prune {
-		var err error
-		if unwanted, err = a.jobsToPrune(cmd.Context(), client, file); err != nil {
-			return err
-		}
-	}
-	list, err := client.Put(cmd.Context(), file.BodyWithSources(), dryRun)
+	results, err := client.Put(ctx, unwanted.withoutDefaults(file.BodyWithSources()), dryRun)
 	if err != nil {
 		return explainWaitRefusal(err)
 	}
-	warn(cmd.ErrOrStderr(), list.Warnings)
+	unwanted.adjust(&results)
+	warn(cmd.ErrOrStderr(), results.Warnings)
 	if dryRun {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was changed: this is what apply would do.")
 	}
-	done := applied{PutAnswer: list, Deleted: unwanted}
-	if err := a.showTable(cmd, done, func() *render.Table { return resultsTable(list, done.Deleted) }); err != nil || dryRun {
+	done := applied{PutAnswer: results, Deleted: unwanted.jobs, DeletedDeclarations: unwanted.others}
+	if err := a.showTable(cmd, done, done.table); err != nil || dryRun {
 		return err
 	}
-	for i, key := range done.Deleted {
-		if err := client.DeleteJob(cmd.Context(), key, 0); err != nil {
-			return fmt.Errorf("the jobs of the files are applied, and %d of %d others deleted; deleting %s: %w", i, len(done.Deleted), key, err)
-		}
-	}
-	return nil
+	return unwanted.delete(ctx, client)
 }
 
 // checkPools asks the cluster for the pools that the files name and do not have.
@@ -156,28 +135,7 @@ func warn(w io.Writer, warnings []string) {
 	}
 }
 
-// unwanted returns the jobs of the namespace that are in no file.
-func (a *app) unwanted(ctx context.Context, client *api.Client, wanted []model.JobSpec) ([]model.JobKey, error) {
-	keep := make(map[model.JobKey]bool, len(wanted))
-	for i := range wanted {
-		keep[wanted[i].Key()] = true
-	}
-	list, err := collect(0, func(page api.Page) (api.List[api.Job], error) {
-		return client.Jobs(ctx, a.namespace, page, api.Read{Consistent: true})
-	})
-	if err != nil {
-		return nil, err
-	}
-	var keys []model.JobKey
-	for i := range list.Items {
-		if job := &list.Items[i]; !job.Deleting && !keep[job.Key()] {
-			keys = append(keys, job.Key())
-		}
-	}
-	return keys, nil
-}
-
-func resultsTable(results api.PutAnswer, deleted []model.JobKey) *render.Table {
+func (results applied) table() *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "RESULT"}, {Title: "VERSION", Right: true}}}
 	for _, p := range results.Pools {
 		t.Add(render.Text("pool "+p.Name), resultCell(p.Created, p.Changed), render.Text(""))
@@ -195,8 +153,11 @@ func resultsTable(results api.PutAnswer, deleted []model.JobKey) *render.Table {
 		}
 		t.Add(render.Text(r.Job.String()), result, render.Text(fmt.Sprint(r.Version)))
 	}
-	for _, key := range deleted {
+	for _, key := range results.Deleted {
 		t.Add(render.Text(key.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
+	}
+	for _, d := range results.DeletedDeclarations {
+		t.Add(render.Text(d.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
 	}
 	return t
 }

@@ -34,7 +34,8 @@ func flagSources() map[string]source {
 	return map[string]source{
 		"--output": oneOf(outputTable, outputJSON), "--namespace": fromCluster(namespaceNames),
 		"--tz": zoneNames, "--timezone": zoneNames, "--log-level": oneOf(api.LogLevels()...),
-		"--job": fromCluster(jobNames), "--param": fromCluster(paramAssignments), "--label": fromCluster(jobLabels),
+		"--prune-kinds": oneOf(pruneKinds()...),
+		"--job":         fromCluster(jobNames), "--param": fromCluster(paramAssignments), "--label": fromCluster(jobLabels),
 		"--task": fromCluster(taskNames), "--from-task": fromCluster(taskNames), "job --version": fromCluster(jobVersions),
 		"--node": nodeNames(), "--without": nodeNames(), "--region": regionNames(),
 		"--zone":        nodeValues(func(n *api.Node) []string { return []string{n.Zone} }),

@@ -18,10 +18,10 @@ func (a *app) diffCommand() *cobra.Command {
 	var from, to uint64
 	cmd := &cobra.Command{
 		Use:   "diff JOB [FROM [TO]]",
-		Short: "Show what differs between two versions of a job",
-		Long: `Show what differs between two versions of a job, attribute by attribute, secrets masked.
-Unless they are given, TO is the newest version and FROM the one before it. To compare a
-file with the cluster, use "rota plan".`,
+		Short: "Compare two versions of a job",
+		Long: `Compare two versions of a job, attribute by attribute. Scripts are compared line by line, and secrets
+are masked. By default, TO is the newest version and FROM is the version before it. To compare a file
+with the cluster, use "rota plan".`,
 		Example: `  rota diff backup
   rota diff backup 3 5 --source`,
 		Args: jobAndVersions(&from, &to),
@@ -30,11 +30,11 @@ file with the cluster, use "rota plan".`,
 			if err != nil {
 				return err
 			}
-			return a.show(cmd, diff, func(w io.Writer, _ render.Screen) error {
+			return a.show(cmd, diff, func(w io.Writer, screen render.Screen) error {
 				if source && diff.Unified != "" {
 					return writeSource(cmd, w, diff.Unified, diff.Verified)
 				}
-				return writeChanges(w, diffTitle(a.key(args[0]), &diff), diff.Changes)
+				return writeChanges(w, screen, a.diffTitle(a.key(args[0]), &diff), diff.Changes)
 			})
 		}),
 	}
@@ -42,10 +42,13 @@ file with the cluster, use "rota plan".`,
 	return cmd
 }
 
-func diffTitle(job model.JobKey, d *api.JobDiff) string {
-	title := fmt.Sprintf("%s: version %d -> %d, which was applied%s at %s", job, d.From.Version, d.To.Version, model.By(d.To.By.String()), d.To.CreatedAt.Seconds())
+func (a *app) diffTitle(job model.JobKey, d *api.JobDiff) string {
+	title := fmt.Sprintf("%s: version %d -> %d, which was applied%s at %s", job, d.From.Version, d.To.Version, model.By(d.To.By.String()), a.formatTime(d.To.CreatedAt))
 	if from := appliedFrom(d.To); from != "" {
 		title += " from " + from
+	}
+	if d.To.Commit != "" {
+		title += " (commit " + shortCommit(d.To.Commit) + ")"
 	}
 	if len(d.Changes) == 0 {
 		title += ": no difference"
@@ -53,11 +56,11 @@ func diffTitle(job model.JobKey, d *api.JobDiff) string {
 	return title
 }
 
-func writeChanges(w io.Writer, title string, changes []api.SpecChange) error {
-	lines := []string{render.Clean(title)}
+func writeChanges(w io.Writer, screen render.Screen, title string, changes []api.SpecChange) error {
+	var b strings.Builder
 	for _, c := range changes {
-		lines = append(lines, render.Clean(jobdiff.Line(c)))
+		writeDetails(&b, screen, jobdiff.Details(c))
 	}
-	_, err := fmt.Fprintln(w, strings.Join(lines, "\n    "))
+	_, err := io.WriteString(w, render.Clean(title)+"\n"+b.String())
 	return err
 }

@@ -3,12 +3,15 @@ package cli
 import (
 	"fmt"
 	"io"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -18,10 +21,11 @@ func (a *app) historyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history JOB [VERSION]",
 		Short: "List the versions of a job: who changed what, when, and from where",
-		Long: `List the versions that are kept of a job, newest first, and who deleted it if it is gone.
+		Long: `List the stored versions of a job, newest first, with the Git commit that each was applied from.
+For a deleted job, the list also shows who deleted it.
 
-With a VERSION, or with --source for the newest, print the job's own block as it was
-applied, secrets masked. Where no block is kept, the job is printed as JSON.`,
+With a VERSION, or with --source for the newest version, print the job's block as it was applied, with
+secrets masked. If the block was not stored, the job is printed as JSON.`,
 		Example: `  rota history backup
   rota history backup 3`,
 		Args: jobAndVersions(&version),
@@ -36,7 +40,7 @@ applied, secrets masked. Where no block is kept, the job is printed as JSON.`,
 			if err != nil {
 				return err
 			}
-			return a.showTable(cmd, list, func() *render.Table { return historyTable(list.Items) })
+			return a.showTable(cmd, list, func() *render.Table { return a.historyTable(list.Items) })
 		}),
 	}
 	cmd.Flags().BoolVar(&source, "source", false, "print the job's block as it was applied")
@@ -50,7 +54,7 @@ func jobAndVersions(into ...*uint64) cobra.PositionalArgs {
 		for i, arg := range args[1:] {
 			n, err := strconv.ParseUint(strings.TrimPrefix(arg, "v"), 10, 63)
 			if err != nil || n == 0 {
-				return fmt.Errorf("version %q: want a number that \"rota history\" lists", arg)
+				return fmt.Errorf("invalid version %q: use a number that \"rota history\" lists", arg)
 			}
 			*into[i] = n
 		}
@@ -58,21 +62,37 @@ func jobAndVersions(into ...*uint64) cobra.PositionalArgs {
 	})
 }
 
-func historyTable(versions []api.JobVersion) *render.Table {
-	t := &render.Table{Columns: []render.Column{
-		{Title: "VERSION", Right: true}, {Title: "TIME"}, {Title: "BY"}, {Title: "FROM", Flexible: true}, {Title: "CHANGE", Whole: true},
-	}}
+// historyTable has a column for commits only if a version has one.
+func (a *app) historyTable(versions []api.JobVersion) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "VERSION", Right: true}, {Title: "TIME"}, {Title: "BY"}, {Title: "FROM", Flexible: true}}}
+	withCommits := slices.ContainsFunc(versions, func(v api.JobVersion) bool { return v.Commit != "" })
+	if withCommits {
+		t.Columns = append(t.Columns, render.Column{Title: "COMMIT"})
+	}
+	t.Columns = append(t.Columns, render.Column{Title: "CHANGE", Whole: true})
+	add := func(version string, at model.Time, by, from, commit string, change render.Cell) {
+		cells := []render.Cell{render.Text(version), render.Text(a.formatTime(at)), render.Text(by), render.Text(from)}
+		if withCommits {
+			cells = append(cells, render.Text(shortCommit(commit)))
+		}
+		t.Add(append(cells, change)...)
+	}
 	for _, v := range versions {
 		if v.DeletedAt != 0 {
-			t.Add(render.Text(""), render.Text(v.DeletedAt.Seconds()), render.Text(v.DeletedBy), render.Text(""), render.Cell{Text: "deleted", Style: render.Bad})
+			add("", v.DeletedAt, v.DeletedBy, "", "", render.Cell{Text: "deleted", Style: render.Bad})
 		}
 		if v.RollbackOf != 0 {
 			v.Summary = fmt.Sprintf("rollback to %d: %s", v.RollbackOf, v.Summary)
 		}
-		t.Add(render.Text(fmt.Sprint(v.Version)), render.Text(v.CreatedAt.Seconds()), render.Text(v.By.String()), render.Text(appliedFrom(v)), render.Text(v.Summary))
+		add(fmt.Sprint(v.Version), v.CreatedAt, v.By.String(), appliedFrom(v), v.Commit, render.Text(v.Summary))
 	}
 	return t
 }
+
+var fullCommitHash = regexp.MustCompile(`^([0-9a-f]{12})[0-9a-f]{28,52}(-dirty)?$`)
+
+// shortCommit abbreviates a commit's hash. Any other value of --commit is returned unchanged.
+func shortCommit(commit string) string { return fullCommitHash.ReplaceAllString(commit, "$1$2") }
 
 // appliedFrom returns the address and the file that a version came from, as far as they are known.
 func appliedFrom(v api.JobVersion) string {
@@ -82,7 +102,7 @@ func appliedFrom(v api.JobVersion) string {
 	return strings.TrimSpace(v.By.Address + " " + v.File)
 }
 
-const unverifiedSource = `This is the text that the client sent. It depends on values that are not kept; "rota history JOB VERSION --spec" shows what runs.`
+const unverifiedSource = `This is the text that the client sent. It depends on values that are not stored; "rota history JOB VERSION --spec" shows the job with those values.`
 
 func (a *app) showSource(cmd *cobra.Command, client *api.Client, job string, version uint64, form string) error {
 	source, err := client.JobSource(cmd.Context(), a.key(job), version, form)
@@ -99,11 +119,7 @@ func writeSource(cmd *cobra.Command, w io.Writer, text string, verified bool) er
 	}
 	var b strings.Builder
 	for line := range strings.Lines(text) {
-		parts := strings.Split(strings.TrimSuffix(line, "\n"), "\t")
-		for i := range parts {
-			parts[i] = render.Clean(parts[i])
-		}
-		b.WriteString(strings.Join(parts, "\t") + "\n")
+		b.WriteString(cleanKeepingTabs(strings.TrimSuffix(line, "\n")) + "\n")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

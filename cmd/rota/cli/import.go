@@ -222,6 +222,6 @@ func (a *app) applyImported(cmd *cobra.Command, result *model.Imported, shadow b
 	file.Shadow = shadow
 	progress.Set("Applying %s", jobfile.Count(result.Jobs, "job"))
 	return a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-		return a.apply(cmd, client, file, false, false)
+		return a.apply(cmd, client, file, false, &pruneFlags{})
 	})(cmd, nil)
 }

@@ -66,6 +66,9 @@ func serve(t *testing.T, handlers map[string]http.HandlerFunc) *httptest.Server 
 	for pattern, h := range handlers {
 		mux.HandleFunc(pattern, h)
 	}
+	if handlers["POST /v1/dry-run"] == nil { // like an agent of an older version, whose dry runs use PUT /v1/jobs
+		mux.HandleFunc("POST /v1/dry-run", refuse(http.StatusNotFound, api.CodeNotFound, "no such path"))
+	}
 	srv := httptest.NewServer(mux)
 	t.Cleanup(srv.Close)
 	t.Setenv(addrVariable, srv.URL)

@@ -65,10 +65,12 @@ func planCluster() map[string]http.HandlerFunc {
 
 func TestPlan(t *testing.T) {
 	for name, args := range map[string][]string{
-		"plan":          {"plan", "-"},
-		"plan variable": {"plan", "-", "--var", "hour=5"},
-		"plan prune":    {"plan", "-", "--prune"},
-		"plan json":     {"plan", "-", "--prune", "-o", "json"},
+		"plan":              {"plan", "-"},
+		"plan variable":     {"plan", "-", "--var", "hour=5"},
+		"plan prune":        {"plan", "-", "--prune"},
+		"plan changes only": {"plan", "-", "--prune", "--changes-only"},
+		"plan markdown":     {"plan", "-", "--prune", "--markdown"},
+		"plan json":         {"plan", "-", "--prune", "-o", "json"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			serve(t, planCluster())
@@ -88,13 +90,8 @@ func TestPlanOfNothing(t *testing.T) {
 // A plan changes nothing: all that it sends is a dry run and reads.
 func TestPlanChangesNothing(t *testing.T) {
 	handlers := planCluster()
-	put := handlers["PUT /v1/jobs"]
-	handlers["PUT /v1/jobs"] = func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Query().Get("dry_run") != "true" {
-			t.Errorf("asked for %s %s", r.Method, r.URL)
-		}
-		put(w, r)
-	}
+	handlers["POST /v1/dry-run"] = handlers["PUT /v1/jobs"]
+	delete(handlers, "PUT /v1/jobs")
 	handlers["/"] = func(_ http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet {
 			t.Errorf("asked for %s %s", r.Method, r.URL)

@@ -6,84 +6,177 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// maxPruneProblems bounds the jobs that the refusal of a prune names; the rest are counted.
-const maxPruneProblems = 10
+// Values of --prune-kinds.
+const (
+	pruneJobs      = "jobs"
+	pruneReceivers = "receivers"
+	pruneCalendars = "calendars"
+	pruneDefaults  = "defaults"
+	prunePools     = "pools"
+	pruneAll       = "all"
+)
 
-// jobsToPrune returns the jobs that --prune deletes. It changes nothing, and returns an error if one of them is defined
-// in a subdirectory or is needed by a job that remains.
-func (a *app) jobsToPrune(ctx context.Context, client *api.Client, file *jobfile.File) ([]model.JobKey, error) {
-	unwanted, err := a.unwanted(ctx, client, file.Jobs)
-	if err != nil || len(unwanted) == 0 {
-		return nil, err
-	}
-	if err := checkSubdirectories(ctx, file, unwanted); err != nil {
-		return nil, err
-	}
-	// The cluster adds the notify blocks of the namespace's defaults, which can start jobs too.
-	tried, err := client.Put(ctx, file.Body(), true)
-	if err != nil {
-		return nil, explainWaitRefusal(err)
-	}
-	return unwanted, checkStillNeeded(slices.Concat(file.Jobs, tried.Completed), unwanted)
+func pruneKinds() []string {
+	return []string{pruneJobs, pruneReceivers, pruneCalendars, pruneDefaults, prunePools, pruneAll}
 }
 
-func checkSubdirectories(ctx context.Context, file *jobfile.File, unwanted []model.JobKey) error {
-	const fix = "nothing was changed. Add --recursive to apply the subdirectories too, or name the files (DIR/*.hcl) to ignore them"
-	below, err := file.DefinedBelow(ctx, unwanted)
-	if err != nil {
-		return fmt.Errorf("--prune cannot tell whether it would delete jobs that a subdirectory defines: %w; %s", err, fix)
+// pruneFlags selects what apply deletes because no file declares it.
+type pruneFlags struct {
+	on, allNamespaces bool
+	kinds             []string
+}
+
+func (p *pruneFlags) add(cmd *cobra.Command, usage string) {
+	cmd.Flags().BoolVar(&p.on, "prune", false, usage)
+	cmd.Flags().BoolVar(&p.allNamespaces, "all-namespaces", false, "with --prune: cover every namespace that the files use, not only --namespace")
+	cmd.Flags().StringSliceVar(&p.kinds, "prune-kinds", []string{pruneJobs}, "with --prune: the `KINDS` to cover: "+strings.Join(pruneKinds(), ", "))
+}
+
+func (p *pruneFlags) covers(kind string) bool {
+	return p.on && (slices.Contains(p.kinds, kind) || slices.Contains(p.kinds, pruneAll))
+}
+
+// check refuses flags that contradict each other.
+func (p *pruneFlags) check(cmd *cobra.Command, namespace string) error {
+	switch {
+	case !p.on && (p.allNamespaces || cmd.Flags().Changed("prune-kinds")):
+		return usagef(cmd, "--all-namespaces and --prune-kinds require --prune")
+	case p.on && namespace == api.AllNamespaces:
+		return usagef(cmd, "--prune cannot be used with --namespace %q: name one namespace, or use --all-namespaces for those of the files", namespace)
 	}
-	var problems []string
-	for _, key := range unwanted {
-		if name, ok := below[key]; ok {
-			problems = append(problems, fmt.Sprintf("%s (%s)", key, name))
+	for _, kind := range p.kinds {
+		if !slices.Contains(pruneKinds(), kind) {
+			return usagef(cmd, "invalid --prune-kinds %q: use a list of %s", kind, strings.Join(pruneKinds(), ", "))
 		}
 	}
-	if len(problems) == 0 {
-		return nil
-	}
-	return jobfile.Bad(fmt.Errorf("--prune would delete jobs that a subdirectory defines: %s; %s", listProblems(problems), fix))
+	return nil
 }
 
-// checkStillNeeded refuses to delete a job that one of the remaining jobs follows or starts.
-func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
-	deleted := make(map[model.JobKey]bool, len(unwanted))
-	for _, key := range unwanted {
-		deleted[key] = true
+// checkFiles refuses to prune a namespace that the files do not use. That would empty the namespace, and almost always
+// means that another one was intended.
+func (p *pruneFlags) checkFiles(cmd *cobra.Command, body *api.PutJobs, namespace string) error {
+	if !p.on || p.allNamespaces {
+		return nil
 	}
-	var problems []string
+	noun, used := "job", namespacesOfJobs(body.Jobs)
+	if !p.covers(pruneJobs) {
+		noun, used = "declaration", body.Namespaces()
+	}
+	switch onlyPools := !slices.ContainsFunc(p.kinds, func(kind string) bool { return kind != prunePools }); {
+	case onlyPools || slices.Contains(used, namespace):
+		return nil
+	case len(used) == 0:
+		return usagef(cmd, `--prune would delete every %s of the namespace %s, because the files have no %[1]s; nothing was changed. Omit --prune, or use "rota delete"`, noun, namespace)
+	}
+	return usagef(cmd, "--prune would delete every %s of the namespace %s, because the files have %[1]ss only in %[3]s; nothing was changed. To prune there, add --namespace %s or --all-namespaces",
+		noun, namespace, strings.Join(used, ", "), used[0])
+}
+
+func namespacesOfJobs(jobs []model.JobSpec) []string { return (&api.PutJobs{Jobs: jobs}).Namespaces() }
+
+// surplus lists the objects of the cluster that --prune deletes.
+type surplus struct {
+	jobs     []model.JobKey
+	others   []declaration
+	warnings []string
+}
+
+// findSurplus returns the objects that --prune deletes. It changes nothing, and returns an error if one of them is
+// defined in a subdirectory or is needed by a job of the files.
+func (a *app) findSurplus(ctx context.Context, client *api.Client, file *jobfile.File, flags *pruneFlags) (s surplus, err error) {
+	if !flags.on {
+		return s, nil
+	}
+	body, namespaces := file.Body(), []string{a.namespace}
+	if flags.allNamespaces {
+		namespaces = body.Namespaces()
+	}
+	if flags.covers(pruneJobs) {
+		if err := s.findJobs(ctx, client, body.Jobs, namespaces); err != nil {
+			return s, err
+		}
+		if err := checkPrunedJobs(ctx, client, file, s.jobs); err != nil {
+			return s, err
+		}
+	}
+	if s.others, err = undeclared(ctx, client, &body, namespaces, flags); err != nil || len(s.others) == 0 {
+		return s, err
+	}
+	if err := s.keepUsed(ctx, client, body.Jobs); err != nil {
+		return s, err
+	}
+	return s, checkPrunedDeclarations(ctx, file, s.others)
+}
+
+// findJobs adds the jobs of the namespaces that are in no file. It leaves alone a namespace in which the files have no
+// job, because its jobs probably come from other files.
+func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespaces []string) error {
+	keep, withJobs := keysOf(wanted), namespacesOfJobs(wanted)
+	for _, namespace := range namespaces {
+		keys, err := jobKeys(ctx, client, namespace)
+		if err != nil {
+			return err
+		}
+		keys = slices.DeleteFunc(keys, func(key model.JobKey) bool { return keep[key] })
+		if slices.Contains(withJobs, namespace) {
+			s.jobs = append(s.jobs, keys...)
+		} else if len(keys) > 0 {
+			s.warnings = append(s.warnings, fmt.Sprintf("the namespace %s keeps its %s, because the files have no job in it", namespace, jobfile.Count(len(keys), "job")))
+		}
+	}
+	return nil
+}
+
+func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
+	keys := make(map[model.JobKey]bool, len(jobs))
 	for i := range jobs {
-		job := &jobs[i]
-		needs := func(name, how string) {
-			if key := (model.JobKey{Namespace: job.Namespace, Name: name}); deleted[key] && !deleted[job.Key()] {
-				problems = append(problems, fmt.Sprintf("%s (job %s %s)", key, job.Key(), how))
-			}
-		}
-		for _, name := range job.After {
-			needs(name, "follows it with after")
-		}
-		for n := range job.Notify {
-			if job.Notify[n].Kind == model.NotifyJob {
-				needs(job.Notify[n].Job, `starts it with notify "job"`)
-			}
-		}
+		keys[jobs[i].Key()] = true
 	}
-	if len(problems) == 0 {
-		return nil
-	}
-	slices.Sort(problems)
-	return jobfile.Bad(fmt.Errorf("--prune would delete jobs that remaining jobs need: %s; nothing was changed. Add the files of those jobs, or remove the references to them",
-		listProblems(slices.Compact(problems))))
+	return keys
 }
 
-func listProblems(problems []string) string {
-	if more := len(problems) - maxPruneProblems; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(problems[:maxPruneProblems], ", "), more)
+// withoutDefaults adds empty defaults to a request for each namespace whose defaults are pruned. The jobs of the same
+// request then no longer inherit them.
+func (s *surplus) withoutDefaults(body api.PutJobs) api.PutJobs {
+	body.Defaults = slices.Clone(body.Defaults)
+	for _, d := range s.others {
+		if d.Kind == model.DeclaredDefaults {
+			body.Defaults = append(body.Defaults, model.NamespaceDefaults{Namespace: d.Namespace})
+		}
 	}
-	return strings.Join(problems, ", ")
+	return body
+}
+
+// adjust removes the results of those empty defaults from a response, and adds the warnings of the prune.
+func (s *surplus) adjust(answer *api.PutAnswer) {
+	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
+		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
+	})
+	answer.Warnings = append(answer.Warnings, s.warnings...)
+}
+
+// delete deletes the jobs first, because the cluster does not delete anything that a job refers to.
+func (s *surplus) delete(ctx context.Context, client *api.Client) error {
+	failed := func(done int, name fmt.Stringer, err error) error {
+		return fmt.Errorf("the files were applied, but pruning stopped after %d of %d deletions; run the command again to finish it. Deleting %s: %w",
+			done, len(s.jobs)+len(s.others), name, err)
+	}
+	for i, key := range s.jobs {
+		if err := client.DeleteJob(ctx, key, 0); err != nil {
+			return failed(i, key, err)
+		}
+	}
+	for i, d := range s.others {
+		if err := d.delete(ctx, client); err != nil {
+			return failed(len(s.jobs)+i, d, err)
+		}
+	}
+	return nil
 }

@@ -15,15 +15,14 @@ func (a *app) rollbackCommand() *cobra.Command {
 	var to api.Rollback
 	cmd := &cobra.Command{
 		Use:   "rollback JOB [VERSION]",
-		Short: "Apply an older version of a job again, or bring back a deleted job",
-		Long: `Apply an older version of a job again, as a new version, with the checks and rights of
-"rota apply". Without a VERSION it undoes the last change to the job itself, so a second rollback
-undoes the first. Versions that only a change of a calendar made do not count, and calendars are
-never rolled back.
+		Short: "Return a job to an earlier version, or restore a deleted job",
+		Long: `Apply an earlier version of a job as a new version. This requires the same rights as "rota apply".
+Without a VERSION, it undoes the last change to the job itself, so a second rollback undoes the first.
+Versions that were created only because a calendar changed are ignored, and calendars are never rolled back.
 
-A deleted job comes back with its last version, and is paused or in shadow mode if it was then.
+A deleted job is restored with its last version. It is paused or in shadow mode if it was when it was deleted.
 
-The job's file is not changed: applying it again undoes the rollback.`,
+The job file is not changed, so applying the file again undoes the rollback.`,
 		Example: `  rota rollback backup
   rota rollback backup 3 --dry-run`,
 		Args: jobAndVersions(&to.Version),
@@ -33,8 +32,8 @@ The job's file is not changed: applying it again undoes the rollback.`,
 				return err
 			}
 			warn(cmd.ErrOrStderr(), done.Warnings)
-			return a.show(cmd, done, func(w io.Writer, _ render.Screen) error {
-				return writeChanges(w, rollbackTitle(&done, dryRun), done.Changes)
+			return a.show(cmd, done, func(w io.Writer, screen render.Screen) error {
+				return writeChanges(w, screen, rollbackTitle(&done, dryRun), done.Changes)
 			})
 		}),
 	}

@@ -129,7 +129,7 @@ machine, run "rota dev".`,
 	flags.StringVarP(&a.output, "output", "o", outputTable, "output format: table or json")
 
 	root.AddCommand(
-		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.importCommand(), a.cronCommand(),
+		a.applyCommand(), a.planCommand(), a.validateCommand(), a.fmtCommand(), a.exportCommand(), a.importCommand(), a.cronCommand(),
 		a.shadowCommand(), a.calendarsCommand(), a.defaultsCommand(),
 		a.tokenCommand(), a.auditCommand(),
 		a.jobsCommand(), a.jobCommand(), a.runCommand(), a.pauseCommand(), a.resumeCommand(), a.deleteCommand(),

@@ -162,7 +162,7 @@ func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, 
 	}
 	body := file.Body()
 	if body.Empty() {
-		return nil, Bad(errors.New("the job files hold no job; a job begins with: job \"name\" {"))
+		return nil, Bad(errors.New("the job files contain no job; a job begins with: job \"name\" {"))
 	}
 	if err := body.CheckSize(); err != nil {
 		return nil, Bad(err)

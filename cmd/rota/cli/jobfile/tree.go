@@ -198,3 +198,26 @@ func jobLabels(source jobspec.Source) (names []string, ok bool) {
 	}
 	return names, true
 }
+
+// DeclaringBelow returns the name of a file in a subdirectory that was not loaded and that may declare a receiver, a
+// calendar, a pool or defaults of a namespace. It returns "" if there is none.
+func (f *File) DeclaringBelow(ctx context.Context) (string, error) {
+	unread, err := Await(ctx, f.unreadSources)
+	declares := func(block *hclsyntax.Block) bool {
+		kind := block.Type
+		if kind == "dynamic" && len(block.Labels) > 0 {
+			kind = block.Labels[0]
+		}
+		return slices.Contains([]string{"receiver", "heartbeat", "calendar", "pool", "namespace"}, kind)
+	}
+	for _, source := range unread {
+		file, diags := jobspec.Parse(source)
+		if diags.HasErrors() {
+			return source.Name, nil
+		}
+		if body, ok := file.Body.(*hclsyntax.Body); !ok || slices.ContainsFunc(body.Blocks, declares) {
+			return source.Name, nil
+		}
+	}
+	return "", err
+}

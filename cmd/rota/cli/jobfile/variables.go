@@ -25,8 +25,8 @@ type Variables struct {
 // AddFlags adds --var and --var-file.
 func (v *Variables) AddFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringArrayVar(&v.values, "var", nil, "value of a variable, as NAME=VALUE; may be repeated. $ROTA_VAR_NAME gives one too")
-	flags.StringArrayVar(&v.files, "var-file", nil, "file with values of variables, one NAME = VALUE a line; may be repeated")
+	flags.StringArrayVar(&v.values, "var", nil, "set a variable, as `NAME=VALUE`; may be repeated. $ROTA_VAR_NAME also sets it")
+	flags.StringArrayVar(&v.files, "var-file", nil, "read variables from a `FILE` with one NAME = VALUE on each line; may be repeated")
 }
 
 // inputs returns the values in the order in which later ones win: those of the

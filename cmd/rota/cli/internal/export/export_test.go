@@ -1,0 +1,57 @@
+package export
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobprint"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func job(name, command string) api.Job {
+	return api.Job{
+		Job:  model.Job{Namespace: "default", Name: name},
+		Spec: &model.JobSpec{Namespace: "default", Name: name, Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: command}}},
+	}
+}
+
+// TestManyJobsCanBeAppliedAtOnce also has a job that only JSON can express among the jobs that share a file.
+func TestManyJobsCanBeAppliedAtOnce(t *testing.T) {
+	var jobs []api.Job
+	for i := range jobspec.MaxFiles + 1 {
+		jobs = append(jobs, job(fmt.Sprintf("job-%04d", i), "true"))
+	}
+	jobs[500].Spec.Tasks[0].Command = "cafe\u0301"
+	content, dir := New(jobprint.File{}, jobs, nil), t.TempDir()
+	files, warnings, err := Write(dir, content.Items())
+	if err != nil || len(files) != 3 || len(warnings) != 1 || !strings.Contains(warnings[0], "default/job-0500.hcl contains JSON") {
+		t.Fatal(files, warnings, err)
+	}
+	for i := range files {
+		files[i] = filepath.Join(dir, files[i])
+	}
+	sources, err := jobspec.ReadFiles(files, nil)
+	read, diags := jobspec.Decode(sources, jobspec.Options{})
+	if err != nil || diags.HasErrors() || (jobprint.File{Jobs: read.Jobs}).JSON() != content.All.JSON() {
+		t.Errorf("the files differ from the jobs: %v %v", err, diags)
+	}
+}
+
+func TestWarnings(t *testing.T) {
+	hook := model.Notify{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "https://host/"}
+	older, inheriting, paused := job("older", "true"), job("inheriting", "true"), job("paused", "true")
+	inheriting.Spec.Notify, paused.Paused, paused.Spec.Notify = []model.Notify{hook}, true, []model.Notify{hook}
+	paused.Spec.Notify[0].Secret = model.RedactedSecret
+	content := New(jobprint.File{}, []api.Job{older, inheriting, paused}, []model.NamespaceDefaults{{Namespace: "default", Defaults: model.Defaults{Notify: []model.Notify{hook}}}})
+	warnings := content.Warnings()
+	if len(warnings) != 3 || !strings.HasSuffix(warnings[0], ": older") || !strings.HasSuffix(warnings[1], ": paused") || !strings.Contains(warnings[2], "masked in job paused:") {
+		t.Errorf("%q", warnings)
+	}
+	if jobs := content.All.Jobs; len(jobs[1].Notify) != 0 || len(jobs[2].Notify) != 1 {
+		t.Errorf("only the inherited block must be left out: %+v", jobs)
+	}
+}
