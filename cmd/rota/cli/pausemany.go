@@ -57,7 +57,8 @@ func (a *app) pauseMany(cmd *cobra.Command, client *api.Client, scope model.Paus
 		advice = "An admin can end the pause: rota resume "
 	}
 	if change.Skipped > 0 {
-		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused".`, jobfile.Count(change.Skipped, "run"), a.formatTime(change.SkippedFrom)))
+		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused".`,
+			jobfile.Count(change.Skipped, "run"), a.formatTime(change.SkippedFrom)))
 	}
 	if change.Held > 0 {
 		lines = append(lines, fmt.Sprintf("Already paused, and not changed: %s.", jobfile.Count(change.Held, "job")))

@@ -61,9 +61,9 @@ func TestMisspelledJobs(t *testing.T) {
 		"job", "run", "pause", "resume", "delete", "history", "diff", "rollback", "status", "logs", "shards", "why", "backfill",
 		"runs", "fires", "next", "account", "ready", "top", "notifications", "silence", "heal --since 1h", "shadow release",
 	} {
-		r := execute(t.Context(), "", append(strings.Fields(command), "nigthly")...)
+		r := execute(t.Context(), "", append(strings.Fields(command), "nihgtly")...)
 		if strings.Count(r.stderr, `Did you mean "nightly"?`) != 1 {
-			t.Errorf("rota %s nigthly: want one suggestion, got %s", command, r)
+			t.Errorf("rota %s nihgtly: want one suggestion, got %s", command, r)
 		}
 	}
 	for name, want := range map[string]string{"deploy": `"web/deploy"?`, "web/deplyo": `"web/deploy"?`, "unrelated": "", "nightly": ""} {
@@ -76,7 +76,7 @@ func TestMisspelledJobs(t *testing.T) {
 
 func TestNoSuggestionWithoutTheRightToList(t *testing.T) {
 	serveJobs(t, refuse(403, api.CodeForbidden, "forbidden"))
-	if r := execute(t.Context(), "", "run", "nigthly"); r.stderr != "Error: not found.\n" {
+	if r := execute(t.Context(), "", "run", "nihgtly"); r.stderr != "Error: not found.\n" {
 		t.Error(r)
 	}
 }

@@ -90,15 +90,15 @@ func TestDisk(t *testing.T) {
 		r    Result
 		text string
 	}{
-		"room":         {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, 0, OK, "50% full"},
-		"nearly full":  {proc.Disk{Bytes: 100 << 30, FreeBytes: 10 << 30}, 0, Warn, "90% full"},
-		"reserve":      {proc.Disk{Bytes: 100 << 30, FreeBytes: 1 << 29}, 0, Warn, "not stored"},
-		"full":         {proc.Disk{Bytes: 100 << 30}, 0, Fail, "cannot start"},
-		"no free inodes":    {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1000, FreeInodes: 1}, 0, Fail, "inodes"},
-		"few inodes":   {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1e6, FreeInodes: 1e5}, 0, Warn, "90% of the inodes"},
-		"over NFS":     {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.NFS_SUPER_MAGIC, Warn, "NFS"},
-		"only memory":  {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.TMPFS_MAGIC, Warn, "tmpfs"},
-		"in container": {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.OVERLAYFS_SUPER_MAGIC, Warn, "overlay"},
+		"room":           {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, 0, OK, "50% full"},
+		"nearly full":    {proc.Disk{Bytes: 100 << 30, FreeBytes: 10 << 30}, 0, Warn, "90% full"},
+		"reserve":        {proc.Disk{Bytes: 100 << 30, FreeBytes: 1 << 29}, 0, Warn, "not stored"},
+		"full":           {proc.Disk{Bytes: 100 << 30}, 0, Fail, "cannot start"},
+		"no free inodes": {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1000, FreeInodes: 1}, 0, Fail, "inodes"},
+		"few inodes":     {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30, Inodes: 1e6, FreeInodes: 1e5}, 0, Warn, "90% of the inodes"},
+		"over NFS":       {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.NFS_SUPER_MAGIC, Warn, "NFS"},
+		"only memory":    {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.TMPFS_MAGIC, Warn, "tmpfs"},
+		"in container":   {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.OVERLAYFS_SUPER_MAGIC, Warn, "overlay"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &machine{system: healthy(), cfg: agent.Config{DataDir: t.TempDir()}}

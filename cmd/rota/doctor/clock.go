@@ -33,7 +33,8 @@ func checkClock(_ context.Context, m *machine) []Finding {
 	}
 	switch {
 	case off > time.Duration(model.ClocksAgree):
-		return []Finding{fail(cure, "it is %s %s the clocks of the other nodes: a node gets no work if the difference is %s or more", render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
+		return []Finding{fail(cure, "it is %s %s the clocks of the other nodes: a node gets no work if the difference is %s or more",
+			render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
 	case off > scheduling.ClockWarn:
 		return []Finding{warn(cure, "it is %s %s the clocks of the other nodes", render.Span(ahead.Abs()), way)}
 	case !synchronised:
@@ -66,7 +67,8 @@ func checkZones(_ context.Context, m *machine) []Finding {
 		}
 	}
 	if len(differ) > 0 {
-		return []Finding{warn(cure+", to the same release on all nodes", "release %s; %s: if a zone's rules differ between these releases, scheduled times shift when the leader changes", own, strings.Join(differ, ", "))}
+		return []Finding{warn(cure+", to the same release on all nodes",
+			"release %s; %s: if a zone's rules differ between these releases, scheduled times shift when the leader changes", own, strings.Join(differ, ", "))}
 	}
 	return []Finding{ok("release %s", own)}
 }

@@ -100,7 +100,8 @@ func (m *machine) unreached(t *tried) Finding {
 	case t.where(transport.ReachSilent) != "":
 		return fail(open, "%s responds, but not on port %s: a firewall drops the traffic", t.name, t.where(transport.ReachSilent))
 	case t.where(transport.ReachRefused) != "":
-		return fail("compare the ports in its settings with this machine's, and check its firewall", "%s refuses connections to port %s, but accepts them on other ports", t.name, t.where(transport.ReachRefused))
+		return fail("compare the ports in its settings with this machine's, and check its firewall",
+			"%s refuses connections to port %s, but accepts them on other ports", t.name, t.where(transport.ReachRefused))
 	}
 	return fail("", "connections to %s: HTTP %s, Raft %s, gossip %s", t.name, t.met[0], t.met[1], t.met[2])
 }

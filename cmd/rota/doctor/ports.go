@@ -42,7 +42,8 @@ func checkAddress(_ context.Context, m *machine) []Finding {
 	}
 	switch {
 	case !here:
-		return []Finding{fail(fmt.Sprintf("set bind = %q in %s", one, m.file), "bind is %s, but this machine has %s", m.cfg.Bind, cmp.Or(strings.Join(own, ", "), "no address that other machines can reach"))}
+		return []Finding{fail(fmt.Sprintf("set bind = %q in %s", one, m.file),
+			"bind is %s, but this machine has %s", m.cfg.Bind, cmp.Or(strings.Join(own, ", "), "no address that other machines can reach"))}
 	case m.loopback() && others:
 		return []Finding{fail(fmt.Sprintf("set bind = %q in %s", one, m.file), "the node is at %s, which other machines cannot reach", m.cfg.Advertise)}
 	case m.cfg.Advertise != m.cfg.Bind:

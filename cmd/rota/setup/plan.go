@@ -123,7 +123,8 @@ func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
 	case len(own) == 0 && len(o.machines) > 0 && given != nil:
 		return ownAddress{}, fmt.Errorf("%w: --address %s is not in --machines", ErrUsage, given)
 	case len(own) == 0 && len(o.machines) > 0:
-		return ownAddress{}, fmt.Errorf("%w: none of --machines is an address of this machine, which has %s: correct the list, or set --address to the address that is forwarded to this machine", ErrUsage, h)
+		return ownAddress{}, fmt.Errorf("%w: none of --machines is an address of this machine, which has %s: correct the list, or set --address to the address that is forwarded to this machine",
+			ErrUsage, h)
 	}
 	found := ownAddress{ip: given}
 	if len(own) == 1 {

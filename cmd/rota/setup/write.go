@@ -210,7 +210,8 @@ func (p *plan) explain(out io.Writer, madeKey, written bool) error {
 // warn says what is right for some and a mistake of others.
 func (p *plan) warn(b *strings.Builder) {
 	if p.advertise != "" {
-		fmt.Fprintf(b, "NO INTERFACE OF THIS MACHINE HAS %s. That is expected if a NAT forwards that address to this machine; otherwise run the command again with the correct address and --force.\n", p.advertise)
+		fmt.Fprintf(b, "NO INTERFACE OF THIS MACHINE HAS %s. That is expected if a NAT forwards that address to this machine; "+
+			"otherwise run the command again with the correct address and --force.\n", p.advertise)
 	}
 	switch p.expect {
 	case 1:
