@@ -54,8 +54,8 @@ time continues exactly at TIME instead, so the change is that much longer or sho
 preview.
 
 Running work continues, and the time remaining until its deadlines does not change. Runs that
-are due within 5 seconds of the change are already committed, and start as planned. After the
-change, no history expires until an amount of time equal to the change has passed.`
+are due within 5 seconds of the change are already committed, and start as planned. History is
+kept for its full retention period again, counted from the change.`
 
 func (a *app) setClockCommand() *cobra.Command {
 	var body api.SetClock

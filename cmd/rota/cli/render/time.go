@@ -67,7 +67,7 @@ func coarse(d time.Duration) string {
 }
 
 // Time formats a point in time for tables, detail views and messages: RFC 3339 to the second, with the offset of the
-// zone. The result contains no space, and every flag that takes a time accepts it. It is "" if t is not set.
+// zone. The result contains no space, and flags such as --from accept it. It is "" if t is not set.
 func Time(t model.Time, zone *time.Location) string {
 	if t == 0 {
 		return ""
