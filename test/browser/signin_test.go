@@ -52,10 +52,11 @@ func signOut(tab *Tab) {
 	tab.ClickText("dialog button", "Sign out")
 }
 
-func expectDisabled(tab *Tab, label, reason string) {
+// expectButtons waits until the page has loaded, and has exactly these buttons in its heading and its tables.
+func expectButtons(tab *Tab, labels ...string) {
 	tab.t.Helper()
-	tab.WaitFor(label+" is disabled", fmt.Sprintf(`[...document.querySelectorAll("main button[aria-disabled=true]")].some(
-		(b) => b.textContent === %q && b.title.includes(%q))`, label, reason))
+	tab.WaitFor(fmt.Sprintf("the buttons are %q", labels), fmt.Sprintf(`%s &&
+		[...new Set([...document.querySelectorAll("main :is(.heading, td) button")].map((b) => b.textContent))].join() === %q`, settled, strings.Join(labels, ",")))
 }
 
 // keepPicture saves a screenshot if $ROTA_PICTURES names a directory.
@@ -87,7 +88,8 @@ func TestAccess(t *testing.T) {
 	expectEval(t, tab, `[document.querySelector(".account")].flatMap((b) => [b.textContent, b.ariaLabel])`, []string{"vera viewer", "Account: vera viewer"})
 	expectEval(t, tab, "location.pathname + document.cookie", "/ui/runs")
 	tab.ClickText("tbody a", "tick")
-	expectDisabled(tab, "Pause", "Only an operator")
+	tab.WaitText(".facts", "Version")
+	expectButtons(tab)
 
 	s.rota("token", "revoke", "vera")
 	tab.WaitText(".notice", "Your session has ended")
@@ -184,7 +186,8 @@ func TestSignInBehindProxy(t *testing.T) {
 	tab.WaitText("main", "succeeded")
 	tab.ClickText("nav a", "Nodes")
 	tab.ClickText("tbody a", "n1")
-	expectDisabled(tab, "Drain", "Only an admin")
+	tab.WaitText("h1", "n1")
+	expectButtons(tab)
 	tab.Click(".account")
 	tab.WaitText("dialog", "www-data")
 	keepPicture(tab, "account")

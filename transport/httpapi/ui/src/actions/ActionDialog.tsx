@@ -74,16 +74,14 @@ export function WriteButton({ onClick, class: kind, shortcut, off = false, denie
   );
 }
 
-/** Opens the dialog for an action. One without targets has no button. */
+/** Opens the dialog for an action. There is no button unless the caller may change at least one of its targets. */
 export function ActionButton({ action, primary, shortcut, onDone = action.onDone }: ButtonProps) {
-  const [first] = action.targets;
-  if (!first) return null;
   const targets = action.targets.filter((target) => !denial(target.requires));
+  if (targets.length === 0) return null;
   return (
     <WriteButton
       class={primary ? "primary" : undefined}
       shortcut={shortcut}
-      denied={targets.length === 0 ? denial(first.requires) : ""}
       onClick={() => (asked.value = { ...action, targets, denied: action.targets.length - targets.length, onDone })}
     >
       {action.icon && <Icon name={action.icon} />}

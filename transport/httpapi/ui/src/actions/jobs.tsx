@@ -1,18 +1,17 @@
 import { ApiError, send } from "../api/client";
-import type { Backfilled, Fire, Job, Param, Run, SpecChange } from "../api/schema";
+import type { Job, Param, Run, SpecChange } from "../api/schema";
 import { Changes } from "../components/Changes";
 import { t } from "../i18n/i18n";
 import { navigate } from "../router";
-import { timeText } from "../time/format";
-import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
-import { jobApi, jobId, jobLabel, runPage, splitJob, url, type JobId } from "../urls";
+import { jobApi, jobId, jobLabel, runPage, splitJob, type JobId } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
+import { Field, optionalField, timeField, TimeField } from "./fields";
 
-const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
+export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
 
-const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>): Target[] =>
-  jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id), perform: () => perform(id) }));
+const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>, to?: "apply"): Target[] =>
+  jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id, to), perform: () => perform(id) }));
 
 export const pause = (jobs: Job[]): Action => ({
   verb: t("Pause"),
@@ -48,6 +47,24 @@ export const release = (jobs: Job[]): Action => ({
   ),
 });
 
+export const deleteJobs = (jobs: Job[]): Action => ({
+  verb: t("Delete"),
+  icon: "cross",
+  dangerous: true,
+  body: (
+    <p>
+      {t(
+        "Active runs are cancelled, and all runs are removed. The ledger and the versions are kept, so you can restore the job.",
+      )}
+    </p>
+  ),
+  targets: each(
+    jobs.filter((job) => !job.deleting),
+    (id) => send("DELETE", jobApi(id)),
+    "apply",
+  ),
+});
+
 function ParamField({ param }: { param: Param }) {
   const name = `param ${param.name ?? ""}`;
   const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);
@@ -71,24 +88,32 @@ function ParamField({ param }: { param: Param }) {
   );
 }
 
+export const ParamFields = ({ params }: { params: Param[] }) => (
+  <>
+    {params.map((param) => (
+      <ParamField key={param.name} param={param} />
+    ))}
+  </>
+);
+
+/** The values that were entered into ParamFields. */
+export const givenParams = (form: FormData, params: Param[]) =>
+  Object.fromEntries(params.map(({ name = "" }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value));
+
 /** `crypto.randomUUID` is missing where the page is served without TLS. */
 const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-/** Starts each job once, however often the request is repeated. Of one job with its spec it asks for the params. */
+/** Starts each job once, however often the request is repeated. For a single job with its spec, it asks for the parameters. */
 export function start(jobs: Job[]): Action {
   const params = jobs.length === 1 ? (jobs[0]?.spec?.params ?? []) : [];
+  const zone = zoneFor(jobs.length === 1 ? jobs.map(jobId)[0] : undefined);
   const targetOf = (id: JobId): Target => {
     let key = "";
     const perform = async (form: FormData) => {
-      const given = params.map(({ name = "" }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value);
+      const body = { params: givenParams(form, params), time: optionalField(form, "time"), at: timeField(form, "at", zone) };
       key ||= randomKey();
       try {
-        const run = await send<Run>(
-          "POST",
-          jobApi(id, "/run"),
-          { params: Object.fromEntries(given) },
-          { "Idempotency-Key": key },
-        );
+        const run = await send<Run>("POST", jobApi(id, "/run"), body, { "Idempotency-Key": key });
         if (jobs.length === 1) navigate(runPage(run.id));
       } catch (error) {
         // A refusal is certain, and its key would be refused again.
@@ -101,7 +126,18 @@ export function start(jobs: Job[]): Action {
   return {
     verb: t("Run now"),
     icon: "play",
-    body: params.map((param) => <ParamField key={param.name} param={param} />),
+    body: (
+      <>
+        <ParamFields params={params} />
+        <TimeField name="at" label={t("Start at")} zone={zone} hint={t("Leave empty to start now.")} />
+        <Field
+          name="time"
+          label={t("Time (run.time)")}
+          placeholder="2026-03-01 02:30"
+          hint={t("The date or time whose data the run processes, in the job's time zone. The default is the start of the run.")}
+        />
+      </>
+    ),
     targets: jobs.map(jobId).map(targetOf),
   };
 }
@@ -123,30 +159,3 @@ export const rollBack = (id: JobId, version: number, changes: SpecChange[]): Act
     },
   ],
 });
-
-async function healRow({ namespace, job, reason, scheduled_at: from, until }: Fire): Promise<void> {
-  const to = utcText(Date.parse(until ?? from ?? "") + 1);
-  const answer = await send<Backfilled>("POST", url("/v1/heal", { namespace, job, reason, from, to }));
-  if (answer.queued === 0) throw new ApiError(answer.jobs[0]?.note ?? t("Nothing was queued: these times have a run already."));
-}
-
-export function heal(fires: Fire[]): Action {
-  const skipped = fires.filter((fire) => fire.outcome === "skipped" && (fire.healed ?? 0) < (fire.count ?? 1));
-  const n = skipped.reduce((sum, fire) => sum + (fire.count ?? 1) - (fire.healed ?? 0), 0);
-  return {
-    verb: t("Run what was skipped"),
-    icon: "play",
-    body: (
-      <p>
-        {t("This queues {n} run of the current version.|This queues {n} runs of the current version, one after the other.", {
-          n,
-        })}
-      </p>
-    ),
-    targets: skipped.map((fire) => ({
-      name: `${jobLabel(jobId(fire))} ${timeText(Date.parse(fire.scheduled_at ?? ""), zoneFor(jobId(fire)))}`,
-      requires: inNamespaceOf(jobId(fire)),
-      perform: () => healRow(fire),
-    })),
-  };
-}

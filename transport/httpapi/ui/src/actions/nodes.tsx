@@ -4,6 +4,7 @@ import { Notice } from "../components/Page";
 import { t, word } from "../i18n/i18n";
 import { nodeApi } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
+import { Check, Field, optionalField, Select } from "./fields";
 
 const outOfUse = ["draining", "maintenance", "standby"] as const;
 
@@ -25,28 +26,22 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
       {nodes.filter((node) => node.status === "ready" && !node.no_jobs).length >= ready && (
         <Notice tone="warn">{t("No node would be left that takes work: nothing could start.")}</Notice>
       )}
-      <label class="field">
-        {t("Deadline")}
-        <input name="deadline" placeholder="30m" autocomplete="off" />
-        <small>{t("What still runs then is ended, and started elsewhere. Without one it runs to its end.")}</small>
-      </label>
-      <label class="field">
-        {t("Show it as")}
-        <select name="status">
-          {outOfUse.map((status) => (
-            <option key={status} value={status}>
-              {word(status)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Field
+        name="deadline"
+        label={t("Deadline")}
+        placeholder="30m"
+        hint={t("What still runs then is ended, and started elsewhere. Without one it runs to its end.")}
+      />
+      <Check name="force" label={t("Stop running tasks immediately")} />
+      <Select name="status" label={t("Show it as")} options={outOfUse.map((status) => [status, word(status)])} />
     </>
   ),
   targets: each(
     nodes.filter((node) => node.status !== "left"),
     (form) => ({
       status: outOfUse.find((status) => status === field(form, "status")),
-      deadline: field(form, "deadline").trim() || undefined,
+      deadline: optionalField(form, "deadline"),
+      force: form.has("force"),
     }),
   ),
 });

@@ -7,12 +7,14 @@ import type { Action, Target } from "./ActionDialog";
 
 export const isActive = (run: RunRecord) => run.state === "pending" || run.state === "running";
 
-const each = (runs: RunRecord[], below: string): Target[] =>
-  runs.map((run) => ({
-    name: `${jobLabel(jobId(run))} ${shortRun(run.id)}`,
-    requires: { to: "operate", namespace: run.namespace },
-    perform: () => send("POST", runApi(run.id, below)),
-  }));
+/** A run as the target of a POST request to a path below it. */
+export const runTarget = (run: RunRecord, below: string): Target => ({
+  name: `${jobLabel(jobId(run))} ${shortRun(run.id)}`,
+  requires: { to: "operate", namespace: run.namespace },
+  perform: () => send("POST", runApi(run.id, below)),
+});
+
+const each = (runs: RunRecord[], below: string) => runs.map((run) => runTarget(run, below));
 
 export const retry = (runs: RunRecord[]): Action => ({
   verb: t("Retry"),

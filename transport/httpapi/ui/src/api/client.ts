@@ -34,7 +34,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   const signal = init.signal ? AbortSignal.any([init.signal, limit]) : limit;
   const answer = await fetch(absolute(path), { cache: "no-store", ...init, signal }).catch(() => {
     throw new ApiError(
-      init.method && !/^\/v1\/(plan|import)/.test(path)
+      init.method && !/^\/v1\/(plan|import)|\/retry\/plan$|[?&]dry_run=/.test(path)
         ? t("The node did not answer. The change may have been made: look before you repeat it.")
         : t("The node does not answer."),
     );

@@ -21,3 +21,6 @@ export function denial(right: Right): string {
   if (namespace === undefined || me.namespaces?.some((own) => own === "*" || own === namespace)) return "";
   return t("You cannot make changes in the namespace {namespace}.", { namespace });
 }
+
+/** The namespace that a dialog proposes: the caller's first one, or `fallback` if the caller is not limited to some. */
+export const ownNamespace = (fallback = "default") => identity.value?.namespaces?.find((own) => own !== "*") ?? fallback;

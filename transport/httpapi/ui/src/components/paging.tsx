@@ -1,10 +1,12 @@
-// Lists that the API gives newest first, with a token for the next page.
+// Lists that the API returns in pages, with a token for the next page.
 
 import { useCallback, useRef, useState } from "preact/hooks";
 import { listOf, useQuery, type Answer, type Freshness } from "../api/query";
 import { t } from "../i18n/i18n";
 import { numberParam, param, withParams } from "../router";
 import { url, type Params } from "../urls";
+import { Failure } from "./Page";
+import { Table, type Column } from "./Table";
 
 const step = 200;
 /** The list grows as it is scrolled, up to this. Then a link leads on. */
@@ -48,5 +50,30 @@ export function Pager({ list: { data } }: { list: PagedList<unknown> }) {
       {param("page") && <a href={withParams({ page: null, row: null })}>{t("Newest")}</a>}
       {next && <a href={withParams({ page: next, row: null })}>{t("Older")}</a>}
     </div>
+  );
+}
+
+interface TableProps<T> {
+  label: string;
+  list: PagedList<T>;
+  columns: Column<T>[];
+  keyOf: (row: T) => string;
+  empty: string;
+}
+
+/** A paged list that is not ordered newest first, with its failure and the links to its other pages. */
+export function PagedTable<T>({ list, empty, ...table }: TableProps<T>) {
+  const next = list.data?.next_page_token;
+  return (
+    <>
+      <Failure of={list} />
+      <Table {...table} tall rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={!list.error && empty} />
+      {(next ?? param("page")) && (
+        <div class="card-foot">
+          {param("page") && <a href={withParams({ page: null })}>{t("First page")}</a>}
+          {next && <a href={withParams({ page: next })}>{t("Next page")}</a>}
+        </div>
+      )}
+    </>
   );
 }

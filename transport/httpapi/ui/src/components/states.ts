@@ -17,11 +17,11 @@ const looks: [Tone, IconName, string][] = [
   ["warn", "pause", "paused draining maintenance"],
   ["warn", "edit", "update"],
   ["busy", "play", "running"],
-  ["busy", "ring", "committed armed"],
+  ["busy", "ring", "committed armed started"],
   ["busy", "info", "info warning"],
   ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
-  ["idle", "clock", "not_yet delayed"],
+  ["idle", "clock", "not_yet delayed queued"],
   ["idle", "dash", "cancelled not_started left standby none deleted muted"],
 ];
 

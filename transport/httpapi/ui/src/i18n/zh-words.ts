@@ -25,6 +25,8 @@ export const words: Record<string, string> = {
   will_skip: "将跳过",
   waits: "将等待",
   replaces: "将替换",
+  queued: "排队中",
+  started: "已启动",
   healed: "已补跑",
   active: "正常",
   paused: "已暂停",

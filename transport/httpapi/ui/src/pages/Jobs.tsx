@@ -1,6 +1,6 @@
 import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
-import { pause, release, resume, start } from "../actions/jobs";
+import { deleteJobs, pause, release, resume, start } from "../actions/jobs";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";
@@ -129,7 +129,7 @@ export function Jobs() {
         <>
           <BulkActions
             selection={selection}
-            actions={[start(selection.rows), pause(selection.rows), resume(selection.rows), release(selection.rows)]}
+            actions={[start, pause, resume, release, deleteJobs].map((action) => action(selection.rows))}
           />
           <a class="button" href="/ui/apply">
             <Icon name="plus" />

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { ActionButton } from "../../actions/ActionDialog";
-import { pause, release, resume, start } from "../../actions/jobs";
+import { deleteJobs, pause, release, resume, start } from "../../actions/jobs";
 import { useQuery } from "../../api/query";
 import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -13,6 +13,7 @@ import { t, type Text } from "../../i18n/i18n";
 import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
 import { JobState } from "../Jobs";
+import { Backfills } from "./Backfills";
 import { History } from "./History";
 import { JobGraph } from "./JobGraph";
 import { Schedule } from "./Schedule";
@@ -35,6 +36,7 @@ const jobTabs: readonly Tab[] = [
   { name: "history", title: "History", View: History },
   { name: "graph", title: "Graph", View: JobGraph },
   { name: "schedule", title: "Schedule", View: Schedule },
+  { name: "backfills", title: "Backfills", View: Backfills },
   { name: "versions", title: "Versions", View: Versions },
   { name: "source", title: "Source", View: Source },
 ];
@@ -102,6 +104,7 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
         <Icon name="edit" />
         {t("Edit")}
       </a>
+      <ActionButton action={deleteJobs(jobs)} />
     </>
   );
   const state = job ? <JobState job={job} /> : deleted && <Badge state="deleted" />;

@@ -1,5 +1,5 @@
 import { ActionButton } from "../../actions/ActionDialog";
-import { heal } from "../../actions/jobs";
+import { heal } from "../../actions/backfills";
 import { useQuery } from "../../api/query";
 import type { DueTimes, Fire, FireList, Why } from "../../api/schema";
 import { Dialog } from "../../components/Dialog";

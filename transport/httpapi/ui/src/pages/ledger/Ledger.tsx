@@ -1,5 +1,5 @@
-import { BulkActions } from "../../actions/ActionDialog";
-import { heal } from "../../actions/jobs";
+import { ActionButton, BulkActions } from "../../actions/ActionDialog";
+import { heal, healPeriod, skipReasons } from "../../actions/backfills";
 import type { Fire } from "../../api/schema";
 import { Badge, Outcome } from "../../components/Badge";
 import { Filters, jobFilter, JobFilters, RangeFilter, WordFilter } from "../../components/Filters";
@@ -13,6 +13,7 @@ import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
+import { zoneFor } from "../../time/zone";
 import { jobId } from "../../urls";
 import { Export } from "./Export";
 import { FireDialog, fireKey } from "./FireDialog";
@@ -58,7 +59,13 @@ const columns = (): Column<Fire>[] => [
 ];
 
 const outcomes = ["succeeded", "failed", "skipped", "cancelled", "ran", "undecided"];
-const reasons = ["missed", "overlap", "paused", "blackout", "calendar", "shadow", "superseded", "lost", "restored"];
+const reasons = [...skipReasons, "lost"];
+
+/** Describes the jobs that the filter selects. */
+function filterText(): string {
+  const { job, q, label } = jobFilter();
+  return [param("ns").trim(), job, q && `*${q}*`, ...label].filter(Boolean).join(" ") || t("All jobs");
+}
 
 /** The outcome of every due time. */
 export function Ledger() {
@@ -71,6 +78,7 @@ export function Ledger() {
   const actions = (
     <>
       <BulkActions selection={selection} actions={[heal(selection.rows)]} />
+      {selection.rows.length === 0 && <ActionButton action={healPeriod(jobFilter(), filterText(), zoneFor())} />}
       <Export filter={filter} />
     </>
   );

@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
-import { cancel, isActive, retry } from "../../actions/runs";
+import { cancel, isActive } from "../../actions/runs";
 import { useQuery } from "../../api/query";
 import type { Run as ApiRun, Why } from "../../api/schema";
 import { Choice } from "../../components/Choice";
@@ -20,7 +20,7 @@ import { RunState } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptTable } from "./AttemptTable";
 import { Logs, shownTries } from "./Logs";
-import { retryCurrent } from "./RetryCurrent";
+import { retryRun, retryTask, updateRun } from "./retries";
 import { waitingShard, Waits } from "./Waits";
 
 function RunFacts({ run }: { run: ApiRun }) {
@@ -108,7 +108,6 @@ export function Run({ id }: { id: string }) {
     every: run && isActive(run) && !run.delayed_until ? 700 : undefined,
   }));
   const run = answer.data;
-  const runs = run ? [run] : [];
   return (
     <Page
       title={run ? t("Run of {job}", { job: jobLabel(jobId(run)) }) : t("Run {id}", { id })}
@@ -123,11 +122,15 @@ export function Run({ id }: { id: string }) {
       zone={zoneFor(run && jobId(run))}
       aside={run && <RunState run={run} />}
       actions={
-        <>
-          <ActionButton primary action={retry(runs)} shortcut="r" />
-          {run && <ActionButton action={retryCurrent(run)} />}
-          <ActionButton action={cancel(runs)} />
-        </>
+        run && (
+          <>
+            <ActionButton primary action={retryRun(run, false)} shortcut="r" />
+            <ActionButton action={retryRun(run, true)} />
+            <ActionButton action={retryTask(run)} />
+            <ActionButton action={updateRun(run)} />
+            <ActionButton action={cancel([run])} />
+          </>
+        )
       }
     >
       <Await of={answer}>{(data) => <Details run={data} />}</Await>

@@ -1,0 +1,104 @@
+// The ways to continue one run. Where the API can plan a retry, the dialog shows which tasks are kept and which run.
+
+import { field, type Action, type Target } from "../../actions/ActionDialog";
+import { Field, listField, Select } from "../../actions/fields";
+import { Preview } from "../../actions/Preview";
+import { isActive, retry, runTarget } from "../../actions/runs";
+import { ApiError, send } from "../../api/client";
+import type { RetryPlan, Run } from "../../api/schema";
+import { Facts } from "../../components/Page";
+import { t } from "../../i18n/i18n";
+import { runApi } from "../../urls";
+
+/** The dialog names this many tasks of each kind. */
+const maxNamed = 20;
+
+function Plan({ plan }: { plan: RetryPlan }) {
+  const named = (...actions: string[]) => {
+    const names = plan.tasks.filter(({ action }) => actions.includes(action)).map(({ name }) => name);
+    return names.slice(0, maxNamed).join(", ") + (names.length > maxNamed ? ", …" : "");
+  };
+  return (
+    <Facts
+      rows={[
+        [t("Kept"), named("keep")],
+        [t("Will run"), named("continue", "repeat", "add")],
+        [t("Skipped or removed"), named("skip", "remove")],
+        [t("New workspace"), plan.new_workspace],
+      ]}
+    />
+  );
+}
+
+const versionChange = (run: Run) => (
+  <p>{t("The run continues with version {to} instead of {from}.", { to: run.current_version ?? 0, from: run.version })}</p>
+);
+
+/** Retries a run that has ended. With `update` it continues with the current version of its job. */
+export function retryRun(run: Run, update: boolean): Action {
+  const plain = retry(update && !run.current_version ? [] : [run]);
+  const succeeded = run.tasks?.filter(({ state }) => state === "succeeded") ?? [];
+  const optionsOf = (form: FormData) => ({ update, from_tasks: [field(form, "from")].filter(Boolean) });
+  const dryRun = async (form: FormData) => <Plan plan={await send("POST", runApi(run.id, "/retry/plan"), optionsOf(form))} />;
+  const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
+  return {
+    ...plain,
+    verb: update ? t("Retry with the current version") : plain.verb,
+    body: (
+      <>
+        {update ? versionChange(run) : plain.body}
+        {succeeded.length > 0 && (
+          <Select
+            name="from"
+            label={t("Also repeat a successful task and all tasks after it")}
+            options={[["", t("(none)")], ...succeeded.map(({ name }) => [name, name] as const)]}
+          />
+        )}
+        <Preview dryRun={dryRun} />
+      </>
+    ),
+    targets: plain.targets.map((target) => ({ ...target, perform })),
+  };
+}
+
+/** Moves an active run to the current version of its job. */
+export const updateRun = (run: Run): Action => ({
+  verb: t("Continue with the current version"),
+  icon: "retry",
+  body: versionChange(run),
+  targets: isActive(run) && run.current_version ? [runTarget(run, "/update")] : [],
+});
+
+/** Retries the failed shards of one task, also while the run is active. */
+export function retryTask(run: Run): Action {
+  const failed = run.tasks?.filter((task) => task.failed > 0) ?? [];
+  const perform: Target["perform"] = async (form) => {
+    const task = field(form, "task");
+    const items = failed.find(({ name }) => name === task)?.items;
+    const shards = listField(form, "shards").map((given) => {
+      const shard = /^\d+$/.test(given) ? Number(given) : items?.find(({ name }) => name === given)?.shard;
+      if (shard === undefined) throw new ApiError(t("Task {task} has no shard named {shard}.", { task, shard: given }));
+      return shard;
+    });
+    await send("POST", runApi(run.id, `/tasks/${encodeURIComponent(task)}/retry`), { shards });
+  };
+  const sharded = failed.some((task) => task.shards > 1);
+  return {
+    verb: t("Retry one task"),
+    icon: "retry",
+    body: (
+      <>
+        <p>{t("The failed shards of the task run again, followed by the tasks that depend on it.")}</p>
+        <Select name="task" label={t("Task")} options={failed.map(({ name }) => [name, name])} />
+        {sharded && (
+          <Field
+            name="shards"
+            label={t("Shards")}
+            hint={t("Numbers or names, separated by commas. Leave empty for all failed shards.")}
+          />
+        )}
+      </>
+    ),
+    targets: failed.length > 0 && (run.tasks_total > 1 || sharded) ? [{ ...runTarget(run, ""), perform }] : [],
+  };
+}
