@@ -13,6 +13,7 @@ import { t } from "../i18n/i18n";
 import { refresh, writesBlocked } from "../live/live";
 
 export interface Target {
+  /** Empty if the action creates the target, and its name is entered in the dialog. */
   name: string;
   requires: Right;
   /** Makes the change, with what was entered into the fields of the action. */
@@ -157,7 +158,7 @@ function Form({ action }: { action: Action & { denied: number } }) {
             })}
           </Notice>
         )}
-        <p class="targets">
+        <p class="targets" hidden={!targets[0]?.name}>
           {targets.slice(0, maxNamed).map(({ name }, i) => (
             <span key={i} class="tag">
               {name}

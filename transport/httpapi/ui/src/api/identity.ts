@@ -8,13 +8,15 @@ import type { Identity } from "./schema";
 export const identity = signal<Identity | undefined>(undefined);
 
 /** The right that a change requires. */
-export type Right = { to: "administer" } | { to: "operate" | "apply"; namespace?: string };
+export type Right = { to: "administer" } | { to: "operate" | "apply" | "change secrets"; namespace?: string };
 
 /** Why the caller lacks a right; empty if the caller has it. */
 export function denial(right: Right): string {
   const me = identity.value;
   if (!me || me.role === "admin") return "";
   if (right.to === "administer") return t("Only an admin can do this.");
+  if (right.to === "change secrets" && !(me.isolated && me.as?.length))
+    return t("Only an admin, or an isolated operator who may apply jobs, can change secrets.");
   if (me.role !== "operator") return t("Only an operator or an admin can do this.");
   if (right.to === "apply" && !me.as?.length) return t("You can run jobs, but not change their definitions.");
   const { namespace } = right;

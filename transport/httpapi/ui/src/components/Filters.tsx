@@ -11,7 +11,7 @@ import type { Params } from "../urls";
 import { Icon } from "./Icon";
 
 /** Another filter makes another list, which is shown from its top. */
-const fromTheTop = { row: null, page: null, open: null, at: null };
+const fromTheTop = { row: null, page: null, notifications: null, open: null, at: null };
 
 export const filtered = (changes: Params) => withParams({ ...fromTheTop, ...changes });
 

@@ -15,16 +15,18 @@ const maxSize = 2000;
 export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string }> {
   rows: T[] | undefined;
   outdated: boolean;
+  /** The parameter of the address that holds the token of the page. */
+  pageParam: string;
   onRange: (first: number, last: number) => void;
 }
 
-export function usePagedList<T>(path: string, filter: Params, freshness: Freshness): PagedList<T> {
-  const list = url(path, { ...filter, page_token: param("page") });
+export function usePagedList<T>(path: string, filter: Params, freshness: Freshness, pageParam = "page"): PagedList<T> {
+  const list = url(path, { ...filter, page_token: param(pageParam) });
   // It never shrinks: that would take rows away from under the place to which the address scrolls.
   const [reached, setReached] = useState({ list, row: 0 });
   const row = Math.max(reached.list === list ? reached.row : 0, numberParam("row"));
   const size = Math.min((Math.floor((row + step / 2) / step) + 1) * step, maxSize);
-  const address = url(path, { ...filter, page_token: param("page"), per_page: size });
+  const address = url(path, { ...filter, page_token: param(pageParam), per_page: size });
   const answer = useQuery<NonNullable<PagedList<T>["data"]>>(address, freshness);
   // One function for all lists: a new one would be given the range that was reached in the list before.
   const shown = useRef(list);
@@ -38,6 +40,7 @@ export function usePagedList<T>(path: string, filter: Params, freshness: Freshne
     rows: answer.data?.items ?? (answer.error && []),
     outdated: listOf(answer.of) !== listOf(address),
     onRange,
+    pageParam,
   };
 }
 
@@ -61,17 +64,17 @@ interface TableProps<T> {
   empty: string;
 }
 
-/** A paged list that is not ordered newest first, with its failure and the links to its other pages. */
+/** A paged list in any order, with its failure and the links to its other pages. */
 export function PagedTable<T>({ list, empty, ...table }: TableProps<T>) {
   const next = list.data?.next_page_token;
   return (
     <>
       <Failure of={list} />
       <Table {...table} tall rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={!list.error && empty} />
-      {(next ?? param("page")) && (
+      {(next ?? param(list.pageParam)) && (
         <div class="card-foot">
-          {param("page") && <a href={withParams({ page: null })}>{t("First page")}</a>}
-          {next && <a href={withParams({ page: next })}>{t("Next page")}</a>}
+          {param(list.pageParam) && <a href={withParams({ [list.pageParam]: null })}>{t("First page")}</a>}
+          {next && <a href={withParams({ [list.pageParam]: next })}>{t("Next page")}</a>}
         </div>
       )}
     </>

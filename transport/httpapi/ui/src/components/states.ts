@@ -5,7 +5,7 @@ import type { IconName } from "./Icon";
 export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 
 const looks: [Tone, IconName, string][] = [
-  ["good", "check", "succeeded ok ready done delivered elected healed create"],
+  ["good", "check", "succeeded ok ready done delivered elected healed create valid"],
   ["good", "play", "active"],
   ["bad", "cross", "failed failing timeout start_failed killed lost down faulty missing dropped no_leader left_out"],
   ["bad", "dash", "upstream_failed"],
@@ -14,7 +14,7 @@ const looks: [Tone, IconName, string][] = [
   ["warn", "diamond", "will_skip"],
   ["warn", "alert", "degraded suspect deleting partial"],
   ["warn", "clock", "late waits slow replaces"],
-  ["warn", "pause", "paused draining maintenance"],
+  ["warn", "pause", "paused draining maintenance withheld"],
   ["warn", "edit", "update"],
   ["busy", "play", "running"],
   ["busy", "ring", "committed armed started"],
@@ -22,7 +22,7 @@ const looks: [Tone, IconName, string][] = [
   ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed queued"],
-  ["idle", "dash", "cancelled not_started left standby none deleted muted"],
+  ["idle", "dash", "cancelled not_started left standby none deleted muted revoked expired"],
 ];
 
 const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));

@@ -1,6 +1,8 @@
 // The type of the messages that have a translation. Each file of messages in zh must be listed here.
 
+import type access from "./zh/access.json";
 import type actions from "./zh/actions.json";
+import type alerts from "./zh/alerts.json";
 import type apply from "./zh/apply.json";
 import type cluster from "./zh/cluster.json";
 import type common from "./zh/common.json";
@@ -10,7 +12,9 @@ import type runs from "./zh/runs.json";
 import type timeline from "./zh/timeline.json";
 
 export type Text =
+  | keyof typeof access
   | keyof typeof actions
+  | keyof typeof alerts
   | keyof typeof apply
   | keyof typeof cluster
   | keyof typeof common

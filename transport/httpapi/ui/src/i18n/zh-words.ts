@@ -88,6 +88,9 @@ export const words: Record<string, string> = {
   notification: "通知",
   elected: "当选",
   delivered: "已送达",
+  withheld: "暂停发送",
+  unused: "未使用",
+  recovered: "已恢复",
   dropped: "已丢弃",
 
   // Reasons and causes
@@ -157,6 +160,11 @@ export const words: Record<string, string> = {
   operator: "操作员",
   admin: "管理员",
   token: "令牌",
+  caller: "调用方",
+  worker: "工作节点",
+  valid: "有效",
+  expired: "已过期",
+  revoked: "已吊销",
   key_file: "密钥文件",
   put_jobs: "应用作业",
   apply_file: "应用文件",

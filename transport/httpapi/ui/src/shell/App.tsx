@@ -29,6 +29,10 @@ const pages = new Map<string, () => JSX.Element>([
   ["autoscale", () => whenLoaded(({ Autoscale }) => <Autoscale />)],
   ["events", () => whenLoaded(({ Events }) => <Events />)],
   ["audit", () => whenLoaded(({ Audit }) => <Audit />)],
+  ["receivers", () => whenLoaded(({ Receivers }) => <Receivers />)],
+  ["silences", () => whenLoaded(({ Silences }) => <Silences />)],
+  ["secrets", () => whenLoaded(({ Secrets }) => <Secrets />)],
+  ["tokens", () => whenLoaded(({ Tokens }) => <Tokens />)],
   ["apply", () => whenLoaded(({ Apply }) => <Apply />)],
   ["cron", () => whenLoaded(({ Cron }) => <Cron />)],
 ]);

@@ -1,5 +1,6 @@
 import { Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { denial } from "../api/identity";
 import { asset } from "../base";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
@@ -22,15 +23,17 @@ export function Navigation() {
         <img src={asset(icon)} alt="" width={24} height={24} />
         rota
       </div>
-      {sections.map((section) => (
-        <Fragment key={section.path}>
-          {section.group && <div class="group">{t(section.group)}</div>}
-          <a href={section.path} aria-current={section === current ? "page" : undefined}>
-            <Icon name={section.icon} />
-            {t(section.title)}
-          </a>
-        </Fragment>
-      ))}
+      {sections
+        .filter(({ admin }) => !admin || !denial({ to: "administer" }))
+        .map((section) => (
+          <Fragment key={section.path}>
+            {section.group && <div class="group">{t(section.group)}</div>}
+            <a href={section.path} aria-current={section === current ? "page" : undefined}>
+              <Icon name={section.icon} />
+              {t(section.title)}
+            </a>
+          </Fragment>
+        ))}
       <button class="plain" onClick={() => (overlay.value = "help")}>
         {t("Shortcuts")} <kbd>?</kbd>
       </button>

@@ -1,5 +1,9 @@
 // Pages that are a bundle of their own, fetched when the first of them is opened. That keeps the first load small.
 
+export { Secrets } from "../pages/access/Secrets";
+export { Tokens } from "../pages/access/Tokens";
+export { Receivers } from "../pages/alerts/Receivers";
+export { Silences } from "../pages/alerts/Silences";
 export { Apply } from "../pages/apply/Apply";
 export { Audit } from "../pages/Audit";
 export { Autoscale } from "../pages/Autoscale";

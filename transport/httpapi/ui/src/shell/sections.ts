@@ -9,6 +9,8 @@ export interface Section {
   key: string;
   /** The heading of the group that begins with it. */
   group?: Text;
+  /** The navigation shows it only to admins. */
+  admin?: boolean;
 }
 
 /** The entries of the navigation. */
@@ -23,6 +25,10 @@ export const sections: readonly Section[] = [
   { path: "/ui/autoscale", title: "Autoscaling", icon: "scale", key: "s" },
   { path: "/ui/events", title: "Events", icon: "events", key: "e" },
   { path: "/ui/audit", title: "Audit", icon: "audit", key: "u" },
+  { path: "/ui/receivers", title: "Receivers", icon: "bell", key: "v", group: "Alerts" },
+  { path: "/ui/silences", title: "Silences", icon: "mute", key: "i" },
+  { path: "/ui/secrets", title: "Secrets", icon: "lock", key: "x", group: "Security" },
+  { path: "/ui/tokens", title: "Tokens", icon: "key", key: "k", admin: true },
   { path: "/ui/apply", title: "Apply", icon: "edit", key: "a", group: "Tools" },
   { path: "/ui/cron", title: "Cron", icon: "clock", key: "c" },
 ];
