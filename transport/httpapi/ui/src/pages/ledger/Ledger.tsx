@@ -73,7 +73,7 @@ export function Ledger() {
     ...jobFilter(),
     ...Object.fromEntries(["outcome", "reason", "from", "to"].map((name) => [name, param(name)])),
   };
-  const fires = usePagedList<Fire>("/v1/fires", filter, { on: ["fire"] });
+  const fires = usePagedList<Fire>("/v1/fires", filter, { on: ["fire", "run"] });
   const selection = useSelection(fires, keyOf);
   const actions = (
     <>

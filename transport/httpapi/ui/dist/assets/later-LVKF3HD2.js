@@ -393,7 +393,7 @@ Cron`),d],[n(`Every
 原因`),cell:e=>t(ze,{of:e,job:C(e)})},{title:n(`Took
 耗时`),width:90,show:"wide",cell:e=>t(Se,{from:e.started_at,to:e.ended_at})},{title:n(`Run
 运行`),width:134,show:"minor",cell:e=>t(H,{id:e.run_id??e.healed_by})}],Ti=["succeeded","failed","skipped","cancelled","ran","undecided"],_i=[...Mo,"lost"];function Ci(){let{job:e,q:o,label:r}=Be();return[x("ns").trim(),e,o&&`*${o}*`,...r].filter(Boolean).join(" ")||n(`All jobs
-所有作业`)}function Si(){let e={...Be(),...Object.fromEntries(["outcome","reason","from","to"].map(a=>[a,x(a)]))},o=oe("/v1/fires",e,{on:["fire"]}),r=Ke(o,mo),s=t(b,{children:[t(He,{selection:r,actions:[no(r.rows)]}),r.rows.length===0&&t(O,{action:oo(Be(),Ci(),J())}),t(Zr,{filter:e})]});return t(j,{title:n(`Ledger
+所有作业`)}function Si(){let e={...Be(),...Object.fromEntries(["outcome","reason","from","to"].map(a=>[a,x(a)]))},o=oe("/v1/fires",e,{on:["fire","run"]}),r=Ke(o,mo),s=t(b,{children:[t(He,{selection:r,actions:[no(r.rows)]}),r.rows.length===0&&t(O,{action:oo(Be(),Ci(),J())}),t(Zr,{filter:e})]});return t(j,{title:n(`Ledger
 台账`),fill:!0,actions:s,children:[t(be,{children:[t(Jt,{}),t(Ce,{name:"outcome",label:n(`Outcome
 结果`),all:n(`Any outcome
 所有结果`),words:Ti}),t(Ce,{name:"reason",label:n(`Reason
