@@ -29,6 +29,7 @@ func TestActions(t *testing.T) {
 	for name, test := range map[string]func(*testing.T, *site){
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
 		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline,
+		"run options": testRunOptions, "backfill": testBackfill, "ledger": testLedger, "task retries": testTaskRetries, "open cluster": testOpenCluster,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s

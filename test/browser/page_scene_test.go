@@ -133,6 +133,9 @@ func startScene(t *testing.T) *scene {
 	s.apply(string(text))
 	s.rota("pause", "web/newsletter")
 	s.rota("autoscale", "set", "--provider", "standby", "--min", "3", "--max", "5")
+	s.await(`"format": (8|9|\d\d)`, "settings", "-o", "json")
+	s.apply("receiver \"exec\" \"chat\" {\nnamespace = \"web\"\ncommand = \"/bin/true\"\n}")
+	s.rota("silence", "web/newsletter", "--for", "1d", "--reason", "moving to a new provider")
 	s.failed = s.start("data/daily-report")
 	s.awaitRun(s.failed, fsm.RunFailed)
 	s.await("overlap", "fires", "reindex")
@@ -183,6 +186,7 @@ func (s *scene) views() []view {
 		{"history", "/ui/jobs/default/reindex/history?runs=25", "blocked by run"},
 		{"graph", "/ui/jobs/data/daily-report/graph", "customers"},
 		{"schedule", "/ui/jobs/default/backup/schedule?year=2027&day=2027-03-28", "0 0 * * SUN"},
+		{"backfills", "/ui/jobs/default/backup/backfills", "team=ops"},
 		{"versions", "/ui/jobs/default/backup/versions?from=1&to=2", `"0 4 * * *"`},
 		{"source", "/ui/jobs/default/backup/source?version=1", "jobs.hcl"},
 		{"runs", "/ui/runs?ns=data&state=succeeded,failed", s.failed[:14]},
@@ -195,6 +199,10 @@ func (s *scene) views() []view {
 		{"autoscale", "/ui/autoscale", "80%"},
 		{"events", "/ui/events?kind=node", "n3"},
 		{"audit", "/ui/audit?subject=newsletter", "newsletter"},
+		{"receivers", "/ui/receivers?ns=web", "chat"},
+		{"silences", "/ui/silences?ended=1", "moving to a new provider"},
+		{"secrets", "/ui/secrets", "rota secret put"},
+		{"tokens", "/ui/tokens", "rota secure"},
 		{"apply", "/ui/apply", "hello"},
 		{"cron", "/ui/cron?expr=30+2+*+*+*&tz=Europe/Berlin&after=2027-03-25T00:00:00Z", "2027-03-28T03:00:00+02:00"},
 	}

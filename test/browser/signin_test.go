@@ -66,6 +66,25 @@ func keepPicture(tab *Tab, name string) {
 	}
 }
 
+// keepPictures saves screenshots of the present state, such as an open dialog, if $ROTA_PICTURES names a directory. They
+// cover both languages, both themes and two widths.
+func keepPictures(tab *Tab, name string) {
+	if os.Getenv("ROTA_PICTURES") == "" {
+		return
+	}
+	for _, language := range []string{"zh", "en"} {
+		tab.Run(`document.querySelector("header button[value=` + language + `]").click()`)
+		for _, size := range [][2]int{{390, 844}, {1280, 800}} {
+			tab.SetViewport(size[0], size[1], size[0] < 500)
+			for _, theme := range []string{"dark", "light"} {
+				tab.SetDark(theme == "dark")
+				tab.WaitFor("the colours change", fmt.Sprintf(`document.documentElement.dataset.theme == %q && %s`, theme, settled))
+				keepPicture(tab, fmt.Sprintf("%s-%s-%d-%s", language, theme, size[0], name))
+			}
+		}
+	}
+}
+
 // TestAccess uses a node directly, with a browser that does not trust its certificate.
 func TestAccess(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
