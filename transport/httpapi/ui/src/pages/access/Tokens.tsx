@@ -53,9 +53,9 @@ const columns = (): Column<Token>[] => [
   { title: t("Name"), share: 16, cell: ({ name }) => <Name id={name} /> },
   { title: t("State"), width: 110, cell: (token) => <Badge state={stateOf(token)} /> },
   { title: t("Rights"), cell: (token) => <Words text={rightsOf(token)} /> },
-  { title: t("Valid until"), width: 160, show: "minor", cell: (token) => <Time at={token.revoked_at ?? token.expires_at} /> },
-  { title: t("Last used"), width: 160, show: "minor", cell: (token) => <Time at={token.last_used_at} /> },
-  { title: t("Created by"), width: 160, show: "wide", cell: (token) => <Words text={token.created_by} /> },
+  { title: t("Valid until"), width: 180, show: "minor", cell: (token) => <Time at={token.revoked_at ?? token.expires_at} /> },
+  { title: t("Last used"), width: 180, show: "minor", cell: (token) => <Time at={token.last_used_at} /> },
+  { title: t("Created by"), width: 180, show: "wide", cell: (token) => <Words text={token.created_by} /> },
   { ...actionColumn((token) => (token.revoked_at ? [] : [revoke(token)])), width: 100 },
 ];
 

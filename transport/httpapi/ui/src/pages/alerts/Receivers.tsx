@@ -50,13 +50,13 @@ const receiverColumns = (): Column<Receiver>[] => [
     ),
   },
   { title: t("Waiting"), width: 80, show: "minor", cell: ({ pending }) => count(pending) },
-  { title: t("Last delivery"), width: 160, show: "minor", cell: (receiver) => <Time at={receiver.sent_at} /> },
+  { title: t("Last delivery"), width: 180, show: "minor", cell: (receiver) => <Time at={receiver.sent_at} /> },
   { title: t("Jobs"), width: 80, show: "wide", cell: ({ jobs }) => count(jobs) },
   { ...actionColumn(actionsOf), width: 150 },
 ];
 
 const notificationColumns = (): Column<Notification>[] => [
-  { title: t("Time"), width: 160, show: "minor", cell: (row) => <Time at={row.occurred_at} /> },
+  { title: t("Time"), width: 180, show: "minor", cell: (row) => <Time at={row.occurred_at} /> },
   { title: t("Subject"), share: 16, cell: (row) => (row.job ? <PastJobLink id={jobId(row)} /> : <Words text={row.subject} />) },
   { title: t("State"), width: 110, cell: (row) => <Badge state={row.status} /> },
   { title: t("Event"), width: 100, show: "minor", cell: (row) => <Words text={word(row.event)} /> },
@@ -64,7 +64,7 @@ const notificationColumns = (): Column<Notification>[] => [
   { title: t("Last error"), cell: (row) => <Words text={row.last_error} /> },
   {
     title: t("Next attempt"),
-    width: 160,
+    width: 180,
     show: "wide",
     cell: (row) => <Time at={row.status === "pending" ? row.next_at : null} />,
   },

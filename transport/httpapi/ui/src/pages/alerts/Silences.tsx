@@ -75,8 +75,8 @@ const columns = (): Column<Silence>[] => [
       </strong>
     ),
   },
-  { title: t("State"), width: 100, show: "minor", cell: ({ ended }) => <Badge state={ended ? "expired" : "muted"} /> },
-  { title: t("Ends"), width: 160, cell: (silence) => <Time at={silence.ends_at} /> },
+  { title: t("State"), width: 110, show: "minor", cell: ({ ended }) => <Badge state={ended ? "expired" : "muted"} /> },
+  { title: t("Ends"), width: 180, cell: (silence) => <Time at={silence.ends_at} /> },
   { title: t("Reason"), cell: ({ reason }) => <Words text={reason} /> },
   { title: t("By"), width: 130, show: "minor", cell: ({ by }) => <Words text={by} /> },
   { title: t("Held back"), width: 100, show: "minor", cell: ({ suppressed }) => count(suppressed) },

@@ -47,7 +47,7 @@ const columns = (): Column<Fire>[] => [
     ),
   },
   { title: t("Job"), share: 20, cell: (fire) => <PastJobLink id={jobId(fire)} /> },
-  { title: t("Outcome"), width: 190, cell: (fire) => <FireOutcome fire={fire} /> },
+  { title: t("Outcome"), width: 250, cell: (fire) => <FireOutcome fire={fire} /> },
   { title: t("Cause"), cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
     title: t("Took"),

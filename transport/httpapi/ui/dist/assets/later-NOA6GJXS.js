@@ -44,9 +44,9 @@ import{$ as $t,$a as Dt,$b as M,A as K,Aa as Ae,Ab as Bt,Ac as Zn,B as A,Ba as v
 名称`),share:16,cell:({name:e})=>t(ct,{id:e})},{title:n(`State
 状态`),width:110,cell:e=>t(R,{state:Ws(e)})},{title:n(`Rights
 权限`),cell:e=>t(M,{text:Vs(e)})},{title:n(`Valid until
-有效期至`),width:160,show:"minor",cell:e=>t(T,{at:e.revoked_at??e.expires_at})},{title:n(`Last used
-上次使用`),width:160,show:"minor",cell:e=>t(T,{at:e.last_used_at})},{title:n(`Created by
-创建者`),width:160,show:"wide",cell:e=>t(M,{text:e.created_by})},{...We(e=>e.revoked_at?[]:[zs(e)]),width:100}];function Us({token:{name:e,token:o=""},onHide:r}){let s=()=>{navigator.clipboard.writeText(o).then(()=>nt(n(`Copied.
+有效期至`),width:180,show:"minor",cell:e=>t(T,{at:e.revoked_at??e.expires_at})},{title:n(`Last used
+上次使用`),width:180,show:"minor",cell:e=>t(T,{at:e.last_used_at})},{title:n(`Created by
+创建者`),width:180,show:"wide",cell:e=>t(M,{text:e.created_by})},{...We(e=>e.revoked_at?[]:[zs(e)]),width:100}];function Us({token:{name:e,token:o=""},onHide:r}){let s=()=>{navigator.clipboard.writeText(o).then(()=>nt(n(`Copied.
 已复制。`)),()=>nt(n(`The browser refused to copy. Select the token and copy it yourself.
 浏览器拒绝了复制，请选中令牌手动复制。`)))};return t(v,{tone:"warn",children:t("div",{class:"stack",role:"status",children:[t("strong",{children:n(`Copy the token {name} now. It cannot be shown again.
 请立即复制令牌 {name}，之后将无法再次显示。`,{name:e})}),t("code",{class:"new-token",children:o}),t("span",{class:"spaced",children:[t("button",{class:"primary",onClick:s,children:n(`Copy
@@ -68,15 +68,15 @@ import{$ as $t,$a as Dt,$b as M,A as K,Aa as Ae,Ab as Bt,Ac as Zn,B as A,Ba as v
 状态`),width:110,cell:e=>t(R,{state:Ks(e)})},{title:n(`Destination or error
 目标地址或错误`),cell:({spec:e,to:o,failures:r,last_error:s,withheld:a})=>t(M,{text:r?s:a??`${e.kind??""} · ${o}`})},{title:n(`Waiting
 等待中`),width:80,show:"minor",cell:({pending:e})=>E(e)},{title:n(`Last delivery
-上次送达`),width:160,show:"minor",cell:e=>t(T,{at:e.sent_at})},{title:n(`Jobs
+上次送达`),width:180,show:"minor",cell:e=>t(T,{at:e.sent_at})},{title:n(`Jobs
 作业`),width:80,show:"wide",cell:({jobs:e})=>E(e)},{...We(Qs),width:150}],Xs=()=>[{title:n(`Time
-时间`),width:160,show:"minor",cell:e=>t(T,{at:e.occurred_at})},{title:n(`Subject
+时间`),width:180,show:"minor",cell:e=>t(T,{at:e.occurred_at})},{title:n(`Subject
 对象`),share:16,cell:e=>e.job?t(ye,{id:C(e)}):t(M,{text:e.subject})},{title:n(`State
 状态`),width:110,cell:e=>t(R,{state:e.status})},{title:n(`Event
 事件`),width:100,show:"minor",cell:e=>t(M,{text:_(e.event)})},{title:n(`Receiver
 接收方`),share:14,cell:e=>t(M,{text:e.receiver??e.to})},{title:n(`Last error
 最近的错误`),cell:e=>t(M,{text:e.last_error})},{title:n(`Next attempt
-下次尝试`),width:160,show:"wide",cell:e=>t(T,{at:e.status==="pending"?e.next_at:null})}];function Zs(){let e={on:["notification","audit"]},o=oe("/v1/receivers",Ye(),e),r=oe("/v1/notifications",Ye(),e,"notifications");return t(j,{title:n(`Receivers
+下次尝试`),width:180,show:"wide",cell:e=>t(T,{at:e.status==="pending"?e.next_at:null})}];function Zs(){let e={on:["notification","audit"]},o=oe("/v1/receivers",Ye(),e),r=oe("/v1/notifications",Ye(),e,"notifications");return t(j,{title:n(`Receivers
 接收方`),children:[t("p",{class:"description",children:n(`Receivers get alerts about jobs and the cluster. A receiver block in a job file defines one.
 接收方接收作业和集群的告警。可在作业文件中用 receiver 块定义。`)}),t(lt,{}),t(xe,{label:n(`Receivers
 接收方`),list:o,columns:Ys(),keyOf:Fo,empty:n(`There are no receivers.
@@ -90,8 +90,8 @@ import{$ as $t,$a as Dt,$b as M,A as K,Aa as Ae,Ab as Bt,Ac as Zn,B as A,Ba as v
 静音范围`),options:Object.entries(e),onChange:s=>r(s.currentTarget.value)}),t(ee,{name:o,label:e[o]??"",required:!0,autofocus:!0,placeholder:o==="labels"?"team=data, tier=batch":void 0},o),o!=="node"&&t(Kt,{})]})}var ta=e=>({namespace:V(e,"namespace").trim(),job:V(e,"job").trim(),labels:Qe(e,"labels"),node:V(e,"node").trim()}),oa=()=>({verb:n(`Create a silence
 创建静音`),icon:"plus",body:t(b,{children:[t(ea,{}),t(Zn,{})]}),targets:[{name:"",requires:{to:"operate"},perform:e=>I("POST","/v1/silences",{...ta(e),...er(e)})}]}),na=()=>[{title:n(`Subject
 对象`),cell:e=>t("strong",{children:t(M,{text:tr(e)})})},{title:n(`State
-状态`),width:100,show:"minor",cell:({ended:e})=>t(R,{state:e?"expired":"muted"})},{title:n(`Ends
-结束时间`),width:160,cell:e=>t(T,{at:e.ends_at})},{title:n(`Reason
+状态`),width:110,show:"minor",cell:({ended:e})=>t(R,{state:e?"expired":"muted"})},{title:n(`Ends
+结束时间`),width:180,cell:e=>t(T,{at:e.ends_at})},{title:n(`Reason
 原因`),cell:({reason:e})=>t(M,{text:e})},{title:n(`By
 操作者`),width:130,show:"minor",cell:({by:e})=>t(M,{text:e})},{title:n(`Held back
 已拦截`),width:100,show:"minor",cell:({suppressed:e})=>E(e)},{...We(e=>e.ended?[]:[{...or(e),verb:n(`Expire
@@ -389,7 +389,7 @@ Cron`),d],[n(`Every
 加载中…`):"CSV"]})}var mo=e=>ro(C(e),e.scheduled_at);function vi({outcome:e,result:o,scheduled_at:r,started_at:s}){return!e&&N(r)>_e()?"committed":o??(e==="ran"&&s?"running":e)}function ki({fire:e}){return t("span",{class:"spaced",children:[t(Bt,{state:vi(e),reason:e.reason}),e.count!==void 0&&e.count>1&&t("a",{href:F({open:mo(e)}),children:["×",E(e.count)]}),!!e.healed&&t(R,{state:"healed"})]})}var xi=()=>[{title:n(`Due
 计划时间`),width:X,cell:e=>t("a",{href:F({open:mo(e)}),children:t(T,{at:e.scheduled_at,job:C(e)})})},{title:n(`Job
 作业`),share:20,cell:e=>t(ye,{id:C(e)})},{title:n(`Outcome
-结果`),width:190,cell:e=>t(ki,{fire:e})},{title:n(`Cause
+结果`),width:250,cell:e=>t(ki,{fire:e})},{title:n(`Cause
 原因`),cell:e=>t(ze,{of:e,job:C(e)})},{title:n(`Took
 耗时`),width:90,show:"wide",cell:e=>t(Se,{from:e.started_at,to:e.ended_at})},{title:n(`Run
 运行`),width:134,show:"minor",cell:e=>t(H,{id:e.run_id??e.healed_by})}],Ti=["succeeded","failed","skipped","cancelled","ran","undecided"],_i=[...Mo,"lost"];function Ci(){let{job:e,q:o,label:r}=Be();return[x("ns").trim(),e,o&&`*${o}*`,...r].filter(Boolean).join(" ")||n(`All jobs
