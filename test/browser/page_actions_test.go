@@ -212,7 +212,7 @@ func testDrain(t *testing.T, s *site) {
 			t.Errorf("%s has the deadline %s", n.Name, deadline)
 		}
 	}
-	confirm(tab, "Use again")
+	confirm(tab, "Return to service")
 	s.await(`n2\s+ready`, "nodes")
 	tab.ClickText("nav a", "Events")
 	tab.WaitText("tbody", "draining")

@@ -140,7 +140,7 @@ func TestPlainHTTP(t *testing.T) {
 	s := &site{Cluster: c, t: t, node: n, base: strings.Replace(n.Addr(c), n.IP, "rota.test", 1), browser: Start(t, Options{Hosts: map[string]string{"rota.test": n.IP}})}
 	tab := s.tab(t, "/ui/")
 	tab.WaitFor("it is no secure context", "!isSecureContext")
-	tab.ClickText("a", "Write the first one")
+	tab.ClickText("a", "Create the first job")
 	tab.WaitText(".plan", "create")
 	tab.Click(".save")
 	tab.ClickText(".saved a", "hello")

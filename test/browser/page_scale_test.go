@@ -201,7 +201,7 @@ func testFilterStartsOver(t *testing.T, s *site, tab *Tab, _ int) {
 		tab.Run(`(async () => { ` + test.before + `; ` + fill("[name=q]", "job-") + ` })()`)
 		tab.WaitFor("the list is at its top", table+`.scrollTop == 0 && `+settled)
 		tab.WaitText(`tr[aria-rowindex="2"]`, "")
-		tab.WaitText(".pager", "200 rows, and more")
+		tab.WaitText(".pager", "200 rows loaded")
 	}
 }
 

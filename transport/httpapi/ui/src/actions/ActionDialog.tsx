@@ -115,7 +115,7 @@ async function performAll(
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
-  for (const target of queue) failures.set(target, t("Not tried: the dialog was closed."));
+  for (const target of queue) failures.set(target, t("Not attempted, because the dialog was closed."));
   return failures;
 }
 
@@ -152,7 +152,7 @@ function Form({ action }: { action: Action & { denied: number } }) {
       >
         {targets.length < action.targets.length && (
           <Notice tone="info">
-            {t("Done for {n} of {total}. These are left:", {
+            {t("Done for {n} of {total}. Remaining:", {
               n: action.targets.length - targets.length,
               total: action.targets.length,
             })}
@@ -178,7 +178,7 @@ function Form({ action }: { action: Action & { denied: number } }) {
         ))}
         {writesBlocked.value && <Notice tone="warn">{writesBlocked.value}</Notice>}
         <div class="actions">
-          {!!left && targets.length > 1 && <span class="muted">{t("{n} to go", { n: left })}</span>}
+          {!!left && targets.length > 1 && <span class="muted">{t("{n} remaining", { n: left })}</span>}
           <button type="button" autofocus={action.dangerous} onClick={close}>
             {t("Close")}
           </button>

@@ -16,7 +16,7 @@ const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>, to?: "apply
 export const pause = (jobs: Job[]): Action => ({
   verb: t("Pause"),
   icon: "pause",
-  body: <p>{t("What runs goes on. Due times are skipped, and recorded, until you resume.")}</p>,
+  body: <p>{t("Active runs continue. Scheduled times are skipped, and recorded in the ledger, until you resume.")}</p>,
   targets: each(
     jobs.filter((job) => !job.paused),
     (id) => send("POST", jobApi(id, "/pause")),
@@ -26,7 +26,7 @@ export const pause = (jobs: Job[]): Action => ({
 export const resume = (jobs: Job[]): Action => ({
   verb: t("Resume"),
   icon: "play",
-  body: <p>{t("The schedules fire again. Times that were skipped meanwhile are not made up for.")}</p>,
+  body: <p>{t("Scheduled runs start again. Times that were skipped during the pause do not run.")}</p>,
   targets: each(
     jobs.filter((job) => job.paused),
     (id) => send("POST", jobApi(id, "/resume")),
@@ -38,7 +38,9 @@ export const release = (jobs: Job[]): Action => ({
   icon: "check",
   body: (
     <p>
-      {t("Shadow mode ends, and the next times run. Turn the entry of the other scheduler off first, or both will start it.")}
+      {t(
+        "Shadow mode ends, and the job starts to run on its schedule. Disable it in the other scheduler first, or it will run twice.",
+      )}
     </p>
   ),
   targets: each(
@@ -147,7 +149,7 @@ export const rollBack = (id: JobId, version: number, changes: SpecChange[]): Act
   icon: "retry",
   body: (
     <>
-      <p>{t("It is applied again, as a new version. Your job file is not changed.")}</p>
+      <p>{t("This version is applied again as a new version. Your job file is not changed.")}</p>
       {changes.length > 0 && <Changes changes={changes} />}
     </>
   ),

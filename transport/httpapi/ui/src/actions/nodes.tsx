@@ -22,18 +22,20 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
   dangerous: true,
   body: (
     <>
-      <p>{t("No new work is placed there, and what has not started goes elsewhere.")}</p>
+      <p>{t("The node gets no new tasks. Tasks that have not started move to other nodes.")}</p>
       {nodes.filter((node) => node.status === "ready" && !node.no_jobs).length >= ready && (
-        <Notice tone="warn">{t("No node would be left that takes work: nothing could start.")}</Notice>
+        <Notice tone="warn">{t("No node would be left to run tasks, so no job could start.")}</Notice>
       )}
       <Field
         name="deadline"
         label={t("Deadline")}
         placeholder="30m"
-        hint={t("What still runs then is ended, and started elsewhere. Without one it runs to its end.")}
+        hint={t(
+          "Tasks that are still running after this time are stopped and restarted on other nodes. Leave empty to let them finish.",
+        )}
       />
       <Check name="force" label={t("Stop running tasks immediately")} />
-      <Select name="status" label={t("Show it as")} options={outOfUse.map((status) => [status, word(status)])} />
+      <Select name="status" label={t("Node status")} options={outOfUse.map((status) => [status, word(status)])} />
     </>
   ),
   targets: each(
@@ -47,9 +49,9 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
 });
 
 export const putInUse = (nodes: Node[]): Action => ({
-  verb: t("Use again"),
+  verb: t("Return to service"),
   icon: "play",
-  body: <p>{t("Work is placed there again.")}</p>,
+  body: <p>{t("The node gets new tasks again.")}</p>,
   targets: each(
     nodes.filter((node) => [...outOfUse, "faulty"].includes(node.set_status)),
     () => ({ status: "ready" }),

@@ -19,7 +19,7 @@ const each = (runs: RunRecord[], below: string) => runs.map((run) => runTarget(r
 export const retry = (runs: RunRecord[]): Action => ({
   verb: t("Retry"),
   icon: "retry",
-  body: <p>{t("Tasks that did not succeed run again, and so do those that depend on them.")}</p>,
+  body: <p>{t("Tasks that did not succeed run again, followed by the tasks that depend on them.")}</p>,
   targets: each(
     runs.filter((run) => run.state === "failed" || run.state === "cancelled"),
     "/retry",
@@ -30,6 +30,6 @@ export const cancel = (runs: RunRecord[]): Action => ({
   verb: t("Cancel run"),
   icon: "cross",
   dangerous: true,
-  body: <p>{t("What runs is ended, and nothing more of it starts.")}</p>,
+  body: <p>{t("Running tasks are stopped, and the remaining tasks are cancelled.")}</p>,
   targets: each(runs.filter(isActive), "/cancel"),
 });

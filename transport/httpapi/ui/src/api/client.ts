@@ -35,8 +35,8 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   const answer = await fetch(absolute(path), { cache: "no-store", ...init, signal }).catch(() => {
     throw new ApiError(
       init.method && !/^\/v1\/(plan|import)|\/retry\/plan$|[?&]dry_run=/.test(path)
-        ? t("The node did not answer. The change may have been made: look before you repeat it.")
-        : t("The node does not answer."),
+        ? t("The node did not respond. The change may have been made, so check before you try again.")
+        : t("The node is not responding."),
     );
   });
   if (answer.ok) return answer;
@@ -53,7 +53,7 @@ export async function get<T>(path: string, signal?: AbortSignal): Promise<T> {
 /** Keeps whole numbers beyond 2^53 as they are written: the range of a task's shards may have such, and a plan is sent back. */
 function exactly(_: string, value: unknown, context?: { source: string }): unknown {
   if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
-  if (!context) throw new ApiError(t("This browser cannot keep a number of the file exact. Use rota apply."));
+  if (!context) throw new ApiError(t("The file contains a number that is too large for this browser. Use rota apply."));
   return (JSON as unknown as { rawJSON: (text: string) => unknown }).rawJSON(context.source);
 }
 

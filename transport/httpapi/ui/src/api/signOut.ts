@@ -16,7 +16,7 @@ export async function signOut(): Promise<void> {
   const response = await fetch(absolute("/logout"), { method: "POST", signal: AbortSignal.timeout(timeout) }).catch(() => null);
   if (!response?.headers.has("X-Rota-Node") || response.status === 403) {
     session.leaving = false;
-    throw new ApiError(response ? `HTTP ${response.status}` : t("The node does not answer."));
+    throw new ApiError(response ? `HTTP ${response.status}` : t("The node is not responding."));
   }
   releaseTabs();
   showLogin(response.ok || response.status === 401 ? "signed-out" : "unconfirmed");

@@ -139,7 +139,7 @@ export function RangeFilter() {
             {t("Last {duration}", { duration: durationText(parseDuration(period)) })}
           </option>
         ))}
-        <option value="custom">{t("From … to …")}</option>
+        <option value="custom">{t("Custom range")}</option>
       </select>
       {custom && (
         <span class="range">

@@ -16,7 +16,7 @@ export function triggerText(trigger: string): string {
 export function scheduleText({ schedules, after = [], triggers = [] }: Pick<Job, "schedules" | "after" | "triggers">): string {
   const every = (_: string, period: string) => t("every {duration}", { duration: settingText(period) });
   const own = schedules.map((text) => text.replace(/^every (\S+)/, every));
-  return [...own, ...triggers.map(triggerText), ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("by hand");
+  return [...own, ...triggers.map(triggerText), ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("manual");
 }
 
 /** The same, with a single cron expression put into words by the node. */

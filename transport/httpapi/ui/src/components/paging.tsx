@@ -49,7 +49,9 @@ export function Pager({ list: { data } }: { list: PagedList<unknown> }) {
   const next = data.next_page_token;
   return (
     <div class="pager">
-      <span>{next ? t("{n} rows, and more", { n: data.items.length }) : t("{n} row|{n} rows", { n: data.items.length })}</span>
+      <span>
+        {next ? t("{n} rows loaded, more available", { n: data.items.length }) : t("{n} row|{n} rows", { n: data.items.length })}
+      </span>
       {param("page") && <a href={withParams({ page: null, row: null })}>{t("Newest")}</a>}
       {next && <a href={withParams({ page: next, row: null })}>{t("Older")}</a>}
     </div>

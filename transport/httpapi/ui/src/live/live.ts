@@ -17,8 +17,8 @@ const showNewLeaderFor = 2000;
 
 /** Why nothing can be changed right now; empty if it can. */
 export const writesBlocked = computed(() => {
-  if (!reachable.value) return t("Changes are off: this node does not answer.");
-  return leader.value === null ? t("Changes are off: the cluster has no leader.") : "";
+  if (!reachable.value) return t("Changes are disabled: this node is not responding.");
+  return leader.value === null ? t("Changes are disabled: the cluster has no leader.") : "";
 });
 
 /** Which changes make an answer stale: those of some kinds of event, and only if they are about a job or a run. */

@@ -197,11 +197,7 @@ export function Log({ attempt, job, running, title, actions }: Props) {
         </div>
         {!reading.loaded && !reading.error && <Loading />}
         {reading.loaded && rows.length === 0 && (
-          <Empty>
-            {running
-              ? t("Nothing written yet. A program may hold its output back until it has more, or ends.")
-              : t("It printed nothing.")}
-          </Empty>
+          <Empty>{running ? t("There is no output yet. The program may be buffering it.") : t("There is no output.")}</Empty>
         )}
       </div>
     </section>

@@ -10,7 +10,7 @@ import { param } from "../router";
 
 /** Who made a change. A name that the caller gave itself is marked: nothing proves it. */
 export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiActor }) {
-  const notes = [principal && word(kind), claimed && t("name not proven"), address].filter(Boolean).join(" · ");
+  const notes = [principal && word(kind), claimed && t("name not verified"), address].filter(Boolean).join(" · ");
   return (
     <span title={`${principal ?? word(kind)} · ${notes}`}>
       {principal ?? word(kind)} <small>{notes}</small>
@@ -33,7 +33,7 @@ export function Audit() {
     <Page title={t("Audit")} fill>
       <Filters>
         <TextFilter name="subject" label={t("Filter by subject")} main />
-        <TextFilter name="principal" label={t("Who, exactly")} />
+        <TextFilter name="principal" label={t("Exact user name")} />
       </Filters>
       <Failure of={rows} />
       <Table

@@ -30,8 +30,8 @@ const columns = (): Column<ScaleEvent>[] => [
   { title: t("Time"), width: timeWidth, cell: ({ at }) => <Time at={at} /> },
   {
     title: t("Decision"),
-    width: 150,
-    cell: ({ kind, nodes, want }) => `${kind === "up" ? t("Up") : t("Down")} ${nodes} → ${want}`,
+    width: 190,
+    cell: ({ kind, nodes, want }) => `${kind === "up" ? t("Scale up") : t("Scale down")} ${nodes} → ${want}`,
   },
   { title: t("Load"), width: 80, show: "minor", cell: ({ load }) => percent(load) },
   { title: t("Reason"), cell: ({ reason }) => <Words text={reason} /> },
@@ -45,7 +45,10 @@ function Missing({ events }: { events: ScaleEvent[] }) {
   if (requests === "") return null;
   return (
     <Notice tone="bad">
-      {t("Nothing is bought: the machines of {requests} have not joined. End them at the provider, then:", { requests })}{" "}
+      {t(
+        "Scaling up is suspended, because the machines of {requests} have not joined. Terminate them at the provider, then run:",
+        { requests },
+      )}{" "}
       <code>rota autoscale resume</code>
     </Notice>
   );
@@ -61,15 +64,15 @@ function Settings({ settings: s }: { settings: AutoscaleSettings }) {
           [t("Provider"), s.provider ? word(s.provider) : t("off")],
           [t("Nodes ready"), nodes && String(sum("ready_for_jobs"))],
           [t("Load"), nodes && <Meter used={sum("load")} limit={sum("capacity")} />],
-          [t("Bounds"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
-          [t("Other bounds"), s.hours?.map(hoursText).join(" · ")],
-          [t("Most in an hour"), s.max_per_hour],
+          [t("Limits"), s.provider && t("{min} to {max} nodes", { min: s.min ?? 0, max: s.max ?? 0 })],
+          [t("Limits by time of day"), s.hours?.map(hoursText).join(" · ")],
+          [t("New nodes per hour"), s.max_per_hour],
           [t("Managed join tokens"), s.worker_tokens?.join(", ")],
-          [t("Up above"), s.provider && percent(s.scale_up_at)],
-          [t("Down below"), s.provider && percent(s.scale_down_at)],
+          [t("Scale up above"), s.provider && percent(s.scale_up_at)],
+          [t("Scale down below"), s.provider && percent(s.scale_down_at)],
           [t("Window"), s.provider && settingText(s.window)],
-          [t("Rest before up"), s.provider && settingText(s.up_cooldown)],
-          [t("Rest before down"), s.provider && settingText(s.down_cooldown)],
+          [t("Scale-up cooldown"), s.provider && settingText(s.up_cooldown)],
+          [t("Scale-down cooldown"), s.provider && settingText(s.down_cooldown)],
         ]}
       />
     </div>
@@ -92,11 +95,11 @@ export function Autoscale() {
                   columns={columns()}
                   rows={events}
                   keyOf={({ index }) => String(index)}
-                  empty={t("None so far.")}
+                  empty={t("None yet.")}
                 />
               ) : (
                 <Empty>
-                  <p>{t("Autoscaling is off. An admin turns it on with:")}</p>
+                  <p>{t("Autoscaling is off. An admin can turn it on with:")}</p>
                   <code>rota autoscale set --help</code>
                 </Empty>
               )}

@@ -15,7 +15,9 @@ const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
 function ClockChange({ dst }: CronTime) {
   if (!dst) return null;
   const text =
-    dst === "gap" ? t("The clock skips its time, so it runs right after the gap.") : t("The clock shows this time twice.");
+    dst === "gap"
+      ? t("The clock change skips this time, so the job runs right after the change.")
+      : t("This time occurs twice because of the clock change.");
   return (
     <span class="spaced" title={text}>
       <Badge state="late">{word(dst)}</Badge>
@@ -85,7 +87,7 @@ export function Cron() {
               columns={columns(timezone)}
               rows={times}
               keyOf={({ time }) => time}
-              empty={t("It is never due again.")}
+              empty={t("This expression has no future times.")}
             />
           </Card>
         )}

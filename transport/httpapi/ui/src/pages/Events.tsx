@@ -59,7 +59,7 @@ export function Events() {
         <WordFilter name="kind" label={t("Kind")} all={t("Any kind")} words={["leader", "node", "notification"]} />
         <span class="muted">
           {t(
-            "The cluster keeps times without a leader, the status last set for each node, and undelivered notifications. The rest is what this tab has seen.",
+            "The cluster stores periods without a leader, each node's latest status, and undelivered notifications. Other events appear only if this tab has seen them.",
           )}
         </span>
       </Filters>
@@ -70,7 +70,7 @@ export function Events() {
         columns={columns()}
         rows={answers.every(({ data, error }) => data ?? error) ? rows : undefined}
         keyOf={({ id }) => id}
-        empty={t("Nothing has happened.")}
+        empty={t("There are no events.")}
       />
     </Page>
   );

@@ -57,7 +57,7 @@ export function NoJobs() {
   return (
     <>
       <p>{t("There are no jobs yet.")}</p>
-      <a href="/ui/apply">{t("Write the first one")}</a>
+      <a href="/ui/apply">{t("Create the first job")}</a>
     </>
   );
 }
@@ -103,7 +103,7 @@ const columns = (): Column<Job>[] => [
   },
   { ...sortable(t("Last run"), "-last_end"), width: 226, cell: (job) => <LastRun job={job} /> },
   {
-    title: t("Took"),
+    title: t("Duration"),
     width: 90,
     show: "minor",
     cell: ({ last_ended: run }) => <Elapsed from={run?.started_at} to={run?.ended_at} />,

@@ -17,7 +17,7 @@ export function Pools() {
   return (
     <Page title={t("Pools")} fill>
       <p class="description">
-        {t("A pool bounds how much of the tasks that name it runs at once, whatever their jobs and nodes.")}
+        {t("A pool limits how many of the tasks that use it run at the same time, across all jobs and nodes.")}
       </p>
       <Failure of={pools} />
       <Table
@@ -26,7 +26,7 @@ export function Pools() {
         columns={columns()}
         rows={pools.data?.items ?? (pools.error && [])}
         keyOf={({ name }) => name}
-        empty={!pools.error && t("There are none. A pool block in a job file makes one.")}
+        empty={!pools.error && t("There are no pools. Define one with a pool block in a job file.")}
       />
     </Page>
   );

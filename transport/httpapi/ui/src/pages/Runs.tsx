@@ -32,7 +32,7 @@ export const runColumns = (): Column<RunRecord>[] => [
       <Time at={run.for ?? run.scheduled_at ?? (run.trigger === "delayed" ? run.not_before : run.created_at)} job={jobId(run)} />
     ),
   },
-  { title: t("Took"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
+  { title: t("Duration"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
   { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
   { title: t("Nodes"), width: 140, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
   {

@@ -14,7 +14,7 @@ export function AccountDialog({ me, onClose }: { me: Identity; onClose: () => vo
   const rows = [
     [t("Name"), me.name ?? word(me.kind)],
     [t("Role"), word(me.role)],
-    [me.isolated ? t("Limited to namespaces") : t("Changes in namespaces"), me.namespaces?.join(", ")],
+    [me.isolated ? t("Limited to namespaces") : t("Can change namespaces"), me.namespaces?.join(", ")],
     [t("Jobs run as"), me.as?.join(", ")],
     [t("Valid until"), me.expires_at && timeText(Date.parse(me.expires_at), zoneFor())],
   ];

@@ -17,9 +17,9 @@ function NodeLost({ nodes }: { nodes: Node[] }) {
   return (
     <div class="banner bad" data-banner="node-lost">
       <Icon name="alert" />
-      <strong>{t("Node {node} does not answer.", { node })}</strong>
-      <span aria-live="off">{t("What you see is {age} old.", { age: durationText(age) })}</span>
-      {others.length > 0 && <span>{t("The same view on:")}</span>}
+      <strong>{t("Node {node} is not responding.", { node })}</strong>
+      <span aria-live="off">{t("The data shown is {age} old.", { age: durationText(age) })}</span>
+      {others.length > 0 && <span>{t("Open this view on:")}</span>}
       {others.slice(0, 10).map((other) => (
         <a key={other.id} href={`${location.protocol}//${other.http}${address.value}`}>
           {other.name}
@@ -42,14 +42,14 @@ export function Banner() {
         <div class="banner warn" data-banner="no-leader">
           <Icon name="alert" />
           <strong>{t("The cluster has no leader.")}</strong>
-          <span>{t("You see what this node knows. Changes are off until one is elected.")}</span>
-          <a href="/ui/nodes">{t("If this lasts, most voting nodes are down.")}</a>
+          <span>{t("This node's data may be out of date. Changes are disabled until a leader is elected.")}</span>
+          <a href="/ui/nodes">{t("If this continues, check whether most voting nodes are down.")}</a>
         </div>
       ) : (
         newLeader.value && (
           <div class="banner info" data-banner="new-leader">
             <Icon name="events" />
-            <strong>{t("The leader has changed: {node} leads now.", { node: newLeader.value })}</strong>
+            <strong>{t("The leader has changed to {node}.", { node: newLeader.value })}</strong>
           </div>
         )
       )}

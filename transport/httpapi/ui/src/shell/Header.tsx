@@ -23,9 +23,9 @@ function Connection() {
 function ThemeButton() {
   const [icon, next, name] = (
     {
-      system: ["contrast", "light", t("Colours: as the system")],
-      light: ["sun", "dark", t("Colours: light")],
-      dark: ["moon", "system", t("Colours: dark")],
+      system: ["contrast", "light", t("Theme: system")],
+      light: ["sun", "dark", t("Theme: light")],
+      dark: ["moon", "system", t("Theme: dark")],
     } as const
   )[themeChoice.value];
   return (

@@ -36,13 +36,13 @@ export function Help() {
             ["+ -", t("Zoom the timeline")],
             ["← →", t("Move the timeline")],
             ["Esc", t("Close, or leave a field")],
-            ["?", t("This list")],
+            ["?", t("Show this list")],
           ]}
         />
       </div>
       <p>
         <a href="/ui/tables" target="_self">
-          {t("Page without scripts")}
+          {t("Version without JavaScript")}
         </a>
         {" · "}
         <a href="/ui/licenses.txt" target="_self">

@@ -90,7 +90,7 @@ function Cells({ id, grid: { tasks, columns: newestFirst } }: { id: JobId; grid:
       <table>
         <thead>
           <tr class="durations">
-            <th scope="row">{longest > 1 ? durationText(longest) : t("Took")}</th>
+            <th scope="row">{longest > 1 ? durationText(longest) : t("Duration")}</th>
             {columns.map((column) => (
               <td key={keyOf(column)} title={summaryOf(id, column)}>
                 <span class={lookOf(column.state).tone} style={{ height: `${(durationOf(column) / longest) * 100}%` }} />
@@ -170,7 +170,7 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
         </span>
       ),
     },
-    { title: t("Took"), width: 170, cell: took },
+    { title: t("Duration"), width: 170, cell: took },
     {
       title: t("Cause"),
       cell: (column) => (
@@ -205,7 +205,11 @@ export function History({ id }: TabProps) {
       <Card title={t("Recent due times")} actions={actions}>
         <Await of={answer}>
           {(grid) =>
-            grid.columns.length === 0 ? <Empty>{t("It has not been due, or run, yet.")}</Empty> : <Cells id={id} grid={grid} />
+            grid.columns.length === 0 ? (
+              <Empty>{t("The job has not been due and has not run yet.")}</Empty>
+            ) : (
+              <Cells id={id} grid={grid} />
+            )
           }
         </Await>
       </Card>
@@ -213,7 +217,7 @@ export function History({ id }: TabProps) {
         <Table label={t("Due times")} columns={listColumns(id, usual)} rows={answer.data.columns} keyOf={keyOf} empty="" />
       )}
       {why && (
-        <Card title={t("How it stands")}>
+        <Card title={t("Current status")}>
           <Explanation why={why} job={id} />
         </Card>
       )}

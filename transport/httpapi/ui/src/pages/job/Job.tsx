@@ -75,7 +75,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
           ),
         ],
         [t("Paused"), paused],
-        [t("Shadow mode"), job.shadow && t("Its times are recorded, and nothing starts.")],
+        [t("Shadow mode"), job.shadow && t("Scheduled times are recorded, but no run starts.")],
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
         [t("Version"), job.version],
         [afterTitle(job.after_when), links(job.after)],

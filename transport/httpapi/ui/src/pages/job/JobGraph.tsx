@@ -51,7 +51,7 @@ export function JobGraph({ id, job }: TabProps) {
           ...(byName.get(name) ?? { name, detail: driver }),
           depends_on,
         }));
-  if (!tasks) return <Empty>{t("The job was deleted. A rollback brings it back.")}</Empty>;
+  if (!tasks) return <Empty>{t("The job was deleted. Roll back to a version to restore it.")}</Empty>;
   const actions = runs.length > 0 && (
     <>
       {run && run.version !== job?.version && (

@@ -42,7 +42,7 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
           t("Only on"),
           block.only_on && [block.only_on, block.otherwise && `otherwise = ${block.otherwise}`].filter(Boolean).join(", "),
         ],
-        [t("Single times"), block.at?.length],
+        [t("Specific times"), block.at?.length],
         [t("Time zone"), block.timezone ?? "UTC"],
         [t("Jitter"), settingText(block.jitter)],
         [t("Overlap"), block.overlap && word(block.overlap)],
@@ -66,9 +66,9 @@ function Shift({ id, shift }: { id: JobId; shift: ClockShift }) {
   const result =
     kind === "gap"
       ? times.length > 0
-        ? t("A time of the job falls into the gap. It runs at the first moment after it:")
-        : t("A time of the job falls into the gap, and does not run.")
-      : t("A time of the job is on the clock twice. It runs at:");
+        ? t("The clock change skips a scheduled time. The job runs right after the change:")
+        : t("The clock change skips a scheduled time, and the job does not run for it.")
+      : t("A scheduled time occurs twice. The job runs at:");
   return (
     <li data-shift={kind}>
       <Badge state={affected ? "late" : "none"}>{word(kind)}</Badge>
@@ -76,7 +76,7 @@ function Shift({ id, shift }: { id: JobId; shift: ClockShift }) {
         {kind === "gap"
           ? t("On {date} the clocks of {zone} go forward from {from} to {to}.", values)
           : t("On {date} the clocks of {zone} go back from {from} to {to}.", values)}{" "}
-        {affected ? result : t("No time of the job is affected.")}{" "}
+        {affected ? result : t("No scheduled time is affected.")}{" "}
         <span class="spaced">
           {times.map((time) => (
             <Time key={time} at={time} job={id} />
@@ -188,10 +188,10 @@ function YearCard({ id }: { id: JobId }) {
   const actions = (
     <>
       <span class="muted">
-        {countsOf(days).join(" · ")} · {t("days of {zone}", { zone: zoneLabel(answer.data?.timezone ?? "") })}
+        {countsOf(days).join(" · ")} · {t("dates in {zone}", { zone: zoneLabel(answer.data?.timezone ?? "") })}
       </span>
-      {step(-1, t("Year before"))}
-      {step(1, t("Year after"))}
+      {step(-1, t("Previous year"))}
+      {step(1, t("Next year"))}
     </>
   );
   return (
@@ -210,9 +210,9 @@ function YearCard({ id }: { id: JobId }) {
                 {days.some((day) => day.excluded) ? t("excluded by the calendar, or in a blackout") : word("blackout")}
               </li>
               <li>
-                <span class="swatch shift" /> {t("the clocks change")}
+                <span class="swatch shift" /> {t("clock change")}
               </li>
-              <li>{t("Past days are by the present version. The ledger has what happened.")}</li>
+              <li>{t("Past days are calculated from the current version. The ledger shows the actual outcomes.")}</li>
             </ul>
             <ul class="list shifts">
               {calendar.changes.map((shift) => (
@@ -233,8 +233,9 @@ function YearCard({ id }: { id: JobId }) {
 
 export function Schedule({ id, job }: TabProps) {
   const blocks = job?.spec?.schedules ?? [];
-  if (!job) return <Empty>{t("The job was deleted. A rollback brings it back.")}</Empty>;
-  if (blocks.length === 0) return <Empty>{t("It has no schedule: it runs by hand, by a trigger, or after another job.")}</Empty>;
+  if (!job) return <Empty>{t("The job was deleted. Roll back to a version to restore it.")}</Empty>;
+  if (blocks.length === 0)
+    return <Empty>{t("The job has no schedule. It is started manually, by a trigger, or after another job.")}</Empty>;
   return (
     <>
       {blocks.map((block, i) => (

@@ -38,7 +38,7 @@ async function download(filter: Params): Promise<void> {
   link.download = token ? `ledger-newest-${rows.length}.csv` : "ledger.csv";
   link.click();
   URL.revokeObjectURL(link.href);
-  if (token) toast(t("The file has the newest {n} rows. Choose a shorter period for the others.", { n: rows.length }));
+  if (token) toast(t("The file contains the newest {n} rows. Choose a shorter period to export the others.", { n: rows.length }));
 }
 
 /** Saves the rows of a filter as CSV, with times in UTC. */

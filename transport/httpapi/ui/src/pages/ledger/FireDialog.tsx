@@ -58,7 +58,7 @@ function Details({ job, at }: { job: JobId; at: string }) {
           [t("Due"), <Time at={at} job={job} />],
           [t("Until"), fire?.until && <Time at={fire.until} job={job} />],
           [t("Run"), fire?.run_id && <RunLink id={fire.run_id} />],
-          [t("Made up for by"), fire?.healed_by && <RunLink id={fire.healed_by} />],
+          [t("Healed by"), fire?.healed_by && <RunLink id={fire.healed_by} />],
         ]}
       />
       <Await of={why}>{(answer) => <Explanation why={answer} job={job} />}</Await>

@@ -50,7 +50,7 @@ const columns = (): Column<Fire>[] => [
   { title: t("Outcome"), width: 250, cell: (fire) => <FireOutcome fire={fire} /> },
   { title: t("Cause"), cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
-    title: t("Took"),
+    title: t("Duration"),
     width: 90,
     show: "wide",
     cell: (fire) => <Elapsed from={fire.started_at} to={fire.ended_at} />,

@@ -32,8 +32,8 @@ function Starts({ node: { name, fault, measured, quarantined } }: { node: ApiNod
     <div class="card padded">
       <Facts
         rows={[
-          [t("Starts that failed"), lines([...new Set(fault?.failed.map(startText))])],
-          [t("Starts that worked elsewhere"), lines([...new Set(fault?.worked?.map(startText))])],
+          [t("Failed starts"), lines([...new Set(fault?.failed.map(startText))])],
+          [t("Successful starts on other nodes"), lines([...new Set(fault?.worked?.map(startText))])],
           [t("Latest probe"), fault && probe?.fault === fault.index && (probe.error ?? word("succeeded"))],
           [t("Quarantined tasks"), lines(details?.quarantined.map(({ job, task, reason }) => `${job}/${task} · ${reason}`))],
         ]}
@@ -84,7 +84,7 @@ function NodeFacts({ node }: { node: ApiNode }) {
           {m.output_cut ? t("The disk is full: output of jobs is not stored.") : t("The disk is nearly full.")}
         </Notice>
       )}
-      {m?.backup_error && <Notice tone="warn">{t("Its last backup failed: {why}", { why: m.backup_error })}</Notice>}
+      {m?.backup_error && <Notice tone="warn">{t("The node's last backup failed: {why}", { why: m.backup_error })}</Notice>}
     </>
   );
 }
@@ -95,7 +95,7 @@ function LatestRuns({ node }: { node: string }) {
     <Card title={t("Latest runs")} actions={<a href={url("/ui/runs", { node })}>{t("All")}</a>}>
       <Await of={runs}>
         {({ items }) => (
-          <Table label={t("Latest runs")} columns={runColumns()} rows={items} keyOf={({ id }) => id} empty={t("None so far.")} />
+          <Table label={t("Latest runs")} columns={runColumns()} rows={items} keyOf={({ id }) => id} empty={t("None yet.")} />
         )}
       </Await>
     </Card>

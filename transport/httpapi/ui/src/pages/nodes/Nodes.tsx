@@ -27,7 +27,7 @@ export const useSummary = (filter: Params = {}) =>
 export const readyIn = (summary?: NodeSummary) => summary && summary.servers.ready_for_jobs + summary.workers.ready_for_jobs;
 
 export const roleOf = (node: Node) =>
-  node.worker ? t("worker") : node.leader ? t("leader") : node.voter ? t("voter") : t("no vote");
+  node.worker ? t("worker") : node.leader ? t("leader") : node.voter ? t("voter") : t("non-voter");
 
 export const placeOf = ({ region, zone }: Node) => [region, zone].filter(Boolean).join(" / ");
 
@@ -58,7 +58,7 @@ export function Share({ total = 0, available = 0 }: { total?: number; available?
 /** Why a node is faulty, or would be if enough others were left. */
 export function Fault({ node: { name, fault, set_status: status, measured } }: { node: Node }) {
   if (!fault || (status !== "faulty" && !measured?.probe?.error)) return null;
-  return <Notice tone="bad">{t("Starts fail on node {node}: {why}", { node: name, why: fault.reason })}</Notice>;
+  return <Notice tone="bad">{t("Tasks fail to start on node {node}: {why}", { node: name, why: fault.reason })}</Notice>;
 }
 
 const columns = (): Column<Node>[] => [

@@ -47,7 +47,7 @@ const columns = (by: Grouping): Column<NodeTotals>[] => [
     show: "minor",
     cell: ({ name, faulty }) => <Affected by={by} name={name} states={["faulty"]} n={faulty} />,
   },
-  { title: t("Out of use"), width: 110, show: "minor", cell: (group) => count(group.out_of_use) },
+  { title: t("Out of service"), width: 110, show: "minor", cell: (group) => count(group.out_of_use) },
   { title: t("Running"), width: 90, show: "minor", cell: ({ running }) => count(running) },
   { title: t("Load"), width: 240, cell: ({ load, capacity }) => <Meter used={load} limit={capacity} /> },
 ];
@@ -64,7 +64,7 @@ export function WorkerTotals({ summary }: { summary: NodeSummary }) {
       class="worker-totals"
       actions={<Choice label={t("Group by")} value={by} options={options} onChange={(value) => replaceParams({ by: value })} />}
     >
-      <Table label={title} columns={columns(by)} rows={rows} keyOf={({ name }) => name} empty={t("None so far.")} />
+      <Table label={title} columns={columns(by)} rows={rows} keyOf={({ name }) => name} empty={t("None yet.")} />
       {summary.truncated && rows.length >= 100 && <Notice tone="info">{t("Only the 100 largest groups are shown.")}</Notice>}
     </Card>
   );

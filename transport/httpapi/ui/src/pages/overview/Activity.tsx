@@ -31,7 +31,7 @@ function Foreseen({ forecast }: { forecast?: Forecast }) {
     ) ?? [];
   if (troubled.length === 0) return null;
   return (
-    <ul class="list foreseen" aria-label={t("Foreseen")}>
+    <ul class="list foreseen" aria-label={t("Expected problems")}>
       {troubled.map((due) => (
         <li key={jobId(due.job)}>
           <Badge state={due.verdict === "skipped" ? "will_skip" : due.verdict} />
@@ -63,10 +63,10 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
     </button>
   );
   return (
-    <Card title={t("The last and the next {duration}", { duration: durationText(length) })} actions={table} class="activity">
+    <Card title={t("Past and next {duration}", { duration: durationText(length) })} actions={table} class="activity">
       <Failure of={future} />
       <Plot
-        label={t("All jobs over time. The table has the same.")}
+        label={t("Chart of all jobs over time. The table shows the same data.")}
         lanes={lanes}
         laneHeight={88}
         span={span}
@@ -75,11 +75,11 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
         onOpen={(mark) => navigate(markTarget(mark, zoomTo))}
       />
       <div class="card-foot">
-        <a href={ledger()}>{t("{n} so far", { n: sum(summary?.bins.all) })}</a>
+        <a href={ledger()}>{t("{n} were due", { n: sum(summary?.bins.all) })}</a>
         <a href={ledger("failed")}>{t("{n} failed", { n: sum(summary?.bins.failed) })}</a>
         <a href={ledger("skipped")}>{t("{n} skipped", { n: sum(summary?.bins.skipped) })}</a>
         <a href={url("/ui/timeline", { from: `-${window}`, to: window })}>
-          {t("{n} to come", { n: future.data?.future?.times ?? 0 })}
+          {t("{n} upcoming", { n: future.data?.future?.times ?? 0 })}
         </a>
         <Legend bars states={["ran", "failed", "skipped", "skipped_as_planned", "due"]} />
       </div>

@@ -29,7 +29,7 @@ function LastLines({ run, task }: { run: string; task: string }) {
     <Await of={log}>
       {({ lines }) => (
         <pre class="last-lines">
-          {lines.length === 0 && <span class="muted">{t("It printed nothing.")}</span>}
+          {lines.length === 0 && <span class="muted">{t("There is no output.")}</span>}
           {lines.slice(-6).map(({ text }, i) => (
             <div key={i}>{withoutColours(text.trimEnd())}</div>
           ))}
@@ -143,8 +143,8 @@ export function Attention() {
           cases.length === 0 ? (
             <Empty>
               {total > 0
-                ? t("The latest cases are of jobs that are paused, or are muted.")
-                : t("No job fails, and none has missed a time.")}
+                ? t("All recent problems belong to paused or muted jobs.")
+                : t("No job is failing or has missed a scheduled time.")}
             </Empty>
           ) : (
             <ul class="list">

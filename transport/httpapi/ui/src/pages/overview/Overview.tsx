@@ -71,7 +71,7 @@ export function Overview() {
       )}
       {summary.data?.pauses.map((pause) => (
         <Notice key={pause.id} tone="warn">
-          <a href="/ui/jobs?state=paused">{t("A pause of many jobs stands.")}</a>{" "}
+          <a href="/ui/jobs?state=paused">{t("A bulk pause is active.")}</a>{" "}
           {[pause.namespace, ...(pause.labels ?? []), pause.by].filter(Boolean).join(" · ")} <Time at={pause.paused_at} />
         </Notice>
       ))}

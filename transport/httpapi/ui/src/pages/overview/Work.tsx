@@ -22,9 +22,9 @@ const columns = (): Column<Row>[] => [
     ),
   },
   { title: t("State"), width: 110, cell: (row) => <Badge state={row.state} /> },
-  { title: t("For"), width: 90, cell: (row) => <Elapsed from={row.since} /> },
+  { title: t("Duration"), width: 90, cell: (row) => <Elapsed from={row.since} /> },
   {
-    title: t("Where, or why not"),
+    title: t("Node, or reason for waiting"),
     cell: (row) => (row.waiting ? <Words text={row.waiting} job={jobId(row)} /> : <NodeLinks names={[row.node]} />),
   },
 ];
@@ -39,14 +39,14 @@ export function Work({ node }: { node?: string }) {
   ];
   const totals = top && t("{running} running · {waiting} waiting", { running: top.running_total, waiting: top.waiting_total });
   return (
-    <Card title={t("At work now")} actions={<span class="muted">{totals}</span>} class="work">
+    <Card title={t("Current tasks")} actions={<span class="muted">{totals}</span>} class="work">
       <Failure of={answer} />
       <Table
-        label={t("At work now")}
+        label={t("Current tasks")}
         columns={columns()}
         rows={rows ?? (answer.error && [])}
         keyOf={(row) => `${row.run_id} ${row.task} ${row.shard}`}
-        empty={t("Nothing runs or waits.")}
+        empty={t("No task is running or waiting.")}
       />
     </Card>
   );

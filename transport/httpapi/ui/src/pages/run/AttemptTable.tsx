@@ -81,16 +81,16 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       show: "minor",
       cell: (one) => <NodeLinks names={[names.get(one.attempt?.node ?? "")]} />,
     },
-    { title: t("Course"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
+    { title: t("Timeline"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
     {
-      title: t("Took"),
+      title: t("Duration"),
       width: 84,
       show: "minor",
       cell: ({ attempt }) =>
         attempt?.outcome && !attempt.ended_at ? <None /> : <Elapsed from={attempt?.started_at} to={attempt?.ended_at} />,
     },
     {
-      title: t("Why"),
+      title: t("Details"),
       cell: (one) => {
         const progress = one.attempt === one.shard?.attempt && !one.shard?.waiting && one.shard?.progress;
         if (progress) return <TaskProgress progress={progress} />;
@@ -104,8 +104,8 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       },
     },
     {
-      title: t("Show its log beside the others"),
-      head: <Unseen>{t("Show its log beside the others")}</Unseen>,
+      title: t("Show this log beside the others"),
+      head: <Unseen>{t("Show this log beside the others")}</Unseen>,
       width: 48,
       cell: (one) =>
         hasLog(one) &&
@@ -114,8 +114,8 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
             class="button icon-button plain pin"
             onClick={revealLogs}
             href={showing([...shown.slice(0, maxLogs - 1), one])}
-            aria-label={t("Show its log beside the others")}
-            title={t("Show its log beside the others")}
+            aria-label={t("Show this log beside the others")}
+            title={t("Show this log beside the others")}
           >
             <Icon name="split" />
           </a>

@@ -53,7 +53,7 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
           <p>
             {task.wait_driver
               ? t("This task starts no process, so it has no log.")
-              : t("It has not started, so there is no log.")}
+              : t("The task has not started, so there is no log.")}
           </p>
           {task.child_run_id && (
             <p>

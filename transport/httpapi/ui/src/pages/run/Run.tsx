@@ -32,14 +32,14 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Run"), <span class="mono">{run.id}</span>],
         [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
         [t("Trigger"), word(run.trigger)],
-        [run.caller ? t("Called by") : t("After run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
+        [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), due && <Time at={due} job={job} />],
         [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
-        [t("Took"), <Elapsed from={run.started_at} to={run.ended_at} />],
-        [t("Tasks ended"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
+        [t("Duration"), <Elapsed from={run.started_at} to={run.ended_at} />],
+        [t("Tasks finished"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
         [t("Workspace"), run.workspace_node && <NodeLinks names={[run.workspace_node]} />],
-        [t("Params"), run.params && <Labels of={run.params} />],
+        [t("Parameters"), run.params && <Labels of={run.params} />],
       ]}
     />
   );
@@ -136,7 +136,7 @@ export function Run({ id }: { id: string }) {
       <Await of={answer}>{(data) => <Details run={data} />}</Await>
       {answer.error?.status === 404 && (
         <p>
-          {t("A job keeps only its latest runs, and none for a time that was skipped. The outcome stays in the ledger.")}{" "}
+          {t("Only the latest runs of a job are kept, and a skipped time has no run. The ledger still shows the outcome.")}{" "}
           <a href="/ui/ledger">{t("Ledger")}</a>
         </p>
       )}

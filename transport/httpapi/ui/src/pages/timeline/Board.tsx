@@ -111,7 +111,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
             </div>
             <Plot
               {...plot}
-              label={t("All jobs over time. The table has the same.")}
+              label={t("Chart of all jobs over time. The table shows the same data.")}
               lanes={summaryLanes}
               laneHeight={summaryHeight}
               axis
@@ -127,11 +127,16 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
                     </div>
                   ))}
                 </div>
-                <Plot {...plot} label={t("Each row over time. The table has the same.")} lanes={lanes} laneHeight={laneHeight} />
+                <Plot
+                  {...plot}
+                  label={t("Chart of each row over time. The table shows the same data.")}
+                  lanes={lanes}
+                  laneHeight={laneHeight}
+                />
               </div>
             </div>
             {tree.total === undefined && !tree.answers[0]?.error && <Loading />}
-            {tree.total === 0 && <Empty>{param("group") === "label:" ? t("Name the label to group by.") : <NoJobs />}</Empty>}
+            {tree.total === 0 && <Empty>{param("group") === "label:" ? t("Enter the label to group by.") : <NoJobs />}</Empty>}
           </div>
         </div>
         {param("table") && (

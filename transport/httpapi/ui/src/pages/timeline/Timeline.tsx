@@ -63,8 +63,8 @@ function Grouping() {
         <input
           type="search"
           class="main"
-          aria-label={t("Key of the label")}
-          placeholder={t("Key of the label")}
+          aria-label={t("Label key")}
+          placeholder={t("Label key")}
           value={label}
           onInput={(event) =>
             replaceParams({ group: `label:${event.currentTarget.value.trim()}`, row: null, open: null, at: null })
@@ -128,7 +128,9 @@ export function Timeline() {
         </span>
       </Filters>
       {!period.valid && (
-        <Notice tone="warn">{t("The address names no period of a second to 400 days. This is the last day.")}</Notice>
+        <Notice tone="warn">
+          {t("The period in the URL must be between 1 second and 400 days. The last 24 hours are shown instead.")}
+        </Notice>
       )}
       <Board period={period} span={span} onSpan={change} zoomTo={(to) => withParams(asParams(to))} />
       <Legend
