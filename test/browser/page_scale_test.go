@@ -302,7 +302,7 @@ func TestLargeLog(t *testing.T) {
 		}
 	}`, lines))
 	tab := s.tab(t, "/ui/runs/"+s.start("loud")+"?task=silent")
-	tab.WaitText(".lines", "Nothing written yet")
+	tab.WaitText(".lines", "There is no output yet")
 	tab.Click(".pin")
 	const log = `document.querySelectorAll(".lines")[1]`
 	const shown = `[...` + log + `.querySelectorAll("bdi")].map(line => line.textContent)`

@@ -134,7 +134,7 @@ func startScene(t *testing.T) *scene {
 	s.rota("pause", "web/newsletter")
 	s.rota("autoscale", "set", "--provider", "standby", "--min", "3", "--max", "5")
 	s.await(`"format": (8|9|\d\d)`, "settings", "-o", "json")
-	s.apply("receiver \"exec\" \"chat\" {\nnamespace = \"web\"\ncommand = \"/bin/true\"\n}")
+	s.apply("receiver \"command\" \"chat\" {\nnamespace = \"web\"\ncommand = \"/bin/true\"\n}")
 	s.rota("silence", "web/newsletter", "--for", "1d", "--reason", "moving to a new provider")
 	s.failed = s.start("data/daily-report")
 	s.awaitRun(s.failed, fsm.RunFailed)

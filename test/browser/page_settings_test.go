@@ -20,7 +20,7 @@ func TestSettings(t *testing.T) {
 	tab := s.browser.NewTab(t)
 	signIn := func(token string) {
 		tab.ClearCookies()
-		tab.Open(s.base + "/ui/")
+		tab.Open(s.base + "/ui/tokens")
 		enterToken(tab, token)
 		tab.Text(".account")
 	}
@@ -39,16 +39,24 @@ func TestSettings(t *testing.T) {
 		{isolated, []string{"Set a secret"}, nil, []string{"Create a silence"}},
 	} {
 		signIn(role.token)
-		for path, buttons := range map[string][]string{"secrets": role.secrets, "receivers": role.receivers, "silences": role.silences, "tokens": nil} {
-			s.show(tab, "/ui/"+path)
+		tab.WaitText(".notice", "Only an admin can see")
+		for page, buttons := range map[string][]string{"Secrets": role.secrets, "Receivers": role.receivers, "Silences": role.silences} {
+			goTo(tab, page)
 			expectButtons(tab, buttons...)
 			expectEval(t, tab, `document.querySelectorAll(".notice.bad, nav a[href$=tokens]").length`, 0)
 		}
 	}
-	s.show(tab, "/ui/secrets")
+	goTo(tab, "Secrets")
 	openAction(tab, "Set a secret", "name", "own", "value", "x")
 	submit(tab)
 	tab.WaitText("tbody", "web/own")
+}
+
+// goTo opens a page from the navigation, which is faster than loading it.
+func goTo(tab *Tab, page string) {
+	tab.t.Helper()
+	tab.ClickText("nav a", page)
+	tab.WaitText("h1", page)
 }
 
 // expectForgotten checks that a text is not in the document, the address or the browser's storage.
@@ -60,7 +68,7 @@ func expectForgotten(tab *Tab, text string) {
 
 func (s *site) useSecrets(tab *Tab) {
 	const value = "first line\n第二行 <b>"
-	s.show(tab, "/ui/secrets")
+	goTo(tab, "Secrets")
 	openAction(tab, "Set a secret", "name", "password", "value", "outdated")
 	expectEval(s.t, tab, `getComputedStyle(document.querySelector("dialog textarea")).webkitTextSecurity`, "disc")
 	keepPictures(tab, "set-secret")
@@ -104,7 +112,7 @@ func (s *site) useReceivers(tab *Tab) {
 		return fmt.Sprintf("receiver \"webhook\" %q { url = %q }\n", name, service.URL)
 	}
 	s.apply(receiver("obsolete"))
-	s.show(tab, "/ui/receivers")
+	goTo(tab, "Receivers")
 	confirm(tab, "Test")
 	confirm(tab, "Delete")
 	tab.WaitText(".empty", "There are no receivers")
@@ -119,10 +127,11 @@ func (s *site) useReceivers(tab *Tab) {
 	keepPictures(tab, "receivers")
 	openAction(tab, "Test")
 	expectRefusal(tab, "503")
+	tab.Press("Escape")
 }
 
 func (s *site) useSilences(tab *Tab) {
-	s.show(tab, "/ui/silences")
+	goTo(tab, "Silences")
 	openAction(tab, "Create a silence", "kind", "node", "node", "n1", "for", "soon")
 	expectRefusal(tab, "soon")
 	setFields(tab, "for", "1d", "reason", markup)
@@ -144,7 +153,8 @@ func (s *site) useSilences(tab *Tab) {
 // useTokens returns a token that it has created for an isolated operator of the namespace web.
 func (s *site) useTokens(tab *Tab) string {
 	s.token("aaa", "--role", "viewer")
-	s.show(tab, "/ui/tokens")
+	goTo(tab, "Tokens")
+	tab.WaitText("tbody tr", "aaa")
 	confirm(tab, "Revoke")
 	tab.WaitText("tbody [data-state=revoked]", "revoked")
 
@@ -156,8 +166,7 @@ func (s *site) useTokens(tab *Tab) string {
 	tab.WaitText("tbody", "operator · isolated · web · as www-data")
 	s.await(`(?s)"web-team".*"expires_at"`, "token", "list", "-o", "json")
 	keepPictures(tab, "tokens")
-	tab.ClickText("nav a", "Secrets")
-	tab.WaitText("h1", "Secrets")
+	goTo(tab, "Secrets")
 	tab.Back()
 	tab.WaitText("tbody", "web-team")
 	expectForgotten(tab, token[len(token)-20:])
@@ -169,9 +178,9 @@ func testOpenCluster(t *testing.T, s *site) {
 	tab := s.tab(t, "/ui/secrets")
 	tab.WaitText(".notice", "rota secret put")
 	expectButtons(tab)
-	tab.ClickText("nav a", "Tokens")
+	goTo(tab, "Tokens")
 	tab.WaitText(".notice", "This cluster is open")
 	expectButtons(tab)
-	s.show(tab, "/ui/silences")
+	goTo(tab, "Silences")
 	expectButtons(tab, "Create a silence")
 }

@@ -371,7 +371,7 @@ func testBadAddresses(t *testing.T, s *scene, _ []view) {
 		"/ui/runs/ZZ":                                  "no ID of a run",
 		"/ui/runs/" + s.failed + "?task=no&shard=x":    "is missing",
 		"/ui/nodes/n9":                                 "no node n9",
-		"/ui/timeline?from=9999-01-01T00:00:00Z&to=x":  "no period",
+		"/ui/timeline?from=9999-01-01T00:00:00Z&to=x":  "period in the URL",
 		"/ui/timeline?group=colour&open=x&at=-1":       "want job, ns",
 		"/ui/ledger?from=99999999999d&open=@":          "from",
 		"/ui/ledger?open=a@%2B275760-09-13T00:00:00Z":  "rows",

@@ -1,10 +1,10 @@
 // The fields of an action's dialog.
 
-import type { JSX } from "preact";
+import type { InputHTMLAttributes, SelectHTMLAttributes } from "preact";
 import { fromWall, parseTime, utcText, zoneLabel } from "../time/wallclock";
 import { field } from "./ActionDialog";
 
-type FieldProps = { label: string; hint?: string } & JSX.InputHTMLAttributes;
+type FieldProps = { label: string; hint?: string } & InputHTMLAttributes;
 
 export const Field = ({ label, hint, ...input }: FieldProps) => (
   <label class="field">
@@ -21,7 +21,7 @@ export const Check = ({ label, ...input }: FieldProps) => (
   </label>
 );
 
-type SelectProps = { label: string; options: (readonly [value: string, text: string])[] } & JSX.SelectHTMLAttributes;
+type SelectProps = { label: string; options: (readonly [value: string, text: string])[] } & SelectHTMLAttributes;
 
 export const Select = ({ label, options, ...select }: SelectProps) => (
   <label class="field">

@@ -33,7 +33,7 @@ export function Audit() {
     <Page title={t("Audit")} fill>
       <Filters>
         <TextFilter name="subject" label={t("Filter by subject")} main />
-        <TextFilter name="principal" label={t("Exact user name")} />
+        <TextFilter name="principal" label={t("Exact user")} />
       </Filters>
       <Failure of={rows} />
       <Table
